@@ -15,7 +15,7 @@ test("forged votes count only with signatures off, and an edited audit log is de
   await page.getByRole("button", { name: "Switch signatures off" }).press("Enter");
   await page.getByRole("button", { name: "Forge votes", exact: true }).press("Enter");
   await expect(page.getByText("accepted by forgery")).toBeVisible(SLOW);
-  await expect(page.locator(".headline-outcome")).toHaveAttribute("data-failure", "true");
+  await expect(page.locator(".headline-outcome")).toHaveAttribute("data-tone", "bad");
 
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: "Download", exact: true }).press("Enter");

@@ -1,5 +1,6 @@
 /** The result type of outcome sentences, and helpers that they share. */
 
+import type { OutcomeTone } from "../../engine/world/messages.ts";
 import { nodeText } from "./facts.ts";
 import type { Say } from "./say-outcome.ts";
 import type { NameOf } from "./template.ts";
@@ -9,8 +10,8 @@ export interface OutcomeText {
   readonly pending: boolean;
   /** When the event that the sentence reports happened, if that is not the input itself. */
   readonly eventAtUs?: number;
-  /** It reports harm, and gets a warning sign instead of a tick. */
-  readonly isFailure?: boolean;
+  /** Without one it is pending or neutral. */
+  readonly tone?: OutcomeTone;
   /** It only repeats the action, and reports no effect. */
   readonly isAcknowledgement?: boolean;
 }
@@ -21,7 +22,11 @@ export interface Telling {
   readonly nameOf: NameOf;
 }
 
-export const final = (text: string): OutcomeText => ({ text, pending: false });
+export const final = (text: string, tone: OutcomeTone = "neutral"): OutcomeText => ({
+  text,
+  pending: false,
+  tone,
+});
 export const waiting = (text: string): OutcomeText => ({ text, pending: true });
 
 /** "n1", "n1 and n2", "n1, n2 and n3". */

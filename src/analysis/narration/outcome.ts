@@ -50,11 +50,11 @@ export function outcomeOf(
     const isTold = !effect.pending && effect.text.includes(outcome.reason.replace(/ \(.*\)$/, ""));
     return {
       ...(isTold ? effect : final(say("refused", { action, reason: outcome.reason }))),
-      isFailure: true,
+      tone: "warning",
     };
   }
   // A sentence that is itself waiting, or reports harm, says more.
-  if (outcome?.status === "pending" && !effect.pending && effect.isFailure !== true)
+  if (outcome?.status === "pending" && !effect.pending && effect.tone !== "bad")
     return { ...waiting(say("request_pending", { action })), isAcknowledgement: true };
   const isAnswered =
     world.actions.find(note.record.action.kind)?.reportsOutcome === true && outcome?.status === "done";

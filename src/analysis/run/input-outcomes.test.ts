@@ -72,7 +72,7 @@ it("the report, the fault panel and the headline tell the same", () => {
     refused: [{ index: 3, reason: "there are no ponies" }],
   });
   expect(headline(run)).toMatchObject({
-    isFailure: true,
+    tone: "warning",
     text: "Refused “ask for pony”: there are no ponies.",
   });
 });

@@ -10,6 +10,7 @@
 
 import type { Code, Mfa } from "./code.ts";
 import type { Limits } from "./limits.ts";
+import type { ObservationLog } from "./observations.ts";
 import type { AliasMode } from "./process.ts";
 import type { TableKey } from "./table-key.ts";
 import type { Address, Pid, Ref, RemoteName, Term } from "./term.ts";
@@ -125,6 +126,8 @@ export interface Context {
   emit(event: string, data: Term): void;
   /** Tells observers that a user's action was carried out, or why not. It is neither traced nor hashed. */
   reportOutcome(inputSeq: number, refusal?: string): void;
+  /** Leaves a fact for observers that outlives this process and its node. It is neither traced nor hashed. */
+  observe(log: ObservationLog, key: number, fact: Term): void;
   /** Nodes this node is connected to right now, and a subscription to `["nodeup" | "nodedown", name]` messages. */
   connectedNodes(): readonly number[];
   monitorNodes(on: boolean): void;

@@ -63,6 +63,7 @@ export {
   suspendFromOutside,
 } from "./node-control.ts";
 export type { NodeOptions } from "./node-options.ts";
+export { type ObservationLog, readObservations } from "./observations.ts";
 export type { AliasMode, Process } from "./process.ts";
 export type { RaiseClass } from "./raise.ts";
 export { error, exit, exitReasonOf, Raise, raiseThrow, STACK } from "./raise.ts";

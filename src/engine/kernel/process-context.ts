@@ -13,6 +13,7 @@ import { spawnProcess } from "./lifecycle.ts";
 import * as links from "./link-calls.ts";
 import type { Node } from "./node.ts";
 import { peersOf } from "./node-control.ts";
+import { type ObservationLog, withObservation } from "./observations.ts";
 import type { AliasMode } from "./process.ts";
 import { SIGNAL } from "./signal.ts";
 import { answer, isReplaying, refuse, replay } from "./syscall-results.ts";
@@ -272,6 +273,10 @@ export class NodeContext implements Context {
     if (isReplaying(this.home)) return;
     this.home.acknowledge?.(inputSeq);
     this.home.onOutcome?.(inputSeq, refusal);
+  }
+  observe(log: ObservationLog, key: number, fact: Term): void {
+    const node = this.home;
+    if (!isReplaying(node)) node.observations = withObservation(node.observations, log, key, fact);
   }
   connectedNodes(): readonly number[] {
     const node = this.home;

@@ -52,21 +52,27 @@ export interface Translation {
   readonly headlines?: Readonly<Record<string, string>>;
 }
 
+/**
+ * How an input has turned out. `neutral`: it was carried out, which is neither good nor bad. `good`: the system did what it
+ * should. `warning`: something is broken or was declined, and the system carries on. `bad`: harm was done, or nothing works.
+ */
+export type OutcomeTone = "neutral" | "pending" | "good" | "warning" | "bad";
+
 export interface Messages {
   readonly en?: EventMessages;
   readonly de?: Translation;
   /** Display text for chart lines, alert rules and metrics whose own name or title is hashed or exported. */
   readonly labels?: Readonly<Record<string, string>>;
   /**
-   * What an input has led to, given the events since; `pending` while the system is still reacting, `isFailure` if
-   * it did harm. Return undefined to get the built-in sentence.
+   * What an input has led to, given the events since; `pending` while the system is still reacting. Without a `tone` it is
+   * pending or neutral. Return undefined to get the built-in sentence.
    */
   readonly outcome?: (
     world: World,
     input: InputRecord,
     events: readonly DomainEvent[],
     language: "en" | "de",
-  ) => { readonly text: string; readonly pending: boolean; readonly isFailure?: boolean } | undefined;
+  ) => { readonly text: string; readonly pending: boolean; readonly tone?: OutcomeTone } | undefined;
 }
 
 /** The text to display for a name: its entry in `labels`, or else the name itself. */

@@ -58,7 +58,7 @@ test("forged updates are denied and audited, and the global model is the one wit
   expect(off.broken).toBeUndefined();
   expect(off.state.federation.value.loss).toBeGreaterThan(1.1 * unattacked.value.loss);
   expect(statusOf(off.run)).toMatchObject({
-    isFailure: true,
+    tone: "bad",
     text: "The forgery succeeded. Forged updates: 3 counted, 0 denied.",
   });
 });

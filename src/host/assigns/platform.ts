@@ -98,6 +98,8 @@ export interface ProposalRow {
   readonly accept: number;
   readonly reject: number;
   readonly abstain: number;
+  /** Why the change needed no vote, as a sentence; null if it was put to one. */
+  readonly withoutVote?: string | null;
   readonly electorate: number;
   /** Per agent: what stage this proposal reached with it. */
   readonly stages: Readonly<Record<string, AgentStage>>;

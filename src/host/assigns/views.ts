@@ -9,6 +9,7 @@
  * - A missing fact is `null`, never an empty string or a zero that looks like a measurement.
  */
 
+import type { OutcomeTone } from "../../engine/world/messages.ts";
 import type { ParameterSpec, Parameters } from "../../engine/world/scenario.ts";
 import type { FeatureSummary } from "../../platform/cluster/index.ts";
 import type { InputFacts } from "../input-facts.ts";
@@ -147,8 +148,9 @@ export interface Outcome {
   readonly eventAtUs?: number;
   /** True while the system is still reacting: the sentence is not final. */
   readonly pending: boolean;
-  /** The sentence reports harm. */
-  readonly isFailure?: boolean;
+  readonly tone: OutcomeTone;
+  /** The system declined the input. */
+  readonly isRefusal?: boolean;
   /** Whether a person did it, and not the script of the scenario: then it can be taken back. */
   readonly isYours: boolean;
 }

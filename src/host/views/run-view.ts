@@ -99,13 +99,21 @@ function outcomeNow(run: Run, language: Language): Outcome | null {
   const note = run.notes.at(-1);
   if (note === undefined) return null;
   const { nameOf } = namesOf(run);
+  const status = statusOf(run, note);
   const { isAcknowledgement, ...outcome } = outcomeOf(run.world, note, run.inputEffects, {
     nameOf,
     language,
-    outcome: statusOf(run, note),
+    outcome: status,
   });
   const isYours = !isScripted(run.world, note);
   // The scenario's description says more than the echo of a command that the user did not give.
   if (isAcknowledgement && !isYours) return null;
-  return { id: `input ${note.number}`, atUs: note.record.atUs, ...outcome, isYours };
+  return {
+    id: `input ${note.number}`,
+    atUs: note.record.atUs,
+    ...outcome,
+    tone: outcome.tone ?? (outcome.pending ? "pending" : "neutral"),
+    ...(status.status === "refused" && { isRefusal: true }),
+    isYours,
+  };
 }

@@ -62,3 +62,11 @@ export function scenarioSeries(
   }
   return series;
 }
+
+/** On the platform, the mean over the running agents, as on its own pages; elsewhere over each agent's last report. */
+export function accuracyIn({ custom, accuracy }: Sample): Sample["accuracy"] {
+  const own = custom as
+    | { readonly accuracy?: Sample["accuracy"] | null; readonly baseline?: unknown }
+    | undefined;
+  return own?.baseline === undefined ? accuracy : (own.accuracy ?? undefined);
+}

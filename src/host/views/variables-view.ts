@@ -12,9 +12,11 @@ import {
   type Variable,
   type VariablesState,
   variablesOf,
+  whyWithoutVote,
 } from "../../platform/mabeam/variables/index.ts";
 import type { AgentStage, ProposalRow, VariableRow, VariablesAssigns, WatchRow } from "../assigns/views.ts";
 import type { LiveView } from "../live-view.ts";
+import { accuracyIn } from "./scenario-series.ts";
 
 const PROPOSALS_MAX = 30;
 const AXIS_STEP_US = 100_000;
@@ -52,9 +54,10 @@ function render(run: Run, hasConsensus: boolean): VariablesAssigns {
       .reverse()
       .map((proposal) => proposalRow(run, proposal, state)),
     agents: Object.keys(state.agents).sort(),
-    accuracy: run.samples.flatMap(({ atUs, accuracy }) =>
-      accuracy === undefined ? [] : [{ atUs, ...accuracy }],
-    ),
+    accuracy: run.samples.flatMap((sample) => {
+      const accuracy = accuracyIn(sample);
+      return accuracy === undefined ? [] : [{ atUs: sample.atUs, ...accuracy }];
+    }),
     history: variables.flatMap((variable) => historyOf(run, variable)),
   };
 }
@@ -139,6 +142,7 @@ function proposalRow(run: Run, proposal: Proposal, state: VariablesState): Propo
     reject: count("reject"),
     abstain: count("abstain"),
     electorate: proposal.electorate.length,
+    withoutVote: whyWithoutVote(state, proposal),
     stages,
     event: times === undefined ? null : eventIdText(times.opened.node, times.opened.seq),
     watch: watchOf(proposal),

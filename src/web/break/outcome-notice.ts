@@ -10,7 +10,7 @@ export function useOutcomeNotice(): void {
     const isRefusal = (lastRefused?.index ?? -1) > (lastSkipped?.index ?? -1);
     const last = isRefusal ? lastRefused : lastSkipped;
     // The headline tells how the newest input that was not skipped ended.
-    if (last === undefined || (isRefusal && outcome?.atUs === last.atUs && outcome.isFailure)) return null;
+    if (last === undefined || (isRefusal && outcome?.atUs === last.atUs && outcome.isRefusal)) return null;
     const count = skippedCount + refusedCount;
     const others =
       count > 1 ? ` ${count} inputs were skipped or refused in all; see Inject fault → Plan.` : "";

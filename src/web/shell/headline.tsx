@@ -13,6 +13,8 @@ import "./headline.css";
 /** What fits on one line of a usual window. */
 const LINE_CHARS = 80;
 
+const ICONS = { neutral: "info", pending: "clock", good: "check", warning: "alert", bad: "alert" } as const;
+
 const Offers = lazy(async () => ({ default: (await import("./offers.tsx")).Offers }));
 
 export function Headline() {
@@ -80,13 +82,8 @@ function useIsClipped(section: RefObject<HTMLElement | null>, text: string): boo
 
 function OutcomeSentence({ outcome }: { readonly outcome: Outcome }) {
   return (
-    <p
-      className="headline-outcome"
-      data-pending={outcome.pending}
-      data-failure={outcome.isFailure}
-      role="status"
-    >
-      <Icon name={outcome.isFailure ? "alert" : outcome.pending ? "clock" : "check"} size={18} />
+    <p className="headline-outcome" data-pending={outcome.pending} data-tone={outcome.tone} role="status">
+      <Icon name={ICONS[outcome.tone]} size={18} />
       <span>
         <span className="headline-time data">{formatTime(outcome.eventAtUs ?? outcome.atUs)}</span>{" "}
         {unbroken(outcome.text)}

@@ -15,5 +15,6 @@ export const outcome: NonNullable<Messages["outcome"]> = (world, { action }) => 
   const text = isOver
     ? `Raft's quorum ${quorum}${requests} during the ${kind} with ${safeguard}.`
     : `The ${kind} with ${safeguard} is under way. So far Raft's quorum ${quorum}${requests}…`;
-  return { text, pending: !isOver, isFailure: quorumLostUs > 0 || (failed ?? 0) > 0 };
+  const isHarmful = quorumLostUs > 0 || (failed ?? 0) > 0;
+  return { text, pending: !isOver, tone: isHarmful ? "bad" : isOver ? "good" : "pending" };
 };

@@ -45,9 +45,9 @@ function statsOf(figures: Figures, trends: History["trends"]): readonly Stat[] {
   return [
     {
       ...healthStat(health),
-      detail: `${counted(alertsFiring, "alert")} firing`,
+      detail: health.cause ?? `${counted(alertsFiring, "alert")} firing`,
       trend: trends.health,
-      ...(health === 1 && alertsFiring > 0 && { tone: "warning" }),
+      ...(health.word === "Healthy" && alertsFiring > 0 && { tone: "warning" }),
     },
     {
       label: `Validation ${score.name}`,

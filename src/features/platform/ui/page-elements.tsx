@@ -1,13 +1,13 @@
 /** What the platform's pages share: formats, the status label, navigation, and the notice for other scenarios. */
 
 import type { ReactNode } from "react";
-import { percentText } from "../../../engine/base/index.ts";
 import type { LensId } from "../../../web/pages/index.ts";
 import type { Stat } from "../../../web/parts/stat-cards.tsx";
 import type { Column } from "../../../web/parts/table.tsx";
 import { uiStore } from "../../../web/state/hooks.ts";
 import { type Params, setLens, setParams } from "../../../web/state/ui-store.ts";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
+import type { HealthFigure } from "../view/assigns.ts";
 import "./page-elements.css";
 
 export function seconds(us: number): string {
@@ -22,13 +22,13 @@ export function timeColumn<Row>(title: string, atUs: (row: Row) => number): Colu
   return { title, value: atUs, render: (row) => seconds(atUs(row)), numeric: true, widthPx: 104 };
 }
 
-export function healthStat(health: number | null): Stat {
+export function healthStat({ word, cause, healthy, total }: HealthFigure): Stat {
   return {
     label: "System health",
-    // Rounded down, so that one unhealthy service in a large cluster does not read as 100%.
-    value: percentText(health === null ? null : Math.floor(100 * health) / 100),
-    hint: "The health monitors' roll-up over all services and nodes",
-    tone: health === null || health === 1 ? undefined : health < 0.5 ? "bad" : "warning",
+    value: word,
+    detail: cause ?? `${healthy} of ${total} instances healthy`,
+    hint: `${healthy} of ${total} service instances are healthy and reachable`,
+    tone: word === "Critical" ? "bad" : word === "Degraded" ? "warning" : undefined,
   };
 }
 

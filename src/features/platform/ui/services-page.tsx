@@ -98,10 +98,10 @@ export function Lens(props: LensProps<"services">): ReactNode {
   );
 }
 
-function statsOf({ health, services, config, fallback }: ServicesData): readonly Stat[] {
+function statsOf({ health, config, fallback }: ServicesData): readonly Stat[] {
   const { live, cache, expired, waiting } = fallback;
   return [
-    { ...healthStat(health), detail: `${healthyCount(services)} of ${services.length} instances healthy` },
+    { ...healthStat(health), detail: `${health.healthy} of ${health.total} instances healthy` },
     {
       label: "Agents with current config",
       value: `${live}\u00a0/\u00a0${live + cache + expired}`,

@@ -9,7 +9,7 @@ import {
   readAgents,
   readMetric,
   readTeam,
-  readVote,
+  readVotes,
 } from "../../../platform/cluster/index.ts";
 import type { AgentsData, AgentVote } from "./assigns.ts";
 import { verbsFor } from "./lifecycle.ts";
@@ -56,15 +56,19 @@ function readAgentsPage({ world: { nodes } }: Run, params: ViewParams): AgentsDa
 /** Newest first. */
 export function recentVotes(nodes: readonly Node[], agent: string): readonly AgentVote[] {
   const team = readTeam(nodes);
-  const state = readAgentStates(nodes, team).get(agent);
+  const states = readAgentStates(nodes, team);
   return team.proposals
     .filter(({ electorate }) => electorate.some((elector) => elector.agent === agent))
     .slice(-VOTES_SHOWN)
     .reverse()
-    .map((proposal) => ({
-      id: proposal.id,
-      change: proposal.changes.map(({ variable, value }) => `${variable} = ${value}`).join(", "),
-      state: proposal.state,
-      vote: readVote(proposal, agent, state),
-    }));
+    .flatMap((proposal) =>
+      readVotes(nodes, proposal, states)
+        .filter((vote) => vote.agent === agent)
+        .map((vote) => ({
+          id: proposal.id,
+          change: proposal.changes.map(({ variable, value }) => `${variable} = ${value}`).join(", "),
+          state: proposal.state,
+          vote,
+        })),
+    );
 }

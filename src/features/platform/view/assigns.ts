@@ -1,10 +1,11 @@
-/** The assigns of the platform's pages. Accuracies and health are from 0 to 1, except in charts, where they are percent. */
+/** The assigns of the platform's pages. Accuracies are from 0 to 1, except in charts, where they are percent. */
 
 import type { StageAssigns } from "../../../host/assigns/views.ts";
 import type {
   AgentReading,
   AlertRecord,
   Census,
+  ClusterStatus,
   ConfigReading,
   EventTotals,
   PredictionsReading,
@@ -49,10 +50,15 @@ export interface OverviewData {
   readonly predictions: Predictions | null;
 }
 
+/** The counts are of service instances. */
+export interface HealthFigure extends Pick<ClusterStatus, "word" | "cause"> {
+  readonly healthy: number;
+  readonly total: number;
+}
+
 export interface Figures {
   readonly metric: Metric;
-  /** Null until the first health report. */
-  readonly health: number | null;
+  readonly health: HealthFigure;
   readonly alertsFiring: number;
   readonly accuracy: number | null;
   readonly baseline: number | null;
@@ -149,7 +155,7 @@ export interface RegistryData {
 }
 
 export interface ServicesData {
-  readonly health: number;
+  readonly health: HealthFigure;
   readonly services: readonly ServiceRow[];
   readonly config: ConfigReading;
   readonly fallback: Fallback;

@@ -10,28 +10,28 @@ import {
   readCensus,
   readConfig,
   readEventTotals,
-  readHealth,
   readProposalHealth,
   readServerState,
-  readServices,
+  readStatus,
   readStoredEvents,
   readTeam,
 } from "../../../platform/cluster/index.ts";
 import type { ConfigClient } from "../../../platform/foundation/config/index.ts";
 import type { Fallback, ServicesData, StoreData } from "./assigns.ts";
 import { createPacedReading } from "./paced-reading.ts";
-import { storedEventRow } from "./rows.ts";
+import { healthFigure, storedEventRow } from "./rows.ts";
 
 const EVENTS_SHOWN = 200;
 /** A vote of the largest team leaves two events for each agent. */
 const CORRELATED_EVENTS_SHOWN = 600;
 
 export function createServicesView(): LiveView<"services"> {
-  const read = createPacedReading(({ world: { nodes } }): ServicesData => {
-    const [services, config] = [readServices(nodes), readConfig(nodes)];
+  const read = createPacedReading(({ world }): ServicesData => {
+    const { nodes } = world;
+    const [status, config] = [readStatus(world), readConfig(nodes)];
     return {
-      health: readHealth(nodes).health,
-      services,
+      health: healthFigure(status),
+      services: status.services,
       config,
       fallback: readFallback(nodes),
       census: readCensus(nodes),

@@ -6,19 +6,19 @@ import { type LiveView, textParam, type ViewParams } from "../../../host/live-vi
 import { createStageView } from "../../../host/views/stage-view.ts";
 import {
   type AgentReading,
+  type ClusterStatus,
   extraNodeOf,
-  type HealthReading,
-  type PlatformSample,
   type ProposalReading,
   proposerName,
   readAgents,
   readAlertHistory,
   readDecisionTimesUs,
   readEventTotals,
-  readHealth,
   readMetric,
+  readPlacement,
   readProposals,
   readStage,
+  readStatus,
   readStoredEvents,
   readTeam,
   readVariableValues,
@@ -29,7 +29,7 @@ import type { AgentFigure, ClusterNode, Figures, OverviewData, StoredEventRow } 
 import { readHistory } from "./history.ts";
 import { messageClassOf } from "./message-class.ts";
 import { createPacedReading } from "./paced-reading.ts";
-import { predictionsOf, storedEventRow } from "./rows.ts";
+import { healthFigure, predictionsOf, storedEventRow } from "./rows.ts";
 
 const OPTIMISED = ["learning_rate", "momentum", "batch_size"];
 
@@ -60,13 +60,13 @@ function readOverview(run: Run, params: ViewParams): OverviewData {
   const shown = [...ofFeatures.map(({ name }) => name), ...OPTIMISED];
   const values = readVariableValues(nodes);
   const agents = readAgents(nodes);
-  const health = readHealth(nodes);
+  const health = readStatus(run.world);
   const proposal = shownProposal(nodes, nowUs);
   const { stage = 0, flags = {} } = readStage(nodes) ?? {};
   const flagsOff = Object.values(flags).filter((isOn) => !isOn).length;
   return {
     debt: flagsOff === 0 ? null : { stage, flagsOff },
-    figures: figuresOf(run, agents, health),
+    figures: figuresOf(run, health),
     history: readHistory(run, OPTIMISED),
     leaderPid: readLeader(nodes)?.process.pid.toString() ?? null,
     nodes: {
@@ -85,25 +85,19 @@ function readOverview(run: Run, params: ViewParams): OverviewData {
   };
 }
 
-function figuresOf(
-  { world, samples }: Run,
-  agents: readonly AgentReading[],
-  { health }: HealthReading,
-): Figures {
-  const { nodes, nowUs } = world;
+function figuresOf({ world: { nodes } }: Run, health: ClusterStatus): Figures {
   const sample = takePlatformSample(nodes);
-  // The newest point of the chart, so that the two agree.
-  const charted = samples.at(-1)?.custom as PlatformSample | undefined;
+  const placement = readPlacement(nodes);
   const timesUs = readDecisionTimesUs(nodes).toSorted((a, b) => a - b);
   return {
     metric: readMetric(nodes),
-    health: health === 0 && nowUs < 1_000_000 ? null : health,
+    health: healthFigure(health),
     alertsFiring: readAlertHistory(nodes).filter(({ resolvedAtUs }) => resolvedAtUs === null).length,
-    accuracy: charted?.accuracy?.mean ?? null,
-    baseline: charted?.baseline?.mean ?? null,
-    running: sample.running,
-    agents: sample.agents,
-    failed: agents.filter(({ status }) => status === "failed").length,
+    accuracy: sample.accuracy?.mean ?? null,
+    baseline: sample.baseline?.mean ?? null,
+    running: placement.running,
+    agents: placement.agents,
+    failed: placement.waiting.length,
     restarts: sample.restarts,
     decisionP99Us: timesUs[Math.ceil(0.99 * timesUs.length) - 1] ?? null,
     proposals: sample.proposals,
@@ -127,7 +121,7 @@ function shownProposal(nodes: readonly Node[], nowUs: number): ProposalReading |
 
 function clusterNodes(
   agents: readonly AgentReading[],
-  health: HealthReading,
+  health: ClusterStatus,
   proposal: ProposalReading | null,
   metric: Figures["metric"],
 ): Record<string, ClusterNode> {
@@ -137,7 +131,9 @@ function clusterNodes(
     const vote = stage === "evaluating" ? stage : decision;
     return { agent, status, metric, accuracy: accuracy === null ? null : Math.round(100 * accuracy), vote };
   };
-  const entries = health.nodes.map(({ node, services }, index) => {
+  const entries = health.nodes.map((state, index) => {
+    const node = `n${index + 1}`;
+    const services = state === "up" ? health.services.filter((row) => row.node === node) : [];
     const healthy = services.filter(({ status }) => status === "healthy").length;
     const placed = agents.filter((agent) => agent.node === index).map(figureOf);
     const total = services.length;

@@ -3,9 +3,13 @@
 import { tellEvent } from "../../../analysis/narration/narrate.ts";
 import { formatTerm, type Node, type Term } from "../../../engine/kernel/index.ts";
 import type { Messages } from "../../../engine/world/messages.ts";
-import type { AgentReading, NodeEvent } from "../../../platform/cluster/index.ts";
+import type { AgentReading, ClusterStatus, NodeEvent } from "../../../platform/cluster/index.ts";
 import { describeAgentEvent, readPredictions } from "../../../platform/cluster/index.ts";
-import type { Predictions, StoredEventRow } from "./assigns.ts";
+import type { HealthFigure, Predictions, StoredEventRow } from "./assigns.ts";
+
+export function healthFigure({ word, cause, healthyServices, services }: ClusterStatus): HealthFigure {
+  return { word, cause, healthy: healthyServices, total: services.length };
+}
 
 export function storedEventRow(event: NodeEvent, messages: Messages | undefined): StoredEventRow {
   const { sequence, atUs, node, type, correlation } = event;

@@ -23,7 +23,7 @@ export const outcome: NonNullable<Messages["outcome"]> = (world, record) => {
     .find(({ inputSeq }) => inputSeq === number);
   if (result === undefined)
     return world.requests.isOpen(number) ? waiting(`Submitted: ${request}.`) : undefined;
-  if (result.refusal !== null) return final(`Refused: ${request} (${result.refusal}).`);
+  if (result.refusal !== null) return final(`Refused: ${request} (${result.refusal}).`, "warning");
   if (action.kind === "forge_updates") return updatesOutcome(world.nodes);
   return action.kind === "forge_votes" || action.kind === "tamper_votes"
     ? forgeryOutcome(world.nodes, result.id ?? "")
@@ -37,9 +37,8 @@ function forgeryOutcome(nodes: readonly Node[], id: string): ReturnType<typeof f
     return final("The forger's proposal was not opened: its role or the value does not permit it.");
   const { change, forgedCounted, forgedDenied, outcome: state } = forgery;
   const text = `Forged votes: ${forgedCounted} counted, ${forgedDenied} denied. The proposal ${change} is ${state}.`;
-  if (forgedCounted > 0 && state === "accepted")
-    return { ...final(`The forgery succeeded. ${text}`), isFailure: true };
-  return state === "open" ? waiting(text) : final(text);
+  if (forgedCounted > 0 && state === "accepted") return final(`The forgery succeeded. ${text}`, "bad");
+  return state === "open" ? waiting(text) : final(text, forgedCounted > 0 ? "warning" : "good");
 }
 
 function updatesOutcome(nodes: readonly Node[]): ReturnType<typeof final> {
@@ -56,5 +55,9 @@ function updatesOutcome(nodes: readonly Node[]): ReturnType<typeof final> {
     state?.audit.some(({ resources, detail }) => resources[0] === protocol && detail === describeStep(step)),
   );
   const outcome = isOver ? final : waiting;
-  return counted > 0 ? { ...outcome(`The forgery succeeded. ${text}`), isFailure: true } : outcome(text);
+  return counted > 0
+    ? { ...outcome(`The forgery succeeded. ${text}`), tone: "bad" }
+    : isOver
+      ? final(text, "good")
+      : waiting(text);
 }

@@ -40,6 +40,7 @@ import { EVENT_BUFFER_CAPACITY, type Publication, publish } from "./publish.ts";
 import { AGENT_MANAGER, LIFECYCLE, type LifecycleRequest, ROSTER } from "./requests.ts";
 import type { Member, TeamState } from "./roster.ts";
 import { NEEDS_SNAPSHOT, PUBLISHED_NOTICES, publicationsOf, snapshotOf } from "./variable-events.ts";
+import { VOTE_TIMINGS } from "./vote-record.ts";
 
 /** The topic that tells a local agent to look at its row of the table. */
 export function rosterTopic(agent: string): string {
@@ -150,6 +151,9 @@ function keepRoster(ctx: Context, roster: readonly Member[]): void {
 
 function onVariables(ctx: Context, state: ManagerState, notice: Notice): ManagerState {
   const timings = timed(state.timings, notice, ctx.now());
+  const timing =
+    timings === state.timings ? undefined : timings.find((one) => one.proposal === notice.proposal?.id);
+  if (timing && notice.proposal) ctx.observe(VOTE_TIMINGS, notice.proposal.number, timing);
   const next = timings === state.timings ? state : { ...state, timings };
   return state.log.isLeader ? published(ctx, next, publicationsOf(notice)) : next;
 }

@@ -26,6 +26,7 @@ import type { AgentState, Evaluation, JobResult, MeasuredComparison } from "./ag
 import { queueJob } from "./jobs.ts";
 import { publishAsAgent } from "./publish.ts";
 import { roleOf } from "./role.ts";
+import { CAST_VOTES, type CastVote } from "./vote-record.ts";
 import { withPolicy } from "./voting-policy.ts";
 
 const MILLIONTHS = 1_000_000;
@@ -114,6 +115,15 @@ function submitVote(
   { proposal, comparison }: Pick<JobResult & { kind: "vote" }, "proposal" | "comparison">,
   judgement: Judgement,
 ): AgentState {
+  const cast: CastVote = {
+    agent: agent.spec.id,
+    atUs: ctx.now(),
+    values: keyOfValues(valuesOf(proposal)),
+    decision: judgement.decision,
+    reason: judgement.reason,
+    evaluation: evaluationOf(proposal, comparison)[0] ?? null,
+  };
+  ctx.observe(CAST_VOTES, proposal.number, cast);
   return proposal.protocol === undefined
     ? voteInLog(ctx, agent, proposal, judgement)
     : voteInSession(ctx, agent, proposal, ballotOf(agent, judgement, comparison));

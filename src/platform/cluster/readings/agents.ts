@@ -5,7 +5,7 @@ import type { AgentStatus } from "../../mabeam/agents/index.ts";
 import type { VariableValue } from "../../mabeam/variables/index.ts";
 import type { AgentState } from "../model/agent-state.ts";
 import { statusOf } from "../model/roster.ts";
-import { readVote, type VoteReading } from "./proposals.ts";
+import { readVotes, type VoteReading } from "./proposals.ts";
 import { readAgentStates, readTeam } from "./team.ts";
 
 export interface AgentReading {
@@ -42,6 +42,7 @@ export function readAgents(nodes: readonly Node[]): readonly AgentReading[] {
   const states = readAgentStates(nodes, team);
   const places = new Map(team.placement.children.map(({ id, node }) => [id, node]));
   const proposal = team.proposals.findLast(({ electorate }) => electorate.length > 0);
+  const votes = proposal === undefined ? [] : readVotes(nodes, proposal, states);
   return team.roster.flatMap((member): AgentReading[] => {
     const { agent, home } = member;
     const agreed = statusOf(team, member);
@@ -50,7 +51,6 @@ export function readAgents(nodes: readonly Node[]): readonly AgentReading[] {
     const state = states.get(agent);
     const pid = nodes[node]?.up === true ? nodes[node].names.get(agent) : undefined;
     const isMissing = state === undefined && (agreed === "running" || agreed === "suspended");
-    const isElector = proposal?.electorate.some((elector) => elector.agent === agent) === true;
     return [
       {
         agent,
@@ -62,7 +62,7 @@ export function readAgents(nodes: readonly Node[]): readonly AgentReading[] {
           .filter((one) => one.index !== node && one.up && one.names.has(agent))
           .map(({ index }) => index),
         ...metricsOf(state),
-        vote: isElector ? readVote(proposal, agent, state) : null,
+        vote: votes.find((vote) => vote.agent === agent) ?? null,
       },
     ];
   });

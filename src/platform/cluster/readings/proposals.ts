@@ -1,8 +1,7 @@
 /** Variables, proposals with each agent's evaluation and vote, and decision times. */
 
-import type { Node } from "../../../engine/kernel/index.ts";
+import { type Node, readObservations } from "../../../engine/kernel/index.ts";
 import {
-  ballotOn,
   keyOfValues,
   type ProtocolName,
   type ProtocolResult,
@@ -18,11 +17,12 @@ import {
   type VariableMetric,
   type VariableSpec,
   type VariableValue,
+  whyWithoutVote,
 } from "../../mabeam/variables/index.ts";
 import type { AgentState, Evaluation } from "../model/agent-state.ts";
-import { AGENT_MANAGER } from "../model/requests.ts";
-import type { ManagerState, Timing } from "../model/roster-server.ts";
-import { readAgentStates, readServerState, readTeam } from "./team.ts";
+import type { Timing } from "../model/roster-server.ts";
+import { CAST_VOTES, type CastVote, VOTE_TIMINGS } from "../model/vote-record.ts";
+import { readAgentStates, readTeam } from "./team.ts";
 
 export interface VariableReading {
   readonly name: string;
@@ -51,28 +51,48 @@ export interface VoteReading {
   readonly stage: "evaluating" | "counted" | "late" | "silent";
   readonly decision: Decision | null;
   readonly reason: string | null;
-  /** Null while evaluating, after a divergence, and once the agent has been restarted. */
+  /** Null until the vote is cast, and after a divergence. */
   readonly evaluation: Evaluation | null;
 }
 
-export function readVote(proposal: Proposal, agent: string, state: AgentState | undefined): VoteReading {
-  const counted = proposal.votes.find((vote) => vote.agent === agent);
+/** A vote that is cast later than this after the decision is not shown, so that the record of a decision comes to rest. */
+const LATE_WITHIN_US = 2_000_000;
+
+/** One for each elector. A vote that is shown stays as it is, whatever happens to its agent. */
+export function readVotes(
+  nodes: readonly Node[],
+  proposal: Proposal,
+  states: ReadonlyMap<string, AgentState>,
+): readonly VoteReading[] {
   const isOpen = proposal.state === "open";
-  const own =
-    ballotOn(state?.participant, proposal) ?? state?.votes.find((one) => one.proposal === proposal.id);
-  const vote = counted ?? (isOpen ? undefined : own);
-  if (vote === undefined)
-    return { agent, stage: isOpen ? "evaluating" : "silent", decision: null, reason: null, evaluation: null };
-  const key = keyOfValues(valuesOf(proposal));
-  const evaluation =
-    state?.evaluations.find((one) => one.proposal === proposal.id && (one.values ?? key) === key) ?? null;
-  return {
-    agent,
-    stage: counted ? "counted" : "late",
-    decision: vote.decision,
-    reason: vote.reason,
-    evaluation,
-  };
+  const closesUs = (readTimes(nodes, proposal.number).decidedUs ?? Number.POSITIVE_INFINITY) + LATE_WITHIN_US;
+  const isClosed = nodes.some(({ nowUs }) => nowUs > closesUs);
+  const values = keyOfValues(valuesOf(proposal));
+  const cast = readObservations<CastVote>(nodes, CAST_VOTES, proposal.number)
+    .filter((vote) => vote.values === values && vote.atUs <= closesUs)
+    .sort((a, b) => b.atUs - a.atUs);
+  const firstBy = new Map(cast.map((vote) => [vote.agent, vote]));
+  const isMeasuring = (agent: string): boolean =>
+    states
+      .get(agent)
+      ?.jobs.some(({ result }) => result.kind === "vote" && result.proposal.id === proposal.id) === true;
+  return proposal.electorate.map(({ agent }): VoteReading => {
+    const counted = proposal.votes.find((vote) => vote.agent === agent);
+    const own = firstBy.get(agent);
+    const vote = counted ?? (isOpen ? undefined : own);
+    if (vote === undefined) {
+      const stage = isOpen || (!isClosed && isMeasuring(agent)) ? "evaluating" : "silent";
+      return { agent, stage, decision: null, reason: null, evaluation: null };
+    }
+    const { decision, reason } = vote;
+    return {
+      agent,
+      stage: counted ? "counted" : "late",
+      decision,
+      reason,
+      evaluation: own?.evaluation ?? null,
+    };
+  });
 }
 
 export interface ProposalReading {
@@ -94,7 +114,9 @@ export interface ProposalReading {
   /** Votes in favour that make a majority; 0 for a variable that changes without a vote. */
   readonly needed: number;
   readonly votes: readonly VoteReading[];
-  /** Null when no running node has witnessed it. */
+  /** Why the change needed no vote, as a sentence; null if it was put to one. */
+  readonly withoutVote: string | null;
+  /** Null when no node has witnessed it. */
   readonly openedUs: number | null;
   readonly decidedUs: number | null;
 }
@@ -106,11 +128,11 @@ export function readProposals(
 ): readonly ProposalReading[] {
   const team = readTeam(nodes);
   const states = readAgentStates(nodes, team);
-  const timings = readTimings(nodes);
   const newest = team.proposals.toReversed().slice(0, limit);
   return newest.map((proposal) => {
     const { id, number, changes, proposer, state, votes, electorate } = proposal;
     const metric = metricOf(team, proposal);
+    const times = readTimes(nodes, number);
     const count = (decision: Decision): number => votes.filter((vote) => vote.decision === decision).length;
     return {
       id,
@@ -124,9 +146,9 @@ export function readProposals(
       for: count("accept"),
       against: count("reject"),
       needed: electorate.length === 0 ? 0 : Math.floor(electorate.length / 2) + 1,
-      votes: electorate.map(({ agent }) => readVote(proposal, agent, states.get(agent))),
-      openedUs: timings.get(id)?.openedUs ?? null,
-      decidedUs: timings.get(id)?.decidedUs ?? null,
+      votes: readVotes(nodes, proposal, states),
+      withoutVote: whyWithoutVote(team, proposal),
+      ...times,
     };
   });
 }
@@ -138,24 +160,19 @@ export function proposerName(proposer: string): string {
 
 /** From opening to decision, in µs, of the votes that have ended; oldest first. */
 export function readDecisionTimesUs(nodes: readonly Node[]): readonly number[] {
-  const timings = [...readTimings(nodes).values()].sort((a, b) => a.openedUs - b.openedUs);
-  return timings.flatMap(({ openedUs, decidedUs }) => (decidedUs === null ? [] : [decidedUs - openedUs]));
+  return readTeam(nodes).proposals.flatMap(({ number }) => {
+    const { openedUs, decidedUs } = readTimes(nodes, number);
+    return openedUs === null || decidedUs === null ? [] : [decidedUs - openedUs];
+  });
 }
 
 /** The earliest times that any node has seen: one that was down or cut off learns of a proposal only later. */
-function readTimings(nodes: readonly Node[]): ReadonlyMap<string, Timing> {
-  const timings = new Map<string, Timing>();
-  for (const node of nodes) {
-    for (const timing of readServerState<ManagerState>(node, AGENT_MANAGER)?.timings ?? []) {
-      const known = timings.get(timing.proposal) ?? timing;
-      const ends = [known.decidedUs, timing.decidedUs].filter((atUs) => atUs !== null);
-      const decidedUs = ends.length === 0 ? null : Math.min(...ends);
-      timings.set(timing.proposal, {
-        ...timing,
-        openedUs: Math.min(known.openedUs, timing.openedUs),
-        decidedUs,
-      });
-    }
-  }
-  return timings;
+function readTimes(nodes: readonly Node[], number: number): Pick<ProposalReading, "openedUs" | "decidedUs"> {
+  const timings = readObservations<Timing>(nodes, VOTE_TIMINGS, number);
+  const earliest = (times: readonly number[]): number | null =>
+    times.length === 0 ? null : Math.min(...times);
+  return {
+    openedUs: earliest(timings.map(({ openedUs }) => openedUs)),
+    decidedUs: earliest(timings.flatMap(({ decidedUs }) => decidedUs ?? [])),
+  };
 }

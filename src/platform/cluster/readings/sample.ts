@@ -15,11 +15,14 @@ export interface AccuracyRange {
   readonly high: number;
 }
 
-export interface PlatformSample {
+export interface AccuracyReading {
   /** Validation accuracy over the running agents, from 0 to 1; null when none is running. */
   readonly accuracy: AccuracyRange | null;
   /** The same for their control models, which keep the initial hyperparameters. */
   readonly baseline: AccuracyRange | null;
+}
+
+export interface PlatformSample extends AccuracyReading {
   /** Of the cluster, from 0 to 1. */
   readonly health: number;
   /** Agents that have a process and are not suspended. */
@@ -38,10 +41,8 @@ export function takePlatformSample(nodes: readonly Node[]): PlatformSample {
   const team = readTeam(nodes);
   const states = [...readAgentStates(nodes, team).values()];
   const checkpoints = states.map(({ learnt }) => learnt);
-  const untrained = untrainedAccuracy(nodes);
   return {
-    accuracy: rangeOf(checkpoints.flatMap(({ lastAccuracy }) => lastAccuracy ?? [])) ?? untrained,
-    baseline: rangeOf(checkpoints.flatMap(({ controlAccuracy }) => controlAccuracy ?? [])) ?? untrained,
+    ...readAccuracy(nodes),
     health: readHealth(nodes).health,
     running: states.filter(({ isSuspended }) => !isSuspended).length,
     agents: team.roster.filter(({ desired }) => desired !== "retired").length,
@@ -49,6 +50,16 @@ export function takePlatformSample(nodes: readonly Node[]): PlatformSample {
     tasks: checkpoints.reduce((sum, { tasks }) => sum + tasks, 0),
     proposals: team.opened,
     decisionUs: readDecisionTimesUs(nodes).at(-1) ?? null,
+  };
+}
+
+/** The current figure, which every page shows. */
+export function readAccuracy(nodes: readonly Node[]): AccuracyReading {
+  const checkpoints = [...readAgentStates(nodes).values()].map(({ learnt }) => learnt);
+  const untrained = untrainedAccuracy(nodes);
+  return {
+    accuracy: rangeOf(checkpoints.flatMap(({ lastAccuracy }) => lastAccuracy ?? [])) ?? untrained,
+    baseline: rangeOf(checkpoints.flatMap(({ controlAccuracy }) => controlAccuracy ?? [])) ?? untrained,
   };
 }
 

@@ -54,7 +54,13 @@ export {
 } from "./readings/cluster.ts";
 export type { OpenEntry } from "./readings/open-entries.ts";
 export { committedOn, readEntryTerm, readOpenEntries } from "./readings/open-entries.ts";
-export { reachedFrom, readQuorum } from "./readings/quorum.ts";
+export {
+  type QuorumStatus,
+  type Reach,
+  reachedFrom,
+  readQuorum,
+  readQuorumStatus,
+} from "./readings/quorum.ts";
 export type { CommandId, Prepare, RequestQueue } from "./request-queue.ts";
 export { hold, NO_REQUESTS, release, settle } from "./request-queue.ts";
 export { CONSENSUS, type ConsensusArgs, type ConsensusState, machineOf } from "./server-state.ts";

@@ -56,3 +56,4 @@ export { applyEntry, createVariablesMachine, VARIABLES_MACHINES } from "./variab
 export { foldNotice } from "./view.ts";
 export type { Decision, Elector, RuleName } from "./voting-rule.ts";
 export { tallyOf, VOTING_RULES, verdictOfTally } from "./voting-rule.ts";
+export { whyWithoutVote } from "./without-vote.ts";

@@ -1,7 +1,7 @@
 /** Which servers can still form a quorum. A leader needs a direct two-way link to each; an indirect path does not help. */
 
 import type { Node } from "../../../../engine/kernel/index.ts";
-import { isQuorum } from "../quorum.ts";
+import { isQuorum, majorityOf } from "../quorum.ts";
 import { readConfiguration, readLeader } from "./cluster.ts";
 
 export interface Reach {
@@ -28,15 +28,44 @@ export function reachedFrom({ nodes, network }: Reach, centre: number): readonly
     .filter((index) => index === centre || !network.isCut(centre, index));
 }
 
-/** The quorum of the leader, else of the server that reaches most; undefined when nobody reaches one. */
-export function readQuorum(reach: Reach): Quorum | undefined {
+export interface QuorumStatus extends Quorum {
+  /** `electing`: a voter reaches a quorum, but none of those that do is the leader. `lost`: no voter reaches one. */
+  readonly state: "committing" | "electing" | "lost";
+  /** The leader, if it reaches a quorum; it is then the centre. */
+  readonly leader: number | null;
+  /** A server that still considers itself the newest leader, but cannot commit. */
+  readonly strandedLeader: number | null;
+  readonly voters: readonly number[];
+  /** A majority of the voters. During a joint configuration, each of its two groups needs its own. */
+  readonly needed: number;
+}
+
+/** Counted over the leader's own links, else over those of the voter that reaches most; undefined where no Raft log runs. */
+export function readQuorumStatus(reach: Reach): QuorumStatus | undefined {
   const configuration = readConfiguration(reach.nodes);
   if (configuration === undefined) return undefined;
-  const leader = readLeader(reach.nodes)?.node;
+  const newest = readLeader(reach.nodes)?.node ?? null;
   const voters = [...new Set([...configuration.voters, ...configuration.outgoing])].sort((a, b) => a - b);
-  const quorums = voters
+  const isAble = ({ members }: Quorum): boolean => isQuorum(configuration, (id) => members.includes(id));
+  const candidates = voters
     .map((centre): Quorum => ({ centre, members: reachedFrom(reach, centre) }))
-    .filter(({ members }) => isQuorum(configuration, (id) => members.includes(id)));
-  const led = quorums.find(({ centre }) => centre === leader);
-  return led ?? quorums.sort((a, b) => b.members.length - a.members.length || a.centre - b.centre)[0];
+    .sort((a, b) => b.members.length - a.members.length || a.centre - b.centre);
+  const able = candidates.filter(isAble);
+  const led = able.find(({ centre }) => centre === newest);
+  return {
+    ...(led ?? able[0] ?? candidates[0] ?? { centre: 0, members: [] }),
+    state: led !== undefined ? "committing" : able.length > 0 ? "electing" : "lost",
+    leader: led === undefined ? null : newest,
+    strandedLeader: led === undefined ? newest : null,
+    voters,
+    needed: majorityOf(configuration.voters.length),
+  };
+}
+
+/** Undefined when nobody reaches a quorum. */
+export function readQuorum(reach: Reach): Quorum | undefined {
+  const status = readQuorumStatus(reach);
+  return status === undefined || status.state === "lost"
+    ? undefined
+    : { centre: status.centre, members: status.members };
 }

@@ -1,0 +1,91 @@
+/**
+ * The health of the cluster as pages show it: one word, its cause, and counts. It reads nodes and links directly, so it is
+ * current while the health monitors still wait for a report to expire.
+ *
+ * Invariant: the word is "Healthy" only while every count is complete.
+ */
+
+import { type Reach, readQuorumStatus } from "../../foundation/consensus/index.ts";
+import { memberNodes } from "../features/extra-nodes.ts";
+import { readServices, type ServiceRow } from "../foundation/index.ts";
+import { readPlacement } from "./placement.ts";
+
+/** `cut_off`: up, but without a link to the leader, or while there is none to the voter that reaches most others. */
+export type NodeState = "up" | "down" | "paused" | "cut_off";
+
+export interface ClusterStatus {
+  /** `Critical`: there is no quorum, or at most half of the service instances are healthy. */
+  readonly word: "Starting" | "Healthy" | "Degraded" | "Critical";
+  /** The main cause, such as "n3 and n4 are cut off"; null while it is healthy or starting. */
+  readonly cause: string | null;
+  /** By index, without features' extra nodes. */
+  readonly nodes: readonly NodeState[];
+  /** Every service of every node. None is healthy on a node that is not `up`. */
+  readonly services: readonly ServiceRow[];
+  readonly healthyServices: number;
+}
+
+/** Time for the first health reports and the first election. */
+const STARTING_US = 1_000_000;
+
+const STATE_TEXT = { down: "down", paused: "paused", cut_off: "cut off" } as const;
+
+export function readStatus(world: Reach & { readonly nowUs: number }): ClusterStatus {
+  const quorum = readQuorumStatus(world);
+  const nodes = memberNodes(world.nodes).map(({ up, paused, index }): NodeState => {
+    if (!up || paused) return up ? "paused" : "down";
+    return quorum !== undefined && world.network.isCut(quorum.centre, index) ? "cut_off" : "up";
+  });
+  const stateOf = new Map(nodes.map((state, index) => [`n${index + 1}`, state]));
+  const services = readServices(world.nodes).map((row): ServiceRow => {
+    const state = stateOf.get(row.node) ?? "up";
+    return state === "up" ? row : { ...row, status: "unhealthy", reason: `node is ${STATE_TEXT[state]}` };
+  });
+  const ailing = services.filter(({ status }) => status !== "healthy");
+  const counts = { nodes, services, healthyServices: services.length - ailing.length };
+  const { waiting } = readPlacement(world.nodes);
+  const ofNodes = nodesText(nodes);
+  const causes = [
+    quorum?.state !== "lost" && quorum !== undefined
+      ? null
+      : `no quorum${ofNodes === null ? "" : `: ${ofNodes}`}`,
+    ofNodes,
+    quorum?.state === "electing" ? "no leader" : null,
+    services.length === 0 ? "no health monitor is running" : servicesText(ailing),
+    waiting.length === 0
+      ? null
+      : `${subject(
+          waiting.map(({ agent }) => agent),
+          "agents",
+        )} not running`,
+  ];
+  const cause = causes.find((one) => one !== null) ?? null;
+  if (cause === null) return { word: "Healthy", cause, ...counts };
+  const isStarting = world.nowUs === 0 || (world.nowUs < STARTING_US && ofNodes === null);
+  if (isStarting) return { word: "Starting", cause: null, ...counts };
+  const isCritical = causes[0] !== null || 2 * counts.healthyServices <= services.length;
+  return { word: isCritical ? "Critical" : "Degraded", cause, ...counts };
+}
+
+function nodesText(nodes: readonly NodeState[]): string | null {
+  const parts = Object.entries(STATE_TEXT).flatMap(([wanted, text]) => {
+    const names = nodes.flatMap((state, index) => (state === wanted ? `n${index + 1}` : []));
+    return names.length === 0 ? [] : `${subject(names, "nodes")} ${text}`;
+  });
+  return parts.length === 0 ? null : parts.join(", ");
+}
+
+function servicesText(ailing: readonly ServiceRow[]): string | null {
+  const [first] = ailing;
+  if (first === undefined) return null;
+  return ailing.length === 1
+    ? `${first.name} on ${first.node} is ${first.status}`
+    : `${ailing.length} service instances are not healthy`;
+}
+
+/** "n1 is", "n1 and n2 are", "3 nodes are". */
+function subject(names: readonly string[], plural: string): string {
+  return names.length === 1
+    ? `${names[0]} is`
+    : `${names.length === 2 ? names.join(" and ") : `${names.length} ${plural}`} are`;
+}
