@@ -2,7 +2,7 @@
 import type { KeyboardEvent, ReactNode } from "react";
 
 interface ControlProps {
-  /** What pressing it does, such as "Take down Virginia". It is also the tooltip. */
+  /** What pressing it does, such as "Take down Virginia". It is the tooltip and the accessible name. */
   readonly label: string;
   readonly onPress: () => void;
   readonly children: ReactNode;
@@ -18,14 +18,7 @@ export function Control({ label, onPress, children }: ControlProps): ReactNode {
   };
   return (
     // biome-ignore lint/a11y/useSemanticElements: SVG has no button element.
-    <g
-      className="picture-control"
-      role="button"
-      tabIndex={0}
-      aria-label={label}
-      onClick={onPress}
-      onKeyDown={onKeyDown}
-    >
+    <g className="picture-control" role="button" tabIndex={0} onClick={onPress} onKeyDown={onKeyDown}>
       <title>{label}</title>
       {children}
     </g>

@@ -1,4 +1,5 @@
 /** The bottom bar: play, step, speed, the timeline, undo, invariants, and the button for the details of the run. */
+import { useState } from "react";
 import type { Transport } from "../../host/protocol.ts";
 import { runStore, useAssigns, useRun, useRunState } from "../state/hooks.ts";
 import { SPEEDS } from "../state/url-state.ts";
@@ -17,8 +18,9 @@ import "./transport-bar.css";
 
 export function TransportBar() {
   const isPhone = useMedia(PHONE);
+  const [isExpanded, setIsExpanded] = useState(false);
   return (
-    <section className="transport" aria-label="Transport">
+    <section className="transport" aria-label="Transport" data-compact={isPhone && !isExpanded}>
       <div className="transport-controls">
         <PlayControls />
         <SpeedPicker />
@@ -45,6 +47,14 @@ export function TransportBar() {
           <Icon name="info" />
         </PopoverButton>
       </div>
+      {isPhone ? (
+        <IconButton
+          label="Timeline, speed and narration"
+          icon={<Icon name={isExpanded ? "chevronDown" : "chevronUp"} />}
+          expanded={isExpanded}
+          onPress={() => setIsExpanded(!isExpanded)}
+        />
+      ) : null}
     </section>
   );
 }
