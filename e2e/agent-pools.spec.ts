@@ -2,7 +2,7 @@
 
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
-import { openPage } from "./page.ts";
+import { openDetails, openPage } from "./page.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });
 test.setTimeout(180_000);
@@ -15,6 +15,10 @@ test("a user compares the strategies, and crashes an agent that must be started 
     page,
     "#/run/agent-pools?seed=1&speed=4&set=poolSize:3;trialEveryTasks:0;restartPolicy:manual",
   );
+  await page.getByRole("slider", { name: "Load" }).fill("12");
+  await expect(page.locator(".topic-outcome")).toContainText("At 12 jobs a second", SLOW);
+  await openDetails(page, "strategies");
+  await openDetails(page, "quotas");
   await page.getByRole("button", { name: "Compare the strategies" }).press("Enter");
   const comparison = page.getByRole("region", { name: "Strategy comparison" });
   await expect(comparison.getByText("performance weighted")).toBeVisible(SLOW);

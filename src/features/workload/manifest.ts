@@ -22,6 +22,7 @@ export const manifest = {
       defaultSpeed: 1,
       opensWith: "pools",
       provides: ["platform"],
+      preset: { jobsPerSecond: 8, swingPercent: 0, firstPoolSize: 1 },
     },
   ],
   pages: [

@@ -27,6 +27,13 @@ export const PARAMETERS: readonly ParameterSpec[] = [
   { name: "strategy", title: "Load-balancing strategy", initial: AUTO, choices: [AUTO, ...STRATEGIES] },
   { name: "topology", title: "Topology", initial: AUTO, choices: [AUTO, ...TOPOLOGIES] },
   { ...ranged("poolSize", "Agents per pool (0: auto-scaling)"), initial: 0, min: 0, isWhole: true },
+  {
+    ...ranged("poolSize", "Agents per pool at the start (0: all)"),
+    name: "firstPoolSize",
+    initial: 0,
+    min: 0,
+    isWhole: true,
+  },
   ...SETTINGS,
 ];
 
@@ -35,14 +42,17 @@ function variable<V>(pinned: V | undefined, automatic: V): Variable<V> {
 }
 
 export function initialState(parameters: Parameters, reserved: readonly string[]): WorkloadState {
-  const { nodes, agentsPerNode, poolSize, strategy, topology } = parameters;
+  const { nodes, agentsPerNode, poolSize, firstPoolSize, strategy, topology } = parameters;
   const types = Array.from({ length: Number(nodes) * Number(agentsPerNode) }, (_, index) => index)
     .filter((index) => !reserved.includes(agentName(index)))
     .map(typeOfAgent);
-  const everybody = byPool((pool) => Math.max(1, types.filter((type) => type === pool).length));
+  const atStart = byPool((pool) => {
+    const members = Math.max(1, types.filter((type) => type === pool).length);
+    return Math.min(members, Number(firstPoolSize) || members);
+  });
   return {
     variables: {
-      pool_size: variable(poolSize === 0 ? undefined : byPool(() => Number(poolSize)), everybody),
+      pool_size: variable(poolSize === 0 ? undefined : byPool(() => Number(poolSize)), atStart),
       strategy: variable(
         STRATEGIES.find((one) => one === strategy),
         "round_robin",

@@ -7,6 +7,7 @@ import { Card, Grid, Page } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { TimeSeries } from "../../../web/parts/time-series.tsx";
+import { Details, Topic } from "../../../web/picture/topic.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import { formatCount, formatDuration } from "../../../web/widgets/format.ts";
@@ -14,6 +15,9 @@ import { inWords } from "../model/names.ts";
 import type { BatchResult } from "../model/workload-state.ts";
 import type { VariableReading } from "../readings.ts";
 import type { Pools } from "../view/pools-view.ts";
+import { LoadSlider } from "./load-slider.tsx";
+import { nextStep, poolsOutcome } from "./pools-outcome.ts";
+import { PoolsPicture } from "./pools-picture.tsx";
 import { SettingsCard } from "./settings-card.tsx";
 import { WorkerCards } from "./worker-cards.tsx";
 
@@ -44,7 +48,11 @@ const COMPARISON_COLUMNS: readonly Column<BatchResult>[] = [
     numeric: true,
     widthPx: 110,
   },
-  { title: "Jobs per agent", value: ({ jobsByAgent }) => Object.values(jobsByAgent).join(" · ") },
+  {
+    title: "Jobs of the busiest agent",
+    value: ({ jobsByAgent }) => Math.max(0, ...Object.values(jobsByAgent)),
+    numeric: true,
+  },
 ];
 
 function statsOf({ traffic, agents, variables }: Pools): readonly Stat[] {
@@ -77,19 +85,41 @@ function statsOf({ traffic, agents, variables }: Pools): readonly Stat[] {
   ];
 }
 
-export function Lens({ assigns, act, params, setParams }: LensProps<"pools">): ReactNode {
-  const { data } = useThrottled(assigns);
-  if (data === null)
+export function Lens(props: LensProps<"pools">): ReactNode {
+  const { assigns, act, params, setParams, playing, drawTimeUs } = props;
+  const { data } = useThrottled(assigns, 100);
+  const slow = useThrottled(assigns, 500).data;
+  if (data === null || slow === null)
     return (
       <EmptyState
         title="No pools to show"
         reason="They need a running node of the scenario “Load balancing and auto-scaling”."
       />
     );
+  const { label, action } = nextStep(data);
+  const slider = <LoadSlider rate={data.settings.jobsPerSecond} act={act} />;
+  return (
+    <Page label="Pools">
+      <Topic outcome={poolsOutcome(slow)} action={{ label, onPress: () => act(action) }} controls={slider}>
+        <PoolsPicture {...{ data, act, playing, drawTimeUs }} />
+      </Topic>
+      <Details title="Charts, strategies and orchestration variables">
+        <Measurements data={slow} act={act} />
+      </Details>
+      <Details title="Agents, quotas and settings">
+        <WorkerCards data={slow} {...{ act, params, setParams }}>
+          <SettingsCard data={slow} act={act} />
+        </WorkerCards>
+      </Details>
+    </Page>
+  );
+}
+
+function Measurements({ data, act }: { readonly data: Pools } & Pick<LensProps<"pools">, "act">): ReactNode {
   const { timeS, rates, pools, latency } = data.history;
   const compare = (): void => act({ kind: "compare_strategies", target: "world" });
   return (
-    <Page label="Pools">
+    <>
       <StatCards label="Summary" stats={statsOf(data)} />
       <Grid columnMinPx={280}>
         <TimeSeries title="Jobs" unit="jobs/s" timeS={timeS} lines={rates} />
@@ -100,9 +130,7 @@ export function Lens({ assigns, act, params, setParams }: LensProps<"pools">): R
         title="Strategy comparison"
         hint="arrivals pause, all agents start, and the same 30 jobs run under each strategy"
         action={
-          <Button variant="primary" onPress={compare}>
-            {data.isComparing ? "Comparing…" : "Compare the strategies"}
-          </Button>
+          <Button onPress={compare}>{data.isComparing ? "Comparing…" : "Compare the strategies"}</Button>
         }
       >
         <Table
@@ -126,9 +154,6 @@ export function Lens({ assigns, act, params, setParams }: LensProps<"pools">): R
           empty="No variables."
         />
       </Card>
-      <WorkerCards {...{ data, act, params, setParams }}>
-        <SettingsCard data={data} act={act} />
-      </WorkerCards>
-    </Page>
+    </>
   );
 }

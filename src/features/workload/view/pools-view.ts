@@ -19,6 +19,7 @@ import {
   type VariableReading,
   type WorkerReading,
 } from "../readings.ts";
+import { type Queues, readQueues } from "./queues.ts";
 
 type Lines = Readonly<Record<string, readonly (number | null)[]>>;
 
@@ -31,6 +32,9 @@ interface History {
 
 export interface Pools {
   readonly traffic: Traffic;
+  readonly queues: Queues;
+  /** When a user last changed the job rate; null if nobody has. */
+  readonly loadChangedS: number | null;
   readonly history: History;
   readonly settings: Settings;
   /** What the user has pinned, or `auto`; a pool size of 0 is auto-scaling. */
@@ -88,8 +92,11 @@ export function createPoolsView(): LiveView<"pools"> {
       const { settings, variables, comparison, compared } = copy.state;
       const { strategy, topology, pool_size: size } = variables;
       const query = queryOf(params);
+      const change = run.notes.findLast(({ record }) => record.action.kind === "set_job_rate");
       const data: Pools = {
         traffic: readTraffic(nodes),
+        queues: readQueues(nodes, copy),
+        loadChangedS: change === undefined ? null : change.record.atUs / 1_000_000,
         history: cached.history,
         settings,
         pinned: {

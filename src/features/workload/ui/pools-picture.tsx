@@ -1,0 +1,256 @@
+/** Jobs flow through the load balancer into the queues of the agents in three pools. A click crashes or starts an agent. */
+
+import type { ReactNode } from "react";
+import type { LensProps } from "../../../web/lens.ts";
+import { Control } from "../../../web/picture/control.tsx";
+import type { Point } from "../../../web/picture/geometry.ts";
+import { Flow, Link } from "../../../web/picture/links.tsx";
+import { type LegendEntry, Picture } from "../../../web/picture/picture.tsx";
+import { AgentShape, Box, Label } from "../../../web/picture/shapes.tsx";
+import { AGENT_TYPES, type AgentType } from "../model/agent-types.ts";
+import { JOBS_MAX } from "../model/directory.ts";
+import type { JobKind } from "../model/jobs.ts";
+import type { Pools } from "../view/pools-view.ts";
+import type { AgentQueue } from "../view/queues.ts";
+import { LoadTrends } from "./load-trends.tsx";
+import { sizeBefore } from "./pools-outcome.ts";
+
+interface PoolsProps extends Pick<LensProps<"pools">, "act" | "playing" | "drawTimeUs"> {
+  readonly data: Pools;
+}
+
+const ORIGIN: Point = { x: 0, y: 0 };
+const TITLES: Readonly<Record<AgentType, string>> = {
+  generalist: "Generalists",
+  trainer: "Trainers",
+  evaluator: "Evaluators",
+};
+const ROWS_MAX = 3;
+const WAITING_DRAWN_MAX = 32;
+
+const WIDE = { balancer: { x: 124, y: 156 }, poolX: 320, poolWidth: 330, poolHeight: 122, rowHeight: 30 };
+const NARROW = { balancer: { x: 2, y: 126 }, poolX: 128, poolWidth: 230, poolHeight: 108, rowHeight: 26 };
+type Layout = typeof WIDE;
+
+function Job({
+  at,
+  kind,
+  isLate = false,
+}: {
+  readonly at: Point;
+  readonly kind: JobKind;
+  readonly isLate?: boolean;
+}): ReactNode {
+  const look =
+    kind === "evaluation"
+      ? ({ radius: 5, fill: "plain" } as const)
+      : ({ radius: 1.5, fill: "solid" } as const);
+  return (
+    <Box
+      at={{ x: at.x - 5, y: at.y - 5 }}
+      width={10}
+      height={10}
+      tone={isLate ? "bad" : "accent"}
+      {...look}
+    />
+  );
+}
+
+const LEGEND: readonly LegendEntry[] = [
+  { mark: <Job at={ORIGIN} kind="training" />, text: "training job" },
+  { mark: <Job at={ORIGIN} kind="evaluation" />, text: "evaluation job" },
+  {
+    mark: <AgentShape at={ORIGIN} radius={9} />,
+    text: `agent with a queue of ${JOBS_MAX}; click to crash it`,
+  },
+];
+
+export function PoolsPicture({ data, act, playing, drawTimeUs }: PoolsProps): ReactNode {
+  const { queues, traffic } = data;
+  const sizes = AGENT_TYPES.map((pool) => `${TITLES[pool]}: ${traffic.inService[pool]} in service.`).join(
+    " ",
+  );
+  const description = `${sizes} ${traffic.open - queues.waiting.length} jobs are in the agents' queues, and ${queues.waiting.length} wait for room.`;
+  return (
+    <Picture
+      label="Jobs and pools"
+      legend={LEGEND}
+      wide={{ width: 960, height: 384 }}
+      {...{ description, playing, drawTimeUs }}
+    >
+      {({ isNarrow }) => {
+        const layout = isNarrow ? NARROW : WIDE;
+        return (
+          <>
+            {AGENT_TYPES.map((pool, index) => (
+              <Pool key={pool} y={2 + index * (layout.poolHeight + 7)} {...{ pool, data, act, layout }} />
+            ))}
+            <Balancer {...{ data, layout, isNarrow }} />
+            <LoadTrends {...{ data, isNarrow }} />
+          </>
+        );
+      }}
+    </Picture>
+  );
+}
+
+function Balancer(props: {
+  readonly data: Pools;
+  readonly layout: Layout;
+  readonly isNarrow: boolean;
+}): ReactNode {
+  const {
+    data: {
+      traffic,
+      queues: { waiting },
+      pinned,
+    },
+    layout: { balancer: at },
+    isNarrow,
+  } = props;
+  const centre = at.x + 50;
+  const inflow = isNarrow
+    ? { from: { x: centre, y: 40 }, to: { x: centre, y: at.y } }
+    : { from: { x: 4, y: at.y + 36 }, to: { x: at.x, y: at.y + 36 } };
+  const caption = isNarrow ? { x: centre, y: 10 } : { x: 58, y: at.y - 2 };
+  return (
+    <>
+      <Label at={caption} size={15} isBold>{`${Math.round(traffic.arrivedPerSecond)} jobs/s`}</Label>
+      <Label at={{ x: caption.x, y: caption.y + 17 }} tone="neutral">
+        arrive
+      </Label>
+      <Link {...inflow} />
+      <Flow {...inflow} count={Math.min(6, Math.ceil(traffic.arrivedPerSecond / 8))}>
+        <Job at={ORIGIN} kind="training" />
+      </Flow>
+      <Box at={at} width={100} height={72} tone="accent" fill="tint">
+        <Label at={{ x: 50, y: 16 }} isBold>
+          Load
+        </Label>
+        <Label at={{ x: 50, y: 32 }} isBold>
+          balancer
+        </Label>
+        <Label at={{ x: 50, y: 56 }} size={11} tone={pinned.poolSize > 0 ? "bad" : "neutral"}>
+          {`auto-scaling ${pinned.poolSize > 0 ? "off" : "on"}`}
+        </Label>
+      </Box>
+      {waiting.slice(0, WAITING_DRAWN_MAX).map((kind, index) => {
+        const place = { x: at.x + 5 + 13 * (index % 8), y: at.y + 110 + 13 * Math.floor(index / 8) };
+        return <Job key={`${place.x} ${place.y}`} at={place} kind={kind} isLate />;
+      })}
+      <Label
+        at={{ x: centre, y: at.y + 90 }}
+        isBold={waiting.length > 0}
+        tone={waiting.length > 0 ? "bad" : "neutral"}
+      >
+        {waiting.length === 0 ? "no job waits" : `${waiting.length} waiting`}
+      </Label>
+      {traffic.dropped === 0 ? null : (
+        <Label at={{ x: centre, y: at.y + 174 }} tone="bad" isBold>{`${traffic.dropped} dropped`}</Label>
+      )}
+    </>
+  );
+}
+
+interface PoolProps extends Pick<PoolsProps, "data" | "act"> {
+  readonly pool: AgentType;
+  readonly y: number;
+  readonly layout: Layout;
+}
+
+function Pool({ pool, y, data, act, layout }: PoolProps): ReactNode {
+  const { poolX, poolWidth: width, poolHeight: height, balancer, rowHeight } = layout;
+  const members = data.queues.agents.filter((one) => one.pool === pool);
+  const serving = members.filter(({ status }) => status === "serving");
+  const isFull = serving.every(({ jobs }) => jobs.length >= JOBS_MAX) && data.queues.waiting.length > 0;
+  const before = sizeBefore(data, pool) ?? serving.length;
+  const change =
+    before === serving.length
+      ? undefined
+      : `${before < serving.length ? "grew" : "shrank"} ${before} → ${serving.length}`;
+  const path = { from: { x: balancer.x + 100, y: balancer.y + 36 }, to: { x: poolX, y: y + height / 2 } };
+  // A large pool shows its busiest agents.
+  const shown =
+    members.length > ROWS_MAX
+      ? members.toSorted((a, b) => b.jobs.length - a.jobs.length).slice(0, ROWS_MAX)
+      : members;
+  return (
+    <>
+      <Link {...path} hasArrow />
+      <Flow {...path} count={data.traffic.completedPerSecond > 0 ? Math.min(4, serving.length) : 0} />
+      <Box
+        at={{ x: poolX, y }}
+        {...{ width, height }}
+        tone={isFull ? "warning" : "neutral"}
+        fill={isFull ? "tint" : "plain"}
+      >
+        <Label at={{ x: 10, y: 14 }} anchor="start" isBold>
+          {TITLES[pool]}
+        </Label>
+        <Label
+          at={{ x: width - 10, y: 14 }}
+          anchor="end"
+          isBold={change !== undefined}
+          tone={change === undefined ? "neutral" : "accent"}
+        >
+          {change ?? `${serving.length} of ${members.length} in service`}
+        </Label>
+        {shown.map((queue, index) => (
+          <AgentRow key={queue.agent} y={26 + (index + 0.5) * rowHeight} {...{ queue, act, width }} />
+        ))}
+      </Box>
+    </>
+  );
+}
+
+function AgentRow(
+  props: Pick<PoolsProps, "act"> & { readonly queue: AgentQueue; readonly y: number; readonly width: number },
+): ReactNode {
+  const {
+    queue: { agent, node, status, jobs },
+    y,
+    width,
+    act,
+  } = props;
+  const [isServing, isFull] = [status === "serving", jobs.length >= JOBS_MAX];
+  const isIdle = isServing || status === "standby";
+  const tone = isFull || !isIdle ? "bad" : isServing ? "accent" : "quiet";
+  const fill = isServing ? "tint" : isIdle ? "dashed" : "down";
+  const queueWidth = width > 300 ? 150 : 96;
+  const onPress = (): void =>
+    act(
+      isServing
+        ? { kind: "kill_process", target: `n${node + 1}:${agent}`, reason: "crash" }
+        : { kind: "start_agent", target: agent },
+    );
+  return (
+    <Control label={`${isServing ? "Crash" : "Start"} ${agent}`} onPress={onPress}>
+      <Box
+        at={{ x: 10, y: y - 10 }}
+        width={queueWidth}
+        height={20}
+        radius={4}
+        tone={isServing && !isFull ? "neutral" : tone}
+        fill={isServing ? "plain" : "dashed"}
+      />
+      {jobs.slice(0, JOBS_MAX).map((kind, index) => {
+        const x = 10 + queueWidth * (1 - (index + 0.5) / JOBS_MAX);
+        return <Job key={x} at={{ x, y }} kind={kind} />;
+      })}
+      <AgentShape at={{ x: queueWidth + 28, y }} radius={13} tone={isServing ? "accent" : tone} fill={fill}>
+        <Label at={ORIGIN} size={11} isBold>
+          {agent.replace("agent_", "")}
+        </Label>
+      </AgentShape>
+      <Label
+        at={{ x: queueWidth + 48, y }}
+        anchor="start"
+        size={12}
+        tone={tone === "accent" ? "neutral" : tone}
+        isBold={tone === "bad"}
+      >
+        {isServing ? (isFull ? "queue full" : `${jobs.length} of ${JOBS_MAX}`) : status}
+      </Label>
+    </Control>
+  );
+}
