@@ -26,8 +26,8 @@ export const truthfulBiddingLesson: Lesson = {
   paths: [LEARNING_AGENTS_PATH],
   minutes: 8,
   after: ["set_bid", "set_auction"],
-  title: { en: "Why truthful bidding pays", de: "Warum sich wahrheitsgemäßes Bieten lohnt" },
-  keywords: ["overbidding", "dominant strategy", "strategy-proof", "compute market"],
+  title: { en: "Does overbidding pay?", de: "Lohnt sich Überbieten?" },
+  keywords: ["truthful bidding", "overbidding", "dominant strategy", "strategy-proof", "compute market"],
   question: {
     en: "Six learning agents bid for training time. One bids twice what the time is worth to it. Does it get a better model, and is it better off?",
     de: "Sechs lernende Agenten bieten um Trainingszeit. Einer bietet doppelt so viel, wie ihm die Zeit wert ist. Bekommt er ein besseres Modell, und steht er besser da?",
@@ -48,8 +48,8 @@ export const truthfulBiddingLesson: Lesson = {
     {
       atUs: 6_000_000,
       text: {
-        en: "The last column replays each auction with truthful bids, and adds up the difference.",
-        de: "Die letzte Spalte spielt jede Auktion mit wahrheitsgemäßen Geboten nach und summiert den Unterschied.",
+        en: "The bar “with truthful bids” replays each auction with the true values, against the same rivals.",
+        de: "Der Balken „with truthful bids“ spielt jede Auktion mit den wahren Werten gegen dieselben Rivalen nach.",
       },
     },
   ],
@@ -201,8 +201,8 @@ export const truthfulBiddingLesson: Lesson = {
         ...run,
         parameters: biddingAt(SHADE_PERCENT),
         look: {
-          en: "The gain from misreporting of agent_01 falls, and never rises.",
-          de: "Der Gewinn von agent_01 durch falsche Gebote fällt und steigt nie.",
+          en: "The surplus of agent_01 falls behind that with truthful bids, and never catches up.",
+          de: "Der Überschuss von agent_01 fällt hinter den mit wahren Geboten zurück und holt nie auf.",
         },
       },
     },
@@ -210,8 +210,8 @@ export const truthfulBiddingLesson: Lesson = {
   variations: [
     {
       text: {
-        en: "Let winners pay their own bids, and agent_01 bid 80%: which way does the last column move now?",
-        de: "Lass die Gewinner ihr eigenes Gebot zahlen und agent_01 80 % bieten: Wohin bewegt sich die letzte Spalte jetzt?",
+        en: "Let winners pay their own bids, and agent_01 bid 80%: which of its two surplus bars is longer now?",
+        de: "Lass die Gewinner ihr eigenes Gebot zahlen und agent_01 80 % bieten: Welcher seiner beiden Überschussbalken ist jetzt länger?",
       },
       run: { ...run, parameters: { ...biddingAt(80), auction: "pay_as_bid" } },
     },

@@ -8,7 +8,7 @@ import { forecastOf, poolOf } from "../rules/predictions.ts";
 import type { ByAgent, Economy, Outcome } from "../rules/state.ts";
 import { type Prices, pricesOf, readEconomy, readTraders, type TraderReading } from "./economy.ts";
 
-export interface EconomySample extends Prices {
+export interface EconomySample extends Prices, Pick<Economy, "round" | "auction"> {
   readonly agents: ByAgent<Pick<TraderReading, "accuracy" | "reputation">>;
 }
 
@@ -19,7 +19,8 @@ export function takeEconomySample(nodes: readonly Node[]): EconomySample | null 
     agent,
     { accuracy, reputation },
   ]);
-  return { ...pricesOf(economy), agents: Object.fromEntries(agents) };
+  const { round, auction } = economy;
+  return { ...pricesOf(economy), round, auction, agents: Object.fromEntries(agents) };
 }
 
 export interface PredictionReading {

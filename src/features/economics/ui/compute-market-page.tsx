@@ -9,11 +9,13 @@ import { Card, Grid, Page } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { TimeSeries } from "../../../web/parts/time-series.tsx";
-import { Button } from "../../../web/widgets/button.tsx";
+import { Details, Topic } from "../../../web/picture/topic.tsx";
 import { formatCount } from "../../../web/widgets/format.ts";
 import { BID_PERCENT_MAX, RULES } from "../names.ts";
 import type { TraderReading } from "../readings/economy.ts";
 import type { ComputeMarketData, OrderRow } from "../view/assigns.ts";
+import { auctionOutcome, nextBid, subjectOf } from "./auction-outcome.ts";
+import { AuctionPicture } from "./auction-picture.tsx";
 import { idOf, NoEconomy, numberColumn, progressStat, titledChoice, twoDigits } from "./page-elements.tsx";
 
 function demandColumn(title: string, field: "values" | "bids"): Column<TraderReading> {
@@ -88,52 +90,6 @@ interface RulesProps extends Pick<LensProps<"compute-market">, "act"> {
   readonly trader: TraderReading;
 }
 
-function OverbidButton({ trader: { agent, bidPercent }, act }: Omit<RulesProps, "rules">): ReactNode {
-  const next = bidPercent === 100 ? 200 : 100;
-  return (
-    <Button
-      onPress={() => act({ kind: "set_bid", target: agent, percent: next })}
-    >{`Let ${agent} bid ${next}%`}</Button>
-  );
-}
-
-/** Each agent that misreports, beside the mean of those that do not. */
-function Comparison({
-  agents,
-  isRegression,
-}: {
-  readonly agents: readonly TraderReading[];
-  readonly isRegression: boolean;
-}): ReactNode {
-  const truthful = agents.filter(({ bidPercent }) => bidPercent === 100);
-  const others = agents.filter(({ bidPercent }) => bidPercent !== 100);
-  if (truthful.length === 0 || others.length === 0) return null;
-  const figures = (group: readonly TraderReading[]): string => {
-    const scores = group.flatMap(({ accuracy }) => accuracy ?? []);
-    const format = isRegression ? twoDigits : (share: number) => percentText(share, 1);
-    const score = scores.length === 0 ? "–" : format(mean(scores));
-    const count = (field: "slots" | "surplus"): string =>
-      formatCount(Math.round(mean(group.map((one) => one[field]))));
-    return `${isRegression ? "R²" : "accuracy"} ${score}, ${count("slots")} slots, surplus ${count("surplus")}`;
-  };
-  return (
-    <div>
-      {others.map((one) => (
-        <p key={one.agent}>
-          <strong>{`${one.agent}, bidding ${one.bidPercent}%:`}</strong> {figures([one])}
-        </p>
-      ))}
-      <p>
-        <strong>Mean of the truthful bidders:</strong> {figures(truthful)}
-      </p>
-    </div>
-  );
-}
-
-function mean(values: readonly number[]): number {
-  return values.reduce((sum, value) => sum + value, 0) / values.length;
-}
-
 function RulesForm({ rules, trader: { agent, bidPercent }, act }: RulesProps): ReactNode {
   const fields: readonly Field[] = [
     {
@@ -170,23 +126,45 @@ function RulesForm({ rules, trader: { agent, bidPercent }, act }: RulesProps): R
   );
 }
 
-export function Lens({ assigns: { data }, act, params, setParams }: LensProps<"compute-market">): ReactNode {
+export function Lens(props: LensProps<"compute-market">): ReactNode {
+  const {
+    assigns: { data },
+    act,
+    playing,
+    drawTimeUs,
+  } = props;
   if (data === null) return <NoEconomy />;
+  const toggleBid = (trader: TraderReading): void =>
+    act({ kind: "set_bid", target: trader.agent, percent: nextBid(trader).percent });
+  const subject = subjectOf(data.summary.agents);
+  const action = {
+    label: subject === undefined ? "Let an agent bid double" : nextBid(subject).label,
+    onPress: subject && (() => toggleBid(subject)),
+  };
+  return (
+    <Page label="Auctions">
+      <Topic outcome={auctionOutcome(data)} action={action}>
+        <AuctionPicture {...{ data, toggleBid, playing, drawTimeUs }} />
+      </Topic>
+      <Details title="Bidders, rules, resale and accuracy">
+        <MarketDetails {...props} data={data} />
+      </Details>
+    </Page>
+  );
+}
+
+function MarketDetails(props: LensProps<"compute-market"> & { readonly data: ComputeMarketData }): ReactNode {
+  const { data, act, params, setParams } = props;
   const { summary, isRegression, timeS } = data;
   const { agents, rules, marketMaker } = summary;
   const trader = agents.find(({ agent }) => agent === params["agent"]) ?? agents[0];
   return (
-    <Page
-      label="Auctions"
-      lead="Agents train only in slots that they acquire, and bid what they measure a slot to be worth: 1 credit is 0.01% less loss. Does overbidding pay?"
-    >
+    <>
       <StatCards label="Summary" stats={statsOf(data)} />
       <Card
         title="Bidders"
-        action={trader && <OverbidButton {...{ trader, act }} />}
-        hint="surplus is value won less credits paid; the gain compares it with truthful bids against the same rivals; the balance includes all other trade"
+        hint="1 credit is 0.01% less loss; surplus is value won less credits paid; the gain compares it with truthful bids against the same rivals; the balance includes all other trade"
       >
-        <Comparison {...{ agents, isRegression }} />
         <Table
           label="Bidders"
           columns={isRegression ? REGRESSION_COLUMNS : CLASSIFIER_COLUMNS}
@@ -223,6 +201,6 @@ export function Lens({ assigns: { data }, act, params, setParams }: LensProps<"c
         </Card>
         <TimeSeries title="Price of a slot" unit="credits" timeS={timeS} lines={data.prices} />
       </Grid>
-    </Page>
+    </>
   );
 }

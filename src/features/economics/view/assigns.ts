@@ -3,7 +3,7 @@
 import type { Order } from "../../market/index.ts";
 import type { IncentiveMechanism } from "../incentives/instance.ts";
 import type { EconomySummary } from "../readings/summary.ts";
-import type { ClosedContract, IncentiveRecord, Listing, Tender } from "../rules/state.ts";
+import type { BidResult, ClosedContract, IncentiveRecord, Listing, Tender } from "../rules/state.ts";
 
 export type Lines = Readonly<Record<string, readonly (number | null)[]>>;
 
@@ -18,7 +18,14 @@ export interface OrderRow extends Order {
   readonly filledAt: number | null;
 }
 
+export interface ShownAuction {
+  readonly round: number;
+  readonly results: readonly BidResult[];
+}
+
 export interface ComputeMarketData {
+  /** The newest. While an agent misreports, the newest that a false bid changed, since in many rounds it changes nothing. */
+  readonly shown: ShownAuction;
   readonly progress: Progress;
   readonly summary: EconomySummary;
   readonly moneySupply: number;

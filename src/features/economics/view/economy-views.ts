@@ -15,7 +15,7 @@ import { MONEY_SUPPLY } from "../rules/ledger.ts";
 import { tenderScore } from "../rules/procurement.ts";
 import { REPUTATION_MIN } from "../rules/reputation.ts";
 import type { Economy } from "../rules/state.ts";
-import type { Lines, Progress } from "./assigns.ts";
+import type { Lines, Progress, ShownAuction } from "./assigns.ts";
 
 interface Reading {
   readonly run: Run;
@@ -72,6 +72,15 @@ function linesOf({ summary, samples }: Reading, figure: "accuracy" | "reputation
   );
 }
 
+function shownAuction({ economy, samples }: Reading): ShownAuction {
+  const misreports = (agent: string): boolean => (economy.settings.bidPercent[agent] ?? 100) !== 100;
+  const changed = [...samples, economy].findLast((one) =>
+    one?.auction.results.some(({ agent, misreportGain }) => misreportGain !== 0 && misreports(agent)),
+  );
+  const { round, auction } = changed ?? economy;
+  return { round, results: auction.results };
+}
+
 export function createComputeMarketView(): LiveView<"compute-market"> {
   const render = createRender((reading) => {
     const { run, economy, summary, progress, timeS, samples } = reading;
@@ -79,6 +88,7 @@ export function createComputeMarketView(): LiveView<"compute-market"> {
     const isRegression = readMetric(run.world.nodes) !== "accuracy";
     return {
       ...{ progress, summary, timeS, isRegression },
+      shown: shownAuction(reading),
       moneySupply: MONEY_SUPPLY,
       orders: orders
         .map((order) => {

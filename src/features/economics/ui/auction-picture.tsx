@@ -1,0 +1,226 @@
+/** The last auction as sorted bids with their price and surplus, beside the running total of the agent that misreports. */
+
+import type { ReactNode } from "react";
+import type { LensProps } from "../../../web/lens.ts";
+import { Control } from "../../../web/picture/control.tsx";
+import { Link } from "../../../web/picture/links.tsx";
+import { type LegendEntry, Picture } from "../../../web/picture/picture.tsx";
+import { Box, Label } from "../../../web/picture/shapes.tsx";
+import type { Tone } from "../../../web/picture/tone.ts";
+import { formatCount } from "../../../web/widgets/format.ts";
+import { RULES } from "../names.ts";
+import type { TraderReading } from "../readings/economy.ts";
+import type { ComputeMarketData } from "../view/assigns.ts";
+import { nextBid, type SlotBid, sortedBids, subjectOf } from "./auction-outcome.ts";
+import { SurplusPanel, signed } from "./surplus-panel.tsx";
+
+interface AuctionProps extends Pick<LensProps<"compute-market">, "playing" | "drawTimeUs"> {
+  readonly data: ComputeMarketData;
+  readonly toggleBid: (trader: TraderReading) => void;
+}
+
+const SWATCH = { at: { x: -7, y: -7 }, width: 14, height: 14, radius: 2 };
+const LEGEND: readonly LegendEntry[] = [
+  { mark: <Box {...SWATCH} tone="accent" fill="tint" />, text: "what the slot is worth to the agent" },
+  { mark: <Box {...SWATCH} tone="good" fill="solid" />, text: "surplus: worth more than the price" },
+  { mark: <Box {...SWATCH} tone="bad" fill="solid" />, text: "loss: worth less" },
+  { mark: <Box {...SWATCH} tone="bad" fill="dashed" />, text: "overbid" },
+];
+
+export function AuctionPicture({ data, toggleBid, playing, drawTimeUs }: AuctionProps): ReactNode {
+  const { agents, rules } = data.summary;
+  const bids = sortedBids(data);
+  const subject = subjectOf(agents);
+  const pricing =
+    rules.auction === "vcg" ? "Winners pay the bids that they displace (VCG)." : RULES.auction[rules.auction];
+  const won = bids.flatMap(({ trader, bid, value, price }) =>
+    price === null ? [] : `${trader.agent} bid ${bid} for a slot worth ${value} to it, and paid ${price}.`,
+  );
+  return (
+    <Picture
+      label="Auction of training slots"
+      description={`Auction ${data.shown.round}. ${won.slice(0, 10).join(" ")} ${bids.length - won.length} bids lost.`}
+      legend={LEGEND}
+      {...{ playing, drawTimeUs }}
+    >
+      {({ isNarrow }) => (
+        <>
+          <Label at={{ x: 4, y: 10 }} anchor="start" size={isNarrow ? 12 : 14} isBold>
+            {titleOf(data)}
+          </Label>
+          <Label at={{ x: 4, y: 28 }} anchor="start" size={12} tone="neutral">
+            {pricing}
+          </Label>
+          <Bids
+            bids={shownBids(bids, isNarrow ? 5 : 7, subject)}
+            {...(isNarrow ? NARROW : WIDE)}
+            toggleBid={toggleBid}
+          />
+          {subject && (
+            <SurplusPanel {...{ subject, isNarrow }} traders={agents} isRegression={data.isRegression} />
+          )}
+        </>
+      )}
+    </Picture>
+  );
+}
+
+function titleOf({ shown, progress }: ComputeMarketData): string {
+  if (progress.round === 0) return "No auction has closed yet";
+  return shown.round === progress.round
+    ? `Auction ${shown.round} of training slots`
+    : `Auction ${shown.round} of ${progress.round}: the last that a false bid changed`;
+}
+
+const WIDE = { width: 640, baseY: 346 };
+const NARROW = { width: 356, baseY: 226 };
+const TOP_Y = 62;
+
+/** Where there are too many: those around the margin between winning and losing, and the subject's best. */
+function shownBids(
+  bids: readonly SlotBid[],
+  count: number,
+  subject: TraderReading | undefined,
+): readonly SlotBid[] {
+  const winners = bids.filter(({ price }) => price !== null).length;
+  const from = Math.max(0, Math.min(winners + (count > 5 ? 3 : 1), bids.length) - count);
+  const shown = bids.slice(from, from + count);
+  const own = bids.find(({ trader }) => trader === subject);
+  if (own === undefined || shown.includes(own)) return shown;
+  return bids.indexOf(own) < from ? [own, ...shown.slice(1)] : [...shown.slice(0, -1), own];
+}
+
+interface BidsProps extends Pick<AuctionProps, "toggleBid"> {
+  readonly bids: readonly SlotBid[];
+  readonly width: number;
+  readonly baseY: number;
+}
+
+function Bids({ bids, width, baseY, toggleBid }: BidsProps): ReactNode {
+  const top = Math.max(1, ...bids.flatMap(({ bid, value }) => [bid, value]));
+  const yOf = (credits: number): number => baseY - ((baseY - TOP_Y) * credits) / top;
+  const step = width / Math.max(bids.length, 5);
+  const prices = bids.flatMap(({ price }) => price ?? []);
+  const [low, high] = [Math.min(...prices), Math.max(...prices)];
+  const groups = [
+    { from: 0, to: prices.length, text: "won a slot", tone: "accent" },
+    { from: prices.length, to: bids.length, text: "lost", tone: "quiet" },
+  ] as const;
+  return (
+    <>
+      {bids.map((one, index) => (
+        // By place, so that the focus stays where it is when the next round has other bids.
+        // biome-ignore lint/suspicious/noArrayIndexKey: see above.
+        <Control key={index} label={nextBid(one.trader).label} onPress={() => toggleBid(one.trader)}>
+          <Bar slot={one} x={index * step + 5} width={step - 10} yOf={yOf} />
+        </Control>
+      ))}
+      {prices.length === 0 ? null : (
+        <>
+          <Link
+            from={{ x: prices.length * step, y: yOf(high) }}
+            to={{ x: width, y: yOf(high) }}
+            tone="neutral"
+            isDashed
+          />
+          <Label
+            at={{
+              x: width,
+              y: Math.max(TOP_Y - 16, Math.min(yOf(high), yOf(bids[prices.length]?.bid ?? 0) - 16) - 12),
+            }}
+            anchor="end"
+            isBold
+          >
+            {`Price ${formatCount(low)}${high > low ? ` to ${formatCount(high)}` : ""} credits`}
+          </Label>
+        </>
+      )}
+      {groups.map(({ from, to, text, tone }) =>
+        from === to ? null : (
+          <g key={text}>
+            <Link
+              from={{ x: from * step + 5, y: baseY + 28 }}
+              to={{ x: to * step - 5, y: baseY + 28 }}
+              tone={tone}
+              width={2}
+            />
+            <Label at={{ x: ((from + to) * step) / 2, y: baseY + 41 }} tone={tone} isBold>
+              {text}
+            </Label>
+          </g>
+        ),
+      )}
+    </>
+  );
+}
+
+interface BarProps {
+  readonly slot: SlotBid;
+  readonly x: number;
+  readonly width: number;
+  readonly yOf: (credits: number) => number;
+}
+
+function Bar({ slot: { trader, bid, value, price }, x, width, yOf }: BarProps): ReactNode {
+  const middle = x + width / 2;
+  const isFalse = bid !== value;
+  const part = (
+    [from, to]: readonly [number, number],
+    tone: Tone,
+    fill: "tint" | "solid" | "dashed",
+    text: string,
+  ): ReactNode => {
+    const height = yOf(from) - yOf(to);
+    return to <= from ? null : (
+      <Box at={{ x, y: yOf(to) }} radius={1} {...{ width, height, tone, fill }}>
+        {height < 14 ? null : (
+          <Label
+            at={{ x: width / 2, y: Math.min(12, height / 2) }}
+            size={width < 70 ? 10.5 : 12}
+            isBold={fill === "solid"}
+          >
+            {text}
+          </Label>
+        )}
+      </Box>
+    );
+  };
+  const paid = price ?? value;
+  return (
+    <>
+      {part(
+        [0, Math.min(value, paid)],
+        price === null ? "quiet" : "accent",
+        "tint",
+        paid < value ? `pays ${paid}` : `worth ${value}`,
+      )}
+      {part([Math.max(value, paid), bid], "bad", "dashed", "overbid")}
+      {part([paid, value], "good", "solid", signed(value - paid))}
+      {part([value, paid], "bad", "solid", signed(value - paid))}
+      {price === null ? null : (
+        <Link
+          from={{ x: x - 5, y: yOf(price) }}
+          to={{ x: x + width + 5, y: yOf(price) }}
+          tone="neutral"
+          width={2}
+        />
+      )}
+      <Label
+        at={{ x: middle, y: yOf(Math.max(bid, value)) - 10 }}
+        size={12}
+        isBold={price !== null}
+        tone={isFalse ? "bad" : undefined}
+      >
+        {`bid ${bid}`}
+      </Label>
+      <Label
+        at={{ x: middle, y: yOf(0) + 13 }}
+        size={width < 70 ? 11 : 12}
+        isBold={isFalse}
+        tone={isFalse ? "bad" : undefined}
+      >
+        {trader.agent}
+      </Label>
+    </>
+  );
+}
