@@ -121,10 +121,11 @@ export class Driver {
   }
 
   driving(): Driving {
-    const { playing, speed } = this.#pacer;
+    const { playing, speed, slowMotion } = this.#pacer;
     return {
       playing: playing || (this.#going !== undefined && this.#wantsToPlay),
       speed,
+      ...(slowMotion !== undefined && { slowMotion }),
       untilUs: Number.isFinite(this.#untilUs) ? this.#untilUs : null,
       seekPercent: this.#going === undefined ? null : this.#percent(this.#going),
       eventsPerSecond: playing ? this.#rate.perSecond() : 0,
@@ -151,8 +152,10 @@ export class Driver {
         this.#pause();
         return undefined;
       case "speed":
-        if (!(transport.speed > 0)) return "speed must be above 0";
-        this.#pacer.setSpeed(transport.speed);
+      case "slow_motion":
+        if (transport.speed !== null && !(transport.speed > 0)) return "speed must be above 0";
+        if (transport.kind === "speed") this.#pacer.setSpeed(transport.speed);
+        else this.#pacer.setSlowMotion(transport.speed);
         if (this.#pacer.playing) this.#pacer.start(this.#clock(), this.run.world.nowUs);
         return undefined;
       case "run_until":

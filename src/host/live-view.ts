@@ -20,6 +20,7 @@ import type { InputFacts } from "./input-facts.ts";
 export interface Driving extends InputFacts {
   readonly playing: boolean;
   readonly speed: number;
+  readonly slowMotion?: number;
   readonly untilUs: number | null;
   readonly seekPercent: number | null;
   readonly eventsPerSecond: number;

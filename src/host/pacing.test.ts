@@ -29,6 +29,15 @@ describe("pacing", () => {
     expect(pacer.goalUs(201 * 16, 0)).toBe(CATCH_UP_MAX_MS * 1_000 * 10);
   });
 
+  test("slow motion limits the speed without changing it, until a speed is chosen", () => {
+    const pacer = createPacer(2);
+    pacer.setSlowMotion(0.1);
+    pacer.start(0, 0);
+    expect([pacer.goalUs(20, 0), pacer.speed, pacer.slowMotion]).toEqual([2_000, 2, 0.1]);
+    pacer.setSpeed(1);
+    expect([pacer.goalUs(40, 2_000), pacer.slowMotion]).toEqual([22_000, undefined]);
+  });
+
   test("at full speed there is no goal but the budget", () => {
     const pacer = createPacer(Number.POSITIVE_INFINITY);
     pacer.start(0, 0);

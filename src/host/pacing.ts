@@ -17,21 +17,30 @@ export interface Pacer {
   /** Starts owing from `wallMs` on, at virtual time `nowUs`. */
   start(wallMs: number, nowUs: number): void;
   stop(): void;
+  /** It also ends slow motion. */
   setSpeed(speed: number): void;
+  /** An upper limit on the speed, or null for none. */
+  setSlowMotion(limit: number | null): void;
   /** Virtual time up to which to run now. */
   goalUs(wallMs: number, nowUs: number): number;
   readonly speed: number;
+  /** The limit, while it is below the speed. */
+  readonly slowMotion: number | undefined;
   readonly playing: boolean;
 }
 
 export function createPacer(initialSpeed: number): Pacer {
   let speed = initialSpeed;
+  let limit = Number.POSITIVE_INFINITY;
   let playing = false;
   let lastWallMs = 0;
   let owedUs = 0;
   return {
     get speed() {
       return speed;
+    },
+    get slowMotion() {
+      return limit < speed ? limit : undefined;
     },
     get playing() {
       return playing;
@@ -46,13 +55,18 @@ export function createPacer(initialSpeed: number): Pacer {
     },
     setSpeed(next) {
       speed = next;
+      limit = Number.POSITIVE_INFINITY;
+    },
+    setSlowMotion(next) {
+      limit = next ?? Number.POSITIVE_INFINITY;
     },
     goalUs(wallMs, nowUs) {
       const elapsedMs = Math.min(Math.max(wallMs - lastWallMs, 0), CATCH_UP_MAX_MS);
       lastWallMs = wallMs;
-      if (speed === Number.POSITIVE_INFINITY) return speed;
-      const reachableUs = nowUs + CATCH_UP_MAX_MS * 1_000 * speed;
-      owedUs = Math.min(Math.max(owedUs, nowUs) + elapsedMs * 1_000 * speed, reachableUs);
+      const rate = Math.min(speed, limit);
+      if (rate === Number.POSITIVE_INFINITY) return rate;
+      const reachableUs = nowUs + CATCH_UP_MAX_MS * 1_000 * rate;
+      owedUs = Math.min(Math.max(owedUs, nowUs) + elapsedMs * 1_000 * rate, reachableUs);
       return Math.floor(owedUs);
     },
   };

@@ -84,7 +84,10 @@ export type Transport =
   | { readonly kind: "undo" }
   | { readonly kind: "redo" }
   | { readonly kind: "run_until"; readonly us: number }
-  | { readonly kind: "speed"; readonly speed: number };
+  /** It also ends slow motion. */
+  | { readonly kind: "speed"; readonly speed: number }
+  /** Plays no faster than this, without changing the chosen speed; null ends it. */
+  | { readonly kind: "slow_motion"; readonly speed: number | null };
 
 export interface FeatureChange extends Pick<RunSettings, "parameters"> {
   readonly scenario: string;

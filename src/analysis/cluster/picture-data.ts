@@ -10,7 +10,7 @@ export interface ClusterPictureData {
   readonly agents: readonly PictureAgent[];
   /** Each with its smaller node first. */
   readonly cuts: readonly (readonly [number, number])[];
-  /** The Raft leader of the highest term that can run; null while there is none. */
+  /** The Raft leader that reaches a quorum; null while there is none. */
   readonly leader: number | null;
   readonly hasQuorum: boolean;
   /** Raft's vote requests and granted votes that are under way. Empty unless the world records its flights. */
@@ -47,6 +47,8 @@ export interface PictureAgent {
   readonly name: string;
   readonly status: AgentStatus;
   readonly node: number;
+  /** The node that it returns to after a failover. */
+  readonly home: number;
   /** From 0 to 1, in steps of 0.01; null without a process or a validation. */
   readonly score: number | null;
   /** Where it ran before: for a while after the move, and for as long as its home is out of reach. */
@@ -73,4 +75,9 @@ export interface PictureVote {
 export interface PictureRequests {
   /** By node: those that it answered in the last second; null for a node that does not answer. */
   readonly answered: readonly (number | null)[];
+  /** In the last minute, those that another replica answered after the first had not. */
+  readonly retried: number;
+  /** In the last minute, or in the whole run if a load balancer counts them. */
+  readonly failed: number;
+  readonly isWholeRun: boolean;
 }

@@ -8,13 +8,12 @@ import {
   extraNodeIndex,
   readAgents,
   readCensus,
-  readHealth,
   readMetric,
+  readStatus,
 } from "../../platform/cluster/index.ts";
 import {
   type RaftMessage,
-  readLeader,
-  readQuorum,
+  readQuorumStatus,
   readRaft,
   readServer,
   type ServerReading,
@@ -31,20 +30,20 @@ type Start = DomainEvent & { readonly data: { readonly id: string; readonly epoc
 export function readClusterPicture({ world, domain }: Pick<Run, "world" | "domain">): ClusterPictureData {
   const events = domain.withArchive();
   const agents = readAgents(world.nodes);
-  const health = readHealth(world.nodes).nodes;
-  const leader = readLeader(world.nodes);
-  const quorum = readQuorum(world);
+  const status = readStatus(world);
+  const { leader = null, state = "lost" } = readQuorumStatus(world) ?? {};
   const elections = events.filter(({ name }) => name === "raft.leader_elected");
   const election = elections.length > 1 ? elections.at(-1) : undefined;
-  const isNew = election?.node === leader?.node && world.nowUs - (election?.atUs ?? 0) < RECENT_US;
+  const isNew = election?.node === leader && world.nowUs - (election?.atUs ?? 0) < RECENT_US;
   const nodes = world.nodes.map((node): PictureNode => {
-    const services = health[node.index]?.services ?? [];
+    const isReporting = status.word !== "Starting" && status.nodes[node.index] === "up";
+    const services = status.services.filter((row) => isReporting && row.node === node.name);
     return {
       name: node.name,
       ...titleOf(world, node),
       status: !node.up ? "down" : node.paused ? "paused" : "up",
       ...electionOn(world, node),
-      isCutOff: quorum !== undefined && world.network.isCut(quorum.centre, node.index),
+      isCutOff: status.nodes[node.index] === "cut_off",
       electedWith: isNew && election?.node === node.index ? (election.data as { votes: number }).votes : null,
       hung: hungOn(node).filter((name) => !agents.some(({ agent }) => agent === name)),
       unhealthy: services.filter(({ status }) => status === "unhealthy").map(({ name }) => name),
@@ -60,8 +59,8 @@ export function readClusterPicture({ world, domain }: Pick<Run, "world" | "domai
     cuts: nodes.flatMap((_, a) =>
       nodes.flatMap((__, b) => (a < b && world.network.isCut(a, b) ? [[a, b] as const] : [])),
     ),
-    leader: leader?.node ?? null,
-    hasQuorum: quorum !== undefined,
+    leader,
+    hasQuorum: state !== "lost",
     votes: votesUnderWay(world),
   };
 }
@@ -130,6 +129,7 @@ function agentOf(
     name: agent,
     status,
     node,
+    home,
     score: accuracy === null ? null : Math.round(100 * accuracy) / 100,
     movedFrom: from,
     staleCopies,

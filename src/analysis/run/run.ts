@@ -14,23 +14,23 @@
 import type { TraceTail } from "../../engine/kernel/index.ts";
 import { AppendLog } from "../../engine/world/append-log.ts";
 import { whySkipped } from "../../engine/world/check-action.ts";
-import { type Checks, type ChecksCapture, createChecks } from "../../engine/world/checks.ts";
-import { type DomainEvent, DomainLog, type DomainLogCapture } from "../../engine/world/domain-log.ts";
-import type { FlightsCapture } from "../../engine/world/flights.ts";
+import { type Checks, createChecks } from "../../engine/world/checks.ts";
+import { type DomainEvent, DomainLog } from "../../engine/world/domain-log.ts";
 import type { InputRecord } from "../../engine/world/input.ts";
 import { World, type WorldOptions } from "../../engine/world/world.ts";
-import type { WorldSnapshot } from "../../engine/world/world-snapshot.ts";
 import {
   type MetricReading,
   mergeMetrics,
   readMetrics,
   totalsOf,
 } from "../../platform/foundation/telemetry/index.ts";
+import { type FaultEffects, startedBy, withEffect } from "./fault-effects.ts";
 import { InputEffects } from "./input-effects.ts";
 import { type InputNote, noteInput, type SkippedInput } from "./input-note.ts";
-import { type Report, Reports } from "./reports.ts";
+import { Reports } from "./reports.ts";
+import type { RunCapture } from "./run-capture.ts";
 import { processesOf, type Sample, takeSample } from "./samples.ts";
-import { Scoreboard, type ScoreboardCapture } from "./scoreboard.ts";
+import { Scoreboard } from "./scoreboard.ts";
 import { traceTailsOf } from "./trace-tails.ts";
 
 export const SECOND_US = 1_000_000;
@@ -47,25 +47,6 @@ export interface RunOptions extends WorldOptions {
   readonly checks?: boolean;
 }
 
-/** A run at one moment. Immutable, and shares with other captures what did not change between them. */
-export interface RunCapture {
-  readonly world: WorldSnapshot;
-  readonly domain: DomainLogCapture;
-  readonly inputEffects: readonly DomainEvent[];
-  readonly scoreboard: ScoreboardCapture;
-  readonly checks: ChecksCapture;
-  readonly flights: FlightsCapture;
-  /** The newest records of each node, for those who look at what led to this moment. */
-  readonly traces: readonly TraceTail[];
-  readonly samples: readonly Sample[];
-  readonly notes: readonly InputNote[];
-  readonly skipped: readonly SkippedInput[];
-  readonly reports: readonly Report[];
-  readonly hash: string;
-  readonly hashAtUs: number;
-  readonly sampleDueUs: number;
-}
-
 /** Flights that arrived longer ago are not captured: nothing draws them. */
 const FLIGHTS_KEPT_US = 500_000;
 
@@ -75,6 +56,8 @@ export class Run {
   /** Hears every domain event, also those that the log soon forgets. */
   onDomainEvent: ((event: DomainEvent) => void) | undefined = undefined;
   readonly #inputEffects = new InputEffects();
+  /** Undefined before the user's first fault. */
+  faultEffects: FaultEffects | undefined = undefined;
   readonly scoreboard = new Scoreboard();
   /** What processes have reported about users' requests; `outcomesOf` gives the outcome of every input. */
   readonly reports = new Reports();
@@ -222,6 +205,7 @@ export class Run {
       world: world.snapshot(),
       domain: this.domain.capture(),
       inputEffects: this.#inputEffects.capture(),
+      faultEffects: this.faultEffects,
       scoreboard: this.scoreboard.capture(),
       checks: this.checks.capture(),
       flights: world.flights.capture(world.nowUs - FLIGHTS_KEPT_US),
@@ -242,6 +226,7 @@ export class Run {
     for (const [i, node] of this.world.nodes.entries()) node.trace.putBack(capture.traces[i] as TraceTail);
     this.domain.restore(capture.domain);
     this.#inputEffects.restore(capture.inputEffects);
+    this.faultEffects = capture.faultEffects;
     this.scoreboard.restore(capture.scoreboard);
     this.checks.restore(capture.checks);
     this.world.flights.restore(capture.flights);
@@ -261,12 +246,15 @@ export class Run {
       return;
     }
     this.#inputEffects.begin();
-    this.#notes.add(noteInput(this.world, record, number, this.domain.count));
+    const note = noteInput(this.world, record, number, this.domain.count);
+    this.#notes.add(note);
+    this.faultEffects = startedBy(note, this.world) ?? this.faultEffects;
   }
 
   #hear(event: DomainEvent): void {
     this.domain.add(event);
     this.#inputEffects.add(event);
+    this.faultEffects &&= withEffect(this.faultEffects, event);
     this.scoreboard.add(event);
     this.onDomainEvent?.(event);
   }

@@ -5,7 +5,7 @@
  */
 
 import { snapshotBytes } from "../../engine/kernel/index.ts";
-import type { RunCapture } from "../run/run.ts";
+import type { RunCapture } from "../run/run-capture.ts";
 
 /** The capture's own objects and lists. */
 const FIXED_BYTES = 4_096;

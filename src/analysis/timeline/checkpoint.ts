@@ -1,6 +1,7 @@
 /** A checkpoint: a run's state at one moment, with its position and size. */
 
-import type { Run, RunCapture } from "../run/run.ts";
+import type { Run } from "../run/run.ts";
+import type { RunCapture } from "../run/run-capture.ts";
 
 /** A place in a run. Steps name it exactly; the time may lie after the last step, while nothing happens. */
 export interface Moment {

@@ -89,6 +89,8 @@ export interface RunAssigns extends InputFacts {
   readonly nowUs: number;
   readonly playing: boolean;
   readonly speed: number;
+  /** A lower speed that holds for now instead of `speed`. Links do not keep it. */
+  readonly slowMotion?: number;
   readonly untilUs: number | null;
   /** Percent done while a replay or seek runs; null otherwise. */
   readonly seekPercent: number | null;
@@ -102,10 +104,20 @@ export interface RunAssigns extends InputFacts {
   readonly narration: readonly NarrationLine[];
   readonly invariants: Readonly<Record<string, InvariantLight>>;
   readonly inputs: readonly { readonly id: string; readonly atUs: number; readonly text: string }[];
+  /** The newest, oldest first; absent while there is none. */
+  readonly faults?: readonly FaultSpan[];
   /** The one thing the front page suggests doing, on an object; null when it does not apply. */
   readonly invitation: Invitation | null;
   /** What happened after the last intervention, in one sentence with the measured time. */
   readonly outcome: Outcome | null;
+}
+
+export interface FaultSpan {
+  /** "n2 down". */
+  readonly label: string;
+  readonly fromUs: number;
+  /** Null while it lasts; `fromUs` for a fault that has no cure. */
+  readonly toUs: number | null;
 }
 
 export interface ActiveFeature extends FeatureSummary {

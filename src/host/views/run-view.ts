@@ -10,8 +10,16 @@ import type { Run } from "../../analysis/run/run.ts";
 import type { Violation } from "../../engine/world/checkers/checker.ts";
 import { describeExpectedFailure } from "../../engine/world/checks.ts";
 import { describeAction } from "../../engine/world/input.ts";
-import type { InvariantLight, Invitation, NarrationLine, Outcome, RunAssigns } from "../assigns/views.ts";
+import type {
+  FaultSpan,
+  InvariantLight,
+  Invitation,
+  NarrationLine,
+  Outcome,
+  RunAssigns,
+} from "../assigns/views.ts";
 import type { Driving, LiveView } from "../live-view.ts";
+import { faultSpansOf } from "./fault-spans.ts";
 import { levelOf, namesOf } from "./names.ts";
 import { createNews } from "./news.ts";
 import { runFacts } from "./run-facts.ts";
@@ -20,11 +28,17 @@ const INPUTS_MAX = 60;
 
 export function createRunView(): LiveView<"run"> {
   const news = createNews();
+  let marked = { notes: 0, faults: [] as readonly FaultSpan[] };
   return {
     name: "run",
     render(run, driving, params) {
       const level = levelOf(params["level"]);
-      return render(run, driving, news(run, level), languageOf(level));
+      if (marked.notes !== run.notes.length) marked = { notes: run.notes.length, faults: faultSpansOf(run) };
+      const { faults } = marked;
+      return {
+        ...render(run, driving, news(run, level), languageOf(level)),
+        ...(faults.length > 0 && { faults }),
+      };
     },
   };
 }

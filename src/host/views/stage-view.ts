@@ -23,40 +23,34 @@ const PROCESSES_MAX = 40;
 /** A lost message is rarer and worth more than one that arrives: its cross stays this many times longer. */
 const LOST_TRAILS = 4;
 
-/** For a page that draws its own nodes: no processes, no election timers, short trails, its own message classes. */
-export interface StageOutline {
-  /** A value of `FLIGHT_CLASS`. */
-  readonly classOf: (flight: Flight) => number;
-}
-
-export function createStageView(outline?: StageOutline): LiveView<"stage"> {
+export function createStageView(): LiveView<"stage"> {
   // Once seen it stays: a consensus process that is being restarted does not end consensus.
   let hasConsensus = false;
   return {
     name: "stage",
     render(run, driving) {
       hasConsensus ||= run.world.nodes.some((node) => readServer(node) !== undefined);
-      return render(run, driving, hasConsensus, outline);
+      return render(run, driving, hasConsensus);
     },
   };
 }
 
-function render(run: Run, driving: Driving, hasConsensus: boolean, outline?: StageOutline): StageAssigns {
+function render(run: Run, driving: Driving, hasConsensus: boolean): StageAssigns {
   const { nodes, network, nowUs } = run.world;
   const islands = network.islands((index) => nodes[index]?.up === true);
   const stageNodes: Record<string, StageNode> = {};
   const links: Record<string, StageLink> = {};
   for (const node of nodes) {
-    stageNodes[node.name] = nodeOf(run, node, islands[node.index] ?? node.index, outline === undefined);
+    stageNodes[node.name] = nodeOf(run, node, islands[node.index] ?? node.index);
     for (const other of nodes) if (other.index > node.index) addLink(links, run, node, other);
   }
-  const trailUs = Math.round(TRAIL_WALL_US * Math.min(driving.speed, outline === undefined ? 20 : 1));
+  const trailUs = Math.round(TRAIL_WALL_US * Math.min(driving.speed, 20));
   return {
     order: nodes.map((node) => node.name),
     nodes: stageNodes,
     links,
     hasConsensus,
-    flights: packFlights(shownFlights(run, trailUs), outline?.classOf ?? classOf),
+    flights: packFlights(shownFlights(run, trailUs)),
     trailUs,
     nowUs,
   };
@@ -69,11 +63,11 @@ function shownFlights({ world }: Run, trailUs: number): Flight[] {
     .filter((flight) => flight.lost || flight.arriveUs >= sinceUs);
 }
 
-function nodeOf(run: Run, node: Node, island: number, isDetailed: boolean): StageNode {
+function nodeOf(run: Run, node: Node, island: number): StageNode {
   const server = readServer(node);
   const { election } = run.world.scenario;
   const elected = election?.(node);
-  const facts = node.up && isDetailed ? processFacts(node, PROCESSES_MAX) : [];
+  const facts = node.up ? processFacts(node, PROCESSES_MAX) : [];
   return {
     id: node.name,
     index: node.index,
@@ -83,7 +77,7 @@ function nodeOf(run: Run, node: Node, island: number, isDetailed: boolean): Stag
     leadsLog: server?.role === "leader",
     commitIndex: server?.commitIndex ?? 0,
     logLength: server?.lastIndex ?? 0,
-    electionShare: election === undefined && isDetailed ? electionShare(node, server) : null,
+    electionShare: election === undefined ? electionShare(node, server) : null,
     processes: facts.map(stageProcess),
     processCount: node.processCount,
     mailboxTotal: mailboxTotalOf(node),
@@ -141,7 +135,7 @@ function addLink(links: Record<string, StageLink>, run: Run, node: Node, other: 
   };
 }
 
-function packFlights(flights: readonly Flight[], classify: StageOutline["classOf"]): Float64Array {
+function packFlights(flights: readonly Flight[]): Float64Array {
   const shown = flights.slice(-FLIGHTS_MAX);
   const packed = new Float64Array(shown.length * FLIGHT_STRIDE);
   for (const [i, flight] of shown.entries()) {
@@ -152,7 +146,7 @@ function packFlights(flights: readonly Flight[], classify: StageOutline["classOf
         flight.to,
         flight.sentUs,
         flight.arriveUs,
-        classify(flight),
+        classOf(flight),
         flight.lost ? 1 : 0,
       ],
       i * FLIGHT_STRIDE,

@@ -26,6 +26,8 @@ export interface ChartMark {
   readonly id: string;
   readonly atS: number;
   readonly label: string;
+  /** Of a fault, which is drawn in red with a band up to here. Infinite while it lasts. */
+  readonly faultUntilS?: number;
 }
 
 /** How values are placed on the vertical axis. */

@@ -6,9 +6,12 @@
  * - At most four updates a second, whatever the speed of the run; no animation, no smoothing.
  * - At most six lines; the rest is folded into one with its spread.
  * - The axis starts at zero, or the chart says that it does not.
+ * - The faults of the run are marked, each with a band until its cure.
  * - It is as high before its first sample as after it.
  */
 import { useMemo } from "react";
+import type { FaultSpan } from "../../host/assigns/views.ts";
+import { useRun } from "../state/hooks.ts";
 import { EmptyState } from "../widgets/empty-state.tsx";
 import { formatNumber } from "../widgets/format.ts";
 import { ChartFigure } from "./chart-figure.tsx";
@@ -35,6 +38,8 @@ export interface ChartProps {
   readonly format?: ValueFormat;
   /** The same curves of the run this one is compared with; drawn behind. */
   readonly ghost?: Ghost | null;
+  /** False where the time axis is not that of the open run, whose faults are then not marked. */
+  readonly isOfOpenRun?: boolean;
 }
 
 const HEIGHT = 168;
@@ -45,7 +50,12 @@ export function Chart(props: ChartProps) {
   const ghost = props.ghost ?? null;
   const given = useMemo(() => ({ data: props.data, ghost }), [props.data, ghost]);
   const latest = useThrottled(given, CHART_INTERVAL_MS, ghost === null);
-  const data = useMemo(() => withGhost(foldData(latest.data), latest.ghost), [latest]);
+  const isOfOpenRun = props.isOfOpenRun ?? true;
+  const faults = useRun((run) => (isOfOpenRun ? run.faults : undefined));
+  const data = useMemo(
+    () => withFaults(withGhost(foldData(latest.data), latest.ghost), faults ?? []),
+    [latest, faults],
+  );
   const cursor = useChartCursor();
   const format = props.format ?? plainNumber;
   const picture = { title, unit, data, height, format };
@@ -68,6 +78,18 @@ export function Chart(props: ChartProps) {
       <ChartPicture {...picture} cursor={cursor} />
     </ChartFigure>
   );
+}
+
+/** The links of one stroke are cut in the same instant, and get one mark. */
+function withFaults(data: ChartData, faults: readonly FaultSpan[]): ChartData {
+  if (faults.length === 0) return data;
+  const marks = faults.map(({ label, fromUs, toUs }) => ({
+    id: `fault ${fromUs} ${label}`,
+    label,
+    atS: fromUs / 1e6,
+    faultUntilS: (toUs ?? Number.POSITIVE_INFINITY) / 1e6,
+  }));
+  return { ...data, marks: [...data.marks, ...new Map(marks.map((mark) => [mark.id, mark])).values()] };
 }
 
 function foldData(data: ChartData): ChartData {

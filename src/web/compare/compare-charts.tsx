@@ -37,6 +37,14 @@ function CompareChart({ series, facts }: { readonly series: MetricSeries; readon
     return { timeS, lines: seriesData(other, timeS).lines, divergedS };
   }, [other, b, divergedUs]);
   return (
-    <Chart title={series.title} unit={series.unit} data={data} ghost={ghost} height={150} empty={EMPTY} />
+    <Chart
+      title={series.title}
+      unit={series.unit}
+      data={data}
+      ghost={ghost}
+      height={150}
+      empty={EMPTY}
+      isOfOpenRun={false}
+    />
   );
 }

@@ -3,11 +3,13 @@
  * intervention what came of it, in one sentence with the measured time. What does not fit opens over the lens.
  */
 import { lazy, type RefObject, Suspense, useLayoutEffect, useRef, useState } from "react";
+import { useStore } from "zustand";
 import { languageOf } from "../../analysis/narration/language.ts";
 import type { Outcome } from "../../host/assigns/views.ts";
 import { useRun, useUi } from "../state/hooks.ts";
 import { formatTime, unbroken } from "../widgets/format.ts";
 import { Icon } from "../widgets/icon.tsx";
+import { pageOutcome } from "./page-outcome.ts";
 import "./headline.css";
 
 /** What fits on one line of a usual window. */
@@ -18,9 +20,12 @@ const ICONS = { neutral: "info", pending: "clock", good: "check", warning: "aler
 const Offers = lazy(async () => ({ default: (await import("./offers.tsx")).Offers }));
 
 export function Headline() {
-  const outcome = useRun((run) => run.outcome);
   const headline = useRun((run) => run.headline) ?? "";
   const language = languageOf(useUi((state) => state.level));
+  const general = useRun((run) => run.outcome);
+  const own = useStore(pageOutcome);
+  const told = language === "en" && own?.id === general?.id ? own : null;
+  const outcome = general && told ? { ...general, ...told } : general;
   const text = outcome?.text ?? headline;
   const [opened, setOpened] = useState("");
   const isWhole = opened === text;
@@ -31,6 +36,7 @@ export function Headline() {
       ref={section}
       className="headline"
       data-whole={isWhole}
+      data-story={told !== null}
       aria-label="Scenario summary and result of your last intervention"
       lang={language}
     >
@@ -41,9 +47,9 @@ export function Headline() {
       ) : (
         <>
           <OutcomeSentence outcome={outcome} />
-          {outcome.pending ? null : (
+          {outcome.pending && told === null ? null : (
             <Suspense fallback={null}>
-              <Offers outcome={outcome} />
+              <Offers outcome={outcome} replay={told?.replay} />
             </Suspense>
           )}
         </>

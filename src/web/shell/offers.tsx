@@ -20,6 +20,7 @@ const SLOW_MOTION = 0.1;
 const en = {
   title: "What next?",
   slow: ["Slow motion", "Replay the same events ten times slower"],
+  replay: ["Replay", "Go back and play the same events in slow motion"],
   diagram: ["Space-time diagram", "See which nodes learned of it, and when (8)"],
   undo: ["Undo", "Undo this intervention (Ctrl/⌘ Z)"],
   lessons: ["Related lessons", "Lessons about what has just happened (L)"],
@@ -32,6 +33,7 @@ const WORDS: Readonly<Record<Language, Words>> = {
   de: {
     title: "Was jetzt?",
     slow: ["Zeitlupe", "Dieselben Ereignisse noch einmal, zehnmal langsamer"],
+    replay: ["Noch einmal", "Dieselben Ereignisse noch einmal in Zeitlupe"],
     diagram: ["Raum-Zeit-Diagramm", "Welche Knoten wann davon erfahren haben (8)"],
     undo: ["Rückgängig", "Diesen Eingriff rückgängig machen (Strg/⌘ Z)"],
     lessons: ["Passende Lektionen", "Lektionen zu dem, was gerade geschehen ist (L)"],
@@ -41,7 +43,13 @@ const WORDS: Readonly<Record<Language, Words>> = {
 /** Virtual time before the intervention that is seen again: enough to see it coming. */
 const RUN_UP_US = 20_000;
 
-export function Offers({ outcome }: { readonly outcome: Outcome }) {
+interface OffersProps {
+  readonly outcome: Outcome;
+  /** The page's own way to play it again slowly. */
+  readonly replay?: (() => void) | undefined;
+}
+
+export function Offers({ outcome, replay }: OffersProps) {
   const session = useSession();
   const lens = useUi((state) => state.lens);
   const isInLesson = useUi((state) => state.lesson !== null);
@@ -56,7 +64,7 @@ export function Offers({ outcome }: { readonly outcome: Outcome }) {
   );
   return (
     <section className="offers" aria-label={words.title} lang={language}>
-      {offer(words.slow, () => void playSlowly(session, outcome.atUs))}
+      {replay ? offer(words.replay, replay) : offer(words.slow, () => void playSlowly(session, outcome.atUs))}
       {lens === "spacetime" ? null : (
         <span className="offer-elsewhere">
           {offer(words.diagram, () => uiStore.setState({ lens: "spacetime" }))}

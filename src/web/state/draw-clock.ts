@@ -37,8 +37,9 @@ export function createDrawClock(nowMs: () => number): DrawClock {
   return {
     observe(run) {
       const ms = nowMs();
-      const moves = run.playing && run.seekPercent === null && Number.isFinite(run.speed);
-      const nextRate = moves ? run.speed * 1_000 : 0;
+      const speed = run.slowMotion ?? run.speed;
+      const moves = run.playing && run.seekPercent === null && Number.isFinite(speed);
+      const nextRate = moves ? speed * 1_000 : 0;
       const expectedUs = anchorUs + (ms - anchorMs) * rate;
       const errorUs = run.nowUs - expectedUs;
       const isSteady = nextRate > 0 && nextRate === rate && Math.abs(errorUs) < JUMP_MS * rate;

@@ -1,91 +1,33 @@
-/** The cluster: links, the messages on them, and a card for each node. A line drawn across links cuts them. */
-import { memo, type ReactNode, useCallback, useMemo, useRef } from "react";
-import type { StageAssigns } from "../../../host/assigns/views.ts";
+/** The cluster: the faults that can be injected, the story of the last one, and the picture. */
+import { lazy, type ReactNode, Suspense, useCallback, useEffect, useRef, useState } from "react";
+import type { ClusterPictureData } from "../../../analysis/cluster/picture-data.ts";
+import { nodesText } from "../../../analysis/cluster/story-steps.ts";
 import type { LensProps } from "../../../web/lens.ts";
-import { crossedLinks, cutActions, placesOf, segmentOf } from "../../../web/pages/stage/cutting.ts";
-import { FlightCanvas } from "../../../web/pages/stage/flight-canvas.tsx";
-import type { Point, Segment } from "../../../web/pages/stage/plane.ts";
-import type { Size } from "../../../web/pages/stage/ring-layout.ts";
-import { actionsFor } from "../../../web/pages/stage/stage-actions.ts";
-import { useCutDrag } from "../../../web/pages/stage/use-cut-drag.ts";
-import { useRoomSize } from "../../../web/pages/stage/use-room-size.ts";
 import { Card } from "../../../web/parts/page.tsx";
+import { ClusterPicture } from "../../../web/picture/cluster/cluster-picture.tsx";
+import { CutLayer } from "../../../web/picture/cluster/cut-layer.tsx";
+import { incompleteCut, partitionOf } from "../../../web/picture/cluster/cuts.ts";
+import type { ClusterLayout } from "../../../web/picture/cluster/layout.ts";
+import { StoryLine } from "../../../web/picture/cluster/story-line.tsx";
+import { useRun } from "../../../web/state/hooks.ts";
 import { Button } from "../../../web/widgets/button.tsx";
-import { useMedia } from "../../../web/widgets/use-media.ts";
+import { formatSpeed } from "../../../web/widgets/format.ts";
+import { Icon } from "../../../web/widgets/icon.tsx";
 import { usePush } from "../../../web/widgets/use-push.ts";
 import type { OverviewData } from "../view/assigns.ts";
-import { METRICS } from "../view/messages.ts";
-import { layoutCluster } from "./cluster-layout.ts";
-import { NodeCard } from "./node-card.tsx";
-import "./cluster.css";
+import { crashOfLeader, cures, otherFaults } from "./cluster-actions.ts";
+import { type SlowMotionControls, useStory } from "./use-story.ts";
+import "./cluster-card.css";
 
-type ClusterProps = LensProps<"overview"> &
-  Pick<OverviewData, "nodes" | "leaderPid"> &
-  Pick<OverviewData["figures"], "metric">;
+const Menu = lazy(async () => ({ default: (await import("../../../web/aria/menu.tsx")).Menu }));
 
-export function ClusterCard(props: ClusterProps): ReactNode {
-  const { assigns, act, leaderPid } = props;
-  const room = useRef<HTMLDivElement>(null);
-  const size = useRoomSize(room, true);
-  const [heal] = actionsFor(null, assigns.stage, null);
-  const buttons = (
-    <>
-      {heal && <Button onPress={() => act(heal.action)}>{heal.label}</Button>}
-      {/* Not `disabled` during the election that it causes: the button would lose the focus. */}
-      <button
-        type="button"
-        className="button button-primary"
-        aria-disabled={leaderPid === null}
-        onClick={() => leaderPid && act({ kind: "kill_process", target: leaderPid, reason: "kill" })}
-      >
-        Kill the leader
-      </button>
-    </>
-  );
-  return (
-    <Card title="Agent coordination" hint={heal ? "" : "drag across links to partition"} action={buttons}>
-      <div className="team-room" ref={room}>
-        {size === null ? null : <Picture {...props} size={size} />}
-      </div>
-      {legendOf(props.metric)}
-    </Card>
-  );
-}
+type ActProps = Pick<LensProps<"overview">, "act"> & { readonly picture: ClusterPictureData };
 
-const legendOf = (metric: ClusterProps["metric"]): ReactNode => (
-  <ul className="team-legend platform-quiet" aria-label="Legend">
-    <li data-mark="agent">agent, {METRICS[metric].name}</li>
-    <li data-mark="accept">for</li>
-    <li data-mark="reject">against</li>
-    <li data-mark="vote">vote in flight</li>
-    <li data-mark="model">weights</li>
-    <li data-mark="other">other</li>
-  </ul>
-);
-
-function Picture({ size, nodes, ...props }: ClusterProps & { readonly size: Size }): ReactNode {
-  const { assigns, selection, select, act, playing, theme, drawTimeUs } = props;
-  const { stage } = assigns;
-  const { order } = stage;
-  const picture = useRef<HTMLDivElement>(null);
-  const reducedMotion = useMedia("(prefers-reduced-motion: reduce)");
-  const agentsPerNode = Math.max(...Object.values(nodes).map(({ agents }) => agents.length));
-  const layout = useMemo(
-    () => layoutCluster(size, order.length, agentsPerNode),
-    [size, order.length, agentsPerNode],
-  );
-  const places = useMemo(() => placesOf(order, layout), [order, layout]);
-  const ring = useMemo(
-    () => ({ size, points: layout.points, nodeRadius: layout.card.height / 2, detail: "count" as const }),
-    [size, layout],
-  );
-  const { line, handlers } = useCutDrag({
-    picture,
-    onCut: (drawn) => {
-      for (const action of cutActions(crossedLinks(drawn, stage, places), stage)) act(action);
-    },
-    onLongPress: () => undefined,
-  });
+export function ClusterCard(props: LensProps<"overview"> & { readonly data: OverviewData }): ReactNode {
+  const { data, assigns, act, select, selection, playing, drawTimeUs } = props;
+  const { picture, story } = data;
+  const slowMotion = useStory(story);
+  const speed = useRun((run) => run.slowMotion ?? run.speed) ?? 1;
   const push = usePush(props);
   const onAgent = useCallback(
     (agent: string) => {
@@ -94,49 +36,139 @@ function Picture({ size, nodes, ...props }: ClusterProps & { readonly size: Size
     },
     [push, select],
   );
+  const { cuts } = picture;
+  const ground = useCallback((layout: ClusterLayout) => <CutLayer {...{ layout, cuts, act }} />, [cuts, act]);
+  const buttons = (
+    <div className="cluster-buttons">
+      {cures(picture).map(({ title, action }) => (
+        <Button key={action.kind} onPress={() => act(action)}>
+          {title}
+        </Button>
+      ))}
+      <FaultMenu {...{ picture, act, slowMotion }} />
+      <CrashButton {...{ picture, act }} isStarting={data.figures.health.word === "Starting"} />
+    </div>
+  );
+  return (
+    <Card title="Cluster" action={buttons}>
+      {story === null ? (
+        <p className="cluster-invitation">
+          The leader orders every decision, and moves agents off lost machines. Crash it, or drag across the
+          links to cut them.
+        </p>
+      ) : (
+        <StoryLine story={story} />
+      )}
+      <div className="cluster-room">
+        <ClusterPicture
+          data={picture}
+          requests={assigns.requests}
+          onNode={select}
+          {...{ onAgent, selection, playing, drawTimeUs, speed, ground }}
+        />
+        <SlowMotionBar {...slowMotion} />
+      </div>
+      <CutHint {...{ picture, act }} />
+    </Card>
+  );
+}
+
+/** Pressed before the first election, it waits for the leader. */
+function CrashButton({ picture, act, isStarting }: ActProps & { readonly isStarting: boolean }): ReactNode {
+  const [isWaiting, setIsWaiting] = useState(false);
+  const crash = crashOfLeader(picture);
+  useEffect(() => {
+    if (!isWaiting || crash === undefined) return;
+    setIsWaiting(false);
+    act(crash);
+  }, [isWaiting, crash, act]);
+  return (
+    // Not `disabled` during the election that it causes: the button would lose the focus.
+    <button
+      type="button"
+      className="button button-primary"
+      aria-disabled={isWaiting || (crash === undefined && !isStarting)}
+      onClick={() => (crash === undefined ? setIsWaiting(isStarting) : act(crash))}
+    >
+      Crash the leader's machine
+    </button>
+  );
+}
+
+function FaultMenu({
+  picture,
+  act,
+  slowMotion,
+}: ActProps & { readonly slowMotion: SlowMotionControls }): ReactNode {
+  const [isOpen, setIsOpen] = useState(false);
+  const button = useRef<HTMLButtonElement>(null);
+  const faults = otherFaults(picture).map(({ action, ...entry }) => ({
+    ...entry,
+    isDisabled: action === undefined,
+    run: () => action && act(action),
+  }));
+  const pace = {
+    title: `Turn slow motion ${slowMotion.isWanted ? "off" : "on"}`,
+    description: "Whether time slows by itself after your faults",
+    run: () => slowMotion.setWanted(!slowMotion.isWanted),
+  };
+  const groups = [
+    { title: "Faults", entries: faults },
+    { title: "Time", entries: [pace] },
+  ];
   return (
     <>
-      <div className="team-ground" ref={picture} {...handlers}>
-        <Links links={stage.links} {...{ order, places, line }} />
-        <FlightCanvas {...{ stage, ring, playing, theme, reducedMotion, drawTimeUs }} />
-      </div>
-      {order.map((id) => {
-        const [node, content, at] = [stage.nodes[id], nodes[id], places.get(id)];
-        if (node === undefined || content === undefined || at === undefined) return null;
-        const { status, role } = node;
-        return (
-          <NodeCard key={id} {...{ id, status, role, content, at, layout, selection, select, onAgent }} />
-        );
-      })}
+      <button
+        ref={button}
+        type="button"
+        className="button"
+        aria-haspopup="menu"
+        aria-expanded={isOpen}
+        onClick={() => setIsOpen(true)}
+      >
+        Other faults <Icon name="chevronDown" size={16} />
+      </button>
+      <Suspense fallback={null}>
+        {isOpen ? (
+          <Menu label="Other faults" triggerRef={button} onOpenChange={setIsOpen} {...{ isOpen, groups }} />
+        ) : null}
+      </Suspense>
     </>
   );
 }
 
-interface LinksProps extends Pick<StageAssigns, "order" | "links"> {
-  readonly places: ReadonlyMap<string, Point>;
-  /** The line that is being drawn. */
-  readonly line: Segment | null;
+function SlowMotionBar({ skip, setWanted, isWanted }: SlowMotionControls): ReactNode {
+  const speed = useRun((run) => run.slowMotion);
+  if (speed == null) return null;
+  return (
+    <div className="cluster-pace">
+      <span className="cluster-chip">Slow motion {formatSpeed(speed)}</span>
+      <Button onPress={skip} hint="Go on at normal speed">
+        Skip
+      </Button>
+      {isWanted ? (
+        <Button
+          onPress={() => setWanted(false)}
+          hint="Never slow down by itself. “Other faults” turns it on again."
+        >
+          Turn off
+        </Button>
+      ) : null}
+    </div>
+  );
 }
 
-const Links = memo(function Links({ order, links, places, line }: LinksProps): ReactNode {
-  const crossed = new Set(line === null ? [] : crossedLinks(line, { order, links }, places));
-  const paths = { open: "", cut: "", crossed: "" };
-  for (const link of Object.values(links))
-    paths[link.cut ? "cut" : crossed.has(link.id) ? "crossed" : "open"] += pathOf(segmentOf(link, places));
-  const cutCount = Object.values(links).filter(({ cut }) => cut).length;
+function CutHint({ picture, act }: ActProps): ReactNode {
+  const cut = incompleteCut(picture);
+  if (cut === undefined) return null;
+  const { bridges, group } = cut;
   return (
-    <svg
-      className="team-links"
-      role="img"
-      aria-label={`${cutCount} of ${Object.keys(links).length} links cut`}
-    >
-      {Object.entries({ ...paths, line: pathOf(line) }).map(([kind, path]) => (
-        <path key={kind} data-kind={kind} d={path} />
-      ))}
-    </svg>
+    <p className="cluster-hint">
+      <span>
+        The cut is incomplete: {nodesText(bridges)} still {bridges.length === 1 ? "reaches" : "reach"} both
+        sides.
+      </span>
+      <Button onPress={() => act(partitionOf(group))}>Cut off {nodesText(group)}</Button>
+    </p>
   );
-});
-
-function pathOf(segment: Segment | null): string {
-  return segment === null ? "" : `M${segment.a.x} ${segment.a.y}L${segment.b.x} ${segment.b.y}`;
 }

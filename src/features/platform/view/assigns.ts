@@ -1,6 +1,7 @@
 /** The assigns of the platform's pages. Accuracies are from 0 to 1, except in charts, where they are percent. */
 
-import type { StageAssigns } from "../../../host/assigns/views.ts";
+import type { ClusterPictureData, PictureRequests } from "../../../analysis/cluster/picture-data.ts";
+import type { Story } from "../../../analysis/cluster/story.ts";
 import type {
   AgentReading,
   AlertRecord,
@@ -15,6 +16,7 @@ import type {
   VariableReading,
   VoteReading,
 } from "../../../platform/cluster/index.ts";
+import type { QuorumStatus } from "../../../platform/foundation/consensus/index.ts";
 import type { RegistryStatus } from "../../../platform/foundation/managed-registry/index.ts";
 import type { ProposalHealth } from "../../../platform/mabeam/coordination/index.ts";
 import type { Metric } from "../../../platform/mabeam/learning/index.ts";
@@ -29,8 +31,8 @@ export interface PageAssigns<Data> {
 }
 
 export interface OverviewAssigns extends PageAssigns<OverviewData> {
-  /** Nodes, links and messages in flight. Unlike `data`, it changes with every frame. */
-  readonly stage: StageAssigns;
+  /** Added by a feature that serves requests. */
+  readonly requests?: PictureRequests;
 }
 
 export interface OverviewData {
@@ -38,15 +40,11 @@ export interface OverviewData {
   readonly history: History;
   /** Null while all flags of the roadmap are on. */
   readonly debt: { readonly stage: number; readonly flagsOff: number } | null;
-  /** The consensus server of the Raft leader; null during an election. */
-  readonly leaderPid: string | null;
-  /** By node name. */
-  readonly nodes: Readonly<Record<string, ClusterNode>>;
+  readonly picture: ClusterPictureData;
+  readonly story: Story | null;
   /** Those that the agents optimise. */
   readonly variables: readonly VariableReading[];
   readonly proposal: ProposalReading | null;
-  /** Newest first. */
-  readonly events: readonly StoredEventRow[];
   readonly predictions: Predictions | null;
 }
 
@@ -67,9 +65,10 @@ export interface Figures {
   /** Agents that should be running and are not. */
   readonly failed: number;
   readonly restarts: number;
-  readonly decisionP99Us: number | null;
-  readonly proposals: number;
-  readonly eventsStored: number;
+  /** Stale copies of agents. */
+  readonly stale: number;
+  /** Null while no Raft server is running. */
+  readonly quorum: QuorumStatus | null;
 }
 
 /** From the run's samples, one per virtual second. */
@@ -85,22 +84,6 @@ export interface History {
   readonly trends: Readonly<
     Record<"health" | "accuracy" | "running" | "decisionUs" | "eventsPerSecond", Values>
   >;
-}
-
-export interface ClusterNode {
-  /** Null without a current health report. */
-  readonly services: { readonly healthy: number; readonly total: number } | null;
-  readonly agents: readonly AgentFigure[];
-  /** Of a feature's extra node, such as "control plane". It never reports its health. */
-  readonly extraTitle?: string;
-}
-
-export interface AgentFigure extends Pick<AgentReading, "agent" | "status"> {
-  readonly metric: Metric;
-  /** Whole percent. */
-  readonly accuracy: number | null;
-  /** On the proposal that the page shows, while that is recent. */
-  readonly vote: "evaluating" | "accept" | "reject" | "abstain" | null;
 }
 
 export interface StoredEventRow {

@@ -5,9 +5,8 @@ import { Run } from "../../../analysis/run/run.ts";
 import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
-import { FLIGHT_CLASS, FLIGHT_STRIDE } from "../../../host/assigns/views.ts";
 import type { LiveView, ViewParams } from "../../../host/live-view.ts";
-import { summarizePlatform } from "../../../platform/cluster/index.ts";
+import { readTeam, summarizePlatform } from "../../../platform/cluster/index.ts";
 import { createAgentsView } from "./agents-view.ts";
 import { createAlertsView } from "./alerts-view.ts";
 import { createEventsExtension, createServicesView } from "./foundation-views.ts";
@@ -35,37 +34,30 @@ function show<V extends "overview" | "agents" | "registry" | "services" | "alert
   return create().render(run, driving, params);
 }
 
-test("the overview tells a feature's extra node from a member without a health report", () => {
-  const { nodes } = show(createOverviewView, openPlatform({ nodes: 3, with: "kubernetes" })).data;
-  expect([nodes["n3"], nodes["n4"]].map((node) => [node?.services, node?.extraTitle])).toEqual([
-    [null, undefined],
-    [null, "control plane"],
+test("the overview tells a feature's extra node from a pod", () => {
+  const { nodes } = show(createOverviewView, openPlatform({ nodes: 3, with: "kubernetes" })).data.picture;
+  expect(nodes.slice(2).map(({ title, isExtra }) => [title, isExtra])).toEqual([
+    ["pod", false],
+    ["control plane", true],
   ]);
 });
 
 describe("three seconds after the user's proposal", () => {
   let run: Run;
-  const classes = new Set<number>();
   beforeAll(() => {
     run = openPlatform({});
-    run.world.flights.recording = true;
     advance(run, 3);
     giveInput(run.world, { kind: "propose", target: "batch_size", value: 128 });
-    for (let step = 1; step <= 15; step++) {
-      advance(run, 3 + step * 0.2);
-      const { flights } = show(createOverviewView, run).stage;
-      for (let at = 5; at < flights.length; at += FLIGHT_STRIDE) classes.add(flights[at] ?? -1);
-    }
+    advance(run, 6);
   });
 
   test("the overview's figures are those of the summary", () => {
-    const { accuracy, baselineAccuracy, health, eventsStored } = summarizePlatform(run.world.nodes);
+    const { accuracy, baselineAccuracy } = summarizePlatform(run.world.nodes);
     const { figures, history } = show(createOverviewView, run).data ?? {};
     expect(figures).toMatchObject({
       accuracy,
       baseline: baselineAccuracy,
-      health,
-      eventsStored,
+      health: { word: "Healthy" },
       running: 10,
     });
     expect(history?.timeS).toEqual([0, 1, 2, 3, 4, 5, 6]);
@@ -80,16 +72,10 @@ describe("three seconds after the user's proposal", () => {
   });
 
   test("the user's proposal stays in view, with every agent's evaluation, although agents have proposed since", () => {
-    const { proposal, nodes = {}, figures } = show(createOverviewView, run).data ?? {};
+    const { proposal } = show(createOverviewView, run).data ?? {};
     expect(proposal).toMatchObject({ by: "user", changes: [{ variable: "batch_size", value: 128 }] });
-    expect(proposal?.number).toBeLessThan(figures?.proposals ?? 0);
+    expect(proposal?.number).toBeLessThan(readTeam(run.world.nodes).opened);
     expect(proposal?.votes.filter(({ evaluation }) => evaluation !== null)).toHaveLength(10);
-    const badges = Object.values(nodes).flatMap(({ agents }) => agents.map(({ vote }) => vote));
-    expect(badges).toEqual(proposal?.votes.map(({ decision }) => decision));
-  });
-
-  test("votes and model weights are told apart from other messages", () => {
-    expect(classes).toEqual(new Set([FLIGHT_CLASS.heartbeat, FLIGHT_CLASS.append, FLIGHT_CLASS.vote]));
   });
 
   test("the proposal's correlation id leads from its opening through all votes", () => {
@@ -166,8 +152,8 @@ test("a stopped agent keeps its place, and can only be started or retired", () =
     verbs: ["start", "retire"],
     predictions: null,
   });
-  const { nodes, predictions } = show(createOverviewView, run).data ?? {};
-  expect(nodes?.["n1"]?.agents).toMatchObject([{ status: "stopped", accuracy: null }]);
+  const { picture, predictions } = show(createOverviewView, run).data ?? {};
+  expect(picture?.agents[0]).toMatchObject({ status: "stopped", score: null });
   expect(predictions?.agent).toBe("agent_02");
 });
 

@@ -9,6 +9,7 @@ import {
   type Context,
   isTagged,
   type Module,
+  type ObservationLog,
   type Pid,
   type Ref,
   type Term,
@@ -23,6 +24,9 @@ import { type Inference, type Rows, VERSION_NOT_LOADED } from "./replica.ts";
 import { type Attempt, HANDLER_DEADLINE_US, REQUEST_HANDLER, type Route } from "./request-handler.ts";
 
 export const WINDOW_US = 1_000_000;
+
+/** The requests that failed or needed a second replica, by second. A gateway's own counts end with its node. */
+export const MISHAPS: ObservationLog = { name: "serving_mishaps", keysKept: 60 };
 
 /** A user's request, or a row of the validation set from the load generator. Only a load balancer waits for the status of a row. */
 type Origin =
@@ -149,6 +153,8 @@ function finish(
       inference === null ? failureResponse(attempts) : inferenceResponse(task, inference, origin);
     ctx.send(origin.client, ["response", origin.exchange, response, attempts]);
   } else tellStatus(ctx, origin.balancer, inference === null ? failureResponse(attempts).status : 200);
+  if (inference === null || attempts.length > 1)
+    ctx.observe(MISHAPS, Math.floor(ctx.now() / WINDOW_US), inference === null ? "failed" : "retried");
   const latencyUs = ctx.now() - sinceUs;
   const own = inference?.version === route.version ? inference.outputs[0] : undefined;
   const outcome: Outcome = {

@@ -22,5 +22,12 @@ test("tick labels are short and hide rounding noise", () => {
 
 test("of crowded marks the newest keeps its label", () => {
   const marks = [1, 1.01, 2.5].map((atS, n) => ({ id: `m${n}`, atS, label: `v${n}` }));
-  expect([...labelledMarks(marks, 150)].sort()).toEqual(["m1", "m2"]);
+  expect([...labelledMarks(marks, 150).keys()].sort()).toEqual(["m1", "m2"]);
+});
+
+test("a fault keeps its label beside a newer mark, and the label ends inside the chart", () => {
+  const fault = { id: "fault", atS: 9.9, label: "n2 down", faultUntilS: 10 };
+  const shifts = labelledMarks([fault, { id: "newer", atS: 10, label: "v2" }], 10, 10);
+  expect([...shifts.keys()]).toEqual(["fault"]);
+  expect(shifts.get("fault")).toBeCloseTo(27.5);
 });

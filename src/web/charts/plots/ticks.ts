@@ -33,15 +33,24 @@ export function tickText(value: number): string {
   return size > 0 && size < 1e-4 ? rounded.toExponential() : String(rounded);
 }
 
-/** The ids of the marks whose labels do not overlap. The newest wins. */
-export function labelledMarks(marks: readonly ChartMark[], pxPerS: number): ReadonlySet<string> {
-  const shown = new Set<string>();
-  let freePx = Number.POSITIVE_INFINITY;
-  for (const { id, atS, label } of marks.toSorted((a, b) => b.atS - a.atS || (a.id < b.id ? 1 : -1))) {
+/**
+ * The marks whose labels do not overlap, by id, each with how far its label moves left to end at `endS`. Faults win, and
+ * then the newest.
+ */
+export function labelledMarks(
+  marks: readonly ChartMark[],
+  pxPerS: number,
+  endS: number = Number.POSITIVE_INFINITY,
+): ReadonlyMap<string, number> {
+  const isFault = (mark: ChartMark): number => Number(mark.faultUntilS !== undefined);
+  const ranked = marks.toSorted((a, b) => isFault(b) - isFault(a) || b.atS - a.atS || (a.id < b.id ? 1 : -1));
+  const shown: { id: string; centrePx: number; halfPx: number; shiftPx: number }[] = [];
+  for (const { id, atS, label } of ranked) {
     const halfPx = (label.length * CHAR_WIDTH_PX) / 2 + 4;
-    if (atS * pxPerS + halfPx > freePx) continue;
-    shown.add(id);
-    freePx = atS * pxPerS - halfPx;
+    const shiftPx = Math.max(0, halfPx - (endS - atS) * pxPerS);
+    const centrePx = atS * pxPerS - shiftPx;
+    if (shown.every((other) => Math.abs(other.centrePx - centrePx) >= other.halfPx + halfPx))
+      shown.push({ id, centrePx, halfPx, shiftPx });
   }
-  return shown;
+  return new Map(shown.map(({ id, shiftPx }) => [id, shiftPx]));
 }

@@ -8,6 +8,7 @@ import {
   CartesianGrid,
   ComposedChart,
   Line,
+  ReferenceArea,
   ReferenceLine,
   Tooltip,
   useActiveTooltipLabel,
@@ -44,6 +45,11 @@ interface Row {
 const TICK_DISTANCE_PX = 90;
 const CURSOR = { stroke: "var(--accent)" };
 const ACTIVE_DOT = { r: 3.5, stroke: "var(--surface)", strokeWidth: 1 };
+const MARK = { line: { stroke: "var(--text-hint)", strokeDasharray: "2 3" }, label: {} };
+const FAULT = {
+  line: { stroke: "var(--danger)", strokeWidth: 1.5 },
+  label: { fill: "var(--danger)", fontWeight: 700 },
+};
 const noContent = () => null;
 const secondsTick = (timeS: number): string => `${timeS}\u00a0s`;
 
@@ -69,8 +75,6 @@ export const TimePlot = memo(function TimePlot(props: TimePlotProps): ReactNode 
   const chars = Math.max(data.axisCharsMin, ...(data.scale.categories ?? []).map((name) => name.length));
   const axisWidth = Math.min(120, Math.max(Y_AXIS.width, chars * CHAR_WIDTH_PX + 16));
   const plotWidth = width - axisWidth - CHART.margin.right;
-  const marks = data.marks.filter(({ atS }) => atS >= fromS && atS <= toS);
-  const labelled = labelledMarks(marks, plotWidth / (toS - fromS));
   return (
     <ComposedChart
       {...CHART}
@@ -94,20 +98,44 @@ export const TimePlot = memo(function TimePlot(props: TimePlotProps): ReactNode 
         {unit}
       </text>
       <Series data={data} rows={rows} />
-      {marks.map(({ id, atS, label }) => (
-        <ReferenceLine
-          key={id}
-          x={atS}
-          stroke="var(--text-hint)"
-          strokeDasharray="2 3"
-          label={labelled.has(id) && { ...LABEL, value: label, position: "top" }}
-        />
-      ))}
+      <Marks marks={data.marks} {...{ fromS, toS, plotWidth }} />
       <Tooltip content={noContent} cursor={!data.stepped && CURSOR} isAnimationActive={false} />
       <Cursor cursor={cursor} isPointed={isPointed} stepped={data.stepped} />
     </ComposedChart>
   );
 });
+
+interface MarksProps extends Pick<ChartData, "marks"> {
+  readonly fromS: number;
+  readonly toS: number;
+  readonly plotWidth: number;
+}
+
+function Marks({ marks, fromS, toS, plotWidth }: MarksProps): ReactNode {
+  const lines = marks.filter(({ atS }) => atS >= fromS && atS <= toS);
+  const pxPerS = plotWidth / (toS - fromS);
+  const shifts = labelledMarks(lines, pxPerS, toS + CHART.margin.right / pxPerS);
+  return (
+    <>
+      {marks.map(({ id, atS, faultUntilS = atS }) => {
+        const [x1, x2] = [Math.max(atS, fromS), Math.min(faultUntilS, toS)];
+        return x1 < x2 && <ReferenceArea key={id} {...{ x1, x2 }} fill="var(--danger)" fillOpacity={0.08} />;
+      })}
+      {lines.map(({ id, atS, label, faultUntilS }) => {
+        const style = faultUntilS === undefined ? MARK : FAULT;
+        const dx = -(shifts.get(id) ?? 0);
+        return (
+          <ReferenceLine
+            key={id}
+            x={atS}
+            {...style.line}
+            label={shifts.has(id) && { ...LABEL, ...style.label, dx, value: label, position: "top" }}
+          />
+        );
+      })}
+    </>
+  );
+}
 
 function Series({ data, rows }: { readonly data: ChartData; readonly rows: readonly Row[] }): ReactNode {
   const type = data.stepped ? "stepAfter" : "linear";

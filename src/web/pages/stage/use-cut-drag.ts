@@ -9,7 +9,7 @@ import { type PointerEvent, type RefObject, useCallback, useEffect, useRef, useS
 import type { Point, Segment } from "./plane.ts";
 
 export interface CutDragOptions {
-  readonly picture: RefObject<HTMLElement | null>;
+  readonly picture: RefObject<Element | null>;
   readonly onCut: (line: Segment) => void;
   readonly onLongPress: (target: Element, at: Point) => void;
 }
@@ -20,9 +20,9 @@ export interface CutDrag {
   /** True once after a drag or long press: the click that follows must be ignored. */
   readonly takeClick: () => boolean;
   readonly handlers: {
-    readonly onPointerDown: (event: PointerEvent<HTMLElement>) => void;
-    readonly onPointerMove: (event: PointerEvent<HTMLElement>) => void;
-    readonly onPointerUp: (event: PointerEvent<HTMLElement>) => void;
+    readonly onPointerDown: (event: PointerEvent<Element>) => void;
+    readonly onPointerMove: (event: PointerEvent<Element>) => void;
+    readonly onPointerUp: (event: PointerEvent<Element>) => void;
     readonly onPointerCancel: () => void;
   };
 }
@@ -62,7 +62,7 @@ export function useCutDrag(options: CutDragOptions): CutDrag {
     return () => window.removeEventListener("keydown", onKeyDown, true);
   }, [line, abandon]);
 
-  const onPointerDown = (event: PointerEvent<HTMLElement>) => {
+  const onPointerDown = (event: PointerEvent<Element>) => {
     swallow.current = false;
     if (event.button !== 0 || !event.isPrimary || !(event.target instanceof Element)) return;
     const { target, pointerType } = event;
@@ -76,7 +76,7 @@ export function useCutDrag(options: CutDragOptions): CutDrag {
     press.current = { from, mayCut: target.closest(".stage-group") === null, isDrag: false, timer };
   };
 
-  const onPointerMove = (event: PointerEvent<HTMLElement>) => {
+  const onPointerMove = (event: PointerEvent<Element>) => {
     const current = press.current;
     if (current === null) return;
     const to = localPoint(picture.current, event);
@@ -88,7 +88,7 @@ export function useCutDrag(options: CutDragOptions): CutDrag {
     setLine({ a: current.from, b: to });
   };
 
-  const onPointerUp = (event: PointerEvent<HTMLElement>) => {
+  const onPointerUp = (event: PointerEvent<Element>) => {
     const current = press.current;
     abandon();
     if (current?.isDrag !== true) return;

@@ -1,10 +1,10 @@
 /** What runs between the nodes of the cluster picture: links, heartbeats, votes, moves and the clients' requests. */
 import type { ReactNode } from "react";
 import type { ClusterPictureData, PictureRequests } from "../../../analysis/cluster/picture-data.ts";
-import { betweenRims, type Path, type Point, pathData, pointOn } from "../geometry.ts";
+import { betweenRims, type Point, pathData, pointOn } from "../geometry.ts";
 import { Flow, Link, Token } from "../links.tsx";
 import { Badge, Box, Label } from "../shapes.tsx";
-import { type ClusterLayout, linkPath } from "./layout.ts";
+import { CLIENT_BOX, type ClusterLayout, linkPath, movePath } from "./layout.ts";
 
 interface LayerProps {
   readonly data: ClusterPictureData;
@@ -82,23 +82,17 @@ export function Moves({ data, layout }: LayerProps): ReactNode {
   ));
 }
 
-/** It curves away from the centre. */
-function movePath({ points, radius, client }: ClusterLayout, from: number, to: number): Path {
-  const ends = { from: points[from] as Point, to: points[to] as Point };
-  const away = (bend: number): number => {
-    const { x, y } = pointOn({ ...ends, bend }, 0.5);
-    return Math.hypot(x - client.x, y - client.y);
-  };
-  const bend = 0.3 * radius;
-  return betweenRims({ ...ends, bend: away(bend) > away(-bend) ? bend : -bend }, radius + 2, radius + 5);
-}
-
-const CLIENT = { width: 78, height: 38 };
+const WIDE_PX = 520;
 
 export function Requests(props: MovingProps & { readonly requests: PictureRequests }): ReactNode {
   const { data, layout, requests, speed } = props;
   const { client, points, radius } = layout;
   const total = requests.answered.reduce((sum: number, count) => sum + (count ?? 0), 0);
+  const silent = data.nodes.filter(({ isExtra }, index) => !isExtra && requests.answered[index] === null);
+  const isRerouted = silent.length > 0 && total > 0;
+  const hasRoom = isRerouted && silent.length === 1 && layout.width > WIDE_PX;
+  const detour = hasRoom ? `rerouted from ${silent[0]?.name}` : "rerouted";
+  const box = hasRoom ? { ...CLIENT_BOX, width: 116 } : CLIENT_BOX;
   const spokes = requests.answered.map((count, index) => {
     const { name = "", isExtra = true } = data.nodes[index] ?? {};
     if (isExtra || count === 0) return null;
@@ -110,20 +104,20 @@ export function Requests(props: MovingProps & { readonly requests: PictureReques
       </g>
     ) : (
       <g key={name} className="cluster-requests">
-        <Link {...path} tone="second" />
-        <Flow {...path} count={points.length > STRUCK_NODES_MAX ? 1 : 2} tone="second" speed={speed} />
+        <Link {...path} tone="accent" />
+        <Flow {...path} count={points.length > STRUCK_NODES_MAX ? 1 : 2} tone="accent" speed={speed} />
       </g>
     );
   });
   return (
     <>
       {spokes}
-      <Box at={{ x: client.x - CLIENT.width / 2, y: client.y - CLIENT.height / 2 }} {...CLIENT} tone="second">
-        <Label at={{ x: CLIENT.width / 2, y: 12 }} size={12} isBold>
-          Clients
+      <Box at={{ x: client.x - box.width / 2, y: client.y - box.height / 2 }} {...box} tone="accent">
+        <Label at={{ x: box.width / 2, y: 11 }} size={12} isBold>
+          {isRerouted ? "Requests" : "Clients"}
         </Label>
-        <Label at={{ x: CLIENT.width / 2, y: 27 }} size={11}>
-          {total} req/s
+        <Label at={{ x: box.width / 2, y: 26 }} size={11}>
+          {isRerouted ? detour : `${total} req/s`}
         </Label>
       </Box>
     </>

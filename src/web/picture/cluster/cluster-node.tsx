@@ -35,7 +35,7 @@ const NODE_LOOKS: Readonly<Record<string, Look>> = {
 
 const ORIGIN: Point = { x: 0, y: 0 };
 /** A smaller node has room for its name only. */
-export const ROOMY_RADIUS = 42;
+const ROOMY_RADIUS = 42;
 /** A smaller agent has no text, and is too small to press. */
 const AGENT_TEXT_RADIUS = 12;
 
@@ -109,7 +109,7 @@ function figuresOn(data: ClusterPictureData, index: number): readonly Figure[] {
   const { status } = data.nodes[index] as PictureNode;
   return data.agents.flatMap((agent): Figure | [] => {
     const numbered = { name: agent.name, text: numberOf(agent) };
-    if (status === "down" && (agent.node === index || agent.movedFrom === index))
+    if (status === "down" && [agent.node, agent.home, agent.movedFrom].includes(index))
       return { ...numbered, state: "lost with its node", look: ["quiet", "down"] };
     if (agent.staleCopies.includes(index))
       return { ...numbered, state: "stale copy, fenced", look: ["warning", "dashed"] };
@@ -145,8 +145,8 @@ function Agent(
     <AgentShape {...{ at, radius }} tone={look[0]} fill={look[1]}>
       {selection === name ? <circle className="cluster-selected" r={radius + 2} /> : null}
       {hasText ? (
-        <Label at={ORIGIN} size={Math.max(10, 0.58 * radius)} isBold>
-          {radius < 17 ? text.replace(/%$|^0(?=\.)/, "") : text}
+        <Label at={ORIGIN} size={Math.max(8.5, 0.58 * radius)} isBold>
+          {text}
         </Label>
       ) : null}
       {sign && hasText ? <Badge at={{ x: 0.6 * radius, y: -0.8 * radius }} sign={sign} radius={7} /> : null}

@@ -7,8 +7,8 @@ import { Link } from "../links.tsx";
 import { type LegendEntry, Picture } from "../picture.tsx";
 import { AgentShape, Box, Label } from "../shapes.tsx";
 import { HEARTBEAT, Links, Moves, Requests, VOTE_REQUEST, Votes } from "./cluster-links.tsx";
-import { ClusterNode, type NodeProps, ROOMY_RADIUS } from "./cluster-node.tsx";
-import { type ClusterLayout, layoutCluster } from "./layout.ts";
+import { ClusterNode, type NodeProps } from "./cluster-node.tsx";
+import { type ClusterLayout, layoutCluster, layoutNotes, NOTE_HEIGHT } from "./layout.ts";
 import { describeCluster, notesOn } from "./wording.ts";
 import "./cluster.css";
 
@@ -37,7 +37,7 @@ export const ClusterPicture = memo(function ClusterPicture(props: ClusterPicture
       {...{ playing, drawTimeUs }}
     >
       {(canvas) => {
-        const layout = layoutCluster(canvas, data.nodes.length);
+        const layout = layoutCluster(canvas, data.nodes.length, requests !== undefined);
         return (
           <>
             <Links {...{ data, layout, speed }} />
@@ -48,9 +48,7 @@ export const ClusterPicture = memo(function ClusterPicture(props: ClusterPicture
               <ClusterNode key={name} {...{ data, layout, index, selection, onNode, onAgent }} />
             ))}
             <g pointerEvents="none">
-              {data.nodes.map(({ name }, index) => (
-                <Notes key={name} {...{ data, layout, index }} />
-              ))}
+              <Notes {...{ data, layout }} />
               <Votes {...{ data, layout }} />
             </g>
           </>
@@ -60,37 +58,15 @@ export const ClusterPicture = memo(function ClusterPicture(props: ClusterPicture
   );
 });
 
-/** Below this the notes of neighbours would overlap. */
-const NOTES_RADIUS_MIN = 20;
-const NOTE_HEIGHT = 18;
-const CHARACTER_WIDTH = 6.7;
-
-/** The first note lies on the top of the node's rim, and the second on the bottom. */
-function Notes({ data, layout, index }: Pick<NodeProps, "data" | "layout" | "index">): ReactNode {
-  const { radius, points } = layout;
-  if (radius < NOTES_RADIUS_MIN) return null;
-  const { x, y } = points[index] as Point;
-  return notesOn(data, index)
-    .slice(0, 2)
-    .map(({ text, short, tone }, place) => {
-      const shown = radius < ROOMY_RADIUS ? short : text;
-      const width = CHARACTER_WIDTH * shown.length + 12;
-      const left = Math.max(1, Math.min(x - width / 2, layout.width - width - 1));
-      const top = y + (place === 0 ? -1 : 1) * (radius + 2) - NOTE_HEIGHT / 2;
-      return (
-        <Box
-          key={place === 0 ? "top" : "bottom"}
-          at={{ x: left, y: top }}
-          height={NOTE_HEIGHT}
-          radius={9}
-          {...{ width, tone }}
-        >
-          <Label at={{ x: width / 2, y: NOTE_HEIGHT / 2 }} size={11} tone={tone} isBold>
-            {shown}
-          </Label>
-        </Box>
-      );
-    });
+function Notes({ data, layout }: Pick<NodeProps, "data" | "layout">): ReactNode {
+  const notes = data.nodes.map((_, index) => notesOn(data, index));
+  return layoutNotes(layout, notes).map(({ key, at, width, text, note: { tone } }) => (
+    <Box key={key} height={NOTE_HEIGHT} radius={9} {...{ at, width, tone }}>
+      <Label at={{ x: width / 2, y: NOTE_HEIGHT / 2 }} size={11} tone={tone} isBold>
+        {text}
+      </Label>
+    </Box>
+  ));
 }
 
 const ORIGIN: Point = { x: 0, y: 0 };
@@ -105,7 +81,7 @@ function legendOf(
     isShown ? { text, mark } : [];
   return [
     entry(true, `agent, ${metric === "r2" ? "R²" : metric}`, <AgentShape at={ORIGIN} radius={9} />),
-    entry(hasRequests, "request", <circle className="picture-dot" data-tone="second" r={6} />),
+    entry(hasRequests, "request", <circle className="picture-dot" data-tone="accent" r={6} />),
     entry(leader !== null, "heartbeat", <g data-tone="neutral">{HEARTBEAT}</g>),
     entry(
       nodes.some(({ timer }) => timer !== null),

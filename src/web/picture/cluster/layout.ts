@@ -3,7 +3,7 @@
  *
  * Invariant: every node lies inside the room, and no two overlap.
  */
-import { betweenRims, onEllipse, type Path, type Point } from "../geometry.ts";
+import { betweenRims, onEllipse, type Path, type Point, pointOn } from "../geometry.ts";
 
 interface Size {
   readonly width: number;
@@ -24,9 +24,12 @@ const RADIUS_MIN = 4;
 const MARGIN: Point = { x: 9, y: 14 };
 const ASPECT_MAX = 2.5;
 
-export function layoutCluster(room: Size, count: number): ClusterLayout {
+export const CLIENT_BOX: Size = { width: 76, height: 36 };
+
+export function layoutCluster(room: Size, count: number, hasClient = false): ClusterLayout {
   let layout = withRadius(room, count, RADIUS_MAX);
-  while (layout.radius > RADIUS_MIN && !fits(layout)) layout = withRadius(room, count, layout.radius - 1);
+  while (layout.radius > RADIUS_MIN && !fits(layout, hasClient))
+    layout = withRadius(room, count, layout.radius - 1);
   return layout;
 }
 
@@ -47,15 +50,85 @@ function withRadius({ width, height }: Size, count: number, radius: number): Clu
   return { width, height, points: unit.map(place), radius, client: place({ x: 0, y: 0 }) };
 }
 
-function fits({ points, radius, client, width, height }: ClusterLayout): boolean {
-  const apart = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
+function apart(a: Point, b: Point): number {
+  return Math.hypot(a.x - b.x, a.y - b.y);
+}
+
+function fits({ points, radius, client, width, height }: ClusterLayout, hasClient: boolean): boolean {
+  const fromClient = ({ x, y }: Point): number =>
+    Math.hypot(
+      Math.max(0, Math.abs(x - client.x) - CLIENT_BOX.width / 2),
+      Math.max(0, Math.abs(y - client.y) - CLIENT_BOX.height / 2),
+    );
   return (
     2 * (radius + MARGIN.y) <= Math.min(width, height) &&
-    points.every(
-      (a, i) =>
-        apart(a, client) >= 1.9 * radius && points.slice(i + 1).every((b) => apart(a, b) >= 2.5 * radius),
-    )
+    points.every((a, i) => points.slice(i + 1).every((b) => apart(a, b) >= 2.5 * radius)) &&
+    (!hasClient || points.every((point) => fromClient(point) >= 1.4 * radius))
   );
+}
+
+/** A slight curve that keeps clear of the other nodes and of the centre. */
+export function movePath({ points, radius, client }: ClusterLayout, from: number, to: number): Path {
+  const ends = { from: points[from] as Point, to: points[to] as Point };
+  const others = points.filter((_, node) => node !== from && node !== to);
+  const clearance = (bend: number): number => {
+    const middle = pointOn({ ...ends, bend }, 0.5);
+    return Math.min(
+      apart(middle, client) - CLIENT_BOX.height / 2,
+      ...others.map((one) => apart(middle, one) - radius),
+    );
+  };
+  const most = 0.04 * apart(ends.from, ends.to);
+  const [bend] = [most, -most, most / 3, -most / 3].sort((a, b) => clearance(b) - clearance(a));
+  return betweenRims({ ...ends, bend }, radius + 2, radius + 5);
+}
+
+export const NOTE_HEIGHT = 18;
+const CHARACTER_WIDTH = 6.7;
+
+interface PlacedNote<Note> {
+  readonly key: string;
+  readonly note: Note;
+  readonly text: string;
+  /** Its top left corner. */
+  readonly at: Point;
+  readonly width: number;
+}
+
+/** Up to two notes lie on a node's rim, the first on its outer side. One that would cover another is shortened or left out. */
+export function layoutNotes<Note extends { readonly text: string; readonly short: string }>(
+  { points, radius, client, width: roomWidth }: ClusterLayout,
+  notes: readonly (readonly Note[])[],
+): readonly PlacedNote<Note>[] {
+  const placed: PlacedNote<Note>[] = [];
+  const isFree = ({ at, width }: PlacedNote<Note>): boolean =>
+    placed.every(
+      (other) =>
+        Math.abs(other.at.y - at.y) > NOTE_HEIGHT ||
+        at.x > other.at.x + other.width ||
+        other.at.x > at.x + width,
+    );
+  for (const rank of [0, 1])
+    for (const [node, { x, y }] of points.entries()) {
+      const note = notes[node]?.[rank];
+      if (note === undefined) continue;
+      const side = y > client.y + radius === (rank === 0) ? 1 : -1;
+      const fitting = [note.text, note.short]
+        .map((text): PlacedNote<Note> => {
+          const width = CHARACTER_WIDTH * text.length + 14;
+          const left = Math.max(1, Math.min(x - width / 2, roomWidth - width - 1));
+          return {
+            key: `${node} ${rank}`,
+            note,
+            text,
+            width,
+            at: { x: left, y: y + side * (radius + 3) - NOTE_HEIGHT / 2 },
+          };
+        })
+        .find((one) => one.width <= 3.6 * radius && isFree(one));
+      if (fitting !== undefined) placed.push(fitting);
+    }
+  return placed;
 }
 
 /** From rim to rim. A link between opposite nodes curves around the centre, where it would cross the others. */

@@ -45,9 +45,9 @@ function electionNote(
   { ballot, timer, electedWith, isCutOff }: PictureNode,
   hasQuorum: boolean,
 ): Note | false {
-  if (isCutOff) return note("warning", "cut off from majority", "cut off");
+  if (isCutOff) return note("warning", hasQuorum ? "cut off from majority" : "cut off", "cut off");
   if (ballot !== null && !hasQuorum)
-    return note("bad", `no majority: ${ballot.granted} of ${ballot.needed}`, "no majority");
+    return note("bad", `only ${ballot.granted} of ${ballot.needed} votes`, "no majority");
   if (ballot !== null) {
     const count = `${ballot.granted} of ${ballot.needed}`;
     return note("vote", `${count} ${ballot.isPreVote ? "pre-votes" : "votes"}`, count);

@@ -1,0 +1,161 @@
+/**
+ * The story of the user's newest fault or cure on the platform: its steps, and a sentence about where it stands.
+ *
+ * Invariant: a step has a time and a place only if an event of this run reports it.
+ */
+
+import type { Action } from "../../engine/world/input.ts";
+import type { OutcomeTone } from "../../engine/world/messages.ts";
+import { readPlacement } from "../../platform/cluster/index.ts";
+import { roleOf } from "../run/fault-effects.ts";
+import type { Run } from "../run/run.ts";
+import type { ClusterPictureData } from "./picture-data.ts";
+import { byzantine, hang, rejoin, restart } from "./story-chapters.ts";
+import {
+  type Chapter,
+  election,
+  failover,
+  nodesText,
+  type StoryPhase,
+  type StoryStep,
+  type Telling,
+} from "./story-steps.ts";
+
+export interface Story {
+  /** That of the input's outcome. */
+  readonly id: string;
+  readonly atUs: number;
+  /** Those that have happened come first, in order of time. The first is the fault or cure itself. */
+  readonly steps: readonly StoryStep[];
+  readonly text: string;
+  readonly tone: OutcomeTone;
+  /** Null when nothing more is under way. */
+  readonly phase: StoryPhase | null;
+}
+
+interface Plot {
+  readonly label: string;
+  readonly sentence: string;
+  readonly chapters: readonly (Chapter | undefined)[];
+}
+
+const NO_MAJORITY = "No majority of the voters is left, so no leader can be elected and no agent can move.";
+const SEVERITY: readonly OutcomeTone[] = ["bad", "warning", "pending", "good"];
+
+/** Null before the first fault, and after one that has no story, such as a slow disk. */
+export function readStory(
+  run: Pick<Run, "world" | "faultEffects">,
+  picture: ClusterPictureData,
+): Story | null {
+  const { faultEffects, world } = run;
+  if (faultEffects === undefined) return null;
+  const { instances, waiting } = readPlacement(world.nodes);
+  const isThere = (node: number): boolean =>
+    picture.nodes[node]?.status === "up" && !picture.nodes[node].isCutOff;
+  const away = instances.filter(
+    ({ state, node, home }) => state !== "stale" && node !== home && isThere(home),
+  );
+  const unsettled = away.length + waiting.filter(({ node }) => isThere(node)).length;
+  const telling: Telling = { ...faultEffects, picture, waiting: waiting.length, unsettled };
+  const { number, record } = telling.note;
+  const plot = plotOf(telling, record.action);
+  if (plot === undefined) return null;
+  const isCure = roleOf(record.action, world.actions) === "cure";
+  const first: StoryStep = { label: plot.label, atUs: record.atUs, kind: isCure ? "recovery" : "fault" };
+  const told = { id: `input ${number}`, atUs: record.atUs };
+  const chapters = plot.chapters.filter((one) => one !== undefined);
+  if (!picture.hasQuorum && picture.nodes.some(({ status, isCutOff }) => status !== "up" || isCutOff)) {
+    const stuck: StoryStep = { label: "No majority", atUs: record.atUs, kind: "fault" };
+    const steps = [first, stuck, { label: "New leader", atUs: null, kind: "election" } as const];
+    return { ...told, steps, text: `${plot.sentence} ${NO_MAJORITY}`, tone: "bad", phase: null };
+  }
+  const open = chapters.findIndex(({ phase }) => phase !== undefined);
+  const reached = open < 0 ? chapters : chapters.slice(0, open + 1);
+  const timeOf = ({ atUs }: StoryStep): number => atUs ?? Number.MAX_SAFE_INTEGER;
+  return {
+    ...told,
+    steps: [first, ...chapters.flatMap(({ steps }) => steps).sort((a, b) => timeOf(a) - timeOf(b))],
+    text: [plot.sentence, ...reached.map(({ text }) => text)].join(" "),
+    tone: SEVERITY.find((tone) => reached.some((one) => one.tone === tone)) ?? "neutral",
+    phase: chapters[open]?.phase ?? null,
+  };
+}
+
+function plotOf(telling: Telling, action: Action): Plot | undefined {
+  const { note } = telling;
+  const { target } = action;
+  const process = note.processLabel ?? target;
+  const opening = (label: string, ...chapters: Plot["chapters"]): Plot => ({
+    label,
+    sentence: `${label}.`,
+    chapters,
+  });
+  switch (action.kind) {
+    case "crash_node":
+    case "pause_node":
+      return nodeLost(telling, action.kind === "crash_node");
+    case "cut_link":
+    case "cut_links":
+    case "partition":
+    case "split":
+      return cut(telling);
+    case "restart_node":
+      return opening(`${target} restarted`, election(telling), rejoin(telling));
+    case "resume_node":
+      return opening(`${target} resumed`, election(telling), rejoin(telling));
+    case "heal_all":
+    case "heal_link":
+    case "heal_links":
+    case "rejoin":
+      return opening("Links healed", election(telling), rejoin(telling));
+    case "kill_process":
+      return {
+        ...opening(`${process} killed`, restart(telling), election(telling)),
+        sentence: `${process} was killed.`,
+      };
+    case "hang_process":
+    case "suspend_process":
+      return opening(`${process} hangs`, election(telling), hang(telling));
+    case "set_agent_behaviour":
+      return action.behaviour === "correct"
+        ? opening(`${target} is honest`)
+        : opening(`${target} is Byzantine`, byzantine(telling, action.behaviour));
+    default:
+      return undefined;
+  }
+}
+
+function nodeLost(telling: Telling, isCrash: boolean): Plot {
+  const { note, picture } = telling;
+  const { target } = note.record.action;
+  const index = picture.nodes.findIndex(({ name }) => name === target);
+  const who = index === note.leaderNode ? `The leader's machine, ${target},` : target;
+  const wait = isCrash
+    ? `${target} is declared lost`
+    : "its lease ends, because a frozen node stays connected";
+  return {
+    label: `${target} ${isCrash ? "crashed" : "paused"}`,
+    sentence: `${who} ${isCrash ? "crashed" : "is paused"}.`,
+    chapters: [election(telling), failover(telling, [index], wait)],
+  };
+}
+
+function cut(telling: Telling): Plot {
+  const { nodes, cuts, agents } = telling.picture;
+  const absent = nodes.flatMap(({ isCutOff }, index) => (isCutOff ? index : []));
+  const [who, verb] = [nodesText(absent), absent.length === 1 ? "is" : "are"];
+  const links = cuts.length === 1 ? "1 link is" : `${cuts.length} links are`;
+  const moved = failover(telling, absent, `${who} ${verb} declared lost`);
+  const isFenced = moved?.tone === "good" && agents.some(({ staleCopies }) => staleCopies.length > 0);
+  return {
+    label: absent.length === 0 ? "Links cut" : `${who} cut off`,
+    sentence:
+      absent.length === 0
+        ? `${links} cut, but one node still reaches all others.`
+        : `${who} ${verb} cut off.`,
+    chapters: [
+      election(telling),
+      isFenced ? { ...moved, text: `${moved.text} Their old copies are fenced.` } : moved,
+    ],
+  };
+}

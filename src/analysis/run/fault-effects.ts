@@ -1,0 +1,48 @@
+/**
+ * The user's newest fault or cure, and the events after it that its story line tells. Unlike `InputEffects` it outlasts
+ * later commands, such as a request for a prediction.
+ *
+ * Invariant: bounded; the earliest events are kept, so that a step keeps its time.
+ */
+
+import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import { type Action, fieldOf } from "../../engine/world/faults/action.ts";
+import type { ActionSet } from "../../engine/world/faults/action-set.ts";
+import type { World } from "../../engine/world/world.ts";
+import type { InputNote } from "./input-note.ts";
+
+export interface FaultEffects {
+  readonly note: InputNote;
+  readonly events: readonly DomainEvent[];
+}
+
+const KEPT_PER_NAME = 200;
+const TOLD =
+  /^(raft\.(pre_vote_started|election_started|leader_elected)|(placement|health)\.\w+|otp\.child_restarted|variables\.proposal_decided)$/;
+
+/**
+ * An action's role as a user sees it. Its spec's role says whether the nemesis may draw it: a proposal is a fault there, and
+ * making an agent Byzantine is not.
+ */
+export function roleOf(action: Action, actions: ActionSet): "fault" | "cure" | "order" {
+  if (action.kind === "set_agent_behaviour")
+    return fieldOf(action, "behaviour") === "correct" ? "cure" : "fault";
+  const spec = actions.find(action.kind);
+  return spec === undefined || spec.family === "load" ? "order" : spec.role;
+}
+
+/** Undefined for a command, and for what the scenario's script does. */
+export function startedBy(note: InputNote, { scenario, actions }: World): FaultEffects | undefined {
+  const isUsers = note.number > (scenario.script?.length ?? 0);
+  return isUsers && roleOf(note.record.action, actions) !== "order" ? { note, events: [] } : undefined;
+}
+
+export function withEffect(effects: FaultEffects, event: DomainEvent): FaultEffects {
+  const { name, data } = event;
+  const isTold =
+    name === "variables.vote_cast"
+      ? (data as { readonly agent: string }).agent === effects.note.record.action.target
+      : TOLD.test(name);
+  if (!isTold || effects.events.filter((one) => one.name === name).length >= KEPT_PER_NAME) return effects;
+  return { ...effects, events: [...effects.events, event] };
+}

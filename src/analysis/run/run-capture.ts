@@ -1,0 +1,32 @@
+/** What `Run.capture` keeps of a run. */
+
+import type { TraceTail } from "../../engine/kernel/index.ts";
+import type { ChecksCapture } from "../../engine/world/checks.ts";
+import type { DomainEvent, DomainLogCapture } from "../../engine/world/domain-log.ts";
+import type { FlightsCapture } from "../../engine/world/flights.ts";
+import type { WorldSnapshot } from "../../engine/world/world-snapshot.ts";
+import type { FaultEffects } from "./fault-effects.ts";
+import type { InputNote, SkippedInput } from "./input-note.ts";
+import type { Report } from "./reports.ts";
+import type { Sample } from "./samples.ts";
+import type { ScoreboardCapture } from "./scoreboard.ts";
+
+/** A run at one moment. Immutable, and shares with other captures what did not change between them. */
+export interface RunCapture {
+  readonly world: WorldSnapshot;
+  readonly domain: DomainLogCapture;
+  readonly inputEffects: readonly DomainEvent[];
+  readonly faultEffects: FaultEffects | undefined;
+  readonly scoreboard: ScoreboardCapture;
+  readonly checks: ChecksCapture;
+  readonly flights: FlightsCapture;
+  /** The newest records of each node, for those who look at what led to this moment. */
+  readonly traces: readonly TraceTail[];
+  readonly samples: readonly Sample[];
+  readonly notes: readonly InputNote[];
+  readonly skipped: readonly SkippedInput[];
+  readonly reports: readonly Report[];
+  readonly hash: string;
+  readonly hashAtUs: number;
+  readonly sampleDueUs: number;
+}

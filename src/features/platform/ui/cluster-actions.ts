@@ -1,0 +1,101 @@
+/** The faults and cures that the overview offers in the cluster's present state. */
+import type { ClusterPictureData } from "../../../analysis/cluster/picture-data.ts";
+import type { Action } from "../../../host/protocol.ts";
+import { partitionOf } from "../../../web/picture/cluster/cuts.ts";
+
+export interface Offer {
+  readonly title: string;
+  /** Undefined while it has no target. */
+  readonly action: Action | undefined;
+}
+
+export function crashOfLeader({ nodes, leader }: ClusterPictureData): Action | undefined {
+  const target = nodes[leader ?? -1]?.name;
+  return target === undefined ? undefined : { kind: "crash_node", target };
+}
+
+export function otherFaults(
+  picture: ClusterPictureData,
+): readonly (Offer & { readonly description: string })[] {
+  const { nodes, agents, leader } = picture;
+  const working = nodes.flatMap(({ status, isExtra, isCutOff }, i) =>
+    status === "up" && !isExtra && !isCutOff ? i : [],
+  );
+  const followers = working.filter((node) => node !== leader);
+  const minority = followers.slice(-Math.max(1, Math.floor((working.length - 1) / 2)));
+  const agent = agents.find(
+    ({ status, node, isHung, byzantine }) =>
+      status === "running" && working.includes(node) && !isHung && !byzantine,
+  );
+  const on = (node: number | null | undefined, action: (name: string) => Action): Action | undefined =>
+    node == null ? undefined : action(`n${node + 1}`);
+  const unhung = [...followers, ...working].find((node) => nodes[node]?.hung.length === 0);
+  return [
+    {
+      title: "Cut off the leader",
+      description: "A partition: its machine runs on, but reaches no other",
+      action: leader === null || followers.length === 0 ? undefined : partitionOf([leader]),
+    },
+    {
+      title: "Cut off a minority",
+      description: "A partition that leaves the leader its majority",
+      action: working.length < 3 ? undefined : partitionOf(minority),
+    },
+    {
+      title: "Pause the leader's machine",
+      description: "It freezes, as in a long garbage collection",
+      action: on(leader, (target) => ({ kind: "pause_node", target })),
+    },
+    {
+      title: "Kill the leader's Raft process",
+      description: "The machine and its agents run on",
+      action: on(leader, (name) => ({ kind: "kill_process", target: `${name}:consensus`, reason: "kill" })),
+    },
+    {
+      title: "Kill an agent",
+      description: "Its supervisor has to restart it",
+      action:
+        agent &&
+        on(agent.node, (name) => ({ kind: "kill_process", target: `${name}:${agent.name}`, reason: "kill" })),
+    },
+    {
+      title: "Hang a service",
+      description: "A config server stays alive, but answers nothing",
+      action: on(unhung, (name) => ({ kind: "hang_process", target: `${name}:config_server` })),
+    },
+    {
+      title: "Make an agent Byzantine",
+      description: "It forges its measurements and votes the other way",
+      action: agent && { kind: "set_agent_behaviour", target: agent.name, behaviour: "forging" },
+    },
+  ];
+}
+
+/** One of each kind that applies. */
+export function cures({
+  nodes,
+  agents,
+  cuts,
+}: ClusterPictureData): readonly (Offer & { readonly action: Action })[] {
+  const [down, paused] = ["down", "paused"].map(
+    (wanted) => nodes.find(({ status }) => status === wanted)?.name,
+  );
+  const hung = nodes.find((node) => node.hung.length > 0);
+  const liar = agents.find(({ byzantine }) => byzantine !== null)?.name;
+  const offer = (title: string, action: Action) => [{ title, action }];
+  return [
+    ...(down ? offer(`Restart ${down}`, { kind: "restart_node", target: down }) : []),
+    ...(paused ? offer(`Resume ${paused}`, { kind: "resume_node", target: paused }) : []),
+    ...(cuts.length > 0 ? offer("Heal", { kind: "heal_all", target: "network" }) : []),
+    ...(hung
+      ? offer(`Kill ${hung.hung[0]}`, {
+          kind: "kill_process",
+          target: `${hung.name}:${hung.hung[0]}`,
+          reason: "kill",
+        })
+      : []),
+    ...(liar
+      ? offer("Make it honest", { kind: "set_agent_behaviour", target: liar, behaviour: "correct" })
+      : []),
+  ];
+}

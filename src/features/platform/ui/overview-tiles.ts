@@ -1,0 +1,75 @@
+/** The overview's four tiles. Each is neutral while all is well. */
+import type { PictureRequests } from "../../../analysis/cluster/picture-data.ts";
+import type { Stat } from "../../../web/parts/stat-cards.tsx";
+import { formatCount } from "../../../web/widgets/format.ts";
+import type { Figures } from "../view/assigns.ts";
+import { METRICS } from "../view/messages.ts";
+import { counted, healthStat } from "./page-elements.tsx";
+
+export function tilesOf(figures: Figures, requests: PictureRequests | undefined): readonly Stat[] {
+  const { health, alertsFiring, running, agents, failed, stale, restarts } = figures;
+  return [
+    leaderTile(figures),
+    {
+      ...healthStat(health),
+      detail: health.cause ?? `${counted(alertsFiring, "alert")} firing`,
+      ...(health.word === "Healthy" && alertsFiring > 0 && { tone: "warning" }),
+    },
+    {
+      label: "Agents running",
+      value: `${running}\u00a0/\u00a0${agents}`,
+      detail:
+        failed > 0
+          ? `${failed} not running`
+          : stale > 0
+            ? `${stale} stale, fenced`
+            : counted(restarts, "restart"),
+      tone:
+        health.word === "Starting" || failed + stale === 0 ? undefined : running === 0 ? "bad" : "warning",
+    },
+    requests === undefined ? scoreTile(figures) : requestsTile(requests),
+  ];
+}
+
+function leaderTile({ quorum, health }: Figures): Stat {
+  const tile = {
+    label: "Raft leader",
+    hint: "Decisions and failovers need a leader that reaches a majority of the voters",
+  };
+  if (quorum?.leader != null)
+    return {
+      ...tile,
+      value: `n${quorum.leader + 1}`,
+      detail: `${quorum.members.length} of ${quorum.voters.length} voters`,
+    };
+  if (health.word === "Starting") return { ...tile, value: "None", detail: "first election" };
+  return {
+    ...tile,
+    value: "None",
+    detail: quorum?.state === "electing" ? "election due" : "no majority",
+    tone: "bad",
+  };
+}
+
+function scoreTile({ metric, accuracy, baseline }: Figures): Stat {
+  const { name, text } = METRICS[metric];
+  return {
+    label: `Validation ${name}`,
+    value: text(accuracy),
+    detail: `control ${text(baseline)}`,
+    hint: "Mean of the running agents. The control keeps the initial hyperparameters and is otherwise equal.",
+  };
+}
+
+function requestsTile({ answered, failed, retried, isWholeRun }: PictureRequests): Stat {
+  const perSecond = answered.reduce((sum: number, count) => sum + (count ?? 0), 0);
+  return {
+    label: isWholeRun ? "Requests failed" : "Requests failed (60 s)",
+    value: formatCount(failed),
+    detail: `${retried > 0 ? `${formatCount(retried)} retried, ` : ""}${formatCount(perSecond)}/s answered`,
+    hint: isWholeRun
+      ? "As the load balancer counts them"
+      : "Each node has its own clients, which stop with it. The others' requests go to the replicas that still answer.",
+    tone: failed > 0 ? "warning" : undefined,
+  };
+}

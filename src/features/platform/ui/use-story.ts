@@ -1,0 +1,53 @@
+/** Connects the overview's story to the shell: it sets the pace of the run, and its sentence is the headline. */
+import { useEffect, useRef, useState } from "react";
+import type { Story } from "../../../analysis/cluster/story.ts";
+import { pageOutcome } from "../../../web/shell/page-outcome.ts";
+import { useSession } from "../../../web/shell/session-context.tsx";
+import { runStore, uiStore } from "../../../web/state/hooks.ts";
+import {
+  createSlowMotion,
+  isSlowMotionWanted,
+  keepSlowMotionWanted,
+  type SlowMotion,
+} from "../../../web/state/slow-motion.ts";
+
+export interface SlowMotionControls {
+  readonly isWanted: boolean;
+  readonly setWanted: (isWanted: boolean) => void;
+  readonly skip: () => void;
+}
+
+export function useStory(story: Story | null): SlowMotionControls {
+  const session = useSession();
+  const slowMotion = useRef<SlowMotion>(null);
+  const [isWanted, setIsWanted] = useState(isSlowMotionWanted);
+  const wanted = useRef(isWanted);
+  useEffect(() => {
+    const controller = createSlowMotion({
+      session,
+      runStore,
+      storyIn: ({ assigns }) => assigns.overview?.data?.story,
+      isAutomatic: () => wanted.current && !uiStore.getState().display.lock.includes("speed"),
+    });
+    slowMotion.current = controller;
+    return controller.close;
+  }, [session]);
+  useEffect(() => {
+    if (story === null) return undefined;
+    const { id, text, tone, phase, atUs } = story;
+    const replay = (): void => void slowMotion.current?.replay(atUs);
+    pageOutcome.setState({ id, text, tone, pending: phase !== null, replay }, true);
+    return () => pageOutcome.setState(null, true);
+  }, [story]);
+  const skip = (): void => slowMotion.current?.skip();
+  return {
+    isWanted,
+    skip,
+    setWanted(next) {
+      wanted.current = next;
+      setIsWanted(next);
+      keepSlowMotionWanted(next);
+      if (!next) skip();
+    },
+  };
+}

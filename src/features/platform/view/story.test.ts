@@ -1,0 +1,126 @@
+// The overview's picture and story under each fault that it offers, on real runs.
+
+import { beforeAll, beforeEach, expect, test } from "vitest";
+import { readClusterPicture } from "../../../analysis/cluster/read-picture.ts";
+import { readStory, type Story } from "../../../analysis/cluster/story.ts";
+import { Run } from "../../../analysis/run/run.ts";
+import type { RunCapture } from "../../../analysis/run/run-capture.ts";
+import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { giveInput } from "../../../engine/world/give-input.ts";
+import type { Action } from "../../../engine/world/input.ts";
+import { faultSpansOf } from "../../../host/views/fault-spans.ts";
+
+const LIGHT = { nodes: 3, agentsPerNode: 1, taskEveryMs: 2_000, trialEveryTasks: 0 };
+
+let run: Run;
+let start: RunCapture;
+let leader: number;
+let name: string;
+
+const picture = () => readClusterPicture(run);
+const story = () => readStory(run, picture()) as Story;
+const labels = () => story().steps.map(({ label }) => label);
+
+function pass(ms: number): void {
+  run.advance(run.world.nowUs + 1_000 * ms, Number.POSITIVE_INFINITY);
+}
+
+function inject(action: Action, ms: number): void {
+  expect(giveInput(run.world, action).ok).toBe(true);
+  pass(ms);
+}
+
+beforeAll(() => {
+  run = new Run({ ...optionsFor("platform", 7, LIGHT), checks: false });
+  run.world.flights.recording = true;
+  pass(1_500);
+  start = run.capture();
+  leader = picture().leader ?? -1;
+  name = `n${leader + 1}`;
+});
+
+beforeEach(() => run.restore(start));
+
+test("a healthy cluster has no story, and no timer runs down", () => {
+  expect(story()).toBeNull();
+  expect(picture().nodes.map(({ timer }) => timer)).toEqual([null, null, null]);
+});
+
+test("the leader's crash is told step by step, and a step to come has no time or place", () => {
+  inject({ kind: "crash_node", target: name }, 100);
+  const early = run.capture();
+  expect(labels()).toEqual([
+    `${name} crashed`,
+    "Election timeout",
+    "New leader",
+    "Declared lost",
+    "Agents move",
+  ]);
+  expect(story().steps.filter(({ atUs }) => atUs !== null)).toHaveLength(1);
+  expect(picture().nodes.filter(({ timer }) => timer !== null)).toHaveLength(2);
+
+  const [phases, votes] = [new Set<string | null>(), new Set<string>()];
+  while (story().phase !== null && run.world.nowUs < 8_000_000) {
+    phases.add(story().phase);
+    for (const { kind } of picture().votes) votes.add(kind);
+    pass(story().phase === "voting" ? 5 : 25);
+  }
+  expect([...phases]).toEqual(["timeout", "voting", "detection", "recovery"]);
+  expect([...votes]).toEqual(["request", "granted"]);
+  const { leader: next = null, agents } = picture();
+  expect(labels().slice(2)).toEqual([
+    `n${(next ?? -1) + 1} elected`,
+    `${name} declared lost`,
+    "1 agent moved",
+  ]);
+  expect(agents[leader]).toMatchObject({ status: "running", movedFrom: leader });
+  expect(story().tone).toBe("good");
+
+  const told = story();
+  inject({ kind: "propose", target: "batch_size", value: 64 }, 100);
+  expect(story()).toEqual(told);
+
+  inject({ kind: "restart_node", target: name }, 1_500);
+  expect(labels()).toEqual([`${name} restarted`, `${name} rejoined`, "1 agent back"]);
+  expect(faultSpansOf(run)).toEqual([{ label: `${name} down`, fromUs: told.atUs, toUs: story().atUs }]);
+
+  run.restore(early);
+  expect(story()).toMatchObject({ phase: "timeout", tone: "bad" });
+});
+
+test("a partition leaves a fenced copy, which is stopped after the heal", () => {
+  inject({ kind: "partition", target: name, group: [name] }, 4_000);
+  expect(picture().nodes[leader]?.isCutOff).toBe(true);
+  expect(picture().agents[leader]).toMatchObject({ movedFrom: leader, staleCopies: [leader] });
+  expect(story().text).toMatch(/is cut off\..*elected leader.*1 agent restarted.*fenced/);
+  inject({ kind: "heal_all", target: "network" }, 1_500);
+  expect(labels()).toEqual(["Links healed", "Stale copies stopped", `${name} rejoined`, "1 agent back"]);
+  expect(faultSpansOf(run)).toMatchObject([{ label: "partition", toUs: story().atUs }]);
+});
+
+test("without a majority the story says that nobody can be elected", () => {
+  inject({ kind: "crash_node", target: name }, 10);
+  inject({ kind: "pause_node", target: `n${((leader + 1) % 3) + 1}` }, 1_000);
+  expect(story()).toMatchObject({ tone: "bad", phase: null, text: expect.stringContaining("No majority") });
+});
+
+test("a hung service is found by its health check, and restarted once it is killed", () => {
+  inject({ kind: "hang_process", target: "n1:config_server" }, 2_000);
+  expect(picture().nodes[0]?.hung).toEqual(["config_server"]);
+  expect(labels()).toEqual(["config_server hangs", "Health check failed", "Monitor kills it", "Restart"]);
+  inject({ kind: "kill_process", target: "n1:config_server", reason: "kill" }, 100);
+  expect([labels(), story().tone]).toEqual([["config_server killed", "Restarted on n1"], "good"]);
+});
+
+test("a killed agent is marked as restarted", () => {
+  inject({ kind: "kill_process", target: "n1:agent_01", reason: "kill" }, 800);
+  expect(labels()).toEqual(["agent_01 killed", "Restarted on n1"]);
+  expect(picture().agents[0]).toMatchObject({ isRestarted: true, movedFrom: null });
+});
+
+test("a Byzantine agent's story ends with the decision that it lied in", () => {
+  inject({ kind: "set_agent_behaviour", target: "agent_01", behaviour: "forging" }, 10);
+  expect(picture().agents[0]?.byzantine).toBe("forging");
+  inject({ kind: "propose", target: "learning_rate", value: 0.05 }, 2_000);
+  expect(story().text).toMatch(/learning_rate = 0.05.*was (accepted|rejected) \(\d for, \d against\)/);
+});

@@ -1,0 +1,55 @@
+/** The faults of a run so far, each with the time until its cure, as charts mark them. */
+
+import { roleOf } from "../../analysis/run/fault-effects.ts";
+import type { InputNote } from "../../analysis/run/input-note.ts";
+import type { Run } from "../../analysis/run/run.ts";
+import type { Action } from "../../engine/world/input.ts";
+import type { FaultSpan } from "../assigns/views.ts";
+
+const SPANS_MAX = 20;
+
+const WORDS: Readonly<Record<string, string>> = {
+  crash_node: "down",
+  pause_node: "paused",
+  kill_process: "killed",
+  hang_process: "hung",
+  suspend_process: "suspended",
+  set_agent_behaviour: "Byzantine",
+};
+
+const CUTS = /^(cut_links?|partition|split)$/;
+
+export function faultSpansOf({ notes, world: { actions } }: Run): readonly FaultSpan[] {
+  const spans: (FaultSpan & { readonly end: Action | undefined })[] = [];
+  for (const note of notes) {
+    const { atUs, action } = note.record;
+    const ended = spans.filter(({ toUs, end }) => toUs === null && end !== undefined && ends(action, end));
+    for (const span of ended) spans[spans.indexOf(span)] = { ...span, toUs: atUs };
+    if (ended.length > 0 || roleOf(action, actions) !== "fault") continue;
+    const spec = actions.find(action.kind);
+    const end = spec?.end?.(action);
+    spans.push({
+      label: labelOf(note, spec?.title),
+      fromUs: atUs,
+      toUs: end === undefined ? atUs : null,
+      end,
+    });
+    if (spans.length > SPANS_MAX) spans.shift();
+  }
+  return spans.map(({ end: _end, ...span }) => span);
+}
+
+function ends(action: Action, end: Action): boolean {
+  if (action.kind === "heal_all") return /^(heal_links?|rejoin|unclog_link)$/.test(end.kind);
+  if (action.kind === "calm_all") return end.kind === "calm_link";
+  if (action.kind === "restart_node" && end.kind === "resume_node") return action.target === end.target;
+  return Object.entries(end).every(
+    ([field, value]) => String(value) === String(action[field as keyof Action]),
+  );
+}
+
+function labelOf({ record: { action }, processLabel }: InputNote, title = "fault"): string {
+  if (CUTS.test(action.kind)) return action.kind.startsWith("cut") ? "links cut" : "partition";
+  const word = WORDS[action.kind];
+  return word === undefined ? title : `${processLabel ?? action.target} ${word}`;
+}

@@ -1,0 +1,61 @@
+/** Turns a stroke across the cluster picture into an action, and finds what an incomplete cut has left connected. */
+import type { ClusterPictureData } from "../../../analysis/cluster/picture-data.ts";
+import type { Action } from "../../../host/protocol.ts";
+import { type Segment, segmentsCross, turn } from "../../pages/stage/plane.ts";
+import type { Point } from "../geometry.ts";
+
+type Cuts = ClusterPictureData["cuts"];
+
+function isCut(cuts: Cuts, a: number, b: number): boolean {
+  return cuts.some(([low, high]) => low === Math.min(a, b) && high === Math.max(a, b));
+}
+
+function nameOf(node: number): string {
+  return `n${node + 1}`;
+}
+
+export function partitionOf(nodes: readonly number[]): Action {
+  const group = nodes.toSorted((a, b) => a - b).map(nameOf);
+  return { kind: "partition", target: group[0] ?? "network", group };
+}
+
+/** The open links that the stroke crosses. */
+export function crossedBy(stroke: Segment, points: readonly Point[], cuts: Cuts): Cuts {
+  return points.flatMap((a, low) =>
+    points.flatMap((b, high) =>
+      low < high && !isCut(cuts, low, high) && segmentsCross(stroke, { a, b }) ? [[low, high] as const] : [],
+    ),
+  );
+}
+
+/** One action, so that one Undo takes it back: a partition if the stroke separates its two sides. */
+export function actionOf(stroke: Segment, points: readonly Point[], cuts: Cuts): Action | undefined {
+  const crossed = crossedBy(stroke, points, cuts);
+  if (crossed.length === 0) return undefined;
+  const sideOf = (isLeft: boolean): readonly number[] =>
+    points.flatMap((point, node) => (turn(stroke.a, stroke.b, point) > 0 === isLeft ? node : []));
+  const [left, right] = [sideOf(true), sideOf(false)];
+  const all = [...cuts, ...crossed];
+  if (left.length * right.length > 0 && left.every((a) => right.every((b) => isCut(all, a, b))))
+    return partitionOf(left.length <= right.length ? left : right);
+  return { kind: "cut_links", target: "network", links: crossed.map((pair) => pair.map(nameOf).join("-")) };
+}
+
+/** Undefined unless some node still reaches both ends of a cut link. `group` is the smaller side. */
+export function incompleteCut({
+  nodes,
+  cuts,
+}: Pick<ClusterPictureData, "nodes" | "cuts">):
+  | { readonly bridges: readonly number[]; readonly group: readonly number[] }
+  | undefined {
+  const up = nodes.flatMap(({ status }, node) => (status === "down" ? [] : node));
+  for (const [a, b] of cuts.filter((pair) => pair.every((node) => up.includes(node)))) {
+    const [far, near] = [
+      up.filter((node) => isCut(cuts, a, node)),
+      up.filter((node) => isCut(cuts, b, node)),
+    ];
+    const bridges = up.filter((node) => !far.includes(node) && !near.includes(node));
+    if (bridges.length > 0) return { bridges, group: near.length <= far.length ? near : far };
+  }
+  return undefined;
+}
