@@ -1,17 +1,16 @@
-// The Registry page: a switch under load by keyboard, a failover, and a fault of the legacy registry.
+// The registry debt: a switch under load by keyboard, a failover, and a fault of the legacy registry.
 
 import { expect, type Page, test } from "playwright/test";
-import { openPage, waitForRun } from "./page.ts";
-import { platformPage } from "./places.ts";
+import { openDetails, openPage, waitForRun } from "./page.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });
 test.setTimeout(180_000);
 const SLOW = { timeout: 90_000 };
 
 async function openRegistry(page: Page, stage: number): Promise<void> {
-  await openPage(page, `#/run/platform?seed=42&speed=1&set=nodes:3;stage:${stage}`);
+  await openPage(page, `#/run/platform?seed=42&speed=1&lens=registry&set=nodes:3;stage:${stage}`);
   await waitForRun(page, (run) => run.nowUs > 500_000);
-  await platformPage("Registry").open(page);
+  await openDetails(page, "Backends and test bench");
 }
 
 const card = (page: Page, name: string) => page.getByRole("region", { name, exact: true });
@@ -30,6 +29,7 @@ test("the backend is switched under a lookup storm, and a sick one is replaced",
 
 test("a drill reproduces a fault at stage 0", async ({ page }) => {
   await openRegistry(page, 0);
-  await page.getByRole("button", { name: "Reproduce" }).click();
-  await expect(card(page, "Test results")).toContainText("split_stores reproduced", SLOW);
+  await page.getByRole("button", { name: "Try to take a service's name" }).click();
+  await expect(page.locator(".topic-outcome")).toContainText("failed 1 of 1 drill", SLOW);
+  await expect(card(page, "Test results")).toContainText("name different holders");
 });

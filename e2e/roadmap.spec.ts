@@ -1,8 +1,7 @@
-// The Roadmap page as a user meets it: stages on the running system, the measured criteria, paired runs and the tour.
+// The Roadmap page as a user meets it: the crash before and after, the criteria, stages of the open run, and the tour.
 
 import { expect, type Page, test } from "playwright/test";
-import { openPage, waitForRun } from "./page.ts";
-import { platformPage } from "./places.ts";
+import { goTo, openDetails, openPage, waitForRun } from "./page.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });
 test.setTimeout(240_000);
@@ -19,6 +18,7 @@ test("a stage is rolled back and a flag switched while the system runs, and its 
   page,
 }) => {
   await openRoadmap(page);
+  await openDetails(page, "Stage and feature flags");
   await page.getByRole("button", { name: /^Stage 1/ }).click();
   await expect(page.locator("[aria-current=step]")).toContainText("Stage 1", PATIENT);
   await page.getByText(/^Feature flags/).click();
@@ -27,40 +27,84 @@ test("a stage is rolled back and a flag switched while the system runs, and its 
   await flag.click();
   await expect(flag).toBeChecked(PATIENT);
   await expect(page.locator("[aria-current=step]")).toContainText("with flags switched");
-  await platformPage("Tests").open(page);
-  await page.getByRole("button", { name: "Run tests" }).click();
+  await goTo(page, "Roadmap", "Supervision debt");
+  await page.getByRole("button", { name: "Run the suite" }).click();
   await expect(row(page, "Raft read, by event")).toBeVisible(PATIENT);
 });
 
-test("criteria are measured in workers, a cancel keeps them, and a row opens its paired runs", async ({
+test("it opens on the crash at both stages, the chart fills by itself, and a criterion opens its paired runs", async ({
   page,
 }) => {
   await openRoadmap(page);
-  await page.getByLabel("Seeds", { exact: true }).selectOption("1");
-  await page
-    .getByRole("region", { name: "Success criteria" })
-    .getByRole("button", { name: "Measure" })
-    .click();
-  const delegation = row(page, "Backend delegation");
-  await expect(delegation).toContainText(/missed.*met 100%/, PATIENT);
-  await page.getByRole("button", { name: "Cancel" }).click();
-  await expect(row(page, "Observability")).toContainText("not measured");
-  await expect(delegation).toContainText("met 100%");
+  const stage = (number: number) => page.getByRole("group", { name: `Stage ${number}` });
+  await expect(stage(0)).toContainText("Does not recover", PATIENT);
+  await expect(stage(4)).toContainText("Recovered in");
+  await page.getByRole("slider", { name: "Time in both runs" }).press("Home");
+  for (const number of [0, 4]) await expect(stage(number)).toContainText("Before the crash");
+  await page.getByRole("button", { name: "Replay the crash" }).click();
+  await expect(stage(4)).toContainText("Recovering", PATIENT);
+  const chart = page.getByRole("region", { name: "What each phase fixed" });
+  await expect(chart).toContainText(
+    "Stage 0: 0% of operations, missed. Stage 4: 100% of operations, met.",
+    PATIENT,
+  );
+  await openDetails(page, "All 39 criteria");
+  await expect(row(page, "Backend delegation")).toContainText(/missed.*met 100%/);
   await row(page, "Test isolation").getByRole("button", { name: "Compare" }).click();
   await expect(page.getByRole("region", { name: /^Run A/ })).toContainText("failed", PATIENT);
   await expect(page.getByRole("region", { name: "Run B" })).toContainText("passed", PATIENT);
   await expect(page.getByLabel("Change in B")).toHaveValue("parameter stage");
 });
 
-test("the tour is a talk", async ({ page }) => {
+/** The words of each caption, and what the spotlight must show for them at stages 0 and 4. */
+const SLIDES = [
+  [/are orphans/, /without a supervisor.*all are supervised/],
+  [/both got the name/, /Owners of the name2.*Owners of the name1/],
+  [/nobody restarts it/, /Health monitors4 \/ 5.*Health monitors5 \/ 5/],
+  [/cannot train/, /2 blocked.*10 \/ 10/],
+  [/they stay dead/, /2 dead.*10 \/ 10/],
+  [/these 8 criteria, stage 0 meets 0 and stage 4 meets 8/, /(missed.*met.*){8}/],
+] as const;
+
+/** The text of the figures and rows that lie wholly in a hole of the spotlight, and on the screen. */
+function litText(page: Page): Promise<string> {
+  return page.evaluate(() => {
+    const holes = [...document.querySelectorAll(".spotlight-rims rect")].map((one) =>
+      one.getBoundingClientRect(),
+    );
+    const isLit = (element: Element): boolean => {
+      const { left, top, right, bottom, width } = element.getBoundingClientRect();
+      const isOnScreen = width > 0 && top >= 0 && bottom <= innerHeight && right <= innerWidth;
+      return (
+        isOnScreen &&
+        holes.some(
+          (hole) => hole.left <= left && hole.top <= top && hole.right >= right && hole.bottom >= bottom,
+        )
+      );
+    };
+    return [...document.querySelectorAll(".tour [data-figure], .tour .criteria-row")]
+      .filter(isLit)
+      .map((one) => one.textContent)
+      .join(" ");
+  });
+}
+
+test("each slide of the tour lights what its caption says, its link reopens it, and Escape ends it", async ({
+  page,
+}) => {
   await openRoadmap(page);
-  await page.getByRole("button", { name: "Tour: From debt to production" }).click();
-  const talk = page.getByRole("region", { name: "Talk" });
-  await expect(talk).toContainText("From debt to production", PATIENT);
-  await waitForRun(page, (run) => run.nowUs === 3_500_000);
-  await page.keyboard.press("ArrowRight");
-  await expect(talk).toContainText("Debt 1");
-  await expect(page).toHaveURL(/slide=2/, PATIENT);
+  await page.getByRole("button", { name: "Tour", exact: true }).click();
+  const tour = page.getByRole("dialog", { name: "Tour" });
+  for (const [at, [caption, lit]] of SLIDES.entries()) {
+    await expect(tour.getByRole("paragraph")).toHaveText(caption, PATIENT);
+    await expect.poll(() => litText(page)).toMatch(lit);
+    await page.keyboard.press(at % 2 === 0 ? "ArrowRight" : "PageDown");
+  }
+  for (const key of ["PageUp", "ArrowLeft"]) await page.keyboard.press(key);
+  await expect(page).toHaveURL(/slide=4/, PATIENT);
   await page.reload();
-  await expect(talk).toContainText("2 / ", PATIENT);
+  await expect(tour).toContainText("4 / 6", PATIENT);
+  await page.keyboard.press("Escape");
+  await expect(tour).toHaveCount(0);
+  await expect(page).not.toHaveURL(/slide=/);
 });

@@ -38,6 +38,9 @@ test("moments are put in order, presented with arrow keys, and the address leads
   expect((await waitForRun(other, (run) => run.nowUs === 5_000_300)).hash).toBe(hash);
   await expect(other.getByRole("region", { name: "Talk" })).toContainText("1 / 2");
   await other.getByRole("button", { name: "Exit to the full dashboard" }).click();
+  await other.getByRole("button", { name: "Back to the talk" }).click();
+  await expect(other.getByRole("region", { name: "Talk" })).toBeVisible();
+  await other.keyboard.press("Escape");
   await expect(other.getByRole("button", { name: "Back to the talk" })).toBeVisible();
   await expect(other.getByRole("navigation", { name: "Pages" })).toBeVisible();
 });

@@ -45,27 +45,12 @@ export const manifest = {
       position: 2,
     },
     {
-      id: "registry",
-      title: "Registry",
-      hint: "Registered names of services and agents, with pids and metadata",
-      keywords: ["ProcessRegistry", "names", "pid", "lookup"],
-      page: "Roadmap",
-      position: 2,
-    },
-    {
       id: "services",
       title: "Services",
       hint: "Health, dependencies, configuration and fallback state",
       keywords: ["health", "ConfigServer", "EventStore", "dependencies"],
       page: "Health",
       position: 1,
-    },
-    {
-      id: "bottlenecks",
-      title: "Bottlenecks",
-      hint: "Hot calls with their latency, mailbox depth and staleness; Comms; the data service",
-      page: "Roadmap",
-      position: 3,
     },
     {
       id: "alerts",

@@ -5,9 +5,9 @@ import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { FLAGS, LAST_STAGE } from "../../platform/cluster/index.ts";
 import { CRITERIA } from "./criteria/all.ts";
 import type { Configuration, Criterion, Readings } from "./criteria/criterion.ts";
+import { HEADLINES } from "./criteria/headlines.ts";
 import { evaluate, jobKey, planJobs } from "./measure/evaluate.ts";
 import { runJob } from "./measure/job.ts";
-import { CONTRASTS } from "./tour.ts";
 
 const host = { resources: optionsFor("platform", 1).resources, wallClockMs: () => 0 };
 const results = new Map<string, Readings>();
@@ -30,7 +30,11 @@ describe("on seed 1", { timeout: 180_000 }, () => {
     expect(stillMet.map((one) => one.id)).toEqual([]);
   });
 
-  test.each(CONTRASTS)("the tour shows $criterion.id missed, then met", ({ criterion, stage }) => {
-    expect([stage - 1, stage].map((at) => isMet(criterion, { stage: at, flags: {} }))).toEqual([false, true]);
-  });
+  test.each(CRITERIA.filter(({ id }) => id in HEADLINES))(
+    "the chart's $id is fixed by its phase",
+    (criterion) => {
+      const stages = [0, Number(criterion.phase) - 1, Number(criterion.phase)];
+      expect(stages.map((stage) => isMet(criterion, { stage, flags: {} }))).toEqual([false, false, true]);
+    },
+  );
 });

@@ -1,4 +1,4 @@
-// The list of criteria and the tour as data. flags.long.test.ts runs them.
+// The list of criteria as data. flags.long.test.ts runs them.
 
 import { expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
@@ -26,10 +26,17 @@ test("the view gives runs that can be opened, and takes any parameters", () => {
   const run = new Run(optionsFor("platform", 1, { nodes: 1, stage: 2 }));
   run.advance(100_000, Number.POSITIVE_INFINITY);
   const params = { before: "x", after: 99, seeds: -1, results: 7 };
-  const { running, report, tour } = createRoadmapView().render(run, undefined as never, params);
+  const { running, report } = createRoadmapView().render(run, undefined as never, params);
   expect(running?.stage).toBe(2);
   expect(report.missing).toHaveLength(report.jobs);
-  for (const { scenario, parameters } of [...report.rows.map(({ shown }) => shown), ...tour])
+  for (const { scenario, parameters } of report.rows.map(({ shown }) => shown))
     expect(resolveParameters(optionsFor(scenario, 1).scenario, parameters)).toMatchObject({ ok: true });
-  expect(tour.filter(({ caption }) => caption.length > 160)).toEqual([]);
+});
+
+test("the chart has two criteria of each phase, and their experiments are measured first", () => {
+  const { report } = createRoadmapView().render(new Run(optionsFor("platform", 1)), undefined as never, {});
+  const shown = CRITERIA.filter((_, at) => report.rows[at]?.headline !== null);
+  expect(shown.map(({ phase }) => phase)).toEqual([1, 1, 2, 2, 3, 3, 4, 4]);
+  const order = [...new Set(report.missing.map(({ job }) => job.experiment))];
+  expect(order.slice(0, shown.length)).toEqual(shown.map(({ experiment }) => experiment.id));
 });

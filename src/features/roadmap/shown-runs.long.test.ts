@@ -5,12 +5,8 @@ import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { createRoadmapView } from "./view/roadmap-view.ts";
 
-const { report, tour } = createRoadmapView().render(
-  new Run(optionsFor("platform", 1)),
-  undefined as never,
-  {},
-);
-const shown = [...report.rows.map(({ id, shown: run }) => ({ ...run, caption: id })), ...tour];
+const { report } = createRoadmapView().render(new Run(optionsFor("platform", 1)), undefined as never, {});
+const shown = report.rows.map(({ id, shown: run }) => ({ ...run, id }));
 
 /** Of the moments of one run, only the latest. */
 const runs = new Map(
@@ -20,7 +16,7 @@ const runs = new Map(
 );
 
 test.each([...runs.values()])(
-  "$caption reaches its moment",
+  "$id reaches its moment",
   { timeout: 180_000 },
   ({ scenario, parameters, inputs, atUs }) => {
     const run = new Run({ ...optionsFor(scenario, 1, parameters), inputs, isLean: true });

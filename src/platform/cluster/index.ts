@@ -97,7 +97,14 @@ export { summarizePlatform } from "./readings/summary.ts";
 export { readAgentStates, readServerState, readTeam } from "./readings/team.ts";
 export { readBestModel, trainedModelOf } from "./readings/trained-model.ts";
 export type { BenchState } from "./registry/bench.ts";
-export { LEGACY_FAULTS, type LegacyFault, SWITCHABLE_BACKENDS } from "./registry/faults.ts";
+export {
+  DRILL_RESULTS,
+  DRILL_TITLES,
+  type DrillResult,
+  LEGACY_FAULTS,
+  type LegacyFault,
+  SWITCHABLE_BACKENDS,
+} from "./registry/faults.ts";
 export { REGISTRY_BENCH } from "./registry/fixture.ts";
 export { REGISTRY_MESSAGES } from "./registry/messages.ts";
 export {

@@ -42,8 +42,9 @@ export function Topic({ outcome, action, controls, children }: TopicProps): Reac
   );
 }
 
-/** It takes the place of the shell's headline. */
-export function TopicBar({ outcome, action }: Pick<TopicProps, "outcome" | "action">): ReactNode {
+/** It takes the place of the shell's headline. `controls` stand before the button. */
+export function TopicBar(props: Omit<TopicProps, "children">): ReactNode {
+  const { outcome, action, controls } = props;
   const sign = SIGNS[outcome.tone];
   return (
     <div className="topic-bar" data-tone={outcome.tone}>
@@ -57,6 +58,7 @@ export function TopicBar({ outcome, action }: Pick<TopicProps, "outcome" | "acti
       <span className="visually-hidden" role="status">
         <Announcement key={outcome.tone} text={outcome.text} />
       </span>
+      {controls}
       <button
         type="button"
         className="button button-primary"

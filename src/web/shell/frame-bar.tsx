@@ -85,7 +85,7 @@ function Presenter() {
       </header>
       {deck === undefined ? null : (
         <Suspense fallback={null}>
-          <TalkBar deck={deck} />
+          <TalkBar deck={deck} onLeave={leave} />
           <SlideStory deck={deck} />
         </Suspense>
       )}

@@ -5,7 +5,7 @@
  */
 import { useEffect, useMemo } from "react";
 import { useSession } from "../shell/session-context.tsx";
-import { useUi } from "../state/hooks.ts";
+import { uiStore, useUi } from "../state/hooks.ts";
 import { readDeck, type Slide } from "../state/teach/deck.ts";
 import { IconButton } from "../widgets/button.tsx";
 import { Icon } from "../widgets/icon.tsx";
@@ -15,13 +15,19 @@ import "./talk.css";
 const STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 };
 const USES_ARROWS = "input, textarea, select, [role=slider], [role=menu], [role=listbox], [role=radiogroup]";
 
-export function TalkBar({ deck }: { readonly deck: string }) {
+interface TalkProps {
+  readonly deck: string;
+  readonly onLeave: () => void;
+}
+
+export function TalkBar({ deck, onLeave }: TalkProps) {
   const session = useSession();
   const place = Number(useUi((state) => state.carried.slide) ?? 1) - 1;
   const read = useMemo(() => readDeck(deck), [deck]);
   const talk: readonly (Slide | null)[] = read.ok ? read.value : [];
   useEffect(() => {
     const turn = (event: KeyboardEvent) => {
+      if (event.key === "Escape" && !isAnythingOpen()) onLeave();
       const by =
         event.shiftKey || event.ctrlKey || event.metaKey || event.altKey ? undefined : STEPS[event.key];
       if (by === undefined || (event.target instanceof Element && event.target.closest(USES_ARROWS))) return;
@@ -33,7 +39,7 @@ export function TalkBar({ deck }: { readonly deck: string }) {
     };
     window.addEventListener("keydown", turn, true);
     return () => window.removeEventListener("keydown", turn, true);
-  }, [session, talk, place]);
+  }, [session, talk, place, onLeave]);
   const go = (by: number) => {
     const next = nextWhole(talk, place, by);
     return {
@@ -55,6 +61,13 @@ export function TalkBar({ deck }: { readonly deck: string }) {
       <IconButton label="Next slide" shortcut="→" icon={<Icon name="chevronRight" />} {...go(1)} />
     </section>
   );
+}
+
+/** Escape closes what is open over the talk before it ends the talk. */
+function isAnythingOpen(): boolean {
+  const { narrationOpen, breakOpen, teachOpen, lesson } = uiStore.getState();
+  const hasDialog = document.querySelector("dialog[open], [role=dialog], .popover") !== null;
+  return hasDialog || narrationOpen || breakOpen || teachOpen || lesson !== null;
 }
 
 /** The nearest moment in this direction that arrived whole. */

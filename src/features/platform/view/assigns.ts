@@ -11,13 +11,11 @@ import type {
   EventTotals,
   PredictionsReading,
   ProposalReading,
-  RegistryRow,
   ServiceRow,
   VariableReading,
   VoteReading,
 } from "../../../platform/cluster/index.ts";
 import type { QuorumStatus } from "../../../platform/foundation/consensus/index.ts";
-import type { RegistryStatus } from "../../../platform/foundation/managed-registry/index.ts";
 import type { ProposalHealth } from "../../../platform/mabeam/coordination/index.ts";
 import type { Metric } from "../../../platform/mabeam/learning/index.ts";
 import type { Verb } from "./lifecycle.ts";
@@ -127,16 +125,6 @@ export interface AgentVote extends Pick<ProposalReading, "id" | "state"> {
   readonly vote: VoteReading;
 }
 
-export type RegistryEntry = Omit<RegistryRow, "metadata"> & { readonly metadata: string };
-
-export interface RegistryData {
-  readonly entries: readonly RegistryEntry[];
-  /** One for each node; the status is null while its registry is down. */
-  readonly backends: readonly { readonly node: string; readonly status: RegistryStatus | null }[];
-  /** Results of the test bench, newest first. */
-  readonly reports: readonly { readonly node: string; readonly atUs: number; readonly summary: string }[];
-}
-
 export interface ServicesData {
   readonly health: HealthFigure;
   readonly services: readonly ServiceRow[];
@@ -178,7 +166,6 @@ declare module "../../../host/assigns/views.ts" {
   interface AssignsByView {
     readonly overview: OverviewAssigns;
     readonly agents: PageAssigns<AgentsData>;
-    readonly registry: PageAssigns<RegistryData>;
     readonly services: PageAssigns<ServicesData>;
     readonly alerts: PageAssigns<AlertsData>;
   }

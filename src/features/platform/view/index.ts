@@ -7,9 +7,7 @@ export const VIEWS: FeatureViews = {
     overview: async () => (await import("./overview-view.ts")).createOverviewView,
     agents: async () => (await import("./agents-view.ts")).createAgentsView,
     data: async () => (await import("./data-view.ts")).createDataView,
-    registry: async () => (await import("./registry-view.ts")).createRegistryView,
     services: async () => (await import("./foundation-views.ts")).createServicesView,
-    bottlenecks: async () => (await import("./calls-view.ts")).createBottlenecksView,
     alerts: async () => (await import("./alerts-view.ts")).createAlertsView,
   },
   extensions: {

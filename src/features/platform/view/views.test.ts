@@ -13,7 +13,6 @@ import { createEventsExtension, createServicesView } from "./foundation-views.ts
 import { createInspectorExtension } from "./inspect-agent.ts";
 import { createOverviewView } from "./overview-view.ts";
 import { createPacedReading } from "./paced-reading.ts";
-import { createRegistryView } from "./registry-view.ts";
 
 const driving = { playing: false, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
 const context = { driving, timeline: undefined };
@@ -26,7 +25,7 @@ function advance(run: Run, toS: number): void {
   run.advance(Math.round(toS * 1_000_000), Number.POSITIVE_INFINITY);
 }
 
-function show<V extends "overview" | "agents" | "registry" | "services" | "alerts">(
+function show<V extends "overview" | "agents" | "services" | "alerts">(
   create: () => LiveView<V>,
   run: Run,
   params: ViewParams = {},
@@ -103,12 +102,6 @@ describe("three seconds after the user's proposal", () => {
     expect(titles(pid)).toEqual(titles("agent_01"));
     expect(titles("agent_01.state")).toContain("State");
     expect(titles("n1")).toBeUndefined();
-  });
-
-  test("the registry lists the config server of every node", () => {
-    const { entries = [] } = show(createRegistryView, run).data ?? {};
-    const nodes = entries.filter(({ key }) => key === "config_server").map(({ node }) => node);
-    expect(nodes).toEqual(["n1", "n2", "n3", "n4", "n5"]);
   });
 
   test("while playing, a page reads ten times a second; at once after a pause or new parameters", () => {

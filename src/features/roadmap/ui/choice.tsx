@@ -3,26 +3,31 @@ import { type ReactNode, useId } from "react";
 
 interface ChoiceProps<T> {
   readonly label: string;
+  /** For options whose text says what they are. */
+  readonly isLabelHidden?: boolean;
   readonly value: T;
   readonly options: readonly T[];
-  readonly disabled?: boolean;
+  readonly textOf?: (option: T) => string;
   readonly onChoose: (value: T) => void;
 }
 
 export function Choice<T extends string | number>(props: ChoiceProps<T>): ReactNode {
-  const { label, value, options, disabled, onChoose } = props;
+  const { label, isLabelHidden, value, options, textOf = String, onChoose } = props;
   const id = useId();
   return (
     <span className="roadmap-choice">
-      <label htmlFor={id}>{label}</label>
+      <label htmlFor={id} className={isLabelHidden ? "visually-hidden" : undefined}>
+        {label}
+      </label>
       <select
         id={id}
         value={value}
-        disabled={disabled}
         onChange={({ currentTarget }) => onChoose(options[currentTarget.selectedIndex] ?? value)}
       >
         {options.map((option) => (
-          <option key={option}>{option}</option>
+          <option key={option} value={option}>
+            {textOf(option)}
+          </option>
         ))}
       </select>
     </span>

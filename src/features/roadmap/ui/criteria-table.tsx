@@ -78,7 +78,9 @@ function Value({ label, cell }: { readonly label: string; readonly cell: Cell | 
   return (
     <td data-label={label}>
       {cell === null ? (
-        <span className="roadmap-note">not measured</span>
+        <span className="roadmap-note" role="img" aria-label="not measured yet">
+          …
+        </span>
       ) : (
         <>
           <span className="roadmap-verdict" data-bad={!cell.met}>

@@ -5,6 +5,8 @@ import type { FeaturePages } from "../../../web/lens.ts";
 export const PAGES: FeaturePages = {
   pages: {
     roadmap: () => import("./roadmap-page.tsx"),
-    tests: () => import("./tests-page.tsx"),
+    registry: () => import("./registry-page.tsx"),
+    tests: () => import("./supervision-page.tsx"),
+    bottlenecks: () => import("./bottlenecks-page.tsx"),
   },
 };

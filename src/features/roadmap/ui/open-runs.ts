@@ -1,14 +1,13 @@
-/** Opens a criterion's paired runs in Compare, and the tour as a talk. */
+/** Opens a criterion's paired runs in Compare. */
 
 import type { ComparisonActions } from "../../../web/compare/use-comparison.ts";
 import type { LensId } from "../../../web/pages/index.ts";
 import { compareStore } from "../../../web/state/compare-store.ts";
-import { runStore, uiStore } from "../../../web/state/hooks.ts";
+import { uiStore } from "../../../web/state/hooks.ts";
 import type { Session } from "../../../web/state/session.ts";
 import { addNotice } from "../../../web/state/ui-store.ts";
-import { type Address, writeAddress } from "../../../web/state/url-state.ts";
-import { beginTalk } from "../../../web/teach/talk.ts";
-import type { CriterionRow, RoadmapAssigns, ShownRun } from "../view/assigns.ts";
+import type { Address } from "../../../web/state/url-state.ts";
+import type { CriterionRow, ShownRun } from "../view/assigns.ts";
 
 /** Seed 1 is the first sample of every criterion. */
 function addressOf({ scenario, parameters, inputs, atUs, page }: ShownRun): Address {
@@ -47,19 +46,4 @@ export async function openPairedRuns(
     },
   });
   await started;
-}
-
-export function beginTour(
-  session: Session,
-  comparison: ComparisonActions,
-  tour: RoadmapAssigns["tour"],
-): Promise<void> {
-  comparison.stop();
-  compareStore.setState({ isOpen: false });
-  const version = runStore.getState().engineVersion ?? undefined;
-  const slides = tour.map((stop) => ({
-    caption: stop.caption,
-    hash: writeAddress(addressOf(stop), version),
-  }));
-  return beginTalk(session, slides);
 }

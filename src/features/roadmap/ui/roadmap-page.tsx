@@ -1,67 +1,98 @@
-/** The Roadmap page: the stages of the running system, and the success criteria before and after. */
-import { type ReactNode, useEffect } from "react";
+/** The Roadmap page: one crash before and after, the criteria as a chart, and the stage of the open run. */
+import { type ReactNode, useEffect, useMemo } from "react";
 import { useStore } from "zustand";
-import { useComparison } from "../../../web/compare/use-comparison.ts";
 import type { LensProps } from "../../../web/lens.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
-import { useSession } from "../../../web/shell/session-context.tsx";
-import { uiStore } from "../../../web/state/hooks.ts";
+import { Details } from "../../../web/picture/topic.tsx";
+import { uiStore, useRun } from "../../../web/state/hooks.ts";
 import { setParams } from "../../../web/state/ui-store.ts";
 import { Button } from "../../../web/widgets/button.tsx";
+import { orderOf } from "../measure/order.ts";
 import { STAGE_TITLES } from "../phases.ts";
-import { CriteriaTable } from "./criteria-table.tsx";
-import { MeasureControls } from "./measure-controls.tsx";
-import { measurementStore } from "./measurement-store.ts";
-import { beginTour, openPairedRuns } from "./open-runs.ts";
+import type { Measurement, Report } from "../view/assigns.ts";
+import { AllCriteria } from "./all-criteria.tsx";
+import { jobStore, retryJobs, useJobs } from "./background-jobs.ts";
+import { Choice } from "./choice.tsx";
+import { choices } from "./choices.ts";
+import { CriteriaChart } from "./criteria-chart.tsx";
+import { CrashReplay } from "./replay/crash-replay.tsx";
 import { FlagSwitches, Stepper } from "./stage-controls.tsx";
+import { showTourSlide, Tour, useTourSlide } from "./tour/tour.tsx";
 import "./roadmap.css";
 
-const GROUPS = [1, 2, 3, 4, "global"] as const;
+const STAGES = [...STAGE_TITLES.keys()];
+const STAGE_PAIRS = STAGES.flatMap((before) =>
+  STAGES.slice(before + 1).map((after) => `${before} and ${after}`),
+);
+/** The platform as it comes, once it has a leader and every agent trains. */
+const CRASH = { scenario: "platform", parameters: {}, inputs: [], crashUs: 3_000_000 };
 
-export function Lens({ assigns, act }: LensProps<"roadmap">): ReactNode {
-  const { running, flags, report, tour } = assigns;
-  const [session, comparison] = [useSession(), useComparison()];
-  const measurement = useStore(measurementStore, (state) => state.measurement);
-  useEffect(() => setParams(uiStore, "roadmap", measurement), [measurement]);
+export function Lens({ assigns: { running, flags, report }, act }: LensProps<"roadmap">): ReactNode {
+  const chosen = useStore(choices);
+  const slide = useTourSlide();
+  const runSeed = useRun((run) => run.seed) ?? 1;
+  const seed = chosen.seed ?? runSeed;
+  const { before, after } = slide === null ? chosen : choices.getInitialState();
+  const measurement = { before, after, seeds: chosen.seeds };
+  const problem = useMeasurement(measurement, report.missing);
+  const controls = (
+    <div className="roadmap-controls roadmap-pair-controls">
+      <Choice
+        label="Seed of both runs"
+        isLabelHidden
+        value={seed}
+        options={[...new Set([runSeed, seed, 1, 2, 3, 4, 5])].sort((a, b) => a - b)}
+        textOf={(one) => `Seed ${one}`}
+        onChoose={(one) => choices.setState({ seed: one })}
+      />
+      <Choice
+        label="Stages to compare"
+        isLabelHidden
+        value={`${before} and ${after}`}
+        options={STAGE_PAIRS}
+        textOf={(pair) => `Stages ${pair}`}
+        onChoose={(pair) => choices.setState({ before: Number(pair.at(0)), after: Number(pair.at(-1)) })}
+      />
+      <Button onPress={() => showTourSlide(1)}>Tour</Button>
+    </div>
+  );
   return (
-    <Page
-      label="Roadmap"
-      lead="Three debts, fixed in four phases: a registry that ignores its backends, unsupervised processes, and blocking calls."
-    >
-      <Card
-        title="Running system"
-        hint="A stage applies without a restart"
-        action={
-          <Button onPress={() => void beginTour(session, comparison, tour)}>
-            Tour: From debt to production
-          </Button>
-        }
-      >
-        {running === null ? (
-          <p className="roadmap-note">No node of the platform is running.</p>
-        ) : (
-          <>
-            <Stepper running={running} flags={flags} act={act} />
-            <FlagSwitches running={running} flags={flags} act={act} />
-          </>
-        )}
-      </Card>
-      <Card title="Success criteria" hint="Measured on separate runs, in worker threads">
-        <MeasureControls report={report} />
-      </Card>
-      {GROUPS.map((phase) => {
-        const title = phase === "global" ? "Global metrics" : `Phase ${phase}: ${STAGE_TITLES[phase]}`;
-        return (
-          <Card key={phase} title={title}>
-            <CriteriaTable
-              label={title}
-              rows={report.rows.filter((row) => row.phase === phase)}
-              stages={measurement}
-              onCompare={(row) => void openPairedRuns(session, comparison, row, measurement.after)}
-            />
+    <Page label="Roadmap">
+      {slide === null ? null : <Tour {...{ slide, seed, measurement }} rows={report.rows} />}
+      <CrashReplay crash={{ ...CRASH, seed, stages: [before, after] }} controls={controls} />
+      <CriteriaChart rows={report.rows} measurement={measurement} />
+      {problem === undefined ? null : (
+        <p className="roadmap-controls" role="alert">
+          {`An experiment failed: ${problem}`} <Button onPress={retryJobs}>Try again</Button>
+        </p>
+      )}
+      <Details title={`All ${report.rows.length} criteria`}>
+        <AllCriteria {...{ report, measurement }} />
+      </Details>
+      {running === null ? null : (
+        <Details title="Stage and feature flags of the open run">
+          <Card title="Running system" hint="A stage applies without a restart">
+            <Stepper {...{ running, flags, act }} />
+            <FlagSwitches {...{ running, flags, act }} />
           </Card>
-        );
-      })}
+        </Details>
+      )}
     </Page>
   );
+}
+
+/** Runs the experiments that the view still lacks, and hands it their readings. Returns the first failure. */
+function useMeasurement(
+  { before, after, seeds }: Omit<Measurement, "results">,
+  missing: Report["missing"],
+): string | undefined {
+  const results = useStore(jobStore, (state) => state.readings);
+  useEffect(
+    () => setParams(uiStore, "roadmap", { before, after, seeds, results }),
+    [before, after, seeds, results],
+  );
+  useJobs(
+    useMemo(() => missing.map(({ key, job }) => ({ key, kind: "readings", order: orderOf(job) })), [missing]),
+  );
+  return useStore(jobStore, ({ problems }) => missing.flatMap(({ key }) => problems[key] ?? [])[0]);
 }

@@ -2,8 +2,16 @@
 
 import type { InputRecord } from "../../../engine/world/input.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
-import type { Flag, StageReading, Suite, TestResult } from "../../../platform/cluster/index.ts";
-import type { CriterionKind, Phase, Readings } from "../criteria/criterion.ts";
+import type {
+  CallsReading,
+  DrillResult,
+  Flag,
+  StageReading,
+  Suite,
+  TestResult,
+} from "../../../platform/cluster/index.ts";
+import type { RegistryStatus } from "../../../platform/foundation/managed-registry/index.ts";
+import type { CriterionKind, Phase, Readings, Target } from "../criteria/criterion.ts";
 import type { Job } from "../measure/job.ts";
 
 /** The parameters of the view: two stages to compare, and the readings so far by job key. */
@@ -25,6 +33,8 @@ export interface ShownRun {
 
 export interface Cell {
   readonly value: string;
+  /** Null if it was not observed. */
+  readonly number: number | null;
   readonly met: boolean;
   readonly details: readonly string[];
 }
@@ -35,6 +45,10 @@ export interface CriterionRow {
   readonly method: string;
   readonly phase: Phase;
   readonly kind: CriterionKind;
+  /** Its title in the chart; null if it is only in the table. */
+  readonly headline: string | null;
+  readonly unit: string;
+  readonly limit: Target;
   readonly target: string;
   readonly flags: readonly string[];
   readonly detailTitles: readonly string[];
@@ -48,7 +62,7 @@ export interface CriterionRow {
 export interface Report {
   readonly rows: readonly CriterionRow[];
   readonly jobs: number;
-  /** The jobs without a result, in the order of the rows. */
+  /** The jobs without a result, those of the chart first. */
   readonly missing: readonly { readonly key: string; readonly job: Job }[];
 }
 
@@ -57,14 +71,36 @@ export interface RoadmapAssigns {
   readonly running: StageReading | null;
   readonly flags: readonly Flag[];
   readonly report: Report;
-  readonly tour: readonly (ShownRun & { readonly caption: string })[];
 }
 
-export interface TestsAssigns {
+export interface DebtAssigns<Data> {
+  /** Null while no node of a platform runs. */
+  readonly data: (Data & { readonly running: StageReading }) | null;
+}
+
+export interface RegistryData {
+  /** One for each node; the status is null while its registry is down. */
+  readonly backends: readonly { readonly node: string; readonly status: RegistryStatus | null }[];
+  /** Results of the test bench, newest first. */
+  readonly reports: readonly { readonly node: string; readonly atUs: number; readonly text: string }[];
+  /** The latest result of each drill since the stage or the backend changed, newest first. */
+  readonly drills: readonly DrillResult[];
+}
+
+export interface TestsData {
+  /** `orphans` has the labels of the node's unsupervised processes. */
+  readonly census: readonly {
+    readonly node: string;
+    readonly isUp: boolean;
+    readonly processes: number;
+    readonly orphans: readonly string[];
+  }[];
+  /** The latest run of the tests that start servers, since the stage changed. */
+  readonly fixture: TestResult | null;
   readonly suites: readonly Suite[];
   /** Those with a test runner. */
   readonly nodes: readonly string[];
-  readonly queue: readonly string[];
+  readonly queue: readonly { readonly node: string; readonly suite: Suite }[];
   /** Newest first. */
   readonly results: readonly (TestResult & { readonly node: string })[];
 }
@@ -72,6 +108,8 @@ export interface TestsAssigns {
 declare module "../../../host/assigns/views.ts" {
   interface AssignsByView {
     readonly roadmap: RoadmapAssigns;
-    readonly tests: TestsAssigns;
+    readonly registry: DebtAssigns<RegistryData>;
+    readonly tests: DebtAssigns<TestsData>;
+    readonly bottlenecks: DebtAssigns<CallsReading>;
   }
 }

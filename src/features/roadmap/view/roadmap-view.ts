@@ -7,21 +7,20 @@ import { FLAGS, LAST_STAGE, readStage } from "../../../platform/cluster/index.ts
 import { platform } from "../../platform/index.ts";
 import { CRITERIA } from "../criteria/all.ts";
 import type { Criterion, ShownAt } from "../criteria/criterion.ts";
+import { HEADLINES } from "../criteria/headlines.ts";
 import { evaluate, jobKey, planJobs, type Results } from "../measure/evaluate.ts";
 import { formatTarget, formatValue } from "../measure/format.ts";
-import { TOUR } from "../tour.ts";
 import type { Cell, Measurement, Report, ShownRun } from "./assigns.ts";
 
 const SEEDS_MAX = 100;
 
 export function createRoadmapView(): LiveView<"roadmap"> {
-  const tour = TOUR.map(({ caption, stage, ...shown }) => ({ caption, ...shownRun(shown, stage) }));
   let last: { readonly params: ViewParams; readonly report: Report } | undefined;
   return {
     name: "roadmap",
     render({ world }, _driving, params) {
       if (last?.params !== params) last = { params, report: reportOf(params) };
-      return { running: readStage(world.nodes) ?? null, flags: FLAGS, report: last.report, tour };
+      return { running: readStage(world.nodes) ?? null, flags: FLAGS, report: last.report };
     },
   };
 }
@@ -43,7 +42,12 @@ function cellOf(criterion: Criterion, stage: number, seeds: number, results: Res
   const details = (criterion.details ?? []).map(({ unit }, at) =>
     formatValue(verdict.details[at] ?? null, unit),
   );
-  return { value: formatValue(verdict.value, criterion.unit), met: verdict.met, details };
+  return {
+    value: formatValue(verdict.value, criterion.unit),
+    number: verdict.value,
+    met: verdict.met,
+    details,
+  };
 }
 
 function reportOf(params: ViewParams): Report {
@@ -53,9 +57,11 @@ function reportOf(params: ViewParams): Report {
   const seeds = whole("seeds", 1, SEEDS_MAX, 1);
   const results = new Map(Object.entries((params["results"] ?? {}) as Measurement["results"]));
   const rows = CRITERIA.map((criterion) => {
-    const { id, title, method, phase, kind, flags, details = [], experiment, shownAt } = criterion;
+    const { id, title, method, phase, kind, unit, flags, details = [], experiment, shownAt } = criterion;
     return {
-      ...{ id, title, method, phase, kind, flags },
+      ...{ id, title, method, phase, kind, unit, flags },
+      headline: HEADLINES[id] ?? null,
+      limit: criterion.target,
       target: formatTarget(criterion),
       detailTitles: details.map((detail) => detail.title),
       before: cellOf(criterion, before, seeds, results),
@@ -63,7 +69,7 @@ function reportOf(params: ViewParams): Report {
       shown: shownRun({ setup: experiment.setup, ...shownAt }, before),
     };
   });
-  const planned = CRITERIA.flatMap((criterion) =>
+  const planned = [...CRITERIA.filter(({ id }) => id in HEADLINES), ...CRITERIA].flatMap((criterion) =>
     [before, after].flatMap((stage) => planJobs([criterion], { stage, flags: {} }, seeds)),
   );
   const jobs = new Map(planned.map((job) => [jobKey(job), job]));

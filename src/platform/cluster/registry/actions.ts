@@ -10,7 +10,7 @@ import {
 import { nodeNamed } from "../../../engine/world/faults/node-actions.ts";
 import { BACKEND_MONITOR, type Order, orderMessage } from "../../foundation/managed-registry/index.ts";
 import type { Job } from "./bench.ts";
-import { LEGACY_FAULTS, type LegacyFault, SWITCHABLE_BACKENDS } from "./faults.ts";
+import { DRILL_TITLES, LEGACY_FAULTS, type LegacyFault, SWITCHABLE_BACKENDS } from "./faults.ts";
 import { REGISTRY_BENCH } from "./fixture.ts";
 
 declare module "../../../engine/world/faults/action.ts" {
@@ -107,7 +107,9 @@ export const REGISTRY_ACTIONS: readonly ActionSpec[] = [
     fields: [choiceField("fault", "Fault", Object.keys(LEGACY_FAULTS))],
     phrases: [{ words: "reproduce {fault} on {target}" }],
     apply: (world, { target, fault }, inputSeq) => startJob(world, target, ["drill", fault], inputSeq),
-    narration: { en: ({ fault }, who, target) => `${who} tried to reproduce ${fault} on ${target}` },
+    narration: {
+      en: ({ fault }, who, target) => `${who} ran the registry drill “${DRILL_TITLES[fault]}” on ${target}`,
+    },
   }),
   defineAction({
     ...onNodeWith(REGISTRY_BENCH),

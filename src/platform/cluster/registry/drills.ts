@@ -22,7 +22,7 @@ import { SERVICE_REGISTRY } from "../../foundation/service/index.ts";
 import { SERVICE_NAMES } from "../../foundation/service-registry/index.ts";
 import { recorder } from "../../foundation/telemetry/index.ts";
 import { BENCH_EVENTS } from "./events.ts";
-import { LEGACY_FAULTS, type LegacyFault } from "./faults.ts";
+import { drillResultOf, type LegacyFault } from "./faults.ts";
 import { FIXTURE, report } from "./fixture.ts";
 
 export const DRILL = "registry_drill";
@@ -99,9 +99,7 @@ export const drillModule: Module = {
       const [first, second] = fixtures.map((result) => result[1]) as [Pid, Pid];
       const isReproduced = yield* DRILLS[fault](ctx, { first, second, key: `drill_${ctx.self.serial}` });
       yield* pause();
-      const summary = isReproduced
-        ? `${fault} reproduced: ${LEGACY_FAULTS[fault]}`
-        : `${fault} did not reproduce`;
+      const { summary } = drillResultOf(fault, isReproduced);
       record(ctx, "registry.drill_finished", { fault, isReproduced, summary });
       report(ctx, summary);
     },

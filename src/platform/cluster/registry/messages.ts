@@ -3,6 +3,7 @@
 import type { MessagesFor } from "../../../engine/world/messages.ts";
 import type { MANAGED_REGISTRY_EVENTS } from "../../foundation/managed-registry/index.ts";
 import type { BENCH_EVENTS } from "./events.ts";
+import { DRILL_RESULTS } from "./faults.ts";
 
 export const REGISTRY_MESSAGES = {
   "registry.migration_started": {
@@ -26,7 +27,16 @@ export const REGISTRY_MESSAGES = {
       otherwise: "The {backend} registry backend of {node} is {status}: {reason}.",
     },
   },
-  "registry.drill_finished": { importance: 3, operator: "Registry drill on {node}: {summary}." },
+  "registry.drill_finished": {
+    importance: 3,
+    operator: {
+      by: "summary",
+      cases: Object.fromEntries(
+        DRILL_RESULTS.map(({ summary, text }) => [summary, `On {node} the registry drill ${text}.`]),
+      ),
+      otherwise: "Registry drill on {node}: {summary}.",
+    },
+  },
   "registry.storm_finished": { importance: 3, operator: "Lookup storm on {node}, {summary}." },
   "registry.cleanup_finished": { importance: 3, operator: "On {node} the {summary}." },
 } as const satisfies MessagesFor<typeof MANAGED_REGISTRY_EVENTS & typeof BENCH_EVENTS>;

@@ -9,7 +9,7 @@ import { AgentShape, Box, Label } from "../shapes.tsx";
 import { HEARTBEAT, Links, Moves, Requests, VOTE_REQUEST, Votes } from "./cluster-links.tsx";
 import { ClusterNode, type NodeProps } from "./cluster-node.tsx";
 import { type ClusterLayout, layoutCluster, layoutNotes, NOTE_HEIGHT } from "./layout.ts";
-import { describeCluster, notesOn } from "./wording.ts";
+import { describeCluster, type Note, notesOn } from "./wording.ts";
 import "./cluster.css";
 
 interface ClusterPictureProps extends Pick<NodeProps, "data" | "selection" | "onNode" | "onAgent"> {
@@ -23,6 +23,8 @@ interface ClusterPictureProps extends Pick<NodeProps, "data" | "selection" | "on
   readonly isCompact?: boolean;
   /** Drawn above the links and below the nodes. */
   readonly ground?: ((layout: ClusterLayout) => ReactNode) | undefined;
+  /** The caller's own notes on the node with this index. They come first. */
+  readonly moreNotes?: ((index: number) => readonly Note[]) | undefined;
 }
 
 /** It fills the room that its parent gives to `.picture`. */
@@ -48,7 +50,7 @@ export const ClusterPicture = memo(function ClusterPicture(props: ClusterPicture
               <ClusterNode key={name} {...{ data, layout, index, selection, onNode, onAgent }} />
             ))}
             <g pointerEvents="none">
-              <Notes {...{ data, layout }} />
+              <Notes {...{ data, layout }} moreNotes={props.moreNotes} />
               <Votes {...{ data, layout }} />
             </g>
           </>
@@ -58,8 +60,11 @@ export const ClusterPicture = memo(function ClusterPicture(props: ClusterPicture
   );
 });
 
-function Notes({ data, layout }: Pick<NodeProps, "data" | "layout">): ReactNode {
-  const notes = data.nodes.map((_, index) => notesOn(data, index));
+function Notes(
+  props: Pick<NodeProps, "data" | "layout"> & Pick<ClusterPictureProps, "moreNotes">,
+): ReactNode {
+  const { data, layout, moreNotes } = props;
+  const notes = data.nodes.map((_, index) => [...(moreNotes?.(index) ?? []), ...notesOn(data, index)]);
   return layoutNotes(layout, notes).map(({ key, at, width, text, note: { tone } }) => (
     <Box key={key} height={NOTE_HEIGHT} radius={9} {...{ at, width, tone }}>
       <Label at={{ x: width / 2, y: NOTE_HEIGHT / 2 }} size={11} tone={tone} isBold>

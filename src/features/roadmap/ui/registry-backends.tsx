@@ -1,22 +1,23 @@
-/** The Registry page's upper half: the backend of each node, the controls, and the test bench. */
+/** The registry's backend on each node, the controls to switch it, and the test bench. */
 
 import type { ReactNode } from "react";
 import { percentText } from "../../../engine/base/index.ts";
 import { sumBy } from "../../../engine/numeric/index.ts";
-import { LEGACY_FAULTS, type LegacyFault, SWITCHABLE_BACKENDS } from "../../../platform/cluster/index.ts";
+import { SWITCHABLE_BACKENDS } from "../../../platform/cluster/index.ts";
 import type { RegistryStatus } from "../../../platform/foundation/managed-registry/index.ts";
 import type { LensProps } from "../../../web/lens.ts";
 import { Form } from "../../../web/parts/form.tsx";
 import { Card, Grid } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
+import { Button } from "../../../web/widgets/button.tsx";
+import { formatTime } from "../../../web/widgets/format.ts";
 import type { RegistryData } from "../view/assigns.ts";
-import { counted, Status, timeColumn } from "./page-elements.tsx";
+import { counted } from "./words.ts";
 
 type Row = RegistryData["backends"][number];
 type Props = Pick<LensProps<"registry">, "act" | "params" | "setParams"> & { readonly data: RegistryData };
 
-const TONES = { healthy: undefined, degraded: "warning", unhealthy: "bad" } as const;
 const PHASES = {
   copying: "copying",
   comparing: "comparing reads",
@@ -49,7 +50,9 @@ const COLUMNS: readonly Column<Row>[] = [
     title: "Health",
     value: ({ status }) => healthText(status),
     render: ({ status }) => (
-      <Status tone={status === null ? "bad" : TONES[status.health.status]}>{healthText(status)}</Status>
+      <span className="roadmap-verdict" data-bad={status?.health.status !== "healthy"}>
+        {healthText(status)}
+      </span>
     ),
     widthPx: 280,
   },
@@ -72,9 +75,9 @@ const COLUMNS: readonly Column<Row>[] = [
 ];
 
 const REPORT_COLUMNS: readonly Column<RegistryData["reports"][number]>[] = [
-  timeColumn("Time", ({ atUs }) => atUs),
+  { title: "Time", value: ({ atUs }) => atUs, render: ({ atUs }) => formatTime(atUs), widthPx: 104 },
   { title: "Node", value: ({ node }) => node, widthPx: 68 },
-  { title: "Result", value: ({ summary }) => summary },
+  { title: "Result", value: ({ text }) => text },
 ];
 
 function statsOf(rows: readonly Row[]): readonly Stat[] {
@@ -120,20 +123,6 @@ function statsOf(rows: readonly Row[]): readonly Stat[] {
   ];
 }
 
-function Button({
-  children,
-  onClick,
-}: {
-  readonly children: string;
-  readonly onClick: () => void;
-}): ReactNode {
-  return (
-    <button type="button" className="button" onClick={onClick}>
-      {children}
-    </button>
-  );
-}
-
 export function RegistryBackends({ data, act, params, setParams }: Props): ReactNode {
   const { backends, reports } = data;
   const { node: target, status } =
@@ -166,27 +155,17 @@ export function RegistryBackends({ data, act, params, setParams }: Props): React
               act({ kind: "switch_registry", target: "network", backend: backend as typeof other });
             }}
           >
-            <Button onClick={() => act({ kind: "roll_back_registry", target: "network" })}>Roll back</Button>
+            <Button onPress={() => act({ kind: "roll_back_registry", target: "network" })}>Roll back</Button>
           </Form>
         </Card>
-        <Card title={`Test bench of ${target}`} hint="the legacy faults reproduce at stage 0">
-          <Form
-            label="Test bench"
-            fields={[
-              { name: "fault", label: "Legacy fault", type: "choice", choices: Object.keys(LEGACY_FAULTS) },
-            ]}
-            values={{ fault: "split_stores" }}
-            submitLabel="Reproduce"
-            onSubmit={({ fault }) => {
-              act({ kind: "registry_drill", target, fault: fault as LegacyFault });
-            }}
-          >
-            <Button onClick={() => act({ kind: "lookup_storm", target })}>Lookup storm</Button>
-            <Button onClick={() => act({ kind: "clean_up_namespace", target })}>Test clean-up</Button>
-            <Button onClick={() => act({ kind: isSick ? "cure_registry" : "sicken_registry", target })}>
+        <Card title={`Test bench of ${target}`}>
+          <div className="roadmap-controls">
+            <Button onPress={() => act({ kind: "lookup_storm", target })}>Lookup storm</Button>
+            <Button onPress={() => act({ kind: "clean_up_namespace", target })}>Test clean-up</Button>
+            <Button onPress={() => act({ kind: isSick ? "cure_registry" : "sicken_registry", target })}>
               {isSick ? "Repair the backend" : "Fail the backend"}
             </Button>
-          </Form>
+          </div>
         </Card>
       </Grid>
       {reports.length > 0 && (
@@ -195,7 +174,7 @@ export function RegistryBackends({ data, act, params, setParams }: Props): React
             label="Test results"
             columns={REPORT_COLUMNS}
             rows={reports}
-            rowId={({ node, atUs, summary }) => `${node} ${atUs} ${summary}`}
+            rowId={({ node, atUs, text }) => `${node} ${atUs} ${text}`}
             visibleRowsMax={4}
             empty="No test has finished."
           />

@@ -1,17 +1,24 @@
-/** The Tests page: runs the platform's test suites on a node, and lists their results. */
+/** Runs the platform's test suites on a node, and lists their results. */
 import { type ReactNode, useState } from "react";
+import type { Action } from "../../../host/protocol.ts";
 import type { Suite } from "../../../platform/cluster/index.ts";
-import type { LensProps } from "../../../web/lens.ts";
-import { Card, Page } from "../../../web/parts/page.tsx";
+import { Card } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
-import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import { formatValue } from "../measure/format.ts";
-import type { TestsAssigns } from "../view/assigns.ts";
+import type { TestsData } from "../view/assigns.ts";
 import { Choice } from "./choice.tsx";
-import "./roadmap.css";
 
-type Row = TestsAssigns["results"][number];
+type Row = TestsData["results"][number];
+
+const TITLES: Readonly<Record<Suite, string>> = {
+  integration: "Integration tests",
+  waiting: "Three ways to wait",
+  fixture: "Tests that start servers",
+  leak: "Leak tests",
+  benchmark: "Benchmarks",
+  overhead: "Supervision overhead",
+};
 
 const PURPOSES: Readonly<Record<Suite, string>> = {
   integration: "A read through Raft, 40 times. On a healthy cluster every failure is a flake.",
@@ -57,35 +64,40 @@ const COLUMNS: readonly Column<Row>[] = [
     ),
     widthPx: 100,
   },
-  { title: "Run", value: ({ node, run, suite }) => `${node} #${run} ${suite}`, widthPx: 150 },
+  { title: "Run", value: ({ node, run }) => `${run} on ${node}`, widthPx: 90 },
   { title: "Figures", value: figuresOf, widthPx: 720 },
 ];
 
-export function Lens({ assigns: { suites, nodes, queue, results }, act }: LensProps<"tests">): ReactNode {
+interface Props {
+  readonly data: TestsData;
+  readonly act: (action: Action) => void;
+}
+
+export function TestSuites({ data: { suites, nodes, queue, results }, act }: Props): ReactNode {
   const [suite, setSuite] = useState<Suite>("integration");
   const [chosen, setChosen] = useState("");
   const target = nodes.includes(chosen) ? chosen : nodes[0];
-  if (target === undefined)
-    return (
-      <EmptyState title="No test runner is running" reason="Each running node of the platform has one." />
-    );
+  if (target === undefined) return null;
+  const waiting = queue.map((one) => `${TITLES[one.suite]} on ${one.node}`).join(", ");
   return (
-    <Page
-      label="Tests"
-      lead="These suites run inside the simulation. The roadmap's flags decide how they are written."
+    <Card
+      title="Test suites"
+      hint="They run inside the simulation, and the stage decides how they are written"
     >
-      <Card title="Run a suite">
-        <div className="roadmap-controls">
-          <Choice label="Suite" value={suite} options={suites} onChoose={setSuite} />
-          <Choice label="Node" value={target} options={nodes} onChoose={setChosen} />
-          <Button variant="primary" onPress={() => act({ kind: "run_tests", target, suite })}>
-            Run tests
-          </Button>
-          <span role="status">{queue.length === 0 ? "" : `In progress: ${queue.join(", ")}`}</span>
-          <p className="roadmap-note">{PURPOSES[suite]}</p>
-        </div>
-      </Card>
-      <Card title="Results" hint="Newest first">
+      <div className="roadmap-controls">
+        <Choice
+          label="Suite"
+          value={suite}
+          options={suites}
+          textOf={(one) => TITLES[one]}
+          onChoose={setSuite}
+        />
+        <Choice label="Node" value={target} options={nodes} onChoose={setChosen} />
+        <Button onPress={() => act({ kind: "run_tests", target, suite })}>Run the suite</Button>
+        <span role="status">{waiting === "" ? "" : `In progress: ${waiting}`}</span>
+        <p className="roadmap-note">{PURPOSES[suite]}</p>
+      </div>
+      {results.length === 0 ? null : (
         <Table
           label="Test results"
           columns={COLUMNS}
@@ -94,7 +106,7 @@ export function Lens({ assigns: { suites, nodes, queue, results }, act }: LensPr
           visibleRowsMax={18}
           empty="No test has run yet."
         />
-      </Card>
-    </Page>
+      )}
+    </Card>
   );
 }

@@ -1,0 +1,12 @@
+/** The criteria that the chart shows, two for each phase, each named by what is counted. */
+
+export const HEADLINES: Readonly<Record<string, string>> = {
+  backend_delegation: "Registry operations that reach the backend",
+  monitors_restart: "Killed servers that come back",
+  cast_instead_of_call: "Blocking calls replaced by casts",
+  cqrs_reads: "Read latency while a server stalls (p99)",
+  primitives_supervised: "Operations lost when a helper crashes",
+  test_cleanup: "Leftovers after a test run",
+  distributed_supervision: "Agents lost with their machine",
+  automated_alerts: "Time until a hung service raises an alert",
+};

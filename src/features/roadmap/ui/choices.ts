@@ -1,0 +1,20 @@
+/** What the user has chosen on the Roadmap page. It outlasts the page, which is mounted again whenever the run reopens. */
+
+import { createStore } from "zustand/vanilla";
+import { STAGE_TITLES } from "../phases.ts";
+
+interface Choices {
+  readonly before: number;
+  readonly after: number;
+  /** Of the crash and the tour. Null follows the open run. */
+  readonly seed: number | null;
+  /** How many seeds each criterion is measured on. */
+  readonly seeds: number;
+}
+
+export const choices = createStore<Choices>(() => ({
+  before: 0,
+  after: STAGE_TITLES.length - 1,
+  seed: null,
+  seeds: 1,
+}));

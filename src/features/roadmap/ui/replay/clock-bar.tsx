@@ -1,0 +1,72 @@
+/** Play, pause and scrub for both recordings, over a band of states for each. */
+import { type ReactNode, useMemo } from "react";
+import { IconButton } from "../../../../web/widgets/button.tsx";
+import { Icon } from "../../../../web/widgets/icon.tsx";
+import { FRAME_US } from "../../replay/recording.ts";
+import { bandsOf, type Pair, type Scene, secondsText } from "./scene.ts";
+import type { Clock } from "./use-clock.ts";
+
+interface Props {
+  readonly pair: Pair;
+  readonly scene: Scene;
+  readonly clock: Clock;
+}
+
+export function ClockBar({ pair, scene, clock }: Props): ReactNode {
+  const { fromUs, untilUs, event } = scene;
+  const { atUs, isPlaying } = clock;
+  const bands = useMemo(() => pair.map((recording) => bandsOf(scene, recording)), [pair, scene]);
+  const share = (us: number): string => `${(100 * us) / (untilUs - fromUs)}%`;
+  const sinceUs = atUs - (event?.atUs ?? 0);
+  const time = `${event === null ? "" : sinceUs < 0 ? "−" : "+"}${secondsText(Math.abs(sinceUs))}`;
+  return (
+    <div className="replay-clock">
+      <div className="replay-buttons">
+        <IconButton
+          label={isPlaying ? "Pause both runs" : "Play both runs"}
+          icon={<Icon name={isPlaying ? "pause" : "play"} />}
+          onPress={() => (isPlaying ? clock.pauseAt(atUs) : clock.playFrom(atUs < untilUs ? atUs : fromUs))}
+        />
+        <span>One clock for both runs</span>
+      </div>
+      <div className="replay-stages" aria-hidden="true">
+        {pair.map(({ stage }) => (
+          <b key={stage}>{`Stage ${stage}`}</b>
+        ))}
+      </div>
+      <div className="replay-track">
+        {pair.map(({ stage }, side) => (
+          <ol key={stage} aria-label={`States at stage ${stage}`}>
+            {bands[side]?.map((band) => (
+              <li
+                key={band.fromUs}
+                data-state={band.tone}
+                style={{ width: share(band.untilUs - band.fromUs) }}
+              >
+                <span>{band.text}</span>
+              </li>
+            ))}
+          </ol>
+        ))}
+        {event === null ? null : (
+          <span className="replay-event" style={{ left: share(event.atUs - fromUs) }}>
+            <b>{event.text}</b>
+          </span>
+        )}
+        <input
+          type="range"
+          aria-label="Time in both runs"
+          aria-valuetext={time}
+          min={fromUs}
+          max={untilUs}
+          step={FRAME_US}
+          value={atUs}
+          onChange={({ currentTarget }) => clock.pauseAt(currentTarget.valueAsNumber)}
+        />
+        <span className="replay-cursor" aria-hidden="true" style={{ left: share(atUs - fromUs) }}>
+          <b>{time}</b>
+        </span>
+      </div>
+    </div>
+  );
+}

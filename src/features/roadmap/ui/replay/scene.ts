@@ -1,0 +1,96 @@
+/** A stretch of two recordings, with the words that say what happens in it. */
+
+import type { Note } from "../../../../web/picture/cluster/wording.ts";
+import { FRAME_US, type Frame, type Recording } from "../../replay/recording.ts";
+
+/** The earlier stage first. */
+export type Pair = readonly [Recording, Recording];
+
+export interface State {
+  readonly tone: "neutral" | "good" | "warning" | "bad";
+  /** For the band under the clock. */
+  readonly text: string;
+  /** For the head of the stage's panel, if it differs. */
+  readonly verdict?: string;
+}
+
+export interface Figure {
+  readonly id: string;
+  readonly label: string;
+  readonly value: string;
+  readonly detail: string;
+  readonly tone: State["tone"];
+}
+
+export interface Scene {
+  readonly fromUs: number;
+  readonly untilUs: number;
+  /** The fault, from which the clock counts. Null in a scene without one. */
+  readonly event: { readonly atUs: number; readonly text: string } | null;
+  stateOf(frame: Frame, recording: Recording): State;
+  /** It stands below the two that every scene has. */
+  figureOf(frame: Frame, recording: Recording): Figure;
+  /** By default, `withoutOrphans`. */
+  pictureOf?(frame: Frame): Frame["picture"];
+  /** Labels on a node, beside those that the picture always has. */
+  notesOf?(frame: Frame, recording: Recording, node: number): readonly Note[];
+}
+
+export interface Band extends State {
+  readonly fromUs: number;
+  readonly untilUs: number;
+}
+
+export function bandsOf(scene: Scene, recording: Recording): readonly Band[] {
+  const bands: Band[] = [];
+  for (const frame of recording.frames) {
+    const fromUs = frame.picture.nowUs;
+    if (fromUs < scene.fromUs || fromUs >= scene.untilUs) continue;
+    const state = scene.stateOf(frame, recording);
+    const last = bands.at(-1)?.text === state.text ? bands.pop() : undefined;
+    bands.push({ ...state, fromUs: last?.fromUs ?? fromUs, untilUs: fromUs + FRAME_US });
+  }
+  return bands;
+}
+
+/** Agents that should run and have no process. */
+export function deadIn({ picture }: Frame): number {
+  return picture.agents.filter(({ status }) => status === "failed" || status === "starting").length;
+}
+
+export function orphansIn({ picture }: Frame): number {
+  return picture.nodes.reduce((sum, { orphans }) => sum + orphans, 0);
+}
+
+/** A figure counts the orphans. A note on every node would hide what the scene is about. */
+export function withoutOrphans({ picture }: Frame): Frame["picture"] {
+  return { ...picture, nodes: picture.nodes.map((node) => ({ ...node, orphans: 0 })) };
+}
+
+export function figuresOf(scene: Scene, frame: Frame, recording: Recording): readonly Figure[] {
+  const { agents } = frame.picture;
+  const [dead, blocked, orphans] = [deadIn(frame), frame.blocked.length, orphansIn(frame)];
+  const working = agents.filter(({ status }) => status === "running").length - blocked;
+  const idle = [dead > 0 && `${dead} dead`, blocked > 0 && `${blocked} blocked`].filter(Boolean).join(", ");
+  return [
+    {
+      id: "agents",
+      label: "Agents working",
+      value: `${working} / ${agents.length}`,
+      detail: idle || "none is stuck",
+      tone: idle === "" ? "neutral" : "bad",
+    },
+    {
+      id: "orphans",
+      label: "Orphan processes",
+      value: `${orphans}`,
+      detail: orphans === 0 ? "all are supervised" : "without a supervisor",
+      tone: orphans === 0 ? "neutral" : "warning",
+    },
+    scene.figureOf(frame, recording),
+  ];
+}
+
+export function secondsText(us: number): string {
+  return `${Number((us / 1_000_000).toFixed(1))}\u00a0s`;
+}
