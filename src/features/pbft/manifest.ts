@@ -16,13 +16,14 @@ export const manifest = {
       position: 12,
       defaultSpeed: 1,
       opensWith: "pbft",
+      preset: { faulty: 2, behaviour: "colluding" },
     },
   ],
   pages: [
     {
       id: "pbft",
       title: "PBFT",
-      hint: "Phases, quorums and view changes of each request",
+      hint: "What each replica claims, the quorums that form, and the messages of each request",
       icon: "M10 3l7 7-7 7-7-7zM3 10h14M10 3v14",
     },
   ],

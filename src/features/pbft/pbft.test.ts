@@ -3,6 +3,7 @@ import { openRun, optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-r
 import { scriptOf } from "../../engine/world/fault-script.ts";
 import { BEHAVIOURS } from "../../platform/mabeam/pbft/index.ts";
 import { ACTIONS } from "./actions.ts";
+import { byzantineFaultsLesson } from "./lessons/byzantine-faults.ts";
 import { readReplicas, summarize } from "./readings.ts";
 import { createPbftView } from "./view/pbft-view.ts";
 
@@ -45,6 +46,13 @@ test.each(BEHAVIOURS)(
 test("three replicas that are turned colluding take the primary's place and break agreement", () => {
   const plan = ["n3", "n5", "n6"].map((node) => `at 1 s: turn replica ${node} colluding`).join("\n");
   expect(after(5, { faulty: 0 }, plan).broken).toBe("pbft_agreement");
+});
+
+test("the lesson's run ends at the moment at which agreement breaks", () => {
+  const { seed, parameters, inputs, untilUs } = byzantineFaultsLesson.run;
+  const run = openRun("pbft", seed, { ...optionsFor("pbft", seed, parameters), inputs });
+  run.advance(untilUs, Number.POSITIVE_INFINITY);
+  expect(run.checks.firstViolation).toMatchObject({ checker: "pbft_agreement", atUs: untilUs });
 });
 
 test("three silent replicas of seven stop it visibly, and it goes on when one is correct again", () => {

@@ -8,7 +8,14 @@ function runWith(replicas: number, faulty: number, behaviour: string, untilUs = 
   return { scenario: "pbft", seed: 1, parameters, fromUs: 90_000, untilUs, speed: 0.25, lens: "pbft" };
 }
 
-const run: LessonRun = { ...runWith(7, 2, "colluding", 450_000), speed: 0.04 };
+/** The run stops by itself at the violation, and the lesson goes on from there. */
+const AGREEMENT_BREAKS_US = 677_713;
+
+const run: LessonRun = {
+  ...runWith(7, 2, "colluding", AGREEMENT_BREAKS_US),
+  inputs: [{ atUs: 450_000, action: { kind: "turn_replica", target: "n6", behaviour: "colluding" } }],
+  speed: 0.04,
+};
 const threeColluders: LessonRun = { ...runWith(7, 3, "colluding"), speed: run.speed };
 
 export const byzantineFaultsLesson: Lesson = {
@@ -28,8 +35,6 @@ export const byzantineFaultsLesson: Lesson = {
     de: "In PBFT schlägt ein Primary jeden Request vor. Dann sagt jedes Replikat in zwei Runden allen anderen, was es gehört hat, und handelt erst, wenn ein Quorum dasselbe sagt. Ein byzantinisches Replikat darf schweigen oder jedem etwas anderes sagen, kann aber keine fremde Signatur fälschen.",
   },
   run,
-  // The PBFT page states f and the message count.
-  predict: { lens: "stage" },
   captions: [
     {
       atUs: 115_000,
@@ -50,6 +55,13 @@ export const byzantineFaultsLesson: Lesson = {
       text: {
         en: "The two deceived replicas ask the others, get the commit certificate, and execute the same request.",
         de: "Die beiden getäuschten Replikate fragen nach, erhalten das Commit-Zertifikat und führen denselben Request aus.",
+      },
+    },
+    {
+      atUs: 450_000,
+      text: {
+        en: "Now n6 joins the liars. For the next request, three liars and two correct replicas make a quorum on each side.",
+        de: "Jetzt läuft n6 zu den Lügnern über. Beim nächsten Request bilden drei Lügner und zwei korrekte Replikate auf jeder Seite ein Quorum.",
       },
     },
   ],

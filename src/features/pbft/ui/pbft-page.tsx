@@ -1,6 +1,6 @@
-/** The PBFT page: one request as a message sequence with its quorums, the recent requests, and the replicas. */
+/** The PBFT page: who claims what for one request, with the message sequence and the tables below. */
 
-import { type ReactNode, useEffect, useRef } from "react";
+import type { ReactNode } from "react";
 import { percentText } from "../../../engine/base/index.ts";
 import { formatUs } from "../../../host/format.ts";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
@@ -9,18 +9,14 @@ import { MessageSequence } from "../../../web/parts/message-sequence.tsx";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
+import { Details, Topic } from "../../../web/picture/topic.tsx";
+import { useSession } from "../../../web/shell/session-context.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import type { PbftAssigns, ReplicaRow, RequestRow } from "../view/pbft-view.ts";
-import { Controls } from "./pbft-controls.tsx";
-
-const STALLED_S = 2;
-
-const PROPERTIES: Readonly<Record<string, string>> = {
-  pbft_agreement: "Safety: agreement",
-  pbft_validity: "Safety: validity",
-  pbft_view_change_keeps_decisions: "Safety: view change",
-  pbft_liveness: "Liveness",
-};
+import { type Change, primaryChange } from "./changes.ts";
+import { outcomeOf, STALLED_S } from "./outcome.ts";
+import { applyChange, Controls } from "./pbft-controls.tsx";
+import { QuorumPicture } from "./quorum-picture.tsx";
 
 const REQUEST_COLUMNS: readonly Column<RequestRow>[] = [
   { title: "Model", value: (row) => row.version, numeric: true, widthPx: 80 },
@@ -61,6 +57,7 @@ function statsOf({ summary, waitingS }: PbftAssigns): readonly Stat[] {
       label: "Byzantine replicas",
       value: `${byzantine.length} of ${replicas}`,
       detail: `${isTooMany ? "more than" : "tolerates"} f = ${tolerated ?? "–"}`,
+      hint: "f is the most Byzantine replicas that the group tolerates: fewer than a third",
       tone: isTooMany ? "bad" : undefined,
     },
     {
@@ -89,31 +86,44 @@ function statsOf({ summary, waitingS }: PbftAssigns): readonly Stat[] {
   ];
 }
 
-function Violation({ checker, text }: NonNullable<PbftAssigns["violation"]>): ReactNode {
-  const element = useRef<HTMLDivElement>(null);
-  // The controls that cause a violation are further down the page.
-  useEffect(() => {
-    element.current?.scrollIntoView({ block: "center" });
-  }, []);
-  const value = `${PROPERTIES[checker] ?? checker} violated`;
+export function Lens(props: LensProps<"pbft">): ReactNode {
+  const current = useThrottled(props.assigns, 100);
   return (
-    <div ref={element} role="alert">
-      <StatCards label="Violation" stats={[{ label: "Invariant", value, detail: text, tone: "bad" }]} />
-    </div>
+    <Page label="PBFT">
+      <Agreement {...props} assigns={current} />
+      <Details title="Messages of one request">
+        <Messages {...props} assigns={current} />
+      </Details>
+      <Details title="Other sizes and behaviours">
+        <Controls {...props} replicas={current.summary.replicas} primary={current.summary.primary ?? "n1"} />
+      </Details>
+      <Details title="Figures and replicas">
+        <StatCards label="Summary" stats={statsOf(current)} />
+        <Replicas {...props} assigns={current} />
+      </Details>
+    </Page>
   );
 }
 
-export function Lens({ assigns, act, params, setParams, selection, select }: LensProps<"pbft">): ReactNode {
-  const current = useThrottled(assigns);
-  const { summary, replicas, requests, lanes, shown, violation } = current;
+function Agreement({ assigns, setParams, playing, drawTimeUs }: LensProps<"pbft">): ReactNode {
+  const session = useSession();
+  const onChange = (change: Change): void => {
+    setParams({});
+    void applyChange(session, assigns, change);
+  };
+  const primary = primaryChange(assigns);
+  return (
+    <Topic outcome={outcomeOf(assigns)} action={{ label: primary.label, onPress: () => onChange(primary) }}>
+      <QuorumPicture {...{ assigns, playing, drawTimeUs, onChange }} />
+    </Topic>
+  );
+}
+
+function Messages({ assigns, params, setParams }: LensProps<"pbft">): ReactNode {
+  const { summary, requests, lanes, shown } = assigns;
   const isPinned = params["request"] !== undefined;
   return (
-    <Page
-      label="PBFT"
-      lead="A trainer submits each new model to a replicated registry. The replicas agree on the order with PBFT, although some of them lie."
-    >
-      {violation === null ? null : <Violation {...violation} />}
-      <StatCards label="Summary" stats={statsOf(current)} />
+    <>
       <Card
         title={shown === null ? "Messages" : `Messages for model ${shown.version}`}
         hint={`a replica that lacks a quorum asks for the votes again${summary.replicas >= lanes.length ? "; the last lane merges the remaining replicas" : ""}`}
@@ -131,7 +141,6 @@ export function Lens({ assigns, act, params, setParams, selection, select }: Len
           empty="No message has arrived yet."
         />
       </Card>
-      <Controls {...{ act, setParams }} replicas={summary.replicas} primary={summary.primary ?? "n1"} />
       <Card title="Requests" hint="select one to see its messages">
         <Table
           label="Requests"
@@ -144,17 +153,22 @@ export function Lens({ assigns, act, params, setParams, selection, select }: Len
           empty="The trainer has submitted no model, or is not running."
         />
       </Card>
-      <Card title="Replicas" hint="replicas that have executed equally far must have the same history digest">
-        <Table
-          label="Replicas"
-          columns={REPLICA_COLUMNS}
-          rows={replicas}
-          rowId={(row) => row.node}
-          selected={selection}
-          onSelect={(row) => select(row.node)}
-          empty="No replica is running."
-        />
-      </Card>
-    </Page>
+    </>
+  );
+}
+
+function Replicas({ assigns: { replicas }, selection, select }: LensProps<"pbft">): ReactNode {
+  return (
+    <Card title="Replicas" hint="replicas that have executed equally far must have the same history digest">
+      <Table
+        label="Replicas"
+        columns={REPLICA_COLUMNS}
+        rows={replicas}
+        rowId={(row) => row.node}
+        selected={selection}
+        onSelect={(row) => select(row.node)}
+        empty="No replica is running."
+      />
+    </Card>
   );
 }

@@ -16,6 +16,7 @@ import {
   readTrainer,
   summarize,
 } from "../readings.ts";
+import { type Claims, readClaims } from "./claims.ts";
 import { laneName, readSequence, type Sequence } from "./sequence.ts";
 
 export interface ReplicaRow {
@@ -51,6 +52,7 @@ export interface PbftAssigns {
   readonly replicas: readonly ReplicaRow[];
   readonly requests: readonly RequestRow[];
   readonly lanes: readonly Lane[];
+  readonly claims: Claims;
   readonly shown: (Sequence & { readonly version: number }) | null;
 }
 
@@ -62,23 +64,33 @@ declare module "../../../host/assigns/views.ts" {
 
 /** While playing, a request is shown once it is this old, so that the chart changes once and not with every message. */
 const SETTLED_US = 300_000;
+/** Below this speed single messages can be followed. */
+const SLOW_MOTION = 0.2;
 
 export function createPbftView(): LiveView<"pbft"> {
   let shown: PbftAssigns["shown"] = null;
+  let claims: Claims | undefined;
   return {
     name: "pbft",
-    render({ world: { nodes, nowUs }, checks }, { playing }, params) {
+    render({ world: { nodes, nowUs }, checks }, { playing, speed }, params) {
       const servers = readReplicas(nodes);
       const trainer = readTrainer(nodes);
       const submissions = trainer?.submissions ?? [];
       const newest =
-        submissions.findLast(({ sentUs }) => !playing || nowUs - sentUs >= SETTLED_US) ?? submissions[0];
+        submissions.findLast(
+          ({ sentUs }) => !playing || speed < SLOW_MOTION || nowUs - sentUs >= SETTLED_US,
+        ) ?? submissions[0];
       const chosen = numberParam(params, "request", 0);
       // A chosen request stays on screen after the replicas have dropped its receipts.
       const isKept = shown?.version === chosen && chosen < (newest?.version ?? 0) - 1;
       const version = submissions.some((one) => one.version === chosen) ? chosen : newest?.version;
       if (!isKept && trainer !== undefined && version !== undefined)
         shown = { version, ...readSequence(servers, trainer, version) };
+      const read = readClaims(servers, submissions, version);
+      // A checkpoint discards the votes at once, so those of the request before stay on screen until the next.
+      const isStale =
+        claims === undefined || claims.version > read.version || claims.version < read.version - 1;
+      if (claims === undefined || !read.isDiscarded || (isStale && !isKept)) claims = read;
       const violation = checks.firstViolation;
       const summary = summarize(nodes);
       const messages = messagesBySequence(servers);
@@ -89,6 +101,7 @@ export function createPbftView(): LiveView<"pbft"> {
         replicas: nodes.map(replicaRow),
         requests: submissions.map((one) => requestRow(one, messages)).reverse(),
         lanes: lanesOf(servers, trainer),
+        claims,
         shown,
       };
     },
