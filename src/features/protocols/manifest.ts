@@ -9,6 +9,9 @@ const shared = {
   provides: ["platform"],
 } as const;
 
+/** Agents make no proposals of their own, which would push the scenario's vote out of the picture. */
+const SCRIPT_ONLY = { trialEveryTasks: 0 } as const;
+
 export const manifest = {
   id: "protocols",
   title: "Coordination protocols",
@@ -21,6 +24,7 @@ export const manifest = {
         "Votes are weighted by measured expertise. When two new agents join, a fairness cap limits the three experienced ones.",
       keywords: ["expertise", "Gini", "entropy"],
       position: 13,
+      preset: SCRIPT_ONLY,
     },
     {
       ...shared,
@@ -39,15 +43,16 @@ export const manifest = {
         "Nine agents vote in three clusters. Two representatives stop during a vote, and their clusters get new ones.",
       keywords: ["representative", "delegation"],
       position: 15,
+      preset: SCRIPT_ONLY,
     },
   ],
   pages: [
     {
       id: "coordination",
-      title: "Coordination",
+      title: "Proposals",
       needs: ["platform"],
-      hint: "Each decision as a message sequence, and all protocols compared",
-      keywords: ["protocol", "session", "quorum", "Byzantine"],
+      hint: "Each proposal with its vote and its messages, and all protocols compared",
+      keywords: ["coordination", "protocol", "vote", "quorum", "Byzantine"],
       page: "Decisions",
       position: 1,
     },

@@ -181,10 +181,10 @@ test.each(["silent", "equivocating", "delayed", "forging", "colluding"])(
 describe("the engine", () => {
   const SILENCE = "at 1 s: make agent_01 silent\nat 1 s: make agent_02 silent\n";
 
-  test.each(["majority", "weighted"])("a user cancels a session under %s", (protocol) => {
+  test.each(["majority", "weighted"])("a user cancels a proposal under %s", (protocol) => {
     const { state, ends } = play(
       { protocol },
-      `${SILENCE}${GOOD}\nat 2 s: cancel the session on learning_rate`,
+      `${SILENCE}${GOOD}\nat 2 s: cancel the proposal on learning_rate`,
       2.5,
     );
     expect(state).toBe("withdrawn");

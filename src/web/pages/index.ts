@@ -81,7 +81,7 @@ const SHARED_PAGES: readonly PageEntry[] = [
     id: "variables",
     title: "Variables",
     needs: ["variables"],
-    hint: "Universal variables, proposals, votes and model accuracy",
+    hint: "Universal variables with their versions, and the accuracy over time",
     keywords: ["learning_rate", "proposals", "votes", "rollback"],
     key: "4",
     page: "Decisions",

@@ -25,18 +25,18 @@ export const en = {
   },
   "roster.request_refused": { importance: 3, operator: "The request was refused: {reason}." },
   "protocol.session_started": {
-    operator: "{node} starts a {protocol} session on proposal {number} with {participants:agent|agents}.",
+    operator: "{node} starts a {protocol} vote on proposal {number} with {participants:agent|agents}.",
   },
   "protocol.session_ended": {
     importance: ({ data }) => ((data as { readonly status: string }).status === "decided" ? undefined : 2),
     operator: {
       by: "status",
       cases: {
-        decided: "The {protocol} session on proposal {number} has decided after {durationUs}.",
-        timed_out: "The {protocol} session on proposal {number} has reached its deadline without a decision.",
-        cancelled: "The {protocol} session on proposal {number} was cancelled after {durationUs}.",
+        decided: "The {protocol} vote on proposal {number} has decided after {durationUs}.",
+        timed_out: "The {protocol} vote on proposal {number} has reached its deadline without a decision.",
+        cancelled: "The {protocol} vote on proposal {number} was cancelled after {durationUs}.",
       },
-      otherwise: "The {protocol} session on proposal {number} has ended: the proposal is no longer open.",
+      otherwise: "The {protocol} vote on proposal {number} has ended: the proposal is no longer open.",
     },
   },
   "protocol.representative_replaced":

@@ -6,7 +6,7 @@ import { createJobBatch } from "../../../web/state/job-batch.ts";
 import type { ComparisonJob, ComparisonRow } from "../compare.ts";
 import { manifest } from "../manifest.ts";
 import type { CoordinationData } from "../view/assigns.ts";
-import { orderUnder, setupKey } from "./current-run.ts";
+import { orderWith, setupKey } from "./current-run.ts";
 
 const SECONDS = { min: 12, afterLastInput: 5, max: 120 };
 
@@ -32,7 +32,7 @@ export async function compareProtocols({
   inputs,
   metric,
 }: CoordinationData): Promise<void> {
-  const [order, { run }] = [orderUnder(own), runStore.getState().assigns];
+  const [order, { run }] = [orderWith({ protocol: own }), runStore.getState().assigns];
   if (order === undefined || run === undefined) return;
   const lastInputS = Math.ceil((inputs.at(-1)?.atUs ?? 0) / 1_000_000);
   const seconds = Math.min(SECONDS.max, Math.max(SECONDS.min, lastInputS + SECONDS.afterLastInput));

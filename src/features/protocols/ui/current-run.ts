@@ -1,16 +1,18 @@
-/** The open run as something to repeat under another protocol. */
+/** The open run as something to repeat with other settings, or to add an experiment to. */
 
 import type { RunOrder } from "../../../analysis/experiments/order.ts";
+import type { Parameters } from "../../../engine/world/scenario.ts";
 import type { RunAssigns } from "../../../host/assigns/views.ts";
 import { runStore } from "../../../web/state/hooks.ts";
 import type { Session } from "../../../web/state/session.ts";
 import type { CoordinationData } from "../view/assigns.ts";
+import { type Experiment, schedule } from "./experiments.ts";
 
 /** Only parameters that differ from their defaults, so that links stay short. */
-export function orderUnder(protocol: CoordinationData["protocol"]): RunOrder | undefined {
+export function orderWith(changes: Parameters): RunOrder | undefined {
   const { run } = runStore.getState().assigns;
   if (run === undefined) return undefined;
-  const changed = Object.entries({ ...run.parameters, protocol }).filter(
+  const changed = Object.entries({ ...run.parameters, ...changes }).filter(
     ([name, value]) => value !== run.parameterSpecs.find((spec) => spec.name === name)?.initial,
   );
   return {
@@ -36,12 +38,12 @@ export function setupKey(
 }
 
 /** Replays the run, with the user's inputs, up to the same moment. */
-export async function switchProtocol(
+export async function replayWith(
   session: Session,
   { inputs }: CoordinationData,
-  protocol: CoordinationData["protocol"],
+  changes: Parameters,
 ): Promise<void> {
-  const [order, { run }] = [orderUnder(protocol), runStore.getState().assigns];
+  const [order, { run }] = [orderWith(changes), runStore.getState().assigns];
   if (order === undefined || run === undefined) return;
   const place = {
     lens: "coordination",
@@ -51,4 +53,35 @@ export async function switchProtocol(
     speed: run.speed,
   } as const;
   await session.openLink({ ...order, ...place, inputs }, run.playing);
+}
+
+/** Plans the experiment and plays on from its start. It pauses first, because a plan must lie ahead of the worker's clock. */
+export async function runExperiment(
+  session: Session,
+  data: CoordinationData,
+  experiment: Experiment,
+): Promise<void> {
+  if ("parameters" in experiment) return replayWith(session, data, experiment.parameters);
+  await session.transport({ kind: "pause" });
+  const nowUs = await timeAtRest();
+  const { startUs, inputs } = schedule(data, experiment.steps, nowUs);
+  const coming = [...data.inputs.filter(({ atUs }) => atUs > nowUs), ...inputs];
+  if (await session.plan(coming.sort((a, b) => a.atUs - b.atUs)))
+    await session.transport({ kind: "seek", us: startUs });
+  await session.transport({ kind: "play" });
+}
+
+/** A locked link refuses the pause. */
+const PAUSE_WAIT_MS = 2_000;
+
+function timeAtRest(): Promise<number> {
+  return new Promise((resolve) => {
+    const finish = (): void => {
+      stop();
+      clearTimeout(timer);
+      resolve(runStore.getState().assigns.run?.nowUs ?? 0);
+    };
+    const stop = runStore.subscribe(({ assigns }) => assigns.run?.playing === false && finish());
+    const timer = setTimeout(finish, runStore.getState().assigns.run?.playing ? PAUSE_WAIT_MS : 0);
+  });
 }

@@ -1,5 +1,5 @@
-/** The Coordination page, loaded on demand. */
+/** The proposals tab of the Decisions page, loaded on demand. */
 
 import type { FeaturePages } from "../../../web/lens.ts";
 
-export const PAGES: FeaturePages = { pages: { coordination: () => import("./coordination-page.tsx") } };
+export const PAGES: FeaturePages = { pages: { coordination: () => import("./decisions-page.tsx") } };

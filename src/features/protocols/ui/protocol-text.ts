@@ -44,3 +44,22 @@ export function scoreText(metric: CoordinationData["metric"], score: number | nu
   if (score === null) return "–";
   return metric === "r2" ? score.toFixed(3) : percentText(score, 1);
 }
+
+export function proposerText(by: string): string {
+  return by === "user" ? "you" : by;
+}
+
+/** "agent_04" is drawn as "04". */
+export function shortName(agent: string): string {
+  return agent.replace("agent_", "");
+}
+
+/** Up to three names, and a count beyond that. */
+export function namesText(agents: readonly string[]): string {
+  if (agents.length > 3) return `${agents.length} agents`;
+  return [agents.slice(0, -1).join(", "), agents.at(-1)].filter(Boolean).join(" and ");
+}
+
+export function clusterName(index: number): string {
+  return index < 26 ? String.fromCharCode(65 + index) : `${index + 1}`;
+}

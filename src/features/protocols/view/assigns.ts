@@ -1,14 +1,16 @@
-/** What the Coordination page draws. */
+/** What the proposals tab of the Decisions page draws. */
 
 import type { InputRecord } from "../../../engine/world/input.ts";
-import type { SessionCosts } from "../../../platform/cluster/index.ts";
+import type { SessionCosts, SessionReading, VoteReading } from "../../../platform/cluster/index.ts";
 import type { TracedMessage } from "../../../platform/mabeam/coordination/index.ts";
 import type { Metric } from "../../../platform/mabeam/learning/index.ts";
 import type { Behaviour, ProtocolName } from "../../../platform/mabeam/protocols/index.ts";
-import type { VariableSpec } from "../../../platform/mabeam/variables/index.ts";
+import type { VariableSpec, VariableValue } from "../../../platform/mabeam/variables/index.ts";
 
-export interface SessionRow {
+export interface ProposalRow {
+  readonly id: string;
   readonly number: number;
+  readonly variable: string;
   readonly change: string;
   readonly by: string;
   readonly outcome: string;
@@ -38,15 +40,43 @@ export interface ShownPhase {
   readonly quorum?: { readonly reached: number; readonly needed: number; readonly text: string };
 }
 
-/** A session that followed a join, or had a failover. */
+/** A proposal that followed a join, or had a failover. */
 export interface Highlight {
   readonly number: number;
   readonly text: string;
 }
 
-export interface ShownSession extends SessionRow {
-  /** The variable by which it can be cancelled; null once it is over. */
-  readonly openOn: string | null;
+export interface Voter extends Pick<VoteReading, "agent" | "stage" | "decision"> {
+  /** What was wrong with it during this vote, whatever has become of it since. */
+  readonly fault: Exclude<Behaviour, "correct"> | "stopped" | null;
+  /** The change that it measured in its validation loss or the variable's metric, as a share of the current figure. */
+  readonly measured: number | null;
+}
+
+/** One of the clusters that report to the coordinator. */
+export interface ClusterRow {
+  /** Its agents: one list, or one for each cluster within it. */
+  readonly groups: readonly (readonly string[])[];
+  /** Those that the coordinator has asked, in order, and how long after the first. */
+  readonly representatives: readonly { readonly agent: string; readonly afterUs: number }[];
+  /** The representatives of the clusters within it. */
+  readonly deputies: readonly string[];
+  /** The one whose report has reached the coordinator. */
+  readonly reporter: string | null;
+  readonly verdict: "accepted" | "rejected" | null;
+}
+
+export interface ShownProposal
+  extends ProposalRow,
+    Pick<SessionReading, "state" | "changes" | "result" | "needed" | "for" | "against" | "withoutVote"> {
+  /** The user's own newest proposal. */
+  readonly isOwn: boolean;
+  /** What the voters measure. */
+  readonly metricName: string;
+  /** Empty for a change that needs no vote. */
+  readonly voters: readonly Voter[];
+  /** Empty unless the agents vote in clusters. */
+  readonly clusters: readonly ClusterRow[];
   readonly lanes: readonly Lane[];
   readonly hiddenLanes: number;
   /** Null when there are too many to draw. */
@@ -58,19 +88,24 @@ export interface ShownSession extends SessionRow {
 export interface CoordinationData {
   readonly protocol: ProtocolName;
   readonly protocols: readonly ProtocolName[];
+  readonly weightCapPercent: number;
   readonly behaviours: readonly Behaviour[];
   readonly agents: readonly { readonly agent: string; readonly behaviour: Behaviour }[];
-  /** Those that change by a vote, and so in a session. */
-  readonly variables: readonly VariableSpec[];
+  /** How many agents the script and the plan are still going to add. */
+  readonly joining: number;
+  /** When inputs, past or planned, add, stop or start an agent or change its behaviour. Ascending. */
+  readonly teamChangesUs: readonly number[];
+  /** The clusters that the whole team forms. */
+  readonly clusters: readonly ClusterRow[];
+  readonly variables: readonly { readonly spec: VariableSpec; readonly value: VariableValue }[];
   readonly costs: SessionCosts;
   readonly metric: Metric;
-  readonly accuracy: number | null;
   /** Newest first. */
-  readonly sessions: readonly SessionRow[];
-  /** Proposals that needed no vote. They take a number, but have no session. */
-  readonly unvoted: readonly Pick<SessionRow, "number" | "change">[];
+  readonly proposals: readonly ProposalRow[];
   readonly highlights: readonly Highlight[];
-  readonly shown: ShownSession | null;
+  readonly shown: ShownProposal | null;
+  /** The user's newest proposal, if it has not been opened. Without a refusal, it is on its way into the Raft log. */
+  readonly unopened: { readonly refusal: string | null } | null;
   /** The user's inputs, in a form that means the same under another protocol. */
   readonly inputs: readonly InputRecord[];
 }

@@ -1,10 +1,10 @@
-/** The Coordination page: the newest sessions, one of them in full, and what is needed to repeat the run. */
+/** The newest proposals, one of them in full, and what is needed to repeat the run. */
 
+import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import type { Node } from "../../../engine/kernel/index.ts";
 import { parsePid } from "../../../engine/world/faults/targets.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
-import { type LiveView, numberParam } from "../../../host/live-view.ts";
+import type { LiveView } from "../../../host/live-view.ts";
 import { hostClock } from "../../../host/views/slow-reading.ts";
 import {
   costsOf,
@@ -13,16 +13,21 @@ import {
   readSessions,
   readTeam,
   type SessionReading,
-  takePlatformSample,
 } from "../../../platform/cluster/index.ts";
 import { SESSIONS_TRACED, TRACED_MESSAGES_MAX } from "../../../platform/mabeam/coordination/index.ts";
 import { AGENT_BEHAVIOURS, PROTOCOLS, readBehaviour } from "../../../platform/mabeam/protocols/index.ts";
-import type { CoordinationData, SessionRow, ShownSession } from "./assigns.ts";
+import type { CoordinationData, ProposalRow, ShownProposal } from "./assigns.ts";
+import { clusterRowsOf } from "./cluster-rows.ts";
 import { explain } from "./explain.ts";
 import { highlightsOf } from "./highlights.ts";
 import { lanesOf } from "./lanes.ts";
 import { phasesOf } from "./phases.ts";
+import { votersOf } from "./voters.ts";
 
+/** For this long the user's own proposal stays in view, although agents make newer ones. */
+const HELD_US = 30_000_000;
+const TEAM_CHANGES = ["add_agent", "start_agent", "stop_agent", "set_agent_behaviour"];
+const NO_SESSION = { messages: [], phases: [], durationUs: null, isDecided: true, fanIn: 0 };
 const LANES_MAX = 31;
 const INTERVAL_MS = 150;
 /** A costly reading waits this many times its cost, so that it takes at most a tenth of the worker's time. */
@@ -40,16 +45,16 @@ const OUTCOMES: Readonly<Record<SessionReading["state"], string>> = {
   stale: "Superseded",
 };
 
-/** Parameter `session`: the number of the proposal to show; the newest without it. */
+/** Parameter `proposal`: the id of the one to show, or "newest". Without it, the user's recent one or else the newest. */
 export function createCoordinationView(): LiveView<"coordination"> {
   let last:
-    | { readonly data: CoordinationData | null; readonly wanted: number; readonly dueMs: number }
+    | { readonly data: CoordinationData | null; readonly wanted: unknown; readonly dueMs: number }
     | undefined;
   return {
     name: "coordination",
     render(run, { playing }, params) {
-      const [wanted, startMs] = [numberParam(params, "session", 0), hostClock()];
-      if (!playing || last?.wanted !== wanted || startMs >= last.dueMs) {
+      const [wanted, startMs] = [params["proposal"], hostClock()];
+      if (!playing || last === undefined || last.wanted !== wanted || startMs >= last.dueMs) {
         const data = readCoordination(run, wanted);
         last = {
           data,
@@ -62,67 +67,101 @@ export function createCoordinationView(): LiveView<"coordination"> {
   };
 }
 
-function readCoordination(run: Run, wanted: number): CoordinationData | null {
-  const { nodes, parameters, scenario } = run.world;
+function readCoordination(run: Run, wanted: unknown): CoordinationData | null {
+  const { nodes, parameters, scenario, inputs, nowUs } = run.world;
   const protocol = PROTOCOLS.find((name) => name === parameters["protocol"]);
   if (protocol === undefined || !scenario.actions?.some(({ kind }) => kind === "cancel_decision"))
     return null;
   const sessions = readSessions(nodes);
+  const proposals = readProposals(nodes, SESSIONS_TRACED).map(
+    (proposal): SessionReading =>
+      sessions.find(({ id }) => id === proposal.id) ?? { ...proposal, ...NO_SESSION },
+  );
+  const { own, isRecent, unopened } = readOwn(run, proposals);
   const shown =
-    sessions.find(({ number }) => number === wanted) ??
-    sessions.find(({ messages }) => messages.length > 0) ??
-    sessions[0];
+    proposals.find(({ id }) => id === wanted) ??
+    (wanted !== "newest" && isRecent ? own : undefined) ??
+    proposals[0];
   const { roster, variables } = readTeam(nodes);
   const members = roster.filter(({ desired }) => desired !== "retired");
+  const electorate = members.map(({ agent, home }) => ({ agent, node: home, incarnation: 0, weight: 1 }));
   return {
     protocol,
     protocols: PROTOCOLS,
+    weightCapPercent: Number(parameters["weightCapPercent"]),
     behaviours: AGENT_BEHAVIOURS,
     agents: members.map(({ agent }) => ({ agent, behaviour: readBehaviour(nodes, agent) })),
-    variables: Object.values(variables)
-      .map(({ spec }) => spec)
-      .filter(({ conflictRule = "consensus" }) => conflictRule === "consensus"),
+    joining: inputs.filter(({ atUs, action }) => atUs > nowUs && action.kind === "add_agent").length,
+    teamChangesUs: inputs
+      .flatMap(({ atUs, action }) => (TEAM_CHANGES.includes(action.kind) ? atUs : []))
+      .sort((a, b) => a - b),
+    clusters: clusterRowsOf(parameters, electorate),
+    variables: Object.values(variables).map(({ spec, value }) => ({ spec, value })),
     costs: costsOf(sessions),
     metric: readMetric(nodes),
-    accuracy: takePlatformSample(nodes).accuracy?.mean ?? null,
-    sessions: sessions.map(rowOf),
-    unvoted: readProposals(nodes, SESSIONS_TRACED)
-      .filter(({ votes }) => votes.length === 0)
-      .map(({ number, changes }) => ({ number, change: changeText(changes) })),
+    proposals: proposals.map(rowOf),
     highlights: highlightsOf(sessions, Number(parameters["nodes"]) * Number(parameters["agentsPerNode"])),
-    shown: shown === undefined ? null : showSession(nodes, shown),
+    shown: shown === undefined ? null : showProposal(run, shown, shown === own),
+    unopened: wanted === undefined && isRecent ? unopened : null,
     inputs: portableInputs(run),
   };
 }
 
-function changeText(changes: SessionReading["changes"]): string {
-  const texts = changes.map(({ variable, baseValue, value, proposedValue }) => {
-    return `${variable} ${baseValue} → ${value}${proposedValue === undefined ? "" : ` (proposed: ${proposedValue})`}`;
-  });
-  return texts.join(", ");
+interface OwnProposal extends Pick<CoordinationData, "unopened"> {
+  readonly own: SessionReading | undefined;
+  readonly isRecent: boolean;
 }
 
-function rowOf({ number, changes, by, state, durationUs, messages }: SessionReading): SessionRow {
+/** What has become of the user's newest proposal. */
+function readOwn(run: Run, proposals: readonly SessionReading[]): OwnProposal {
+  const scripted = run.world.scenario.script?.length ?? 0;
+  const input = outcomesOf(run).findLast(
+    ({ number, action }) => number > scripted && action.kind === "propose",
+  );
+  if (input === undefined) return { own: undefined, isRecent: false, unopened: null };
+  const isRecent = run.world.nowUs - input.atUs < HELD_US;
+  if ("reason" in input) return { own: undefined, isRecent, unopened: { refusal: input.reason } };
+  const own = proposals.findLast(
+    ({ by, changes, openedUs }) =>
+      by === "user" && changes[0]?.variable === input.action.target && (openedUs ?? 0) >= input.atUs,
+  );
   return {
+    own,
+    isRecent,
+    unopened: own === undefined && input.status === "pending" ? { refusal: null } : null,
+  };
+}
+
+function rowOf({ id, number, changes, by, state, durationUs, messages, votes }: SessionReading): ProposalRow {
+  const texts = changes.map(({ variable, baseValue, value }) => `${variable} ${baseValue} → ${value}`);
+  return {
+    id,
     number,
-    change: changeText(changes),
+    variable: changes[0]?.variable ?? "",
+    change: texts.join(", "),
     by,
-    outcome: OUTCOMES[state],
+    outcome: votes.length === 0 && state !== "rolled_back" ? "No vote" : OUTCOMES[state],
     durationUs,
     messages: messages.length,
   };
 }
 
-function showSession(nodes: readonly Node[], session: SessionReading): ShownSession {
-  const lanes = lanesOf(nodes, session);
+function showProposal(run: Run, proposal: SessionReading, isOwn: boolean): ShownProposal {
+  const { nodes, parameters } = run.world;
+  const { id, state, changes, result, needed, against, metric, messages, withoutVote } = proposal;
+  const voters = votersOf(run, proposal);
+  const lanes = lanesOf(proposal, voters);
+  const electorate = readTeam(nodes).proposals.find((one) => one.id === id)?.electorate ?? [];
   return {
-    ...rowOf(session),
-    openOn: session.state === "open" ? (session.changes[0]?.variable ?? null) : null,
+    ...rowOf(proposal),
+    ...{ isOwn, state, changes, result, needed, for: proposal.for, against, voters, withoutVote },
+    metricName: metric?.name ?? "validation loss",
+    clusters: clusterRowsOf(parameters, electorate, proposal),
     lanes: lanes.slice(0, LANES_MAX),
     hiddenLanes: Math.max(0, lanes.length - LANES_MAX),
-    arrows: session.messages.length > TRACED_MESSAGES_MAX ? null : session.messages,
-    phases: phasesOf(session),
-    explanation: explain(session),
+    arrows: messages.length > TRACED_MESSAGES_MAX ? null : messages,
+    phases: phasesOf(proposal),
+    explanation: explain(proposal),
   };
 }
 

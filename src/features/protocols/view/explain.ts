@@ -1,4 +1,4 @@
-/** How a session came to its verdict, in the terms of its protocol. */
+/** How a vote came to its verdict, in the terms of its protocol. */
 
 import { percentText } from "../../../engine/base/index.ts";
 import type { SessionReading } from "../../../platform/cluster/index.ts";
@@ -57,13 +57,16 @@ export function explain(session: SessionReading): Explanation {
     case "auction":
       return explainBids(result, session.metric);
     case "pbft":
-      return explainVotes(session, `${tally} It takes ${result.quorum} in favour; f = ${result.tolerated}.`);
+      return explainVotes(
+        session,
+        `${tally} It takes ${result.quorum} in favour, so that up to ${result.tolerated} may lie.`,
+      );
     case undefined:
       if (protocol === "majority")
         return explainVotes(session, `${tally} It takes ${session.needed} in favour.`);
       return explainVotes(
         session,
-        session.state === "open" ? "The session is running." : "The session ended without a result.",
+        session.state === "open" ? "The vote is running." : "The vote ended without a result.",
       );
   }
 }
@@ -80,7 +83,9 @@ function explainWeights(
   const total = weights.reduce((sum, { weight }) => sum + weight, 0);
   const evenBits = Math.log2(weights.length).toFixed(2);
   return {
-    text: `Cap ${capPercent}%. Gini coefficient ${gini.toFixed(3)}; entropy ${entropyBits.toFixed(2)} of at most ${evenBits} bits.`,
+    text: `Cap ${capPercent}%. Gini coefficient ${gini.toFixed(3)} (0 if all weights are equal, near 1 if one agent has them all); entropy ${entropyBits.toFixed(2)} bits (${evenBits} if all are equal).`,
+    legend:
+      "Expertise combines the accuracy, consistency and experience that an agent reports with the record of its earlier votes.",
     columns: ["Agent", "Expertise", "Share", "Vote"],
     rows: weights.map(({ agent, expertise, uncapped, weight }) => [
       agent,
@@ -133,6 +138,7 @@ function explainBids({ bids }: Result<"auction">, metric: SessionReading["metric
   return {
     text: `Bids ${metric ? `as shares of the current ${metric.name}` : "in nats of validation loss"}: ${sum(1)} for the change, ${sum(-1)} against it.`,
     columns: ["Agent", "Side", "Bid", "Clarke tax"],
+    legend: `An agent whose bid turns the outcome owes the Clarke tax: what that costs the others.${metric ? "" : " A nat is the unit of the cross-entropy loss."}`,
     rows: bids.map(({ agent, amount, tax }) => [
       agent,
       amount > 0 ? "for" : amount < 0 ? "against" : "none",

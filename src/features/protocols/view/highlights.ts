@@ -1,4 +1,4 @@
-/** Finds the sessions that followed a join or had a failover. */
+/** Finds the proposals that followed a join or had a failover. */
 
 import type { SessionReading } from "../../../platform/cluster/index.ts";
 import type { Highlight } from "./assigns.ts";

@@ -1,4 +1,4 @@
-/** The worker's side of the Coordination page, loaded on demand. */
+/** The worker's side of the proposals tab, loaded on demand. */
 
 import type { FeatureViews } from "../../../host/live-view.ts";
 

@@ -1,19 +1,15 @@
-/** The lanes of a session's message sequence. */
+/** The lanes of a proposal's message sequence. */
 
-import type { Node } from "../../../engine/kernel/index.ts";
 import type { SessionReading } from "../../../platform/cluster/index.ts";
 import { RAFT_LOG } from "../../../platform/mabeam/coordination/index.ts";
-import { COORDINATOR, readBehaviour } from "../../../platform/mabeam/protocols/index.ts";
-import type { Lane } from "./assigns.ts";
+import { COORDINATOR } from "../../../platform/mabeam/protocols/index.ts";
+import type { Lane, Voter } from "./assigns.ts";
 import { successorsIn } from "./highlights.ts";
 
 const ROLE_OF_RECEIVER: Readonly<Record<string, string>> = { delegate: "representative" };
 const ROLE_OF_SENDER: Readonly<Record<string, string>> = { "pre-prepare": "primary", "new-view": "primary" };
 
-export function lanesOf(
-  nodes: readonly Node[],
-  { protocol, votes, messages }: SessionReading,
-): readonly Lane[] {
+export function lanesOf({ protocol, messages }: SessionReading, voters: readonly Voter[]): readonly Lane[] {
   const roles = new Map<string, string>();
   for (const { from, to, kind } of messages) {
     const [sender, receiver] = [ROLE_OF_SENDER[kind], ROLE_OF_RECEIVER[kind]];
@@ -21,11 +17,9 @@ export function lanesOf(
     if (receiver !== undefined) roles.set(to, receiver);
   }
   for (const agent of successorsIn(messages)) roles.set(agent, "new representative");
-  const agents = votes.map(({ agent }): Lane => {
-    const behaviour = readBehaviour(nodes, agent);
-    const notes = [roles.get(agent), behaviour === "correct" ? undefined : `now ${behaviour}`];
-    const note = notes.filter((one) => one !== undefined).join(", ") || undefined;
-    return { id: agent, label: agent, note, tone: behaviour === "correct" ? undefined : "warning" };
+  const agents = voters.map(({ agent, fault }): Lane => {
+    const note = [roles.get(agent), fault].filter(Boolean).join(", ") || undefined;
+    return { id: agent, label: agent, note, tone: fault === null ? undefined : "warning" };
   });
   const hub =
     protocol === "majority" ? { id: RAFT_LOG, label: "Raft log" } : { id: COORDINATOR, label: "Coordinator" };

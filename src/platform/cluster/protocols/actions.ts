@@ -1,4 +1,4 @@
-/** Cancelling a session, and making an agent Byzantine. */
+/** Cancelling a proposal, and making an agent Byzantine. */
 
 import { type ActionSpec, choiceField, defineAction } from "../../../engine/world/faults/action-spec.ts";
 import { unknownName } from "../../../engine/world/faults/unknown-name.ts";
@@ -21,16 +21,17 @@ export const PROTOCOL_ACTIONS: readonly ActionSpec[] = [
     family: "load",
     role: "order",
     target: "variable",
-    title: "Cancel a session",
-    what: "The open proposal on a variable is withdrawn, and the session that decides it ends.",
+    title: "Cancel a proposal",
+    what: "The open proposal on a variable is withdrawn, and its vote ends.",
     fields: [],
     phrases: [{ words: "cancel the session on {target}" }],
+    aliases: [{ words: "cancel the proposal on {target}" }],
     whyInvalid({ variables = [] }, { target }) {
       const names = variables.map(({ name }) => name);
       return names.includes(target) ? undefined : unknownName("variable", target, names);
     },
     apply: (world, { target }, inputSeq) => variablesService.send(world, ["cancel", target], inputSeq),
-    narration: { en: (_, who, target) => `${who} cancelled the session on ${target}` },
+    narration: { en: (_, who, target) => `${who} cancelled the proposal on ${target}` },
   }),
   defineAction({
     kind: "set_agent_behaviour",
@@ -38,7 +39,7 @@ export const PROTOCOL_ACTIONS: readonly ActionSpec[] = [
     role: "order",
     target: "agent",
     title: "Make an agent Byzantine",
-    what: "The agent goes on training, but misbehaves in votes and protocol sessions until it is made correct again.",
+    what: "The agent goes on training, but misbehaves in votes until it is made correct again.",
     fields: [choiceField("behaviour", "Behaviour", AGENT_BEHAVIOURS)],
     phrases: [{ words: "make {target} {behaviour}" }],
     aliases: [{ words: "turn {target} {behaviour}" }],

@@ -1,11 +1,12 @@
 /**
  * One proposal as a row of stages: proposed, voted, committed, applied. Each stage says in words how far it is; what
- * never happened stays visible as not reached.
+ * never happened stays visible as not reached. Where another tab draws the vote, the row only leads there.
  */
 
 import { Fragment, type ReactNode } from "react";
 import type { ProposalRow } from "../../../host/assigns/views.ts";
 import { PlainTable } from "../../parts/plain-table.tsx";
+import { Button } from "../../widgets/button.tsx";
 import { formatDuration, formatTime } from "../../widgets/format.ts";
 import { AgentStages } from "./agent-stages.tsx";
 import { HealthWindow } from "./health-window.tsx";
@@ -28,11 +29,12 @@ export interface ProposalItemProps {
   readonly proposal: ProposalRow;
   readonly selected: boolean;
   readonly onSelect: () => void;
+  /** Given where the proposals tab draws the vote. */
+  readonly onShowVote: (() => void) | undefined;
 }
 
-export function ProposalItem({ proposal, selected, onSelect }: ProposalItemProps) {
-  const stages = proposalStages(proposal.status);
-  const { applied, agents } = appliedCount(proposal);
+export function ProposalItem({ proposal, selected, onSelect, onShowVote }: ProposalItemProps) {
+  const { withoutVote, openedAtUs, proposer } = proposal;
   return (
     <li className={`proposal proposal-${proposal.status}`}>
       <div className="proposal-head">
@@ -47,8 +49,28 @@ export function ProposalItem({ proposal, selected, onSelect }: ProposalItemProps
             </Fragment>
           ))}
         </button>
+        {withoutVote === null && onShowVote !== undefined ? (
+          <Button onPress={onShowVote}>Show the vote</Button>
+        ) : null}
         <span className="proposal-status">{statusSentence(proposal)}</span>
+        {withoutVote === null && onShowVote === undefined ? null : (
+          <span className="proposal-note">
+            {`${formatTime(openedAtUs)} · ${withoutVote ?? `proposed by ${proposerText(proposer)}`}`}
+          </span>
+        )}
       </div>
+      {withoutVote === null && onShowVote === undefined ? <Pipeline proposal={proposal} /> : null}
+      {/* Last, because it comes late and must not move what is being read. */}
+      {proposal.watch === null ? null : <HealthWindow watch={proposal.watch} />}
+    </li>
+  );
+}
+
+function Pipeline({ proposal }: { readonly proposal: ProposalRow }): ReactNode {
+  const stages = proposalStages(proposal.status);
+  const { applied, agents } = appliedCount(proposal);
+  return (
+    <>
       <ol className="proposal-stages">
         <Stage title="Proposed" progress="done">
           <span className="number">{formatTime(proposal.openedAtUs)}</span>
@@ -75,9 +97,7 @@ export function ProposalItem({ proposal, selected, onSelect }: ProposalItemProps
       </ol>
       <AgentStages proposal={proposal} />
       <AgentDetails proposal={proposal} />
-      {/* Last, because it comes late and must not move what is being read. */}
-      {proposal.watch === null ? null : <HealthWindow watch={proposal.watch} />}
-    </li>
+    </>
   );
 }
 

@@ -1,6 +1,8 @@
 /** The pipeline of proposals, newest first, for all variables or one. */
 import { useId, useState } from "react";
 import type { ProposalRow, VariablesAssigns } from "../../../host/assigns/views.ts";
+import { uiStore, useRun } from "../../state/hooks.ts";
+import { setLens, setParams } from "../../state/ui-store.ts";
 import { Button } from "../../widgets/button.tsx";
 import { EmptyState } from "../../widgets/empty-state.tsx";
 import { useGlide } from "../../widgets/use-glide.ts";
@@ -20,6 +22,7 @@ export interface ProposalListProps {
 
 export function ProposalList({ assigns, selection, select, filter, onFilter }: ProposalListProps) {
   const id = useId();
+  const hasProposalsTab = useRun((run) => run.features !== undefined);
   const [all, setAll] = useState(false);
   const list = useGlide<HTMLOListElement>();
   const matching = assigns.proposals.filter(
@@ -51,6 +54,7 @@ export function ProposalList({ assigns, selection, select, filter, onFilter }: P
               proposal={proposal}
               selected={proposal.id === selection}
               onSelect={() => select(proposal.id)}
+              onShowVote={hasProposalsTab ? () => showVote(proposal.id) : undefined}
             />
           ))}
         </ol>
@@ -62,6 +66,11 @@ export function ProposalList({ assigns, selection, select, filter, onFilter }: P
       ) : null}
     </section>
   );
+}
+
+function showVote(proposal: string): void {
+  setParams(uiStore, "coordination", { proposal });
+  setLens(uiStore, "coordination");
 }
 
 function NoProposals({ filter, onClear }: { readonly filter: string; readonly onClear: () => void }) {

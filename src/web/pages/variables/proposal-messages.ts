@@ -29,6 +29,8 @@ export function proposalStages(status: ProposalRow["status"]): ProposalStages {
 
 /** One sentence on where the proposal stands. */
 export function statusSentence(proposal: ProposalRow): string {
+  if (proposal.withoutVote !== null && proposal.status !== "rolled_back")
+    return `Set by ${proposerText(proposal.proposer)} without a vote`;
   const missing = Math.max(0, majorityOf(proposal.electorate) - proposal.accept);
   switch (proposal.status) {
     case "open":
@@ -97,7 +99,7 @@ export function stageWords(stage: AgentStage["stage"]): string {
   return STAGE_WORDS[stage];
 }
 
-/** The measured change of held-out loss that led to the vote: lower is better. */
+/** The measured change of validation loss that led to the vote: lower is better. */
 export function scoreText(score: number | null, metric?: AgentStage["metric"]): string {
   if (score === null) return "not measured";
   const change = metric?.isMaximized ? -score : score;

@@ -133,6 +133,20 @@ describe("the pipeline of proposals", () => {
     expect(screen.getByText("Rejected by the vote")).toBeDefined();
   });
 
+  test("a change without a vote says who made it and why that is allowed, and has no tally", () => {
+    const base = variablesFixture();
+    const written = {
+      ...base.proposals[1],
+      proposer: "agent_06",
+      electorate: 0,
+      withoutVote: "It needs no vote.",
+    };
+    renderLens({ assigns: { ...base, proposals: [written] } });
+    const { textContent } = screen.getByRole("list", { name: "Proposals, newest first" });
+    expect(textContent).toMatch(/Set by agent_06 without a vote.*It needs no vote/);
+    expect(textContent).not.toMatch(/needed|not reached|0 of 0/);
+  });
+
   test("can be limited to one variable", () => {
     const { setParams } = renderLens({ params: { filter: "optimiser" } });
     expect(items()).toHaveLength(1);
@@ -202,8 +216,8 @@ test("a feature's variable is charted by itself, not against the model's accurac
   const variables = { ...assigns.variables, [name]: { ...assigns.variables[name], hasOwnMetric: true } };
   renderLens({ assigns: { ...assigns, variables } });
   expect(screen.getByRole("heading", { name: `Value of ${name}` })).toBeDefined();
-  expect(screen.queryByRole("heading", { name: "Held-out accuracy" })).toBeNull();
+  expect(screen.queryByRole("heading", { name: "Validation accuracy" })).toBeNull();
   cleanup();
   renderLens();
-  expect(screen.getByRole("heading", { name: "Held-out accuracy" })).toBeDefined();
+  expect(screen.getByRole("heading", { name: "Validation accuracy" })).toBeDefined();
 });

@@ -114,7 +114,7 @@ function VariableCharts({ assigns, variable }: ChartsProps) {
       <div className="variables-charts">
         <Chart
           ghost={ghost}
-          title="Held-out accuracy"
+          title="Validation accuracy"
           unit="%"
           hint={`mean, lowest to highest agent${name === null ? "" : ` · marks: versions of ${name}`}`}
           data={accuracyChart}
@@ -122,7 +122,7 @@ function VariableCharts({ assigns, variable }: ChartsProps) {
           empty={{
             title: "No accuracy measured yet",
             reason:
-              "Each agent evaluates its model on held-out data; the chart starts with the first evaluation.",
+              "Each agent evaluates its model on validation data; the chart starts with the first evaluation.",
           }}
           format={(value) => (value === null ? formatNumber(null) : value.toFixed(1))}
         />

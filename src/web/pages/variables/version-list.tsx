@@ -4,7 +4,7 @@
  */
 
 import { useId } from "react";
-import type { VariableRow, VariablesAssigns, VersionRow } from "../../../host/assigns/views.ts";
+import type { ProposalRow, VariableRow, VariablesAssigns, VersionRow } from "../../../host/assigns/views.ts";
 import type { LensProps } from "../../lens.ts";
 import { Button } from "../../widgets/button.tsx";
 import { formatTime } from "../../widgets/format.ts";
@@ -69,7 +69,7 @@ interface WhyProps extends Pick<VersionListProps, "assigns" | "select"> {
 function Why({ version, assigns, select }: WhyProps) {
   const { proposal: id, rollback, skewUs } = version;
   const proposal = assigns.proposals.find((one) => one.id === id);
-  const text = whyText(version, proposal?.proposer);
+  const text = whyText(version, proposal);
   const skew = skewUs === null || id === null ? "" : `; ${skewSentence(skewUs)}`;
   if (id === null || proposal === undefined) return `${text}${skew}`;
   return (
@@ -82,10 +82,13 @@ function Why({ version, assigns, select }: WhyProps) {
   );
 }
 
-function whyText({ rollback, proposal, version }: VersionRow, proposer: string | undefined): string {
+function whyText({ rollback, proposal, version }: VersionRow, row: ProposalRow | undefined): string {
   if (proposal === null) return "initial value";
-  if (rollback === null)
-    return proposer === undefined ? "accepted" : `accepted, proposed by ${proposerText(proposer)}`;
+  if (rollback === null) {
+    if (row === undefined) return "changed";
+    const by = proposerText(row.proposer);
+    return row.withoutVote === null ? `accepted, proposed by ${by}` : `set by ${by} without a vote`;
+  }
   const who = rollback.reason === "guard" ? "the rollback guard" : "an operator";
   return `${who} rolled back v${version - 1}: value of v${rollback.to}`;
 }

@@ -1,0 +1,82 @@
+/** The proposals tab of the Decisions page: one proposal's vote as a picture, with its messages below. */
+import type { ReactNode } from "react";
+import type { LensProps } from "../../../web/lens.ts";
+import { Grid, Page } from "../../../web/parts/page.tsx";
+import { Details, Topic } from "../../../web/picture/topic.tsx";
+import { useSession } from "../../../web/shell/session-context.tsx";
+import { Button } from "../../../web/widgets/button.tsx";
+import { EmptyState } from "../../../web/widgets/empty-state.tsx";
+import { runExperiment } from "./current-run.ts";
+import { type Experiment, primaryExperiment } from "./experiments.ts";
+import { outcomeOf } from "./outcome.ts";
+import { VotePicture } from "./pictures/vote-picture.tsx";
+import { ExplanationCard, ProposalPicker, ProposalsCard, SequenceCard } from "./proposal-cards.tsx";
+import { OwnExperiments, ProtocolSettings } from "./settings.tsx";
+import "./decisions.css";
+
+export function Lens(props: LensProps<"coordination">): ReactNode {
+  const { assigns, act, params, setParams, playing, drawTimeUs } = props;
+  const session = useSession();
+  const { data } = assigns;
+  if (data === null)
+    return (
+      <EmptyState
+        title="This scenario does not run the platform"
+        reason="Open the scenario “Multi-agent platform” to use this page."
+      />
+    );
+  const { shown, proposals } = data;
+  const voted = shown !== null && shown.voters.length > 0 ? shown : null;
+  const onShow = (proposal: string): void => setParams({ proposal });
+  const onExperiment = (experiment: Experiment): void => {
+    if ("steps" in experiment) setParams({});
+    void runExperiment(session, data, experiment);
+  };
+  const actAndFollow: typeof act = (action) => {
+    setParams({});
+    act(action);
+  };
+  const primary = primaryExperiment(data);
+  const isHeld = shown !== null && (params["proposal"] === shown.id || shown.id !== proposals[0]?.id);
+  return (
+    <Page label="Proposals">
+      <Topic
+        outcome={outcomeOf(data)}
+        action={{ label: primary.label, onPress: () => onExperiment(primary) }}
+        controls={
+          <>
+            <ProposalPicker {...{ data, onShow }} />
+            {isHeld ? <Button onPress={() => onShow("newest")}>Follow the newest</Button> : null}
+          </>
+        }
+      >
+        <VotePicture {...{ data, playing, drawTimeUs, onExperiment }} />
+      </Topic>
+      {voted === null ? null : (
+        <SequenceCard
+          shown={voted}
+          action={
+            <Button
+              disabled={voted.state !== "open"}
+              onPress={() => act({ kind: "cancel_decision", target: voted.variable })}
+            >
+              Cancel proposal
+            </Button>
+          }
+        />
+      )}
+      <Details title="Votes and recent proposals">
+        <Grid columnMinPx={480}>
+          {voted === null ? null : <ExplanationCard explanation={voted.explanation} />}
+          <ProposalsCard {...{ data, onShow }} />
+        </Grid>
+      </Details>
+      <Details title="Propose a value, or make an agent Byzantine">
+        <OwnExperiments data={data} act={actAndFollow} />
+      </Details>
+      <Details title="Protocol: choose, set and compare">
+        <ProtocolSettings data={data} />
+      </Details>
+    </Page>
+  );
+}

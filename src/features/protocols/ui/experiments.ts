@@ -1,0 +1,152 @@
+/** What the primary button and a click on an agent do: a proposal, with faults that last only for its vote. */
+
+import type { Action, InputRecord } from "../../../engine/world/input.ts";
+import type { Parameters } from "../../../engine/world/scenario.ts";
+import type { CoordinationData } from "../view/assigns.ts";
+import { isSwayed, liarsIn, verdictOf } from "./tally.ts";
+
+interface Step {
+  readonly afterUs: number;
+  readonly action: Action;
+}
+
+/** Inputs to plan, or parameters to replay the run with. */
+export type Experiment = { readonly label: string } & (
+  | { readonly steps: readonly Step[] }
+  | { readonly parameters: Parameters }
+);
+
+/** By then the cluster has a leader, and every agent has trained once. */
+const FIRST_VOTE_US = 1_500_000;
+/** After an agent has joined or come back, it takes this long until it has trained and can vote. */
+const SETTLING_US = 1_000_000;
+const FAULT_US = 2_000_000;
+/** Until the agents of an experiment are back. */
+const EXPERIMENT_US = FAULT_US + 500_000;
+/** The stop must follow the proposal in the log, and take effect before the representative has measured. */
+const STOP_AFTER_US = 30_000;
+/** A cap leaves the liars together at most this share. */
+const LIARS_PERCENT = 46;
+const LEARNING_RATE = "learning_rate";
+
+/** The steps at the first time from now on at which no other input changes the team under the vote. */
+export function schedule(
+  { teamChangesUs }: CoordinationData,
+  steps: readonly Step[],
+  nowUs: number,
+): { readonly startUs: number; readonly inputs: readonly InputRecord[] } {
+  let startUs = Math.max(nowUs + 1, FIRST_VOTE_US);
+  for (const atUs of teamChangesUs)
+    if (atUs < startUs + EXPERIMENT_US) startUs = Math.max(startUs, atUs + SETTLING_US);
+  const inputs = steps.map(({ afterUs, action }) => ({ atUs: startUs + afterUs, action }));
+  return { startUs, inputs: inputs.sort((a, b) => a.atUs - b.atUs) };
+}
+
+/** A guess; the agents' measurements decide. It is on a feature's numeric variable if agents tune one. */
+export function suggestionFor(
+  { variables }: Pick<CoordinationData, "variables">,
+  aim: "better" | "worse",
+): { readonly target: string; readonly value: number } {
+  const { spec, value: now } =
+    variables.find((one) => one.spec.metric && "min" in one.spec) ??
+    variables.find((one) => one.spec.name === LEARNING_RATE) ??
+    {};
+  if (spec === undefined || !("min" in spec))
+    return { target: LEARNING_RATE, value: aim === "better" ? 0.03 : 0.000_1 };
+  const { name, min, max, type } = spec;
+  const current = Number(now);
+  const middle = spec.scale === "log" ? Math.sqrt(min * max) : (min + max) / 2;
+  const [nearer, farther] = current > middle ? [max, min] : [min, max];
+  const guesses =
+    name === LEARNING_RATE
+      ? { better: current < 0.1 ? 3 * current : current / 2, worse: current < 0.1 ? current / 100 : max }
+      : { better: middle, worse: nearer };
+  const rounded = Number(guesses[aim].toPrecision(2));
+  const value = Math.min(max, Math.max(min, type === "integer" ? Math.round(rounded) : rounded));
+  return { target: name, value: value === current ? farther : value };
+}
+
+function propose(data: CoordinationData, aim: "better" | "worse", afterUs = 0): Step {
+  return { afterUs, action: { kind: "propose", ...suggestionFor(data, aim) } };
+}
+
+/** The liars vote for a value that honest agents measure to be worse. */
+function withLiars(data: CoordinationData, liars: readonly string[], reformed?: string): readonly Step[] {
+  const turn = (target: string, behaviour: "forging" | "correct", afterUs: number): Step => {
+    return { afterUs, action: { kind: "set_agent_behaviour", target, behaviour } };
+  };
+  return [
+    ...(reformed === undefined ? [] : [turn(reformed, "correct", 0)]),
+    ...liars.flatMap((agent) => [turn(agent, "forging", 0), turn(agent, "correct", FAULT_US)]),
+    propose(data, "worse", 1_000),
+  ];
+}
+
+function withStopped(data: CoordinationData, agents: readonly string[]): readonly Step[] {
+  const outage = (target: string): readonly Step[] => [
+    { afterUs: STOP_AFTER_US, action: { kind: "stop_agent", target } },
+    { afterUs: FAULT_US, action: { kind: "start_agent", target } },
+  ];
+  return [propose(data, "better"), ...agents.flatMap(outage)];
+}
+
+function stoppedIn({ shown }: CoordinationData): readonly string[] {
+  return shown?.voters.flatMap(({ agent, fault }) => (fault === "stopped" ? agent : [])) ?? [];
+}
+
+export function primaryExperiment(data: CoordinationData): Experiment {
+  if (data.protocol === "weighted" && data.agents.length + data.joining > 2) return onWeights(data);
+  if (data.clusters.length > 0) return onClusters(data);
+  const { shown } = data;
+  const aim = shown?.isOwn && verdictOf(shown) === "accepted" ? "worse" : "better";
+  const { target, value } = suggestionFor(data, aim);
+  return { label: `Propose ${target} = ${value}`, steps: [propose(data, aim)] };
+}
+
+function onWeights(data: CoordinationData): Experiment {
+  const { shown, agents, joining, weightCapPercent } = data;
+  const liars = shown === null ? [] : liarsIn(shown);
+  if (shown === null || liars.length === 0) {
+    const minority = agents.slice(0, Math.floor((agents.length + joining - 1) / 2)).map(({ agent }) => agent);
+    const who =
+      minority.length === 1 ? `${minority[0]} overstate its` : `${minority.length} agents overstate their`;
+    return { label: `Let ${who} expertise`, steps: withLiars(data, minority) };
+  }
+  const cap = Math.floor(LIARS_PERCENT / liars.length);
+  const canCap = 2 * liars.length < shown.voters.length && cap >= 1 && cap < weightCapPercent;
+  if (isSwayed(shown) && canCap)
+    return { label: `Replay with a ${cap}% cap`, parameters: { weightCapPercent: cap } };
+  if (!isSwayed(shown) && weightCapPercent < 100)
+    return { label: "Replay without the cap", parameters: { weightCapPercent: 100 } };
+  return { label: "Vote again without liars", steps: withLiars(data, []) };
+}
+
+/** Stops as few representatives as leave the other clusters without a majority, so that the vote needs a handover. */
+function onClusters(data: CoordinationData): Experiment {
+  const { clusters, agents, shown } = data;
+  if (shown?.isOwn && stoppedIn(data).length > 0)
+    return { label: "Vote again without failures", steps: withStopped(data, []) };
+  const stopped: string[] = [];
+  let left = agents.length;
+  for (const { groups, representatives } of clusters.toReversed()) {
+    if (2 * left <= agents.length) break;
+    left -= groups.flat().length;
+    stopped.push(representatives[0]?.agent ?? "");
+  }
+  const who = stopped.length === 1 ? "a representative" : `${stopped.length} representatives`;
+  return { label: `Stop ${who} during a vote`, steps: withStopped(data, stopped) };
+}
+
+/** Another vote with the faults of the one in view, and this agent's fault switched. */
+export function experimentOn(data: CoordinationData, agent: string): Experiment {
+  const isTree = data.clusters.length > 0;
+  const faulty = isTree ? stoppedIn(data) : data.shown === null ? [] : liarsIn(data.shown);
+  const others = faulty.filter((one) => one !== agent);
+  if (faulty.includes(agent))
+    return isTree
+      ? { label: `Vote again with ${agent} running`, steps: withStopped(data, others) }
+      : { label: `Vote again with ${agent} honest`, steps: withLiars(data, others, agent) };
+  if (isTree) return { label: `Stop ${agent} during a vote`, steps: withStopped(data, [...others, agent]) };
+  const lie = data.protocol === "weighted" ? "overstate its expertise" : "lie in a vote";
+  return { label: `Let ${agent} ${lie}`, steps: withLiars(data, [...others, agent]) };
+}

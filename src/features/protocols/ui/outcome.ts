@@ -1,0 +1,148 @@
+/** The outcome of the proposal in view, and its cause, in one sentence. */
+
+import { quorumSize } from "../../../platform/mabeam/pbft/index.ts";
+import type { TopicOutcome } from "../../../web/picture/topic.tsx";
+import { formatDuration } from "../../../web/widgets/format.ts";
+import type { CoordinationData, ShownProposal } from "../view/assigns.ts";
+import { namesText, PROTOCOL_TEXT, proposerText } from "./protocol-text.ts";
+import {
+  bidsOf,
+  isLiar,
+  isSwayed,
+  liarsIn,
+  percent,
+  shareFor,
+  sumOf,
+  verdictByShares,
+  verdictOf,
+  type Weights,
+  weightsOf,
+} from "./tally.ts";
+
+export function outcomeOf(data: CoordinationData): TopicOutcome {
+  const { shown, unopened, protocol } = data;
+  if (unopened?.refusal) return { tone: "warning", text: `Your proposal was refused: ${unopened.refusal}.` };
+  if (unopened !== null)
+    return { tone: "pending", text: "Your proposal is waiting for the Raft log to commit it." };
+  if (shown === null) return { tone: "neutral", text: `No proposals yet. ${PROTOCOL_TEXT[protocol].rule}` };
+  if (shown.withoutVote !== null)
+    return { tone: "neutral", text: `Set by ${proposerText(shown.by)} without a vote. ${shown.withoutVote}` };
+  const unusual = unusualEnd(shown);
+  if (unusual !== undefined) return unusual;
+  const weights = weightsOf(shown);
+  return (
+    (weights && ofLiarsWeight(shown, weights, data.weightCapPercent)) ??
+    ofHandover(shown) ??
+    ofTally(shown, data)
+  );
+}
+
+function unusualEnd({ state, change, voters }: ShownProposal): TopicOutcome | undefined {
+  const missing = voters.filter(({ decision }) => decision === null).length;
+  switch (state) {
+    case "open":
+      return { tone: "pending", text: `${voters.length} agents are measuring ${change} before they vote.` };
+    case "expired":
+      return {
+        tone: "warning",
+        text: `${change} timed out undecided; ${missing} of ${voters.length} agents cast no vote.`,
+      };
+    case "withdrawn":
+      return { tone: "neutral", text: `${change} was cancelled before it was decided.` };
+    case "stale":
+      return {
+        tone: "neutral",
+        text: `${change} was dropped, because the variable changed during the vote.`,
+      };
+    case "rolled_back":
+      return { tone: "warning", text: `${change} was accepted, and later rolled back.` };
+    default:
+      return undefined;
+  }
+}
+
+function ofLiarsWeight(shown: ShownProposal, weights: Weights, capPercent: number): TopicOutcome | undefined {
+  const liars = shown.voters.filter(({ fault }) => fault === "forging" || fault === "colluding");
+  if (liars.length === 0) return undefined;
+  const [claimed, held] = [weights.uncapped, weights.capped].map((shares) => percent(sumOf(shares, isLiar)));
+  const who = `${namesText(liars.map(({ agent }) => agent))} lied ${liars.length === 1 ? "its" : "their"} way to ${claimed} of the weight`;
+  const verdict = verdictOf(shown);
+  if (isSwayed(shown)) {
+    const cap = weights.isCapped
+      ? `Even capped at ${held}, that`
+      : capPercent < 100
+        ? "That"
+        : "With no cap, that";
+    return { tone: "bad", text: `${who}. ${cap} got the proposal ${verdict} against the honest agents.` };
+  }
+  if (isSwayed(shown, verdictByShares(weights.uncapped)))
+    return {
+      tone: "good",
+      text: `${who}, but the cap cut that to ${held}, so the honest agents ${verdict} the proposal.`,
+    };
+  return {
+    tone: "neutral",
+    text: `${who}, which was not enough: the honest agents ${verdict} the proposal.`,
+  };
+}
+
+function ofHandover(shown: ShownProposal): TopicOutcome | undefined {
+  const { clusters, voters, durationUs } = shown;
+  const end = `the proposal was ${verdictOf(shown)} after ${formatDuration(durationUs)}`;
+  const replaced = clusters.filter(({ representatives }) => representatives.length > 1);
+  const isStopped = (name: string): boolean =>
+    voters.some(({ agent, fault }) => agent === name && fault === "stopped");
+  if (replaced.length > 0) {
+    const lost = replaced.flatMap(({ representatives }) =>
+      representatives.slice(0, -1).map(({ agent }) => agent),
+    );
+    const successors = replaced.flatMap(({ representatives }) => representatives.at(-1)?.agent ?? []);
+    const cause = `${lost.length === 1 ? "A representative" : `${lost.length} representatives`} ${lost.every(isStopped) ? "stopped" : "did not report"}`;
+    return {
+      tone: isSwayed(shown) ? "bad" : "good",
+      text: `${cause}; ${namesText(successors)} took over, and ${end}.`,
+    };
+  }
+  const stopped = clusters.flatMap(({ representatives: [first], verdict }) =>
+    first !== undefined && verdict === null && isStopped(first.agent) ? first.agent : [],
+  );
+  if (stopped.length === 0) return undefined;
+  const text = `${namesText(stopped)} stopped, but the other clusters were enough: ${end}, with no handover.`;
+  return { tone: "good", text };
+}
+
+function ofTally(shown: ShownProposal, data: CoordinationData): TopicOutcome {
+  const verdict = verdictOf(shown);
+  const start = `${shown.change} was ${verdict}`;
+  if (isSwayed(shown))
+    return {
+      tone: "bad",
+      text: `${start} against most honest agents, because ${namesText(liarsIn(shown))} lied.`,
+    };
+  return { tone: verdict === "accepted" ? "good" : "neutral", text: `${start}: ${causeOf(shown, data)}.` };
+}
+
+/** Votes in favour that the protocol needs. */
+export function neededIn({ needed, voters }: ShownProposal, { protocol }: CoordinationData): number {
+  return protocol === "pbft" ? quorumSize(voters.length) : needed;
+}
+
+function causeOf(shown: ShownProposal, data: CoordinationData): string {
+  const { result, voters, clusters, against } = shown;
+  const [weights, bids, verdict] = [weightsOf(shown), bidsOf(shown), verdictOf(shown)];
+  if (weights !== undefined)
+    return `agents with ${percent(shareFor(weights.capped))} of the weight voted for it`;
+  if (bids !== undefined) return `${percent(shareFor(bids))} of the amount bid was for it`;
+  if (clusters.length > 0) {
+    const size = clusters.flatMap((one) => (one.verdict === verdict ? one.groups.flat() : [])).length;
+    return `clusters with ${size} of ${voters.length} agents voted ${verdict === "accepted" ? "for" : "against"} it`;
+  }
+  const objectors = result?.protocol === "negotiation" ? (result.offers.at(-1)?.objectors ?? []) : [];
+  if (objectors.length > 0) return `${namesText(objectors)} still objected to the last offer`;
+  const needed = neededIn(shown, data);
+  if (verdict === "rejected")
+    return `${against} of ${voters.length} agents voted against it, so it could not get the ${needed} votes it needs`;
+  const asked = shown.changes[0]?.proposedValue;
+  const amended = asked === undefined ? "" : `the agents amended the proposed ${asked}, and `;
+  return `${amended}${shown.for} of ${voters.length} voted for it, with ${needed} needed`;
+}

@@ -1,0 +1,165 @@
+/** A vote as agents above a bar that fills towards its threshold. An auction's bar has the widths of the bids. */
+import type { ReactNode } from "react";
+import { Link } from "../../../../web/picture/links.tsx";
+import { Box, type Fill, Label } from "../../../../web/picture/shapes.tsx";
+import { formatDuration } from "../../../../web/widgets/format.ts";
+import type { ShownProposal, Voter } from "../../view/assigns.ts";
+import { neededIn } from "../outcome.ts";
+import { bidsOf, isLiar, isSwayed, percent, shareFor, sharesOf, verdictOf } from "../tally.ts";
+import {
+  fitted,
+  Heading,
+  MARGIN,
+  Ribbon,
+  type SceneProps,
+  SegmentBox,
+  segmentsOf,
+  Threshold,
+  toneOf,
+  VoterShape,
+} from "./parts.tsx";
+
+const BAR_HEIGHT = 48;
+const VOTES = { accept: "for", reject: "against", abstain: "abstains" } as const;
+
+function measuredText(measured: number | null): string {
+  if (measured === null) return "";
+  const size = Math.abs(100 * measured);
+  return `${measured < 0 ? "−" : "+"}${size > 999 ? "999" : size.toFixed(size < 9.95 ? 1 : 0)}%`;
+}
+
+function fillOf({ stage, decision }: Voter): Fill {
+  return decision === null ? "dashed" : stage === "counted" ? "solid" : "tint";
+}
+
+export function TallyScene(props: SceneProps): ReactNode {
+  const { canvas, data, voters, controlOf } = props;
+  const { shown } = data;
+  const bids = shown === null ? undefined : bidsOf(shown);
+  const segments = segmentsOf(bids ?? sharesOf(voters), canvas);
+  const pitch = (canvas.width - 2 * MARGIN) / voters.length;
+  const radius = Math.min(28, 0.44 * pitch);
+  const [agentY, barY] = canvas.isNarrow ? [170, 258] : [150, 238];
+  const size = pitch > 55 ? 13 : 10;
+  // Weights and bids are known only once the vote is decided.
+  const hasBar =
+    shown !== null && (bids !== undefined || (data.protocol !== "weighted" && data.protocol !== "auction"));
+  return (
+    <>
+      <Heading {...{ canvas, shown }} />
+      {shown === null ? null : <Rounds {...props} shown={shown} />}
+      {segments.map((segment, at) => {
+        const { voter, share } = segment;
+        const x = MARGIN + pitch * (at + 0.5);
+        const vote = voter.decision === null ? "" : VOTES[voter.decision];
+        const lines = [vote, bids ? percent(share) : voter.stage === "late" ? "late" : ""].filter(Boolean);
+        return (
+          <g key={voter.agent}>
+            {hasBar ? (
+              <>
+                <Ribbon
+                  from={{ x: x - radius / 2, width: radius, y: agentY + radius + 22 }}
+                  to={{ ...segment, y: barY }}
+                  tone={toneOf(voter)}
+                />
+                <SegmentBox {...{ segment, lines }} y={barY} height={BAR_HEIGHT} fill={fillOf(voter)} />
+              </>
+            ) : null}
+            <VoterShape {...{ voter, radius, controlOf }} at={{ x, y: agentY }} />
+            {pitch < 30 ? null : (
+              <>
+                <Label at={{ x, y: agentY + radius + 11 }} size={size}>
+                  {measuredText(voter.measured)}
+                </Label>
+                <Label at={{ x, y: agentY - radius - 12 }} size={size} tone="bad" isBold>
+                  {isLiar(voter) ? "lying" : fitted(voter.fault ?? "", pitch, size)}
+                </Label>
+              </>
+            )}
+          </g>
+        );
+      })}
+      {hasBar ? <Result {...props} shown={shown} barY={barY} /> : null}
+    </>
+  );
+}
+
+type ShownProps = SceneProps & { readonly shown: ShownProposal };
+
+function Result({ canvas, data, shown, barY }: ShownProps & { readonly barY: number }): ReactNode {
+  const { voters, state, outcome, durationUs, against } = shown;
+  const [bids, needed, verdict] = [bidsOf(shown), neededIn(shown, data), verdictOf(shown)];
+  const x = MARGIN + (canvas.width - 2 * MARGIN) * (bids ? 0.5 : needed / voters.length);
+  const rule = bids ? "the larger sum of bids wins" : `${needed} of ${voters.length} needed`;
+  const tally = bids ? `${percent(shareFor(bids))} of the bids for` : `${shown.for} for, ${against} against`;
+  const isTrouble = state === "expired" || state === "rolled_back";
+  const tone = isSwayed(shown) ? "bad" : isTrouble ? "warning" : verdict === "accepted" ? "good" : "neutral";
+  const bottom = barY + BAR_HEIGHT;
+  return (
+    <>
+      <Threshold x={x} top={barY - 8} bottom={bottom + 8} />
+      <Label at={{ x: Math.min(x, canvas.width - 60), y: bottom + 18 }} isBold>
+        {rule}
+      </Label>
+      <Label at={{ x: canvas.width / 2, y: bottom + 46 }} size={canvas.isNarrow ? 13 : 18} tone={tone} isBold>
+        {`${outcome}${durationUs === null ? "" : ` after ${formatDuration(durationUs)}`}: ${tally}`}
+      </Label>
+    </>
+  );
+}
+
+/** The values that refinement or negotiation went through before the vote; otherwise what the agents measure. */
+function Rounds({
+  canvas: { width, isNarrow },
+  shown: { result, metricName, voters },
+}: ShownProps): ReactNode {
+  const all =
+    result?.protocol === "refinement"
+      ? result.rounds.map(({ values, quality }) => ({
+          values,
+          note: `gain ${percent(quality)}`,
+          isBlocked: false,
+        }))
+      : result?.protocol === "negotiation"
+        ? result.offers.map(({ values, accepts, objectors: { length } }) => {
+            return {
+              values,
+              note: length > 0 ? `${length} object` : `${accepts} for`,
+              isBlocked: length > 0,
+            };
+          })
+        : [];
+  if (all.length === 0)
+    return voters.every(({ measured }) => measured === null) ? null : (
+      <Label at={{ x: width / 2, y: isNarrow ? 100 : 80 }} tone="neutral" size={isNarrow ? 12 : 14}>
+        {fitted(`Each agent measures the change in ${metricName}`, width, isNarrow ? 11 : 14)}
+      </Label>
+    );
+  const steps = all.map((step, at) => ({ ...step, number: at + 1 })).slice(isNarrow ? -3 : -7);
+  const pitch = isNarrow ? 116 : 134;
+  const left = (width - pitch * steps.length + 20) / 2;
+  return steps.map(({ values, note, isBlocked, number }, at) => (
+    <Box
+      key={number}
+      at={{ x: left + pitch * at, y: 47 }}
+      width={pitch - 20}
+      height={52}
+      tone={isBlocked ? "warning" : number === all.length ? "accent" : "neutral"}
+      fill={isBlocked || number === all.length ? "tint" : "plain"}
+    >
+      {at === 0 ? null : <Link from={{ x: -19, y: 26 }} to={{ x: -2, y: 26 }} tone="neutral" hasArrow />}
+      {[`${result?.protocol === "refinement" ? "round" : "offer"} ${number}`, values.join(", "), note].map(
+        (line, row) => (
+          <Label
+            key={line}
+            at={{ x: pitch / 2 - 10, y: 11 + 15 * row }}
+            size={row === 1 ? 13 : 11}
+            isBold={row === 1}
+          >
+            {fitted(line, pitch - 24, 12)}
+          </Label>
+        ),
+      )}
+    </Box>
+  ));
+}

@@ -1,0 +1,142 @@
+/** The picture of the proposal in view, by protocol. */
+import type { ReactNode } from "react";
+import type { LensProps } from "../../../../web/lens.ts";
+import { Link } from "../../../../web/picture/links.tsx";
+import { type Canvas, type LegendEntry, Picture } from "../../../../web/picture/picture.tsx";
+import { AgentShape, Badge, Box, Label } from "../../../../web/picture/shapes.tsx";
+import type { CoordinationData, ShownProposal, Voter } from "../../view/assigns.ts";
+import { type Experiment, experimentOn } from "../experiments.ts";
+import { outcomeOf } from "../outcome.ts";
+import { PROTOCOL_TEXT, proposerText } from "../protocol-text.ts";
+import { weightsOf } from "../tally.ts";
+import { fitted, Heading } from "./parts.tsx";
+import { TallyScene } from "./tally-scene.tsx";
+import { TreeScene } from "./tree-scene.tsx";
+import { WeightsScene } from "./weights-scene.tsx";
+
+const WIDE = { width: 960, height: 345 };
+const NARROW = { width: 360, height: 370 };
+const ORIGIN = { x: 0, y: 0 };
+
+function swatch(
+  text: string,
+  tone: "good" | "neutral" | "bad",
+  fill: "solid" | "tint" = "solid",
+): LegendEntry {
+  return { text, mark: <Box at={{ x: -7, y: -7 }} width={14} height={14} radius={3} {...{ tone, fill }} /> };
+}
+
+const SIDES = [swatch("for", "good"), swatch("against", "neutral"), swatch("lying", "bad")];
+const TALLY_LEGEND = [...SIDES, swatch("late: cast after the decision", "good", "tint")];
+const TREE_LEGEND: readonly LegendEntry[] = [
+  {
+    text: "representative",
+    mark: (
+      <AgentShape at={ORIGIN} radius={10} fill="plain">
+        <AgentShape at={ORIGIN} radius={6} />
+      </AgentShape>
+    ),
+  },
+  { text: "stopped", mark: <AgentShape at={ORIGIN} radius={9} tone="bad" fill="down" /> },
+  { text: "for", mark: <Badge at={ORIGIN} sign="tick" /> },
+  { text: "against", mark: <Badge at={ORIGIN} sign="cross" tone="neutral" /> },
+];
+
+function describe(data: CoordinationData): string {
+  const words = { accept: "voted for", reject: "voted against", abstain: "abstained" };
+  const votes = data.shown?.voters.map(({ agent, decision, fault }) => {
+    return `${agent}${fault === null ? "" : ` (${fault})`} ${decision === null ? "has no vote" : words[decision]}.`;
+  });
+  return [outcomeOf(data).text, ...(votes ?? [])].join(" ");
+}
+
+interface VotePictureProps extends Pick<LensProps<"coordination">, "playing" | "drawTimeUs"> {
+  readonly data: CoordinationData;
+  readonly onExperiment: (experiment: Experiment) => void;
+}
+
+export function VotePicture({ data, playing, drawTimeUs, onExperiment }: VotePictureProps): ReactNode {
+  const { shown, agents, protocol } = data;
+  const voters =
+    shown?.voters ??
+    agents.map(({ agent, behaviour }): Voter => {
+      return {
+        agent,
+        stage: "evaluating",
+        decision: null,
+        measured: null,
+        fault: behaviour === "correct" ? null : behaviour,
+      };
+    });
+  const { clusters } = shown ?? data;
+  const weights = shown === null ? undefined : weightsOf(shown);
+  const controlOf = (agent: string) => {
+    const experiment = experimentOn(data, agent);
+    return { label: experiment.label, onPress: () => onExperiment(experiment) };
+  };
+  const hint = clusters.length > 0 ? "stop it" : weights ? "make it overstate its expertise" : "make it lie";
+  const marks = clusters.length > 0 ? TREE_LEGEND : weights ? SIDES : TALLY_LEGEND;
+  const legend = [
+    ...marks,
+    { mark: null, text: `${weights ? "Width is voting weight. " : ""}Click an agent to ${hint}.` },
+  ];
+  return (
+    <Picture
+      label={`${PROTOCOL_TEXT[protocol].name} vote`}
+      description={describe(data)}
+      {...{ playing, drawTimeUs, legend: voters.length === 0 ? [] : legend }}
+      wide={WIDE}
+      narrow={NARROW}
+    >
+      {(canvas) => {
+        const scene = { canvas, data, voters, controlOf };
+        if (shown !== null && voters.length === 0) return <DirectWrite {...{ canvas, shown }} />;
+        if (clusters.length > 0) return <TreeScene {...scene} clusters={clusters} />;
+        return shown && weights ? (
+          <WeightsScene {...scene} {...{ shown, weights }} />
+        ) : (
+          <TallyScene {...scene} />
+        );
+      }}
+    </Picture>
+  );
+}
+
+/** A change that needs no vote goes straight into the Raft log. */
+function DirectWrite({
+  canvas,
+  shown,
+}: {
+  readonly canvas: Canvas;
+  readonly shown: ShownProposal;
+}): ReactNode {
+  const [width, y] = [canvas.isNarrow ? 130 : 220, 130];
+  const [left, right] = [canvas.width / 2 - width - 42, canvas.width / 2 + 42];
+  const ends = [
+    { x: left, title: proposerText(shown.by), text: "writes" },
+    { x: right, title: "Raft log", text: fitted(`new value: ${shown.changes[0]?.value}`, width, 13) },
+  ];
+  return (
+    <>
+      <Heading {...{ canvas, shown }} />
+      {ends.map(({ x, title, text }) => (
+        <Box key={x} at={{ x, y }} width={width} height={80} tone="accent" fill="tint">
+          <Label at={{ x: width / 2, y: 29 }} size={16} isBold>
+            {title}
+          </Label>
+          <Label at={{ x: width / 2, y: 52 }}>{text}</Label>
+        </Box>
+      ))}
+      <Link
+        from={{ x: left + width + 4, y: y + 40 }}
+        to={{ x: right - 4, y: y + 40 }}
+        tone="accent"
+        width={2.5}
+        hasArrow
+      />
+      <Label at={{ x: canvas.width / 2, y: y + 22 }} isBold>
+        no vote
+      </Label>
+    </>
+  );
+}

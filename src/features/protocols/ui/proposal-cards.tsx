@@ -1,0 +1,146 @@
+/** The messages of one proposal, how it was decided, and the choice among the proposals. */
+import { type ReactNode, useMemo } from "react";
+import { MessageSequence } from "../../../web/parts/message-sequence.tsx";
+import { Card } from "../../../web/parts/page.tsx";
+import { type Column, Table } from "../../../web/parts/table.tsx";
+import { Button } from "../../../web/widgets/button.tsx";
+import { formatDuration } from "../../../web/widgets/format.ts";
+import type { CoordinationData, Explanation, ProposalRow, ShownProposal } from "../view/assigns.ts";
+
+/** Narrow, so that a phone has room for the reason beside them. */
+const WIDTHS_PX: Readonly<Record<string, number>> = { Agent: 92, Vote: 104 };
+
+function wrapped(text: string | undefined): ReactNode {
+  return <span className="decisions-cell">{text}</span>;
+}
+
+const PROPOSAL_COLUMNS: readonly Column<ProposalRow>[] = [
+  { title: "No.", value: ({ number }) => number, numeric: true, widthPx: 56 },
+  { title: "Change", value: ({ change }) => change, render: ({ change }) => wrapped(change) },
+  { title: "Outcome", value: ({ outcome }) => outcome, widthPx: 96 },
+  {
+    title: "Time",
+    value: ({ durationUs }) => durationUs,
+    render: ({ durationUs }) => formatDuration(durationUs),
+    numeric: true,
+    widthPx: 76,
+  },
+  { title: "Messages", value: ({ messages }) => messages, numeric: true, widthPx: 92 },
+];
+
+export function SequenceCard({
+  shown,
+  action,
+}: {
+  readonly shown: ShownProposal;
+  readonly action: ReactNode;
+}): ReactNode {
+  const { number, lanes, hiddenLanes, arrows, phases, messages } = shown;
+  return (
+    <Card title={`Messages of proposal ${number}`} hint={`${messages} in all`} action={action}>
+      <MessageSequence
+        label={`Proposal ${number}`}
+        lanes={lanes}
+        messages={arrows ?? []}
+        phases={phases}
+        empty={
+          arrows === null
+            ? `${messages} messages are too many to draw.`
+            : "No running node has traced a message of this proposal."
+        }
+      />
+      {hiddenLanes === 0 ? null : (
+        <p className="decisions-note">{`${hiddenLanes} more agents are not drawn.`}</p>
+      )}
+    </Card>
+  );
+}
+
+export function ExplanationCard({
+  explanation: { text, columns, rows, legend },
+}: {
+  readonly explanation: Explanation;
+}): ReactNode {
+  const titles = columns.join("\n");
+  const cells = useMemo(
+    () =>
+      titles.split("\n").map(
+        (title, at): Column<readonly string[]> => ({
+          title,
+          value: (row) => row[at] ?? null,
+          render: (row) => wrapped(row[at]),
+          ...(title in WIDTHS_PX && { widthPx: WIDTHS_PX[title] }),
+        }),
+      ),
+    [titles],
+  );
+  return (
+    <Card title="How it was decided">
+      <p className="decisions-note">{text}</p>
+      <Table
+        key={titles}
+        label="Details of the decision"
+        columns={cells}
+        rows={rows}
+        rowId={([first = ""]) => first}
+        visibleRowsMax={10}
+        empty="Nobody has answered."
+      />
+      {legend === undefined ? null : <p className="decisions-note">{legend}</p>}
+    </Card>
+  );
+}
+
+interface ChoiceProps {
+  readonly data: CoordinationData;
+  readonly onShow: (id: string) => void;
+}
+
+const NEWEST_OFFERED = 4;
+const SIGNS: Readonly<Record<string, string>> = {
+  Accepted: "✓",
+  Rejected: "✗",
+  Running: "…",
+  "No vote": "=",
+};
+
+/** The newest proposals and the notable ones, newest first. */
+export function ProposalPicker({ data, onShow }: ChoiceProps): ReactNode {
+  const { proposals, highlights, shown } = data;
+  return (
+    <fieldset className="decisions-picker" aria-label="Proposals">
+      {proposals.length === 0 ? <span className="decisions-note">No proposals yet</span> : null}
+      {proposals.map(({ id, number, variable, outcome }, at) => {
+        const note = highlights.find((one) => one.number === number)?.text;
+        if (at >= NEWEST_OFFERED && note === undefined && id !== shown?.id) return null;
+        return (
+          <Button key={id} pressed={id === shown?.id} hint={outcome} onPress={() => onShow(id)}>
+            {`#${number} ${variable}${note === undefined ? "" : `, ${note}`} `}
+            <span aria-hidden="true">{SIGNS[outcome] ?? "!"}</span>
+            <span className="visually-hidden">{outcome}</span>
+          </Button>
+        );
+      })}
+    </fieldset>
+  );
+}
+
+export function ProposalsCard({ data, onShow }: ChoiceProps): ReactNode {
+  return (
+    <Card title="Recent proposals" hint="Select one to see its vote and its messages">
+      <Table
+        label="Recent proposals"
+        columns={PROPOSAL_COLUMNS}
+        rows={data.proposals}
+        rowId={({ id }) => id}
+        selected={data.shown?.id ?? null}
+        onSelect={({ id }) => onShow(id)}
+        visibleRowsMax={10}
+        empty="No proposals yet."
+      />
+      <p className="decisions-note">
+        Time counts from when the proposal enters the Raft log until it is decided.
+      </p>
+    </Card>
+  );
+}

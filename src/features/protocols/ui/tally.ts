@@ -1,0 +1,95 @@
+/** What the pictures and the outcome sentence both derive from a vote. */
+
+import type { ShownProposal, Voter } from "../view/assigns.ts";
+
+export type Verdict = "accepted" | "rejected" | "undecided";
+
+export interface Share {
+  readonly voter: Voter;
+  /** Of the whole, from 0 to 1. */
+  readonly share: number;
+}
+
+const ACCEPTED: readonly ShownProposal["state"][] = ["accepted", "active", "settled", "rolled_back"];
+
+export function verdictOf({ state }: Pick<ShownProposal, "state">): Verdict {
+  return ACCEPTED.includes(state) ? "accepted" : state === "rejected" ? "rejected" : "undecided";
+}
+
+export function isLiar({ fault }: Pick<Voter, "fault">): boolean {
+  return fault === "forging" || fault === "colluding" || fault === "equivocating";
+}
+
+export function liarsIn({ voters }: ShownProposal): readonly string[] {
+  return voters.filter(isLiar).map(({ agent }) => agent);
+}
+
+/** Whether the verdict is the opposite of what most honest agents voted. */
+export function isSwayed(shown: ShownProposal, verdict: Verdict = verdictOf(shown)): boolean {
+  const honest = shown.voters.filter((voter) => !isLiar(voter));
+  const opposite = verdict === "accepted" ? "reject" : "accept";
+  const overruled = honest.filter(({ decision }) => decision === opposite).length;
+  return verdict !== "undecided" && honest.length < shown.voters.length && 2 * overruled > honest.length;
+}
+
+function rankOf({ decision, stage }: Voter): number {
+  if (decision === "accept") return stage === "counted" ? 0 : 1;
+  return decision !== "reject" ? 2 : stage === "counted" ? 4 : 3;
+}
+
+/** Votes in favour come first and votes against last, so that each side grows from its end of a bar. */
+export function sharesOf(
+  voters: readonly Voter[],
+  weightOf: (agent: string) => number = () => 1,
+): readonly Share[] {
+  const total = voters.reduce((sum, { agent }) => sum + weightOf(agent), 0);
+  return voters
+    .toSorted((a, b) => rankOf(a) - rankOf(b))
+    .map((voter) => ({ voter, share: total === 0 ? 0 : weightOf(voter.agent) / total }));
+}
+
+export function sumOf(shares: readonly Share[], isIn: (voter: Voter) => boolean): number {
+  return shares.reduce((sum, { voter, share }) => sum + (isIn(voter) ? share : 0), 0);
+}
+
+export function shareFor(shares: readonly Share[]): number {
+  return sumOf(shares, ({ decision }) => decision === "accept");
+}
+
+/** What these weights make of the ballots that were cast. */
+export function verdictByShares(shares: readonly Share[]): Verdict {
+  if (shareFor(shares) > 0.5) return "accepted";
+  return sumOf(shares, ({ decision }) => decision === "accept" || decision === null) > 0.5
+    ? "undecided"
+    : "rejected";
+}
+
+export interface Weights {
+  readonly capped: readonly Share[];
+  readonly uncapped: readonly Share[];
+  /** The cap has lowered a weight. */
+  readonly isCapped: boolean;
+}
+
+/** Undefined until a weighted vote is decided. */
+export function weightsOf({ result, voters }: ShownProposal): Weights | undefined {
+  if (result?.protocol !== "weighted") return undefined;
+  const byAgent = new Map(result.weights.map((one) => [one.agent, one]));
+  return {
+    capped: sharesOf(voters, (agent) => byAgent.get(agent)?.weight ?? 0),
+    uncapped: sharesOf(voters, (agent) => byAgent.get(agent)?.uncapped ?? 0),
+    isCapped: result.weights.some(({ weight, uncapped }) => weight < uncapped),
+  };
+}
+
+/** Shares of the sum of all bids; undefined until an auction is decided. */
+export function bidsOf({ result, voters }: ShownProposal): readonly Share[] | undefined {
+  if (result?.protocol !== "auction") return undefined;
+  return sharesOf(voters, (agent) => Math.abs(result.bids.find((bid) => bid.agent === agent)?.amount ?? 0));
+}
+
+/** Just beside 50% a whole number would contradict the verdict. */
+export function percent(share: number): string {
+  const isClose = share !== 0.5 && Math.abs(share - 0.5) < 0.005;
+  return `${(100 * share).toFixed(isClose ? 1 : 0)}%`;
+}

@@ -1,0 +1,107 @@
+// The top of the Decisions page on real runs: what its experiments do, and what the picture and the sentence then say.
+
+import { expect, test } from "vitest";
+import { Run } from "../../../analysis/run/run.ts";
+import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { manifest } from "../manifest.ts";
+import { createCoordinationView } from "../view/coordination-view.ts";
+import { experimentOn, primaryExperiment, schedule, suggestionFor } from "./experiments.ts";
+import { outcomeOf } from "./outcome.ts";
+import { liarsIn, shareFor, verdictByShares, weightsOf } from "./tally.ts";
+
+function open(id, seed, parameters = {}, inputs = []) {
+  const preset = manifest.scenarios.find((one) => one.id === id)?.preset;
+  const run = new Run({ ...optionsFor(id, seed, { ...preset, ...parameters }), inputs, isLean: true });
+  const at = (seconds, params = {}) => {
+    run.advance(Math.round(seconds * 1_000_000), Number.POSITIVE_INFINITY);
+    expect(run.checks.firstViolation).toBeUndefined();
+    return createCoordinationView().render(run, { playing: false }, params).data;
+  };
+  /** The data two seconds into the experiment. */
+  const press = (seconds, choose = primaryExperiment) => {
+    const data = at(seconds);
+    const { startUs, inputs: planned } = schedule(data, choose(data).steps, run.world.nowUs);
+    run.world.replaceGiven([...run.world.givenInputs(), ...planned].sort((a, b) => a.atUs - b.atUs));
+    return at(startUs / 1_000_000 + 2);
+  };
+  return { at, press };
+}
+
+// In the first second, and while the script changes the team.
+const PRESSES = [
+  [1, 0.2],
+  [2, 3.55],
+];
+
+test.each(PRESSES)("weighted voting, seed %i, pressed at %f s: the cap stops two liars", (seed, seconds) => {
+  const data = open("weighted-voting", seed).press(seconds);
+  const { capped, uncapped } = weightsOf(data.shown);
+  expect(liarsIn(data.shown)).toHaveLength(2);
+  expect([verdictByShares(uncapped), data.shown.state]).toEqual(["accepted", "rejected"]);
+  expect(shareFor(capped)).toBeCloseTo(0.46, 2);
+  expect(outcomeOf(data).tone).toBe("good");
+});
+
+test("without the cap the same liars win, as the upper bar had said", () => {
+  const capped = open("weighted-voting", 42).press(0.2);
+  const lifted = open("weighted-voting", 42, primaryExperiment(capped).parameters, capped.inputs).at(6.6);
+  expect(shareFor(weightsOf(lifted.shown).capped)).toBeCloseTo(shareFor(weightsOf(capped.shown).uncapped), 1);
+  expect([lifted.shown.outcome, outcomeOf(lifted).tone]).toEqual(["Accepted", "bad"]);
+  expect(primaryExperiment(lifted).parameters).toEqual({ weightCapPercent: 23 });
+});
+
+test.each(PRESSES)("hierarchy, seed %i, pressed at %f s: successors take over", (seed, seconds) => {
+  const data = open("hierarchical-consensus", seed).press(seconds);
+  const { clusters, voters } = data.shown;
+  expect(clusters.map(({ representatives }) => representatives.map(({ agent }) => agent))).toEqual([
+    ["agent_01"],
+    ["agent_04", "agent_05"],
+    ["agent_07", "agent_08"],
+  ]);
+  expect(voters.flatMap(({ agent, fault }) => (fault === "stopped" ? agent : []))).toEqual([
+    "agent_04",
+    "agent_07",
+  ]);
+  expect(outcomeOf(data).text).toMatch(/^2 representatives stopped; agent_05 and agent_08 took over/);
+});
+
+test("one stopped representative of three needs no handover, and stays marked after its return", () => {
+  const { at, press } = open("hierarchical-consensus", 1);
+  const { shown } = press(0.5, (data) => experimentOn(data, "agent_01"));
+  const later = at(5.5);
+  expect(later.proposals[0].id).not.toBe(shown.id);
+  expect(later.shown.voters).toEqual(shown.voters);
+  expect(outcomeOf(later).text).toMatch(/^agent_01 stopped, but the other clusters were enough/);
+  expect(at(5.5, { proposal: "newest" }).shown.id).toBe(later.proposals[0].id);
+});
+
+const SMALL = { nodes: 4, agentsPerNode: 1, trialEveryTasks: 0 };
+
+test.each([
+  ["majority", /3 of 4 voted for it, with 3 needed/],
+  ["pbft", /of 4 voted for it, with 3 needed/],
+  ["auction", /100% of the amount bid/],
+])("%s: the first suggestion wins and the second loses", (protocol, cause) => {
+  const { press } = open("platform", 1, { ...SMALL, protocol });
+  expect(outcomeOf(press(0.5))).toEqual({ tone: "good", text: expect.stringMatching(cause) });
+  expect(press(3.5).shown.outcome).toBe("Rejected");
+});
+
+test("a change without a vote and a refused proposal say why", () => {
+  const propose = (atUs, target, value) => ({ atUs, action: { kind: "propose", target, value } });
+  const inputs = [propose(1_000_000, "max_learning_rate", 0.5), propose(1_500_000, "momentum", 0.5)];
+  const { at } = open("platform", 1, SMALL, inputs);
+  expect(outcomeOf(at(1.4)).text).toMatch(/^Set by you without a vote\. max_learning_rate needs no vote/);
+  expect(outcomeOf(at(2))).toEqual({
+    tone: "warning",
+    text: expect.stringContaining("momentum is 0.5 already"),
+  });
+});
+
+test("a feature's variable gets suggestions within its bounds, of its type", () => {
+  const spec = { name: "ttl", type: "integer", min: 10, max: 60_000, scale: "log", metric: { name: "cost" } };
+  const suggest = (value, aim) => suggestionFor({ variables: [{ spec, value }] }, aim).value;
+  expect([suggest(20_000, "better"), suggest(20_000, "worse"), suggest(60_000, "worse")]).toEqual([
+    770, 60_000, 10,
+  ]);
+});
