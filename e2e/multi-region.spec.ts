@@ -1,14 +1,20 @@
-// The Regions page: tables are checked and travel in the link, and placements are measured in workers.
+// The Regions page: the map takes a region down, tables are checked and travel in the link, and placements are measured in workers.
 
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
-import { openPage } from "./page.ts";
+import { openDetails, openPage } from "./page.ts";
 
 test.setTimeout(180_000);
 const PATIENT = { timeout: 60_000 };
 
 test("edited prices survive a reload and reach the comparison", async ({ page }) => {
   await openPage(page, "#/run/multi-region?speed=0.5&set=nodes:3;taskEveryMs:3000");
+  await page
+    .getByRole("figure")
+    .getByRole("button", { name: "Take down Virginia", exact: true })
+    .press("Enter");
+  await expect(page.locator(".topic-outcome")).toContainText("no write can commit", PATIENT);
+  await openDetails(page, "price tables");
   const prices = page.getByRole("textbox", { name: /^Prices/ });
   const apply = page.getByRole("button", { name: "Apply and restart" });
   const table = await prices.inputValue();
@@ -21,6 +27,8 @@ test("edited prices survive a reload and reach the comparison", async ({ page })
   await apply.click();
   await expect(page).toHaveURL(/prices/);
   await page.reload();
+  await openDetails(page, "price tables");
+  await openDetails(page, "availability and cost");
   await expect(prices).toHaveValue(/^virginia 7 /, PATIENT);
   await page.getByRole("button", { name: "Measure", exact: true }).press("Enter");
   await expect(page.getByText("4 of 4 measured")).toBeVisible(PATIENT);

@@ -13,7 +13,7 @@ import {
 import { whyLostBy } from "../../engine/world/faults/request-action.ts";
 import { quoted } from "../../engine/world/faults/tokens.ts";
 import { extraNodeOf, ORCHESTRATOR } from "../../platform/cluster/index.ts";
-import { DISPATCHER, LEVELS, type Level, MULTI_REGION, REQUEST_TASKS } from "./model/names.ts";
+import { DISPATCHER, LEVELS, type Level, MULTI_REGION, placeName, REQUEST_TASKS } from "./model/names.ts";
 
 type Domain = { readonly level: Level; readonly name: ProposalValue };
 
@@ -68,14 +68,14 @@ export const ACTIONS: readonly ActionSpec[] = [
     title: "Zone or region outage",
     what: "All nodes in the zone or region crash at once.",
     end: (action) => ({ ...action, kind: "end_outage" }),
-    narration: { en: ({ level, name }, who) => `${who} took down ${level} ${name}` },
+    narration: { en: ({ level, name }, who) => `${who} took down ${level} ${placeName(String(name))}` },
   }),
   defineAction({
     ...onDomain("restore", "restart_node"),
     kind: "end_outage",
     title: "End an outage",
     what: "The nodes in the zone or region boot from their disks.",
-    narration: { en: ({ level, name }, who) => `${who} restored ${level} ${name}` },
+    narration: { en: ({ level, name }, who) => `${who} restored ${level} ${placeName(String(name))}` },
   }),
   defineAction({
     kind: "request_on_demand_tasks",

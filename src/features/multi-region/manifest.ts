@@ -21,6 +21,7 @@ export const manifest = {
       defaultSpeed: 1,
       opensWith: "regions",
       provides: ["platform"],
+      preset: { placement: "virginia_a/ohio_a/oregon_a/virginia_b/ohio_b" },
     },
   ],
   pages: [

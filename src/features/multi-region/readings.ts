@@ -3,7 +3,7 @@
 import type { Node } from "../../engine/kernel/index.ts";
 import { type Histogram, quantileOfHistogram } from "../../engine/numeric/index.ts";
 import type { Network } from "../../engine/world/network.ts";
-import { extraNodeOf } from "../../platform/cluster/index.ts";
+import { extraNodeOf, memberNodes } from "../../platform/cluster/index.ts";
 import { readLeader } from "../../platform/foundation/consensus/index.ts";
 import type { Layout } from "./layout.ts";
 import { billedTotalUs, type Dispatch, NO_DISPATCH } from "./model/dispatcher.ts";
@@ -104,16 +104,18 @@ export function readFigures(nodes: readonly Node[], layout: Layout, network: Net
   };
 }
 
-/** Totals so far. */
+/** Totals so far, apart from `nodesDown`. */
 export interface RegionSample {
   readonly acknowledged: number;
   readonly failed: number;
   readonly latencyUs: number;
   readonly billedUs: number;
+  readonly nodesDown: number;
 }
 
 export function takeRegionSample(nodes: readonly Node[]): RegionSample {
   const { latencyUs, failed } = readWrites(nodes);
   const billedUs = billedTotalUs(readDispatch(nodes));
-  return { acknowledged: latencyUs.count, failed, latencyUs: latencyUs.sum, billedUs };
+  const nodesDown = memberNodes(nodes).filter(({ up }) => !up).length;
+  return { acknowledged: latencyUs.count, failed, latencyUs: latencyUs.sum, billedUs, nodesDown };
 }

@@ -18,3 +18,9 @@ export type Level = (typeof LEVELS)[number];
 /** The seeded bugs. */
 export const ACKS_BEFORE_COMMIT = "regions_ack_before_commit";
 export const BILLS_STOPPED_AGENTS = "regions_bills_stopped_agents";
+
+/** `virginia_b` is written "Virginia B". A provider's code such as `us-east-1a` stays as it is. */
+export function placeName(id: string): string {
+  if (!/^[a-z_]+$/.test(id)) return id;
+  return id.replaceAll("_", " ").replace(/\b[a-z]/g, (letter) => letter.toUpperCase());
+}

@@ -29,6 +29,11 @@ export const NO_WRITES: Writes = {
   avoided: [],
 };
 
+/** The nearest node that has not let a write time out lately, else the nearest. */
+export function chooseNode(reachable: readonly number[], avoided: Writes["avoided"]): number | undefined {
+  return reachable.find((one) => avoided.every((bad) => bad.node !== one)) ?? reachable[0];
+}
+
 function tick(ctx: Context, state: Writes, nearest: readonly number[]): Writes {
   const nowUs = ctx.now();
   if (nowUs < FIRST_WRITE_US) return state;
@@ -39,7 +44,7 @@ function tick(ctx: Context, state: Writes, nearest: readonly number[]): Writes {
   ];
   const connected = ctx.connectedNodes();
   const reachable = nearest.filter((node) => connected.includes(node));
-  const node = reachable.find((one) => avoided.every((bad) => bad.node !== one)) ?? reachable[0] ?? 0;
+  const node = chooseNode(reachable, avoided) ?? 0;
   ctx.send({ name: REGION_GATEWAY, node }, [WRITE, nowUs, ctx.self]);
   if (expired.length > 0 && !state.isFailing) ctx.emit("regions.writes_failing", {});
   return {

@@ -15,7 +15,7 @@ import { formatDuration } from "../../../web/widgets/format.ts";
 import type { PlacementJob } from "../jobs.ts";
 import type { Placement } from "../layout.ts";
 import { manifest } from "../manifest.ts";
-import { LEVELS } from "../model/names.ts";
+import { LEVELS, placeName } from "../model/names.ts";
 import type { Figures } from "../readings.ts";
 import { compact } from "../tables.ts";
 import type { RegionsData } from "../view/regions-view.ts";
@@ -55,7 +55,7 @@ function measured(
 
 const COLUMNS: readonly Column<Row>[] = [
   { title: "Placement", value: (row) => row.title, widthPx: 130 },
-  { title: "Zones", value: (row) => row.zones.replaceAll("/", ", ") },
+  { title: "Zones", value: (row) => row.zones.split("/").map(placeName).join(", ") },
   measured("Commit p50", (figures) => figures.commitP50Us, formatDuration),
   measured("Commit p99", (figures) => figures.commitP99Us, formatDuration),
   measured("Availability", (figures) => figures.availability, formatAvailability),
@@ -69,7 +69,7 @@ function faultChoices({ nodes: [first], inputs }: RegionsData): ReadonlyMap<stri
       { atUs: OUTAGE_US, action: { ...domain, kind: "begin_outage" } },
       { atUs: RESTORED_US, action: { ...domain, kind: "end_outage" } },
     ];
-    return [`Outage of ${level} ${domain.name}, 6 s`, records] as const;
+    return [`Outage of ${level} ${placeName(domain.name)}, 6 s`, records] as const;
   });
   return new Map([...outages, ["No faults", []], ["The actions of this run", inputs]]);
 }
@@ -114,10 +114,7 @@ export function ComparisonCard({
             </option>
           ))}
         </select>
-        <Button
-          variant={isRunning ? "plain" : "primary"}
-          onPress={() => (isRunning ? batch.stop() : void compare(missing))}
-        >
+        <Button onPress={() => (isRunning ? batch.stop() : void compare(missing))}>
           {isRunning ? "Cancel" : "Measure"}
         </Button>
         <span role="status">{problem ?? `${rows.length - missing.length} of ${rows.length} measured`}</span>

@@ -1,4 +1,4 @@
-/** The Regions page: the live placement, the comparison with others, the on-demand agents and the tables. */
+/** The Regions page: the map, and below it the measurements, the comparison of placements and the tables. */
 
 import type { ReactNode } from "react";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
@@ -7,23 +7,25 @@ import { Card, Grid, Page } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { TimeSeries } from "../../../web/parts/time-series.tsx";
+import { Details, Topic } from "../../../web/picture/topic.tsx";
+import { useSession } from "../../../web/shell/session-context.tsx";
 import { useRun } from "../../../web/state/hooks.ts";
+import { reopenWith } from "../../../web/state/reopen-with.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { formatDuration } from "../../../web/widgets/format.ts";
-import { LEVELS } from "../model/names.ts";
+import { placeName } from "../model/names.ts";
 import type { NodeRow, RegionsData } from "../view/regions-view.ts";
 import { ComparisonCard } from "./comparison-card.tsx";
 import { formatAvailability, formatCost } from "./format.ts";
+import { type Domain, domainsIn, outagesIn, outcomeOf, toggleLabel } from "./regions.ts";
+import { RegionsPicture } from "./regions-picture.tsx";
 import { TablesEditor } from "./tables-editor.tsx";
 import "./regions-page.css";
 
-const LEAD =
-  "A client writes to the real Raft log five times a second. Latencies and prices come from the tables below, whose defaults are made up.";
-
 const COLUMNS: readonly Column<NodeRow>[] = [
   { title: "Node", value: (row) => row.node, widthPx: 80 },
-  { title: "Region", value: (row) => row.region, widthPx: 130 },
-  { title: "Zone", value: (row) => row.zone, widthPx: 140 },
+  { title: "Region", value: (row) => placeName(row.region), widthPx: 130 },
+  { title: "Zone", value: (row) => placeName(row.zone), widthPx: 140 },
   { title: "Raft member", value: (row) => (row.isUp ? row.raftRole : "down"), widthPx: 130 },
   { title: "Agents", value: (row) => row.agents },
 ];
@@ -37,7 +39,7 @@ function statsOf(data: RegionsData): readonly Stat[] {
   };
   return [
     {
-      label: "Commit latency, p50",
+      label: "Commit latency so far, p50",
       value: formatDuration(data.commitP50Us),
       detail: `p99 ${formatDuration(data.commitP99Us)}`,
     },
@@ -51,11 +53,6 @@ function statsOf(data: RegionsData): readonly Stat[] {
       label: "Cost per hour",
       value: formatCost(cost.total),
       detail: `nodes ${formatCost(cost.nodes)}, transfer ${formatCost(cost.transfer)}, on-demand agents ${formatCost(cost.onDemand)}`,
-    },
-    {
-      label: "Raft leader",
-      value: data.leaderZone ?? "None",
-      tone: data.leaderZone === null ? "warning" : undefined,
     },
   ];
 }
@@ -77,60 +74,84 @@ function onDemandStatsOf({ onDemand, costPerHour }: RegionsData): readonly Stat[
   ];
 }
 
-function Outages({ nodes, act }: Pick<RegionsData, "nodes"> & Pick<LensProps<"regions">, "act">): ReactNode {
+function Placements({ data: { placements, nodes } }: { readonly data: RegionsData }): ReactNode {
+  const session = useSession();
+  const [regions, zones] = [domainsIn(nodes, "region").length, domainsIn(nodes, "zone").length];
   return (
-    <div className="regions-controls">
-      {LEVELS.flatMap((level) =>
-        [...new Set(nodes.map((row) => row[level]))].map((name) => {
-          const isDown = nodes.every((row) => row[level] !== name || !row.isUp);
-          const kind = isDown ? "end_outage" : "begin_outage";
-          return (
-            <Button key={`${level} ${name}`} onPress={() => act({ kind, target: "network", level, name })}>
-              {`${isDown ? "Restore" : "Take down"} ${level} ${name}`}
-            </Button>
-          );
-        }),
-      )}
-    </div>
+    <label className="regions-controls">
+      Restart with the nodes in
+      <select value="" onChange={({ target }) => void reopenWith(session, { placement: target.value })}>
+        <option value="" disabled>
+          {`${regions} ${regions > 1 ? "regions" : "region"}, ${zones} ${zones > 1 ? "zones" : "zone"} (now)`}
+        </option>
+        {placements.map(({ title, zones: value }) => (
+          <option key={value} value={value}>
+            {title}
+          </option>
+        ))}
+      </select>
+    </label>
   );
 }
 
-export function Lens({ assigns, selection, select, act }: LensProps<"regions">): ReactNode {
-  const { data } = useThrottled(assigns);
+export function Lens({
+  assigns,
+  selection,
+  select,
+  act,
+  playing,
+  drawTimeUs,
+}: LensProps<"regions">): ReactNode {
+  const { data } = useThrottled(assigns, 100);
   const parameters = useRun((run) => run.parameters);
+  if (data === null || parameters === null) return <Page label="Regions">{null}</Page>;
   const invoke = (): void => act({ kind: "request_on_demand_tasks", target: "network", count: 3 });
+  const toggle = ({ level, name, isDown }: Domain): void =>
+    act({ kind: isDown ? "end_outage" : "begin_outage", target: "network", level, name });
+  const next = (outagesIn(data.nodes)[0] ?? domainsIn(data.nodes, "region")[0]) as Domain;
   return (
-    <Page label="Regions" lead={LEAD}>
-      {data === null || parameters === null ? null : (
-        <>
-          <StatCards label="This placement" stats={statsOf(data)} />
-          <ComparisonCard data={data} parameters={parameters} />
-          <Card title="Nodes and outages" hint={`The client runs on ${data.clientNode}, outside every zone`}>
-            <Outages nodes={data.nodes} act={act} />
-            <Table
-              label="Nodes"
-              columns={COLUMNS}
-              rows={data.nodes}
-              rowId={(row) => row.node}
-              selected={selection}
-              onSelect={(row) => select(row.node)}
-              empty="There is no node."
-            />
-          </Card>
-          <Grid>
-            <TimeSeries title="Commit latency" unit="ms" timeS={data.timeS} lines={data.latencyMs} />
-            <TimeSeries title="Writes" unit="/s" timeS={data.timeS} lines={data.writes} />
-          </Grid>
-          <Card
-            title="On-demand agents"
-            hint="They start for a request, stop when idle, and are billed only while they run"
-            action={<Button onPress={invoke}>Invoke 3 tasks</Button>}
-          >
-            <StatCards label="On-demand figures" stats={onDemandStatsOf(data)} />
-          </Card>
-          <TablesEditor parameters={parameters} />
-        </>
-      )}
+    <Page label="Regions">
+      <Topic
+        outcome={outcomeOf(data)}
+        action={{ label: toggleLabel(next), onPress: () => toggle(next) }}
+        controls={<Placements data={data} />}
+      >
+        <RegionsPicture {...{ data, toggle, playing, drawTimeUs }} />
+      </Topic>
+      <Details title="Latency, availability and cost">
+        <StatCards label="This placement" stats={statsOf(data)} />
+        <ComparisonCard data={data} parameters={parameters} />
+        <Grid>
+          <TimeSeries title="Commit latency" unit="ms" timeS={data.timeS} lines={data.latencyMs} />
+          <TimeSeries title="Writes" unit="/s" timeS={data.timeS} lines={data.writes} />
+        </Grid>
+      </Details>
+      <Details title="Nodes and on-demand agents">
+        <Card
+          title="Nodes"
+          hint={`The client runs on ${data.clientNode}, outside every zone, and writes five times a second`}
+        >
+          <Table
+            label="Nodes"
+            columns={COLUMNS}
+            rows={data.nodes}
+            rowId={(row) => row.node}
+            selected={selection}
+            onSelect={(row) => select(row.node)}
+            empty="There is no node."
+          />
+        </Card>
+        <Card
+          title="On-demand agents"
+          hint="They start for a request, stop when idle, and are billed only while they run"
+          action={<Button onPress={invoke}>Invoke 3 tasks</Button>}
+        >
+          <StatCards label="On-demand figures" stats={onDemandStatsOf(data)} />
+        </Card>
+      </Details>
+      <Details title="Latency and price tables (made-up examples)">
+        <TablesEditor parameters={parameters} />
+      </Details>
     </Page>
   );
 }
