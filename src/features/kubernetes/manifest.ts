@@ -23,6 +23,7 @@ export const manifest = {
       defaultSpeed: 1,
       opensWith: "pods",
       provides: ["platform"],
+      preset: { nodes: 5 },
     },
   ],
   pages: [

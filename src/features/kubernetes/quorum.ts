@@ -5,25 +5,40 @@
 
 import type { World } from "../../engine/world/world.ts";
 import { featureMeasure, OUTSIDE_CLIENTS } from "../../platform/cluster/index.ts";
-import { readQuorum } from "../../platform/foundation/consensus/index.ts";
+import { type QuorumStatus, readQuorumStatus } from "../../platform/foundation/consensus/index.ts";
 import { KUBERNETES } from "./model/names.ts";
 import { isMemberRunning, type QuorumReading, readCluster } from "./readings.ts";
+import { extendTimelines, type Timeline } from "./timeline.ts";
 
 const RESOLUTION_US = 10_000;
 const ALL_PPM = 1_000_000;
 
 /** The feature's measurement. `applied` counts inputs, after each of which it is taken again. */
-type Measured = QuorumReading & { readonly atUs: number; readonly applied: number; readonly failed: number };
+type Measured = QuorumReading & {
+  readonly atUs: number;
+  readonly applied: number;
+  readonly failed: number;
+  readonly timelines: readonly Timeline[];
+};
 
-const AT_START: Measured = { state: "unknown", lostUs: 0, operations: [], atUs: 0, applied: 0, failed: 0 };
+const AT_START: Measured = {
+  state: "unknown",
+  lostUs: 0,
+  operations: [],
+  atUs: 0,
+  applied: 0,
+  failed: 0,
+  timelines: [],
+};
 
-function hasQuorum({ nodes, network }: World): boolean {
+/** A pod whose Raft member has not started does not count, although its node is up. */
+export function readVoters({ nodes, network }: World): QuorumStatus | undefined {
   const isRunning = nodes.map(isMemberRunning);
   const passes = (from: number, to: number): boolean => {
     const { cut, clog, impairment } = network.peek(from, to);
     return isRunning[from] === true && !cut && clog === undefined && impairment?.quality.lossPpm !== ALL_PPM;
   };
-  return readQuorum({ nodes, network: { isCut: (a, b) => !passes(a, b) || !passes(b, a) } }) !== undefined;
+  return readQuorumStatus({ nodes, network: { isCut: (a, b) => !passes(a, b) || !passes(b, a) } });
 }
 
 /** Undefined if the run has no outside clients. */
@@ -60,13 +75,18 @@ export function measureQuorum(world: World, previous: unknown): Measured {
   const before = (previous as Measured | undefined) ?? AT_START;
   const { nowUs, applied, nodes } = world;
   if (nowUs < before.atUs + RESOLUTION_US && applied === before.applied) return before;
-  const state = hasQuorum(world) ? "held" : before.state === "unknown" ? "unknown" : "lost";
+  const hasQuorum = (readVoters(world)?.state ?? "lost") !== "lost";
+  const state = hasQuorum ? "held" : before.state === "unknown" ? "unknown" : "lost";
   return {
     ...readQuorumTime(nodes, { measured: before, nowUs }),
     state,
     atUs: roundedDown(nowUs),
     applied,
     failed: failedRequestsOf(nodes) ?? 0,
+    timelines: extendTimelines(before.timelines, nodes, {
+      atUs: roundedDown(nowUs),
+      hasQuorum: state !== "lost",
+    }),
   };
 }
 
@@ -85,4 +105,8 @@ export function quorumTimeIn({
   nowUs,
 }: Pick<World, "nodes" | "measured" | "nowUs">): QuorumReading {
   return readQuorumTime(nodes, { measured: featureMeasure(measured, KUBERNETES), nowUs });
+}
+
+export function timelinesIn({ measured }: Pick<World, "measured">): readonly Timeline[] {
+  return featureMeasure<Measured>(measured, KUBERNETES)?.timelines ?? [];
 }

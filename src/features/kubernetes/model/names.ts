@@ -13,10 +13,10 @@ export const KUBELET = "kubelet";
 export const PROBES = ["caught_up", "port", "none"] as const;
 export type Probe = (typeof PROBES)[number];
 
-export const PROBE_TEXT: Readonly<Record<Probe, { readonly name: string; readonly passes: string }>> = {
-  caught_up: { name: "the Raft probe", passes: "probe: Raft has caught up" },
-  port: { name: "the port probe", passes: "probe: port is open" },
-  none: { name: "no probe", passes: "no readiness probe" },
+export const PROBE_NAMES: Readonly<Record<Probe, string>> = {
+  caught_up: "the Raft probe",
+  port: "the port probe",
+  none: "no probe",
 };
 
 export const PODS_MAX = 12;

@@ -15,7 +15,8 @@ export const en = {
   "k8s.pod_ready": "Pod {pod} has become Ready.",
   "k8s.container_restarted": "The container of pod {pod} was restarted ({restarts:restart|restarts} so far).",
   "k8s.liveness_failed": "Pod {pod} failed {failures:liveness probe|liveness probes} in a row and is killed.",
-  "k8s.rollout_finished": "Revision {revision} was rolled out in {durationUs}.",
+  "k8s.rollout_finished":
+    "Kubernetes has finished the rollout of revision {revision} after {durationUs}: all pods report Ready.",
   "k8s.eviction_refused": { operator: "The disruption budget refuses to evict pod {pod} (HTTP 429)." },
   "k8s.drained": "Worker {worker} has been drained.",
   "k8s.scaled": "The autoscaler goes from {before} to {replicas} replicas.",

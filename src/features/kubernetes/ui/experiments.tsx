@@ -1,4 +1,4 @@
-/** The three things to try, each with its safe and its unsafe variant. */
+/** Further things to try, each with its safe and its unsafe variant. */
 
 import type { ReactNode } from "react";
 import type { Action } from "../../../host/protocol.ts";

@@ -4,22 +4,19 @@ import type { ReactNode } from "react";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import type { LensProps } from "../../../web/lens.ts";
 import { Card, Grid, Page } from "../../../web/parts/page.tsx";
-import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { TimeSeries } from "../../../web/parts/time-series.tsx";
+import { Details, Topic } from "../../../web/picture/topic.tsx";
 import { saveFile } from "../../../web/shell/save-file.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { formatDuration, formatTime } from "../../../web/widgets/format.ts";
 import { manifestsOf } from "../manifests.ts";
-import { PROBE_TEXT } from "../model/names.ts";
-import { quorumOf } from "../model/settings.ts";
 import type { OperationReading, PodReading } from "../readings.ts";
 import type { PodsData } from "../view/pods-view.ts";
 import { Experiments } from "./experiments.tsx";
+import { PodsPicture } from "./pods-picture.tsx";
+import { nextRollout, outcomeOf } from "./rollout.ts";
 import "./pods-page.css";
-
-const LEAD =
-  "A model of Kubernetes, with its timers ten times as fast, runs the real Raft members and agents as pods.";
 
 const COLUMNS: readonly Column<PodReading>[] = [
   { title: "Pod", value: ({ pod, node }) => `${pod} (${node})`, widthPx: 140 },
@@ -55,68 +52,12 @@ const FAILED_COLUMN: Column<OperationReading> = {
   widthPx: 140,
 };
 
-function operationStat(last: OperationReading | undefined): Stat {
-  if (last === undefined)
-    return { label: "Quorum in the last rollout", value: "–", detail: "start one below" };
-  const { kind, safeguard, isOver, quorumLostUs } = last;
-  const label = `Quorum in ${isOver ? "the last" : "this"} ${kind}`;
-  if (quorumLostUs > 0)
-    return {
-      label,
-      value: "Lost",
-      detail: `for ${formatDuration(quorumLostUs)}, with ${safeguard}`,
-      tone: "bad",
-    };
-  const detail = `${isOver ? "throughout" : "so far"}, with ${safeguard}`;
-  return { label, value: "Held", detail, tone: isOver ? "good" : undefined };
-}
-
-function requestStats(last: OperationReading | undefined): readonly Stat[] {
-  if (last?.failedRequests === undefined) return [];
-  const { kind, isOver, failedRequests } = last;
-  const detail = `in ${isOver ? "the last" : "this"} ${kind}`;
-  return [
-    {
-      label: "Failed requests",
-      value: `${failedRequests}`,
-      detail,
-      tone: failedRequests > 0 ? "bad" : undefined,
-    },
-  ];
-}
-
-function statsOf(data: PodsData): readonly Stat[] {
-  const { settings, pods, revision, draining, evictions, quorum } = data;
-  const updated = pods.filter((pod) => pod.revision === revision && pod.isReady).length;
-  return [
-    operationStat(data.operations.at(-1)),
-    ...requestStats(data.operations.at(-1)),
-    {
-      label: "Raft voters up now",
-      value: `${data.votersUp} of ${settings.voters}`,
-      detail: { held: `a quorum needs ${quorumOf(settings)}`, lost: "no quorum", unknown: "starting" }[
-        quorum
-      ],
-      tone: quorum === "lost" ? "bad" : undefined,
-    },
-    data.isControlPlaneUp
-      ? {
-          label: "Ready pods",
-          value: `${data.ready} of ${data.replicas}`,
-          detail: `autoscaler range: ${settings.voters} to ${settings.maxReplicas}`,
-        }
-      : { label: "Ready pods", value: "Unknown", detail: "the control plane is down", tone: "bad" },
-    {
-      label: data.isRollingOut ? "Pods updated" : "Revision",
-      value: data.isRollingOut ? `${updated} of ${data.replicas}` : `${revision}`,
-      detail: PROBE_TEXT[settings.readinessProbe].passes,
-    },
-    {
-      label: "Disruption budget",
-      value: settings.maxUnavailable === null ? "None" : `Max ${settings.maxUnavailable} down`,
-      detail: `${draining.length > 0 ? `draining ${draining.join(", ")}; ` : ""}${evictions.allowed} evicted, ${evictions.refused} refused`,
-    },
-  ];
+function budgetHint({ settings, evictions }: PodsData): string {
+  const budget =
+    settings.maxUnavailable === null
+      ? "No disruption budget"
+      : `Disruption budget: at most ${settings.maxUnavailable} down`;
+  return `${budget}; ${evictions.allowed} evicted, ${evictions.refused} refused. The autoscaler keeps ${settings.voters} to ${settings.maxReplicas} pods.`;
 }
 
 function Manifests({ settings }: Pick<PodsData, "settings">): ReactNode {
@@ -136,51 +77,71 @@ function Manifests({ settings }: Pick<PodsData, "settings">): ReactNode {
   );
 }
 
-export function Lens({ assigns, selection, select, act }: LensProps<"pods">): ReactNode {
-  const { data } = useThrottled(assigns);
+function Operations({ operations }: Pick<PodsData, "operations">): ReactNode {
   return (
-    <Page label="Pods" lead={LEAD}>
-      {data === null ? null : (
-        <>
-          <StatCards label="Cluster" stats={statsOf(data)} />
-          <Experiments data={data} act={act} />
-          {data.operations.length < 2 ? null : (
-            <Card title="Rollouts and drains" hint="Newest first">
-              <Table
-                label="Rollouts and drains"
-                columns={
-                  data.operations[0]?.failedRequests === undefined
-                    ? OPERATION_COLUMNS
-                    : [...OPERATION_COLUMNS, FAILED_COLUMN]
-                }
-                rows={data.operations.toReversed()}
-                rowId={({ kind, startedUs }) => `${kind} ${startedUs}`}
-                visibleRowsMax={4}
-                empty="None has started."
-              />
-            </Card>
-          )}
-          <Card
-            title="StatefulSet mabeam"
-            hint={data.cordoned.length === 0 ? "" : `Cordoned workers: ${data.cordoned.join(", ")}`}
-          >
-            <Table
-              label="Pods of the StatefulSet"
-              columns={COLUMNS}
-              rows={data.pods}
-              rowId={(row) => row.node}
-              selected={selection}
-              onSelect={(row) => select(row.node)}
-              empty="There is no pod."
-            />
-          </Card>
-          <Grid>
-            <TimeSeries title="Readiness and quorum" unit="pods" {...data.availability} />
-            <TimeSeries title="Autoscaler metric" unit="tasks/s" {...data.load} />
-          </Grid>
-          <Manifests settings={data.settings} />
-        </>
-      )}
+    <Card
+      title="Rollouts and drains"
+      hint="Newest first. Kubernetes' timers run ten times as fast as real ones."
+    >
+      <Table
+        label="Rollouts and drains"
+        columns={
+          operations[0]?.failedRequests === undefined
+            ? OPERATION_COLUMNS
+            : [...OPERATION_COLUMNS, FAILED_COLUMN]
+        }
+        rows={operations.toReversed()}
+        rowId={({ kind, startedUs }) => `${kind} ${startedUs}`}
+        visibleRowsMax={4}
+        empty="None has started."
+      />
+    </Card>
+  );
+}
+
+export function Lens({ assigns, selection, select, act, playing, drawTimeUs }: LensProps<"pods">): ReactNode {
+  const { data } = useThrottled(assigns, 100);
+  if (data === null) return <Page label="Pods">{null}</Page>;
+  const { probe, label } = nextRollout(data);
+  const last = data.operations.at(-1);
+  // Operations that overlap share the blame for a lost quorum, which would spoil the comparison.
+  const action =
+    last?.kind === "rollout" && !last.isOver
+      ? { label: "Rolling out…", onPress: undefined }
+      : { label, onPress: () => act({ kind: "roll_out_pods", target: "network", probe }) };
+  const toggleDrain = (worker: number): void =>
+    act({
+      kind: data.cordoned.includes(worker) ? "uncordon_workers" : "drain_workers",
+      target: "network",
+      worker,
+    });
+  return (
+    <Page label="Pods">
+      <Topic outcome={outcomeOf(data)} action={action}>
+        <PodsPicture {...{ data, toggleDrain, playing, drawTimeUs }} />
+      </Topic>
+      <Details title="Rollouts, drains and autoscaling">
+        <Experiments data={data} act={act} />
+        <Operations operations={data.operations} />
+      </Details>
+      <Details title="StatefulSet, charts and manifests">
+        <Card title="StatefulSet mabeam" hint={budgetHint(data)}>
+          <Table
+            label="Pods of the StatefulSet"
+            columns={COLUMNS}
+            rows={data.pods}
+            rowId={(row) => row.node}
+            selected={selection}
+            onSelect={(row) => select(row.node)}
+            empty="There is no pod."
+          />
+        </Card>
+        <Grid>
+          <TimeSeries title="Readiness and quorum" unit="pods" {...data.availability} />
+          <TimeSeries title="Autoscaler metric" unit="tasks/s" {...data.load} />
+        </Grid>
+        <Manifests settings={data.settings} />
+      </Details>
     </Page>
   );
 }

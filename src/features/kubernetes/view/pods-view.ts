@@ -7,9 +7,10 @@ import { featureSample } from "../../../platform/cluster/index.ts";
 import type { Cluster } from "../model/cluster.ts";
 import { KUBERNETES } from "../model/names.ts";
 import { quorumOf } from "../model/settings.ts";
-import { quorumTimeIn } from "../quorum.ts";
+import { quorumTimeIn, readVoters, timelinesIn } from "../quorum.ts";
 import {
   type ClusterSample,
+  isMemberRunning,
   type OperationReading,
   type PodReading,
   type QuorumReading,
@@ -18,20 +19,29 @@ import {
   readPods,
   sampleOf,
 } from "../readings.ts";
+import type { Step } from "../timeline.ts";
 
 type Lines = Readonly<Record<string, readonly (number | null)[]>>;
 
 type Chart = { readonly timeS: readonly number[]; readonly lines: Lines; readonly baselines: Lines };
 
+export type OperationRow = OperationReading & {
+  readonly durationUs: number;
+  readonly steps: readonly Step[];
+};
+
+export type PodRow = PodReading & { readonly isMemberRunning: boolean };
+
 export interface PodsData
   extends ClusterSample,
     Pick<Cluster, "settings" | "revision" | "cordoned" | "evictions"> {
   readonly quorum: QuorumReading["state"];
-  readonly operations: readonly OperationReading[];
+  readonly voters: { readonly voters: number; readonly reached: number; readonly hasQuorum: boolean };
+  readonly operations: readonly OperationRow[];
   readonly isControlPlaneUp: boolean;
   readonly isRollingOut: boolean;
   readonly draining: readonly number[];
-  readonly pods: readonly PodReading[];
+  readonly pods: readonly PodRow[];
   readonly availability: Chart;
   readonly load: Chart;
 }
@@ -46,7 +56,17 @@ function readPage({ world, samples }: Run): PodsData | null {
   const cluster = readCluster(world.nodes);
   if (cluster === undefined) return null;
   const { settings, revision, cordoned, evictions } = cluster;
-  const { state: quorum, operations } = quorumTimeIn(world);
+  const { state: quorum, operations: measured } = quorumTimeIn(world);
+  const timelines = timelinesIn(world);
+  const operations = measured.map((operation): OperationRow => {
+    const { endedUs, steps = [] } =
+      timelines.find(({ startedUs }) => startedUs === operation.startedUs) ?? {};
+    return { ...operation, steps, durationUs: Math.max(0, (endedUs ?? world.nowUs) - operation.startedUs) };
+  });
+  const running = world.nodes.filter(isMemberRunning);
+  const reached = readVoters(world)?.members.filter((member) =>
+    running.some(({ index }) => index === member),
+  );
   const shown = shownSamples(samples);
   const line = (name: keyof ClusterSample) =>
     shown.map(({ custom }) => featureSample<ClusterSample | undefined>(custom, KUBERNETES)?.[name] ?? null);
@@ -54,10 +74,14 @@ function readPage({ world, samples }: Run): PodsData | null {
   return {
     ...sampleOf(world.nodes, cluster),
     ...{ settings, revision, cordoned, evictions, quorum, operations },
+    voters: { voters: settings.voters, reached: reached?.length ?? 0, hasQuorum: quorum === "held" },
     isControlPlaneUp: readLiveCluster(world.nodes) !== undefined,
     isRollingOut: cluster.rolloutSinceUs !== null,
     draining: cluster.drains.map(({ worker }) => worker),
-    pods: readPods(world.nodes, cluster),
+    pods: readPods(world.nodes, cluster).map((pod) => ({
+      ...pod,
+      isMemberRunning: running.some(({ name }) => name === pod.node),
+    })),
     availability: {
       timeS,
       lines: { "Ready pods": line("ready"), "Raft voters up": line("votersUp") },
