@@ -2,23 +2,27 @@
 
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
-import { openPage } from "./page.ts";
+import { openDetails, openPage } from "./page.ts";
 
 test.setTimeout(120_000);
 const PATIENT = { timeout: 60_000 };
 
 test("a device catches up after an outage, and cannot train with too little memory", async ({ page }) => {
   await openPage(page, "#/run/edge?speed=2&set=nodes:4;outages:0");
-  const row = page.getByRole("row").filter({ hasText: "agent_04" });
-  await page.getByRole("button", { name: "Take offline" }).press("Enter");
-  await expect(row).toContainText(/offline.*no link/, PATIENT);
+  const outcome = page.locator(".topic-outcome");
+  await page.getByRole("button", { name: "Cut off n4 and change a setting" }).press("Enter");
+  await expect(outcome).toContainText(/n4 has no link.* behind/, PATIENT);
   // The agent has to notice the outage, or there is nothing to catch up on.
-  await expect(page.getByText(/^[1-9]\d* not yet shared$/)).toBeVisible(PATIENT);
-  await page.getByRole("button", { name: "Bring online" }).press("Enter");
-  await expect(page.getByRole("list", { name: "Summary" })).toContainText("slowest of the latest", PATIENT);
-  await expect(row).toContainText(/at \d+\ss, took/);
+  await expect(page.getByRole("figure")).toContainText(/has [1-9]\d* tasks? to upload/, PATIENT);
+  await page.getByRole("button", { name: "Restore the link of n4" }).press("Enter");
+  await openDetails(page, "accuracy and battery");
+  await expect(page.getByRole("row").filter({ hasText: "agent_04" })).toContainText(
+    /at \d+\ss, took/,
+    PATIENT,
+  );
+  await openDetails(page, "Budgets");
   await page.getByLabel("Memory (kB)", { exact: true }).fill("20");
   await page.getByRole("button", { name: "Apply and restart" }).click();
-  await expect(page.getByText("1 cannot train: low memory")).toBeVisible(PATIENT);
+  await expect(outcome).toContainText("n4 has too little memory to train", PATIENT);
   expect(await axeFindings(page)).toEqual([]);
 });

@@ -3,7 +3,7 @@
 import { ORDER_FIELD, type Term } from "../kernel/index.ts";
 
 /** The longest backlog that a link queues. */
-const QUEUE_MAX_US = 2_000_000;
+export const QUEUE_MAX_US = 2_000_000;
 
 /** Addresses and framing of a signal. */
 const HEADER_BYTES = 40;

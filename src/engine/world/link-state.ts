@@ -26,11 +26,22 @@ export interface LinkState {
   readonly lastArrivalUs: number;
   readonly lost: number;
   readonly bytes: number;
+  /** With a bandwidth: when the last queued byte has left. */
+  readonly busyUntilUs: number;
   readonly impairment: Impairment | undefined;
   readonly clog: Clog | undefined;
 }
 
 /** A link that has never carried a signal or been disturbed. */
 export function unusedLink(model: LinkModel): LinkState {
-  return { model, cut: false, lastArrivalUs: 0, lost: 0, bytes: 0, impairment: undefined, clog: undefined };
+  return {
+    model,
+    cut: false,
+    lastArrivalUs: 0,
+    lost: 0,
+    bytes: 0,
+    busyUntilUs: 0,
+    impairment: undefined,
+    clog: undefined,
+  };
 }

@@ -23,6 +23,7 @@ export const manifest = {
       defaultSpeed: 1,
       opensWith: "devices",
       provides: ["platform"],
+      preset: { outages: 0, chargeMilliwatts: 80 },
     },
   ],
   pages: [

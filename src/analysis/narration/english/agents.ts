@@ -148,8 +148,8 @@ export const AGENTS_MESSAGES: EventMessages = {
   },
   "variables.settled": {
     importance: 2,
-    novice: "Every agent now uses the agreed {settings}.",
-    operator: "Every agent has switched to {settings} (proposal {number}).",
+    novice: "Every reachable agent now uses the agreed {settings}.",
+    operator: "Every reachable agent has switched to {settings} (proposal {number}).",
   },
   "variables.proposal_refused": {
     novice: "The proposal {settings} was refused without a vote.",

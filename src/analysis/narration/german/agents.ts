@@ -141,8 +141,8 @@ export const AGENTS_MESSAGES: Translation["events"] = {
     operator: "Die Anweisung {order} für {variable} wurde abgewiesen: {reason}.",
   },
   "variables.settled": {
-    novice: "Alle Agenten benutzen, was vereinbart ist: {settings}.",
-    operator: "Alle Agenten sind auf {settings} gewechselt (Vorschlag {number}).",
+    novice: "Alle erreichbaren Agenten benutzen, was vereinbart ist: {settings}.",
+    operator: "Alle erreichbaren Agenten sind auf {settings} gewechselt (Vorschlag {number}).",
   },
   "variables.proposal_refused": {
     novice: "Der Vorschlag {settings} wurde ohne Abstimmung abgewiesen.",

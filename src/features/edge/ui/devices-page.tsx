@@ -1,6 +1,6 @@
 /** The Devices page: each device's link and budgets, what they cost in accuracy, and the means to change them. */
 
-import type { ReactNode } from "react";
+import { type ReactNode, useEffect, useState } from "react";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import type { LensProps } from "../../../web/lens.ts";
 import { Form } from "../../../web/parts/form.tsx";
@@ -9,17 +9,16 @@ import { Card, Grid, Page } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { TimeSeries } from "../../../web/parts/time-series.tsx";
+import { Details, Topic, type TopicAction } from "../../../web/picture/topic.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { useRun } from "../../../web/state/hooks.ts";
 import { reopenWith } from "../../../web/state/reopen-with.ts";
-import { Button } from "../../../web/widgets/button.tsx";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import { formatDuration, formatNumber } from "../../../web/widgets/format.ts";
 import type { DeviceRow, DevicesData } from "../view/devices-view.ts";
-import "./devices-page.css";
+import { nextStep, outcomeOf } from "./devices.ts";
+import { DevicesPicture } from "./devices-picture.tsx";
 
-const LEAD =
-  "Agents on devices train within their budgets, keep training offline, and catch up with the cloud when the link returns.";
 const BUDGETS = [
   "memoryKilobytes",
   "bandwidthKbps",
@@ -27,6 +26,7 @@ const BUDGETS = [
   "chargeMilliwatts",
   "onlineS",
   "offlineS",
+  "outages",
 ];
 
 const lacks = (budget: DeviceRow["trainingLacks"]): string => (budget === null ? "yes" : `low ${budget}`);
@@ -106,25 +106,6 @@ function statsOf(devices: readonly DeviceRow[]): readonly Stat[] {
   ];
 }
 
-function DeviceControls({
-  row,
-  act,
-}: { readonly row: DeviceRow } & Pick<LensProps<"devices">, "act">): ReactNode {
-  const setBattery = (percent: number) => () => act({ kind: "set_battery", target: row.agent, percent });
-  return (
-    <fieldset className="devices-controls" aria-label={row.agent}>
-      <span>{`${row.agent} on ${row.node} (${row.size})`}</span>
-      <Button
-        onPress={() => act({ kind: row.isCut ? "regain_coverage" : "lose_coverage", target: row.node })}
-      >
-        {row.isCut ? "Bring online" : "Take offline"}
-      </Button>
-      <Button onPress={setBattery(0)}>Drain</Button>
-      <Button onPress={setBattery(100)}>Recharge</Button>
-    </fieldset>
-  );
-}
-
 function BudgetsForm(): ReactNode {
   const session = useSession();
   const parameters = useRun((run) => run.parameters) ?? {};
@@ -162,33 +143,55 @@ export function Lens({ assigns: { data }, ...props }: LensProps<"devices">): Rea
 
 type DevicesProps = Omit<LensProps<"devices">, "assigns"> & { readonly data: DevicesData };
 
-function Devices({ data, selection, select, act }: DevicesProps): ReactNode {
-  const { devices, isRegression, timeS, battery, accuracy, team } = useThrottled(data);
+/** A device that is cut off before its agent has started and got the settings could not train, so an early press waits. */
+function usePrimaryAction(data: DevicesData, act: DevicesProps["act"]): TopicAction {
+  const [isWaiting, setIsWaiting] = useState(false);
+  const { label, actions } = nextStep(data);
+  const run = (): void => {
+    for (const action of actions) act(action);
+  };
+  useEffect(() => {
+    if (!isWaiting || data.isStarting) return;
+    setIsWaiting(false);
+    run();
+  });
+  if (isWaiting) return { label: "Waiting for the agents to start…", onPress: undefined };
+  return { label, onPress: data.isStarting ? () => setIsWaiting(true) : run };
+}
+
+function Devices({ data: live, selection, select, act, playing, drawTimeUs }: DevicesProps): ReactNode {
+  const data = useThrottled(live, 100);
+  const { devices, isRegression, timeS, battery, accuracy, team } = data;
   const [title, unit] = isRegression ? ["Validation R²", ""] : ["Validation accuracy", "%"];
+  const action = usePrimaryAction(data, act);
   return (
-    <Page label="Devices" lead={LEAD}>
-      <StatCards label="Summary" stats={statsOf(devices)} />
-      <Card title="Agents on devices" hint="Scheduled outages go on, whatever you press">
-        <Table
-          label="Devices and their budgets"
-          columns={COLUMNS}
-          rows={devices}
-          rowId={(row) => row.agent}
-          selected={devices.find(({ node }) => node === selection)?.agent ?? null}
-          onSelect={(row) => select(row.node)}
-          empty="No agent is running on a device."
-        />
-        {devices.map((row) => (
-          <DeviceControls key={row.agent} row={row} act={act} />
-        ))}
-      </Card>
-      <Grid>
-        <TimeSeries title={title} unit={unit} timeS={timeS} lines={accuracy} baselines={team} />
-        <TimeSeries title="Battery" unit="%" timeS={timeS} lines={battery} />
-      </Grid>
-      <Card title="Budgets" hint="Of a large device; a medium one has 75%, a small one 50%">
-        <BudgetsForm />
-      </Card>
+    <Page label="Devices">
+      <Topic outcome={outcomeOf(data)} action={action}>
+        <DevicesPicture {...{ data, act, playing, drawTimeUs }} />
+      </Topic>
+      <Details title="Agents, accuracy and battery">
+        <StatCards label="Summary" stats={statsOf(devices)} />
+        <Card title="Agents on devices" hint="Scheduled outages go on, whatever you press">
+          <Table
+            label="Devices and their budgets"
+            columns={COLUMNS}
+            rows={devices}
+            rowId={(row) => row.agent}
+            selected={devices.find(({ node }) => node === selection)?.agent ?? null}
+            onSelect={(row) => select(row.node)}
+            empty="No agent is running on a device."
+          />
+        </Card>
+        <Grid>
+          <TimeSeries title={title} unit={unit} timeS={timeS} lines={accuracy} baselines={team} />
+          <TimeSeries title="Battery" unit="%" timeS={timeS} lines={battery} />
+        </Grid>
+      </Details>
+      <Details title="Budgets and scheduled outages">
+        <Card title="Budgets" hint="Of a large device; a medium one has 75%, a small one 50%">
+          <BudgetsForm />
+        </Card>
+      </Details>
     </Page>
   );
 }

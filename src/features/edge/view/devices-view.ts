@@ -1,11 +1,17 @@
 /** Reads the devices and the samples into what the Devices page shows. */
 
 import type { Run } from "../../../analysis/run/run.ts";
+import type { DomainEvent } from "../../../engine/world/domain-log.ts";
 import type { LiveView } from "../../../host/live-view.ts";
 import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
-import { featureSample, readMetric } from "../../../platform/cluster/index.ts";
+import { featureSample, memberNodes, readMetric, readTeam } from "../../../platform/cluster/index.ts";
+import { readQuorumStatus } from "../../../platform/foundation/consensus/index.ts";
+import { variableOf, variablesOf } from "../../../platform/mabeam/variables/index.ts";
 import { manifest } from "../manifest.ts";
+import { budgetOf } from "../model/budgets.ts";
 import { type DeviceReading, type EdgeSample, readDevices } from "../readings.ts";
+
+const START_UP_MAX_US = 2_500_000;
 
 type Lines = Readonly<Record<string, readonly (number | null)[]>>;
 
@@ -16,10 +22,36 @@ export interface DeviceRow extends Omit<DeviceReading, "link"> {
   readonly caughtUpAtS: number | null;
   /** What its links have carried, both ways, the platform's own traffic included. */
   readonly linkBytes: number;
+}
+
+export interface DeviceLink {
+  readonly node: string;
+  readonly size: string;
+  readonly isUp: boolean;
   readonly isCut: boolean;
+  /** The longest queue on its links to and from the cloud. */
+  readonly backlogUs: number;
+}
+
+export interface CatchUpRow {
+  readonly agent: string;
+  readonly atUs: number;
+  readonly durationUs: number;
+  readonly tasks: number;
 }
 
 export interface DevicesData {
+  readonly cloud: readonly { readonly node: string; readonly isUp: boolean; readonly isLeader: boolean }[];
+  readonly isCloudUp: boolean;
+  /** In the first seconds of a run, until an agent on each device has trained. */
+  readonly isStarting: boolean;
+  /** Starts at 1, and grows by one with each new version of any variable. */
+  readonly version: number;
+  readonly weightDecay: unknown;
+  /** One for each device, whether or not an agent runs on it. */
+  readonly links: readonly DeviceLink[];
+  /** The latest of each agent, oldest first. */
+  readonly catchUps: readonly CatchUpRow[];
   readonly devices: readonly DeviceRow[];
   readonly isRegression: boolean;
   readonly timeS: readonly number[];
@@ -47,16 +79,53 @@ function caughtUpAtS(samples: Run["samples"], { agent, catchUps }: DeviceReading
   return (before?.atUs ?? 0) / 1_000_000;
 }
 
-function readPage({ world: { nodes, network, parameters }, samples }: Run): DevicesData {
+function readNetwork({ world }: Run): Pick<DevicesData, "cloud" | "isCloudUp" | "links"> {
+  const { nodes, network, parameters, nowUs } = world;
   const cloud = nodes.slice(0, Number(parameters["cloudNodes"]));
+  const links = memberNodes(nodes)
+    .slice(cloud.length)
+    .map(({ name, index: own, up }): DeviceLink => {
+      const ways = cloud.flatMap(({ index }) => [network.peek(own, index), network.peek(index, own)]);
+      return {
+        node: name,
+        size: budgetOf(parameters, own)?.size ?? "",
+        isUp: up,
+        isCut: cloud.every(({ index }) => network.isCut(own, index)),
+        backlogUs: Math.max(0, ...ways.map(({ busyUntilUs }) => busyUntilUs - nowUs)),
+      };
+    });
+  const quorum = readQuorumStatus(world);
+  return {
+    links,
+    cloud: cloud.map(({ name, up, index }) => ({ node: name, isUp: up, isLeader: quorum?.leader === index })),
+    isCloudUp: quorum?.state !== "lost" && cloud.some(({ up }) => up),
+  };
+}
+
+function withCatchUps(known: readonly CatchUpRow[], events: readonly DomainEvent[]): readonly CatchUpRow[] {
+  return events
+    .filter(({ name }) => name === "edge.caught_up")
+    .reduce((rows, { atUs, data }) => {
+      const { agent, durationUs, tasks } = data as unknown as CatchUpRow;
+      return [...rows.filter((row) => row.agent !== agent), { agent, atUs, durationUs, tasks }];
+    }, known);
+}
+
+function readPage(run: Run, catchUps: readonly CatchUpRow[]): DevicesData {
+  const {
+    world: { nodes, network, nowUs },
+    samples,
+  } = run;
+  const topology = readNetwork(run);
+  const team = readTeam(nodes);
   const devices = readDevices(nodes).map((device): DeviceRow => {
     const own = nodes.findIndex(({ name }) => name === device.node);
     const bytesWith = (other: number): number =>
       network.peek(own, other).bytes + network.peek(other, own).bytes;
     const linkBytes = nodes.reduce((sum, { index }) => sum + bytesWith(index), 0);
-    const isCut = cloud.every(({ index }) => network.isCut(own, index));
+    const isCut = topology.links.some((one) => one.node === device.node && one.isCut);
     const link = isCut ? "offline" : device.link === "offline" ? "reconnecting" : device.link;
-    return { ...device, linkBytes, isCut, link, caughtUpAtS: caughtUpAtS(samples, device) };
+    return { ...device, linkBytes, link, caughtUpAtS: caughtUpAtS(samples, device) };
   });
   const shown = shownSamples(samples);
   const isRegression = readMetric(nodes) === "r2";
@@ -71,6 +140,13 @@ function readPage({ world: { nodes, network, parameters }, samples }: Run): Devi
       devices.map(({ agent }) => [agent, lineOf(factor, (custom) => devicesIn(custom)[agent]?.[name])]),
     );
   return {
+    ...topology,
+    version: variablesOf(team).reduce((sum, { version }) => sum + version - 1, 1),
+    weightDecay: variableOf(team, "weight_decay")?.value ?? null,
+    isStarting:
+      nowUs < START_UP_MAX_US &&
+      !topology.links.every(({ node }) => devices.some((row) => row.node === node && row.tasks > 0)),
+    catchUps,
     devices,
     isRegression,
     timeS: timeOf(shown),
@@ -81,11 +157,19 @@ function readPage({ world: { nodes, network, parameters }, samples }: Run): Devi
 }
 
 export function createDevicesView(): LiveView<"devices"> {
+  let catchUps: readonly CatchUpRow[] = [];
+  let eventsRead: number | undefined;
   return {
     name: "devices",
     render(run) {
       const isOn = run.world.scenario.features?.some(({ id }) => id === manifest.platformFeature.id) === true;
-      return { data: isOn ? readPage(run) : null };
+      const { domain } = run;
+      catchUps = withCatchUps(
+        catchUps,
+        eventsRead === undefined ? domain.withArchive() : domain.since(eventsRead),
+      );
+      eventsRead = domain.count;
+      return { data: isOn ? readPage(run, catchUps) : null };
     },
   };
 }

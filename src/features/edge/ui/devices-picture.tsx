@@ -1,0 +1,177 @@
+/** The cloud, and the devices that hang on it. A click on a link cuts or restores it; one on a device drains or charges it. */
+
+import type { ReactNode } from "react";
+import type { Action } from "../../../host/protocol.ts";
+import { Control } from "../../../web/picture/control.tsx";
+import { translate } from "../../../web/picture/geometry.ts";
+import { Flow, Link } from "../../../web/picture/links.tsx";
+import { type LegendEntry, Picture, type PictureProps } from "../../../web/picture/picture.tsx";
+import { Box, Label, NodeShape } from "../../../web/picture/shapes.tsx";
+import type { DevicesData } from "../view/devices-view.ts";
+import { CARD_HEIGHT, DeviceCard } from "./device-card.tsx";
+import { CONGESTED_US, counted, type DeviceState, deviceStates } from "./devices.ts";
+
+const CLOUD_HEIGHT = 54;
+const LINK_HEIGHT = 88;
+const ROW_HEIGHT = LINK_HEIGHT + CARD_HEIGHT + 12;
+const [COLUMN_MIN, CARD_MAX] = [120, 280];
+
+const LEGEND: readonly LegendEntry[] = [
+  { mark: <NodeShape at={{ x: 0, y: 0 }} radius={8} tone="accent" fill="solid" />, text: "Raft leader" },
+  { mark: null, text: "Click a link to cut it, or a device to drain its battery." },
+];
+
+function Cloud({ data, width }: { readonly data: DevicesData; readonly width: number }): ReactNode {
+  const { cloud, version, isCloudUp } = data;
+  const y = CLOUD_HEIGHT / 2;
+  const isWide = width > 600;
+  return (
+    <Box
+      at={{ x: 2, y: 2 }}
+      width={width - 4}
+      height={CLOUD_HEIGHT}
+      radius={y}
+      tone={isCloudUp ? "accent" : "bad"}
+      fill="tint"
+    >
+      <Label at={{ x: 22, y: isWide ? y : y - 10 }} anchor="start" size={15} isBold>
+        {isCloudUp ? "Cloud" : "Cloud: no quorum"}
+      </Label>
+      <Label
+        at={isWide ? { x: width / 2, y } : { x: 22, y: y + 10 }}
+        anchor={isWide ? "middle" : "start"}
+        size={isWide ? 15 : 13}
+        isBold={isWide}
+      >
+        {`settings at v${version}`}
+      </Label>
+      {cloud.map(({ node, isUp, isLeader }, index) => (
+        <NodeShape
+          key={node}
+          at={{ x: width - 32 - (cloud.length - 1 - index) * 36, y }}
+          radius={16}
+          tone={isUp ? "accent" : "bad"}
+          fill={isUp ? (isLeader ? "solid" : "plain") : "down"}
+        >
+          <Label at={{ x: 0, y: 0 }} size={12} isBold>
+            {node}
+          </Label>
+        </NodeShape>
+      ))}
+    </Box>
+  );
+}
+
+function Uplink({ device, width }: { readonly device: DeviceState; readonly width: number }): ReactNode {
+  const { isCut, isUp, backlogUs } = device;
+  const isCongested = backlogUs > CONGESTED_US;
+  const x = width < 170 ? 22 : width / 2;
+  const path = { from: { x, y: 0 }, to: { x, y: LINK_HEIGHT } };
+  const tone = isCut ? "bad" : !isUp ? "quiet" : isCongested ? "warning" : "accent";
+  return (
+    <>
+      <rect x={x - 20} y={3} width={96} height={LINK_HEIGHT - 6} fill="transparent" />
+      <Link {...path} isBroken={isCut} tone={tone} width={2.5} />
+      <Flow {...path} tone={tone} count={isCut || !isUp ? 0 : isCongested ? 7 : 2} />
+      <Label at={{ x: x + 14, y: LINK_HEIGHT / 2 }} anchor="start" tone={tone} isBold>
+        {isCut ? "link cut" : !isUp ? "silent" : isCongested ? "congested" : "online"}
+      </Label>
+    </>
+  );
+}
+
+interface Props extends Pick<PictureProps, "playing" | "drawTimeUs"> {
+  readonly data: DevicesData;
+  readonly act: (action: Action) => void;
+}
+
+function Device(
+  props: Pick<Props, "act"> & {
+    readonly device: DeviceState;
+    readonly version: number;
+    readonly width: number;
+  },
+): ReactNode {
+  const { device, version, width, act } = props;
+  const { node, isCut, agents, lacks } = device;
+  const percent = lacks === "battery" ? 100 : 0;
+  const setBatteries = (): void => {
+    for (const target of agents) act({ kind: "set_battery", target, percent });
+  };
+  const card = <DeviceCard at={{ x: 0, y: LINK_HEIGHT }} {...{ device, version, width }} />;
+  return (
+    <>
+      <Control
+        label={`${isCut ? "Restore" : "Cut"} the link of ${node}`}
+        onPress={() => act({ kind: isCut ? "regain_coverage" : "lose_coverage", target: node })}
+      >
+        <Uplink {...{ device, width }} />
+      </Control>
+      {agents.length === 0 ? (
+        card
+      ) : (
+        <Control
+          label={`${percent === 0 ? "Drain" : "Charge"} the battery of ${node}`}
+          onPress={setBatteries}
+        >
+          {card}
+        </Control>
+      )}
+    </>
+  );
+}
+
+/** Many devices take further rows and a larger canvas, which is drawn smaller. */
+function gridOf(count: number, width: number, aspect: number) {
+  const columns = Math.min(
+    count,
+    Math.max(Math.floor(width / COLUMN_MIN), Math.ceil(Math.sqrt(count * aspect))),
+  );
+  return {
+    columns,
+    width: Math.max(width, columns * COLUMN_MIN),
+    height: CLOUD_HEIGHT - 6 + Math.ceil(count / columns) * ROW_HEIGHT,
+  };
+}
+
+function describe(devices: readonly DeviceState[], version: number): string {
+  const sentences = devices.map(({ node, isUp, isCut, battery, versionsBehind, unsyncedTasks }) =>
+    isUp
+      ? `${node} is ${isCut ? "offline" : "online"} with ${Math.round((battery ?? 0) * 100)}% battery, ${counted(versionsBehind, "version")} behind, and has ${counted(unsyncedTasks, "task")} to upload.`
+      : `${node} is down.`,
+  );
+  return [`The cloud's settings are at version ${version}.`, ...sentences].join(" ");
+}
+
+export function DevicesPicture({ data, act, ...clock }: Props): ReactNode {
+  const devices = deviceStates(data);
+  const [wide, narrow] = [gridOf(devices.length, 960, 11), gridOf(devices.length, 360, 2.5)];
+  return (
+    <Picture
+      label="Cloud and devices"
+      description={describe(devices, data.version)}
+      legend={LEGEND}
+      {...{ wide, narrow }}
+      {...clock}
+    >
+      {({ isNarrow }) => {
+        const { columns, width: canvasWidth } = isNarrow ? narrow : wide;
+        const column = canvasWidth / columns;
+        const width = Math.min(CARD_MAX, column - 6);
+        return (
+          <>
+            {devices.map((device, index) => {
+              const [x, row] = [((index % columns) + 0.5) * column - width / 2, Math.floor(index / columns)];
+              return (
+                <g key={device.node} transform={translate({ x, y: CLOUD_HEIGHT + 2 + row * ROW_HEIGHT })}>
+                  <Device version={data.version} {...{ device, width, act }} />
+                </g>
+              );
+            })}
+            <Cloud data={data} width={canvasWidth} />
+          </>
+        );
+      }}
+    </Picture>
+  );
+}
