@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
-import { openPage } from "./page.ts";
+import { openDetails, openPage } from "./page.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });
 test.setTimeout(180_000);
@@ -11,12 +11,17 @@ const SLOW = { timeout: 60_000 };
 
 test("forged votes count only with signatures off, and an edited audit log is detected", async ({ page }) => {
   await openPage(page, "#/run/security?seed=1&speed=2&set=agentsPerNode:1;trialEveryTasks:0");
-  await expect(page.getByText("0 counted, 3 denied", { exact: true })).toBeVisible(SLOW);
-  await page.getByRole("button", { name: "Switch signatures off" }).press("Enter");
-  await page.getByRole("button", { name: "Forge votes", exact: true }).press("Enter");
-  await expect(page.getByText("accepted by forgery")).toBeVisible(SLOW);
-  await expect(page.locator(".headline-outcome")).toHaveAttribute("data-tone", "bad");
+  const outcome = page.locator(".topic-outcome");
+  await expect(outcome).toContainText("denied 3 forged ballots", SLOW);
+  await page.getByRole("button", { name: "Switch signatures off and forge" }).press("Enter");
+  await expect(outcome).toContainText("the proposal passed", SLOW);
+  await page
+    .getByRole("button", { name: /^Edit entry/ })
+    .first()
+    .press("Enter");
+  await expect(page.getByText(/was edited, so the chain breaks: (\w{4}) ≠ (?!\1)/)).toBeVisible();
 
+  await openDetails(page, "The whole audit log");
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: "Download", exact: true }).press("Enter");
   const log = readFileSync(await (await download).path(), "utf8");
@@ -34,10 +39,13 @@ test("forged votes count only with signatures off, and an edited audit log is de
 test("edited ballots and forged updates are denied beside federated learning", async ({ page }) => {
   const set = "agentsPerNode:1;trialEveryTasks:0;protocol:pbft;stragglers:0;dropoutPercent:0;with:federated";
   await openPage(page, `#/run/security?seed=1&speed=2&set=${set}`);
+  await openDetails(page, "All attacks");
   await page.getByRole("button", { name: "Forge updates", exact: true }).press("Enter");
   const rounds = page.getByLabel("Attacked rounds");
   await expect(rounds.getByText("0 counted, 3 denied", { exact: true })).toBeVisible(SLOW);
   await page.getByRole("button", { name: "Tamper with votes", exact: true }).press("Enter");
-  await expect(page.getByText(/Forged votes: 0 counted, [1-9] denied/).first()).toBeVisible(SLOW);
+  await expect(
+    page.getByLabel("Forged proposals").getByRole("row").filter({ hasText: "batch_size" }),
+  ).toContainText(/0 counted, [1-9] denied/, SLOW);
   expect(await axeFindings(page)).toEqual([]);
 });

@@ -1,5 +1,6 @@
 /** What named users and the forger can do. Parsers load this file for every scenario, so it imports only names of the model. */
 
+import type { ProposalValue } from "../../engine/world/faults/action.ts";
 import {
   type ActionSpec,
   type Affected,
@@ -8,11 +9,13 @@ import {
   type FieldSpec,
 } from "../../engine/world/faults/action-spec.ts";
 import { requestsTo } from "../../engine/world/faults/request-action.ts";
+import { readSetting } from "../../engine/world/faults/settings.ts";
 import { unknownName } from "../../engine/world/faults/unknown-name.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
 import {
   ADMIN,
   AGENT_VERBS,
+  type Change,
   CONSOLE,
   type ConsoleRequest,
   FORGE_UPDATES,
@@ -23,10 +26,12 @@ import {
   WAIT_MAX_US,
 } from "./model/names.ts";
 
+type Attack = { readonly value: ProposalValue; readonly also?: readonly string[] };
+
 declare module "../../engine/world/faults/action.ts" {
   interface ActionsByKind {
-    forge_votes: { readonly value: ProposalValue };
-    tamper_votes: { readonly value: ProposalValue };
+    forge_votes: Attack;
+    tamper_votes: Attack;
     forge_updates: NoFields;
     set_signatures: { readonly state: "on" | "off" };
     propose_as: { readonly user: string; readonly value: ProposalValue };
@@ -65,21 +70,56 @@ function whyNoVariable(
   return names.includes(target) ? undefined : unknownName("variable", target, names);
 }
 
+const ALSO: FieldSpec = {
+  ...VALUE,
+  name: "also",
+  title: "Together with",
+  type: { is: "settings" },
+  isOptional: true,
+  initial: ["batch_size=4"],
+};
+
+type Aimed = Attack & { readonly target: string };
+
+function changeOf({ target, value, also = [] }: Aimed): Change {
+  const others = also.map(readSetting).filter((setting) => setting !== undefined);
+  const change = { variable: target, value };
+  return others.length === 0
+    ? change
+    : { ...change, also: others.map(([variable, other]) => ({ variable, value: other })) };
+}
+
+function onVotes(verb: "forge" | "tamper", words: string) {
+  const settingsOf = (attack: Aimed) => [changeOf(attack), ...(changeOf(attack).also ?? [])];
+  return {
+    ...toConsole,
+    target: "variable",
+    fields: [VALUE, ALSO],
+    phrases: [
+      { words: `${words} {target} = {value} together with {also}` },
+      { words: `${words} {target} = {value}` },
+    ],
+    whyInvalid: (scenario: Scenario, attack: Aimed) =>
+      settingsOf(attack)
+        .map(({ variable }) => whyNoVariable(scenario, { target: variable }))
+        .find((problem) => problem !== undefined),
+    apply: (world: Affected, attack: Aimed, inputSeq: number) =>
+      ask(world, FORGER, { verb, ...changeOf(attack) }, inputSeq),
+    narration: {
+      en: (attack: Aimed, who: string) =>
+        `${who} had ${FORGER} ${words} ${settingsOf(attack)
+          .map(({ variable, value }) => `${variable} = ${value}`)
+          .join(" and ")}`,
+    },
+  } as const;
+}
+
 export const ACTIONS: readonly ActionSpec[] = [
   defineAction({
-    ...toConsole,
+    ...onVotes("forge", "forge votes for"),
     kind: "forge_votes",
     title: "Forge votes",
     what: `The operator ${FORGER} proposes a value, and votes for it in the name of every agent.`,
-    target: "variable",
-    fields: [VALUE],
-    phrases: [{ words: "forge votes for {target} = {value}" }],
-    whyInvalid: whyNoVariable,
-    apply: (world, { target, value }, inputSeq) =>
-      ask(world, FORGER, { verb: "forge", variable: target, value }, inputSeq),
-    narration: {
-      en: ({ value }, who, target) => `${who} had ${FORGER} forge votes for ${target} = ${value}`,
-    },
   }),
   defineAction({
     ...toConsole,
@@ -132,19 +172,10 @@ export const ACTIONS: readonly ActionSpec[] = [
     narration: { en: ({ principal, role }, who) => `${who} granted ${principal} the role ${role}` },
   }),
   defineAction({
-    ...toConsole,
+    ...onVotes("tamper", "tamper with votes for"),
     kind: "tamper_votes",
     title: "Tamper with votes",
     what: `The operator ${FORGER} proposes a value, and edits each agent's signed vote on its way, so that it is in favour.`,
-    target: "variable",
-    fields: [VALUE],
-    phrases: [{ words: "tamper with votes for {target} = {value}" }],
-    whyInvalid: whyNoVariable,
-    apply: (world, { target, value }, inputSeq) =>
-      ask(world, FORGER, { verb: "tamper", variable: target, value }, inputSeq),
-    narration: {
-      en: ({ value }, who, target) => `${who} had ${FORGER} tamper with votes for ${target} = ${value}`,
-    },
   }),
   defineAction({
     ...toConsole,

@@ -19,7 +19,7 @@ import { CONSOLE } from "./model/names.ts";
 import { initialPolicy } from "./model/policy.ts";
 import { SIGNED_BALLOTS, SIGNED_UPDATES } from "./model/receivers.ts";
 import { signCommand, signVote } from "./model/signing.ts";
-import { readSecurity } from "./readings.ts";
+import { readSecurity, takeSecuritySample } from "./readings.ts";
 import { en } from "./text/en.ts";
 import { outcome } from "./text/outcome.ts";
 
@@ -51,5 +51,6 @@ export const FEATURE: PlatformFeature = {
   actions: ACTIONS,
   messages: en,
   outcome,
+  sample: takeSecuritySample,
   summarize: (nodes) => ({ security: readSecurity(nodes) }),
 };

@@ -114,3 +114,15 @@ export function readSecurity(nodes: readonly Node[]): SecurityReading | null {
     forgedUpdates: readForgedUpdates(state),
   };
 }
+
+export interface SecuritySample {
+  /** The number of the latest proposal that has passed on forged votes; 0 without one. */
+  readonly lastForged: number;
+}
+
+export function takeSecuritySample(nodes: readonly Node[]): SecuritySample {
+  const passed = readSecurity(nodes)?.forgeries.findLast(
+    ({ forgedCounted, outcome }) => forgedCounted > 0 && outcome === "accepted",
+  );
+  return { lastForged: passed?.proposal ?? 0 };
+}

@@ -59,11 +59,15 @@ export function proposalIdOf(command: Term): string | null {
 
 function openCommand(
   view: VariablesState,
-  { variable, value }: Change,
+  change: Change,
   id: string,
   { user, session, deadlineTicks, protocol }: Sender,
 ): OpenCommand {
-  const changes = [{ variable, value, baseVersion: variableOf(view, variable)?.version ?? 1 }];
+  const changes = [change, ...(change.also ?? [])].map(({ variable, value }) => ({
+    variable,
+    value,
+    baseVersion: variableOf(view, variable)?.version ?? 1,
+  }));
   return {
     kind: "open",
     id,

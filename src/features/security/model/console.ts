@@ -80,8 +80,11 @@ function preparing(ctx: Context, voting: Voting): Prepare {
 /** A proposal would be refused while another is open on its variable, so it waits. */
 function isReady(view: VariablesState, request: ConsoleRequest): boolean {
   if (!("variable" in request)) return true;
+  const settings = [request, ...(request.also ?? [])];
   const isBusy = view.proposals.some(
-    (one) => isUndecidedOrPending(one.state) && changeOf(one, request.variable) !== undefined,
+    (one) =>
+      isUndecidedOrPending(one.state) &&
+      settings.some(({ variable }) => changeOf(one, variable) !== undefined),
   );
   return !isBusy && agentsUp(view).length > 0;
 }

@@ -30,7 +30,10 @@ export type PolicyChange =
   | { readonly verb: "grant"; readonly principal: string; readonly role: Role }
   | { readonly verb: "set_signatures"; readonly state: "on" | "off" };
 
-export type Change = { readonly variable: string; readonly value: string | number | boolean };
+type Setting = { readonly variable: string; readonly value: string | number | boolean };
+
+/** `also` are further settings of the same proposal. */
+export type Change = Setting & { readonly also?: readonly Setting[] };
 
 /** How long a proposal waits for its variable to become free. */
 export const WAIT_MAX_US = 15_000_000;

@@ -1,26 +1,23 @@
 /** The Security page: forged votes with and without signatures, the audit log, and the roles. */
 
 import type { ReactNode } from "react";
+import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import type { LensProps } from "../../../web/lens.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
+import { Details, Topic } from "../../../web/picture/topic.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import { FORGER } from "../model/names.ts";
 import type { ForgeryReading } from "../readings.ts";
 import type { SecurityData } from "../view/security-view.ts";
 import { AccessForms, RolesCard } from "./access-cards.tsx";
+import { attackOf, nextStep, outcomeOf } from "./attack.ts";
 import { AuditCard } from "./audit-card.tsx";
+import { SecurityPicture } from "./security-picture.tsx";
 import { UpdatesCard } from "./updates-card.tsx";
 import "./security-page.css";
-
-/** So low that training stops. The second is for when the first is in force already. */
-const HARMFUL_RATES = [0.000_01, 0.000_02] as const;
-
-function harmfulRate(values: SecurityData["values"]): number {
-  return HARMFUL_RATES[values["learning_rate"] === String(HARMFUL_RATES[0]) ? 1 : 0];
-}
 
 const COLUMNS: readonly Column<ForgeryReading>[] = [
   {
@@ -36,7 +33,7 @@ const COLUMNS: readonly Column<ForgeryReading>[] = [
     widthPx: 160,
   },
   { title: "Real votes", value: (row) => `${row.realFor} for, ${row.realAgainst} against`, widthPx: 140 },
-  { title: "Proposal", value: (row) => `${row.proposal}: ${row.change}`, widthPx: 230 },
+  { title: "Proposal", value: (row) => `${row.proposal}: ${row.change}`, widthPx: 330 },
 ];
 
 function statsOf({
@@ -48,7 +45,6 @@ function statsOf({
   hasRounds,
   auditEntries,
   auditHead,
-  values,
 }: SecurityData): readonly Stat[] {
   const isOn = signatures === "on";
   return [
@@ -66,11 +62,6 @@ function statsOf({
       detail: `proposals: ${verified.proposals}${hasRounds ? `, updates: ${verified.updates}` : ""}`,
     },
     {
-      label: "Learning rate",
-      value: values["learning_rate"] ?? "–",
-      detail: `in force; the forger wants ${harmfulRate(values)}`,
-    },
-    {
       label: "Audit entries",
       value: `${auditEntries}`,
       detail: auditHead === null ? "" : `head ${auditHead.slice(0, 8)}`,
@@ -79,7 +70,8 @@ function statsOf({
   ];
 }
 
-export function Lens({ assigns: { data }, act }: LensProps<"security">): ReactNode {
+export function Lens({ assigns, act, playing, drawTimeUs }: LensProps<"security">): ReactNode {
+  const { data } = useThrottled(assigns, 100);
   if (data === null)
     return (
       <EmptyState
@@ -87,50 +79,40 @@ export function Lens({ assigns: { data }, act }: LensProps<"security">): ReactNo
         reason="The policy and the audit log are part of the replicated state."
       />
     );
-  const state = data.signatures === "on" ? "off" : "on";
-  const value = harmfulRate(data.values);
+  const { label, actions } = nextStep(data);
+  const onPress = (): void => {
+    for (const action of actions) act(action);
+  };
   return (
-    <Page
-      label="Security"
-      lead="Every proposal, vote, update and order is checked for its signature and its sender's role, and recorded in a hash-chained audit log."
-    >
-      <StatCards label="Summary" stats={statsOf(data)} />
-      <Card
-        title="Forged votes"
-        hint={`${FORGER} proposes a useless learning rate, and votes for it in every agent's name or edits their votes`}
-      >
-        <div className="security-controls">
-          <Button onPress={() => act({ kind: "set_signatures", target: "network", state })}>
-            Switch signatures {state}
-          </Button>
-          <Button
-            variant="primary"
-            onPress={() => act({ kind: "forge_votes", target: "learning_rate", value })}
-          >
-            Forge votes
-          </Button>
-          <Button onPress={() => act({ kind: "tamper_votes", target: "learning_rate", value })}>
-            Tamper with votes
-          </Button>
-        </div>
-        <Table
-          label="Forged proposals"
-          columns={COLUMNS}
-          rows={data.forgeries.toReversed()}
-          rowId={(row) => `${row.proposal}`}
-          visibleRowsMax={4}
-          empty="No vote has been forged yet."
-        />
-        {data.forgeries.some(({ forgedCounted }) => forgedCounted > 0) ? (
-          <p className="part-hint">
-            Counting may stop at a majority, so the remaining forged votes are not needed.
-          </p>
-        ) : null}
-      </Card>
-      {data.hasRounds ? <UpdatesCard attacks={data.forgedUpdates} act={act} /> : null}
-      <AuditCard audit={data.audit} />
-      <RolesCard principals={data.principals} />
-      <AccessForms data={data} act={act} />
+    <Page label="Security">
+      <Topic outcome={outcomeOf(data)} action={{ label, onPress }}>
+        <SecurityPicture {...{ data, act, playing, drawTimeUs }} />
+      </Topic>
+      <Details title="All attacks">
+        <StatCards label="Summary" stats={statsOf(data)} />
+        <Card
+          title="Forged votes"
+          hint={`${FORGER} can also edit the agents' signed votes on their way. Counting may stop at a majority.`}
+          action={<Button onPress={() => act(attackOf(data, "tamper_votes"))}>Tamper with votes</Button>}
+        >
+          <Table
+            label="Forged proposals"
+            columns={COLUMNS}
+            rows={data.forgeries.toReversed()}
+            rowId={(row) => `${row.proposal}`}
+            visibleRowsMax={4}
+            empty="No vote has been forged yet."
+          />
+        </Card>
+        {data.hasRounds ? <UpdatesCard attacks={data.forgedUpdates} act={act} /> : null}
+      </Details>
+      <Details title="The whole audit log">
+        <AuditCard audit={data.audit} />
+      </Details>
+      <Details title="Roles and requests">
+        <RolesCard principals={data.principals} />
+        <AccessForms data={data} act={act} />
+      </Details>
     </Page>
   );
 }

@@ -1,14 +1,19 @@
 /** Reads the policy and the audit log into what the Security page shows. */
 
+import type { Sample } from "../../../analysis/run/samples.ts";
 import type { LiveView } from "../../../host/live-view.ts";
+import { readMetric } from "../../../platform/cluster/index.ts";
 import { openStepsIn } from "../../../platform/mabeam/rounds/index.ts";
 import type { VariableSpec } from "../../../platform/mabeam/variables/index.ts";
 import type { AuditEntry } from "../../../platform/security/audit/index.ts";
 import type { Role } from "../model/names.ts";
 import { principalsOf, readSecured, roleOf, type SecuredState } from "../model/state.ts";
 import { readSecurity, type SecurityReading } from "../readings.ts";
+import { type AccuracyHistory, readAccuracyHistory } from "./accuracy-history.ts";
 
 export interface SecurityData extends SecurityReading {
+  readonly history: AccuracyHistory;
+  readonly isRegression: boolean;
   readonly values: Readonly<Record<string, string>>;
   readonly variables: readonly VariableSpec[];
   readonly agents: readonly string[];
@@ -26,11 +31,13 @@ declare module "../../../host/assigns/views.ts" {
 
 export function createSecurityView(): LiveView<"security"> {
   let [shownState, data]: [SecuredState | undefined, SecurityData | null] = [undefined, null];
+  let shownSample: Sample | undefined;
   return {
     name: "security",
-    render({ world: { nodes } }) {
+    render({ world: { nodes }, samples }) {
       const state = readSecured(nodes);
       const isKnown =
+        samples.at(-1) === shownSample &&
         state?.security === shownState?.security &&
         state?.audit === shownState?.audit &&
         state?.proposals === shownState?.proposals &&
@@ -38,11 +45,14 @@ export function createSecurityView(): LiveView<"security"> {
       if (isKnown) return { data };
       const reading = readSecurity(nodes);
       shownState = state;
+      shownSample = samples.at(-1);
       data =
         state === undefined || reading === null
           ? null
           : {
               ...reading,
+              history: readAccuracyHistory(samples),
+              isRegression: readMetric(nodes) === "r2",
               values: Object.fromEntries(
                 Object.entries(state.variables).map(([name, { value }]) => [name, String(value)]),
               ),

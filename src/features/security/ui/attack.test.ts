@@ -1,0 +1,32 @@
+// What the Security page shows of the same attack with and without signatures.
+
+import { expect, test } from "vitest";
+import { playPreset } from "../../../dev/testkit/sim/play-preset.ts";
+import { manifest } from "../manifest.ts";
+import { createSecurityView } from "../view/security-view.ts";
+import { lastAttack, nextStep, outcomeOf } from "./attack.ts";
+
+test("the guard denies the attack; without signatures it passes and ruins the model", () => {
+  const { at, act } = playPreset(manifest.scenarios[0], createSecurityView(), 1, { agentsPerNode: 1 });
+  act(...nextStep(at(0.2).data).actions);
+  const denied = at(3.5).data;
+  const change = "learning_rate = 1, batch_size = 4";
+  expect(lastAttack(denied, "on")).toMatchObject({
+    change,
+    forgedDenied: 3,
+    forgedCounted: 0,
+    outcome: "rejected",
+  });
+  expect(outcomeOf(denied).tone).toBe("good");
+  act(...nextStep(at(8).data).actions);
+  const { data } = at(18);
+  expect(lastAttack(data, "off")).toMatchObject({ change, forgedDenied: 0, outcome: "accepted" });
+  expect(data.history.forgery.atS).toBeGreaterThanOrEqual(8);
+  expect(data.history.agents.at(-1)).toBeLessThan(data.history.control.at(-1) - 0.1);
+  expect(outcomeOf(data)).toMatchObject({
+    tone: "bad",
+    text: expect.stringMatching(/passed: accuracy fell from/),
+  });
+  act(...nextStep(data).actions);
+  expect(outcomeOf(at(21).data).text).toMatch(/denied 3 forged ballots.* does not undo the earlier/);
+}, 30_000);
