@@ -12,6 +12,26 @@ export interface SupervisionAssigns {
   /** What would follow if the hovered process ended now, else that of the row looked at; null without a process. */
   readonly preview: ExitPreview | null;
   readonly focus: SupervisionFocus | null;
+  readonly restart: Restart | null;
+}
+
+/** One exit and everything that followed from it. */
+export interface Restart {
+  readonly id: string;
+  readonly atUs: number;
+  readonly tookUs: number;
+  /** In order; the first is the exit. */
+  readonly steps: readonly RestartStep[];
+}
+
+export interface RestartStep {
+  /** A child has `exited` by itself, or was `stopped` by its supervisor. Only a supervisor `gave_up`. */
+  readonly kind: "exited" | "stopped" | "start_failed" | "restarted" | "gave_up";
+  readonly row: string;
+  /** As OTP prints it. */
+  readonly reason: string | null;
+  /** Of the supervisor that restarted the child or gave up. */
+  readonly budget: Omit<RestartBudget, "restartsUs"> | null;
 }
 
 export interface SupervisionRow {

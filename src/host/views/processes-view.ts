@@ -54,9 +54,11 @@ export function createProcessesView(clock?: Clock): LiveView<"processes"> {
 }
 
 function queryOf(params: ViewParams): TableQuery {
+  const sort = COLUMNS.find((column) => column === params["sort"]);
   return {
-    sort: COLUMNS.find((column) => column === params["sort"]) ?? "pid",
-    descending: params["descending"] === true,
+    // Most processes are idle, so the busiest come first.
+    sort: sort ?? "busyPercent",
+    descending: sort === undefined || params["descending"] === true,
     filter: textParam(params, "filter").toLowerCase(),
   };
 }

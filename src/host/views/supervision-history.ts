@@ -183,6 +183,13 @@ function budgetOf(data: Data, used: string): NonNullable<Episode["budget"]> {
   return { used: data[used] as number, max: data["intensity"] as number, periodS: data["period"] as number };
 }
 
+/** Whether the child of an `otp.child_terminated` event ended without its supervisor's asking. */
+export function isOwnExit(run: Run, { node, seq, data }: DomainEvent): boolean {
+  const { pid, supervisor, reason } = data as Data;
+  if (reason !== "shutdown" && reason !== "killed") return true;
+  return isOwnEnd(causesOf(run, eventIdText(node, seq)).records, pid as Pid, supervisor as Pid, reason);
+}
+
 function causesOf(run: Run, event: string) {
   const [node = "", seq = ""] = event.slice(1).split("#");
   const chain = whyChain(run.world.nodes, { node: Number(node) - 1, seq: Number(seq) });

@@ -4,7 +4,7 @@
  */
 
 import { type Run, SECOND_US } from "../../analysis/run/run.ts";
-import { formatTerm, type Node } from "../../engine/kernel/index.ts";
+import { formatTerm, type Node, type Pid } from "../../engine/kernel/index.ts";
 import { readTree, type Tree, type TreeRow } from "../../engine/world/read-tree.ts";
 import {
   type ExitPreview,
@@ -16,6 +16,7 @@ import {
 import { type LiveView, textParam, type ViewParams } from "../live-view.ts";
 import { Family } from "./family.ts";
 import { kindOf } from "./process-facts.ts";
+import { type ChildRef, RestartLog } from "./restart-log.ts";
 import { focusOf } from "./supervision-focus.ts";
 import { SupervisionHistory } from "./supervision-history.ts";
 import { previewOf } from "./supervision-preview.ts";
@@ -30,7 +31,7 @@ const LEAVING_S = 2;
 const SMALL_NODE = 5_000;
 
 export function createSupervisionView(): LiveView<"supervision"> {
-  const known: Known = { history: new SupervisionHistory(), orphans: new Map() };
+  const known: Known = { history: new SupervisionHistory(), restarts: new RestartLog(), orphans: new Map() };
   return {
     name: "supervision",
     render(run, _driving, params) {
@@ -44,6 +45,7 @@ export function createSupervisionView(): LiveView<"supervision"> {
 
 interface Known {
   history: SupervisionHistory;
+  readonly restarts: RestartLog;
   /** Of each big node, with the births and the number of processes they were found at. */
   readonly orphans: Map<Node, { readonly at: string; readonly pids: readonly string[] }>;
 }
@@ -87,7 +89,24 @@ function render(run: Run, known: Known, params: ViewParams): SupervisionAssigns 
   const preview = hover === "" || hover === at ? exit : exitOf(run, branches, { wanted: hover, reason });
   const row = rows[at];
   const focus = row === undefined ? null : { ...focusOf(run, history, row), exit };
-  return { order, rows, orphans, preview, focus };
+  return { order, rows, orphans, preview, focus, restart: restartOf(run, known, rows) };
+}
+
+function restartOf(run: Run, known: Known, rows: SupervisionAssigns["rows"]): SupervisionAssigns["restart"] {
+  const { history, restarts } = known;
+  const living = new Map(Object.values(rows).map(({ pid, id }) => [pid, id]));
+  const knownRow = (pid: Pid): string | undefined => living.get(pid.toString()) ?? history.lives.rowOf(pid);
+  const supervisorRow = (pid: Pid): string | undefined => {
+    const child = knownRow(pid) === undefined ? restarts.childOf(pid) : undefined;
+    return child === undefined ? knownRow(pid) : childRow(child);
+  };
+  const childRow = ({ pid, supervisor, id }: ChildRef): string | undefined => {
+    const above = supervisorRow(supervisor);
+    return (pid && knownRow(pid)) ?? (above && `${above}/${formatTerm(id, 40)}`);
+  };
+  return restarts.latest(run, (child, kind) =>
+    kind === "gave_up" ? supervisorRow(child.supervisor) : childRow(child),
+  );
 }
 
 function orphansOf(node: Node, tree: Tree, { orphans }: Known): readonly string[] {

@@ -6,6 +6,11 @@ export function listText(ids: readonly string[]): string {
   return ids.length === 0 ? "nothing" : ids.join(", ");
 }
 
+/** The picture marks them all, so a sentence only counts a long list. */
+function shortText(ids: readonly string[]): string {
+  return ids.length > 3 ? `${ids.length} processes` : listText(ids);
+}
+
 export function crashesText({ outcome, crashes }: CrashImpact): string {
   if (outcome === "application_down") return String(crashes);
   if (outcome === "survives") return `more than ${crashes}`;
@@ -17,7 +22,7 @@ export function impactSentence(impact: CrashImpact): string {
   if (outcome === "not_started") return `${id} does not start.`;
   if (outcome === "application_down" && crashes === 1)
     return `One crash of ${id} brings the application down.`;
-  const first = `A crash of ${id} restarts ${listText(restarts)}${stops.length === 0 ? "" : ` and stops ${listText(stops)} for good`}.`;
+  const first = `A crash of ${id} restarts ${shortText(restarts)}${stops.length === 0 ? "" : ` and stops ${shortText(stops)} for good`}.`;
   if (outcome === "application_down")
     return `${first} ${crashes} crashes in a row bring the application down.`;
   if (outcome === "survives") return `${first} The application survived ${crashes} crashes in a row.`;

@@ -78,7 +78,7 @@ export function ProcessEditor({ tree, placed: { spec, parent }, apply }: Process
     setRefusal(apply(addChild(tree, supervisorId, type), newChildId(tree, type)));
   const place = parent?.children.indexOf(spec) ?? 0;
   return (
-    <Card title={`Edit ${id}`} hint={spec.type}>
+    <Card title={`Edit ${id}`} hint="Every change restarts the run; the browser’s Back undoes it.">
       <div className="own-tree-form">
         <Form
           label={`Settings of ${id}`}

@@ -1,41 +1,28 @@
-/** The user's supervision tree: its diagram, the editor, and what a crash of each process does. */
+/** The user's supervision tree: its picture, and below it the import, the editor and what a crash of each process does. */
 
 import type { ReactNode } from "react";
 import type { Result } from "../../../engine/base/index.ts";
 import { attach } from "../../../host/attachments/attach.ts";
 import type { LensProps } from "../../../web/lens.ts";
-import { Card, Grid, Page } from "../../../web/parts/page.tsx";
-import { type Column, Table } from "../../../web/parts/table.tsx";
-import { TreeDiagram, type TreeNode } from "../../../web/parts/tree-diagram.tsx";
+import { Card, Page } from "../../../web/parts/page.tsx";
+import { PlainTable } from "../../../web/parts/plain-table.tsx";
+import { Details } from "../../../web/picture/topic.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
-import { Button } from "../../../web/widgets/button.tsx";
-import type { CrashImpact } from "../model/crash-impact.ts";
-import { type Placed, processesOf, type Tree } from "../model/tree.ts";
-import { crashesText, impactSentence, listText } from "./impact-text.ts";
+import { processesOf, type Tree } from "../model/tree.ts";
+import { crashesText, listText } from "./impact-text.ts";
 import { ImportCard } from "./import-card.tsx";
 import { ProcessEditor } from "./process-editor.tsx";
+import { preselected } from "./tree-outcome.ts";
+import { TreeTopic } from "./tree-topic.tsx";
 import "./tree-page.css";
 
-const COLUMNS: readonly Column<CrashImpact>[] = [
-  { title: "Process", value: (row) => row.id },
-  {
-    title: "Crashes until shutdown",
-    value: (row) => (row.outcome === "application_down" ? row.crashes : null),
-    render: crashesText,
-    numeric: true,
-    widthPx: 190,
-  },
-  { title: "One crash restarts", value: (row) => listText(row.restarts) },
-  { title: "One crash stops for good", value: (row) => listText(row.stops) },
-];
-
 export function Lens({ assigns, act, params, setParams }: LensProps<"tree-editor">): ReactNode {
-  const { tree, impacts, running } = assigns;
+  const { tree, impacts } = assigns;
   const session = useSession();
   const processes = processesOf(tree);
-  const chosen = processes.find(({ spec }) => spec.id === params["chosen"]) ?? processes[0];
-  const id = chosen?.spec.id ?? tree.id;
-  const impact = impacts.find((one) => one.id === id);
+  const find = (wanted: unknown) => processes.find(({ spec }) => spec.id === wanted);
+  const chosen = find(params["chosen"]) ?? find(preselected(assigns)) ?? { spec: tree, parent: undefined };
+  const { id } = chosen.spec;
   const choose = (chosenId: string): void => setParams({ ...params, chosen: chosenId });
   const apply = (changed: Result<Tree>, chosenId = id): string | undefined => {
     if (!changed.ok) return changed.error;
@@ -43,68 +30,29 @@ export function Lens({ assigns, act, params, setParams }: LensProps<"tree-editor
     void session.openRun({ parameters: { tree: attach("tree.json", JSON.stringify(changed.value)) } });
     return undefined;
   };
-  const crashButton = (
-    <Button
-      disabled={!running.includes(id)}
-      onPress={() => act({ kind: "kill_process", target: `n1:${id}`, reason: "kill" })}
-    >
-      Crash it now
-    </Button>
-  );
   return (
-    <Page
-      label="Tree editor"
-      lead="Select a process to see what its crash does, and to edit it. Every change restarts the run; the browser’s Back undoes it."
-    >
+    <Page label="Tree editor">
+      <TreeTopic {...{ assigns, act, chosen, choose }} />
       <ImportCard tree={tree} apply={apply} />
-      <Grid columnMinPx={380}>
-        <Card title="Supervision tree" hint={statusOf(tree, impacts, running)} action={crashButton}>
-          <p className="own-tree-impact" role="status">
-            {impact === undefined ? null : impactSentence(impact)}
-          </p>
-          <TreeDiagram
-            label="Your supervision tree"
-            nodes={processes.map((placed) => nodeOf(placed, impact, running))}
-            selected={id}
-            onSelect={choose}
-          />
+      <Details title="Edit the selected process">
+        <ProcessEditor key={id} tree={tree} placed={chosen} apply={apply} />
+      </Details>
+      <Details title="Crash impact of every process">
+        <Card title="Crash impact" hint="Measured by killing each process again as soon as it is back">
+          <div className="own-tree-impacts">
+            <PlainTable
+              rows={impacts}
+              rowId={(row) => row.id}
+              columns={[
+                { title: "Process", cell: (row) => row.id },
+                { title: "Crashes until shutdown", cell: crashesText },
+                { title: "One crash restarts", cell: (row) => listText(row.restarts) },
+                { title: "One crash stops for good", cell: (row) => listText(row.stops) },
+              ]}
+            />
+          </div>
         </Card>
-        {chosen === undefined ? null : <ProcessEditor key={id} tree={tree} placed={chosen} apply={apply} />}
-      </Grid>
-      <Card title="Crash impact" hint="Measured by killing each process again as soon as it is back">
-        <Table
-          label="Crash impact"
-          columns={COLUMNS}
-          rows={impacts}
-          rowId={(row) => row.id}
-          selected={id}
-          onSelect={(row) => choose(row.id)}
-          empty="The tree is empty."
-        />
-      </Card>
+      </Details>
     </Page>
   );
-}
-
-function statusOf(tree: Tree, impacts: readonly CrashImpact[], running: readonly string[]): string {
-  if (impacts[0]?.outcome === "not_started")
-    return "Does not start: a worker depends on a process that starts after it";
-  return running.includes(tree.id)
-    ? `${running.length} of ${impacts.length} processes running`
-    : "The application is down";
-}
-
-function nodeOf(
-  { spec, parent }: Placed,
-  impact: CrashImpact | undefined,
-  running: readonly string[],
-): TreeNode {
-  const node = { id: spec.id, parent: parent?.id ?? null, label: spec.id };
-  const kind =
-    spec.type === "supervisor" ? spec.strategy : spec.restart === "permanent" ? undefined : spec.restart;
-  if (!running.includes(spec.id)) return { ...node, note: "down", tone: "bad" };
-  if (impact?.restarts.includes(spec.id)) return { ...node, note: "would restart", tone: "preview" };
-  if (parent !== undefined && impact?.stops.includes(spec.id) && impact.outcome !== "application_down")
-    return { ...node, note: "would stop", tone: "preview" };
-  return { ...node, note: kind };
 }

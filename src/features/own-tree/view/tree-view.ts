@@ -1,7 +1,9 @@
-/** The tree with its measured crash impacts, and which of its processes run now. */
+/** The tree with its measured crash impacts, which of its processes run now, and the last restart. */
 
 import type { World } from "../../../engine/world/world.ts";
 import type { LiveView } from "../../../host/live-view.ts";
+import type { Restart } from "../../../host/assigns/supervision.ts";
+import { RestartLog } from "../../../host/views/restart-log.ts";
 import { type CrashImpact, measureImpacts } from "../model/crash-impact.ts";
 import { processesOf, type Tree } from "../model/tree.ts";
 import { ownTree, treeOf } from "../scenarios/index.ts";
@@ -13,7 +15,7 @@ interface Measured {
 
 declare module "../../../host/assigns/views.ts" {
   interface AssignsByView {
-    readonly "tree-editor": Measured & { readonly running: readonly string[] };
+    readonly "tree-editor": Measured & { readonly running: readonly string[]; readonly restart: Restart | null };
   }
 }
 
@@ -30,13 +32,19 @@ function measure({ parameters, resources }: World): Measured {
 }
 
 export function createTreeView(): LiveView<"tree-editor"> {
+  const restarts = new RestartLog();
   return {
     name: "tree-editor",
-    render({ world }) {
-      const { tree, impacts } = measure(world);
-      const [node] = world.nodes;
-      const ids = processesOf(tree).map(({ spec }) => spec.id);
-      return { tree, impacts, running: ids.filter((id) => node?.up === true && node.names.has(id)) };
+    render(run) {
+      const { tree, impacts } = measure(run.world);
+      const [node] = run.world.nodes;
+      const parents = new Map(processesOf(tree).map(({ spec, parent }) => [spec.id, parent?.id]));
+      const running = [...parents.keys()].filter((id) => node?.up === true && node.names.has(id));
+      const restart = restarts.latest(run, ({ id }, kind) => {
+        if (typeof id !== "string" || !parents.has(id)) return undefined;
+        return kind === "gave_up" ? parents.get(id) : id;
+      });
+      return { tree, impacts, running, restart };
     },
   };
 }

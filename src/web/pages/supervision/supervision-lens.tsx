@@ -10,6 +10,8 @@ import { Button } from "../../widgets/button.tsx";
 import { EmptyState } from "../../widgets/empty-state.tsx";
 import { FilterBox } from "../../widgets/filter-box.tsx";
 import { DetailPanel } from "./detail-panel.tsx";
+import { LastRestart } from "./last-restart.tsx";
+import { ViewSwitch, type ViewSwitchProps } from "./view-switch.tsx";
 import { OrphanSection } from "./orphan-section.tsx";
 import { SupervisionDiagram } from "./supervision-diagram.tsx";
 import { TreeGrid, type TreeGridProps } from "./tree-grid.tsx";
@@ -31,7 +33,19 @@ const WIDE_PX = 1180;
 const DIAGRAM_ROWS_MAX = 250;
 const NONE: ReadonlySet<string> = new Set();
 
+/** A tree of more rows does not fit the screen, so the page opens on the part that was restarted last. */
+const WHOLE_ROWS_MAX = 60;
+
 export function Lens(props: LensProps<"supervision">) {
+  const [wantsWhole, setWantsWhole] = useState<boolean | null>(null);
+  return (wantsWhole ?? props.assigns.order.length <= WHOLE_ROWS_MAX) ? (
+    <WholeTree {...props} onLeave={() => setWantsWhole(false)} takesFocus={wantsWhole !== null} />
+  ) : (
+    <LastRestart {...props} onLeave={() => setWantsWhole(true)} takesFocus={wantsWhole !== null} />
+  );
+}
+
+function WholeTree(props: LensProps<"supervision"> & ViewSwitchProps) {
   const { assigns, selection, select, act, drawTimeUs, playing } = props;
   const { ref, width } = useWidth<HTMLDivElement>();
   const [filter, setFilter] = useState("");
@@ -64,6 +78,7 @@ export function Lens(props: LensProps<"supervision">) {
         />
         <p className="supervision-result number">{result}</p>
         {asTable ? <FoldButtons {...{ assigns, collapsed, setCollapsed, isNarrow }} /> : null}
+        <ViewSwitch {...props} label="Last restart" />
         <Button
           onPress={() => setWantsTable(!asTable)}
           disabled={isTooLarge}

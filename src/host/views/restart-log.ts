@@ -1,0 +1,140 @@
+/** Groups the supervisors' domain events into restarts: one exit with everything that followed from it. */
+
+import type { Run } from "../../analysis/run/run.ts";
+import { formatTerm, type Pid, type Term } from "../../engine/kernel/index.ts";
+import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import type { Restart, RestartStep } from "../assigns/supervision.ts";
+import { isOwnExit } from "./supervision-history.ts";
+
+/** A child as the events name it. `pid` is that of the incarnation that ended or started. */
+export interface ChildRef {
+  readonly supervisor: Pid;
+  readonly id: Term;
+  readonly pid?: Pid | undefined;
+}
+
+interface EventData extends ChildRef {
+  readonly previous?: Pid;
+  readonly reason?: Term;
+  readonly restarts: number;
+  readonly restartsInWindow?: number;
+  readonly intensity: number;
+  readonly period: number;
+}
+
+type Step = ChildRef & Omit<RestartStep, "row">;
+
+interface Group {
+  readonly id: string;
+  readonly node: number;
+  readonly atUs: number;
+  endUs: number;
+  /** False for an orderly exit to which its supervisor has not reacted, such as a finished task. */
+  isNews: boolean;
+  readonly steps: Step[];
+}
+
+/** An exit this soon after a step on the same node is taken to follow from it. */
+const FOLLOWS_US = 2_000;
+/** A sibling may use up the usual shutdown time of 5 s. */
+const SHUTDOWN_US = 6_000_000;
+/** A deliberate kill stays on show for this long, although other processes crash by themselves. */
+const KILL_SHOWN_US = 30_000_000;
+const GROUPS_MAX = 20;
+const STEPS_MAX = 2_000;
+
+export class RestartLog {
+  #groups: Group[] = [];
+  /** The latest kill, or a later restart that escalated. */
+  #pinned: Group | undefined;
+  #read: number | undefined;
+
+  /** The restart to show now. Steps whose process `rowOf` does not know are left out. */
+  latest(run: Run, rowOf: (child: ChildRef, kind: RestartStep["kind"]) => string | undefined): Restart | null {
+    const { domain, world } = run;
+    for (const event of this.#read === undefined ? domain.withArchive() : domain.since(this.#read))
+      if (event.name.startsWith("otp.")) this.#take(run, event);
+    this.#read = domain.count;
+    const isPinned = this.#pinned !== undefined && world.nowUs - this.#pinned.atUs < KILL_SHOWN_US;
+    const group = isPinned ? this.#pinned : this.#groups.findLast(({ isNews }) => isNews);
+    const steps = (group?.steps ?? []).flatMap((step): RestartStep | [] => {
+      const row = rowOf(step, step.kind);
+      return row === undefined ? [] : { row, kind: step.kind, reason: step.reason, budget: step.budget };
+    });
+    if (group === undefined || steps[0]?.kind !== "exited") return null;
+    return { id: group.id, atUs: group.atUs, tookUs: group.endUs - group.atUs, steps };
+  }
+
+  /** What a process that has exited was to its supervisor. */
+  childOf(pid: Pid): ChildRef | undefined {
+    return [...this.#groups, ...(this.#pinned ? [this.#pinned] : [])]
+      .flatMap(({ steps }) => steps)
+      .find((step) => step.pid === pid);
+  }
+
+  #take(run: Run, event: DomainEvent): void {
+    const data = event.data as unknown as EventData;
+    const ofSupervisor = (): Group | undefined => this.#find((step) => step.supervisor === data.supervisor);
+    if (event.name === "otp.child_terminated") {
+      if (isOwnExit(run, event)) this.#exited(event, data);
+      else this.#add(this.#stopping(event, data), event, "stopped");
+    } else if (event.name === "otp.child_restarted") {
+      const group = this.#find(({ pid }) => pid !== undefined && pid === data.previous) ?? ofSupervisor();
+      this.#add(group, event, "restarted");
+    } else if (event.name === "otp.child_start_failed") {
+      const group = this.#find(({ supervisor, id }) => supervisor === data.supervisor && id === data.id);
+      this.#add(group, event, "start_failed");
+    } else if (event.name === "otp.restart_intensity_reached") {
+      const group = ofSupervisor();
+      this.#add(group, event, "gave_up");
+      if (this.#pinned !== undefined) this.#pinned = group ?? this.#pinned;
+    }
+  }
+
+  #exited(event: DomainEvent, { pid, reason }: EventData): void {
+    const escalated = this.#find(({ kind, supervisor }) => kind === "gave_up" && supervisor === pid);
+    const isOrderly = reason === "normal" || (Array.isArray(reason) ? reason[0] : reason) === "shutdown";
+    const cause = escalated ?? (isOrderly || reason === "killed" ? undefined : this.#justBefore(event));
+    const { node, seq, atUs } = event;
+    const group = cause ?? { id: `${node}#${seq}`, node, atUs, endUs: atUs, isNews: !isOrderly, steps: [] };
+    if (cause === undefined) {
+      const kept = this.#groups.filter(({ isNews, endUs }) => isNews || atUs - endUs <= FOLLOWS_US);
+      this.#groups = [...kept, group].slice(-GROUPS_MAX);
+      if (reason === "killed") this.#pinned = group;
+    }
+    this.#add(group, event, "exited");
+  }
+
+  /** The restart for which a supervisor stops a child. There is none if it was told to stop it. */
+  #stopping(event: DomainEvent, data: EventData): Group | undefined {
+    const isOfSupervisor = ({ supervisor }: Step): boolean => supervisor === data.supervisor;
+    const group = this.#find(isOfSupervisor);
+    const isOpen =
+      group !== undefined &&
+      event.atUs - group.endUs <= SHUTDOWN_US &&
+      group.steps.findLast(isOfSupervisor)?.kind !== "restarted";
+    return isOpen ? group : this.#justBefore(event);
+  }
+
+  #justBefore({ node, atUs }: DomainEvent): Group | undefined {
+    return this.#groups.findLast((one) => one.isNews && one.node === node && atUs - one.endUs <= FOLLOWS_US);
+  }
+
+  #find(isWanted: (step: Step) => boolean): Group | undefined {
+    return this.#groups.findLast(({ steps }) => steps.some(isWanted));
+  }
+
+  #add(group: Group | undefined, event: DomainEvent, kind: Step["kind"]): void {
+    if (group === undefined || group.steps.length === STEPS_MAX) return;
+    const data = event.data as unknown as EventData;
+    const { supervisor, id, pid, reason, restarts, restartsInWindow = restarts } = data;
+    const isDecision = kind === "restarted" || kind === "gave_up";
+    group.steps.push({
+      ...{ kind, supervisor, id, pid },
+      reason: isDecision ? null : formatTerm(reason, 80),
+      budget: isDecision ? { used: restartsInWindow, max: data.intensity, periodS: data.period } : null,
+    });
+    group.endUs = event.atUs;
+    group.isNews ||= isDecision;
+  }
+}

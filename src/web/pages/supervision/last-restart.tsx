@@ -1,0 +1,63 @@
+/** What the Processes page opens on: the last restart in one sentence, and the part of the tree that it touched. */
+import { type ReactNode, useEffect, useState } from "react";
+import { useThrottled } from "../../charts/use-throttled.ts";
+import type { LensProps } from "../../lens.ts";
+import { Page } from "../../parts/page.tsx";
+import { Topic } from "../../picture/topic.tsx";
+import { Button } from "../../widgets/button.tsx";
+import { lanesOf } from "./restart-lanes.ts";
+import { RestartPicture } from "./restart-picture.tsx";
+import { instructiveWorker, partAround, supervisionOutcome } from "./restarted-part.ts";
+import { rowAction, rowTarget } from "./row-actions.ts";
+import { MARK_WORDS } from "./row-messages.ts";
+import { ViewSwitch, type ViewSwitchProps } from "./view-switch.tsx";
+
+export function LastRestart(props: LensProps<"supervision"> & ViewSwitchProps): ReactNode {
+  const { act, select, params, setParams } = props;
+  const latest = useThrottled(props.assigns);
+  const { rows, preview } = latest;
+  // A node that is down has no tree to draw a restart in.
+  const isDrawable = rows[latest.restart?.steps[0]?.row.split("/")[0] ?? ""]?.state !== "down";
+  const restart = isDrawable ? latest.restart : null;
+  const [wanted, setWanted] = useState("");
+  const usual = instructiveWorker(latest);
+  const affected = restart?.steps.map(({ row }) => row) ?? (usual ? [usual.id] : []);
+  const lanes = lanesOf(partAround(latest, affected), restart);
+  const chosen = [wanted, ...affected, ...lanes.map(({ id }) => id).reverse()]
+    .map((id) => rows[id])
+    .find((row) => row && rowTarget(row) !== null && lanes.some(({ id }) => id === row.id));
+  const at = chosen?.id ?? null;
+  useEffect(() => {
+    if (params["at"] !== at || params["hover"]) setParams({ at });
+  }, [params, setParams, at]);
+  const crash = (id: string): void => {
+    const row = props.assigns.rows[id];
+    const entry = row && rowAction(row);
+    if (entry) act(entry.action);
+  };
+  const forecast = Object.entries(preview?.marks ?? {}).map(([id, mark]) => [id, MARK_WORDS[mark].short]);
+  return (
+    <Page label="Last restart">
+      <Topic
+        outcome={supervisionOutcome({ ...latest, restart }, lanes)}
+        action={{ label: `Crash ${chosen?.label ?? "a process"}`, onPress: chosen && (() => crash(chosen.id)) }}
+        controls={
+          <>
+            <ViewSwitch {...props} label="Whole tree" />
+            <Button disabled={chosen === undefined} onPress={() => chosen && select(rowTarget(chosen))}>
+              Inspect {chosen?.label}
+            </Button>
+          </>
+        }
+      >
+        <RestartPicture
+          {...{ lanes, restart }}
+          forecast={Object.fromEntries(forecast)}
+          chosen={chosen?.id}
+          onChoose={setWanted}
+          onCrash={crash}
+        />
+      </Topic>
+    </Page>
+  );
+}
