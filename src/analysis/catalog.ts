@@ -49,6 +49,12 @@ export interface PageEntry {
   readonly page?: string;
   /** The tabs of a page are sorted by it. */
   readonly position?: number;
+  /** It opens over the first lens of its page, and has no tab. */
+  readonly isDialog?: boolean;
+  /** It has no tab in a run that lists this other lens. */
+  readonly replacedBy?: string;
+  /** It has a tab only in a run with at least so many processes. */
+  readonly processesMin?: number;
 }
 
 /** Plain data only: every manifest is part of the first load. */

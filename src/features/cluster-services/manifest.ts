@@ -55,11 +55,11 @@ export const manifest = {
       id: "cluster",
       title: "Cluster",
       needs: ["membership"],
-      hint: "Failure detection, leader election, job placement and locks",
+      hint: "The nodes with their agents or jobs, stale copies, and what each node believes",
       keywords: ["membership", "failure detector", "lock", "placement"],
       key: "w",
       page: "Cluster",
-      position: 2,
+      position: 1,
     },
   ],
 } as const satisfies FeatureManifest;

@@ -31,7 +31,7 @@ export const manifest = {
     {
       id: "agents",
       title: "Agents",
-      hint: "Status, metrics, votes and predictions of each agent, and its lifecycle",
+      hint: "Predictions, status and votes of each agent, and your own data",
       keywords: ["lifecycle", "predictions", "accuracy"],
       page: "Agents",
       position: 1,
@@ -43,11 +43,12 @@ export const manifest = {
       keywords: ["CSV", "upload", "import", "dataset", "own data", "penguins", "regression"],
       page: "Agents",
       position: 2,
+      isDialog: true,
     },
     {
       id: "services",
       title: "Services",
-      hint: "Health, dependencies, configuration and fallback state",
+      hint: "Every service on every node, firing alerts and six charts",
       keywords: ["health", "ConfigServer", "EventStore", "dependencies"],
       page: "Health",
       position: 1,

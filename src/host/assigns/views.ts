@@ -96,6 +96,7 @@ export interface RunAssigns extends InputFacts {
   readonly seekPercent: number | null;
   readonly events: number;
   readonly eventsPerSecond: number;
+  readonly processes: number;
   /** Hash of the whole state at `hashAtUs` (the last whole second passed, or the moment of the pause). */
   readonly hash: string;
   readonly hashAtUs: number;
@@ -231,6 +232,9 @@ export interface StageLink {
  * `follow` (a pid whose place in the table is wanted).
  */
 export interface ProcessesAssigns {
+  readonly hasRegistry?: boolean;
+  /** Only the processes in a process registry are listed, under their names there. */
+  readonly registered?: boolean;
   readonly total: number;
   readonly matching: number;
   readonly from: number;

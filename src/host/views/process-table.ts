@@ -7,8 +7,9 @@
  * - `gather` takes the picture of one moment; windows and places taken from it fit together until the next one.
  */
 
-import type { Node, Process } from "../../engine/kernel/index.ts";
+import type { Node, Pid, Process } from "../../engine/kernel/index.ts";
 import type { World } from "../../engine/world/world.ts";
+import { readRegistry } from "../../platform/foundation/process-registry/index.ts";
 import type { ProcessColumn } from "../assigns/views.ts";
 import { type FactsInTree, factsInTree, kindOf, statusOf } from "./process-facts.ts";
 import { busyPercentOf, oldestMailUs } from "./process-figures.ts";
@@ -19,6 +20,8 @@ export interface TableQuery {
   readonly sort: ProcessColumn;
   readonly descending: boolean;
   readonly filter: string;
+  /** Only the processes in their node's process registry. */
+  readonly registered?: boolean;
 }
 
 /** Serials stay far below it. */
@@ -44,7 +47,7 @@ export class ProcessTable {
     this.#direction = query.descending ? -1 : 1;
     const filter = createTextFilter(query.filter);
     let at = 0;
-    for (const node of world.nodes) at = this.#gatherNode(node, world.nowUs, query.sort, { filter, at });
+    for (const node of world.nodes) at = this.#gatherNode(node, world.nowUs, query, { filter, at });
     // The dead of the picture before must not be kept.
     for (let i = at; i < this.matching; i++) this.#who[i] = undefined;
     this.matching = at;
@@ -79,23 +82,25 @@ export class ProcessTable {
   #gatherNode(
     node: Node,
     nowUs: number,
-    sort: ProcessColumn,
+    { sort, registered }: TableQuery,
     { filter, at }: { readonly filter: TextFilter | undefined; readonly at: number },
   ): number {
     const inTree = factsInTree(node);
     const isInTree = slotsOf(node, inTree);
+    const keys = registered ? registryKeys(node) : undefined;
     let next = at;
     for (const process of node.slots) {
-      if (process === undefined) continue;
+      if (process === undefined || keys?.has(process.pid) === false) continue;
       const facts = isInTree[process.pid.slot] === 1 ? inTree.get(process) : undefined;
+      const label = keys?.get(process.pid) ?? facts?.label ?? process.label;
       if (filter !== undefined) {
         const kind = facts?.kind ?? kindOf(process);
-        if (!filter({ process, label: facts?.label ?? process.label, node: node.name, kind })) continue;
+        if (!filter({ process, label, node: node.name, kind })) continue;
       }
       this.#who[next] = process;
       this.#pids[next] = pidKey(process);
       this.#keys[next] = keyOf(process, sort, nowUs) ?? facts?.restarts ?? 0;
-      if (sort === "label") this.#labels[next] = facts?.label ?? process.label;
+      if (sort === "label") this.#labels[next] = label;
       next++;
     }
     return next;
@@ -122,6 +127,10 @@ export class ProcessTable {
     this.#pids = new Float64Array(size);
     this.#order = new Uint32Array(size);
   }
+}
+
+export function registryKeys(node: Node): ReadonlyMap<Pid, string> {
+  return new Map(readRegistry(node)?.entries.map(({ pid, key }) => [pid, key]));
 }
 
 function slotsOf(node: Node, inTree: FactsInTree): Uint8Array {

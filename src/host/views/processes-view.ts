@@ -8,7 +8,7 @@ import { type LiveView, numberParam, textParam, type ViewParams } from "../live-
 import { findBySerial } from "./find-by-serial.ts";
 import { factsOf, statusOf } from "./process-facts.ts";
 import { busyPercentOf, oldestMailUs } from "./process-figures.ts";
-import { ProcessTable, type TableQuery } from "./process-table.ts";
+import { ProcessTable, registryKeys, type TableQuery } from "./process-table.ts";
 import { type Clock, createPace } from "./slow-reading.ts";
 
 const WINDOW_MAX = 200;
@@ -33,7 +33,7 @@ export function createProcessesView(clock?: Clock): LiveView<"processes"> {
     name: "processes",
     render(run, driving, params) {
       const query = queryOf(params);
-      const key = `${query.sort} ${query.descending} ${query.filter}`;
+      const key = `${query.sort} ${query.descending} ${query.registered} ${query.filter}`;
       const isFresh = key !== asked || pace.isDue(run, driving);
       if (isFresh) pace.measure(run, () => table.gather(run.world, query));
       asked = key;
@@ -41,13 +41,17 @@ export function createProcessesView(clock?: Clock): LiveView<"processes"> {
       if (isFresh || followed?.pid !== follow) followed = { pid: follow, place: placeOf(run, table, follow) };
       const from = Math.max(0, Math.floor(numberParam(params, "from", 0)));
       const count = Math.min(WINDOW_MAX, Math.max(1, Math.floor(numberParam(params, "count", 60))));
+      const keys = new Map(
+        query.registered ? run.world.nodes.flatMap((node) => [...registryKeys(node)]) : [],
+      );
       return {
         total: table.total,
         matching: table.matching,
         from,
         ...query,
         followed: followed.place === undefined ? null : { pid: follow, index: followed.place },
-        rows: table.window(from, count).map((process) => rowOf(run, process)),
+        rows: table.window(from, count).map((process) => rowOf(run, process, keys.get(process.pid))),
+        hasRegistry: run.world.scenario.features !== undefined,
       } satisfies ProcessesAssigns;
     },
   };
@@ -60,6 +64,7 @@ function queryOf(params: ViewParams): TableQuery {
     sort: sort ?? "busyPercent",
     descending: sort === undefined || params["descending"] === true,
     filter: textParam(params, "filter").toLowerCase(),
+    registered: params["registered"] === true,
   };
 }
 
@@ -70,13 +75,13 @@ function placeOf({ world }: Run, table: ProcessTable, target: string): number | 
   return process === undefined ? undefined : table.placeOf(process);
 }
 
-function rowOf({ world }: Run, process: Process): ProcessRow {
+function rowOf({ world }: Run, process: Process, key: string | undefined): ProcessRow {
   const node = world.nodes[process.pid.node];
   const facts = node === undefined ? undefined : factsOf(node, process);
   const oldestUs = oldestMailUs(process);
   return {
     pid: process.pid.toString(),
-    label: facts?.label ?? process.label,
+    label: key ?? facts?.label ?? process.label,
     node: facts?.node ?? "",
     kind: facts?.kind ?? "worker",
     status: statusOf(process),

@@ -50,7 +50,10 @@ export class RestartLog {
   #read: number | undefined;
 
   /** The restart to show now. Steps whose process `rowOf` does not know are left out. */
-  latest(run: Run, rowOf: (child: ChildRef, kind: RestartStep["kind"]) => string | undefined): Restart | null {
+  latest(
+    run: Run,
+    rowOf: (child: ChildRef, kind: RestartStep["kind"]) => string | undefined,
+  ): Restart | null {
     const { domain, world } = run;
     for (const event of this.#read === undefined ? domain.withArchive() : domain.since(this.#read))
       if (event.name.startsWith("otp.")) this.#take(run, event);

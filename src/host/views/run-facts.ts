@@ -28,6 +28,7 @@ export function runFacts(run: Run, driving: Driving): Omit<RunAssigns, Told> {
     nowUs: world.nowUs,
     ...driving,
     events: world.events,
+    processes: world.nodes.reduce((sum, node) => sum + node.processCount, 0),
     hash: run.hash,
     hashAtUs: run.hashAtUs,
     leader: leader === undefined ? null : `n${leader.node + 1}`,

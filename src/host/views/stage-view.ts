@@ -63,11 +63,19 @@ function shownFlights({ world }: Run, trailUs: number): Flight[] {
     .filter((flight) => flight.lost || flight.arriveUs >= sinceUs);
 }
 
+/** A platform node has more processes than its circle can hold, and its agents must be among those drawn. */
+function drawnProcesses({ world }: Run, node: Node): ReturnType<typeof processFacts> {
+  if (world.scenario.features === undefined) return processFacts(node, PROCESSES_MAX);
+  return processFacts(node)
+    .sort((a, b) => Number(b.kind === "agent") - Number(a.kind === "agent"))
+    .slice(0, PROCESSES_MAX);
+}
+
 function nodeOf(run: Run, node: Node, island: number): StageNode {
   const server = readServer(node);
   const { election } = run.world.scenario;
   const elected = election?.(node);
-  const facts = node.up ? processFacts(node, PROCESSES_MAX) : [];
+  const facts = node.up ? drawnProcesses(run, node) : [];
   return {
     id: node.name,
     index: node.index,

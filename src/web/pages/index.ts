@@ -18,7 +18,8 @@ const GENERIC_PAGES: readonly PageEntry[] = [
     keywords: ["cluster", "network", "nodes", "partition"],
     key: "1",
     page: "Cluster",
-    position: 1,
+    position: 2,
+    replacedBy: "cluster",
   },
   {
     id: "supervision",
@@ -63,6 +64,7 @@ const GENERIC_PAGES: readonly PageEntry[] = [
     key: "7",
     page: "Processes",
     position: 3,
+    processesMin: 1_000,
   },
   {
     id: "spacetime",

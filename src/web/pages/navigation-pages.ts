@@ -1,5 +1,6 @@
 /** The pages of the navigation. A page has one or more lenses, which it shows as tabs. */
 
+import type { PageEntry } from "../../analysis/catalog.ts";
 import type { RunOutline } from "../../catalog/folders.ts";
 import { firstPageOf, LENS_IDS, LENSES, type LensId, lensesOf } from "./index.ts";
 
@@ -30,9 +31,17 @@ function pageTitleOf(id: LensId): string {
 }
 
 /** A link or a key can open a lens that does not apply to the run. It is listed while it is `open`. */
-export function navigationOf(run: RunOutline, open?: LensId): readonly NavigationPage[] {
-  const applicable = lensesOf(run);
-  const listed = LENS_IDS.filter((id) => id === open || applicable.includes(id));
+export function navigationOf(
+  run: RunOutline,
+  open?: LensId,
+  processes: number = 0,
+): readonly NavigationPage[] {
+  const applicable: readonly string[] = lensesOf(run);
+  const isUseful = ({ id, isDialog, replacedBy = "", processesMin = 0 }: PageEntry): boolean =>
+    applicable.includes(id) && !isDialog && !applicable.includes(replacedBy) && processes >= processesMin;
+  const listed = LENS_IDS.filter(
+    (id) => id === open || id === firstPageOf(run.scenario) || isUseful(LENSES[id]),
+  );
   const own = pageTitleOf(firstPageOf(run.scenario));
   // Without the platform's overview, the scenario's own page is its overview.
   const overview = listed.includes("overview") || STANDARD.has(own) ? "Overview" : own;

@@ -12,6 +12,7 @@ import { useLens } from "../pages/use-lens.tsx";
 import { beginDrawing } from "../state/drawing.ts";
 import { uiStore, useRun, useRunState, useUi } from "../state/hooks.ts";
 import { type Params, select, setParams, themeOf } from "../state/ui-store.ts";
+import { AwaitedFile } from "./awaited-file.tsx";
 import { ConnectionPanel } from "./connection-panel.tsx";
 import { ErrorBoundary } from "./error-boundary.tsx";
 import { PageTabs } from "./page-tabs.tsx";
@@ -23,6 +24,7 @@ const NO_PARAMS: Params = {};
 export function LensArea() {
   const lens = useUi((state) => state.lens);
   const isTroubled = useRunState(({ connection: { kind } }) => kind !== "connecting" && kind !== "live");
+  const awaited = useUi((state) => state.notices.find(({ coversPage }) => coversPage));
   const [attempt, setAttempt] = useState(0);
   return (
     <main className="lens-area" id="page" tabIndex={-1} aria-labelledby="lens-title">
@@ -36,7 +38,7 @@ export function LensArea() {
           title={`The ${LENSES[lens].title.toLowerCase()} page failed to render`}
           onRetry={() => setAttempt(attempt + 1)}
         >
-          <LensHost lens={lens} />
+          {awaited === undefined ? <LensHost lens={lens} /> : <AwaitedFile notice={awaited} />}
         </ErrorBoundary>
       </div>
       <ConnectionPanel />

@@ -12,9 +12,11 @@ export function Notices() {
   const notices = useUi((state) => state.notices);
   return (
     <div className="notices" role="log" aria-label="Notices">
-      {notices.map((notice) => (
-        <NoticeCard key={notice.id} notice={notice} />
-      ))}
+      {notices
+        .filter(({ coversPage }) => !coversPage)
+        .map((notice) => (
+          <NoticeCard key={notice.id} notice={notice} />
+        ))}
     </div>
   );
 }

@@ -10,7 +10,7 @@ import "./page-tabs.css";
 export function PageTabs(): ReactNode {
   const open = useUi((state) => state.lens);
   const page = useNavigation().find(({ lenses }) => lenses.includes(open));
-  if (page === undefined || page.lenses.length < 2) return null;
+  if (page === undefined || page.lenses.length < 2 || LENSES[open].isDialog) return null;
   return (
     <ul className="page-tabs" aria-label={`Views of ${page.title}`}>
       {page.lenses.map((id) => (

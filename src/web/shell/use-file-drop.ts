@@ -1,4 +1,4 @@
-/** A table that is dropped anywhere on the page goes to the Data page of the open scenario, or else of the platform. */
+/** A table that is dropped anywhere on the page goes to the data dialog of the open scenario, or else of the platform. */
 import { useEffect } from "react";
 import { createStore } from "zustand/vanilla";
 import { lensesOf } from "../pages/index.ts";
@@ -7,7 +7,7 @@ import type { Session } from "../state/session.ts";
 import { addNotice, isLocked, setLens } from "../state/ui-store.ts";
 import { useSession } from "./session-context.tsx";
 
-/** Holds the file until that page has loaded and takes it. */
+/** Holds the file until that dialog has loaded and takes it. */
 export const droppedFile = createStore<{ readonly file: File | null }>(() => ({ file: null }));
 
 export function useFileDrop(): void {

@@ -6,5 +6,7 @@ export function useNavigation(): readonly NavigationPage[] {
   const scenario = useRun((run) => run.scenario) ?? "";
   const features = useRun((run) => run.features) ?? undefined;
   const open = useUi((state) => state.lens);
-  return navigationOf({ scenario, features }, open);
+  // Rounded, so that the navigation is not rendered for every process that starts.
+  const processes = useRun((run) => 1_000 * Math.floor(run.processes / 1_000)) ?? 0;
+  return navigationOf({ scenario, features }, open, processes);
 }

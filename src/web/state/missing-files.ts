@@ -9,22 +9,40 @@ import { readLinkFile } from "./link-files.ts";
 import { addNotice, type UiStore } from "./ui-store.ts";
 import type { Address } from "./url-state.ts";
 
-/** True when all files are here now. Otherwise a notice asks for the first one, and `retry` follows once it is given. */
-export function obtainFiles(address: Address, uiStore: UiStore, retry: () => void): boolean {
+/**
+ * True when all files are here now. Otherwise a notice asks for the first one, and `retry` follows once it is given.
+ * With `coversPage` the notice takes the place of the page.
+ */
+export function obtainFiles(
+  address: Address,
+  uiStore: UiStore,
+  retry: () => void,
+  coversPage: boolean,
+): boolean {
   for (const packed of address.files ?? []) attach("file", readLinkFile(packed) ?? "");
   const missing = referencesIn(address.parameters).find((reference) => storedBytes(reference) === undefined);
   if (missing === undefined) return true;
   const name = fileNameOf(missing);
+  let asked = "";
+  const withdraw = (): void =>
+    uiStore.setState(({ notices }) => ({ notices: notices.filter(({ text }) => text !== asked) }));
   const ask = (text: string): void => {
-    const press = (): void => {
-      uiStore.setState(({ notices }) => ({ notices: notices.filter((notice) => notice.text !== text) }));
-      chooseFile((file) => void take(file));
-    };
+    withdraw();
+    asked = text;
+    const press = (): void => chooseFile((file) => void take(file));
     addNotice(uiStore, "problem", text, { label: `Choose ${name}…`, press });
+    uiStore.setState(({ notices }) => ({
+      notices: notices.map((one) =>
+        one.text === text ? { ...one, coversPage, isAboutRun: coversPage } : one,
+      ),
+    }));
   };
   const take = async (file: File | undefined): Promise<void> => {
     if (file === undefined) return ask(`The run was not opened: it needs the file ${name}.`);
-    if (await storeIfSame(file, missing)) return retry();
+    if (await storeIfSame(file, missing)) {
+      withdraw();
+      return retry();
+    }
     ask(`${file.name} does not have the content of ${name} that this run was made with.`);
   };
   ask(`This run was made with the file ${name}, which is not included. Choose it to open the run.`);

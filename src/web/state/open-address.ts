@@ -34,8 +34,9 @@ export async function openAddress(
   };
   if (referencesIn(address.parameters).some((reference) => storedBytes(reference) === undefined)) {
     const { obtainFiles } = await import("./missing-files.ts");
-    if (!obtainFiles(address, uiStore, () => void openAddress(options, address, report, playing)))
-      return showAnother();
+    const retry = (): void => void openAddress(options, address, report, playing);
+    const shown = runStore.getState().assigns.run;
+    if (!obtainFiles(address, uiStore, retry, shown === undefined)) return showAnother();
   }
   if (code !== undefined && !isApproved(code)) {
     await showAnother();

@@ -28,6 +28,8 @@ export interface Notice {
   readonly action?: NoticeAction;
   /** It goes when another run is opened. */
   readonly isAboutRun?: boolean;
+  /** It is shown in place of the page, because the run behind it is not the one that was asked for. */
+  readonly coversPage?: boolean;
 }
 
 export interface NoticeAction {

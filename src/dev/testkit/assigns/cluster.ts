@@ -22,6 +22,7 @@ function nodeOf(id: string): Cluster["nodes"][string] {
 export function clusterFixture(): Cluster {
   return {
     hasServices: true,
+    cuts: [],
     order: ORDER,
     nodes: Object.fromEntries(ORDER.map((id) => [id, nodeOf(id)])),
     jobs: [
@@ -33,7 +34,13 @@ export function clusterFixture(): Cluster {
         title: "Who has which name",
         hint: "as each node has it",
         rows: [
-          { id: "cashier", cells: { n1: { text: "n1", isHere: true }, n3: { text: "n3", isHere: true } } },
+          {
+            id: "cashier",
+            cells: {
+              n1: { text: "n1", label: "cashier", isHere: true },
+              n3: { text: "n3", label: "cashier", isHere: true },
+            },
+          },
         ],
       },
     ],

@@ -20,6 +20,7 @@ export function runFixture(nowUs: number = FIXTURE_NOW_US): RunAssigns {
     seekPercent: null,
     events: Math.round(nowUs / 290),
     eventsPerSecond: 3_420,
+    processes: 60,
     hash: "9f3ac01e77b2d450",
     hashAtUs: Math.floor(nowUs / 1_000_000) * 1_000_000,
     leader: LEADER,

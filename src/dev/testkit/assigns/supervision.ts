@@ -41,7 +41,14 @@ export function supervisionFixture(): SupervisionAssigns {
     });
     if (!down) addTree(add, node, index);
   }
-  return { order: Object.keys(rows), rows, orphans: ["<n2.31>", "<n4.29>"], preview: null, focus: null, restart: null };
+  return {
+    order: Object.keys(rows),
+    rows,
+    orphans: ["<n2.31>", "<n4.29>"],
+    preview: null,
+    focus: null,
+    restart: null,
+  };
 }
 
 type AddRow = (

@@ -2,7 +2,7 @@
 
 import type { GlyphState } from "../../../web/widgets/glyph-shapes.ts";
 import { StateGlyph } from "../../../web/widgets/state-glyph.tsx";
-import type { ClusterJob, ClusterMemberStatus, ClusterNode, ClusterShare } from "../view/cluster-assigns.ts";
+import type { ClusterMemberStatus, ClusterNode, ClusterShare } from "../view/cluster-assigns.ts";
 
 const MEMBER_GLYPH: Readonly<Record<ClusterMemberStatus, GlyphState | null>> = {
   alive: "running",
@@ -57,19 +57,6 @@ export function LeaderCell({ node: { id, election } }: { readonly node: ClusterN
       <small>{`term ${term}`}</small>
     </td>
   );
-}
-
-const COPY_GLYPH = { starting: "candidate", running: "running", stopping: "suspended" } as const;
-
-export function JobCell({ job, node }: { readonly job: ClusterJob; readonly node: ClusterNode }) {
-  const phase = job.copies[node.id];
-  if (phase !== undefined)
-    return (
-      <td>
-        <Fact glyph={COPY_GLYPH[phase]} text={phase} />
-      </td>
-    );
-  return <td className="cluster-none">{job.node === node.id ? "assigned" : ""}</td>;
 }
 
 export function ShareCell({ share }: { readonly share: ClusterShare | undefined }) {

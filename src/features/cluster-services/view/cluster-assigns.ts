@@ -3,9 +3,20 @@
  * what it runs. Everything is what some process believes; nobody here knows the truth but the status of the nodes.
  */
 
+import type { ClusterPictureData } from "../../../analysis/cluster/picture-data.ts";
 import type { NodeStatus } from "../../../host/assigns/views.ts";
+import type { ClusterStatus, readPlacement } from "../../../platform/cluster/index.ts";
+
+export interface PlatformCluster extends Pick<ClusterStatus, "word" | "cause"> {
+  readonly picture: ClusterPictureData;
+  readonly placement: ReturnType<typeof readPlacement>;
+}
 
 export interface ClusterAssigns {
+  /** The platform adds it. Its jobs are agents, and this says where they run. */
+  readonly platform?: PlatformCluster | null;
+  /** Links such as "n1-n2". */
+  readonly cuts: readonly string[];
   /** Whether there are services that watch nodes, elect leaders or place jobs; true before anybody could tell. */
   readonly hasServices: boolean;
   readonly order: readonly string[];
@@ -63,6 +74,8 @@ export interface ClusterSection {
 
 export interface ClusterShare {
   readonly text: string;
+  /** On the node in the picture; null where there is nothing to draw. */
+  readonly label: string | null;
   /** Whether the thing itself is on this node. */
   readonly isHere: boolean;
 }

@@ -13,8 +13,8 @@ export function standingOf(
 function aliveText(nodes: readonly ClusterNode[]): string | null {
   if (nodes.every(({ opinions }) => Object.keys(opinions).length === 0)) return null;
   const doubted = new Map<string, string[]>();
-  for (const { id, opinions } of nodes) {
-    const doubters = Object.keys(opinions).filter((by) => isDoubt(opinions[by]));
+  for (const node of nodes) {
+    const [id, doubters] = [node.id, doubtersOf(node)];
     if (doubters.length > 0) doubted.set(listed(doubters), [...(doubted.get(listed(doubters)) ?? []), id]);
   }
   if (doubted.size === 0) return "Every node sees all the others as alive.";
@@ -23,6 +23,10 @@ function aliveText(nodes: readonly ClusterNode[]): string | null {
   });
   const isWrong = nodes.every(({ status }) => status === "up");
   return `${texts.join("; ")}.${isWrong ? " All nodes are up." : ""}`;
+}
+
+export function doubtersOf({ opinions }: ClusterNode): readonly string[] {
+  return Object.keys(opinions).filter((by) => isDoubt(opinions[by]));
 }
 
 function isDoubt(opinion: ClusterOpinion | undefined): boolean {
@@ -51,7 +55,7 @@ function jobsText(nodes: readonly ClusterNode[], jobs: readonly ClusterJob[]): s
 }
 
 /** "n1, n2 and n3". */
-function listed(names: readonly string[]): string {
+export function listed(names: readonly string[]): string {
   const last = names.at(-1) ?? "";
   return names.length < 2 ? last : `${names.slice(0, -1).join(", ")} and ${last}`;
 }

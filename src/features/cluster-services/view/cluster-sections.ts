@@ -47,19 +47,24 @@ function rowsOf(
 }
 
 function namesOf({ names }: ServicesReading): Cells {
-  return (names ?? []).map(({ key, node, isOwn }) => [key, { text: `n${node + 1}`, isHere: isOwn }]);
+  return (names ?? []).map(({ key, node, isOwn }) => [
+    key,
+    { text: `n${node + 1}`, label: isOwn ? key : null, isHere: isOwn },
+  ]);
 }
 
 function turnsOf({ claims }: ServicesReading): Cells {
   return (claims ?? []).map(({ name, phase, token }) => {
     const isHere = phase === "held";
-    return [
-      name,
-      { text: isHere ? `holder, ${token}` : phase === "ending" ? "releasing" : "waiting", isHere },
-    ];
+    if (isHere) return [name, { text: `holder, ${token}`, label: `holds ${name}, token ${token}`, isHere }];
+    const [text, verb] = phase === "ending" ? ["releasing", "releases"] : ["waiting", "waits for"];
+    return [name, { text, label: `${verb} ${name}`, isHere }];
   });
 }
 
 function countsOf({ counters }: ServicesReading): Cells {
-  return (counters ?? []).map(({ name, value }) => [name, { text: String(value), isHere: false }]);
+  return (counters ?? []).map(({ name, value }) => [
+    name,
+    { text: String(value), label: `${name} = ${value}`, isHere: false },
+  ]);
 }

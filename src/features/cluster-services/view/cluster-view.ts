@@ -48,17 +48,21 @@ function render(
 ): Omit<ClusterAssigns, "sections"> {
   const nodes: Record<string, ClusterNode> = {};
   if (hasServices) for (const one of watched) nodes[one.node.name] = nodeOf(one, watched);
-  const jobs = jobsOf(watched);
+  const { scenario, network, nodes: all } = run.world;
+  const hasAgents = scenario.features !== undefined;
+  const jobs = hasAgents ? [] : jobsOf(watched);
   const order = hasServices ? run.world.nodes.map(({ name }) => name) : [];
+  const cuts = all.flatMap((a) =>
+    all.flatMap((b) => (a.index < b.index && network.isCut(a.index, b.index) ? `${a.name}-${b.name}` : [])),
+  );
+  const standing = standingOf(Object.values(nodes), jobs);
   return {
     hasServices,
     order,
     nodes,
     jobs,
-    standing: standingOf(
-      order.flatMap((id) => nodes[id] ?? []),
-      jobs,
-    ),
+    cuts,
+    standing: hasAgents ? { ...standing, jobs: null } : standing,
   };
 }
 

@@ -25,7 +25,9 @@ export function preselected({ tree, impacts }: TreeData): string {
   const candidates = impacts
     .filter(({ id, restarts }) => workers.includes(id) && restarts.includes(id))
     .toSorted((a, b) => a.restarts.length - b.restarts.length);
-  return (candidates.find(({ restarts }) => restarts.length > 1) ?? candidates[0])?.id ?? workers[0] ?? tree.id;
+  return (
+    (candidates.find(({ restarts }) => restarts.length > 1) ?? candidates[0])?.id ?? workers[0] ?? tree.id
+  );
 }
 
 export function forecastOf(impact: CrashImpact | undefined): Readonly<Record<string, string>> {
@@ -44,10 +46,16 @@ export function shownRestart({ tree, running, restart }: TreeData): Restart | nu
 export function treeOutcome(data: TreeData, restart: Restart | null, chosen: string): TopicOutcome {
   const { tree, impacts, running } = data;
   if (impacts[0]?.outcome === "not_started")
-    return { tone: "bad", text: "The application does not start: a worker depends on a process that starts after it." };
+    return {
+      tone: "bad",
+      text: "The application does not start: a worker depends on a process that starts after it.",
+    };
   if (restart !== null) return restartOutcome(treeLanes(data, restart), restart);
   if (!running.includes(tree.id))
-    return { tone: "bad", text: `The application is down: nothing restarts its root supervisor, ${tree.id}.` };
+    return {
+      tone: "bad",
+      text: `The application is down: nothing restarts its root supervisor, ${tree.id}.`,
+    };
   const impact = impacts.find(({ id }) => id === chosen);
   return { tone: "neutral", text: impact === undefined ? "" : impactSentence(impact) };
 }

@@ -67,7 +67,11 @@ export function TreeTopic({ assigns, act, chosen: { spec, parent }, choose }: Tr
 }
 
 /** Crashes again after each restart that the supervisor has absorbed. The result sets how often at most. */
-function useRepeat(absorbedId: string | undefined, isDone: boolean, crash: () => void): (times: number) => void {
+function useRepeat(
+  absorbedId: string | undefined,
+  isDone: boolean,
+  crash: () => void,
+): (times: number) => void {
   const [{ left, lastId }, setState] = useState({ left: 0, lastId: "" });
   if (isDone && left > 0) setState({ left: 0, lastId });
   const onDue = useEffectEvent(crash);

@@ -1,8 +1,8 @@
 /** The tree with its measured crash impacts, which of its processes run now, and the last restart. */
 
 import type { World } from "../../../engine/world/world.ts";
-import type { LiveView } from "../../../host/live-view.ts";
 import type { Restart } from "../../../host/assigns/supervision.ts";
+import type { LiveView } from "../../../host/live-view.ts";
 import { RestartLog } from "../../../host/views/restart-log.ts";
 import { type CrashImpact, measureImpacts } from "../model/crash-impact.ts";
 import { processesOf, type Tree } from "../model/tree.ts";
@@ -15,7 +15,10 @@ interface Measured {
 
 declare module "../../../host/assigns/views.ts" {
   interface AssignsByView {
-    readonly "tree-editor": Measured & { readonly running: readonly string[]; readonly restart: Restart | null };
+    readonly "tree-editor": Measured & {
+      readonly running: readonly string[];
+      readonly restart: Restart | null;
+    };
   }
 }
 

@@ -1,11 +1,14 @@
-/** The Agents page: a table of all agents, and for the chosen one its lifecycle, votes, predictions and confusion matrix. */
+/** The Agents page: the chosen agent's predictions, then the list of all agents. Its votes and charts are one click further. */
 
 import { type ReactNode, useState } from "react";
+import { fileNameOf } from "../../../engine/world/attachments.ts";
 import type { AgentReading } from "../../../platform/cluster/index.ts";
+import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import type { LensProps } from "../../../web/lens.ts";
-import { BarChart } from "../../../web/parts/bar-chart.tsx";
-import { Card, Grid, Page, Section } from "../../../web/parts/page.tsx";
+import { Card, Page } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
+import { Details, TopicBar } from "../../../web/picture/topic.tsx";
+import { useRun } from "../../../web/state/hooks.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import type { AgentDetail, AgentsData, AgentVote } from "../view/assigns.ts";
 import {
@@ -17,10 +20,10 @@ import {
   VOTE_WORDS,
   voteKind,
 } from "../view/messages.ts";
+import { agentsOutcome } from "./agents-outcome.ts";
 import { ConfusionMatrix } from "./confusion-matrix.tsx";
-import { counted, NoPlatform, Status } from "./page-elements.tsx";
-import { PredictionsCard } from "./predictions-card.tsx";
-import { RegressionPlot } from "./regression-plot.tsx";
+import { counted, NoPlatform, openPage, Status } from "./page-elements.tsx";
+import { PredictionWall } from "./prediction-wall.tsx";
 
 function figure(
   title: string,
@@ -63,17 +66,19 @@ const VOTE_COLUMNS: readonly Column<AgentVote>[] = [
 ];
 
 export function Lens({ assigns, act, selection, select, params, setParams }: LensProps<"agents">): ReactNode {
-  if (assigns.data === null) return <NoPlatform />;
-  const { agents, nodesUp, detail, metric } = assigns.data;
-  const { name, unit, scale } = METRICS[metric];
+  const { data } = useThrottled(assigns, undefined, assigns.data?.detail?.agent.agent);
+  if (data === null) return <NoPlatform />;
+  const { agents, nodesUp, detail, metric } = data;
   const running = agents.filter(({ status }) => status === "running").length;
   return (
     <Page label="Agents">
+      <Predictions data={data} />
       <Card
         title="All agents"
-        hint={`${running} of ${counted(agents.length, "agent")} running`}
+        hint={`${running} of ${counted(agents.length, "agent")} running; select one to see its predictions`}
         action={<Button onPress={() => act({ kind: "add_agent", target: "network" })}>Add an agent</Button>}
       >
+        {detail === null ? null : <Lifecycle {...{ detail, nodesUp, act, select }} />}
         <Table
           label="Agents"
           columns={AGENT_COLUMNS[metric]}
@@ -85,49 +90,51 @@ export function Lens({ assigns, act, selection, select, params, setParams }: Len
           empty="There is no agent."
         />
       </Card>
-      {detail === null ? null : (
-        <Section title={detail.agent.agent}>
-          <Lifecycle {...{ detail, nodesUp, act, select }} />
-          <Results predictions={detail.predictions} />
-          <Card
-            title="Recent votes"
-            hint="the agent trains with both values and compares its validation loss"
-          >
-            <Table
-              label="Recent votes"
-              columns={VOTE_COLUMNS}
-              rows={detail.votes}
-              rowId={({ id }) => id}
-              selected={selection}
-              onSelect={({ id }) => select(id)}
-              empty="The agent has not been asked yet."
-            />
-          </Card>
-        </Section>
-      )}
-      <BarChart
-        title={`Validation ${name} by agent`}
-        category="agent"
-        unit={unit}
-        bars={agents.map(({ agent, accuracy }) => ({
-          label: agent,
-          value: accuracy === null ? null : scale * accuracy,
-        }))}
-      />
+      {detail?.predictions?.classes.length ? (
+        <Details title="Confusion matrix">
+          <ConfusionMatrix predictions={detail.predictions} />
+        </Details>
+      ) : null}
+      <Details title="Recent votes">
+        <Card
+          title={`Votes of ${detail?.agent.agent ?? "the agent"}`}
+          hint="it trains with both values and compares its validation loss"
+        >
+          <Table
+            label="Recent votes"
+            columns={VOTE_COLUMNS}
+            rows={detail?.votes ?? []}
+            rowId={({ id }) => id}
+            selected={selection}
+            onSelect={({ id }) => select(id)}
+            empty="The agent has not been asked yet."
+          />
+        </Card>
+      </Details>
     </Page>
   );
 }
 
-function Results({ predictions }: Pick<AgentDetail, "predictions">): ReactNode {
+function Predictions({ data }: { readonly data: AgentsData }): ReactNode {
+  const file = fileNameOf(String(useRun((run) => run.parameters?.["data"]) ?? ""));
+  const predictions = data.detail?.predictions;
+  const action = {
+    label: file === "" ? "Use your own data" : "Change the data",
+    onPress: () => openPage("data"),
+  };
   return (
-    <Grid columnMinPx={340}>
-      <PredictionsCard predictions={predictions} />
-      {predictions === null ? null : predictions.classes.length === 0 ? (
-        <RegressionPlot predictions={predictions} />
-      ) : (
-        <ConfusionMatrix predictions={predictions} />
-      )}
-    </Grid>
+    <div className="agents-top">
+      <TopicBar outcome={agentsOutcome(data)} action={action} />
+      {predictions ? (
+        <section aria-label="Predictions">
+          <p className="part-hint">
+            Its answers for {predictions.samples.length}{" "}
+            {file === "" ? "handwritten digits" : `rows of ${file}`} that it has never trained on
+          </p>
+          <PredictionWall predictions={predictions} />
+        </section>
+      ) : null}
+    </div>
   );
 }
 
@@ -149,6 +156,7 @@ function Lifecycle({ detail: { agent, verbs }, nodesUp, act, select }: Lifecycle
   ] as const;
   return (
     <fieldset className="platform-controls" aria-label={`Lifecycle of ${target}`}>
+      <b>{target}</b>
       {offered.map((verb, index) => (
         <Button
           // biome-ignore lint/suspicious/noArrayIndexKey: the position is the button's identity.

@@ -5,7 +5,9 @@ import type { LensProps } from "../../../web/lens.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
+import { Details } from "../../../web/picture/topic.tsx";
 import { formatDuration } from "../../../web/widgets/format.ts";
+import { subjectOf } from "./health-outcome.ts";
 import { counted, NoPlatform, Status, timeColumn } from "./page-elements.tsx";
 import { PrometheusRules } from "./prometheus-rules.tsx";
 
@@ -33,7 +35,7 @@ const COLUMNS: readonly Column<AlertRecord>[] = [
     render: (alert) => (isFiring(alert) ? <Status tone="bad">firing</Status> : "resolved"),
     widthPx: 96,
   },
-  { title: "Subject", value: ({ subject }) => subject },
+  { title: "Subject", value: subjectOf },
   timeColumn("Fired", ({ firedAtUs }) => firedAtUs),
   {
     title: "Lasted",
@@ -70,10 +72,12 @@ export function Lens(props: LensProps<"alerts">): ReactNode {
           rowId={({ rule, subject, firedAtUs }) => `${rule} ${subject} ${firedAtUs}`}
           onSelect={({ subject, nodes }) => select(/^(n|agent_)\d+/.exec(subject)?.[0] ?? nodes[0] ?? null)}
           visibleRowsMax={8}
-          empty="No alert has fired. To see one, suspend a service on the Services page."
+          empty="No alert has fired. To see one, hang a service on the Services tab."
         />
       </Card>
-      <PrometheusRules {...props} />
+      <Details title="Your own Prometheus rules">
+        <PrometheusRules {...props} />
+      </Details>
     </Page>
   );
 }

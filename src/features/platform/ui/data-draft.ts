@@ -1,4 +1,4 @@
-/** The table that the user is preparing. It outlives the Data page, so that a look at another page loses nothing. */
+/** The table that the user is preparing. It outlives the dialog, so that a look at another page loses nothing. */
 
 import { create } from "zustand";
 import { fileNameOf } from "../../../engine/world/attachments.ts";

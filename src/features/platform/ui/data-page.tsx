@@ -1,4 +1,4 @@
-/** The Data page: choose a CSV file, check how it is read, and train the agents on it. */
+/** The data dialog, over the Agents page: choose a CSV file, check how it is read, and train the agents on it. */
 
 import { type ReactNode, useEffect, useRef } from "react";
 import { useStore } from "zustand";
@@ -7,20 +7,52 @@ import type { Parameters } from "../../../engine/world/scenario.ts";
 import type { TableSettings } from "../../../platform/mabeam/learning/index.ts";
 import type { LensProps } from "../../../web/lens.ts";
 import { firstPageOf } from "../../../web/pages/index.ts";
-import { Card, Page } from "../../../web/parts/page.tsx";
+import { Card } from "../../../web/parts/page.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { droppedFile } from "../../../web/shell/use-file-drop.ts";
 import { runStore, useRun } from "../../../web/state/hooks.ts";
 import { reopenWith } from "../../../web/state/reopen-with.ts";
-import { Button } from "../../../web/widgets/button.tsx";
+import { Button, IconButton } from "../../../web/widgets/button.tsx";
+import { Icon } from "../../../web/widgets/icon.tsx";
+import { Lens as Agents } from "./agents-page.tsx";
 import { DEFAULT_SETTINGS, openFile, openResource, useDraft } from "./data-draft.ts";
 import { DataPreview, taskSentence } from "./data-preview.tsx";
+import { Digit } from "./digit.tsx";
 import { openPage } from "./page-elements.tsx";
 import "./data-page.css";
 
 const NO_DATA: Parameters = { data: "", ...DEFAULT_SETTINGS };
 
-export function Lens({ assigns: { task } }: LensProps<"data">): ReactNode {
+const DIGITS_SHOWN = 10;
+
+export function Lens(props: LensProps<"data">): ReactNode {
+  const dialog = useRef<HTMLDialogElement>(null);
+  useEffect(() => dialog.current?.showModal(), []);
+  const onClose = (): void => {
+    openPage("agents");
+    document.getElementById("page")?.focus();
+  };
+  return (
+    <>
+      <Agents {...props} />
+      <dialog ref={dialog} className="data-dialog" aria-labelledby="data-title" onClose={onClose}>
+        <header>
+          <h2 id="data-title">Use your own data</h2>
+          <IconButton
+            label="Close"
+            shortcut="Esc"
+            icon={<Icon name="close" />}
+            onPress={() => dialog.current?.close()}
+          />
+        </header>
+        <DataChoice {...props.assigns} />
+      </dialog>
+    </>
+  );
+}
+
+function DataChoice({ task, data: agents }: LensProps<"data">["assigns"]): ReactNode {
+  const samples = task === null ? (agents?.detail?.predictions?.samples ?? []) : [];
   const session = useSession();
   const data = String(useRun((run) => run.parameters?.["data"]) ?? "");
   const input = useRef<HTMLInputElement>(null);
@@ -30,16 +62,19 @@ export function Lens({ assigns: { task } }: LensProps<"data">): ReactNode {
     openPage(firstPageOf(runStore.getState().assigns.run?.scenario ?? ""));
   };
   return (
-    <Page
-      label="Data"
-      lead="Drop a CSV file anywhere on the page to train the agents on it. It stays in this tab."
-    >
+    <>
+      <p>Drop a CSV file here or on any page to train the agents on it. It stays in this tab.</p>
       <Card title="Training data">
         <p className="data-text">
           {task === null
             ? "This run classifies 1,797 handwritten digits."
             : `This run learns from ${fileNameOf(data)}. ${taskSentence(task)}`}
         </p>
+        <div className="data-digits">
+          {samples.slice(0, DIGITS_SHOWN).map(({ pixels, label }) => (
+            <Digit key={pixels} {...{ pixels, label }} />
+          ))}
+        </div>
         <div className="platform-controls">
           <Button onPress={() => input.current?.click()}>Choose a CSV file…</Button>
           <Button
@@ -67,7 +102,7 @@ export function Lens({ assigns: { task } }: LensProps<"data">): ReactNode {
         />
       </Card>
       <DataPreview onTrain={(chosen) => void train(chosen)} />
-    </Page>
+    </>
   );
 }
 

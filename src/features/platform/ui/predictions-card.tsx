@@ -3,10 +3,10 @@ import { memo, type ReactNode } from "react";
 import { Card } from "../../../web/parts/page.tsx";
 import type { Predictions } from "../view/assigns.ts";
 import { rounded } from "../view/messages.ts";
+import { Digit } from "./digit.tsx";
 import { openPage } from "./page-elements.tsx";
 import "./predictions.css";
 
-const SIDE = 8;
 const ROWS_SHOWN = 30;
 
 export const PredictionsCard = memo(function PredictionsCard(props: {
@@ -63,16 +63,3 @@ function TableRows({ samples, classes }: Predictions): ReactNode {
     </ol>
   );
 }
-
-const Digit = memo(function Digit(props: { readonly pixels: string; readonly label: number }): ReactNode {
-  const paths = new Map<string, string>();
-  for (const [index, ink] of [...props.pixels].entries())
-    paths.set(ink, `${paths.get(ink) ?? ""}M${index % SIDE} ${Math.floor(index / SIDE)}h1v1h-1z`);
-  return (
-    <svg viewBox={`0 0 ${SIDE} ${SIDE}`} role="img" aria-label={`A handwritten ${props.label}`}>
-      {[...paths].map(([ink, path]) => (
-        <path key={ink} d={path} fillOpacity={Number.parseInt(ink, 16) / 15} />
-      ))}
-    </svg>
-  );
-});

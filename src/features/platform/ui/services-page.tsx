@@ -1,157 +1,92 @@
-/** The Services page: health and dependencies, the agents' fallback while the config server is down, and the settings. */
+/** What the Health page opens on: every service on every node, the firing alerts and six charts. */
 import type { ReactNode } from "react";
-import type { ConfigReading, ServiceRow } from "../../../platform/cluster/index.ts";
-import { checkUpdate } from "../../../platform/foundation/config/index.ts";
+import type { AlertRecord, ServiceRow } from "../../../platform/cluster/index.ts";
+import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import type { LensProps } from "../../../web/lens.ts";
-import { Form, type FormProps } from "../../../web/parts/form.tsx";
-import type { Field } from "../../../web/parts/form-fields.ts";
-import { Card, Grid, Page } from "../../../web/parts/page.tsx";
-import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
-import { type Column, Table } from "../../../web/parts/table.tsx";
+import { Page } from "../../../web/parts/page.tsx";
+import { TimeSeries } from "../../../web/parts/time-series.tsx";
+import { type TopicAction, TopicBar } from "../../../web/picture/topic.tsx";
 import type { ServicesData } from "../view/assigns.ts";
-import { healthStat, NoPlatform, Status } from "./page-elements.tsx";
-import { SupervisionCards } from "./supervision-cards.tsx";
+import { healthOutcome, plainWords, subjectOf } from "./health-outcome.ts";
+import { NoPlatform, seconds } from "./page-elements.tsx";
+import { ServiceDetails } from "./service-details.tsx";
+import { ServiceGrid } from "./service-grid.tsx";
+import "./services-page.css";
 
-/** The instances of one service on all nodes. */
-interface Service {
-  readonly name: string;
-  readonly instances: readonly ServiceRow[];
-}
+const CHART_HEIGHT = 84;
 
-const TONES = { healthy: undefined, degraded: "warning", unhealthy: "bad" } as const;
-
-function healthyCount(rows: readonly ServiceRow[]): number {
-  return rows.filter(({ status }) => status === "healthy").length;
-}
-
-const SERVICE_COLUMNS: readonly Column<Service>[] = [
-  { title: "Service", value: ({ name }) => name, widthPx: 176 },
-  {
-    title: "Healthy on",
-    value: ({ instances }) => healthyCount(instances),
-    render: ({ instances }) => (
-      <Status tone={healthyCount(instances) < instances.length ? "warning" : undefined}>
-        {`${healthyCount(instances)} of ${instances.length}`}
-      </Status>
-    ),
-    widthPx: 104,
-  },
-  { title: "Depends on", value: ({ instances }) => instances[0]?.dependsOn.join(", ") || null },
-];
-
-const INSTANCE_COLUMNS: readonly Column<ServiceRow>[] = [
-  { title: "Node", value: ({ node }) => node, widthPx: 68 },
-  {
-    title: "Status",
-    value: ({ status }) => status,
-    render: ({ status, reason }) => (
-      <Status tone={TONES[status]}>{reason ? `${status}: ${reason}` : status}</Status>
-    ),
-  },
-  { title: "Pid", value: ({ pid }) => pid, widthPx: 92 },
-  { title: "Restarts", value: ({ restarts }) => restarts, numeric: true, widthPx: 92 },
-];
-
-export function Lens(props: LensProps<"services">): ReactNode {
-  const { assigns, act, selection, select, params, setParams } = props;
-  if (assigns.data === null) return <NoPlatform />;
-  const { services: rows, config, census, proposals } = assigns.data;
-  const services = [...new Set(rows.map(({ name }) => name))].map((name) => {
-    return { name, instances: rows.filter((row) => row.name === name) };
-  });
-  const chosen = String(params["service"] ?? "config_server");
-  const instances = rows.filter(({ name }) => name === chosen);
+export function Lens({ assigns, act, selection, select }: LensProps<"services">): ReactNode {
+  const { data } = useThrottled(assigns);
+  if (data === null) return <NoPlatform />;
+  const chosen = data.services.find(({ pid }) => pid !== null && pid === selection);
   return (
     <Page label="Services">
-      <StatCards label="Health and fallback" stats={statsOf(assigns.data)} />
-      <Grid columnMinPx={440}>
-        <Card title="All services" hint="in start order">
-          <Table
-            label="Services"
-            columns={SERVICE_COLUMNS}
-            rows={services}
-            rowId={({ name }) => name}
-            selected={chosen}
-            onSelect={({ name }) => setParams({ ...params, service: name })}
-            visibleRowsMax={services.length}
-            empty="No health monitor is running."
-          />
-        </Card>
-        <Card title={`Instances of ${chosen}`} hint="select one to kill or suspend it">
-          <Table
-            label="Instances"
-            columns={INSTANCE_COLUMNS}
-            rows={instances}
-            rowId={({ node }) => node}
-            selected={instances.find(({ pid }) => pid !== null && pid === selection)?.node ?? null}
-            onSelect={({ pid, node }) => select(pid ?? node)}
-            visibleRowsMax={14}
-            empty="No health monitor is running."
-          />
-        </Card>
-      </Grid>
-      <SupervisionCards census={census} proposals={proposals} selection={selection} select={select} />
-      <Card title="Configuration" hint="the config server validates a change and spreads it to all nodes">
-        <Settings settings={config.settings} act={act} />
-      </Card>
+      <div className="health-top">
+        <TopicBar outcome={healthOutcome(data)} action={actionOf(data, chosen, act)} />
+        <div className="health-columns">
+          <ServiceGrid data={data} chosen={chosen} onChoose={({ pid, node }) => select(pid ?? node)} />
+          <div className="health-side">
+            <Alerts alerts={data.alerts} />
+            <div className="health-charts">
+              {data.charts.series.map(({ id, ...chart }) => (
+                <TimeSeries key={id} {...chart} timeS={data.charts.timeS} height={CHART_HEIGHT} />
+              ))}
+            </div>
+          </div>
+        </div>
+      </div>
+      <ServiceDetails {...{ data, act, selection, select }} />
     </Page>
   );
 }
 
-function statsOf({ health, config, fallback }: ServicesData): readonly Stat[] {
-  const { live, cache, expired, waiting } = fallback;
-  return [
-    { ...healthStat(health), detail: `${health.healthy} of ${health.total} instances healthy` },
-    {
-      label: "Agents with current config",
-      value: `${live}\u00a0/\u00a0${live + cache + expired}`,
-      detail: `${cache} on their cache, ${expired} on defaults`,
-      hint: "Without a config server an agent uses its cache until the TTL ends, and then its defaults",
-      tone: cache + expired > 0 ? "warning" : undefined,
-    },
-    { label: "Cache hits", value: String(config.cacheHits), detail: "reads without a config server" },
-    {
-      label: "Writes waiting",
-      value: String(waiting),
-      detail: `${config.queued} queued, ${config.drained} drained so far`,
-      tone: waiting > 0 ? "warning" : undefined,
-    },
+/** Hangs the selected instance, or else a config server, on which the agents visibly depend. */
+function actionOf(
+  { services, hung, nodes }: ServicesData,
+  chosen: ServiceRow | undefined,
+  act: LensProps<"services">["act"],
+): TopicAction {
+  const reachable = services.filter(
+    ({ pid, node }) => pid !== null && nodes[Number(node.slice(1)) - 1] === "up",
+  );
+  const hangOf = (instance: ServiceRow | undefined) => hung.find(({ pid }) => pid === instance?.pid);
+  const instance = chosen ?? reachable.find(hangOf) ?? reachable.find(({ name }) => name === "config_server");
+  if (!instance?.pid) return { label: "Hang a service", onPress: undefined };
+  const [target, what, hang] = [
+    instance.pid,
+    `${plainWords(instance.name)} on ${instance.node}`,
+    hangOf(instance),
   ];
+  if (hang === undefined)
+    return { label: `Hang ${what}`, onPress: () => act({ kind: "suspend_process", target }) };
+  return hang.canResume
+    ? { label: `Resume ${what}`, onPress: () => act({ kind: "resume_process", target }) }
+    : { label: `Kill ${what}`, onPress: () => act({ kind: "kill_process", target, reason: "kill" }) };
 }
 
-function fieldOf(setting: ConfigReading["settings"][number]): Field {
-  const { path, title, isReadOnly, staleOn } = setting;
-  const hint = staleOn.length === 0 ? path : `${path} (not yet on ${staleOn.join(", ")})`;
-  const common = { name: path, label: title, hint, disabled: isReadOnly };
-  if (setting.type === "boolean") return { ...common, type: "boolean" };
-  if (setting.type === "choice") return { ...common, type: "choice", choices: setting.choices };
-  return { ...common, type: setting.type, min: setting.min, max: setting.max };
-}
+const ALERTS_SHOWN = 3;
 
-function Settings(props: Pick<ConfigReading, "settings"> & Pick<LensProps<"services">, "act">): ReactNode {
-  const { settings, act } = props;
-  if (settings.length === 0) return <p className="platform-quiet">No config server is running.</p>;
-  const values = Object.fromEntries(settings.map(({ path, value }) => [path, value]));
-  const submit: FormProps["onSubmit"] = (wanted, changed) => {
-    const changes = Object.entries(changed);
-    const problemWith = (current: typeof values, [path, value]: (typeof changes)[number]) =>
-      checkUpdate(settings, current, path, value);
-    const problem = changes.map((change) => problemWith(wanted, change)).find((one) => one !== undefined);
-    if (problem !== undefined) return problem.message;
-    // The server takes one change at a time, so one that needs another to be valid goes after it.
-    changes.sort((a, b) => Number(Boolean(problemWith(values, a))) - Number(Boolean(problemWith(values, b))));
-    for (const [path, value] of changes) act({ kind: "set_config", target: "network", path, value });
-    return undefined;
-  };
+function Alerts({ alerts }: { readonly alerts: readonly AlertRecord[] }): ReactNode {
+  const firing = alerts.filter(({ resolvedAtUs }) => resolvedAtUs === null).length;
   return (
-    <div className="platform-settings">
-      <Form
-        label="Configuration"
-        fields={settings.map(fieldOf)}
-        values={values}
-        submitLabel="Apply changes"
-        onSubmit={submit}
-      />
-    </div>
+    <section className="health-alerts" aria-label="Firing alerts" data-firing={firing > 0}>
+      <h3>
+        {firing === 0 ? "No alert is firing" : `Firing alerts: ${firing}`}
+        {firing > ALERTS_SHOWN ? <small> The Alerts tab has them all.</small> : null}
+      </h3>
+      <ul>
+        {alerts.slice(0, ALERTS_SHOWN).map((alert) => (
+          <li
+            key={`${alert.rule} ${alert.subject} ${alert.firedAtUs}`}
+            data-firing={alert.resolvedAtUs === null}
+          >
+            <b>{alert.title}:</b> {subjectOf(alert)},{" "}
+            {alert.resolvedAtUs === null
+              ? `since ${seconds(alert.firedAtUs)}`
+              : `resolved at ${seconds(alert.resolvedAtUs)}`}
+          </li>
+        ))}
+      </ul>
+    </section>
   );
 }

@@ -18,6 +18,7 @@ import type {
 import type { QuorumStatus } from "../../../platform/foundation/consensus/index.ts";
 import type { ProposalHealth } from "../../../platform/mabeam/coordination/index.ts";
 import type { Metric } from "../../../platform/mabeam/learning/index.ts";
+import type { HealthCharts } from "./health-charts.ts";
 import type { Verb } from "./lifecycle.ts";
 import type { MetricRow, PrometheusData } from "./prometheus-assigns.ts";
 
@@ -127,7 +128,13 @@ export interface AgentVote extends Pick<ProposalReading, "id" | "state"> {
 
 export interface ServicesData {
   readonly health: HealthFigure;
+  readonly nodes: ClusterStatus["nodes"];
   readonly services: readonly ServiceRow[];
+  /** Services that answer nothing, whether or not a health check has noticed. */
+  readonly hung: readonly { readonly pid: string; readonly canResume: boolean }[];
+  /** The firing ones, then the recently resolved ones; newest first. */
+  readonly alerts: readonly AlertRecord[];
+  readonly charts: HealthCharts;
   readonly config: ConfigReading;
   readonly fallback: Fallback;
   readonly census: Census;

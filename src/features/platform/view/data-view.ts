@@ -1,19 +1,24 @@
-/** The Data page: what the open run learns from. */
+/** The data dialog: what the open run learns from, and the Agents page behind it. */
 
 import type { LiveView } from "../../../host/live-view.ts";
 import { describeData } from "../../../platform/cluster/index.ts";
 import type { TaskDescription } from "../../../platform/mabeam/learning/index.ts";
+import { createAgentsView } from "./agents-view.ts";
 
 declare module "../../../host/assigns/views.ts" {
   interface AssignsByView {
-    /** Null for the digits. */
-    readonly data: { readonly task: TaskDescription | null };
+    /** `task` is null for the digits. */
+    readonly data: AssignsByView["agents"] & { readonly task: TaskDescription | null };
   }
 }
 
 export function createDataView(): LiveView<"data"> {
+  const agents = createAgentsView();
   return {
     name: "data",
-    render: ({ world }) => ({ task: describeData(world.nodes, world) ?? null }),
+    render: (run, driving, params) => ({
+      ...agents.render(run, driving, params),
+      task: describeData(run.world.nodes, run.world) ?? null,
+    }),
   };
 }

@@ -7,6 +7,7 @@ import type { ManagerState } from "../../../platform/cluster/index.ts";
 import {
   AGENT_MANAGER,
   readAgentStates,
+  readAlertHistory,
   readCensus,
   readConfig,
   readEventTotals,
@@ -18,20 +19,28 @@ import {
 } from "../../../platform/cluster/index.ts";
 import type { ConfigClient } from "../../../platform/foundation/config/index.ts";
 import type { Fallback, ServicesData, StoreData } from "./assigns.ts";
+import { healthCharts } from "./health-charts.ts";
 import { createPacedReading } from "./paced-reading.ts";
 import { healthFigure, storedEventRow } from "./rows.ts";
 
+const RESOLVED_SHOWN_US = 30_000_000;
 const EVENTS_SHOWN = 200;
 /** A vote of the largest team leaves two events for each agent. */
 const CORRELATED_EVENTS_SHOWN = 600;
 
 export function createServicesView(): LiveView<"services"> {
-  const read = createPacedReading(({ world }): ServicesData => {
+  let charts = { of: undefined as unknown, value: healthCharts([]) };
+  const read = createPacedReading(({ world, samples }): ServicesData => {
     const { nodes } = world;
+    if (charts.of !== samples.at(-1)) charts = { of: samples.at(-1), value: healthCharts(samples) };
     const [status, config] = [readStatus(world), readConfig(nodes)];
     return {
       health: healthFigure(status),
+      nodes: status.nodes,
       services: status.services,
+      hung: nodes.flatMap((node) => hungServices(node, status.services)),
+      alerts: currentAlerts(nodes, world.nowUs),
+      charts: charts.value,
       config,
       fallback: readFallback(nodes),
       census: readCensus(nodes),
@@ -39,6 +48,22 @@ export function createServicesView(): LiveView<"services"> {
     };
   });
   return { name: "services", render: (run, driving, params) => ({ data: read(run, driving, params) }) };
+}
+
+function hungServices(node: Node, services: ServicesData["services"]): ServicesData["hung"] {
+  return services.flatMap(({ node: host, name }) => {
+    const pid = host === node.name ? node.names.get(name) : undefined;
+    const process = pid && node.find(pid);
+    if (process === undefined || (process.suspensions === 0 && !process.isHung)) return [];
+    return { pid: String(pid), canResume: !process.isHung };
+  });
+}
+
+function currentAlerts(nodes: readonly Node[], nowUs: number): ServicesData["alerts"] {
+  return readAlertHistory(nodes)
+    .filter(({ resolvedAtUs }) => resolvedAtUs === null || nowUs - resolvedAtUs < RESOLVED_SHOWN_US)
+    .reverse()
+    .sort((a, b) => Number(a.resolvedAtUs !== null) - Number(b.resolvedAtUs !== null));
 }
 
 function readFallback(nodes: readonly Node[]): Fallback {

@@ -46,14 +46,6 @@ export function Lens(props: LensProps<"processes">) {
   const focused = rowUnder(cursor, assigns);
   const onWindow = useWindowRequests(props);
   const actions = processActions(props, focused);
-  const onKey = (event: KeyboardEvent) => {
-    const key = event.key.toLowerCase();
-    if (focused === undefined || (key !== "k" && key !== "p")) return;
-    event.preventDefault();
-    event.stopPropagation();
-    if (key === "k") actions.kill();
-    else actions.toggle();
-  };
   const setSort = (sort: string, descending: boolean) =>
     props.setParams({ ...params, sort, descending, from: 0 });
   const onSort = (column: string) => {
@@ -68,6 +60,7 @@ export function Lens(props: LensProps<"processes">) {
         filter={filter}
         narrow={narrow}
         onFilter={(text) => props.setParams({ ...params, filter: text, from: 0 })}
+        onRegistered={(registered) => props.setParams({ ...params, registered, from: 0 })}
         onSort={setSort}
       />
       {assigns.matching === 0 ? (
@@ -86,7 +79,7 @@ export function Lens(props: LensProps<"processes">) {
           sort={{ column: assigns.sort, descending: assigns.descending }}
           onSort={onSort}
           onWindow={onWindow}
-          onKey={onKey}
+          onKey={(event) => focused !== undefined && runKey(event, actions)}
           topKey={`${assigns.sort} ${assigns.descending} ${filter}`}
         />
       )}
@@ -99,6 +92,15 @@ export function Lens(props: LensProps<"processes">) {
       />
     </section>
   );
+}
+
+function runKey(event: KeyboardEvent, actions: ProcessActions): void {
+  const key = event.key.toLowerCase();
+  if (key !== "k" && key !== "p") return;
+  event.preventDefault();
+  event.stopPropagation();
+  if (key === "k") actions.kill();
+  else actions.toggle();
 }
 
 function NoProcesses({ filter, onClear }: { readonly filter: string; readonly onClear: () => void }) {

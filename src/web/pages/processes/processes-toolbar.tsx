@@ -1,6 +1,7 @@
 /** Above the table: filter, how many processes there are and match, and on a narrow screen the sort order. */
 import { useId } from "react";
 import type { ProcessesAssigns } from "../../../host/assigns/views.ts";
+import { Button } from "../../widgets/button.tsx";
 import { FilterBox } from "../../widgets/filter-box.tsx";
 import { formatCount } from "../../widgets/format.ts";
 import { COLUMN_TITLE, isDescendingFirst, isProcessColumn } from "./process-columns.tsx";
@@ -10,10 +11,18 @@ export interface ProcessesToolbarProps {
   readonly filter: string;
   readonly narrow: boolean;
   readonly onFilter: (text: string) => void;
+  readonly onRegistered: (isWanted: boolean) => void;
   readonly onSort: (column: string, descending: boolean) => void;
 }
 
-export function ProcessesToolbar({ assigns, filter, narrow, onFilter, onSort }: ProcessesToolbarProps) {
+export function ProcessesToolbar({
+  assigns,
+  filter,
+  narrow,
+  onFilter,
+  onRegistered,
+  onSort,
+}: ProcessesToolbarProps) {
   const { total, matching } = assigns;
   const count =
     matching === total
@@ -28,6 +37,15 @@ export function ProcessesToolbar({ assigns, filter, narrow, onFilter, onSort }: 
         result={count}
         onChange={onFilter}
       />
+      {assigns.hasRegistry || assigns.registered ? (
+        <Button
+          pressed={assigns.registered === true}
+          hint="Only the services and agents in the process registry"
+          onPress={() => onRegistered(!assigns.registered)}
+        >
+          Registered names
+        </Button>
+      ) : null}
       {narrow ? <SortMenu assigns={assigns} onSort={onSort} /> : null}
       <p className="processes-count number">{count}</p>
     </header>

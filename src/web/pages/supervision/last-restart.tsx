@@ -40,7 +40,10 @@ export function LastRestart(props: LensProps<"supervision"> & ViewSwitchProps): 
     <Page label="Last restart">
       <Topic
         outcome={supervisionOutcome({ ...latest, restart }, lanes)}
-        action={{ label: `Crash ${chosen?.label ?? "a process"}`, onPress: chosen && (() => crash(chosen.id)) }}
+        action={{
+          label: `Crash ${chosen?.label ?? "a process"}`,
+          onPress: chosen && (() => crash(chosen.id)),
+        }}
         controls={
           <>
             <ViewSwitch {...props} label="Whole tree" />

@@ -2,7 +2,8 @@
 
 import type { Restart, RestartStep } from "../../../host/assigns/supervision.ts";
 import type { TopicOutcome } from "../../picture/topic.tsx";
-import { formatDuration, formatTime } from "../../widgets/format.ts";
+import { formatDuration } from "../../widgets/format.ts";
+import { groupBy } from "./group-by.ts";
 
 /** A parent is listed before its children. */
 export interface TreeProcess {
@@ -32,7 +33,7 @@ const isEnd = ({ kind }: RestartStep): boolean => kind !== "restarted" && kind !
 
 export function lanesOf(processes: readonly TreeProcess[], restart: Restart | null): readonly Lane[] {
   const steps = restart?.steps ?? [];
-  const byRow = Map.groupBy(steps, ({ row }) => row);
+  const byRow = groupBy(steps, ({ row }) => row);
   // A process that is restarted several times shows its first end and its last start.
   const marks = steps.filter((step) => {
     const own = byRow.get(step.row) ?? [];
@@ -107,7 +108,7 @@ function namesOf(lanes: readonly Lane[]): string {
 export function restartOutcome(lanes: readonly Lane[], restart: Restart, place = ""): TopicOutcome {
   const laneOf = (id: string | null | undefined): Lane | undefined => lanes.find((lane) => lane.id === id);
   const first = laneOf(restart.steps[0]?.row);
-  const crash = `${first?.label}${place} ${first?.end?.word} at ${formatTime(restart.atUs)}`;
+  const crash = `${first?.label}${place} ${first?.end?.word} at ${(restart.atUs / 1e6).toFixed(2)}\u00a0s`;
   const chief = laneOf(first?.parent)?.label;
   const others = lanes.filter((lane) => lane.end !== null && lane !== first);
   const lost = others.filter(({ startStep, isRunning }) => startStep === null && !isRunning);

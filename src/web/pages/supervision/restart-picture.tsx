@@ -36,7 +36,11 @@ export function RestartPicture(props: RestartPictureProps): ReactNode {
     if (row) list.current?.scrollTo({ top: row.offsetTop - list.current.clientHeight / 2 });
   }, [killId]);
   return (
-    <figure className="restarts" aria-label="Supervision tree" style={{ "--step": `${stepMs}ms`, "--rows": lanes.length } as CSSProperties}>
+    <figure
+      className="restarts"
+      aria-label="Supervision tree"
+      style={{ "--step": `${stepMs}ms`, "--rows": lanes.length } as CSSProperties}
+    >
       <p className="restarts-axis">
         <span>Supervisors and their children</span>
         <span>
@@ -53,13 +57,25 @@ export function RestartPicture(props: RestartPictureProps): ReactNode {
                 // biome-ignore lint/suspicious/noArrayIndexKey: the position is the level in the tree.
                 <i key={level} data-guide={guide} />
               ))}
-<span data-parent={lanes[index + 1]?.parent === lane.id}><label data-kind={lane.kind} data-running={lane.isRunning}>
-                <input type="radio" name={group} checked={lane.id === chosen} onChange={() => onChoose(lane.id)} />
-                {lane.label}
-              </label></span>
+              <span data-parent={lanes[index + 1]?.parent === lane.id}>
+                <label data-kind={lane.kind} data-running={lane.isRunning}>
+                  <input
+                    type="radio"
+                    name={group}
+                    checked={lane.id === chosen}
+                    onChange={() => onChoose(lane.id)}
+                  />
+                  {lane.label}
+                </label>
+              </span>
               <small>{lane.strategy ?? (lane.restart === "permanent" ? null : lane.restart)}</small>
             </div>
-            <Lifeline key={restart?.id} lane={lane} steps={steps} forecast={restart ? null : (forecast[lane.id] ?? "")} />
+            <Lifeline
+              key={restart?.id}
+              lane={lane}
+              steps={steps}
+              forecast={restart ? null : (forecast[lane.id] ?? "")}
+            />
             <button
               type="button"
               className="restarts-crash"
@@ -95,7 +111,11 @@ interface LifelineProps {
   readonly forecast: string | null;
 }
 
-function Lifeline({ lane: { end, startStep, isRunning, caption }, steps, forecast }: LifelineProps): ReactNode {
+function Lifeline({
+  lane: { end, startStep, isRunning, caption },
+  steps,
+  forecast,
+}: LifelineProps): ReactNode {
   if (end === null)
     return (
       <div className="restarts-life">
@@ -108,7 +128,8 @@ function Lifeline({ lane: { end, startStep, isRunning, caption }, steps, forecas
         {isRunning && caption ? <p data-rule="true">{caption}</p> : null}
       </div>
     );
-  const at = (step: number, flexGrow?: number): CSSProperties => ({ "--at": step, flexGrow }) as CSSProperties;
+  const at = (step: number, flexGrow?: number): CSSProperties =>
+    ({ "--at": step, flexGrow }) as CSSProperties;
   return (
     <div className="restarts-life">
       <div className="restarts-line">
@@ -125,7 +146,9 @@ function Lifeline({ lane: { end, startStep, isRunning, caption }, steps, forecas
             <span data-part="again" style={at(startStep, steps + 1 - startStep)} />
           </>
         )}
-        <small style={at(startStep ?? end.step)}>{startStep !== null ? "new process" : isRunning ? "starting" : "down"}</small>
+        <small style={at(startStep ?? end.step)}>
+          {startStep !== null ? "new process" : isRunning ? "starting" : "down"}
+        </small>
       </div>
       <p style={at(end.step)} data-own={end.isOwn}>
         {caption}

@@ -2,6 +2,7 @@
 
 import type { SupervisionAssigns, SupervisionRow } from "../../../host/assigns/views.ts";
 import type { TopicOutcome } from "../../picture/topic.tsx";
+import { groupBy } from "./group-by.ts";
 import { type Lane, restartOutcome, type TreeProcess } from "./restart-lanes.ts";
 
 /** Siblings on each side of an affected process, to show that they kept running. */
@@ -19,20 +20,27 @@ export function partAround({ order, rows }: Tree, affected: readonly string[]): 
     if (rows[id] === undefined && listed.includes(parentOf(id)))
       listed.splice(listed.indexOf(parentOf(id)) + 1, 0, id);
   const parent = (id: string): string | null => (rows[id] === undefined ? parentOf(id) : rows[id].parent);
-  const children = Map.groupBy(listed, parent);
+  const children = groupBy(listed, parent);
   const kept = new Set<string | null>();
   const below = new Set<string | null>(affected);
   for (const id of listed) if (below.has(id) || below.has(parent(id))) below.add(id);
   for (const id of new Set(affected)) {
     const siblings = children.get(parent(id)) ?? [];
     const at = siblings.indexOf(id);
-    for (const sibling of siblings.slice(Math.max(0, at - NEIGHBOURS), at + NEIGHBOURS + 1)) kept.add(sibling);
+    for (const sibling of siblings.slice(Math.max(0, at - NEIGHBOURS), at + NEIGHBOURS + 1))
+      kept.add(sibling);
     for (let above = parent(id); above; above = parent(above)) kept.add(above);
   }
   return listed
     .filter((id) => kept.has(id) || below.has(id))
     .map((id) => {
-      const { label = id.slice(id.lastIndexOf("/") + 1), kind, strategy = null, restart = null, state } = rows[id] ?? {};
+      const {
+        label = id.slice(id.lastIndexOf("/") + 1),
+        kind,
+        strategy = null,
+        restart = null,
+        state,
+      } = rows[id] ?? {};
       return {
         ...{ id, parent: parent(id), label, strategy, restart },
         kind: kind === "node" || kind === "supervisor" ? kind : "worker",
@@ -45,7 +53,7 @@ export function partAround({ order, rows }: Tree, affected: readonly string[]): 
 export function instructiveWorker({ order, rows }: Tree): SupervisionRow | undefined {
   const running = order.flatMap((id) => (rows[id]?.pid ? rows[id] : []));
   const workers = running.filter(({ kind }) => kind !== "supervisor");
-  const siblings = Map.groupBy(running, ({ parent }) => parent);
+  const siblings = groupBy(running, ({ parent }) => parent);
   const isInMiddle = (row: SupervisionRow): boolean =>
     rows[row.parent ?? ""]?.strategy === "rest_for_one" &&
     (siblings.get(row.parent) ?? []).slice(1, -1).includes(row);

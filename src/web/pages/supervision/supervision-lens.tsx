@@ -11,12 +11,12 @@ import { EmptyState } from "../../widgets/empty-state.tsx";
 import { FilterBox } from "../../widgets/filter-box.tsx";
 import { DetailPanel } from "./detail-panel.tsx";
 import { LastRestart } from "./last-restart.tsx";
-import { ViewSwitch, type ViewSwitchProps } from "./view-switch.tsx";
 import { OrphanSection } from "./orphan-section.tsx";
 import { SupervisionDiagram } from "./supervision-diagram.tsx";
 import { TreeGrid, type TreeGridProps } from "./tree-grid.tsx";
 import { useLooking } from "./use-looking.ts";
 import { useLow } from "./use-low.ts";
+import { ViewSwitch, type ViewSwitchProps } from "./view-switch.tsx";
 import { matches, parentIds } from "./visible-rows.ts";
 import "./supervision-lens.css";
 

@@ -6,7 +6,11 @@ export interface ViewSwitchProps {
   readonly takesFocus: boolean;
 }
 
-export function ViewSwitch({ label, onLeave, takesFocus }: ViewSwitchProps & { readonly label: string }): ReactNode {
+export function ViewSwitch({
+  label,
+  onLeave,
+  takesFocus,
+}: ViewSwitchProps & { readonly label: string }): ReactNode {
   const button = useRef<HTMLButtonElement>(null);
   useEffect(() => {
     if (takesFocus) button.current?.focus();

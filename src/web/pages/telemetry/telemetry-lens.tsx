@@ -1,15 +1,13 @@
-/**
- * The platform's metrics by subsystem: charts first, then a card per metric. All charts share one time axis and cursor.
- */
+/** The run's charts on one time axis and cursor. The metrics of each subsystem are one click further. */
 import { useThrottled } from "../../charts/use-throttled.ts";
 import type { LensProps } from "../../lens.ts";
-import { Page, Section } from "../../parts/page.tsx";
+import { Grid, Page, Section } from "../../parts/page.tsx";
 import { StatCards } from "../../parts/stat-cards.tsx";
+import { Details } from "../../picture/topic.tsx";
 import { EmptyState } from "../../widgets/empty-state.tsx";
 import { AlertsPanel } from "./alerts-panel.tsx";
 import { metricStat } from "./metric-stat.ts";
 import { SeriesChart } from "./series-chart.tsx";
-import "./telemetry.css";
 
 export function Lens({ assigns, select, act }: LensProps<"telemetry">) {
   const { subsystems, cards, timeS, series, alerts } = useThrottled(assigns);
@@ -25,27 +23,31 @@ export function Lens({ assigns, select, act }: LensProps<"telemetry">) {
           reason="Each node reports telemetry once per virtual second. Let the run play for a second."
         />
       ) : null}
-      {subsystems.map(({ title, seriesIds, cardIds }) => (
-        <Section key={title} title={title}>
-          <div className="telemetry-subsystem">
-            {seriesIds
-              .flatMap((id) => series[id] ?? [])
-              .map((one) => (
-                <SeriesChart key={one.id} series={one} timeS={timeS} />
-              ))}
-            {cardIds.length === 0 ? null : (
-              <StatCards
-                label={`${title} metrics`}
-                stats={cards.filter(({ id }) => cardIds.includes(id)).map(metricStat)}
-              />
-            )}
-          </div>
-        </Section>
-      ))}
-      {leadsWithAlerts ? null : alertsPanel}
-      <p className="part-hint">
-        Charts share one cursor. Sparklines show the last minute, for counters as a rate.
-      </p>
+      <Grid columnMinPx={340}>
+        {subsystems
+          .flatMap(({ seriesIds }) => seriesIds.flatMap((id) => series[id] ?? []))
+          .map((one) => (
+            <SeriesChart key={one.id} series={one} timeS={timeS} />
+          ))}
+      </Grid>
+      {cards.length === 0 ? null : (
+        <Details title="All metrics">
+          <p className="part-hint">Sparklines show the last minute, for counters as a rate.</p>
+          {subsystems
+            .filter(({ cardIds }) => cardIds.length > 0)
+            .map(({ title, cardIds }) => (
+              <Section key={title} title={title}>
+                <StatCards
+                  label={`${title} metrics`}
+                  stats={cards.filter(({ id }) => cardIds.includes(id)).map(metricStat)}
+                />
+              </Section>
+            ))}
+        </Details>
+      )}
+      {leadsWithAlerts || alertsPanel === null ? null : (
+        <Details title="Alert thresholds">{alertsPanel}</Details>
+      )}
     </Page>
   );
 }

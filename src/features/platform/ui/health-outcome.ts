@@ -1,0 +1,44 @@
+/** The Health page's sentence, and the plain names of services and alerts. */
+
+import type { AlertRecord } from "../../../platform/cluster/index.ts";
+import type { TopicOutcome } from "../../../web/picture/topic.tsx";
+import type { ServicesData } from "../view/assigns.ts";
+import { capitalised } from "../view/messages.ts";
+
+/** "config_server" becomes "config server"; "agent_01" is a name and stays. */
+export function plainWords(text: string): string {
+  return text.replace(/_(?!\d)/g, " ");
+}
+
+export function serviceName(name: string): string {
+  return capitalised(plainWords(name));
+}
+
+/** "n2:config_server" becomes "config server on n2". */
+export function subjectOf({ subject }: AlertRecord): string {
+  return plainWords(subject.replace(/^(n\d+):(.*)$/, "$2 on $1"));
+}
+
+export function healthOutcome({ health, services, hung, fallback, alerts }: ServicesData): TopicOutcome {
+  const { word, cause, healthy, total } = health;
+  const count = `${healthy} of ${total} service instances are healthy`;
+  if (word === "Starting") return { tone: "pending", text: "The services are starting." };
+  const stuck = services.find(({ pid }) => hung.some((one) => one.pid === pid));
+  const hang = stuck && `${plainWords(stuck.name)} on ${stuck.node} hangs`;
+  if (cause !== null) {
+    const onCache = fallback.cache + fallback.expired;
+    const effect = onCache === 0 ? "" : ` Agents that carry on with cached or default settings: ${onCache}.`;
+    const why = hang && !/ (down|paused|cut off)|^no /.test(cause) ? hang : plainWords(cause);
+    return { tone: word === "Critical" ? "bad" : "warning", text: `${word}: ${why}. ${count}.${effect}` };
+  }
+  if (hang) return { tone: "pending", text: `${capitalised(hang)}. No health check has failed yet.` };
+  const firing = alerts.filter(({ resolvedAtUs }) => resolvedAtUs === null);
+  if (firing[0] !== undefined)
+    return { tone: "warning", text: `${count}, but the alert “${firing[0].title}” is still firing.` };
+  return alerts[0] === undefined
+    ? { tone: "neutral", text: `Healthy: all ${total} service instances pass their health checks.` }
+    : {
+        tone: "good",
+        text: `Healthy again: ${count}, and the alert on ${subjectOf(alerts[0])} has resolved.`,
+      };
+}

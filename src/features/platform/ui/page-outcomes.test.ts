@@ -1,0 +1,95 @@
+// The sentences and pictures of Agents, Cluster, Processes and Health, from one real run.
+
+import { beforeAll, expect, test } from "vitest";
+import { Run } from "../../../analysis/run/run.ts";
+import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { giveInput } from "../../../engine/world/give-input.ts";
+import { createProcessesView } from "../../../host/views/processes-view.ts";
+import { createStageView } from "../../../host/views/stage-view.ts";
+import { createSupervisionView } from "../../../host/views/supervision-view.ts";
+import { lanesOf } from "../../../web/pages/supervision/restart-lanes.ts";
+import {
+  instructiveWorker,
+  partAround,
+  supervisionOutcome,
+} from "../../../web/pages/supervision/restarted-part.ts";
+import { createAgentsView } from "../view/agents-view.ts";
+import { createServicesView } from "../view/foundation-views.ts";
+import { agentsOutcome } from "./agents-outcome.ts";
+import { healthOutcome } from "./health-outcome.ts";
+
+const DRIVING = { playing: false, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
+
+let run: Run;
+const show = (create, params = {}) => create().render(run, DRIVING, params);
+
+function after(seconds: number, action?): void {
+  if (action !== undefined) giveInput(run.world, action);
+  run.advance(run.world.nowUs + seconds * 1e6, Number.POSITIVE_INFINITY);
+}
+
+beforeAll(() => {
+  run = new Run(optionsFor("platform", 7, { nodes: 3, agentsPerNode: 1, taskEveryMs: 1_000 }));
+  after(2);
+});
+
+test("Agents names the largest wrong cell of the confusion matrix", () => {
+  const { data } = show(createAgentsView);
+  const [, label, predicted] = /takes (\d) for (\d)/.exec(agentsOutcome(data).text) ?? [];
+  const { confusion } = data.detail.predictions;
+  const wrong = confusion.flatMap((row, i) => row.filter((_, j) => i !== j));
+  expect(confusion[label][predicted]).toBe(Math.max(...wrong));
+});
+
+test("the process table opens on the busiest, and can list the registry's names alone", () => {
+  const busy = show(createProcessesView).rows.map(({ busyPercent }) => busyPercent);
+  expect(busy).toEqual(busy.toSorted((a, b) => b - a));
+  expect(busy[0]).toBeGreaterThan(0);
+  const { rows, matching, total } = show(createProcessesView, { registered: true });
+  expect(rows.map(({ label }) => label)).toEqual(expect.arrayContaining(["agent_01", "config_server"]));
+  expect(matching).toBeLessThan(total / 2);
+});
+
+test("Topology draws a node's agents before its many services", () => {
+  expect(show(createStageView).nodes.n1.processes[0]).toMatchObject({ kind: "agent" });
+});
+
+function lastRestart() {
+  const assigns = show(createSupervisionView);
+  const lanes = lanesOf(
+    partAround(assigns, assigns.restart?.steps.map(({ row }) => row) ?? []),
+    assigns.restart,
+  );
+  return { lanes, ...supervisionOutcome(assigns, lanes) };
+}
+
+test("Processes, opened after a crash, draws that part of the tree", () => {
+  expect(lastRestart().text).toMatch(/^No recent restart among \d+ supervised processes\.$/);
+  after(1, {
+    kind: "kill_process",
+    target: instructiveWorker(show(createSupervisionView))?.pid,
+    reason: "kill",
+  });
+  const { lanes, text } = lastRestart();
+  expect(text).toMatch(
+    /^process_registry on n1 crashed .* registry_sup restarted it together with backend_monitor/,
+  );
+  expect(lanes.length).toBeLessThan(10);
+  after(1, { kind: "kill_process", target: "n2:agent_02", reason: "kill" });
+  expect(lastRestart().text).toMatch(/^agent_02 on n2 crashed .* restarted only it/);
+});
+
+test("Health tells a hang at once, then its effect, then the recovery", () => {
+  const outcome = () => healthOutcome(show(createServicesView).data);
+  after(0.01, { kind: "suspend_process", target: "n3:config_server" });
+  expect(outcome()).toEqual({
+    tone: "pending",
+    text: "Config server on n3 hangs. No health check has failed yet.",
+  });
+  after(4);
+  expect(outcome().text).toMatch(
+    /^Degraded: config server on n3 hangs\. 5\d of 54 .* cached or default settings: 1\.$/,
+  );
+  after(9, { kind: "resume_process", target: "n3:config_server" });
+  expect(outcome()).toMatchObject({ tone: "good", text: expect.stringContaining("54 of 54") });
+});

@@ -1,0 +1,110 @@
+/** The sections below the Health page's grid: the settings with the agents' fallback, dependencies, and coordination. */
+import type { ReactNode } from "react";
+import type { ConfigReading, ServiceRow } from "../../../platform/cluster/index.ts";
+import { checkUpdate } from "../../../platform/foundation/config/index.ts";
+import type { LensProps } from "../../../web/lens.ts";
+import { Form, type FormProps } from "../../../web/parts/form.tsx";
+import type { Field } from "../../../web/parts/form-fields.ts";
+import { Card } from "../../../web/parts/page.tsx";
+import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
+import { type Column, Table } from "../../../web/parts/table.tsx";
+import { Details } from "../../../web/picture/topic.tsx";
+import type { ServicesData } from "../view/assigns.ts";
+import { plainWords, serviceName } from "./health-outcome.ts";
+import { SupervisionCards } from "./supervision-cards.tsx";
+
+const DEPENDENCY_COLUMNS: readonly Column<ServiceRow>[] = [
+  { title: "Service", value: ({ name }) => serviceName(name), widthPx: 176 },
+  { title: "Depends on", value: ({ dependsOn }) => plainWords(dependsOn.join(", ")) || null },
+];
+
+interface ServiceDetailsProps extends Pick<LensProps<"services">, "act" | "selection" | "select"> {
+  readonly data: ServicesData;
+}
+
+export function ServiceDetails({ data, act, selection, select }: ServiceDetailsProps): ReactNode {
+  const { services, config, census, proposals } = data;
+  const onFirstNode = services.filter(({ node }) => node === services[0]?.node);
+  return (
+    <>
+      <Details title="Configuration and fallback">
+        <StatCards label="Fallback" stats={statsOf(data)} />
+        <Card title="Configuration" hint="the config server validates a change and spreads it to all nodes">
+          <Settings settings={config.settings} act={act} />
+        </Card>
+      </Details>
+      <Details title="Dependencies">
+        <Card title="Services" hint="in start order">
+          <Table
+            label="Dependencies"
+            columns={DEPENDENCY_COLUMNS}
+            rows={onFirstNode}
+            rowId={({ name }) => name}
+            visibleRowsMax={onFirstNode.length}
+            empty="No health monitor is running."
+          />
+        </Card>
+      </Details>
+      <Details title="Proposals at risk and unsupervised processes">
+        <SupervisionCards {...{ census, proposals, selection, select }} />
+      </Details>
+    </>
+  );
+}
+
+function statsOf({ config, fallback }: ServicesData): readonly Stat[] {
+  const { live, cache, expired, waiting } = fallback;
+  return [
+    {
+      label: "Agents with current config",
+      value: `${live}\u00a0/\u00a0${live + cache + expired}`,
+      detail: `${cache} on their cache, ${expired} on defaults`,
+      hint: "Without a config server an agent uses its cache until the TTL ends, and then its defaults",
+      tone: cache + expired > 0 ? "warning" : undefined,
+    },
+    { label: "Cache hits", value: String(config.cacheHits), detail: "reads without a config server" },
+    {
+      label: "Writes waiting",
+      value: String(waiting),
+      detail: `${config.queued} queued, ${config.drained} drained so far`,
+      tone: waiting > 0 ? "warning" : undefined,
+    },
+  ];
+}
+
+function fieldOf(setting: ConfigReading["settings"][number]): Field {
+  const { path, title, isReadOnly, staleOn } = setting;
+  const hint = staleOn.length === 0 ? path : `${path} (not yet on ${staleOn.join(", ")})`;
+  const common = { name: path, label: title, hint, disabled: isReadOnly };
+  if (setting.type === "boolean") return { ...common, type: "boolean" };
+  if (setting.type === "choice") return { ...common, type: "choice", choices: setting.choices };
+  return { ...common, type: setting.type, min: setting.min, max: setting.max };
+}
+
+function Settings(props: Pick<ConfigReading, "settings"> & Pick<LensProps<"services">, "act">): ReactNode {
+  const { settings, act } = props;
+  if (settings.length === 0) return <p className="platform-quiet">No config server is running.</p>;
+  const values = Object.fromEntries(settings.map(({ path, value }) => [path, value]));
+  const submit: FormProps["onSubmit"] = (wanted, changed) => {
+    const changes = Object.entries(changed);
+    const problemWith = (current: typeof values, [path, value]: (typeof changes)[number]) =>
+      checkUpdate(settings, current, path, value);
+    const problem = changes.map((change) => problemWith(wanted, change)).find((one) => one !== undefined);
+    if (problem !== undefined) return problem.message;
+    // The server takes one change at a time, so one that needs another to be valid goes after it.
+    changes.sort((a, b) => Number(Boolean(problemWith(values, a))) - Number(Boolean(problemWith(values, b))));
+    for (const [path, value] of changes) act({ kind: "set_config", target: "network", path, value });
+    return undefined;
+  };
+  return (
+    <div className="platform-settings">
+      <Form
+        label="Configuration"
+        fields={settings.map(fieldOf)}
+        values={values}
+        submitLabel="Apply changes"
+        onSubmit={submit}
+      />
+    </div>
+  );
+}
