@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "playwright/test";
-import { openPage } from "./page.ts";
+import { openDetails, openPage } from "./page.ts";
 
 const RULES = `groups:\r
 - name: mine\r
@@ -19,6 +19,7 @@ test("imported Prometheus rules fire on the run so far, and the platform's are e
   page,
 }) => {
   await openPage(page, "#/run/platform?t=4&lens=alerts");
+  await openDetails(page, "Your own Prometheus rules");
   const upload = (buffer: Buffer) =>
     page
       .locator('input[aria-label="Rules file"]')

@@ -2,11 +2,12 @@
 
 import { expect, type Page, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
-import { openPage, waitForRun } from "./page.ts";
+import { openDetails, openPage, waitForRun } from "./page.ts";
 
 async function openAt(page: Page, seconds: number, more = ""): Promise<void> {
   await openPage(page, `#/run/cluster-services?seed=1&speed=max&until=${seconds}${more}`);
   await waitForRun(page, (run) => !run.playing && run.nowUs >= seconds * 1_000_000);
+  await openDetails(page, "What each node believes");
 }
 
 test.setTimeout(180_000);
@@ -16,11 +17,11 @@ const standing = (page: Page) => page.getByRole("list", { name: "Cluster status"
 test("the story: all well, then a cut that makes two opinions and moves the jobs", async ({ page }) => {
   await openAt(page, 3);
   await expect(standing(page).getByText("Every node sees all the others as alive.")).toBeVisible();
-  await expect(standing(page).getByText("6 of 6 jobs are running.")).toBeVisible();
+  await expect(page.locator(".topic-outcome")).toContainText("6 of 6 jobs are running.");
   await openAt(page, 12);
   await expect(standing(page).getByText(/n4 and n5 suspect n1, n2 and n3/)).toBeVisible();
   await page.keyboard.press("1");
-  await expect(page.getByRole("region", { name: "Cluster" })).toBeHidden();
+  await expect(page.getByRole("region", { name: "Cluster", exact: true })).toBeHidden();
   await page.keyboard.press("w");
   await page.getByRole("button", { name: "n4", exact: true }).press("Enter");
   await expect.poll(() => page.url()).toMatch(/sel=n4/);

@@ -1,7 +1,7 @@
 /** A user's services and agent behaviour show on the dashboard without any UI code. */
 
 import { expect, type Page, test } from "playwright/test";
-import { openPage, waitForRun } from "./page.ts";
+import { goTo, openDetails, openPage, waitForRun } from "./page.ts";
 
 const PATIENT = { timeout: 90_000 };
 test.setTimeout(300_000);
@@ -49,8 +49,12 @@ test("a service shows with its action, metrics and events, and links and journal
   await inPage(page, 'session.transport({ kind: "seek", us: 2_001_000 })');
   await show(page, "Events", /The cache on n2 dropped \d+ entries/);
   const hash = await seek(page, 5_000_000);
-  await show(page, "Services", /front_end.*Entries per cache/s);
-  await show(page, "Telemetry", "Cache hits");
+  await show(page, "Health", "Front end");
+  await openDetails(page, "Configuration and fallback");
+  await expect(page.getByRole("main")).toContainText("Entries per cache");
+  await goTo(page, "Health", "Telemetry");
+  await openDetails(page, "All metrics");
+  await expect(page.getByRole("main")).toContainText("Cache hits");
 
   const link = await inPage<string>(page, "session.linkHash()");
   const journal = await inPage<string>(page, 'session.exportRun("journal").then(({ text }) => text)');

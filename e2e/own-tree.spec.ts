@@ -5,7 +5,7 @@ import { anotherPerson, closeOthers } from "./another-person.ts";
 import { axeFindings } from "./axe.ts";
 import { chooseFromMenu } from "./frame.ts";
 import { headless } from "./headless.ts";
-import { openPage } from "./page.ts";
+import { openDetails, openPage } from "./page.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });
 test.afterEach(closeOthers);
@@ -21,18 +21,22 @@ test("pasted code becomes a tree that can be edited, crashed and shared", async 
   await page.getByRole("button", { name: "Import", exact: true }).click();
   await expect(page.getByText(/left out extra\(\)/)).toBeVisible();
 
-  const tree = page.getByRole("region", { name: "Supervision tree", exact: true });
+  await openDetails(page, "Edit the selected process");
+  await page.getByRole("radio", { name: "Application" }).check();
   await page.getByLabel("max_restarts").fill("1");
   await page.getByRole("button", { name: "Apply and restart" }).click();
-  await tree.getByText("Db", { exact: true }).click();
+  await page.getByRole("radio", { name: "Db" }).check();
   const sentence = "A crash of Db restarts Db, Jobs. 2 crashes in a row bring the application down.";
-  await expect(tree.getByText(sentence)).toBeVisible();
+  await expect(page.locator(".topic-outcome")).toHaveText(sentence);
   expect(await axeFindings(page)).toEqual([]);
 
-  await tree.getByRole("button", { name: "Crash it now" }).click();
+  await page.getByRole("button", { name: "Crash Db", exact: true }).click();
+  await expect(page.locator(".topic-outcome")).toContainText("restarted it together with Jobs");
   await expect(page).toHaveURL(/do=.*file=/);
   const other = await anotherPerson(browser);
   await other.goto(page.url());
+  await openDetails(other, "Edit the selected process");
+  await other.getByRole("radio", { name: "Application" }).check();
   await expect(other.getByLabel("max_restarts")).toHaveValue("1");
 
   const download = page.waitForEvent("download");

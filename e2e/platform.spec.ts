@@ -1,8 +1,7 @@
 // The platform as a user meets it: the overview, and the flows of variables, events, service discovery and agents.
 
 import { expect, type Page, test } from "playwright/test";
-import { openPage, readRun, waitForRun } from "./page.ts";
-import { platformPage } from "./places.ts";
+import { goTo, openDetails, openPage, readRun, waitForRun } from "./page.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });
 test.setTimeout(180_000);
@@ -95,12 +94,9 @@ test("without their config server agents use the cache, a change waits, and an a
   page,
 }) => {
   await openPlaying(page);
-  await platformPage("Services").open(page);
-  await page
-    .getByRole("region", { name: "Instances of config_server" })
-    .getByText("n1", { exact: true })
-    .click();
-  await page.getByRole("button", { name: "Suspend" }).click();
+  await goTo(page, "Health");
+  await openDetails(page, "Configuration and fallback");
+  await page.getByRole("button", { name: "Hang config server on n1" }).click();
   await expect(stat(page, "Agents with current config")).toContainText("2 on their cache");
   const interval = page.getByLabel("Time between training tasks");
   await interval.fill("500");
@@ -109,9 +105,9 @@ test("without their config server agents use the cache, a change waits, and an a
     timeout: 90_000,
   });
   await expect(interval).toHaveValue("500");
-  await expect(stat(page, "System health")).toContainText("100%");
-  await platformPage("Alerts").open(page);
-  await expect(page.getByRole("row").filter({ hasText: "n1:config_server" })).toContainText("resolved");
+  await expect(page.locator(".topic-outcome")).toContainText("Healthy");
+  await goTo(page, "Health", "Alerts");
+  await expect(page.getByRole("row").filter({ hasText: "config server on n1" })).toContainText("resolved");
 });
 
 test("an agent is added, suspended, resumed, migrated, stopped and retired", async ({ page }) => {

@@ -30,6 +30,7 @@ test("the inspector of a supervisor leads to its children", async ({ page }) => 
 test("beside the inspector, the tree still shows the names of the cluster whole", async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await openPage(page, "#/run/learning-cluster?t=1&lens=supervision");
+  await page.getByRole("button", { name: "Whole tree" }).click();
   await page.getByRole("button", { name: "Show as table" }).click();
   const name = page.locator(".tree-label", { hasText: /^process_registry$/ }).first();
   await name.click();

@@ -44,3 +44,14 @@ test.each(
     expect(pages.map((page) => page.title)).toEqual([title]);
   }
 });
+
+test("a dialog, a replaced lens and the map of a small world have no tab", () => {
+  const tabs = (title: string, ...args: Parameters<typeof navigationOf>) =>
+    navigationOf(...args).find((page) => page.title === title)?.lenses;
+  const platform = { scenario: "platform" };
+  expect(tabs("Agents", platform)).toEqual(["agents"]);
+  expect(tabs("Cluster", platform)).toEqual(["cluster"]);
+  expect(tabs("Cluster", { scenario: "supervision-basics" })).toEqual(["stage"]);
+  expect(tabs("Processes", platform)).toEqual(["supervision", "processes"]);
+  expect(tabs("Processes", platform, undefined, 1_000)).toContain("density");
+});

@@ -4,6 +4,7 @@ import { afterEach, describe, expect, test, vi } from "vitest";
 import { clusterFixture } from "../../../dev/testkit/assigns/cluster.ts";
 import type { LensProps } from "../../../web/lens.ts";
 import { Lens } from "./cluster-lens.tsx";
+import { NodeViews } from "./node-views.tsx";
 
 afterEach(cleanup);
 
@@ -20,7 +21,7 @@ function renderLens(over: Partial<LensProps<"cluster">> = {}) {
     theme: "light",
     ...over,
   };
-  render(<Lens {...props} />);
+  render(props.assigns.hasServices ? <NodeViews {...props} /> : <Lens {...props} />);
   return props;
 }
 
@@ -32,12 +33,10 @@ function cellsOf(row: string): readonly string[] {
 }
 
 describe("the cluster lens", () => {
-  test("says who thinks what of whom, whom each follows, and what runs where", () => {
+  test("says who thinks what of whom, whom each follows, and who has which name", () => {
     renderLens();
     expect(cellsOf("seen by n1")).toEqual(["self", "alive", "suspect"]);
     expect(cellsOf("follows")).toEqual(["selfterm 4", "n1term 4", "nonepolling"]);
-    expect(cellsOf("billing")).toEqual(["running", "", ""]);
-    expect(cellsOf("mailer")).toEqual(["", "assigned", "stopping"]);
     expect(cellsOf("cashier")).toEqual(["n1", "", "n3"]);
     expect(screen.getByText("n1 and n2 doubt that n3 lives.")).toBeDefined();
   });
@@ -51,8 +50,8 @@ describe("the cluster lens", () => {
 
   test("leaves out what a scenario does not have, and leads on when it has nothing of it", () => {
     const assigns = clusterFixture();
-    renderLens({ assigns: { ...assigns, standing: { ...assigns.standing, jobs: null } } });
-    expect(screen.queryByText("Job placement")).toBeNull();
+    renderLens({ assigns: { ...assigns, standing: { ...assigns.standing, leader: null } } });
+    expect(screen.queryByText("follows")).toBeNull();
     cleanup();
     renderLens({ assigns: { ...assigns, hasServices: false } });
     fireEvent.click(screen.getByRole("button", { name: "Open the failover scenario" }));

@@ -92,7 +92,7 @@ function causeOf(own: readonly RestartStep[], parent: Lane | undefined): string 
     return parent?.end ? `goes down with ${parent.label}` : `stopped by its supervisor, ${parent?.label}`;
   const failed = own.some((step) => step.kind === "start_failed") ? ", and it failed to start again" : "";
   if (reason === "dependency_down") return `a process that it depends on went down${failed}`;
-  if (reason === "simulated_crash") return `crashed by itself${failed}`;
+  if (reason?.includes("simulated_crash")) return `crashed by itself${failed}`;
   return `${reason === "killed" ? "killed from outside" : `exit reason: ${reason}`}${failed}`;
 }
 

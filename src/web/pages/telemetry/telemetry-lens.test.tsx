@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-import { cleanup, render, screen, within } from "@testing-library/react";
+import { cleanup, fireEvent, render, screen, within } from "@testing-library/react";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { telemetryFixture } from "../../../dev/testkit/assigns/telemetry.ts";
 import type { MetricCard, TelemetryAssigns } from "../../../host/assigns/views.ts";
@@ -23,6 +23,12 @@ function renderLens(assigns: TelemetryAssigns) {
       theme="light"
     />,
   );
+}
+
+function openMetrics(): void {
+  const details = screen.getByText("All metrics").parentElement as HTMLDetailsElement;
+  details.open = true;
+  fireEvent(details, new Event("toggle"));
 }
 
 function card(over: Partial<MetricCard>): MetricCard {
@@ -50,17 +56,20 @@ test.each([
 });
 
 describe("the telemetry lens", () => {
-  test("lists each subsystem with its charts before its cards", () => {
+  test("opens on all charts, and lists the cards by subsystem on request", () => {
     renderLens(telemetryFixture());
-    const parts = [...document.querySelectorAll("h2, figure, ul")];
-    expect(parts.map((part) => part.getAttribute("aria-label") ?? part.textContent)).toEqual([
-      ...["Consensus", "Commit latency", "Consensus metrics"],
-      ...["Runtime", "Messages handled", "Queued messages", "Runtime metrics"],
-    ]);
+    const parts = () =>
+      [...document.querySelectorAll("h2, figure, ul")].map(
+        (part) => part.getAttribute("aria-label") ?? part.textContent,
+      );
+    expect(parts()).toEqual(["Commit latency", "Messages handled", "Queued messages"]);
+    openMetrics();
+    expect(parts().slice(3)).toEqual(["Consensus", "Consensus metrics", "Runtime", "Runtime metrics"]);
   });
 
   test("gives each card a sparkline, and a histogram its quantiles", () => {
     renderLens(telemetryFixture());
+    openMetrics();
     const cards = within(screen.getByRole("list", { name: "Consensus metrics" })).getAllByRole("listitem");
     expect(cards.map((one) => plain(one.textContent))).toEqual([
       "Commit latency11.2 msmedian · p90 19.8 ms · p99 204 ms",
