@@ -18,11 +18,11 @@ interface EventData extends ChildRef {
   readonly reason?: Term;
   readonly restarts: number;
   readonly restartsInWindow?: number;
-  readonly intensity: number;
+  readonly intensity?: number;
   readonly period: number;
 }
 
-type Step = ChildRef & Omit<RestartStep, "row">;
+type Step = ChildRef & Omit<RestartStep, "row"> & { successor?: Pid | undefined };
 
 interface Group {
   readonly id: string;
@@ -61,7 +61,7 @@ export class RestartLog {
     const isPinned = this.#pinned !== undefined && world.nowUs - this.#pinned.atUs < KILL_SHOWN_US;
     const group = isPinned ? this.#pinned : this.#groups.findLast(({ isNews }) => isNews);
     const steps = (group?.steps ?? []).flatMap((step): RestartStep | [] => {
-      const row = rowOf(step, step.kind);
+      const row = rowOf({ ...step, pid: step.successor ?? step.pid }, step.kind);
       return row === undefined ? [] : { row, kind: step.kind, reason: step.reason, budget: step.budget };
     });
     if (group === undefined || steps[0]?.kind !== "exited") return null;
@@ -83,7 +83,11 @@ export class RestartLog {
       else this.#add(this.#stopping(event, data), event, "stopped");
     } else if (event.name === "otp.child_restarted") {
       const group = this.#find(({ pid }) => pid !== undefined && pid === data.previous) ?? ofSupervisor();
+      // Its `otp.child_started` has come first.
+      if (group?.steps.at(-1)?.pid === data.pid) group?.steps.pop();
       this.#add(group, event, "restarted");
+    } else if (event.name === "otp.child_started") {
+      this.#replaced(event, data);
     } else if (event.name === "otp.child_start_failed") {
       const group = this.#find(({ supervisor, id }) => supervisor === data.supervisor && id === data.id);
       this.#add(group, event, "start_failed");
@@ -106,6 +110,17 @@ export class RestartLog {
       if (reason === "killed") this.#pinned = group;
     }
     this.#add(group, event, "exited");
+  }
+
+  /** A temporary child, such as an agent, may be started again by whoever asked its supervisor for it. */
+  #replaced(event: DomainEvent, data: EventData): void {
+    const isPredecessor = ({ kind, supervisor, id, successor }: Step): boolean =>
+      kind === "exited" && supervisor === data.supervisor && id === data.id && successor === undefined;
+    const group = this.#find(isPredecessor);
+    const step = group?.steps.find(isPredecessor);
+    if (step === undefined || !group?.isNews || event.atUs - group.endUs > SHUTDOWN_US) return;
+    step.successor = data.pid;
+    this.#add(group, event, "restarted");
   }
 
   /** The restart for which a supervisor stops a child. There is none if it was told to stop it. */
@@ -135,7 +150,10 @@ export class RestartLog {
     group.steps.push({
       ...{ kind, supervisor, id, pid },
       reason: isDecision ? null : formatTerm(reason, 80),
-      budget: isDecision ? { used: restartsInWindow, max: data.intensity, periodS: data.period } : null,
+      budget:
+        isDecision && data.intensity !== undefined
+          ? { used: restartsInWindow, max: data.intensity, periodS: data.period }
+          : null,
     });
     group.endUs = event.atUs;
     group.isNews ||= isDecision;

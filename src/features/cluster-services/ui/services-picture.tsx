@@ -32,7 +32,7 @@ export function ServicesPicture({ assigns, select, playing, drawTimeUs }: LensPr
     <Picture label="Nodes and what runs on them" {...{ description, playing, drawTimeUs }}>
       {({ width, height, isNarrow }) => {
         const scale = Math.min(1, 5 / nodes.length);
-        const size = { x: scale * (isNarrow ? 128 : 204), y: scale * 118 };
+        const size = { x: scale * (isNarrow ? 122 : 204), y: scale * (isNarrow ? 104 : 118) };
         const radii = { x: Math.min(330, (width - size.x) / 1.92), y: (height - size.y - 4) / 1.81 };
         // A pentagon reaches less far below its centre than above it.
         if (nodes.length !== 5) radii.y = (height - size.y - 4) / 2;

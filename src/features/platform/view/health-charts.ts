@@ -23,11 +23,11 @@ export function healthCharts(samples: readonly Sample[]): HealthCharts {
   return {
     timeS: timeOf(shown),
     series: [
-      chart("Agents running", "", { running: platform.map(({ running }) => running) }),
-      chart("Queued messages", "", { queued: shown.map(({ mailboxTotal }) => mailboxTotal) }),
+      chart("Agents", "", { running: platform.map(({ running }) => running) }),
+      chart("Mailboxes", "", { queued: shown.map(({ mailboxTotal }) => mailboxTotal) }),
       chart("Raft commits", "per s", { committed: rate(({ committed }) => committed) }),
-      chart("Messages sent", "per s", { sent: rate(({ messagesSent }) => messagesSent) }),
-      chart("Messages lost", "per s", { lost: rate(({ messagesLost }) => messagesLost) }),
+      chart("Network", "per s", { sent: rate(({ messagesSent }) => messagesSent) }),
+      chart("Packet loss", "per s", { lost: rate(({ messagesLost }) => messagesLost) }),
       chart("Events stored", "per s", {
         stored: rate(({ metrics }) => metrics?.["event_store.by_type"] ?? 0),
       }),

@@ -31,6 +31,11 @@ export function partAround({ order, rows }: Tree, affected: readonly string[]): 
       kept.add(sibling);
     for (let above = parent(id); above; above = parent(above)) kept.add(above);
   }
+  // Children of a dynamic supervisor are numbered, which says nothing where the name is unique.
+  const bare = (text: string): string => text.replace(/ (\d+|<n[\d.]+>)$/, "");
+  const namesakes = groupBy(listed, bare);
+  const shortLabel = (id: string, label: string): string =>
+    namesakes.get(bare(id))?.length === 1 ? bare(label) : label;
   return listed
     .filter((id) => kept.has(id) || below.has(id))
     .map((id) => {
@@ -42,7 +47,7 @@ export function partAround({ order, rows }: Tree, affected: readonly string[]): 
         state,
       } = rows[id] ?? {};
       return {
-        ...{ id, parent: parent(id), label, strategy, restart },
+        ...{ id, parent: parent(id), label: shortLabel(id, label), strategy, restart },
         kind: kind === "node" || kind === "supervisor" ? kind : "worker",
         isRunning: state !== undefined && state !== "stopped" && state !== "down",
       };

@@ -28,6 +28,8 @@ function props(over: Partial<LensProps<"supervision">> = {}): LensProps<"supervi
 function renderLens(over: Partial<LensProps<"supervision">> = {}) {
   const given = props(over);
   const view = render(<Lens {...given} />);
+  const toWhole = screen.queryByText("Whole tree");
+  if (toWhole !== null) fireEvent.click(toWhole);
   const toTable = screen.queryByText("Show as table");
   if (toTable !== null) fireEvent.click(toTable);
   return {
@@ -83,6 +85,7 @@ describe("the diagram", () => {
     }));
     const rows = { ...fixture.rows, ...Object.fromEntries(many.map((row) => [row.id, row])) };
     render(<Lens {...props({ assigns: { ...fixture, rows, order: Object.keys(rows) } })} />);
+    fireEvent.click(screen.getByText("Whole tree"));
     expect(screen.getByText<HTMLButtonElement>("Show as diagram").disabled).toBe(true);
     fireEvent.change(screen.getByLabelText("Filter the tree"), { target: { value: "w17_" } });
     expect(screen.getAllByRole("treeitem")).toHaveLength(4);

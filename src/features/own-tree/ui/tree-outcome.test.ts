@@ -1,11 +1,11 @@
 // What the page draws and says after a crash, from real runs.
 
 import { expect, test } from "vitest";
-import { Run } from "../../analysis/run/run.ts";
-import { giveInput } from "../../engine/world/give-input.ts";
-import { ownTree } from "./scenarios/index.ts";
-import { preselected, shownRestart, treeLanes, treeOutcome } from "./ui/tree-outcome.ts";
-import { createTreeView } from "./view/tree-view.ts";
+import { Run } from "../../../analysis/run/run.ts";
+import { giveInput } from "../../../engine/world/give-input.ts";
+import { ownTree } from "../scenarios/index.ts";
+import { createTreeView } from "../view/tree-view.ts";
+import { preselected, shownRestart, treeLanes, treeOutcome } from "./tree-outcome.ts";
 
 const DRIVING = { playing: true, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
 
