@@ -70,7 +70,7 @@ function HotCalls({ hotCalls, act }: Pick<CallsReading, "hotCalls"> & Act): Reac
             </label>
             <span>{call.isCured ? call.cure : `blocking call to ${spelled(call.server)}`}</span>
             <span className="debt-wait">
-              <i style={{ width: `${(50 * (waitMsOf(call) ?? 0)) / longestMs}%` }} />
+              <i style={{ width: `${(40 * (waitMsOf(call) ?? 0)) / longestMs}%` }} />
               {waitText(call)}
             </span>
           </li>
@@ -87,5 +87,6 @@ function waitText(call: HotCallReading): string {
   const now = waitMs === null ? "no call yet" : waitMs === 0 ? "no wait" : duration(waitMs);
   if (stalenessMs >= BACKLOG_MS)
     return `${now}; the server is ${duration(stalenessMs)} behind, with ${counted(mailbox, "message")}`;
+  if (isCured && waitMs) return `${now} of work, while the server stays free`;
   return isCured && blocking.p99Ms !== null ? `${now} (${duration(blocking.p99Ms)} while it blocked)` : now;
 }

@@ -80,7 +80,7 @@ export function callsOutcome({ hotCalls }: CallsReading): TopicOutcome {
   if (blocking.length === 0)
     return {
       tone: "neutral",
-      text: `None of the ${hotCalls.length} hot calls blocks: a slow server delays none of its callers.`,
+      text: `None of the ${hotCalls.length} hot calls makes its callers queue at a server.`,
     };
   const share = `${blocking.length} of ${hotCalls.length} hot calls ${blocking.length === 1 ? "blocks its" : "block their"} callers.`;
   const [worst] = blocking.toSorted((a, b) => (waitMsOf(b) ?? 0) - (waitMsOf(a) ?? 0));

@@ -62,9 +62,17 @@ export function orphansIn({ picture }: Frame): number {
   return picture.nodes.reduce((sum, { orphans }) => sum + orphans, 0);
 }
 
-/** A figure counts the orphans. A note on every node would hide what the scene is about. */
-export function withoutOrphans({ picture }: Frame): Frame["picture"] {
-  return { ...picture, nodes: picture.nodes.map((node) => ({ ...node, orphans: 0 })) };
+/**
+ * A figure counts the orphans, because a note on every node would hide what the scene is about. A node without a monitor
+ * reports on no service, so none is marked.
+ */
+export function withoutOrphans({ picture, unmonitored }: Frame): Frame["picture"] {
+  const nodes = picture.nodes.map((node) => ({
+    ...node,
+    orphans: 0,
+    unhealthy: unmonitored.includes(node.name) ? [] : node.unhealthy,
+  }));
+  return { ...picture, nodes };
 }
 
 export function figuresOf(scene: Scene, frame: Frame, recording: Recording): readonly Figure[] {

@@ -21,8 +21,8 @@ export interface Slide {
 
 const MS = 1_000;
 const [DRILL_US, KILL_US, STALL_US, RESUME_US, CRASH_US] = [
-  2_200 * MS,
-  3_250 * MS,
+  2_290 * MS,
+  3_290 * MS,
   4_000 * MS,
   6_000 * MS,
   7_000 * MS,
@@ -66,10 +66,10 @@ function atRest(pair: Pair): Slide {
   const { nodes, agents } = frameAt(pair[0], scene.untilUs).picture;
   const results = contrast(pair, scene, (frame) =>
     orphansIn(frame) === 0
-      ? "every process has a supervisor"
-      : `${orphansIn(frame)} of ${frame.processes} processes are orphans, which no supervisor watches`,
+      ? "none is"
+      : `${orphansIn(frame)} of ${frame.processes} processes are orphans, without a supervisor`,
   );
-  const caption = `${nodes.length} nodes and ${agents.length} learning agents, on the same seed. ${results}`;
+  const caption = `${nodes.length} nodes and ${agents.length} agents, same seed. ${results}`;
   return { caption, scene, spots: [figure("orphans")] };
 }
 
@@ -99,9 +99,7 @@ function registry(pair: Pair): Slide {
     notesOf(frame, recording, index) {
       const shared = isShared(frame, recording);
       if (index !== 0 || shared === undefined) return [];
-      return shared
-        ? note("bad", "one name, 2 owners", "2 owners")
-        : note("good", "one name, 1 owner", "1 owner");
+      return shared ? note("bad", "2 owners", "2 owners") : note("good", "1 owner", "1 owner");
     },
   };
   const results = contrast(pair, scene, (frame, recording) => scene.stateOf(frame, recording).text);

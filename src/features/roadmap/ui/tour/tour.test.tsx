@@ -44,9 +44,7 @@ function show(place: number) {
 test("at rest, only stage 0 has orphans", () => {
   const { caption, before, after } = show(0);
   const [, orphans] =
-    /^5 nodes and 10 .* stage 0, (\d+) of \d+ processes are orphans.* stage 4, every process has/.exec(
-      caption,
-    ) ?? [];
+    /^5 nodes and 10 .* stage 0, (\d+) of \d+ processes are orphans.* stage 4, none is/.exec(caption) ?? [];
   expect(before?.lit).toContain(`Orphan processes${orphans} without`);
   expect(after?.lit).toContain("Orphan processes0 ");
 });
