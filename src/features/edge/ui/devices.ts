@@ -66,6 +66,12 @@ export function outcomeOf(data: DevicesData): TopicOutcome {
       tone: "bad",
       text: "The cloud has lost its quorum, so no device can get a new version of the settings.",
     };
+  const cut = devices.filter(({ isCut }) => isCut).length;
+  if (cut > 1)
+    return {
+      tone: "warning",
+      text: `${cut} of ${devices.length} devices have no link to the cloud, so they miss new versions of the settings.`,
+    };
   const troubles = devices
     .map(troubleOf)
     .filter((one) => one !== undefined)

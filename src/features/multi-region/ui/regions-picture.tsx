@@ -30,7 +30,7 @@ const UNITED_STATES =
 const IRELAND = "M846 16L882 10L906 34L894 60L900 100L862 120L818 128L806 108L830 78L812 62L818 36L842 38z";
 
 /** With more regions, only the links of the leader's region are drawn. */
-const ALL_LINKS_MAX = 4;
+const ALL_LINKS_MAX = 3;
 const LABEL = { width: 58, height: 20 };
 
 interface Arc {

@@ -31,7 +31,7 @@ export function WritesStrip({ data, area }: { readonly data: RegionsData; readon
   const heightOf = (us: number): number => Math.max(2, (base - TOP) * Math.min(1, us / fullUs));
   const before = seconds.findIndex(({ endS }) => endS === lastHealthy?.endS);
   const figures = [
-    ...(before >= 0 && before < seconds.length - 3 ? [[before, lastHealthy?.latencyUs ?? 0] as const] : []),
+    ...(before >= 0 && before < seconds.length - 4 ? [[before, lastHealthy?.latencyUs ?? 0] as const] : []),
     ...(nowUs === null ? [] : [[seconds.length - 1, nowUs] as const]),
   ];
   return (
@@ -65,12 +65,15 @@ export function WritesStrip({ data, area }: { readonly data: RegionsData; readon
       {figures.map(([index, us]) => (
         <Label
           key={index}
-          at={{ x: Math.max(48, (index + 1) * step - 3), y: base - heightOf(us) - 9 }}
+          at={{
+            x: Math.max(index === seconds.length - 1 ? 48 : 88, (index + 1) * step - 3),
+            y: base - heightOf(us) - 9,
+          }}
           anchor="end"
           size={12}
           isBold
         >
-          {formatLatency(us)}
+          {`${index === seconds.length - 1 ? "" : "was "}${formatLatency(us)}`}
         </Label>
       ))}
     </g>
