@@ -38,11 +38,12 @@ test("the navigation shows every page at 1280 x 720", async ({ page }) => {
   await expect(page.getByRole("navigation").getByRole("button").last()).toBeInViewport({ ratio: 1 });
 });
 
-test("batch_size = 128 is proposed in two clicks, every agent votes, and the store tells the story", async ({
-  page,
-}) => {
+test("batch_size = 128 is proposed, every agent votes, and the store tells the story", async ({ page }) => {
   await openPlaying(page);
   await page.getByRole("button", { name: "Propose a value" }).click();
+  await expect(page.getByText(/of \d+ agents measured a gain/)).toBeVisible();
+  await page.getByRole("combobox", { name: "Variable" }).selectOption("batch_size");
+  await page.getByRole("textbox", { name: "New value" }).fill("128");
   await page.getByRole("button", { name: "Propose", exact: true }).click();
   const variables = page.getByRole("region", { name: "Variables" });
   await expect(variables).toContainText(/batch_size \d+ → 128 by you/);
@@ -59,6 +60,7 @@ test("batch_size = 128 is proposed in two clicks, every agent votes, and the sto
 test("a value out of bounds is refused in the form", async ({ page }) => {
   await openPlaying(page);
   await page.getByRole("button", { name: "Propose a value" }).click();
+  await page.getByRole("combobox", { name: "Variable" }).selectOption("batch_size");
   await page.getByRole("textbox", { name: "New value" }).fill("0.01");
   await page.keyboard.press("Enter");
   await expect(page.getByText("Enter a whole number, 4 to 256.")).toBeVisible();

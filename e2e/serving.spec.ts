@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { unzipSync } from "fflate";
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
-import { openPage, waitForRun } from "./page.ts";
+import { openDetails, openPage, waitForRun } from "./page.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });
 
@@ -14,15 +14,16 @@ test("a drawn digit is recognised, a bad model is rolled back, and the model is 
   test.slow();
   await openPage(page, "#/run/serving?speed=2");
   await waitForRun(page, (run) => run.nowUs > 10_000_000);
+  await openDetails(page, "Try the model");
   const pad = page.getByRole("application", { name: "Drawing pad" });
-  const prediction = page.getByRole("status", { name: "Prediction" }).locator("strong");
+  const prediction = page.getByRole("status", { name: "Prediction" });
+  await pad.scrollIntoViewIfNeeded();
   const { x = 0, y = 0 } = (await pad.boundingBox()) ?? {};
-  await page.mouse.move(x + 40, y + 30);
+  await page.mouse.move(x + 25, y + 20);
   await page.mouse.down();
-  await page.mouse.move(x + 120, y + 30, { steps: 4 });
-  await page.mouse.move(x + 70, y + 150, { steps: 4 });
+  await page.mouse.move(x + 85, y + 20, { steps: 4 });
+  await page.mouse.move(x + 48, y + 110, { steps: 4 });
   await page.mouse.up();
-  await page.getByRole("button", { name: "Predict", exact: true }).click();
   await expect(prediction).toHaveText("7");
   await expect(page.getByRole("img", { name: /^Your request: 4 messages/ })).toBeVisible();
 
@@ -35,10 +36,9 @@ test("a drawn digit is recognised, a bad model is rolled back, and the model is 
   await expect(prediction).toHaveText("0");
 
   await page.getByRole("button", { name: "Deploy a bad model" }).click();
-  await expect(page.getByRole("region", { name: "Canary analysis" })).toContainText(
-    "(bad) was rolled back: error",
-    { timeout: 30_000 },
-  );
+  await expect(page.locator(".topic-outcome")).toContainText(/The bad model v\d+ was rolled back/, {
+    timeout: 30_000,
+  });
   expect(await axeFindings(page)).toEqual([]);
 
   await page.getByRole("button", { name: "Share" }).click();
@@ -50,6 +50,7 @@ test("a drawn digit is recognised, a bad model is rolled back, and the model is 
   const link = page.url();
   await page.goto("about:blank");
   await page.goto(link);
+  await openDetails(page, "Try the model");
   await expect(prediction).toHaveText("0", { timeout: 60_000 });
 });
 
@@ -58,15 +59,17 @@ test("a row of a table is predicted, and a wrong cell is named and kept", async 
   await openPage(page, "#/run/serving?speed=2&lens=data");
   await page.getByRole("button", { name: "Load the penguins sample" }).click();
   await page.getByRole("button", { name: "Train on this data" }).click();
-  await expect(page.getByRole("region", { name: "Predict species" })).toBeVisible();
+  await openDetails(page, "Try the model");
+  const card = page.getByRole("region", { name: "Predict species" });
+  await expect(card).toContainText("penguins.csv");
   await waitForRun(page, (run) => run.nowUs > 4_000_000);
   const prediction = page.getByRole("status", { name: "Prediction" });
   await page.getByLabel("body_mass_g", { exact: true }).fill("heavy");
   await page.keyboard.press("Enter");
-  await expect(prediction).toContainText('Error 400: "body_mass_g" needs a number');
+  await expect(card).toContainText('Error 400: "body_mass_g" needs a number');
   await expect(page.getByLabel("body_mass_g", { exact: true })).toHaveValue("heavy");
   await page.getByLabel("body_mass_g", { exact: true }).fill("");
   await page.keyboard.press("Enter");
-  await expect(prediction.locator("strong")).toHaveText(/Adelie|Chinstrap|Gentoo/);
+  await expect(prediction).toHaveText(/Adelie|Chinstrap|Gentoo/);
   expect(await axeFindings(page)).toEqual([]);
 });

@@ -130,7 +130,8 @@ export function withWorker(html, files, pageFiles) {
  */
 
 /**
- * The scripts and style sheets of a page, without those of the first load. Its module is named `<id>-lens` or `<id>-page`.
+ * The scripts and style sheets of a page and of its extensions, without those of the first load. Its module is named
+ * `<id>-lens` or `<id>-page`, and an extension's `<id>-extension`.
  *
  * @param {string} page its id
  * @param {readonly Output[]} outputs of the build
@@ -151,7 +152,11 @@ export function filesOfPage(page, outputs) {
   const chunk = outputs.find(({ name }) => name === `${page}-lens` || name === `${page}-page`);
   if (chunk === undefined) throw new Error(`no chunk is named ${page}-lens or ${page}-page`);
   const firstLoad = withImports(outputs.find(({ isEntry }) => isEntry === true));
-  return [...withImports(chunk)].filter((file) => !firstLoad.has(file));
+  const extensions = outputs.filter(
+    ({ name, imports }) => name === `${page}-extension` && imports !== undefined,
+  );
+  const files = extensions.reduce((found, extension) => withImports(extension, found), withImports(chunk));
+  return [...files].filter((file) => !firstLoad.has(file));
 }
 
 /**

@@ -118,6 +118,13 @@ describe("the beginning of the page", () => {
       { fileName: "s.js", name: "stage-lens" },
     ];
     expect(filesOfPage("overview", outputs)).toEqual(["o.js", "parts.js", "parts.css"]);
+    const extension = { fileName: "x.js", name: "overview-extension", imports: ["parts.js"] };
+    expect(filesOfPage("overview", [...outputs, extension])).toEqual([
+      "o.js",
+      "parts.js",
+      "parts.css",
+      "x.js",
+    ]);
     expect(() => filesOfPage("market", outputs)).toThrow("market-lens");
   });
 

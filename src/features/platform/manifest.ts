@@ -17,6 +17,18 @@ export const manifest = {
       position: 5,
       defaultSpeed: 1,
       opensWith: "overview",
+      // The landing page. Steps that are too large make accuracy rise at once, and leave the agents something to tune.
+      preset: {
+        with: "serving",
+        learningRate: 0.15,
+        momentum: 0.9,
+        batchSize: 8,
+        taskEveryMs: 500,
+        warmUpTasks: 2,
+        requestsPerSecond: 40,
+        canaryPercent: 50,
+        canaryRequests: 30,
+      },
     },
   ],
   pages: [

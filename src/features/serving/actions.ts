@@ -6,6 +6,7 @@ import {
   type Affected,
   choiceField,
   defineAction,
+  type FieldSpec,
   numberField,
 } from "../../engine/world/faults/action-spec.ts";
 import { requestsTo, runsServer } from "../../engine/world/faults/request-action.ts";
@@ -22,6 +23,8 @@ declare module "../../engine/world/faults/action.ts" {
   interface ActionsByKind {
     /** JSON: a KServe V2 request, an array of pixels, or an object with a value for each column. */
     infer: { readonly request: ProposalValue };
+    watch_prediction: { readonly request: ProposalValue };
+    label_example: { readonly request: ProposalValue; readonly label: ProposalValue };
     deploy_model: { readonly flaw: Flaw };
     promote_model: NoFields;
     roll_back_model: NoFields;
@@ -55,32 +58,39 @@ function sentTo<A>(name: string, messageOf: (action: A, inputSeq: number) => Ter
   } as const;
 }
 
+type WithRequest = { readonly request: Term };
+
+const REQUEST_FIELD: FieldSpec = {
+  name: "request",
+  title: "Request (JSON)",
+  unit: "",
+  type: { is: "value" },
+  isOptional: false,
+  initial: "[0, 16]",
+};
+
+function whyTooLong({ request }: WithRequest): string | undefined {
+  return String(request).length > REQUEST_LENGTH_MAX
+    ? `an inference request may have at most ${REQUEST_LENGTH_MAX} characters`
+    : undefined;
+}
+
+const inference = sentTo(CLIENT, ({ request }: WithRequest, inputSeq) => [
+  "infer",
+  inputSeq,
+  String(request),
+]);
+
 export const ACTIONS: readonly ActionSpec[] = [
   defineAction({
-    ...sentTo(CLIENT, ({ request }: { readonly request: Term }, inputSeq) => [
-      "infer",
-      inputSeq,
-      String(request),
-    ]),
+    ...inference,
     kind: "infer",
     role: "order",
     title: "Request a prediction",
     what: "Sends an inference request to the gateway of the first running node, or to the load balancer.",
-    fields: [
-      {
-        name: "request",
-        title: "Request (JSON)",
-        unit: "",
-        type: { is: "value" },
-        isOptional: false,
-        initial: "[0, 16]",
-      },
-    ],
+    fields: [REQUEST_FIELD],
     phrases: [{ words: "infer {request}" }],
-    whyMalformed: ({ request }) =>
-      String(request).length > REQUEST_LENGTH_MAX
-        ? `an inference request may have at most ${REQUEST_LENGTH_MAX} characters`
-        : undefined,
+    whyMalformed: whyTooLong,
     narration: { en: (_, who) => `${who} requested a prediction` },
   }),
   defineAction({
@@ -147,5 +157,40 @@ export const ACTIONS: readonly ActionSpec[] = [
     narration: {
       en: ({ requests }, who) => `${who} set the load to ${requests} inference requests per second`,
     },
+  }),
+  defineAction({
+    ...inference,
+    kind: "watch_prediction",
+    role: "order",
+    title: "Watch a prediction",
+    what: "Sends an inference request, which the clients then repeat in turn until another takes its place.",
+    fields: [REQUEST_FIELD],
+    phrases: [{ words: "keep inferring {request}" }],
+    samples: [],
+    whyMalformed: whyTooLong,
+    apply(world, action, inputSeq) {
+      for (const node of world.nodes.filter(runsServer(CLIENT)))
+        sendFromOutside(node, CLIENT, ["watch", inputSeq, String(action.request)], inputSeq);
+      inference.apply(world, action, inputSeq);
+    },
+    describe: () => "keep asking for a prediction",
+    narration: { en: (_, who) => `${who} asked for a prediction, to be repeated` },
+  }),
+  defineAction({
+    ...toRegistry(({ request, label }: WithRequest & { readonly label: Term }) => [
+      "label_request",
+      String(request),
+      String(label),
+    ]),
+    kind: "label_example",
+    role: "order",
+    title: "Label an example",
+    what: "Adds one input and its right answer to the training of every agent.",
+    fields: [REQUEST_FIELD, { ...REQUEST_FIELD, name: "label", title: "Label", initial: 7 }],
+    phrases: [{ words: "label {request} as {label}" }],
+    samples: [],
+    whyMalformed: whyTooLong,
+    describe: ({ label }) => `label an example as ${label}`,
+    narration: { en: ({ label }, who) => `${who} labelled an example as ${label}` },
   }),
 ];

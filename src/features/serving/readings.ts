@@ -82,7 +82,10 @@ function quantileMs({ latencyUs }: Traffic, p: number): number | null {
   return latencyUs.count === 0 ? null : Math.round(quantileOfHistogram(latencyUs, p) / 1_000);
 }
 
-function lastSecondOfClients(nodes: readonly Node[], nowUs: number): Omit<ServingSample, Track> | undefined {
+function lastSecondOfClients(
+  nodes: readonly Node[],
+  nowUs: number,
+): Omit<ServingSample, Track | "windowEndS"> | undefined {
   const node = balancerNode(nodes);
   if (node === undefined) return undefined;
   const balancer = readServerState<Balancer>(node, BALANCER);
@@ -93,6 +96,7 @@ function lastSecondOfClients(nodes: readonly Node[], nowUs: number): Omit<Servin
 
 export interface TrackSample {
   readonly version: number | null;
+  readonly scored: number;
   readonly error: number | null;
   readonly p95Ms: number | null;
 }
@@ -102,6 +106,8 @@ export type ServingSample = Readonly<Record<Track, TrackSample>> & {
   readonly succeeded: number;
   readonly failed: number;
   readonly p95Ms: number | null;
+  /** When the newest of the gateways' seconds ended; null without any. */
+  readonly windowEndS: number | null;
 };
 
 function p95Ms(outcomes: readonly Outcome[]): number | null {
@@ -112,12 +118,14 @@ function p95Ms(outcomes: readonly Outcome[]): number | null {
 export function takeServingSample(nodes: readonly Node[]): ServingSample {
   const nowUs = Math.max(...nodes.map((node) => node.nowUs));
   // A gateway that hangs still holds its last window, which must not pass for current traffic.
-  const outcomes = readAll<Gateway>(nodes, GATEWAY).flatMap(({ lastWindow, windowStartUs }) =>
-    nowUs - windowStartUs > 2 * WINDOW_US ? [] : lastWindow,
+  const gateways = readAll<Gateway>(nodes, GATEWAY).filter(
+    ({ windowStartUs }) => nowUs - windowStartUs <= 2 * WINDOW_US,
   );
+  const outcomes = gateways.flatMap(({ lastWindow }) => lastWindow);
   const [registry, tallies] = [readRegistry(nodes), talliesOf(outcomes)];
   const of = (track: Track): TrackSample => ({
     version: registry?.[track]?.version ?? null,
+    scored: tallies[track].scored,
     error: errorRate(tallies[track]),
     p95Ms: p95Ms(outcomes.filter((one) => one.track === track)),
   });
@@ -128,6 +136,8 @@ export function takeServingSample(nodes: readonly Node[]): ServingSample {
     succeeded: outcomes.length - failed,
     failed,
     p95Ms: p95Ms(outcomes),
+    windowEndS:
+      outcomes.length === 0 ? null : Math.max(...gateways.map(({ windowStartUs }) => windowStartUs)) / 1e6,
     ...lastSecondOfClients(nodes, nowUs),
   };
 }

@@ -118,7 +118,7 @@ describe("requests", () => {
   test("a digit gets a V2 response, and its journal replays it", () => {
     const run = open();
     advance(run, 4);
-    const { values } = createServingView().render(run, {}, {}).data.inputs.examples[0];
+    const { values } = createServingView().render(run, {}, {}).data.prediction.inputs.examples[0];
     const { layers } = run.world.scenario.trainedModel(run.world.nodes, run.world).value;
     const label = largestOf(
       applyLayers(

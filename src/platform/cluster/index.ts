@@ -139,4 +139,5 @@ export { TEST_MESSAGES } from "./test-suites/messages.ts";
 export { readTests } from "./test-suites/read-tests.ts";
 export { SUITES, type Suite, TEST_RUNNER, type TestResult } from "./test-suites/result.ts";
 export { variablesOfFeatures } from "./tuning/feature-variable.ts";
+export { type Forecast, forecastProposal } from "./tuning/forecast.ts";
 export { changesForPolicy, currentValue, decodedValue } from "./tuning/values.ts";

@@ -1,4 +1,5 @@
+/** Lets a feature put its own prediction card on the platform's overview, without either importing the other. */
 import { createContext, type ReactNode } from "react";
 
-/** The overview's prediction card. A feature that answers requests provides its own from its page extension. */
+/** Provided by the feature's extension of the page. */
 export const PredictionSlot = createContext<ReactNode>(null);

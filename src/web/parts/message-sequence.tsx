@@ -4,7 +4,7 @@
  */
 import { type ReactNode, useId } from "react";
 import { formatUs } from "../../host/format.ts";
-import { createSequenceScale, type SequenceScale } from "./sequence-scale.ts";
+import { createSequenceScale, phaseLabels, type SequenceScale } from "./sequence-scale.ts";
 import "./message-sequence.css";
 
 export interface SequenceLane {
@@ -130,6 +130,7 @@ interface ArrowsProps {
 function Arrows({ summary, rows, messages, phases, kinds, scale }: ArrowsProps): ReactNode {
   const marker = useId();
   const x = (us: number, shift = 0): string => `${(2 + 94 * scale.shareAt(us) + shift).toFixed(2)}%`;
+  const labels = phaseLabels(phases.map(({ startUs }) => scale.shareAt(startUs)));
   const heightPx = TOP_PX + rows.size * LANE_PX;
   return (
     <svg role="img" aria-label={summary} height={heightPx}>
@@ -168,7 +169,7 @@ function Arrows({ summary, rows, messages, phases, kinds, scale }: ArrowsProps):
         <g key={index} className="sequence-phase">
           <line x1={x(phase.startUs)} x2={x(phase.startUs)} y1="0" y2={heightPx} />
           <text x={x(phase.startUs)} dx="3" y="12">
-            {index + 1}
+            {labels[index]}
           </text>
         </g>
       ))}

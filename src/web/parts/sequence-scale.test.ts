@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createSequenceScale } from "./sequence-scale.ts";
+import { createSequenceScale, phaseLabels } from "./sequence-scale.ts";
 
 test("a long pause is shortened, and equal flights keep equal widths", () => {
   const { pauses, shareAt } = createSequenceScale([
@@ -12,4 +12,8 @@ test("a long pause is shortened, and equal flights keep equal widths", () => {
 
 test("a single instant has a position", () => {
   expect(createSequenceScale([{ fromUs: 5, toUs: 5 }]).shareAt(5)).toBe(0);
+});
+
+test("phases that begin too close together share one label", () => {
+  expect(phaseLabels([0, 0.01, 0.5, 0.9])).toEqual(["1–2", "", "3", "4"]);
 });

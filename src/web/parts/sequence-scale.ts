@@ -39,3 +39,17 @@ export function createSequenceScale(busy: readonly Pause[]): SequenceScale {
   const totalUs = drawnUs(startUs + spanUs);
   return { startUs, spanUs, pauses, shareAt: (us) => drawnUs(us) / totalUs };
 }
+
+/** The share of the width that a phase's number needs. */
+const LABEL_SHARE = 0.05;
+
+/** The numbers of phases that begin at these shares of the width. Phases too close for a number each share one label. */
+export function phaseLabels(shares: readonly number[]): readonly string[] {
+  const labels = shares.map(() => "");
+  let first = 0;
+  for (const [index, share] of shares.entries()) {
+    if (share - (shares[first] ?? 0) >= LABEL_SHARE * (index - first > 1 ? 2 : 1)) first = index;
+    labels[first] = first === index ? `${index + 1}` : `${first + 1}–${index + 1}`;
+  }
+  return labels;
+}

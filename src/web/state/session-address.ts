@@ -186,7 +186,7 @@ export function readAddress(
   return resolveLink(readHash(), scenarios, engineVersion ?? undefined);
 }
 
-/** What a link opens. Without `lens` it opens on the scenario's first page. */
+/** What a link opens. Without `lens` it opens on the scenario's first page, and an empty one with the scenario's preset. */
 export function resolveLink(
   hash: string,
   scenarios: readonly string[],
@@ -195,7 +195,8 @@ export function resolveLink(
   const fallback = defaultAddress(/^#\/?\?./.test(hash) ? [IMPLIED_SCENARIO] : scenarios);
   const { address, ...remarks } = parseAddress(hash, scenarios, fallback, engineVersion);
   const lens = /[?&]lens=/.test(hash) ? address.lens : firstPageOf(address.scenario);
-  return { address: { ...address, lens }, ...remarks };
+  const preset = /^#?\/?$/.test(hash) && SUMMARIES.find(({ id }) => id === address.scenario)?.preset;
+  return { address: { ...address, lens, ...(preset && { parameters: preset }) }, ...remarks };
 }
 
 /** The link to this very moment, also of a run that plays. */

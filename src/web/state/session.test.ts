@@ -69,6 +69,16 @@ test("a scenario that is chosen on the page gets its preset, and one that a link
   expect(named(other.calls, "open").at(-1)).toMatchObject({ parameters: { canaryTest: "sequential" } });
 });
 
+test("the empty address opens the platform's preset, and a link to the platform its defaults", async () => {
+  const [landing, linked] = [setUp(""), setUp("#/run/platform")];
+  await Promise.all([landing.session.begin(), linked.session.begin()]);
+  expect(named(landing.calls, "open").at(-1)).toMatchObject({
+    scenario: "platform",
+    parameters: { with: "serving" },
+  });
+  expect(named(linked.calls, "open").at(-1)).not.toHaveProperty("parameters");
+});
+
 describe("begin", () => {
   test("opens the run of the address bar and mounts what is on the screen", async () => {
     const { session, calls, uiStore } = setUp(
@@ -157,7 +167,7 @@ describe("begin", () => {
   });
 
   test("a refusal of the worker is told in its own words", async () => {
-    const { session, uiStore, calls } = setUp("", {
+    const { session, uiStore, calls } = setUp("#/run/platform", {
       open: { ok: false, error: "the resource file is missing" },
     });
     await session.begin();

@@ -6,7 +6,9 @@ import type { History } from "../view/assigns.ts";
 import { METRICS } from "../view/messages.ts";
 
 /** The chart's padding, title and legend. */
-const CHART_FRAME_PX = 78;
+const CHART_FRAME_PX = 60;
+/** Below this width the legend takes a second line. */
+const LEGEND = { widthPx: 410, linePx: 18 };
 
 export const AccuracyChart = memo(function AccuracyChart({
   history,
@@ -23,9 +25,8 @@ export const AccuracyChart = memo(function AccuracyChart({
         <TimeSeries
           {...{ timeS, lines, baselines, band, markers }}
           title={`Validation ${name}`}
-          hint="accepted changes marked"
           unit={unit}
-          height={size.height - CHART_FRAME_PX}
+          height={size.height - CHART_FRAME_PX - (size.width < LEGEND.widthPx ? LEGEND.linePx : 0)}
         />
       )}
     </div>

@@ -2,6 +2,7 @@
 import { type ReactNode, useContext } from "react";
 import type { LensProps } from "../../../web/lens.ts";
 import { PredictionSlot } from "../../../web/pages/prediction-slot.ts";
+import { usePush } from "../../../web/widgets/use-push.ts";
 import type { OverviewData } from "../view/assigns.ts";
 import { AccuracyChart } from "./accuracy-chart.tsx";
 import { PredictionsCard } from "./predictions-card.tsx";
@@ -9,14 +10,16 @@ import { VariablesCard } from "./variables-card.tsx";
 import "./learning-column.css";
 
 export function LearningColumn(props: LensProps<"overview"> & { readonly data: OverviewData }): ReactNode {
-  const { act, select } = props;
-  const { history, variables, proposal, predictions } = props.data;
+  const { act, select, playing } = props;
+  const { history, predictions } = props.data;
+  const { tuning } = props.assigns;
+  const push = usePush(props);
   const served = useContext(PredictionSlot);
   return (
     <div className="learning-column">
       {served ?? <PredictionsCard predictions={predictions} />}
       <AccuracyChart history={history} />
-      <VariablesCard {...{ variables, proposal, act, select }} />
+      {tuning && <VariablesCard {...{ tuning, act, select, playing, push }} />}
     </div>
   );
 }

@@ -1,6 +1,9 @@
 /** Validation samples with what an agent's model predicts for each. */
 import { memo, type ReactNode } from "react";
+import { fileNameOf } from "../../../engine/world/attachments.ts";
 import { Card } from "../../../web/parts/page.tsx";
+import { useSession } from "../../../web/shell/session-context.tsx";
+import { useRun } from "../../../web/state/hooks.ts";
 import type { Predictions } from "../view/assigns.ts";
 import { rounded } from "../view/messages.ts";
 import { Digit } from "./digit.tsx";
@@ -14,17 +17,20 @@ export const PredictionsCard = memo(function PredictionsCard(props: {
 }): ReactNode {
   const { predictions } = props;
   const { agent, target = null, samples = [] } = predictions ?? {};
+  const session = useSession();
+  const features = useRun((run) => run.features) ?? [];
+  const file = fileNameOf(useRun((run) => String(run.parameters["data"] ?? "")) ?? "");
   const hint =
-    target === null
-      ? `${agent} on validation samples`
-      : `${target}: predicted by ${agent} (top) and actual (bottom)`;
+    file === "" ? `${agent} on validation samples` : `${target} in ${file}, above the actual value`;
   const link = (
     <button type="button" className="platform-link" onClick={() => openPage("data")}>
-      {target === null ? "Use your own data" : "Change the data"}
+      {file === "" ? "Use your own data" : "Change the data"}
     </button>
   );
+  const serve = (): void =>
+    void session.setFeatures([...features.filter(({ isFixed }) => !isFixed).map(({ id }) => id), "serving"]);
   return (
-    <Card title="Predictions" hint={agent ? hint : "the agent is not running"} action={link}>
+    <Card title="Predictions" hint={agent ? hint : file || "no agent has a model yet"} action={link}>
       {predictions !== null && target !== null ? (
         <TableRows {...predictions} />
       ) : (
@@ -38,6 +44,12 @@ export const PredictionsCard = memo(function PredictionsCard(props: {
           ))}
         </ol>
       )}
+      <p className="predictions-offer platform-quiet">
+        <button type="button" className="platform-link" title="Starts the run again" onClick={serve}>
+          Switch on model serving
+        </button>{" "}
+        {file === "" ? "to draw a digit of your own." : "to type a row of your own."}
+      </p>
     </Card>
   );
 });

@@ -1,14 +1,26 @@
 /** The overview's form that proposes a value for a variable of any type. */
-import { type ReactNode, type SyntheticEvent, useState } from "react";
-import type { VariableReading } from "../../../platform/cluster/index.ts";
+import { type ReactNode, type SyntheticEvent, useEffect, useId, useState } from "react";
+import type { Forecast, VariableReading } from "../../../platform/cluster/index.ts";
 import type { LensProps } from "../../../web/lens.ts";
 import { parseJson, valueText } from "../../../web/pages/variables/variable-values.ts";
 import { type Field, parseField, rangeText } from "../../../web/parts/form-fields.ts";
 import { Button } from "../../../web/widgets/button.tsx";
+import type { Tuning } from "../view/tuning.ts";
 
 interface ProposeFormProps extends Pick<LensProps<"overview">, "act"> {
-  readonly variables: readonly VariableReading[];
-  readonly onClose: () => void;
+  readonly tuning: Tuning;
+  readonly push: (params: Readonly<Record<string, unknown>>) => void;
+  /** Gets the change, if one was proposed. */
+  readonly onClose: (change?: string) => void;
+}
+
+/** A null field follows the forecast. */
+interface Draft {
+  readonly name: string | null;
+  readonly text: string | null;
+  readonly error: string;
+  /** The variable that the user chose from the list, for which the forecast is made. */
+  readonly chosen?: string;
 }
 
 function choicesOf({ spec }: VariableReading): readonly string[] | undefined {
@@ -29,11 +41,16 @@ function parse(variable: VariableReading, text: string): ReturnType<typeof parse
   return json.ok ? { value: json.value } : { error: json.message };
 }
 
-function draftFor(variable: VariableReading | undefined) {
-  const { name = "", value = "" } = variable ?? {};
-  const other = variable && choicesOf(variable)?.find((choice) => choice !== String(value));
-  const text = name === "batch_size" ? (value === 128 ? "32" : "128") : (other ?? String(value));
-  return { name, text, error: "" };
+/** What the field holds while there is no forecast. */
+function initialText(variable: VariableReading): string {
+  const text = String(variable.value);
+  return choicesOf(variable)?.find((choice) => choice !== text) ?? text;
+}
+
+function forecastText({ inFavour, asked }: Forecast): string {
+  return 2 * inFavour > asked
+    ? `Likely to win: in a trial on copies, ${inFavour} of ${asked} agents measured a gain.`
+    : `No value that was tried is likely to win now. With the best, ${inFavour} of ${asked} agents measured a gain.`;
 }
 
 /** Typing replaces the suggested value, and Enter proposes it. */
@@ -42,34 +59,55 @@ function selectOnMount(input: HTMLInputElement | HTMLSelectElement | null): void
   if (input instanceof HTMLInputElement) input.select();
 }
 
-/** It opens on a feature's variable if agents tune one, and else on a proposal that can be sent as it is. */
-export function ProposeForm({ variables, act, onClose }: ProposeFormProps): ReactNode {
-  const named = (wanted: string) => variables.find(({ name }) => name === wanted);
-  const [draft, setDraft] = useState(
-    draftFor(variables.find(({ spec }) => spec.metric) ?? named("batch_size")),
-  );
-  const variable = named(draft.name);
+let requests = 0;
+
+/** Asks the worker for a value of this variable, or of any. Undefined until it has answered. */
+function useForecast(
+  { tuning, push }: ProposeFormProps,
+  variable: string | null,
+): Forecast | null | undefined {
+  const [count] = useState(() => ++requests);
+  const request = variable === null ? `${count}` : `${count} ${variable}`;
+  useEffect(() => {
+    push({ suggest: request });
+    return () => push({ suggest: "" });
+  }, [push, request]);
+  return tuning.suggestion?.request === request ? tuning.suggestion.forecast : undefined;
+}
+
+/** It opens on the change that is most likely to win the vote. */
+export function ProposeForm(props: ProposeFormProps): ReactNode {
+  const {
+    tuning: { variables, subject },
+    act,
+    onClose,
+  } = props;
+  const [draft, setDraft] = useState<Draft>({ name: null, text: null, error: "" });
+  const forecast = useForecast(props, draft.chosen ?? null);
+  const wanted = draft.name ?? forecast?.variable ?? subject[0];
+  const variable = variables.find(({ name }) => name === wanted);
   if (variable === undefined) return null;
+  const suggested = forecast === undefined ? "" : String(forecast?.value ?? initialText(variable));
+  const text = draft.text ?? suggested;
+  const isWaiting = draft.text === null && forecast === undefined;
   const submit = (event: SyntheticEvent): void => {
     event.preventDefault();
-    const parsed = parse(variable, draft.text);
+    if (isWaiting) return;
+    const parsed = parse(variable, text);
     if ("error" in parsed) setDraft({ ...draft, error: parsed.error });
     else if (String(parsed.value) === String(variable.value))
-      setDraft({ ...draft, error: `${variable.name} is ${draft.text} already.` });
+      setDraft({ ...draft, error: `${variable.name} is ${text} already.` });
     else {
       act({ kind: "propose", target: variable.name, value: parsed.value });
-      onClose();
+      onClose(`${variable.name} = ${valueText(parsed.value)}`);
     }
   };
-  const [choices, range] = [choicesOf(variable), rangeText(fieldOf(variable))];
-  const control = {
-    ref: selectOnMount,
-    "aria-label": "New value",
-    "aria-invalid": draft.error !== "",
-    value: draft.text,
-    onChange: ({ target }: { readonly target: { readonly value: string } }) =>
-      setDraft({ ...draft, text: target.value, error: "" }),
-  };
+  const range = rangeText(fieldOf(variable));
+  const hint =
+    forecast && draft.text === null
+      ? forecastText(forecast)
+      : `Now ${valueText(variable.value)}.${range && ` Allowed: ${range}.`}`;
+  const edit = (typed: string): void => setDraft({ ...draft, name: variable.name, text: typed, error: "" });
   return (
     // biome-ignore lint/a11y/noNoninteractiveElementInteractions: Escape in any of its controls closes the form.
     <form
@@ -80,29 +118,63 @@ export function ProposeForm({ variables, act, onClose }: ProposeFormProps): Reac
     >
       <select
         aria-label="Variable"
-        value={draft.name}
-        onChange={({ target }) => setDraft(draftFor(named(target.value)))}
+        value={variable.name}
+        onChange={({ target }) =>
+          setDraft({ name: target.value, chosen: target.value, text: null, error: "" })
+        }
       >
         {variables.map(({ name }) => (
           <option key={name}>{name}</option>
         ))}
       </select>
-      {choices === undefined ? (
-        <input {...control} inputMode={range === "" ? "text" : "decimal"} />
-      ) : (
-        <select {...control}>
-          {choices.map((choice) => (
-            <option key={choice}>{choice}</option>
-          ))}
-        </select>
-      )}
-      <button type="submit" className="button button-primary">
+      <ValueField
+        {...{ variable, text }}
+        isSuggested={draft.text === null}
+        isInvalid={draft.error !== ""}
+        onEdit={edit}
+      />
+      <button type="submit" className="button button-primary" disabled={isWaiting}>
         Propose
       </button>
-      <Button onPress={onClose}>Cancel</Button>
+      <Button onPress={() => onClose()}>Cancel</Button>
       <p className="platform-quiet" role="status" data-error={draft.error !== ""}>
-        {draft.error || `Now ${valueText(variable.value)}.${range && ` Allowed: ${range}.`}`}
+        {draft.error || (isWaiting ? "Trying values on copies of the agents…" : hint)}
       </p>
     </form>
+  );
+}
+
+interface ValueFieldProps {
+  readonly variable: VariableReading;
+  readonly text: string;
+  readonly isSuggested: boolean;
+  readonly isInvalid: boolean;
+  readonly onEdit: (text: string) => void;
+}
+
+function ValueField({ variable, text, isSuggested, isInvalid, onEdit }: ValueFieldProps): ReactNode {
+  const id = useId();
+  // The suggestion arrives after the field has got the focus.
+  useEffect(() => {
+    const field = document.activeElement;
+    if (isSuggested && text !== "" && field instanceof HTMLInputElement && field.id === id) field.select();
+  }, [id, isSuggested, text]);
+  const [choices, range] = [choicesOf(variable), rangeText(fieldOf(variable))];
+  const control = {
+    id,
+    ref: selectOnMount,
+    "aria-label": "New value",
+    "aria-invalid": isInvalid,
+    value: text,
+    onChange: ({ target }: { readonly target: { readonly value: string } }) => onEdit(target.value),
+  };
+  return choices === undefined ? (
+    <input {...control} inputMode={range === "" ? "text" : "decimal"} />
+  ) : (
+    <select {...control}>
+      {choices.map((choice) => (
+        <option key={choice}>{choice}</option>
+      ))}
+    </select>
   );
 }

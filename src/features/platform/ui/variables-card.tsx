@@ -1,57 +1,63 @@
-/** The optimised variables, the form that proposes a value, and the proposal with each agent's evaluation and vote. */
+/** The optimised variables, the form that proposes a value, and the newest proposal. */
 import { memo, type ReactNode, useRef, useState } from "react";
-import type { ProposalReading } from "../../../platform/cluster/index.ts";
 import type { LensProps } from "../../../web/lens.ts";
 import { valueText } from "../../../web/pages/variables/variable-values.ts";
 import { Card } from "../../../web/parts/page.tsx";
-import type { OverviewData } from "../view/assigns.ts";
-import { lossChangeText, STATE_WORDS, tallyText, voteKind, voteText } from "../view/messages.ts";
-import { openPage } from "./page-elements.tsx";
+import type { Tuning } from "../view/tuning.ts";
+import { Ballot } from "./ballot.tsx";
 import { ProposeForm } from "./propose-form.tsx";
 import "./variables-card.css";
 
-type VariablesCardProps = Pick<OverviewData, "variables" | "proposal"> &
-  Pick<LensProps<"overview">, "act" | "select">;
+interface VariablesCardProps extends Pick<LensProps<"overview">, "act" | "select" | "playing"> {
+  readonly tuning: Tuning;
+  readonly push: (params: Readonly<Record<string, unknown>>) => void;
+}
+
+const WAITS = { electing: "No leader: proposals wait", lost: "No quorum: proposals wait" };
 
 export const VariablesCard = memo(function VariablesCard(props: VariablesCardProps): ReactNode {
-  const { variables, proposal, act, select } = props;
+  const { tuning, act, select, playing, push } = props;
+  const { variables, proposal, quorum } = tuning;
   const [isProposing, setIsProposing] = useState(false);
+  // A proposal that was made while the run is paused, and the one that was shown then.
+  const [held, setHeld] = useState<{ readonly change: string; readonly after: string | undefined } | null>(
+    null,
+  );
+  if (held !== null && (playing || proposal?.id !== held.after)) setHeld(null);
   const toggle = useRef<HTMLButtonElement>(null);
-  const close = (): void => {
+  const close = (change?: string): void => {
     setIsProposing(false);
+    if (change !== undefined) setHeld({ change, after: proposal?.id });
     toggle.current?.focus();
   };
-  const button = (
-    <button
-      ref={toggle}
-      type="button"
-      className="button"
-      aria-expanded={isProposing}
-      disabled={variables.length === 0}
-      onClick={() => setIsProposing(!isProposing)}
-    >
-      Propose a value
-    </button>
+  const header = (
+    <>
+      <span className="tuned-wait" role="status">
+        {quorum === "committing" || variables.length === 0 ? null : WAITS[quorum]}
+      </span>
+      <button
+        ref={toggle}
+        type="button"
+        className="platform-link"
+        aria-expanded={isProposing}
+        disabled={variables.length === 0}
+        onClick={() => setIsProposing(!isProposing)}
+      >
+        Propose a value
+      </button>
+    </>
   );
   return (
-    <Card title="Variables" action={button}>
-      <div className="tuned">
+    <Card title="Variables" action={header}>
+      <Values {...{ tuning, select }} />
+      <div className="ballot" data-open={!isProposing && proposal?.state === "open"}>
         {isProposing ? (
-          <ProposeForm variables={variables} act={act} onClose={close} />
-        ) : (
-          variables.map(({ name, value, version, appliedBy, agents }) => (
-            <button key={name} type="button" className="tuned-variable" onClick={() => select(name)}>
-              <span className="data">{name}</span>{" "}
-              <b className="number" title={String(value)}>
-                {valueText(value)}
-              </b>{" "}
-              <span className="platform-quiet">{`v${version} · used by ${appliedBy}/${agents}`}</span>
-            </button>
-          ))
-        )}
-      </div>
-      <div className="ballot" data-open={proposal?.state === "open"}>
-        {proposal === null ? (
+          <ProposeForm {...{ tuning, act, push }} onClose={close} />
+        ) : held !== null ? (
+          <p role="status">
+            <b>Paused.</b> Press Play to put <span className="data">{held.change}</span> to the vote.
+          </p>
+        ) : proposal === null ? (
           <p className="platform-quiet">
             No proposal yet. An agent makes one when a trial finds a better value.
           </p>
@@ -63,64 +69,29 @@ export const VariablesCard = memo(function VariablesCard(props: VariablesCardPro
   );
 });
 
-/** With more voters than this, a vote is a segment of a bar without text. */
-const LABELLED_VOTES_MAX = 12;
-const VOTE_RULE =
-  "An agent measures both values. It votes for the new one only if that is significantly better.";
-const SIGNS = { accept: "✓", reject: "✕", abstain: "–", evaluating: "?", silent: "" };
-
-interface BallotProps extends Pick<VariablesCardProps, "select"> {
-  readonly proposal: ProposalReading;
-}
-
-function Ballot({ proposal, select }: BallotProps): ReactNode {
-  const { id, state, changes, by, votes } = proposal;
-  const isLabelled = votes.length <= LABELLED_VOTES_MAX;
-  const wanted = changes.map(
-    (one) =>
-      `${one.variable} ${valueText(one.baseValue)} → ${valueText(one.value)}${one.proposedValue === undefined ? "" : ` (proposed: ${valueText(one.proposedValue)})`}`,
-  );
+function Values({
+  tuning: { variables, subject },
+  select,
+}: Pick<VariablesCardProps, "tuning" | "select">): ReactNode {
   return (
-    <>
-      <div className="ballot-head">
-        <p>
-          <b>{STATE_WORDS[state]}:</b> <span className="data">{wanted.join(", ")}</span>{" "}
-          <span className="platform-quiet">by {by === "user" ? "you" : by}</span>
-        </p>
-        <span className="ballot-links">
-          <button type="button" className="platform-link" onClick={() => select(id)}>
-            Why?
-          </button>
+    <div className="tuned">
+      {variables
+        .filter(({ name }) => subject.includes(name))
+        .map(({ name, value, version, appliedBy, agents }) => (
           <button
+            key={name}
             type="button"
-            className="platform-link"
-            onClick={() => openPage("events", { tab: "store", correlation: id })}
+            className="tuned-variable"
+            title={`${name} = ${value}`}
+            onClick={() => select(name)}
           >
-            Follow events
+            <span className="data">{name}</span>{" "}
+            <span>
+              <b className="number">{valueText(value)}</b>{" "}
+              <span className="platform-quiet">{`v${version}${appliedBy < agents ? ` · ${appliedBy} of ${agents}` : ""}`}</span>
+            </span>
           </button>
-        </span>
-      </div>
-      <ol className="ballot-votes" aria-label="Votes" data-labelled={isLabelled}>
-        {votes.map((vote) => (
-          <li key={vote.agent} data-vote={voteKind(vote)} title={`${vote.agent} ${voteText(vote)}`}>
-            <span className="visually-hidden">{`${vote.agent} ${voteText(vote)}`}</span>
-            {isLabelled ? (
-              <span aria-hidden="true">
-                <b>{`${vote.agent.replace("agent_", "")} ${SIGNS[voteKind(vote)]}`}</b>
-                <span className="ballot-change">{lossChangeText(vote)}</span>
-              </span>
-            ) : null}
-          </li>
         ))}
-      </ol>
-      <p className="ballot-tally platform-quiet">
-        {tallyText(proposal)}
-        {isLabelled ? (
-          <span className="ballot-change" title={VOTE_RULE}>
-            {`Δ ${proposal.metric?.name ?? "loss"}; ✓ if significant`}
-          </span>
-        ) : null}
-      </p>
-    </>
+    </div>
   );
 }

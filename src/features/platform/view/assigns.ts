@@ -2,6 +2,7 @@
 
 import type { ClusterPictureData, PictureRequests } from "../../../analysis/cluster/picture-data.ts";
 import type { Story } from "../../../analysis/cluster/story.ts";
+import type { OverviewAdditions } from "../../../host/assigns/overview.ts";
 import type {
   AgentReading,
   AlertRecord,
@@ -12,7 +13,6 @@ import type {
   PredictionsReading,
   ProposalReading,
   ServiceRow,
-  VariableReading,
   VoteReading,
 } from "../../../platform/cluster/index.ts";
 import type { QuorumStatus } from "../../../platform/foundation/consensus/index.ts";
@@ -21,6 +21,7 @@ import type { Metric } from "../../../platform/mabeam/learning/index.ts";
 import type { HealthCharts } from "./health-charts.ts";
 import type { Verb } from "./lifecycle.ts";
 import type { MetricRow, PrometheusData } from "./prometheus-assigns.ts";
+import type { Tuning } from "./tuning.ts";
 
 type Values = readonly (number | null)[];
 
@@ -29,9 +30,10 @@ export interface PageAssigns<Data> {
   readonly data: Data | null;
 }
 
-export interface OverviewAssigns extends PageAssigns<OverviewData> {
+export interface OverviewAssigns extends PageAssigns<OverviewData>, OverviewAdditions {
   /** Added by a feature that serves requests. */
   readonly requests?: PictureRequests;
+  readonly tuning: Tuning | null;
 }
 
 export interface OverviewData {
@@ -41,9 +43,6 @@ export interface OverviewData {
   readonly debt: { readonly stage: number; readonly flagsOff: number } | null;
   readonly picture: ClusterPictureData;
   readonly story: Story | null;
-  /** Those that the agents optimise. */
-  readonly variables: readonly VariableReading[];
-  readonly proposal: ProposalReading | null;
   readonly predictions: Predictions | null;
 }
 

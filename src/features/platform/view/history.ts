@@ -2,10 +2,18 @@
 
 import type { Run } from "../../../analysis/run/run.ts";
 import type { Sample } from "../../../analysis/run/samples.ts";
-import { perSecond, shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
-import { type PlatformSample, readMetric, readTeam } from "../../../platform/cluster/index.ts";
+import { perSecond, shownSamples } from "../../../host/views/scenario-series.ts";
+import {
+  type PlatformSample,
+  readAccuracy,
+  readAgentStates,
+  readMetric,
+  readTeam,
+  taskOf,
+} from "../../../platform/cluster/index.ts";
 import type { History } from "./assigns.ts";
 import { METRICS } from "./messages.ts";
+import { referenceScores } from "./reference-learner.ts";
 
 const TREND_SAMPLES = 60;
 const SHORT_NAMES: Readonly<Record<string, string>> = { learning_rate: "lr", batch_size: "batch" };
@@ -18,9 +26,40 @@ function percent(share: number | undefined): number | null {
   return share === undefined ? null : Math.round(share * 1_000) / 10;
 }
 
+type Point = Pick<PlatformSample, "accuracy" | "baseline" | "examples"> & { readonly atS: number };
+
+/** The samples, and then the current figures if they are others, so that the chart ends on what every page shows. */
+function pointsOf({ samples, world: { nodes, nowUs } }: Run): readonly Point[] {
+  const sampled = shownSamples(samples).map((sample) => ({
+    ...platformOf(sample),
+    atS: sample.atUs / 1_000_000,
+  }));
+  const [last, current] = [sampled.at(-1), readAccuracy(nodes)];
+  if (
+    last === undefined ||
+    (current.accuracy?.mean === last.accuracy?.mean && current.baseline?.mean === last.baseline?.mean)
+  )
+    return sampled;
+  const states = [...readAgentStates(nodes).values()];
+  // The time of the newest validation stands still between validations, which spares the chart most redraws.
+  const validatedS = Math.max(0, ...states.map(({ validatedUs }) => validatedUs)) / 1_000_000;
+  const atS = validatedS > last.atS ? validatedS : nowUs / 1_000_000;
+  const examples = states.reduce((sum, { learnt }) => sum + learnt.examples, 0);
+  return [...sampled.filter((one) => one.atS < atS), { ...current, atS, examples }];
+}
+
+/** An agent that is down has still seen its examples. */
+function examplesSeen(points: readonly Point[]): readonly number[] {
+  let most = 0;
+  return points.map(({ examples }) => {
+    most = Math.max(most, examples);
+    return most;
+  });
+}
+
 export function readHistory(run: Run, variables: readonly string[]): History {
-  const shown = shownSamples(run.samples);
-  const samples = shown.map(platformOf);
+  const samples = pointsOf(run);
+  const reference = referenceScores(taskOf(run.world.nodes[0]), examplesSeen(samples));
   const recent = run.samples.slice(-TREND_SAMPLES);
   const stored = perSecond(recent, ({ metrics }) => metrics?.["event_store.by_type"] ?? 0);
   const metric = readMetric(run.world.nodes);
@@ -28,8 +67,11 @@ export function readHistory(run: Run, variables: readonly string[]): History {
     share === undefined ? null : Math.round(share * 1_000) / (1_000 / METRICS[metric].scale);
   return {
     metric,
-    timeS: timeOf(shown),
-    lines: { Agents: samples.map(({ accuracy }) => score(accuracy?.mean)) },
+    timeS: samples.map(({ atS }) => atS),
+    lines: {
+      Agents: samples.map(({ accuracy }) => score(accuracy?.mean)),
+      "One well-tuned learner": reference.map((share) => score(share ?? undefined)),
+    },
     baselines: { Control: samples.map(({ baseline }) => score(baseline?.mean)) },
     band: {
       label: "Range",

@@ -52,6 +52,11 @@ export function voteKind({ stage, decision }: VoteReading): keyof typeof VOTE_WO
   return decision ?? (stage === "evaluating" ? stage : "silent");
 }
 
+/** A late vote gets neither a tick nor a cross, because the tally does not count it. */
+export function voteMark(vote: VoteReading): keyof typeof VOTE_WORDS | "late" {
+  return vote.stage === "late" ? "late" : voteKind(vote);
+}
+
 function evaluationText({
   metric,
   currentLoss,

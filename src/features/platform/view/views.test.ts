@@ -64,21 +64,22 @@ describe("three seconds after the user's proposal", () => {
   });
 
   test("every accepted change has a marker", () => {
-    const { history, variables = [] } = show(createOverviewView, run).data ?? {};
+    const { data, tuning } = show(createOverviewView, run);
+    const [history, variables] = [data?.history, tuning.variables];
     const changes = variables.reduce((sum, { version }) => sum + version - 1, 0);
     expect(changes).toBeGreaterThan(0);
     expect(history?.markers).toHaveLength(changes);
   });
 
   test("the user's proposal stays in view, with every agent's evaluation, although agents have proposed since", () => {
-    const { proposal } = show(createOverviewView, run).data ?? {};
+    const { proposal } = show(createOverviewView, run).tuning;
     expect(proposal).toMatchObject({ by: "user", changes: [{ variable: "batch_size", value: 128 }] });
     expect(proposal?.number).toBeLessThan(readTeam(run.world.nodes).opened);
     expect(proposal?.votes.filter(({ evaluation }) => evaluation !== null)).toHaveLength(10);
   });
 
   test("the proposal's correlation id leads from its opening through all votes", () => {
-    const correlation = show(createOverviewView, run).data?.proposal?.id;
+    const correlation = show(createOverviewView, run).tuning.proposal?.id;
     const { rows = [], isProposal } = createEventsExtension()(run, { correlation }, context).store ?? {};
     expect(isProposal).toBe(true);
     expect(rows[0]?.text).toBe("You proposed batch_size = 128");

@@ -20,10 +20,19 @@ import { BALANCER, CLIENT, GATEWAY } from "./names.ts";
 import { errorResponse, type Response, requestBody } from "./protocol.ts";
 import { localRegistry } from "./registry-server.ts";
 import { type Attempt, HANDLER_DEADLINE_US } from "./request-handler.ts";
+import { noteAnswer, startWatch, takeTurn, type Watch } from "./watch.ts";
 
 /** By then a running gateway has answered. */
 const TIMEOUT_US = HANDLER_DEADLINE_US + 2 * WINDOW_US;
 const EXCHANGES_KEPT = 10;
+
+export type Answer = {
+  readonly response: Response;
+  readonly attempts: readonly Attempt[];
+  readonly atUs: number;
+  /** The node that the load balancer chose. */
+  readonly gateway?: number;
+};
 
 export type Exchange = {
   /** Orders the requests of all nodes. */
@@ -31,13 +40,7 @@ export type Exchange = {
   /** JSON, unless the user's text is not. */
   readonly request: string;
   readonly sentUs: number;
-  readonly answer: {
-    readonly response: Response;
-    readonly attempts: readonly Attempt[];
-    readonly atUs: number;
-    /** The node that the load balancer chose. */
-    readonly gateway?: number;
-  } | null;
+  readonly answer: Answer | null;
 };
 
 export type Client = {
@@ -45,6 +48,8 @@ export type Client = {
   readonly requestsPerSecond: number;
   readonly timer: Ref | null;
   readonly exchanges: readonly Exchange[];
+  /** Absent until the user has asked for one. */
+  readonly watch?: Watch;
 };
 
 export interface ClientConfig {
@@ -79,6 +84,13 @@ export function createClient({ requestsPerSecond, nodes, validationRows }: Clien
     if (isTagged(message, "set_load"))
       return scheduleNext(ctx, { ...state, requestsPerSecond: Number(message[1]) });
     if (isTagged(message, "infer")) return send(ctx, state, Number(message[1]), String(message[2]));
+    const clients = isOutside(ctx) ? 1 : nodes;
+    if (isTagged(message, "watch"))
+      return { ...state, watch: startWatch(ctx, clients, Number(message[1]), String(message[2])) };
+    if (isTagged(message, "timeout") && state.watch !== undefined && message[1] === state.watch.timer) {
+      const ask = (id: number, text: string): void => post(ctx, id, requestBody(text, "repeated"));
+      return { ...state, watch: takeTurn(ctx, clients, state.watch, ask) };
+    }
     return isTagged(message, "response") ? receive(ctx, state, message) : state;
   };
   return defineServer<Client>(CLIENT, {
@@ -87,19 +99,24 @@ export function createClient({ requestsPerSecond, nodes, validationRows }: Clien
   });
 }
 
-function send(ctx: Context, state: Client, number: number, text: string): Client {
-  const request = requestBody(text, `request-${number}`);
+/** The first `response` message with this number is the answer or the timeout. */
+function post(ctx: Context, number: number, request: string): void {
   ctx.send(entryOf(ctx), ["infer", ctx.self, number, request]);
   const timeout = errorResponse(
     504,
     `the ${isOutside(ctx) ? "load balancer" : "gateway"} on ${ctx.nodeName} did not answer; send the request again`,
   );
   ctx.sendAfter(TIMEOUT_US, ctx.self, ["response", number, timeout, []]);
+}
+
+function send(ctx: Context, state: Client, number: number, text: string): Client {
+  const request = requestBody(text, `request-${number}`);
+  post(ctx, number, request);
   const exchange: Exchange = { number, request, sentUs: ctx.now(), answer: null };
   return { ...state, exchanges: [...state.exchanges, exchange].slice(-EXCHANGES_KEPT) };
 }
 
-function receive(ctx: Context, state: Client, message: readonly Term[]): Client {
+function receive(ctx: Context, before: Client, message: readonly Term[]): Client {
   const [, number, response, attempts, gateway] = message as readonly [
     string,
     number,
@@ -107,18 +124,21 @@ function receive(ctx: Context, state: Client, message: readonly Term[]): Client 
     readonly Attempt[],
     number?,
   ];
+  const atUs = ctx.now();
+  const answer: Answer = { response, attempts, atUs, ...(gateway !== undefined && { gateway }) };
+  const state =
+    before.watch === undefined ? before : { ...before, watch: noteAnswer(before.watch, number, answer) };
   const open = state.exchanges.find((one) => one.number === number && one.answer === null);
   if (open === undefined) return state;
-  const atUs = ctx.now();
   ctx.emit("serving.answered", {
     status: response.status,
     latencyUs: atUs - open.sentUs,
     result: response.result,
   });
-  if (response.status !== 200) reportRefused(ctx, number, `${response.result} (status ${response.status})`);
-  const answered = {
-    ...open,
-    answer: { response, attempts, atUs, ...(gateway !== undefined && { gateway }) },
-  };
+  // A watched request that finds no model yet is sent again.
+  const isRepeated = state.watch?.number === number && response.status !== 400;
+  if (response.status !== 200 && !isRepeated)
+    reportRefused(ctx, number, `${response.result} (status ${response.status})`);
+  const answered = { ...open, answer };
   return { ...state, exchanges: state.exchanges.map((one) => (one === open ? answered : one)) };
 }

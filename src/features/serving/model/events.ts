@@ -25,6 +25,12 @@ export const SERVING_EVENTS = {
     measurements: ["version"],
     metadata: ["reason"],
   },
+  "serving.labelled": {
+    description: "An example that the user labelled was added to the agents' training.",
+    importance: 2,
+    measurements: [],
+    metadata: ["label"],
+  },
   "serving.refused": {
     description: "The model registry refused a user's command.",
     importance: 2,

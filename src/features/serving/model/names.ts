@@ -21,6 +21,8 @@ export type CanaryTest = (typeof CANARY_TESTS)[number];
 
 export const CANARY_PERCENT = { min: 1, max: 50 } as const;
 export const REQUESTS_PER_SECOND_MAX = 2_000;
+/** Of the traffic, in the picture of the Serving page. */
+export const SECONDS_SHOWN = 24;
 
 /** The seeded bugs. */
 export const MIXES_UP_BATCH = "serving_mixes_up_batch";

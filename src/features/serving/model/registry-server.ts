@@ -19,6 +19,7 @@ import {
 } from "../../../platform/foundation/consensus/index.ts";
 import type { ModelShape } from "../../../platform/mabeam/learning/index.ts";
 import { flawedCopy } from "./flaws.ts";
+import { parseLabelled } from "./labelled.ts";
 import { type Flaw, MODEL_REGISTRY } from "./names.ts";
 import type { Command, Registry, RegistryEvent } from "./registry.ts";
 
@@ -51,7 +52,7 @@ export function submitCommand(ctx: Context, sequence: number, command: Command):
   });
 }
 
-/** A user's request is a `Command` or `["deploy_flawed", Flaw]`; an agent sends `["command", Command]`. */
+/** A user's request is a `Command`, `["deploy_flawed", Flaw]` or `["label_request", JSON, label]`; an agent sends `["command", Command]`. */
 export function createRegistryServer(shape: ModelShape): Module {
   const tick = (ctx: Context, state: RegistryServer): RegistryServer => {
     const timer = ctx.startTimer(TICK_US, ctx.self, "tick");
@@ -79,6 +80,12 @@ export function createRegistryServer(shape: ModelShape): Module {
 
 function preparing(ctx: Context, shape: ModelShape): Prepare {
   return ({ message }) => {
+    if (isTagged(message, "label_request")) {
+      const example = parseLabelled(ctx, String(message[1]), String(message[2]));
+      return example.ok
+        ? { command: [MODEL_REGISTRY, ["label", example.value]] }
+        : { refusal: example.error };
+    }
     if (!isTagged(message, "deploy_flawed")) return { command: [MODEL_REGISTRY, message] };
     const stable = localRegistry(ctx)?.stable;
     if (stable == null) return { refusal: "no version is live yet, so there is none to copy" };

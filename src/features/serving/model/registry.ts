@@ -8,6 +8,7 @@ import type { Applied, AppliedEntry, StateMachine } from "../../../platform/foun
 import type { ModelShape } from "../../../platform/mabeam/learning/index.ts";
 import { addTally, type CanaryRules, judgeCanary, NO_TALLIES, type Tallies } from "./canary-analysis.ts";
 import type { SERVING_EVENTS } from "./events.ts";
+import { type Labelled, withExample } from "./labelled.ts";
 import { IGNORES_VERDICT, MODEL_REGISTRY, OVERWRITES_VERSION } from "./names.ts";
 import { type StoredModel, whyUnusable } from "./stored-model.ts";
 
@@ -18,6 +19,8 @@ export type Candidate = StoredModel & {
   readonly score: number | null;
   /** Added to the time of each batch. */
   readonly delayUs: number;
+  /** The version that it beats on the examples that the user has labelled. */
+  readonly fitsLabelsBetterThan?: number;
 };
 
 export type ModelVersion = Candidate & { readonly version: number };
@@ -42,12 +45,15 @@ export type Registry = {
   readonly tallies: Tallies;
   readonly promotions: number;
   readonly rollbacks: number;
+  /** For the agents to train on, the newest last. Absent until the user has labelled one. */
+  readonly labelled?: readonly Labelled[];
 };
 
 export type Command =
   | readonly ["publish" | "deploy", Candidate]
   | readonly ["report", canary: number, Tallies]
   | readonly ["promote" | "roll_back"]
+  | readonly ["label", Labelled]
   | readonly ["split", percent: number];
 
 export type RegistryEvent = readonly [name: keyof typeof SERVING_EVENTS, data: Term];
@@ -62,6 +68,8 @@ type Rules = RegistryConfig & { readonly hasDefect: AppliedEntry["hasDefect"] };
 const HISTORY_MAX = 50;
 /** Less than this is not worth a release. */
 const SCORE_GAIN_MIN = 0.005;
+/** How much validation score a release may give up for the labelled examples. */
+const SCORE_LOSS_MAX = 0.03;
 /** A fault can make a good canary look bad, so an offer gets further chances. */
 const ATTEMPTS_MAX = 3;
 const BY_USER = "requested by the user";
@@ -108,8 +116,13 @@ export function wantsScore({ stable, canary }: Registry, score: number): boolean
 export function whyNotWanted(registry: Registry, candidate: Candidate): string | undefined {
   const { stable, canary, history } = registry;
   const score = candidate.score ?? 0;
-  if ("weights" in candidate)
-    return wantsScore(registry, score) ? undefined : "a canary is running, or the score is no better";
+  if ("weights" in candidate) {
+    const isForLabels =
+      canary === null && stable !== null && candidate.fitsLabelsBetterThan === stable.version;
+    const isWanted =
+      wantsScore(registry, score) || (isForLabels && score >= (stable.score ?? 0) - SCORE_LOSS_MAX);
+    return isWanted ? undefined : "a canary is running, or the score is no better";
+  }
   if (stable?.source === candidate.source) return "it is the stable version";
   if (canary?.source === candidate.source) return "it is the canary";
   const failures = history.filter(
@@ -137,6 +150,11 @@ function perform(registry: Registry, command: Command, config: Rules): Step {
       return promote(registry, BY_USER, null);
     case "roll_back":
       return registry.canary === null ? restorePrevious(registry) : dropCanary(registry, BY_USER, null);
+    case "label":
+      return {
+        registry: { ...registry, labelled: withExample(registry.labelled ?? [], command[1]) },
+        events: [["serving.labelled", { label: command[1].label }]],
+      };
     case "split":
       return { registry: { ...registry, canaryPercent: command[1] }, events: [] };
     default:

@@ -9,6 +9,7 @@ export const en = {
     "Model version {version} from {source} is the canary, with {percent}% of the requests.",
   "serving.promoted": "Model version {version} was promoted: {reason}.",
   "serving.rolled_back": { operator: "Model version {version} was rolled back: {reason}.", importance: 3 },
+  "serving.labelled": "The agents now also train on your example, with the label {label}.",
   "serving.refused": "The model registry refused the request: {reason}.",
   "serving.requests_failing": {
     importance: 3,

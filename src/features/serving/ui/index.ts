@@ -1,5 +1,8 @@
-/** This feature's page, loaded on demand. */
+/** This feature's page and its card on the overview, loaded on demand. */
 
 import type { FeaturePages } from "../../../web/lens.ts";
 
-export const PAGES: FeaturePages = { pages: { serving: () => import("./serving-page.tsx") } };
+export const PAGES: FeaturePages = {
+  pages: { serving: () => import("./serving-page.tsx") },
+  extensions: { overview: () => import("./overview-extension.tsx") },
+};

@@ -1,77 +1,11 @@
-/** The user's request: its input, the prediction, its way through the cluster, and both JSON bodies. */
+/** The user's request: its way through the cluster, and both JSON bodies. */
 
-import { type ReactNode, useCallback, useState } from "react";
-import { percentText } from "../../../engine/base/index.ts";
-import { formatUs } from "../../../host/format.ts";
+import { type ReactNode, useState } from "react";
 import { MessageSequence } from "../../../web/parts/message-sequence.tsx";
 import { Card } from "../../../web/parts/page.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import type { ExchangeAssigns } from "../view/exchange.ts";
-import { DigitInput } from "./digit-input.tsx";
 import type { ServingProps } from "./props.ts";
-import { RowInput } from "./row-input.tsx";
-
-type Props = Pick<ServingProps, "assigns" | "act" | "playing">;
-
-function useSend(act: Props["act"]): (request: string) => void {
-  return useCallback((request: string) => act({ kind: "infer", target: "network", request }), [act]);
-}
-
-export function PredictCard({ assigns: { inputs, exchange }, act, playing }: Props): ReactNode {
-  const { table, examples } = inputs;
-  const send = useSend(act);
-  return (
-    <Card title={table === null ? "Predict a digit" : `Predict ${table.target}`}>
-      <div className="serving-predict">
-        {table === null ? (
-          <DigitInput {...{ examples, send }} />
-        ) : (
-          <RowInput fields={table.fields} {...{ examples, send }} />
-        )}
-        <div className="serving-result" role="status" aria-label="Prediction">
-          <Prediction {...{ exchange, playing }} />
-        </div>
-      </div>
-    </Card>
-  );
-}
-
-function Prediction({
-  exchange,
-  playing,
-}: {
-  readonly exchange: ExchangeAssigns | null;
-  readonly playing: boolean;
-}): ReactNode {
-  const paused = playing ? null : (
-    <p className="part-hint">The run is paused. Press Play to let requests through.</p>
-  );
-  if (exchange?.answer == null)
-    return (
-      paused ?? (
-        <p className="part-hint">
-          {exchange === null ? "The prediction appears here." : "Waiting for the response…"}
-        </p>
-      )
-    );
-  const { status, result, warning, latencyUs, servedBy, likeliest } = exchange.answer;
-  if (servedBy === null) return <p className="serving-error">{`Error ${status}: ${result}`}</p>;
-  return (
-    <>
-      <strong>{result}</strong>
-      {likeliest.map(({ label, probability }) => (
-        <div key={label} className="serving-class">
-          <span>{label}</span>
-          <i style={{ scale: `${probability} 1` }} />
-          <span className="number">{percentText(probability)}</span>
-        </div>
-      ))}
-      <p className="part-hint">{`From ${servedBy} in ${formatUs(latencyUs)}`}</p>
-      {warning === null ? null : <p className="serving-error">{`Warning: ${warning}.`}</p>}
-      {paused}
-    </>
-  );
-}
 
 export function SequenceCard({ exchange }: { readonly exchange: ExchangeAssigns | null }): ReactNode {
   const { lanes = [], messages = [], phases = [] } = exchange ?? {};
@@ -83,7 +17,7 @@ export function SequenceCard({ exchange }: { readonly exchange: ExchangeAssigns 
       <MessageSequence
         label="Your request"
         {...{ lanes, messages, phases }}
-        empty="Press Predict to follow a request."
+        empty="Ask for a prediction to follow its first request."
       />
     </Card>
   );
@@ -107,14 +41,16 @@ function formatBody(text: string): string {
   }
 }
 
-export function BodiesCard({ assigns: { inputs, exchange }, act }: Omit<Props, "playing">): ReactNode {
-  const send = useSend(act);
+export function BodiesCard({
+  assigns: { prediction, exchange },
+  act,
+}: Pick<ServingProps, "assigns" | "act">): ReactNode {
   // An edit lasts until another request replaces the one that it was made on.
   const [draft, setDraft] = useState<{ readonly of: string; readonly text: string } | null>(null);
   const { request = "", answer = null } = exchange ?? {};
   const text = draft?.of === request ? draft.text : formatBody(request);
   const resend = (
-    <Button disabled={text === ""} onPress={() => send(text)}>
+    <Button disabled={text === ""} onPress={() => act({ kind: "infer", target: "network", request: text })}>
       Send this JSON
     </Button>
   );
@@ -122,7 +58,7 @@ export function BodiesCard({ assigns: { inputs, exchange }, act }: Omit<Props, "
     <Card title="Request and response" hint="KServe V2" action={resend}>
       <div className="serving-bodies">
         <label>
-          {`POST /v2/models/${inputs.modelName}/infer`}
+          {`POST /v2/models/${prediction.inputs.modelName}/infer`}
           <textarea
             value={text}
             spellCheck={false}

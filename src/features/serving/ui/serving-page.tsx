@@ -1,4 +1,4 @@
-/** The Serving page: try the model, release versions, and watch traffic, registry and replicas. */
+/** The Serving page: the traffic split, and under it the model, its versions and its replicas. */
 
 import type { ReactNode } from "react";
 import { percentText } from "../../../engine/base/index.ts";
@@ -9,13 +9,16 @@ import { Card, Grid, Page } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { TimeSeries } from "../../../web/parts/time-series.tsx";
+import { Details } from "../../../web/picture/topic.tsx";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import { CANARY_PERCENT, REQUESTS_PER_SECOND_MAX } from "../model/names.ts";
 import type { ReplicaRow, ServingAssigns } from "../view/serving-view.ts";
 import { CanaryCard } from "./canary-card.tsx";
+import { PredictionCard } from "./prediction-card.tsx";
 import type { ServingProps } from "./props.ts";
 import { RegistryCards } from "./registry-cards.tsx";
-import { BodiesCard, PredictCard, SequenceCard } from "./request-cards.tsx";
+import { ReleaseTopic } from "./release-topic.tsx";
+import { BodiesCard, SequenceCard } from "./request-cards.tsx";
 import "./serving.css";
 
 const TREND_SAMPLES = 60;
@@ -47,7 +50,7 @@ function statsOf({
   settings,
   rules,
   rollbacks,
-  inputs,
+  prediction: { inputs },
   offers,
 }: ServingAssigns): readonly Stat[] {
   const [stable, canary] = ["stable", "canary"].map((wanted) =>
@@ -98,15 +101,38 @@ export function Lens({ assigns: { data }, ...props }: LensProps<"serving">): Rea
   );
 }
 
-function Serving({ assigns, act, playing, selection, select }: ServingProps): ReactNode {
-  const { history, replicas, inputs, exchange } = assigns;
+function Serving(props: ServingProps): ReactNode {
+  const { assigns, act, playing } = props;
+  return (
+    <Page label="Serving">
+      <ReleaseTopic {...props} />
+      <Details title="Try the model">
+        <Grid columnMinPx={480}>
+          <PredictionCard prediction={assigns.prediction} {...{ act, playing }} />
+          <SequenceCard exchange={assigns.exchange} />
+        </Grid>
+        <BodiesCard {...{ assigns, act }} />
+      </Details>
+      <Details title="Canary analysis and versions">
+        <CanaryCard {...{ assigns, act }} />
+        <RegistryCards assigns={assigns} />
+      </Details>
+      <Details title="Traffic and replicas">
+        <Traffic {...props} />
+      </Details>
+    </Page>
+  );
+}
+
+function Traffic({ assigns, act, selection, select }: ServingProps): ReactNode {
+  const { history, replicas, prediction } = assigns;
   const { timeS, markers } = history;
   const errorHint =
-    inputs.classes.length === 0
+    prediction.inputs.classes.length === 0
       ? "Absolute error, in % of the target's standard deviation"
       : "Share of wrong predictions";
   return (
-    <Page label="Serving">
+    <>
       <StatCards label="Summary" stats={statsOf(assigns)} />
       {history.requests === null ? null : (
         <TimeSeries
@@ -118,9 +144,6 @@ function Serving({ assigns, act, playing, selection, select }: ServingProps): Re
         />
       )}
       <Grid columnMinPx={480}>
-        <PredictCard {...{ assigns, act, playing }} />
-        <CanaryCard {...{ assigns, act }} />
-        <SequenceCard exchange={exchange} />
         <TimeSeries
           title="Prediction error"
           hint={errorHint}
@@ -128,11 +151,7 @@ function Serving({ assigns, act, playing, selection, select }: ServingProps): Re
           lines={history.error}
           {...{ timeS, markers }}
         />
-        <BodiesCard {...{ assigns, act }} />
         <TimeSeries title="Latency p95" unit="ms" lines={history.latency} {...{ timeS, markers }} />
-      </Grid>
-      <RegistryCards assigns={assigns} />
-      <Grid columnMinPx={480}>
         <Card title="Replicas" hint="Select one to inspect or kill it">
           <Table
             label="Replicas"
@@ -146,7 +165,7 @@ function Serving({ assigns, act, playing, selection, select }: ServingProps): Re
         </Card>
         <TrafficCard {...{ assigns, act }} />
       </Grid>
-    </Page>
+    </>
   );
 }
 

@@ -1,11 +1,8 @@
-/** A user's request as the page shows it: both bodies, the prediction, and the messages between the processes. */
+/** A user's request as the page shows it: both bodies, and the messages between the processes. */
 
 import type { Exchange } from "../model/client.ts";
-import { probabilitiesOf } from "../model/measurement.ts";
 import { CLIENT, GATEWAY } from "../model/names.ts";
 import type { Attempt } from "../model/request-handler.ts";
-
-const CLASSES_SHOWN = 3;
 
 interface Arrow {
   readonly from: string;
@@ -19,16 +16,7 @@ interface Arrow {
 export interface ExchangeAssigns {
   readonly request: string;
   /** Null while the request is under way. */
-  readonly answer: {
-    readonly status: number;
-    readonly body: string;
-    readonly result: string;
-    readonly warning: string | null;
-    readonly latencyUs: number;
-    /** Null for an error. */
-    readonly servedBy: string | null;
-    readonly likeliest: readonly { readonly label: string; readonly probability: number }[];
-  } | null;
+  readonly answer: { readonly status: number; readonly body: string } | null;
   readonly lanes: readonly {
     readonly id: string;
     readonly label: string;
@@ -66,27 +54,7 @@ function phasesOf({ inference, error, endedUs, node }: Attempt): ExchangeAssigns
   ];
 }
 
-function answerOf({ answer, sentUs }: Exchange, classes: readonly string[]): ExchangeAssigns["answer"] {
-  if (answer === null) return null;
-  const last = answer.attempts.at(-1);
-  const outputs = classes.length === 0 ? undefined : last?.inference?.outputs[0];
-  const probabilities = (outputs && probabilitiesOf(outputs, last?.inference?.classScores)) ?? [];
-  return {
-    ...answer.response,
-    warning: JSON.parse(answer.response.body).parameters?.warning ?? null,
-    latencyUs: answer.atUs - sentUs,
-    servedBy: last?.inference ? `version ${last.version} (${last.track}) on n${last.node + 1}` : null,
-    likeliest: probabilities
-      .map((probability, index) => ({ label: classes[index] ?? "", probability }))
-      .sort((a, b) => b.probability - a.probability)
-      .slice(0, CLASSES_SHOWN),
-  };
-}
-
-export function showExchange(
-  exchange: Exchange & { readonly node: number },
-  classes: readonly string[],
-): ExchangeAssigns {
+export function showExchange(exchange: Exchange & { readonly node: number }): ExchangeAssigns {
   const { request, sentUs, answer, node } = exchange;
   const attempts = answer?.attempts ?? [];
   const replicas = attempts.map((attempt) => {
@@ -112,7 +80,7 @@ export function showExchange(
   };
   return {
     request,
-    answer: answerOf(exchange, classes),
+    answer: answer?.response ?? null,
     lanes: [
       { id: CLIENT, label: "You", note: "" },
       { id: GATEWAY, label: "Gateway", note: `n${(answer?.gateway ?? node) + 1}` },

@@ -2,6 +2,7 @@
 
 import type { LearningTask } from "../../../platform/cluster/index.ts";
 import { PIXEL_MAX, type RawValue } from "../../../platform/mabeam/learning/index.ts";
+import { classesOf } from "../model/labelled.ts";
 
 const EXAMPLES = 20;
 
@@ -22,10 +23,10 @@ export interface ModelInputs {
   readonly examples: readonly { readonly values: readonly RawValue[]; readonly actual: string }[];
 }
 
-export function describeInputs({ name, heldOut, preprocessing }: LearningTask): ModelInputs {
-  const { target, rows, features, featureCount, classCount, labels, targets } = heldOut;
-  const digits = Array.from({ length: classCount }, (_, digit) => String(digit));
-  const classes = target === undefined ? digits : target.kind === "classification" ? target.classes : [];
+export function describeInputs(task: LearningTask): ModelInputs {
+  const { name, heldOut, preprocessing } = task;
+  const { target, rows, features, featureCount, labels, targets } = heldOut;
+  const classes = classesOf(task);
   const fields = preprocessing?.columns.map((column) => ({
     name: column.name,
     isNumber: column.kind === "number" || column.patterns === undefined,

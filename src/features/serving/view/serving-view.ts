@@ -4,7 +4,7 @@ import type { Run } from "../../../analysis/run/run.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import type { LiveView } from "../../../host/live-view.ts";
 import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
-import { featureSample, memberNodes, readServerState, taskOf } from "../../../platform/cluster/index.ts";
+import { featureSample, memberNodes, readServerState } from "../../../platform/cluster/index.ts";
 import { breakerOn } from "../../../platform/foundation/circuit-breaker/index.ts";
 import { manifest } from "../manifest.ts";
 import { errorRate, lateShare, TOLERANCE } from "../model/canary-analysis.ts";
@@ -25,7 +25,8 @@ import {
   type SourceReading,
 } from "../readings.ts";
 import { type ExchangeAssigns, showExchange } from "./exchange.ts";
-import { describeInputs, type ModelInputs } from "./model-inputs.ts";
+import { createPredictionReading, type PredictionAssigns } from "./prediction.ts";
+import { createReleaseReading, type Release } from "./release.ts";
 
 type Lines = Readonly<Record<string, readonly (number | null)[]>>;
 
@@ -50,7 +51,8 @@ export interface TrackRow {
 }
 
 export interface ServingAssigns {
-  readonly inputs: ModelInputs;
+  readonly prediction: PredictionAssigns;
+  readonly release: Release;
   readonly exchange: ExchangeAssigns | null;
   /** The newest first. */
   readonly versions: readonly VersionRow[];
@@ -93,21 +95,21 @@ declare module "../../../host/assigns/views.ts" {
 }
 
 export function createServingView(): LiveView<"serving"> {
-  let inputs: ModelInputs | undefined;
+  const [readPrediction, readRelease] = [createPredictionReading(), createReleaseReading()];
   return {
     name: "serving",
     render(run) {
       const { scenario, nodes, parameters } = run.world;
       if (!scenario.features?.some(({ id }) => id === manifest.id)) return { data: null };
-      inputs ??= describeInputs(taskOf(nodes[0]));
       const registry = readRegistry(nodes);
       const exchange = readExchanges(nodes).at(-1);
       const versions = registry?.history.map(({ measured: _measured, ...row }) => row).reverse() ?? [];
       const given = (name: string): number => Number(parameters[name]);
       const isSequential = parameters["canaryTest"] === "sequential";
       const data: ServingAssigns = {
-        inputs,
-        exchange: exchange === undefined ? null : showExchange(exchange, inputs.classes),
+        prediction: readPrediction(run),
+        release: readRelease(run, registry),
+        exchange: exchange === undefined ? null : showExchange(exchange),
         versions,
         offers: readSources(nodes),
         analysis: registry === undefined ? null : analysisOf(registry, versions[0]),

@@ -31,7 +31,7 @@ import { publishAsAgent } from "./publish.ts";
 import { roleOf } from "./role.ts";
 
 /** Momentum m averages over 1 / (1 − m) steps; this multiplies that horizon. */
-function scaleHorizon(momentum: number, factor: number): number {
+export function scaleHorizon(momentum: number, factor: number): number {
   return Math.max(0, Math.round(100 * (1 - (1 - momentum) / factor)) / 100);
 }
 

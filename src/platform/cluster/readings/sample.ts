@@ -32,6 +32,8 @@ export interface PlatformSample extends AccuracyReading {
   readonly restarts: number;
   /** Tasks behind the running agents' models. */
   readonly tasks: number;
+  /** Training examples behind them. */
+  readonly examples: number;
   readonly proposals: number;
   /** Of the vote that ended last, in µs. */
   readonly decisionUs: number | null;
@@ -48,6 +50,7 @@ export function takePlatformSample(nodes: readonly Node[]): PlatformSample {
     agents: team.roster.filter(({ desired }) => desired !== "retired").length,
     restarts: checkpoints.reduce((sum, { restarts }) => sum + restarts, 0),
     tasks: checkpoints.reduce((sum, { tasks }) => sum + tasks, 0),
+    examples: checkpoints.reduce((sum, { examples }) => sum + examples, 0),
     proposals: team.opened,
     decisionUs: readDecisionTimesUs(nodes).at(-1) ?? null,
   };

@@ -50,17 +50,38 @@ export function contextOf(
 export function compareByMeasure(
   ctx: Context,
   agent: AgentState,
+  variable: FeatureVariable,
+  changes: readonly Wanted[],
+): Scored {
+  const seed = ctx.draw(`tuning:${agent.spec.id}`);
+  return comparePaired(agent, variable, changes, {
+    seed,
+    contextWith: (random, values) => contextOf(ctx, agent, random, values),
+  });
+}
+
+interface Sampling {
+  readonly seed: number;
+  contextWith(
+    random: () => number,
+    values: Readonly<Record<string, VariableValue>>,
+  ): Omit<TuningContext, "parameters">;
+}
+
+/** `compareByMeasure` without a process, for observers. */
+export function comparePaired(
+  agent: AgentState,
   { definition, spec, measure }: FeatureVariable,
   changes: readonly Wanted[],
+  { seed, contextWith }: Sampling,
 ): Scored {
   const { samples = SAMPLES, costUs = COST_US } = definition;
   const { metric = { name: "cost", isMaximized: false } } = spec;
-  const seed = ctx.draw(`tuning:${agent.spec.id}`);
   const lossesWith = (field: "baseValue" | "value"): readonly number[] => {
     const values = Object.fromEntries(changes.map((change) => [change.variable, change[field]]));
     return Array.from({ length: samples }, (_, sample) => {
       const prng = createPrng("measurement", seed, sample);
-      const context = contextOf(ctx, agent, () => prng.nextUnit(), values);
+      const context = contextWith(() => prng.nextUnit(), values);
       return (metric.isMaximized ? -1 : 1) * Number(measure?.(values[spec.name] as VariableValue, context));
     });
   };

@@ -1,0 +1,72 @@
+/** A proposal with one mark for each voter. The tally under it counts exactly those marks. */
+import type { ReactNode } from "react";
+import type { ProposalReading } from "../../../platform/cluster/index.ts";
+import { valueText } from "../../../web/pages/variables/variable-values.ts";
+import { STATE_WORDS, tallyText, voteMark, voteText } from "../view/messages.ts";
+import { openPage } from "./page-elements.tsx";
+
+/** With more voters than this, a vote is a segment of a bar without text. */
+const LABELLED_VOTES_MAX = 12;
+const SIGNS = { accept: "✓", reject: "✕", abstain: "–", evaluating: "?", late: "", silent: "" };
+
+interface BallotProps {
+  readonly proposal: ProposalReading;
+  readonly select: (target: string) => void;
+}
+
+export function Ballot({ proposal, select }: BallotProps): ReactNode {
+  const { id, state, changes, by, votes, withoutVote } = proposal;
+  const isLabelled = votes.length <= LABELLED_VOTES_MAX;
+  const wanted = changes
+    .map(
+      (one) =>
+        `${one.variable} ${valueText(one.baseValue)} → ${valueText(one.value)}${one.proposedValue === undefined ? "" : ` (proposed: ${valueText(one.proposedValue)})`}`,
+    )
+    .join(", ");
+  const author = `by ${by === "user" ? "you" : by}`;
+  const tally = tallyText(proposal);
+  return (
+    <>
+      <div className="ballot-line">
+        <p title={`${wanted} ${author}`}>
+          <b>{withoutVote === null ? STATE_WORDS[state] : "Set without a vote"}:</b>{" "}
+          <span className="data">{wanted}</span> <span className="platform-quiet">{author}</span>
+        </p>
+        <button type="button" className="platform-link" onClick={() => select(id)}>
+          Why?
+        </button>
+      </div>
+      {withoutVote === null ? (
+        <>
+          <ol className="ballot-votes" aria-label="Votes" data-labelled={isLabelled}>
+            {votes.map((vote) => (
+              <li key={vote.agent} data-vote={voteMark(vote)} title={`${vote.agent} ${voteText(vote)}`}>
+                <span className="visually-hidden">{`${vote.agent} ${voteText(vote)}`}</span>
+                {isLabelled ? (
+                  <span aria-hidden="true">
+                    {vote.agent.replace("agent_", "")} <b>{SIGNS[voteMark(vote)]}</b>
+                  </span>
+                ) : null}
+              </li>
+            ))}
+          </ol>
+          <div className="ballot-line">
+            <p className="platform-quiet" title={tally}>
+              {tally}
+            </p>
+            <button
+              type="button"
+              className="platform-link"
+              aria-label="Follow events"
+              onClick={() => openPage("events", { tab: "store", correlation: id })}
+            >
+              Events
+            </button>
+          </div>
+        </>
+      ) : (
+        <p className="platform-quiet">{withoutVote}</p>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,56 @@
+import { expect, test } from "vitest";
+import { Run } from "../../../analysis/run/run.ts";
+import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { giveInput } from "../../../engine/world/give-input.ts";
+import { readAccuracy, taskOf } from "../../../platform/cluster/index.ts";
+import { readHistory } from "./history.ts";
+import { tallyText, voteMark } from "./messages.ts";
+import { referenceScores } from "./reference-learner.ts";
+import { createTuningReading } from "./tuning.ts";
+
+function runUntil(seconds: number, parameters = {}) {
+  const run = new Run(optionsFor("platform", 1, { nodes: 3, trialEveryTasks: 0, ...parameters }));
+  run.advance(seconds * 1_000_000, Number.POSITIVE_INFINITY);
+  return run;
+}
+
+test("the well-tuned learner's score depends on the number of examples alone", () => {
+  const task = taskOf(runUntil(0).world.nodes[0]);
+  const counts = [0, 1_000, 5_000, 20_000];
+  const stepwise = counts.map((count) => referenceScores(task, [count])[0]);
+  expect(referenceScores({ ...task }, counts.toReversed())).toEqual(stepwise.toReversed());
+  expect(stepwise[1]).toBeGreaterThan(0.75);
+  expect(stepwise[3]).toBeGreaterThan(0.95);
+});
+
+test("the chart ends on the current accuracy, and a crash takes no examples from the learner", () => {
+  const run = runUntil(3.6);
+  const hash = run.world.hash();
+  const { lines } = readHistory(run, []);
+  expect(lines.Agents.at(-1)).toBeCloseTo(100 * readAccuracy(run.world.nodes).accuracy.mean, 0);
+  const before = lines["One well-tuned learner"].at(-1);
+  expect(before).toBeGreaterThan(lines.Agents.at(-1) + 30);
+  expect(run.world.hash()).toBe(hash);
+  for (const target of ["n2", "n3"]) giveInput(run.world, { kind: "crash_node", target });
+  run.advance(4_000_000, Number.POSITIVE_INFINITY);
+  const after = readHistory(run, []).lines["One well-tuned learner"];
+  expect(after.at(-1)).toBe(after[3]);
+});
+
+test.each([
+  ["too low", { learningRate: 0.02 }],
+  ["too high", { learningRate: 0.6, batchSize: 8 }],
+])("the suggested value wins the vote when the learning rate is %s", (_, parameters) => {
+  const run = runUntil(5, parameters);
+  const hash = run.world.hash();
+  const read = createTuningReading();
+  const { variable, value, inFavour, asked } = read(run, { suggest: "1" }).suggestion.forecast;
+  expect(2 * inFavour).toBeGreaterThan(asked);
+  expect(run.world.hash()).toBe(hash);
+  giveInput(run.world, { kind: "propose", target: variable, value });
+  run.advance(7_500_000, Number.POSITIVE_INFINITY);
+  const { proposal } = read(run, {});
+  expect(proposal).toMatchObject({ by: "user", state: expect.stringMatching(/active|settled/) });
+  const marks = (mark) => proposal.votes.filter((vote) => voteMark(vote) === mark).length;
+  expect(tallyText(proposal)).toContain(`${marks("accept")} for · ${marks("reject")} against`);
+});

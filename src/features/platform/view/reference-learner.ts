@@ -1,0 +1,108 @@
+/**
+ * The accuracy chart's strongest simple baseline: one learner with the agents' network and initial weights, and all of the
+ * training rows. It is trained beside the run and takes no part in it.
+ *
+ * Its learning rate is the one of `RATES` with the lowest validation loss after `TUNING_EXAMPLES`, and halves whenever the
+ * number of examples has doubled from `DECAY_FROM` on. As with the agents' trials, the discarded rates' examples do not count.
+ *
+ * Invariant: its score is a function of the task and the number of examples alone, whatever was asked before.
+ */
+
+import { createPrng } from "../../../engine/base/index.ts";
+import { type LearningTask, MODEL_NAME, shapeFor } from "../../../platform/cluster/index.ts";
+import { initialModelOf } from "../../../platform/mabeam/agents/index.ts";
+import {
+  type BatchCursor,
+  evaluate,
+  flopsOfForward,
+  type PackedModel,
+  startBatches,
+  trainSteps,
+} from "../../../platform/mabeam/learning/index.ts";
+
+const RATES = [0.01, 0.03, 0.1];
+const SETTINGS = { momentum: 0.9, batchSize: 16 };
+const TUNING_EXAMPLES = 1_920;
+const DECAY_FROM = 8_000;
+/** It stops here, with a rate so small that its score has come to rest. */
+const EXAMPLES_MAX = 200_000;
+/** It is validated whenever it has seen this share more, and at least `STRIDE_MIN` examples. */
+const STRIDE_SHARE = 0.05;
+const STRIDE_MIN = 192;
+/** For one reading, so that catching up on a wide table does not block the worker. */
+const FLOPS_PER_READING = 4e9;
+
+interface Learner {
+  readonly rate: number;
+  readonly model: PackedModel;
+  readonly cursor: BatchCursor;
+  readonly loss: number;
+  /** Ascending by examples. */
+  readonly curve: readonly { readonly examples: number; readonly score: number }[];
+}
+
+function examplesOf({ curve }: Learner): number {
+  return curve.at(-1)?.examples ?? 0;
+}
+
+function nextStop(examples: number): number {
+  const { batchSize } = SETTINGS;
+  return examples + Math.max(STRIDE_MIN, batchSize * Math.floor((STRIDE_SHARE * examples) / batchSize));
+}
+
+function trainedUpTo(start: Learner, { train, heldOut }: LearningTask, examplesMax: number): Learner {
+  let learner = start;
+  for (let seen = examplesOf(start); nextStop(seen) <= examplesMax; seen = nextStop(seen)) {
+    let learningRate = learner.rate;
+    for (let from = DECAY_FROM; from <= seen; from *= 2) learningRate /= 2;
+    const steps = (nextStop(seen) - seen) / SETTINGS.batchSize;
+    const options = { ...SETTINGS, learningRate, steps, cursor: learner.cursor };
+    const { model, cursor } = trainSteps(
+      learner.model,
+      train,
+      options,
+      createPrng("reference learner", seen),
+    );
+    const { accuracy: score, loss } = evaluate(model, heldOut);
+    learner = {
+      ...learner,
+      model,
+      cursor,
+      loss,
+      curve: [...learner.curve, { examples: nextStop(seen), score }],
+    };
+  }
+  return learner;
+}
+
+function untrained({ train, heldOut }: LearningTask): Learner {
+  const model = initialModelOf({ shape: shapeFor(train), modelName: MODEL_NAME });
+  const { accuracy: score, loss } = evaluate(model, heldOut);
+  const cursor = startBatches(train.rows, createPrng("reference learner"));
+  return { rate: 0, model, cursor, loss, curve: [{ examples: 0, score }] };
+}
+
+/** Views are created anew at every rewind, and the task outlives them. */
+const learners = new WeakMap<LearningTask, Learner>();
+
+/** Its validation score after each number of examples; null where it has not got that far yet. */
+export function referenceScores(task: LearningTask, examples: readonly number[]): readonly (number | null)[] {
+  const wanted = Math.min(EXAMPLES_MAX, Math.max(0, ...examples));
+  let learner = learners.get(task) ?? untrained(task);
+  if (learner.rate === 0 && wanted >= STRIDE_MIN) {
+    const start = learner;
+    const tuned = RATES.map((rate) => trainedUpTo({ ...start, rate }, task, TUNING_EXAMPLES));
+    learner = tuned.reduce((best, one) => (one.loss < best.loss ? one : best));
+  }
+  // A training step costs about three forward passes.
+  const affordable = examplesOf(learner) + FLOPS_PER_READING / (3 * flopsOfForward(learner.model.shape, 1));
+  learner = trainedUpTo(learner, task, Math.min(wanted, Math.max(affordable, nextStop(examplesOf(learner)))));
+  learners.set(task, learner);
+  const { curve } = learner;
+  const dueAt = nextStop(examplesOf(learner));
+  return examples.map((count) =>
+    Math.min(count, EXAMPLES_MAX) >= dueAt
+      ? null
+      : (curve.findLast((point) => point.examples <= count)?.score ?? null),
+  );
+}

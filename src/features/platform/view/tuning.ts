@@ -1,0 +1,89 @@
+/** What the overview's variables card shows. */
+
+import type { Run } from "../../../analysis/run/run.ts";
+import type { Node } from "../../../engine/kernel/index.ts";
+import { textParam, type ViewParams } from "../../../host/live-view.ts";
+import {
+  type Forecast,
+  forecastProposal,
+  type ProposalReading,
+  proposerName,
+  readProposals,
+  readTeam,
+  readVariableValues,
+  type VariableReading,
+} from "../../../platform/cluster/index.ts";
+import { readQuorumStatus } from "../../../platform/foundation/consensus/index.ts";
+
+export interface Tuning {
+  /** Those that the form offers: the features' variables, then the network's. */
+  readonly variables: readonly VariableReading[];
+  /** The card's subject. Where agents tune a feature's variable, the network's are left out. */
+  readonly subject: readonly string[];
+  readonly proposal: ProposalReading | null;
+  readonly quorum: "committing" | "electing" | "lost";
+  /** The answer to the parameter `suggest`; `forecast` is null where the agents can measure no other value. */
+  readonly suggestion: { readonly request: string; readonly forecast: Forecast | null } | null;
+}
+
+export const NETWORK_VARIABLES = ["learning_rate", "momentum", "batch_size"];
+
+/** So long the agents' own proposals do not push the user's away. */
+const USERS_SHOWN_US = 15_000_000;
+const PROPOSALS_SEARCHED = 10;
+
+/** Parameter `suggest`: `COUNT` or `COUNT VARIABLE`. A forecast is costly, so it is made once for each value of it. */
+export function createTuningReading(): (run: Run, params: ViewParams) => Tuning {
+  let suggestion: Tuning["suggestion"] = null;
+  return ({ world }, params) => {
+    const { nodes, nowUs, scenario } = world;
+    const values = readVariableValues(nodes);
+    const own = scenario.features?.flatMap(({ variables = [] }) => variables.map(({ name }) => name)) ?? [];
+    const names = [...own, ...NETWORK_VARIABLES];
+    const subject = values.some(({ spec }) => spec.metric !== undefined) ? own : names;
+    const request = textParam(params, "suggest");
+    if (request === "") suggestion = null;
+    else if (suggestion?.request !== request) {
+      const [, variable] = request.split(" ");
+      suggestion = {
+        request,
+        forecast: forecastOrNull(nodes, variable === undefined ? subject : [variable]),
+      };
+    }
+    return {
+      variables: names.flatMap((wanted) => values.filter(({ name }) => name === wanted)),
+      subject,
+      proposal: shownProposal(nodes, nowUs, subject),
+      quorum: readQuorumStatus(world)?.state ?? "electing",
+      suggestion,
+    };
+  };
+}
+
+/** A user's `measure` may throw for a value that no agent has tried. A vote on that value would report it. */
+function forecastOrNull(nodes: readonly Node[], names: readonly string[]): Forecast | null {
+  try {
+    return forecastProposal(nodes, names) ?? null;
+  } catch {
+    return null;
+  }
+}
+
+/** The user's while it is recent, and otherwise the newest vote on the subject. */
+function shownProposal(
+  nodes: readonly Node[],
+  nowUs: number,
+  subject: readonly string[],
+): ProposalReading | null {
+  const newestFirst = readTeam(nodes).proposals.toReversed();
+  const readAt = (index: number) => (index < 0 ? undefined : readProposals(nodes, index + 1)[index]);
+  const own = readAt(
+    newestFirst.slice(0, PROPOSALS_SEARCHED).findIndex(({ proposer }) => proposerName(proposer) === "user"),
+  );
+  if (own !== undefined && nowUs - (own.decidedUs ?? nowUs) < USERS_SHOWN_US) return own;
+  return (
+    readAt(
+      newestFirst.findIndex(({ changes }) => changes.some(({ variable }) => subject.includes(variable))),
+    ) ?? null
+  );
+}

@@ -1,0 +1,75 @@
+/** The Serving page's sentence, and the action that its primary button offers. */
+import { percentText } from "../../../engine/base/index.ts";
+import type { TopicOutcome } from "../../../web/picture/topic.tsx";
+import type { Release, ReleasedVersion } from "../view/release.ts";
+
+export function nameOf({ flaw, version }: ReleasedVersion): string {
+  return flaw === null ? `v${version}` : `${flaw} model v${version}`;
+}
+
+/** What counts against it: a slow version gives right answers, but late. */
+export function faultOf({ measured }: ReleasedVersion): "error" | "late" {
+  const excess = (of: "error" | "late"): number => (measured?.canary[of] ?? 0) - (measured?.stable[of] ?? 0);
+  return excess("late") > Math.max(0, excess("error")) ? "late" : "error";
+}
+
+export const FAULT_WORDS = { error: "wrong", late: "late" } as const;
+
+export function livedText({ deployedS, endedS }: ReleasedVersion): string {
+  return deployedS === null || endedS === null ? "" : ` after ${(endedS - deployedS).toFixed(1)} s`;
+}
+
+function ofPromoted(subject: ReleasedVersion, { peakError }: Release): TopicOutcome {
+  const cause = subject.isPromotedByUser ? "Without a canary analysis" : "The canary analysis missed it:";
+  const harm =
+    peakError === null || subject.flaw !== "bad"
+      ? ""
+      : `, and up to ${percentText(peakError)} of all answers were wrong`;
+  const verb = subject.status === "stable" ? "gets" : "got";
+  return {
+    tone: "bad",
+    text: `${cause} ${subject.isPromotedByUser ? "the " : ""}${nameOf(subject)} ${verb} the full traffic${harm}.`,
+  };
+}
+
+export function releaseOutcome(release: Release, requestsPerSecond: number): TopicOutcome {
+  const { stable, canary, subject } = release;
+  if (stable === null)
+    return { tone: "pending", text: "No model is live yet: the agents are training the first one." };
+  if (subject?.flaw == null) {
+    const text =
+      canary === null
+        ? `Model v${stable.version} answers every request. A new version first gets only a share of them, as the canary.`
+        : `Model v${canary.version} is on trial as the canary, with a share of the requests; v${stable.version} answers the rest.`;
+    return { tone: "neutral", text };
+  }
+  const { status, measured, percent } = subject;
+  if (status === "canary") {
+    const until =
+      requestsPerSecond === 0 ? "Without load there will be no verdict." : "The gateways count its mistakes.";
+    return {
+      tone: "pending",
+      text: `The ${nameOf(subject)} is the canary, with ${percent}% of the requests. ${until}`,
+    };
+  }
+  if (subject.promotedS !== null || status === "stable" || status === "archived")
+    return ofPromoted(subject, release);
+  if (measured === null)
+    return { tone: "neutral", text: `The ${nameOf(subject)} was withdrawn before its verdict.` };
+  const fault = faultOf(subject);
+  const figures = `${percentText(measured.canary[fault])} of its answers were ${FAULT_WORDS[fault]}, against ${percentText(measured.stable[fault])} of the stable version's`;
+  return {
+    tone: "good",
+    text: `The ${nameOf(subject)} was rolled back${livedText(subject)}: ${figures}. It got only ${percent}% of the requests.`,
+  };
+}
+
+export type ReleaseStep = "deploy" | "skip_canary" | "roll_back" | "wait";
+
+/** After a rollback it offers the contrast: the same model without a canary. */
+export function nextStep({ subject }: Release): ReleaseStep {
+  if (subject?.flaw == null) return "deploy";
+  if (subject.status === "canary") return "wait";
+  if (subject.status === "stable") return "roll_back";
+  return subject.promotedS === null && subject.measured !== null ? "skip_canary" : "deploy";
+}

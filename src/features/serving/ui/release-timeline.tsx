@@ -1,0 +1,124 @@
+/** One column for each second: the share of all answers that were wrong, with the times of the user's releases. */
+import type { ReactNode } from "react";
+import { percentText } from "../../../engine/base/index.ts";
+import { type Point, translate } from "../../../web/picture/geometry.ts";
+import { Box, Label } from "../../../web/picture/shapes.tsx";
+import { SECONDS_SHOWN } from "../model/names.ts";
+import type { Release, Second } from "../view/release.ts";
+
+interface TimelineProps {
+  readonly release: Release;
+  readonly at: Point;
+  readonly width: number;
+  readonly height: number;
+  readonly isNarrow: boolean;
+}
+
+const LEFT = 42;
+const TOP = 38;
+const AXIS = 18;
+/** A second that a bad model touched for less than this is not coloured. */
+const SLIVER_S = 0.15;
+
+export function AnswersOverTime({ release, at, width, height, isNarrow }: TimelineProps): ReactNode {
+  const { nowS, seconds, flawed } = release;
+  const fromS = Math.max(0, nowS - SECONDS_SHOWN);
+  const column = (width - LEFT) / SECONDS_SHOWN;
+  const plot = height - TOP - AXIS;
+  const x = (atS: number): number => LEFT + Math.max(0, atS - fromS) * column;
+  const ticks = Array.from({ length: SECONDS_SHOWN }, (_, i) => fromS + i).filter((atS) => atS % 5 === 0);
+  const isHit = ({ endS }: Second): boolean =>
+    flawed.some(
+      ({ flaw, deployedS, endedS }) =>
+        flaw === "bad" && endS - SLIVER_S > (deployedS ?? nowS) && endS - 1 + SLIVER_S < (endedS ?? nowS),
+    );
+  return (
+    <g transform={translate(at)}>
+      <Label at={{ x: 0, y: 8 }} anchor="start" isBold>
+        Wrong answers that users got, each second
+      </Label>
+      {[0, 1].map((share) => (
+        <Label
+          key={share}
+          at={{ x: LEFT - 6, y: TOP + plot * (1 - share) }}
+          anchor="end"
+          size={11}
+          tone="quiet"
+        >
+          {percentText(share)}
+        </Label>
+      ))}
+      <Box at={{ x: LEFT, y: TOP }} width={width - LEFT} height={plot} radius={0} tone="quiet" />
+      <Releases {...{ release, x, width, plot, isNarrow }} />
+      {seconds.map((second) => {
+        const { endS, answers, wrong } = second;
+        const count = answers.stable + answers.canary;
+        if (count === 0) return null;
+        const share = (wrong.stable + wrong.canary) / count;
+        const [left, top] = [x(endS - 1), TOP + plot * (1 - share)];
+        const tone = isHit(second) ? "bad" : "neutral";
+        return (
+          <g key={endS}>
+            <Box
+              at={{ x: left + 0.15 * column, y: top }}
+              width={0.7 * column}
+              height={plot * share}
+              radius={0}
+              tone={tone}
+              fill="solid"
+            />
+            {isNarrow || share > 0.85 ? null : (
+              <Label at={{ x: left + column / 2, y: top - 8 }} size={11} tone={tone}>
+                {percentText(share)}
+              </Label>
+            )}
+          </g>
+        );
+      })}
+      {ticks.map((atS) => (
+        <Label key={atS} at={{ x: x(atS), y: height - 7 }} size={11} tone="quiet">{`${atS} s`}</Label>
+      ))}
+    </g>
+  );
+}
+
+interface ReleasesProps extends Pick<TimelineProps, "release" | "width" | "isNarrow"> {
+  readonly x: (atS: number) => number;
+  /** The height of the columns' room. */
+  readonly plot: number;
+}
+
+/** The time during which each of the user's versions was live. */
+function Releases({
+  release: { nowS, flawed, subject },
+  x,
+  width,
+  plot,
+  isNarrow,
+}: ReleasesProps): ReactNode {
+  return flawed.map(({ version, flaw, deployedS, endedS, promotedS, percent, status }) => {
+    if (deployedS === null) return null;
+    const [left, right] = [x(deployedS), x(endedS ?? nowS)];
+    const end = status === "rolled_back" ? ", rolled back" : "";
+    const text = promotedS === null ? `${flaw} model on ${percent}%${end}` : `${flaw} model on 100%`;
+    const isLeft = left > 0.55 * width;
+    // Only one label fits where two releases are close together.
+    const isLabelled = version === subject?.version || (!isNarrow && x(subject?.deployedS ?? 0) - left > 350);
+    return (
+      <g key={version}>
+        <Box at={{ x: left, y: TOP }} width={right - left} height={plot} radius={0} tone="bad" fill="tint" />
+        {isLabelled ? (
+          <Label
+            at={{ x: isLeft ? right : left, y: TOP - 10 }}
+            anchor={isLeft ? "end" : "start"}
+            size={12}
+            tone="bad"
+            isBold
+          >
+            {text}
+          </Label>
+        ) : null}
+      </g>
+    );
+  });
+}

@@ -1,0 +1,139 @@
+/** The traffic split for the Serving page's picture: the live versions, the release that the user made, and each second's answers. */
+
+import type { Run } from "../../../analysis/run/run.ts";
+import { featureSample } from "../../../platform/cluster/index.ts";
+import { manifest } from "../manifest.ts";
+import { errorRate, lateShare, type Tallies } from "../model/canary-analysis.ts";
+import { sourceOfFlawed } from "../model/flaws.ts";
+import { FLAWS, type Flaw, SECONDS_SHOWN, type Track } from "../model/names.ts";
+import type { Registry, VersionRecord } from "../model/registry.ts";
+import type { ServingSample } from "../readings.ts";
+
+export interface ReleasedVersion extends Pick<VersionRecord, "version" | "status" | "source"> {
+  /** Of a version that the user deployed. */
+  readonly flaw: Flaw | null;
+  /** The share of the requests that it got as a canary. */
+  readonly percent: number | null;
+  readonly deployedS: number | null;
+  readonly promotedS: number | null;
+  /** When it was rolled back, or another version took its place. */
+  readonly endedS: number | null;
+  readonly isPromotedByUser: boolean;
+  /** What its canary analysis measured, so far or at the verdict. */
+  readonly measured: Readonly<Record<Track, Measured>> | null;
+}
+
+export interface Measured {
+  readonly requests: number;
+  readonly error: number | null;
+  readonly late: number | null;
+}
+
+/** The gateways' answers in the second that ends at `endS`, and how many of them each track got wrong. */
+export interface Second {
+  readonly endS: number;
+  readonly answers: Readonly<Record<Track, number>>;
+  readonly wrong: Readonly<Record<Track, number>>;
+}
+
+export interface Release {
+  /** In whole seconds. */
+  readonly nowS: number;
+  readonly stable: ReleasedVersion | null;
+  readonly canary: ReleasedVersion | null;
+  /** The newest that the user deployed, or else the newest that was rolled back. */
+  readonly subject: ReleasedVersion | null;
+  readonly seconds: readonly Second[];
+  /** The user's versions that were live during these seconds. */
+  readonly flawed: readonly ReleasedVersion[];
+  /** The error of all answers in the subject's worst second. */
+  readonly peakError: number | null;
+}
+
+function measuredOf(tallies: Tallies): ReleasedVersion["measured"] {
+  const of = (track: Track): Measured => {
+    const tally = tallies[track];
+    return { requests: tally.requests, error: errorRate(tally), late: lateShare(tally) };
+  };
+  return { stable: of("stable"), canary: of("canary") };
+}
+
+function flawOf({ source }: VersionRecord): Flaw | null {
+  return FLAWS.find((flaw) => sourceOfFlawed(flaw) === source) ?? null;
+}
+
+type Event = {
+  readonly name: string;
+  readonly atS: number;
+  readonly version: number;
+  readonly percent?: number;
+};
+
+function versionOf(record: VersionRecord, registry: Registry, events: readonly Event[]): ReleasedVersion {
+  const { version, status, source } = record;
+  const own = (name: string) => events.find((one) => one.name === name && one.version === version);
+  const [started, promoted] = [own("serving.canary_started"), own("serving.promoted")];
+  const successor = promoted === undefined ? "serving.canary_started" : "serving.promoted";
+  const ended =
+    own("serving.rolled_back") ?? events.find((one) => one.name === successor && one.version > version);
+  const tallies = status === "canary" ? registry.tallies : record.measured;
+  return {
+    ...{ version, status, source, flaw: flawOf(record), percent: started?.percent ?? null },
+    deployedS: started?.atS ?? null,
+    promotedS: promoted?.atS ?? null,
+    endedS: status === "stable" || status === "canary" ? null : (ended?.atS ?? null),
+    isPromotedByUser:
+      (promoted !== undefined || status === "stable") && version > 1 && record.measured === null,
+    measured: tallies && measuredOf(tallies),
+  };
+}
+
+function secondsOf({ samples }: Run): readonly Second[] {
+  return samples.flatMap(({ custom }) => {
+    const { stable, canary, windowEndS: endS } = featureSample<ServingSample>(custom, manifest.id);
+    const wrong = ({ error, scored }: ServingSample[Track]): number => (error ?? 0) * scored;
+    const answers = { stable: stable.scored, canary: canary.scored };
+    return endS === null ? [] : { endS, answers, wrong: { stable: wrong(stable), canary: wrong(canary) } };
+  });
+}
+
+export function createReleaseReading(): (run: Run, registry: Registry | undefined) => Release {
+  let events: readonly Event[] = [];
+  let read: number | undefined;
+  let sampled: { readonly samples: Run["samples"]; readonly seconds: readonly Second[] } | undefined;
+  return (run, registry) => {
+    const news = read === undefined ? run.domain.withArchive() : run.domain.since(read);
+    read = run.domain.count;
+    const own = news.filter(({ name }) => /^serving\.(canary_started|promoted|rolled_back)$/.test(name));
+    if (own.length > 0)
+      events = [
+        ...events,
+        ...own.map(({ name, atUs, data }) => ({ ...(data as Event), name, atS: atUs / 1e6 })),
+      ];
+    if (sampled?.samples !== run.samples) sampled = { samples: run.samples, seconds: secondsOf(run) };
+    const history = registry?.history ?? [];
+    const shown = (record: VersionRecord | undefined) =>
+      record && registry ? versionOf(record, registry, events) : null;
+    const nowS = Math.ceil(run.world.nowUs / 1e6);
+    const subject = shown(
+      history.findLast(flawOf) ?? history.findLast(({ status }) => status === "rolled_back"),
+    );
+    const errors = sampled.seconds
+      .filter(({ endS }) => endS > (subject?.deployedS ?? nowS) && endS - 1 < (subject?.endedS ?? nowS))
+      .map(
+        ({ answers, wrong }) => (wrong.stable + wrong.canary) / Math.max(1, answers.stable + answers.canary),
+      );
+    return {
+      nowS,
+      stable: shown(history.find(({ status }) => status === "stable")),
+      canary: shown(history.find(({ status }) => status === "canary")),
+      subject,
+      seconds: sampled.seconds.filter(({ endS }) => endS > nowS - SECONDS_SHOWN + 1),
+      flawed: history
+        .filter(flawOf)
+        .flatMap((record) => shown(record) ?? [])
+        .filter(({ endedS }) => (endedS ?? nowS) > nowS - SECONDS_SHOWN),
+      peakError: errors.length === 0 ? null : Math.max(...errors),
+    };
+  };
+}

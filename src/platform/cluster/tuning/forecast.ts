@@ -1,0 +1,131 @@
+/**
+ * Looks for a value that would win a vote now, by the comparison that the agents vote on, made on copies of their models.
+ * It only reads the run. The real vote draws other samples and comes a moment later, so it may end otherwise.
+ */
+
+import { createPrng } from "../../../engine/base/index.ts";
+import type { Node } from "../../../engine/kernel/index.ts";
+import { getDataset, optionsOf, optionsWith, roundTo2Digits } from "../../mabeam/agents/index.ts";
+import { type Comparison, compareValues, verdictOf } from "../../mabeam/learning/index.ts";
+import {
+  checkValue,
+  decodeValue,
+  type Variable,
+  type VariableValue,
+  variablesOf,
+} from "../../mabeam/variables/index.ts";
+import type { AgentState } from "../model/agent-state.ts";
+import { scaleHorizon } from "../model/search.ts";
+import { readAgentStates, readTeam } from "../readings/team.ts";
+import { comparePaired } from "./compare.ts";
+import { FEATURE_VARIABLES } from "./feature-variable.ts";
+import { stepFrom } from "./steps.ts";
+
+export interface Forecast {
+  readonly variable: string;
+  readonly value: VariableValue;
+  /** Agents that measured it to be significantly better, of those that were asked. */
+  readonly inFavour: number;
+  readonly asked: number;
+}
+
+/** Every candidate is tried on a few agents, and only the best on all of them. */
+const AGENTS = { screened: 3, asked: 10 };
+const FINALISTS = 2;
+const STEPS_TRIED = 8;
+
+const NETWORK_STEPS: Readonly<Record<string, (value: number) => readonly number[]>> = {
+  learning_rate: (rate) => [3, 2, 1 / 2, 1 / 5].map((factor) => roundTo2Digits(rate * factor)),
+  momentum: (momentum) => [2.5, 1 / 2.5].map((factor) => scaleHorizon(momentum, factor)),
+  batch_size: (size) => [1 / 2, 2, 4].map((factor) => Math.round(size * factor)),
+};
+
+function candidatesOf({ spec, value }: Variable): readonly VariableValue[] {
+  if (spec.type === "boolean") return [!value];
+  if (spec.type === "categorical") return spec.choices.slice(0, STEPS_TRIED);
+  if ((spec.type !== "float" && spec.type !== "integer") || typeof value !== "number") return [];
+  const steps = Array.from({ length: STEPS_TRIED }, (_, attempt) =>
+    stepFrom(spec, { value, previous: undefined, attempt: attempt + 2 * Math.floor(attempt / 4), jitter: 0 }),
+  );
+  return spec.metric === undefined ? (NETWORK_STEPS[spec.name]?.(value) ?? []) : steps;
+}
+
+/** Undefined where the agent could not measure it. */
+function compare(
+  node: Node,
+  variables: readonly Variable[],
+  agent: AgentState,
+  change: { readonly variable: string; readonly baseValue: VariableValue; readonly value: VariableValue },
+): Comparison | undefined {
+  const { spec, learnt } = agent;
+  const own = FEATURE_VARIABLES.valuesIn(node).find((one) => one.spec.name === change.variable);
+  if (own !== undefined) {
+    if (own.measure === undefined || own.validate?.(change.value) !== undefined) return undefined;
+    return comparePaired(agent, own, [change], {
+      seed: spec.index,
+      contextWith(random, values) {
+        const known = variables.map((one) => [
+          one.spec.name,
+          decodeValue(one.spec, values[one.spec.name] ?? one.value),
+        ]);
+        const context = { agent: spec.id, agentIndex: spec.index, nowUs: node.nowUs };
+        return { ...context, random, variables: Object.fromEntries(known) };
+      },
+    });
+  }
+  const current = optionsOf(agent);
+  const proposed = current && optionsWith(current, change.variable, change.value);
+  if (current === undefined || proposed === undefined) return undefined;
+  const [dataset, heldOut] = [getDataset(node, spec.config.dataset), getDataset(node, spec.config.heldOut)];
+  const { model, cursor } = learnt;
+  return compareValues(
+    { model, cursor, current, proposed, dataset, heldOut },
+    createPrng("forecast", spec.index),
+  );
+}
+
+/** The gain in units of its margin of error: an agent votes for a value above 1. */
+function strengthOf(comparison: Comparison | undefined): number {
+  if (comparison?.kind !== "scored") return -3;
+  return Math.max(-3, Math.min(3, comparison.score / Math.max(1, comparison.margin)));
+}
+
+/** The most promising change of one of these variables; undefined if the agents can measure none. */
+export function forecastProposal(nodes: readonly Node[], names: readonly string[]): Forecast | undefined {
+  const team = readTeam(nodes);
+  const node = nodes.find(({ up }) => up);
+  const variables = variablesOf(team);
+  const agents = [...readAgentStates(nodes, team).values()].filter(({ isSuspended }) => !isSuspended);
+  if (node === undefined) return undefined;
+  const changes = variables
+    .filter(({ spec, isFrozen }) => names.includes(spec.name) && !isFrozen)
+    .flatMap((one) =>
+      [...new Set(candidatesOf(one))]
+        .filter((value) => value !== one.value && checkValue(one.spec, value).ok)
+        .map((value) => ({ variable: one.spec.name, baseValue: one.value, value })),
+    );
+  type Trial = {
+    readonly change: (typeof changes)[number];
+    readonly results: readonly (Comparison | undefined)[];
+  };
+  const extended = ({ change, results }: Trial, count: number): Trial => ({
+    change,
+    results: [
+      ...results,
+      ...agents.slice(results.length, count).map((one) => compare(node, variables, one, change)),
+    ],
+  });
+  const strength = ({ results }: Trial): number => results.reduce((sum, one) => sum + strengthOf(one), 0);
+  const inFavour = ({ results }: Trial): number =>
+    results.filter((one) => one && verdictOf(one) === "better").length;
+  const [best] = changes
+    .map((change) => extended({ change, results: [] }, AGENTS.screened))
+    .filter(({ results }) => results.some((one) => one !== undefined))
+    .sort((a, b) => strength(b) - strength(a))
+    .slice(0, FINALISTS)
+    .map((trial) => extended(trial, AGENTS.asked))
+    .sort((a, b) => inFavour(b) - inFavour(a) || strength(b) - strength(a));
+  if (best === undefined) return undefined;
+  const { variable, value } = best.change;
+  return { variable, value, inFavour: inFavour(best), asked: best.results.length };
+}
