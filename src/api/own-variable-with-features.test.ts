@@ -91,8 +91,8 @@ test("an operator may propose it, unless only agents may write it", async () => 
   expect(["eviction", "is_pinned", "max_learning_rate"].map(currentOf)).toEqual(["lru", false, 1]);
 });
 
-test("the Coordination page offers it if agents vote on it", async () => {
+test("the Decisions page offers it, whether or not agents vote on it", async () => {
   const { run } = await runTuning(policies, { until: "1s" });
   const { variables } = createCoordinationView().render(run, { playing: false }, {}).data;
-  expect(variables.map(({ name }) => name)).toEqual(["learning_rate", "momentum", "batch_size", "eviction"]);
+  expect(variables.map(({ spec }) => spec.name).slice(-2)).toEqual(["eviction", "is_pinned"]);
 });

@@ -19,6 +19,7 @@ export async function pbftGoals(executablePath, url) {
     const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
     await page.goto(url + RUN);
     await page.getByText("67 needed").first().waitFor({ timeout: 120_000 });
+    await page.getByText("Figures and replicas").click();
     const shown = page.locator(".stat-card", { hasText: /^Decisions/ }).locator(".stat-value");
     const [before, startMs] = [Number(await shown.textContent()), performance.now()];
     const rates = [];

@@ -58,7 +58,7 @@ export function QuorumPicture({ assigns, playing, drawTimeUs, onChange }: Pictur
               const change = changeOf(row);
               return (
                 <Control key={row.node} label={change.label} onPress={() => onChange(change)}>
-                  <Replica {...{ row, claims, at, radius }} />
+                  <Replica {...{ row, claims, at, radius }} isNarrow={canvas.isNarrow} />
                 </Control>
               );
             })}
@@ -110,7 +110,7 @@ function Quorum({ assigns, canvas, layout, value }: SceneProps & { readonly valu
   );
 }
 
-function Lies({ assigns: { claims, waitingS }, layout: { places } }: SceneProps): ReactNode {
+function Lies({ assigns: { claims, waitingS }, layout: { places }, canvas }: SceneProps): ReactNode {
   return claims.lies.map(({ from: liar, to: listener, value }) => {
     const [from, to] = [places.get(liar), places.get(listener)];
     if (from === undefined || to === undefined) return null;
@@ -119,7 +119,7 @@ function Lies({ assigns: { claims, waitingS }, layout: { places } }: SceneProps)
     return (
       <g key={`${liar} ${listener}`} opacity={isProposal ? 1 : 0.4}>
         <Link {...path} tone={TONES[value]} width={isProposal ? 2 : 1.2} hasArrow />
-        <Flow {...path} count={isProposal && waitingS < STALLED_S ? 1 : 0}>
+        <Flow {...path} count={isProposal && !canvas.isNarrow && waitingS < STALLED_S ? 1 : 0}>
           <Box at={{ x: -8, y: -8 }} width={16} height={16} radius={3} tone={TONES[value]} fill="solid">
             <Label at={{ x: 8, y: 8 }} size={11} isBold>
               {value}
@@ -150,14 +150,17 @@ interface ReplicaProps {
   readonly claims: Claims;
   readonly at: Point;
   readonly radius: number;
+  readonly isNarrow: boolean;
 }
 
-function Replica({ row, claims, at, radius }: ReplicaProps): ReactNode {
+function Replica({ row, claims, at, radius, isNarrow }: ReplicaProps): ReactNode {
   const side = sideOf(claims, row.node);
   const isDown = row.status === "down";
   const tone = isDown ? "bad" : side === "none" ? "neutral" : side === "B" ? "second" : "accent";
   const value = side === "none" || isDown ? "" : side === "both" ? "A\u2002B" : side;
   const isLarge = radius > 16;
+  // In a narrow room the arrows reach this side from below.
+  const captionY = isNarrow && side === "A" && claims.lies.length > 0 ? -radius - 9 : radius + 13;
   return (
     <>
       <NodeShape {...{ at, radius, tone }} fill={isDown ? "down" : side === "none" ? "plain" : "solid"}>
@@ -182,7 +185,7 @@ function Replica({ row, claims, at, radius }: ReplicaProps): ReactNode {
       </NodeShape>
       {isLarge ? (
         <Label
-          at={{ x: at.x, y: at.y + radius + 13 }}
+          at={{ x: at.x, y: at.y + captionY }}
           size={12}
           isBold
           tone={isByzantine(row) ? "bad" : undefined}
@@ -219,7 +222,7 @@ function Verdict({ assigns, canvas: { width, height, isNarrow } }: SceneProps): 
   const { replicas, claims } = assigns;
   const [text, tone] = verdictOf(assigns);
   const [liars, tolerated] = [replicas.filter(isByzantine).length, toleratedFaults(replicas.length)];
-  const limit = `${liarsText(liars)}; ${replicas.length} replicas tolerate f = ${tolerated}.`;
+  const limit = `${liarsText(liars)}; the limit is f = ${tolerated}, under a third.`;
   const why = ` Any two quorums share ${overlapOf(assigns)} replicas, and one of those must be honest.`;
   return (
     <>

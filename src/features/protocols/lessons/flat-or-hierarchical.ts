@@ -38,8 +38,8 @@ export const flatOrHierarchicalLesson: Lesson = {
     {
       atUs: 0,
       text: {
-        en: "A higher learning rate is proposed. Follow the arrows from the coordinator.",
-        de: "Eine höhere Lernrate wird vorgeschlagen. Folge den Pfeilen vom Koordinator aus.",
+        en: "A higher learning rate is proposed. The coordinator asks one representative of each cluster.",
+        de: "Eine höhere Lernrate wird vorgeschlagen. Der Koordinator fragt einen Vertreter je Cluster.",
       },
     },
     {
@@ -168,8 +168,8 @@ export const flatOrHierarchicalLesson: Lesson = {
       counterExample: {
         ...STAR,
         look: {
-          en: "The flat vote has as many arrows as the hierarchy.",
-          de: "Die flache Abstimmung hat so viele Pfeile wie die Hierarchie.",
+          en: "See the count below the picture: the flat vote takes as many messages as the hierarchy.",
+          de: "Sieh die Zahl unter dem Bild: Die flache Abstimmung braucht so viele Nachrichten wie die Hierarchie.",
         },
       },
     },
@@ -182,7 +182,7 @@ export const flatOrHierarchicalLesson: Lesson = {
       },
       counterExample: {
         ...HIERARCHY,
-        look: { en: "Three reports go to the top lane.", de: "Drei Berichte gehen an die oberste Zeile." },
+        look: { en: "Three reports go to the coordinator.", de: "Drei Berichte gehen an den Koordinator." },
       },
     },
     {

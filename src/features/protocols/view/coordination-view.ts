@@ -45,7 +45,7 @@ const OUTCOMES: Readonly<Record<SessionReading["state"], string>> = {
   stale: "Superseded",
 };
 
-/** Parameter `proposal`: the id of the one to show, or "newest". Without it, the user's recent one or else the newest. */
+/** Parameter `proposal`: the id of the one to show, or "newest". Without it, the user's recent one or else the newest vote. */
 export function createCoordinationView(): LiveView<"coordination"> {
   let last:
     | { readonly data: CoordinationData | null; readonly wanted: unknown; readonly dueMs: number }
@@ -80,7 +80,8 @@ function readCoordination(run: Run, wanted: unknown): CoordinationData | null {
   const { own, isRecent, unopened } = readOwn(run, proposals);
   const shown =
     proposals.find(({ id }) => id === wanted) ??
-    (wanted !== "newest" && isRecent ? own : undefined) ??
+    (wanted === "newest" ? proposals[0] : isRecent ? own : undefined) ??
+    sessions[0] ??
     proposals[0];
   const { roster, variables } = readTeam(nodes);
   const members = roster.filter(({ desired }) => desired !== "retired");

@@ -113,7 +113,7 @@ function DirectWrite({
   const [width, y] = [canvas.isNarrow ? 130 : 220, 130];
   const [left, right] = [canvas.width / 2 - width - 42, canvas.width / 2 + 42];
   const ends = [
-    { x: left, title: proposerText(shown.by), text: "writes" },
+    { x: left, title: fitted(proposerText(shown.by), width, 16), text: "writes" },
     { x: right, title: "Raft log", text: fitted(`new value: ${shown.changes[0]?.value}`, width, 13) },
   ];
   return (
