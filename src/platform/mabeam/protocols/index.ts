@@ -15,7 +15,7 @@ export { PROTOCOL_CHECKERS, uncastVoteIn, VOTES_WERE_CAST } from "./checkers.ts"
 export { agentsIn, clustersOf, verdictIn } from "./clusters.ts";
 export { createProtocolModules, PROTOCOL_ENGINE, protocolEngineChild } from "./engine.ts";
 export { PROTOCOL_EVENTS } from "./events.ts";
-export type { Ballot, Cluster } from "./messages.ts";
+export type { Ballot } from "./messages.ts";
 export { COORDINATOR, keyOfValues, SESSION_TRANSPORTS, valuesOf } from "./messages.ts";
 export type { Participant, Self } from "./participant.ts";
 export {

@@ -34,7 +34,7 @@ export interface ProposalItemProps {
 }
 
 export function ProposalItem({ proposal, selected, onSelect, onShowVote }: ProposalItemProps) {
-  const { withoutVote, openedAtUs, proposer } = proposal;
+  const { withoutVote = null, openedAtUs, proposer } = proposal;
   return (
     <li className={`proposal proposal-${proposal.status}`}>
       <div className="proposal-head">

@@ -29,7 +29,7 @@ export function proposalStages(status: ProposalRow["status"]): ProposalStages {
 
 /** One sentence on where the proposal stands. */
 export function statusSentence(proposal: ProposalRow): string {
-  if (proposal.withoutVote !== null && proposal.status !== "rolled_back")
+  if (proposal.withoutVote && proposal.status !== "rolled_back")
     return `Set by ${proposerText(proposal.proposer)} without a vote`;
   const missing = Math.max(0, majorityOf(proposal.electorate) - proposal.accept);
   switch (proposal.status) {

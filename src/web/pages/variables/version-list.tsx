@@ -87,7 +87,7 @@ function whyText({ rollback, proposal, version }: VersionRow, row: ProposalRow |
   if (rollback === null) {
     if (row === undefined) return "changed";
     const by = proposerText(row.proposer);
-    return row.withoutVote === null ? `accepted, proposed by ${by}` : `set by ${by} without a vote`;
+    return row.withoutVote ? `set by ${by} without a vote` : `accepted, proposed by ${by}`;
   }
   const who = rollback.reason === "guard" ? "the rollback guard" : "an operator";
   return `${who} rolled back v${version - 1}: value of v${rollback.to}`;

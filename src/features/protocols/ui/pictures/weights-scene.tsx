@@ -11,7 +11,6 @@ import {
   type Share,
   shareFor,
   sharesOf,
-  sumOf,
   type Verdict,
   verdictByShares,
   verdictOf,
@@ -56,20 +55,23 @@ function sideText(voters: readonly Voter[], decision: Voter["decision"], isNarro
   return `${side.length} ${isNarrow ? "see" : "honest, measured"} ${decision === "accept" ? "a gain" : "no gain"}`;
 }
 
+function titlesOf({ capped, isCapped }: Weights, cap: number): readonly string[] {
+  const capTitle = cap * capped.length <= 100 ? "With the cap: equal shares" : `With the cap of ${cap}% each`;
+  return isCapped
+    ? ["Without the cap", capTitle]
+    : [
+        "With one vote each",
+        cap < 100 ? `By expertise, all below the ${cap}% cap` : "By expertise, with no cap",
+      ];
+}
+
 export function WeightsScene({ canvas, data, shown, weights, controlOf }: WeightsProps): ReactNode {
   const { width, isNarrow } = canvas;
   const { capped, uncapped, isCapped } = weights;
   const baseline = isCapped ? uncapped : sharesOf(shown.voters);
   const [upper, lower] = [segmentsOf(baseline, canvas), segmentsOf(capped, canvas)];
   const [upperY, lowerY] = isNarrow ? [122, 268] : [96, 238];
-  const cap = data.weightCapPercent;
-  const capTitle = cap * capped.length <= 100 ? "With the cap: equal shares" : `With the cap of ${cap}% each`;
-  const titles = isCapped
-    ? ["Without the cap", capTitle]
-    : [
-        "With one vote each",
-        cap < 100 ? `By expertise, all below the ${cap}% cap` : "By expertise, with no cap",
-      ];
+  const titles = titlesOf(weights, data.weightCapPercent);
   const noteOf = (voter: Voter, at: number, isLower: boolean): string | undefined => {
     if (isLower && isCapped && (capped[at]?.share ?? 0) < (uncapped[at]?.share ?? 0)) return "capped";
     return isLiar(voter) ? "lying" : undefined;
@@ -122,21 +124,27 @@ export function WeightsScene({ canvas, data, shown, weights, controlOf }: Weight
       })}
       <Threshold x={lineX} top={isNarrow ? upperY - 5 : 70} bottom={upperY + HEIGHT + 5} />
       <Threshold x={lineX} top={isNarrow ? lowerY - 5 : upperY + HEIGHT} bottom={below + 5} />
-      {(["accept", "reject"] as const).map((decision) => (
-        <Label
-          key={decision}
-          at={{ x: decision === "accept" ? MARGIN : width - MARGIN, y: below + 18 }}
-          anchor={decision === "accept" ? "start" : "end"}
-          tone={
-            sumOf(capped, (voter) => voter.decision === decision && isLiar(voter)) > 0 ? "bad" : "neutral"
-          }
-          isBold
-        >
-          {sideText(shown.voters, decision, isNarrow)}
-        </Label>
-      ))}
+      <Sides canvas={canvas} voters={shown.voters} y={below + 18} />
     </>
   );
+}
+
+function Sides({
+  canvas: { width, isNarrow },
+  voters,
+  y,
+}: Pick<SceneProps, "canvas" | "voters"> & { readonly y: number }): ReactNode {
+  return (["accept", "reject"] as const).map((decision) => (
+    <Label
+      key={decision}
+      at={{ x: decision === "accept" ? MARGIN : width - MARGIN, y }}
+      anchor={decision === "accept" ? "start" : "end"}
+      tone={voters.some((voter) => voter.decision === decision && isLiar(voter)) ? "bad" : "neutral"}
+      isBold
+    >
+      {sideText(voters, decision, isNarrow)}
+    </Label>
+  ));
 }
 
 interface TitleProps extends Pick<WeightsProps, "canvas" | "shown"> {
