@@ -28,7 +28,7 @@ async function hash(page: Page): Promise<string> {
 async function breakAndUndo(page: Page): Promise<void> {
   await page.getByRole("button", { name: "Kill the leader" }).click();
   const outcome = page.getByRole("status").filter({ hasText: /became the leader of term/ });
-  await expect(outcome).toContainText(/\([\d.]+\sm?s after the last heartbeat; expected [\d.]+\sm?s\)/);
+  await expect(outcome).toContainText(/[\d.]+\sm?s after the leader process was killed/);
   await page.getByRole("region", { name: "What next?" }).getByRole("button", { name: "Undo" }).click();
   await expect(page.getByText(/Kill the leader or partition the network\.$/)).toBeVisible();
 }

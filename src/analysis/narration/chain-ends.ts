@@ -28,3 +28,23 @@ const ENDS: Readonly<Record<Language, Ends>> = {
 export function tellEnd(end: Lost | "start", title: string, language: Language): string {
   return ENDS[language][end].replace("{title}", title);
 }
+
+const ORIGINS = {
+  en: {
+    start: "This is part of the start of the run.",
+    timer: "A timer set this off. No earlier event is known to have led to it.",
+    no_fault: "A timeout expired, although no injected fault was in force there.",
+    forgotten: "What led to this is not retained at this point of the run.",
+  },
+  de: {
+    start: "Das gehört zum Start des Laufs.",
+    timer: "Ein Timer hat das ausgelöst. Ein früheres Ereignis als Ursache ist nicht bekannt.",
+    no_fault: "Ein Timeout lief ab, obwohl dort kein injizierter Fehler wirkte.",
+    forgotten: "Was dazu führte, ist an dieser Stelle des Laufs nicht gespeichert.",
+  },
+} as const;
+
+/** Why a short explanation does not begin with an input. */
+export function tellOrigin(origin: keyof typeof ORIGINS.en, language: Language): string {
+  return ORIGINS[language][origin];
+}

@@ -34,11 +34,20 @@ export function narrate(
   level: Level = "operator",
   messages?: Messages,
 ): Narration | undefined {
-  const declared = messageOf(event.name, messages)?.importance;
-  const importance = typeof declared === "function" ? declared(event) : declared;
+  const importance = importanceOf(event, messages);
   return importance === undefined
     ? undefined
     : { text: tellEvent(event, nameOf, level, messages), importance };
+}
+
+function importanceOf(event: DomainEvent, messages: Messages | undefined): Importance | undefined {
+  const declared = messageOf(event.name, messages)?.importance;
+  return typeof declared === "function" ? declared(event) : declared;
+}
+
+/** Whether it is news, as opposed to routine. */
+export function isNotable(event: DomainEvent, messages?: Messages): boolean {
+  return (importanceOf(event, messages) ?? 0) >= 2;
 }
 
 /** Whether events of this name can appear in the narration. */

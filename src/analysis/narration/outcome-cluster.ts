@@ -2,11 +2,13 @@
 
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import type { World } from "../../engine/world/world.ts";
-import { consensusStateOf, readLeader, readServer } from "../../platform/foundation/consensus/index.ts";
+import { readLeader } from "../../platform/foundation/consensus/index.ts";
 import type { InputNote } from "../run/input-note.ts";
 import { nodeText, numberOf, spanText, textOf } from "./facts.ts";
 import { electedLeader } from "./outcome-election.ts";
 import { replacedText } from "./outcome-log.ts";
+import { faultTone, majorityText } from "./outcome-majority.ts";
+import { placementText } from "./outcome-placement.ts";
 import { final, type OutcomeText, waiting } from "./outcome-text.ts";
 import type { Say } from "./say-outcome.ts";
 
@@ -25,15 +27,16 @@ export function leaderLost(
         ? [say("node_paused", { node }), say("paused", { node })]
         : [say("leader_killed", {}), say("killed", {})];
   const elected = nextLeader(note, events);
+  const isNode = !note.isLeaderProcess;
+  const placement = isNode ? placementText(world, note, events, say) : "";
+  if (faultTone(world) === "bad") return final(`${lost} ${majorityText(world, say)}${placement}`, "bad");
   if (elected === undefined) return waiting(say("no_heartbeat", { lost }));
-  const expectedUs = expectedWaitUs(world, note, elected.node);
+  const after = spanText(elected.atUs - note.record.atUs);
   const text = say("new_leader", {
     node: nodeText(elected.node),
     term: textOf(elected, "term"),
-    after: spanText(elected.atUs - note.record.atUs),
+    after,
     cause,
-    waited: spanText(numberOf(elected, "waitedUs")),
-    expected: expectedUs === undefined ? "" : say("expected", { time: spanText(expectedUs) }),
   });
   // Explains why no node looks dead afterwards.
   const restarted = events.find(
@@ -41,26 +44,11 @@ export function leaderLost(
   );
   const restart =
     restarted === undefined ? "" : ` ${say("leader_restarted", { node: nodeText(restarted.node) })}`;
-  return { ...final(text + restart), eventAtUs: elected.atUs };
+  return { ...final(text + restart + placement, isNode ? "warning" : "good"), eventAtUs: elected.atUs };
 }
 
 export function nextLeader(note: InputNote, events: readonly DomainEvent[]): DomainEvent | undefined {
   return events.find((event) => event.name === "raft.leader_elected" && numberOf(event, "term") > note.term);
-}
-
-/**
- * How long after it last heard the old leader the next one should have won: the shortest election timeout there was, and
- * the way to the others and back, once for the vote and once for the pre-vote.
- */
-function expectedWaitUs(world: World, note: InputNote, winner: number): number | undefined {
-  const node = world.nodes[winner];
-  const server = node === undefined ? undefined : readServer(node);
-  const raft = server === undefined ? undefined : consensusStateOf(server.process)?.raft;
-  const others = world.nodes.filter(({ index }) => index !== winner);
-  if (note.electionTimeoutUs === undefined || raft === undefined || others.length === 0) return undefined;
-  const ways = others.map(({ index }) => world.network.meanLatencyUs(winner, index));
-  const wayUs = ways.reduce((sum, one) => sum + one, 0) / ways.length;
-  return Math.round(note.electionTimeoutUs + (raft.config.preVote ? 4 : 2) * wayUs);
 }
 
 /** A process was suspended or hangs. The others take a leader that does nothing for one that is gone. */
@@ -70,9 +58,9 @@ export function stopped(
   events: readonly DomainEvent[],
   { say, lost }: { readonly say: Say; readonly lost: string },
 ): OutcomeText {
-  if (!note.isLeaderProcess) return final(lost);
+  if (!note.isLeaderProcess) return final(lost, "warning");
   if (nextLeader(note, events) === undefined) return waiting(say("no_heartbeat", { lost }));
-  return final(`${lost}${leadershipText(world, note, events, say)}`);
+  return final(`${lost}${leadershipText(world, note, events, say)}`, "warning");
 }
 
 /** Votes are in by then, or nobody gives any. */
@@ -92,11 +80,16 @@ export function stoodForElection(
     const isOver = world.nowUs > note.record.atUs + VOTED_WITHIN_US;
     if (leader === undefined || !isOver) return waiting(say("asks_for_votes", { node }));
     const leads = nodeText(leader.node);
-    return final(leads === node ? say("still_leads", { node }) : say("not_elected", { node, leader: leads }));
+    return leads === node
+      ? final(say("still_leads", { node }))
+      : final(say("not_elected", { node, leader: leads }), "warning");
   }
   const after = spanText(elected.atUs - note.record.atUs);
   const won = say("won", { node: nodeText(elected.node), term: textOf(elected, "term"), after });
-  return final(`${won}${replacedText(world, note, say)}`);
+  return final(
+    `${won}${replacedText(world, note, say)}`,
+    nodeText(elected.node) === node ? "good" : "neutral",
+  );
 }
 
 /**

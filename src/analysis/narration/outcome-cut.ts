@@ -7,34 +7,87 @@ import type { InputNote } from "../run/input-note.ts";
 import { nodeText, spanText, textOf } from "./facts.ts";
 import { leadershipText, nextLeader } from "./outcome-cluster.ts";
 import { electedLeader, rivalsText } from "./outcome-election.ts";
-import { majorityText } from "./outcome-majority.ts";
+import { faultTone, majorityText } from "./outcome-majority.ts";
+import { placementText } from "./outcome-placement.ts";
 import { final, listed, type OutcomeText, waiting } from "./outcome-text.ts";
 import type { Say } from "./say-outcome.ts";
 
 export function cut(world: World, note: InputNote, events: readonly DomainEvent[], say: Say): OutcomeText {
-  const begun = `${begunText(note, say)} `;
-  if (readConfiguration(world.nodes) === undefined) return final(`${begun}${sidesText(world, say)}`);
+  const begun = begunText(world, note, say);
+  const told = (text: string, tone = faultTone(world)): OutcomeText =>
+    final(`${begun} ${text}${placementText(world, note, events, say)}`, tone);
+  if (readConfiguration(world.nodes) === undefined) return told(sidesText(world, say));
   const rivals = rivalsText(world, say);
-  if (rivals !== undefined) return final(`${begun}${rivals}`);
+  if (rivals !== undefined) return told(rivals, "bad");
   if (electedLeader(world) !== undefined)
-    return final(`${begun}${majorityText(world, say)}${leadershipText(world, note, events, say)}`);
+    return told(`${majorityText(world, say)}${leadershipText(world, note, events, say)}`);
   const quorum = readQuorum(world);
   const elected = nextLeader(note, events);
-  if (quorum === undefined || note.leaderNode === undefined)
-    return final(`${begun}${majorityText(world, say)}`);
+  if (quorum === undefined || note.leaderNode === undefined) return told(majorityText(world, say));
   const leader = nodeText(note.leaderNode);
   if (elected !== undefined && elected.node !== note.leaderNode) {
     const after = spanText(elected.atUs - note.record.atUs);
     const [node, term] = [nodeText(elected.node), textOf(elected, "term")];
-    return final(say("new_leader_after_cut", { leader, node, term, after }));
+    return told(say("new_leader_after_cut", { leader, node, term, after }));
   }
-  if (quorum.centre === note.leaderNode) return final(`${begun}${majorityText(world, say)}`);
-  return waiting(say("leader_cut_off", { leader }));
+  if (quorum.centre === note.leaderNode) return told(majorityText(world, say));
+  return waiting(`${begun} ${say("leader_cut_off", { leader })}`);
 }
 
-function begunText({ record: { action } }: InputNote, say: Say): string {
-  if (action.kind === "cut_link") return say("link_cut", { link: action.target });
-  return action.kind === "cut_links" ? say("links_cut", { count: action.links.length }) : say("cut", {});
+/** More nodes or links than this are counted, not named. */
+const NAMED_MAX = 9;
+
+/** Names all the links that the inputs of this instant have cut: one drag gives an input for each link. */
+function begunText(world: World, { record }: InputNote, say: Say): string {
+  const links = linksCutAt(world, record.atUs);
+  const [first] = links;
+  if (first === undefined || links.length === 1) {
+    const link =
+      first === undefined || record.action.kind === "cut_link" ? record.action.target : linkText(first);
+    return first === undefined && record.action.kind !== "cut_link"
+      ? say("cut", {})
+      : say("link_cut", { link });
+  }
+  const sides = sidesOf(links);
+  if (sides === undefined || sides.flat().length > NAMED_MAX) {
+    const islands = world.network.islands((index) => world.nodes[index]?.up === true);
+    if (new Set(islands.filter((_, index) => world.nodes[index]?.up)).size > 1) return say("cut", {});
+    return links.length > NAMED_MAX / 2
+      ? say("links_cut", { count: links.length })
+      : say("links_named", { links: links.map(linkText).join(", ") });
+  }
+  const reaches = (node: number, side: readonly number[]): boolean =>
+    side.some((other) => !world.network.isCut(node, other));
+  const bridges = world.nodes.filter(
+    ({ up, index }) => up && sides.every((side) => !side.includes(index) && reaches(index, side)),
+  );
+  const [some, others] = [listed(sides[0], say), listed(sides[1], say)];
+  return bridges.length === 0 || bridges.length > NAMED_MAX
+    ? say("sides_cut", { some, others })
+    : say("cut_incomplete", { some, others, nodes: listed(bridges, say) });
+}
+
+type Link = readonly [number, number];
+
+function linksCutAt({ outages, inputs }: World, atUs: number): readonly Link[] {
+  return outages.items.flatMap(({ node, peer, isOver, inputSeq }): Link[] =>
+    peer !== null && !isOver && inputs[inputSeq - 1]?.atUs === atUs ? [[node, peer]] : [],
+  );
+}
+
+function linkText([a, b]: Link): string {
+  return `${nodeText(a)}-${nodeText(b)}`;
+}
+
+/** The two groups of nodes, if the links are exactly those between them. */
+function sidesOf(links: readonly Link[]): readonly [readonly number[], readonly number[]] | undefined {
+  const peersOf = (node: number | undefined): number[] =>
+    links.flatMap(([a, b]) => (a === node ? b : b === node ? a : [])).sort((a, b) => a - b);
+  const others = peersOf(links.reduce((least, [a]) => Math.min(least, a), Number.POSITIVE_INFINITY));
+  const some = peersOf(others[0]);
+  const [left, right] = [new Set(some), new Set(others)];
+  const isAcross = ([a, b]: Link): boolean => (left.has(a) && right.has(b)) || (left.has(b) && right.has(a));
+  return links.length === some.length * others.length && links.every(isAcross) ? [some, others] : undefined;
 }
 
 /** Where nothing is decided together, each side goes on by itself. */

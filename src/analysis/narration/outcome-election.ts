@@ -6,7 +6,8 @@ import { readElectionOn } from "../../platform/foundation/checkers/index.ts";
 import type { ElectionView } from "../../platform/foundation/election/index.ts";
 import type { InputNote } from "../run/input-note.ts";
 import { nodeText, numberOf, spanText, textOf } from "./facts.ts";
-import { majorityText } from "./outcome-majority.ts";
+import { faultTone, majorityText } from "./outcome-majority.ts";
+import { placementText } from "./outcome-placement.ts";
 import { final, listed, type OutcomeText, waiting } from "./outcome-text.ts";
 import type { Say } from "./say-outcome.ts";
 
@@ -28,13 +29,15 @@ export function electedLost(
   const hasLed = events.some(
     (event) => event.name === "election.leader_lost" && isTarget(numberOf(event, "leader")),
   );
-  if (!hasLed && !beliefs.some(isTarget)) return final(`${lost} ${majorityText(world, say)}`);
+  const placement = placementText(world, note, events, say);
+  if (!hasLed && !beliefs.some(isTarget))
+    return final(`${lost} ${majorityText(world, say)}${placement}`, faultTone(world));
   const elected = events.find((event) => event.name === "election.leader_elected");
   if (elected === undefined) return waiting(say("no_heartbeat", { lost }));
   const after = spanText(elected.atUs - note.record.atUs);
   const [node, term] = [nodeText(elected.node), textOf(elected, "term")];
   const text = say("new_elected", { node, term, after, cause: say(cause, { node: target }) });
-  return { ...final(text), eventAtUs: elected.atUs };
+  return { ...final(text + placement, faultTone(world)), eventAtUs: elected.atUs };
 }
 
 /** The one elected leader there is, by the word of its own node; undefined where no election service runs or nobody leads. */

@@ -29,7 +29,7 @@ export function caughtUp(
   say: Say,
 ): OutcomeText {
   const { committed } = note;
-  if (readQuorum(world) === undefined) return final(majorityText(world, say));
+  if (readQuorum(world) === undefined) return final(majorityText(world, say), "bad");
   const leader = readLeader(world.nodes);
   if (leader === undefined) return waiting(say("no_leader_yet", {}));
   const configuration = readConfiguration(world.nodes);
@@ -40,15 +40,17 @@ export function caughtUp(
   const missing = up.filter((node) => (readServer(node)?.commitIndex ?? -1) < committed);
   if (missing.length > 0) return waiting(say("catching_up", { nodes: listed(missing, say) }));
   const replaced = replacedText(world, note, say);
+  // Other nodes may still be down.
+  const tone = up.length === new Set(members).size ? "good" : "neutral";
   const reached = note.behind.flatMap((node) => {
     const event = events.find(
       (one) => one.name === "raft.committed" && one.node === node && numberOf(one, "index") >= committed,
     );
     return event === undefined ? [] : [event.atUs];
   });
-  if (reached.length === 0) return final(`${say("nothing_missed", { count: up.length })}${replaced}`);
+  if (reached.length === 0) return final(`${say("nothing_missed", { count: up.length })}${replaced}`, tone);
   const after = spanText(Math.max(...reached) - note.record.atUs);
-  return final(`${say("caught_up", { count: up.length, after, index: committed })}${replaced}`);
+  return final(`${say("caught_up", { count: up.length, after, index: committed })}${replaced}`, tone);
 }
 
 /** Entries that stood on some servers when the input took effect and have given way to those of a leader; "" without any. */
@@ -92,7 +94,7 @@ export function written(
       holders.some((node) => node.index === event.node),
   );
   if (committed !== undefined)
-    return final(say("written", { value, index, after: spanText(committed.atUs - atUs) }));
+    return final(say("written", { value, index, after: spanText(committed.atUs - atUs) }), "good");
   const where = { nodes: listed(holders, say), count: holders.length, all: world.nodes.length };
   return waiting(say("write_open", { value, index, ...where }));
 }

@@ -1,7 +1,11 @@
 /** Says which nodes still form a majority after a crash or partition. */
 
 import type { World } from "../../engine/world/world.ts";
-import { readConfiguration, readQuorum } from "../../platform/foundation/consensus/index.ts";
+import {
+  readConfiguration,
+  readQuorum,
+  readQuorumStatus,
+} from "../../platform/foundation/consensus/index.ts";
 import { nodeText } from "./facts.ts";
 import { listed } from "./outcome-text.ts";
 import type { Say } from "./say-outcome.ts";
@@ -19,4 +23,10 @@ export function majorityText(world: World, say: Say): string {
   const { members, centre } = quorum;
   if (members.length === all) return say("reaches_all", { node: nodeText(centre) });
   return say("majority", { nodes: listed(members, say), count: members.length, all });
+}
+
+/** Of a fault that is still in force: bad if nothing can be committed, or nothing runs. */
+export function faultTone(world: World): "warning" | "bad" {
+  const isRunning = world.nodes.some(({ up, paused }) => up && !paused);
+  return !isRunning || readQuorumStatus(world)?.state === "lost" ? "bad" : "warning";
 }

@@ -17,5 +17,5 @@ export function reunited({ record }: InputNote, events: readonly DomainEvent[], 
   if (first === undefined) return final(back);
   const told =
     names.length === 1 ? say("name_twice", { name: first }) : say("names_twice", { count: names.length });
-  return final(`${back} ${told}`);
+  return final(`${back} ${told}`, "warning");
 }

@@ -27,14 +27,14 @@ export function processKilled(
     const when = afterUs === 0 ? say("immediately", {}) : say("later", { time: spanText(afterUs) });
     const [count, intensity] = [textOf(restarted, "restartsInWindow"), textOf(restarted, "intensity")];
     const [pid, period] = [textOf(restarted, "pid"), textOf(restarted, "period")];
-    return final(say("restarted", { name, when, pid, count, intensity, period }));
+    return final(say("restarted", { name, when, pid, count, intensity, period }), "good");
   }
   const gone = events.find(
     (event) => event.name === "otp.child_terminated" && textOf(event, "pid") === target,
   );
   if (gone === undefined) {
     const isAlone = world.nowUs > note.record.atUs + NOTICED_WITHIN_US;
-    return isAlone ? final(say("dead_alone", { name })) : waiting(say("dead", { name }));
+    return isAlone ? final(say("dead_alone", { name }), "warning") : waiting(say("dead", { name }));
   }
   const about = (event: DomainEvent): boolean =>
     ["supervisor", "id"].every((key) => textOf(event, key) === textOf(gone, key));
@@ -42,12 +42,13 @@ export function processKilled(
   if (gaveUp !== undefined) {
     const supervisor = field(gaveUp, "supervisor");
     const boss = supervisor instanceof Pid ? nameOf(supervisor) : textOf(gaveUp, "supervisor");
-    return final(say("gave_up", { name: boss }));
+    return final(say("gave_up", { name: boss }), "bad");
   }
   const delayed = events.find((event) => event.name === "otp.restart_delayed" && about(event));
   if (delayed !== undefined)
     return waiting(say("restart_delayed", { name, delay: spanText(numberOf(delayed, "delayUs")) }));
-  if (isSettled(world, gone)) return final(say("not_restarted", { name, reason: textOf(gone, "reason") }));
+  if (isSettled(world, gone))
+    return final(say("not_restarted", { name, reason: textOf(gone, "reason") }), "warning");
   return waiting(say("dead", { name }));
 }
 

@@ -10,7 +10,7 @@ import { reachedFrom, readLeader, readQuorum } from "../../platform/foundation/c
 import { readVariables, takesProposals, variableOf } from "../../platform/mabeam/variables/index.ts";
 import { REFUSALS_KEPT } from "../run/input-effects.ts";
 import type { InputNote } from "../run/input-note.ts";
-import { nodeText, reasonOf, spanText, textOf } from "./facts.ts";
+import { nodeText, numberOf, reasonOf, spanText, textOf } from "./facts.ts";
 import { final, type OutcomeText, waiting } from "./outcome-text.ts";
 import {
   answersTo,
@@ -33,21 +33,23 @@ export function proposed(
   // Identical requests are answered in order and this input is the newest, so the last answer is its own.
   const answer = answersTo(note, events).at(-1);
   if (answer?.name === "variables.proposal_refused")
-    return final(say("proposal_refused", { reason: reasonOf(answer) }));
+    return final(say("proposal_refused", { reason: reasonOf(answer) }), "warning");
   const replicated = replicatedProposal(world, note);
   const id = answer === undefined ? replicated?.id : textOf(answer, "proposal");
   const whose = say(note.number > (world.scenario.script?.length ?? 0) ? "yours" : "scripted", {});
   const settings = answer === undefined ? requestedText(note) : settingsText(answer);
   if (id === undefined) {
     const isLost = isDelivered(world, note) && holderOf(world, note) === undefined;
-    return isLost ? final(say("proposal_lost", { whose, settings })) : waiting(onItsWay(world, note, say));
+    return isLost
+      ? final(say("proposal_lost", { whose, settings }), "bad")
+      : waiting(onItsWay(world, note, say));
   }
   const own = events.filter((event) => textOf(event, "proposal") === id);
   const decided = own.findLast(({ name }) => name === "variables.proposal_decided");
   if (decided === undefined) {
     const state = replicated?.id === id ? replicated.transitions[1]?.state : undefined;
     if (state === undefined) return waiting(say("voting", { settings }));
-    return final(say("proposal_ended", { whose, settings, state: stateText(state, say) }));
+    return final(say("proposal_ended", { whose, settings, state: stateText(state, say) }), toneOf(state));
   }
   const agreed = settingsText(decided);
   const undone = own.filter((event) => isRollback(event, "guard"));
@@ -55,15 +57,19 @@ export function proposed(
     const [later, complaints] = [spanText(undone[0].atUs - decided.atUs), textOf(undone[0], "complaints")];
     return final(
       say("taken_back", { whose, settings: agreed, later, complaints, back: settingsOf(undone, id) }),
+      "warning",
     );
   }
   const after = spanText(decided.atUs - note.record.atUs);
+  if (isAccepted(decided) && own.some((event) => numberOf(event, "electors") === 0))
+    return final(say("set_without_vote", { settings: agreed, after }), "good");
   const [accepts, rejects] = [textOf(decided, "accepts"), textOf(decided, "rejects")];
   const state = stateText(textOf(decided, "state"), say);
   const verdict = { whose, settings, state, after, accepts, rejects };
   // Refinement and negotiation may decide on other values than those proposed.
   return final(
     agreed === settings ? say("proposal_decided", verdict) : say("proposal_amended", { ...verdict, agreed }),
+    toneOf(textOf(decided, "state")),
   );
 }
 
@@ -90,7 +96,8 @@ export function proposedMany(
     return waiting(`${tally}…`);
   const takers = action.kind === "herd" ? world.nodes.filter(takesProposals).length : 1;
   const lost = ("count" in action ? Number(action.count) : 0) * takers - opened - refused;
-  return final(lost > 0 && !isCapped ? `${tally}, ${say("lost_count", { lost })}.` : `${tally}.`);
+  if (lost > 0 && !isCapped) return final(`${tally}, ${say("lost_count", { lost })}.`, "warning");
+  return final(`${tally}.`);
 }
 
 function requestedText(note: InputNote): string {
@@ -144,12 +151,15 @@ export function ordered(
     return event.name === "variables.frozen" && textOf(event, "state") === state;
   });
   if (answer?.name === "variables.order_refused")
-    return final(say("order_refused", { reason: reasonOf(answer) }));
+    return final(say("order_refused", { reason: reasonOf(answer) }), "warning");
   if (answer !== undefined) {
     const after = spanText(answer.atUs - note.record.atUs);
     if (kind !== "rollback") return final(say("ordered", { variable, state: say(state, {}), after }));
     const rollbacks = events.filter((event) => isRollback(event, "operator"));
-    return final(say("rolled_back", { settings: settingsOf(rollbacks, textOf(answer, "proposal")), after }));
+    return final(
+      say("rolled_back", { settings: settingsOf(rollbacks, textOf(answer, "proposal")), after }),
+      "good",
+    );
   }
   if (!isDelivered(world, note) || holderOf(world, note) !== undefined)
     return waiting(say("order_on_its_way", { variable }));
@@ -159,7 +169,15 @@ export function ordered(
     return final(say("already_rolled_back", { variable }));
   if (kind !== "rollback" && current?.isFrozen === (kind === "freeze"))
     return final(say("order_no_change", { variable, state: say(state, {}) }));
-  return final(say("order_lost", { variable }));
+  return final(say("order_lost", { variable }), "bad");
+}
+
+function isAccepted(decided: DomainEvent): boolean {
+  return textOf(decided, "state") === "accepted";
+}
+
+function toneOf(state: string): "good" | "warning" {
+  return state === "accepted" ? "good" : "warning";
 }
 
 function stateText(state: string, say: Say): string {

@@ -6,7 +6,9 @@
  */
 
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import { isSameAction } from "../../engine/world/faults/action.ts";
 import { describeAction } from "../../engine/world/input.ts";
+import type { OutcomeTone } from "../../engine/world/messages.ts";
 import type { World } from "../../engine/world/world.ts";
 import { readConfiguration } from "../../platform/foundation/consensus/index.ts";
 import type { Language } from "../lessons/lesson.ts";
@@ -17,8 +19,9 @@ import { leaderLost, leadershipText, stoodForElection, stopped } from "./outcome
 import { cut } from "./outcome-cut.ts";
 import { electedLost } from "./outcome-election.ts";
 import { caughtUp, written } from "./outcome-log.ts";
-import { majorityText } from "./outcome-majority.ts";
+import { faultTone, majorityText } from "./outcome-majority.ts";
 import { reunited } from "./outcome-names.ts";
+import { placementText } from "./outcome-placement.ts";
 import { processKilled } from "./outcome-process.ts";
 import { final, type OutcomeText, waiting } from "./outcome-text.ts";
 import { ordered, proposed, proposedMany } from "./outcome-variables.ts";
@@ -120,9 +123,9 @@ function effectOf(
     case "hang_process":
       return stopped(world, note, events, { say, lost: say("hangs", { name }) });
     case "clog_link":
-      return final(`${say("clogged", { link: target })}${led}`);
+      return final(`${say("clogged", { link: target })}${led}`, "warning");
     case "storage":
-      return final(storageText(target, action.state, say));
+      return final(storageText(target, action.state, say), action.state === "ok" ? "neutral" : "warning");
     default:
       return acknowledged(world, note, events, language);
   }
@@ -140,8 +143,11 @@ function acknowledged(
   const spec = world.actions.find(action.kind);
   const done = say("done", { action: describeAction(action, world.actions) });
   const led = leadershipText(world, note, events, say);
+  const tone = toneAfter(world, note);
+  if (tone === "bad" && (spec?.family === "node" || spec?.family === "network"))
+    return final(`${done} ${majorityText(world, say)}`, tone);
   if (spec === undefined || (spec.role !== "order" && spec.family !== "load" && spec.target !== "agent"))
-    return final(`${done}${led}`);
+    return final(`${done}${led}`, tone);
   // "Done" would be wrong for a command that only starts something.
   const who = isScripted(world, note) ? "script" : "you";
   const processName = (): string => note.processLabel ?? action.target;
@@ -152,7 +158,16 @@ function acknowledged(
   const hasCostLeader =
     (spec.family === "node" || spec.family === "network") &&
     events.some(({ name }) => name === "raft.leader_elected");
-  return { ...final(hasCostLeader ? `${text}${led}` : text), isAcknowledgement: true };
+  return { ...final(hasCostLeader ? `${text}${led}` : text, tone), isAcknowledgement: true };
+}
+
+/** An action without a sentence of its own is never good: it has broken something, or it has only been carried out. */
+function toneAfter(world: World, { record: { action }, number }: InputNote): OutcomeTone {
+  const spec = world.actions.find(action.kind);
+  const end = spec?.end?.(action);
+  const isOwnCure = end !== undefined && isSameAction(end, action);
+  const hasBroken = world.outages.items.some(({ inputSeq, isOver }) => inputSeq === number && !isOver);
+  return hasBroken || (spec?.role === "fault" && !isOwnCure) ? faultTone(world) : "neutral";
 }
 
 export function isScripted({ scenario }: World, { number }: InputNote): boolean {
@@ -164,7 +179,10 @@ function nodeLost(world: World, note: InputNote, events: readonly DomainEvent[],
   if (note.leaderNode !== undefined && target === world.nodes[note.leaderNode]?.name)
     return leaderLost(world, note, events, say);
   const lost = say(kind === "crash_node" ? "node_crashed" : "node_paused", { node: target });
-  return final(`${lost} ${majorityText(world, say)}`);
+  return final(
+    `${lost} ${majorityText(world, say)}${placementText(world, note, events, say)}`,
+    faultTone(world),
+  );
 }
 
 function storageText(node: string, state: string, say: Say): string {

@@ -11,6 +11,9 @@ export type NameOf = (pid: Pid) => string;
 /** What is said of a process whose name nobody knows: a supervisor at least has its module. */
 const INSTEAD: Readonly<Record<string, string>> = { supervisor: "module" };
 
+/** Fields whose atoms, such as `no_difference`, are written as words. Others hold names, which stay as they are. */
+const IN_WORDS = ["cause", "verdict", "state", "status", "outcome", "rule", "mode", "policy"];
+
 export function fillTemplate(template: Template, event: DomainEvent, nameOf: NameOf): string {
   const text = typeof template === "string" ? template : chosen(template, event);
   return text
@@ -41,6 +44,8 @@ function fieldText(event: DomainEvent, name: string, how: string | undefined, na
   if (value instanceof Pid) return pidText(value, event, name, nameOf);
   if (value === undefined || value === null) return "?";
   if (typeof value === "number") return numberText(value, name, how);
+  if (typeof value === "string" && IN_WORDS.includes(name) && /^[a-z]+(_[a-z]+)+$/.test(value))
+    return value.replaceAll("_", " ");
   return termText(value);
 }
 
@@ -51,7 +56,7 @@ function pidText(pid: Pid, event: DomainEvent, name: string, nameOf: NameOf): st
 }
 
 function numberText(value: number, name: string, how: string | undefined): string {
-  if (how === "percent") return `${three(100 * value)} %`;
+  if (how === "percent") return `${three(100 * value)}%`;
   if (how === "node") return nodeText(value);
   if (how === "nats") return `${three(value * 1e-6)} nats`;
   if (name.endsWith("Us")) return spanText(value);

@@ -14,6 +14,7 @@ const KEPT: Readonly<Record<string, number>> = {
   otp: 500,
   election: 200,
   registry: 200,
+  placement: 500,
   trainer: 200,
   variables: 500,
   "variables.proposal_refused": REFUSALS_KEPT,

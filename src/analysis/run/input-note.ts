@@ -13,8 +13,8 @@ import {
   readLeader,
   readOpenEntries,
   readServer,
-  shortestElectionTimeoutUs,
 } from "../../platform/foundation/consensus/index.ts";
+import { readPlacedNodes } from "../../platform/foundation/distributed-supervision/index.ts";
 
 export interface InputNote {
   /** Place in the journal, from 1. */
@@ -28,8 +28,8 @@ export interface InputNote {
   /** Entries that were not committed, and the last index of the longest log. */
   readonly open: readonly OpenEntry[];
   readonly lastIndex: number;
-  /** How long the first of the others was going to wait for the leader; undefined where nobody follows one. */
-  readonly electionTimeoutUs: number | undefined;
+  /** For each child of the distributed supervisor, such as an agent, the node that it was placed on. */
+  readonly placed: ReadonlyMap<string, number | null>;
   /** The killed, suspended or resumed process, while it still was one. */
   readonly processLabel: string | undefined;
   /** Its pid, which the target may name by a registered name instead. */
@@ -64,7 +64,7 @@ export function noteInput(world: World, record: InputRecord, number: number, dom
       .filter((index) => (servers[index]?.commitIndex ?? -1) < committed),
     open: readOpenEntries(world.nodes),
     lastIndex: Math.max(0, ...servers.map((server) => server?.lastIndex ?? 0)),
-    electionTimeoutUs: shortestElectionTimeoutUs(world.nodes),
+    placed: readPlacedNodes(world.nodes),
     processLabel: process === undefined ? undefined : labelOf(world, process),
     pid: process?.pid.toString(),
     isLeaderProcess: process !== undefined && process === leader?.process,

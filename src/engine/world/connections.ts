@@ -9,7 +9,18 @@ import { crashNode, INPUT_NODE, type Node, peerDown, peerUp } from "../kernel/in
 import type { World } from "./world.ts";
 
 /** A world, or one shard of it. */
-type Connected = Pick<World, "nodes" | "network" | "controls" | "nowUs">;
+type Connected = Pick<World, "nodes" | "network" | "controls" | "nowUs"> & Partial<Pick<World, "outages">>;
+
+/** A node has gone down or a link was cut, or that has ended. */
+export interface Outage {
+  readonly atUs: number;
+  readonly node: number;
+  /** The other end of the link, which has the higher index; null for the node itself. */
+  readonly peer: number | null;
+  readonly isOver: boolean;
+  /** The input that did it; 0 for a node that stopped by itself. */
+  readonly inputSeq: number;
+}
 
 const NET_TICK_US = 1_000_000;
 export const CRASH_NOTICE_US = 50_000;
@@ -22,6 +33,7 @@ const UNHEARD = "disconnect_heard_by_one";
 /** Stops a node; its peers notice a little later. `inputSeq` is 0 when the node stopped by itself. */
 export function takeDown(world: Connected, node: Node, inputSeq: number): void {
   crashNode(node, inputSeq);
+  world.outages?.add({ atUs: world.nowUs, node: node.index, peer: null, isOver: false, inputSeq });
   scheduleCrashNotices(world, node, { downUs: world.nowUs, inputSeq });
 }
 
@@ -63,6 +75,7 @@ export function noticeConnect(world: Connected, a: number, b: number, inputSeq: 
 
 /** A node has started again: the others connect to it. */
 export function scheduleConnects(world: Connected, node: Node, inputSeq: number): void {
+  world.outages?.add({ atUs: world.nowUs, node: node.index, peer: null, isOver: true, inputSeq });
   everyOther(world, node, (b) =>
     world.controls.schedule(world.nowUs + CONNECT_US, { kind: "connect", a: node.index, b, inputSeq }),
   );
@@ -82,6 +95,7 @@ export function setCut(
   if (network.isCut(from, to) === wasCut) return;
   const afterUs = cut ? NET_TICK_US : CONNECT_US;
   const [a, b] = from < to ? [from, to] : [to, from];
+  world.outages?.add({ atUs: world.nowUs, node: a, peer: b, isOver: !cut, inputSeq });
   world.controls.schedule(world.nowUs + afterUs, { kind: cut ? "disconnect" : "connect", a, b, inputSeq });
 }
 

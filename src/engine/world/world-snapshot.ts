@@ -1,6 +1,7 @@
 /** A world at one moment. It is immutable, and shares with other snapshots what did not change between them. */
 
 import type { NodeSnapshot } from "../kernel/index.ts";
+import type { Outage } from "./connections.ts";
 import type { ScheduledControl } from "./controls.ts";
 import type { InputRecord } from "./faults/action.ts";
 import type { NetworkSnapshot } from "./network.ts";
@@ -18,4 +19,5 @@ export interface WorldSnapshot {
   readonly inputs: readonly InputRecord[];
   readonly crossSeq: readonly number[];
   readonly measured: unknown;
+  readonly outages: readonly Outage[];
 }

@@ -20,8 +20,9 @@ import {
   restoreSnapshot,
   takeSnapshot,
 } from "../kernel/index.ts";
+import { AppendLog } from "./append-log.ts";
 import { applyControl } from "./apply-control.ts";
-import { connectAll, takeDown } from "./connections.ts";
+import { connectAll, type Outage, takeDown } from "./connections.ts";
 import { Controls } from "./controls.ts";
 import type { Action, InputRecord } from "./faults/action.ts";
 import type { ActionSet } from "./faults/action-set.ts";
@@ -75,6 +76,8 @@ export class World {
   applied = 0;
   /** What `Scenario.measure` returned last. Snapshots keep it; the hash leaves it out. */
   measured: unknown = undefined;
+  /** For observers, oldest first. Snapshots keep it; the hash leaves it out. */
+  readonly outages = new AppendLog<Outage>();
   observer: Observer | undefined = undefined;
   /** Called just before an input takes effect; `number` is its place in the journal, from 1. */
   onInput: ((record: InputRecord, number: number) => void) | undefined = undefined;
@@ -235,6 +238,7 @@ export class World {
       inputs: this.scheduled.slice(),
       crossSeq: this.transport.crossSeq.slice(),
       measured: this.measured,
+      outages: this.outages.capture(),
     };
   }
 
@@ -254,6 +258,7 @@ export class World {
     this.scheduled = snapshot.inputs.slice();
     this.transport.crossSeq = snapshot.crossSeq.slice();
     this.measured = snapshot.measured;
+    this.outages.restore(snapshot.outages);
     this.flights.clear();
   }
 

@@ -10,6 +10,8 @@ export type { Level } from "../../analysis/narration/language.ts";
  * and `unfold` (names of folds of the chain that are shown step by step).
  */
 export interface EventsAssigns {
+  /** Which list this is. The parameter `tab` set to "trace" asks for the raw one, and `routine` adds routine domain events. */
+  readonly source: "events" | "trace";
   readonly total: number;
   readonly matching: number;
   readonly rows: readonly EventRow[];
@@ -39,7 +41,8 @@ export interface WhyAssigns {
   /** Id of the event that was asked about. */
   readonly event: string;
   readonly level: Level;
-  /** Effect first. When the chain is complete the last one is the input or the start it came from. */
+  readonly story: WhyStory;
+  /** The raw trace, effect first. When the chain is complete the last one is the input or the start it came from. */
   readonly steps: readonly WhyStep[];
   /** Events of the chain found so far, the folded ones included. */
   readonly count: number;
@@ -49,6 +52,14 @@ export interface WhyAssigns {
   readonly endText: string;
   /** Events run again for this so far; null unless the rest is being looked for. */
   readonly searched: number | null;
+}
+
+/** The short answer. */
+export interface WhyStory {
+  /** At most five inputs and domain events: the root cause first, the event itself last. */
+  readonly steps: readonly EventRow[];
+  /** Why it does not begin with an input, as a sentence; null if it does. */
+  readonly origin: string | null;
 }
 
 export type WhyStep = EventRow | WhyFold;

@@ -1,7 +1,8 @@
 /**
- * Events: a filterable log over all nodes, newest first, and the why-chain of the selected event.
+ * Events: a filterable log over all nodes, newest first, and why the selected event happened. It lists domain events, or on
+ * request the raw trace.
  *
- * The view reads new records of the traces at every render and keeps a window of the newest ones. At full speed a
+ * For the trace the view reads new records at every render and keeps a window of the newest ones. At full speed a
  * frame may bring more records than the window holds; the older ones are then only counted.
  */
 
@@ -10,6 +11,7 @@ import { parseEventId } from "../../analysis/narration/why.ts";
 import { INPUT_NODE, type Node, type TraceRecord } from "../../engine/kernel/index.ts";
 import type { EventRow, EventsAssigns } from "../assigns/views.ts";
 import { type LiveView, numberParam, textParam } from "../live-view.ts";
+import { createDomainRows } from "./domain-log-rows.ts";
 import { levelOf, namesOf } from "./names.ts";
 import { toldRow } from "./told-rows.ts";
 import { type WhyContext, whyOf } from "./why-rows.ts";
@@ -20,13 +22,35 @@ const LIMIT_MAX = 1_000;
 export function createEventsView(): LiveView<"events"> {
   const seen: number[] = [];
   let window: TraceRecord[] = [];
+  const domainRows = createDomainRows();
   return {
     name: "events",
     render(run, driving, params, timeline) {
+      const level = levelOf(params["level"]);
+      const context = { run, driving, params, timeline };
+      if (params["tab"] !== "trace") {
+        const rows = domainRows(run, level, params["routine"] === true);
+        const log = { items: rows, kindOf: ({ kind }: EventRow) => kind, rowOf: (row: EventRow) => row };
+        return { ...listed(context, log), source: "events", total: rows.length };
+      }
       window = refill(run.world.nodes, seen, window);
-      return render({ run, driving, params, timeline }, window);
+      const { nameOf } = namesOf(run);
+      const log: Log<TraceRecord> = {
+        items: window,
+        kindOf: ({ kind }) => KIND_NAMES[kind],
+        rowOf: (record) => toldRow(run, record, level, nameOf),
+      };
+      const total = run.world.nodes.reduce((sum, { trace }) => sum + trace.seq, 0);
+      return { ...listed(context, log), source: "trace", total };
     },
   };
+}
+
+/** A row is made only for an item that is shown or searched. */
+interface Log<Item> {
+  readonly items: readonly Item[];
+  readonly kindOf: (item: Item) => string;
+  readonly rowOf: (item: Item) => EventRow;
 }
 
 function refill(nodes: readonly Node[], seen: number[], window: TraceRecord[]): TraceRecord[] {
@@ -46,42 +70,36 @@ function refill(nodes: readonly Node[], seen: number[], window: TraceRecord[]): 
   return [...fresh, ...window].slice(0, WINDOW);
 }
 
-function render(context: WhyContext, window: readonly TraceRecord[]): EventsAssigns {
+function listed<Item>(
+  context: WhyContext,
+  { items, kindOf, rowOf }: Log<Item>,
+): Omit<EventsAssigns, "source" | "total"> {
   const { run, params } = context;
-  const { world } = run;
-  const level = levelOf(params["level"]);
-  const { nameOf } = namesOf(run);
-  const rowOf = (record: TraceRecord): EventRow => toldRow(run, record, level, nameOf);
   const kinds = Array.isArray(params["kinds"]) ? params["kinds"] : [];
   const node = textParam(params, "node");
   const filter = textParam(params, "filter").toLowerCase();
   const limit = Math.min(LIMIT_MAX, Math.max(1, numberParam(params, "limit", 200)));
-  const matching = window.filter((record) => {
-    if (kinds.length > 0 && !kinds.includes(KIND_NAMES[record.kind])) return false;
-    if (node !== "" && node !== `n${record.node + 1}`) return false;
-    if (filter === "") return true;
-    const row = rowOf(record);
-    return `${row.id} ${row.kind} ${row.actor ?? ""} ${row.peer ?? ""} ${row.text}`
-      .toLowerCase()
-      .includes(filter);
+  const matching = items.filter((item) => {
+    if (kinds.length > 0 && !kinds.includes(kindOf(item))) return false;
+    if (filter === "" && node === "") return true;
+    const row = rowOf(item);
+    const text = `${row.id} ${row.kind} ${row.actor ?? ""} ${row.peer ?? ""} ${row.text}`;
+    return (node === "" || node === row.node) && text.toLowerCase().includes(filter);
   });
   const selected = parseEventId(textParam(params, "select"));
-  let total = 0;
-  for (const { trace } of world.nodes) total += trace.seq;
   return {
-    total,
     matching: matching.length,
     rows: matching.slice(0, limit).map(rowOf),
-    kinds: countKinds(window),
-    nodes: world.nodes.map(({ name }) => name),
-    kept: window.length,
+    kinds: countKinds(items.map(kindOf)),
+    nodes: run.world.nodes.map(({ name }) => name),
+    kept: items.length,
     why: selected === undefined || selected.node === INPUT_NODE ? null : whyOf(context, selected),
   };
 }
 
 /** Kinds in the order of their names, so that the filters do not move about. */
-function countKinds(window: readonly TraceRecord[]): Record<string, number> {
+function countKinds(kinds: readonly string[]): Record<string, number> {
   const counts = new Map<string, number>();
-  for (const { kind } of window) counts.set(KIND_NAMES[kind], (counts.get(KIND_NAMES[kind]) ?? 0) + 1);
+  for (const kind of kinds) counts.set(kind, (counts.get(kind) ?? 0) + 1);
   return Object.fromEntries([...counts].sort(([a], [b]) => (a < b ? -1 : 1)));
 }

@@ -38,7 +38,7 @@ export function inspectLink(run: Run, [a, b]: readonly [number, number]): Inspec
         : { label: "Cut link", key: "C", danger: true, action: { kind: "cut_link", target: id } },
       forward.model.lossPpm === 0
         ? {
-            label: "Add 20 % loss",
+            label: "Add 20% loss",
             key: null,
             danger: true,
             action: { kind: "loss", target: id, percent: 20 },

@@ -6,9 +6,13 @@ import { readServer } from "../../platform/foundation/consensus/index.ts";
 import type { InspectorAction, InspectorAssigns, InspectorSection } from "../assigns/views.ts";
 import { formatUs } from "../format.ts";
 import { type ProcessFacts, processFacts, statusOf } from "./process-facts.ts";
+import { type WhyContext, whyOf } from "./why-rows.ts";
+import { newsOfNode } from "./why-subject.ts";
 
-export function inspectNode(run: Run, index: number): InspectorAssigns {
+export function inspectNode(context: WhyContext, index: number): InspectorAssigns {
+  const { run } = context;
   const node = run.world.nodes[index] as Node;
+  const news = node.up ? newsOfNode(run, index) : { node: index, seq: node.trace.seq };
   const server = readServer(node);
   const elected = run.world.scenario.election?.(node);
   // Where a service elects the leader, that of the log is told apart.
@@ -40,7 +44,7 @@ export function inspectNode(run: Run, index: number): InspectorAssigns {
     ],
     sections: [processesOf(node), linksOf(run, node)],
     actions: actionsOf(run, node),
-    why: null,
+    why: news === undefined ? null : whyOf(context, news),
   };
 }
 

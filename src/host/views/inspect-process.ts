@@ -12,6 +12,7 @@ import { levelOf, namesOf } from "./names.ts";
 import { factsOf, statusOf } from "./process-facts.ts";
 import { toldRow } from "./told-rows.ts";
 import { type WhyContext, whyOf } from "./why-rows.ts";
+import { newsAbout } from "./why-subject.ts";
 
 const LAST_EVENTS = 12;
 const SEARCHED_EVENTS = 3_000;
@@ -24,7 +25,7 @@ export function inspectProcess(context: WhyContext, target: string): InspectorAs
   const node = id === undefined ? undefined : run.world.nodes[id.node];
   const process = id === undefined || node === undefined ? undefined : findBySerial(node, id.serial);
   const recent = id === undefined || node === undefined ? [] : recentEvents(run, id.node, id.serial);
-  const last = recent[0];
+  const last = newsAbout(run, ["pid"], target) ?? recent[0];
   const why = last === undefined ? null : whyOf(context, last);
   if (process === undefined || node === undefined) return gone(context, target, recent, why);
   const facts = factsOf(node, process);

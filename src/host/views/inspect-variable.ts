@@ -1,5 +1,6 @@
 /** The inspector's pages of a variable and of a proposal. */
 
+import { isYourProposal } from "../../analysis/run/proposers.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import {
   type Change,
@@ -10,16 +11,20 @@ import {
   readVariables,
   type VariableMetric,
   variableOf,
+  whyWithoutVote,
 } from "../../platform/mabeam/variables/index.ts";
 import type { InspectorAssigns, InspectorSection } from "../assigns/views.ts";
 import { formatAt, formatUs, round3 } from "../format.ts";
 import { type WhyContext, whyOf } from "./why-rows.ts";
+import { newsAbout } from "./why-subject.ts";
 
-export function inspectVariable(run: Run, target: string): InspectorAssigns | undefined {
+export function inspectVariable(context: WhyContext, target: string): InspectorAssigns | undefined {
+  const { run } = context;
   const state = readVariables(run.world.nodes);
   const variable = variableOf(state, target);
   if (variable === undefined) return undefined;
   const { spec, value, version, token } = variable;
+  const news = newsAbout(run, ["variable"], target);
   const proposals = state.proposals.filter((proposal) => changeOf(proposal, target) !== undefined).reverse();
   return {
     target,
@@ -46,7 +51,7 @@ export function inspectVariable(run: Run, target: string): InspectorAssigns | un
       {
         title: "Proposals",
         rows: proposals.map((proposal) => ({
-          text: `${proposal.changes.map(changeText).join(", ")} by ${proposal.proposer}`,
+          text: `${proposal.changes.map(changeText).join(", ")} by ${proposerText(run, proposal)}`,
           detail: proposal.state,
           target: proposal.id,
         })),
@@ -54,7 +59,7 @@ export function inspectVariable(run: Run, target: string): InspectorAssigns | un
       },
     ],
     actions: [],
-    why: null,
+    why: news === undefined ? null : whyOf(context, news),
   };
 }
 
@@ -64,6 +69,7 @@ export function inspectProposal(context: WhyContext, target: string): InspectorA
   if (proposal === undefined) return undefined;
   const times = run.scoreboard.proposals.get(target);
   const opened = times === undefined ? "before the retained events" : formatAt(times.openedAtUs);
+  const news = newsAbout(run, ["proposal"], target) ?? times?.opened;
   const took =
     times?.decidedAtUs === undefined ? "not decided" : formatUs(times.decidedAtUs - times.openedAtUs);
   return {
@@ -78,10 +84,12 @@ export function inspectProposal(context: WhyContext, target: string): InspectorA
         value: `${changeText(change)} (on version ${change.baseVersion})`,
         target: change.variable,
       })),
-      { name: "Proposer", value: proposal.proposer, target: null },
+      { name: "Proposer", value: proposerText(run, proposal), target: null },
       {
         name: "Voting rule",
-        value: `${proposal.protocol ?? proposal.rule} of ${proposal.electorate.length} agents`,
+        value:
+          whyWithoutVote(readVariables(run.world.nodes), proposal) ??
+          `${proposal.protocol ?? proposal.rule} of ${proposal.electorate.length} agents`,
         target: null,
       },
       { name: "Opened", value: opened, target: null },
@@ -92,8 +100,12 @@ export function inspectProposal(context: WhyContext, target: string): InspectorA
       transitionsOf(proposal),
     ],
     actions: [],
-    why: times === undefined ? null : whyOf(context, times.opened),
+    why: news === undefined ? null : whyOf(context, news),
   };
+}
+
+function proposerText(run: Run, { proposer, id }: Proposal): string {
+  return proposer !== "person" ? proposer : isYourProposal(run, id) ? "you" : "the script";
 }
 
 function changeText({ baseValue, value }: Change): string {
@@ -114,7 +126,7 @@ function votesOf(proposal: Proposal, metric: VariableMetric | undefined): Inspec
       detail: `${scoreText(vote.score, metric)}, log entry ${vote.index}`,
       target: null,
     })),
-    empty: "None yet: the agents are measuring.",
+    empty: proposal.state === "open" ? "None yet: the agents are measuring." : "None.",
   };
 }
 

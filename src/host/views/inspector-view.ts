@@ -39,14 +39,14 @@ function inspect(context: WhyContext, target: string): InspectorAssigns {
   if (target === "") return NOTHING;
   const { world } = run;
   const nodeIndex = nodeIndexOf(target, world.nodes.length);
-  if (nodeIndex !== undefined) return inspectNode(run, nodeIndex);
+  if (nodeIndex !== undefined) return inspectNode(context, nodeIndex);
   if (parsePid(target) !== undefined) return inspectProcess(context, target);
   const link = parseLink(target, world.nodes.length);
   if (link !== undefined) return inspectLink(run, link);
   const event = parseEventId(target);
   if (event !== undefined) return inspectEvent(context, event);
   return (
-    inspectVariable(run, target) ??
+    inspectVariable(context, target) ??
     inspectProposal(context, target) ?? {
       ...NOTHING,
       target,

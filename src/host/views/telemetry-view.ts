@@ -17,7 +17,7 @@ import {
 import type { MetricCard, MetricSeries, Subsystem, TelemetryAssigns } from "../assigns/views.ts";
 import type { LiveView } from "../live-view.ts";
 import { alertsOf } from "./alert-rows.ts";
-import { perSecond, scenarioSeries, shownSamples, timeOf } from "./scenario-series.ts";
+import { accuracyIn, perSecond, scenarioSeries, shownSamples, timeOf } from "./scenario-series.ts";
 
 /** Defined where there are agents that learn. */
 const ACCURACY = "agents.accuracy";
@@ -175,9 +175,11 @@ function curvesOf(run: Run, defined: ReadonlySet<string>): Curves {
   };
   if (defined.has(ACCURACY)) {
     const percent = (pick: "mean" | "low" | "high") =>
-      shown.map(({ accuracy }) => (accuracy === undefined ? null : Math.round(accuracy[pick] * 1_000) / 10));
+      shown
+        .map(accuracyIn)
+        .map((accuracy) => (accuracy === undefined ? null : Math.round(accuracy[pick] * 1_000) / 10));
     const lines = { mean: percent("mean"), lowest: percent("low"), highest: percent("high") };
-    add("agents", { id: "accuracy", title: "Held-out accuracy", unit: "%", lines });
+    add("agents", { id: "accuracy", title: "Validation accuracy", unit: "%", lines });
   }
   if (defined.has(COMMITS)) {
     const lines = { committed: rate((sample) => sample.committed) };

@@ -1,6 +1,7 @@
 /** Variables: values and versions, proposals on their way, and how well the agents do with them. */
 
 import { eventIdText } from "../../analysis/narration/why.ts";
+import { isYourProposal } from "../../analysis/run/proposers.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import { readServer } from "../../platform/foundation/consensus/index.ts";
 import {
@@ -134,7 +135,8 @@ function proposalRow(run: Run, proposal: Proposal, state: VariablesState): Propo
     changes: proposal.changes.map(({ variable, baseVersion, baseValue, value }) => {
       return { variable, baseVersion, from: baseValue, to: value };
     }),
-    proposer: proposal.proposer,
+    proposer:
+      proposal.proposer === "person" && !isYourProposal(run, proposal.id) ? "script" : proposal.proposer,
     status: proposal.state,
     openedAtUs: times?.openedAtUs ?? 0,
     decidedAtUs: times?.decidedAtUs ?? null,

@@ -59,12 +59,14 @@ describe("a world of one node without consensus", () => {
 
 describe("the events", () => {
   const run = basics();
-  const { rows, kinds, kept, nodes, total } = assigns(run, "events");
+  const { rows, kinds, kept, nodes, total } = assigns(run, "events", { tab: "trace" });
   test("are counted per kind over all that is kept, whatever the filter", () => {
     expect(Object.values(kinds).reduce((sum, count) => sum + count, 0)).toBe(kept);
     expect(kept).toBe(total);
     expect(nodes).toEqual(["n1"]);
-    expect(assigns(run, "events", { kinds: ["exit"], filter: "shutdown" }).kinds).toEqual(kinds);
+    expect(assigns(run, "events", { tab: "trace", kinds: ["exit"], filter: "shutdown" }).kinds).toEqual(
+      kinds,
+    );
   });
   test("call a process as the tree does", () => {
     const actors = new Set(rows.map(({ actor }) => actor?.split(" ")[0]));

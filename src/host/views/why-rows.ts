@@ -10,16 +10,18 @@ import type { Language } from "../../analysis/lessons/lesson.ts";
 import { describeInput } from "../../analysis/narration/action-descriptions.ts";
 import { tellEnd } from "../../analysis/narration/chain-ends.ts";
 import { foldChain, foldOf } from "../../analysis/narration/fold-chain.ts";
-import { languageOf } from "../../analysis/narration/language.ts";
+import { type Level, languageOf } from "../../analysis/narration/language.ts";
 import { eventIdText, whyChain } from "../../analysis/narration/why.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import { CauseFinder, type FoundChain } from "../../analysis/timeline/cause-finder.ts";
 import type { Timeline } from "../../analysis/timeline/timeline.ts";
 import type { EventId, TraceRecord } from "../../engine/kernel/index.ts";
+import type { WhyStory } from "../assigns/events.ts";
 import type { EventRow, WhyAssigns } from "../assigns/views.ts";
 import type { Driving, ViewParams } from "../live-view.ts";
 import { levelOf, namesOf } from "./names.ts";
 import { toldRow } from "./told-rows.ts";
+import { storyOf } from "./why-story.ts";
 
 /** Everything a view knows when it is asked why. */
 export interface WhyContext {
@@ -54,6 +56,7 @@ export function whyOf(context: WhyContext, event: EventId): WhyAssigns {
   const level = levelOf(params["level"]);
   const finder = timeline === undefined ? undefined : finderOf(timeline);
   const chain = finder === undefined ? glance(run, event) : searched(finder, event, context.driving);
+  const story = knownStory(context, event, level);
   const { nameOf } = namesOf(run);
   const unfold = Array.isArray(params["unfold"]) ? params["unfold"] : [];
   const steps = foldChain(chain.records, unfold).map((part) =>
@@ -62,16 +65,42 @@ export function whyOf(context: WhyContext, event: EventId): WhyAssigns {
   const language = languageOf(level);
   const { title } = run.world.scenario;
   const origin = chain.records.length === 0 ? undefined : originRow(run, chain, language);
-  const isSearching = chain.origin.kind === "beyond" && chain.lost === undefined && finder !== undefined;
+  const isSearching = finder !== undefined && chain.origin.kind === "beyond" && chain.lost === undefined;
   return {
     event: eventIdText(event.node, event.seq),
     level,
+    story,
     steps: origin === undefined ? steps : [...steps, origin],
     count: chain.records.length,
     end: isSearching ? "searching" : chain.origin.kind === "beyond" ? "unknown" : chain.origin.kind,
     endText: origin?.text ?? (chain.lost === undefined ? "" : tellEnd(chain.lost, title, language)),
-    searched: isSearching ? finder.searched : null,
+    searched:
+      finder !== undefined && (isSearching || (story.origin !== null && finder.isSearching))
+        ? finder.searched
+        : null,
   };
+}
+
+const STORIES_KEPT = 32;
+const stories = new WeakMap<object, Map<string, WhyStory>>();
+
+/** Remembered for the branch, so that it stays while the reader goes back to one of its steps. */
+function knownStory(context: WhyContext, event: EventId, level: Level): WhyStory {
+  const { run, timeline, driving } = context;
+  const key = `${eventIdText(event.node, event.seq)} ${languageOf(level)}`;
+  const known = timeline && stories.get(timeline.branch);
+  const remembered = known?.get(key);
+  if (remembered !== undefined) return remembered;
+  const tell = (): WhyStory => storyOf(run, event, level, (id) => recordOf(context, id));
+  let story = tell();
+  if (timeline === undefined) return story;
+  const finder = finderOf(timeline);
+  const endMs = performance.now() + (driving.playing ? PLAYING_MS : RESTING_MS);
+  while (finder.isSearching && performance.now() < endMs) if (!finder.work(EVENTS_PER_SLICE)) story = tell();
+  const isPast = (story.steps.at(-1)?.atUs ?? Number.POSITIVE_INFINITY) <= run.world.nowUs;
+  if (isPast && (story.origin === null || !finder.isSearching))
+    stories.set(timeline.branch, new Map([...(known ?? []), [key, story] as const].slice(-STORIES_KEPT)));
+  return story;
 }
 
 function glance(run: Run, event: EventId): FoundChain {

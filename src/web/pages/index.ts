@@ -51,7 +51,7 @@ const GENERIC_PAGES: readonly PageEntry[] = [
   {
     id: "events",
     title: "Events",
-    hint: "Event log with causal chains",
+    hint: "What happened, in sentences, and why",
     keywords: ["log", "trace", "EventStore", "correlation id"],
     key: "6",
     page: "Events",

@@ -63,7 +63,7 @@ export function useRerun(current: RunCurves): Rerun {
       const endS = endOf(previous);
       const last = valueAt(previous, curve, endS);
       // Past its end the legend has no value to show for it.
-      const ending = endOf(current) > endS && last !== null ? `, ended at ${endS} s with ${last}` : "";
+      const ending = endOf(current) > endS && last !== null ? ` (${last} when it ended at ${endS} s)` : "";
       const values = current.timeS.map((atS) => valueAt(previous, curve, atS));
       return { [`Previous run: ${previous.label}${ending}`]: values };
     },

@@ -21,8 +21,8 @@ export function InspectorContent({ inspector }: { readonly inspector: InspectorA
       {inspector.gone === null ? null : <p className="inspector-gone">{inspector.gone}</p>}
       <Actions inspector={inspector} />
       <Facts facts={inspector.facts} />
-      <Sections sections={inspector.sections} />
       {isToldBesides ? null : <WhyChain rows={inspector.why} />}
+      <Sections sections={inspector.sections} />
     </div>
   );
 }

@@ -2,7 +2,7 @@
 import type { InvariantLight } from "../../host/assigns/views.ts";
 import { useRun } from "../state/hooks.ts";
 import { Icon } from "../widgets/icon.tsx";
-import { LIGHT_ICONS, type Light, lightOf, summaryOf } from "./invariant-state.ts";
+import { figureOf, LIGHT_ICONS, type Light, lightOf, summaryOf } from "./invariant-state.ts";
 import { PopoverButton } from "./popover-button.tsx";
 import "./invariant-lights.css";
 
@@ -10,7 +10,7 @@ export function InvariantLights() {
   // Strings, because the counts behind them change with every step.
   const overall = useRun((run) => overallLight(Object.values(run.invariants))) ?? "unchecked";
   const text = useRun((run) => summaryOf(Object.values(run.invariants))) ?? "–";
-  const figure = overall === "violated" ? text : text.split(" ")[0];
+  const figure = useRun((run) => figureOf(Object.values(run.invariants))) ?? "–";
   return (
     <PopoverButton
       label={`Invariants: ${text}`}

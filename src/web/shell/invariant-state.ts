@@ -24,11 +24,18 @@ export function countOf(lights: readonly InvariantLight[], wanted: Light): numbe
   return lights.filter((light) => lightOf(light) === wanted).length;
 }
 
-/** "6/6 hold", "5/6 hold, 1 unchecked", "4/4 hold, 2 not applicable" or "1 violated". */
+/** The short form. A fraction such as 6/9 would read as three failures, so it is used only when all hold. */
+export function figureOf(lights: readonly InvariantLight[]): string {
+  const [first = ""] = summaryOf(lights).split(",");
+  return first.includes("/") ? first.replace(" hold", "") : first;
+}
+
+/** "6/6 hold", "5 hold, 1 unchecked", "4/4 hold, 2 not applicable" or "1 violated". */
 export function summaryOf(lights: readonly InvariantLight[]): string {
   const violated = countOf(lights, "violated");
   if (violated > 0) return `${violated} violated`;
   const inapplicable = countOf(lights, "inapplicable");
+  const holding = countOf(lights, "holding");
   const expected = countOf(lights, "expected");
   const others: readonly (readonly [count: number, words: string])[] = [
     [expected, expected === 1 ? "expected failure" : "expected failures"],
@@ -36,7 +43,7 @@ export function summaryOf(lights: readonly InvariantLight[]): string {
     [inapplicable, "not applicable"],
   ];
   return [
-    `${countOf(lights, "holding")}/${lights.length - inapplicable} hold`,
+    holding === lights.length - inapplicable ? `${holding}/${holding} hold` : `${holding} hold`,
     ...others.filter(([count]) => count > 0).map((part) => part.join(" ")),
   ].join(", ");
 }

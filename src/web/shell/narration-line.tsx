@@ -31,17 +31,21 @@ export function NarrationLine() {
   const isPhone = useMedia(PHONE);
   const level = useUi((state) => state.level);
   const latest = latestSentence(lines);
+  // It stays until the run has gone on to other news.
   const violation = useRun(
-    (run) => Object.values(run.invariants).find((one) => one.violation)?.violation?.text,
+    (run) =>
+      Object.values(run.invariants).find(
+        ({ violation: one }) => one !== null && one.atUs >= (latest?.atUs ?? 0),
+      )?.violation?.text,
   );
   return (
     <section className="narration" aria-label="Narration">
       {isOpen ? <NarrationHistory lines={lines} /> : null}
       <p className="narration-sentence" aria-live={isSpoken ? "polite" : "off"}>
-        {latest === undefined ? (
-          <span className="narration-none">
-            {violation === undefined ? NO_STORY : `Invariant violated: ${violation}`}
-          </span>
+        {typeof violation === "string" ? (
+          <strong className="narration-violation">{`Invariant violated: ${violation}`}</strong>
+        ) : latest === undefined ? (
+          <span className="narration-none">{NO_STORY}</span>
         ) : (
           <>
             <span className="narration-time data">{formatTime(latest.atUs)}</span>{" "}

@@ -30,7 +30,7 @@ function NoticeCard({ notice }: { readonly notice: Notice }) {
   }, [notice]);
   return (
     <div className={`notice notice-${notice.tone}`}>
-      <Icon name={notice.tone === "problem" ? "alert" : "check"} size={16} />
+      <Icon name={notice.tone === "problem" ? "alert" : "info"} size={16} />
       <p>{notice.text}</p>
       {notice.action === undefined ? null : (
         <Button onPress={notice.action.press}>{notice.action.label}</Button>

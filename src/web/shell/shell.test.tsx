@@ -165,9 +165,7 @@ describe("invariants", () => {
     show({
       invariants: { a: light, b: idle, c: { ...idle, whyIdle: 'no node ran a server named "stocks"' } },
     });
-    const text = plain(
-      (await openPopover("Invariants: 1/2 hold, 1 unchecked, 1 not applicable")).textContent,
-    );
+    const text = plain((await openPopover("Invariants: 1 hold, 1 unchecked, 1 not applicable")).textContent);
     expect(text).toContain("not applicable: nothing to check so far");
     expect(text).toContain('not checked yet: no node ran a server named "stocks"');
   });

@@ -3,8 +3,8 @@ import { languageOf } from "../../analysis/narration/language.ts";
 import type { WhyAssigns } from "../../host/assigns/views.ts";
 import { uiStore, useUi } from "../state/hooks.ts";
 import { select, setParams } from "../state/ui-store.ts";
-import { WhyList } from "../widgets/why-list.tsx";
 import { sayWhy } from "../widgets/why-messages.ts";
+import { WhyStory } from "../widgets/why-story.tsx";
 import { useSession } from "./session-context.tsx";
 
 export function WhyChain({ rows: why }: { readonly rows: WhyAssigns | null }) {
@@ -17,7 +17,7 @@ export function WhyChain({ rows: why }: { readonly rows: WhyAssigns | null }) {
   return (
     <section className="inspector-section" aria-label={title} lang={languageOf(why.level)}>
       <h3>{title}</h3>
-      <WhyList
+      <WhyStory
         why={why}
         selected={selection}
         onGo={(event) => {

@@ -4,14 +4,22 @@ import type { RunStore } from "./run-store.ts";
 import { addNotice, addRunProblem, type UiStore } from "./ui-store.ts";
 import { writeSeconds } from "./virtual-time.ts";
 
-/** Waits for the replay to arrive, then compares once. Gives up silently when the person moves on before. */
+/** Waits for the replay to arrive, names its violation if it has one, and compares once. Gives up silently when the person moves on before. */
 export function compareHash(
   runStore: RunStore,
   uiStore: UiStore,
   wanted: { readonly untilUs: number; readonly hash: string },
 ): void {
+  let hasToldViolation = false;
   const stop = runStore.subscribe(({ assigns: { run } }) => {
-    if (run === undefined || run.seekPercent !== null || run.nowUs < wanted.untilUs) return;
+    if (run === undefined || run.seekPercent !== null) return;
+    const broken = Object.values(run.invariants).find(({ violation }) => violation !== null);
+    if (broken?.violation && !hasToldViolation) {
+      hasToldViolation = true;
+      const { atUs, text } = broken.violation;
+      addRunProblem(uiStore, `This journal violates an invariant at t ${writeSeconds(atUs)} s: ${text}`);
+    }
+    if (run.nowUs < wanted.untilUs) return;
     if (run.nowUs > wanted.untilUs || run.playing) return stop();
     if (run.hashAtUs !== wanted.untilUs) return;
     stop();

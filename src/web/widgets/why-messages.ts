@@ -26,6 +26,9 @@ const en = {
   at: "{text} at {time}",
   fold: "{count} steps, {time}: {text}",
   list: "Causes, effect first",
+  story: "From the cause to the effect",
+  raw: "Raw trace",
+  goThere: "Go to this moment",
   show: "Show",
   go: "Go to {time} and select {event}",
   beforeInput: "Go to just before it",
@@ -49,6 +52,9 @@ const de: typeof en = {
   at: "{text}, bei {time}",
   fold: "{count} Schritte, {time}: {text}",
   list: "Ursachen, die Wirkung zuerst",
+  story: "Von der Ursache zur Wirkung",
+  raw: "Roher Trace",
+  goThere: "Geh zu diesem Moment",
   show: "Zeigen",
   go: "Geh zu {time} und wähle {event}",
   beforeInput: "Geh bis kurz davor",
@@ -136,7 +142,11 @@ export function chainSpanUs(steps: readonly WhyStep[]): number {
 /** The chain as plain text, for a message or an issue. */
 export function whyText(why: WhyAssigns): string {
   const language = languageOf(why.level);
-  const lines: string[] = [];
+  const lines = [
+    ...why.story.steps.map(({ atUs, text }) => `${formatTime(atUs)}  ${text}`),
+    "",
+    `${sayWhy(language, "raw")}:`,
+  ];
   for (const { step, sinceCauseUs } of whySteps(why.steps)) {
     lines.push(isFold(step) ? `… ${foldSentence(step, language)}` : stepText(step));
     if (sinceCauseUs !== null) lines.push(`  ${gapText(sinceCauseUs, language)}:`);

@@ -33,7 +33,7 @@ export const AGENTS_MESSAGES: EventMessages = {
   "agent.evaluated": {
     importance: 1,
     novice: "{agent} scored {accuracy:percent} on unseen examples.",
-    operator: "{agent} has a held-out accuracy of {accuracy:percent}.",
+    operator: "{agent} has a validation accuracy of {accuracy:percent}.",
   },
   "agent.tried": {
     novice: "{agent} has tested whether another learning rate works better.",
@@ -51,13 +51,16 @@ export const AGENTS_MESSAGES: EventMessages = {
     importance: 2,
     novice: {
       by: "proposer",
-      cases: { person: "A user proposes {settings}; every agent now tests it on its own data." },
-      otherwise: "{proposer} proposes {settings}; every agent now tests it on its own data.",
+      cases: { person: "A proposal for {settings} is opened[; {electors:agent tests|agents test} it]." },
+      otherwise: "{proposer} proposes {settings}[; {electors:agent tests|agents test} it].",
     },
     operator: {
       by: "proposer",
-      cases: { person: "Proposal {number}, by a user: {settings}. The agents evaluate it." },
-      otherwise: "Proposal {number}, by {proposer}: {settings}. The agents evaluate it.",
+      cases: {
+        person: "Proposal {number}, on request: {settings}.[ {electors:agent evaluates|agents evaluate} it.]",
+      },
+      otherwise:
+        "Proposal {number}, by {proposer}: {settings}.[ {electors:agent evaluates|agents evaluate} it.]",
     },
   },
   "variables.vote_cast": {
@@ -84,7 +87,7 @@ export const AGENTS_MESSAGES: EventMessages = {
     novice: {
       by: "state",
       cases: {
-        accepted: "The agents agree on {settings} ({accepts} for, {rejects} against).",
+        accepted: "{settings} is accepted[ with {accepts:vote|votes} for][ and {rejects} against].",
         rejected: "The agents reject {settings} ({accepts} for, {rejects} against): nothing changes.",
       },
       otherwise: "The vote on {settings} ended without a decision: nothing changes.",
@@ -92,7 +95,7 @@ export const AGENTS_MESSAGES: EventMessages = {
     operator: {
       by: "state",
       cases: {
-        accepted: "Proposal {number} is accepted: {settings} ({accepts} for, {rejects} against).",
+        accepted: "Proposal {number} is accepted: {settings}[, with {accepts} for][ and {rejects} against].",
         rejected: "Proposal {number} is rejected: {settings} ({accepts} for, {rejects} against).",
       },
       otherwise: "Proposal {number} has ended as {state}: {settings} ({accepts} for, {rejects} against).",

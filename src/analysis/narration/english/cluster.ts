@@ -66,29 +66,31 @@ export const CLUSTER_MESSAGES: EventMessages = {
   },
   "placement.copy_started": {
     importance: 2,
-    novice: "{id} now runs on {node}, and nowhere else.",
-    operator: "{node} started an instance of {id}, epoch {epoch}.",
+    novice: "{id} now runs on {node}.",
+    operator: "{id} started on {node}[, with fencing token {epoch}].",
   },
   "placement.copy_stopped": {
     importance: 2,
     novice: "{id} no longer runs on {node}.",
-    operator: "On {node}, the instance of {id} in epoch {epoch} exited with {reason}.",
+    operator: "{id} on {node} exited with reason {reason}.",
   },
   "placement.lease_gained": {
-    novice: "{node} is in contact with a majority, so it may run cluster jobs.",
-    operator: "{node} holds a lease for session {session} and may run distributed children.",
+    novice: "{node} is in contact with a majority, so it may take on work.",
+    operator: "{node} holds a lease and may take on work.",
   },
   "placement.lease_lost": {
     importance: 3,
-    novice: "{node} has lost contact with the majority, so it may not run cluster jobs.",
-    operator:
-      "{node} lost the lease of session {session} ({cause}) and no longer runs distributed children[; {copies:instance|instances} killed].",
+    novice: {
+      by: "cause",
+      cases: { fenced: "{node} learns that its work was moved, and stops its stale copies." },
+      otherwise: "{node} has lost contact with the majority, so it stops its share of the work.",
+    },
+    operator: "{node} lost its lease ({cause})[ and killed {copies:instance|instances}].",
   },
   "placement.node_lost": {
     importance: 3,
-    novice: "The cluster agrees that {member:node} is down; its jobs move to other nodes.",
-    operator:
-      "{member:node} is down: its session {session} has ended, and its children fail over to other nodes.",
+    novice: "The cluster has not heard from {member:node} for too long, and moves its work to other nodes.",
+    operator: "{member:node} is declared lost, and its work fails over to other nodes.",
   },
   "placement.child_given_up": {
     importance: 3,

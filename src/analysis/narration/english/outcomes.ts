@@ -13,11 +13,14 @@ export const OUTCOMES = {
   node_crashed: "{node} crashed.",
   node_paused: "{node} was paused.",
   no_heartbeat: "{lost} The followers get no more heartbeats and wait for their election timeouts…",
-  new_leader:
-    "{node} became the leader of term {term}, {after} after {cause} ({waited} after the last heartbeat{expected}). No committed entry was lost.",
+  new_leader: "{node} became the leader of term {term}, {after} after {cause}.",
   leader_restarted: "A supervisor restarted the process on {node}.",
   new_elected: "{node} was elected leader of term {term}, {after} after {cause}.",
-  expected: "; expected {time}",
+  moved: "{who} restarted on {nodes}.",
+  fenced: "The old copies still run, but are fenced.",
+  halted: "{who} stopped running.",
+  agents: "{count} agents",
+  jobs: "{count} jobs",
   restarted:
     "{name} was restarted by its supervisor {when} as {pid} (restart {count} of {intensity} allowed in {period} s).",
   immediately: "immediately",
@@ -39,6 +42,9 @@ export const OUTCOMES = {
   cut: "The network is partitioned.",
   link_cut: "The link {link} is cut.",
   links_cut: "{count} links are cut.",
+  links_named: "The links {links} are cut.",
+  sides_cut: "The network is partitioned: {some} cannot reach {others}.",
+  cut_incomplete: "{some} cannot reach {others}, but the cut is incomplete: both sides reach {nodes}.",
   sides: "The partitions run independently: {sides}.",
   still_joined: "Every node is still reachable through other nodes.",
   rivals: "{nodes} each consider themselves the leader.",
@@ -91,6 +97,7 @@ export const OUTCOMES = {
     "{whose} proposal {settings} was {state} {after} later ({accepts} for, {rejects} against).",
   proposal_amended:
     "{whose} proposal {settings} was amended to {agreed} and {state} {after} later ({accepts} for, {rejects} against).",
+  set_without_vote: "{settings} was set {after} later, without a vote: this variable needs none.",
   yours: "Your",
   scripted: "The",
   taken_back:

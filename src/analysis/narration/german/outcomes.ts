@@ -15,11 +15,14 @@ export const GERMAN_OUTCOMES: OutcomeMessages = {
   node_crashed: "{node} ist abgestürzt.",
   node_paused: "{node} ist pausiert.",
   no_heartbeat: "{lost} Die anderen warten auf einen Heartbeat, der nicht kommt…",
-  new_leader:
-    "{node} führt in Term {term}, {after} nach {cause} ({waited} nach dem letzten Heartbeat{expected}). Kein committeter Eintrag ging verloren.",
+  new_leader: "{node} führt in Term {term}, {after} nach {cause}.",
   leader_restarted: "Ein Supervisor hat den Prozess auf {node} neu gestartet.",
   new_elected: "{node} wurde zum Leader von Term {term} gewählt, {after} nach {cause}.",
-  expected: "; erwartet {time}",
+  moved: "Auf {nodes} neu gestartet: {who}.",
+  fenced: "Die alten Kopien laufen noch, sind aber per Fencing gesperrt.",
+  halted: "Ausgefallen: {who}.",
+  agents: "{count} Agenten",
+  jobs: "{count} Jobs",
   restarted:
     "{name} wurde {when} vom Supervisor neu gestartet, als {pid} (Neustart {count} von {intensity} erlaubten in {period} s).",
   immediately: "sofort",
@@ -41,6 +44,9 @@ export const GERMAN_OUTCOMES: OutcomeMessages = {
   cut: "Das Netzwerk ist partitioniert.",
   link_cut: "Die Verbindung {link} ist getrennt.",
   links_cut: "{count} Verbindungen sind getrennt.",
+  links_named: "Die Verbindungen {links} sind getrennt.",
+  sides_cut: "Das Netz ist partitioniert: kein Weg von {some} zu {others}.",
+  cut_incomplete: "Kein direkter Weg von {some} zu {others}, aber beide Seiten erreichen noch {nodes}.",
   sides: "Die Partitionen laufen unabhängig weiter: {sides}.",
   still_joined: "Über andere ist jeder Knoten noch zu erreichen.",
   rivals: "{nodes} halten sich jeweils für den Leader.",
@@ -97,6 +103,7 @@ export const GERMAN_OUTCOMES: OutcomeMessages = {
     "{whose} Vorschlag {settings} wurde {after} später {state} ({accepts} dafür, {rejects} dagegen).",
   proposal_amended:
     "{whose} Vorschlag {settings} wurde zu {agreed} geändert und {after} später {state} ({accepts} dafür, {rejects} dagegen).",
+  set_without_vote: "{settings} wurde {after} später ohne Abstimmung gesetzt: Diese Variable braucht keine.",
   yours: "Dein",
   scripted: "Der",
   taken_back:

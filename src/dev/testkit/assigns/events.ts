@@ -48,6 +48,14 @@ const WHY: readonly EventRow[] = [
 export const WHY_ASSIGNS: WhyAssigns = {
   event: "n1#2077",
   level: "operator",
+  story: {
+    steps: [
+      { ...event("input 1", CRASH_AT_US, "Actions", null, null, "You crashed n3.", null), node: "" },
+      event("n1#2072", 10_394_000, "Raft", null, null, "n1 starts an election.", null),
+      event("n1#2077", 10_403_000, "Raft", null, null, "n1 is now the leader.", null),
+    ],
+    origin: null,
+  },
   steps: WHY,
   count: 4,
   end: "input",
@@ -89,6 +97,7 @@ export function eventsFixture(count = 200): EventsAssigns {
   const counts: Record<string, number> = {};
   for (const { kind } of rows) counts[kind] = (counts[kind] ?? 0) + 1;
   return {
+    source: "trace",
     total: 42_570,
     matching: rows.length,
     rows,

@@ -92,3 +92,8 @@ export interface InputRecord {
 export function fieldOf(action: Action, name: string): unknown {
   return (action as unknown as Readonly<Record<string, unknown>>)[name];
 }
+
+/** Whether `action` has the kind, target and field values of `wanted`. Fields that hold lists never match. */
+export function isSameAction(wanted: Action, action: Action): boolean {
+  return Object.entries(wanted).every(([name, value]) => fieldOf(action, name) === value);
+}

@@ -72,6 +72,10 @@ export const PARTITION_ACTIONS: readonly ActionSpec[] = [
     target: "world",
     fields: [LINKS],
     phrases: [{ words: "cut the links {links}" }],
+    narration: {
+      en: ({ links }, who) => `${who} cut the links ${links.join(", ")}`,
+      de: ({ links }, who) => `${who} die Verbindungen ${links.join(", ")} getrennt`,
+    },
     end: ({ target, links }) => ({
       kind: "heal_links",
       target,
@@ -83,6 +87,10 @@ export const PARTITION_ACTIONS: readonly ActionSpec[] = [
     ...inNetwork,
     kind: "heal_links",
     role: "cure",
+    narration: {
+      en: ({ links }, who) => `${who} healed the links ${links.join(", ")}`,
+      de: ({ links }, who) => `${who} die Verbindungen ${links.join(", ")} wiederhergestellt`,
+    },
     title: "Heal several links",
     what: "These links deliver messages again.",
     target: "world",

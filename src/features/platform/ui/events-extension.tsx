@@ -1,9 +1,8 @@
-/** The Events page of the platform: the event store, with correlation ids to follow, beside the simulator's trace. */
-import { type ReactNode, useEffect } from "react";
-import { TabList, TabPanel, Tabs } from "../../../web/aria/tabs.tsx";
+/** The tab that the platform adds to the Events page: the event store, with correlation ids to follow. */
+import type { ReactNode } from "react";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import type { ExtensionProps, LensProps } from "../../../web/lens.ts";
-import { isEventId } from "../../../web/pages/events/event-params.ts";
+import type { EventSource } from "../../../web/pages/events/events-lens.tsx";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
@@ -11,11 +10,6 @@ import { formatCount } from "../../../web/widgets/format.ts";
 import { usePush } from "../../../web/widgets/use-push.ts";
 import type { StoreData, StoredEventRow } from "../view/assigns.ts";
 import { counted, timeColumn } from "./page-elements.tsx";
-
-const TABS = [
-  ["store", "Event store"],
-  ["trace", "Trace"],
-] as const;
 
 /** Rows that move faster cannot be read or pressed. */
 const READ_INTERVAL_MS = 1_000;
@@ -25,32 +19,18 @@ const COLUMNS: readonly Column<StoredEventRow>[] = [
   { title: "Event", value: ({ text }) => text, widthPx: 540 },
   { title: "Node", value: ({ node }) => node, widthPx: 68 },
   { title: "Type", value: ({ type }) => type, widthPx: 210 },
-  { title: "Correlation id", value: ({ correlation }) => correlation },
+  { title: "Belongs to", value: ({ belongsTo }) => belongsTo },
 ];
 
 export function Extension({ Base, ...props }: ExtensionProps<"events">): ReactNode {
-  const { assigns, params, selection } = props;
-  const push = usePush(props);
-  // Only the trace can explain an event that was selected elsewhere.
-  useEffect(() => {
-    if (isEventId(selection)) push({ tab: "trace" });
-  }, [selection, push]);
-  if (assigns.store === null) return <Base {...props} />;
-  const tab = params["tab"] === "trace" ? "trace" : "store";
-  return (
-    <div className="platform-events">
-      <Tabs tab={tab} onChoose={(chosen) => push({ tab: chosen })}>
-        <TabList label="Source of events" tabs={TABS} />
-        <TabPanel id={tab}>
-          {tab === "trace" ? (
-            <Base {...props} />
-          ) : (
-            assigns.store && <Store {...props} store={assigns.store} />
-          )}
-        </TabPanel>
-      </Tabs>
-    </div>
-  );
+  const { store } = props.assigns;
+  if (store === null) return <Base {...props} />;
+  const source: EventSource = {
+    id: "store",
+    title: "Event store",
+    panel: store && <Store {...props} store={store} />,
+  };
+  return <Base {...props} {...{ source }} />;
 }
 
 function Store(props: LensProps<"events"> & { readonly store: StoreData }): ReactNode {
@@ -71,10 +51,10 @@ function Store(props: LensProps<"events"> & { readonly store: StoreData }): Reac
   return (
     <Page label="Event store" lead={`${counts.join(", ")}.`}>
       <Card
-        title={isFollowing ? `Correlation id ${correlation}` : "Newest events"}
+        title={isFollowing ? rows[0]?.belongsTo || "Correlated events" : "Newest events"}
         hint={
           isFollowing
-            ? `${counted(rows.length, "event")}, oldest first`
+            ? `${counted(rows.length, "event")} with the correlation id ${correlation}, oldest first`
             : "select one to follow its correlation id"
         }
         action={isFollowing ? buttons : null}

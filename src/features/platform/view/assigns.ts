@@ -90,6 +90,8 @@ export interface StoredEventRow {
   readonly node: string;
   readonly type: string;
   readonly correlation: string;
+  /** The correlation id in words: "Proposal 3", or an agent's name. */
+  readonly belongsTo: string;
   readonly text: string;
 }
 

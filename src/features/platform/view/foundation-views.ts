@@ -81,7 +81,8 @@ function readFallback(nodes: readonly Node[]): Fallback {
 /** Parameter `correlation`: the id to follow. */
 export function createEventsExtension(): ViewExtension<"events"> {
   const read = createPacedReading(readStore);
-  return (run, params, { driving }) => ({ store: read(run, driving, params) });
+  return (run, params, { driving }) =>
+    params["tab"] === "store" ? { store: read(run, driving, params) } : {};
 }
 
 function readStore({ world: { nodes, scenario } }: Run, params: ViewParams): StoreData {

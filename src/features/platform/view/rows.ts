@@ -14,7 +14,13 @@ export function healthFigure({ word, cause, healthyServices, services }: Cluster
 export function storedEventRow(event: NodeEvent, messages: Messages | undefined): StoredEventRow {
   const { sequence, atUs, node, type, correlation } = event;
   const text = describeAgentEvent(event) ?? describeServiceEvent(event, messages);
-  return { id: `${node}/${sequence}`, atUs, node, type, correlation, text };
+  return { id: `${node}/${sequence}`, atUs, node, type, correlation, belongsTo: ownerOf(event), text };
+}
+
+function ownerOf({ correlation, source, data }: NodeEvent): string {
+  const { number, proposal } = (data ?? {}) as { readonly number?: Term; readonly proposal?: Term };
+  if (proposal !== correlation) return source;
+  return typeof number === "number" ? `Proposal ${number}` : "A proposal";
 }
 
 function describeServiceEvent(

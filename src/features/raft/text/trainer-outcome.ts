@@ -38,12 +38,12 @@ export function trainerOutcome(
     const apartUs = last.atUs - first.atUs;
     const together = apartUs === 0 ? say("at_once", {}) : say("apart", { time: spanText(apartUs) });
     const after = spanText(last.atUs - atUs);
-    return final(say("all_switched", { count, variable, value, together, after }));
+    return final(say("all_switched", { count, variable, value, together, after }), "good");
   }
   if (agreed !== undefined) {
     const [after, later] = [spanText(agreed.atUs - atUs), spanText(numberOf(agreed, "fromUs") - agreed.atUs)];
     return waiting(say("change_agreed", { after, later }));
   }
   const times = about("trainer.change_refused").length;
-  return times === 0 ? undefined : final(say("change_refused", { times, variable }));
+  return times === 0 ? undefined : final(say("change_refused", { times, variable }), "warning");
 }

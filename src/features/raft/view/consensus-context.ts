@@ -1,7 +1,7 @@
 /** What all parts of one rendering of the consensus lens need, and how the lanes are held against each other. */
 
 import type { Run } from "../../../analysis/run/run.ts";
-import { readLeader } from "../../../platform/foundation/consensus/index.ts";
+import { reachedFrom, readLeader, readQuorumStatus } from "../../../platform/foundation/consensus/index.ts";
 import type { History } from "./consensus-history.ts";
 import type { Situation } from "./consensus-messages.ts";
 import type { ConfigurationReading, Lane } from "./consensus-reading.ts";
@@ -33,7 +33,15 @@ export function contextOf(run: Run, lanes: readonly Lane[], history: History): C
     run,
     history,
     lanes,
-    situation: { lanes, network, configuration, leader: leading?.node ?? null, term },
+    situation: {
+      lanes,
+      network,
+      configuration,
+      leader: leading?.node ?? null,
+      term,
+      quorum: readQuorumStatus(run.world),
+      reachedFrom: (id) => reachedFrom(run.world, id),
+    },
     reference,
     committed: lanes.reduce((most, lane) => Math.max(most, lane.commitIndex), 0),
   };

@@ -6,6 +6,7 @@
 import { narrate } from "../../../analysis/narration/narrate.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../../engine/world/domain-log.ts";
+import type { QuorumStatus } from "../../../platform/foundation/consensus/index.ts";
 import type { ConsensusConfiguration, ConsensusSide } from "./consensus-assigns.ts";
 import type { ConfigurationReading, Lane } from "./consensus-reading.ts";
 
@@ -73,67 +74,76 @@ export interface Situation {
   /** The leader that can act, by node. */
   readonly leader: number | null;
   readonly term: number;
+  /** Undefined while no server runs. */
+  readonly quorum: QuorumStatus | undefined;
+  /** The voters that a server reaches over its own links, itself included. */
+  readonly reachedFrom: (id: number) => readonly number[];
 }
 
 const acts = (node: Node | undefined): boolean => node?.up === true && !node.paused;
 
-/** Servers that this one can ask directly, itself included. */
-function reachedBy({ lanes, network }: Situation, id: number): (other: number) => boolean {
-  return (other) => {
-    const node = lanes[other]?.node;
-    return acts(node) && (other === id || !network.isCut(id, other));
+/** Whether this server, were it to lead, could commit. */
+function canCommit({ configuration, reachedFrom }: Situation, id: number): boolean {
+  const reached = reachedFrom(id);
+  return isQuorumOf(configuration, (other) => reached.includes(other));
+}
+
+/** Raft does not relay, so the first side is the leader with the servers on its own links. The others go by what connects them. */
+export function sidesOf(situation: Situation): ConsensusSide[] {
+  const { lanes, network, quorum } = situation;
+  const up = lanes.flatMap(({ node }) => (node.up ? node.index : []));
+  const centre = quorum?.state === "lost" ? undefined : quorum?.centre;
+  const main = up.filter((id) => centre !== undefined && !network.isCut(centre, id));
+  const rest = up.filter((id) => !main.includes(id));
+  const islands = network.islands((index) => rest.includes(index));
+  const groups = new Map<number | undefined, number[]>();
+  for (const id of rest) groups.set(islands[id], [...(groups.get(islands[id]) ?? []), id]);
+  const others = Array.from(groups.values(), (group) => otherSide(situation, group, main));
+  return quorum === undefined || centre === undefined
+    ? others
+    : [mainSide(situation, quorum, main), ...others];
+}
+
+function mainSide(
+  { lanes, network }: Situation,
+  quorum: QuorumStatus,
+  group: readonly number[],
+): ConsensusSide {
+  const { members, voters, centre, leader } = quorum;
+  const isApart = lanes.some(({ node }) => node.up && !group.includes(node.index));
+  const hasCut = group.some((a) => group.some((b) => a < b && network.isCut(a, b)));
+  const isWhole = lanes.every(({ node }) => acts(node)) && !hasCut;
+  const count = `${members.length} of ${voters.length} voters, a quorum`;
+  return {
+    nodes: group.filter((id) => acts(lanes[id]?.node)).map(nameOf),
+    hasQuorum: true,
+    title: isApart ? "Majority side" : isWhole ? "All connected" : "Quorum",
+    text:
+      leader === null
+        ? `${nameOf(centre)} reaches ${count}: it can be elected and then commit.`
+        : `The leader ${nameOf(leader)} reaches ${count}: it can commit.`,
   };
 }
 
-/** Whether this server, were it to lead, could commit. */
-function canCommit(situation: Situation, id: number): boolean {
-  const { lanes, configuration } = situation;
-  return acts(lanes[id]?.node) && isQuorumOf(configuration, reachedBy(situation, id));
-}
-
-export function sidesOf(situation: Situation): ConsensusSide[] {
-  const { lanes, network } = situation;
-  const islands = network.islands((index) => lanes[index]?.node.up === true);
-  const groups = new Map<number, number[]>();
-  for (const { node } of lanes) {
-    if (!node.up) continue;
-    const island = islands[node.index] ?? node.index;
-    groups.set(island, [...(groups.get(island) ?? []), node.index]);
+function otherSide(situation: Situation, group: readonly number[], main: readonly number[]): ConsensusSide {
+  const { configuration, lanes, network, quorum } = situation;
+  const side = { nodes: group.map(nameOf), hasQuorum: false };
+  const bridges = main.filter(
+    (id) => acts(lanes[id]?.node) && group.some((other) => !network.isCut(id, other)),
+  );
+  if (quorum !== undefined && bridges.length > 0) {
+    const centre = nameOf(quorum.centre);
+    const text = `No link to ${centre}. The link to ${listed(bridges.map(nameOf))} does not help, because Raft does not relay: no new entry arrives here.`;
+    return { ...side, title: `Cut off from ${centre}`, text };
   }
-  const isWhole = groups.size === 1;
-  return Array.from(groups.values(), (group) => sideOf(situation, group, isWhole));
-}
-
-function sideOf(situation: Situation, group: readonly number[], isWhole: boolean): ConsensusSide {
-  const voters = votersOf(situation.configuration);
-  const able = group.filter((id) => voters.includes(id) && canCommit(situation, id));
-  const hasQuorum = able.length > 0;
-  const isDown = situation.lanes.some(({ node }) => !node.up);
-  const title = !isWhole
-    ? hasQuorum
-      ? "Majority side"
-      : "Minority side"
-    : isDown
-      ? hasQuorum
-        ? "Servers up"
-        : "Servers up: no quorum"
-      : "All connected";
-  return { nodes: group.map(nameOf), hasQuorum, title, text: sideText(situation, group, able) };
-}
-
-function sideText(situation: Situation, group: readonly number[], able: readonly number[]): string {
-  const { configuration, lanes } = situation;
-  const votersHere = group.filter((id) => votersOf(configuration).includes(id));
-  const count = `${votersHere.length} of ${votersOf(configuration).length} voters`;
+  const reach = Math.max(...group.map((id) => situation.reachedFrom(id).length));
   const leaders = group.filter((id) => lanes[id]?.raft?.role.kind === "leader");
-  if (able.length === 0) return `${count}: ${minorityText(situation, group, leaders)}`;
-  const leader = leaders.find((id) => able.includes(id));
-  const only =
-    able.length < votersHere.filter((id) => acts(lanes[id]?.node)).length
-      ? ` Only ${listed(able.map(nameOf))} ${able.length === 1 ? "reaches" : "reach"} a quorum directly and can lead.`
-      : "";
-  if (leader === undefined) return `${count}, a quorum: it can elect a leader and then commit.${only}`;
-  return `${count}, a quorum: it can commit. ${nameOf(leader)} is the leader.${only}`;
+  const isAlone = lanes.every(({ node }) => !node.up || group.includes(node.index));
+  return {
+    ...side,
+    title: isAlone ? "No quorum" : "Minority side",
+    text: `${reach} of ${votersOf(configuration).length} voters: ${minorityText(situation, group, leaders)}`,
+  };
 }
 
 function minorityText(

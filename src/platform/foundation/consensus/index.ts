@@ -50,7 +50,6 @@ export {
   readLeader,
   readNamedLeader,
   readServer,
-  shortestElectionTimeoutUs,
 } from "./readings/cluster.ts";
 export type { OpenEntry } from "./readings/open-entries.ts";
 export { committedOn, readEntryTerm, readOpenEntries } from "./readings/open-entries.ts";

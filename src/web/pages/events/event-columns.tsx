@@ -2,7 +2,7 @@
 import type { EventRow } from "../../../host/assigns/views.ts";
 import type { GridColumn } from "../../widgets/data-grid.tsx";
 import { formatTime } from "../../widgets/format.ts";
-import { partiesText } from "../../widgets/why-messages.ts";
+import { isEvent, partiesText } from "../../widgets/why-messages.ts";
 
 export const WIDE_COLUMNS: readonly GridColumn<EventRow>[] = [
   column("time", "Time", "7.6rem", (row) => <span className="event-time">{formatTime(row.atUs)}</span>),
@@ -31,6 +31,35 @@ export const NARROW_COLUMNS: readonly GridColumn<EventRow>[] = [
     </span>
   )),
 ];
+
+const sentence = (row: EventRow) => (
+  <span className="event-sentence" data-input={!isEvent(row)} title={row.text}>
+    {row.text}
+  </span>
+);
+
+const PLAIN_TIME = column("time", "Time", "6.6rem", (row) => (
+  <span className="event-time">{formatTime(row.atUs)}</span>
+));
+const PLAIN_TEXT = column("text", "What happened", "", sentence);
+
+/** For domain events, whose sentences name the node and the parties themselves. */
+export const PLAIN_COLUMNS = {
+  wide: [
+    PLAIN_TIME,
+    column("kind", "Topic", "7.5rem", (row) => <span className="event-time">{row.kind}</span>),
+    PLAIN_TEXT,
+  ],
+  tight: [PLAIN_TIME, PLAIN_TEXT],
+  narrow: [
+    column("event", "Event", "", (row) => (
+      <span className="event-stacked">
+        <span className="event-stacked-head event-time">{`${formatTime(row.atUs)} · ${row.kind}`}</span>
+        {sentence(row)}
+      </span>
+    )),
+  ],
+} as const;
 
 function column(
   id: string,

@@ -21,7 +21,7 @@ export function EventFilters({ assigns, params, onChange }: EventFiltersProps) {
       <div className="event-filter-line">
         <FilterBox
           label="Filter events"
-          placeholder="text, pid or event id"
+          placeholder={assigns.source === "trace" ? "text, pid or event id" : "any text"}
           value={params.filter}
           result={result}
           onChange={(filter) => onChange({ filter })}
@@ -39,14 +39,22 @@ export function EventFilters({ assigns, params, onChange }: EventFiltersProps) {
             ))}
           </select>
         </label>
+        {assigns.source === "trace" ? null : (
+          <Chip
+            label="Include routine events"
+            count={null}
+            pressed={params.routine}
+            onPress={() => onChange({ routine: !params.routine })}
+          />
+        )}
         <p className="event-count number">{result}</p>
       </div>
-      <fieldset className="event-kinds">
+      <fieldset className="event-kinds" data-source={assigns.source}>
         <legend className="visually-hidden">
           {`Event kinds; counts cover the newest ${formatCount(kept)}`}
         </legend>
         <Chip
-          label="all kinds"
+          label={assigns.source === "trace" ? "all kinds" : "All"}
           count={null}
           pressed={params.kinds.length === 0}
           onPress={() => onChange({ kinds: [] })}

@@ -4,23 +4,28 @@ import { Button } from "../../widgets/button.tsx";
 import { DataGrid } from "../../widgets/data-grid.tsx";
 import { EmptyState } from "../../widgets/empty-state.tsx";
 import { formatCount } from "../../widgets/format.ts";
-import { NARROW_COLUMNS, TIGHT_COLUMNS, WIDE_COLUMNS } from "./event-columns.tsx";
+import { NARROW_COLUMNS, PLAIN_COLUMNS, TIGHT_COLUMNS, WIDE_COLUMNS } from "./event-columns.tsx";
 import type { Log } from "./use-log.ts";
 
 const ROW_PX = 28;
 const ROW_NARROW_PX = 48;
+
+/** A heading and two lines of a sentence. */
+const ROW_SENTENCE_PX = 62;
 
 const COLUMNS = { wide: WIDE_COLUMNS, tight: TIGHT_COLUMNS, narrow: NARROW_COLUMNS } as const;
 
 export interface EventLogProps {
   readonly log: Log;
   readonly query: string;
+  /** Whether the rows are records of the trace. */
+  readonly isRaw: boolean;
   readonly room: "wide" | "tight" | "narrow";
   /** Id of the event whose causes are shown. */
   readonly selected: string | null;
   /** True when there are events, so that an empty list is the filter's doing. */
   readonly filtered: boolean;
-  readonly onAsk: (id: string) => void;
+  readonly onAsk: (row: EventRow) => void;
   readonly onWindow: (from: number, count: number) => void;
   readonly onClear: () => void;
 }
@@ -34,14 +39,14 @@ export function EventLog(props: EventLogProps) {
       ) : (
         <DataGrid
           label="Events, newest first"
-          columns={COLUMNS[room]}
+          columns={(props.isRaw ? COLUMNS : PLAIN_COLUMNS)[room]}
           rowCount={log.rows.length}
-          rowHeight={room === "narrow" ? ROW_NARROW_PX : ROW_PX}
+          rowHeight={room === "narrow" ? (props.isRaw ? ROW_NARROW_PX : ROW_SENTENCE_PX) : ROW_PX}
           rowAt={(index): EventRow | undefined => log.rows[index]}
           isSelected={(row) => row.id === selected}
           active={log.active}
           onActive={log.move}
-          onOpen={(row) => onAsk(row.id)}
+          onOpen={onAsk}
           onWindow={props.onWindow}
           onScrolled={log.scrolled}
           topKey={`${props.query} ${log.round}`}

@@ -5,6 +5,8 @@ export interface EventParams {
   /** Kinds to show; none means all. */
   readonly kinds: readonly string[];
   readonly node: string;
+  /** Whether routine domain events are listed too. */
+  readonly routine: boolean;
   readonly limit: number;
   readonly select: string | null;
   /** Folds of the chain that are shown step by step. */
@@ -22,6 +24,7 @@ export function readEventParams(params: Readonly<Record<string, unknown>>): Even
     filter: typeof filter === "string" ? filter : "",
     kinds: Array.isArray(kinds) ? kinds.filter((kind) => typeof kind === "string") : [],
     node: typeof node === "string" ? node : "",
+    routine: params["routine"] === true,
     limit: typeof limit === "number" ? limit : LIMIT_STEP,
     select: typeof select === "string" ? select : null,
     unfold: Array.isArray(unfold) ? unfold.filter((fold) => typeof fold === "string") : [],

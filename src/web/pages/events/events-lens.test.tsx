@@ -140,10 +140,27 @@ describe("why", () => {
     expect(setParams).toHaveBeenLastCalledWith({ select: "n1#2000", unfold: [] });
   });
 
-  test("shows the effect first, each cause below, and how it all began", () => {
+  test("answers in plain steps from the cause on, with the raw trace closed", () => {
+    const { calls } = renderLens({ params: { select: "n1#2077" } });
+    const steps = within(screen.getByRole("list", { name: "From the cause to the effect" })).getAllByRole(
+      "button",
+    );
+    expect(steps.map(({ textContent }) => textContent?.replace(/^t.*?\ss /, ""))).toEqual([
+      "You crashed n3.",
+      "n1 starts an election.",
+      "n1 is now the leader.",
+    ]);
+    expect(screen.getByText("Raw trace", { selector: "summary" }).closest("details")?.open).toBe(false);
+    fireEvent.click(steps[0] as HTMLElement);
+    expect(calls).toEqual([["transport", { kind: "seek", us: 10_199_999 }]]);
+  });
+
+  test("the raw trace shows the effect first, each cause below, and how it all began", () => {
     renderLens({ params: { select: "n1#2077" } });
     const panel = screen.getByRole("complementary", { name: "Why it happened" });
-    const steps = within(panel).getAllByRole("listitem");
+    const steps = within(within(panel).getByRole("list", { name: "Causes, effect first" })).getAllByRole(
+      "listitem",
+    );
     expect(steps).toHaveLength(5);
     expect(steps[0]?.textContent).toContain("became_leader");
     expect(steps[0]?.textContent).toContain("because, 3.60\u00a0ms earlier");

@@ -1,16 +1,17 @@
 /**
- * The event log, newest first, beside the selected event's causal chain. It follows the run until the user scrolls or
+ * Domain events or the raw trace, newest first, beside the causes of the selected one. The log follows the run until the user scrolls or
  * moves in it, then pauses and counts newer events.
  */
-import { useEffect } from "react";
+import { type ReactNode, useEffect } from "react";
 import type { WhyAssigns } from "../../../host/assigns/views.ts";
+import { TabList, TabPanel, Tabs } from "../../aria/tabs.tsx";
 import { useThrottled } from "../../charts/use-throttled.ts";
 import { useWidth } from "../../charts/use-width.ts";
 import type { LensProps } from "../../lens.ts";
 import { useSession } from "../../shell/session-context.tsx";
 import { useUi } from "../../state/hooks.ts";
 import { usePush } from "../../widgets/use-push.ts";
-import { isFold } from "../../widgets/why-messages.ts";
+import { isEvent, isFold } from "../../widgets/why-messages.ts";
 import { EventFilters } from "./event-filters.tsx";
 import { EventLog } from "./event-log.tsx";
 import { type EventParams, isEventId, LIMIT_STEP, nextLimit, readEventParams } from "./event-params.ts";
@@ -24,9 +25,40 @@ const TIGHT_PX = 1_080;
 /** The log moves at most this often: a line that is gone before it is read is of no use. */
 const READ_INTERVAL_MS = 200;
 
-export function Lens(props: LensProps<"events">) {
+const TABS = [
+  ["events", "What happened"],
+  ["trace", "Raw trace"],
+] as const;
+
+/** A further source of events, which a feature adds as a tab. */
+export interface EventSource {
+  readonly id: string;
+  readonly title: string;
+  readonly panel: ReactNode;
+}
+
+export function Lens({ source, ...props }: LensProps<"events"> & { readonly source?: EventSource }) {
+  const push = usePush(props);
+  const isAdded = source !== undefined && props.params["tab"] === source.id;
+  const tab = isAdded ? source.id : props.params["tab"] === "trace" ? "trace" : "events";
+  useSelectedEvent(props, readEventParams(props.params).select, push);
+  useLevel(props, push);
+  return (
+    <div className="events-sources">
+      <Tabs tab={tab} onChoose={(chosen) => push({ tab: chosen, kinds: [] })}>
+        <TabList
+          label="Source of events"
+          tabs={source === undefined ? TABS : [...TABS, [source.id, source.title]]}
+        />
+        <TabPanel id={tab}>{isAdded ? source.panel : <EventList {...props} />}</TabPanel>
+      </Tabs>
+    </div>
+  );
+}
+
+function EventList(props: LensProps<"events">) {
   const params = readEventParams(props.params);
-  const query = `${params.filter} ${params.node} ${params.kinds.join()}`;
+  const query = `${params.filter} ${params.node} ${params.kinds.join()} ${params.routine} ${props.assigns.source}`;
   const assigns = useThrottled(props.assigns, READ_INTERVAL_MS, `${query} ${params.select}`);
   const { ref, width } = useWidth<HTMLElement>();
   const log = useLog(assigns, query);
@@ -43,9 +75,6 @@ export function Lens(props: LensProps<"events">) {
     props.select(event);
     void session.transport({ kind: "seek_event", event });
   };
-  const push = usePush(props);
-  useSelectedEvent(props, params.select, push);
-  useLevel(props, push);
   const onWindow = (from: number, count: number) => {
     const loaded = {
       loaded: log.rows.length,
@@ -63,16 +92,20 @@ export function Lens(props: LensProps<"events">) {
         <EventLog
           log={log}
           query={query}
+          isRaw={assigns.source === "trace"}
           room={roomOf(width, params.select !== null)}
           selected={params.select}
           filtered={assigns.total > 0}
-          onAsk={ask}
+          onAsk={(row) =>
+            isEvent(row)
+              ? ask(row.id)
+              : void session.transport({ kind: "seek", us: Math.max(0, row.atUs - 1) })
+          }
           onWindow={onWindow}
           onClear={() => change({ filter: "", node: "", kinds: [] })}
         />
         {params.select === null ? null : (
           <WhyPanel
-            event={params.select}
             why={answerTo(params.select, props.assigns.why)}
             selected={props.selection}
             onGo={go}
@@ -100,15 +133,18 @@ type Push = ReturnType<typeof usePush>;
  * chain that is shown is not: who walks along a chain keeps it.
  */
 function useSelectedEvent(
-  { selection, assigns }: LensProps<"events">,
+  { selection, assigns, params }: LensProps<"events">,
   asked: string | null,
   push: Push,
 ): void {
-  const isStep = assigns.why?.steps.some((step) => !isFold(step) && step.id === selection) === true;
+  const steps = [...(assigns.why?.story.steps ?? []), ...(assigns.why?.steps ?? [])];
+  const isStep = steps.some((step) => !isFold(step) && step.id === selection);
+  // A tab that a feature adds cannot explain an event.
+  const tab = params["tab"] === undefined || params["tab"] === "trace" ? {} : { tab: "events" };
   // biome-ignore lint/correctness/useExhaustiveDependencies: only a new selection asks; closing the chain must not.
   useEffect(() => {
     if (isEventId(selection) && selection !== asked && !(isStep && asked !== null))
-      push({ select: selection, unfold: [] });
+      push({ select: selection, unfold: [], ...tab });
   }, [selection]);
 }
 

@@ -1,6 +1,5 @@
 /**
- * The causal chain of an event, from the event down to its root cause. Each step links to its time without closing the
- * chain.
+ * Why the selected event happened. Each step links to its time without closing the panel.
  */
 import { useEffect, useState } from "react";
 import { languageOf } from "../../../analysis/narration/language.ts";
@@ -8,34 +7,29 @@ import type { WhyAssigns } from "../../../host/assigns/views.ts";
 import { useUi } from "../../state/hooks.ts";
 import { Button, IconButton } from "../../widgets/button.tsx";
 import { EmptyState } from "../../widgets/empty-state.tsx";
-import { LevelSwitch } from "../../widgets/level-switch.tsx";
-import { WhyList, type WhyListProps } from "../../widgets/why-list.tsx";
+import type { WhyListProps } from "../../widgets/why-list.tsx";
 import { sayWhy, whyText } from "../../widgets/why-messages.ts";
+import { WhyStory } from "../../widgets/why-story.tsx";
 import "./why-panel.css";
 
 export interface WhyPanelProps extends Omit<WhyListProps, "why"> {
-  /** Id of the event that was asked about. */
-  readonly event: string;
   readonly why: WhyAssigns | null;
   readonly onClose: () => void;
 }
 
-export function WhyPanel({ event, why, onClose, ...list }: WhyPanelProps) {
-  const isKnown = why !== null && why.count > 0;
+export function WhyPanel({ why, onClose, ...list }: WhyPanelProps) {
+  const isKnown = why !== null && why.story.steps.length > 0;
   const language = languageOf(useUi((state) => state.level));
   return (
     <aside className="why-panel" aria-label="Why it happened">
       <header className="why-head">
-        <h3 lang={language}>{`${sayWhy(language, "why")} ${event}`}</h3>
+        <h3 lang={language}>{`${sayWhy(language, "why")}?`}</h3>
+        {isKnown ? <CopyButton why={why} /> : null}
         <IconButton label="Close the causal chain" icon={<CloseIcon />} onPress={onClose} />
       </header>
       {isKnown ? (
         <div className="why-body">
-          <div className="why-tools">
-            <LevelSwitch />
-            <CopyButton why={why} />
-          </div>
-          <WhyList why={why} {...list} />
+          <WhyStory why={why} {...list} />
         </div>
       ) : (
         <NotYet why={why} />

@@ -70,15 +70,6 @@ export function readNamedLeader({
   return elected.filter(({ isLeader }) => isLeader).sort((a, b) => b.term - a.term)[0];
 }
 
-/** How long the first of the followers waits for a word of its leader before it wants to lead; undefined without any. */
-export function shortestElectionTimeoutUs(nodes: readonly Node[]): number | undefined {
-  const timeouts = nodes.flatMap((node) => {
-    const server = node.paused ? undefined : readServer(node);
-    return server?.role === "follower" ? server.electionTimeoutUs : [];
-  });
-  return timeouts.length === 0 ? undefined : Math.min(...timeouts);
-}
-
 /** The configuration as the server knows it that has committed most; undefined where no replicated log runs. */
 export function readConfiguration(nodes: readonly Node[]): Configuration | undefined {
   let best: { readonly commitIndex: number; readonly configuration: Configuration } | undefined;

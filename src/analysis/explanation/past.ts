@@ -1,0 +1,46 @@
+/** What an explanation is made of, and the part of a run that it is looked for in. */
+
+import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import { textOf } from "../narration/facts.ts";
+import type { Run } from "../run/run.ts";
+
+/**
+ * Why nothing comes before a step. `start`: the run began with it. `timer`: a timer triggered it. `no_fault`: it is a timeout
+ * that no injected fault explains. `forgotten`: the earlier events are no longer retained.
+ */
+export type Origin = "start" | "timer" | "no_fault" | "forgotten";
+
+/** A domain event, an input by its number, or the end of the search. */
+export type Cause = DomainEvent | number | Origin;
+
+/** Undefined leaves the event to the trace. */
+export type Rule = (event: DomainEvent, past: Past) => Cause | undefined;
+
+type Fields = Readonly<Record<string, string | number>>;
+
+export interface Past {
+  readonly run: Run;
+  /** The retained domain events before the one in question, oldest first. */
+  readonly events: readonly DomainEvent[];
+}
+
+/** The newest event with one of these names and these field values. The field `node` is the event's own node. */
+export function lastOf(
+  { events }: Past,
+  names: string | readonly string[],
+  fields: Fields = {},
+): DomainEvent | undefined {
+  const wanted = [names].flat();
+  return events.findLast((event) => wanted.includes(event.name) && hasFields(event, fields));
+}
+
+export function hasFields(event: DomainEvent, fields: Fields): boolean {
+  return Object.entries(fields).every(([name, value]) =>
+    name === "node" ? event.node === value : textOf(event, name) === String(value),
+  );
+}
+
+/** The event, if it happened at `fromUs` or later. */
+export function since(fromUs: number, event: DomainEvent | undefined): DomainEvent | undefined {
+  return event !== undefined && event.atUs >= fromUs ? event : undefined;
+}

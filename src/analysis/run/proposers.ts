@@ -1,0 +1,30 @@
+/** Tells a user's proposals from a script's. The variables server calls the proposer of both "person". */
+
+import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import { field } from "../narration/facts.ts";
+import { isScripted } from "../narration/outcome.ts";
+import { answersTo } from "../narration/request-tracking.ts";
+import type { InputNote } from "./input-note.ts";
+import type { Run } from "./run.ts";
+
+/** The input that asked for the proposal which this event opens or refuses; undefined for an agent's own. */
+export function requestBehind({ notes }: Run, answer: DomainEvent): InputNote | undefined {
+  if (field(answer, "proposer") !== "person") return undefined;
+  const earlier = notes.filter(({ record }) => record.atUs <= answer.atUs);
+  const variables = String(field(answer, "variable")).split(", ");
+  return (
+    earlier.findLast((note) => answersTo(note, [answer]).length > 0) ??
+    earlier.findLast(({ record }) => variables.includes(record.action.target))
+  );
+}
+
+/** Whether the person at the dashboard made the proposal with this id. */
+export function isYourProposal(run: Run, id: string): boolean {
+  const opened = run.scoreboard.proposals.get(id)?.opened;
+  const request = opened && requestBehind(run, opened);
+  if (request !== undefined) return !isScripted(run.world, request);
+  // A change of leader can leave a proposal without its event, and features have their own actions that propose.
+  const isOutside = opened === undefined || field(opened, "proposer") === "person";
+  const untilUs = opened?.atUs ?? run.world.nowUs;
+  return isOutside && run.notes.some((note) => note.record.atUs <= untilUs && !isScripted(run.world, note));
+}

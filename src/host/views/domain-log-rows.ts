@@ -1,0 +1,38 @@
+/** The Events page as it opens: what was done to the run and the domain events that followed, newest first. */
+
+import { type Level, languageOf } from "../../analysis/narration/language.ts";
+import { isNotable } from "../../analysis/narration/narrate.ts";
+import type { Run } from "../../analysis/run/run.ts";
+import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import type { EventRow } from "../assigns/events.ts";
+import { domainRow, inputRow } from "./domain-rows.ts";
+
+const INPUTS_MAX = 200;
+
+/** The list is the same object while nothing is new. A run without any notable event shows its routine ones. */
+export function createDomainRows(): (run: Run, level: Level, withRoutine: boolean) => readonly EventRow[] {
+  let key = "";
+  let rows: readonly EventRow[] = [];
+  let told = { level: "raw", rows: new WeakMap<DomainEvent, EventRow>() };
+  return (run, level, withRoutine) => {
+    const wanted = [run.domain.count, run.notes.length, level, withRoutine].join();
+    if (wanted === key) return rows;
+    if (told.level !== level) told = { level, rows: new WeakMap() };
+    const all = run.domain.withArchive();
+    const notable = withRoutine ? [] : all.filter((event) => isNotable(event, run.world.scenario.messages));
+    const events = (notable.length > 0 ? notable : all).map((event) => {
+      const row = told.rows.get(event) ?? domainRow(run, event, level);
+      told.rows.set(event, row);
+      return row;
+    });
+    const inputs = run.notes
+      .slice(-INPUTS_MAX)
+      .flatMap(({ number }) => inputRow(run, number, languageOf(level)) ?? []);
+    const distinct = inputs.filter(
+      ({ atUs, text }, place) => inputs[place - 1]?.atUs !== atUs || inputs[place - 1]?.text !== text,
+    );
+    key = wanted;
+    rows = [...distinct, ...events].sort((a, b) => a.atUs - b.atUs).reverse();
+    return rows;
+  };
+}

@@ -1,0 +1,42 @@
+/** The answer to "Why?": a few plain steps from the root cause down to the event, and the raw trace on request. */
+
+import { languageOf } from "../../analysis/narration/language.ts";
+import type { EventRow } from "../../host/assigns/views.ts";
+import { formatTime, unbroken } from "./format.ts";
+import { LevelSwitch } from "./level-switch.tsx";
+import { WhyList, type WhyListProps } from "./why-list.tsx";
+import { isEvent, sayWhy } from "./why-messages.ts";
+import "./why-story.css";
+
+export function WhyStory(props: WhyListProps) {
+  const { why, selected, onGo, onSeek } = props;
+  const { steps, origin } = why.story;
+  const language = languageOf(why.level);
+  const go = (step: EventRow) => (isEvent(step) ? onGo(step.id) : onSeek(Math.max(0, step.atUs - 1)));
+  return (
+    <div lang={language}>
+      {origin === null ? null : (
+        <p className="story-origin">{why.searched === null ? origin : sayWhy(language, "searching")}</p>
+      )}
+      <ol className="story" aria-label={sayWhy(language, "story")}>
+        {steps.map((step) => (
+          <li key={step.id} data-input={!isEvent(step)}>
+            <button
+              type="button"
+              aria-current={step.id === selected ? "step" : undefined}
+              title={sayWhy(language, isEvent(step) ? "goThere" : "beforeInput")}
+              onClick={() => go(step)}
+            >
+              <span className="story-time number">{formatTime(step.atUs)}</span> {unbroken(step.text)}
+            </button>
+          </li>
+        ))}
+      </ol>
+      <details className="story-raw">
+        <summary>{sayWhy(language, "raw")}</summary>
+        <LevelSwitch />
+        <WhyList {...props} />
+      </details>
+    </div>
+  );
+}
