@@ -29,7 +29,7 @@ test("another learning rate: the table differs, the first difference is jumped t
   await compareLearningRate(page, "0.02");
   const panel = page.getByRole("main", { name: "Compare" });
   await expect(panel.getByRole("row", { name: /Initial learning rate 0\.002 0\.02/ })).toBeVisible();
-  const accuracy = panel.getByRole("row", { name: /Held-out accuracy, mean/ });
+  const accuracy = panel.getByRole("row", { name: /Validation accuracy, mean/ });
   await expect(accuracy).toHaveText(/points/);
   await expect(panel.getByText(/run B/).first()).toBeVisible();
   const first = panel.getByRole("region", { name: "First diverging event" });
@@ -42,7 +42,7 @@ test("another learning rate: the table differs, the first difference is jumped t
   await page.getByRole("slider", { name: "Timeline position" }).focus();
   await page.keyboard.press("End");
   await waitForRun(page, (run) => !run.playing && run.nowUs === 8_000_000);
-  const chart = page.getByRole("figure", { name: "Held-out accuracy" });
+  const chart = page.getByRole("figure", { name: "Validation accuracy" });
   await expect(chart.getByText(/, B$/).first()).toBeVisible();
   await page.keyboard.press("g");
   await expect(chart.getByText(/, B$/)).toHaveCount(0);

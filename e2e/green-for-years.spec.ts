@@ -37,6 +37,7 @@ test("a mistake is hunted down from the lesson, made small and explained", async
   await lesson.getByRole("button", { name: "Play until the violation" }).click();
   await expect(lesson.getByText(/while only 2 servers have it on disk/)).toBeVisible();
   await lesson.getByRole("button", { name: "Show the causes" }).click();
+  await page.getByRole("complementary", { name: "Why it happened" }).getByText("Raw trace").click();
   await expect(page.getByRole("list", { name: "Causes, effect first" })).toContainText("append_reply");
   expect(await axeFindings(page)).toEqual([]);
 

@@ -47,7 +47,7 @@ test("a dropped table is corrected, learnt, compared and asked for by its link",
   await compare.getByLabel("Change in B").selectOption({ label: "Initial learning rate" });
   await compare.getByLabel("Value in B").fill("0.1");
   await compare.getByRole("button", { name: "Compare", exact: true }).click();
-  await expect(compare.getByText("Held-out accuracy, mean of the agents")).toBeVisible({ timeout: 90_000 });
+  await expect(compare.getByText("Validation accuracy, mean of the agents")).toBeVisible({ timeout: 90_000 });
 
   const link = page.url();
   expect(link).toMatch(/birds\.csv(@|%40)[0-9a-f]{32}/);

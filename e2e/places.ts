@@ -44,8 +44,7 @@ export const LENS_PLACES: readonly Place[] = LENSES.map(([key, name]) => ({
 export const platformPage = (name: string): Place => ({
   name,
   open: (page) => page.getByRole("navigation").getByRole("button", { name, exact: true }).click(),
-  sign: (page) =>
-    page.getByRole("main").getByRole("region", { name: name === "Events" ? "Event store" : name }),
+  sign: (page) => page.getByRole("main").getByRole("region", { name }),
   leaveKey: "Shift",
 });
 

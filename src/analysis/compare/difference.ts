@@ -70,9 +70,9 @@ function figuresOf(run: Run): readonly Figure[] {
   const percent = (share: number | undefined): number | null =>
     share === undefined ? null : share * PERCENT;
   return [
-    figure("agents.accuracy", "Held-out accuracy, mean of the agents", percent(accuracy?.mean), "%"),
-    figure("agents.accuracy.low", "Held-out accuracy, lowest agent", percent(accuracy?.low), "%"),
-    figure("agents.accuracy.high", "Held-out accuracy, highest agent", percent(accuracy?.high), "%"),
+    figure("agents.accuracy", "Validation accuracy, mean of the agents", percent(accuracy?.mean), "%"),
+    figure("agents.accuracy.low", "Validation accuracy, lowest agent", percent(accuracy?.low), "%"),
+    figure("agents.accuracy.high", "Validation accuracy, highest agent", percent(accuracy?.high), "%"),
     figure("log.committed", "Log entries committed", sample.committed),
     figure("variables.versions", "Versions activated", scoreboard.activations.at(-1)?.number ?? 0),
     figure("network.sent", "Messages sent between nodes", sample.messagesSent),

@@ -16,7 +16,12 @@ export function cut(world: World, note: InputNote, events: readonly DomainEvent[
   const begun = begunText(world, note, say);
   const told = (text: string, tone = faultTone(world)): OutcomeText =>
     final(`${begun} ${text}${placementText(world, note, events, say)}`, tone);
-  if (readConfiguration(world.nodes) === undefined) return told(sidesText(world, say));
+  if (readConfiguration(world.nodes) === undefined) {
+    const sides = sidesText(world, say);
+    return sides === undefined
+      ? told(say("still_joined", {}))
+      : final(`${say("cut", {})} ${sides}`, "warning");
+  }
   const rivals = rivalsText(world, say);
   if (rivals !== undefined) return told(rivals, "bad");
   if (electedLeader(world) !== undefined)
@@ -91,13 +96,13 @@ function sidesOf(links: readonly Link[]): readonly [readonly number[], readonly 
 }
 
 /** Where nothing is decided together, each side goes on by itself. */
-function sidesText({ nodes, network }: World, say: Say): string {
+function sidesText({ nodes, network }: World, say: Say): string | undefined {
   const islands = network.islands((index) => nodes[index]?.up === true);
   const sides = new Map<number, number[]>();
   for (const { up, index } of nodes) {
     const island = islands[index] ?? index;
     if (up) sides.set(island, [...(sides.get(island) ?? []), index]);
   }
-  if (sides.size < 2) return say("still_joined", {});
+  if (sides.size < 2) return undefined;
   return say("sides", { sides: Array.from(sides.values(), (side) => listed(side, say)).join(" | ") });
 }

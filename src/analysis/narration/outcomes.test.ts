@@ -43,7 +43,7 @@ test("figure 8 is told as what it shows: an entry on a majority that nobody was 
   expect(lastWords(openRun("figure-8", 1), 7_000_000)).toMatchObject({
     "0.2 s: let n1 stand for election": "n1 was elected and leads in term 1, 40 ms later.",
     "1 s: cut the links n1 > n3, n1 > n4, n1 > n5":
-      "The leader n1 no longer reaches a majority. The others will elect a new one…",
+      "n1 cannot reach n3, n4 and n5, but the cut is incomplete: both sides reach n2. The leader n1 no longer reaches a majority. The others will elect a new one…",
     "1.1 s: propose colour = blue":
       "The write of blue is entry 2 on n1 and n2 (2 of 5), and not committed yet…",
     "2.6 s: heal every link": "A quorum is available, but no leader has been elected yet…",
@@ -134,9 +134,9 @@ describe("a cut", () => {
         900_000,
       );
     expect(told(cutOff(2))).toMatch(
-      /^2 links are cut\. .* are still a majority \(3 of 5\) and can commit\.$/,
+      /^n3 cannot reach n4 and n5, but the cut is incomplete: both sides reach n1 and n2\. .* are still a majority \(3 of 5\) and can commit\.$/,
     );
-    expect(told(cutOff(3))).toMatch(/^The old leader n\d no longer reaches a majority and cannot commit/);
+    expect(told(cutOff(3))).toMatch(/\. The old leader n\d no longer reaches a majority and cannot commit/);
   });
 
   test("where nothing is decided together only parts the sides, and names taken twice are told when it heals", () => {
@@ -154,7 +154,9 @@ describe("a cut", () => {
   test("that makes two leaders of a bully election says that there are two", () => {
     const run = openRun("bully-election", 42);
     run.advance(14_000_000, ALL);
-    expect(told(run)).toBe("The network is partitioned. n3 and n5 each consider themselves the leader.");
+    expect(told(run)).toBe(
+      "The network is partitioned: n1, n2 and n3 cannot reach n4 and n5. n3 and n5 each consider themselves the leader.",
+    );
   });
 });
 

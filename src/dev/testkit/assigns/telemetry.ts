@@ -71,7 +71,7 @@ export function telemetryFixture(nowUs: number = FIXTURE_NOW_US): TelemetryAssig
       },
       {
         id: "accuracy",
-        title: "Held-out accuracy",
+        title: "Validation accuracy",
         kind: "gauge",
         value: null,
         unit: "%",

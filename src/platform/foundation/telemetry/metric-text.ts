@@ -16,7 +16,10 @@ const DISPLAY_TEXT = new Map<string, { readonly title?: string; readonly hint?: 
     { title: "Time to decision", hint: "From opening a proposal to its decision, measured on the leader." },
   ],
   ["proposals.settle_ms", { hint: "From activating a value until every live agent uses it." }],
-  ["agents.accuracy", { hint: "Fraction of held-out examples that an agent's model classifies correctly." }],
+  [
+    "agents.accuracy",
+    { hint: "Fraction of validation examples that an agent's model classifies correctly." },
+  ],
   ["agents.divergences", { hint: "Training tasks whose weights diverged." }],
   ["raft.leaderless_ms", { hint: "From the old leader's last heartbeat to the election of the new one." }],
   ["registry.registrations", { hint: "Names registered to a process." }],

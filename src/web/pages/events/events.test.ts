@@ -80,6 +80,7 @@ describe("the parameters", () => {
       filter: "",
       kinds: [],
       node: "",
+      routine: false,
       limit: LIMIT_STEP,
       select: null,
       unfold: [],
@@ -124,15 +125,17 @@ describe("the why-chain", () => {
     expect(plain(endSentence(german))).toBe(
       "Es begann mit einem Eingriff: Du hast n3 abstürzen lassen, bei t 10,200 s.",
     );
-    expect(whyText(german).split("\n")[1]).toBe("  weil, 3,60 ms früher:");
+    expect(whyText(german).split("Roher Trace:\n")[1]?.split("\n")[1]).toBe("  weil, 3,60 ms früher:");
   });
 
   test("counts its causes", () => {
     expect(plain(summaryOf(why))).toBe("4 causes, 203 ms from the first to the effect.");
   });
 
-  test("copies as plain text, effect first", () => {
-    const lines = whyText(why).split("\n");
+  test("copies as plain text: the short answer, then the raw trace with the effect first", () => {
+    const [story, raw = ""] = whyText(why).split("\n\nRaw trace:\n");
+    const lines = raw.split("\n");
+    expect(story).toMatch(/^t 10.200 s {2}You crashed n3\.\n.*\n.*n1 is now the leader\.$/);
     expect(lines[0]).toBe(
       "t 10.403 s  n1#2077  became_leader  <n1.11>  n1 became leader of term 4 with 3 votes",
     );

@@ -73,7 +73,7 @@ describe("the telemetry lens", () => {
     const cards = within(screen.getByRole("list", { name: "Consensus metrics" })).getAllByRole("listitem");
     expect(cards.map((one) => plain(one.textContent))).toEqual([
       "Commit latency11.2 msmedian · p90 19.8 ms · p99 204 ms",
-      "Held-out accuracy–Not measured yet.",
+      "Validation accuracy–Not measured yet.",
     ]);
     expect(document.querySelectorAll(".sparkline")).toHaveLength(6);
   });

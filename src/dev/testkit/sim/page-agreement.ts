@@ -1,0 +1,131 @@
+/** Plays random faults on the platform, and after each one compares what the pages are given. */
+
+import { expect } from "vitest";
+import { Run } from "../../../analysis/run/run.ts";
+import { createPrng, type Prng } from "../../../engine/base/index.ts";
+import { giveInput } from "../../../engine/world/give-input.ts";
+import type { Action } from "../../../engine/world/input.ts";
+import type { Parameters } from "../../../engine/world/scenario.ts";
+import type { AssignsByView } from "../../../host/assigns/views.ts";
+import { createView, loadView } from "../../../host/views/index.ts";
+import { readProposals } from "../../../platform/cluster/index.ts";
+import { optionsFor } from "./open-run.ts";
+
+const VIEWS = [
+  "overview",
+  "agents",
+  "cluster",
+  "consensus",
+  "services",
+  "variables",
+  "coordination",
+  "telemetry",
+  "run",
+] as const;
+const RESTING = { playing: false, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
+const SECOND_US = 1_000_000;
+
+type Pages = Pick<AssignsByView, (typeof VIEWS)[number]>;
+
+export async function comparePages(seed: number, parameters: Parameters, seconds: number): Promise<void> {
+  await Promise.all(VIEWS.map(loadView));
+  const run = new Run({ ...optionsFor("platform", seed, parameters), checks: false });
+  const prng = createPrng("page agreement", seed);
+  const decided = new Map<string, string>();
+  run.advance(SECOND_US, Number.POSITIVE_INFINITY);
+  giveInput(run.world, { kind: "propose", target: "batch_size", value: 128 });
+  for (let second = 3; second <= seconds; second++) {
+    run.advance(second * SECOND_US, Number.POSITIVE_INFINITY);
+    const pages = Object.fromEntries(
+      VIEWS.map((name) => [name, createView(name)?.render(run, RESTING, {})]),
+    ) as Pages;
+    const where = `seed ${seed} at ${second} s`;
+    compareQuorumAndHealth(pages, where);
+    compareAgents(pages, where);
+    compareVotes(pages, where);
+    for (const { id, votes, decidedUs, openedUs } of readProposals(run.world.nodes)) {
+      if (decidedUs === null || run.world.nowUs < decidedUs + 2.1 * SECOND_US) continue;
+      const record = JSON.stringify([openedUs, decidedUs, votes]);
+      expect(record, `${id}, ${where}`).toBe(decided.get(id) ?? record);
+      decided.set(id, record);
+    }
+    // An action that does not apply just now is refused, which leaves time for failover.
+    if (second > 3)
+      for (const action of randomFault(prng, Number(parameters["nodes"] ?? 5))) giveInput(run.world, action);
+  }
+  expect(decided.size).toBeGreaterThan(0);
+}
+
+function randomFault(prng: Prng, nodes: number): readonly Action[] {
+  const index = prng.nextBelow(nodes);
+  const [target, next, third] = [0, 1, 2].map((step) => `n${((index + step) % nodes) + 1}`) as [
+    string,
+    string,
+    string,
+  ];
+  const choices: readonly (readonly Action[])[] = [
+    [{ kind: "crash_node", target }],
+    [{ kind: "partition", target: "network", group: [target] }],
+    [next, third].map((other) => ({ kind: "cut_link", target: `${target}-${other}` })),
+    [{ kind: "kill_process", target: `${target}:agent_0${index + 1}`, reason: "kill" }],
+    [{ kind: "pause_node", target }],
+    [{ kind: "suspend_process", target: `${target}:config_server` }],
+    [{ kind: "heal_all", target: "network" }],
+    [target, next, third].flatMap((node): Action[] => [
+      { kind: "restart_node", target: node },
+      { kind: "resume_node", target: node },
+    ]),
+  ];
+  return choices[prng.nextBelow(choices.length)] ?? [];
+}
+
+function compareQuorumAndHealth({ overview, services, consensus, run }: Pages, where: string): void {
+  const { health, quorum, running, agents } = overview.data?.figures ?? expect.unreachable();
+  const rows = services.data?.services ?? [];
+  expect(services.data?.health, where).toEqual(health);
+  expect([health.healthy, health.total], where).toEqual([
+    rows.filter(({ status }) => status === "healthy").length,
+    rows.length,
+  ]);
+  const side = consensus.sides.find(({ hasQuorum }) => hasQuorum);
+  expect(side !== undefined, where).toBe(quorum !== null && quorum.state !== "lost");
+  if (side === undefined) expect(health.word, where).toBe("Critical");
+  else expect(side.text, where).toContain(`${quorum?.members.length} of ${quorum?.voters.length} voters`);
+  if (side?.title === "All connected") expect(consensus.cuts, where).toEqual([]);
+  if (health.word === "Healthy")
+    expect([health.healthy, running, consensus.why], where).toEqual([health.total, agents, null]);
+  const said = /majority \((\d+) of/.exec(run.outcome?.text ?? "")?.[1];
+  if (said !== undefined) expect(Number(said), where).toBe(quorum?.members.length);
+  if (/\b(cut|partitioned|crashed|paused)\b/.test(run.outcome?.text ?? ""))
+    expect(run.outcome?.tone, where).not.toBe("good");
+}
+
+function compareAgents(
+  { overview, agents, cluster, coordination, variables, telemetry }: Pages,
+  where: string,
+): void {
+  const figures = overview.data?.figures ?? expect.unreachable();
+  const rows = agents.data?.agents ?? [];
+  const alive = rows.filter(({ pid }) => pid !== null);
+  const stale = rows.flatMap(({ staleCopies }) => staleCopies).length;
+  expect([figures.agents, figures.running, figures.stale], where).toEqual([rows.length, alive.length, stale]);
+  const copies = cluster.jobs.flatMap(({ copies }) =>
+    Object.values(copies).filter((phase) => phase === "running"),
+  );
+  expect(copies.length, where).toBe(figures.running + figures.stale);
+  const scores = rows.flatMap(({ accuracy }) => accuracy ?? []);
+  if (scores.length === 0) return;
+  const mean = scores.reduce((sum, score) => sum + score, 0) / scores.length;
+  for (const shown of [figures.accuracy, coordination.data?.accuracy, variables.accuracy.at(-1)?.mean])
+    expect(shown, where).toBeCloseTo(mean, 6);
+  expect(telemetry.series["accuracy"]?.lines["mean"]?.at(-1), where).toBeCloseTo(100 * mean, 0);
+}
+
+function compareVotes({ overview, variables, agents }: Pages, where: string): void {
+  const shown = overview.data?.proposal;
+  if (shown == null) return;
+  const row = variables.proposals.find(({ id }) => id === shown.id);
+  expect(row, where).toMatchObject({ accept: shown.for, reject: shown.against, status: shown.state });
+  const own = agents.data?.detail?.votes.find(({ id }) => id === shown.id)?.vote;
+  if (own !== undefined) expect(shown.votes, where).toContainEqual(own);
+}
