@@ -12,7 +12,9 @@ test("every lens can be reached, nodes show processes, tables keep names and but
   await expect(page.locator(".stage-process").first()).toBeVisible();
 
   await page.keyboard.press("3");
-  await expect(page.getByText("registry_tables").first()).toBeInViewport({ ratio: 0.9 });
+  await expect(page.getByRole("grid", { name: "Processes" }).getByRole("row").nth(3)).toBeInViewport({
+    ratio: 0.9,
+  });
 
   await page.keyboard.press("4");
   await expect(page.getByRole("button", { name: "Propose a value" }).first()).toBeInViewport({ ratio: 1 });

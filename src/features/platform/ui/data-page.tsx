@@ -35,7 +35,14 @@ export function Lens(props: LensProps<"data">): ReactNode {
   return (
     <>
       <Agents {...props} />
-      <dialog ref={dialog} className="data-dialog" aria-labelledby="data-title" onClose={onClose}>
+      {/* Keys stay in it, or the shell would take Escape. */}
+      <dialog
+        ref={dialog}
+        className="data-dialog"
+        aria-labelledby="data-title"
+        onClose={onClose}
+        onKeyDown={(event) => event.stopPropagation()}
+      >
         <header>
           <h2 id="data-title">Use your own data</h2>
           <IconButton

@@ -131,7 +131,7 @@ test("a suspended config server shows in services, fallback and alerts", () => {
   const { services = [], fallback, health } = show(createServicesView, run).data ?? {};
   expect(services.filter(({ status }) => status === "unhealthy")).toMatchObject([{ pid: target }]);
   expect(fallback).toMatchObject({ live: 2, cache: 1, expired: 0 });
-  expect(health).toBeLessThan(1);
+  expect(health.word).toBe("Degraded");
   expect(show(createAlertsView, run).data?.history).toMatchObject([
     { subject: "n1:config_server", resolvedAtUs: null },
   ]);
