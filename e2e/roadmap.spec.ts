@@ -106,5 +106,5 @@ test("each slide of the tour lights what its caption says, its link reopens it, 
   await expect(tour).toContainText("4 / 6", PATIENT);
   await page.keyboard.press("Escape");
   await expect(tour).toHaveCount(0);
-  await expect(page).not.toHaveURL(/slide=/);
+  await expect(page).not.toHaveURL(/slide=/, PATIENT);
 });

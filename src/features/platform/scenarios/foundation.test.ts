@@ -32,7 +32,6 @@ import {
   readConfig,
   readEventTotals,
   readHealth,
-  readRegistryEntries,
   readServices,
   readStoredEvents,
   stateOn,
@@ -53,6 +52,7 @@ import {
   type EventBuffer,
   offerEvent,
 } from "../../../platform/foundation/event-store/index.ts";
+import { readRegistry } from "../../../platform/foundation/process-registry/index.ts";
 import type { SettingValue } from "../../../platform/foundation/service/index.ts";
 import { readMetrics } from "../../../platform/foundation/telemetry/index.ts";
 import { AGENT_MODULES, agentNodeChildren } from "../../../platform/mabeam/agents/index.ts";
@@ -200,7 +200,8 @@ describe("without faults", () => {
     wait(30);
     expect([health(), alerts()]).toEqual([1, []]);
     expect(readServices(nodes).filter(({ status }) => status === "healthy")).toHaveLength(33);
-    expect(readRegistryEntries(nodes).filter(({ namespace }) => namespace === "services")).toHaveLength(33);
+    const entries = nodes.flatMap((node) => readRegistry(node)?.entries ?? []);
+    expect(entries.filter(({ namespace }) => namespace === "services")).toHaveLength(33);
     expect(
       nodes
         .flatMap(readMetrics)

@@ -5,11 +5,12 @@ import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../../engine/world/fault-script.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
-import { LEGACY_FAULTS, REGISTRY_FLAGS, readRegistryEntries } from "../../../platform/cluster/index.ts";
+import { LEGACY_FAULTS, REGISTRY_FLAGS } from "../../../platform/cluster/index.ts";
 import {
   type RegistryStatus,
   readRegistryStatus,
 } from "../../../platform/foundation/managed-registry/index.ts";
+import { readRegistry } from "../../../platform/foundation/process-registry/index.ts";
 import { platform } from "../index.ts";
 
 const SMALL = { nodes: 1, agentsPerNode: 2, trialEveryTasks: 0, taskEveryMs: 1_000 };
@@ -28,7 +29,7 @@ function play(seconds: number, plan: string, parameters: Parameters = {}, defect
   return {
     run,
     status: readRegistryStatus(node) as RegistryStatus,
-    names: readRegistryEntries([node]).map(({ namespace, key }) => `${namespace}/${key}`),
+    names: (readRegistry(node)?.entries ?? []).map(({ namespace, key }) => `${namespace}/${key}`),
     events: (name: string) =>
       emitted.filter(([event]) => event === `registry.${name}`).map(([, data]) => data),
     violated: run.checks

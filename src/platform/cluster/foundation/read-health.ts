@@ -1,4 +1,4 @@
-/** Health, services and registry entries for the dashboard. The health is what the monitors computed, not a second opinion. */
+/** Health and services for the dashboard. The health is what the monitors computed, not a second opinion. */
 
 import type { Node, Process } from "../../../engine/kernel/index.ts";
 import {
@@ -10,7 +10,6 @@ import {
   type ServiceHealth,
   statusOfScore,
 } from "../../foundation/health/index.ts";
-import { type Metadata, readRegistry } from "../../foundation/process-registry/index.ts";
 import { type HealthStatus, readRestarts } from "../../foundation/service/index.ts";
 import { memberNodes } from "../features/extra-nodes.ts";
 
@@ -33,15 +32,6 @@ export interface ServiceRow extends ServiceHealth {
   readonly pid: string | null;
   readonly dependsOn: readonly string[];
   readonly restarts: number;
-}
-
-export interface RegistryRow {
-  readonly node: string;
-  readonly namespace: string;
-  readonly key: string;
-  readonly pid: string;
-  readonly metadata: Metadata;
-  readonly registeredUs: number;
 }
 
 /** The state of the server that is registered under this name. */
@@ -94,13 +84,4 @@ export function readServices(nodes: readonly Node[]): readonly ServiceRow[] {
       return { node: node.name, name, status, reason, pid, dependsOn, restarts: readRestarts(node, name) };
     });
   });
-}
-
-/** The entries of all process registries: services and agents. */
-export function readRegistryEntries(nodes: readonly Node[]): readonly RegistryRow[] {
-  return nodes.flatMap((node) =>
-    (readRegistry(node)?.entries ?? []).map(({ namespace, key, pid, metadata, registeredUs }) => {
-      return { node: node.name, namespace, key, pid: pid.toString(), metadata, registeredUs };
-    }),
-  );
 }
