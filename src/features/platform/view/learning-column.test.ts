@@ -3,6 +3,7 @@ import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
 import { readAccuracy, taskOf } from "../../../platform/cluster/index.ts";
+import { platformPreset } from "../index.ts";
 import { readHistory } from "./history.ts";
 import { tallyText, voteMark } from "./messages.ts";
 import { referenceScores } from "./reference-learner.ts";
@@ -53,4 +54,16 @@ test.each([
   expect(proposal).toMatchObject({ by: "user", state: expect.stringMatching(/active|settled/) });
   const marks = (mark) => proposal.votes.filter((vote) => voteMark(vote) === mark).length;
   expect(tallyText(proposal)).toContain(`${marks("accept")} for · ${marks("reject")} against`);
+});
+
+test("where agents tune a feature's variable, the card and its suggestion are about that one", () => {
+  const variable = { name: "ttl", type: "integer", min: 1, max: 1_000, initial: 900, metric: "cost" };
+  const variables = [{ ...variable, measure: (ttl: number) => Math.abs(ttl - 300) + 1 }];
+  const scenario = platformPreset({ features: [{ id: "cache", title: "Cache", summary: "", variables }] });
+  const run = new Run({ ...optionsFor("platform", 1, { nodes: 1, trialEveryTasks: 0 }), scenario });
+  run.advance(1_500_000, Number.POSITIVE_INFINITY);
+  const { subject, variables: values, suggestion } = createTuningReading()(run, { suggest: "1" });
+  expect(subject).toEqual(["ttl"]);
+  expect(suggestion.forecast).toMatchObject({ variable: "ttl", inFavour: 2, asked: 2 });
+  expect(Math.abs(suggestion.forecast.value - 300)).toBeLessThan(Math.abs(values[0].value - 300));
 });
