@@ -20,8 +20,7 @@ export const PredictionsCard = memo(function PredictionsCard(props: {
   const session = useSession();
   const features = useRun((run) => run.features) ?? [];
   const file = fileNameOf(useRun((run) => String(run.parameters["data"] ?? "")) ?? "");
-  const hint =
-    file === "" ? `${agent} on validation samples` : `${target} in ${file}, above the actual value`;
+  const hint = file === "" ? `by ${agent}` : `${file}: ${target}, above the actual value`;
   const link = (
     <button type="button" className="platform-link" onClick={() => openPage("data")}>
       {file === "" ? "Use your own data" : "Change the data"}

@@ -76,7 +76,11 @@ function DigitCard({ prediction, act, playing }: PredictionCardProps): ReactNode
       <LinkButton onPress={() => draw([])}>Clear</LinkButton>
     </>
   );
-  const hint = hintOf(watched, canLabel, "digit") ?? "with the mouse or a finger";
+  const actual = inputs.examples.find(({ values }) => JSON.stringify(values) === request)?.actual;
+  const hint =
+    actual !== undefined && watched?.label == null
+      ? `a validation sample: ${actual}`
+      : (hintOf(watched, canLabel, "digit") ?? "with the mouse or a finger");
   const pixels = strokes.length > 0 ? null : pixelsIn(request);
   return (
     <Card title="Predict a digit" hint={hint} action={buttons}>

@@ -55,7 +55,7 @@ export function BodiesCard({
     </Button>
   );
   return (
-    <Card title="Request and response" hint="KServe V2" action={resend}>
+    <Card title="Request and response" hint="KServe V2; your request as it was first sent" action={resend}>
       <div className="serving-bodies">
         <label>
           {`POST /v2/models/${prediction.inputs.modelName}/infer`}
