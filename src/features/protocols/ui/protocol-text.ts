@@ -46,7 +46,7 @@ export function scoreText(metric: CoordinationData["metric"], score: number | nu
 }
 
 export function proposerText(by: string): string {
-  return by === "user" ? "you" : by;
+  return by === "user" ? "you" : by === "script" ? "the scenario" : by;
 }
 
 /** "agent_04" is drawn as "04". */

@@ -72,7 +72,8 @@ test("one stopped representative of three needs no handover, and stays marked af
   expect(later.proposals[0].id).not.toBe(shown.id);
   expect(later.shown.voters).toEqual(shown.voters);
   expect(outcomeOf(later).text).toMatch(/^agent_01 stopped, but the other clusters were enough/);
-  expect(at(5.5, { proposal: "newest" }).shown.id).toBe(later.proposals[0].id);
+  expect(later.shown.by).toBe("user");
+  expect(at(5.5, { proposal: "newest" }).shown).toMatchObject({ id: later.proposals[0].id, by: "script" });
 });
 
 const SMALL = { nodes: 4, agentsPerNode: 1, trialEveryTasks: 0 };

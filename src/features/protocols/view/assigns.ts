@@ -12,7 +12,6 @@ export interface ProposalRow {
   readonly number: number;
   readonly variable: string;
   readonly change: string;
-  readonly by: string;
   readonly outcome: string;
   readonly durationUs: number | null;
   readonly messages: number;
@@ -69,6 +68,8 @@ export interface ClusterRow {
 export interface ShownProposal
   extends ProposalRow,
     Pick<SessionReading, "state" | "changes" | "result" | "needed" | "for" | "against" | "withoutVote"> {
+  /** An agent, "user" or "script". */
+  readonly by: string;
   /** The user's own newest proposal. */
   readonly isOwn: boolean;
   /** What the voters measure. */

@@ -1,6 +1,7 @@
 /** The newest proposals, one of them in full, and what is needed to repeat the run. */
 
 import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
+import { isYourProposal } from "../../../analysis/run/proposers.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { parsePid } from "../../../engine/world/faults/targets.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
@@ -133,14 +134,13 @@ function readOwn(run: Run, proposals: readonly SessionReading[]): OwnProposal {
   };
 }
 
-function rowOf({ id, number, changes, by, state, durationUs, messages, votes }: SessionReading): ProposalRow {
+function rowOf({ id, number, changes, state, durationUs, messages, votes }: SessionReading): ProposalRow {
   const texts = changes.map(({ variable, baseValue, value }) => `${variable} ${baseValue} → ${value}`);
   return {
     id,
     number,
     variable: changes[0]?.variable ?? "",
     change: texts.join(", "),
-    by,
     outcome: votes.length === 0 && state !== "rolled_back" ? "No vote" : OUTCOMES[state],
     durationUs,
     messages: messages.length,
@@ -155,6 +155,7 @@ function showProposal(run: Run, proposal: SessionReading, isOwn: boolean): Shown
   const electorate = readTeam(nodes).proposals.find((one) => one.id === id)?.electorate ?? [];
   return {
     ...rowOf(proposal),
+    by: proposal.by === "user" && !isYourProposal(run, id) ? "script" : proposal.by,
     ...{ isOwn, state, changes, result, needed, for: proposal.for, against, voters, withoutVote },
     metricName: metric?.name ?? "validation loss",
     clusters: clusterRowsOf(parameters, electorate, proposal),

@@ -111,5 +111,5 @@ export function scoreText(score: number | null, metric?: AgentStage["metric"]): 
 
 /** The variables server calls the user "person". */
 export function proposerText(proposer: string): string {
-  return proposer === "person" ? "you" : proposer;
+  return proposer === "person" ? "you" : proposer === "script" ? "the scenario" : proposer;
 }
