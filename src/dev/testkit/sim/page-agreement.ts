@@ -100,10 +100,7 @@ function compareQuorumAndHealth({ overview, services, consensus, run }: Pages, w
     expect(run.outcome?.tone, where).not.toBe("good");
 }
 
-function compareAgents(
-  { overview, agents, cluster, coordination, variables, telemetry }: Pages,
-  where: string,
-): void {
+function compareAgents({ overview, agents, cluster, variables, telemetry }: Pages, where: string): void {
   const figures = overview.data?.figures ?? expect.unreachable();
   const rows = agents.data?.agents ?? [];
   const alive = rows.filter(({ pid }) => pid !== null);
@@ -116,12 +113,17 @@ function compareAgents(
   const scores = rows.flatMap(({ accuracy }) => accuracy ?? []);
   if (scores.length === 0) return;
   const mean = scores.reduce((sum, score) => sum + score, 0) / scores.length;
-  for (const shown of [figures.accuracy, coordination.data?.accuracy, variables.accuracy.at(-1)?.mean])
+  for (const shown of [figures.accuracy, variables.accuracy.at(-1)?.mean])
     expect(shown, where).toBeCloseTo(mean, 6);
   expect(telemetry.series["accuracy"]?.lines["mean"]?.at(-1), where).toBeCloseTo(100 * mean, 0);
 }
 
-function compareVotes({ overview, variables, agents }: Pages, where: string): void {
+function compareVotes({ overview, variables, agents, coordination }: Pages, where: string): void {
+  const drawn = coordination.data?.shown;
+  if (drawn != null) {
+    const listed = variables.proposals.find(({ id }) => id === drawn.id);
+    expect(listed, where).toMatchObject({ accept: drawn.for, reject: drawn.against, status: drawn.state });
+  }
   const shown = overview.data?.proposal;
   if (shown == null) return;
   const row = variables.proposals.find(({ id }) => id === shown.id);
