@@ -43,7 +43,7 @@ export function ChartReadout({ data, cursor, format, unit }: ChartReadoutProps) 
             <LineSample style={GHOST_STYLE} />
             {value.label}
           </dt>
-          <dd className="number">{value.text + suffix}</dd>
+          <dd className="number">{value.text === format(null) ? value.text : value.text + suffix}</dd>
         </div>
       ))}
     </dl>

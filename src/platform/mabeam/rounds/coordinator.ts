@@ -81,8 +81,12 @@ function handle(ctx: Context, protocol: Protocol, message: Term, state: Coordina
   return isAnswer ? withAnswer(ctx, protocol, state, message[2] as Answer<Term>) : state;
 }
 
+function hasFinished(protocol: Protocol, agreed: Agreed<Term> | null): boolean {
+  return agreed !== null && protocol.isFinished?.(agreed.value, agreed.settings) === true;
+}
+
 function tick(ctx: Context, protocol: Protocol, state: CoordinatorState): CoordinatorState {
-  const isFinished = state.agreed !== null && protocol.isFinished?.(state.agreed.value) === true;
+  const isFinished = hasFinished(protocol, state.agreed);
   ctx.sendAfter(state.log.isLeader && !isFinished ? TICK_US.active : TICK_US.standby, ctx.self, "tick");
   const patienceUs = Math.max(STALL_MIN_US, STALL_DEADLINES * Math.max(protocol.deadlineUs, protocol.minUs));
   const isStalled = !isFinished && ctx.now() - state.progressUs > patienceUs;
@@ -103,7 +107,9 @@ function onLog(
     kind === "state" ? (body as Record<string, Term>)[protocol.name] : (body as readonly Term[])[1]
   ) as Agreed<Term>;
   const next = { ...state, log, agreed };
-  if (agreed.step === state.agreed?.step) return next;
+  const hasResumed = hasFinished(protocol, state.agreed) && !hasFinished(protocol, agreed);
+  if (agreed.step === state.agreed?.step)
+    return hasResumed ? { ...next, open: null, progressUs: ctx.now() } : next;
   if (kind === "notice" && log.isLeader) protocol.announce(ctx, agreed);
   return { ...next, open: null, progressUs: ctx.now(), isStalled: false };
 }
@@ -127,7 +133,7 @@ function withAnswer(
 /** Does whatever the open step needs next: ask, close, or submit its outcome again. */
 function drive(ctx: Context, protocol: Protocol, state: CoordinatorState): CoordinatorState {
   const { agreed } = state;
-  if (!state.log.isLeader || agreed === null || protocol.isFinished?.(agreed.value)) return state;
+  if (!state.log.isLeader || agreed === null || hasFinished(protocol, agreed)) return state;
   const nowUs = ctx.now();
   const open = state.open ?? { openedUs: nowUs, asked: [], answers: [], outcome: null };
   const commit = (value: Term): CoordinatorState => {
@@ -140,7 +146,7 @@ function drive(ctx: Context, protocol: Protocol, state: CoordinatorState): Coord
 
   const running = agentsUp(localView(ctx));
   const names = running.map(({ agent }) => agent);
-  const invited = protocol.invite?.(agreed.value, names) ?? names;
+  const invited = protocol.invite?.(agreed.value, names, agreed.settings) ?? names;
   const missing = running.filter(
     ({ agent }) => invited.includes(agent) && !open.answers.some((answer) => answer.agent === agent),
   );

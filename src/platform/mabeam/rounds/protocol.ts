@@ -35,8 +35,11 @@ export interface RoundProtocol<V extends Term, A extends Term, S extends RoundSe
   readonly minUs: number;
   readonly deadlineUs: number;
   /** Which of the running agents take part; all by default. */
-  invite?(value: V, agents: readonly string[]): readonly string[];
-  isFinished?(value: V): boolean;
+  invite?(value: V, agents: readonly string[], settings: S): readonly string[];
+  /** No step is opened meanwhile. A change of the settings may resume the work. */
+  isFinished?(value: V, settings: S): boolean;
+  /** The settings after a user's change, where merging the two is not enough. */
+  configure?(settings: S, change: RoundSettings): S;
   /** The next value from the answers, which are sorted by agent; undefined asks again. */
   conclude(ctx: Context, agreed: Agreed<V, S>, answers: readonly Answer<A>[]): V | undefined;
   /** Called on the active coordinator when a step has been committed. */
