@@ -15,6 +15,8 @@ declare module "../../engine/world/faults/action.ts" {
   interface ActionsByKind {
     set_aggregator: { readonly rule: string };
     poison_updates: { readonly agents: number };
+    poison_client: NoFields;
+    restore_client: NoFields;
     delay_updates: { readonly agents: number };
     drop_updates: { readonly percent: number };
   }
@@ -41,6 +43,25 @@ function settingCount(name: "poisoned" | "stragglers") {
         configure(world, { [name]: agents }, inputSeq);
     },
   };
+}
+
+/** For the actions that single out one agent. */
+function settingAttack(attacks: 0 | 1) {
+  type Aimed = { readonly target: string };
+  const isAgent = (target: string): boolean => /^agent_\d+$/.test(target);
+  return {
+    ...toCoordinator,
+    target: "agent",
+    fields: [],
+    samples: [],
+    whyMalformed: ({ target }: Aimed) =>
+      isAgent(target) ? undefined : `${target} is not an agent; write a name like agent_03`,
+    whyRefused: ({ nodes }: Affected, { target }: Aimed) =>
+      nodes.some(({ names }) => names.has(target)) ? undefined : `${target} is not running`,
+    apply(world: Affected, { target }: Aimed, inputSeq: number): void {
+      configure(world, { [target]: attacks }, inputSeq);
+    },
+  } as const;
 }
 
 export const ACTIONS: readonly ActionSpec[] = [
@@ -83,5 +104,21 @@ export const ACTIONS: readonly ActionSpec[] = [
     phrases: [{ words: "set the dropout to {percent} %" }],
     apply: (world, { percent }, inputSeq) => configure(world, { dropoutPercent: percent }, inputSeq),
     narration: { en: ({ percent }, who) => `${who} set the dropout to ${percent}%` },
+  }),
+  defineAction({
+    ...settingAttack(1),
+    kind: "poison_client",
+    title: "Poison one client",
+    what: "The agent sends scaled, sign-flipped updates.",
+    phrases: [{ words: "poison client {target}" }],
+    narration: { en: (_, who, target) => `${who} poisoned the updates of ${target}` },
+  }),
+  defineAction({
+    ...settingAttack(0),
+    kind: "restore_client",
+    title: "Make one client honest",
+    what: "The agent sends its real updates again.",
+    phrases: [{ words: "stop poisoning client {target}" }],
+    narration: { en: (_, who, target) => `${who} stopped poisoning the updates of ${target}` },
   }),
 ];

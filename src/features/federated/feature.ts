@@ -29,6 +29,7 @@ const DURATION_MS = { min: 100, max: 60_000, group: "Rounds" } as const;
 
 const PARAMETERS: readonly ParameterSpec[] = [
   { name: "aggregator", title: "Aggregation rule", initial: "mean", choices: AGGREGATORS },
+  { name: "meanBaseline", title: "Also train by the plain mean, for comparison", initial: false },
   { name: "poisoned", title: "Poisoned agents", initial: 0, ...AGENT_COUNT },
   { name: "poisonFactor", title: "Scale of a poisoned update", initial: 10, min: 0, max: 1_000 },
   {

@@ -16,12 +16,13 @@ export const manifest = {
       title: "Federated learning",
       group: "Training to serving",
       summary:
-        "FedAvg on non-IID shards, with stragglers and dropouts. Poison two agents and compare the mean with robust aggregation.",
-      keywords: ["FedAvg", "Krum", "median", "poisoning"],
+        "Clients with different data train one model by FedAvg. Poison two of them, and compare robust aggregation with the plain mean.",
+      keywords: ["FedAvg", "Krum", "median", "poisoning", "non-IID"],
       position: 21,
       defaultSpeed: 2,
       opensWith: "federated",
       provides: ["platform"],
+      preset: { aggregator: "multi_krum", meanBaseline: true, stragglers: 0, dropoutPercent: 0 },
     },
   ],
   pages: [

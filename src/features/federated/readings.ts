@@ -2,7 +2,7 @@
 
 import type { Node } from "../../engine/kernel/index.ts";
 import { readRounds } from "../../platform/mabeam/rounds/index.ts";
-import type { GlobalModel, Settings } from "./model/federation.ts";
+import { countAttackers, type GlobalModel, namedSettings, type Settings } from "./model/federation.ts";
 import { FEDERATION } from "./model/names.ts";
 
 export function readFederation(nodes: readonly Node[]): ReturnType<typeof readRounds<GlobalModel, Settings>> {
@@ -14,6 +14,8 @@ export interface FederationSummary extends Settings {
   readonly round: number;
   /** Of the global model on the validation rows; R² for regression. */
   readonly accuracy: number;
+  /** With `meanBaseline`: of the federation that takes the plain mean. */
+  readonly baselineAccuracy?: number;
   /** Counted in the last round. */
   readonly updates: number;
   readonly coordinator: string | null;
@@ -24,12 +26,14 @@ export interface FederationSummary extends Settings {
 export function summarizeFederation(nodes: readonly Node[]): FederationSummary | null {
   const { agreed, coordinator, isStalled } = readFederation(nodes);
   if (agreed === undefined) return null;
-  const { accuracy, contributions } = agreed.value;
+  const { accuracy, baselineAccuracy, contributions } = agreed.value;
   return {
     round: agreed.step,
     accuracy,
+    ...(baselineAccuracy !== undefined && { baselineAccuracy }),
     updates: contributions.length,
-    ...agreed.settings,
+    ...namedSettings(agreed.settings),
+    poisoned: countAttackers(agreed.settings),
     coordinator,
     isStalled,
   };

@@ -106,7 +106,7 @@ function krumOrder(vectors: readonly Float32Array[], attackers: number): readonl
   return Array.from(scores.keys()).sort((a, b) => (scores[a] as number) - (scores[b] as number));
 }
 
-export function squaredDistance(a: Float32Array, b: Float32Array): number {
+function squaredDistance(a: Float32Array, b: Float32Array): number {
   let sum = 0;
   for (let at = 0; at < a.length; at++) {
     const difference = (a[at] as number) - (b[at] as number);

@@ -139,7 +139,16 @@ function takePart(
   const own = train(learnt.model, options);
   const isControlEqual = request.value.control === null && isSameTraining(options, spec.initial);
   const control = isControlEqual ? undefined : train(learnt.control.model, spec.initial);
-  const update: Update = { weights: own.sent, control: control?.sent ?? null, rows: shard.rows, isPoisoned };
+  const { baseline } = request.value;
+  // The baseline costs no virtual time, so the run takes the same course with and without it.
+  const compared = baseline && { baseline: train({ ...learnt.model, weights: baseline }, options).sent };
+  const update: Update = {
+    weights: own.sent,
+    control: control?.sent ?? null,
+    rows: shard.rows,
+    isPoisoned,
+    ...compared,
+  };
   const trained = {
     ...learnt,
     ...(ctx.hasDefect(KEEPS_LOCAL_MODEL) && { model: own.model }),

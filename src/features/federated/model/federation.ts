@@ -1,6 +1,9 @@
 /** The data of a federation: its settings, an agent's update, and the committed global model. */
 
+import { agentName } from "../../../platform/cluster/index.ts";
+import type { RoundSettings } from "../../../platform/mabeam/rounds/index.ts";
 import type { Aggregator } from "./names.ts";
+import type { Arrow } from "./projection.ts";
 
 /** They start as parameters, and users can change them during a run. */
 export type Settings = {
@@ -21,6 +24,7 @@ export interface FederatedParameters extends Settings {
   readonly assumedAttackers: number;
   readonly localSteps: number;
   readonly localTrials: boolean;
+  readonly meanBaseline: boolean;
   readonly roundMs: number;
   readonly roundDeadlineMs: number;
 }
@@ -30,6 +34,8 @@ export type Weights = {
   readonly weights: Float32Array;
   /** Null while it equals `weights`, that is, until a hyperparameter changes. */
   readonly control: Float32Array | null;
+  /** With `meanBaseline`: a further federation of the same agents, which always takes the plain mean. */
+  readonly baseline?: Float32Array;
 };
 
 export type Update = Weights & {
@@ -39,12 +45,11 @@ export type Update = Weights & {
   readonly isPoisoned: boolean;
 };
 
-export type Contribution = {
+export type Contribution = Arrow & {
   readonly agent: string;
   /** The round whose global model the agent started from. */
   readonly baseRound: number;
-  /** Euclidean distance of the update from the global model. */
-  readonly norm: number;
+  readonly isPoisoned: boolean;
   /** Share of the coordinates in which the rule used this update. */
   readonly usedShare: number;
 };
@@ -53,6 +58,7 @@ export type GlobalModel = Weights & {
   /** On the validation rows; R² for regression. */
   readonly accuracy: number;
   readonly controlAccuracy: number;
+  readonly baselineAccuracy?: number;
   readonly loss: number;
   readonly predictions: Uint8Array | Float32Array;
   /** Of the round that made it. */
@@ -60,6 +66,8 @@ export type GlobalModel = Weights & {
   /** Values dropped at each end of a coordinate. */
   readonly trimmed: number;
   readonly contributions: readonly Contribution[];
+  /** The step from the previous global model, in the plane of the contributions. */
+  readonly step?: Arrow;
   /** Absent until there is one. */
   readonly shortRounds?: ShortRounds;
 };
@@ -72,8 +80,30 @@ export type ShortRounds = {
 
 export type Behaviour = "honest" | "poisoned" | "straggler" | "poisoned straggler";
 
+/** Besides the named settings there is one for each agent that a user has singled out: 1 if it attacks, or else 0. */
+function attacks(index: number, settings: Settings): boolean {
+  const own = (settings as RoundSettings)[agentName(index)];
+  return own === undefined ? index < settings.poisoned : own === 1;
+}
+
+export function namedSettings({ aggregator, poisoned, stragglers, dropoutPercent }: Settings): Settings {
+  return { aggregator, poisoned, stragglers, dropoutPercent };
+}
+
+export function countAttackers(settings: Settings): number {
+  const first = Array.from({ length: settings.poisoned }, (_, index) => agentName(index));
+  const named = namedSettings(settings);
+  const singled = Object.entries(settings).filter(([name, value]) => !(name in named) && value === 1);
+  return singled.length + first.filter((agent) => !(agent in settings)).length;
+}
+
+/** A new number of poisoned agents replaces the choices for single ones, so that 0 ends every attack. */
+export function configure(settings: Settings, change: RoundSettings): Settings {
+  return { ...("poisoned" in change ? namedSettings(settings) : settings), ...change };
+}
+
 export function behaviourOf(index: number, teamSize: number, settings: Settings): Behaviour {
   const isStraggler = index < teamSize && index >= teamSize - settings.stragglers;
-  if (index < settings.poisoned) return isStraggler ? "poisoned straggler" : "poisoned";
+  if (attacks(index, settings)) return isStraggler ? "poisoned straggler" : "poisoned";
   return isStraggler ? "straggler" : "honest";
 }

@@ -2,11 +2,24 @@
 
 import { MODEL_NAME, shapeFor } from "../../../platform/cluster/index.ts";
 import { initialModelOf } from "../../../platform/mabeam/agents/index.ts";
-import { type Dataset, emptyPredictions, evaluate } from "../../../platform/mabeam/learning/index.ts";
+import {
+  type Dataset,
+  emptyPredictions,
+  evaluate,
+  type PackedModel,
+} from "../../../platform/mabeam/learning/index.ts";
 import type { RoundProtocol } from "../../../platform/mabeam/rounds/index.ts";
-import { aggregate, squaredDistance, trimmedCount, updatesNeeded } from "./aggregators.ts";
-import type { FederatedParameters, GlobalModel, Settings, Update, Weights } from "./federation.ts";
+import { aggregate, trimmedCount, updatesNeeded } from "./aggregators.ts";
+import {
+  configure,
+  type FederatedParameters,
+  type GlobalModel,
+  type Settings,
+  type Update,
+  type Weights,
+} from "./federation.ts";
 import { FEDERATION, TRIMS_ONE_SIDE } from "./names.ts";
+import { projectionOf } from "./projection.ts";
 
 export const FEDERATED_EVENTS = {
   "federated.round_committed": {
@@ -17,35 +30,45 @@ export const FEDERATED_EVENTS = {
   },
 } as const;
 
+function validate({ weights, control, baseline }: Weights, first: PackedModel, heldOut: Dataset) {
+  const accuracyOf = (other: Float32Array): number =>
+    evaluate({ ...first, weights: other }, heldOut).accuracy;
+  const predictions = emptyPredictions(heldOut);
+  const { accuracy, loss } = evaluate({ ...first, weights }, heldOut, predictions);
+  const controlAccuracy = control ? accuracyOf(control) : accuracy;
+  const compared = baseline && { baseline, baselineAccuracy: accuracyOf(baseline) };
+  return { weights, control, accuracy, controlAccuracy, loss, predictions, ...compared };
+}
+
 export function federatedProtocol(
   parameters: FederatedParameters,
   heldOut: Dataset,
 ): RoundProtocol<GlobalModel, Update, Settings> {
   const { aggregator, poisoned, stragglers, dropoutPercent, assumedAttackers } = parameters;
   const first = initialModelOf({ shape: shapeFor(heldOut), modelName: MODEL_NAME });
-  const validated = ({ weights, control }: Weights) => {
-    const predictions = emptyPredictions(heldOut);
-    const { accuracy, loss } = evaluate({ ...first, weights }, heldOut, predictions);
-    const controlAccuracy = control ? evaluate({ ...first, weights: control }, heldOut).accuracy : accuracy;
-    return { weights, control, accuracy, controlAccuracy, loss, predictions };
-  };
+  const validated = (weights: Weights) => validate(weights, first, heldOut);
   return {
     name: FEDERATION,
     initial: {
-      ...validated({ weights: first.weights, control: null }),
+      ...validated({
+        weights: first.weights,
+        control: null,
+        ...(parameters.meanBaseline && { baseline: first.weights }),
+      }),
       aggregator: null,
       trimmed: 0,
       contributions: [],
     },
     settings: { aggregator, poisoned, stragglers, dropoutPercent },
+    configure,
     minUs: Math.round(parameters.roundMs * 1_000),
     deadlineUs: Math.round(parameters.roundDeadlineMs * 1_000),
     conclude(ctx, { step: committed, value, settings }, answers) {
       if (answers.length === 0) return undefined;
       const updates = answers.map(({ payload }) => payload);
-      const combine = (pick: (update: Update) => Float32Array) =>
+      const combine = (pick: (update: Update) => Float32Array, rule = settings.aggregator) =>
         aggregate(updates.map(pick), {
-          rule: settings.aggregator,
+          rule,
           rows: updates.map(({ rows }) => rows),
           assumedAttackers,
           keepsLargest: ctx.hasDefect(TRIMS_ONE_SIDE),
@@ -53,10 +76,14 @@ export function federatedProtocol(
       const { weights, usedShares } = combine((update) => update.weights);
       const hasControl = updates.some(({ control }) => control !== null);
       const control = hasControl ? combine((update) => update.control ?? update.weights).weights : null;
+      const baseline =
+        value.baseline && combine((update) => update.baseline ?? update.weights, "mean").weights;
+      const arrowTo = projectionOf(value.weights, updates);
       const contributions = answers.map(({ agent, step, payload }, i) => ({
         agent,
         baseRound: step,
-        norm: Math.sqrt(squaredDistance(payload.weights, value.weights)),
+        ...arrowTo(payload.weights),
+        isPoisoned: payload.isPoisoned,
         usedShare: usedShares[i] as number,
       }));
       const trimmed = trimmedCount(settings.aggregator, updates.length, assumedAttackers);
@@ -64,10 +91,11 @@ export function federatedProtocol(
       const isShort = last.updates < updatesNeeded(last.rule, assumedAttackers);
       const shortRounds = isShort ? { count: (value.shortRounds?.count ?? 0) + 1, last } : value.shortRounds;
       return {
-        ...validated({ weights, control }),
+        ...validated({ weights, control, ...(baseline && { baseline }) }),
         aggregator: settings.aggregator,
         trimmed,
         contributions,
+        step: arrowTo(weights),
         ...(shortRounds && { shortRounds }),
       };
     },

@@ -3,18 +3,21 @@
 import type { ReactNode } from "react";
 import { percentText } from "../../../engine/base/index.ts";
 import type { Action } from "../../../host/protocol.ts";
+import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import type { LensProps } from "../../../web/lens.ts";
 import { Form } from "../../../web/parts/form.tsx";
 import type { Field, FieldValue } from "../../../web/parts/form-fields.ts";
 import { Card, Grid, Page } from "../../../web/parts/page.tsx";
-import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { TimeSeries } from "../../../web/parts/time-series.tsx";
-import { useRerun } from "../../../web/parts/use-rerun.ts";
+import { type Rerun, useRerun } from "../../../web/parts/use-rerun.ts";
+import { Details, Topic, type TopicAction } from "../../../web/picture/topic.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import { AGGREGATORS } from "../model/names.ts";
 import type { ClientRow, FederatedData } from "../view/federated-view.ts";
+import { FederationPicture } from "./federation-picture.tsx";
+import { counted, nextStepOf, outcomeOf } from "./outcome.ts";
 import "./federated.css";
 
 function formatNorm(norm: number): string {
@@ -29,15 +32,15 @@ const COLUMNS: readonly Column<ClientRow>[] = [
   { title: "Largest classes", value: (row) => row.skew },
   {
     title: "Update norm",
-    value: (row) => row.norm,
-    render: ({ norm }) => (norm === null ? "missed" : formatNorm(norm)),
+    value: (row) => row.update?.norm ?? null,
+    render: ({ update }) => (update === null ? "missed" : formatNorm(update.norm)),
     numeric: true,
     widthPx: 120,
   },
   {
     title: "Weights used",
-    value: (row) => row.usedShare,
-    render: ({ usedShare }) => (usedShare === null ? "–" : percentText(usedShare)),
+    value: (row) => row.update?.usedShare ?? null,
+    render: ({ update }) => (update === null ? "–" : percentText(update.usedShare)),
     numeric: true,
     widthPx: 120,
   },
@@ -50,13 +53,6 @@ const fieldsFor = (teamSize: number): readonly Field[] => [
   { name: "dropoutPercent", label: "Dropout (%)", type: "number", min: 0, max: 100 },
 ];
 
-const EXPERIMENTS = [
-  ["No attack, mean", { poisoned: 0, aggregator: "mean" }],
-  ["2 poisoned, mean", { poisoned: 2, aggregator: "mean" }],
-  ["2 poisoned, trimmed mean", { poisoned: 2, aggregator: "trimmed_mean" }],
-  ["2 poisoned, Multi-Krum", { poisoned: 2, aggregator: "multi_krum" }],
-] as const;
-
 function actionFor([name, value]: readonly [string, FieldValue]): Action {
   const target = "network";
   if (name === "aggregator") return { kind: "set_aggregator", target, rule: String(value) };
@@ -64,38 +60,9 @@ function actionFor([name, value]: readonly [string, FieldValue]): Action {
   return { kind: name === "poisoned" ? "poison_updates" : "delay_updates", target, agents: Number(value) };
 }
 
-function statsOf({ summary, isRegression, clients, updates, isShort }: FederatedData): readonly Stat[] {
-  const { accuracy, coordinator, isStalled } = summary;
-  return [
-    {
-      label: isRegression ? "Global model R²" : "Global model accuracy",
-      value: isRegression ? accuracy.toFixed(3) : percentText(accuracy, 1),
-      detail: "on the validation rows",
-    },
-    {
-      label: "Round",
-      value: String(summary.round),
-      detail: isStalled ? "stalled: no round is being committed" : `aggregated by ${summary.aggregator}`,
-      tone: isStalled ? "bad" : undefined,
-    },
-    {
-      label: "Updates in time",
-      value: `${summary.updates} of ${clients.length}`,
-      detail: isShort ? "too few for Krum in the last round" : "in the last round",
-      tone: isShort ? "warning" : undefined,
-      trend: updates.slice(-60),
-    },
-    {
-      label: "Coordinator",
-      value: coordinator ?? "none",
-      detail: coordinator === null ? "waiting for a Raft leader" : "follows the Raft leader",
-      tone: coordinator === null ? "warning" : undefined,
-    },
-  ];
-}
-
-export function Lens({ assigns: { data }, act }: LensProps<"federated">): ReactNode {
-  if (data !== null) return <Federation data={data} act={act} />;
+export function Lens(props: LensProps<"federated">): ReactNode {
+  const { data } = useThrottled(props.assigns);
+  if (data !== null) return <Federation {...props} data={data} />;
   return (
     <EmptyState
       title="No federation is running"
@@ -107,19 +74,22 @@ export function Lens({ assigns: { data }, act }: LensProps<"federated">): ReactN
 function Federation({
   data,
   act,
-}: {
-  readonly data: FederatedData;
-  readonly act: (action: Action) => void;
-}): ReactNode {
-  const { timeS, accuracy, isRegression, label } = data;
+  playing,
+  drawTimeUs,
+}: LensProps<"federated"> & { readonly data: FederatedData }): ReactNode {
+  const { timeS, isRegression, label, teamSize } = data;
   const { aggregator, poisoned, stragglers, dropoutPercent } = data.summary;
+  const accuracy = data.accuracy.map(
+    (score) => score && Math.round(score * 1_000) / (isRegression ? 1_000 : 10),
+  );
   const { rerun, baseline } = useRerun({ label, timeS, curves: { accuracy } });
+  const toggle = (target: string, isPoisoned: boolean): void =>
+    act({ kind: isPoisoned ? "poison_client" : "restore_client", target });
   return (
-    <Page
-      label="Federation"
-      lead="Each agent trains the global model on its own skewed shard, and a coordinator combines their updates. Poisoned agents send scaled, sign-flipped ones."
-    >
-      <StatCards label="Summary" stats={statsOf(data)} />
+    <Page label="Federation">
+      <Topic outcome={outcomeOf(data)} action={primaryActionOf(data, act, rerun)}>
+        <FederationPicture {...{ data, playing, drawTimeUs }} onToggle={toggle} />
+      </Topic>
       {data.warnings.length === 0 ? null : (
         <Card title="Limits of Krum in this run">
           {data.warnings.map((text) => (
@@ -129,47 +99,84 @@ function Federation({
           ))}
         </Card>
       )}
-      <Card title="Compare" hint="Restarts with the same seed; the previous run stays in the chart">
-        <div className="part-form-buttons">
-          {EXPERIMENTS.map(([title, parameters]) => (
-            <Button key={title} onPress={() => rerun(parameters)}>
-              {title}
-            </Button>
-          ))}
-        </div>
-      </Card>
-      <Grid>
-        <TimeSeries
-          title={isRegression ? "Validation R²" : "Validation accuracy"}
-          unit={isRegression ? "" : "%"}
-          timeS={timeS}
-          lines={{ "Global model": accuracy }}
-          baselines={baseline("accuracy")}
-          markers={data.markers}
-        />
-        <Card title="Change this run" hint="A collapsed model may never recover">
-          <Form
-            label="Federation settings"
-            fields={fieldsFor(data.teamSize)}
-            values={{ aggregator, poisoned, stragglers, dropoutPercent }}
-            submitLabel="Apply"
-            onSubmit={(_all, changed) => Object.entries(changed).map(actionFor).forEach(act)}
+      <Details title="Rules, stragglers and dropouts">
+        <Grid>
+          <Card title="Change this run" hint="A collapsed model may never recover">
+            <Form
+              label="Federation settings"
+              fields={fieldsFor(teamSize)}
+              values={{ aggregator, poisoned, stragglers, dropoutPercent }}
+              submitLabel="Apply"
+              onSubmit={(_all, changed) => Object.entries(changed).map(actionFor).forEach(act)}
+            >
+              <Button
+                hint="Same seed; this run stays in the chart"
+                onPress={() => rerun({ aggregator, poisoned, stragglers, dropoutPercent })}
+              >
+                Restart with the applied settings
+              </Button>
+            </Form>
+          </Card>
+          <TimeSeries
+            title={isRegression ? "Validation R²" : "Validation accuracy"}
+            unit={isRegression ? "" : "%"}
+            timeS={timeS}
+            lines={{ "Global model": accuracy }}
+            baselines={baseline("accuracy")}
+            markers={data.markers}
           />
-        </Card>
-      </Grid>
-      <Card title="Updates of the last round" hint="Weights used: the share of an update that the rule kept">
-        <Table
-          label="Updates"
-          columns={COLUMNS}
-          rows={data.clients}
-          rowId={(row) => row.agent}
-          empty="No agent has started yet."
-        />
-        <p className="part-hint">
-          Update norm: how far an agent's update moves the weights (L2). Once the model has collapsed, it
-          explodes with the weights, or falls to 0 where no gradient is left.
-        </p>
-      </Card>
+        </Grid>
+      </Details>
+      <Details title="Updates of the last round">
+        <Updates data={data} />
+      </Details>
     </Page>
   );
+}
+
+function Updates({ data }: { readonly data: FederatedData }): ReactNode {
+  const { coordinator } = data.summary;
+  return (
+    <Card
+      title={`Round ${data.summary.round}`}
+      hint={
+        coordinator === null
+          ? "Waiting for a Raft leader"
+          : `The server runs on ${coordinator}, the Raft leader`
+      }
+    >
+      <Table
+        label="Updates"
+        columns={COLUMNS}
+        rows={data.clients}
+        rowId={(row) => row.agent}
+        empty="No agent has started yet."
+      />
+      <p className="part-hint">
+        Update norm: how far an update moves the weights (L2). Weights used: the share of it that the rule
+        kept.
+      </p>
+    </Card>
+  );
+}
+
+function primaryActionOf(
+  data: FederatedData,
+  act: (action: Action) => void,
+  rerun: Rerun["rerun"],
+): TopicAction {
+  const { teamSize } = data;
+  const attackers = Math.min(2, Math.ceil(teamSize / 5));
+  const actions = {
+    poison: {
+      label: `Poison ${counted(attackers, "client")}`,
+      onPress: () => act(actionFor(["poisoned", attackers])),
+    },
+    useMean: { label: "Use the plain mean", onPress: () => act(actionFor(["aggregator", "mean"])) },
+    restart: {
+      label: "Start again with Multi-Krum",
+      onPress: () => rerun({ aggregator: "multi_krum", meanBaseline: true, poisoned: attackers }),
+    },
+  };
+  return actions[nextStepOf(data)];
 }

@@ -13,8 +13,10 @@ import {
 import { getDataset } from "../../../platform/mabeam/agents/index.ts";
 import { manifest } from "../manifest.ts";
 import { shardName } from "../model/client.ts";
-import { type Behaviour, behaviourOf } from "../model/federation.ts";
+import { type Behaviour, behaviourOf, type Contribution } from "../model/federation.ts";
+import type { Aggregator } from "../model/names.ts";
 import type { Shard } from "../model/partition.ts";
+import type { Arrow } from "../model/projection.ts";
 import { teamSizeOf } from "../model/team-size.ts";
 import { type FederationSummary, readFederation, summarizeFederation } from "../readings.ts";
 import { krumWarnings } from "../warnings.ts";
@@ -26,9 +28,10 @@ export interface ClientRow {
   readonly rows: number | null;
   /** The largest classes of its shard, with their shares. */
   readonly skew: string;
-  /** Null if the last round had no update from it. */
-  readonly norm: number | null;
-  readonly usedShare: number | null;
+  /** Rows of each class, or of each decile of the target. */
+  readonly counts: readonly number[];
+  /** Null if the last round had none from it. */
+  readonly update: (Contribution & { readonly isRejected: boolean }) | null;
 }
 
 export interface FederatedData {
@@ -36,15 +39,15 @@ export interface FederatedData {
   readonly isRegression: boolean;
   readonly teamSize: number;
   readonly warnings: readonly string[];
-  /** Whether the last round had fewer updates than its rule needs. */
-  readonly isShort: boolean;
+  /** The rule of the last round, and the step that it made; null before the first. */
+  readonly last: { readonly rule: Aggregator; readonly step: Arrow } | null;
   /** The settings behind the curves: the first, and the last if they were changed. */
   readonly label: string;
   readonly clients: readonly ClientRow[];
+  /** The samples, and then the present, so that a chart ends on the summary's figure. */
   readonly timeS: readonly number[];
-  /** In percent, or R². */
   readonly accuracy: readonly (number | null)[];
-  readonly updates: readonly (number | null)[];
+  readonly baselineAccuracy: readonly (number | null)[];
   readonly markers: readonly { readonly atS: number; readonly label: string }[];
 }
 
@@ -61,17 +64,25 @@ export function createFederatedView(): LiveView<"federated"> {
   return { name: "federated", render: (run) => ({ data: readPage(run) }) };
 }
 
-function readPage({ world: { nodes, parameters }, samples }: Run): FederatedData | null {
+function readPage({ world: { nodes, parameters, nowUs }, samples }: Run): FederatedData | null {
   const summary = summarizeFederation(nodes);
   if (summary === null) return null;
   const isRegression = getDataset(nodes[0] as Node, shardName(0)).targets !== undefined;
-  const shown = shownSamples(samples);
-  const timeS = timeOf(shown);
-  const history = shown.map(({ custom }) => featureSample<FederationSummary | null>(custom, manifest.id));
+  const nowS = Math.floor(nowUs / 100_000) / 10;
+  const shown = shownSamples(samples).filter(({ atUs }) => atUs / 1_000_000 < nowS);
+  const timeS = [...timeOf(shown), nowS];
+  const history = [
+    ...shown.map(({ custom }) => featureSample<FederationSummary | null>(custom, manifest.id)),
+    summary,
+  ];
+  const { aggregator: rule, step } = readFederation(nodes).agreed?.value ?? {};
   const markers = history.flatMap((one, i) => {
     const before = history[i - 1];
     if (!one || !before || labelOf(one) === labelOf(before)) return [];
-    return { atS: timeS[i] as number, label: labelOf(one) };
+    const label =
+      one.aggregator === before.aggregator ? `${one.poisoned} poisoned` : `switched to ${ruleOf(one)}`;
+    // The change lies between two samples; the earlier one does not show its effect yet.
+    return { atS: timeS[i - 1] as number, label };
   });
   const first = labelOf(history.find((one) => one !== null) ?? summary);
   const last = markers.at(-1);
@@ -80,37 +91,46 @@ function readPage({ world: { nodes, parameters }, samples }: Run): FederatedData
     isRegression,
     teamSize: teamSizeOf(parameters),
     warnings: krumWarnings(nodes, parameters),
-    isShort: readFederation(nodes).agreed?.value.shortRounds?.last.round === summary.round,
+    last: rule && step ? { rule, step } : null,
     label: last === undefined ? first : `${first} (from ${last.atS} s: ${last.label})`,
     clients: readClients(nodes),
     timeS,
-    accuracy: history.map((one) => one && Math.round(one.accuracy * 1_000) / (isRegression ? 1_000 : 10)),
-    updates: history.map((one) => one?.updates ?? null),
+    accuracy: history.map((one) => one?.accuracy ?? null),
+    baselineAccuracy: history.map((one) => one?.baselineAccuracy ?? null),
     markers,
   };
 }
 
-function labelOf({ poisoned, aggregator }: FederationSummary): string {
-  return `${poisoned} poisoned, ${aggregator}`;
+function ruleOf({ aggregator }: FederationSummary): string {
+  return aggregator.replace("multi_", "Multi-").replace("krum", "Krum").replace("_", " ");
+}
+
+function labelOf(summary: FederationSummary): string {
+  return `${summary.poisoned} poisoned, ${ruleOf(summary)}`;
 }
 
 function readClients(nodes: readonly Node[]): readonly ClientRow[] {
   const { agreed } = readFederation(nodes);
   const { roster, placement } = readTeam(nodes);
+  const contributions = agreed?.value.contributions ?? [];
+  // The median and the trimmed mean use a part of every update. Less than half the usual part counts as rejected.
+  const usualShare = contributions.reduce((sum, { usedShare }) => sum + usedShare, 0) / contributions.length;
   return roster
     .filter(({ desired }) => desired !== "retired")
     .map(({ agent }) => {
       const node = nodes[placement.children.find(({ id }) => id === agent)?.node ?? -1];
       const spec = readServerState<AgentState>(node, agent)?.spec;
       const shard = node && spec && (getDataset(node, spec.config.dataset) as Shard);
-      const contribution = agreed?.value.contributions.find((one) => one.agent === agent);
+      const contribution = contributions.find((one) => one.agent === agent);
       return {
         agent,
         behaviour: spec && agreed ? behaviourOf(spec.index, spec.teamSize, agreed.settings) : null,
         rows: shard?.rows ?? null,
         skew: shard ? describeSkew(shard) : "",
-        norm: contribution?.norm ?? null,
-        usedShare: contribution?.usedShare ?? null,
+        counts: shard?.counts ?? [],
+        update: contribution
+          ? { ...contribution, isRejected: contribution.usedShare < usualShare / 2 }
+          : null,
       };
     });
 }

@@ -1,0 +1,123 @@
+/** The global model's accuracy so far, beside that of the plain mean, with the last change of attack or rule. */
+
+import type { ReactNode } from "react";
+import { clampShare, type Point, translate } from "../../../web/picture/geometry.ts";
+import { Link } from "../../../web/picture/links.tsx";
+import { scoreText } from "../../../web/picture/score.ts";
+import { Label } from "../../../web/picture/shapes.tsx";
+import type { FederatedData } from "../view/federated-view.ts";
+import { RULES } from "./outcome.ts";
+
+interface Props {
+  readonly data: FederatedData;
+  readonly at: Point;
+  readonly width: number;
+  readonly height: number;
+}
+
+export function AccuracyPlot({ data, at, width, height }: Props): ReactNode {
+  const { timeS, isRegression, markers } = data;
+  const isLow = height < 200;
+  const lines = linesOf(data);
+  const [left, top, bottom] = isLow ? [190, 22, height - 18] : [36, 124, height - 22];
+  const endS = Math.max(10, timeS.at(-1) ?? 0);
+  const xOf = (atS: number): number => left + ((width - left) * atS) / endS;
+  const yOf = (score: number): number => bottom - (bottom - top) * clampShare(score);
+  const pointsOf = (values: readonly (number | null)[]): string =>
+    values
+      .flatMap((value, i) =>
+        value === null ? [] : `${xOf(timeS[i] ?? 0).toFixed(1)},${yOf(value).toFixed(1)}`,
+      )
+      .join(" ");
+  const marker = markers.at(-1);
+  return (
+    <g transform={translate(at)}>
+      <Label at={{ x: 0, y: 9 }} anchor="start" isBold>
+        {isRegression ? "Validation score" : "Validation accuracy"}
+      </Label>
+      <Axes {...{ left, top, bottom, width, endS, isRegression }} />
+      {marker === undefined ? null : (
+        <>
+          <Link
+            from={{ x: xOf(marker.atS), y: top - 4 }}
+            to={{ x: xOf(marker.atS), y: bottom }}
+            tone="neutral"
+            isDashed
+          />
+          <Label
+            at={{ x: Math.min(width - 66, Math.max(left + 40, xOf(marker.atS))), y: top - 13 }}
+            size={11}
+            isBold
+          >
+            {marker.label}
+          </Label>
+        </>
+      )}
+      {lines.map(({ name, values, tone, dashes }, i) => (
+        <g key={name} data-tone={tone}>
+          <polyline
+            className="picture-link"
+            points={pointsOf(values)}
+            strokeWidth={2.5}
+            strokeDasharray={dashes}
+          />
+          <Label at={{ x: 0, y: isLow ? 32 + 44 * i : 42 + 34 * i }} anchor="start" tone={tone} isBold>
+            {name}
+          </Label>
+          <Label
+            at={isLow ? { x: 0, y: 52 + 44 * i } : { x: width, y: 42 + 34 * i }}
+            anchor={isLow ? "start" : "end"}
+            size={isLow ? 19 : 24}
+            tone={tone}
+            isBold
+          >
+            {scoreText(values.at(-1) ?? 0, isRegression)}
+          </Label>
+        </g>
+      ))}
+    </g>
+  );
+}
+
+function linesOf(data: FederatedData) {
+  const { summary } = data;
+  return [
+    { name: RULES[summary.aggregator].name, values: data.accuracy, tone: "accent", dashes: undefined },
+    ...(summary.baselineAccuracy === undefined || summary.aggregator === "mean"
+      ? []
+      : [
+          {
+            name: "Baseline: plain mean",
+            values: data.baselineAccuracy,
+            tone: "second",
+            dashes: "6 4",
+          } as const,
+        ]),
+  ] as const;
+}
+
+type AxesProps = Readonly<Record<"left" | "top" | "bottom" | "width" | "endS", number>> & {
+  readonly isRegression: boolean;
+};
+
+function Axes({ left, top, bottom, width, endS, isRegression }: AxesProps): ReactNode {
+  const yOf = (score: number): number => (score === 0 ? bottom : top);
+  return (
+    <>
+      {[0, 1].map((score) => (
+        <g key={score}>
+          <Link from={{ x: left, y: yOf(score) }} to={{ x: width, y: yOf(score) }} width={1} />
+          <Label at={{ x: left - 4, y: yOf(score) }} anchor="end" size={11} tone="quiet">
+            {isRegression ? score : `${100 * score}%`}
+          </Label>
+        </g>
+      ))}
+      <Label at={{ x: left, y: bottom + 11 }} anchor="start" size={11} tone="quiet">
+        0 s
+      </Label>
+      <Label at={{ x: width, y: bottom + 11 }} anchor="end" size={11} tone="quiet">
+        {Math.floor(endS)} s
+      </Label>
+    </>
+  );
+}

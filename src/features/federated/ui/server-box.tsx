@@ -1,0 +1,111 @@
+/** The server: the updates of the last round as arrows from the global model, and the step that the rule made of them. */
+
+import type { ReactNode } from "react";
+import type { Point } from "../../../web/picture/geometry.ts";
+import { Link } from "../../../web/picture/links.tsx";
+import { Badge, Box, Label } from "../../../web/picture/shapes.tsx";
+import type { Arrow } from "../model/projection.ts";
+import type { FederatedData } from "../view/federated-view.ts";
+import { RULES, tallyOf } from "./outcome.ts";
+
+interface Props {
+  readonly data: FederatedData;
+  readonly at: Point;
+  readonly width: number;
+  readonly height: number;
+  readonly isNarrow: boolean;
+}
+
+export function ServerBox({ data, at, width, height, isNarrow }: Props): ReactNode {
+  const { last, summary } = data;
+  const { name, method } = RULES[last?.rule ?? summary.aggregator];
+  const updates = data.clients.flatMap(({ update }) => update ?? []);
+  const origin = { x: width / 2, y: height / 2 + 3 };
+  const radii = { x: Math.min(250, width / 2 - 10), y: height / 2 - 32 };
+  const usualNorm =
+    updates.map(({ norm }) => norm).sort((a, b) => a - b)[Math.floor((updates.length - 1) / 2)] || 1;
+  const towards = ({ x, y }: Arrow, share: number): Point => {
+    const scale = share / (Math.hypot(x, y) || 1);
+    return { x: origin.x + radii.x * x * scale, y: origin.y - radii.y * y * scale };
+  };
+  // A fourth root, so that updates of ten times the usual length fit and short ones can still be seen.
+  const tipOf = (arrow: Arrow): Point => towards(arrow, Math.min(1, 0.58 * (arrow.norm / usualNorm) ** 0.25));
+  const isBackwards = last !== null && last.step.x < 0;
+  return (
+    <Box {...{ at, width, height }} radius={14}>
+      <Label at={{ x: width / 2, y: 19 }} size={isNarrow ? 10.5 : 13}>
+        <tspan fontWeight={700}>{isNarrow ? name : `Server: ${name.replace("The", "the")}`}</tspan> {method}
+      </Label>
+      {updates.map((update) => (
+        <Link
+          key={update.agent}
+          from={origin}
+          to={tipOf(update)}
+          tone={update.isPoisoned ? "bad" : update.isRejected ? "quiet" : "accent"}
+          width={update.isPoisoned ? 2 : 1.3}
+          isDashed={update.isRejected}
+          hasArrow={!(update.isRejected && update.isPoisoned)}
+        />
+      ))}
+      {updates.map((update) =>
+        update.isRejected && update.isPoisoned ? (
+          <Badge key={update.agent} at={tipOf(update)} sign="cross" />
+        ) : null,
+      )}
+      {last === null ? null : (
+        <g className="federated-aggregate">
+          <Link
+            from={origin}
+            to={tipOf(last.step)}
+            tone={isBackwards ? "bad" : "good"}
+            width={4.5}
+            hasArrow
+          />
+          <Label
+            at={
+              isBackwards
+                ? { x: origin.x - 0.45 * radii.x, y: origin.y + 0.55 * radii.y }
+                : { x: origin.x + 0.62 * radii.x, y: towards(last.step, 0.6).y }
+            }
+            anchor={isBackwards ? "middle" : "start"}
+            size={isNarrow ? 11 : 13}
+            tone={isBackwards ? "bad" : "good"}
+            isBold
+          >
+            {isBackwards ? "aggregate pulled backwards" : "aggregate"}
+          </Label>
+        </g>
+      )}
+      <circle className="picture-dot" data-tone="neutral" cx={origin.x} cy={origin.y} r={5} />
+      {last === null ? null : <Counts {...{ data, width, isNarrow }} y={height - 19} />}
+    </Box>
+  );
+}
+
+function Counts({
+  data,
+  width,
+  isNarrow,
+  y,
+}: Pick<Props, "data" | "width" | "isNarrow"> & { readonly y: number }): ReactNode {
+  const { kept, rejected, poisonedKept, poisonedRejected } = tallyOf(data);
+  const honestRejected = rejected - poisonedRejected;
+  const parts = [
+    ...(poisonedKept > 0 ? [`${poisonedKept} poisoned let in`] : []),
+    ...(poisonedRejected > 0
+      ? [`${poisonedRejected} poisoned rejected${poisonedKept > 0 || isNarrow ? "" : " as outliers"}`]
+      : []),
+  ];
+  const size = isNarrow ? 11 : 14;
+  return (
+    <>
+      <Label at={{ x: 14, y }} anchor="start" size={size} tone="bad" isBold>
+        {parts.join(", ")}
+      </Label>
+      <Label at={{ x: width - 14, y }} anchor="end" size={size} tone="accent" isBold>
+        {kept - poisonedKept} honest kept
+        {honestRejected > 0 && !(isNarrow && parts.length > 0) ? `, ${honestRejected} left out` : ""}
+      </Label>
+    </>
+  );
+}
