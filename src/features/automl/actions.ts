@@ -14,6 +14,8 @@ declare module "../../engine/world/faults/action.ts" {
   interface ActionsByKind {
     select_pipelines: { readonly selection: string };
     set_search_rounds: { readonly rounds: number };
+    vary_pipeline: { readonly round: number };
+    test_pipeline: NoFields;
   }
 }
 
@@ -45,5 +47,28 @@ export const ACTIONS: readonly ActionSpec[] = [
     phrases: [{ words: "search for {rounds} rounds" }],
     apply: (world, { rounds }, inputSeq) => configure(world, { rounds }, inputSeq),
     narration: { en: ({ rounds }, who) => `${who} asked to search for ${rounds} rounds` },
+  }),
+  defineAction({
+    ...toCoordinator,
+    kind: "vary_pipeline",
+    title: "Vary a pipeline",
+    what: "In the next round every agent changes one step of this round's pipeline, if it has been trained and the test has not begun.",
+    fields: [numberField("round", "Round", [1, 1, ROUNDS_MAX], { whole: true })],
+    samples: [],
+    phrases: [{ words: "vary the pipeline of round {round}" }],
+    apply: (world, { round }, inputSeq) =>
+      configure(world, { varyRound: round, varyRequestUs: world.nowUs }, inputSeq),
+    narration: { en: ({ round }, who) => `${who} asked to vary the pipeline of round ${round}` },
+  }),
+  defineAction({
+    ...toCoordinator,
+    kind: "test_pipeline",
+    title: "Test the best pipeline",
+    what: "The search ends after the open round, and its best pipeline is scored on the test rows.",
+    fields: [],
+    samples: [],
+    phrases: [{ words: "test the best pipeline" }],
+    apply: (world, _, inputSeq) => configure(world, { test: "requested" }, inputSeq),
+    narration: { en: (_, who) => `${who} asked to test the best pipeline` },
   }),
 ];

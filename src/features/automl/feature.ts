@@ -15,17 +15,18 @@ import { ACTIONS } from "./actions.ts";
 import { CHECKERS } from "./checkers.ts";
 import { manifest } from "./manifest.ts";
 import { searchProtocol } from "./model/coordinator.ts";
-import { AUTOML, ROUNDS_MAX, SELECTIONS, type Selection } from "./model/names.ts";
+import { AUTOML, ROUNDS_MAX, SELECTIONS, type Selection, STRATEGIES, type Strategy } from "./model/names.ts";
 import { searchRole } from "./model/role.ts";
 import { HELD_OUT_ROWS_MIN, reserveTestRows, splitName, splitsIn } from "./model/splits.ts";
 import { readBestScore, summarizeSearch } from "./readings.ts";
 import { en } from "./text/en.ts";
 import { bestPipelineSource, readBestPipeline } from "./trained-model.ts";
 
-function cluster({ parameters: { selection, rounds, phaseMs }, task }: PlatformSetup): ClusterExtension {
+function cluster({ parameters, task }: PlatformSetup): ClusterExtension {
+  const { selection, rounds, phaseMs, strategy, randomBaseline, holdTest } = parameters;
   const splits = splitsIn(task);
   const protocol = searchProtocol(
-    { selection: selection as Selection, rounds: Number(rounds) },
+    { selection: selection as Selection, rounds: Number(rounds), ...(holdTest === true && { test: "held" }) },
     Number(phaseMs),
   );
   return {
@@ -36,7 +37,7 @@ function cluster({ parameters: { selection, rounds, phaseMs }, task }: PlatformS
     children: () => [coordinatorChild(AUTOML)],
     services: [{ name: AUTOML, dependsOn: [CONSENSUS] }],
     machines: [roundMachine(protocol)],
-    role: searchRole,
+    role: searchRole({ strategy: strategy as Strategy, hasBaseline: randomBaseline === true }),
   };
 }
 
@@ -53,6 +54,9 @@ export const FEATURE: PlatformFeature = {
     { name: "selection", title: "Selection", initial: "vote", choices: SELECTIONS },
     { name: "rounds", title: "Rounds", initial: 6, min: 1, max: ROUNDS_MAX, isWhole: true },
     { name: "phaseMs", title: "Shortest phase (ms)", initial: 1_500, min: 100, max: 60_000 },
+    { name: "strategy", title: "Search strategy", initial: "mixed", choices: STRATEGIES },
+    { name: "randomBaseline", title: "Also run random search, for comparison", initial: false },
+    { name: "holdTest", title: "Use the test rows only on request", initial: false },
   ],
   campaignParameters: { rounds: 3, phaseMs: 700 },
   check: whyTooSmall,

@@ -12,12 +12,13 @@ export const manifest = {
       title: "AutoML pipeline search",
       group: "Training to serving",
       summary:
-        "Agents propose preprocessing, a model family and hyperparameters. A vote or an auction selects, and an unseen test split judges.",
+        "Agents improve a pipeline of preprocessing and a model, one step at a time. Do they beat random search on an unseen test split?",
       keywords: ["model selection", "random forest", "PCA", "data leakage"],
       position: 23,
       defaultSpeed: 2,
       opensWith: "pipelines",
       provides: ["platform"],
+      preset: { strategy: "evolution", randomBaseline: true, holdTest: true, rounds: 1, phaseMs: 400 },
     },
   ],
   pages: [

@@ -5,7 +5,7 @@ import { type Metric, metricOf } from "../../platform/mabeam/learning/index.ts";
 import { readRounds } from "../../platform/mabeam/rounds/index.ts";
 import { AUTOML, type Selection } from "./model/names.ts";
 import { describePipeline } from "./model/pipeline.ts";
-import { resultsOf, type Search, type Settings } from "./model/search.ts";
+import { bestRandomOf, type Phase, phaseOf, resultsOf, type Search, type Settings } from "./model/search.ts";
 import { getSplit, type Split } from "./model/splits.ts";
 
 export interface CandidateReading {
@@ -30,7 +30,7 @@ export interface RoundReading {
 
 /** The field names are a public format. Scores are accuracies or R², from 0 to 1. */
 export interface SearchSummary {
-  readonly phase: Search["phase"];
+  readonly phase: Phase;
   readonly metric: Metric;
   readonly best: {
     readonly round: number;
@@ -39,6 +39,13 @@ export interface SearchSummary {
   } | null;
   /** Null until the last round is over. */
   readonly testScore: number | null;
+  /** With `randomBaseline`. The search has made as many fits. */
+  readonly randomSearch?: {
+    readonly fits: number;
+    readonly pipeline: string;
+    readonly validationScore: number;
+    readonly testScore: number | null;
+  };
   readonly rows: Readonly<Record<Split, number>>;
   readonly settings: Settings;
   readonly coordinator: string | null;
@@ -51,6 +58,19 @@ export function readBestScore(nodes: readonly Node[]): number | null {
   return (search && resultsOf(search)[0]?.score) ?? null;
 }
 
+function randomSearchOf(search: Search): Pick<SearchSummary, "randomSearch"> {
+  const best = bestRandomOf(search);
+  if (best === undefined) return {};
+  const fits = search.rounds.reduce(
+    (sum, { random }) => sum + (random?.score == null ? 0 : random.fits + 1),
+    0,
+  );
+  const pipeline = describePipeline(best.pipeline);
+  return {
+    randomSearch: { fits, pipeline, validationScore: best.score, testScore: search.randomTestScore ?? null },
+  };
+}
+
 /** Null while no Raft server is running. */
 export function summarizeSearch(nodes: readonly Node[]): SearchSummary | null {
   const { agreed, coordinator, isStalled } = readRounds<Search, Settings>(nodes, AUTOML);
@@ -59,12 +79,13 @@ export function summarizeSearch(nodes: readonly Node[]): SearchSummary | null {
   const [best] = resultsOf(search);
   const split = (name: Split) => getSplit(nodes[0] as Node, name);
   return {
-    phase: search.phase,
+    phase: phaseOf(search, settings),
     metric: metricOf(split("train")),
     best: best
       ? { round: best.round, pipeline: describePipeline(best.pipeline), validationScore: best.score }
       : null,
     testScore: search.testScore,
+    ...randomSearchOf(search),
     rows: { train: split("train").rows, validation: split("validation").rows, test: split("test").rows },
     settings,
     coordinator,

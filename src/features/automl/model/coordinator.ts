@@ -7,11 +7,14 @@
 import type { Context } from "../../../engine/kernel/index.ts";
 import type { Answer, RoundProtocol } from "../../../platform/mabeam/rounds/index.ts";
 import { AUTOML, SELECTS_FIRST } from "./names.ts";
-import { describePipeline, measure } from "./pipeline.ts";
+import { describePipeline, measure, type Pipeline } from "./pipeline.ts";
 import { JOB_SECONDS_MAX } from "./role.ts";
 import {
+  bestRandomOf,
   type Candidate,
+  hasRoundsLeft,
   INITIAL_CREDITS,
+  phaseOf,
   type Reply,
   type Round,
   resultsOf,
@@ -48,8 +51,10 @@ export function searchProtocol(settings: Settings, phaseMs: number): RoundProtoc
     settings,
     minUs: Math.round(phaseMs * 1_000),
     deadlineUs: (JOB_SECONDS_MAX + 1) * 1_000_000,
-    isFinished: ({ phase }) => phase === "done",
-    invite({ phase, rounds, declinedBy = [] }, agents) {
+    isFinished: (search, current) => ["done", "wait"].includes(phaseOf(search, current)),
+    invite(search, agents, current) {
+      const { rounds, declinedBy = [] } = search;
+      const phase = phaseOf(search, current);
       if (phase !== "train") return phase === "test" ? [] : agents;
       const untried = agents.filter((agent) => !declinedBy.includes(agent));
       if (untried.length === 0) return agents;
@@ -57,15 +62,18 @@ export function searchProtocol(settings: Settings, phaseMs: number): RoundProtoc
       return proposer.length > 0 ? proposer : untried.slice(0, 1);
     },
     conclude(ctx, { value, settings: current }, answers) {
-      if (value.phase === "test") return tested(ctx, value);
+      if (phaseOf(value, current) === "test") return tested(ctx, value);
       if (answers.length === 0) return undefined;
       const testRowsRead = answers.reduce(
         (sum, { payload }) => sum + payload.testRowsRead,
         value.testRowsRead,
       );
       const search = { ...value, testRowsRead };
-      if (search.phase === "propose") return proposed(ctx, search, answers, current);
-      return search.phase === "vote" ? voted(ctx, search, answers) : trained(search, answers, current);
+      if (search.phase === "propose")
+        return withDraws(proposed(ctx, served(search, answers), answers, current), answers);
+      return search.phase === "vote"
+        ? withDraws(voted(ctx, search, answers), answers)
+        : trained(search, answers, current);
     },
     announce(ctx, { value: search }) {
       const [best] = resultsOf(search);
@@ -90,6 +98,26 @@ export function searchProtocol(settings: Settings, phaseMs: number): RoundProtoc
 
 function rounded(score: number): number {
   return Math.round(1_000 * score) / 1_000;
+}
+
+/** Agents that were asked before a user's request have not served it. */
+function served(search: Search, answers: Answers): Search {
+  const [varyRequestUs] = answers.flatMap(({ payload }) =>
+    payload.kind === "proposal" ? (payload.varyRequestUs ?? []) : [],
+  );
+  return varyRequestUs === undefined ? search : { ...search, varyRequestUs };
+}
+
+/** Adds the answers' random pipelines to the baseline of the open round. */
+function withDraws(search: Search, answers: Answers): Search {
+  const draws = answers.flatMap(({ payload }) => payload.draws ?? []);
+  if (draws.length === 0) return search;
+  const round = search.rounds.at(-1) as Round;
+  const { pipeline, estimate } = [round.random ?? [], draws]
+    .flat()
+    .reduce((best, one) => (one.estimate > best.estimate ? one : best));
+  const random = { pipeline, estimate, fits: (round.random?.fits ?? 0) + draws.length, score: null };
+  return { ...search, rounds: search.rounds.with(-1, { ...round, random }) };
 }
 
 function proposed(ctx: Context, search: Search, answers: Answers, { selection }: Settings): Search {
@@ -148,11 +176,13 @@ function trained(
     const added = answers.map(({ agent }) => agent).filter((agent) => !declinedBy.includes(agent));
     return added.length === 0 ? undefined : { ...search, declinedBy: [...declinedBy, ...added] };
   }
-  const round = { ...(search.rounds.at(-1) as Round), score: answer.payload.score };
+  const { score, randomScore = null } = answer.payload;
+  const open = search.rounds.at(-1) as Round;
+  const round = { ...open, score, ...(open.random && { random: { ...open.random, score: randomScore } }) };
   const isImprovement = round.score > (resultsOf(search)[0]?.score ?? -1);
   return {
     ...search,
-    phase: search.rounds.length >= settings.rounds ? "test" : "propose",
+    phase: settings.test === undefined && !hasRoundsLeft(search, settings) ? "test" : "propose",
     rounds: search.rounds.with(-1, round),
     credits: round.selection === "auction" ? settled(search.credits, round, isImprovement) : search.credits,
   };
@@ -169,6 +199,9 @@ function settled(credits: Search["credits"], round: Round, isImprovement: boolea
 
 function tested(ctx: Context, search: Search): Search | undefined {
   const [best] = resultsOf(search);
-  const result = best && measure(best.pipeline, getSplit(ctx, "train"), getSplit(ctx, "test"));
-  return result && { ...search, phase: "done", testScore: result.score };
+  const random = bestRandomOf(search);
+  const scoreOf = (pipeline: Pipeline): number =>
+    measure(pipeline, getSplit(ctx, "train"), getSplit(ctx, "test")).score;
+  const compared = random && { randomTestScore: scoreOf(random.pipeline) };
+  return best && { ...search, phase: "done", testScore: scoreOf(best.pipeline), ...compared };
 }

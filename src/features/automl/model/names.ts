@@ -6,6 +6,10 @@ export const AUTOML = "automl";
 export const SELECTIONS = ["vote", "auction"] as const;
 export type Selection = (typeof SELECTIONS)[number];
 
+/** `mixed` varies good pipelines and draws new ones. `evolution` starts from a weak pipeline and only varies. */
+export const STRATEGIES = ["mixed", "evolution"] as const;
+export type Strategy = (typeof STRATEGIES)[number];
+
 export const ROUNDS_MAX = 50;
 
 /** Seeded bugs. */

@@ -9,11 +9,19 @@ import {
   computeThen,
   roleState,
 } from "../../../platform/cluster/index.ts";
-import { heldAnswer, requestIn, sendIfAnswer } from "../../../platform/mabeam/rounds/index.ts";
-import { AUTOML, SCALER_SEES_TEST, VALIDATES_ON_TEST } from "./names.ts";
+import { type Agreed, heldAnswer, requestIn, sendIfAnswer } from "../../../platform/mabeam/rounds/index.ts";
+import { AUTOML, SCALER_SEES_TEST, type Strategy, VALIDATES_ON_TEST } from "./names.ts";
 import { type Measurement, measure, type Pipeline } from "./pipeline.ts";
-import { choosePipeline } from "./proposer.ts";
-import { INITIAL_CREDITS, type Reply, type Search, shortlistOf, winnerOf } from "./search.ts";
+import { choosePipeline, randomPipeline } from "./proposer.ts";
+import {
+  INITIAL_CREDITS,
+  type Reply,
+  requestedParent,
+  type Search,
+  type Settings,
+  shortlistOf,
+  winnerOf,
+} from "./search.ts";
 import { getSplit, joined, sampleOf, splitName } from "./splits.ts";
 
 /** Estimates and votes use a sample; only the selected pipeline is worth a full fit. */
@@ -25,7 +33,12 @@ const JOBS_MAX = 2;
 
 const LAST_REQUEST = roleState<string>("automlRequest");
 
-export const searchRole: AgentRole = {
+interface RoleOptions {
+  readonly strategy: Strategy;
+  readonly hasBaseline: boolean;
+}
+
+export const searchRole = (options: RoleOptions): AgentRole => ({
   onStart(ctx, agent) {
     if (!ctx.hasDefect(VALIDATES_ON_TEST)) return agent;
     const { spec } = agent;
@@ -33,13 +46,13 @@ export const searchRole: AgentRole = {
   },
   onMessage(ctx, message, agent) {
     if (sendIfAnswer(ctx, AUTOML, message)) return agent;
-    const request = requestIn<Search>(AUTOML, message);
+    const request = requestIn<Search, Settings>(AUTOML, message);
     if (request === undefined) return undefined;
     const backlog = agent.jobs.filter(
       ({ result }) => result.kind === "role" && isTagged(result.message, AUTOML),
     ).length;
     if (LAST_REQUEST.live(agent) === request.id || agent.isSuspended || backlog >= JOBS_MAX) return agent;
-    const { reply, flops } = work(ctx, agent, request.value);
+    const { reply, flops } = work(ctx, agent, request, options);
     const charged = Math.min(flops, JOB_SECONDS_MAX * agent.spec.config.flopsPerSecond);
     const answer = heldAnswer(AUTOML, request, agent.spec.id, reply);
     if (canComputeNow(ctx, agent, charged, answer))
@@ -53,10 +66,16 @@ export const searchRole: AgentRole = {
       );
     return agent;
   },
-};
+});
 
-function work(ctx: Context, { spec }: AgentState, search: Search): { reply: Reply; flops: number } {
-  const source = createPrng("automl", ctx.draw(`agent:${spec.id}`));
+function work(
+  ctx: Context,
+  { spec }: AgentState,
+  { value: search, settings }: Agreed<Search, Settings>,
+  { strategy, hasBaseline }: RoleOptions,
+): { reply: Reply; flops: number } {
+  const seed = ctx.draw(`agent:${spec.id}`);
+  const source = createPrng("automl", seed);
   const rowsOf = (split: "train" | "validation") =>
     sampleOf(
       getSplit(ctx, split),
@@ -67,25 +86,38 @@ function work(ctx: Context, { spec }: AgentState, search: Search): { reply: Repl
   const statistics = ctx.hasDefect(SCALER_SEES_TEST) ? joined(train, getSplit(ctx, "test")) : train;
   const tryOut = ({ pipeline }: { readonly pipeline: Pipeline }): Measurement =>
     measure(pipeline, train, validation, statistics);
+  const isRegression = train.targets !== undefined;
+  // The baseline has its own random numbers and costs no virtual time, so it leaves the search as it is.
+  const baseline = (count: number) => {
+    if (!hasBaseline) return undefined;
+    const own = createPrng("random search", seed);
+    const pipelines = Array.from({ length: count }, () => randomPipeline(isRegression, own));
+    return { draws: pipelines.map((pipeline) => ({ pipeline, estimate: tryOut({ pipeline }).score })) };
+  };
   const round = search.rounds.at(-1);
   if (search.phase === "vote") {
     const measured = shortlistOf(round).map(tryOut);
     const total = (field: keyof Measurement): number => measured.reduce((sum, one) => sum + one[field], 0);
     const scores = measured.map(({ score }) => score);
-    return { reply: { kind: "ballot", scores, testRowsRead: total("testRowsRead") }, flops: total("flops") };
+    return {
+      reply: { kind: "ballot", scores, testRowsRead: total("testRowsRead"), ...baseline(scores.length) },
+      flops: total("flops"),
+    };
   }
   const winner = search.phase === "train" ? winnerOf(round) : undefined;
   if (winner !== undefined) {
     const { flops, ...result } = tryOut(winner);
-    return { reply: { kind: "result", ...result }, flops };
+    const compared = round?.random && { randomScore: tryOut(round.random).score };
+    return { reply: { kind: "result", ...result, ...compared }, flops };
   }
-  const chosen = choosePipeline(
-    search,
-    { index: spec.index, isRegression: train.targets !== undefined },
-    source,
-  );
+  const parentRound = requestedParent(search, settings);
+  const served = parentRound !== undefined && { varyRequestUs: settings.varyRequestUs as number };
+  const chosen = choosePipeline(search, { index: spec.index, isRegression, strategy, parentRound }, source);
   const { score: estimate, flops, testRowsRead } = tryOut(chosen);
   // The price is the second-highest bid, so an agent bids its estimate, as far as its credits go.
   const bid = Math.min(Math.round(100 * estimate), search.credits[spec.id] ?? INITIAL_CREDITS);
-  return { reply: { kind: "proposal", ...chosen, estimate, bid, testRowsRead }, flops };
+  return {
+    reply: { kind: "proposal", ...chosen, estimate, bid, testRowsRead, ...served, ...baseline(1) },
+    flops,
+  };
 }

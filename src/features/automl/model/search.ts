@@ -1,9 +1,23 @@
 /** The replicated state of a search, and what the agents answer in each of its phases. */
 
-import type { Selection } from "./names.ts";
+import { ROUNDS_MAX, type Selection } from "./names.ts";
 import type { Pipeline } from "./pipeline.ts";
 
-export type Settings = { readonly selection: Selection; readonly rounds: number };
+export type Settings = {
+  readonly selection: Selection;
+  readonly rounds: number;
+  /** Absent if the test follows the last round by itself. */
+  readonly test?: "held" | "requested";
+  /** The round whose pipeline a user wants varied in one further round, and the time of that request, which identifies it. */
+  readonly varyRound?: number;
+  readonly varyRequestUs?: number;
+};
+
+/** A random pipeline of the baseline, with its score on a sample. */
+export type Draw = { readonly pipeline: Pipeline; readonly estimate: number };
+
+/** Random search gets a fit for each fit of the search. Its best estimate of a round gets the full fit. */
+export type RandomRound = Draw & { readonly fits: number; readonly score: number | null };
 
 export type Proposal = {
   readonly pipeline: Pipeline;
@@ -14,11 +28,11 @@ export type Proposal = {
   readonly bid: number;
 };
 
-export type Reply = { readonly testRowsRead: number } & (
-  | ({ readonly kind: "proposal" } & Proposal)
+export type Reply = { readonly testRowsRead: number; readonly draws?: readonly Draw[] } & (
+  | ({ readonly kind: "proposal"; readonly varyRequestUs?: number } & Proposal)
   /** For each shortlisted candidate. */
   | { readonly kind: "ballot"; readonly scores: readonly number[] }
-  | { readonly kind: "result"; readonly score: number }
+  | { readonly kind: "result"; readonly score: number; readonly randomScore?: number }
   /** The agent cannot afford the full fit. */
   | { readonly kind: "declined" }
 );
@@ -39,6 +53,8 @@ export type Round = {
   readonly price: number;
   /** Of the winner, fitted on all training rows and scored on all validation rows; null until then. */
   readonly score: number | null;
+  /** With `randomBaseline`. */
+  readonly random?: RandomRound;
 };
 
 export type Search = {
@@ -51,6 +67,9 @@ export type Search = {
   readonly testScore: number | null;
   /** The agents that have declined to train the current winner; absent for none. */
   readonly declinedBy?: readonly string[];
+  /** The newest request to vary a pipeline that a round has served. */
+  readonly varyRequestUs?: number;
+  readonly randomTestScore?: number;
 };
 
 export const INITIAL_CREDITS = 100;
@@ -72,6 +91,34 @@ export function resultsOf({ rounds }: Search): readonly Result[] {
         : { round: i + 1, pipeline, score: round.score };
     })
     .sort((a, b) => b.score - a.score);
+}
+
+/** The best pipeline of the random search so far. */
+export function bestRandomOf({ rounds }: Search): Omit<Result, "round"> | undefined {
+  return rounds
+    .flatMap(({ random }) =>
+      random?.score == null ? [] : { pipeline: random.pipeline, score: random.score },
+    )
+    .sort((a, b) => b.score - a.score)[0];
+}
+
+/** The round whose pipeline a user has asked to vary, until a round has done so. */
+export function requestedParent(search: Search, { varyRound, varyRequestUs }: Settings): number | undefined {
+  return varyRequestUs === search.varyRequestUs || search.rounds.length >= ROUNDS_MAX ? undefined : varyRound;
+}
+
+export type Phase = Search["phase"] | "wait";
+
+/** Between rounds, a search whose test is held waits for more rounds or for the request to test. */
+export function phaseOf(search: Search, settings: Settings): Phase {
+  if (search.phase !== "propose" || settings.test === undefined || search.rounds.length === 0)
+    return search.phase;
+  if (settings.test === "requested") return "test";
+  return hasRoundsLeft(search, settings) ? "propose" : "wait";
+}
+
+export function hasRoundsLeft(search: Search, settings: Settings): boolean {
+  return search.rounds.length < settings.rounds || requestedParent(search, settings) !== undefined;
 }
 
 export function winnerOf(round: Round | undefined): Candidate | undefined {

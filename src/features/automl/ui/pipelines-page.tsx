@@ -1,28 +1,25 @@
-/** The Pipelines page: what each round proposed and selected, and the test score. */
+/** The Pipelines page: the family tree of the search, what each round proposed, and the test score. */
 
 import { type ReactNode, useMemo, useState } from "react";
 import { percentText } from "../../../engine/base/index.ts";
+import type { Action } from "../../../host/protocol.ts";
 import type { Metric } from "../../../platform/mabeam/learning/index.ts";
+import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import type { LensProps } from "../../../web/lens.ts";
-import { Card, Grid, Page } from "../../../web/parts/page.tsx";
-import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
+import { Card, Page } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { TimeSeries } from "../../../web/parts/time-series.tsx";
-import { useRerun } from "../../../web/parts/use-rerun.ts";
+import { type Rerun, useRerun } from "../../../web/parts/use-rerun.ts";
+import { Details, Topic, type TopicAction } from "../../../web/picture/topic.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
-import { SELECTIONS } from "../model/names.ts";
+import { manifest } from "../manifest.ts";
+import { ROUNDS_MAX, SELECTIONS } from "../model/names.ts";
 import type { CandidateReading, RoundReading, SearchSummary } from "../readings.ts";
 import type { PipelinesData } from "../view/pipelines-view.ts";
+import { outcomeOf } from "./outcome.ts";
+import { TreePicture } from "./tree-picture.tsx";
 import "../../../web/parts/form.css";
-
-const PHASES: Readonly<Record<SearchSummary["phase"], string>> = {
-  propose: "agents are proposing",
-  vote: "agents are voting",
-  train: "training the selected pipeline",
-  test: "scoring the best pipeline",
-  done: "finished",
-};
 
 function formatScore(score: number | null | undefined, metric: Metric): string {
   if (score == null) return "–";
@@ -73,43 +70,14 @@ function candidateColumns(
       widthPx: 180,
     },
     scoreColumn("Estimate", (row) => row.estimate, metric),
-    { title: isAuction ? "Bid" : "Borda points", value: (row) => row.support, numeric: true, widthPx: 120 },
+    { title: isAuction ? "Bid" : "Ranking points", value: (row) => row.support, numeric: true, widthPx: 120 },
     { title: "Outcome", value: (row) => (row.isSelected ? "selected" : ""), widthPx: 96 },
   ];
 }
 
-function statsOf(search: SearchSummary): readonly Stat[] {
-  const { metric, best, rows, phase, isStalled, coordinator } = search;
-  const name = metric === "r2" ? "R²" : "accuracy";
-  const round = search.rounds.length + (phase === "propose" ? 1 : 0);
-  return [
-    {
-      label: `Test ${name}`,
-      value: formatScore(search.testScore, metric),
-      detail: `${rows.test} held-out rows, ${phase === "done" ? "never seen in the search" : "scored after the last round"}`,
-    },
-    {
-      label: `Best validation ${name}`,
-      value: formatScore(best?.validationScore, metric),
-      detail: `${rows.validation} rows${best === null ? "" : `, round ${best.round}`}`,
-    },
-    {
-      label: "Round",
-      value: `${round} of ${phase === "done" ? round : Math.max(round, search.settings.rounds)}`,
-      detail: isStalled ? "stalled: no phase is being committed" : PHASES[phase],
-      tone: isStalled ? "bad" : undefined,
-    },
-    {
-      label: "Coordinator",
-      value: coordinator ?? "none",
-      detail: coordinator === null ? "waiting for a Raft leader" : "follows the Raft leader",
-      tone: coordinator === null ? "warning" : undefined,
-    },
-  ];
-}
-
-export function Lens({ assigns: { data } }: LensProps<"pipelines">): ReactNode {
-  if (data !== null) return <Pipelines data={data} />;
+export function Lens(props: LensProps<"pipelines">): ReactNode {
+  const { data } = useThrottled(props.assigns);
+  if (data !== null) return <Pipelines {...props} data={data} />;
   return (
     <EmptyState
       title="No search is running"
@@ -118,60 +86,116 @@ export function Lens({ assigns: { data } }: LensProps<"pipelines">): ReactNode {
   );
 }
 
-function Pipelines({ data: { search, timeS, error } }: { readonly data: PipelinesData }): ReactNode {
-  const { metric, rounds, testScore } = search;
-  const [chosen, setChosen] = useState<number | null>(null);
-  const bestRound = search.best?.round;
-  const wanted = chosen ?? (search.phase === "done" ? bestRound : undefined);
-  const shown = rounds.find(({ round }) => round === wanted) ?? rounds.at(-1);
-  const selected = shown && selectedIn(shown);
-  const roundsPx = widthPxOf(rounds.flatMap((round) => selectedIn(round) ?? []));
-  const ofRounds = useMemo(() => roundColumns(metric, bestRound, roundsPx), [metric, bestRound, roundsPx]);
-  const label = `${search.settings.selection}${testScore === null ? "" : `, test ${formatScore(testScore, metric)}`}`;
+const MORE_ROUNDS = 5;
+
+function primaryActionOf(
+  { search }: PipelinesData,
+  act: (action: Action) => void,
+  rerun: Rerun["rerun"],
+): TopicAction {
+  const { phase, settings, randomSearch } = search;
+  const target = "network";
+  if (phase === "done") {
+    const selection = settings.selection === "vote" ? "auction" : "vote";
+    return randomSearch === undefined
+      ? {
+          label: "Evolve a weak pipeline",
+          onPress: () => rerun({ ...manifest.scenarios[0].preset, rounds: 1 + MORE_ROUNDS }),
+        }
+      : {
+          label: `Search again by ${selection}`,
+          onPress: () => rerun({ selection, rounds: settings.rounds }),
+        };
+  }
+  const isEnding = phase === "test" || settings.test === "requested";
+  const rounds = Math.min(ROUNDS_MAX, Math.max(settings.rounds, search.rounds.length) + MORE_ROUNDS);
+  if (!isEnding && settings.rounds < ROUNDS_MAX && (settings.rounds === 1 || settings.test === undefined))
+    return {
+      label: `Evolve it for ${MORE_ROUNDS} more rounds`,
+      onPress: () => act({ kind: "set_search_rounds", target, rounds }),
+    };
+  return {
+    label: "Score on the test rows",
+    onPress: isEnding ? undefined : () => act({ kind: "test_pipeline", target }),
+  };
+}
+
+function Pipelines({
+  data,
+  act,
+  playing,
+  drawTimeUs,
+}: LensProps<"pipelines"> & { readonly data: PipelinesData }): ReactNode {
+  const { search, timeS, error } = data;
+  const { metric, testScore, phase, settings } = search;
+  const label = `${settings.selection}${testScore === null ? "" : `, test ${formatScore(testScore, metric)}`}`;
   const { rerun, baseline } = useRerun({ label, timeS, curves: { error } });
+  const isOpen =
+    phase !== "test" &&
+    phase !== "done" &&
+    settings.test !== "requested" &&
+    search.rounds.length < ROUNDS_MAX;
+  const vary = (round: number): void => act({ kind: "vary_pipeline", target: "network", round });
   return (
     <Page label="Pipelines">
-      <StatCards label="Summary" stats={statsOf(search)} />
-      <Card
-        title={`Best pipeline: ${search.best?.pipeline ?? "none yet"}`}
-        hint="A percentage after PCA or best features is the share of dimensions kept"
-      >
+      <Topic outcome={outcomeOf(data)} action={primaryActionOf(data, act, rerun)}>
+        <TreePicture {...{ data, playing, drawTimeUs }} onVary={isOpen ? vary : undefined} />
+      </Topic>
+      <Details title="Rounds and their proposals">
+        <Rounds search={search} />
+      </Details>
+      <Details title="Vote or auction">
         <div className="part-form-buttons">
           {SELECTIONS.map((selection) => (
             <Button
               key={selection}
-              onPress={() => rerun({ selection })}
+              onPress={() => rerun({ selection, rounds: settings.rounds })}
               hint="Same seed; this run stays in the chart"
             >
               Restart with {selection === "vote" ? "a vote" : "an auction"}
             </Button>
           ))}
         </div>
-      </Card>
-      <Grid>
-        <Card title="Rounds" hint="Select one to see its proposals">
-          <Table
-            label="Rounds"
-            columns={ofRounds}
-            rows={rounds}
-            rowId={({ round }) => String(round)}
-            selected={String(shown?.round)}
-            onSelect={({ round }) => setChosen(round)}
-            visibleRowsMax={6}
-            empty="The first proposals are being measured."
-          />
-          {selected && <p className="part-hint">{`Round ${shown.round}: ${selected.pipeline}`}</p>}
-        </Card>
         <TimeSeries
           title={metric === "r2" ? "Best validation 1 − R²" : "Best validation error"}
           unit={metric === "r2" ? "" : "%"}
           timeS={timeS}
-          lines={{ [`By ${search.settings.selection}`]: error }}
+          lines={{ [`By ${settings.selection}`]: error }}
           baselines={baseline("error")}
         />
-      </Grid>
-      <Proposals shown={shown} metric={metric} />
+      </Details>
     </Page>
+  );
+}
+
+function Rounds({ search }: { readonly search: SearchSummary }): ReactNode {
+  const { metric, rounds, coordinator } = search;
+  const [chosen, setChosen] = useState<number | null>(null);
+  const bestRound = search.best?.round;
+  const wanted = chosen ?? (search.phase === "done" ? bestRound : undefined);
+  const shown = rounds.find(({ round }) => round === wanted) ?? rounds.at(-1);
+  const roundsPx = widthPxOf(rounds.flatMap((round) => selectedIn(round) ?? []));
+  const ofRounds = useMemo(() => roundColumns(metric, bestRound, roundsPx), [metric, bestRound, roundsPx]);
+  return (
+    <>
+      <Card
+        title="Rounds"
+        hint={`Select one to see its proposals. ${coordinator === null ? "Waiting for a Raft leader" : `The coordinator runs on ${coordinator}`}`}
+      >
+        <Table
+          label="Rounds"
+          columns={ofRounds}
+          rows={rounds}
+          rowId={({ round }) => String(round)}
+          selected={String(shown?.round)}
+          onSelect={({ round }) => setChosen(round)}
+          visibleRowsMax={6}
+          empty="The first proposals are being measured."
+        />
+        <p className="part-hint">A percentage after PCA or best features is the share of dimensions kept.</p>
+      </Card>
+      <Proposals shown={shown} metric={metric} />
+    </>
   );
 }
 
@@ -194,7 +218,7 @@ function Proposals({
       hint={
         isAuction
           ? `Second-price auction, sold for ${shown.price}`
-          : "Every agent refits and ranks the three best estimates"
+          : "Every agent refits the three best estimates, and gives each a point for every rival that it beats (Borda count)"
       }
     >
       <Table

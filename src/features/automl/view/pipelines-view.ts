@@ -1,12 +1,27 @@
-/** The Pipelines page: the search's summary, and its best validation error over time. */
+/** The Pipelines page: the search's summary, its selected pipelines, and its best validation error over time. */
 
 import type { LiveView } from "../../../host/live-view.ts";
 import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
 import { featureSample } from "../../../platform/cluster/index.ts";
+import { readRounds } from "../../../platform/mabeam/rounds/index.ts";
 import { manifest } from "../manifest.ts";
+import { AUTOML } from "../model/names.ts";
+import { FAMILIES, type Pipeline } from "../model/pipeline.ts";
+import { type Search, winnerOf } from "../model/search.ts";
 import { type SearchSummary, summarizeSearch } from "../readings.ts";
 
+/** The pipeline that a round selected. */
+export interface Selected {
+  readonly round: number;
+  readonly parentRound: number | null;
+  readonly pipeline: Pipeline;
+  readonly model: string;
+  /** Null while it is being trained. */
+  readonly score: number | null;
+}
+
 export interface PipelinesData {
+  readonly selected: readonly Selected[];
   readonly search: SearchSummary;
   readonly timeS: readonly number[];
   /** In percent, or 1 − R². */
@@ -18,6 +33,15 @@ declare module "../../../host/assigns/views.ts" {
     /** Null in other scenarios, and while no Raft server is running. */
     readonly pipelines: { readonly data: PipelinesData | null };
   }
+}
+
+function selectedIn(search: Search | undefined): readonly Selected[] {
+  return (search?.rounds ?? []).flatMap((one, i) => {
+    const winner = winnerOf(one);
+    if (winner === undefined) return [];
+    const { parentRound, pipeline } = winner;
+    return { round: i + 1, parentRound, pipeline, model: FAMILIES[pipeline.family].title, score: one.score };
+  });
 }
 
 export function createPipelinesView(): LiveView<"pipelines"> {
@@ -33,7 +57,8 @@ export function createPipelinesView(): LiveView<"pipelines"> {
           ? null
           : Math.round(1_000 * (1 - score)) / (search.metric === "r2" ? 1_000 : 10);
       });
-      return { data: { search, timeS: timeOf(shown), error } };
+      const selected = selectedIn(readRounds<Search>(world.nodes, AUTOML).agreed?.value);
+      return { data: { search, selected, timeS: timeOf(shown), error } };
     },
   };
 }

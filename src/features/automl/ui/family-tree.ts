@@ -1,0 +1,95 @@
+/** The selected pipelines as a family tree: the path to the best, each block's steps, and its place in a grid. */
+
+import type { PipelinesData, Selected } from "../view/pipelines-view.ts";
+
+export interface Step {
+  readonly text: string;
+  readonly isChanged: boolean;
+}
+
+export interface Block extends Selected {
+  readonly generation: number;
+  readonly lane: number;
+  readonly isOnPath: boolean;
+}
+
+/** The path runs along the middle lane, and the other pipelines branch off to its sides. */
+const LANES = [1, 2, 0] as const;
+const SETTINGS_CHARS_MAX = 20;
+
+export function parentOf(selected: readonly Selected[], { parentRound }: Selected): Selected | undefined {
+  return selected.find(({ round }) => round === parentRound);
+}
+
+/** From the first ancestor to the best pipeline. */
+export function pathToBest({ selected, search }: PipelinesData): readonly Selected[] {
+  const path: Selected[] = [];
+  for (
+    let one = selected.find(({ round }) => round === search.best?.round);
+    one;
+    one = parentOf(selected, one)
+  )
+    path.unshift(one);
+  return path;
+}
+
+/** The end of the path, and as many other pipelines as fit, the newest first. */
+export function blocksOf(data: PipelinesData, generations: number): readonly Block[] {
+  const path = pathToBest(data).slice(-generations);
+  const blocks: Block[] = path.map((one, generation) => ({
+    ...one,
+    generation,
+    lane: LANES[0],
+    isOnPath: true,
+  }));
+  const place = (one: Selected): Block | undefined => {
+    const known = blocks.find(({ round }) => round === one.round);
+    if (known !== undefined) return known;
+    const parent = parentOf(data.selected, one);
+    const first = Math.min(generations - 1, ((parent && place(parent))?.generation ?? -1) + 1);
+    for (let generation = first; generation < generations; generation++) {
+      const lane = LANES.find(
+        (free) => !blocks.some((block) => block.generation === generation && block.lane === free),
+      );
+      if (lane === undefined) continue;
+      blocks.push({ ...one, generation, lane, isOnPath: false });
+      return blocks.at(-1);
+    }
+    return undefined;
+  };
+  for (const one of data.selected.toReversed()) place(one);
+  return blocks.sort((a, b) => a.round - b.round);
+}
+
+function textsOf({
+  pipeline: { scaler, reduction, keepPercent, hyperparameters },
+  model,
+}: Selected): readonly string[] {
+  return [
+    `${scaler === "none" ? "no" : scaler} scaler`,
+    reduction === "none" ? "all features" : `${reduction} ${keepPercent}%`,
+    model,
+    Object.entries(hyperparameters)
+      .map((entry) => entry.join(" "))
+      .join(", "),
+  ];
+}
+
+/** Scaler, reduction, model and hyperparameters. Only the first that differs from the parent's counts as the change. */
+export function stepsOf(one: Selected, parent: Selected | undefined): readonly Step[] {
+  const texts = textsOf(one);
+  const changed = parent === undefined ? -1 : textsOf(parent).findIndex((text, i) => text !== texts[i]);
+  const settings = Object.entries(one.pipeline.hyperparameters);
+  const brief = settings.find(
+    ([name, value]) => changed === 3 && parent?.pipeline.hyperparameters[name] !== value,
+  );
+  return texts.map((text, i) => ({
+    text:
+      i < 3 || text.length <= SETTINGS_CHARS_MAX
+        ? text
+        : brief
+          ? brief.join(" ")
+          : `${settings[0]?.join(" ")}, …`,
+    isChanged: i === changed,
+  }));
+}

@@ -1,0 +1,72 @@
+import { expect, test } from "vitest";
+import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { openOnTable } from "../../../dev/testkit/sim/run-on-table.ts";
+import { giveInput } from "../../../engine/world/give-input.ts";
+import { manifest } from "../manifest.ts";
+import { createPipelinesView } from "../view/pipelines-view.ts";
+import { blocksOf, pathToBest, stepsOf } from "./family-tree.ts";
+import { outcomeOf } from "./outcome.ts";
+
+const { preset } = manifest.scenarios[0];
+
+function open(changes = {}) {
+  return openRun("automl", 1, { ...optionsFor("automl", 1, { ...preset, ...changes }), checks: false });
+}
+
+function at(run, seconds, ...actions) {
+  for (const action of actions) expect(giveInput(run.world, { target: "network", ...action }).ok).toBe(true);
+  run.advance(seconds * 1_000_000, Number.POSITIVE_INFINITY);
+  return createPipelinesView().render(run, {}, {}).data;
+}
+
+test("five rounds raise the weak pipeline one step at a time, beside a random search with as many fits", () => {
+  const run = open();
+  at(run, 0.3);
+  const data = at(run, 13, { kind: "set_search_rounds", rounds: 6 });
+  const path = pathToBest(data);
+  expect(path[0].score).toBeLessThan(0.7);
+  expect(path.at(-1).score).toBeGreaterThan(0.95);
+  for (const [i, one] of path.slice(1).entries())
+    expect(stepsOf(one, path[i]).filter(({ isChanged }) => isChanged)).toHaveLength(1);
+  expect(new Set(blocksOf(data, 6).map(({ generation, lane }) => `${generation} ${lane}`)).size).toBe(6);
+  const fitsOf = ({ candidates }) =>
+    candidates.length * (1 + candidates.filter(({ support }) => support !== null).length) + 1;
+  expect(data.search.randomSearch.fits).toBe(
+    data.search.rounds.reduce((sum, round) => sum + fitsOf(round), 0),
+  );
+  expect(outcomeOf(data)).toEqual({
+    tone: "good",
+    text: expect.stringMatching(/raised the pipeline .* Random search does about as well/),
+  });
+}, 60_000);
+
+test("a waiting search varies the chosen pipeline once, and reads the test rows only on request", () => {
+  const run = openOnTable("automl", {
+    ...preset,
+    nodes: 1,
+    agentsPerNode: 3,
+    phaseMs: 100,
+    rounds: 3,
+    target: "body_mass_g",
+  });
+  expect(at(run, 14).search).toMatchObject({ phase: "wait", testScore: null, isStalled: false });
+  expect(at(run, 14.3, { kind: "vary_pipeline", round: 1 }).search.isStalled).toBe(false);
+  expect(
+    at(run, 17)
+      .search.rounds.slice(3)
+      .map(({ candidates }) => candidates.map(({ parentRound }) => parentRound)),
+  ).toEqual([[1, 1, 1]]);
+  const tested = at(run, 18, { kind: "test_pipeline" });
+  expect(tested.search.randomSearch.testScore).toBeGreaterThan(0.5);
+  expect(outcomeOf(tested).text).toMatch(/R² .* test rows/);
+  expect(run.checks.firstViolation).toBeUndefined();
+});
+
+test("the baseline leaves the search as it is", () => {
+  const given = { nodes: 1, agentsPerNode: 3, phaseMs: 100, target: "species" };
+  const [compared, alone] = [true, false].map((randomBaseline) =>
+    at(openOnTable("automl", { ...given, randomBaseline }), 3),
+  );
+  expect(compared.selected).toHaveLength(3);
+  expect(compared.search.rounds).toEqual(alone.search.rounds);
+});

@@ -1,0 +1,263 @@
+/** The family tree of the selected pipelines, coloured by score, above the comparison with random search. */
+
+import type { ReactNode } from "react";
+import { Bars } from "../../../web/picture/bars.tsx";
+import { Control } from "../../../web/picture/control.tsx";
+import type { Point } from "../../../web/picture/geometry.ts";
+import { Link } from "../../../web/picture/links.tsx";
+import { type Canvas, type LegendEntry, Picture, type PictureProps } from "../../../web/picture/picture.tsx";
+import { scoreText } from "../../../web/picture/score.ts";
+import { Badge, Box, Label } from "../../../web/picture/shapes.tsx";
+import type { PipelinesData } from "../view/pipelines-view.ts";
+import { type Block, blocksOf, parentOf, pathToBest, stepsOf } from "./family-tree.ts";
+
+interface Props extends Pick<PictureProps, "playing" | "drawTimeUs"> {
+  readonly data: PipelinesData;
+  /** Undefined once the search cannot go on. */
+  readonly onVary: ((round: number) => void) | undefined;
+}
+
+interface DrawingProps extends Pick<Props, "data" | "onVary"> {
+  readonly canvas: Canvas;
+}
+
+const swatch = (opacity: number): ReactNode => (
+  <rect
+    className="picture-arrow"
+    data-tone="accent"
+    x={-9}
+    y={-7}
+    width={18}
+    height={14}
+    rx={3}
+    opacity={opacity}
+  />
+);
+const OPACITY = { lowest: 0.05, highest: 0.45 } as const;
+
+const LEGEND: readonly LegendEntry[] = [
+  { mark: swatch(OPACITY.highest), text: "more blue: higher score" },
+  {
+    mark: <Box at={{ x: -10, y: -6 }} width={20} height={12} radius={3} fill="solid" />,
+    text: "changed step",
+  },
+  {
+    mark: <Link from={{ x: -10, y: 0 }} to={{ x: 10, y: 0 }} tone="good" width={3} />,
+    text: "path to the best",
+  },
+];
+
+function describe(data: PipelinesData): string {
+  const steps = pathToBest(data).map(
+    (one) =>
+      `round ${one.round}, ${stepsOf(one, undefined)
+        .map(({ text }) => text)
+        .join(", ")}: ${scoreText(one.score ?? 0, data.search.metric === "r2")}`,
+  );
+  return steps.length === 0
+    ? "No pipeline has been trained yet."
+    : `The path to the best pipeline: ${steps.join("; ")}.`;
+}
+
+export function TreePicture({ data, onVary, ...clock }: Props): ReactNode {
+  const hint =
+    onVary === undefined ? [] : [{ mark: null, text: "Click a pipeline to have the agents vary it." }];
+  return (
+    <Picture
+      label="Family tree of pipelines"
+      description={describe(data)}
+      legend={[...LEGEND, ...hint]}
+      narrow={{ width: 360, height: 470 }}
+      {...clock}
+    >
+      {(canvas) => (
+        <>
+          <Tree {...{ data, onVary, canvas }} />
+          <Comparison {...{ data, canvas }} />
+        </>
+      )}
+    </Picture>
+  );
+}
+
+function Tree({ data, onVary, canvas: { isNarrow } }: DrawingProps): ReactNode {
+  const blocks = blocksOf(data, isNarrow ? 4 : 6);
+  const isRegression = data.search.metric === "r2";
+  const generations = Math.max(4, ...blocks.map(({ generation }) => generation + 1));
+  const lanes = [...new Set(blocks.map(({ lane }) => lane))].sort();
+  const size = isNarrow
+    ? { width: 116, height: 76 }
+    : { width: generations > 5 ? 122 : 142, height: lanes.length > 2 ? 96 : 136 };
+  const top = 180 - (lanes.length * (size.height + 8)) / 2;
+  const cornerOf = ({ generation, lane }: Block): Point =>
+    isNarrow
+      ? { x: 2 + lane * 120, y: 20 + generation * 96 }
+      : {
+          x: 2 + (generation * (956 - size.width)) / (generations - 1),
+          y: top + lanes.indexOf(lane) * (size.height + 8),
+        };
+  const portOf = (block: Block, side: 0 | 1): Point => {
+    const { x, y } = cornerOf(block);
+    return isNarrow
+      ? { x: x + size.width / 2, y: y + side * size.height }
+      : { x: x + side * size.width, y: y + size.height / 2 };
+  };
+  const hidden = data.selected.length - blocks.length;
+  const title = isNarrow
+    ? "Each round's best pipeline"
+    : "Each block is the pipeline that won a round: scaler, features, model and its settings";
+  return (
+    <>
+      <Label at={{ x: 2, y: 8 }} anchor="start" isBold>
+        {title}
+        {hidden > 0 ? ` (${hidden} not shown)` : ""}
+      </Label>
+      {blocks.map((block) => {
+        const parent = blocks.find(
+          ({ round, generation }) => round === block.parentRound && generation < block.generation,
+        );
+        if (parent === undefined) return null;
+        const [from, to] = [portOf(parent, 1), portOf(block, 0)];
+        const gain = ((block.score ?? 0) - (parent.score ?? 0)) * (isRegression ? 1 : 100);
+        return <Descent key={block.round} {...{ from, to, block, gain, isNarrow, isRegression }} />;
+      })}
+      {blocks.map((block) => {
+        const shape = <PipelineBlock key={block.round} {...{ data, block }} at={cornerOf(block)} {...size} />;
+        if (onVary === undefined || block.score === null) return shape;
+        return (
+          <Control
+            key={block.round}
+            label={`Vary the pipeline of round ${block.round}`}
+            onPress={() => onVary(block.round)}
+          >
+            {shape}
+          </Control>
+        );
+      })}
+    </>
+  );
+}
+
+interface BlockProps {
+  readonly data: PipelinesData;
+  readonly block: Block;
+  readonly at: Point;
+  readonly width: number;
+  readonly height: number;
+}
+
+/** By rank, because good pipelines differ by tenths of a point and poor ones by tens. */
+function opacityOf({ selected }: PipelinesData, score: number): number {
+  const scores = [...new Set(selected.flatMap((one) => one.score ?? []))];
+  const rank = scores.filter((other) => other < score).length / Math.max(1, scores.length - 1);
+  return OPACITY.lowest + rank * (OPACITY.highest - OPACITY.lowest);
+}
+
+function PipelineBlock({ data, block, at, width, height }: BlockProps): ReactNode {
+  const { round, score } = block;
+  const isBest = round === data.search.best?.round && data.selected.length > 1;
+  const rowHeight = (height - 6) / 5;
+  const size = height < 90 ? 10.5 : 12;
+  const text = score === null ? "training" : scoreText(score, data.search.metric === "r2");
+  return (
+    <Box
+      {...{ at, width, height }}
+      tone={block.isOnPath ? "good" : "neutral"}
+      fill={score === null ? "dashed" : "plain"}
+    >
+      {score === null ? null : (
+        <rect
+          className="picture-arrow"
+          data-tone="accent"
+          {...{ width, height }}
+          rx={8}
+          opacity={opacityOf(data, score)}
+        />
+      )}
+      <Label at={{ x: isBest ? 24 : 7, y: 2 + rowHeight / 2 }} anchor="start" size={size} isBold={isBest}>
+        {isBest ? "best" : `round ${round}`}
+      </Label>
+      {isBest ? <Badge at={{ x: 13, y: 2 + rowHeight / 2 }} sign="tick" radius={7} /> : null}
+      <Label at={{ x: width - 7, y: 2 + rowHeight / 2 }} anchor="end" size={size + 1} isBold>
+        {text}
+      </Label>
+      {stepsOf(block, parentOf(data.selected, block)).map(({ text: step, isChanged }, i) => (
+        <Box
+          key={step}
+          at={{ x: 4, y: 3 + rowHeight * (i + 1) }}
+          width={width - 8}
+          height={rowHeight - 2}
+          radius={4}
+          tone={isChanged ? "neutral" : "quiet"}
+          fill={isChanged ? "solid" : "plain"}
+        >
+          <Label
+            at={{ x: width / 2 - 4, y: rowHeight / 2 - 1 }}
+            size={width > 130 ? size : Math.min(size, 11)}
+          >
+            {step}
+          </Label>
+        </Box>
+      ))}
+    </Box>
+  );
+}
+
+function Comparison({ data: { search }, canvas }: Omit<DrawingProps, "onVary">): ReactNode {
+  const { best, randomSearch: random, testScore, rows } = search;
+  if (best === null) return null;
+  const barOf = (label: string, score: number) => ({
+    label,
+    share: score,
+    value: scoreText(score, search.metric === "r2"),
+  });
+  const where = testScore === null ? `${rows.validation} validation rows` : `${rows.test} unseen test rows`;
+  return (
+    <Bars
+      at={{ x: 2, y: canvas.height - 56 }}
+      width={canvas.width - 4}
+      columns={2}
+      title={`${canvas.isNarrow ? "" : "Best on "}${where}${random === undefined ? "" : `, ${random.fits} evaluations each`}`}
+      bars={[
+        { ...barOf("Agents' search", testScore ?? best.validationScore), tone: "accent" },
+        ...(random === undefined ? [] : [barOf("Random search", random.testScore ?? random.validationScore)]),
+      ]}
+    />
+  );
+}
+
+interface DescentProps {
+  readonly from: Point;
+  readonly to: Point;
+  readonly block: Block;
+  readonly gain: number;
+  readonly isNarrow: boolean;
+  readonly isRegression: boolean;
+}
+
+function Descent({ from, to, block, gain, isNarrow, isRegression }: DescentProps): ReactNode {
+  return (
+    <g>
+      <Link
+        {...{ from, to }}
+        tone={block.isOnPath ? "good" : "quiet"}
+        width={block.isOnPath ? 3 : 1.5}
+        hasArrow
+      />
+      {block.isOnPath ? (
+        <Label
+          at={{
+            x: (from.x + to.x) / 2 + (isNarrow ? 28 : 0),
+            y: (from.y + to.y) / 2 - (isNarrow ? 0 : 15),
+          }}
+          size={12}
+          tone="good"
+          isBold
+        >
+          {gain < 0 ? "−" : "+"}
+          {Math.abs(gain).toFixed(isRegression ? 2 : 1)}
+        </Label>
+      ) : null}
+    </g>
+  );
+}
