@@ -27,6 +27,13 @@ const PARAMETERS: readonly ParameterSpec[] = [
     isWhole: true,
   },
   { name: "sessionDeadlineMs", title: "Session deadline (ms)", initial, min, max },
+  {
+    name: "warmUpMs",
+    title: "Requested sessions wait for training until (ms)",
+    initial: 0,
+    min: 0,
+    max: 60_000,
+  },
   { name: "shareModels", title: "Agents average their models", initial: true },
 ];
 
@@ -38,6 +45,7 @@ function cluster({ parameters, task }: PlatformSetup): ClusterExtension {
     data,
     deadlineMs,
     demonstrations: Number(parameters["demoSessions"]),
+    warmUpUs: 1_000 * Number(parameters["warmUpMs"]),
   });
   return {
     modules: [manager, { name: SESSION_DATA, callbacks: data }],

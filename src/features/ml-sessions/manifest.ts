@@ -16,12 +16,13 @@ export const manifest = {
       title: "Ensembles and workflows",
       group: "Agent coordination",
       summary:
-        "Agents join in sessions: an ensemble, a search, a tournament, late fusion, and step-by-step tasks whose answers are checked.",
-      keywords: ["ML session", "tournament", "fusion", "reasoning", "tool workflow"],
+        "Pick one agent's model in a tournament, or let all answer together as an ensemble. Which reads more digits correctly?",
+      keywords: ["ML session", "tournament", "fusion", "search", "reasoning", "tool workflow"],
       position: 17,
       defaultSpeed: 1,
       opensWith: "ml-sessions",
       provides: ["platform"],
+      preset: { demoSessions: 0, warmUpMs: 4_000, trialEveryTasks: 0 },
     },
   ],
   pages: [

@@ -3,7 +3,7 @@
 import type { Node } from "../../engine/kernel/index.ts";
 import { sum } from "../../engine/numeric/index.ts";
 import { readServerState, readTeam } from "../../platform/cluster/index.ts";
-import { formatScore, isRegression, type SessionData } from "./kinds/data.ts";
+import { formatScore, type SessionData } from "./kinds/data.ts";
 import { WORKFLOWS } from "./kinds/index.ts";
 import { inWords, type Kind, SESSION_MANAGER } from "./model/names.ts";
 import {
@@ -44,13 +44,8 @@ export interface SessionReading {
 
 const STALLED_AFTER_US = 1_000_000;
 
-function dataOf([node]: readonly Node[]): SessionData | undefined {
+export function dataOf([node]: readonly Node[]): SessionData | undefined {
   return node?.code.get(SESSION_DATA)?.callbacks as SessionData | undefined;
-}
-
-export function hasRegressionTask(nodes: readonly Node[]): boolean {
-  const data = dataOf(nodes);
-  return data !== undefined && isRegression(data.check);
 }
 
 /** Oldest first. */

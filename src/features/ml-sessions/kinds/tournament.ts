@@ -6,14 +6,30 @@
 import { createPrng } from "../../../engine/base/index.ts";
 import { shuffledIndices } from "../../../engine/numeric/index.ts";
 import { evaluate, type PackedModel, takeRows } from "../../../platform/mabeam/learning/index.ts";
+import { ENTRANTS_MAX } from "../model/names.ts";
+import type { Step } from "../model/session.ts";
 import { flopsOfScoring } from "./data.ts";
 import { type Task, TOO_FEW_AGENTS, type Workflow } from "./workflow.ts";
 
 type Entrant = { readonly name: string; readonly model: PackedModel; readonly score: number };
 type Input = { readonly enter: string } | { readonly pair: readonly Entrant[]; readonly seed: number };
 
+interface Match {
+  readonly round: number;
+  readonly players: readonly { readonly name: string; readonly loss: number }[];
+  readonly winner: string;
+}
+
+/** Reads a match back from its title and text, which are all that the log keeps of a step after the session. */
+export function matchIn({ stage, title, text }: Step): Match | undefined {
+  const names = /^Round \d+: (\S+) against (\S+)$/.exec(title)?.slice(1);
+  const [, winner, ...losses] = /^(\S+) wins; loss (\S+) against (\S+)$/.exec(text) ?? [];
+  if (names === undefined || winner === undefined) return undefined;
+  return { round: stage, winner, players: names.map((name, i) => ({ name, loss: Number(losses[i]) })) };
+}
+
 export const tournament: Workflow<Input, Entrant> = {
-  participants: [2, 16],
+  participants: [2, ENTRANTS_MAX],
   question: () => "Which agent has the best model?",
   next({ participants, seed }, [entries, ...rounds]) {
     if (entries === undefined)

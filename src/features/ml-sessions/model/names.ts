@@ -15,6 +15,9 @@ export const KINDS = [
 ] as const;
 export type Kind = (typeof KINDS)[number];
 
+/** Of a tournament. */
+export const ENTRANTS_MAX = 16;
+
 export const DEADLINE_MS = [100, 15_000, 600_000] as const;
 
 /** The seeded bugs. */

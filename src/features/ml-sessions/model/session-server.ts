@@ -43,6 +43,8 @@ export interface ManagerSetup {
   readonly deadlineMs: number;
   /** How many sessions start by themselves, one kind after the other. */
   readonly demonstrations: number;
+  /** Users' sessions do not start before this time, so that the agents have trained. */
+  readonly warmUpUs: number;
 }
 
 export type Manager = {
@@ -153,6 +155,7 @@ function* refresh(ctx: Context, before: Manager, setup: ManagerSetup): Blocking<
 function preparing(ctx: Context, manager: Manager, setup: ManagerSetup): Prepare {
   return ({ message }) => {
     const request = message as Request;
+    if (request.is === "start" && ctx.now() < setup.warmUpUs) return undefined;
     const command: Command =
       request.is === "start"
         ? {

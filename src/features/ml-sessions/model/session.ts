@@ -6,6 +6,15 @@ import type { Kind } from "./names.ts";
 /** Accuracy, or R² for regression, on the check rows. */
 type Score = number;
 
+/** What the members of an ensemble, in their order, and the ensemble itself make of one check row: classes or standardised values. */
+export type Example = {
+  readonly row: number;
+  readonly guesses: readonly number[];
+  /** The probability that each member gives its guess; empty for regression. */
+  readonly confidences: readonly number[];
+  readonly answer: number;
+};
+
 export type SessionResult =
   | {
       readonly kind: "ensemble" | "fusion";
@@ -13,6 +22,8 @@ export type SessionResult =
       readonly members: readonly { readonly name: string; readonly score: Score }[];
       /** The share of rows on which the members do not all predict the same class; null for regression. */
       readonly disagreement: number | null;
+      /** Of an ensemble: the first rows on which its members disagree, whether or not it gets them right. */
+      readonly examples?: readonly Example[];
     }
   | {
       readonly kind: "hyperparameter_search" | "tournament";

@@ -1,16 +1,22 @@
-/** The ML sessions page: start a session, and follow its steps to the answer and the check. */
+/** The ML sessions page: a tournament against an ensemble, and every session with its steps, its answer and the check. */
 
 import type { ReactNode } from "react";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import type { LensProps } from "../../../web/lens.ts";
 import { BarChart } from "../../../web/parts/bar-chart.tsx";
+import { Form } from "../../../web/parts/form.tsx";
+import type { Field } from "../../../web/parts/form-fields.ts";
 import { Card, Grid, Page } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
+import { Details, Topic } from "../../../web/picture/topic.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
+import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import { formatDuration } from "../../../web/widgets/format.ts";
 import { KINDS, type Kind } from "../model/names.ts";
 import type { SessionReading, StepReading } from "../readings.ts";
 import type { SessionRow } from "../view/sessions-view.ts";
+import { ContestPicture } from "./contest-picture.tsx";
+import { checkOf, outcomeOf } from "./outcome.ts";
 import "./sessions-page.css";
 
 const TEXTS: Readonly<Record<Kind, { readonly title: string; readonly method: string }>> = {
@@ -20,7 +26,8 @@ const TEXTS: Readonly<Record<Kind, { readonly title: string; readonly method: st
   },
   tournament: {
     title: "Tournament",
-    method: "The agents' models play single elimination; the lower loss wins a match.",
+    method:
+      "The agents' models play single elimination; the lower loss on the selection rows wins a match. The winner is then scored on other rows.",
   },
   reasoning: {
     title: "Reasoning",
@@ -41,6 +48,13 @@ const TEXTS: Readonly<Record<Kind, { readonly title: string; readonly method: st
       "Agents run a fixed plan of tools, each on the outputs of the stage before. No language model is involved.",
   },
 };
+
+/** A bare number gets its noun. */
+function answerOf({ kind, answer, passed }: SessionRow): string {
+  if (passed === null) return answer;
+  if (kind === "reasoning") return `Total of the rows read: ${answer}`;
+  return kind === "tool_workflow" ? `Outliers among the training rows: ${answer}` : answer;
+}
 
 function Status({ status }: Pick<SessionRow, "status">): ReactNode {
   const isTrouble = status === "failed" || status === "timeout" || status === "stalled";
@@ -69,7 +83,7 @@ const SESSION_COLUMNS: readonly Column<SessionRow>[] = [
     value: ({ passed }) => (passed === null ? null : passed ? "passed" : "failed"),
     widthPx: 76,
   },
-  { title: "Answer", value: ({ answer }) => answer },
+  { title: "Answer", value: answerOf },
 ];
 
 const STEP_COLUMNS: readonly Column<StepReading>[] = [
@@ -83,55 +97,85 @@ const STEP_COLUMNS: readonly Column<StepReading>[] = [
   { title: "Output", value: ({ text }) => text, render: ({ text }) => <span title={text}>{text}</span> },
 ];
 
-export function Lens({ assigns, act, params, setParams }: LensProps<"ml-sessions">): ReactNode {
-  const { rows, shown, isRegression } = useThrottled(assigns);
-  const start = (session: Kind): void => {
-    act({ kind: "start_ml_session", target: "world", session });
+const KIND_FIELDS: readonly Field[] = [
+  { name: "kind", label: "Kind of session", type: "choice", choices: KINDS.map((kind) => TEXTS[kind].title) },
+];
+
+export function Lens({
+  assigns,
+  act,
+  params,
+  setParams,
+  playing,
+  drawTimeUs,
+}: LensProps<"ml-sessions">): ReactNode {
+  const { rows, shown, contest } = useThrottled(assigns);
+  if (contest === null)
+    return (
+      <EmptyState
+        title="These agents hold no sessions"
+        reason="Switch on the feature “ML sessions” to use this page."
+      />
+    );
+  const start = (kinds: readonly Kind[]): void => {
+    for (const session of kinds) act({ kind: "start_ml_session", target: "world", session });
     setParams({ ...params, session: null });
   };
+  const label = contest.scores === null ? "Compare tournament and ensemble" : "Compare the newer models";
   return (
-    <Page
-      label="ML sessions"
-      lead="In a session the agents solve one task together, and the answer is checked. They use small neural networks and arithmetic; there is no language model."
-    >
-      <Card title="Start a session">
-        <fieldset className="ml-session-starters" aria-label="Kinds of session">
-          {KINDS.toReversed().map((kind) => (
-            <Button key={kind} hint={TEXTS[kind].method} onPress={() => start(kind)}>
-              {TEXTS[kind].title}
-            </Button>
-          ))}
-        </fieldset>
-        <Table
-          label="Sessions"
-          columns={SESSION_COLUMNS}
-          rows={rows}
-          rowId={({ id }) => `${id}`}
-          selected={`${shown?.id}`}
-          onSelect={({ id }) => setParams({ ...params, session: id })}
-          visibleRowsMax={6}
-          empty="No session has started yet."
-        />
-      </Card>
-      {shown === null ? null : (
-        <Details
-          session={shown}
-          isRegression={isRegression}
-          onCancel={() => act({ kind: "cancel_ml_session", target: "world", number: shown.id })}
-        />
-      )}
+    <Page label="ML sessions">
+      <Topic
+        outcome={outcomeOf(contest)}
+        action={{
+          label,
+          onPress: contest.waitsUntilUs === null ? () => start(["tournament", "ensemble"]) : undefined,
+        }}
+      >
+        <ContestPicture data={contest} {...{ playing, drawTimeUs }} />
+      </Topic>
+      <Details title="All sessions: search, fusion and workflows">
+        <Card
+          title="Sessions"
+          hint="The agents solve one task together, and the answer is checked. There is no language model"
+        >
+          <Form
+            label="Start a session"
+            fields={KIND_FIELDS}
+            values={{ kind: TEXTS[KINDS[0]].title }}
+            submitLabel="Start"
+            onSubmit={({ kind }) => start(KINDS.filter((one) => TEXTS[one].title === kind))}
+          />
+          <Table
+            label="Sessions"
+            columns={SESSION_COLUMNS}
+            rows={rows}
+            rowId={({ id }) => `${id}`}
+            selected={`${shown?.id}`}
+            onSelect={({ id }) => setParams({ ...params, session: id })}
+            visibleRowsMax={6}
+            empty="No session has started yet."
+          />
+        </Card>
+        {shown === null ? null : (
+          <SessionCards
+            session={shown}
+            isRegression={contest.isRegression}
+            onCancel={() => act({ kind: "cancel_ml_session", target: "world", number: shown.id })}
+          />
+        )}
+      </Details>
     </Page>
   );
 }
 
-interface DetailsProps {
+interface SessionCardsProps {
   readonly session: SessionReading;
   readonly isRegression: boolean;
   readonly onCancel: () => void;
 }
 
-function Details({ session, isRegression, onCancel }: DetailsProps): ReactNode {
-  const { id, kind, status, question, answer, check, passed, result, steps } = session;
+function SessionCards({ session, isRegression, onCancel }: SessionCardsProps): ReactNode {
+  const { id, kind, status, question, answer, passed, result, steps } = session;
   const isOpen = status === "running" || status === "stalled";
   const scores =
     result !== null && "members" in result
@@ -146,13 +190,13 @@ function Details({ session, isRegression, onCancel }: DetailsProps): ReactNode {
         >
           <dl className="ml-session-facts">
             <dt>Question</dt>
-            <dd>{question}</dd>
+            <dd>{kind === "tournament" ? "Which agent's model wins the tournament?" : question}</dd>
             <dt>Method</dt>
             <dd>{TEXTS[kind].method}</dd>
             <dt>Answer</dt>
-            <dd>{answer === "" ? <Status status={status} /> : <strong>{answer}</strong>}</dd>
+            <dd>{answer === "" ? <Status status={status} /> : <strong>{answerOf(session)}</strong>}</dd>
             <dt>Check</dt>
-            <dd>{passed === null ? "–" : `${passed ? "Passed" : "Failed"}: ${check}.`}</dd>
+            <dd>{passed === null ? "–" : checkOf(session, isRegression)}</dd>
           </dl>
         </Card>
         {scores.length === 0 ? null : (

@@ -1,9 +1,24 @@
 /** Reads the sessions into what the page shows. */
 
+import type { World } from "../../../engine/world/world.ts";
 import type { LiveView } from "../../../host/live-view.ts";
-import { hasRegressionTask, readSessions, type SessionReading } from "../readings.ts";
+import { readTeam } from "../../../platform/cluster/index.ts";
+import { isRegression } from "../kinds/data.ts";
+import { sessionsIn } from "../model/session-server.ts";
+import { dataOf, readSessions, type SessionReading } from "../readings.ts";
+import { type Contest, contestOf } from "./contest.ts";
 
 export type SessionRow = Omit<SessionReading, "steps" | "result" | "question">;
+
+export interface ContestData extends Contest {
+  readonly agents: readonly string[];
+  /** The number of rows that the scores are measured on. */
+  readonly rows: number;
+  readonly isRegression: boolean;
+  readonly isDigits: boolean;
+  /** Set while a requested session waits for the agents to train. */
+  readonly waitsUntilUs: number | null;
+}
 
 declare module "../../../host/assigns/views.ts" {
   interface AssignsByView {
@@ -12,9 +27,28 @@ declare module "../../../host/assigns/views.ts" {
       readonly rows: readonly SessionRow[];
       /** The selected session, or else the user's newest, or else the newest. */
       readonly shown: SessionReading | null;
-      readonly isRegression: boolean;
+      /** Null in a run without this feature. */
+      readonly contest: ContestData | null;
     };
   }
+}
+
+function readContest({ nodes, parameters, nowUs, inputs }: World): ContestData | null {
+  const check = dataOf(nodes)?.check;
+  if (check === undefined) return null;
+  const team = readTeam(nodes);
+  const warmUpUs = 1_000 * Number(parameters["warmUpMs"]);
+  const isWaiting =
+    nowUs < warmUpUs &&
+    inputs.some(({ atUs, action }) => action.kind === "start_ml_session" && atUs <= nowUs);
+  return {
+    ...contestOf(sessionsIn(team)?.sessions ?? [], check),
+    agents: team.roster.filter(({ desired }) => desired !== "retired").map(({ agent }) => agent),
+    rows: check.rows,
+    isRegression: isRegression(check),
+    isDigits: check.target === undefined,
+    waitsUntilUs: isWaiting ? warmUpUs : null,
+  };
 }
 
 export function createSessionsView(): LiveView<"ml-sessions"> {
@@ -29,7 +63,7 @@ export function createSessionsView(): LiveView<"ml-sessions"> {
           sessions.find(({ isDemonstration }) => !isDemonstration) ??
           sessions[0] ??
           null,
-        isRegression: hasRegressionTask(world.nodes),
+        contest: readContest(world),
       };
     },
   };
