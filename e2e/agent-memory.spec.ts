@@ -3,11 +3,13 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
-import { openPage } from "./page.ts";
+import { openDetails, openPage } from "./page.ts";
 
 test("a memory is exported and imported, and a bad file leaves the run alone", async ({ page }) => {
   test.slow();
   await openPage(page, "#/run/agent-memory");
+  await openDetails(page, "Lookups before trials and votes");
+  await openDetails(page, "Restart, import and export");
   const retrieved = page.getByRole("region", { name: "What was retrieved" });
   await expect(retrieved).toContainText("Pooled with", { timeout: 60_000 });
   expect(await axeFindings(page)).toEqual([]);
@@ -23,5 +25,6 @@ test("a memory is exported and imported, and a bad file leaves the run alone", a
 
   await page.getByRole("button", { name: "Restart without memory" }).press("Enter");
   await expect(page.getByText("Previous run: with imported memory").first()).toBeVisible({ timeout: 30_000 });
-  await expect(page.getByText(/by \d+ s: \d+ trials here, \d+ with imported memory/)).toBeVisible();
+  await page.getByRole("button", { name: "Compare with no memory" }).press("Enter");
+  await expect(page.getByText("same seed, first 12 s")).toBeVisible({ timeout: 60_000 });
 });

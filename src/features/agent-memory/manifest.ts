@@ -23,6 +23,8 @@ export const manifest = {
       defaultSpeed: 4,
       opensWith: "agent-memory",
       provides: ["platform"],
+      // A large team with good initial values, so that many agents soon try the same changes in vain.
+      preset: { nodes: 1, agentsPerNode: 10, trialEveryTasks: 1, learningRate: 0.1, batchSize: 16 },
     },
   ],
   pages: [

@@ -15,21 +15,11 @@ export interface RunCurves {
   readonly curves: Readonly<Record<string, Values>>;
 }
 
-/** Both runs at the latest time that both have reached. */
-export interface Comparison {
-  readonly atS: number;
-  readonly current: number;
-  readonly previous: number;
-  readonly previousLabel: string;
-}
-
 export interface Rerun {
   /** Keeps the seed and the other parameters. */
   readonly rerun: (changes: Parameters) => void;
   /** A curve of the previous run on this run's time axis, as `baselines` of a `TimeSeries`. */
   readonly baseline: (curve: string) => Readonly<Record<string, Values>>;
-  /** Undefined without a previous run. */
-  readonly compare: (curve: string) => Comparison | undefined;
 }
 
 /** Outside the component, which is unmounted while a run opens. `successor` is the only run that it is shown in. */
@@ -66,13 +56,6 @@ export function useRerun(current: RunCurves): Rerun {
       const ending = endOf(current) > endS && last !== null ? ` (${last} when it ended at ${endS} s)` : "";
       const values = current.timeS.map((atS) => valueAt(previous, curve, atS));
       return { [`Previous run: ${previous.label}${ending}`]: values };
-    },
-    compare(curve) {
-      if (previous === undefined || !isSuccessor) return undefined;
-      const atS = Math.min(endOf(previous), endOf(current));
-      const [now, before] = [valueAt(current, curve, atS), valueAt(previous, curve, atS)];
-      if (now === null || before === null) return undefined;
-      return { atS, current: now, previous: before, previousLabel: previous.label };
     },
   };
 }

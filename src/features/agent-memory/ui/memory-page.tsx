@@ -1,54 +1,34 @@
-/** The Memory page: trials and accuracy with and without memory, the retrievals, and export and import. */
+/** The Memory page: remembered trials and what they save, the retrievals, and export and import. */
 
 import { type ReactNode, useRef, useState } from "react";
 import { decodeBytes } from "../../../engine/base/index.ts";
 import { attach } from "../../../host/attachments/attach.ts";
+import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import type { LensProps } from "../../../web/lens.ts";
 import { Card, Grid, Page } from "../../../web/parts/page.tsx";
-import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { TimeSeries } from "../../../web/parts/time-series.tsx";
-import { type Comparison, type Rerun, useRerun } from "../../../web/parts/use-rerun.ts";
+import { type Rerun, useRerun } from "../../../web/parts/use-rerun.ts";
+import { Details, Topic, type TopicAction } from "../../../web/picture/topic.tsx";
 import { saveFile } from "../../../web/shell/save-file.ts";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import { parseMemory, whyTooLarge } from "../memory-file.ts";
 import type { MemoryData } from "../view/memory-view.ts";
+import { MemoryPicture } from "./memory-picture.tsx";
+import { type Comparison, lookupOf, outcomeOf } from "./outcome.ts";
 import { Retrievals } from "./retrievals.tsx";
+import { useComparison } from "./use-comparison.ts";
 import "../../../web/parts/form.css";
 
-function differenceOf(trials: Comparison | undefined): Stat {
-  const label = "Against the previous run";
-  if (trials === undefined) return { label, value: "–", detail: "restart below to measure the saving" };
-  const { atS, current, previous, previousLabel } = trials;
-  const count = Math.abs(current - previous);
-  return {
-    label,
-    value: count === 0 ? "Same" : `${count} ${current < previous ? "fewer" : "more"}`,
-    detail: `by ${atS} s: ${current} trials here, ${previous} ${previousLabel}`,
-  };
-}
+/** Short enough to be computed within seconds, and long enough for a search that has few agents or trials. */
+const COMPARED_SECONDS = { short: 12, long: 60 } as const;
+/** Several lookups happen in a second, and one takes longer than that to read. */
+const LOOKUP_SHOWN_MS = 3_000;
 
-function statsOf({ summary, imported }: MemoryData, trials: Comparison | undefined): readonly Stat[] {
-  return [
-    { label: "Trials run", value: String(summary.trialsRun), detail: "by all agents" },
-    differenceOf(trials),
-    {
-      label: "Trials skipped",
-      value: String(summary.trialsSkipped),
-      detail: "not the saving: skips change the search's path",
-    },
-    { label: "Votes changed", value: String(summary.votesChanged), detail: "by retrieved trials" },
-    {
-      label: "Entries",
-      value: String(summary.entries),
-      detail: imported === "" ? "measured trials and votes" : `started from ${imported}`,
-    },
-  ];
-}
-
-export function Lens({ assigns: { data } }: LensProps<"agent-memory">): ReactNode {
-  if (data !== null) return <Memory data={data} />;
+export function Lens(props: LensProps<"agent-memory">): ReactNode {
+  const { data } = useThrottled(props.assigns);
+  if (data !== null) return <Memory {...props} data={data} />;
   return (
     <EmptyState
       title="These agents keep no memory"
@@ -57,43 +37,63 @@ export function Lens({ assigns: { data } }: LensProps<"agent-memory">): ReactNod
   );
 }
 
-function Memory({ data }: { readonly data: MemoryData }): ReactNode {
-  const { timeS, trials, accuracy, usesMemory, imported, isRegression } = data;
+function Memory({
+  data,
+  act,
+  playing,
+  drawTimeUs,
+}: LensProps<"agent-memory"> & { readonly data: MemoryData }): ReactNode {
+  const { timeS, trials, accuracy, usesMemory, imported, isRegression, summary } = data;
   const label = usesMemory ? `with ${imported === "" ? "" : "imported "}memory` : "without memory";
-  const { rerun, baseline, compare } = useRerun({ label, timeS, curves: { trials, accuracy } });
+  const { rerun, baseline } = useRerun({ label, timeS, curves: { trials, accuracy } });
+  const [comparison, compare] = useComparison();
+  const [chosen, setChosen] = useState<number>();
+  const newest = lookupOf(data, chosen);
+  const held = useThrottled(newest, LOOKUP_SHOWN_MS, `${chosen} ${newest?.isSkipped} ${playing}`);
+  const lookup = playing ? held : newest;
   const line = `This run: ${label}`;
   return (
-    <Page
-      label="Memory"
-      lead="An agent skips a trial when similar ones have failed, and pools its own measurement with similar ones in a vote."
-    >
-      <StatCards label="Summary" stats={statsOf(data, compare("trials"))} />
-      <Controls rerun={rerun} usesMemory={usesMemory} />
-      <Grid>
-        <TimeSeries
-          title="Trials run"
-          unit=""
-          height={120}
-          timeS={timeS}
-          lines={{ [line]: trials }}
-          baselines={baseline("trials")}
+    <Page label="Memory">
+      <Topic
+        outcome={outcomeOf(data, lookup, comparison)}
+        action={primaryActionOf(data, comparison, { act, compare, rerun })}
+      >
+        <MemoryPicture {...{ data, lookup, comparison, chosen, playing, drawTimeUs }} onChoose={setChosen} />
+      </Topic>
+      <Details title="Lookups before trials and votes">
+        <p className="part-lead">
+          In a vote, an agent pools its own measurement with similar ones. Votes changed so far:{" "}
+          {summary.votesChanged}.
+        </p>
+        <Retrievals
+          key={label}
+          rows={data.retrievals}
+          empty={
+            usesMemory ? "No agent has searched its memory yet." : "The agents of this run have no memory."
+          }
         />
-        <TimeSeries
-          title={isRegression ? "Validation R²" : "Validation accuracy"}
-          unit={isRegression ? "" : "%"}
-          height={120}
-          timeS={timeS}
-          lines={{ [line]: accuracy }}
-          baselines={baseline("accuracy")}
-        />
-      </Grid>
-      <Retrievals
-        key={label}
-        rows={data.retrievals}
-        empty={
-          usesMemory ? "No agent has searched its memory yet." : "The agents of this run have no memory."
-        }
-      />
+      </Details>
+      <Details title="Restart, import and export">
+        <Controls {...{ rerun, usesMemory, imported }} />
+        <Grid>
+          <TimeSeries
+            title="Trials run"
+            unit=""
+            height={120}
+            timeS={timeS}
+            lines={{ [line]: trials }}
+            baselines={baseline("trials")}
+          />
+          <TimeSeries
+            title={isRegression ? "Validation R²" : "Validation accuracy"}
+            unit={isRegression ? "" : "%"}
+            height={120}
+            timeS={timeS}
+            lines={{ [line]: accuracy }}
+            baselines={baseline("accuracy")}
+          />
+        </Grid>
+      </Details>
     </Page>
   );
 }
@@ -101,9 +101,11 @@ function Memory({ data }: { readonly data: MemoryData }): ReactNode {
 function Controls({
   rerun,
   usesMemory,
+  imported,
 }: {
   readonly rerun: Rerun["rerun"];
   readonly usesMemory: boolean;
+  readonly imported: string;
 }): ReactNode {
   const session = useSession();
   const input = useRef<HTMLInputElement>(null);
@@ -127,9 +129,12 @@ function Controls({
     setProblem(error && `${file.name}: ${error}`);
   };
   return (
-    <Card title="Compare" hint="Restarts with the same seed; the previous run stays in the charts">
+    <Card
+      title={imported === "" ? "Memory" : `Memory, started from ${imported}`}
+      hint="Restarts with the same seed; the previous run stays in the charts"
+    >
       <div className="part-form-buttons">
-        <Button variant="primary" onPress={() => rerun({ useMemory: !usesMemory, memory: "" })}>
+        <Button onPress={() => rerun({ useMemory: !usesMemory, memory: "" })}>
           Restart {usesMemory ? "without" : "with"} memory
         </Button>
         <Button onPress={() => input.current?.click()}>Import a memory…</Button>
@@ -156,4 +161,31 @@ function Controls({
       />
     </Card>
   );
+}
+
+interface Commands extends Pick<LensProps<"agent-memory">, "act">, Pick<Rerun, "rerun"> {
+  readonly compare: (seconds: number) => void;
+}
+
+function primaryActionOf(
+  data: MemoryData,
+  comparison: Comparison | undefined,
+  { act, compare, rerun }: Commands,
+): TopicAction {
+  const { usesMemory } = data;
+  const erase = (): void => {
+    for (const target of data.agents) act({ kind: "erase_memory", target });
+    compare(0);
+  };
+  const { short, long } = COMPARED_SECONDS;
+  if (comparison?.saving === undefined)
+    return {
+      label: "Compare with no memory",
+      onPress: comparison?.problem === null ? undefined : () => compare(short),
+    };
+  if (comparison.seconds < long)
+    return { label: `Compare the first ${long} s`, onPress: () => compare(long) };
+  return usesMemory
+    ? { label: "Erase every memory", onPress: erase }
+    : { label: "Restart with memory", onPress: () => rerun({ useMemory: true }) };
 }

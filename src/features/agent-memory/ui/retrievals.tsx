@@ -6,9 +6,9 @@ import { type Column, Table } from "../../../web/parts/table.tsx";
 import { type Neighbour, type Outcome, RADIUS, type Situation } from "../model/vector-store.ts";
 import type { RetrievalRow } from "../view/memory-view.ts";
 
-const NAMES = { learningRate: "lr", momentum: "momentum", batchSize: "batch" } as const;
+const NAMES = { learningRate: "rate", momentum: "momentum", batchSize: "batch" } as const;
 
-function changeOf({ from, to }: Situation): string {
+export function changeOf({ from, to }: Situation): string {
   const keys = (Object.keys(NAMES) as (keyof typeof NAMES)[]).filter((key) => from[key] !== to[key]);
   return keys.map((key) => `${NAMES[key]} ${from[key]} → ${to[key]}`).join(", ");
 }
@@ -61,7 +61,7 @@ const NEIGHBOUR_COLUMNS: readonly Column<Neighbour>[] = [
   { title: "Trial of", value: ({ entry }) => entry.id.split("/")[0] ?? "", widthPx: 92 },
   { title: "Change", value: ({ entry }) => changeOf(entry) },
   {
-    title: "Gain (nats)",
+    title: "Loss saved",
     value: ({ entry }) => entry.gain,
     render: ({ entry }) => gainOf(entry),
     numeric: true,

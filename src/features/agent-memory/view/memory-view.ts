@@ -1,4 +1,4 @@
-/** The Memory page: the team's counters over time, and the newest retrievals. */
+/** The Memory page: the team's remembered trials, its counters over time, and the newest retrievals. */
 
 import type { Run } from "../../../analysis/run/run.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
@@ -9,11 +9,17 @@ import { featureSample, VALIDATION_SET } from "../../../platform/cluster/index.t
 import { getDataset } from "../../../platform/mabeam/agents/index.ts";
 import { manifest } from "../manifest.ts";
 import type { Retrieval } from "../model/memory.ts";
-import { type MemorySummary, readMemories, summarizeMemory } from "../readings.ts";
+import { type MemorySummary, readEntries, readMemories, summarizeMemory } from "../readings.ts";
+import { hasGained, pointOf, type TrialPoint } from "./trial-points.ts";
 
 export type RetrievalRow = Retrieval & { readonly agent: string };
 
+export type Remembered = TrialPoint & { readonly id: string; readonly hasGained: boolean };
+
 export interface MemoryData {
+  readonly agents: readonly string[];
+  /** The team's newest entries, oldest first. */
+  readonly points: readonly Remembered[];
   readonly summary: MemorySummary;
   readonly usesMemory: boolean;
   /** The name of the imported file; empty without one. */
@@ -42,6 +48,7 @@ const FEATURE_ID = manifest.platformFeature.id;
 
 /** Of each kind, so that the frequent trials do not push out the votes. */
 const RETRIEVALS_SHOWN = 50;
+const POINTS_SHOWN = 300;
 
 export function createMemoryView(): LiveView<"agent-memory"> {
   return {
@@ -56,10 +63,15 @@ function readPage({ world: { nodes, parameters }, samples }: Run): MemoryData {
   const isRegression = getDataset(nodes[0] as Node, VALIDATION_SET).targets !== undefined;
   const shown = shownSamples(samples);
   const history = shown.map(({ custom }) => custom as MemorySample);
-  const all = [...readMemories(nodes)]
+  const memories = readMemories(nodes);
+  const all = [...memories]
     .flatMap(([agent, { retrievals }]) => retrievals.map((one) => ({ ...one, agent })))
     .sort((a, b) => b.atUs - a.atUs);
   return {
+    agents: [...memories.keys()],
+    points: readEntries(nodes)
+      .slice(-POINTS_SHOWN)
+      .map((entry) => ({ id: entry.id, ...pointOf(entry, entry.vector), hasGained: hasGained(entry) })),
     summary: summarizeMemory(nodes),
     usesMemory: parameters["useMemory"] === true,
     imported: fileNameOf(String(parameters["memory"])),

@@ -1,0 +1,180 @@
+/** The team's memory, the decision that one lookup led to, and what memory saves against two baselines. */
+
+import type { ReactNode } from "react";
+import { Bars } from "../../../web/picture/bars.tsx";
+import type { Point } from "../../../web/picture/geometry.ts";
+import { type LegendEntry, Picture, type PictureProps } from "../../../web/picture/picture.tsx";
+import { scoreText } from "../../../web/picture/score.ts";
+import { Badge, Box, Label } from "../../../web/picture/shapes.tsx";
+import type { Arm } from "../jobs.ts";
+import { RADIUS } from "../model/vector-store.ts";
+import type { MemoryData } from "../view/memory-view.ts";
+import { hasGained } from "../view/trial-points.ts";
+import { type Comparison, type Lookup, outcomeOf } from "./outcome.ts";
+import { changeOf } from "./retrievals.tsx";
+import { Dot, QUERY, TrialMap } from "./trial-map.tsx";
+import "./memory.css";
+
+interface Props extends Pick<PictureProps, "playing" | "drawTimeUs"> {
+  readonly data: MemoryData;
+  readonly lookup: Lookup | undefined;
+  readonly comparison: Comparison | undefined;
+  readonly chosen: number | undefined;
+  readonly onChoose: (change: number | undefined) => void;
+}
+
+interface Room {
+  readonly at: Point;
+  readonly width: number;
+  readonly isNarrow: boolean;
+}
+
+const ORIGIN = { x: 0, y: 0 };
+const LEGEND: readonly LegendEntry[] = [
+  { mark: <Dot at={ORIGIN} hasGained radius={6} />, text: "trial that helped" },
+  { mark: <Dot at={ORIGIN} hasGained={false} radius={6} />, text: "no gain" },
+  { mark: QUERY, text: "query" },
+  { mark: null, text: "2 of 7 dimensions. Click a row to follow its queries." },
+];
+
+export function MemoryPicture({ data, lookup, comparison, chosen, onChoose, ...clock }: Props): ReactNode {
+  const description = `The memory holds ${data.summary.entries} entries. ${outcomeOf(data, lookup, undefined).text}`;
+  return (
+    <Picture
+      label="Remembered trials"
+      description={description}
+      legend={LEGEND}
+      narrow={{ width: 360, height: 460 }}
+      {...clock}
+    >
+      {({ isNarrow }) => {
+        const [x, width] = isNarrow ? [2, 356] : [608, 350];
+        return (
+          <>
+            <TrialMap
+              points={data.points}
+              {...{ lookup, chosen, onChoose }}
+              width={isNarrow ? 360 : 572}
+              height={isNarrow ? 208 : 400}
+              card={{ x, y: 100 }}
+            />
+            <Decision {...{ data, lookup, width, isNarrow }} at={{ x, y: isNarrow ? 212 : 2 }} />
+            <Savings {...{ data, comparison, width, isNarrow }} at={{ x, y: isNarrow ? 338 : 222 }} />
+          </>
+        );
+      }}
+    </Picture>
+  );
+}
+
+function Decision({ data, lookup, at, width, isNarrow }: Room & Pick<Props, "data" | "lookup">): ReactNode {
+  const [row, size] = isNarrow ? [19.5, 11.5] : [32, 13];
+  const height = 6 * row + 2;
+  const yOf = (index: number): number => 1 + (index + 0.5) * row;
+  if (lookup === undefined)
+    return (
+      <Box {...{ at, width, height }} fill="dashed" tone="quiet">
+        <Label at={{ x: width / 2, y: height / 2 }} tone="quiet">
+          {data.usesMemory ? "No query yet" : "These agents have no memory to ask"}
+        </Label>
+      </Box>
+    );
+  const { agent, situation, neighbours, isSkipped } = lookup;
+  const similar = neighbours.filter(({ distance }) => distance <= RADIUS).map(({ entry }) => entry);
+  const verdict = isSkipped
+    ? "Skipped: similar trials all failed"
+    : similar.some(hasGained)
+      ? "Run: a similar trial helped"
+      : "Run: too few similar trials";
+  return (
+    <Box {...{ at, width, height }} tone="accent">
+      <g transform={`translate(18 ${yOf(0)}) scale(0.8)`}>{QUERY}</g>
+      <Label at={{ x: 34, y: yOf(0) }} anchor="start" size={size} isBold>
+        {agent}: try {changeOf(situation)}?
+      </Label>
+      <Label at={{ x: 12, y: yOf(1) }} anchor="start" size={size - 1} tone="neutral">
+        {neighbours.length === 0 ? "Its memory was empty" : "Nearest trials in its memory"}
+      </Label>
+      {neighbours.map(({ entry, distance }, i) => (
+        <g key={entry.id}>
+          <Dot at={{ x: 18, y: yOf(2 + i) }} hasGained={hasGained(entry)} radius={5.5} />
+          <Label
+            at={{ x: 34, y: yOf(2 + i) }}
+            anchor="start"
+            size={size}
+            tone={distance > RADIUS ? "quiet" : undefined}
+          >
+            {entry.id.startsWith("agent_") ? entry.id.split("/")[0] : "imported"}:{" "}
+            {hasGained(entry) ? "helped" : entry.gain < -entry.margin ? "made it worse" : "no gain"}
+          </Label>
+          <Label at={{ x: width - 12, y: yOf(2 + i) }} anchor="end" size={size - 1} tone="neutral">
+            {distance > RADIUS ? "too far: " : ""}
+            {distance.toFixed(2)} away
+          </Label>
+        </g>
+      ))}
+      {isSkipped ? <Badge at={{ x: 18, y: yOf(5) }} sign="tick" radius={8} /> : null}
+      <Label
+        at={{ x: 34, y: yOf(5) }}
+        anchor="start"
+        size={size + 1}
+        tone={isSkipped ? "good" : undefined}
+        isBold
+      >
+        {verdict}
+      </Label>
+    </Box>
+  );
+}
+
+function Savings({
+  data,
+  comparison,
+  at,
+  width,
+  isNarrow,
+}: Room & Pick<Props, "data" | "comparison">): ReactNode {
+  const room = { at, width, rowHeight: isNarrow ? 33 : 52 };
+  const { trialsRun, trialsSkipped } = data.summary;
+  if (comparison?.saving === undefined) {
+    const barOf = (label: string, count: number) => ({
+      label,
+      value: `${count}`,
+      share: count / Math.max(1, trialsRun, trialsSkipped),
+    });
+    return (
+      <>
+        <Bars
+          {...room}
+          title="This run so far"
+          bars={[
+            barOf("Trials run", trialsRun),
+            { ...barOf("Trials skipped", trialsSkipped), tone: "accent" },
+          ]}
+        />
+        {comparison?.problem === null ? (
+          <Label at={{ x: at.x, y: at.y + 34 + 2 * room.rowHeight }} anchor="start" tone="neutral">
+            Running the same seed without memory…
+          </Label>
+        ) : null}
+      </>
+    );
+  }
+  const { withMemory, withoutMemory, stoppedEarly } = comparison.saving;
+  const barOf = (label: string, { trials, accuracy }: Arm) => ({
+    label,
+    value: `${trials} trials → ${scoreText(accuracy, data.isRegression)}`,
+    share: trials / Math.max(1, withMemory.trials, withoutMemory.trials),
+  });
+  return (
+    <Bars
+      {...room}
+      title={`Trials and ${data.isRegression ? "score" : "accuracy"}: same seed, first ${comparison.seconds} s`}
+      bars={[
+        barOf("No memory", withoutMemory),
+        { ...barOf("With memory", withMemory), tone: "accent" },
+        ...(stoppedEarly === null ? [] : [barOf("No memory, stopped early", stoppedEarly)]),
+      ]}
+    />
+  );
+}
