@@ -123,16 +123,18 @@ function Bids({ bids, width, baseY, toggleBid }: BidsProps): ReactNode {
             tone="neutral"
             isDashed
           />
-          <Label
-            at={{
-              x: width,
-              y: Math.max(TOP_Y - 16, Math.min(yOf(high), yOf(bids[prices.length]?.bid ?? 0) - 16) - 12),
-            }}
-            anchor="end"
-            isBold
-          >
-            {`Price ${formatCount(low)}${high > low ? ` to ${formatCount(high)}` : ""} credits`}
-          </Label>
+          {width - prices.length * step < 200 ? null : (
+            <Label
+              at={{
+                x: width,
+                y: Math.max(TOP_Y - 16, Math.min(yOf(high), yOf(bids[prices.length]?.bid ?? 0) - 16) - 12),
+              }}
+              anchor="end"
+              isBold
+            >
+              {`Price ${formatCount(low)}${high > low ? ` to ${formatCount(high)}` : ""} credits`}
+            </Label>
+          )}
         </>
       )}
       {groups.map(({ from, to, text, tone }) =>
