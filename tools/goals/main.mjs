@@ -19,6 +19,7 @@ import { measurePage, PAGES } from "./lighthouse.mjs";
 import { liveGoals } from "./live.mjs";
 import { memoryGoals } from "./memory.mjs";
 import { pbftGoals } from "./pbft.mjs";
+import { pictureGoals } from "./pictures.mjs";
 import { spacetimeGoals } from "./spacetime.mjs";
 
 /**
@@ -80,6 +81,7 @@ function measurements(browser, url) {
     { name: "Space-time", measure: () => spacetimeGoals(browser, url) },
     { name: "Crowd", measure: () => crowdGoals(browser, url) },
     { name: "PBFT", measure: () => pbftGoals(browser, url) },
+    { name: "Pictures", measure: () => pictureGoals(browser, url) },
     { name: "Memory", measure: () => memoryGoals(browser, url) },
     { name: "Axe", measure: async () => [await axeGoal()] },
     ...PAGES.map((page) => ({

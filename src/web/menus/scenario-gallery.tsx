@@ -112,6 +112,7 @@ function Scenarios({ scenarios, current, isNumbered, open }: ScenariosProps): Re
             aria-current={id === current}
             onClick={() => open(id)}
           >
+            <img className="scenario-thumbnail" src={`./thumbnails/${id}.webp`} alt="" loading="lazy" />
             <span className="scenario-name">{isNumbered ? `${i + 1}. ${title}` : title}</span>
             <span className="scenario-summary">{summary}</span>
           </button>

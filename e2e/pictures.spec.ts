@@ -1,0 +1,38 @@
+// Every topic opens on its outcome, one primary button and a picture, on the first screen of a laptop and of a phone.
+
+import { expect, type Page, test } from "playwright/test";
+import { choose, primaryButton, skipAhead, TOPICS } from "../tools/topics.mjs";
+import { axeFindings } from "./axe.ts";
+import { openPage } from "./page.ts";
+
+const PHONE = { width: 390, height: 844 };
+
+test.use({ viewport: { width: 1280, height: 720 } });
+test.setTimeout(120_000);
+
+async function expectFirstScreen(page: Page): Promise<void> {
+  await expect(page.locator("main .button-primary")).toHaveCount(1);
+  await expect(page.locator("main .button-primary")).toBeInViewport({ ratio: 1 });
+  await expect(page.locator(".picture-room").first()).toBeInViewport({ ratio: 0.99 });
+}
+
+for (const id of ["platform", ...TOPICS]) {
+  test(`${id} shows what its primary button did`, async ({ page }) => {
+    await openPage(page, "#/run/supervision-basics?t=0.1");
+    await choose(page, id);
+    await skipAhead(page, 2);
+    const caption = page.locator("main figcaption").first();
+    const before = await caption.textContent();
+    await primaryButton(page).press("Enter");
+    await expect(page).toHaveURL(/[&?](do|x|set)=/);
+    await skipAhead(page, 6);
+    await expect(caption).not.toHaveText(before ?? "");
+    await expectFirstScreen(page);
+    expect(await axeFindings(page)).toEqual([]);
+
+    await page.setViewportSize(PHONE);
+    await expectFirstScreen(page);
+    const room = await page.getByRole("main").boundingBox();
+    expect(PHONE.height - (room?.height ?? 0)).toBeLessThanOrEqual(PHONE.height / 4);
+  });
+}

@@ -1,0 +1,93 @@
+// Opens a scenario as a visitor does, from the gallery, for the tools that look at its picture.
+
+/** The scenarios whose page opens on an outcome, a primary button and a picture. */
+export const TOPICS = [
+  ...["serving", "own-tree", "pbft", "federated", "kubernetes", "security", "edge", "agent-pools"],
+  ...["hierarchical-consensus", "weighted-voting", "compute-market", "ml-sessions", "automl", "agent-memory"],
+  "multi-region",
+];
+
+/**
+ * @typedef {{ scenario: string, nowUs: number, speed: number, playing: boolean, seekPercent: number | null }} Run
+ * @typedef {{ assigns: { run?: Run }, scenarios: readonly { id: string }[] }} RunState
+ * @typedef {{ openRun(run: { scenario: string }): Promise<void>, transport(command: object): Promise<void> }} Session
+ * @typedef {{ mabeam?: { runStore: { getState(): RunState }, session: Session } }} Handle
+ */
+
+const WAIT = { timeout: 120_000, polling: 100 };
+
+/**
+ * Opens the page on a small scenario.
+ *
+ * @param {import("playwright").Page} page
+ * @param {string} url
+ * @returns {Promise<readonly string[]>} the ids of the gallery's scenarios
+ */
+export async function openGallery(page, url) {
+  await page.goto(`${url}#/run/supervision-basics?t=0.1`);
+  const ids = await page.waitForFunction(
+    () => {
+      const state = /** @type {Handle} */ (window).mabeam?.runStore.getState();
+      return (
+        state?.assigns.run !== undefined && state.scenarios.length > 0 && state.scenarios.map(({ id }) => id)
+      );
+    },
+    undefined,
+    WAIT,
+  );
+  return (await ids.jsonValue()) || [];
+}
+
+/**
+ * Opens a scenario with its preset, and waits for its page.
+ *
+ * @param {import("playwright").Page} page
+ * @param {string} scenario
+ */
+export async function choose(page, scenario) {
+  await page.evaluate(
+    (id) => /** @type {Handle} */ (window).mabeam?.session.openRun({ scenario: id }),
+    scenario,
+  );
+  await page.waitForFunction(
+    (id) =>
+      /** @type {Handle} */ (window).mabeam?.runStore.getState().assigns.run?.scenario === id &&
+      document.querySelector(".lens-waiting") === null,
+    scenario,
+    WAIT,
+  );
+}
+
+/**
+ * The page's primary button, once it can be pressed.
+ *
+ * @param {import("playwright").Page} page
+ */
+export function primaryButton(page) {
+  return page.locator("main .button-primary:not([aria-disabled=true])").first();
+}
+
+/**
+ * Goes to the moment that a visitor would see after waiting this long, and pauses there.
+ *
+ * @param {import("playwright").Page} page
+ * @param {number} seconds
+ */
+export async function skipAhead(page, seconds) {
+  await page.evaluate(async (waitedUs) => {
+    const { runStore, session } = /** @type {Required<Handle>} */ (/** @type {Handle} */ (window)).mabeam;
+    const { nowUs = 0, speed = 1 } = runStore.getState().assigns.run ?? {};
+    await session.transport({ kind: "seek", us: Math.round(nowUs + waitedUs * Math.min(speed, 5)) });
+  }, 1_000_000 * seconds);
+  // Pages follow the run with a short delay.
+  await page.waitForTimeout(400);
+  await page.waitForFunction(
+    () => {
+      const run = /** @type {Handle} */ (window).mabeam?.runStore.getState().assigns.run;
+      return run?.seekPercent === null && !run.playing;
+    },
+    undefined,
+    WAIT,
+  );
+  await page.waitForTimeout(600);
+}
