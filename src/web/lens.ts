@@ -39,6 +39,8 @@ export type PageLoaders = {
 export interface FeaturePages {
   /** The pages that its manifest declares. */
   readonly pages?: PageLoaders;
+  /** What the top bar's “3-minute demo” shows. One feature provides it. */
+  readonly demo?: () => Promise<{ readonly Demo: ComponentType }>;
   /** Wraps another's page in the feature's own scenarios and wherever its platform feature is on. */
   readonly extensions?: {
     readonly [V in ViewName]?: () => Promise<{ readonly Extension: ComponentType<ExtensionProps<V>> }>;

@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { Menu, type MenuGroup } from "../aria/menu.tsx";
 import type { OverlayProps } from "../aria/popover.tsx";
 import { toggleMeasure } from "../measure/measure-slot.tsx";
+import { startDemo } from "../shell/demo-slot.tsx";
 import { toggleEditor } from "../shell/editor-slot.tsx";
 import { compareStore, toggleCompare } from "../state/compare-store.ts";
 import { uiStore } from "../state/hooks.ts";
@@ -12,6 +13,7 @@ import { useShareGroups } from "./share-entries.ts";
 const RUN: MenuGroup = {
   title: "Run",
   entries: [
+    { title: "3-minute demo", description: "Learning, a crash and a replay, with captions", run: startDemo },
     {
       title: "Inject fault",
       description: "Crashes, partitions and delays, now or as a plan",
@@ -65,7 +67,8 @@ const LEARN: MenuGroup = {
       title: "Present",
       description: "Large text and no tools, for a projector",
       // What a link has locked stays locked.
-      run: () => uiStore.setState(({ display }) => ({ display: { ...display, frame: "present" } })),
+      run: () =>
+        uiStore.setState(({ display }) => ({ demoOpen: false, display: { ...display, frame: "present" } })),
     },
     {
       title: "Help and keyboard",

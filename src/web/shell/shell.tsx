@@ -12,6 +12,7 @@ import { partsOff } from "../state/display.ts";
 import { useUi } from "../state/hooks.ts";
 import type { Session } from "../state/session.ts";
 import { TeachSlot } from "../teach/teach-slot.tsx";
+import { DemoSlot } from "./demo-slot.tsx";
 import { EditorSlot } from "./editor-slot.tsx";
 import { Headline } from "./headline.tsx";
 import { HelpSheet } from "./help-sheet.tsx";
@@ -55,6 +56,7 @@ function Frame() {
       <TopBar />
       <Navigation />
       <Headline />
+      <DemoSlot />
       <LensArea />
       <CompareSlot />
       <Inspector />

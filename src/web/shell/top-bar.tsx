@@ -4,6 +4,7 @@ import { uiStore, useRun, useUi } from "../state/hooks.ts";
 import { toggleBreak } from "../state/ui-store.ts";
 import { Icon } from "../widgets/icon.tsx";
 import { NARROW, useMedia } from "../widgets/use-media.ts";
+import { startDemo } from "./demo-slot.tsx";
 import { toggleEditor } from "./editor-slot.tsx";
 import { JournalInput } from "./journal-input.tsx";
 import { PopoverButton } from "./popover-button.tsx";
@@ -100,6 +101,16 @@ function Tools(): ReactNode {
           <Icon name="chevronDown" size={14} />
         </PopoverButton>
       ))}
+      <button
+        type="button"
+        className="button demo-button"
+        aria-label="3-minute demo"
+        title="Learning, a crash and a replay, with captions"
+        onClick={startDemo}
+      >
+        <Icon name="play" size={14} />
+        <span>3-minute</span> demo
+      </button>
     </>
   );
 }

@@ -75,6 +75,7 @@ export interface UiState {
   /** The bench of a teacher: questions, answers, talks. */
   readonly teachOpen: boolean;
   readonly editorOpen: boolean;
+  readonly demoOpen: boolean;
   readonly codeOffer: CodeOffer | null;
   /** Questions and talks that came with the link. */
   readonly carried: Carried;
@@ -108,6 +109,7 @@ export const INITIAL_UI: UiState = {
   lesson: null,
   teachOpen: false,
   editorOpen: false,
+  demoOpen: false,
   codeOffer: null,
   carried: NOTHING_CARRIED,
   dismissedOutcome: null,

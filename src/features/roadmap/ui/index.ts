@@ -9,4 +9,5 @@ export const PAGES: FeaturePages = {
     tests: () => import("./supervision-page.tsx"),
     bottlenecks: () => import("./bottlenecks-page.tsx"),
   },
+  demo: () => import("./demo/demo.tsx"),
 };

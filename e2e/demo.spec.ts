@@ -1,0 +1,46 @@
+// The 3-minute demo, from its one button to the result, with the keys of a presenter's remote.
+
+import { expect, test } from "playwright/test";
+import { axeFindings } from "./axe.ts";
+import { openPage, readRun, waitForRun } from "./page.ts";
+
+test.use({ viewport: { width: 1280, height: 720 } });
+test.setTimeout(240_000);
+const SLOW = { timeout: 90_000 };
+
+test("a drawn digit is answered, the leader dies, and the same crash replays beside stage 0", async ({
+  page,
+}) => {
+  await openPage(page, "#/run/supervision-basics");
+  await page.getByRole("button", { name: "3-minute demo" }).click();
+  const caption = page.locator(".demo-caption");
+  await expect(caption).toContainText("Draw one digit", SLOW);
+  await page.keyboard.press("n");
+  await expect(page.getByText("Ask someone to draw")).toBeVisible();
+  await page.keyboard.press("n");
+
+  await page.getByRole("button", { name: "Sample", exact: true }).click();
+  await expect(page.getByRole("button", { name: "Run by itself" })).toBeVisible();
+  await page.keyboard.press("PageDown");
+  await expect(caption).toContainText(/reads it as \d/, SLOW);
+  expect(await axeFindings(page)).toEqual([]);
+
+  await page.keyboard.press("PageDown");
+  const leader = (await readRun(page))?.leader;
+  await page.keyboard.press("PageDown");
+  await expect(page.getByText(/^Slow motion/)).toBeVisible(SLOW);
+  await expect(caption).toContainText(new RegExp(`${leader}, crashed.*Predictions keep coming`), SLOW);
+  await waitForRun(page, (run) => run.leader !== null && run.leader !== leader);
+
+  await page.keyboard.press("PageDown");
+  await expect(caption).toContainText(`before ${leader} crashes, with 10 of 10 agents`, SLOW);
+  await page.keyboard.press("PageDown");
+  await expect(page.locator(".demo-replay .topic-outcome")).toContainText(
+    new RegExp(`${leader} crashes.*stage 0 they stay dead; at stage 4 they restart`),
+    SLOW,
+  );
+
+  await page.keyboard.press("Escape");
+  await expect(page.getByRole("navigation", { name: "Pages" })).toBeVisible();
+  await expect(page).toHaveURL(new RegExp(`:kill:${leader}`));
+});

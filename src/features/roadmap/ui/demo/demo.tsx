@@ -1,0 +1,115 @@
+/** The 3-minute demo: a caption bar over the live Overview, which stays usable, and at the end the crash beside stage 0. */
+
+import { type ReactNode, useCallback, useEffect, useRef, useState } from "react";
+import type { InputRecord } from "../../../../host/protocol.ts";
+import { useThrottled } from "../../../../web/charts/use-throttled.ts";
+import { useSession } from "../../../../web/shell/session-context.tsx";
+import { uiStore, useAssigns, useRunState } from "../../../../web/state/hooks.ts";
+import { Spotlight } from "../../../../web/teach/spotlight.tsx";
+import { Button, IconButton } from "../../../../web/widgets/button.tsx";
+import { Icon } from "../../../../web/widgets/icon.tsx";
+import { CrashReplay } from "../replay/crash-replay.tsx";
+import { type Crash, orderOfCrash } from "../replay/pair-order.ts";
+import { useRecordings } from "../replay/use-recordings.ts";
+import { captionOf } from "./captions.ts";
+import { crashIn, createDirector, DEMO_RUN, type Director } from "./director.ts";
+import { STEPS, type StepId } from "./steps.ts";
+import { usePace } from "./use-pace.ts";
+import "./demo.css";
+
+/** The run stays as it is, on the whole dashboard. */
+function end(): void {
+  uiStore.setState(({ display }) => ({ demoOpen: false, display: { ...display, frame: "page" } }));
+}
+
+export function Demo(): ReactNode {
+  const session = useSession();
+  const [hasNotes, setHasNotes] = useState(false);
+  const toggleNotes = useCallback(() => setHasNotes((shown) => !shown), []);
+  const { index, isAutomatic, setAutomatic, turn } = usePace(end, toggleNotes);
+  const { id, title, notes, spotlight, seconds } = STEPS[index] ?? STEPS[0];
+  const director = useRef<Director>(null);
+  const bar = useRef<HTMLElement>(null);
+  useEffect(() => {
+    director.current = createDirector(session);
+    bar.current?.focus();
+    return director.current.close;
+  }, [session]);
+  useEffect(() => director.current?.enter(id), [id]);
+  const crash = useCrash();
+  const isLast = index === STEPS.length - 1;
+  return (
+    <>
+      <section className="demo" aria-label="Demo" ref={bar} tabIndex={-1}>
+        <h2 aria-live="polite">{`${index + 1}/${STEPS.length} ${title}`}</h2>
+        <div className="demo-controls">
+          {isLast ? null : (
+            <Button onPress={() => setAutomatic(!isAutomatic)} hint="Any click or key also takes over">
+              {isAutomatic ? "Take over" : "Run by itself"}
+            </Button>
+          )}
+          <Button onPress={toggleNotes} pressed={hasNotes} shortcut="N">
+            Notes
+          </Button>
+          <IconButton
+            label="Previous step"
+            shortcut="←"
+            icon={<Icon name="chevronLeft" />}
+            onPress={() => turn(-1)}
+          />
+          <IconButton
+            label="Next step"
+            shortcut="→"
+            icon={<Icon name="chevronRight" />}
+            onPress={() => turn(1)}
+          />
+          <IconButton
+            label="End the demo and keep the run"
+            shortcut="Esc"
+            icon={<Icon name="close" />}
+            onPress={end}
+          />
+        </div>
+        <Caption step={id} />
+        {hasNotes ? <p className="demo-notes">{notes}</p> : null}
+        {isAutomatic && !isLast ? (
+          <i key={id} className="demo-timer" style={{ animationDuration: `${seconds}s` }} />
+        ) : null}
+      </section>
+      {spotlight === undefined ? null : <Spotlight target={spotlight} />}
+      {crash === undefined ? null : isLast ? (
+        <main className="demo-replay" aria-label="The crash at stages 0 and 4">
+          <CrashReplay crash={crash} isAutoplay />
+        </main>
+      ) : (
+        <EarlyRecording crash={crash} />
+      )}
+    </>
+  );
+}
+
+function Caption({ step }: { readonly step: StepId }): ReactNode {
+  const text = useRunState((state) =>
+    captionOf(step, {
+      overview: state.assigns.overview,
+      nowUs: state.assigns.run?.nowUs ?? 0,
+      crash: crashIn(state),
+    }),
+  );
+  return <p className="demo-caption">{useThrottled(text, 500, step)}</p>;
+}
+
+/** The live run's crash, with all else that was done to the run before it. */
+function useCrash(): Crash | undefined {
+  const inputs: readonly InputRecord[] = useAssigns("timeline", (timeline) => timeline.inputs) ?? [];
+  const crash = useRunState(crashIn);
+  if (crash === undefined) return undefined;
+  const before = inputs.slice(0, inputs.indexOf(crash));
+  return { ...DEMO_RUN, inputs: before, crashUs: crash.atUs, node: crash.action.target, stages: [0, 4] };
+}
+
+/** Records both stages in the background, so that the last step need not wait for them. */
+function EarlyRecording({ crash }: { readonly crash: Crash }): ReactNode {
+  useRecordings(orderOfCrash(crash));
+  return null;
+}

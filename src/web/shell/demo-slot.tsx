@@ -1,0 +1,34 @@
+/** Shows the 3-minute demo, which a feature provides and which is fetched when it is started. */
+import { lazy, type ReactNode, Suspense } from "react";
+import { FEATURE_PAGES } from "../../catalog/generated/pages.ts";
+import { NOTHING_CARRIED } from "../state/carried.ts";
+import { compareStore, toggleCompare } from "../state/compare-store.ts";
+import { uiStore, useUi } from "../state/hooks.ts";
+import { isLocked } from "../state/ui-store.ts";
+
+const Demo = lazy(async () => {
+  const loaded = await Object.values(FEATURE_PAGES)
+    .find(({ demo }) => demo)
+    ?.demo?.();
+  return { default: loaded?.Demo ?? (() => null) };
+});
+
+/** It opens a run of its own and acts on it, so a link that locks anything refuses it. */
+export function startDemo(): void {
+  const { display } = uiStore.getState();
+  if (display.lock.some((lock) => isLocked(uiStore, lock))) return;
+  const closed = {
+    breakOpen: false,
+    teachOpen: false,
+    editorOpen: false,
+    lesson: null,
+    carried: NOTHING_CARRIED,
+  };
+  uiStore.setState({ ...closed, demoOpen: true, display: { ...display, frame: "present" } });
+  if (compareStore.getState().isOpen) toggleCompare(compareStore);
+}
+
+export function DemoSlot(): ReactNode {
+  const isOpen = useUi(({ demoOpen, display }) => demoOpen && display.frame === "present");
+  return <Suspense fallback={null}>{isOpen ? <Demo /> : null}</Suspense>;
+}
