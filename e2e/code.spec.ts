@@ -78,6 +78,10 @@ test("a policy and an objective run on their pages, and a built-in scenario leav
   for (const link of await page.getByRole("navigation").getByRole("button").all()) {
     await link.click();
     await expect(page.locator(".lens-waiting")).toHaveCount(0);
+    for (const tab of await page.locator(".page-tabs button").all()) {
+      await tab.click();
+      await expect(page.locator(".lens-waiting")).toHaveCount(0);
+    }
   }
   expect(await inPage(page, "runStore.getState().connection.kind")).toBe("live");
   await inPage(page, 'session.openRun({ scenario: "platform" })');

@@ -27,6 +27,6 @@ test("an overbidder loses, the cheat is penalised, and all nine properties hold"
   await expect(page.getByText(/: holds$/)).toHaveCount(9, SLOW);
   expect(await axeFindings(page, "main")).toEqual([]);
 
-  await page.evaluate(() => window.mabeam?.uiStore.setState({ lens: "bottlenecks" }));
+  await goTo(page, "Roadmap", "Blocking-call debt");
   await expect(page.getByText("Calculate prices")).toBeVisible(SLOW);
 });

@@ -71,8 +71,8 @@ test("a link to a page that does not apply opens it", async ({ page }) => {
   await openPage(page, "#/run/supervision-basics?lens=market");
   const navigation = page.getByRole("navigation");
   await expect(page.getByText("No market is running")).toBeVisible();
-  await navigation.getByRole("button", { name: "Topology" }).click();
-  await expect(navigation.getByRole("button", { name: /Market|Replication/ })).toHaveCount(0);
+  await navigation.getByRole("button", { name: "Cluster" }).click();
+  await expect(navigation.getByRole("button", { name: /Market|Raft log/ })).toHaveCount(0);
 });
 
 test("a locked scenario locks its parameters too", async ({ page }) => {

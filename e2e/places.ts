@@ -4,7 +4,7 @@
  */
 
 import { expect, type Locator, type Page } from "playwright/test";
-import { openPage, waitForRun } from "./page.ts";
+import { goTo, openPage, waitForRun } from "./page.ts";
 
 export interface Place {
   readonly name: string;
@@ -40,27 +40,33 @@ export const LENS_PLACES: readonly Place[] = LENSES.map(([key, name]) => ({
   leaveKey: "Shift",
 }));
 
-/** The platform's pages have no keys, so they are opened from the navigation. */
-export const platformPage = (name: string): Place => ({
-  name,
-  open: (page) => page.getByRole("navigation").getByRole("button", { name, exact: true }).click(),
-  sign: (page) => page.getByRole("main").getByRole("region", { name }),
+/** The platform's pages have no keys, so they are opened from the navigation. `lens` is the title of what opens. */
+const platformPage = (title: string, lens = title, tab?: string): Place => ({
+  name: lens,
+  open: (page) => goTo(page, title, tab),
+  sign: (page) =>
+    page.getByRole("main", { name: `${lens} page` }).locator(".lens-room > :not(.lens-waiting)"),
   leaveKey: "Shift",
 });
 
+const platformTab = (title: string, tab: string): Place => platformPage(title, tab, tab);
+
 export const PLATFORM_PLACES: readonly Place[] = [
-  ...[
-    "Agents",
-    "Data",
-    "Registry",
-    "Services",
-    "Bottlenecks",
-    "Alerts",
-    "Roadmap",
-    "Tests",
-    "Events",
-    "Overview",
-  ].map(platformPage),
+  platformPage("Agents"),
+  {
+    name: "Data",
+    open: (page) => page.getByRole("button", { name: "Use your own data" }).click(),
+    sign: (page) => page.getByRole("dialog"),
+    leaveKey: "Escape",
+  },
+  platformPage("Decisions", "Proposals"),
+  platformPage("Cluster"),
+  platformPage("Health", "Services"),
+  platformTab("Health", "Alerts"),
+  platformPage("Roadmap", "Before and after"),
+  ...["Registry debt", "Supervision debt", "Blocking-call debt"].map((tab) => platformTab("Roadmap", tab)),
+  platformPage("Events"),
+  platformPage("Overview"),
   {
     name: "Propose a value",
     open: (page) => page.getByRole("button", { name: "Propose a value" }).click(),

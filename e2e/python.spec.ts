@@ -111,7 +111,8 @@ test.describe("offline", () => {
     await expect(page.getByRole("main")).toContainText("chance of a gain", PATIENT);
 
     const open = (name: RegExp) => page.getByRole("navigation").getByRole("button", { name }).click();
-    await open(/^Data/);
+    await open(/^Agents/);
+    await page.getByRole("button", { name: "Use your own data" }).click();
     await page.getByRole("button", { name: "Load the penguins sample" }).click();
     await page.getByRole("button", { name: "Train on this data" }).click();
     await expect.poll(() => inPage(page, "session.linkHash()"), PATIENT).toContain("penguins");
