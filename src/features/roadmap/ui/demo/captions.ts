@@ -58,7 +58,7 @@ export function captionOf(step: StepId, { overview, nowUs, crash }: Facts): stri
   const watched = overview.prediction?.watched;
   switch (step) {
     case "draw":
-      return `Draw one digit, with the mouse or a finger. Time stands still, and the agents' accuracy is ${percentText(figures.accuracy)}.`;
+      return `Draw one digit, with the mouse or a finger. So far the agents' accuracy is ${percentText(figures.accuracy)}.`;
     case "learn":
       return `After ${secondsText(nowUs)} of training, accuracy is ${percentText(figures.accuracy)}. ${answerText(watched)}`;
     case "label":
