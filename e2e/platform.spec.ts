@@ -6,8 +6,8 @@ import { goTo, openDetails, openPage, readRun, waitForRun } from "./page.ts";
 test.use({ viewport: { width: 1440, height: 900 } });
 test.setTimeout(180_000);
 
-const agentsOn = (page: Page) =>
-  page.getByRole("region", { name: "Agent coordination" }).locator(".team-agent");
+const cluster = (page: Page) => page.getByRole("region", { name: "Cluster", exact: true });
+const agentsOn = (page: Page) => cluster(page).getByRole("button", { name: /^agent_\d+,/ });
 const stat = (page: Page, label: string) => page.getByRole("listitem").filter({ hasText: label });
 
 /** Plays slowly enough that a state of a few virtual seconds cannot be missed. */
@@ -19,7 +19,7 @@ async function openPlaying(page: Page, settings = ""): Promise<void> {
 test("the overview needs no scrolling, and its agents stay in view on smaller screens", async ({ page }) => {
   await openPlaying(page);
   await expect(page.getByRole("region", { name: "Predictions" })).toBeInViewport({ ratio: 1 });
-  await expect(stat(page, "System health")).toContainText("100%");
+  await expect(stat(page, "System health")).toContainText("Healthy");
   for (const [width, height] of [
     [1440, 900],
     [1280, 720],
@@ -34,7 +34,7 @@ test("the overview needs no scrolling, and its agents stay in view on smaller sc
 test("the navigation shows every page at 1280 x 720", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await openPage(page, "#/run/platform?t=0.1");
-  await expect(page.getByRole("region", { name: "Agent coordination" })).toBeVisible();
+  await expect(cluster(page)).toBeVisible();
   await expect(page.getByRole("navigation").getByRole("button").last()).toBeInViewport({ ratio: 1 });
 });
 
@@ -67,29 +67,44 @@ test("a value out of bounds is refused in the form", async ({ page }) => {
   expect((await readRun(page))?.outcome).toBeNull();
 });
 
-test("Kill the leader gives a measured result, and can be pressed again", async ({ page }) => {
+test("the leader's crash is told in slow motion, and the speed returns", async ({ page }) => {
   await openPlaying(page);
-  const kill = page.getByRole("button", { name: "Kill the leader" });
-  for (let round = 0; round < 2; round++) {
-    const term = (await readRun(page))?.term ?? 0;
-    await kill.click();
-    const after = await waitForRun(page, (run) => run.term > term && run.outcome?.pending === false);
-    expect(after.outcome?.text).toMatch(/became the leader of term \d+, [\d.]+\sm?s after/);
-    await expect(page.getByRole("button", { name: `${after.leader} Raft leader` })).toBeVisible();
-  }
+  const { leader } = (await readRun(page)) ?? {};
+  await page.getByRole("button", { name: "Crash the leader's machine" }).click();
+  await expect(page.getByText(/^Slow motion 0/)).toBeVisible();
+  await expect(page.getByRole("button", { name: `${leader} crashed` })).toBeVisible();
+  await expect(stat(page, "Raft leader")).toContainText("None");
+  const story = page.getByRole("list", { name: "What happened" });
+  await expect(story).toContainText("2 agents moved", { timeout: 90_000 });
+  await expect(page.locator(".headline-outcome")).toContainText(/was elected leader after \d+\sms/);
+  await expect(page.getByText(/^Slow motion 0/)).toBeHidden();
+  expect(page.url()).toContain("speed=0.5");
+
+  await page.getByRole("button", { name: "Replay", exact: true }).click();
+  await expect(story).toContainText("not yet");
+  await page.getByRole("button", { name: "Skip", exact: true }).click();
+  await expect(page.getByText(/^Slow motion 0/)).toBeHidden();
 });
 
-test("a line across the links of n1 cuts it off", async ({ page }) => {
+test("a stroke across some links of n1 gets a hint, and the cut is completed and healed", async ({
+  page,
+}) => {
   await openPlaying(page);
-  const box = await page.locator(".team-node").first().boundingBox();
+  const box = await page.getByRole("button", { name: "n1 follower" }).boundingBox();
   if (box === null) throw new Error("n1 is not drawn");
-  await page.mouse.move(box.x - 100, box.y + box.height - 25);
+  await page.mouse.move(box.x - 30, box.y + 10);
   await page.mouse.down();
-  await page.mouse.move(box.x + box.width + 100, box.y + box.height - 25, { steps: 4 });
+  await page.mouse.move(box.x - 30, box.y + box.height, { steps: 4 });
   await page.mouse.up();
-  await expect(page.getByRole("img", { name: "4 of 10 links cut" })).toBeVisible();
-  await page.getByRole("button", { name: "Heal all links" }).click();
-  await expect(page.getByRole("img", { name: "0 of 10 links cut" })).toBeVisible();
+  await expect(cluster(page)).toContainText("The cut is incomplete");
+  await page.getByRole("button", { name: "Cut off n1" }).click();
+  await expect(cluster(page)).toContainText("Links cut: 4.");
+  await page.getByRole("button", { name: "Heal", exact: true }).click();
+  await expect(cluster(page)).toContainText("Links cut: 0.");
+
+  await page.getByRole("button", { name: "Other faults" }).press("Enter");
+  await page.getByRole("menuitem", { name: /^Cut off the leader/ }).press("Enter");
+  await expect(cluster(page)).toContainText("Links cut: 4.");
 });
 
 test("without their config server agents use the cache, a change waits, and an alert comes and goes", async ({

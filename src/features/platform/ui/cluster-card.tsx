@@ -21,6 +21,9 @@ import "./cluster-card.css";
 
 const Menu = lazy(async () => ({ default: (await import("../../../web/aria/menu.tsx")).Menu }));
 
+/** Further cures are in the menu. */
+const CURES_SHOWN = 2;
+
 type ActProps = Pick<LensProps<"overview">, "act"> & { readonly picture: ClusterPictureData };
 
 export function ClusterCard(props: LensProps<"overview"> & { readonly data: OverviewData }): ReactNode {
@@ -40,11 +43,13 @@ export function ClusterCard(props: LensProps<"overview"> & { readonly data: Over
   const ground = useCallback((layout: ClusterLayout) => <CutLayer {...{ layout, cuts, act }} />, [cuts, act]);
   const buttons = (
     <div className="cluster-buttons">
-      {cures(picture).map(({ title, action }) => (
-        <Button key={action.kind} onPress={() => act(action)}>
-          {title}
-        </Button>
-      ))}
+      {cures(picture)
+        .slice(0, CURES_SHOWN)
+        .map(({ title, action }) => (
+          <Button key={action.kind} onPress={() => act(action)}>
+            {title}
+          </Button>
+        ))}
       <FaultMenu {...{ picture, act, slowMotion }} />
       <CrashButton {...{ picture, act }} isStarting={data.figures.health.word === "Starting"} />
     </div>
@@ -112,7 +117,11 @@ function FaultMenu({
     description: "Whether time slows by itself after your faults",
     run: () => slowMotion.setWanted(!slowMotion.isWanted),
   };
+  const repairs = cures(picture)
+    .slice(CURES_SHOWN)
+    .map(({ title, action }) => ({ title, description: action.target, run: () => act(action) }));
   const groups = [
+    ...(repairs.length > 0 ? [{ title: "Repairs", entries: repairs }] : []),
     { title: "Faults", entries: faults },
     { title: "Time", entries: [pace] },
   ];

@@ -7,7 +7,7 @@ import { METRICS } from "../view/messages.ts";
 import { counted, healthStat } from "./page-elements.tsx";
 
 export function tilesOf(figures: Figures, requests: PictureRequests | undefined): readonly Stat[] {
-  const { health, alertsFiring, running, agents, failed, stale, restarts } = figures;
+  const { health, alertsFiring } = figures;
   return [
     leaderTile(figures),
     {
@@ -15,18 +15,7 @@ export function tilesOf(figures: Figures, requests: PictureRequests | undefined)
       detail: health.cause ?? `${counted(alertsFiring, "alert")} firing`,
       ...(health.word === "Healthy" && alertsFiring > 0 && { tone: "warning" }),
     },
-    {
-      label: "Agents running",
-      value: `${running}\u00a0/\u00a0${agents}`,
-      detail:
-        failed > 0
-          ? `${failed} not running`
-          : stale > 0
-            ? `${stale} stale, fenced`
-            : counted(restarts, "restart"),
-      tone:
-        health.word === "Starting" || failed + stale === 0 ? undefined : running === 0 ? "bad" : "warning",
-    },
+    agentsTile(figures),
     requests === undefined ? scoreTile(figures) : requestsTile(requests),
   ];
 }
@@ -49,6 +38,20 @@ function leaderTile({ quorum, health }: Figures): Stat {
     detail: quorum?.state === "electing" ? "election due" : "no majority",
     tone: "bad",
   };
+}
+
+function agentsTile({ health, quorum, running, agents, failed, stale, restarts }: Figures): Stat {
+  const tile = { label: "Agents running", value: `${running}\u00a0/\u00a0${agents}` };
+  if (health.word === "Starting") return { ...tile, detail: "starting" };
+  // The roster is in the Raft log.
+  if (quorum === null && agents === 0)
+    return { ...tile, value: "0", detail: "no Raft server is up", tone: "bad" };
+  if (failed > 0)
+    return { ...tile, detail: `${failed} not running`, tone: running === 0 ? "bad" : "warning" };
+  if (stale === 0) return { ...tile, detail: counted(restarts, "restart") };
+  const hint =
+    "A stale copy still runs on a node that was given up. It is fenced: its votes and checkpoints are refused.";
+  return { ...tile, detail: `${stale} stale, fenced`, tone: "warning", hint };
 }
 
 function scoreTile({ metric, accuracy, baseline }: Figures): Stat {

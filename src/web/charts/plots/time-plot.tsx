@@ -70,7 +70,7 @@ const SYNC_HOLDING = syncBy(holdingIndex);
 export const TimePlot = memo(function TimePlot(props: TimePlotProps): ReactNode {
   const { data, unit, width, height, cursor, isPointed } = props;
   const rows = useMemo(() => rowsOf(thinData(data)), [data]);
-  const [fromS, lastS] = data.spanS ?? [data.timeS[0] ?? 0, data.timeS.at(-1) ?? 0];
+  const [fromS, lastS] = data.spanS ?? [data.timeS[0] ?? 0, endOf(data)];
   const toS = lastS > fromS ? lastS : fromS + 1;
   const chars = Math.max(data.axisCharsMin, ...(data.scale.categories ?? []).map((name) => name.length));
   const axisWidth = Math.min(120, Math.max(Y_AXIS.width, chars * CHAR_WIDTH_PX + 16));
@@ -104,6 +104,13 @@ export const TimePlot = memo(function TimePlot(props: TimePlotProps): ReactNode 
     </ComposedChart>
   );
 });
+
+/** The axis ends at the last sample, or at a fault that the next sample has yet to follow. */
+function endOf({ timeS, marks }: ChartData): number {
+  const lastS = timeS.at(-1) ?? 0;
+  const faults = marks.filter(({ atS, faultUntilS }) => faultUntilS !== undefined && atS <= lastS + 1);
+  return Math.max(lastS, ...faults.map(({ atS }) => atS));
+}
 
 interface MarksProps extends Pick<ChartData, "marks"> {
   readonly fromS: number;

@@ -33,8 +33,8 @@ export function Links({ data, layout, speed }: MovingProps): ReactNode {
     some.map(([a, b]) => pathData(linkPath(layout, a, b))).join("");
   const peersOf = (from: number): readonly number[] =>
     nodes.flatMap(({ role }, to) => (role !== null && isOpen(from, to) ? to : []));
-  const candidates = nodes.flatMap(({ role, status }, i) =>
-    role === "candidate" && status === "up" ? i : [],
+  const candidates = nodes.flatMap(({ role, status, isCutOff }, i) =>
+    role === "candidate" && status === "up" && !isCutOff ? i : [],
   );
   const followers = leader === null ? [] : peersOf(leader).filter((to) => nodes[to]?.timer === null);
   return (

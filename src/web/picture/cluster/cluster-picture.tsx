@@ -93,7 +93,11 @@ function legendOf(
       "election timer",
       <Ring at={ORIGIN} radius={7} share={0.7} tone="warning" />,
     ),
-    entry(leader === null, "vote request", <g data-tone="vote">{VOTE_REQUEST}</g>),
+    entry(
+      leader === null && nodes.some(({ timer }) => timer !== null),
+      "vote request",
+      <g data-tone="vote">{VOTE_REQUEST}</g>,
+    ),
     entry(cuts.length > 0, "cut link", <Link {...ACROSS} isBroken />),
     entry(
       agents.some(({ movedFrom }) => movedFrom !== null),
@@ -102,7 +106,7 @@ function legendOf(
     ),
     entry(
       agents.some(({ staleCopies }) => staleCopies.length > 0),
-      "stale copy: its writes are refused",
+      "stale copy",
       <AgentShape at={ORIGIN} radius={9} tone="warning" fill="dashed" />,
     ),
   ].flat();

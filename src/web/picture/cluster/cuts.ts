@@ -55,7 +55,8 @@ export function incompleteCut({
       up.filter((node) => isCut(cuts, b, node)),
     ];
     const bridges = up.filter((node) => !far.includes(node) && !near.includes(node));
-    if (bridges.length > 0) return { bridges, group: near.length <= far.length ? near : far };
+    const isNear = near.length === far.length ? nodes[a]?.isCutOff : near.length < far.length;
+    if (bridges.length > 0) return { bridges, group: isNear ? near : far };
   }
   return undefined;
 }

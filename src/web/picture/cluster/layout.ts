@@ -22,7 +22,7 @@ const RADIUS_MAX = 70;
 const RADIUS_MIN = 4;
 /** Room for the timer ring and for the notes on a node's rim. */
 const MARGIN: Point = { x: 9, y: 14 };
-const ASPECT_MAX = 2.5;
+const ASPECT_MAX = 3.4;
 
 export const CLIENT_BOX: Size = { width: 76, height: 36 };
 

@@ -23,9 +23,10 @@ export function scoreText(score: number, metric: ClusterPictureData["metric"]): 
 }
 
 export function stateOf(data: ClusterPictureData, index: number): string {
-  const { status, role, title, isExtra } = data.nodes[index] as PictureNode;
+  const { status, role, title, isExtra, isCutOff } = data.nodes[index] as PictureNode;
   if (status !== "up") return status === "down" ? "crashed" : "paused";
   if (role === "leader") return data.leader === index ? "leader" : "old leader";
+  if (isCutOff) return "cut off";
   return isExtra ? "" : role === "candidate" || title === null ? (role ?? "") : "";
 }
 
@@ -81,7 +82,7 @@ export function notesOn(data: ClusterPictureData, index: number): readonly Note[
       ? [about(failed, "bad", "down", `${failed.length} down`)]
       : [
           hung.length > 0 && note("bad", `${namesText(hung)} hangs`, "hung"),
-          status === "up" && electionNote(node, data.hasQuorum),
+          status === "up" && !(node.isCutOff && stale.length > 0) && electionNote(node, data.hasQuorum),
           stale.length > 0 && note("warning", "stale copies, fenced", "fenced"),
           about(frozen, "bad", "hung", "hung"),
           about(failed, "bad", "down", `${failed.length} down`),
