@@ -68,27 +68,29 @@ test("a value out of bounds is refused in the form", async ({ page }) => {
 });
 
 test("the leader's crash is told in slow motion, and the speed returns", async ({ page }) => {
-  await openPlaying(page);
-  const { leader } = (await readRun(page)) ?? {};
-  await page.getByRole("button", { name: "Crash the leader's machine" }).click();
+  await openPage(page, "#/run/platform?seed=42&speed=0.5&t=2");
+  const { leader } = await waitForRun(page, (run) => run.nowUs >= 2_000_000 && run.seekPercent === null);
+  const crash = page.getByRole("button", { name: "Crash the leader's machine" });
+  await crash.click();
   await expect(page.getByText(/^Slow motion 0/)).toBeVisible();
   await expect(page.getByRole("button", { name: `${leader} crashed` })).toBeVisible();
   await expect(stat(page, "Raft leader")).toContainText("None");
+  await page.getByRole("button", { name: "Play", exact: true }).click();
   const story = page.getByRole("list", { name: "What happened" });
   await expect(story).toContainText("2 agents moved", { timeout: 90_000 });
   await expect(page.locator(".headline-outcome")).toContainText(/was elected leader after \d+\sms/);
   await expect(page.getByText(/^Slow motion 0/)).toBeHidden();
   expect(page.url()).toContain("speed=0.5");
 
-  await page.getByRole("button", { name: "Replay", exact: true }).click();
+  await page.getByRole("button", { name: "Pause", exact: true }).click();
+  await waitForRun(page, (run) => !run.playing);
+  await crash.click();
   await expect(story).toContainText("not yet");
   await page.getByRole("button", { name: "Skip", exact: true }).click();
   await expect(page.getByText(/^Slow motion 0/)).toBeHidden();
 });
 
-test("a stroke across some links of n1 gets a hint, and the cut is completed and healed", async ({
-  page,
-}) => {
+test("a stroke across one link gets a hint, and the cut is completed and healed", async ({ page }) => {
   await openPlaying(page);
   const box = await page.getByRole("button", { name: "n1 follower" }).boundingBox();
   if (box === null) throw new Error("n1 is not drawn");
@@ -97,7 +99,7 @@ test("a stroke across some links of n1 gets a hint, and the cut is completed and
   await page.mouse.move(box.x - 30, box.y + box.height, { steps: 4 });
   await page.mouse.up();
   await expect(cluster(page)).toContainText("The cut is incomplete");
-  await page.getByRole("button", { name: "Cut off n1" }).click();
+  await page.getByRole("button", { name: /^Cut off n\d$/ }).click();
   await expect(cluster(page)).toContainText("Links cut: 4.");
   await page.getByRole("button", { name: "Heal", exact: true }).click();
   await expect(cluster(page)).toContainText("Links cut: 0.");

@@ -34,7 +34,6 @@ export {
   type ConfigReading,
   type EventTotals,
   FOUNDATION_CHECKERS,
-  type HealthReading,
   type NodeEvent,
   PLATFORM_FOUNDATION_MODULES,
   platformFoundationChildren,
@@ -72,7 +71,7 @@ export {
 export { agentName, MEMBERS_MAX, memberOf, statusOf, type TeamState } from "./model/roster.ts";
 export type { ManagerState } from "./model/roster-server.ts";
 export { MACHINE_GUARDS } from "./model/team-machine.ts";
-export { MODELS, mergeModels, modelsOf } from "./model/training.ts";
+export { mergeModels, modelsOf } from "./model/training.ts";
 export { votingPolicyModule } from "./model/voting-policy.ts";
 export { costsOf, readSessions, type SessionCosts, type SessionReading } from "./protocols/read-sessions.ts";
 export { type AgentReading, readAgents } from "./readings/agents.ts";
@@ -82,7 +81,6 @@ export { type PredictionsReading, readPredictions } from "./readings/predictions
 export {
   type ProposalReading,
   proposerName,
-  readDecisionTimesUs,
   readProposals,
   readVariableValues,
   readVotes,

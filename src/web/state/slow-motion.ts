@@ -44,7 +44,7 @@ const STORY_KINDS =
   /^((crash|pause|restart|resume)_node|(cut|heal)_links?|partition|split|rejoin|heal_all|(kill|hang|suspend)_process)$/;
 
 /** Null when the story needs no slow motion any more. */
-export function paceOf({ phase, atUs }: Story, nowUs: number): number | null {
+function paceOf({ phase, atUs }: Story, nowUs: number): number | null {
   return phase !== null && nowUs - atUs < PACES[phase].untilUs ? PACES[phase].speed : null;
 }
 

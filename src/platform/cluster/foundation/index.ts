@@ -9,6 +9,6 @@ export type { ConfigReading } from "./read-config.ts";
 export { readConfig } from "./read-config.ts";
 export type { EventTotals, NodeEvent } from "./read-events.ts";
 export { readEventTotals, readStoredEvents } from "./read-events.ts";
-export type { HealthReading, ServiceRow } from "./read-health.ts";
+export type { ServiceRow } from "./read-health.ts";
 export { readHealth, readServices } from "./read-health.ts";
 export { platformFoundationChildren } from "./supervisor.ts";
