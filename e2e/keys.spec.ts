@@ -72,6 +72,8 @@ test("stage: to a neighbour, into a process, its menu, and all as a list", async
 test("supervision, processes and events are lists already: arrows move, Enter opens", async ({ page }) => {
   await openAtRest(page, "learning-cluster", 4);
   await enter(page, "2");
+  await tabTo(page, page.getByRole("button", { name: "Whole tree" }));
+  await press(page, "Enter");
   await tabTo(page, page.getByRole("tree"));
   await press(page, "ArrowRight", "Enter");
   await opened(page, /<n\d\.\d+>/);
@@ -143,9 +145,11 @@ test("market: the rule and what an agent says are changed by keys, its agents op
   await tabTo(page, page.getByRole("combobox", { name: "Bid strategy of agent_1" }));
 });
 
-test("cluster is a table: its nodes open by Enter", async ({ page }) => {
+test("cluster has a table: its nodes open by Enter", async ({ page }) => {
   await openAtRest(page, "cluster-services", 4);
   await enter(page, "w");
+  await tabTo(page, page.locator("summary", { hasText: "What each node believes" }));
+  await press(page, "Enter");
   await tabTo(page, page.getByRole("columnheader").getByRole("button", { name: "n3" }));
   await press(page, "Enter");
   await opened(page, /Node n3/);

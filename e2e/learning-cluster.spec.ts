@@ -18,19 +18,17 @@ test("opens running, invites to kill the leader, and says what that did with the
 
 test("every lens opens by its digit, live, and a selection stays while lenses change", async ({ page }) => {
   await openPage(page, "#/run/learning-cluster?sel=n3");
-  for (const [digit, title] of [
-    ["2", "Supervision"],
-    ["3", "Processes"],
-    ["4", "Variables"],
-    ["5", "Telemetry"],
-    ["6", "Events"],
-    ["1", "Topology"],
+  for (const [digit, title, lens] of [
+    ["2", "Processes", "Supervision"],
+    ["3", "Processes", "Processes"],
+    ["4", "Decisions", "Variables"],
+    ["5", "Health", "Telemetry"],
+    ["6", "Events", "Events"],
+    ["1", "Cluster", "Topology"],
   ] as const) {
     await page.keyboard.press(digit);
-    await expect(page.getByRole("button", { name: title, exact: true })).toHaveAttribute(
-      "aria-current",
-      "page",
-    );
+    await expect(page.getByRole("main", { name: `${lens} page` })).toBeVisible();
+    await expect(page.getByRole("navigation").locator("[aria-current=page]")).toHaveText(title);
     await expect(page.getByRole("heading", { name: "Node n3" })).toBeVisible();
   }
 });

@@ -55,7 +55,7 @@ const picture = (page: Page) => page.getByRole("application", { name: "Process m
 test("million opens as a picture of all processes, to the hash of the headless runtime", async ({ page }) => {
   await openPage(page, "#/run/million?set=processes:2000&speed=max&until=8");
   const run = await paused(page, 8_000_000);
-  await expect(page.getByRole("button", { name: /Process map/ })).toHaveAttribute("aria-current", "page");
+  await expect(page.getByRole("button", { name: /Process map/ })).toHaveAttribute("aria-current", "true");
   const density = await waitForAssigns<DensityFacts>(page, "density", ({ total }) => total > 2_000);
   expect(density.shown).toBe(density.total);
   expect(density.raster.columns * density.raster.rows).toBeLessThan(5_000);

@@ -97,7 +97,12 @@ const dialog = (name: string, key: string): Place => ({
 
 const popover = (name: string | RegExp): Place => ({
   name: String(name),
-  open: (page) => page.getByRole("button", { name }).first().click(),
+  open: async (page) => {
+    // On a phone, some of these buttons are in the collapsed part of the transport bar.
+    const expand = page.getByRole("button", { name: "Timeline, speed and narration", expanded: false });
+    if (await expand.isVisible()) await expand.click();
+    await page.getByRole("button", { name }).first().click();
+  },
   sign: (page) => page.getByRole("dialog", { name }),
   leaveKey: "Escape",
 });

@@ -12,7 +12,7 @@ const SLOW = { timeout: 60_000 };
 test("forged votes count only with signatures off, and an edited audit log is detected", async ({ page }) => {
   await openPage(page, "#/run/security?seed=1&speed=2&set=agentsPerNode:1;trialEveryTasks:0");
   const outcome = page.locator(".topic-outcome");
-  await expect(outcome).toContainText("denied 3 forged ballots", SLOW);
+  await expect(outcome).toContainText(/denied 3 forged ballots for a wrong signature, (so|but)/, SLOW);
   await page.getByRole("button", { name: "Switch signatures off and forge" }).press("Enter");
   await expect(outcome).toContainText("the proposal passed", SLOW);
   await page
