@@ -1,4 +1,4 @@
-/** The lenses of the open page, where it has several. Each has its own address, so they are links and not an ARIA tab list. */
+/** The lenses of the open page, where it has several. Each has its own address, so they are not an ARIA tab list. */
 import type { ReactNode } from "react";
 import { LENSES } from "../pages/index.ts";
 import { prefetchLens } from "../pages/use-lens.tsx";
