@@ -52,7 +52,7 @@ function troubleOf(device: DeviceState): readonly [urgency: number, text: string
       1,
       lacks === null
         ? `${node} has no link: it keeps training offline${behind}`
-        : `${node} has no link, lacks the ${lacks} to train${behind}`,
+        : `${node} has no link and too little ${lacks} to train${behind}`,
     ];
   if (isCatchingUp) return [2, `${node} is catching up${behind}`];
   if (lacks !== null) return [3, `${node} has too little ${lacks} to train`];

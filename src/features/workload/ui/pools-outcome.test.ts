@@ -9,8 +9,8 @@ import { manifest } from "../manifest.ts";
 import { createPoolsView } from "../view/pools-view.ts";
 import { nextStep, poolsOutcome } from "./pools-outcome.ts";
 
-function open(seed, plan) {
-  const options = optionsFor("agent-pools", seed, manifest.scenarios[0].preset);
+function open(seed, plan, more = {}) {
+  const options = optionsFor("agent-pools", seed, { ...manifest.scenarios[0].preset, ...more });
   const run = new Run({ ...options, inputs: scriptOf(plan, ALL_ACTIONS.specs) });
   return (seconds) => {
     run.advance(seconds * 1_000_000, Number.POSITIVE_INFINITY);
@@ -46,4 +46,12 @@ test("the preset starts calm, and offers that load", () => {
   const calm = open(42, "")(4);
   expect(poolsOutcome(calm).tone).toBe("neutral");
   expect(nextStep(calm).action).toMatchObject({ kind: "set_job_rate", rate: 40 });
+});
+
+test("a crashed agent is not taken for auto-scaling", () => {
+  const plan = "at 2 s: submit 1 jobs per second\nat 2.5 s: crash n1:agent_01";
+  expect(poolsOutcome(open(42, plan, { restartPolicy: "manual" })(3.5))).toMatchObject({
+    tone: "warning",
+    text: expect.stringContaining("agent_01 is crashed"),
+  });
 });

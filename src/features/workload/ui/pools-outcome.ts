@@ -10,6 +10,9 @@ import type { Pools } from "../view/pools-view.ts";
 /** More than one agent in each pool can do, and less than three can. */
 const HIGH_RATE = 40;
 
+/** Auto-scaling only puts agents on standby, so none of these is its work. */
+const OUT_OF_SERVICE: readonly string[] = ["down", "crashed", "failed", "suspended", "terminated"];
+
 export function nextStep({ settings, pinned }: Pools): { readonly label: string; readonly action: Action } {
   const target = "world";
   if (pinned.poolSize > 0)
@@ -36,13 +39,16 @@ export function poolsOutcome(data: Pools): TopicOutcome {
   const { traffic, queues, settings, pinned, agents } = data;
   const serving = queues.agents.filter(({ status }) => status === "serving");
   const load = `At ${settings.jobsPerSecond} jobs a second`;
-  const latency = `95% of jobs are done within ${formatDuration(traffic.p95Ms && 1_000 * traffic.p95Ms)}`;
+  const latency =
+    traffic.p95Ms === null
+      ? "no job has finished lately"
+      : `95% of jobs are done within ${formatDuration(1_000 * traffic.p95Ms)}`;
   if (data.isComparing)
     return {
       tone: "pending",
       text: "Arrivals pause while the same 30 jobs run under each load-balancing strategy.",
     };
-  if (traffic.completed === 0 && traffic.trouble === null)
+  if (traffic.completed === 0 && traffic.trouble === null && settings.jobsPerSecond > 0)
     return {
       tone: "pending",
       text: "Jobs begin to arrive. A load balancer gives each to an agent that can run it.",
@@ -56,12 +62,21 @@ export function poolsOutcome(data: Pools): TopicOutcome {
       : { tone: "bad", text: `${waits}, and no agent is left on standby.${dropped}` };
   }
   if (traffic.trouble !== null) return { tone: "bad", text: `The pools are in trouble: ${traffic.trouble}.` };
+  const lost = queues.agents.filter(({ status }) => OUT_OF_SERVICE.includes(status));
+  if (lost[0] !== undefined) {
+    const more = lost.length > 1 ? ` (${lost.length - 1} more out of service)` : "";
+    return {
+      tone: "warning",
+      text: `${load}, ${serving.length} agents are in service and ${latency}; ${lost[0].agent} is ${lost[0].status}${more}.`,
+    };
+  }
   const before = AGENT_TYPES.reduce((sum, pool) => sum + (sizeBefore(data, pool) ?? Number.NaN), 0);
-  if (pinned.poolSize === 0 && Math.abs(serving.length - before) > 0) {
-    const verb = serving.length > before ? "grown" : "shrunk";
+  const size = queues.agents.filter(({ status }) => status !== "standby").length;
+  if (pinned.poolSize === 0 && Math.abs(size - before) > 0) {
+    const verb = size > before ? "grown" : "shrunk";
     return {
       tone: "good",
-      text: `${load} auto-scaling has ${verb} the pools from ${before} to ${serving.length} agents, and ${latency}.`,
+      text: `${load} auto-scaling has ${verb} the pools from ${before} to ${size} agents, and ${latency}.`,
     };
   }
   return {
