@@ -29,7 +29,7 @@ test.each([
   expect(bids.some(({ trader, value, price }) => trader.agent === "agent_01" && price > value)).toBe(true);
   const winners = bids.filter(({ price }) => price !== null);
   expect(winners).toEqual(bids.slice(0, 4));
-  expect(Math.min(...winners.map(({ bid }) => bid))).toBeGreaterThanOrEqual(bids[4].bid);
+  expect(bids).toEqual(bids.toSorted((a, b) => b.bid - a.bid));
   for (const { bid, price } of winners) expect(price).toBeLessThanOrEqual(bid);
 });
 
