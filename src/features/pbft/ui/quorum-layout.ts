@@ -75,11 +75,13 @@ function inGrid(names: readonly string[], area: Area, prefersColumn: boolean) {
     );
   };
   const counts = names.map((_, at) => (prefersColumn ? at + 1 : names.length - at));
-  const columns = counts.reduce(
+  const columnsMax = counts.reduce(
     (best, count) => (radiusWith(count) > 1.25 * radiusWith(best) ? count : best),
     counts[0] ?? 1,
   );
-  const [rows, radius] = [Math.ceil(names.length / columns), radiusWith(columns)];
+  const rows = Math.ceil(names.length / columnsMax);
+  const columns = Math.ceil(names.length / rows);
+  const radius = radiusWith(columns);
   return names.map((name, at) => {
     const row = Math.floor(at / columns);
     const inRow = Math.min(columns, names.length - row * columns);
