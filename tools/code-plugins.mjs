@@ -51,8 +51,24 @@ const withoutBuiltInScenarios = {
   load(id) {
     if (viewsOfBuiltInScenarios.some((feature) => id.endsWith(`/src/features/${feature}/view/index.ts`)))
       return "export const VIEWS = {};";
+    // The roadmap's jobs always run the built-in platform, and so in ordinary workers.
+    if (id.endsWith("/src/features/roadmap/jobs.ts")) return "export const JOB_RUNNER = undefined;";
     const name = builtInLoaders.get(id.split("/src/catalog/generated/")[1] ?? "");
     return name && `export const ${name} = {};`;
+  },
+};
+
+/**
+ * Sucrase validates its options with a schema library. The loader's options are constants, which the command line's
+ * tests put through that validation.
+ *
+ * @type {import("vite").Plugin}
+ */
+const withoutOptionValidation = {
+  name: "without-option-validation",
+  load: {
+    filter: { id: /\/sucrase\/dist\/esm\/Options\.js$/ },
+    handler: () => "export function validateOptions() {}",
   },
 };
 
@@ -93,7 +109,7 @@ export function sandboxScript(rolldownOptions) {
       root,
       configFile: false,
       logLevel: "warn",
-      plugins: [assembled(), withoutBuiltInScenarios, staticImports],
+      plugins: [assembled(), withoutBuiltInScenarios, withoutOptionValidation, staticImports],
       build: {
         write: false,
         target: "es2022",
