@@ -59,16 +59,17 @@ const withoutBuiltInScenarios = {
 };
 
 /**
- * Sucrase validates its options with a schema library. The loader's options are constants, which the command line's
- * tests put through that validation.
+ * Two parts of sucrase that the loader does not need: source maps, and the schema that validates options. The loader's
+ * options are constants, which the command line's tests put through that validation.
  *
  * @type {import("vite").Plugin}
  */
-const withoutOptionValidation = {
-  name: "without-option-validation",
-  load: {
-    filter: { id: /\/sucrase\/dist\/esm\/Options\.js$/ },
-    handler: () => "export function validateOptions() {}",
+const withoutUnusedSucrase = {
+  name: "without-unused-sucrase",
+  load(id) {
+    if (id.endsWith("/sucrase/dist/esm/Options.js")) return "export function validateOptions() {}";
+    if (!id.endsWith("/sucrase/dist/esm/computeSourceMap.js")) return undefined;
+    return 'export default function () { throw new Error("The sandbox makes no source maps."); }';
   },
 };
 
@@ -109,7 +110,7 @@ export function sandboxScript(rolldownOptions) {
       root,
       configFile: false,
       logLevel: "warn",
-      plugins: [assembled(), withoutBuiltInScenarios, withoutOptionValidation, staticImports],
+      plugins: [assembled(), withoutBuiltInScenarios, withoutUnusedSucrase, staticImports],
       build: {
         write: false,
         target: "es2022",
