@@ -72,7 +72,7 @@ export function auctionOutcome({ progress, summary }: ComputeMarketData): TopicO
   if (subject.misreportGain > 0)
     return {
       tone: "warning",
-      text: `${who} and is ${credits} credits better off, because this auction rewards false bids.`,
+      text: `${who} and is ${credits} credits better off so far than with truthful bids.`,
     };
   const cause =
     subject.bidPercent > 100
