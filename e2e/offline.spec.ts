@@ -31,7 +31,7 @@ test("works from a sub-folder without special headers, and on the second visit w
   await openPage(page, `${address}?from=elsewhere#/run/learning-cluster?seed=7&t=2`);
   expect((await waitForRun(page, isThere)).hash).toBe(seen.hash);
   await page.keyboard.press("5");
-  await expect(page.getByRole("main").getByRole("heading").first()).toBeVisible();
+  await expect(page.getByRole("main", { name: "Telemetry page" }).getByRole("figure").first()).toBeVisible();
   expect(outside).toEqual([]);
 });
 

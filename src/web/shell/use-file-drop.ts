@@ -37,7 +37,8 @@ async function take(session: Session, file: File): Promise<void> {
       `${file.name} is not a CSV file. Save the table as CSV and drop that.`,
     );
   droppedFile.setState({ file });
+  // Without the scenario's preset, whose hyperparameters are chosen for the digits.
   if (!lensesOf(runStore.getState().assigns.run).includes("data"))
-    await session.openRun({ scenario: "platform" });
+    await session.openRun({ scenario: "platform", parameters: {} });
   setLens(uiStore, "data");
 }
