@@ -67,8 +67,7 @@ const LEARN: MenuGroup = {
       title: "Present",
       description: "Large text and no tools, for a projector",
       // What a link has locked stays locked.
-      run: () =>
-        uiStore.setState(({ display }) => ({ demoOpen: false, display: { ...display, frame: "present" } })),
+      run: () => uiStore.setState(({ display }) => ({ display: { ...display, frame: "present" } })),
     },
     {
       title: "Help and keyboard",

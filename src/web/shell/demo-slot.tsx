@@ -1,5 +1,5 @@
 /** Shows the 3-minute demo, which a feature provides and which is fetched when it is started. */
-import { lazy, type ReactNode, Suspense } from "react";
+import { lazy, type ReactNode, Suspense, useEffect } from "react";
 import { FEATURE_PAGES } from "../../catalog/generated/pages.ts";
 import { NOTHING_CARRIED } from "../state/carried.ts";
 import { compareStore, toggleCompare } from "../state/compare-store.ts";
@@ -30,5 +30,9 @@ export function startDemo(): void {
 
 export function DemoSlot(): ReactNode {
   const isOpen = useUi(({ demoOpen, display }) => demoOpen && display.frame === "present");
+  // However the demo was left, a later talk or presentation must not start it again.
+  useEffect(() => {
+    if (!isOpen) uiStore.setState({ demoOpen: false });
+  }, [isOpen]);
   return <Suspense fallback={null}>{isOpen ? <Demo /> : null}</Suspense>;
 }

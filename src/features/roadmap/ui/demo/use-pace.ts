@@ -39,7 +39,8 @@ export function usePace(onEnd: () => void, onNotes: () => void): Pace {
         metaKey ||
         altKey ||
         within(".popover, dialog") ||
-        (key.startsWith("Arrow") && within(USES_ARROWS))
+        (key.startsWith("Arrow") && within(USES_ARROWS)) ||
+        (key === "n" && within("input, select, textarea"))
       )
         return;
       const by = TURNS[key];
