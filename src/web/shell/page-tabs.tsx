@@ -7,6 +7,11 @@ import { setLens } from "../state/ui-store.ts";
 import { useNavigation } from "./use-navigation.ts";
 import "./page-tabs.css";
 
+/** On a phone the row scrolls. */
+function reveal(tab: HTMLElement | null): void {
+  tab?.scrollIntoView({ block: "nearest", inline: "nearest" });
+}
+
 export function PageTabs(): ReactNode {
   const open = useUi((state) => state.lens);
   const page = useNavigation().find(({ lenses }) => lenses.includes(open));
@@ -16,6 +21,7 @@ export function PageTabs(): ReactNode {
       {page.lenses.map((id) => (
         <li key={id}>
           <button
+            ref={id === open ? reveal : undefined}
             type="button"
             aria-current={id === open}
             aria-keyshortcuts={LENSES[id].key}

@@ -28,6 +28,6 @@ test("on the platform, the primary button moves the minority's agents and leaves
 
 test("with leases, the minority runs nothing", async () => {
   expect((await pressed("cluster-services", 12)).text).toMatch(
-    /^The network is partitioned\..* 6 of 6 jobs are running; n4 and n5 cannot run any/,
+    /^6 links are cut\..* 6 of 6 jobs are running; n4 and n5 cannot run any/,
   );
 });

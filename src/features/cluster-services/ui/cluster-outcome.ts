@@ -37,7 +37,9 @@ function servicesOutcome({ nodes, cuts, standing, sections, jobs }: ClusterAssig
   );
   const stale = jobs.flatMap(({ node, copies }) => Object.keys(copies).filter((one) => one !== node)).length;
   const troubles = [
-    ...(cuts.length > 0 ? ["The network is partitioned."] : []),
+    ...(cuts.length > 0
+      ? [cuts.length === 1 ? `The link ${cuts[0]} is cut.` : `${cuts.length} links are cut.`]
+      : []),
     ...stopped.map(({ id, status }) => `${id} is ${status}.`),
     ...doubled.slice(0, 2),
   ];

@@ -68,7 +68,7 @@ export function instructiveWorker({ order, rows }: Tree): SupervisionRow | undef
 export function supervisionOutcome(assigns: SupervisionAssigns, lanes: readonly Lane[]): TopicOutcome {
   const { order, rows, restart, orphans } = assigns;
   const down = order.filter((id) => rows[id]?.state === "down");
-  const loose = orphans.length === 0 ? "" : ` Without a supervisor: ${orphans.length} processes.`;
+  const loose = orphans.length === 0 ? "" : ` Processes without a supervisor: ${orphans.length}.`;
   const outcome: TopicOutcome =
     restart === null || lanes.length === 0
       ? {

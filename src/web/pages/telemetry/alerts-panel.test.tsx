@@ -80,6 +80,12 @@ test("a rule says what it looks at, and for how long it waits", () => {
   expect(screen.getByRole("rowheader").textContent).toBe("fairSlowest answers over 30 s, for 5 s");
 });
 
+test("a rule that every node has is named in words, with its node", () => {
+  const condition = { ...rule, rule: "no_leader", title: "No Raft leader", windowS: 1e-6, forS: 2 };
+  renderPanel({ rules: [condition, { ...condition, target: "n2:alerts" }] });
+  expect(screen.getAllByRole("rowheader")[1]?.textContent).toBe("no leader on n2No Raft leader, for 2 s");
+});
+
 test("without an open alert nobody is called", () => {
   renderPanel({ open: [], lately: [{ id: "b", rule: "fair", subject: "all", raisedUs: 1, resolvedUs: 9 }] });
   expect(screen.getByText("No alerts are firing.")).toBeDefined();

@@ -49,7 +49,7 @@ interface OpenAlertProps extends Omit<AlertsPanelProps, "alerts"> {
 
 function OpenAlert({ alert, select, act }: OpenAlertProps) {
   const { rule, target, subject, title, when, unit, raisedUs, value, threshold, isSilent, event } = alert;
-  const about = subject === "all" ? rule : `${rule}, ${subject}`;
+  const about = aboutText(alert);
   const silence: Action = { kind: "silence_alert", target, rule, subject, seconds: SILENCE_S };
   return (
     <li className="alert-open">
@@ -86,7 +86,7 @@ function Lately({ alerts }: { readonly alerts: readonly PastAlertRow[] }) {
       <ul>
         {alerts.map(({ id, rule, subject, raisedUs, resolvedUs }) => (
           <li key={id}>
-            {subject === "all" ? rule : `${rule}, ${subject}`}: {formatTime(raisedUs)}, for{" "}
+            {aboutText({ rule, subject })}: {formatTime(raisedUs)}, for{" "}
             {formatDuration(resolvedUs - raisedUs)}
           </li>
         ))}
@@ -96,6 +96,7 @@ function Lately({ alerts }: { readonly alerts: readonly PastAlertRow[] }) {
 }
 
 function Rules({ rules, act }: Pick<AlertsPanelProps, "act"> & { readonly rules: readonly AlertRuleRow[] }) {
+  const hasSeveralNodes = new Set(rules.map(({ target }) => target)).size > 1;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard.
     <section className="alert-rules" aria-label="Rules" tabIndex={0}>
@@ -108,7 +109,7 @@ function Rules({ rules, act }: Pick<AlertsPanelProps, "act"> & { readonly rules:
             title: "Rule",
             cell: (rule) => (
               <>
-                {rule.rule}
+                {ruleName(rule, hasSeveralNodes)}
                 <span className="alert-why">{watchText(rule)}</span>
               </>
             ),
@@ -128,10 +129,23 @@ function Rules({ rules, act }: Pick<AlertsPanelProps, "act"> & { readonly rules:
   );
 }
 
+/** "no_leader" becomes "no leader"; "server_2" is a name and stays. */
+const spelled = (id: string): string => id.replace(/_(?!\d)/g, " ");
+
+function aboutText({ rule, subject }: Pick<AlertRow, "rule" | "subject">): string {
+  return spelled(subject === "all" ? rule : `${rule}, ${subject}`);
+}
+
+function ruleName({ rule, target }: AlertRuleRow, withNode: boolean): string {
+  return withNode ? `${spelled(rule)} on ${target.split(":")[0]}` : spelled(rule);
+}
+
 function watchText({ title, windowS, forS, silentUntilUs }: AlertRuleRow): string {
   const lasting = forS === 0 ? "" : `, for ${forS} s`;
   const until = silentUntilUs === null ? "" : `, silenced until ${formatTime(silentUntilUs)}`;
-  return `${title} over ${windowS} s${lasting}${until}`;
+  // A shorter window holds only the latest reading.
+  const over = windowS < 0.001 ? "" : ` over ${windowS} s`;
+  return `${title}${over}${lasting}${until}`;
 }
 
 /** A time in the unit that suits it; anything else as it is measured. */
