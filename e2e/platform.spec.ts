@@ -50,7 +50,7 @@ test("batch_size = 128 is proposed, every agent votes, and the store tells the s
   await expect(variables.getByText(/^agent_\d+ votes (for|against).*validation loss/)).toHaveCount(10);
 
   await variables.getByRole("button", { name: "Follow events" }).click();
-  await expect(page.getByRole("heading", { name: /^Correlation id/ })).toBeVisible();
+  await expect(page.getByRole("heading", { name: /^Proposal \d+/ })).toBeVisible();
   await expect(page.getByRole("main").getByText("You proposed batch_size = 128")).toBeVisible();
   await expect(page.getByRole("main").getByText(/votes (for|against) batch_size = 128/)).toHaveCount(10);
   await page.getByRole("tab", { name: "Raw trace" }).click();

@@ -28,3 +28,10 @@ export function isYourProposal(run: Run, id: string): boolean {
   const untilUs = opened?.atUs ?? run.world.nowUs;
   return isOutside && run.notes.some((note) => note.record.atUs <= untilUs && !isScripted(run.world, note));
 }
+
+/** The proposal with "the script" as its author, where it came from outside the cluster but not from the user. */
+export function withAuthor<P extends { readonly id: string; readonly by: string }>(run: Run, proposal: P): P {
+  return proposal.by === "user" && !isYourProposal(run, proposal.id)
+    ? { ...proposal, by: "the script" }
+    : proposal;
+}

@@ -1,11 +1,12 @@
 // The pages agree with each other under faults, and what they say of the past stays.
 import { expect, test } from "vitest";
 import { outcomeOf } from "../../../analysis/narration/outcome.ts";
-import { isYourProposal } from "../../../analysis/run/proposers.ts";
+import { isYourProposal, withAuthor } from "../../../analysis/run/proposers.ts";
 import { openRun } from "../../../dev/testkit/sim/open-run.ts";
 import { comparePages } from "../../../dev/testkit/sim/page-agreement.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
 import { readPlacement, readProposals, readStatus } from "../../../platform/cluster/index.ts";
+import { readVariables } from "../../../platform/mabeam/variables/index.ts";
 
 const ALL = Number.POSITIVE_INFINITY;
 
@@ -37,4 +38,13 @@ test("an incomplete cut is named whole, with the agents that moved, and leaves a
   expect(readStatus(world)).toMatchObject({ word: "Degraded", cause: "n3 and n4 are cut off" });
   expect(readPlacement(world.nodes)).toMatchObject({ running: 5, stale: 2, waiting: [] });
   expect(readProposals(world.nodes).find(({ id }) => id === vote?.id)?.votes).toEqual(vote?.votes);
+});
+
+test("a scenario's scripted proposal is not the user's", { timeout: 60_000 }, () => {
+  const run = openRun("variable-rollback", 42, { checks: false });
+  run.advance(3_000_000, ALL);
+  const { id } =
+    readVariables(run.world.nodes).proposals.find(({ proposer }) => proposer === "person") ??
+    expect.unreachable();
+  expect(withAuthor(run, { id, by: "user" }).by).toBe("the script");
 });

@@ -1,5 +1,6 @@
 /** What the overview's variables card shows. */
 
+import { withAuthor } from "../../../analysis/run/proposers.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { textParam, type ViewParams } from "../../../host/live-view.ts";
@@ -35,7 +36,8 @@ const PROPOSALS_SEARCHED = 10;
 /** Parameter `suggest`: `COUNT` or `COUNT VARIABLE`. A forecast is costly, so it is made once for each value of it. */
 export function createTuningReading(): (run: Run, params: ViewParams) => Tuning {
   let suggestion: Tuning["suggestion"] = null;
-  return ({ world }, params) => {
+  return (run, params) => {
+    const { world } = run;
     const { nodes, nowUs, scenario } = world;
     const values = readVariableValues(nodes);
     const own = scenario.features?.flatMap(({ variables = [] }) => variables.map(({ name }) => name)) ?? [];
@@ -50,10 +52,11 @@ export function createTuningReading(): (run: Run, params: ViewParams) => Tuning 
         forecast: forecastOrNull(nodes, variable === undefined ? subject : [variable]),
       };
     }
+    const proposal = shownProposal(nodes, nowUs, subject);
     return {
       variables: names.flatMap((wanted) => values.filter(({ name }) => name === wanted)),
       subject,
-      proposal: shownProposal(nodes, nowUs, subject),
+      proposal: proposal && withAuthor(run, proposal),
       quorum: readQuorumStatus(world)?.state ?? "electing",
       suggestion,
     };

@@ -86,7 +86,12 @@ function EventList(props: LensProps<"events">) {
     if (limit !== null) props.setParams({ ...props.params, limit });
   };
   return (
-    <section className="events-lens" aria-label="Events" ref={ref}>
+    <section
+      className="events-lens"
+      aria-label="Events"
+      ref={ref}
+      data-explaining={assigns.source === "events" && params.select !== null && isEventId(props.selection)}
+    >
       <EventFilters assigns={assigns} params={params} onChange={change} />
       <div className="events-body">
         <EventLog
