@@ -76,7 +76,7 @@ export { votingPolicyModule } from "./model/voting-policy.ts";
 export { costsOf, readSessions, type SessionCosts, type SessionReading } from "./protocols/read-sessions.ts";
 export { type AgentReading, readAgents } from "./readings/agents.ts";
 export { describeAgentEvent, isDescribedAgentEvent, readStoredHistory } from "./readings/events.ts";
-export { type AgentInstance, type PlacementReading, readPlacement } from "./readings/placement.ts";
+export { readPlacement } from "./readings/placement.ts";
 export { type PredictionsReading, readPredictions } from "./readings/predictions.ts";
 export {
   type ProposalReading,
@@ -88,7 +88,7 @@ export {
   type VoteReading,
 } from "./readings/proposals.ts";
 export { type PlatformSample, readAccuracy, readMetric, takePlatformSample } from "./readings/sample.ts";
-export { type ClusterStatus, type NodeState, readStatus } from "./readings/status.ts";
+export { type ClusterStatus, readStatus } from "./readings/status.ts";
 export { summarizePlatform } from "./readings/summary.ts";
 export { readAgentStates, readServerState, readTeam } from "./readings/team.ts";
 export { readBestModel, trainedModelOf } from "./readings/trained-model.ts";

@@ -106,10 +106,18 @@ function compareAgents({ overview, agents, cluster, variables, telemetry }: Page
   const alive = rows.filter(({ pid }) => pid !== null);
   const stale = rows.flatMap(({ staleCopies }) => staleCopies).length;
   expect([figures.agents, figures.running, figures.stale], where).toEqual([rows.length, alive.length, stale]);
-  const copies = cluster.jobs.flatMap(({ copies }) =>
-    Object.values(copies).filter((phase) => phase === "running"),
-  );
-  expect(copies.length, where).toBe(figures.running + figures.stale);
+  // The Cluster page draws the same picture as the overview.
+  const picture = overview.data?.picture ?? expect.unreachable();
+  expect(
+    picture.agents.map(({ name, node, staleCopies }) => [name, node, staleCopies]),
+    where,
+  ).toEqual(rows.map(({ agent, node, staleCopies }) => [agent, node, staleCopies]));
+  expect(cluster.cuts, where).toHaveLength(picture.cuts.length);
+  expect(
+    cluster.order.map((name) => cluster.nodes[name]?.status),
+    where,
+  ).toEqual(picture.nodes.map(({ status }) => status));
+  expect(picture.hasQuorum, where).toBe(figures.quorum !== null && figures.quorum.state !== "lost");
   const scores = rows.flatMap(({ accuracy }) => accuracy ?? []);
   if (scores.length === 0) return;
   const mean = scores.reduce((sum, score) => sum + score, 0) / scores.length;

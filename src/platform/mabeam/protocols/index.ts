@@ -19,7 +19,6 @@ export type { Ballot } from "./messages.ts";
 export { COORDINATOR, keyOfValues, SESSION_TRANSPORTS, valuesOf } from "./messages.ts";
 export type { Participant, Self } from "./participant.ts";
 export {
-  ballotOn,
   isProtocolMessage,
   NEW_PARTICIPANT,
   onMeasured,
