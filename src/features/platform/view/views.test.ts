@@ -80,7 +80,8 @@ describe("three seconds after the user's proposal", () => {
 
   test("the proposal's correlation id leads from its opening through all votes", () => {
     const correlation = show(createOverviewView, run).tuning.proposal?.id;
-    const { rows = [], isProposal } = createEventsExtension()(run, { correlation }, context).store ?? {};
+    const { rows = [], isProposal } =
+      createEventsExtension()(run, { tab: "store", correlation }, context).store ?? {};
     expect(isProposal).toBe(true);
     expect(rows[0]?.text).toBe("You proposed batch_size = 128");
     expect(rows.filter(({ type }) => type === "agent.voted")).toHaveLength(10);
