@@ -25,6 +25,8 @@ for (const id of ["platform", ...TOPICS]) {
     const before = await caption.textContent();
     await primaryButton(page).press("Enter");
     await expect(page).toHaveURL(/[&?](do|x|set)=/);
+    // Some buttons plan, seek and play in several steps, and the last would undo the pause below.
+    await page.waitForTimeout(1_000);
     await skipAhead(page, 6);
     await expect(caption).not.toHaveText(before ?? "");
     await expectFirstScreen(page);

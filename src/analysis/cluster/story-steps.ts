@@ -30,6 +30,8 @@ export interface Telling extends FaultEffects {
   readonly waiting: number;
   /** Agents whose home can run them, and that do not run there. */
   readonly unsettled: number;
+  /** False at the roadmap's stages without distributed supervision. */
+  readonly canFailOver: boolean;
 }
 
 /** A few message delays. */
@@ -121,6 +123,12 @@ export function failover(telling: Telling, absent: readonly number[], wait: stri
   const [lost] = losses;
   const stranded = agents.filter(({ node, status }) => absent.includes(node) && status !== "stopped").length;
   if (lost === undefined && stranded === 0) return undefined;
+  if (lost === undefined && !telling.canFailOver)
+    return {
+      steps: [{ label: "No failover", atUs: telling.note.record.atUs, kind: "fault" }],
+      text: `Distributed supervision is off, so ${agentsText(stranded)} will not move.`,
+      tone: "bad",
+    };
   const who = nodesText(losses.map((event) => Number(fieldOf(event, "member"))));
   const detection = step("detection", lost, "Declared lost", () => `${who} declared lost`);
   const starts = startsAfter(telling, lost);

@@ -1,12 +1,12 @@
 /**
  * The story of the user's newest fault or cure on the platform: its steps, and a sentence about where it stands.
  *
- * Invariant: a step has a time and a place only if an event of this run reports it.
+ * Invariant: a step that has not happened in this run has no time and no place.
  */
 
 import type { Action } from "../../engine/world/input.ts";
 import type { OutcomeTone } from "../../engine/world/messages.ts";
-import { readPlacement } from "../../platform/cluster/index.ts";
+import { readPlacement, readStage } from "../../platform/cluster/index.ts";
 import { roleOf } from "../run/fault-effects.ts";
 import type { Run } from "../run/run.ts";
 import type { ClusterPictureData } from "./picture-data.ts";
@@ -56,7 +56,8 @@ export function readStory(
     ({ state, node, home }) => state !== "stale" && node !== home && isThere(home),
   );
   const unsettled = away.length + waiting.filter(({ node }) => isThere(node)).length;
-  const telling: Telling = { ...faultEffects, picture, waiting: waiting.length, unsettled };
+  const canFailOver = readStage(world.nodes)?.flags["distributed_supervision"] !== false;
+  const telling: Telling = { ...faultEffects, picture, waiting: waiting.length, unsettled, canFailOver };
   const { number, record } = telling.note;
   const plot = plotOf(telling, record.action);
   if (plot === undefined) return null;

@@ -79,9 +79,6 @@ export interface History {
   readonly band: { readonly label: string; readonly low: Values; readonly high: Values };
   /** Accepted changes of variables. */
   readonly markers: readonly { readonly atS: number; readonly label: string }[];
-  readonly trends: Readonly<
-    Record<"health" | "accuracy" | "running" | "decisionUs" | "eventsPerSecond", Values>
-  >;
 }
 
 export interface StoredEventRow {

@@ -1,8 +1,8 @@
-/** The accuracy chart and the sparklines of the overview, from the run's samples. */
+/** The accuracy chart of the overview, from the run's samples. */
 
 import type { Run } from "../../../analysis/run/run.ts";
 import type { Sample } from "../../../analysis/run/samples.ts";
-import { perSecond, shownSamples } from "../../../host/views/scenario-series.ts";
+import { shownSamples } from "../../../host/views/scenario-series.ts";
 import {
   type PlatformSample,
   readAccuracy,
@@ -15,15 +15,10 @@ import type { History } from "./assigns.ts";
 import { METRICS } from "./messages.ts";
 import { referenceScores } from "./reference-learner.ts";
 
-const TREND_SAMPLES = 60;
 const SHORT_NAMES: Readonly<Record<string, string>> = { learning_rate: "lr", batch_size: "batch" };
 
 function platformOf({ custom }: Sample): PlatformSample {
   return custom as PlatformSample;
-}
-
-function percent(share: number | undefined): number | null {
-  return share === undefined ? null : Math.round(share * 1_000) / 10;
 }
 
 type Point = Pick<PlatformSample, "accuracy" | "baseline" | "examples"> & { readonly atS: number };
@@ -60,8 +55,6 @@ function examplesSeen(points: readonly Point[]): readonly number[] {
 export function readHistory(run: Run, variables: readonly string[]): History {
   const samples = pointsOf(run);
   const reference = referenceScores(taskOf(run.world.nodes[0]), examplesSeen(samples));
-  const recent = run.samples.slice(-TREND_SAMPLES);
-  const stored = perSecond(recent, ({ metrics }) => metrics?.["event_store.by_type"] ?? 0);
   const metric = readMetric(run.world.nodes);
   const score = (share: number | undefined): number | null =>
     share === undefined ? null : Math.round(share * 1_000) / (1_000 / METRICS[metric].scale);
@@ -79,15 +72,6 @@ export function readHistory(run: Run, variables: readonly string[]): History {
       high: samples.map(({ accuracy }) => score(accuracy?.high)),
     },
     markers: changeMarkers(run, variables),
-    trends: {
-      // At t = 0 no service has reported yet.
-      health: recent.map((sample) => (sample.atUs === 0 ? null : percent(platformOf(sample).health))),
-      accuracy: recent.map((sample) => percent(platformOf(sample).accuracy?.mean)),
-      running: recent.map((sample) => platformOf(sample).running),
-      decisionUs: recent.map((sample) => platformOf(sample).decisionUs),
-      // A node that crashes takes its counters with it, and the difference is then no rate.
-      eventsPerSecond: stored.map((rate) => (rate !== null && rate < 0 ? null : rate)),
-    },
   };
 }
 

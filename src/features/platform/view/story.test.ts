@@ -104,6 +104,20 @@ test("without a majority the story says that nobody can be elected", () => {
   expect(story()).toMatchObject({ tone: "bad", phase: null, text: expect.stringContaining("No majority") });
 });
 
+test("without distributed supervision the story promises no failover", () => {
+  const early = new Run({ ...optionsFor("platform", 7, { ...LIGHT, stage: 3 }), checks: false });
+  early.advance(1_500_000, Number.POSITIVE_INFINITY);
+  giveInput(early.world, { kind: "crash_node", target: "n1" });
+  early.advance(5_000_000, Number.POSITIVE_INFINITY);
+  const shown = readClusterPicture(early);
+  expect(shown.agents[0]).toMatchObject({ node: 0, status: "failed" });
+  expect(readStory(early, shown)).toMatchObject({
+    tone: "bad",
+    phase: null,
+    text: expect.stringContaining("1 agent will not move"),
+  });
+});
+
 test("a hung service is found by its health check, and restarted once it is killed", () => {
   inject({ kind: "hang_process", target: "n1:config_server" }, 2_000);
   expect(picture().nodes[0]?.hung).toEqual(["config_server"]);
