@@ -23,8 +23,10 @@ for (const id of ["platform", ...TOPICS]) {
     await skipAhead(page, 2);
     const caption = page.locator("main figcaption").first();
     const before = await caption.textContent();
+    const outcome = page.locator(".topic-outcome, .headline:visible").first();
+    const said = await outcome.textContent();
     await primaryButton(page).press("Enter");
-    await expect(page).toHaveURL(/[&?](do|x|set)=/);
+    await expect(outcome).not.toHaveText(said ?? "", { timeout: 60_000 });
     // Some buttons plan, seek and play in several steps, and the last would undo the pause below.
     await page.waitForTimeout(1_000);
     await skipAhead(page, 6);

@@ -130,7 +130,7 @@ function Controls({
   };
   return (
     <Card
-      title={imported === "" ? "Memory" : `Memory, started from ${imported}`}
+      title={imported === "" ? "Stored memory" : `Memory, started from ${imported}`}
       hint="Restarts with the same seed; the previous run stays in the charts"
     >
       <div className="part-form-buttons">

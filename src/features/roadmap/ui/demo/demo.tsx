@@ -41,7 +41,7 @@ export function Demo(): ReactNode {
   return (
     <>
       <section className="demo" aria-label="Demo" ref={bar} tabIndex={-1}>
-        <h2 aria-live="polite">{`${index + 1}/${STEPS.length} ${title}`}</h2>
+        <h1 aria-live="polite">{`${index + 1}/${STEPS.length} ${title}`}</h1>
         <div className="demo-controls">
           {isLast ? null : (
             <Button onPress={() => setAutomatic(!isAutomatic)} hint="Any click or key also takes over">

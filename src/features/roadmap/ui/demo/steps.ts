@@ -58,6 +58,6 @@ export const STEPS: readonly [Step, ...Step[]] = [
     title: "The same crash, before and after the roadmap",
     seconds: 45,
     notes:
-      "Left is the platform with its technical debts, right is the run that you have just seen. Both elect a new leader, since Raft does that. Only the right one supervises agents across machines. Drag the clock to compare any moment, then press Escape and let the audience break something.",
+      "Left is the platform with its technical debts, right is the run that you have just seen. Raft keeps a leader in both. Only the right one supervises agents across machines. Drag the clock to compare any moment, then press Escape and let the audience break something.",
   },
 ];
