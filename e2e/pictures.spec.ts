@@ -20,17 +20,18 @@ for (const id of ["platform", ...TOPICS]) {
   test(`${id} shows what its primary button did`, async ({ page }) => {
     await openPage(page, "#/run/supervision-basics?t=0.1");
     await choose(page, id);
-    await skipAhead(page, 2);
+    // By then `serving` has a model to deploy.
+    await skipAhead(page, 4);
     const caption = page.locator("main figcaption").first();
     const before = await caption.textContent();
     const outcome = page.locator(".topic-outcome, .headline:visible").first();
     const said = await outcome.textContent();
     await primaryButton(page).press("Enter");
-    await expect(outcome).not.toHaveText(said ?? "", { timeout: 60_000 });
     // Some buttons plan, seek and play in several steps, and the last would undo the pause below.
     await page.waitForTimeout(1_000);
-    await skipAhead(page, 6);
+    await skipAhead(page, 5);
     await expect(caption).not.toHaveText(before ?? "");
+    await expect(outcome).not.toHaveText(said ?? "");
     await expectFirstScreen(page);
     expect(await axeFindings(page)).toEqual([]);
 

@@ -5,9 +5,7 @@ import { build, dist, isBuilt } from "./build.mjs";
 import { ensureInstalled } from "./install.mjs";
 import { root } from "./project.mjs";
 import { serve } from "./static-server.mjs";
-
-/** Paused shortly after a user's proposal, so that the picture has a vote in it. */
-const overview = "#/run/platform?seed=42&lens=overview&t=30.3&do=30:set:batch_size=128";
+import { choose, openGallery, primaryButton, skipAhead } from "./topics.mjs";
 
 await ensureInstalled();
 if (!isBuilt() && (await build()) !== 0) process.exit(1);
@@ -16,10 +14,13 @@ const server = await serve(dist, { port: 0 });
 const browser = await chromium.launch({ executablePath: await findBrowser(), args: launchArguments() });
 try {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, serviceWorkers: "block" });
-  await page.goto(`${server.url}${overview}`);
-  await page.waitForFunction(
-    () => (window.mabeam?.runStore.getState().assigns.run?.nowUs ?? 0) >= 30_300_000,
-  );
+  await openGallery(page, server.url);
+  await choose(page, "platform");
+  await skipAhead(page, 1);
+  await page.getByRole("button", { name: "Sample", exact: true }).click();
+  await skipAhead(page, 9);
+  await primaryButton(page).click();
+  await skipAhead(page, 4);
   await page.locator(".recharts-line-curve").first().waitFor();
   // Charts and cards follow the run with a short delay.
   await page.waitForTimeout(1_000);

@@ -25,7 +25,7 @@ try {
   for (const id of wanted) {
     if (!known.includes(id)) throw new Error(`There is no scenario "${id}".`);
     await choose(page, id);
-    await skipAhead(page, TOPICS.includes(id) ? 2 : 6);
+    await skipAhead(page, TOPICS.includes(id) ? 4 : 6);
     if (TOPICS.includes(id)) {
       await primaryButton(page).click();
       await page.waitForTimeout(1_000);
