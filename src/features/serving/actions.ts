@@ -173,7 +173,6 @@ export const ACTIONS: readonly ActionSpec[] = [
         sendFromOutside(node, CLIENT, ["watch", inputSeq, String(action.request)], inputSeq);
       inference.apply(world, action, inputSeq);
     },
-    describe: () => "keep asking for a prediction",
     narration: { en: (_, who) => `${who} asked for a prediction, to be repeated` },
   }),
   defineAction({
@@ -190,7 +189,6 @@ export const ACTIONS: readonly ActionSpec[] = [
     phrases: [{ words: "label {request} as {label}" }],
     samples: [],
     whyMalformed: whyTooLong,
-    describe: ({ label }) => `label an example as ${label}`,
     narration: { en: ({ label }, who) => `${who} labelled an example as ${label}` },
   }),
 ];
