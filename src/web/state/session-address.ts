@@ -30,6 +30,13 @@ const DEFAULT_SEED = 42;
 const ADDRESS_DELAY_MS = 250;
 const NOT_IN_ADDRESS = `${TOO_MANY_INPUTS} The URL no longer tracks this run; download the journal to keep it.`;
 
+/** The run that the page opens without a link. */
+export const LANDING_RUN = {
+  scenario: DEFAULT_SCENARIO.id,
+  seed: DEFAULT_SEED,
+  parameters: DEFAULT_SCENARIO.preset ?? {},
+};
+
 export function defaultAddress(scenarios: readonly string[]): Address {
   return {
     scenario: scenarios[0] ?? DEFAULT_SCENARIO.id,

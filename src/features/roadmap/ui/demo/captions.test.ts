@@ -4,14 +4,14 @@ import { expect, test } from "vitest";
 import { Run } from "../../../../analysis/run/run.ts";
 import { optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
 import { createView, loadView, loadViewExtensions } from "../../../../host/views/index.ts";
+import { LANDING_RUN } from "../../../../web/state/session-address.ts";
 import { captionOf } from "./captions.ts";
-import { DEMO_RUN } from "./director.ts";
 import { STEPS } from "./steps.ts";
 
 async function open(inputs) {
-  const options = optionsFor(DEMO_RUN.scenario, DEMO_RUN.seed, DEMO_RUN.parameters);
+  const options = optionsFor(LANDING_RUN.scenario, LANDING_RUN.seed, LANDING_RUN.parameters);
   await loadView("overview");
-  await loadViewExtensions({ scenario: DEMO_RUN.scenario, features: options.scenario.features });
+  await loadViewExtensions({ scenario: LANDING_RUN.scenario, features: options.scenario.features });
   const run = new Run({ ...options, inputs });
   const view = createView("overview");
   return (nowUs) => {

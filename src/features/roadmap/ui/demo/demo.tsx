@@ -5,6 +5,7 @@ import type { InputRecord } from "../../../../host/protocol.ts";
 import { useThrottled } from "../../../../web/charts/use-throttled.ts";
 import { useSession } from "../../../../web/shell/session-context.tsx";
 import { uiStore, useAssigns, useRunState } from "../../../../web/state/hooks.ts";
+import { LANDING_RUN } from "../../../../web/state/session-address.ts";
 import { Spotlight } from "../../../../web/teach/spotlight.tsx";
 import { Button, IconButton } from "../../../../web/widgets/button.tsx";
 import { Icon } from "../../../../web/widgets/icon.tsx";
@@ -12,7 +13,7 @@ import { CrashReplay } from "../replay/crash-replay.tsx";
 import { type Crash, orderOfCrash } from "../replay/pair-order.ts";
 import { useRecordings } from "../replay/use-recordings.ts";
 import { captionOf } from "./captions.ts";
-import { crashIn, createDirector, DEMO_RUN, type Director } from "./director.ts";
+import { crashIn, createDirector, type Director } from "./director.ts";
 import { STEPS, type StepId } from "./steps.ts";
 import { usePace } from "./use-pace.ts";
 import "./demo.css";
@@ -105,7 +106,7 @@ function useCrash(): Crash | undefined {
   const crash = useRunState(crashIn);
   if (crash === undefined) return undefined;
   const before = inputs.slice(0, inputs.indexOf(crash));
-  return { ...DEMO_RUN, inputs: before, crashUs: crash.atUs, node: crash.action.target, stages: [0, 4] };
+  return { ...LANDING_RUN, inputs: before, crashUs: crash.atUs, node: crash.action.target, stages: [0, 4] };
 }
 
 /** Records both stages in the background, so that the last step need not wait for them. */

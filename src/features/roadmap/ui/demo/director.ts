@@ -4,19 +4,13 @@
  * Invariant: a step starts from whatever state the run is in, since the presenter may have acted or gone back.
  */
 
-import { DEFAULT_SCENARIO } from "../../../../catalog/summaries.ts";
 import type { InputRecord } from "../../../../host/protocol.ts";
 import { runStore, uiStore } from "../../../../web/state/hooks.ts";
 import type { RunState } from "../../../../web/state/run-store.ts";
 import type { Session } from "../../../../web/state/session.ts";
+import { LANDING_RUN } from "../../../../web/state/session-address.ts";
 import { createSlowMotion } from "../../../../web/state/slow-motion.ts";
 import type { StepId } from "./steps.ts";
-
-export const DEMO_RUN = {
-  scenario: DEFAULT_SCENARIO.id,
-  seed: 42,
-  parameters: DEFAULT_SCENARIO.preset ?? {},
-};
 
 /** The cluster has a leader, and has hardly trained. */
 const START_US = 600_000;
@@ -100,7 +94,7 @@ async function carryOut(step: StepId, commands: Commands, isCurrent: () => boole
       speed: 1,
       inputs: [],
     } as const;
-    await session.openLink({ ...DEMO_RUN, ...start }, false);
+    await session.openLink({ ...LANDING_RUN, ...start }, false);
     return until(() => nowUs() === START_US && assigns().overview?.prediction !== undefined);
   }
   uiStore.setState({ lens: "overview" });
