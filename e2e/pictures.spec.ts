@@ -13,7 +13,7 @@ test.setTimeout(120_000);
 async function expectFirstScreen(page: Page): Promise<void> {
   await expect(page.locator("main .button-primary")).toHaveCount(1);
   await expect(page.locator("main .button-primary")).toBeInViewport({ ratio: 1 });
-  await expect(page.locator(".picture-room").first()).toBeInViewport({ ratio: 0.99 });
+  await expect(page.locator(".picture-room, figure.restarts").first()).toBeInViewport({ ratio: 0.99 });
 }
 
 for (const id of ["platform", ...TOPICS]) {
@@ -22,7 +22,7 @@ for (const id of ["platform", ...TOPICS]) {
     await choose(page, id);
     // By then `serving` has a model to deploy.
     await skipAhead(page, 4);
-    const caption = page.locator("main figcaption").first();
+    const caption = page.locator("main figcaption, figure.restarts").first();
     const before = await caption.textContent();
     const outcome = page.locator(".topic-outcome, .headline:visible").first();
     const said = await outcome.textContent();

@@ -28,7 +28,7 @@ export function SurplusPanel(props: PanelProps): ReactNode {
   const { surplus, misreportGain: gain } = subject;
   const tone = gain < 0 ? "bad" : gain > 0 ? "warning" : "neutral";
   const rows = [
-    { text: "with its real bids", credits: surplus, tone: gain === 0 ? "accent" : tone },
+    { text: "with the bids it made", credits: surplus, tone: gain === 0 ? "accent" : tone },
     { text: "with truthful bids", credits: surplus - gain, tone: "accent" },
   ] as const;
   const [least, most] = [Math.min(0, surplus, surplus - gain), Math.max(1, surplus, surplus - gain)];

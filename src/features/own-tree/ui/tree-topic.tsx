@@ -25,7 +25,11 @@ export function TreeTopic({ assigns, act, chosen: { spec, parent }, choose }: Tr
   // Selecting a process puts the restart on show away, so that the picture forecasts its crash.
   const [putAway, setPutAway] = useState<string | undefined>();
   const restart = data.restart?.id === putAway ? null : shownRestart(data);
-  const crash = (id: string): void => act({ kind: "kill_process", target: `n1:${id}`, reason: "kill" });
+  const crash = (id: string): void => {
+    act({ kind: "kill_process", target: `n1:${id}`, reason: "kill" });
+    // A tree without timers has nothing to do, so its run has paused by itself.
+    void session.transport({ kind: "play" });
+  };
   const [first] = restart?.steps ?? [];
   const hasEscalated = restart?.steps.some(({ kind }) => kind === "gave_up") === true;
   const wasAbsorbed =

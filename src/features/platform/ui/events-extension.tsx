@@ -39,6 +39,8 @@ function Store(props: LensProps<"events"> & { readonly store: StoreData }): Reac
   const store = useThrottled(props.store, intervalMs, props.store.correlation);
   const { totals, correlation, isProposal, rows } = store;
   const isFollowing = correlation !== "";
+  // The event that opens a proposal does not have its number yet.
+  const owner = rows.find(({ belongsTo }) => belongsTo.startsWith("Proposal")) ?? rows[0];
   const counts = (["emitted", "stored", "retained", "dropped"] as const).map(
     (name) => `${formatCount(totals[name])} ${name}`,
   );
@@ -51,7 +53,7 @@ function Store(props: LensProps<"events"> & { readonly store: StoreData }): Reac
   return (
     <Page label="Event store" lead={`${counts.join(", ")}.`}>
       <Card
-        title={isFollowing ? rows[0]?.belongsTo || "Correlated events" : "Newest events"}
+        title={isFollowing ? (owner?.belongsTo ?? "Correlated events") : "Newest events"}
         hint={
           isFollowing
             ? `${counted(rows.length, "event")} with the correlation id ${correlation}, oldest first`
