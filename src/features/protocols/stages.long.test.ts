@@ -24,7 +24,7 @@ describe.each(PROTOCOLS)("%s", (protocol) => {
     });
     const { shown } = createCoordinationView().render(run, { playing: false }, {}).data;
     expect(shown.outcome).toBe("Accepted");
-    expect(shown.phases.filter(({ reached, needed }) => reached < needed)).toEqual([]);
+    expect(shown.phases.filter(({ quorum }) => quorum && quorum.reached < quorum.needed)).toEqual([]);
     expect(new Set(shown.arrows.map(({ from }) => from))).toEqual(new Set(shown.lanes.map(({ id }) => id)));
   });
 });
