@@ -103,7 +103,8 @@ function compareQuorumAndHealth({ overview, services, consensus, run }: Pages, w
 function compareAgents({ overview, agents, cluster, variables, telemetry }: Pages, where: string): void {
   const figures = overview.data?.figures ?? expect.unreachable();
   const rows = agents.data?.agents ?? [];
-  const alive = rows.filter(({ pid }) => pid !== null);
+  // An agent that is still starting has a pid already.
+  const alive = rows.filter(({ pid, status }) => pid !== null && status === "running");
   const stale = rows.flatMap(({ staleCopies }) => staleCopies).length;
   expect([figures.agents, figures.running, figures.stale], where).toEqual([rows.length, alive.length, stale]);
   // The Cluster page draws the same picture as the overview.
