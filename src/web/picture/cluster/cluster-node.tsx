@@ -155,6 +155,7 @@ function Agent(
   if (onAgent === undefined || !hasText) return <g pointerEvents="none">{shape}</g>;
   return (
     <Control label={`${name}, ${state}`} onPress={() => onAgent(name)}>
+      {radius < 16 ? null : <circle className="cluster-touch" cx={at.x} cy={at.y} r={23} />}
       {shape}
     </Control>
   );
