@@ -1,10 +1,12 @@
 /** What the pictures of a vote share: the heading, an agent with its ballot, and a bar of shares with its threshold. */
+
 import type { ReactNode } from "react";
 import { Control } from "../../../../web/picture/control.tsx";
 import type { Point } from "../../../../web/picture/geometry.ts";
 import type { Canvas } from "../../../../web/picture/picture.tsx";
 import { AgentShape, Badge, Box, type Fill, Label } from "../../../../web/picture/shapes.tsx";
 import type { Tone } from "../../../../web/picture/tone.ts";
+import { useMedia } from "../../../../web/widgets/use-media.ts";
 import type { CoordinationData, ShownProposal, Voter } from "../../view/assigns.ts";
 import { proposerText, shortName } from "../protocol-text.ts";
 import { isLiar, type Share } from "../tally.ts";
@@ -63,12 +65,15 @@ interface VoterProps extends Pick<SceneProps, "controlOf"> {
   readonly isRepresentative?: boolean;
 }
 
+const TOUCH_RADIUS_MIN = 17;
+
 export function VoterShape({ voter, at, radius, isRepresentative, controlOf }: VoterProps): ReactNode {
   const { agent, decision, fault } = voter;
   const tone = fault === null ? "accent" : fault === "stopped" || isLiar(voter) ? "bad" : "warning";
   const badge = { at: { x: 0.8 * radius, y: -0.75 * radius }, radius: Math.max(4, 0.38 * radius) };
-  return (
-    <Control {...controlOf(agent)}>
+  const isTouch = useMedia("(pointer: coarse)");
+  const shape = (
+    <>
       {isRepresentative ? <AgentShape {...{ at, tone }} radius={1.22 * radius} fill="plain" /> : null}
       <AgentShape
         {...{ at, radius, tone }}
@@ -78,6 +83,15 @@ export function VoterShape({ voter, at, radius, isRepresentative, controlOf }: V
         {decision === "accept" ? <Badge {...badge} sign="tick" /> : null}
         {decision === "reject" ? <Badge {...badge} sign="cross" tone="neutral" /> : null}
       </AgentShape>
+    </>
+  );
+  if (!isTouch) return <Control {...controlOf(agent)}>{shape}</Control>;
+  // A finger would hit a neighbour. The form below the picture has the same actions.
+  if (radius < TOUCH_RADIUS_MIN) return shape;
+  return (
+    <Control {...controlOf(agent)}>
+      <circle cx={at.x} cy={at.y} r={Math.max(24, radius)} fill="transparent" />
+      {shape}
     </Control>
   );
 }
