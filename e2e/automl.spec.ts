@@ -9,7 +9,7 @@ test("a search by auction varies the chosen pipeline, and ends with a test score
   const SLOW = { timeout: 60_000 };
   await openPage(
     page,
-    "#/run/automl?set=selection:auction;strategy:evolution;randomBaseline:true;holdTest:true;rounds:2;phaseMs:400",
+    "#/run/automl?set=selection:auction;searchStrategy:evolution;randomBaseline:true;holdTest:true;rounds:2;phaseMs:400",
   );
   await expect(page.getByRole("button", { name: "Vary the pipeline of round 2" })).toBeVisible(SLOW);
   await page.getByRole("button", { name: "Vary the pipeline of round 1" }).press("Enter");

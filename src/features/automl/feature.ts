@@ -23,7 +23,7 @@ import { en } from "./text/en.ts";
 import { bestPipelineSource, readBestPipeline } from "./trained-model.ts";
 
 function cluster({ parameters, task }: PlatformSetup): ClusterExtension {
-  const { selection, rounds, phaseMs, strategy, randomBaseline, holdTest } = parameters;
+  const { selection, rounds, phaseMs, searchStrategy, randomBaseline, holdTest } = parameters;
   const splits = splitsIn(task);
   const protocol = searchProtocol(
     { selection: selection as Selection, rounds: Number(rounds), ...(holdTest === true && { test: "held" }) },
@@ -37,7 +37,7 @@ function cluster({ parameters, task }: PlatformSetup): ClusterExtension {
     children: () => [coordinatorChild(AUTOML)],
     services: [{ name: AUTOML, dependsOn: [CONSENSUS] }],
     machines: [roundMachine(protocol)],
-    role: searchRole({ strategy: strategy as Strategy, hasBaseline: randomBaseline === true }),
+    role: searchRole({ strategy: searchStrategy as Strategy, hasBaseline: randomBaseline === true }),
   };
 }
 
@@ -54,7 +54,7 @@ export const FEATURE: PlatformFeature = {
     { name: "selection", title: "Selection", initial: "vote", choices: SELECTIONS },
     { name: "rounds", title: "Rounds", initial: 6, min: 1, max: ROUNDS_MAX, isWhole: true },
     { name: "phaseMs", title: "Shortest phase (ms)", initial: 1_500, min: 100, max: 60_000 },
-    { name: "strategy", title: "Search strategy", initial: "mixed", choices: STRATEGIES },
+    { name: "searchStrategy", title: "Search strategy", initial: "mixed", choices: STRATEGIES },
     { name: "randomBaseline", title: "Also run random search, for comparison", initial: false },
     { name: "holdTest", title: "Use the test rows only on request", initial: false },
   ],
