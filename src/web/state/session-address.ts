@@ -166,7 +166,8 @@ export function isSameRun(one: Address, other: Address): boolean {
 
 function addressChanged({ assigns: { run } }: RunState, { assigns: { run: before } }: RunState): boolean {
   if (run === undefined || run === before || run.seekPercent !== null) return false;
-  if (before === undefined) return true;
+  // Whatever changed during a seek was not written.
+  if (before === undefined || before.seekPercent !== null) return true;
   return (
     run.playing !== before.playing ||
     run.inputs !== before.inputs ||
