@@ -74,13 +74,24 @@ export function primaryButton(page) {
  * @param {number} seconds
  */
 export async function skipAhead(page, seconds) {
-  await page.evaluate(async (waitedUs) => {
+  const targetUs = await page.evaluate(async (waitedUs) => {
     const { runStore, session } = /** @type {Required<Handle>} */ (/** @type {Handle} */ (window)).mabeam;
     const { nowUs = 0, speed = 1 } = runStore.getState().assigns.run ?? {};
-    await session.transport({ kind: "seek", us: Math.round(nowUs + waitedUs * Math.min(speed, 5)) });
+    const us = Math.round(nowUs + waitedUs * Math.min(speed, 5));
+    await session.transport({ kind: "seek", us });
+    return us;
   }, 1_000_000 * seconds);
-  // Pages follow the run with a short delay.
-  await page.waitForTimeout(400);
+  // Frames come later than the reply. A run that a violation stops never arrives, hence the limit.
+  await page
+    .waitForFunction(
+      (us) => {
+        const run = /** @type {Handle} */ (window).mabeam?.runStore.getState().assigns.run;
+        return run !== undefined && run.nowUs >= us;
+      },
+      targetUs,
+      { timeout: 15_000, polling: 100 },
+    )
+    .catch(() => undefined);
   await page.waitForFunction(
     () => {
       const run = /** @type {Handle} */ (window).mabeam?.runStore.getState().assigns.run;
@@ -89,5 +100,6 @@ export async function skipAhead(page, seconds) {
     undefined,
     WAIT,
   );
+  // Pages follow the run with a short delay.
   await page.waitForTimeout(600);
 }
