@@ -78,7 +78,7 @@ export function Picture(props: PictureProps): ReactNode {
   );
 }
 
-/** The layout that is drawn larger in this room; the wide one as long as its text is readable. */
+/** Chooses the wide layout while its text stays readable in the container, and otherwise the one that scales larger. */
 function canvasFor(room: Size, wide: Size, narrow: Size): Canvas {
   const scaleOf = ({ width, height }: Size): number => Math.min(room.width / width, room.height / height);
   const isNarrow = scaleOf(wide) < 0.75 && scaleOf(narrow) > scaleOf(wide);
