@@ -16,12 +16,13 @@ const USAGE = `usage: mabeam roadmap [options]
   --seeds N      samples for each criterion, on seeds 1 to N (default 2)
   --on FLAG,…    flags to switch on against the stage
   --off FLAG,…   flags to switch off against the stage
+  --defect NAME  switch on a seeded bug, which the criteria that name it must catch; may be repeated
   --only ID,…    only these criteria, with their details
   --details      each criterion's method and further figures, in the table
   --times        the wall time of each job, on standard error
   --threads N    worker threads (default: one for each processor)
 ${natsUsage(17)}
-  --json         { stage, criteria: [{ id, title, kind, samples, value, target, met }] }
+  --json         { stage, criteria: [{ id, title, kind, samples, value, target, met, defects }] }
 
 Exit code 0 when everything was measured, whether or not the criteria are met.`;
 
@@ -33,7 +34,7 @@ const roadmapCommand: Subcommand = {
   async run(args) {
     const parsed = parseOptions(args, {
       values: ["stage", "seeds", "threads", ...NATS_OPTIONS],
-      lists: ["only", "on", "off"],
+      lists: ["only", "on", "off", "defect"],
       flags: ["details", "times", "json"],
     });
     if (!parsed.ok) return fail(parsed.error);
@@ -46,7 +47,13 @@ const roadmapCommand: Subcommand = {
     if (!numbers.ok) return fail(numbers.error);
     const { stage, seeds, threads } = numbers.value;
     const list = (name: string): string[] => values.get(name)?.split(",") ?? [];
-    const request = readRequest({ stage, only: list("only"), on: list("on"), off: list("off") });
+    const request = readRequest({
+      stage,
+      only: list("only"),
+      on: list("on"),
+      off: list("off"),
+      defects: list("defect"),
+    });
     if (!request.ok) return fail(request.error);
     const nats = natsServerOf(values);
     if (!nats.ok) return fail(nats.error);

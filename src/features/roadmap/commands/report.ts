@@ -11,8 +11,8 @@ export interface Row {
 
 export function reportJson(stage: number, rows: readonly Row[]): string {
   const criteria = rows.map(({ criterion, verdict: { samples, value, met } }) => {
-    const { id, title, kind } = criterion;
-    return { id, title, kind, samples, value, target: formatTarget(criterion), met };
+    const { id, title, kind, defects = [], standIn } = criterion;
+    return { id, title, kind, samples, value, target: formatTarget(criterion), met, defects, standIn };
   });
   return `${JSON.stringify({ stage, criteria })}\n`;
 }

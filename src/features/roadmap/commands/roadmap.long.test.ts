@@ -14,7 +14,7 @@ describe("roadmap", { timeout: 180_000 }, () => {
     );
     expect(one?.status).toBe(0);
     expect(two?.stdout).toBe(one?.stdout);
-    const row = { title: expect.any(String), kind: "simulated", samples: 2 };
+    const row = { title: expect.any(String), kind: "simulated", samples: 2, defects: expect.any(Array) };
     expect(JSON.parse(one?.stdout ?? "")).toEqual({
       stage: 2,
       criteria: [

@@ -8,6 +8,8 @@ import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
 export interface Configuration {
   readonly stage: number;
   readonly flags: Readonly<Record<string, boolean>>;
+  /** Seeded bugs that are on in every run that the experiment opens. */
+  readonly defects?: readonly string[];
 }
 
 /** A run of the platform, apart from its seed and configuration. */
@@ -27,7 +29,7 @@ export interface OpenOptions extends Partial<Omit<RunSetup, "scenario">> {
   readonly checks?: boolean;
   /** Keeps the trace records, for experiments that follow causes. */
   readonly trace?: boolean;
-  /** Seeded bugs to switch on. */
+  /** Seeded bugs to switch on, beside those of the job's configuration. */
   readonly defects?: readonly string[];
 }
 
@@ -61,8 +63,11 @@ export interface Experiment<Name extends string = string> {
 
 export type Phase = 1 | 2 | 3 | 4 | "global";
 
-/** A static criterion does not depend on the seed, and has one sample. */
-export type CriterionKind = "simulated" | "static" | "wall clock";
+/**
+ * The simulator cannot measure a `static` or `model` criterion, so these are counted apart. A static one does not depend on
+ * the seed, and has one sample. The value of a model follows from the simulator's assumed costs.
+ */
+export type CriterionKind = "simulated" | "static" | "model" | "wall clock";
 
 export interface Target {
   readonly comparison: "<" | "<=" | "=" | ">=" | ">";
@@ -102,6 +107,10 @@ export interface Criterion<Name extends string = string> {
   readonly target: Target;
   /** Each of these, switched off alone at the last stage, makes the criterion fail on seed 1. */
   readonly flags: readonly string[];
+  /** Names in `defects.ts`. Each of these, with all flags on, makes the criterion fail on seed 1. */
+  readonly defects?: readonly string[];
+  /** For the kinds `static` and `model`: what cannot be measured, and what stands in for it. */
+  readonly standIn?: string;
   readonly experiment: Experiment<Name>;
   /** Also runs the experiment at this stage on the same seed, for a value such as a reduction. */
   readonly baselineStage?: number;

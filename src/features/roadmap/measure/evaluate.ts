@@ -18,10 +18,10 @@ export interface Verdict {
 }
 
 export function jobKey({ experiment, seed, configuration }: Job): string {
-  return JSON.stringify([experiment, seed, parametersOf(configuration)]);
+  return JSON.stringify([experiment, seed, parametersOf(configuration), ...(configuration.defects ?? [])]);
 }
 
-/** For each sample, the job that is measured and its baseline. Seeds count from 1. */
+/** For each sample, the job that is measured and its baseline, which has no seeded bug. Seeds count from 1. */
 function pairsOf(criterion: Criterion, configuration: Configuration, seeds: number): (readonly [Job, Job])[] {
   const { experiment, baselineStage: stage, kind } = criterion;
   return Array.from({ length: kind === "static" ? 1 : seeds }, (_, index) => {

@@ -11,6 +11,7 @@ import { platform } from "../../platform/index.ts";
 import { CRITERIA } from "../criteria/all.ts";
 import type { Configuration, ObservedRun, OpenOptions, Readings, RunSetup } from "../criteria/criterion.ts";
 import { parametersOf } from "./configuration.ts";
+import { withRoadmapParameters } from "./parameters.ts";
 
 export interface Job {
   readonly experiment: string;
@@ -32,9 +33,11 @@ export function runJob(job: Job, { resources, wallClockMs }: JobHost): Readings 
 }
 
 function openRun(job: Job, setup: RunSetup, options: OpenOptions, resources: Resources): ObservedRun {
-  const { seed = job.seed, configuration = job.configuration, plan = setup.plan, defects = [] } = options;
-  const parameters = { ...setup.parameters, ...options.parameters, ...parametersOf(configuration) };
+  const { seed = job.seed, configuration = job.configuration, plan = setup.plan } = options;
   const { scenario = platform } = setup;
+  const own = { ...setup.parameters, ...options.parameters, ...parametersOf(configuration) };
+  const parameters = withRoadmapParameters(scenario, own);
+  const defects = [...(job.configuration.defects ?? []), ...(options.defects ?? [])];
   const opened = runOptionsOf(scenario, { scenario: scenario.id, seed, parameters, defects }, resources);
   assert(opened.ok, `experiment ${job.experiment}: ${opened.ok ? "" : opened.error}`);
   const run = new Run({

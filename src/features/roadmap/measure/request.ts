@@ -4,6 +4,7 @@ import { err, nearestName, ok, type Result } from "../../../engine/base/index.ts
 import { FLAGS } from "../../../platform/cluster/index.ts";
 import { CRITERIA } from "../criteria/all.ts";
 import type { Configuration, Criterion } from "../criteria/criterion.ts";
+import { CRITERION_DEFECTS } from "../criteria/defects.ts";
 
 export interface RoadmapRequest {
   readonly criteria: readonly Criterion[];
@@ -16,16 +17,28 @@ interface Asked {
   readonly only: readonly string[];
   readonly on: readonly string[];
   readonly off: readonly string[];
+  readonly defects: readonly string[];
 }
 
-export function readRequest({ stage, only, on, off }: Asked): Result<RoadmapRequest> {
-  const problem = unknownAmong("criterion", only, CRITERIA) ?? unknownAmong("flag", [...on, ...off], FLAGS);
+export function readRequest({ stage, only, on, off, defects }: Asked): Result<RoadmapRequest> {
+  const problem =
+    unknownAmong("criterion", only, CRITERIA) ??
+    unknownAmong("flag", [...on, ...off], FLAGS) ??
+    unknownAmong(
+      "seeded bug",
+      defects,
+      Object.keys(CRITERION_DEFECTS).map((id) => ({ id })),
+    );
   if (problem !== undefined) return err(problem);
   const both = on.find((id) => off.includes(id));
   if (both !== undefined) return err(`the flag "${both}" is switched both on and off`);
   return ok({
     criteria: CRITERIA.filter(({ id }) => only.length === 0 || only.includes(id)),
-    configuration: { stage, flags: Object.fromEntries([...on, ...off].map((id) => [id, on.includes(id)])) },
+    configuration: {
+      stage,
+      flags: Object.fromEntries([...on, ...off].map((id) => [id, on.includes(id)])),
+      defects: [...new Set(defects)].sort(),
+    },
   });
 }
 

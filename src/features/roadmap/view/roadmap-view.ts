@@ -10,6 +10,7 @@ import type { Criterion, ShownAt } from "../criteria/criterion.ts";
 import { HEADLINES } from "../criteria/headlines.ts";
 import { evaluate, jobKey, planJobs, type Results } from "../measure/evaluate.ts";
 import { formatTarget, formatValue } from "../measure/format.ts";
+import { withRoadmapParameters } from "../measure/parameters.ts";
 import type { Cell, Measurement, Report, ShownRun } from "./assigns.ts";
 
 const SEEDS_MAX = 100;
@@ -29,7 +30,7 @@ function shownRun({ setup, seconds, page }: Required<ShownAt>, stage: number): S
   const { scenario = platform } = setup;
   return {
     scenario: scenario.id,
-    parameters: { ...setup.parameters, stage },
+    parameters: withRoadmapParameters(scenario, { ...setup.parameters, stage }),
     inputs: setup.plan === "" ? [] : scriptOf(setup.plan, scenario.actions),
     atUs: Math.round(seconds * SECOND_US),
     page,
