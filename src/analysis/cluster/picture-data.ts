@@ -45,7 +45,7 @@ export interface PictureNode {
 
 export interface PictureAgent {
   readonly name: string;
-  readonly status: AgentStatus;
+  readonly status: AgentStatus | "paused";
   readonly node: number;
   /** The node that it returns to after a failover. */
   readonly home: number;

@@ -15,7 +15,7 @@ function agentsOutcome({ placement, word, cause }: PlatformCluster): TopicOutcom
   const moved = instances.filter(({ state, node, home }) => state !== "stale" && node !== home).length;
   const more = [
     moved > 0 && `${moved} of them away from home`,
-    waiting.length > 0 && `${waiting.length} waiting for a restart`,
+    waiting.length > 0 && `${waiting.length} waiting to run again`,
   ].filter((part) => part !== false);
   const copies = stale === 1 ? "1 stale copy is" : `${stale} stale copies are`;
   const sentences = [

@@ -38,7 +38,11 @@ const agentColumns = (metric: AgentsData["metric"]): readonly Column<AgentReadin
   {
     title: "Status",
     value: ({ status }) => status,
-    render: ({ status }) => <Status tone={status === "failed" ? "bad" : undefined}>{status}</Status>,
+    render: ({ status }) => (
+      <Status tone={status === "failed" ? "bad" : status === "paused" ? "warning" : undefined}>
+        {status}
+      </Status>
+    ),
   },
   { title: "Node", value: ({ node }) => `n${node + 1}`, widthPx: 72 },
   figure(capitalised(METRICS[metric].name), ({ accuracy }) => accuracy, METRICS[metric].text),

@@ -6,6 +6,7 @@ const VERBS = ["start", "suspend", "resume", "stop", "retire", "migrate"] as con
 
 export type Verb = (typeof VERBS)[number];
 
-export function verbsFor(status: AgentStatus): readonly Verb[] {
-  return VERBS.filter((verb) => nextStatus(status, verb).ok);
+export function verbsFor(status: AgentStatus | "paused"): readonly Verb[] {
+  // The log does not know that a node is paused.
+  return VERBS.filter((verb) => nextStatus(status === "paused" ? "running" : status, verb).ok);
 }

@@ -5,7 +5,13 @@ import { isYourProposal, withAuthor } from "../../../analysis/run/proposers.ts";
 import { openRun } from "../../../dev/testkit/sim/open-run.ts";
 import { comparePages } from "../../../dev/testkit/sim/page-agreement.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
-import { readPlacement, readProposals, readStatus } from "../../../platform/cluster/index.ts";
+import {
+  readAgents,
+  readPlacement,
+  readProposals,
+  readStatus,
+  takePlatformSample,
+} from "../../../platform/cluster/index.ts";
 import { readVariables } from "../../../platform/mabeam/variables/index.ts";
 
 const ALL = Number.POSITIVE_INFINITY;
@@ -38,6 +44,32 @@ test("an incomplete cut is named whole, with the agents that moved, and leaves a
   expect(readStatus(world)).toMatchObject({ word: "Degraded", cause: "n3 and n4 are cut off" });
   expect(readPlacement(world.nodes)).toMatchObject({ running: 5, stale: 2, waiting: [] });
   expect(readProposals(world.nodes).find(({ id }) => id === vote?.id)?.votes).toEqual(vote?.votes);
+});
+
+test("an agent that is being moved, or whose node is paused, does not count as running", () => {
+  const run = openRun("platform", 7, { checks: false, parameters: { nodes: 3, taskEveryMs: 2_000 } });
+  const { world } = run;
+  const seen = new Set<string>();
+  const watch = (ms: number): void => {
+    for (let passed = 0; passed < ms; passed++) {
+      run.advance(world.nowUs + 1_000, ALL);
+      const agents = readAgents(world.nodes);
+      for (const { status, pid } of agents) if (pid !== null) seen.add(status);
+      const { running, waiting } = readPlacement(world.nodes);
+      expect(running).toBe(agents.filter(({ status }) => status === "running").length);
+      expect(running + waiting.length).toBe(agents.length);
+    }
+  };
+  run.advance(1_500_000, ALL);
+  const { agents } = readPlacement(world.nodes);
+  giveInput(world, { kind: "migrate_agent", target: "agent_01", to: ["n2"] });
+  watch(400);
+  expect(seen).toContain("migrating");
+  giveInput(world, { kind: "pause_node", target: "n3" });
+  watch(1);
+  const frozen = readAgents(world.nodes).filter(({ node }) => node === 2);
+  expect(new Set(frozen.map(({ status }) => status))).toEqual(new Set(["paused"]));
+  expect(takePlatformSample(world.nodes).running).toBe(agents - frozen.length);
 });
 
 test("a scenario's scripted proposal is not the user's", { timeout: 60_000 }, () => {

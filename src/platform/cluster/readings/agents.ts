@@ -10,7 +10,8 @@ import { readAgentStates, readTeam } from "./team.ts";
 
 export interface AgentReading {
   readonly agent: string;
-  readonly status: AgentStatus;
+  /** Every count of running agents is a count of this. `paused`: it would run, but its node is frozen. */
+  readonly status: AgentStatus | "paused";
   /** Index of the node it is placed on; its home while it is stopped. */
   readonly node: number;
   readonly home: number;
@@ -47,25 +48,37 @@ export function readAgents(nodes: readonly Node[]): readonly AgentReading[] {
     const { agent, home } = member;
     const agreed = statusOf(team, member);
     if (agreed === "retired") return [];
-    const node = places.get(agent) ?? home;
+    const placed = places.get(agent) ?? null;
+    const node = placed ?? home;
     const state = states.get(agent);
-    const pid = nodes[node]?.up === true ? nodes[node].names.get(agent) : undefined;
-    const isMissing = state === undefined && (agreed === "running" || agreed === "suspended");
+    const pid = placed !== null && nodes[node]?.up === true ? nodes[node].names.get(agent) : undefined;
     return [
       {
         agent,
-        status: isMissing ? (nodes[node]?.up === true ? "starting" : "failed") : agreed,
+        status: statusOn(nodes[node], agreed, state),
         node,
         home,
         pid: pid?.toString() ?? null,
         staleCopies: nodes
-          .filter((one) => one.index !== node && one.up && one.names.has(agent))
+          .filter((one) => one.index !== placed && one.up && one.names.has(agent))
           .map(({ index }) => index),
         ...metricsOf(state),
         vote: votes.find((vote) => vote.agent === agent) ?? null,
       },
     ];
   });
+}
+
+/** The log's status, corrected by what only the node knows. */
+function statusOn(
+  node: Node | undefined,
+  agreed: AgentStatus,
+  state: AgentState | undefined,
+): AgentReading["status"] {
+  if (agreed !== "running" && agreed !== "suspended") return agreed;
+  if (node?.up !== true) return "failed";
+  if (node.paused && agreed === "running") return "paused";
+  return state === undefined ? "starting" : agreed;
 }
 
 function metricsOf(state: AgentState | undefined) {

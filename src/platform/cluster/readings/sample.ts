@@ -6,6 +6,7 @@ import { evaluate, type Metric, metricOf } from "../../mabeam/learning/index.ts"
 import { readHealth } from "../foundation/index.ts";
 import { MODEL_NAME, VALIDATION_SET } from "../setup/cluster.ts";
 import { shapeFor } from "../setup/task.ts";
+import { readPlacement } from "./placement.ts";
 import { readDecisionTimesUs } from "./proposals.ts";
 import { readAgentStates, readTeam } from "./team.ts";
 
@@ -25,7 +26,7 @@ export interface AccuracyReading {
 export interface PlatformSample extends AccuracyReading {
   /** Of the cluster, from 0 to 1. */
   readonly health: number;
-  /** Agents that have a process and are not suspended. */
+  /** As `readPlacement` counts them. */
   readonly running: number;
   /** All agents that have not retired. */
   readonly agents: number;
@@ -41,12 +42,11 @@ export interface PlatformSample extends AccuracyReading {
 
 export function takePlatformSample(nodes: readonly Node[]): PlatformSample {
   const team = readTeam(nodes);
-  const states = [...readAgentStates(nodes, team).values()];
-  const checkpoints = states.map(({ learnt }) => learnt);
+  const checkpoints = [...readAgentStates(nodes, team).values()].map(({ learnt }) => learnt);
   return {
     ...readAccuracy(nodes),
     health: readHealth(nodes).health,
-    running: states.filter(({ isSuspended }) => !isSuspended).length,
+    running: readPlacement(nodes).running,
     agents: team.roster.filter(({ desired }) => desired !== "retired").length,
     restarts: checkpoints.reduce((sum, { restarts }) => sum + restarts, 0),
     tasks: checkpoints.reduce((sum, { tasks }) => sum + tasks, 0),
