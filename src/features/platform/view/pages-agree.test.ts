@@ -2,7 +2,8 @@
 import { expect, test } from "vitest";
 import { outcomeOf } from "../../../analysis/narration/outcome.ts";
 import { isYourProposal, withAuthor } from "../../../analysis/run/proposers.ts";
-import { openRun } from "../../../dev/testkit/sim/open-run.ts";
+import { Run } from "../../../analysis/run/run.ts";
+import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { comparePages } from "../../../dev/testkit/sim/page-agreement.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
 import {
@@ -12,6 +13,7 @@ import {
   readStatus,
   takePlatformSample,
 } from "../../../platform/cluster/index.ts";
+import { readQuorumStatus } from "../../../platform/foundation/consensus/index.ts";
 import { readVariables } from "../../../platform/mabeam/variables/index.ts";
 
 const ALL = Number.POSITIVE_INFINITY;
@@ -47,12 +49,15 @@ test("an incomplete cut is named whole, with the agents that moved, and leaves a
 });
 
 test("an agent that is being moved, or whose node is paused, does not count as running", () => {
-  const run = openRun("platform", 7, { checks: false, parameters: { nodes: 3, taskEveryMs: 2_000 } });
+  const run = new Run({
+    ...optionsFor("platform", 7, { nodes: 3, taskEveryMs: 2_000, trialEveryTasks: 0 }),
+    checks: false,
+  });
   const { world } = run;
   const seen = new Set<string>();
   const watch = (ms: number): void => {
-    for (let passed = 0; passed < ms; passed++) {
-      run.advance(world.nowUs + 1_000, ALL);
+    for (let passed = 0; passed < ms; passed += 5) {
+      run.advance(world.nowUs + 5_000, ALL);
       const agents = readAgents(world.nodes);
       for (const { status, pid } of agents) if (pid !== null) seen.add(status);
       const { running, waiting } = readPlacement(world.nodes);
@@ -62,11 +67,16 @@ test("an agent that is being moved, or whose node is paused, does not count as r
   };
   run.advance(1_500_000, ALL);
   const { agents } = readPlacement(world.nodes);
-  giveInput(world, { kind: "migrate_agent", target: "agent_01", to: ["n2"] });
-  watch(400);
+  // A follower learns of a move one message delay after the leader, and runs its agent until then.
+  for (const target of ["n1-n2", "n1-n3", "n2-n3"])
+    giveInput(world, { kind: "link_quality", target, delayMs: 20 });
+  const { leader } = readQuorumStatus(world) ?? expect.unreachable();
+  const moved = readAgents(world.nodes).find(({ node }) => node !== leader) ?? expect.unreachable();
+  giveInput(world, { kind: "migrate_agent", target: moved.agent, to: [`n${Number(leader) + 1}`] });
+  watch(800);
   expect(seen).toContain("migrating");
   giveInput(world, { kind: "pause_node", target: "n3" });
-  watch(1);
+  watch(5);
   const frozen = readAgents(world.nodes).filter(({ node }) => node === 2);
   expect(new Set(frozen.map(({ status }) => status))).toEqual(new Set(["paused"]));
   expect(takePlatformSample(world.nodes).running).toBe(agents - frozen.length);
