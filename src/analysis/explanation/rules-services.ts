@@ -38,6 +38,10 @@ const ALERTS: Readonly<Record<string, Rule>> = {
   no_leader: leaderSilence,
   proposal_stalled: (event, past) =>
     lastOf(past, "coordination.participant_suspected") ?? leaderSilence(event, past),
+  search_stalled: (event, past) =>
+    lastOf(past, "health.changed", { node: event.node, status: "unhealthy" }) ??
+    lastOf(past, "coordination.participant_suspected") ??
+    leaderSilence(event, past),
   restart_storm: ({ node }, past) => lastOf(past, "otp.child_restarted", { node }),
   agent_unresponsive: (event, past) =>
     faultOfProcess(past, { name: textOf(event, "subject").replace(/^.*:/, ""), atUs: event.atUs }),

@@ -85,6 +85,8 @@ export function apply(run: ProcessFunction, ctx: Context, args: readonly Term[])
 
 export interface Loop {
   readonly name: string;
+  /** Of a loop that runs one callback module: that module. */
+  readonly module?: string;
   /** Handles one message: the next state, or a generator that returns it. Raise to end the process. */
   readonly handle: (ctx: Context, state: never, message: Term) => Term | Blocking<Term>;
   /** Of a loop that itself stands for a part of its processes' state: all of that state, as it is hashed and measured. */

@@ -25,6 +25,14 @@ export interface SpawnOptions {
   readonly costUs?: number | undefined;
 }
 
+export type RegisteredName = {
+  readonly name: string;
+  readonly pid: Pid;
+  /** Such as `gen_server`; null for a process that runs a plain function, or is still starting. */
+  readonly loop: string | null;
+  readonly module: string | null;
+};
+
 export interface TableOptions {
   /** Who may write: only the owner, or every process of the node. Everybody may read. */
   readonly access?: "protected" | "public";
@@ -78,6 +86,8 @@ export interface Context {
   register(name: string, pid: Pid): void;
   unregister(name: string): void;
   whereis(name: string): Pid | undefined;
+  /** All names of this node, as `erlang:registered/0` gives them, each with what its process runs. */
+  registered(): readonly RegisteredName[];
 
   makeRef(): Ref;
   alias(options?: { readonly reply?: boolean }): Ref;

@@ -1,5 +1,6 @@
 /** System calls about links, monitors, exit signals, names and aliases; semantics of Erlang's BIFs of those names. */
 
+import type { RegisteredName } from "./context.ts";
 import type { Mailbox } from "./mailbox.ts";
 import type { Node } from "./node.ts";
 import { type AliasMode, type Process, STATUS } from "./process.ts";
@@ -196,4 +197,13 @@ export function unregister(node: Node, name: string): void {
   node.names.delete(name);
   node.dirtyProcesses.note(pid.slot);
   if (process !== undefined) process.parts().name = undefined;
+}
+
+/** Sorted by name, so that the order does not depend on how the node was restored. */
+export function registered(node: Node): readonly RegisteredName[] {
+  const names = Array.from(node.names, ([name, pid]) => {
+    const loop = node.find(pid)?.loop;
+    return { name, pid, loop: loop?.name ?? null, module: loop?.module ?? null };
+  });
+  return names.sort((a, b) => (a.name < b.name ? -1 : 1));
 }

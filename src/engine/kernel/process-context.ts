@@ -156,6 +156,10 @@ export class NodeContext implements Context {
     const node = this.home;
     return isReplaying(node) ? replay(node) : answer(node, node.names.get(name));
   }
+  registered(): ReturnType<Context["registered"]> {
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, links.registered(node));
+  }
 
   makeRef(): Ref {
     const node = this.home;

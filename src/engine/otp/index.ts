@@ -33,7 +33,7 @@ export type {
 export { ignore, noreply, reply, started, stop, stopInit, stopReply } from "./gen-server/server-results.ts";
 export type { StartOptions } from "./gen-server/server-start.ts";
 export { start, startLink, startMonitor } from "./gen-server/server-start.ts";
-export { serverModuleOf, serverStateOf } from "./gen-server/server-state.ts";
+export { GEN_SERVER, serverModuleOf, serverStateOf } from "./gen-server/server-state.ts";
 export { sys } from "./gen-server/sys.ts";
 export type {
   EventHandler,
@@ -48,7 +48,7 @@ export {
   startedIn,
   stopAndReply,
 } from "./gen-statem/statem-results.ts";
-export { statemStateOf } from "./gen-statem/statem-state.ts";
+export { GEN_STATEM, statemStateOf } from "./gen-statem/statem-state.ts";
 export { mapTerm } from "./map-term.ts";
 export { OTP_MODULES } from "./modules.ts";
 export { PLATFORM_MODULES } from "./platform-modules.ts";
@@ -101,6 +101,7 @@ export { defineSupervisor } from "./supervisor/supervisor.ts";
 export type { ChildCounts, ChildListing } from "./supervisor/supervisor-client.ts";
 export { supervisor } from "./supervisor/supervisor-client.ts";
 export type { Strategy, SupFlags } from "./supervisor/supervisor-flags.ts";
+export { SUPERVISOR_MODULES } from "./supervisor/supervisor-state.ts";
 export type { SupervisedChild, SupervisorView } from "./supervisor/supervisor-view.ts";
 export { isSupervisor, readSupervisor } from "./supervisor/supervisor-view.ts";
 export type { Task } from "./task/task.ts";

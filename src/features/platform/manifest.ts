@@ -20,6 +20,7 @@ export const manifest = {
       // The landing page. Steps that are too large make accuracy rise at once, and leave the agents something to tune.
       preset: {
         with: "serving",
+        resilience: "on",
         learningRate: 0.15,
         momentum: 0.9,
         batchSize: 8,

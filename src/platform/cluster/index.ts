@@ -29,8 +29,8 @@ export { MODEL_SOURCES, type ModelSource } from "./features/model-source.ts";
 export { featureMeasure, featureSample } from "./features/readers.ts";
 export { type FeatureSummary, featureIdsIn, WITH_PARAMETER, whyInConflict } from "./features/summary.ts";
 export {
-  ALERT_RULES,
   type AlertRecord,
+  alertRulesIn,
   type ConfigReading,
   type EventTotals,
   FOUNDATION_CHECKERS,
@@ -41,6 +41,7 @@ export {
   readConfig,
   readEventTotals,
   readHealth,
+  readOtherServers,
   readServices,
   readStoredEvents,
   type ServiceRow,

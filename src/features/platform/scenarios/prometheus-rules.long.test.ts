@@ -62,7 +62,7 @@ const OWN_RULES = [
 
 let run: ReturnType<typeof openRun>;
 beforeAll(() => {
-  const options = optionsFor("platform", 1, { nodes: 3, agentsPerNode: 1 });
+  const options = optionsFor("platform", 1, { nodes: 3, agentsPerNode: 1, resilience: "on" });
   run = openRun("platform", 1, { ...options, inputs: scriptOf(PLAN, platform.actions), checks: false });
   run.advance(32_000_000, Number.POSITIVE_INFINITY);
 }, 60_000);
@@ -155,7 +155,7 @@ test("the exported rules fire within 2 s of the platform's own alerts", () => {
   const own = readAlertHistory(run.world.nodes).filter(
     ({ firedAtUs, resolvedAtUs }) => (resolvedAtUs ?? 32e6) - firedAtUs > 2e6,
   );
-  expect(new Set(own.map(({ rule }) => rule)).size).toBe(5);
+  expect(new Set(own.map(({ rule }) => rule)).size).toBe(6);
   for (const { rule, subject, firedAtUs } of own) {
     const same = history.filter(
       ({ alert, labels }) => alert.toLowerCase() === rule.replaceAll("_", "") && labels.subject === subject,

@@ -17,6 +17,7 @@ const CONDITIONS: Readonly<Record<string, string>> = {
   service_unhealthy: "a service fails its health check",
   agent_unresponsive: "an agent misses a health check",
   restart_storm: "a node restarts processes often",
+  search_stalled: "agents cannot try or decide values",
 };
 
 function isFiring({ resolvedAtUs }: AlertRecord): boolean {

@@ -19,7 +19,14 @@ export function subjectOf({ subject }: AlertRecord): string {
   return plainWords(subject.replace(/^(n\d+):(.*)$/, "$2 on $1"));
 }
 
-export function healthOutcome({ health, services, hung, fallback, alerts }: ServicesData): TopicOutcome {
+export function healthOutcome({
+  health,
+  services,
+  hung,
+  fallback,
+  fallbackTurns,
+  alerts,
+}: ServicesData): TopicOutcome {
   const { word, cause, healthy, total } = health;
   const count = `${healthy} of ${total} service instances are healthy`;
   if (word === "Starting") return { tone: "pending", text: "The services are starting." };
@@ -28,8 +35,17 @@ export function healthOutcome({ health, services, hung, fallback, alerts }: Serv
   if (cause !== null) {
     const onCache = fallback.cache + fallback.expired;
     const effect = onCache === 0 ? "" : ` Agents that carry on with cached or default settings: ${onCache}.`;
+    const isRegistryDown = services.some(
+      ({ name, reason }) => name === "process_registry" && reason === "not answering",
+    );
+    const bypass =
+      isRegistryDown && fallbackTurns > 0 ? ` Trial turns taken with cached lookups: ${fallbackTurns}.` : "";
+    const search = cause.startsWith("the search") ? ` ${capitalised(cause)}.` : bypass;
     const why = hang && !/ (down|paused|cut off)|^no /.test(cause) ? hang : plainWords(cause);
-    return { tone: word === "Critical" ? "bad" : "warning", text: `${word}: ${why}. ${count}.${effect}` };
+    return {
+      tone: word === "Critical" ? "bad" : "warning",
+      text: `${word}: ${why}. ${count}.${hang ? search : ""}${effect}`,
+    };
   }
   if (hang) return { tone: "pending", text: `${capitalised(hang)}. No health check has failed yet.` };
   const firing = alerts.filter(({ resolvedAtUs }) => resolvedAtUs === null);

@@ -23,7 +23,7 @@ interface ServiceDetailsProps extends Pick<LensProps<"services">, "act" | "selec
 }
 
 export function ServiceDetails({ data, act, selection, select }: ServiceDetailsProps): ReactNode {
-  const { services, config, census, proposals } = data;
+  const { services, config, census, proposals, otherServers } = data;
   const onFirstNode = services.filter(({ node }) => node === services[0]?.node);
   return (
     <>
@@ -43,6 +43,12 @@ export function ServiceDetails({ data, act, selection, select }: ServiceDetailsP
             visibleRowsMax={onFirstNode.length}
             empty="No health monitor is running."
           />
+          {otherServers.length === 0 ? null : (
+            <p className="platform-quiet">
+              Also checked, and shown in the grid while they do not answer:{" "}
+              {plainWords(otherServers.join(", "))}.
+            </p>
+          )}
         </Card>
       </Details>
       <Details title="Proposals at risk and unsupervised processes">

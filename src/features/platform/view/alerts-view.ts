@@ -10,14 +10,13 @@ import {
 } from "../../../analysis/promql/version.ts";
 import type { Sample } from "../../../analysis/run/samples.ts";
 import { type LiveView, textParam } from "../../../host/live-view.ts";
-import { ALERT_RULES, readAlertHistory } from "../../../platform/cluster/index.ts";
+import { alertRulesIn, readAlertHistory } from "../../../platform/cluster/index.ts";
 import { createPacedReading } from "./paced-reading.ts";
 import type { MetricRow, PrometheusData, RuleRow } from "./prometheus-assigns.ts";
 
 const ALERTS_SHOWN = 200;
 
 export function createAlertsView(): LiveView<"alerts"> {
-  const rules = ALERT_RULES.map(({ id, title }) => ({ id, title }));
   let imported:
     | {
         readonly text: string;
@@ -31,7 +30,10 @@ export function createAlertsView(): LiveView<"alerts"> {
     if (imported?.text !== text || imported.version !== version)
       imported = { text, version, read: createRulesReader(text, version) };
     return {
-      rules,
+      rules: world.nodes
+        .slice(0, 1)
+        .flatMap(alertRulesIn)
+        .map(({ id, title }) => ({ id, title })),
       history: readAlertHistory(world.nodes).toReversed(),
       prometheus: imported.read(samples),
       metrics: metricsOf(samples.at(-1)),

@@ -128,6 +128,10 @@ export interface ServicesData {
   readonly health: HealthFigure;
   readonly nodes: ClusterStatus["nodes"];
   readonly services: readonly ServiceRow[];
+  /** Checked too, and among `services` only while they are silent. */
+  readonly otherServers: readonly string[];
+  /** Trial turns that were taken without the process registry. */
+  readonly fallbackTurns: number;
   /** Services that answer nothing, whether or not a health check has noticed. */
   readonly hung: readonly { readonly pid: string; readonly canResume: boolean }[];
   /** The firing ones, then the recently resolved ones; newest first. */

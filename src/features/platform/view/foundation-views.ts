@@ -11,6 +11,7 @@ import {
   readCensus,
   readConfig,
   readEventTotals,
+  readOtherServers,
   readProposalHealth,
   readServerState,
   readStatus,
@@ -18,6 +19,8 @@ import {
   readTeam,
 } from "../../../platform/cluster/index.ts";
 import type { ConfigClient } from "../../../platform/foundation/config/index.ts";
+import { readNodeCounter } from "../../../platform/foundation/service/index.ts";
+import { FALLBACK_TURNS } from "../../../platform/mabeam/agents/index.ts";
 import type { Fallback, ServicesData, StoreData } from "./assigns.ts";
 import { healthCharts } from "./health-charts.ts";
 import { createPacedReading } from "./paced-reading.ts";
@@ -38,6 +41,8 @@ export function createServicesView(): LiveView<"services"> {
       health: healthFigure(status),
       nodes: status.nodes,
       services: status.services,
+      otherServers: readOtherServers(nodes),
+      fallbackTurns: nodes.reduce((sum, node) => sum + readNodeCounter(node, FALLBACK_TURNS), 0),
       hung: nodes.flatMap((node) => hungServices(node, status.services)),
       alerts: currentAlerts(nodes, world.nowUs),
       charts: charts.value,

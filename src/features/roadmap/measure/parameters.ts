@@ -3,7 +3,9 @@
 import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
 
 /** Improvements that are off by default, because released runs must not change. One on each line, by name. */
-const ROADMAP_PARAMETERS: Parameters = {};
+const ROADMAP_PARAMETERS: Parameters = {
+  resilience: "on",
+};
 
 /** Those that the scenario has, overridden by an experiment's own. */
 export function withRoadmapParameters(scenario: Scenario, own: Parameters): Parameters {

@@ -1,18 +1,20 @@
 /** What an agent asks of other processes around a task: its data, a peer's models, its backups and the event store. */
 
 import type { Blocking, Context, RemoteName, Term } from "../../../engine/kernel/index.ts";
+import { taskStart } from "../../../engine/otp/index.ts";
 import { isStoreAvailable, type StoreEvent, storeEvents } from "../../foundation/event-store/index.ts";
 import { isFlagOff } from "../../foundation/feature-flags/index.ts";
+import { shouldBypass } from "../../foundation/service/index.ts";
 import { feedEvent } from "../../foundation/telemetry/index.ts";
 import { choosePeer } from "../../mabeam/agents/index.ts";
-import { type AsyncResult, notify, requestAsync, runAsync } from "../../mabeam/comms/index.ts";
+import { type AsyncResult, COMMS, notify, requestAsync, runAsync } from "../../mabeam/comms/index.ts";
 import { localView } from "../../mabeam/coordination/index.ts";
 import type { VariablesState } from "../../mabeam/variables/index.ts";
 import type { AgentState } from "../model/agent-state.ts";
 import { backupsOf } from "../model/replicas.ts";
 import { mayShareModel, roleOf } from "../model/role.ts";
 import { MODELS, mergeModels, startTask } from "../model/training.ts";
-import { LOAD_TIMEOUT_US } from "./data-service.ts";
+import { DIRECT_LOAD, LOAD_TIMEOUT_US } from "./data-service.ts";
 import { hotCall, type Operation, recordHotCall } from "./hot-call.ts";
 import { DATA_SERVICE } from "./names.ts";
 
@@ -42,6 +44,11 @@ export const AGENT_OPERATIONS = [READ_VARIABLES, NOTIFY, STORE_EVENTS, RECORD_DA
 /** Loads ahead, so that a task normally finds its examples waiting. */
 export function prefetch(ctx: Context, state: AgentState): AgentState {
   if (state.data.tasks >= TASKS_PER_LOAD || state.comms.some(({ tag }) => tag === DATA_LOAD)) return state;
+  if (shouldBypass(ctx, COMMS)) {
+    const label = `${state.spec.id} loads`;
+    taskStart(ctx, [DATA_SERVICE, DIRECT_LOAD, [TASKS_PER_LOAD, ctx.self]], { link: true, label });
+    return state;
+  }
   const options = { tag: DATA_LOAD, timeoutUs: LOAD_TIMEOUT_US };
   return { ...state, comms: runAsync(ctx, state.comms, [DATA_SERVICE, "load", [TASKS_PER_LOAD]], options) };
 }
@@ -76,7 +83,11 @@ export function onResult(ctx: Context, before: AgentState, result: AsyncResult):
     recordHotCall(ctx, "concurrent_requests", isFlagOff(ctx, "concurrent_requests"), durationUs);
   if (!outcome.ok) return state;
   if (tag === GOSSIP) return mergeModels(state, outcome.value as readonly Term[]);
-  return { ...state, data: { ...state.data, tasks: state.data.tasks + Number(outcome.value) } };
+  return withLoaded(state, outcome.value);
+}
+
+export function withLoaded(state: AgentState, tasks: Term): AgentState {
+  return { ...state, data: { ...state.data, tasks: state.data.tasks + Number(tasks) } };
 }
 
 export function hasEventsToStore(ctx: Context, { events }: AgentState): boolean {

@@ -9,6 +9,7 @@ import {
   type Blocking,
   type Context,
   type Module,
+  type Pid,
   receiveWithin,
   type Term,
 } from "../../../engine/kernel/index.ts";
@@ -16,6 +17,7 @@ import { flagValue } from "../../foundation/feature-flags/index.ts";
 import { afterRateCheck, type GuardConfig } from "../../foundation/guard/index.ts";
 import { withSlot } from "../../foundation/pool/index.ts";
 import { checkRate } from "../../foundation/rate-limiter/index.ts";
+import { shouldBypass } from "../../foundation/service/index.ts";
 import { hotCall, type Operation } from "./hot-call.ts";
 import { DATA_ERROR_PERCENT, DATA_LATENCY_MS, DATA_POOL, DATA_SERVICE, USUAL_LATENCY_MS } from "./names.ts";
 
@@ -61,12 +63,25 @@ function* load(ctx: Context, tasks: number): Blocking<Loaded> {
   const allowed = yield* hotCall(ctx, CHECK_RATE, null, { timeoutUs: GUARD.poolTimeoutUs });
   if (!allowed.ok) return allowed;
   return yield* afterRateCheck(ctx, GUARD, allowed.value, function* () {
-    const cure = () =>
-      withSlot(ctx, GUARD.pool, GUARD.poolTimeoutUs, () => FETCH.run(ctx, tasks) as Blocking<Loaded>);
+    const fetch = () => FETCH.run(ctx, tasks) as Blocking<Loaded>;
+    // Without its pool the service is still protected by the limiter and the breaker.
+    if (shouldBypass(ctx, GUARD.pool)) return yield* fetch();
+    const cure = () => withSlot(ctx, GUARD.pool, GUARD.poolTimeoutUs, fetch);
     const fetched = yield* hotCall(ctx, FETCH, tasks, { timeoutUs: LOAD_TIMEOUT_US, cure });
     return fetched.ok ? fetched.value : fetched;
   });
 }
 
+/** Tag of `[DIRECT_LOAD, tasks]`, the result of a load that did not go through Comms. */
+export const DIRECT_LOAD = "direct_load";
+
+function* loadFor(ctx: Context, tasks: number, agent: Pid): Blocking<void> {
+  const loaded = yield* load(ctx, tasks);
+  if (loaded.ok) ctx.send(agent, [DIRECT_LOAD, loaded.value]);
+}
+
 /** `load(tasks)` waits, so an agent has a helper of Comms run it. */
-export const dataServiceModule: Module = { name: DATA_SERVICE, functions: { load: load as never } };
+export const dataServiceModule: Module = {
+  name: DATA_SERVICE,
+  functions: { load: load as never, [DIRECT_LOAD]: loadFor as never },
+};

@@ -2,6 +2,7 @@
 
 import type { HealthCalls, WatchedAgent } from "../../foundation/health/index.ts";
 import { listAgents } from "../../mabeam/agents/index.ts";
+import { searchConditions } from "../foundation/search-watch.ts";
 import { hotCall, type Operation, waitUnlessCured } from "./hot-call.ts";
 
 export const LIST_AGENTS: Operation<null, readonly WatchedAgent[]> = {
@@ -17,4 +18,5 @@ export const HEALTH_CALLS: HealthCalls = {
     return agents.ok ? agents.value : [];
   },
   afterProbe: (ctx, awaitAnswer) => waitUnlessCured(ctx, "parallel_health_checks", awaitAnswer),
+  conditions: searchConditions,
 };

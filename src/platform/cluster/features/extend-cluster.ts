@@ -3,6 +3,7 @@
 import { mistake } from "../../../engine/base/index.ts";
 import type { Parameters, Resources } from "../../../engine/world/scenario.ts";
 import { hookModules, valuesOf } from "../../foundation/hooks/index.ts";
+import { RESILIENCE } from "../../foundation/service/index.ts";
 import { MACHINE_GUARDS, type MachineGuard } from "../model/team-machine.ts";
 import { type LearningTask, learningTaskOf } from "../setup/task.ts";
 import { FEATURE_VARIABLES, type FeatureVariable, variablesOfFeatures } from "../tuning/feature-variable.ts";
@@ -33,6 +34,7 @@ export function extendCluster(
   const defined = variablesOfFeatures(features, parameters);
   const variables = defined.ok ? defined.value : mistake(defined.error);
   const hooks = [
+    ...(parameters["resilience"] === "on" ? [RESILIENCE.add(true)] : []),
     ...variables.map(FEATURE_VARIABLES.add),
     ...features.flatMap((feature) => feature.hooks?.(setupOf(feature)) ?? []),
   ];

@@ -1,11 +1,15 @@
 /** The alerts on coordination. Each rule fires on the health monitor's condition with the same id. */
 
+import type { Context } from "../../../engine/kernel/index.ts";
 import type { AlertRule } from "../../foundation/alerts/index.ts";
+import { isResilient } from "../../foundation/service/index.ts";
 
 function rule(id: string, title: string, options: Partial<AlertRule> = {}): AlertRule {
   const reading = { metric: id, measure: "last", unit: "", over: "each", windowUs: 1 } as const;
   return { id, title, ...reading, when: "above", threshold: 0, forUs: 0, slackPercent: 0, ...options };
 }
+
+export const SEARCH_STALLED = "search_stalled";
 
 export const ALERT_RULES: readonly AlertRule[] = [
   // Three health checks in a row: an election with a split vote can span two.
@@ -15,4 +19,11 @@ export const ALERT_RULES: readonly AlertRule[] = [
   rule("agent_unresponsive", "Agent unresponsive"),
   // Fires at the third restart within 10 s, and resolves after 10 s without one.
   rule("restart_storm", "Restart storm", { unit: "restarts in 10 s", threshold: 2, slackPercent: 75 }),
+  // Longer than a failover, and than `proposal_stalled`, which names one of its causes.
+  rule(SEARCH_STALLED, "Search stalled", { forUs: 6_000_000 }),
 ];
+
+/** The rules that a node evaluates. Only a resilient one watches its search. */
+export function alertRulesIn(where: Pick<Context, "code">): readonly AlertRule[] {
+  return isResilient(where) ? ALERT_RULES : ALERT_RULES.filter(({ id }) => id !== SEARCH_STALLED);
+}

@@ -6,11 +6,12 @@ import {
   HEALTH_MONITOR,
   type HealthState,
   healthStateOf,
+  isOther,
   type NodeHealth,
   type ServiceHealth,
   statusOfScore,
 } from "../../foundation/health/index.ts";
-import { type HealthStatus, readRestarts } from "../../foundation/service/index.ts";
+import { HEALTHY, type HealthStatus, readRestarts } from "../../foundation/service/index.ts";
 import { memberNodes } from "../features/extra-nodes.ts";
 
 export interface HealthReading {
@@ -72,14 +73,27 @@ export function readHealth(nodes: readonly Node[]): HealthReading {
   return { health, status: statusOfScore(health), nodes: rows };
 }
 
-/** Every service of every node, in start order. */
+/** The named servers and supervisors that the monitors check besides the services, sorted. */
+export function readOtherServers(nodes: readonly Node[]): readonly string[] {
+  const probes = memberNodes(nodes).flatMap((node) => monitorOf(node)?.probes.filter(isOther) ?? []);
+  return [...new Set(probes.map(({ name }) => name))].sort();
+}
+
+/** Every service of every node, in start order, and then any other server that is silent on some node. */
 export function readServices(nodes: readonly Node[]): readonly ServiceRow[] {
   const specs = nodes.map(monitorOf).find((monitor) => monitor !== undefined)?.services ?? [];
+  const silent = memberNodes(nodes).flatMap(
+    (node) => currentReport(node)?.services.slice(specs.length) ?? [],
+  );
+  const others = [...new Set(silent.map(({ name }) => name))].map((name) => ({ name, dependsOn: [] }));
   return memberNodes(nodes).flatMap((node) => {
     const report = currentReport(node);
     const unknown = { status: "unhealthy", reason: node.up ? "no health report" : "node is down" } as const;
-    return specs.map(({ name, dependsOn }): ServiceRow => {
-      const { status, reason } = report?.services.find((service) => service.name === name) ?? unknown;
+    return [...specs, ...others].map(({ name, dependsOn }): ServiceRow => {
+      const { status, reason } =
+        report === undefined
+          ? unknown
+          : (report.services.find((service) => service.name === name) ?? HEALTHY);
       const pid = node.names.get(name)?.toString() ?? null;
       return { node: node.name, name, status, reason, pid, dependsOn, restarts: readRestarts(node, name) };
     });

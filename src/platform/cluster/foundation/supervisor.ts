@@ -1,6 +1,6 @@
 /** The supervisor of a node's Foundation: its services, their dependencies and their settings. */
 
-import type { Term } from "../../../engine/kernel/index.ts";
+import type { Context, Term } from "../../../engine/kernel/index.ts";
 import { type ChildSpec, defineSupervisor, namedServer } from "../../../engine/otp/index.ts";
 import { ALERT_EVENTS, ALERTS, alertsChild } from "../../foundation/alerts/index.ts";
 import { FOUNDATION_EVENTS } from "../../foundation/catalogue.ts";
@@ -36,7 +36,7 @@ import {
 } from "../../foundation/telemetry/index.ts";
 import { AGENT_DIRECTORY, AGENT_STATES } from "../../mabeam/agents/index.ts";
 import { VARIABLES } from "../../mabeam/coordination/index.ts";
-import { ALERT_RULES } from "./alert-rules.ts";
+import { alertRulesIn } from "./alert-rules.ts";
 
 /** Module and registered name. */
 export const FOUNDATION = "foundation";
@@ -99,13 +99,13 @@ export function platformFoundationChildren(options: FoundationOptions): readonly
 export const foundationSupervisor = defineSupervisor(FOUNDATION, (ctx, options: FoundationOptions) => {
   createServiceTable(ctx);
   createEventTable(ctx);
-  const specs = withFlags(childSpecs(options), MONITORS);
+  const specs = withFlags(childSpecs(ctx, options), MONITORS);
   const order = ctx.hasDefect(IGNORES_DEPENDENCIES) ? FOUNDATION_SERVICES : startOrder(FOUNDATION_SERVICES);
   const children = order.flatMap(({ name }) => specs.filter(({ id }) => id === childIdOf(name)));
   return ["ok", [{ strategy: "one_for_one", intensity: 30, period: 10 }, children]];
 });
 
-function childSpecs(options: FoundationOptions): readonly ChildSpec[] {
+function childSpecs(ctx: Context, options: FoundationOptions): readonly ChildSpec[] {
   const { nodes, catalogue = {}, metrics = [], settings = [] } = options;
   const services = startOrder([...FOUNDATION_SERVICES, ...(options.services ?? AGENT_SERVICES)]);
   const own = [
@@ -127,7 +127,7 @@ function childSpecs(options: FoundationOptions): readonly ChildSpec[] {
     namedServer(SERVICE_REGISTRY, services),
     namedServer(CONFIG_SERVER, { schema, listeners: services.map(({ name }) => name) }),
     namedServer(HEALTH_MONITOR, { services, nodes }),
-    alertsChild({ rules: ALERT_RULES, everyUs: ALERTS_EVERY_US, pager: null }),
+    alertsChild({ rules: alertRulesIn(ctx), everyUs: ALERTS_EVERY_US, pager: null }),
   ];
 }
 

@@ -34,6 +34,7 @@ import {
   joinCluster,
   LEARNER,
   newLearnt,
+  optionsOf,
   saveAgent,
   stayEnrolled,
 } from "../../mabeam/agents/index.ts";
@@ -48,7 +49,10 @@ import {
   prefetch,
   shareTask,
   storeHeldEvents,
+  withLoaded,
 } from "../calls/agent-calls.ts";
+import { DIRECT_LOAD } from "../calls/data-service.ts";
+import { noteAttempt, noteSearching } from "../foundation/search-watch.ts";
 import { finishVariableTrial, NEXT_TRIAL, searchVariables, tryNext } from "../tuning/search.ts";
 import type { AgentState, Checkpoint, JobResult, PlatformAgentSpec } from "./agent-state.ts";
 import { followRoster, refreshStatus } from "./follow-roster.ts";
@@ -142,6 +146,7 @@ function handle(ctx: Context, message: Term, state: AgentState): AgentState {
   if (client !== undefined) return { ...state, client };
   const result = takeResult(ctx, state.comms, message);
   if (result !== undefined) return onResult(ctx, state, result);
+  if (isTagged(message, DIRECT_LOAD)) return withLoaded(state, message[1]);
   if (isTagged(message, NEXT_TRIAL)) return tryNext(ctx, state, String(message[1]));
   if (isTagged(message, "trial")) return onTurn(ctx, state, message);
   if (isTagged(message, VARIABLES)) {
@@ -175,6 +180,8 @@ function finishJob(ctx: Context, state: AgentState, result: JobResult): AgentSta
 function* tick(ctx: Context, before: AgentState): Blocking<AgentState> {
   const state = refreshSettings(ctx, before);
   ctx.startTimer(state.settings.taskEveryMs * 1_000, ctx.self, "task");
+  noteSearching(ctx, state.settings.trialEveryTasks > 0);
+  noteAttempt(ctx, "inputs", state.data.tasks > 0 && optionsOf(state) !== undefined);
   stayEnrolled(ctx, state);
   subscribeTo(ctx, rosterTopic(state.spec.id));
   const next = yield* refreshStatus(ctx, { ...state, events: syncEvents(ctx, state.events) });
@@ -199,6 +206,7 @@ function requestTrial(ctx: Context, state: AgentState): AgentState {
 }
 
 function onTurn(ctx: Context, state: AgentState, [, kind, holder]: readonly Term[]): AgentState {
+  noteAttempt(ctx, "turn", kind === "granted");
   return kind === "granted" ? queueJob(ctx, startTrial(ctx, state), 0, { kind: "turn", holder }) : state;
 }
 

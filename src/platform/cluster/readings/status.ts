@@ -5,9 +5,11 @@
  * Invariant: the word is "Healthy" only while every count is complete.
  */
 
+import type { Node } from "../../../engine/kernel/index.ts";
 import { type Reach, readQuorumStatus } from "../../foundation/consensus/index.ts";
+import { readAlertBook } from "../../foundation/health/index.ts";
 import { memberNodes } from "../features/extra-nodes.ts";
-import { readServices, type ServiceRow } from "../foundation/index.ts";
+import { readServices, SEARCH_STALLED, type ServiceRow } from "../foundation/index.ts";
 import { readPlacement } from "./placement.ts";
 
 /** `cut_off`: up, but without a link to the leader, or while there is none to the voter that reaches most others. */
@@ -51,6 +53,7 @@ export function readStatus(world: Reach & { readonly nowUs: number }): ClusterSt
       : `no quorum${ofNodes === null ? "" : `: ${ofNodes}`}`,
     ofNodes,
     quorum?.state === "electing" ? "no leader" : null,
+    stalledText(world.nodes),
     services.length === 0 ? "no health monitor is running" : servicesText(ailing),
     waiting.length === 0
       ? null
@@ -73,6 +76,14 @@ function nodesText(nodes: readonly NodeState[]): string | null {
     return names.length === 0 ? [] : `${subject(names, "nodes")} ${text}`;
   });
   return parts.length === 0 ? null : parts.join(", ");
+}
+
+function stalledText(nodes: readonly Node[]): string | null {
+  const stalled = nodes.filter(
+    (node) => node.up && readAlertBook(node)?.open.some(({ rule }) => rule === SEARCH_STALLED),
+  );
+  if (stalled.length === 0) return null;
+  return `the search is stalled on ${stalled.length === 1 ? stalled[0]?.name : `${stalled.length} nodes`}`;
 }
 
 function servicesText(ailing: readonly ServiceRow[]): string | null {

@@ -52,6 +52,7 @@ import {
   platformFoundationChildren,
   withServiceBehaviour,
 } from "../foundation/index.ts";
+import { installSearchWatch } from "../foundation/search-watch.ts";
 import { agentModule } from "../model/agent.ts";
 import type { PlatformAgentSpec } from "../model/agent-state.ts";
 import { variableSpecs } from "../model/hyperparameters.ts";
@@ -124,6 +125,7 @@ function rootSupervisor(added: ClusterExtension): Module {
   return defineSupervisor(PLATFORM_ROOT, (ctx, parameters: Parameters) => {
     installFlags(ctx, flagsAtBoot(parameters));
     installSessionTrace(ctx);
+    if (typed(parameters).resilience === "on") installSearchWatch(ctx);
     const all = [...rootChildren(ctx, typed(parameters), added), ...(added.children?.(ctx.node) ?? [])];
     return ["ok", [{ strategy: "one_for_one", intensity: 12, period: 30 }, all]];
   });

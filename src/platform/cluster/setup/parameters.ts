@@ -37,6 +37,7 @@ export const PARAMETERS: readonly ParameterSpec[] = [
     min: 200,
     max: 60_000,
   },
+  { name: "resilience", title: "Fallbacks and full health checks", initial: "off", choices: ["off", "on"] },
   ...PROTOCOL_PARAMETERS,
   ...STAGE_PARAMETERS,
   ...DATA_PARAMETERS,
@@ -49,6 +50,7 @@ export interface PlatformParameters extends Hyperparameters {
   readonly taskEveryMs: number;
   readonly trialEveryTasks: number;
   readonly deadlineMs: number;
+  readonly resilience: "off" | "on";
   readonly protocol: ProtocolName;
 }
 

@@ -4,7 +4,7 @@ import type { Context } from "../../../engine/kernel/index.ts";
 import { ALERTS } from "../alerts/index.ts";
 import { type Condition, recentRestartsUs } from "../service/index.ts";
 import type { HealthState } from "./health-state.ts";
-import { isOverdue, type Probe } from "./probes.ts";
+import { isOther, isOverdue, type Probe } from "./probes.ts";
 import { type NodeHealth, type ServiceHealth, scoreOf } from "./roll-up.ts";
 
 export const RESTART_WINDOW_US = 10_000_000;
@@ -16,7 +16,7 @@ const BOOT_GRACE_US = 2_000_000;
 
 export function assessNode(ctx: Context, state: HealthState): NodeHealth {
   const own = state.probes
-    .filter(({ kind }) => kind === "service")
+    .filter((one) => one.kind === "service" || (isOther(one) && isOverdue(ctx, one, state.timeoutUs)))
     .map((one) => assessService(ctx, state, one));
   const isDown = (name: string): boolean =>
     own.some((one) => one.name === name && one.status === "unhealthy");

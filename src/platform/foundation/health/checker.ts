@@ -13,12 +13,17 @@ export const silenceIsUnhealthy = serverRule<HealthState>(
   serviceChanges(HEALTH_MONITOR, healthStateOf),
   (before, { report, probes, timeoutUs }) => {
     if (report === null || report === before.report) return undefined;
-    const missed = report.services.find(({ name, status }) => {
-      const askedUs = probes.find((probe) => probe.name === name)?.askedUs ?? report.atUs;
-      return status !== "unhealthy" && report.atUs - askedUs >= timeoutUs;
-    });
+    const statusOf = (name: string): string =>
+      report.services.find((one) => one.name === name)?.status ?? "healthy";
+    const missed = probes.find(
+      ({ kind, name, askedUs }) =>
+        kind !== "agent" &&
+        report.atUs - (askedUs ?? report.atUs) >= timeoutUs &&
+        statusOf(name) !== "unhealthy",
+    );
     return (
-      missed && `${missed.name} on n${report.node + 1} does not answer and is reported as ${missed.status}`
+      missed &&
+      `${missed.name} on n${report.node + 1} does not answer and is reported as ${statusOf(missed.name)}`
     );
   },
 );

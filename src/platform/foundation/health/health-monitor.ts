@@ -17,8 +17,10 @@ import { cast, defineServer, type NoreplyResult, noreply, started } from "../../
 import type { ConfigSchema } from "../config/index.ts";
 import {
   asService,
+  type Condition,
   HEALTHY,
   type HealthCheck,
+  isResilient,
   markUnresponsive,
   SERVICE_REGISTRY,
   type Settings,
@@ -33,8 +35,8 @@ import {
   type HealthState,
   type PublishedConditions,
 } from "./health-state.ts";
-import { isOverdue, type Probe, probe, type WatchedAgent } from "./probes.ts";
-import { type NodeHealth, rollUp } from "./roll-up.ts";
+import { isOverdue, type Probe, probe, probeOthers, type WatchedAgent } from "./probes.ts";
+import { type NodeHealth, rollUp, type ServiceHealth } from "./roll-up.ts";
 
 const INTERVAL = "health.interval_ms";
 const TIMEOUT = "health.timeout_ms";
@@ -74,12 +76,14 @@ const AGGREGATORS = 2;
 
 const record = recorder(HEALTH_EVENTS);
 
-/** Where the monitor may have to wait for another process. */
+/** What the monitor needs of the layers above. */
 export interface HealthCalls {
   /** Lists the agents of the node. */
   agentsOf(ctx: Context): Blocking<readonly WatchedAgent[]>;
   /** Runs after each probe is sent. Returning the result of `awaitAnswer` makes the checks serial. */
   afterProbe(ctx: Context, awaitAnswer: () => Blocking<Answer>): Blocking<Answer | undefined>;
+  /** Conditions that the layers above derive from a round's report. It must not wait. */
+  conditions(ctx: Context, report: NodeHealth, hasAgents: boolean): readonly Condition[];
 }
 
 type Answer = Term | typeof TIMED_OUT;
@@ -107,7 +111,7 @@ export function createHealthMonitor(calls: HealthCalls): Module {
       noreply(isTagged(request, "report") ? aggregate(ctx, state, request[1] as NodeHealth) : state),
     handleInfo(ctx, message, state) {
       if (isTagged(message, "timeout") && message[1] === state.timer)
-        return message[2] === "probe" ? sendProbes(ctx, state, calls) : noreply(publish(ctx, state));
+        return message[2] === "probe" ? sendProbes(ctx, state, calls) : noreply(publish(ctx, state, calls));
       if (!Array.isArray(message) || !(message[0] instanceof Pid)) return noreply(state);
       const probes = state.probes.map((one) => (one.pid === message[0] ? answered(one, message[1]) : one));
       return noreply({ ...state, probes });
@@ -161,21 +165,36 @@ function* sendProbes(
       : undefined;
     probes.push(Array.isArray(answer) ? answered(one, answer[1]) : one);
   }
+  if (isResilient(ctx)) probes.push(...probeOthers(ctx, probes, last));
   const timer = ctx.startTimer(COLLECT_US, ctx.self, "publish");
   return noreply({ ...state, probes, agentRestartsUs, timer });
 }
 
-function publish(ctx: Context, before: HealthState): HealthState {
-  const report = assessNode(ctx, before);
-  for (const [i, { name: service, status, reason }] of report.services.entries()) {
-    const previous = before.report?.services[i]?.status ?? status;
-    if (status !== previous) record(ctx, "health.changed", { service, status, reason });
+/** Other servers are in a report only while they are silent, so absence means healthy. */
+function recordChanges(
+  ctx: Context,
+  before: readonly ServiceHealth[],
+  after: readonly ServiceHealth[],
+): void {
+  const statuses = new Map(before.map(({ name, status }) => [name, status]));
+  for (const { name: service, status, reason } of after) {
+    if (status !== (statuses.get(service) ?? "healthy"))
+      record(ctx, "health.changed", { service, status, reason });
+    statuses.delete(service);
   }
+  for (const service of statuses.keys())
+    record(ctx, "health.changed", { service, status: "healthy", reason: "" });
+}
+
+function publish(ctx: Context, before: HealthState, calls: HealthCalls): HealthState {
+  const report = assessNode(ctx, before);
+  if (before.report !== null) recordChanges(ctx, before.report.services, report.services);
+  const hasAgents = before.probes.some(({ kind, pid }) => kind === "agent" && pid !== null);
   actOnSilence(ctx, before);
   const state = sendReport(ctx, { ...before, report }, report);
   const nowUs = ctx.now();
   const published: PublishedConditions = {
-    conditions: conditionsOf(ctx, state, report),
+    conditions: [...conditionsOf(ctx, state, report), ...calls.conditions(ctx, report, hasAgents)],
     isComplete: nowUs - state.startedUs >= Math.max(report.ttlUs, state.timeoutUs + state.intervalUs),
     expiresUs: nowUs + report.ttlUs,
   };
@@ -188,8 +207,10 @@ function publish(ctx: Context, before: HealthState): HealthState {
 function actOnSilence(ctx: Context, { probes, timeoutUs, restartAfterUs }: HealthState): void {
   for (const one of probes) {
     const { kind, name, pid, askedUs } = one;
-    if (kind === "service" && markUnresponsive(ctx, name, isOverdue(ctx, one, timeoutUs) ? pid : null))
+    if (kind !== "agent" && markUnresponsive(ctx, name, isOverdue(ctx, one, timeoutUs) ? pid : null))
       cast(ctx, SERVICE_REGISTRY, "changed");
+    // Killing a supervisor would take down its children, which still work.
+    if (kind === "supervisor") continue;
     if (pid === null || askedUs === null || !isOverdue(ctx, one, restartAfterUs)) continue;
     record(ctx, "health.restart_forced", { name, silentUs: ctx.now() - askedUs });
     ctx.exit(pid, "kill");

@@ -8,5 +8,6 @@ export { createHealthMonitor, HEALTH_SETTINGS } from "./health-monitor.ts";
 export type { HealthState } from "./health-state.ts";
 export { HEALTH_MONITOR, healthStateOf } from "./health-state.ts";
 export type { WatchedAgent } from "./probes.ts";
+export { isOther } from "./probes.ts";
 export type { ClusterHealth, NodeHealth, ServiceHealth } from "./roll-up.ts";
 export { statusOfScore } from "./roll-up.ts";

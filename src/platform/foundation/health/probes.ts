@@ -5,6 +5,7 @@
  */
 
 import type { Context, Pid } from "../../../engine/kernel/index.ts";
+import { GEN_SERVER, GEN_STATEM, SUPERVISOR_MODULES } from "../../../engine/otp/index.ts";
 import { type HealthCheck, isService, tellService } from "../service/index.ts";
 
 /** Seeded bug: a probe never times out. */
@@ -14,7 +15,8 @@ const IGNORES_TIMEOUT = "health_ignores_timeout";
 export type WatchedAgent = { readonly name: string; readonly pid: Pid | null; readonly restarts: number };
 
 export type Probe = WatchedAgent & {
-  readonly kind: "service" | "agent";
+  /** A `server` or `supervisor` is any other named OTP process of the node. It is reported only while it is silent. */
+  readonly kind: "service" | "agent" | "server" | "supervisor";
   /** When the unanswered probe was sent. */
   readonly askedUs: number | null;
   /** The last answer of this process. */
@@ -36,6 +38,24 @@ export function probe(
   // Every OTP behaviour answers a system message, even one that it does not know.
   else ctx.send(pid, ["system", [ctx.self, pid], "ping"]);
   return { ...next, askedUs: ctx.now() };
+}
+
+/** Probes the named OTP processes that `probed` leaves out. They are found by name, so no feature has to list its own. */
+export function probeOthers(
+  ctx: Context,
+  probed: readonly Probe[],
+  last: ReadonlyMap<string, Probe>,
+): readonly Probe[] {
+  const known = new Set(probed.map(({ name }) => name));
+  return ctx.registered().flatMap(({ name, pid, loop, module }) => {
+    if (known.has(name) || (loop !== GEN_SERVER && loop !== GEN_STATEM)) return [];
+    const kind = SUPERVISOR_MODULES.includes(module ?? "") ? "supervisor" : "server";
+    return probe(ctx, kind, { name, pid, restarts: 0 }, last.get(name));
+  });
+}
+
+export function isOther({ kind }: Probe): boolean {
+  return kind === "server" || kind === "supervisor";
 }
 
 export function isOverdue(ctx: Context, { askedUs }: Probe, limitUs: number): boolean {

@@ -11,6 +11,7 @@ export type {
 export { asService, CONFIG_SERVER, HEALTHY, isService, SERVICE_REGISTRY, tellService } from "./behaviour.ts";
 export { SERVICE_EVENTS } from "./events.ts";
 export { tryPersist } from "./persist.ts";
+export { isResilient, RESILIENCE, shouldBypass } from "./resilience.ts";
 export {
   countOnNode,
   createServiceTable,

@@ -5,6 +5,9 @@
  * The name is held by a small process linked to the agent, which asks for it and ends when the experiment is over:
  * the agent never waits, and an agent that is killed in the middle loses the turn like every other name.
  *
+ * With `resilience`, a registry that is hung or failing does not stop the search. The holder then looks the turn up in
+ * the registry's cached tables, which takes no call, and keeps others out with a local name.
+ *
  * Where a node runs no registry, everybody's turn is always.
  */
 
@@ -17,11 +20,16 @@ import {
   type Term,
 } from "../../../engine/kernel/index.ts";
 import { taskStart } from "../../../engine/otp/index.ts";
-import { PROCESS_REGISTRY, register } from "../../foundation/process-registry/index.ts";
+import { lookupNow, PROCESS_REGISTRY, register } from "../../foundation/process-registry/index.ts";
+import { countOnNode, isResilient, shouldBypass } from "../../foundation/service/index.ts";
 
 /** Namespace of the turns; the key is the variable. */
 export const EXPERIMENTS = "experiments";
 
+/** Node counter of the turns that were taken without the registry. */
+export const FALLBACK_TURNS = "fallback_turns";
+
+/** The module, and the local name of a holder that the registry does not know of. */
 const TURN = "experiment_turn";
 
 type Claim = { readonly agent: string; readonly variable: string; readonly pid: Pid };
@@ -39,15 +47,27 @@ export function endTurn(ctx: Context, holder: Term): void {
   ctx.send(holder as Pid, "over");
 }
 
+function* claimTurn(ctx: Context, { agent, variable }: Claim): Blocking<boolean> {
+  if (!shouldBypass(ctx, PROCESS_REGISTRY)) {
+    const claimed = yield* register(ctx, { namespace: EXPERIMENTS, key: variable, metadata: { agent } });
+    if (!isResilient(ctx)) return claimed.ok;
+    if (claimed.ok) return ctx.whereis(TURN) === undefined;
+    if (claimed.error[0] !== "unavailable") return false;
+  }
+  if (ctx.whereis(TURN) !== undefined || lookupNow(ctx, EXPERIMENTS, variable) !== undefined) return false;
+  ctx.register(TURN, ctx.self);
+  countOnNode(ctx, FALLBACK_TURNS);
+  return true;
+}
+
 /** The holder of a turn; list it in a scenario's code. */
 export const experimentTurnModule: Module = {
   name: TURN,
   functions: {
-    *hold(ctx: Context, { agent, variable, pid }: Claim): Blocking<void> {
-      const metadata = { agent };
-      const claimed = yield* register(ctx, { namespace: EXPERIMENTS, key: variable, metadata });
-      ctx.send(pid, claimed.ok ? ["trial", "granted", ctx.self] : ["trial", "refused"]);
-      if (claimed.ok) yield* receive((message) => message === "over");
+    *hold(ctx: Context, claim: Claim): Blocking<void> {
+      const isGranted = yield* claimTurn(ctx, claim);
+      ctx.send(claim.pid, isGranted ? ["trial", "granted", ctx.self] : ["trial", "refused"]);
+      if (isGranted) yield* receive((message) => message === "over");
     },
   },
 };

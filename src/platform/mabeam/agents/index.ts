@@ -8,7 +8,7 @@ export type { SavedAgent } from "./agent-states.ts";
 export { ACCURACIES, AGENT_STATES, saveAgent } from "./agent-states.ts";
 export { createDatasetModule, createShardModules, getDataset } from "./dataset-resource.ts";
 export { AGENT_EVENTS } from "./events.ts";
-export { askForTurn, endTurn } from "./experiment-turn.ts";
+export { askForTurn, endTurn, FALLBACK_TURNS } from "./experiment-turn.ts";
 export { choosePeer, takeModel } from "./gossip.ts";
 export { applyVersions, enter, joinCluster, LEARNER } from "./learner.ts";
 export type { LearnerConfig } from "./learner-config.ts";

@@ -16,6 +16,7 @@ import {
   type Registration,
   register,
 } from "../../foundation/process-registry/index.ts";
+import { shouldBypass } from "../../foundation/service/index.ts";
 import type { AgentSpec } from "./agent-spec.ts";
 import type { LearnerState } from "./learner-state.ts";
 
@@ -28,13 +29,15 @@ type Entry = { readonly spec: AgentSpec; readonly incarnation: number; readonly 
 
 /** Enters the agent; the error says who has the name. A registry that does not answer is no reason not to start. */
 export function* enrol(ctx: Context, spec: AgentSpec, incarnation: number) {
-  if (ctx.whereis(PROCESS_REGISTRY) === undefined) return ok("registered");
+  if (ctx.whereis(PROCESS_REGISTRY) === undefined || shouldBypass(ctx, PROCESS_REGISTRY))
+    return ok("registered");
   return yield* register(ctx, registrationOf({ spec, incarnation, pid: ctx.self }));
 }
 
 /** Has the entry made anew if it is gone. Does not wait: a process of the agent's own asks the registry. */
 export function stayEnrolled(ctx: Context, { spec, incarnation }: LearnerState): void {
   if (ctx.whereis(PROCESS_REGISTRY) === undefined || isEnrolled(ctx, spec.id)) return;
+  if (shouldBypass(ctx, PROCESS_REGISTRY)) return;
   const entry: Entry = { spec, incarnation, pid: ctx.self };
   taskStart(ctx, [CLERK, "enrol", [entry]], { link: true, label: `${spec.id} enrols` });
 }
