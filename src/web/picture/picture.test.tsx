@@ -2,6 +2,9 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, render, screen } from "@testing-library/react";
 import { afterEach, expect, test, vi } from "vitest";
+import { recordingSession } from "../../dev/testkit/session-fixture.ts";
+import { SessionProvider } from "../shell/session-context.tsx";
+import { runStore } from "../state/hooks.ts";
 import { Control } from "./control.tsx";
 import { betweenRims, pointOn } from "./geometry.ts";
 import { Flow, Token } from "./links.tsx";
@@ -65,6 +68,25 @@ test("the outcome is announced when its kind changes, not with every figure", ()
   expect(screen.getByRole("status").textContent).toBe("14 ms");
   rerender(<TopicBar outcome={{ tone: "bad", text: "No quorum" }} action={action} />);
   expect(screen.getByRole("status").textContent).toBe("No quorum");
+});
+
+test.each([
+  ["plays a paused run after its action", {}, {}, ["act", "transport"]],
+  ["leaves a playing run alone", { playing: true }, {}, ["act"]],
+  ["does not interrupt a seek", { seekPercent: 50 }, {}, ["act"]],
+  ["leaves the clock to an action that asks for that", {}, { leavesClock: true }, ["act"]],
+  ["does nothing while it is disabled", {}, { onPress: undefined }, []],
+])("the primary button %s", (_name, run, changes, expected) => {
+  const { subject: session, calls } = recordingSession();
+  runStore.setState({ assigns: { run: { playing: false, seekPercent: null, ...run } } as never });
+  const action = { label: "Go", onPress: () => void session.act({ kind: "heal_all" } as never), ...changes };
+  render(
+    <SessionProvider session={session}>
+      <TopicBar outcome={{ tone: "neutral", text: "" }} action={action} />
+    </SessionProvider>,
+  );
+  fireEvent.click(screen.getByRole("button"));
+  expect(calls.map(([name]) => name)).toEqual(expected);
 });
 
 test("closed details render nothing", () => {

@@ -1,5 +1,7 @@
 /** The top of a page: the outcome in one sentence, one primary button, and a picture. The rest is one click further. */
-import { type ReactNode, useState } from "react";
+import { type ReactNode, use, useState } from "react";
+import { SessionContext } from "../shell/session-context.tsx";
+import { runStore } from "../state/hooks.ts";
 import { Badge, type Sign } from "./shapes.tsx";
 import "./picture.css";
 import "./topic.css";
@@ -14,6 +16,8 @@ export interface TopicAction {
   readonly label: string;
   /** Undefined while it cannot be pressed. The button keeps the focus meanwhile. */
   readonly onPress: (() => void) | undefined;
+  /** A press plays a paused run, so that its effect shows. Set this if it has no effect on the run, or plays it itself. */
+  readonly leavesClock?: boolean;
 }
 
 interface TopicProps {
@@ -46,6 +50,14 @@ export function Topic({ outcome, action, controls, children }: TopicProps): Reac
 export function TopicBar(props: Omit<TopicProps, "children">): ReactNode {
   const { outcome, action, controls } = props;
   const sign = SIGNS[outcome.tone];
+  const session = use(SessionContext);
+  const press = (): void => {
+    if (action.onPress === undefined) return;
+    action.onPress();
+    const { run } = runStore.getState().assigns;
+    if (!action.leavesClock && run?.playing === false && run.seekPercent === null)
+      void session?.transport({ kind: "play" });
+  };
   return (
     <div className="topic-bar" data-tone={outcome.tone}>
       {sign === undefined ? null : (
@@ -63,7 +75,7 @@ export function TopicBar(props: Omit<TopicProps, "children">): ReactNode {
         type="button"
         className="button button-primary"
         aria-disabled={action.onPress === undefined}
-        onClick={action.onPress}
+        onClick={press}
       >
         {action.label}
       </button>

@@ -2,7 +2,7 @@
 import { createContext, type ReactNode, use } from "react";
 import type { Session } from "../state/session.ts";
 
-const SessionContext = createContext<Session | null>(null);
+export const SessionContext = createContext<Session | null>(null);
 
 export function SessionProvider({
   session,

@@ -42,7 +42,11 @@ export function Lens(props: LensProps<"coordination">): ReactNode {
     <Page label="Proposals">
       <Topic
         outcome={outcomeOf(data)}
-        action={{ label: primary.label, onPress: () => onExperiment(primary) }}
+        action={{
+          label: primary.label,
+          onPress: () => onExperiment(primary),
+          leavesClock: "steps" in primary,
+        }}
         controls={
           <>
             <ProposalPicker {...{ data, onShow }} />

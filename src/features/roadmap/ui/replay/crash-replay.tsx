@@ -38,7 +38,10 @@ export function CrashReplay({ crash, isAutoplay, controls }: CrashReplayProps): 
     <div className="roadmap-frame">
       <TopicBar
         outcome={pair === null ? waiting : crashOutcome(pair, crashUs)}
-        action={problem === null ? replay : { label: "Try again", onPress: retryJobs }}
+        action={{
+          ...(problem === null ? replay : { label: "Try again", onPress: retryJobs }),
+          leavesClock: true,
+        }}
         controls={controls}
       />
       <StagePair {...{ stages, pair, scene, clock }} />
