@@ -95,8 +95,8 @@ for (const lens of ["stage", "density", "telemetry"] as const) {
     test.setTimeout(240_000);
     await openPage(page, `#/run/learning-cluster?seed=7&lens=${lens}&t=6`);
     await waitForRun(page, (run) => run.nowUs >= 6_000_000 && !run.playing);
-    await expect(page.locator(".lens-room > :not(.lens-waiting)").first()).toBeVisible();
-    const box = await page.locator(".lens-room").boundingBox();
+    await expect(page.locator(".lens-container > :not(.lens-waiting)").first()).toBeVisible();
+    const box = await page.locator(".lens-container").boundingBox();
     for (const ending of ["PNG", "SVG"] as const) {
       const path = info.outputPath(`${lens}.${ending.toLowerCase()}`);
       await exportFrom(page, new RegExp(`^Image, ${ending}`), path);

@@ -13,7 +13,7 @@ test.setTimeout(120_000);
 async function expectFirstScreen(page: Page): Promise<void> {
   await expect(page.locator("main .button-primary")).toHaveCount(1);
   await expect(page.locator("main .button-primary")).toBeInViewport({ ratio: 1 });
-  await expect(page.locator(".picture-room, figure.restarts").first()).toBeInViewport({ ratio: 0.99 });
+  await expect(page.locator(".picture-container, figure.restarts").first()).toBeInViewport({ ratio: 0.99 });
 }
 
 for (const id of ["platform", ...TOPICS]) {

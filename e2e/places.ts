@@ -36,7 +36,7 @@ export const LENS_PLACES: readonly Place[] = LENSES.map(([key, name]) => ({
   name,
   open: byKey(key),
   sign: (page) =>
-    page.getByRole("main", { name: `${name} page` }).locator(".lens-room > :not(.lens-waiting)"),
+    page.getByRole("main", { name: `${name} page` }).locator(".lens-container > :not(.lens-waiting)"),
   leaveKey: "Shift",
 }));
 
@@ -45,7 +45,7 @@ const platformPage = (title: string, lens = title, tab?: string): Place => ({
   name: lens,
   open: (page) => goTo(page, title, tab),
   sign: (page) =>
-    page.getByRole("main", { name: `${lens} page` }).locator(".lens-room > :not(.lens-waiting)"),
+    page.getByRole("main", { name: `${lens} page` }).locator(".lens-container > :not(.lens-waiting)"),
   leaveKey: "Shift",
 });
 

@@ -1,7 +1,7 @@
 /** Shows the lessons in the place of the inspector, and fetches them when they are first opened. */
 import { lazy, Suspense } from "react";
 import { useUi } from "../state/hooks.ts";
-import "./lesson-room.css";
+import "./lesson-layout.css";
 
 const LessonPanel = lazy(async () => ({ default: (await import("./lesson-panel.tsx")).LessonPanel }));
 

@@ -1,7 +1,7 @@
-/** The frame of a live picture: an SVG that scales to its room, with a text alternative and a legend. */
+/** The frame of a live picture: an SVG that scales to its container, with a text alternative and a legend. */
 import { type ReactNode, useMemo, useRef } from "react";
-import { useRoomSize } from "../pages/stage/use-room-size.ts";
 import { useAnimationFrame } from "../widgets/use-animation-frame.ts";
+import { useContainerSize } from "../widgets/use-container-size.ts";
 import { useMedia } from "../widgets/use-media.ts";
 import { type Draw, MotionContext } from "./motion.ts";
 import "./picture.css";
@@ -31,7 +31,7 @@ export interface PictureProps {
   readonly drawTimeUs: () => number;
   readonly wide?: Size;
   readonly narrow?: Size;
-  /** The canvas is the room itself, in pixels, for a picture that lays itself out at any size. */
+  /** The canvas is the container itself, in pixels, for a picture that lays itself out at any size. */
   readonly isFluid?: boolean;
   readonly children: (canvas: Canvas) => ReactNode;
 }
@@ -41,8 +41,8 @@ const NARROW: Size = { width: 360, height: 440 };
 
 export function Picture(props: PictureProps): ReactNode {
   const { label, description, legend = [], playing, drawTimeUs, wide = WIDE, narrow = NARROW } = props;
-  const room = useRef<HTMLDivElement>(null);
-  const size = useRoomSize(room, true);
+  const container = useRef<HTMLDivElement>(null);
+  const size = useContainerSize(container, true);
   const isReduced = useMedia("(prefers-reduced-motion: reduce)");
   const motion = useMemo(() => ({ drawTimeUs, isReduced, draws: new Set<Draw>() }), [drawTimeUs, isReduced]);
   useAnimationFrame(() => {
@@ -53,7 +53,7 @@ export function Picture(props: PictureProps): ReactNode {
     size && (props.isFluid ? { ...size, isNarrow: size.width < size.height } : canvasFor(size, wide, narrow));
   return (
     <figure className="picture" aria-label={label}>
-      <div className="picture-room" ref={room}>
+      <div className="picture-container" ref={container}>
         {canvas === null ? null : (
           // biome-ignore lint/a11y/noSvgWithoutTitle: the figure has the name and the caption; a title would be a tooltip everywhere.
           <svg viewBox={`0 0 ${canvas.width} ${canvas.height}`}>
@@ -79,8 +79,9 @@ export function Picture(props: PictureProps): ReactNode {
 }
 
 /** Chooses the wide layout while its text stays readable in the container, and otherwise the one that scales larger. */
-function canvasFor(room: Size, wide: Size, narrow: Size): Canvas {
-  const scaleOf = ({ width, height }: Size): number => Math.min(room.width / width, room.height / height);
+function canvasFor(container: Size, wide: Size, narrow: Size): Canvas {
+  const scaleOf = ({ width, height }: Size): number =>
+    Math.min(container.width / width, container.height / height);
   const isNarrow = scaleOf(wide) < 0.75 && scaleOf(narrow) > scaleOf(wide);
   return { ...(isNarrow ? narrow : wide), isNarrow };
 }

@@ -11,7 +11,7 @@ export interface PrintedPicture {
 }
 
 export async function runPicture(run: RunAssigns): Promise<PrintedPicture | null> {
-  const part = document.querySelector<HTMLElement>(".lens-room");
+  const part = document.querySelector<HTMLElement>(".lens-container");
   if (part === null || part.querySelector(":scope > .lens-waiting") !== null) return null;
   const picture = takePicture(part, "light", run.scenarioTitle);
   const { width, height } = picture;

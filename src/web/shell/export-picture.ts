@@ -10,7 +10,7 @@ import { saveFile } from "./save-file.ts";
 /** The name of the saved file; null when no lens is open. The code that takes pictures is fetched for the first one. */
 export async function savePicture(ending: "png" | "svg"): Promise<string | null> {
   const { run } = runStore.getState().assigns;
-  const part = document.querySelector<HTMLElement>(".lens-room");
+  const part = document.querySelector<HTMLElement>(".lens-container");
   if (run === undefined || part === null) return null;
   if (part.querySelector(":scope > .lens-waiting") !== null)
     throw new Error("the page is still loading; try again in a moment");

@@ -32,7 +32,7 @@ export function LensArea() {
         {LENSES[lens].title} page
       </h2>
       <PageTabs />
-      <div className="lens-room" inert={isTroubled}>
+      <div className="lens-container" inert={isTroubled}>
         <ErrorBoundary
           key={`${lens} ${attempt}`}
           title={`The ${LENSES[lens].title.toLowerCase()} page failed to render`}

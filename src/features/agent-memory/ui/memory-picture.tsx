@@ -23,7 +23,7 @@ interface Props extends Pick<PictureProps, "playing" | "drawTimeUs"> {
   readonly onChoose: (change: number | undefined) => void;
 }
 
-interface Room {
+interface Area {
   readonly at: Point;
   readonly width: number;
   readonly isNarrow: boolean;
@@ -67,7 +67,7 @@ export function MemoryPicture({ data, lookup, comparison, chosen, onChoose, ...c
   );
 }
 
-function Decision({ data, lookup, at, width, isNarrow }: Room & Pick<Props, "data" | "lookup">): ReactNode {
+function Decision({ data, lookup, at, width, isNarrow }: Area & Pick<Props, "data" | "lookup">): ReactNode {
   const [row, size] = isNarrow ? [19.5, 11.5] : [32, 13];
   const height = 6 * row + 2;
   const yOf = (index: number): number => 1 + (index + 0.5) * row;
@@ -133,8 +133,8 @@ function Savings({
   at,
   width,
   isNarrow,
-}: Room & Pick<Props, "data" | "comparison">): ReactNode {
-  const room = { at, width, rowHeight: isNarrow ? 33 : 52 };
+}: Area & Pick<Props, "data" | "comparison">): ReactNode {
+  const area = { at, width, rowHeight: isNarrow ? 33 : 52 };
   const { trialsRun, trialsSkipped } = data.summary;
   if (comparison?.saving === undefined) {
     const barOf = (label: string, count: number) => ({
@@ -145,7 +145,7 @@ function Savings({
     return (
       <>
         <Bars
-          {...room}
+          {...area}
           title="This run so far"
           bars={[
             barOf("Trials run", trialsRun),
@@ -153,7 +153,7 @@ function Savings({
           ]}
         />
         {comparison?.problem === null ? (
-          <Label at={{ x: at.x, y: at.y + 34 + 2 * room.rowHeight }} anchor="start" tone="neutral">
+          <Label at={{ x: at.x, y: at.y + 34 + 2 * area.rowHeight }} anchor="start" tone="neutral">
             Running the same seed without memory…
           </Label>
         ) : null}
@@ -168,7 +168,7 @@ function Savings({
   });
   return (
     <Bars
-      {...room}
+      {...area}
       title={`Trials and ${data.isRegression ? "score" : "accuracy"}: same seed, first ${comparison.seconds} s`}
       bars={[
         barOf("No memory", withoutMemory),

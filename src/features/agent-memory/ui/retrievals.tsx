@@ -3,6 +3,7 @@
 import { type ReactNode, useState } from "react";
 import { Card, Grid } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
+import { counted } from "../../../web/widgets/words.ts";
 import { type Neighbour, type Outcome, RADIUS, type Situation } from "../model/vector-store.ts";
 import type { RetrievalRow } from "../view/memory-view.ts";
 
@@ -28,7 +29,7 @@ function effectOf(row: RetrievalRow): string {
 
 function explain(row: RetrievalRow): string {
   const count = row.neighbours.filter(({ distance }) => distance <= RADIUS).length;
-  const similar = `${count} similar trial${count === 1 ? "" : "s"}`;
+  const similar = counted(count, "similar trial");
   const opening = `${row.agent}, ${changeOf(row.situation)}:`;
   if (row.kind === "trial")
     return row.isSkipped

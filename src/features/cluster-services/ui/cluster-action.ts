@@ -1,8 +1,8 @@
 /** The Cluster page's primary button: it cuts off the largest minority of the nodes, and afterwards undoes the damage. */
 
 import type { Action } from "../../../host/protocol.ts";
+import { listed } from "../../../web/widgets/words.ts";
 import type { ClusterAssigns } from "../view/cluster-assigns.ts";
-import { listed } from "../view/cluster-messages.ts";
 
 export function clusterAction({ order, nodes, cuts, platform }: ClusterAssigns): {
   readonly label: string;

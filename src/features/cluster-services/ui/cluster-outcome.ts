@@ -1,8 +1,8 @@
 /** The Cluster page's sentence: what has happened to the nodes, and what runs where as a result. */
 
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
+import { listed } from "../../../web/widgets/words.ts";
 import type { ClusterAssigns, PlatformCluster } from "../view/cluster-assigns.ts";
-import { listed } from "../view/cluster-messages.ts";
 
 export function clusterOutcome(assigns: ClusterAssigns): TopicOutcome {
   return assigns.platform ? agentsOutcome(assigns.platform) : servicesOutcome(assigns);

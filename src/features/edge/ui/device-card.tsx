@@ -7,7 +7,8 @@ import type { Point } from "../../../web/picture/geometry.ts";
 import { Box, Label } from "../../../web/picture/shapes.tsx";
 import type { Tone } from "../../../web/picture/tone.ts";
 import { formatDuration } from "../../../web/widgets/format.ts";
-import { CONGESTED_US, counted, type DeviceState } from "./devices.ts";
+import { counted } from "../../../web/widgets/words.ts";
+import { CONGESTED_US, type DeviceState } from "./devices.ts";
 
 export const CARD_HEIGHT = 250;
 const BLOCK = 11;

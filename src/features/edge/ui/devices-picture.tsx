@@ -7,9 +7,10 @@ import { translate } from "../../../web/picture/geometry.ts";
 import { Flow, Link } from "../../../web/picture/links.tsx";
 import { type LegendEntry, Picture, type PictureProps } from "../../../web/picture/picture.tsx";
 import { Box, Label, NodeShape } from "../../../web/picture/shapes.tsx";
+import { counted } from "../../../web/widgets/words.ts";
 import type { DevicesData } from "../view/devices-view.ts";
 import { CARD_HEIGHT, DeviceCard } from "./device-card.tsx";
-import { CONGESTED_US, counted, type DeviceState, deviceStates } from "./devices.ts";
+import { CONGESTED_US, type DeviceState, deviceStates } from "./devices.ts";
 
 const CLOUD_HEIGHT = 54;
 const LINK_HEIGHT = 88;

@@ -3,6 +3,7 @@
 import type { Action } from "../../../host/protocol.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import { formatDuration } from "../../../web/widgets/format.ts";
+import { counted } from "../../../web/widgets/words.ts";
 import type { CatchUpRow, DeviceLink, DevicesData } from "../view/devices-view.ts";
 
 /** A queue that is longer than this delays votes and versions visibly. */
@@ -35,10 +36,6 @@ export function deviceStates({ links, devices, catchUps }: DevicesData): readonl
       caughtUp: last && { ...last, tasks: latest.reduce((sum, { tasks }) => sum + tasks, 0) },
     };
   });
-}
-
-export function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? "" : "s"}`;
 }
 
 /** The most urgent first. A device without trouble has none. */

@@ -14,10 +14,11 @@ import { type Rerun, useRerun } from "../../../web/parts/use-rerun.ts";
 import { Details, Topic, type TopicAction } from "../../../web/picture/topic.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
+import { counted } from "../../../web/widgets/words.ts";
 import { AGGREGATORS } from "../model/names.ts";
 import type { ClientRow, FederatedData } from "../view/federated-view.ts";
 import { FederationPicture } from "./federation-picture.tsx";
-import { counted, nextStepOf, outcomeOf } from "./outcome.ts";
+import { nextStepOf, outcomeOf } from "./outcome.ts";
 import "./federated.css";
 
 function formatNorm(norm: number): string {

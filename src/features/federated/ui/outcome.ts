@@ -2,6 +2,7 @@
 
 import { scoreText } from "../../../web/picture/score.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
+import { counted } from "../../../web/widgets/words.ts";
 import type { Aggregator } from "../model/names.ts";
 import type { FederatedData } from "../view/federated-view.ts";
 
@@ -42,10 +43,6 @@ function peakOf({ accuracy }: FederatedData): number {
 
 function hasFallen(data: FederatedData): boolean {
   return data.summary.accuracy < peakOf(data) - FALL_MIN;
-}
-
-export function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? "" : "s"}`;
 }
 
 export function outcomeOf(data: FederatedData): TopicOutcome {

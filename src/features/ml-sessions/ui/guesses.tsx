@@ -7,6 +7,7 @@ import { type Point, translate } from "../../../web/picture/geometry.ts";
 import { Link } from "../../../web/picture/links.tsx";
 import { Badge, Box, Label } from "../../../web/picture/shapes.tsx";
 import type { Tone } from "../../../web/picture/tone.ts";
+import { shortened } from "../../../web/widgets/words.ts";
 import type { ExampleReading, Guess } from "../view/contest.ts";
 import type { ContestData } from "../view/sessions-view.ts";
 
@@ -21,10 +22,6 @@ const STRIP_HEIGHT = 62;
 
 function toneOf({ isRight }: Guess): Tone {
   return isRight === null ? "accent" : isRight ? "good" : "bad";
-}
-
-function clipped(text: string, length: number): string {
-  return text.length > length ? `${text.slice(0, length - 1)}…` : text;
 }
 
 /** It opens on a row that shows the effect, if there is one. The strip has the ensemble's failures too. */
@@ -53,7 +50,7 @@ export function Guesses({ data, at, width, height }: Props): ReactNode {
     <g transform={translate(at)}>
       <Sample example={shown} at={{ x: 0, y: (top - side) / 2 - 10 }} {...{ side, isDigits }} />
       <Label at={{ x: side / 2, y: (top + side) / 2 + 3 }} size={12} isBold>
-        true: {clipped(shown.truth, Math.floor(side / 7) - 3)}
+        true: {shortened(shown.truth, Math.floor(side / 7) - 3)}
       </Label>
       <Votes {...{ data, shown, width }} left={side + 14} height={top - 4} />
       <Label at={{ x: 0, y: top + 6 }} anchor="start" size={11} tone="neutral">
@@ -125,7 +122,7 @@ function Votes({ data, shown: { guesses, answer }, left, width, height }: VotesP
               )}
               <Label at={{ x: 24, y: middle }} anchor="start" size={size}>
                 {data.isDigits && isWide ? name : name.replace("agent_", "")} says{" "}
-                <tspan fontWeight={700}>{clipped(guess.text, isWide ? 12 : 9)}</tspan>
+                <tspan fontWeight={700}>{shortened(guess.text, isWide ? 12 : 9)}</tspan>
               </Label>
               {guess.confidence === null ? null : (
                 <Label at={{ x: boxWidth - 6, y: middle }} anchor="end" size={size - 1} tone="neutral">
@@ -148,7 +145,7 @@ function Votes({ data, shown: { guesses, answer }, left, width, height }: VotesP
           Ensemble
         </Label>
         <Label at={{ x: answerWidth / 2, y: 38 }} size={answer.text.length > 2 ? 12 : 26} isBold>
-          {clipped(answer.text, isWide ? 11 : 9)}
+          {shortened(answer.text, isWide ? 11 : 9)}
         </Label>
         <Label at={{ x: answerWidth / 2, y: 61 }} size={11}>
           {answer.isRight === null ? "the mean" : answer.isRight ? "right" : "wrong"}

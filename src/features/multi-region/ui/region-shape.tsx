@@ -4,16 +4,13 @@ import type { ReactNode } from "react";
 import { Control } from "../../../web/picture/control.tsx";
 import { type Point, translate } from "../../../web/picture/geometry.ts";
 import { Badge, Box, Label, NodeShape } from "../../../web/picture/shapes.tsx";
+import { shortened } from "../../../web/widgets/words.ts";
 import { placeName } from "../model/names.ts";
 import type { NodeRow } from "../view/regions-view.ts";
 import type { RegionLayout, ZoneLayout } from "./map-layout.ts";
 import { type Domain, toggleLabel } from "./regions.ts";
 
 const CHARACTER_WIDTH = 9.2;
-
-export function shortened(text: string, length: number): string {
-  return text.length > length ? `${text.slice(0, Math.max(1, length - 1))}…` : text;
-}
 
 function Member({ row, at }: { readonly row: NodeRow; readonly at: Point }): ReactNode {
   const { node, isUp, isLeader, isVoter } = row;

@@ -6,10 +6,11 @@ import { Flow, Link } from "../../../web/picture/links.tsx";
 import { type Canvas, type LegendEntry, Picture, type PictureProps } from "../../../web/picture/picture.tsx";
 import { QuorumBar } from "../../../web/picture/quorum-bar.tsx";
 import { Badge, Box, Label, NodeShape } from "../../../web/picture/shapes.tsx";
+import { shortened } from "../../../web/widgets/words.ts";
 import { placeName } from "../model/names.ts";
 import type { RegionsData } from "../view/regions-view.ts";
 import { CLIENT, layOutMap, type MapLayout, pathBetween, placeLabels, type Rect } from "./map-layout.ts";
-import { RegionShape, shortened } from "./region-shape.tsx";
+import { RegionShape } from "./region-shape.tsx";
 import { currentLatencyUs, type Domain, domainsIn, formatLatency } from "./regions.ts";
 import { WritesStrip } from "./writes-strip.tsx";
 

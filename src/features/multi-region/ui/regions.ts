@@ -2,6 +2,7 @@
 
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import { formatNumber } from "../../../web/widgets/format.ts";
+import { listed } from "../../../web/widgets/words.ts";
 import { type Level, placeName } from "../model/names.ts";
 import type { NodeRow, RegionsData } from "../view/regions-view.ts";
 
@@ -45,8 +46,8 @@ export function currentLatencyUs({ seconds, nodes, quorum, client }: RegionsData
   return quorum.hasQuorum && client === "writing" && isCurrent ? (seconds.at(-1)?.latencyUs ?? null) : null;
 }
 
-function listed(names: readonly string[], noun: string): string {
-  return names.length > 3 ? `${names.length} ${noun}` : new Intl.ListFormat("en-GB").format(names);
+function namesOrCount(names: readonly string[], noun: string): string {
+  return names.length > 3 ? `${names.length} ${noun}` : listed(names);
 }
 
 /** Undefined while all nodes are up. */
@@ -55,7 +56,7 @@ function whatIsDown(rows: readonly NodeRow[]): string | undefined {
   const others = rows.filter((row) => !row.isUp && outages.every(({ nodes }) => !nodes.includes(row)));
   const names = [...outages.map(titleOf), ...others.map(({ node }) => node)];
   if (names.length === 0) return undefined;
-  const subject = listed(names, "sites").replace(/^zone/, "Zone");
+  const subject = namesOrCount(names, "sites").replace(/^zone/, "Zone");
   return `${subject} ${names.length > 1 ? "are" : "is"} down`;
 }
 
@@ -71,7 +72,7 @@ export function outcomeOf(data: RegionsData): TopicOutcome {
   }
   if (client === "down") return { tone: "warning", text: "The client is down, so nothing is written." };
   const regions = domainsIn(nodes, "region").filter((one) => one.nodes.some((row) => row.isInQuorum));
-  const where = listed(regions.map(titleOf), "regions");
+  const where = namesOrCount(regions.map(titleOf), "regions");
   const nowUs = currentLatencyUs(data);
   if (down === undefined) {
     if (client === "failing")

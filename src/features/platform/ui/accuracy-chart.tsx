@@ -1,7 +1,7 @@
 /** The overview's chart of the validation score. */
 import { memo, type ReactNode, useRef } from "react";
-import { useRoomSize } from "../../../web/pages/stage/use-room-size.ts";
 import { TimeSeries } from "../../../web/parts/time-series.tsx";
+import { useContainerSize } from "../../../web/widgets/use-container-size.ts";
 import type { History } from "../view/assigns.ts";
 import { METRICS } from "../view/messages.ts";
 
@@ -15,12 +15,12 @@ export const AccuracyChart = memo(function AccuracyChart({
 }: {
   readonly history: History;
 }): ReactNode {
-  const room = useRef<HTMLDivElement>(null);
-  const size = useRoomSize(room, true);
+  const container = useRef<HTMLDivElement>(null);
+  const size = useContainerSize(container, true);
   const { timeS, lines, baselines, band, markers } = history;
   const { name, unit } = METRICS[history.metric];
   return (
-    <div className="overview-chart" ref={room}>
+    <div className="overview-chart" ref={container}>
       {size === null ? null : (
         <TimeSeries
           {...{ timeS, lines, baselines, band, markers }}

@@ -10,6 +10,7 @@ import { type Column, Table } from "../../../web/parts/table.tsx";
 import { Details, TopicBar } from "../../../web/picture/topic.tsx";
 import { useRun } from "../../../web/state/hooks.ts";
 import { Button } from "../../../web/widgets/button.tsx";
+import { counted } from "../../../web/widgets/words.ts";
 import type { AgentDetail, AgentsData, AgentVote } from "../view/assigns.ts";
 import {
   capitalised,
@@ -22,7 +23,7 @@ import {
 } from "../view/messages.ts";
 import { agentsOutcome } from "./agents-outcome.ts";
 import { ConfusionMatrix } from "./confusion-matrix.tsx";
-import { counted, NoPlatform, openPage, Status } from "./page-elements.tsx";
+import { NoPlatform, openPage, Status } from "./page-elements.tsx";
 import { PredictionWall } from "./prediction-wall.tsx";
 
 function figure(
@@ -125,6 +126,7 @@ function Predictions({ data }: { readonly data: AgentsData }): ReactNode {
   const action = {
     label: file === "" ? "Use your own data" : "Change the data",
     onPress: () => openPage("data"),
+    leavesClock: true,
   };
   return (
     <div className="agents-top">

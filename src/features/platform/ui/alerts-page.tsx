@@ -1,4 +1,5 @@
 /** The Alerts page: the rules on coordination, and every alert that they have fired. */
+
 import type { ReactNode } from "react";
 import type { AlertRecord } from "../../../platform/cluster/index.ts";
 import type { LensProps } from "../../../web/lens.ts";
@@ -7,8 +8,9 @@ import { StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { Details } from "../../../web/picture/topic.tsx";
 import { formatDuration } from "../../../web/widgets/format.ts";
+import { counted } from "../../../web/widgets/words.ts";
 import { subjectOf } from "./health-outcome.ts";
-import { counted, NoPlatform, Status, timeColumn } from "./page-elements.tsx";
+import { NoPlatform, Status, timeColumn } from "./page-elements.tsx";
 import { PrometheusRules } from "./prometheus-rules.tsx";
 
 const CONDITIONS: Readonly<Record<string, string>> = {

@@ -64,7 +64,7 @@ export function ClusterCard(props: LensProps<"overview"> & { readonly data: Over
       ) : (
         <StoryLine story={story} />
       )}
-      <div className="cluster-room">
+      <div className="cluster-container">
         <ClusterPicture
           data={picture}
           requests={assigns.requests}

@@ -7,9 +7,9 @@ import type { ColumnPreview, TablePreview } from "../../../platform/mabeam/table
 import { Card } from "../../../web/parts/page.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import { formatCount } from "../../../web/widgets/format.ts";
+import { counted } from "../../../web/widgets/words.ts";
 import { capitalised } from "../view/messages.ts";
 import { changeSettings, useDraft } from "./data-draft.ts";
-import { counted } from "./page-elements.tsx";
 
 const FEATURE_TYPES = { number: "Number", category: "Category", ignore: "Ignore" };
 const TARGET_TYPES = { number: "Regression", category: "Classification" };

@@ -1,4 +1,5 @@
 /** The tab that the platform adds to the Events page: the event store, with correlation ids to follow. */
+
 import type { ReactNode } from "react";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import type { ExtensionProps, LensProps } from "../../../web/lens.ts";
@@ -8,8 +9,9 @@ import { type Column, Table } from "../../../web/parts/table.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import { formatCount } from "../../../web/widgets/format.ts";
 import { usePush } from "../../../web/widgets/use-push.ts";
+import { counted } from "../../../web/widgets/words.ts";
 import type { StoreData, StoredEventRow } from "../view/assigns.ts";
-import { counted, timeColumn } from "./page-elements.tsx";
+import { timeColumn } from "./page-elements.tsx";
 
 /** Rows that move faster cannot be read or pressed. */
 const READ_INTERVAL_MS = 1_000;

@@ -1,10 +1,12 @@
 /** The overview's four tiles. Each is neutral while all is well. */
+
 import type { PictureRequests } from "../../../analysis/cluster/picture-data.ts";
 import type { Stat } from "../../../web/parts/stat-cards.tsx";
 import { formatCount } from "../../../web/widgets/format.ts";
+import { counted } from "../../../web/widgets/words.ts";
 import type { Figures } from "../view/assigns.ts";
 import { METRICS } from "../view/messages.ts";
-import { counted, healthStat } from "./page-elements.tsx";
+import { healthStat } from "./page-elements.tsx";
 
 export function tilesOf(figures: Figures, requests: PictureRequests | undefined): readonly Stat[] {
   const { health, alertsFiring } = figures;

@@ -14,10 +14,6 @@ export function seconds(us: number): string {
   return `${(us / 1_000_000).toFixed(2)}\u00a0s`;
 }
 
-export function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? "" : "s"}`;
-}
-
 export function timeColumn<Row>(title: string, atUs: (row: Row) => number): Column<Row> {
   return { title, value: atUs, render: (row) => seconds(atUs(row)), numeric: true, widthPx: 104 };
 }

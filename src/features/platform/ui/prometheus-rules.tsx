@@ -15,8 +15,9 @@ import { type Column, Table } from "../../../web/parts/table.tsx";
 import { saveFile } from "../../../web/shell/save-file.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { usePush } from "../../../web/widgets/use-push.ts";
+import { counted } from "../../../web/widgets/words.ts";
 import type { AlertRow, MetricRow, PendingRow, PrometheusData, RuleRow } from "../view/prometheus-assigns.ts";
-import { counted, Status, seconds, timeColumn } from "./page-elements.tsx";
+import { Status, seconds, timeColumn } from "./page-elements.tsx";
 import "./prometheus-rules.css";
 
 const APPLIED_HINT = "evaluated on this run's metrics for every virtual second so far";

@@ -1,4 +1,5 @@
 /** Debt 3, blocking calls: how long the callers of each hot call wait, and the data service behind Comms. */
+
 import type { ReactNode } from "react";
 import type { CallsReading, HotCallReading } from "../../../platform/cluster/index.ts";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
@@ -6,10 +7,10 @@ import type { LensProps } from "../../../web/lens.ts";
 import { Page } from "../../../web/parts/page.tsx";
 import { Details } from "../../../web/picture/topic.tsx";
 import { formatDuration } from "../../../web/widgets/format.ts";
+import { counted, listed, spelled } from "../../../web/widgets/words.ts";
 import { DataService } from "./data-service.tsx";
 import { Debt, NoPlatform } from "./debt.tsx";
 import { callsOutcome, waitMsOf } from "./debt-outcomes.ts";
-import { counted, listed, spelled } from "./words.ts";
 
 type Act = Pick<LensProps<"bottlenecks">, "act">;
 

@@ -1,4 +1,5 @@
 /** The outside service that agents load their examples from, and the requests through Comms. */
+
 import type { ReactNode } from "react";
 import type { Action } from "../../../host/protocol.ts";
 import type { CallsReading } from "../../../platform/cluster/index.ts";
@@ -8,7 +9,7 @@ import { Card, Grid } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { formatCount, formatDuration } from "../../../web/widgets/format.ts";
-import { counted, spelled } from "./words.ts";
+import { counted, spelled } from "../../../web/widgets/words.ts";
 
 const COLUMNS: readonly Column<CallsReading["requests"][number]>[] = [
   { title: "Request", value: ({ tag }) => spelled(tag), widthPx: 90 },

@@ -4,8 +4,8 @@ import { sumBy } from "../../../engine/numeric/index.ts";
 import type { CallsReading, HotCallReading } from "../../../platform/cluster/index.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import { formatDuration } from "../../../web/widgets/format.ts";
+import { counted } from "../../../web/widgets/words.ts";
 import type { RegistryData, TestsData } from "../view/assigns.ts";
-import { counted } from "./words.ts";
 
 export function isMigrating({ backends }: RegistryData): boolean {
   return backends.some(({ status }) => status?.migration && status.migration.phase !== "cut_over");

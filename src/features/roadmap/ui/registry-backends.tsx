@@ -12,8 +12,8 @@ import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import { formatTime } from "../../../web/widgets/format.ts";
+import { counted } from "../../../web/widgets/words.ts";
 import type { RegistryData } from "../view/assigns.ts";
-import { counted } from "./words.ts";
 
 type Row = RegistryData["backends"][number];
 type Props = Pick<LensProps<"registry">, "act" | "params" | "setParams"> & { readonly data: RegistryData };

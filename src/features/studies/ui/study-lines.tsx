@@ -45,7 +45,7 @@ export function StudyLines({ study, ranked, picked, onPick }: StudyPartProps) {
       <div className="study-lines">
         <Ends names={[...study.order.map(parameterText), "validation error"]} values={highs(study)} isTop />
         <div
-          className="study-lines-room"
+          className="study-lines-container"
           role="slider"
           tabIndex={0}
           aria-label="Trials, best first"

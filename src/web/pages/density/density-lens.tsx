@@ -54,7 +54,7 @@ export function Lens(props: LensProps<"density">) {
         push={push}
         act={props.act}
       />
-      <div className="density-room" data-table={isTable || undefined}>
+      <div className="density-container" data-table={isTable || undefined}>
         <DensityCanvas
           canvasController={canvasController}
           density={assigns}

@@ -7,8 +7,9 @@ import type { SpacetimeFocus, SpacetimeLine, SpacetimePair } from "../../../host
 import type { SpacetimeAssigns } from "../../../host/assigns/views.ts";
 import { Button } from "../../widgets/button.tsx";
 import { formatTime } from "../../widgets/format.ts";
+import { counted } from "../../widgets/words.ts";
 import { MarkKey } from "./mark-key.tsx";
-import { clockParts, countWords, lineName, pairSentence } from "./spacetime-messages.ts";
+import { clockParts, lineName, pairSentence } from "./spacetime-messages.ts";
 
 export interface FocusPanelProps {
   readonly assigns: SpacetimeAssigns;
@@ -30,7 +31,7 @@ export function FocusPanel(props: FocusPanelProps) {
         <Focus {...props} focus={focus} other={other} />
       ) : missing !== null ? (
         <p className="spacetime-missing">
-          {missing} is not among the {countWords(assigns.to - assigns.from, "event")} retained here.{" "}
+          {missing} is not among the {counted(assigns.to - assigns.from, "event")} retained here.{" "}
           <Button onPress={() => onGo(missing)}>Go to this time</Button>
         </p>
       ) : (
@@ -80,10 +81,10 @@ function Focus({ assigns, focus, other, onLine, onShow, onGo, onClear }: FocusPr
         </span>
       </div>
       <p className="spacetime-cones" role="status">
-        <span data-cone="past">{countWords(focus.before, "event")} before</span>
-        <span data-cone="future">{countWords(focus.after, "event")} after</span>
+        <span data-cone="past">{counted(focus.before, "event")} before</span>
+        <span data-cone="future">{counted(focus.after, "event")} after</span>
         <span data-cone="apart">
-          {focus.concurrent === 0 ? "none" : countWords(focus.concurrent, "event")} concurrent
+          {focus.concurrent === 0 ? "none" : counted(focus.concurrent, "event")} concurrent
         </span>
       </p>
       {other === null ? null : <Pair focus={focus} other={other} lines={lines} onShow={onShow} />}

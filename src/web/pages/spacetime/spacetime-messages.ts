@@ -1,4 +1,5 @@
 /** The space-time page's text: event headings, vector clocks and happens-before relations. */
+
 import {
   SPACETIME_CHUNK,
   SPACETIME_MARK,
@@ -11,6 +12,7 @@ import {
 } from "../../../host/assigns/spacetime.ts";
 import type { SpacetimeAssigns } from "../../../host/assigns/views.ts";
 import { formatCount, formatTime } from "../../widgets/format.ts";
+import { counted } from "../../widgets/words.ts";
 
 /** "n1 · message · t 12.345 s". */
 function headOf(event: SpacetimeEvent, lines: readonly SpacetimeLine[]): string {
@@ -77,10 +79,6 @@ function byMessages(messages: number): string {
   return messages === 1 ? "via 1 message" : `via ${formatCount(messages)} messages`;
 }
 
-export function countWords(count: number, noun: string): string {
-  return `${formatCount(count)} ${noun}${count === 1 ? "" : "s"}`;
-}
-
 /** What stands beside the pointer, and what a screen reader hears of the mark under the keyboard. */
 export function pointLines(
   event: SpacetimeEvent,
@@ -107,7 +105,7 @@ function relationWords(relation: SpacetimeRelation): string {
 export function keptWords({ from, to, chunks }: SpacetimeAssigns): string {
   const firstUs = chunks[Math.floor(from / SPACETIME_CHUNK)]?.timeUs[from % SPACETIME_CHUNK];
   if (firstUs === undefined) return "No events yet";
-  return `${countWords(to - from, "event")} since ${formatTime(firstUs)}`;
+  return `${counted(to - from, "event")} since ${formatTime(firstUs)}`;
 }
 
 /** The kinds of marks, as the key names them. */

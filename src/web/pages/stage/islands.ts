@@ -91,13 +91,13 @@ function placeCaption(
   const isUpper = (top + bottom) / 2 <= ring.centre.y;
   const outer = isUpper ? top : bottom;
   const inner = isUpper ? bottom : top;
-  const room: Box = { x: 0, y: 0, width: ring.size.width, height: ring.size.height };
+  const container: Box = { x: 0, y: 0, width: ring.size.width, height: ring.size.height };
   for (const y of [outer, inner]) {
-    const point = within(room, { x: middleAt(corners, y), y }, caption);
+    const point = within(container, { x: middleAt(corners, y), y }, caption);
     const box = captionBox(caption, point);
-    if (boxInside(box, room) && !taken.some((other) => boxesOverlap(box, other))) return point;
+    if (boxInside(box, container) && !taken.some((other) => boxesOverlap(box, other))) return point;
   }
-  return within(room, { x: middleAt(corners, outer), y: outer }, caption);
+  return within(container, { x: middleAt(corners, outer), y: outer }, caption);
 }
 
 /** Middle of the outline's part near this height. */
@@ -106,12 +106,15 @@ function middleAt(corners: readonly Point[], y: number): number {
   return near.length === 0 ? 0 : (Math.min(...near) + Math.max(...near)) / 2;
 }
 
-function within(room: Box, point: Point, caption: string): Point {
+function within(container: Box, point: Point, caption: string): Point {
   const half = (caption.length * CHARACTER_WIDTH) / 2 + 8;
   const low = CAPTION_HEIGHT / 2 + 1;
   return {
-    x: half * 2 > room.width ? room.width / 2 : Math.min(room.width - half, Math.max(half, point.x)),
-    y: Math.min(room.height - low, Math.max(low, point.y)),
+    x:
+      half * 2 > container.width
+        ? container.width / 2
+        : Math.min(container.width - half, Math.max(half, point.x)),
+    y: Math.min(container.height - low, Math.max(low, point.y)),
   };
 }
 

@@ -10,7 +10,7 @@ function sceneFor(width: number, height: number, nodes: number, at: number) {
   const ring = layoutRing({ width, height }, nodes);
   const discs = ring.points.map((centre) => ({ centre, radius: ring.nodeRadius }));
   const anchor = discs[at] ?? { centre: ring.centre, radius: 10 };
-  return { anchor, scene: { room: ring.size, centre: ring.centre, discs, boxes: [] } };
+  return { anchor, scene: { container: ring.size, centre: ring.centre, discs, boxes: [] } };
 }
 
 describe("placeBox", () => {
@@ -37,7 +37,7 @@ describe("placeBox", () => {
       }
     }
   });
-  test("always stays in the room", () => {
+  test("always stays in the container", () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 320, max: 2000 }),

@@ -12,7 +12,7 @@ export interface Disc {
 }
 
 export interface PlacingScene {
-  readonly room: Size;
+  readonly container: Size;
   readonly centre: Point;
   readonly discs: readonly Disc[];
   readonly boxes: readonly Box[];
@@ -32,7 +32,7 @@ export function placeBox(anchor: Disc, size: Size, scene: PlacingScene): Point {
   let best: Point = { x: 0, y: 0 };
   let bestCost = Number.POSITIVE_INFINITY;
   candidates(anchor, size, scene.centre).forEach((middle, preference) => {
-    const box = clamp(middle, size, scene.room);
+    const box = clamp(middle, size, scene.container);
     const moved = distance({ x: box.x + size.width / 2, y: box.y + size.height / 2 }, middle);
     const away = distance(middle, anchor.centre);
     const reach = (moved + away) * 0.3 + (preference < SIDES ? 0 : UNUSUAL);
@@ -67,11 +67,14 @@ function candidates(anchor: Disc, size: Size, centre: Point): readonly Point[] {
   ];
 }
 
-function clamp(middle: Point, size: Size, room: Size): Box {
-  const x = Math.max(0, Math.min(room.width - size.width - EDGE, Math.max(EDGE, middle.x - size.width / 2)));
+function clamp(middle: Point, size: Size, container: Size): Box {
+  const x = Math.max(
+    0,
+    Math.min(container.width - size.width - EDGE, Math.max(EDGE, middle.x - size.width / 2)),
+  );
   const y = Math.max(
     0,
-    Math.min(room.height - size.height - EDGE, Math.max(EDGE, middle.y - size.height / 2)),
+    Math.min(container.height - size.height - EDGE, Math.max(EDGE, middle.y - size.height / 2)),
   );
   return { x, y, width: size.width, height: size.height };
 }

@@ -9,6 +9,7 @@ import type { StageAssigns } from "../../../host/assigns/views.ts";
 import type { LensProps } from "../../lens.ts";
 import { useRun } from "../../state/hooks.ts";
 import { EmptyState } from "../../widgets/empty-state.tsx";
+import { useContainerSize } from "../../widgets/use-container-size.ts";
 import { useMedia } from "../../widgets/use-media.ts";
 import { ActionMenu } from "./action-menu.tsx";
 import { FlightCanvas } from "./flight-canvas.tsx";
@@ -20,7 +21,6 @@ import { StageList } from "./stage-list.tsx";
 import { StagePicture } from "./stage-picture.tsx";
 import { useStageScene } from "./stage-scene.ts";
 import { FLIGHTS_DRAWN_MAX, flightCount } from "./traffic.ts";
-import { useRoomSize } from "./use-room-size.ts";
 import { useStageMenu } from "./use-stage-menu.ts";
 import "./stage-lens.css";
 
@@ -31,8 +31,8 @@ const KEY_HEIGHT = "(min-height: 800px)";
 
 export function Lens(props: LensProps<"stage">) {
   const { assigns: stage, selection, select, act } = props;
-  const room = useRef<HTMLDivElement>(null);
-  const measured = useRoomSize(room, stage.order.length > 0);
+  const container = useRef<HTMLDivElement>(null);
+  const measured = useContainerSize(container, stage.order.length > 0);
   // Before that only one thing needs to be guessed: whether there is room for the key.
   const size = measured ?? { width: document.documentElement.clientWidth, height: 1 };
   const scene = useStageScene(stage, size);
@@ -41,7 +41,7 @@ export function Lens(props: LensProps<"stage">) {
   const hasHeight = useMedia(KEY_HEIGHT);
   const [isList, setIsList] = useState(false);
   const [keyWish, setKeyWish] = useState<boolean | null>(null);
-  const { menu, openMenu, openMenuAt, closeMenu } = useStageMenu(room);
+  const { menu, openMenu, openMenuAt, closeMenu } = useStageMenu(container);
   const isKeyOpen = keyWish ?? (hasHeight && size.width >= KEY_WIDTH_MIN);
 
   if (stage.order.length === 0) {
@@ -55,7 +55,7 @@ export function Lens(props: LensProps<"stage">) {
         toggleList={() => setIsList(!isList)}
         toggleKey={() => setKeyWish(!isKeyOpen)}
       />
-      <div ref={room} className="stage-room" data-detail={scene.ring.detail}>
+      <div ref={container} className="stage-container" data-detail={scene.ring.detail}>
         {isList ? (
           <StageList stage={stage} selection={selection} select={select} openMenu={openMenuAt} />
         ) : measured === null ? null : (

@@ -3,6 +3,7 @@
  *
  * Each fact is worded once here, so that the picture and the list agree.
  */
+
 import type {
   NodeStatus,
   StageAssigns,
@@ -11,6 +12,7 @@ import type {
   StageProcess,
 } from "../../../host/assigns/views.ts";
 import { formatCount, formatNumber } from "../../widgets/format.ts";
+import { counted } from "../../widgets/words.ts";
 
 /** One sentence fragment for the whole stage: "4 of 5 nodes up · leader n1 · term 4 · 1 link cut". */
 export function stageSummary(stage: StageAssigns): string {
@@ -22,12 +24,12 @@ export function stageSummary(stage: StageAssigns): string {
   const processes = nodes.reduce((sum, node) => sum + node.processCount, 0);
   const cut = Object.values(stage.links).filter((link) => link.cut).length;
   return [
-    up === nodes.length ? `${plural(up, "node")} up` : `${up} of ${nodes.length} nodes up`,
+    up === nodes.length ? `${counted(up, "node")} up` : `${up} of ${nodes.length} nodes up`,
     ...(stage.hasConsensus
       ? [leaderWords(leaders.map((node) => node.id)), `term ${formatCount(term)}`]
-      : [plural(processes, "process", "processes")]),
+      : [counted(processes, "process", "processes")]),
     ...(apart === undefined ? [] : [`${apart.id} is the Raft leader`]),
-    ...(cut > 0 ? [`${plural(cut, "link")} cut`] : []),
+    ...(cut > 0 ? [`${counted(cut, "link")} cut`] : []),
   ].join(" · ");
 }
 
@@ -54,7 +56,7 @@ export function progressWords(
 ): string {
   // A node that is down has no term to tell; what it wrote waits on its disk.
   if (node.status === "down") return "disk retained";
-  if (!hasConsensus) return plural(node.processCount, "process", "processes");
+  if (!hasConsensus) return counted(node.processCount, "process", "processes");
   return `term ${formatCount(node.term)} · commit ${formatCount(node.commitIndex)}`;
 }
 
@@ -70,8 +72,8 @@ export function nodeWords(node: StageNode, island: string | null, hasConsensus: 
   ];
   if (hasConsensus && node.status !== "down") parts.push(`log length ${formatCount(node.logLength)}`);
   if (node.status !== "down") {
-    if (hasConsensus) parts.push(plural(node.processCount, "process", "processes"));
-    parts.push(`${plural(node.mailboxTotal, "message")} waiting`);
+    if (hasConsensus) parts.push(counted(node.processCount, "process", "processes"));
+    parts.push(`${counted(node.mailboxTotal, "message")} waiting`);
   }
   if (island !== null) parts.push(`partition ${island}`);
   return parts.join(", ");
@@ -85,7 +87,7 @@ export function processWords(process: Omit<StageProcess, "supervisor">, node: st
     process.status,
     `mailbox ${formatCount(process.mailbox)}`,
   ];
-  if (process.restarts > 0) parts.push(plural(process.restarts, "restart"));
+  if (process.restarts > 0) parts.push(counted(process.restarts, "restart"));
   parts.push(`on ${node}`);
   return parts.join(", ");
 }
@@ -103,11 +105,6 @@ const STATUS_WORDS: Readonly<Record<NodeStatus, string>> = {
   paused: "node paused",
   down: "node down",
 };
-
-/** "1 node", "2 nodes", "3 processes". */
-export function plural(count: number, one: string, many = `${one}s`): string {
-  return `${formatCount(count)} ${count === 1 ? one : many}`;
-}
 
 function leaderWords(leaders: readonly string[]): string {
   if (leaders.length === 0) return "no leader";

@@ -85,10 +85,10 @@ export function boxBeside(
       boxes.push({ x, y: centre.y + radius, width: 4 * radius, height: 2 * NAME_HEIGHT });
       boxes.push({ x, y: centre.y - 5 * radius, width: 4 * radius, height: 4 * radius });
     }
-    return placeBox(disc, size, { room: ring.size, centre: ring.centre, discs, boxes });
+    return placeBox(disc, size, { container: ring.size, centre: ring.centre, discs, boxes });
   }
   const discs = ring.points.map((centre) => ({ centre, radius: ring.nodeRadius + 8 }));
-  return placeBox(disc, size, { room: ring.size, centre: ring.centre, discs, boxes });
+  return placeBox(disc, size, { container: ring.size, centre: ring.centre, discs, boxes });
 }
 
 const NAME_HEIGHT = 15;

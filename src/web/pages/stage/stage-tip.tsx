@@ -3,10 +3,12 @@
  *
  * It repeats accessible names for the eye, so it is hidden from screen readers. Nodes with their own text need none.
  */
+
 import type { StageAssigns } from "../../../host/assigns/views.ts";
+import { counted } from "../../widgets/words.ts";
 import type { Point } from "./plane.ts";
 import { findProcess } from "./stage-actions.ts";
-import { linkWords, nodeWords, plural } from "./stage-messages.ts";
+import { linkWords, nodeWords } from "./stage-messages.ts";
 import { discOf, type StageScene } from "./stage-scene.ts";
 import "./stage-overlay.css";
 
@@ -51,7 +53,7 @@ function Tip({ words, at, scene }: { words: string; at: Point; scene: StageScene
 function cuttingWords(cutting: { crossed: readonly string[]; group: readonly string[] | null }): string {
   if (cutting.crossed.length === 0) return "drag across links to cut them";
   if (cutting.group !== null) return `cut off ${cutting.group.join(" ")}`;
-  return `cut ${plural(cutting.crossed.length, "link")}`;
+  return `cut ${counted(cutting.crossed.length, "link")}`;
 }
 
 function tipWords(target: string, stage: StageAssigns, scene: StageScene): string | null {
@@ -65,6 +67,6 @@ function tipWords(target: string, stage: StageAssigns, scene: StageScene): strin
   if (link !== undefined) return linkWords(link);
   const process = findProcess(target, stage);
   if (process === null) return null;
-  const restarts = process.restarts > 0 ? ` · ${plural(process.restarts, "restart")}` : "";
+  const restarts = process.restarts > 0 ? ` · ${counted(process.restarts, "restart")}` : "";
   return `${process.label} · ${process.status} · mailbox ${process.mailbox}${restarts}`;
 }

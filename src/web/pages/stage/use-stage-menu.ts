@@ -15,7 +15,7 @@ export interface StageMenu {
   readonly closeMenu: () => void;
 }
 
-export function useStageMenu(room: RefObject<HTMLElement | null>): StageMenu {
+export function useStageMenu(container: RefObject<HTMLElement | null>): StageMenu {
   const [menu, setMenu] = useState<OpenMenu | null>(null);
   const returnTo = useRef<Element | null>(null);
   const openMenu = useCallback((target: string | null, at: Point) => {
@@ -29,7 +29,7 @@ export function useStageMenu(room: RefObject<HTMLElement | null>): StageMenu {
     if (menu === null && (element instanceof HTMLElement || element instanceof SVGElement)) element.focus();
   }, [menu]);
   const openMenuAt = (target: string, trigger: HTMLElement) => {
-    const outer = room.current?.getBoundingClientRect();
+    const outer = container.current?.getBoundingClientRect();
     const inner = trigger.getBoundingClientRect();
     openMenu(target, {
       x: inner.left - (outer?.left ?? 0),

@@ -3,6 +3,7 @@
 import type { Restart, RestartStep } from "../../../host/assigns/supervision.ts";
 import type { TopicOutcome } from "../../picture/topic.tsx";
 import { formatDuration } from "../../widgets/format.ts";
+import { listed } from "../../widgets/words.ts";
 import { groupBy } from "./group-by.ts";
 
 /** A parent is listed before its children. */
@@ -101,7 +102,7 @@ const NAMES_MAX = 3;
 
 function namesOf(lanes: readonly Lane[]): string {
   if (lanes.length > NAMES_MAX) return `${lanes.length} other processes`;
-  return new Intl.ListFormat("en-GB").format(lanes.map(({ label }) => label));
+  return listed(lanes.map(({ label }) => label));
 }
 
 /** `place` is said after the first name, such as " on n2". */

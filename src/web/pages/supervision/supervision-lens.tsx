@@ -67,7 +67,7 @@ function WholeTree(props: LensProps<"supervision"> & ViewSwitchProps) {
     empty: <NoRows filter={filter} onClear={() => setFilter("")} />,
   };
   return (
-    <div className="supervision" ref={ref} data-narrow={isNarrow} data-room={roomOf(width)}>
+    <div className="supervision" ref={ref} data-narrow={isNarrow} data-width={widthClassOf(width)}>
       <header className="supervision-bar">
         <FilterBox
           label="Filter the tree"
@@ -126,7 +126,7 @@ function FoldButtons({
   );
 }
 
-function roomOf(width: number): "phone" | "tight" | "normal" | "wide" {
+function widthClassOf(width: number): "phone" | "tight" | "normal" | "wide" {
   if (width === 0) return "normal";
   if (width < PHONE_PX) return "phone";
   return width < TIGHT_PX ? "tight" : width < WIDE_PX ? "normal" : "wide";

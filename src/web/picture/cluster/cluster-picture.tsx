@@ -27,7 +27,7 @@ interface ClusterPictureProps extends Pick<NodeProps, "data" | "selection" | "on
   readonly moreNotes?: ((index: number) => readonly Note[]) | undefined;
 }
 
-/** It fills the room that its parent gives to `.picture`. */
+/** It fills the container that its parent gives to `.picture`. */
 export const ClusterPicture = memo(function ClusterPicture(props: ClusterPictureProps): ReactNode {
   const { data, requests, playing, drawTimeUs, selection, onNode, onAgent, speed = 1 } = props;
   return (

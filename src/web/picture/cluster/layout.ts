@@ -1,7 +1,7 @@
 /**
  * Where the nodes of the cluster picture stand, and the agents within a node.
  *
- * Invariant: every node lies inside the room, and no two overlap.
+ * Invariant: every node lies inside the container, and no two overlap.
  */
 import { betweenRims, onEllipse, type Path, type Point, pointOn } from "../geometry.ts";
 
@@ -26,10 +26,10 @@ const ASPECT_MAX = 3.4;
 
 export const CLIENT_BOX: Size = { width: 76, height: 36 };
 
-export function layoutCluster(room: Size, count: number, hasClient = false): ClusterLayout {
-  let layout = withRadius(room, count, RADIUS_MAX);
+export function layoutCluster(container: Size, count: number, hasClient = false): ClusterLayout {
+  let layout = withRadius(container, count, RADIUS_MAX);
   while (layout.radius > RADIUS_MIN && !fits(layout, hasClient))
-    layout = withRadius(room, count, layout.radius - 1);
+    layout = withRadius(container, count, layout.radius - 1);
   return layout;
 }
 
@@ -97,7 +97,7 @@ interface PlacedNote<Note> {
 
 /** Up to two notes lie on a node's rim, the first on its outer side. One that would cover another is shortened or left out. */
 export function layoutNotes<Note extends { readonly text: string; readonly short: string }>(
-  { points, radius, client, width: roomWidth }: ClusterLayout,
+  { points, radius, client, width: containerWidth }: ClusterLayout,
   notes: readonly (readonly Note[])[],
 ): readonly PlacedNote<Note>[] {
   const placed: PlacedNote<Note>[] = [];
@@ -116,7 +116,7 @@ export function layoutNotes<Note extends { readonly text: string; readonly short
       const fitting = [note.text, note.short]
         .map((text): PlacedNote<Note> => {
           const width = CHARACTER_WIDTH * text.length + 14;
-          const left = Math.max(1, Math.min(x - width / 2, roomWidth - width - 1));
+          const left = Math.max(1, Math.min(x - width / 2, containerWidth - width - 1));
           return {
             key: `${node} ${rank}`,
             note,

@@ -3,7 +3,7 @@
 import { percentText } from "../../../../engine/base/index.ts";
 import type { AssignsByView } from "../../../../host/assigns/views.ts";
 import type { InputRecord } from "../../../../host/protocol.ts";
-import { secondsText } from "../replay/scene.ts";
+import { secondsText } from "../../../../web/widgets/words.ts";
 import type { StepId } from "./steps.ts";
 
 export interface Facts {

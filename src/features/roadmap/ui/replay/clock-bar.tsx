@@ -1,9 +1,11 @@
 /** Play, pause and scrub for both recordings, over a band of states for each. */
+
 import { type ReactNode, useMemo } from "react";
 import { IconButton } from "../../../../web/widgets/button.tsx";
 import { Icon } from "../../../../web/widgets/icon.tsx";
+import { secondsText } from "../../../../web/widgets/words.ts";
 import { FRAME_US } from "../../replay/recording.ts";
-import { bandsOf, type Pair, type Scene, secondsText } from "./scene.ts";
+import { bandsOf, type Pair, type Scene } from "./scene.ts";
 import type { Clock } from "./use-clock.ts";
 
 interface Props {

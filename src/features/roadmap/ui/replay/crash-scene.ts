@@ -1,9 +1,9 @@
 /** What a recording says about the crash of a node, and the sentence that compares two. */
 
 import type { TopicOutcome } from "../../../../web/picture/topic.tsx";
+import { counted, listed, secondsText } from "../../../../web/widgets/words.ts";
 import { type Frame, frameAt, type Recording } from "../../replay/recording.ts";
-import { counted, listed } from "../words.ts";
-import { deadIn, type Figure, type Pair, type Scene, type State, secondsText } from "./scene.ts";
+import { deadIn, type Figure, type Pair, type Scene, type State } from "./scene.ts";
 
 const isWhole = (frame: Frame): boolean => frame.picture.leader !== null && deadIn(frame) === 0;
 

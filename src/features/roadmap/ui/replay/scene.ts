@@ -98,7 +98,3 @@ export function figuresOf(scene: Scene, frame: Frame, recording: Recording): rea
     scene.figureOf(frame, recording),
   ];
 }
-
-export function secondsText(us: number): string {
-  return `${Number((us / 1_000_000).toFixed(1))}\u00a0s`;
-}

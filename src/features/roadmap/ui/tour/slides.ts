@@ -6,11 +6,11 @@
 
 import type { Note } from "../../../../web/picture/cluster/wording.ts";
 import { formatDuration } from "../../../../web/widgets/format.ts";
+import { counted } from "../../../../web/widgets/words.ts";
 import { type Frame, frameAt, type Recording } from "../../replay/recording.ts";
 import { crashOutcome, crashScene, tasksSince } from "../replay/crash-scene.ts";
 import type { PairOrder } from "../replay/pair-order.ts";
 import { orphansIn, type Pair, type Scene, withoutOrphans } from "../replay/scene.ts";
-import { counted } from "../words.ts";
 
 export interface Slide {
   readonly caption: string;

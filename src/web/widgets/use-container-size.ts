@@ -3,17 +3,21 @@
  * that is only guessed would be made twice. What is drawn for the first size is drawn in slices.
  */
 import { type RefObject, startTransition, useLayoutEffect, useState } from "react";
-import { beginDrawing } from "../../state/drawing.ts";
-import type { Size } from "./ring-layout.ts";
+import { beginDrawing } from "../state/drawing.ts";
+
+interface Size {
+  readonly width: number;
+  readonly height: number;
+}
 
 /** Where nothing is laid out (tests), the size of a small window. */
 const NOT_LAID_OUT: Size = { width: 900, height: 600 };
 
 /** `isThere` says whether the element is drawn at all just now. */
-export function useRoomSize(room: RefObject<HTMLElement | null>, isThere: boolean): Size | null {
+export function useContainerSize(container: RefObject<HTMLElement | null>, isThere: boolean): Size | null {
   const [size, setSize] = useState<Size | null>(null);
   useLayoutEffect(() => {
-    const element = room.current;
+    const element = container.current;
     if (!isThere || element === null) return;
     let newest = sizeOf(element) ?? NOT_LAID_OUT;
     startTransition(() => setSize(newest));
@@ -25,7 +29,7 @@ export function useRoomSize(room: RefObject<HTMLElement | null>, isThere: boolea
     });
     observer.observe(element);
     return () => observer.disconnect();
-  }, [room, isThere]);
+  }, [container, isThere]);
   const isComing = isThere && size === null;
   useLayoutEffect(() => (isComing ? beginDrawing() : undefined), [isComing]);
   return size;

@@ -1,0 +1,27 @@
+/** Counts, lists and names as parts of a sentence. It is apart from `format.ts`, which the first load includes. */
+
+import { formatCount } from "./format.ts";
+
+export function counted(count: number, noun: string, plural = `${noun}s`): string {
+  return `${formatCount(count)} ${count === 1 ? noun : plural}`;
+}
+
+/** "a, b and c". */
+export function listed(items: readonly string[]): string {
+  return new Intl.ListFormat("en-GB").format(items);
+}
+
+/** To a tenth of a second: "1.5 s", "4 s". */
+export function secondsText(us: number): string {
+  return `${Number((us / 1_000_000).toFixed(1))}\u00a0s`;
+}
+
+/** A registered name or a label as words: `event_store` is "event store". */
+export function spelled(name: string): string {
+  return name.replaceAll("_", " ");
+}
+
+/** At most `length` characters, the last of which is an ellipsis if any were cut. */
+export function shortened(text: string, length: number): string {
+  return text.length > length ? `${text.slice(0, Math.max(1, length - 1))}…` : text;
+}
