@@ -4,11 +4,13 @@ import { err, ok, type Result } from "../../../engine/base/index.ts";
 import type { Blocking, Context, Module, Term } from "../../../engine/kernel/index.ts";
 import { cast, tryCall } from "../../../engine/otp/index.ts";
 import { hotCall, recordHotCall } from "../../../platform/cluster/index.ts";
+import { traceBegin } from "../../../platform/foundation/call-trace/index.ts";
 import { scaleBids } from "../incentives/allocation.ts";
 import { bestListing } from "../rules/marketplace.ts";
 import type { Economy, Offer, Report, Submission } from "../rules/state.ts";
 import { type Announcement, BID } from "./auction.ts";
-import { READ_MARKET } from "./market-data.ts";
+import { CALL_BUGS } from "./call-bugs.ts";
+import { bidKey, READ_MARKET } from "./market-data.ts";
 import { calculate } from "./pricing-calculator.ts";
 import { readReputations } from "./reputation-server.ts";
 import type { Valuation } from "./valuation.ts";
@@ -86,8 +88,9 @@ function* bid(
     responseMs: 0,
   };
   const startUs = ctx.now();
+  traceBegin(ctx, "async_auctions", bidKey(round, agent));
   if (isBlocking) yield* tryCall(ctx, auction, [BID, round, submission], CALL_TIMEOUT_US);
-  else cast(ctx, auction, [BID, round, submission]);
+  else if (!ctx.hasDefect(CALL_BUGS.dropsBids)) cast(ctx, auction, [BID, round, submission]);
   recordHotCall(ctx, "async_auctions", isBlocking, ctx.now() - startUs);
   return ok(null);
 }

@@ -3,10 +3,12 @@
 import type { Context, Module } from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
 import type { Operation } from "../../../platform/cluster/index.ts";
+import { traceEnd } from "../../../platform/foundation/call-trace/index.ts";
 import { handleLogMessage, type LogClient } from "../../../platform/foundation/consensus/index.ts";
 import { asService, HEALTHY } from "../../../platform/foundation/service/index.ts";
 import { ECONOMY, MARKET_DATA } from "../names.ts";
 import type { Contract, Economy } from "../rules/state.ts";
+import { CALL_BUGS } from "./call-bugs.ts";
 import { economyOf, followEconomy, readRow } from "./follow-log.ts";
 
 /** After this many rounds' time without a settled one, the market counts as stalled. */
@@ -23,8 +25,14 @@ const ROW = "economy";
 
 export const READ_MARKET: Operation<null, Economy | undefined> = {
   id: "market_read_table",
-  run: (ctx) => readRow<Economy>(ctx, MARKET_DATA, ROW),
+  run: (ctx) =>
+    ctx.hasDefect(CALL_BUGS.marketIsEmpty) ? undefined : readRow<Economy>(ctx, MARKET_DATA, ROW),
 };
+
+/** A bid has its result when its agent is told of a round that contains it. */
+export function bidKey(round: number, agent: string): string {
+  return `${round}/${agent}`;
+}
 
 function publish(ctx: Context, economy: Economy): void {
   for (const [agent, { slots }] of Object.entries(economy.traders)) {
@@ -35,6 +43,8 @@ function publish(ctx: Context, economy: Economy): void {
       contracts: economy.contracts.filter(({ tester }) => tester === agent),
     };
     ctx.send(pid, [ECONOMY, UPDATED, statement]);
+    if (economy.auction.results.some((result) => result.agent === agent))
+      traceEnd(ctx, "async_auctions", bidKey(economy.round, agent));
   }
 }
 

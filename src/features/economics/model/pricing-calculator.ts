@@ -25,6 +25,7 @@ import {
   tryCall,
 } from "../../../engine/otp/index.ts";
 import { waitUnlessCured } from "../../../platform/cluster/index.ts";
+import { traceCall } from "../../../platform/foundation/call-trace/index.ts";
 import type { Demand } from "../../market/index.ts";
 import { clearingPrice } from "../incentives/allocation.ts";
 import { AGENTS_MAX, type Instance } from "../incentives/instance.ts";
@@ -32,6 +33,7 @@ import { checkIncentives } from "../incentives/mechanisms.ts";
 import { type Bugs, PRICING_CALCULATOR } from "../names.ts";
 import { type Lot, priceAuction } from "../rules/slot-auction.ts";
 import type { PricedBid, Verdicts } from "../rules/state.ts";
+import { CALL_BUGS } from "./call-bugs.ts";
 import { startTask } from "./tasks.ts";
 
 type Calculation =
@@ -59,6 +61,10 @@ const CACHE_US = 1_000_000;
 function* compute(input: Calculation): Blocking<Term> {
   const bidders = input.kind === "round" ? input.lot.bidders.length : input.demands.length;
   yield* work(WORK_US_PER_BIDDER[input.kind] * Math.min(AGENTS_MAX, bidders));
+  return pricesOf(input);
+}
+
+export function pricesOf(input: Calculation): Term {
   if (input.kind === "slot_price") return clearingPrice(input.demands, input.supply);
   const { lot, instance, bugs } = input;
   return {
@@ -73,8 +79,11 @@ export function* calculate<C extends Calculation>(
   input: C,
   timeoutUs: number,
 ): Blocking<Results[C["kind"]] | undefined> {
-  const answer = yield* tryCall(ctx, PRICING_CALCULATOR, ["calculate", input], timeoutUs);
-  return answer.ok ? (answer.value as Results[C["kind"]]) : undefined;
+  const startUs = ctx.now();
+  const result = yield* tryCall(ctx, PRICING_CALCULATOR, ["calculate", input], timeoutUs);
+  const answer = result.ok ? result.value : undefined;
+  traceCall(ctx, "async_pricing", { startUs, argument: input, answer, isFailed: !result.ok });
+  return answer as Results[C["kind"]] | undefined;
 }
 
 function hashOf(input: Calculation): string {
@@ -90,12 +99,13 @@ const calculator = defineServer<readonly Entry[]>(PRICING_CALCULATOR, {
     const input = request[1] as Calculation;
     const computed = yield* waitUnlessCured(ctx, "async_pricing", () => compute(input));
     if (computed !== undefined) return reply(computed, all);
-    const id = hashOf(input);
+    const id = ctx.hasDefect(CALL_BUGS.cachesByKind) ? input.kind : hashOf(input);
     const nowUs = ctx.now();
     const entries = all.filter(({ sinceUs }) => nowUs - sinceUs < CACHE_US);
     const known = entries.find((entry) => entry.id === id);
     if (known?.result !== undefined) return reply(known.result, entries);
-    if (known === undefined) startTask(ctx, PRICING_TASK, { id, input });
+    if (known === undefined && !ctx.hasDefect(CALL_BUGS.startsNoPricing))
+      startTask(ctx, PRICING_TASK, { id, input });
     const entry = { id, sinceUs: known?.sinceUs ?? nowUs, callers: [...(known?.callers ?? []), from] };
     return noreply([...entries.filter((one) => one !== known), entry]);
   },

@@ -8,6 +8,7 @@ import { handleLogMessage, type LogClient } from "../../../platform/foundation/c
 import { REPUTATION } from "../names.ts";
 import { allReputations } from "../rules/reputation.ts";
 import type { ByAgent, Economy } from "../rules/state.ts";
+import { CALL_BUGS } from "./call-bugs.ts";
 import { economyOf, followEconomy, readRow } from "./follow-log.ts";
 
 const SCAN_US_PER_RATING = 50;
@@ -34,7 +35,9 @@ export const SCAN_REPUTATIONS: Operation<null, Scores> = {
 export function* readReputations(ctx: Context, timeoutUs: number): Blocking<Scores> {
   // biome-ignore lint/correctness/useYield: a cure may wait, and a table read does not need to.
   function* cure(): Blocking<Scores> {
-    return readRow<ByAgent<number>>(ctx, REPUTATION, "scores");
+    return ctx.hasDefect(CALL_BUGS.reputationIsEmpty)
+      ? undefined
+      : readRow<ByAgent<number>>(ctx, REPUTATION, "scores");
   }
   const result = yield* hotCall(ctx, SCAN_REPUTATIONS, null, { timeoutUs, cure });
   return result.ok ? result.value : undefined;

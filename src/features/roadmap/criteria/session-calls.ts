@@ -1,66 +1,124 @@
 /** One criterion for each hot call of the economics, protocol and orchestration servers. */
 
+import { PROMPT_MS } from "../experiments/call-results.ts";
 import {
   marketRounds,
   orchestrationRounds,
+  parallelSessions,
   SESSION_SECONDS,
-  twoSessions,
 } from "../experiments/session-calls.ts";
-import type { Criterion, Experiment } from "./criterion.ts";
+import type { Criterion, Detail } from "./criterion.ts";
 
-function waitOf(flag: string, title: string, experiment: Experiment, method: string): Criterion {
+type Own = Pick<Criterion, "id" | "title" | "method" | "experiment" | "defects">;
+
+/** `prefix` begins the names of the readings. */
+function resultDetails(prefix: string): readonly Detail[] {
+  return [
+    { reading: `${prefix}operations`, title: "Operations", unit: "", combine: "sum" },
+    { reading: `${prefix}failures`, title: "Without a result", unit: "", combine: "sum" },
+    { reading: `${prefix}wrong`, title: "Wrong answers", unit: "", combine: "sum" },
+  ];
+}
+
+export function readDetails(prefix: string): readonly Detail[] {
+  return [
+    ...resultDetails(prefix),
+    { reading: `${prefix}worstMs`, title: "Longest time to a correct answer", unit: "ms", combine: "max" },
+    { reading: `${prefix}oldestMs`, title: "Staleness of the oldest answer", unit: "ms", combine: "max" },
+  ];
+}
+
+const COMMON = {
+  phase: 2,
+  kind: "simulated",
+  shownAt: { seconds: SESSION_SECONDS, page: "bottlenecks" },
+} as const;
+
+/**
+ * An operation without a correct result counts until the end of the run, which is further away than `limitMs`. A result in
+ * time does not count if it was had by blocking, because that delays every other request to the server.
+ */
+function timeToResult(limitMs: number, own: Own): Criterion {
   return {
-    id: flag,
-    title,
-    method,
-    phase: 2,
-    kind: "simulated",
+    ...COMMON,
     unit: "ms",
-    target: { comparison: "<", value: 1 },
-    flags: [flag],
-    experiment,
-    sample: (readings) => readings[flag] ?? null,
+    target: { comparison: "<", value: limitMs },
+    flags: [own.id],
+    sample(readings) {
+      const worstMs = readings[`${own.id}.worstMs`] ?? null;
+      const isBlocked = Number(readings[`${own.id}.blockedMs`]) >= PROMPT_MS;
+      return isBlocked && Number(worstMs) < limitMs ? null : worstMs;
+    },
     combine: "max",
-    details: [{ reading: `${flag}_count`, title: "Calls", unit: "calls", combine: "sum" }],
-    shownAt: { seconds: SESSION_SECONDS, page: "bottlenecks" },
+    details: [
+      ...resultDetails(`${own.id}.`),
+      { reading: `${own.id}.blockedMs`, title: "Server or caller blocked, p99", unit: "ms", combine: "max" },
+    ],
+    ...own,
+    method: `${own.method} A failed operation counts until the end of the run, and blocking for ${PROMPT_MS} ms fails the criterion.`,
+  };
+}
+
+function promptReads(own: Own): Criterion {
+  return {
+    ...COMMON,
+    unit: "%",
+    target: { comparison: ">=", value: 100 },
+    flags: [own.id],
+    sample: (readings) => readings[`${own.id}.promptPercent`] ?? null,
+    combine: "min",
+    details: readDetails(`${own.id}.`),
+    ...own,
+    method: `${own.method} The value is the share that agree with the Raft log and take under ${PROMPT_MS} ms; an answer may be as old as the pause.`,
   };
 }
 
 export const SESSION_CALL_CRITERIA: readonly Criterion[] = [
-  waitOf(
-    "async_auctions",
-    "Auction manager (H1)",
-    marketRounds,
-    "Agents bid for compute once a second. The value is the p99 of how long a caller of the auction manager waits.",
-  ),
-  waitOf(
-    "market_read_table",
-    "Market data (H2)",
-    marketRounds,
-    "Two market data servers are suspended for about a second. The value is the p99 of the agents' reads of prices.",
-  ),
-  waitOf(
-    "async_pricing",
-    "Pricing calculator (H3)",
-    marketRounds,
-    "Every round needs prices. The value is the p99 of how long one calculation holds up the pricing calculator.",
-  ),
-  waitOf(
-    "reputation_read_table",
-    "Reputation (H4)",
-    marketRounds,
-    "Two reputation servers are suspended for about a second. The value is the p99 of the agents' reads of scores.",
-  ),
-  waitOf(
-    "async_protocols",
-    "Protocol engine (H5)",
-    twoSessions,
-    "Two weighted votes open at once. The value is the p99 of how long a status call to the protocol engine waits.",
-  ),
-  waitOf(
-    "async_orchestration",
-    "Orchestrator (H13)",
-    orchestrationRounds,
-    "Three orchestration variables are coordinated once a second. The value is the p99 of how long a caller of the orchestrator waits.",
-  ),
+  timeToResult(500, {
+    id: "async_auctions",
+    title: "Auction manager (H1)",
+    method:
+      "The auction manager is suspended for a second while agents bid. The value is the longest time from a bid until its agent is told of a settled round that contains it.",
+    experiment: marketRounds,
+    defects: ["bids_not_cast"],
+  }),
+  promptReads({
+    id: "market_read_table",
+    title: "Market data (H2)",
+    method: "Two market data servers are suspended for 1.6 s, while the agents read the market for each bid.",
+    experiment: marketRounds,
+    defects: ["market_read_is_empty"],
+  }),
+  timeToResult(100, {
+    id: "async_pricing",
+    title: "Pricing calculator (H3)",
+    method:
+      "Bidders and auctions ask for prices, and each answer is recalculated. The value is the longest time to a correct price.",
+    experiment: marketRounds,
+    defects: ["pricing_task_not_started", "pricing_cache_ignores_input"],
+  }),
+  promptReads({
+    id: "reputation_read_table",
+    title: "Reputation (H4)",
+    method:
+      "Two reputation servers are suspended for 1.6 s, while the agents read the scores for each purchase.",
+    experiment: marketRounds,
+    defects: ["reputation_read_is_empty"],
+  }),
+  timeToResult(750, {
+    id: "async_protocols",
+    title: "Protocol engine (H5)",
+    method:
+      "Three weighted votes open at once. The value is the longest time until the log has a verdict, which the invariants recount.",
+    experiment: parallelSessions,
+    defects: ["protocol_session_not_started"],
+  }),
+  timeToResult(500, {
+    id: "async_orchestration",
+    title: "Orchestrator (H13)",
+    method:
+      "Three variables are coordinated once a second, and a silent agent costs each round its 300 ms poll. The value is the longest time from the request to the end of a round that heard a quorum.",
+    experiment: orchestrationRounds,
+    defects: ["orchestrator_refuses_rounds"],
+  }),
 ];

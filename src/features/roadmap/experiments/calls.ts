@@ -1,15 +1,56 @@
 /** The experiments on blocking calls and Comms. */
 
-import type { Node, Process } from "../../../engine/kernel/index.ts";
-import { quantiles } from "../../../engine/numeric/index.ts";
-import { serverModuleOf, serverStateOf } from "../../../engine/otp/index.ts";
+import type { Node, Process, Term } from "../../../engine/kernel/index.ts";
+import { quantiles, sum } from "../../../engine/numeric/index.ts";
+import { sameTerm, serverModuleOf, serverStateOf } from "../../../engine/otp/index.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
 import { readTree } from "../../../engine/world/read-tree.ts";
-import { readBacklog, readCalls, readEventTotals } from "../../../platform/cluster/index.ts";
+import { readBacklog, readCalls, type TeamState } from "../../../platform/cluster/index.ts";
+import { readEvents } from "../../../platform/foundation/event-store/index.ts";
+import type { WatchedAgent } from "../../../platform/foundation/health/index.ts";
+import { LEARNER } from "../../../platform/mabeam/agents/index.ts";
 import { COMMS, COMMS_HELPER, type HubState } from "../../../platform/mabeam/comms/index.ts";
-import type { Experiment, ObservedRun } from "../criteria/criterion.ts";
+import {
+  agentsUp,
+  readVariables,
+  type VariablesState,
+  variablesOf,
+} from "../../../platform/mabeam/variables/index.ts";
+import type { Experiment, ObservedRun, Readings } from "../criteria/criterion.ts";
+import { NO_ANSWER, watchCalls } from "./call-edges.ts";
+import {
+  callsBetween,
+  hasResult,
+  type Pause,
+  planOf,
+  type ReadCheck,
+  type ReadFigure,
+  type ResultFigure,
+  timeResults,
+  watchReads,
+} from "./call-results.ts";
+import { named } from "./observe.ts";
 
 const parameters = { nodes: 3, agentsPerNode: 1, trialEveryTasks: 0, taskEveryMs: 250 };
+/** Begins the name of a reading that counts all calls of one caller. */
+export const FROM = "from ";
+
+export const CAST_EDGES = ["agent > comms", "agent > event_store", "agent > telemetry"];
+
+/** These have a reading even where they have no calls. */
+export const SHOWN_EDGES = [
+  `${FROM}health_monitor`,
+  ...CAST_EDGES,
+  "agent > agent_manager",
+  "agent > variables",
+  "agent_manager > event_store",
+  "comms > comms_helper",
+  "comms_helper > agent",
+  "comms_helper > rate_limits",
+  "comms_helper > data_pool",
+  `comms_helper > ${NO_ANSWER}`,
+];
+
 const NODES = ["n1", "n2", "n3"];
 const SAMPLES_PER_SECOND = 50;
 
@@ -20,83 +61,101 @@ function sample({ runTo }: ObservedRun, [from, to]: readonly [number, number], l
   }
 }
 
-/** The name of the server that a process has just called. */
-function calleeOf(node: Node, process: Process): string | undefined {
-  const target = process.monitored().at(-1);
-  return node.processes().find(({ pid }) => pid === target)?.name;
-}
-
-/** Watches the kernel, not the platform's own metrics: a call is a named process that begins to wait inside a handler. */
-function watchCalls({ run: { world } }: ObservedRun, onCall: (callee: string | undefined) => void): void {
-  const last = new Map<Process, unknown>();
-  world.observer = (node) => {
-    const process = node.ran;
-    const waiting = process?.frame?.waiting;
-    if (process?.name === undefined || waiting === undefined) return;
-    const wait = waiting.ref ?? waiting.match;
-    if (wait === undefined || last.get(process) === wait) return;
-    last.set(process, wait);
-    onCall(waiting.ref && calleeOf(node, process));
-  };
-}
-
-type Counted = "callsPerTask" | "toComms" | "toEventStore" | "toTelemetry" | "blockedP99Ms" | "lostEvents";
-
-export const callCount: Experiment<Counted> = {
+/** Readings `CALLER > CALLEE` and `from CALLER` are blocking calls per finished task. */
+export const callCount: Experiment = {
   id: "call_count",
   setup: { parameters: { ...parameters, taskEveryMs: 750 }, plan: "" },
   measure(lab) {
     const observed = lab.open();
-    const { nodes } = observed.run.world;
     observed.runTo(1);
-    const callees: (string | undefined)[] = [];
-    watchCalls(observed, (callee) => callees.push(callee));
-    observed.runTo(4.9);
-    const { emitted } = readEventTotals(nodes);
+    const calls = watchCalls(observed);
     observed.runTo(5);
-    const tasks = observed.events.filter((one) => one.name === "agent.task_finished" && one.atUs > 1_000_000);
-    const perTask = (count: number) => (tasks.length === 0 ? null : count / tasks.length);
-    const to = (server: string) => perTask(callees.filter((callee) => callee === server).length);
-    const casts = readCalls(nodes).hotCalls.filter(({ cure }) => cure === "cast");
+    const finished = named(observed, "agent.task_finished");
+    const tasks = finished.filter(({ atUs }) => atUs > 1_000_000).length;
+    if (tasks === 0) return { lost: null };
+    const perTask: Record<string, number> = Object.fromEntries(SHOWN_EDGES.map((edge) => [edge, 0]));
+    for (const { caller, callee } of calls)
+      for (const name of [`${FROM}${caller}`, `${caller} > ${callee}`])
+        perTask[name] = (perTask[name] ?? 0) + 1 / tasks;
+    const [checkpoints, events] = ["cast_notify", "cast_events"].map((call) =>
+      timeResults(observed, callsBetween(observed, call, [1, 4.5])),
+    ) as [Readings<ResultFigure>, Readings<ResultFigure>];
+    const { freshTasks, echoedTasks } = readCalls(observed.run.world.nodes).data;
+    const uncounted = Math.max(0, finished.length - freshTasks - echoedTasks);
+    const isIdle = checkpoints.operations === 0 || events.operations === 0;
     return {
-      callsPerTask: perTask(callees.length),
-      toComms: to(COMMS),
-      toEventStore: to("event_store"),
-      toTelemetry: to("telemetry"),
-      blockedP99Ms: Math.max(...casts.map(({ blocking }) => blocking.p99Ms ?? 0)),
-      lostEvents: Math.max(0, emitted - readEventTotals(nodes).stored),
+      ...perTask,
+      callsPerTask: calls.length / tasks,
+      checkpointMs: checkpoints.worstMs,
+      eventMs: events.worstMs,
+      lost: isIdle ? null : Number(checkpoints.failures) + Number(events.failures) + uncounted,
     };
   },
 };
 
-/** The agent manager pauses alone, because it is also the reader of the event store. */
-const PAUSES = [
-  ["agent_manager", 1.5],
-  ...["agent_directory", "variables", "event_store", "rate_limits"].map((name) => [name, 2.5] as const),
-] as const;
+const pauseOf = (server: string): Pause => ({ server, nodes: NODES, at: 2.5, lasts: 1.4 });
+const replicatedOn = (node: Node): unknown => readVariables([node]);
 
-export const stalledWriters: Experiment<"readP99Ms" | "stalenessMs" | "reads"> = {
-  id: "stalled_writers",
-  setup: {
-    parameters,
-    plan: PAUSES.flatMap(([name, at]) =>
-      NODES.map((node) => `at ${at} s: suspend ${node}:${name} for ${at < 2 ? 0.8 : 1.4} s`),
-    ).join("\n"),
+function valuesIn(view: VariablesState): Term {
+  return [
+    variablesOf(view).map(({ version, value }) => [version, value]),
+    agentsUp(view).map(({ agent }) => agent),
+  ];
+}
+
+const READS: readonly ReadCheck[] = [
+  {
+    call: "roster_read_table",
+    // The agent manager pauses alone, because it is also the reader of the event store.
+    pause: { server: "agent_manager", nodes: ["n2", "n3"], at: 1.5, lasts: 0.8 },
+    truthOn: replicatedOn,
+    agrees: ({ argument, answer }, { roster = [] }: Partial<TeamState>) =>
+      roster.some(({ agent, desired }) => agent === argument && desired === answer),
   },
+  {
+    call: "directory_read_table",
+    pause: pauseOf("agent_directory"),
+    truthOn: (node) =>
+      String(node.processes().flatMap((one) => (serverModuleOf(one) === LEARNER ? one.pid : []))),
+    agrees: ({ answer }, pids) =>
+      String((answer as readonly WatchedAgent[] | undefined)?.map(({ pid }) => pid)) === pids,
+  },
+  {
+    call: "variables_read_table",
+    pause: pauseOf("variables"),
+    truthOn: replicatedOn,
+    agrees: ({ answer }, view: VariablesState) =>
+      answer !== undefined && sameTerm(valuesIn(answer as VariablesState), valuesIn(view)),
+  },
+  {
+    call: "events_read_table",
+    pause: pauseOf("event_store"),
+    // The query asks whether the store lacks a snapshot of the variables.
+    truthOn: (node) => readEvents(node, { type: "variables.snapshot", limit: 1 }).events.length === 0,
+  },
+  // The agents stay far below the rate limit.
+  { call: "limiter_table", pause: pauseOf("rate_limits"), truthOn: () => true },
+];
+
+/** The roster and a variable change, so that a table which is not kept up to date gives wrong answers. */
+const WRITES = ["at 1.6 s: suspend agent_03 for 1.5 s", "at 2.1 s: propose learning_rate = 0.03"];
+
+export const stalledWriters: Experiment = {
+  id: "stalled_writers",
+  setup: { parameters, plan: [...WRITES, planOf(READS.map(({ pause }) => pause))].join("\n") },
   measure(lab) {
     const observed = lab.open();
-    const { nodes } = observed.run.world;
-    let stalenessMs = 0;
-    sample(observed, [1.5, 4.5], () => {
-      for (const [name] of PAUSES) stalenessMs = Math.max(stalenessMs, readBacklog(nodes, name).stalenessMs);
-    });
-    const reads = readCalls(nodes).hotCalls.filter(({ cure }) => cure === "read table");
-    const counts = reads.map(({ blocking, cured }) => blocking.count + cured.count);
-    const p99s = reads.flatMap(({ blocking, cured }) => [blocking.p99Ms ?? 0, cured.p99Ms ?? 0]);
+    const judge = watchReads(observed, READS);
+    observed.runTo(4.5);
+    const reads = READS.map((check) => judge(check, [1, 4.5]));
+    const all = (figure: ReadFigure): number[] => reads.map((one) => one[figure] ?? 0);
     return {
-      readP99Ms: counts.includes(0) ? null : Math.max(...p99s),
-      stalenessMs,
-      reads: counts.reduce((sum, count) => sum + count, 0),
+      promptPercent: all("operations").includes(0) ? null : Math.min(...all("promptPercent")),
+      worstMs: Math.max(...all("worstMs")),
+      oldestMs: Math.max(...all("oldestMs")),
+      operations: sum(all("operations")),
+      failures: sum(all("failures")),
+      wrong: sum(all("wrong")),
     };
   },
 };
@@ -117,8 +176,9 @@ function leakedOn(node: Node): number {
 }
 
 const DELEGATORS = ["agent_manager", COMMS, "data_pool", "health_monitor"];
+const DELEGATED = ["async_lifecycle", "concurrent_requests", "pool_checkout", "parallel_health_checks"];
 
-export const longJobs: Experiment<"waitP99Ms" | "mailbox" | "leakedTasks"> = {
+export const longJobs: Experiment<"waitP99Ms" | "mailbox" | "leakedTasks" | "results" | "failures"> = {
   id: "long_jobs",
   setup: {
     parameters,
@@ -141,18 +201,22 @@ export const longJobs: Experiment<"waitP99Ms" | "mailbox" | "leakedTasks"> = {
         mailbox = Math.max(mailbox, backlog.mailbox);
       }
     });
-    observed.runTo(4.5);
+    observed.runTo(5);
+    const results = DELEGATED.map((call) => callsBetween(observed, call, [1, 4.5]).filter(hasResult).length);
+    const afterFaults = DELEGATED.flatMap((call) => callsBetween(observed, call, [3.6, 4.5]));
     return {
+      results: results.includes(0) ? null : sum(results),
+      failures: afterFaults.filter((call) => !hasResult(call)).length,
       waitP99Ms: Math.max(...waitsMs.flatMap((waits) => [...quantiles(waits, [0.99])])),
       mailbox,
-      leakedTasks: nodes.reduce((sum, node) => sum + leakedOn(node), 0),
+      leakedTasks: sum(nodes.map(leakedOn)),
     };
   },
 };
 
 const KILL_EVERY_SAMPLES = 10;
 
-export const requestStorm: Experiment<"orphans" | "unreported" | "unanswered" | "kills" | "requests"> = {
+export const requestStorm: Experiment<"orphans" | "unreported" | "failed" | "kills" | "succeeded"> = {
   id: "request_storm",
   setup: { parameters: { ...parameters, taskEveryMs: 100 }, plan: "at 0.5 s: delay data loads by 400 ms" },
   measure(lab) {
@@ -171,12 +235,16 @@ export const requestStorm: Experiment<"orphans" | "unreported" | "unanswered" | 
     });
     observed.runTo(2.8);
     const { requests } = readCalls(world.nodes);
-    const count = (wanted?: string): number =>
-      requests.reduce(
-        (sum, one) => sum + (wanted === undefined || one.outcome === wanted ? one.count : 0),
-        0,
-      );
-    const unreported = kills === 0 ? null : Math.max(0, kills - count("helper_crashed"));
-    return { orphans, unreported, unanswered: count("unavailable"), kills, requests: count() };
+    const count = (wanted: string): number =>
+      sum(requests.map((one) => (one.outcome === wanted ? one.count : 0)));
+    const [crashed, succeeded] = [count("helper_crashed"), count("ok")];
+    return {
+      orphans,
+      unreported: kills === 0 ? null : Math.max(0, kills - crashed),
+      // Only a request whose helper was killed may fail.
+      failed: sum(requests.map((one) => one.count)) - succeeded - Math.min(kills, crashed),
+      kills,
+      succeeded,
+    };
   },
 };

@@ -24,6 +24,7 @@ import {
   type Task,
   taskSupervisor,
 } from "../../../engine/otp/index.ts";
+import { traceEnd } from "../../../platform/foundation/call-trace/index.ts";
 import { isFlagOff } from "../../../platform/foundation/feature-flags/index.ts";
 import type { OrchestrationError } from "./coordination.ts";
 import { tell } from "./messages.ts";
@@ -40,6 +41,9 @@ import { type LocalCopy, localCopy } from "./workload-state.ts";
 
 export const ASYNC_ORCHESTRATION = "async_orchestration";
 export const ORCHESTRATOR_TASKS = "orchestrator_tasks";
+
+/** Seeded bug: every round is refused as already running. */
+const REFUSES_ROUNDS = "orchestrator_refuses_rounds";
 
 const ROUND_LIMIT_US = 2_000_000;
 
@@ -71,6 +75,8 @@ function conclude(
   outcome: Outcome,
 ): Orchestrator {
   const last = server.lastRounds[variable]?.outcome;
+  // A round that has measured but finds too little to advise on has still done its work.
+  if (outcome.ok || outcome.error.error === "adaptation_failed") traceEnd(ctx, ASYNC_ORCHESTRATION, variable);
   if (outcome.ok) propose(ctx, variable, version, outcome.value);
   else if (last?.ok !== false || last.error.error !== outcome.error.error)
     ctx.emit("orchestration.failed", { variable: inWords(variable), ...outcome.error });
@@ -104,7 +110,7 @@ function* handleCall(ctx: Context, request: Term, _from: unknown, server: Orches
   const copy = localCopy(ctx);
   if (variable === undefined || copy === undefined)
     return refuse("variable_not_found", `the variables are ${VARIABLE_IDS.join(", ")}`);
-  if (server.running.some((round) => round.variable === variable))
+  if (server.running.some((round) => round.variable === variable) || ctx.hasDefect(REFUSES_ROUNDS))
     return refuse("already_running", `a round on ${variable} is under way`);
   const round = { variable, version: copy.state.variables[variable].version };
   if (isFlagOff(ctx, ASYNC_ORCHESTRATION)) {

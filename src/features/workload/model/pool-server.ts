@@ -14,6 +14,7 @@ import {
 } from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
 import { ROSTER, recordHotCall, statusOf, type TeamState } from "../../../platform/cluster/index.ts";
+import { traceBegin } from "../../../platform/foundation/call-trace/index.ts";
 import {
   handleLogMessage,
   type LogClient,
@@ -108,6 +109,7 @@ function submit(ctx: Context, manager: Manager, command: Command, key: string): 
 function coordinate(ctx: Context, manager: Manager, variable: VariableId): Manager {
   const orchestrator = ctx.whereis(ORCHESTRATOR);
   if (orchestrator === undefined || manager.calls.some((call) => call.variable === variable)) return manager;
+  traceBegin(ctx, ASYNC_ORCHESTRATION, variable);
   const ref = ctx.request(orchestrator, "$gen_call", ["coordinate", variable]);
   const call = { ref, variable, sinceUs: ctx.now(), isBlocking: isFlagOff(ctx, ASYNC_ORCHESTRATION) };
   return { ...manager, calls: [...manager.calls, call] };

@@ -2,6 +2,7 @@
 
 import type { Blocking, Context, RemoteName, Term } from "../../../engine/kernel/index.ts";
 import { taskStart } from "../../../engine/otp/index.ts";
+import { traceBegin, traceCall } from "../../foundation/call-trace/index.ts";
 import { isStoreAvailable, type StoreEvent, storeEvents } from "../../foundation/event-store/index.ts";
 import { isFlagOff } from "../../foundation/feature-flags/index.ts";
 import { shouldBypass } from "../../foundation/service/index.ts";
@@ -11,10 +12,11 @@ import { type AsyncResult, COMMS, notify, requestAsync, runAsync } from "../../m
 import { localView } from "../../mabeam/coordination/index.ts";
 import type { VariablesState } from "../../mabeam/variables/index.ts";
 import type { AgentState } from "../model/agent-state.ts";
-import { backupsOf } from "../model/replicas.ts";
+import { backupsOf, checkpointKey } from "../model/replicas.ts";
 import { mayShareModel, roleOf } from "../model/role.ts";
 import { MODELS, mergeModels, startTask } from "../model/training.ts";
 import { DIRECT_LOAD, LOAD_TIMEOUT_US } from "./data-service.ts";
+import { CALL_BUGS } from "./defects.ts";
 import { hotCall, type Operation, recordHotCall } from "./hot-call.ts";
 import { DATA_SERVICE } from "./names.ts";
 
@@ -29,14 +31,22 @@ const READ_VARIABLES: Operation<null, VariablesState> = { id: "variables_read_ta
 
 const NOTIFY: Operation<readonly [readonly RemoteName[], Term], void> = {
   id: "cast_notify",
-  run: (ctx, [recipients, message]) => notify(ctx, recipients, message),
+  isOneWay: true,
+  run: (ctx, [recipients, message]) =>
+    notify(ctx, ctx.hasDefect(CALL_BUGS.dropsCheckpoints) ? [] : recipients, message),
 };
 
-const STORE_EVENTS: Operation<readonly StoreEvent[], void> = { id: "cast_events", run: storeEvents };
+const STORE_EVENTS: Operation<readonly StoreEvent[], void> = {
+  id: "cast_events",
+  isOneWay: true,
+  run: storeEvents,
+};
 
 const RECORD_DATA_USE: Operation<string, void> = {
   id: "cast_telemetry",
-  run: (ctx, data) => feedEvent(ctx, "agent.data_used", { data }),
+  run(ctx, data) {
+    if (!ctx.hasDefect(CALL_BUGS.dropsMetric)) feedEvent(ctx, "agent.data_used", { data });
+  },
 };
 
 export const AGENT_OPERATIONS = [READ_VARIABLES, NOTIFY, STORE_EVENTS, RECORD_DATA_USE] as const;
@@ -63,8 +73,11 @@ export function* beginTask(ctx: Context, before: AgentState): Blocking<AgentStat
 /** After a task: replicates the checkpoint if that is due, and asks a peer for its models. */
 export function* shareTask(ctx: Context, state: AgentState): Blocking<AgentState> {
   const { learnt, settings } = state;
-  if (learnt.tasks % settings.replicateEveryTasks === 0)
-    yield* hotCall(ctx, NOTIFY, [backupsOf(ctx), ["put", learnt]]);
+  if (learnt.tasks % settings.replicateEveryTasks === 0) {
+    const backups = backupsOf(ctx);
+    if (backups.length > 0) traceBegin(ctx, NOTIFY.id, checkpointKey(learnt));
+    yield* hotCall(ctx, NOTIFY, [backups, ["put", learnt]]);
+  }
   if (!mayShareModel(ctx, state) || roleOf(ctx).mayGossip?.(ctx, state) === false) return state;
   const view = yield* hotCall(ctx, READ_VARIABLES, null);
   const peer = view.ok ? choosePeer(ctx, state, view.value) : undefined;
@@ -79,8 +92,10 @@ export function* shareTask(ctx: Context, state: AgentState): Blocking<AgentState
 export function onResult(ctx: Context, before: AgentState, result: AsyncResult): AgentState {
   const { client: comms, tag, outcome, durationUs } = result;
   const state = { ...before, comms };
-  if (tag === GOSSIP)
+  if (tag === GOSSIP) {
     recordHotCall(ctx, "concurrent_requests", isFlagOff(ctx, "concurrent_requests"), durationUs);
+    traceCall(ctx, "concurrent_requests", { startUs: ctx.now() - durationUs, isFailed: !outcome.ok });
+  }
   if (!outcome.ok) return state;
   if (tag === GOSSIP) return mergeModels(state, outcome.value as readonly Term[]);
   return withLoaded(state, outcome.value);

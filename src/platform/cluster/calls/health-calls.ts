@@ -3,11 +3,17 @@
 import type { HealthCalls, WatchedAgent } from "../../foundation/health/index.ts";
 import { listAgents } from "../../mabeam/agents/index.ts";
 import { searchConditions } from "../foundation/search-watch.ts";
+import { CALL_BUGS } from "./defects.ts";
 import { hotCall, type Operation, waitUnlessCured } from "./hot-call.ts";
 
 export const LIST_AGENTS: Operation<null, readonly WatchedAgent[]> = {
   id: "directory_read_table",
-  run: (ctx) => listAgents(ctx).map(({ spec, pid, restarts }) => ({ name: spec.id, pid, restarts })),
+  run: (ctx) =>
+    (ctx.hasDefect(CALL_BUGS.listIsEmpty) ? [] : listAgents(ctx)).map(({ spec, pid, restarts }) => ({
+      name: spec.id,
+      pid,
+      restarts,
+    })),
 };
 
 const LIST_TIMEOUT_US = 1_000_000;

@@ -10,13 +10,17 @@ import {
   type Term,
 } from "../../../engine/kernel/index.ts";
 import { type From, reply, type ServerCallbacks, tryCall } from "../../../engine/otp/index.ts";
+import { traceCall } from "../../foundation/call-trace/index.ts";
 import { isFlagOff } from "../../foundation/feature-flags/index.ts";
 import { feedEvent } from "../../foundation/telemetry/index.ts";
 import { HOT_CALLS, type HotCallId } from "../stages/call-flags.ts";
+import { CALL_BUGS } from "./defects.ts";
 
 /** Work that runs inside the hot call's server while the flag is off, and in the caller once it is on. */
 export interface Operation<A, R> {
   readonly id: HotCallId;
+  /** The result appears in another process, which ends the operation's span. */
+  readonly isOneWay?: true;
   run(ctx: Context, argument: A): R | Blocking<R>;
 }
 
@@ -40,13 +44,26 @@ export function* hotCall<A, R>(
   { timeoutUs, cure }: { readonly timeoutUs?: number; readonly cure?: () => Blocking<R> } = {},
 ): Blocking<Result<R, Term>> {
   const { id } = operation;
-  const isBlocked = isFlagOff(ctx, id);
+  const isBlocked = isFlagOff(ctx, id) || ctx.hasDefect(CALL_BUGS.ignoresFlags);
   const startUs = ctx.now();
   const result = isBlocked
     ? yield* tryCall(ctx, SERVERS.get(id) as string, [TAG, id, argument as Term], timeoutUs)
     : ok(yield* cure?.() ?? perform(ctx, operation, argument));
   recordHotCall(ctx, id, isBlocked, ctx.now() - startUs);
+  if (!operation.isOneWay) {
+    const answer = result.ok ? (result.value as Term) : undefined;
+    traceCall(ctx, id, {
+      startUs,
+      argument: argument as Term,
+      answer,
+      isFailed: !result.ok || isError(answer),
+    });
+  }
   return result as Result<R, Term>;
+}
+
+function isError(answer: Term): boolean {
+  return (answer as { readonly ok?: Term } | undefined)?.ok === false;
 }
 
 /** For a server that has delegated work: while the flag is off, it waits for the result inside its handler. */

@@ -1,8 +1,10 @@
 /** How agents and the agent manager write to the event store, and which correlation id an event gets. */
 
 import type { Context, Term } from "../../../engine/kernel/index.ts";
+import { traceBegin } from "../../foundation/call-trace/index.ts";
 import { createEvent, type EventBuffer, holdEvent, offerEvent } from "../../foundation/event-store/index.ts";
 import { isFlagOff } from "../../foundation/feature-flags/index.ts";
+import { CALL_BUGS } from "../calls/defects.ts";
 import { recordHotCall } from "../calls/hot-call.ts";
 
 /** Events that wait in their source while the store is down; the oldest are dropped beyond that. */
@@ -57,6 +59,10 @@ export function publishAsAgent<S extends Publisher>(
   const isHeld = isFlagOff(ctx, "cast_events");
   if (!isHeld) recordHotCall(ctx, "cast_events", false, 0);
   const publication = { type, source, data, proposal, correlation };
-  const events = publish(ctx, state.events, publication, isHeld ? holdEvent : offerEvent);
+  const events = publish(ctx, state.events, publication, (_ctx, buffer, event) => {
+    traceBegin(ctx, "cast_events", event.id);
+    if (ctx.hasDefect(CALL_BUGS.dropsEvents)) return buffer;
+    return (isHeld ? holdEvent : offerEvent)(ctx, buffer, event);
+  });
   return events === state.events ? state : { ...state, events };
 }

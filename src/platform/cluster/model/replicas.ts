@@ -16,6 +16,7 @@ import {
   type Term,
 } from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, reply, started } from "../../../engine/otp/index.ts";
+import { traceEnd } from "../../foundation/call-trace/index.ts";
 import { defineCoordinator, runIsolated } from "../../foundation/spawn-sites/index.ts";
 import { broadcast, notify } from "../../mabeam/comms/index.ts";
 import { connectedMembers, EXTRA_NODES } from "../features/extra-nodes.ts";
@@ -91,6 +92,10 @@ export function replicasHere(ctx: Context): readonly Checkpoint[] {
   return replicas.sort((a, b) => b.tasks - a.tasks);
 }
 
+export function checkpointKey({ agent, incarnation, tasks }: Checkpoint): string {
+  return `${agent}#${incarnation}/${tasks}`;
+}
+
 type Age = Pick<Checkpoint, "incarnation" | "tasks">;
 
 export function isNewer(a: Age, b: Age): boolean {
@@ -120,6 +125,7 @@ export const replicasModule: Module = defineServer<null>(AGENT_REPLICAS, {
     const known = replicaHere(ctx, checkpoint.agent);
     if (known === undefined || !isNewer(known, checkpoint))
       ctx.tablePut(AGENT_REPLICAS, checkpoint.agent, checkpoint);
+    traceEnd(ctx, "cast_notify", checkpointKey(checkpoint));
     return noreply(null);
   },
 });

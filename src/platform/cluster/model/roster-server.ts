@@ -19,6 +19,7 @@ import {
   noreply,
   started,
 } from "../../../engine/otp/index.ts";
+import { traceBegin, traceEnd } from "../../foundation/call-trace/index.ts";
 import { type ConfigClient, createConfigClient, handleConfigMessage } from "../../foundation/config/index.ts";
 import {
   type Answered,
@@ -35,6 +36,7 @@ import { record } from "../../foundation/telemetry/index.ts";
 import { publishTo } from "../../mabeam/comms/index.ts";
 import { localView } from "../../mabeam/coordination/index.ts";
 import { type Notice, variablesOf } from "../../mabeam/variables/index.ts";
+import { CALL_BUGS } from "../calls/defects.ts";
 import { hotCall, type Operation, waitUnlessCured } from "../calls/hot-call.ts";
 import { EVENT_BUFFER_CAPACITY, type Publication, publish } from "./publish.ts";
 import { AGENT_MANAGER, LIFECYCLE, type LifecycleRequest, ROSTER } from "./requests.ts";
@@ -75,7 +77,7 @@ export function desiredStatus(ctx: Context, agent: string): Member["desired"] | 
 
 export const READ_STATUS: Operation<string, Member["desired"] | undefined> = {
   id: "roster_read_table",
-  run: desiredStatus,
+  run: (ctx, agent) => (ctx.hasDefect(CALL_BUGS.statusIsEmpty) ? undefined : desiredStatus(ctx, agent)),
 };
 
 function init(ctx: Context) {
@@ -125,6 +127,8 @@ function* awaitCommit(ctx: Context, state: ManagerState): Blocking<ManagerState>
 /** What may have to wait follows in `handleContinue`. */
 function handleInfo(ctx: Context, message: Term, before: ManagerState): NoreplyResult<ManagerState> {
   const state = handle(ctx, message, before);
+  for (const { sequence, command } of state.log.pending)
+    if (sequence > before.log.sequence) traceBegin(ctx, "async_lifecycle", JSON.stringify(command));
   if (state.log.sequence > before.log.sequence) return noreply(state, { continue: "commit" });
   const isLeadersTick = state.log.isLeader && isTagged(message, "timeout") && message[2] === "tick";
   return isLeadersTick ? noreply(state, { continue: "snapshot" }) : noreply(state);
@@ -143,7 +147,8 @@ function onLog(ctx: Context, before: ManagerState, { log, news, answers }: LogSt
 
 function keepRoster(ctx: Context, roster: readonly Member[]): void {
   for (const { agent, desired } of roster) {
-    if (desiredStatus(ctx, agent) === desired) continue;
+    const known = desiredStatus(ctx, agent);
+    if (known === desired || (known !== undefined && ctx.hasDefect(CALL_BUGS.rosterIsStale))) continue;
     ctx.tablePut(AGENT_MANAGER, agent, desired);
     publishTo(ctx, rosterTopic(agent));
   }
@@ -154,8 +159,17 @@ function onVariables(ctx: Context, state: ManagerState, notice: Notice): Manager
   const timing =
     timings === state.timings ? undefined : timings.find((one) => one.proposal === notice.proposal?.id);
   if (timing && notice.proposal) ctx.observe(VOTE_TIMINGS, notice.proposal.number, timing);
+  traceDecision(ctx, notice);
   const next = timings === state.timings ? state : { ...state, timings };
   return state.log.isLeader ? published(ctx, next, publicationsOf(notice)) : next;
+}
+
+/** A protocol session has its result when the log has decided the proposal. */
+function traceDecision(ctx: Context, { event, proposal }: Notice): void {
+  if (proposal?.protocol === undefined) return;
+  if (event === "opened") traceBegin(ctx, "async_protocols", proposal.id);
+  else if ((event === "decided" || event === "closed") && proposal.state !== "expired")
+    traceEnd(ctx, "async_protocols", proposal.id);
 }
 
 function timed(timings: readonly Timing[], { event, proposal }: Notice, nowUs: number): readonly Timing[] {
@@ -176,6 +190,7 @@ function conclude(ctx: Context, state: ManagerState, { command, answer }: Answer
   const data =
     outcome === "ok" ? { verb: request.verb, agent: said, home } : { verb: request.verb, reason: said };
   record(ctx, type, data);
+  traceEnd(ctx, "async_lifecycle", JSON.stringify(command));
   return published(ctx, state, [{ type, source: AGENT_MANAGER, data }]);
 }
 

@@ -11,6 +11,7 @@ import {
   serverStateOf,
   started,
 } from "../../../engine/otp/index.ts";
+import { traceEnd } from "../call-trace/index.ts";
 import { serviceChanges, serviceChecker } from "../checkers/index.ts";
 import { asService } from "../service/index.ts";
 import { feedEvent, type MetricDefinition } from "../telemetry/index.ts";
@@ -63,8 +64,11 @@ const server = defineServer<EventStoreState>(EVENT_STORE, {
   },
   handleCast(ctx, request: Term, state) {
     const next = storeEach(ctx, state, request);
-    for (let sequence = Math.max(state.newest + 1, next.oldest); sequence <= next.newest; sequence++)
-      feedEvent(ctx, APPENDED, { type: (ctx.tableGet(EVENT_STORE, sequence) as StoredEvent).type });
+    for (let sequence = Math.max(state.newest + 1, next.oldest); sequence <= next.newest; sequence++) {
+      const { id, type } = ctx.tableGet(EVENT_STORE, sequence) as StoredEvent;
+      feedEvent(ctx, APPENDED, { type });
+      traceEnd(ctx, "cast_events", id);
+    }
     return noreply(next);
   },
 });

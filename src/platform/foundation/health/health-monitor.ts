@@ -14,6 +14,7 @@ import {
   type TIMEOUT as TIMED_OUT,
 } from "../../../engine/kernel/index.ts";
 import { cast, defineServer, type NoreplyResult, noreply, started } from "../../../engine/otp/index.ts";
+import { traceBegin, traceEnd } from "../call-trace/index.ts";
 import type { ConfigSchema } from "../config/index.ts";
 import {
   asService,
@@ -73,6 +74,8 @@ export const HEALTH_SETTINGS: ConfigSchema = [
 /** Time for the answers between sending the probes and assessing them. */
 const COLLECT_US = 50_000;
 const AGGREGATORS = 2;
+/** A round of checks, as a traced operation. */
+const CHECKS = "parallel_health_checks";
 
 const record = recorder(HEALTH_EVENTS);
 
@@ -145,6 +148,7 @@ function* sendProbes(
   state: HealthState,
   calls: HealthCalls,
 ): Blocking<NoreplyResult<HealthState>> {
+  traceBegin(ctx, CHECKS, ctx.nodeName);
   const agents = yield* calls.agentsOf(ctx);
   const nowUs = ctx.now();
   const last = new Map(state.probes.map((one) => [one.name, one]));
@@ -199,6 +203,7 @@ function publish(ctx: Context, before: HealthState, calls: HealthCalls): HealthS
     expiresUs: nowUs + report.ttlUs,
   };
   ctx.tablePut(HEALTH_MONITOR, CONDITIONS_ROW, published);
+  traceEnd(ctx, CHECKS, ctx.nodeName);
   const timer = ctx.startTimer(state.intervalUs - COLLECT_US, ctx.self, "probe");
   return withWatchdog(ctx, { ...state, timer });
 }

@@ -1,5 +1,6 @@
 /** The helper of an asynchronous request: does the waiting for the hub, one piece of work at a time. */
 
+import { err } from "../../../engine/base/index.ts";
 import {
   type Blocking,
   type Context,
@@ -23,6 +24,9 @@ import {
 import { request } from "./messaging.ts";
 import { COMMS_HELPER, COMMS_HELPERS } from "./protocol.ts";
 
+/** Seeded bug: a helper answers a request to a server with an error, and never sends it. */
+const LOSES_REQUESTS = "comms_requests_not_sent";
+
 export function* startHelper(ctx: Context, isSupervised: boolean): Blocking<Pid | undefined> {
   const result = isSupervised
     ? yield* dynamicSupervisor.startChild(ctx, COMMS_HELPERS, {
@@ -40,7 +44,10 @@ function* handleCast(ctx: Context, message: Term): Blocking<NoreplyResult<null>>
   if (!isTagged(message, "work")) return message === "stop" ? stop("normal", null) : noreply(null);
   const [module, name, args] = message[2] as Mfa;
   const work = ctx.code.get(module)?.functions?.[name] ?? error(["undef", module, name]);
-  const result = work(ctx, ...(args as never[]));
+  const result =
+    module === COMMS_HELPER && ctx.hasDefect(LOSES_REQUESTS)
+      ? err("not_found")
+      : work(ctx, ...(args as never[]));
   ctx.send(message[1] as Pid, ["done", ctx.self, (isBlocking(result) ? yield* result : result) as Term]);
   return message[3] === true ? noreply(null) : stop("normal", null);
 }

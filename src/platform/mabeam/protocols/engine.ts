@@ -51,6 +51,9 @@ export const PROTOCOL_ENGINE = "protocol_engine";
 const PROTOCOL_SUPERVISOR = "protocol_sup";
 const SESSION_SUPERVISOR = "protocol_sessions";
 
+/** Seeded bug: the engine starts no session. */
+const STARTS_NO_SESSION = "protocol_session_not_started";
+
 const RESUBMIT_US = 1_000_000;
 
 type Entry = Pick<Proposal, "id" | "number"> & {
@@ -136,6 +139,7 @@ function* startSession(
   proposal: Proposal,
   state: EngineState,
 ): Blocking<EngineState> {
+  if (ctx.hasDefect(STARTS_NO_SESSION)) return state;
   const { id, number, changes, deadlineTicks } = proposal;
   const view = localView(ctx);
   const ranges = changes.map(({ variable }) =>
