@@ -27,6 +27,8 @@ const TOLD =
 export function roleOf(action: Action, actions: ActionSet): "fault" | "cure" | "order" {
   if (action.kind === "set_agent_behaviour")
     return fieldOf(action, "behaviour") === "correct" ? "cure" : "fault";
+  if (action.kind === "set_coordinator_behaviour")
+    return fieldOf(action, "handling") === "count" ? "cure" : "fault";
   const spec = actions.find(action.kind);
   return spec === undefined || spec.family === "load" ? "order" : spec.role;
 }

@@ -29,6 +29,7 @@ export const manifest = {
         requestsPerSecond: 40,
         canaryPercent: 50,
         canaryRequests: 30,
+        protocolSafeguards: true,
       },
     },
   ],

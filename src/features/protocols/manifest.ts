@@ -7,10 +7,11 @@ const shared = {
   defaultSpeed: 1,
   opensWith: "coordination",
   provides: ["platform"],
+  preset: { protocolSafeguards: true },
 } as const;
 
 /** Agents make no proposals of their own, which would push the scenario's vote out of the picture. */
-const SCRIPT_ONLY = { trialEveryTasks: 0 } as const;
+const SCRIPT_ONLY = { ...shared.preset, trialEveryTasks: 0 } as const;
 
 export const manifest = {
   id: "protocols",

@@ -1,6 +1,13 @@
 /** Seeded bugs of the protocol engine and its protocols. Plain data: Compare and Measure load this list in every scenario. */
 
 import type { SeededBug } from "../../analysis/seeded-bug.ts";
+import type { Parameters } from "../../engine/world/scenario.ts";
+
+const HARMFUL = ["at 1.5 s: propose learning_rate = 0.00001", "at 3 s: propose learning_rate = 0.00002"];
+
+function safeguarded(protocol: string): Parameters {
+  return { protocol, protocolSafeguards: true, agentsPerNode: 1, deadlineMs: 4_000 };
+}
 
 export const SEEDED_BUGS: readonly SeededBug[] = [
   {
@@ -42,5 +49,45 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "Hierarchy",
     checker: "hierarchy_counts_each_once",
     scenario: "hierarchical-consensus",
+  },
+  {
+    id: "pbft_ballots_unverified",
+    component: "PBFT vote",
+    description: "A replica tallies the coordinator's ballots without verifying their authenticators.",
+    invariant: "PBFT quorum",
+    checker: "pbft_quorum_voted",
+    scenario: "weighted-voting",
+    parameters: safeguarded("pbft"),
+    plan: ["at 0.5 s: let the coordinator alter ballots", ...HARMFUL],
+  },
+  {
+    id: "pbft_certificate_unchecked",
+    component: "PBFT vote",
+    description: "The Raft log takes the coordinator's verdict without the replies of f + 1 replicas.",
+    invariant: "Protocol verdict",
+    checker: "protocol_verdict_follows_rule",
+    scenario: "weighted-voting",
+    parameters: safeguarded("pbft"),
+    plan: ["at 0.5 s: let the coordinator ignore ballots", ...HARMFUL],
+  },
+  {
+    id: "auction_ignores_budget",
+    component: "auction vote",
+    description: "A bid counts in full although it exceeds its agent's budget.",
+    invariant: "Budgets",
+    checker: "auction_budgets_hold",
+    scenario: "weighted-voting",
+    parameters: safeguarded("auction"),
+    plan: ["at 0.5 s: make agent_02 colluding", ...HARMFUL],
+  },
+  {
+    id: "auction_burns_remainder",
+    component: "auction vote",
+    description: "The part of a payment that does not divide among the other bidders is lost.",
+    invariant: "Budgets",
+    checker: "auction_budgets_hold",
+    scenario: "weighted-voting",
+    parameters: safeguarded("auction"),
+    plan: [...HARMFUL],
   },
 ];

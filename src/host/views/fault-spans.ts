@@ -15,6 +15,7 @@ const WORDS: Readonly<Record<string, string>> = {
   hang_process: "hung",
   suspend_process: "suspended",
   set_agent_behaviour: "Byzantine",
+  set_coordinator_behaviour: "coordinator lies",
 };
 
 const CUTS = /^(cut_links?|partition|split)$/;

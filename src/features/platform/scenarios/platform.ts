@@ -37,7 +37,11 @@ import { FENCED_PLACEMENT_CHECKERS, REGISTRY_CHECKERS } from "../../../platform/
 import { CONSENSUS_ACTIONS, RAFT_CHECKERS } from "../../../platform/foundation/consensus/index.ts";
 import { keepsMetadata } from "../../../platform/foundation/managed-registry/index.ts";
 import { VARIABLE_CHECKERS } from "../../../platform/mabeam/checkers/index.ts";
-import { PROTOCOL_CHECKERS } from "../../../platform/mabeam/protocols/index.ts";
+import {
+  PROTOCOL_CHECKERS,
+  SAFEGUARD_CHECKERS,
+  whyLieExpected,
+} from "../../../platform/mabeam/protocols/index.ts";
 import { VARIABLE_ACTIONS } from "../../../platform/mabeam/variables/index.ts";
 import { manifest } from "../manifest.ts";
 import { PLATFORM_MESSAGES } from "../text/messages.ts";
@@ -80,7 +84,7 @@ const WITHOUT_FEATURES: Scenario = {
     "lookup_storm",
     "namespace_cleanup",
   ],
-  whyExpected,
+  whyExpected: (...given) => whyExpected(...given) ?? whyLieExpected(...given),
   checkers: [
     ...RAFT_CHECKERS,
     ...VARIABLE_CHECKERS,
@@ -94,6 +98,7 @@ const WITHOUT_FEATURES: Scenario = {
     ...PROTOCOL_CHECKERS,
     keepsMetadata,
     requestsInOrder,
+    ...SAFEGUARD_CHECKERS,
   ],
 };
 

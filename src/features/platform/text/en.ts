@@ -41,6 +41,19 @@ export const en = {
   },
   "protocol.representative_replaced":
     "The cluster of {previous} has not reported on proposal {number}, so {representative} now represents it.",
+  "protocol.coordinator_lied": {
+    importance: 3,
+    operator:
+      "The coordinator tries to {lie} ballots to pass proposal {number}, which has only {inFavour} in favour.",
+  },
+  "protocol.tally_refused": {
+    importance: 3,
+    operator: {
+      by: "by",
+      cases: { replicas: "The replicas refuse the coordinator's tally of proposal {number}: {reason}." },
+      otherwise: "The Raft log refuses the coordinator's verdict on proposal {number}: {reason}.",
+    },
+  },
   "hot_call.finished": "The hot call {call} on {node} took {waitedUs} ({mode}).",
   "agent.data_used": "An agent on {node} began a task on {data} data.",
   "comms.request_finished": "A {tag} request on {node} ended after {durationUs}: {outcome}.",

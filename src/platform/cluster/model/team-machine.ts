@@ -21,6 +21,7 @@ import {
 import { defineHook } from "../../foundation/hooks/index.ts";
 import { nextStatus } from "../../mabeam/agents/index.ts";
 import {
+  type ConclusionReview,
   createVariablesMachine,
   MACHINE_DEFECTS,
   NO_VARIABLES,
@@ -50,13 +51,14 @@ export interface TeamLayout {
   readonly guards: readonly MachineGuard[];
   /** Of features' variables, by name. */
   readonly functions: ReadonlyMap<string, VariableFunctions>;
+  readonly review?: ConclusionReview | undefined;
 }
 
 /** The machine and its variants with a seeded bug, under the names of the variables machines that they extend. */
 export function createTeamMachines(layout: TeamLayout): readonly Module[] {
   const initial = initialTeam(layout);
   return [undefined, ...MACHINE_DEFECTS].map((defect) => {
-    const variables = createVariablesMachine(defect, layout.functions);
+    const variables = createVariablesMachine(defect, layout);
     const machine: StateMachine<TeamState> = {
       name: variables.name,
       initial,

@@ -1,9 +1,21 @@
-/** Cancelling a proposal, and making an agent Byzantine. */
+/** Cancelling a proposal, and making an agent or the coordinator Byzantine. */
 
-import { type ActionSpec, choiceField, defineAction } from "../../../engine/world/faults/action-spec.ts";
+import {
+  type ActionSpec,
+  type Affected,
+  choiceField,
+  defineAction,
+} from "../../../engine/world/faults/action-spec.ts";
 import { unknownName } from "../../../engine/world/faults/unknown-name.ts";
 import { deployFlags, takesFlags } from "../../foundation/feature-flags/index.ts";
-import { AGENT_BEHAVIOURS, type Behaviour, behaviourFlags } from "../../mabeam/protocols/index.ts";
+import {
+  AGENT_BEHAVIOURS,
+  BALLOT_HANDLINGS,
+  type BallotHandling,
+  type Behaviour,
+  behaviourFlags,
+  handlingFlags,
+} from "../../mabeam/protocols/index.ts";
 import { readVariables, variablesService } from "../../mabeam/variables/index.ts";
 import type { TeamState } from "../model/roster.ts";
 
@@ -11,7 +23,14 @@ declare module "../../../engine/world/faults/action.ts" {
   interface ActionsByKind {
     cancel_decision: NoFields;
     set_agent_behaviour: { readonly behaviour: Behaviour };
+    set_coordinator_behaviour: { readonly handling: BallotHandling };
   }
+}
+
+/** At time 0 no node has started yet, and a change of behaviour would reach nobody. */
+function whyUnheard({ nodes, nowUs }: Affected): string | undefined {
+  if (nodes.some(takesFlags)) return undefined;
+  return nowUs === 0 ? "the nodes have not started yet" : "no node is running";
 }
 
 export const PROTOCOL_ACTIONS: readonly ActionSpec[] = [
@@ -44,11 +63,10 @@ export const PROTOCOL_ACTIONS: readonly ActionSpec[] = [
     phrases: [{ words: "make {target} {behaviour}" }],
     aliases: [{ words: "turn {target} {behaviour}" }],
     end: ({ target }) => ({ kind: "set_agent_behaviour", target, behaviour: "correct" }),
-    whySkipped({ nodes, nowUs }, { target }) {
-      // At time 0 no node has started yet, and the change would reach nobody.
-      if (!nodes.some(takesFlags))
-        return nowUs === 0 ? "the nodes have not started yet" : "no node is running";
-      const { roster } = readVariables(nodes) as Partial<TeamState>;
+    whySkipped(world, { target }) {
+      const unheard = whyUnheard(world);
+      if (unheard !== undefined) return unheard;
+      const { roster } = readVariables(world.nodes) as Partial<TeamState>;
       return roster?.every(({ agent }) => agent !== target) === true
         ? `there is no agent ${target}`
         : undefined;
@@ -56,5 +74,24 @@ export const PROTOCOL_ACTIONS: readonly ActionSpec[] = [
     apply: ({ nodes, nowUs }, { target, behaviour }, inputSeq) =>
       deployFlags(nodes, behaviourFlags(target, behaviour), nowUs, inputSeq),
     narration: { en: ({ behaviour }, who, target) => `${who} made ${target} ${behaviour}` },
+  }),
+  defineAction({
+    kind: "set_coordinator_behaviour",
+    family: "process",
+    role: "order",
+    target: "world",
+    title: "Make the PBFT coordinator lie",
+    what: "The coordinator tries to get rejected values accepted, until it counts ballots again.",
+    fields: [choiceField("handling", "What it does with ballots", BALLOT_HANDLINGS)],
+    phrases: [{ words: "let the coordinator {handling} ballots" }],
+    samples: [],
+    end: ({ target }) => ({ kind: "set_coordinator_behaviour", target, handling: "count" }),
+    whySkipped: (world) =>
+      world.parameters["protocol"] === "pbft"
+        ? whyUnheard(world)
+        : "the coordinator can lie only with protocol=pbft",
+    apply: ({ nodes, nowUs }, { handling }, inputSeq) =>
+      deployFlags(nodes, handlingFlags(handling), nowUs, inputSeq),
+    narration: { en: ({ handling }, who) => `${who} let the coordinator ${handling} ballots` },
   }),
 ];

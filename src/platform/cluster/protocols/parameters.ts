@@ -48,6 +48,12 @@ export const PROTOCOL_PARAMETERS: readonly ParameterSpec[] = [
     choices: CONVERGENCE_METHODS,
     group,
   },
+  {
+    name: "protocolSafeguards",
+    title: "PBFT verifies ballots; auction bids are paid from budgets",
+    initial: false,
+    group,
+  },
 ];
 
 /** `resolveParameters` has checked them. */

@@ -3,17 +3,35 @@
 import type { Parameters } from "../../../engine/world/scenario.ts";
 import { CONSENSUS } from "../../foundation/consensus/index.ts";
 import { VARIABLES } from "../../mabeam/coordination/index.ts";
-import { PROTOCOL_ENGINE, protocolEngineChild } from "../../mabeam/protocols/index.ts";
+import {
+  PROTOCOL_ENGINE,
+  protocolEngineChild,
+  reviewConclusion,
+  safeguardsModule,
+} from "../../mabeam/protocols/index.ts";
+import type { ConclusionReview } from "../../mabeam/variables/index.ts";
 import { PROTOCOL_MODULES } from "../calls/protocol-calls.ts";
 import type { ClusterExtension } from "../features/feature.ts";
 import { protocolSettingsOf } from "./parameters.ts";
+
+function isSafeguarded({ protocol, protocolSafeguards }: Parameters): boolean {
+  return protocolSafeguards === true && (protocol === "pbft" || protocol === "auction");
+}
+
+export function reviewFor(parameters: Parameters): ConclusionReview | undefined {
+  return isSafeguarded(parameters) ? reviewConclusion : undefined;
+}
 
 /** It starts last, so that all other processes have the same pids at boot under every protocol. */
 export function withProtocolEngine(parameters: Parameters, added: ClusterExtension): ClusterExtension {
   if (parameters["protocol"] === "majority") return added;
   return {
     ...added,
-    modules: [...(added.modules ?? []), ...PROTOCOL_MODULES],
+    modules: [
+      ...(added.modules ?? []),
+      ...PROTOCOL_MODULES,
+      ...(isSafeguarded(parameters) ? [safeguardsModule] : []),
+    ],
     children: (node) => [
       ...(added.children?.(node) ?? []),
       protocolEngineChild(protocolSettingsOf(parameters)),

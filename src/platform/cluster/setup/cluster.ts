@@ -64,7 +64,7 @@ import type { Member } from "../model/roster.ts";
 import { agentManagerModule } from "../model/roster-server.ts";
 import { initialSettings, settingsSchema, trialPauseTasks } from "../model/settings.ts";
 import { createTeamMachines } from "../model/team-machine.ts";
-import { withProtocolEngine } from "../protocols/wiring.ts";
+import { reviewFor, withProtocolEngine } from "../protocols/wiring.ts";
 import { REGISTRY_BENCH } from "../registry/fixture.ts";
 import { BENCH_MODULES } from "../registry/modules.ts";
 import { flagsAtBoot } from "../stages/parameters.ts";
@@ -238,6 +238,7 @@ export function clusterCode(
       childFor: (member) => agentChild(parameters, task, member),
       machines: added.machines ?? [],
       functions: new Map(variables.map((one) => [one.spec.name, one])),
+      review: reviewFor(given),
       guards,
     }),
   ];

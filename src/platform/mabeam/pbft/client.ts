@@ -10,6 +10,11 @@ export interface Tally {
   readonly accepted: Reply | undefined;
 }
 
+/** Whether any term is a reply that a replica of the group has signed. */
+export function isReply(group: Group, term: Term): term is Reply {
+  return isValid(group, term) && term.kind === "reply";
+}
+
 /** Adds `reply`, which may be any term, to the replies that `request` has got so far. */
 export function tallyReply(
   group: Group,
@@ -18,10 +23,7 @@ export function tallyReply(
   reply: Term,
 ): Tally {
   const isAnswer =
-    isValid(group, reply) &&
-    reply.kind === "reply" &&
-    reply.client === request.client &&
-    reply.timestamp === request.timestamp;
+    isReply(group, reply) && reply.client === request.client && reply.timestamp === request.timestamp;
   if (!isAnswer) return { replies: known, accepted: undefined };
   const replies = [...known.filter(({ from }) => from !== reply.from), reply];
   const digest = digestOf(reply.result);

@@ -1,7 +1,7 @@
 /** Entry point of `pbft`: Practical Byzantine Fault Tolerance as pure functions, without a transport. */
 
 export { type Fault, stepWithFault } from "./byzantine.ts";
-export { tallyReply } from "./client.ts";
+export { isReply, tallyReply } from "./client.ts";
 export {
   createGroup,
   type Group,

@@ -1,6 +1,7 @@
 /**
  * A sealed-bid auction between changing and keeping the values: the pivotal (Clarke) mechanism. Each agent bids what its
- * side is worth to it, and the side with the larger sum wins, however few agents are on it.
+ * side is worth to it, and the side with the larger sum wins, however few agents are on it. With safeguards, the Raft log
+ * limits and charges the bids (`budgets.ts`).
  */
 
 import type { Blocking, Context } from "../../../engine/kernel/index.ts";
@@ -13,10 +14,17 @@ export type AuctionResult = {
   readonly protocol: "auction";
   /** In millionths of a nat. A positive amount is for the change, a negative one against it. */
   readonly bids: readonly { readonly agent: string; readonly amount: number; readonly tax: number }[];
+  /** With safeguards, for each bid: what its agent wanted to bid, and its budget before and after. No tax is levied then. */
+  readonly budgets?: readonly {
+    readonly agent: string;
+    readonly wanted: number;
+    readonly before: number;
+    readonly after: number;
+  }[];
 };
 
 /** One nat. Without a limit, one diverged measurement would outbid everybody. */
-const BID_MAX = 1_000_000;
+export const BID_MAX = 1_000_000;
 
 export function* auction(ctx: Context, session: Session): Blocking<Conclusion<AuctionResult>> {
   const values = valuesOf(session.proposal);
@@ -29,12 +37,21 @@ export function* auction(ctx: Context, session: Session): Blocking<Conclusion<Au
   const amounts = ballots.map(bidOf);
   const taxes = clarkeTaxes(amounts);
   const bids = ballots.map(({ agent }, at) => ({ agent, amount: amounts[at] ?? 0, tax: taxes[at] ?? 0 }));
-  const verdict = sum(amounts) > 0 ? "accepted" : "rejected";
-  return { verdict, values, ballots, result: { protocol: "auction", bids } };
+  const result = { protocol: "auction", bids } as const;
+  return { verdict: verdictByBids(result), values, ballots, result };
+}
+
+/** With budgets, a tie goes to the side with more bidders, so that agents who have nothing left can still decide. */
+export function verdictByBids({ bids, budgets = [] }: AuctionResult): Conclusion["verdict"] {
+  const lead = sum(bids.map(({ amount }) => amount)) || sum(budgets.map(({ wanted }) => Math.sign(wanted)));
+  return lead > 0 ? "accepted" : "rejected";
 }
 
 /** How far the measured gain is from the least that the agent would vote for. */
-function bidOf({ decision, score, margin }: Ballot): number {
+export function bidOf(ballot: Pick<Ballot, "decision" | "score"> & Partial<Ballot>): number {
+  const { decision, score } = ballot;
+  // The Raft log does not validate a ballot's margin.
+  const margin = Number.isFinite(ballot.margin) ? Number(ballot.margin) : 0;
   const amount = Math.min(BID_MAX, Math.max(1, Math.abs(score - margin)));
   return decision === "abstain" ? 0 : decision === "accept" ? amount : -amount;
 }

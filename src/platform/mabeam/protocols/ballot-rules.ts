@@ -3,7 +3,9 @@
 import type { Context } from "../../../engine/kernel/index.ts";
 import { asReceived, asSent, defineHook, type MessageRule } from "../../foundation/hooks/index.ts";
 import type { Proposal } from "../variables/index.ts";
+import { entryOf, subjectOf, tagOf } from "./ballot-tags.ts";
 import type { Answer, Ballot, Profile, Values } from "./messages.ts";
+import { hasSafeguards } from "./safeguards.ts";
 
 export interface BallotTopic {
   readonly proposal: Proposal;
@@ -21,6 +23,12 @@ export function sentClaim<C extends Ballot | Profile>(ctx: Context, claim: C, to
   return asSent(BALLOT_RULES.valuesIn(ctx), claim, topic);
 }
 
+/** Undefined unless PBFT replicas are going to verify the ballot. */
+export function tagFor(ctx: Context, proposal: Proposal, ballot: Ballot | undefined): string | undefined {
+  const isTagged = ballot !== undefined && proposal.protocol === "pbft" && hasSafeguards(ctx);
+  return isTagged ? tagOf(subjectOf(proposal), entryOf(ballot)) : undefined;
+}
+
 /** `candidates` are the values that it was asked about, or undefined if it was asked for its profile. */
 export function receivedAnswer(
   ctx: Context,
@@ -28,8 +36,13 @@ export function receivedAnswer(
   { proposal, agent }: Omit<BallotTopic, "values">,
   candidates: readonly Values[] | undefined,
 ): Answer | undefined {
-  const rules = BALLOT_RULES.valuesIn(ctx);
-  if (rules.length === 0) return answer;
+  const added = BALLOT_RULES.valuesIn(ctx);
+  if (added.length === 0) return answer;
+  // A ballot that was changed on its way would make the replicas refuse all of them.
+  const isAuthentic: BallotRule = {
+    accepts: (_, ballot) => tagFor(ctx, proposal, ballot as Ballot) === answer.tag,
+  };
+  const rules = [...added, isAuthentic];
   if (candidates === undefined) {
     const profile =
       answer.profile && asReceived(ctx, rules, answer.profile, { proposal, agent, values: null });

@@ -36,6 +36,9 @@ export function readBehaviour(nodes: readonly Node[], agent: string): Behaviour 
   return decode(node && readFlag(node, labelOf(agent)));
 }
 
+/** The reason of a vote that its agent sends both ways. */
+export const EQUIVOCATING = "Byzantine: equivocating";
+
 type Judgement = Pick<Vote, "decision" | "score" | "reason">;
 
 export function contradicting<J extends Judgement>(judgement: J): J {
@@ -47,7 +50,7 @@ export function reportedJudgement<J extends Judgement>(behaviour: Behaviour, jud
   const opposite = contradicting(judgement);
   switch (behaviour) {
     case "equivocating":
-      return { ...opposite, reason: "Byzantine: equivocating" };
+      return { ...opposite, reason: EQUIVOCATING };
     case "forging": {
       const score = opposite.decision === "accept" ? SCORE_MAX : -SCORE_MAX;
       return { ...opposite, score, reason: "Byzantine: forged measurement" };

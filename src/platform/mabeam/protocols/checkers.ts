@@ -1,20 +1,21 @@
 /** The invariants of the protocols. Each is checked on the results that the Raft log holds. */
 
-import type { Node, Process } from "../../../engine/kernel/index.ts";
+import type { Node } from "../../../engine/kernel/index.ts";
 import { sum } from "../../../engine/numeric/index.ts";
 import { serverStateOf } from "../../../engine/otp/index.ts";
 import type { Checker } from "../../../engine/world/checkers/checker.ts";
 import { AppendMap } from "../../../engine/world/checkers/memory/append-map.ts";
 import { firstProblem, variablesChecker } from "../checkers/index.ts";
 import type { Proposal } from "../variables/index.ts";
+import { verdictByBids } from "./auction.ts";
 import { agentsIn, verdictIn } from "./clusters.ts";
 import { ballotOn, type Participant } from "./participant.ts";
-import { verdictByQuorum } from "./pbft-session.ts";
+import { verdictByQuorum } from "./pbft-tally.ts";
 import { equalWeights, verdictByWeight } from "./poll.ts";
 import { type ProtocolResult, resultOf } from "./run-session.ts";
 import { stopRuleOf } from "./stop-rules.ts";
 
-const source = "Coordination protocols";
+export const SOURCE = "Coordination protocols";
 
 /** `protocol` is the only one that the invariant is about, if there is one. */
 function resultChecker(
@@ -26,7 +27,7 @@ function resultChecker(
     return result !== undefined && (protocol ?? result.protocol) === result.protocol;
   };
   return variablesChecker(
-    { id, title, source, appliesTo: ({ proposals }) => proposals.some(isSubject) },
+    { id, title, source: SOURCE, appliesTo: ({ proposals }) => proposals.some(isSubject) },
     () => ({
       memory: [],
       ofChange: ({ proposals }) =>
@@ -41,17 +42,24 @@ function resultChecker(
 
 type Voter = { readonly incarnation: number; readonly participant?: Participant };
 
-function voterOf(process: Process | undefined): Voter | undefined {
-  return process && (serverStateOf(process)?.state as Voter | undefined);
+/** The state of the elector's process; undefined if this incarnation has ended. */
+export function voterIn(
+  nodes: readonly Node[],
+  { electorate }: Proposal,
+  { agent, incarnation }: { readonly agent: string; readonly incarnation: number },
+): Voter | undefined {
+  const node = nodes[electorate.find((elector) => elector.agent === agent)?.node ?? -1];
+  const pid = node?.up === true ? node.names.get(agent) : undefined;
+  const process = pid && node?.find(pid);
+  const voter = process && (serverStateOf(process)?.state as Voter | undefined);
+  return voter?.incarnation === incarnation ? voter : undefined;
 }
 
 /** For a result that is new: agents forget old ballots. */
 export function uncastVoteIn(nodes: readonly Node[], proposal: Proposal): string | undefined {
   return firstProblem(proposal.votes, ({ agent, incarnation, score, reason }) => {
-    const node = nodes[proposal.electorate.find((elector) => elector.agent === agent)?.node ?? -1];
-    const pid = node?.up === true ? node.names.get(agent) : undefined;
-    const voter = voterOf(pid && node?.find(pid));
-    if (voter?.incarnation !== incarnation) return undefined;
+    const voter = voterIn(nodes, proposal, { agent, incarnation });
+    if (voter === undefined) return undefined;
     // Not the decision: an equivocating agent has sent both.
     const ballot = ballotOn(voter.participant, proposal);
     if (ballot?.score === score && ballot.reason === reason) return undefined;
@@ -66,7 +74,7 @@ const votesWereCast = variablesChecker(
     id: VOTES_WERE_CAST,
     title:
       "Traceable results: every vote in a session's result is one that its agent cast on the decided values.",
-    source,
+    source: SOURCE,
     appliesTo: ({ proposals }) => proposals.some(({ result }) => result !== undefined),
   },
   ({ nodes }) => {
@@ -99,13 +107,15 @@ function verdictByRule(result: ProtocolResult, { electorate, votes }: Proposal):
       return verdictOf(2 * accepts > electorate.length && result.offers.at(-1)?.objectors.length === 0);
     case "auction":
       if (2 * votes.length <= electorate.length) return undefined;
-      return verdictOf(sum(result.bids.map(({ amount }) => amount)) > 0);
+      return verdictByBids(result);
   }
 }
 
+export const VERDICT_FOLLOWS_RULE = "protocol_verdict_follows_rule";
+
 const verdictFollowsRule = resultChecker(
   {
-    id: "protocol_verdict_follows_rule",
+    id: VERDICT_FOLLOWS_RULE,
     title: "Protocol verdict: a session accepts or rejects exactly as its protocol and its votes require.",
   },
   (result, proposal) => {

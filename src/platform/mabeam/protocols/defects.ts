@@ -5,3 +5,7 @@ export const CAPS_IN_ONE_PASS = "weighted_caps_in_one_pass";
 export const IGNORES_MISSING_VOTES = "protocol_ignores_missing_votes";
 export const FORGETS_ROUNDS = "refinement_forgets_rounds";
 export const COUNTS_REPRESENTATIVE_TWICE = "hierarchy_counts_representative_twice";
+export const SKIPS_BALLOT_TAGS = "pbft_ballots_unverified";
+export const SKIPS_CERTIFICATE = "pbft_certificate_unchecked";
+export const IGNORES_BUDGET = "auction_ignores_budget";
+export const BURNS_REMAINDER = "auction_burns_remainder";

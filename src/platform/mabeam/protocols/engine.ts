@@ -26,6 +26,7 @@ import {
   taskSupervisor,
 } from "../../../engine/otp/index.ts";
 import {
+  type Answered,
   CONSENSUS,
   handleLogMessage,
   type LogClient,
@@ -33,7 +34,8 @@ import {
   submitOnce,
   tickLog,
 } from "../../foundation/consensus/index.ts";
-import { localView, TICK_US } from "../coordination/index.ts";
+import { recorder } from "../../foundation/telemetry/index.ts";
+import { localView, RAFT_LOG, TICK_US } from "../coordination/index.ts";
 import {
   type ConcludeCommand,
   type Notice,
@@ -42,8 +44,11 @@ import {
   variableOf,
 } from "../variables/index.ts";
 import { rangeOf } from "./amendment.ts";
+import { TALLY_FACTS } from "./coordinator-lies.ts";
+import { PROTOCOL_EVENTS } from "./events.ts";
 import { stateOf } from "./messages.ts";
 import { PROTOCOL_SESSION, sessionModule } from "./run-session.ts";
+import { hasSafeguards } from "./safeguards.ts";
 import { SESSION_RESULT, type SessionResult, type SessionSpec } from "./session.ts";
 import type { ProtocolSettings } from "./settings.ts";
 
@@ -56,9 +61,12 @@ const STARTS_NO_SESSION = "protocol_session_not_started";
 
 const RESUBMIT_US = 1_000_000;
 
+const record = recorder(PROTOCOL_EVENTS);
+
 type Entry = Pick<Proposal, "id" | "number"> & {
   readonly monitor: Ref;
-  readonly result: SessionResult | null;
+  /** After a refusal by the Raft log, a new session starts at `submitUs`. */
+  readonly result: SessionResult | { readonly status: "refused" } | null;
   readonly submitUs: number;
 };
 
@@ -78,7 +86,9 @@ export interface EngineHooks {
 
 function tick(ctx: Context, state: EngineState): EngineState {
   ctx.sendAfter(TICK_US, ctx.self, "tick");
-  const sessions = state.sessions.filter((entry) => stateOf(ctx, entry) === "open");
+  const isDueAgain = ({ result, submitUs }: Entry): boolean =>
+    result?.status === "refused" && ctx.now() >= submitUs;
+  const sessions = state.sessions.filter((entry) => stateOf(ctx, entry) === "open" && !isDueAgain(entry));
   return submitDue(ctx, { ...state, sessions, log: tickLog(ctx, state.log).log });
 }
 
@@ -96,16 +106,30 @@ function submitDue(ctx: Context, state: EngineState): EngineState {
       votes: ballots,
       result,
     };
-    log = submitOnce(ctx, log, command);
+    log = submitOnce(ctx, log, command, hasSafeguards(ctx) ? entry.id : undefined);
     return { ...entry, submitUs: ctx.now() + RESUBMIT_US };
   });
   return { ...state, log, sessions };
 }
 
+function onAnswer(ctx: Context, state: EngineState, { command, answer }: Answered): EngineState {
+  if (!isTagged(answer, "refused") || answer[1] !== "uncertified") return state;
+  const sessions = state.sessions.map((entry): Entry => {
+    const { id, number } = entry;
+    if (id !== (command as ConcludeCommand).proposal) return entry;
+    const reason = String(answer[2]);
+    ctx.observe(TALLY_FACTS, number, { refuser: RAFT_LOG, reason });
+    record(ctx, "protocol.tally_refused", { proposal: id, number, by: RAFT_LOG, reason });
+    return { ...entry, result: { status: "refused" } };
+  });
+  return { ...state, sessions };
+}
+
 function handle(ctx: Context, message: Term, state: EngineState): EngineState {
   if (message === "tick") return tick(ctx, state);
   const step = handleLogMessage(ctx, state.log, message);
-  if (step !== undefined) return { ...state, log: step.log };
+  if (step !== undefined)
+    return step.answers.reduce((next, one) => onAnswer(ctx, next, one), { ...state, log: step.log });
   if (isTagged(message, SESSION_RESULT)) {
     const result = message[2] as SessionResult;
     const sessions = state.sessions.map((entry) => (entry.id === message[1] ? { ...entry, result } : entry));

@@ -21,4 +21,16 @@ export const PROTOCOL_EVENTS = {
     measurements: ["number"],
     metadata: ["proposal", "previous", "representative"],
   },
+  "protocol.coordinator_lied": {
+    description: "a corrupt PBFT coordinator claims a quorum that the ballots do not give",
+    importance: 3,
+    measurements: ["number", "inFavour"],
+    metadata: ["proposal", "lie"],
+  },
+  "protocol.tally_refused": {
+    description: "the PBFT replicas have refused the coordinator's ballots, or the Raft log its verdict",
+    importance: 3,
+    measurements: ["number"],
+    metadata: ["proposal", "by", "reason"],
+  },
 } as const satisfies Catalogue;

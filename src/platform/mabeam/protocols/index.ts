@@ -1,6 +1,7 @@
 /** The protocol engine, its protocols, and an agent's part in them. */
 
 export { BALLOT_RULES, type BallotRule, type BallotTopic } from "./ballot-rules.ts";
+export { INITIAL_BUDGET } from "./budgets.ts";
 export type { Behaviour } from "./byzantine.ts";
 export {
   AGENT_BEHAVIOURS,
@@ -13,6 +14,14 @@ export {
 } from "./byzantine.ts";
 export { PROTOCOL_CHECKERS, uncastVoteIn, VOTES_WERE_CAST } from "./checkers.ts";
 export { agentsIn, clustersOf, verdictIn } from "./clusters.ts";
+export {
+  BALLOT_HANDLINGS,
+  type BallotHandling,
+  handlingFlags,
+  type Lie,
+  TALLY_FACTS,
+  type TallyFact,
+} from "./coordinator-lies.ts";
 export { createProtocolModules, PROTOCOL_ENGINE, protocolEngineChild } from "./engine.ts";
 export { PROTOCOL_EVENTS } from "./events.ts";
 export type { Ballot } from "./messages.ts";
@@ -24,8 +33,11 @@ export {
   onMeasured,
   onProtocolMessage,
 } from "./participant.ts";
+export { reviewConclusion } from "./review.ts";
 export type { ProtocolResult } from "./run-session.ts";
 export { resultOf } from "./run-session.ts";
+export { SAFEGUARD_CHECKERS, whyLieExpected } from "./safeguard-checkers.ts";
+export { safeguardsModule } from "./safeguards.ts";
 export type { ProtocolName, ProtocolSettings } from "./settings.ts";
 export { CONVERGENCE_METHODS, PROTOCOLS } from "./settings.ts";
 export { similarityOf } from "./stop-rules.ts";

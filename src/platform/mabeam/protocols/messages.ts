@@ -56,6 +56,8 @@ export type Answer = {
   readonly type: "answer";
   readonly poll: string;
   readonly ballots: readonly Ballot[];
+  /** Under PBFT with safeguards: the agent's authenticator on its ballot. */
+  readonly tag?: string;
   readonly profile?: Profile;
   readonly reply?: Reply;
 };
@@ -120,7 +122,7 @@ export function answer(
   ctx: Context,
   name: string,
   { proposal, from, replyTo, body }: Envelope<Request>,
-  content: Pick<Answer, "ballots" | "profile">,
+  content: Pick<Answer, "ballots" | "tag" | "profile">,
 ): void {
   const reply: Answer = { type: "answer", poll: body.poll, ...content };
   postTo(ctx, { proposal, name }, [from, replyTo], { kind: body.answerKind, body: reply });

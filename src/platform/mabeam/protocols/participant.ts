@@ -7,7 +7,7 @@
 
 import { type Context, isTagged, type Term } from "../../../engine/kernel/index.ts";
 import type { Proposal } from "../variables/index.ts";
-import { sentClaim } from "./ballot-rules.ts";
+import { sentClaim, tagFor } from "./ballot-rules.ts";
 import { behaviourOf, contradicting, DELAY_US, reportedProfile } from "./byzantine.ts";
 import {
   type Answer,
@@ -154,9 +154,12 @@ function answerReady(ctx: Context, { name }: Self, participant: Participant): Pa
     if (ballots.length < body.candidates.length) return true;
     const sent = (ballot: Ballot, at: number): Ballot =>
       sentClaim(ctx, ballot, { proposal, agent: name, values: body.candidates[at] ?? null });
-    answer(ctx, name, request, { ballots: ballots.map(sent) });
-    if (behaviourOf(ctx, name) === "equivocating")
-      answer(ctx, name, request, { ballots: ballots.map(contradicting).map(sent) });
+    const send = (claims: readonly Ballot[]): void => {
+      const tag = tagFor(ctx, proposal, claims[0]);
+      answer(ctx, name, request, { ballots: claims, ...(tag !== undefined && { tag }) });
+    };
+    send(ballots.map(sent));
+    if (behaviourOf(ctx, name) === "equivocating") send(ballots.map(contradicting).map(sent));
     return false;
   });
   return { ...participant, waiting };

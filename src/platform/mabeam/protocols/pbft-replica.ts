@@ -8,8 +8,11 @@ import type { Context } from "../../../engine/kernel/index.ts";
 import { createReplica, type Fault, type Replica, stepWithFault } from "../pbft/index.ts";
 import type { Proposal } from "../variables/index.ts";
 import { behaviourOf } from "./byzantine.ts";
+import { TALLY_FACTS } from "./coordinator-lies.ts";
 import { COORDINATOR, type PbftInput, post, postTo, remind, type Sender } from "./messages.ts";
-import { AGREEMENT, TALLY } from "./pbft-session.ts";
+import { AGREEMENT } from "./pbft-session.ts";
+import { groupOf, refusalIn, TRUSTING_TALLY, verifyingTally } from "./pbft-tally.ts";
+import { hasSafeguards } from "./safeguards.ts";
 
 export type Seat = { readonly proposal: Proposal; readonly replica: Replica };
 
@@ -32,12 +35,12 @@ export function onPbftInput(
   const { group, client, input } = body;
   const agents = proposal.electorate.map(({ agent }) => agent);
   const seat = seats.find((one) => one.replica.group.id === group.id);
-  const before = seat?.replica ?? createReplica(group, agents.indexOf(name));
+  const before = seat?.replica ?? createReplica(groupOf(group.id, proposal), agents.indexOf(name));
   const { state, messages, replies, timers } = stepWithFault(
     before,
     input,
     faultOf(ctx, name, agents),
-    TALLY,
+    hasSafeguards(ctx) ? verifyingTally(ctx, proposal) : TRUSTING_TALLY,
   );
   for (const { to, message } of messages) {
     const peers = to.flatMap((replica) => agents[replica] ?? []);
@@ -53,6 +56,8 @@ export function onPbftInput(
         reply,
       },
     });
+  for (const reason of replies.flatMap(({ result }) => refusalIn(result) ?? []))
+    ctx.observe(TALLY_FACTS, proposal.number, { refuser: name, reason });
   for (const { afterUs, timer } of timers)
     remind(ctx, sender, afterUs, { ...body, input: { kind: "timer", timer } });
   return [...seats.filter((one) => one !== seat), { proposal, replica: state }];

@@ -5,91 +5,138 @@
  * It takes a PBFT quorum in favour, so that an accepted proposal has a majority of the correct agents whatever f others vote.
  */
 
-import type { Blocking, Context } from "../../../engine/kernel/index.ts";
-import {
-  createGroup,
-  createRequest,
-  quorumSize,
-  type Reply,
-  type Service,
-  tallyReply,
-} from "../pbft/index.ts";
+import type { Blocking, Context, Term } from "../../../engine/kernel/index.ts";
+import { recorder } from "../../foundation/telemetry/index.ts";
+import { type ClientRequest, createRequest, type Group, type Reply, tallyReply } from "../pbft/index.ts";
+import { entryOf, subjectOf } from "./ballot-tags.ts";
+import { falsified, type Held, type Lie, lieOf, TALLY_FACTS } from "./coordinator-lies.ts";
+import { PROTOCOL_EVENTS } from "./events.ts";
 import { type Ballot, COORDINATOR, post, valuesOf } from "./messages.ts";
+import { acceptsIn, endorsementOf, groupOf, refusalIn, verdictByQuorum } from "./pbft-tally.ts";
 import { type Answers, ASK_AGAIN_US, ballotsOf, poll } from "./poll.ts";
+import { hasSafeguards } from "./safeguards.ts";
 import type { Conclusion, Session } from "./session.ts";
 
-export type PbftResult = { readonly protocol: "pbft"; readonly quorum: number; readonly tolerated: number };
-
-type Votes = readonly Pick<Ballot, "agent" | "decision">[];
-type Operation = { readonly electors: number; readonly votes: Votes };
+export type PbftResult = {
+  readonly protocol: "pbft";
+  readonly quorum: number;
+  readonly tolerated: number;
+  /** With safeguards: the replies that vouch for the verdict. The Raft log checks them, and does not keep them. */
+  readonly certificate?: readonly Reply[];
+};
 
 export const AGREEMENT = "Agreement";
 
-/** Short enough for a few view changes within a voting deadline. */
-const VIEW_TIMEOUT_US = 500_000;
-
-function acceptsIn(votes: Votes): number {
-  return votes.filter(({ decision }) => decision === "accept").length;
-}
-
-export function verdictByQuorum({ electors, votes }: Operation): Conclusion["verdict"] {
-  return acceptsIn(votes) >= quorumSize(electors) ? "accepted" : "rejected";
-}
-
-/** The service that the agents replicate. */
-export const TALLY: Service = (_state, operation) => {
-  const verdict = verdictByQuorum(operation as Operation);
-  return { state: verdict, result: verdict };
-};
+const record = recorder(PROTOCOL_EVENTS);
 
 export function* pbft(ctx: Context, session: Session): Blocking<Conclusion<PbftResult>> {
-  const { agents } = session;
-  const values = valuesOf(session.proposal);
-  const group = createGroup({ id: ctx.self.toString(), size: agents.length, viewTimeoutUs: VIEW_TIMEOUT_US });
+  const { proposal } = session;
+  const group = groupOf(ctx.self.toString(), proposal);
+  const { size: electors, quorum, tolerated } = group;
+  const real = yield* collectBallots(ctx, session, group);
+  const known = { values: valuesOf(proposal), result: { protocol: "pbft", quorum, tolerated } } as const;
+  const isVerified = hasSafeguards(ctx);
+  for (let timestamp = 1; ; timestamp++) {
+    const { lie, handed } = handOver(ctx, session, group, real);
+    // The Raft log takes only one ballot of each agent.
+    const ballots = ballotsIn(lie === "duplicate" ? real : handed);
+    if (lie === "ignore") return { ...known, verdict: "accepted", ballots };
+    const votes = handed.map(({ ballot, tag }) =>
+      isVerified ? { ...entryOf(ballot), tag } : { agent: ballot.agent, decision: ballot.decision },
+    );
+    const verdict = verdictByQuorum({ electors, votes });
+    const due = isVerified
+      ? endorsementOf(verdict, subjectOf(proposal), ballotsIn(handed).map(entryOf))
+      : verdict;
+    const request = createRequest(COORDINATOR, timestamp, { electors, votes });
+    const certificate = yield* agree(ctx, session, { group, request, due });
+    const reason = refusalIn(certificate[0]?.result);
+    if (reason === undefined)
+      return { ...known, verdict, ballots, result: { ...known.result, ...(isVerified && { certificate }) } };
+    record(ctx, "protocol.tally_refused", {
+      proposal: proposal.id,
+      number: proposal.number,
+      by: "replicas",
+      reason,
+    });
+    for (const untilUs = ctx.now() + ASK_AGAIN_US; ctx.now() < untilUs; ) yield* session.receive(untilUs);
+  }
+}
+
+function ballotsIn(held: readonly Held[]): readonly Ballot[] {
+  return held.map(({ ballot }) => ballot);
+}
+
+function* collectBallots(ctx: Context, session: Session, group: Group): Blocking<readonly Held[]> {
   const { size, quorum, tolerated } = group;
   const reached = (given: Answers): number => acceptsIn(ballotsOf(given));
+  // A liar waits for the remaining ballots, because it needs a quorum of them to work on.
+  const isLost = (given: Answers): boolean =>
+    given.size - reached(given) > size - quorum && lieOf(ctx) === undefined;
   const answers = yield* poll(ctx, session, {
     label: "Vote",
     kinds: ["call for votes", "vote"],
-    candidates: () => [values],
+    candidates: () => [valuesOf(session.proposal)],
     graceAfter: size - tolerated,
     quorum: {
       needed: quorum,
       unit: "in favour",
       reached,
-      isSettled: (given) => reached(given) >= quorum || given.size - reached(given) > size - quorum,
+      isSettled: (given) => reached(given) >= quorum || isLost(given),
     },
   });
-  const ballots = ballotsOf(answers);
-  const operation: Operation = {
-    electors: size,
-    votes: ballots.map(({ agent, decision }) => ({ agent, decision })),
-  };
-  const request = createRequest(COORDINATOR, 1, operation);
-  session.beginPhase({ label: AGREEMENT, needed: tolerated + 1, unit: "matching replies" });
+  return [...answers.values()].flatMap(({ ballots: [ballot], tag }) => (ballot ? [{ ballot, tag }] : []));
+}
+
+/** A corrupt coordinator lies only where that would turn a rejection into an acceptance. */
+function handOver(
+  ctx: Context,
+  { proposal }: Session,
+  { quorum }: Group,
+  real: readonly Held[],
+): { readonly lie?: Lie; readonly handed: readonly Held[] } {
+  const lie = lieOf(ctx);
+  if (lie === undefined || acceptsIn(ballotsIn(real)) >= quorum) return { handed: real };
+  const handed = falsified(ctx, lie, proposal, real);
+  const claimed = ballotsIn(handed).flatMap(({ agent, decision }) => (decision === "accept" ? agent : []));
+  if (claimed.length < quorum && lie !== "ignore") return { handed: real };
+  const { id, number } = proposal;
+  const cast = ballotsIn(real).map(({ agent, decision }) => ({ agent, decision }));
+  ctx.observe(TALLY_FACTS, number, { lie, real: cast, claimed });
+  record(ctx, "protocol.coordinator_lied", { proposal: id, number, lie, inFavour: acceptsIn(cast) });
+  return { lie, handed };
+}
+
+interface Agreement {
+  readonly group: Group;
+  readonly request: ClientRequest;
+  /** The result of a correct replica that does not refuse. */
+  readonly due: string;
+}
+
+/** The f + 1 or more replies that report the same result. */
+function* agree(
+  ctx: Context,
+  session: Session,
+  { group, request, due }: Agreement,
+): Blocking<readonly Reply[]> {
+  const { agents } = session;
+  session.beginPhase({ label: AGREEMENT, needed: group.tolerated + 1, unit: "matching replies" });
   let replies: readonly Reply[] = [];
+  const reporting = (result: Term): readonly Reply[] => replies.filter((one) => one.result === result);
   for (let askUs = ctx.now(); ; ) {
     if (ctx.now() >= askUs) {
-      post(ctx, session, agents, {
-        kind: "request",
-        body: {
-          type: "pbft",
-          group,
-          client: ctx.self,
-          input: { kind: "request", request },
-        },
-      });
+      const input = { kind: "request", request } as const;
+      post(ctx, session, agents, { kind: "request", body: { type: "pbft", group, client: ctx.self, input } });
       askUs = ctx.now() + ASK_AGAIN_US;
     }
     const answer = yield* session.receive(askUs);
     const tally = tallyReply(group, request, replies, answer?.reply);
     replies = tally.replies;
-    const matching = replies.map(({ result }) => replies.filter((other) => other.result === result).length);
     const awaited = agents.filter((_, replica) => !replies.some(({ from }) => from === replica));
-    session.report(Math.max(0, ...matching), awaited);
+    session.report(Math.max(0, ...replies.map(({ result }) => reporting(result).length)), awaited);
     // With more than f liars the accepted result can be nonsense. The session then runs into its deadline.
-    const verdict = tally.accepted?.result;
-    if (verdict === "accepted" || verdict === "rejected")
-      return { verdict, values, ballots, result: { protocol: "pbft", quorum, tolerated } };
+    const result = tally.accepted?.result;
+    if (result === due || refusalIn(result) !== undefined) return reporting(result);
   }
 }

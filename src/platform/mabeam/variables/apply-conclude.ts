@@ -9,11 +9,7 @@ import { type Change, moved, type Proposal } from "./proposal.ts";
 import { findProposal, type VariablesState, variableOf, withProposal } from "./replicated-state.ts";
 import { checkValue } from "./variable-spec.ts";
 
-export function applyConclude(
-  state: VariablesState,
-  command: ConcludeCommand,
-  { index, functions }: Place,
-): Outcome {
+export function applyConclude(state: VariablesState, command: ConcludeCommand, place: Place): Outcome {
   const proposal = findProposal(state, command.proposal);
   if (proposal === undefined) return refuse(state, "unknown_proposal", `no proposal ${command.proposal}`);
   const { id, number, protocol } = proposal;
@@ -21,6 +17,19 @@ export function applyConclude(
   if (proposal.state !== "open") return unchanged(state, ["ok", id]);
   if (!areElectors(proposal, command.votes))
     return refuse(state, "not_elector", `only the electors of proposal ${number} may vote, each once`);
+  const reviewed = place.review?.(state, proposal, command, place.hasDefect ?? (() => false));
+  if (reviewed?.ok === false) return refuse(state, "uncertified", reviewed.error);
+  const { state: paid = state, command: final = command } = reviewed?.value ?? {};
+  const outcome = concluded(paid, proposal, final, place);
+  return outcome.answer[0] === "ok" ? outcome : { ...outcome, state };
+}
+
+function concluded(
+  state: VariablesState,
+  proposal: Proposal,
+  command: ConcludeCommand,
+  { index, functions }: Place,
+): Outcome {
   const changes: Change[] = [];
   for (const [at, change] of proposal.changes.entries()) {
     const spec = variableOf(state, change.variable)?.spec;
@@ -40,7 +49,7 @@ export function applyConclude(
     { event: "batch", notices: voted },
     { event: "decided", proposal: next },
   ];
-  return done(withProposal(state, next), notices, ["ok", id]);
+  return done(withProposal(state, next), notices, ["ok", proposal.id]);
 }
 
 function areElectors({ electorate }: Proposal, votes: ConcludeCommand["votes"]): boolean {

@@ -25,7 +25,7 @@ export {
 export { VARIABLE_EVENTS } from "./events.ts";
 export type { Guard } from "./guard.ts";
 export { complainersOf, guardVerdict } from "./guard.ts";
-export type { Notice, RefusalCode } from "./outcome.ts";
+export type { ConclusionReview, Notice, RefusalCode } from "./outcome.ts";
 export { parseCommand } from "./parse-command.ts";
 export type { Change, Proposal, ProposalState, Vote } from "./proposal.ts";
 export { changeOf, isTerminal, isUndecidedOrPending } from "./proposal.ts";

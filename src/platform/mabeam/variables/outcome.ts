@@ -1,5 +1,7 @@
 /** What applying a command gives: the next state, the answer to its client, and notices for the local subscribers. */
 
+import type { Result } from "../../../engine/base/index.ts";
+import type { ConcludeCommand } from "./command.ts";
 import type { MachineDefect } from "./defects.ts";
 import type { Proposal, Vote } from "./proposal.ts";
 import type { AgentRecord, Evidence, Variable, VariablesState } from "./replicated-state.ts";
@@ -25,7 +27,8 @@ export type RefusalCode =
   | "conflict"
   | "late"
   | "not_elector"
-  | "not_permitted";
+  | "not_permitted"
+  | "uncertified";
 
 /**
  * What has changed, with the whole changed record: a subscriber that folds these into a copy has the same state as
@@ -69,12 +72,22 @@ export type Outcome = {
   readonly notices: readonly Notice[];
 };
 
+/** Sees a valid conclusion of an open proposal. It gives the state and the conclusion to apply, or the reason to refuse it. */
+export type ConclusionReview = (
+  state: VariablesState,
+  proposal: Proposal,
+  command: ConcludeCommand,
+  hasDefect: (id: string) => boolean,
+) => Result<{ readonly state: VariablesState; readonly command: ConcludeCommand }>;
+
 /** Where and under which seeded bug a command is applied. */
 export type Place = {
   readonly index: number;
   readonly defect: MachineDefect | undefined;
   /** By variable. */
   readonly functions?: ReadonlyMap<string, VariableFunctions> | undefined;
+  readonly review?: ConclusionReview | undefined;
+  readonly hasDefect?: ((id: string) => boolean) | undefined;
 };
 
 export function done(state: VariablesState, notices: readonly Notice[], answer: Answer = ["ok"]): Outcome {

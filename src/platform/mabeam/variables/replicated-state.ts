@@ -61,6 +61,8 @@ export type VariablesState = {
   readonly opened: number;
   readonly agents: { readonly [agent: string]: AgentRecord };
   readonly evidence: readonly Evidence[];
+  /** What each agent that has bid in an auction with budgets has left. Notices do not carry it. */
+  readonly budgets?: { readonly [agent: string]: number };
 };
 
 export const PROPOSALS_KEPT = 200;

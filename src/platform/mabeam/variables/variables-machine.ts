@@ -30,11 +30,17 @@ export function applyEntry(
   state: VariablesState,
   entry: AppliedEntry,
   defect?: MachineDefect,
-  functions?: Place["functions"],
+  { functions, review }: Pick<Place, "functions" | "review"> = {},
 ): Outcome {
   const command = parseCommand(entry.command);
   if (!command.ok) return refuse(state, "malformed", command.error);
-  return applyCommand(state, command.value, { index: entry.index, defect, functions });
+  return applyCommand(state, command.value, {
+    index: entry.index,
+    defect,
+    functions,
+    review,
+    hasDefect: entry.hasDefect,
+  });
 }
 
 function applyCommand(state: VariablesState, command: VariablesCommand, place: Place): Outcome {
@@ -97,12 +103,12 @@ function applyBatch(before: VariablesState, { commands }: BatchCommand, place: P
 /** The machine, sound or with one seeded bug. */
 export function createVariablesMachine(
   defect?: MachineDefect,
-  functions?: Place["functions"],
+  added?: Pick<Place, "functions" | "review">,
 ): StateMachine<VariablesState> {
   return {
     name: machineNameOf(defect),
     initial: NO_VARIABLES,
-    apply: (state, entry) => applyEntry(state, entry, defect, functions),
+    apply: (state, entry) => applyEntry(state, entry, defect, added),
   };
 }
 

@@ -1,0 +1,84 @@
+// A lying PBFT coordinator and a lying bidder on the running platform, with and without `protocolSafeguards`.
+
+import { describe, expect, test } from "vitest";
+import { Run } from "../../analysis/run/run.ts";
+import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { scriptOf } from "../../engine/world/fault-script.ts";
+import { readProposals, readTeam } from "../../platform/cluster/index.ts";
+import { platform } from "../platform/index.ts";
+
+const SMALL = { nodes: 2, agentsPerNode: 2, trialEveryTasks: 0, protocolSafeguards: true };
+
+function play(parameters, plan, seconds, seed = 1) {
+  const options = optionsFor("platform", seed, { ...SMALL, ...parameters });
+  const run = new Run({ ...options, inputs: scriptOf(plan, platform.actions), isLean: true });
+  const refusals = [];
+  run.onDomainEvent = ({ name, data }) => name === "protocol.tally_refused" && refusals.push(data.reason);
+  run.advance(seconds * 1_000_000, Number.POSITIVE_INFINITY);
+  expect(run.checks.firstViolation).toBeUndefined();
+  const proposals = readProposals(run.world.nodes).toReversed();
+  const accepted = proposals.map(({ state }) => ["accepted", "active", "settled"].includes(state));
+  return { run, refusals, proposals, accepted, budgets: readTeam(run.world.nodes).budgets };
+}
+
+describe.each([
+  ["forge", /authenticator on the ballot of agent_01 is invalid/],
+  ["alter", /authenticator on the ballot of agent_0. is invalid/],
+  ["replay", /authenticator on the ballot of agent_0. is invalid/],
+  ["duplicate", /agent_04 is listed twice/],
+  ["ignore", /0 replicas vouch for the verdict, and it takes 2/],
+])("a coordinator that tries to %s ballots", (lie, reason) => {
+  const plan = `at 1 s: propose learning_rate = 0.05
+    at 1.8 s: let the coordinator ${lie} ballots for 1 s
+    ${lie === "duplicate" ? "at 1.8 s: make agent_04 colluding" : ""}
+    at 2 s: propose learning_rate = 0.00001`;
+
+  test("is refused, and the real ballots decide once it is honest", () => {
+    const { proposals, refusals } = play({ protocol: "pbft" }, plan, 4.2);
+    expect(refusals).toEqual([expect.stringMatching(reason)]);
+    expect(proposals.map(({ state }) => state)).toEqual(["settled", "rejected"]);
+  });
+
+  test("succeeds without the safeguards", () => {
+    expect(play({ protocol: "pbft", protocolSafeguards: false }, plan, 3).accepted).toEqual([true, true]);
+  });
+});
+
+test("a lying coordinator's proposal times out, also after a restart of the engine", () => {
+  const plan = `at 1 s: let the coordinator forge ballots
+    at 1.5 s: propose learning_rate = 0.00001
+    at 2 s: kill n1:protocol_engine
+    at 2 s: kill n2:protocol_engine`;
+  const { proposals } = play({ protocol: "pbft", deadlineMs: 1_600 }, plan, 4);
+  expect(proposals.map(({ state }) => state)).toEqual(["expired"]);
+});
+
+describe("an auction with one colluder", () => {
+  const harm = (atS, at) => `at ${atS} s: propose learning_rate = 0.0000${3 - at}`;
+  const lies = [1.5, 2.2, 2.9].map(harm).join("\n");
+  const plan = `at 1 s: make agent_02 colluding\n${lies}`;
+
+  test("is decided by it every time without budgets", () => {
+    expect(play({ protocol: "auction", protocolSafeguards: false }, plan, 3.6).accepted).toEqual([
+      true,
+      true,
+      true,
+    ]);
+  });
+
+  test("costs it its budget, which a restart of the whole cluster does not renew", () => {
+    const before = play({ protocol: "auction" }, plan, 3.6);
+    expect(before.accepted).toEqual([true, false, false]);
+    expect(before.budgets.agent_02).toBeLessThan(100_000);
+    const outage = "at 3.6 s: crash n1 for 0.2 s\nat 3.6 s: crash n2 for 0.2 s";
+    expect(play({ protocol: "auction" }, `${plan}\n${outage}`, 6).budgets).toEqual(before.budgets);
+  });
+});
+
+test("honest bidders tune as they do without budgets", () => {
+  const [paid, free] = [true, false].map((protocolSafeguards) =>
+    play({ protocol: "auction", protocolSafeguards, trialEveryTasks: 1, agentsPerNode: 2 }, "", 5, 2),
+  );
+  expect(paid.accepted.filter(Boolean).length).toBeGreaterThan(1);
+  expect(paid.accepted).toEqual(free.accepted);
+});

@@ -1,0 +1,87 @@
+/** A PBFT coordinator that wants a value accepted although the ballots reject it. It has no key except its own. */
+
+import type { Context, Node, ObservationLog } from "../../../engine/kernel/index.ts";
+import { type FlagValues, flagValue, readFlag } from "../../foundation/feature-flags/index.ts";
+import { localView, SESSIONS_TRACED } from "../coordination/index.ts";
+import type { Proposal } from "../variables/index.ts";
+import { entryOf, subjectOf, tagOf } from "./ballot-tags.ts";
+import { type Ballot, COORDINATOR } from "./messages.ts";
+
+/** What the coordinator does with the ballots. With `ignore` it skips the replicas, and `count` is the honest way. */
+export const BALLOT_HANDLINGS = ["forge", "alter", "replay", "duplicate", "ignore", "count"] as const;
+export type BallotHandling = (typeof BALLOT_HANDLINGS)[number];
+export type Lie = Exclude<BallotHandling, "count">;
+
+/** It travels with the feature flags, so it holds for the coordinator of whichever node leads. */
+const LABEL = `byzantine.${COORDINATOR}`;
+
+export function handlingFlags(handling: BallotHandling): FlagValues {
+  return { [LABEL]: BALLOT_HANDLINGS.indexOf(handling) };
+}
+
+export function lieOf(ctx: Context): Lie | undefined {
+  const handling = BALLOT_HANDLINGS[Number(flagValue(ctx, LABEL))];
+  return handling === "count" ? undefined : handling;
+}
+
+/** For observers: whether the coordinator was ever told how to handle ballots. */
+export function wasCorrupted(nodes: readonly Node[]): boolean {
+  return nodes.some((node) => readFlag(node, LABEL) !== undefined);
+}
+
+/** A lie of the coordinator, or its refusal by a replica or the Raft log. */
+export type TallyFact =
+  | {
+      readonly lie: Lie;
+      readonly real: readonly Pick<Ballot, "agent" | "decision">[];
+      /** The agents that it lists as in favour. */
+      readonly claimed: readonly string[];
+    }
+  | { readonly refuser: string; readonly reason: string };
+
+/** By the number of the proposal. */
+export const TALLY_FACTS: ObservationLog = { name: "tally_facts", keysKept: SESSIONS_TRACED };
+
+/** The tag is undefined in a run without safeguards. */
+export type Held = { readonly ballot: Ballot; readonly tag: string | undefined };
+
+const IN_FAVOUR = { decision: "accept", margin: 0, gain: 0, objects: false } as const;
+
+/** What it hands the replicas in place of the real ballots. */
+export function falsified(
+  ctx: Context,
+  lie: Lie,
+  proposal: Proposal,
+  real: readonly Held[],
+): readonly Held[] {
+  switch (lie) {
+    case "forge":
+      return proposal.electorate.map(({ agent, incarnation }) => {
+        const ballot = { agent, incarnation, score: 0, reason: "forged by the coordinator", ...IN_FAVOUR };
+        return { ballot, tag: tagOf(subjectOf(proposal), entryOf(ballot), COORDINATOR) };
+      });
+    case "alter":
+      return real.map(({ ballot, tag }) => ({ ballot: { ...ballot, decision: "accept" }, tag }));
+    case "replay":
+      return real.map((one) =>
+        one.ballot.decision === "accept" ? one : (earlierAccept(ctx, one.ballot) ?? one),
+      );
+    case "duplicate": {
+      const inFavour = real.find(({ ballot }) => ballot.decision === "accept");
+      return inFavour === undefined ? real : proposal.electorate.map(() => inFavour);
+    }
+    case "ignore":
+      return real;
+  }
+}
+
+/** The agent's newest ballot in favour of an earlier proposal, with the tag that it had then, which is no secret. */
+function earlierAccept(ctx: Context, { agent, incarnation }: Ballot): Held | undefined {
+  for (const earlier of localView(ctx).proposals.toReversed()) {
+    const vote = earlier.votes.find((one) => one.agent === agent && one.decision === "accept");
+    if (vote === undefined) continue;
+    const ballot = { agent, incarnation, score: vote.score, reason: vote.reason, ...IN_FAVOUR };
+    return { ballot, tag: tagOf(subjectOf(earlier), entryOf(ballot)) };
+  }
+  return undefined;
+}

@@ -1,0 +1,18 @@
+/** What every Raft server does with a session's conclusion in a run with safeguards, before it takes effect. */
+
+import { err, ok } from "../../../engine/base/index.ts";
+import type { ConclusionReview } from "../variables/index.ts";
+import { settleAuction } from "./budgets.ts";
+import { SKIPS_CERTIFICATE } from "./defects.ts";
+import type { PbftResult } from "./pbft-session.ts";
+import { groupOf, whyUncertified } from "./pbft-tally.ts";
+
+export const reviewConclusion: ConclusionReview = (state, proposal, command, hasDefect) => {
+  if (proposal.protocol === "auction") return ok(settleAuction(state, command, hasDefect));
+  if (proposal.protocol !== "pbft") return ok({ state, command });
+  const problem = hasDefect(SKIPS_CERTIFICATE) ? undefined : whyUncertified(proposal, command);
+  if (problem !== undefined) return err(problem);
+  const { quorum, tolerated } = groupOf(proposal.id, proposal);
+  const result: PbftResult = { protocol: "pbft", quorum, tolerated };
+  return ok({ state, command: { ...command, result } });
+};

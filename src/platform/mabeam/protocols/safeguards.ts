@@ -1,0 +1,10 @@
+/** Whether a run verifies ballots under PBFT and pays bids from budgets. It is part of a node's code, so no coordinator can switch it off. */
+
+import type { Context, Module } from "../../../engine/kernel/index.ts";
+
+export const safeguardsModule: Module = { name: "protocol_safeguards", functions: {} };
+
+/** Takes a process's context, or a node. */
+export function hasSafeguards({ code }: Pick<Context, "code">): boolean {
+  return code.get(safeguardsModule.name) !== undefined;
+}
