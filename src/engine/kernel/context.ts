@@ -77,6 +77,8 @@ export interface Context {
   spawnMonitor(mfa: Mfa, options?: SpawnOptions): readonly [Pid, Ref];
   /** Raises `badarg` for a process of another node: only a monitor can tell about that. */
   isAlive(pid: Pid): boolean;
+  /** The live processes of this node. */
+  processes(): readonly Pid[];
   /** Names this process in views. */
   setLabel(label: string): void;
   /** Ancestors of this process, parent first (proc_lib's `$ancestors`). */

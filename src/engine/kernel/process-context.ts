@@ -135,6 +135,16 @@ export class NodeContext implements Context {
     const node = this.home;
     return isReplaying(node) ? replay(node) : answer(node, links.isAlive(node, node.running, pid));
   }
+  processes(): readonly Pid[] {
+    const node = this.home;
+    return isReplaying(node)
+      ? replay(node)
+      : answer(
+          node,
+          node.slots.flatMap((process) => process?.pid ?? []),
+        );
+  }
+
   setLabel(label: string): void {
     this.home.running.label = label;
   }

@@ -252,7 +252,8 @@ export class World {
       restoreSnapshot(node, snapshot.nodes[i] as NodeSnapshot, knownSeqs?.[i]);
       this.refresh(node);
     }
-    this.network.restore(snapshot.network);
+    // Seeded bug: the links keep their present state, random streams included.
+    if (!this.defects.includes("rewind_skips_network")) this.network.restore(snapshot.network);
     this.controls.restore(snapshot.controls);
     this.requests.restore(snapshot.requests);
     this.scheduled = snapshot.inputs.slice();

@@ -25,6 +25,7 @@ export const manifest = {
         momentum: 0.9,
         batchSize: 8,
         taskEveryMs: 500,
+        thoroughTests: "on",
         warmUpTasks: 2,
         requestsPerSecond: 40,
         canaryPercent: 50,

@@ -44,6 +44,7 @@ export {
   readOtherServers,
   readServices,
   readStoredEvents,
+  SEARCH_STALLED,
   type ServiceRow,
   withServiceBehaviour,
 } from "./foundation/index.ts";
@@ -73,6 +74,7 @@ export { agentName, MEMBERS_MAX, memberOf, statusOf, type TeamState } from "./mo
 export type { ManagerState } from "./model/roster-server.ts";
 export { MACHINE_GUARDS } from "./model/team-machine.ts";
 export { mergeModels, modelsOf } from "./model/training.ts";
+export { CAST_VOTES, type CastVote } from "./model/vote-record.ts";
 export { votingPolicyModule } from "./model/voting-policy.ts";
 export { costsOf, readSessions, type SessionCosts, type SessionReading } from "./protocols/read-sessions.ts";
 export { type AgentReading, readAgents } from "./readings/agents.ts";

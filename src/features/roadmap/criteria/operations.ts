@@ -1,12 +1,23 @@
 /** The criteria on distributed operation, telemetry and alerts. */
 
 import { nodeLoss, partition } from "../experiments/node-faults.ts";
-import { faultSeries, hungService, serviceOutages } from "../experiments/service-faults.ts";
+import { faultSeries, hungService } from "../experiments/service-faults.ts";
+import { REGISTRY_OUTAGE, serviceOutages } from "../experiments/service-outages.ts";
 import { silentParticipants, workflow } from "../experiments/workflow.ts";
-import { type Criterion, defineCriterion } from "./criterion.ts";
+import { type Criterion, defineCriterion, type Readings } from "./criterion.ts";
 
 const PHASE_4 = { phase: 4, kind: "simulated" } as const;
 const GLOBAL = { phase: "global", kind: "simulated" } as const;
+
+/** The initial settings reach under half of this in the time of an outage, so it takes both training and search. */
+const LEARNT_PERCENT = 75;
+
+function shareKept(readings: Readings): number | null {
+  const { taskPercent = null, accuracy, caughtUpAccuracy, decisions, undisturbedAccuracy } = readings;
+  if (taskPercent === null || !decisions || Number(undisturbedAccuracy) < LEARNT_PERCENT) return null;
+  const worst = Math.min(Number(accuracy), Number(caughtUpAccuracy));
+  return Math.min(taskPercent, (100 * worst) / Number(undisturbedAccuracy));
+}
 
 export const OPERATIONS_CRITERIA: readonly Criterion[] = [
   defineCriterion({
@@ -14,15 +25,16 @@ export const OPERATIONS_CRITERIA: readonly Criterion[] = [
     id: "distributed_supervision",
     title: "Distributed supervision",
     method:
-      "A node is down for 6.5 s. Agents that run nowhere before or after its return are counted, and so are any that ever run twice.",
+      "A node is down for 6.5 s. Agents that do not train before and after its return are counted, and so are any that ever run twice.",
     unit: "agents lost or duplicated",
     target: { comparison: "=", value: 0 },
     flags: ["distributed_supervision"],
+    defects: ["placement_never_fails_over"],
     experiment: nodeLoss,
     sample: ({ missing, duplicates }) => Number(missing) + Number(duplicates),
     combine: "sum",
     details: [
-      { reading: "takeoverMs", title: "Time until a survivor runs them", unit: "ms" },
+      { reading: "takeoverMs", title: "Time until a survivor trains them", unit: "ms" },
       { reading: "duplicates", title: "Agents that ran twice", unit: "agents", combine: "sum" },
     ],
     shownAt: { seconds: 7.5, page: "overview" },
@@ -36,6 +48,7 @@ export const OPERATIONS_CRITERIA: readonly Criterion[] = [
     unit: "ms to detect",
     target: { comparison: "<", value: 2_500 },
     flags: ["coordination_health"],
+    defects: ["coordination_monitor_restarts_clock"],
     experiment: silentParticipants,
     sample: ({ detectionMs, falseAlarms }) => (falseAlarms === 0 ? detectionMs : null),
     combine: "max",
@@ -50,15 +63,16 @@ export const OPERATIONS_CRITERIA: readonly Criterion[] = [
     id: "coordination_telemetry",
     title: "One trace from proposal to update",
     method:
-      "Two proposals are put to the vote. Stored votes, decisions, versions and updates whose parent is not a proposal's opening event are counted.",
-    unit: "events without a parent",
+      "Two proposals are put to the vote. Each vote, decision, version and update that took place must be in the event store, with parents that lead back to its proposal's opening.",
+    unit: "steps missing from the trace",
     target: { comparison: "=", value: 0 },
     flags: ["coordination_tracing"],
+    defects: ["agents_drop_proposal_events"],
     experiment: workflow,
-    sample: ({ traceEvents, withoutParent }) => (traceEvents === 0 ? null : withoutParent),
+    sample: ({ steps, untraced }) => (steps === 0 ? null : untraced),
     combine: "sum",
     details: [
-      { reading: "traceEvents", title: "Events in the traces", unit: "events", combine: "sum" },
+      { reading: "steps", title: "Steps that took place", unit: "steps", combine: "sum" },
       { reading: "overheadPercent", title: "Their share of all messages and timers", unit: "%" },
     ],
     shownAt: { seconds: 4, page: "events" },
@@ -72,6 +86,7 @@ export const OPERATIONS_CRITERIA: readonly Criterion[] = [
     unit: "failures",
     target: { comparison: "=", value: 0 },
     flags: ["distributed_supervision"],
+    defects: ["placement_keeps_fenced_copies", "placement_never_fails_over"],
     experiment: partition,
     sample: ({ healMs, ...failures }) =>
       Object.values(failures).reduce<number>((sum, count) => sum + Number(count), Number(healMs === null)),
@@ -99,10 +114,12 @@ export const OPERATIONS_CRITERIA: readonly Criterion[] = [
     id: "realtime_workflow_metrics",
     title: "Real-time workflow metrics",
     method:
-      "The longest time from a counted vote until it is in the metrics, which are read at each whole second as the charts read them.",
+      "The longest time from a user's proposal, an agent's vote or a decision until the metrics count it, polled every millisecond. A wrong total fails it.",
     unit: "ms of lag",
     target: { comparison: "<", value: 1_000 },
     flags: ["workflow_metrics"],
+    defects: ["telemetry_overwrites_series"],
+    details: [{ reading: "miscounted", title: "Counted too often or never", unit: "steps", combine: "sum" }],
     experiment: workflow,
     sample: ({ lagMs }) => lagMs,
     combine: "max",
@@ -117,6 +134,7 @@ export const OPERATIONS_CRITERIA: readonly Criterion[] = [
     unit: "ms to alert",
     target: { comparison: "<", value: 3_000 },
     flags: ["alerting", "supervised_alert_loop"],
+    defects: ["health_ignores_timeout", "alerts_call_again"],
     experiment: hungService,
     sample: ({ alertMs, duplicates, resolveMs }) => (duplicates === 0 && resolveMs !== null ? alertMs : null),
     combine: "max",
@@ -135,6 +153,7 @@ export const OPERATIONS_CRITERIA: readonly Criterion[] = [
     unit: "%",
     target: { comparison: "=", value: 100 },
     flags: ["supervised_health_loop"],
+    defects: ["health_ignores_timeout"],
     experiment: hungService,
     sample: ({ healthBefore, healthDuring, healthAfter }) =>
       Number(healthDuring) < 100 ? Math.min(Number(healthBefore), Number(healthAfter)) : null,
@@ -151,6 +170,7 @@ export const OPERATIONS_CRITERIA: readonly Criterion[] = [
     unit: "% of faults",
     target: { comparison: "=", value: 100 },
     flags: ["supervised_health_loop", "supervised_dependency_loop", "supervised_alert_loop"],
+    defects: ["monitors_start_unlinked"],
     experiment: faultSeries,
     sample: ({ recoveredPercent }) => recoveredPercent,
     combine: "min",
@@ -162,18 +182,26 @@ export const OPERATIONS_CRITERIA: readonly Criterion[] = [
     id: "graceful_degradation",
     title: "Graceful degradation",
     method:
-      "Eleven services are suspended in turn on all nodes, for 1 s each. The value is the training rate in the worst second, against the second before the first.",
-    unit: "% of the training rate",
-    target: { comparison: ">=", value: 75 },
+      "Every server is suspended on all nodes for 20 s, in three groups, while the agents search. The value is the worst task rate or accuracy against the undisturbed run, and proposals must still be decided. Without Raft and the variables servers nothing may be decided, so there accuracy counts 15 s after their return.",
+    unit: "% of the undisturbed run",
+    target: { comparison: ">=", value: 80 },
     flags: [],
+    defects: ["learning_rate_vanishes"],
     experiment: serviceOutages,
-    sample: ({ worstPercent }) => worstPercent,
+    sample: shareKept,
     combine: "min",
     details: [
-      { reading: "meanPercent", title: "Mean over the outages", unit: "%" },
-      { reading: "tasksPerSecond", title: "Tasks a second before them", unit: "tasks" },
+      { reading: "servers", title: "Servers taken down on each node", unit: "servers" },
+      { reading: "taskPercent", title: "Worst task rate", unit: "%", combine: "min" },
+      { reading: "undisturbedAccuracy", title: "Accuracy, undisturbed", unit: "%" },
+      { reading: "accuracy", title: "Accuracy, worst outage with Raft up", unit: "%" },
+      { reading: "undecidedAccuracy", title: "Accuracy with Raft down", unit: "%" },
+      { reading: "caughtUpAccuracy", title: "Accuracy 15 s after Raft's return", unit: "%" },
+      { reading: "undisturbedDecisions", title: "Decisions, undisturbed", unit: "decisions" },
+      { reading: "decisions", title: "Decisions, worst outage with Raft up", unit: "decisions" },
+      { reading: "undecidedDecisions", title: "Decisions with Raft down", unit: "decisions" },
     ],
-    shownAt: { seconds: 6, page: "overview" },
+    shownAt: { seconds: 12, page: "overview", setup: REGISTRY_OUTAGE },
   }),
   defineCriterion({
     ...GLOBAL,
@@ -184,6 +212,7 @@ export const OPERATIONS_CRITERIA: readonly Criterion[] = [
     unit: "% traceable",
     target: { comparison: "=", value: 100 },
     flags: ["coordination_tracing"],
+    defects: ["agents_drop_proposal_events"],
     experiment: workflow,
     sample: ({ tracedPercent }) => tracedPercent,
     combine: "min",

@@ -36,6 +36,7 @@ export const SUPERVISION_CRITERIA: readonly Criterion[] = [
     unit: "orphans",
     target: { comparison: "=", value: 0 },
     flags: [...MONITOR_FLAGS, ...WORKER_FLAGS],
+    defects: ["monitors_start_unlinked"],
     experiment: processCensus,
     sample: ({ criticalOrphans }) => criticalOrphans,
     combine: "max",
@@ -52,6 +53,7 @@ export const SUPERVISION_CRITERIA: readonly Criterion[] = [
     unit: "% restarted",
     target: { comparison: "=", value: 100 },
     flags: MONITOR_FLAGS,
+    defects: ["monitors_start_unlinked"],
     experiment: monitorKills,
     sample: ({ restartedPercent }) => restartedPercent,
     combine: "min",
@@ -76,6 +78,7 @@ export const SUPERVISION_CRITERIA: readonly Criterion[] = [
     unit: "failed operations",
     target: { comparison: "=", value: 0 },
     flags: [...PRIMITIVE_FLAGS, ...WORKER_FLAGS, "supervised_replica_barrier"],
+    defects: ["helpers_never_restarted"],
     experiment: crashedCarriers,
     sample(readings) {
       const failures = symptoms.reduce((sum, symptom) => sum + Number(readings[symptom]), 0);
@@ -98,6 +101,7 @@ export const SUPERVISION_CRITERIA: readonly Criterion[] = [
     unit: "%",
     target: { comparison: "=", value: 100 },
     flags: [...MONITOR_FLAGS, ...WORKER_FLAGS, ...PRIMITIVE_FLAGS, ...PLACEHOLDER_FLAGS],
+    defects: ["helpers_skip_supervisor"],
     experiment: processCensus,
     sample: ({ coverage }) => coverage,
     combine: "min",

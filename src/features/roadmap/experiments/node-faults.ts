@@ -3,7 +3,7 @@
 import { readAgents, readProposals } from "../../../platform/cluster/index.ts";
 import { readServer } from "../../../platform/foundation/consensus/index.ts";
 import type { Experiment } from "../criteria/criterion.ts";
-import { copiesOf, msUntil, THREE_AGENTS } from "./observe.ts";
+import { copiesOf, msUntil, named, THREE_AGENTS } from "./observe.ts";
 
 export const nodeLoss: Experiment<"missing" | "duplicates" | "takeoverMs"> = {
   id: "node_loss",
@@ -14,14 +14,16 @@ export const nodeLoss: Experiment<"missing" | "duplicates" | "takeoverMs"> = {
     observed.runTo(1.5);
     const agents = readAgents(nodes).map(({ agent }) => agent);
     const twice = new Set<string>();
-    const countMissing = (): number => {
+    const countIdle = (sinceS: number): number => {
       for (const agent of agents) if (copiesOf(nodes, agent) > 1) twice.add(agent);
-      return agents.filter((agent) => copiesOf(nodes, agent) === 0).length;
+      const hasTrained = (agent: string): boolean =>
+        named(observed, "agent.task_finished", { agent }).some(({ atUs }) => atUs > sinceS * 1_000_000);
+      return agents.filter((agent) => copiesOf(nodes, agent) === 0 || !hasTrained(agent)).length;
     };
-    const takeoverMs = msUntil(observed, 7.9, () => countMissing() === 0);
-    const missing = countMissing();
-    msUntil(observed, 10, () => countMissing() === 0);
-    return { missing: missing + countMissing(), duplicates: twice.size, takeoverMs };
+    const takeoverMs = msUntil(observed, 7.9, () => countIdle(1.5) === 0);
+    const idle = countIdle(6);
+    msUntil(observed, 10, () => countIdle(8) === 0);
+    return { missing: idle + countIdle(8), duplicates: twice.size, takeoverMs };
   },
 };
 

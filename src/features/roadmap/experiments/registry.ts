@@ -25,18 +25,31 @@ function percent(part: number, whole: number): number {
   return whole === 0 ? 0 : (100 * part) / whole;
 }
 
-export const registryStorm: Experiment<"delegated" | "bypassing" | "hitRate" | "lookups" | "stale"> = {
+type StormReading = "requests" | "arrived" | "hitRate" | "lookups" | "stale" | "failed";
+
+export const registryStorm: Experiment<StormReading> = {
   id: "registry_storm",
   setup: { parameters, plan: STORM },
   measure(lab) {
     const observed = lab.open();
     observed.runTo(STORM_OVER_S);
-    const { operations = {}, cacheHits = 0, cacheMisses = 0 } = readRegistryStatus(onlyNode(observed)) ?? {};
-    const all = Object.values<number>(operations).reduce((sum, count) => sum + count, 0);
-    const bypassing = operations.legacy ?? 0;
-    const { lookups = null, stale = null } = dataOf(observed, "registry.storm_finished")[0] ?? {};
-    const hitRate = percent(cacheHits, cacheHits + cacheMisses);
-    return { delegated: percent(all - bypassing, all), bypassing, hitRate, lookups, stale };
+    const {
+      requests = 0,
+      delegated = 0,
+      cacheHits = 0,
+      cacheMisses = 0,
+    } = readRegistryStatus(onlyNode(observed)) ?? {};
+    const [storm] = dataOf(observed, "registry.storm_finished");
+    const { lookups = null, stale = null, failed = null, writes = 0 } = storm ?? {};
+    return {
+      // The storm counts its own requests, which exposes a path that the API does not count either.
+      requests: lookups === null ? null : Math.max(requests, lookups + writes),
+      arrived: delegated,
+      hitRate: percent(cacheHits, Math.max(cacheHits + cacheMisses, lookups ?? 0)),
+      lookups,
+      stale,
+      failed,
+    };
   },
 };
 

@@ -1,49 +1,62 @@
 /** Benchmarks every service three times: as the baseline, unchanged, and on a node that has become 10% slower. */
 
-import { readServices } from "../../../platform/cluster/index.ts";
+import { readServices, type TestResult } from "../../../platform/cluster/index.ts";
 import { CONSENSUS } from "../../../platform/foundation/consensus/index.ts";
+import { EVENT_STORE } from "../../../platform/foundation/event-store/index.ts";
 import type { Experiment } from "../criteria/criterion.ts";
 import { QUIET_CLUSTER, ratio, resultsOf } from "./test-results.ts";
 
 const METRICS = ["meanMs", "meanMarginMs", "medianMs", "p95Ms", "p99Ms", "p99HighMs"] as const;
 
+/** The third run is cut short after the node's own services. A slower node hardly delays those that wait for the network. */
+export const GATE_END_S = 31;
+
 type Name =
   | (typeof METRICS)[number]
   | "p99LowMs"
-  | "wrongVerdicts"
-  | "falseAlarms"
+  | "storeMs"
+  | "failedUnchanged"
+  | "missed"
   | "caught"
   | "services"
-  | "cellsFilled";
+  | "covered";
 
 export const regressionGate: Experiment<Name> = {
   id: "regression_gate",
   setup: {
     parameters: QUIET_CLUSTER,
     plan: `at 2 s: run the benchmark tests on n1
-at 14 s: run the benchmark tests on n1
-at 26 s: slow n1 by 1.1
-at 26 s: run the benchmark tests on n1`,
+at 15 s: run the benchmark tests on n1
+at 30 s: slow n1 by 1.1
+at 30 s: run the benchmark tests on n1`,
   },
   measure(lab) {
     const observed = lab.open();
-    observed.runTo(38);
-    const [baseline = [], unchanged = [], slower = []] = [1, 2, 3].map((number) =>
-      resultsOf(observed, "benchmark").filter(({ run }) => run === number),
-    );
-    // The rows of the matrix are the services that the health monitor knows, not those that the suite found.
+    observed.runTo(GATE_END_S);
+    const results = resultsOf(observed, "benchmark");
+    const resultOf = (service: string, number: number): TestResult | undefined =>
+      results.find(({ run, test }) => run === number && test === service);
+    // The services are those that the health monitor knows, not those that the suite found.
     const services = [...new Set(readServices(observed.run.world.nodes).map(({ name }) => name))];
-    const figuresOf = (service: string) => baseline.find(({ test }) => test === service)?.figures ?? {};
-    const cells = services.flatMap((service) => METRICS.map((metric) => figuresOf(service)[metric]));
-    const raft = (metric: Name): number | null => figuresOf(CONSENSUS)[metric] ?? null;
-    const isUnchangedPassed = unchanged.length > 0 && unchanged.every(({ verdict }) => verdict === "passed");
-    const caught = slower.filter(({ verdict, figures }) => verdict === "failed" && "p99Ms" in figures).length;
+    const passes = (service: string): boolean =>
+      [1, 2].every((number) => resultOf(service, number)?.verdict === "passed");
+    const hasFigures = (service: string): boolean =>
+      METRICS.every((metric) => resultOf(service, 1)?.figures[metric] !== undefined);
+    // An operation on a table takes no virtual time, however slow the node is.
+    const slowed = services.filter((name) => Number(resultOf(name, 3)?.figures["medianMs"]) > 0);
+    const caught = slowed.filter((name) => resultOf(name, 3)?.verdict === "failed").length;
+    const raft = (metric: Name): number | null => resultOf(CONSENSUS, 1)?.figures[metric] ?? null;
     return {
-      wrongVerdicts: Number(!isUnchangedPassed) + Number(caught === 0),
-      falseAlarms: unchanged.filter(({ verdict }) => verdict === "failed").length,
+      failedUnchanged: services.filter((name) => !passes(name)).length,
+      missed: slowed.length - caught,
       caught,
       services: services.length,
-      cellsFilled: ratio(cells.filter((cell) => cell !== undefined).length, cells.length, 100),
+      covered: ratio(
+        services.filter((name) => passes(name) && hasFigures(name)).length,
+        services.length,
+        100,
+      ),
+      storeMs: resultOf(EVENT_STORE, 2)?.figures["medianMs"] ?? null,
       meanMs: raft("meanMs"),
       meanMarginMs: raft("meanMarginMs"),
       medianMs: raft("medianMs"),

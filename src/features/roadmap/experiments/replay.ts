@@ -1,4 +1,4 @@
-/** Runs one seed twice, in slices of different sizes, with concurrent tests and a fault, and compares the state hashes. */
+/** Runs one seed twice, once in small slices and with rewinds, with concurrent tests and a fault, and compares the state hashes. */
 
 import type { Experiment } from "../criteria/criterion.ts";
 import { QUIET_CLUSTER, resultsOf, totalOf } from "./test-results.ts";
@@ -18,7 +18,11 @@ at 3 s: kill n1:agent_01`,
     let differingHashes = 0;
     for (let second = 1; second <= SECONDS; second++) {
       whole.runTo(second);
-      for (const beforeS of [0.75, 0.125, 0]) sliced.runTo(second - beforeS);
+      sliced.runTo(second - 0.75);
+      const checkpoint = sliced.run.capture();
+      sliced.runTo(second - 0.5);
+      sliced.run.restore(checkpoint);
+      for (const beforeS of [0.125, 0]) sliced.runTo(second - beforeS);
       if (whole.run.world.hash() !== sliced.run.world.hash()) differingHashes++;
     }
     const results = resultsOf(whole, "fixture");

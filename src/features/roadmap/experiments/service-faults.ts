@@ -1,4 +1,4 @@
-/** Faults of single services: what the alerts and the health show, whether the platform recovers, and what it still does. */
+/** Faults of single services: what the alerts and the health show, and whether the platform recovers. */
 
 import { readAgents, readHealth } from "../../../platform/cluster/index.ts";
 import type { Experiment } from "../criteria/criterion.ts";
@@ -60,42 +60,5 @@ export const faultSeries: Experiment<"recoveredPercent" | "faults"> = {
       return msUntil(observed, endS - 0.125, isHealthy) !== null;
     });
     return { recoveredPercent: (100 * recovered.length) / FAULTS.length, faults: FAULTS.length };
-  },
-};
-
-const SERVICES = [
-  "telemetry",
-  "event_store",
-  "config_server",
-  "process_registry",
-  "service_registry",
-  "health_monitor",
-  "alerts",
-  "agent_replicas",
-  "agent_manager",
-  "variables",
-  "consensus",
-];
-const FIRST_OUTAGE_S = 3;
-
-export const serviceOutages: Experiment<"worstPercent" | "meanPercent" | "tasksPerSecond"> = {
-  id: "service_outages",
-  setup: {
-    parameters: { ...THREE_AGENTS, taskEveryMs: 250 },
-    plan: SERVICES.flatMap((name, i) =>
-      ["n1", "n2", "n3"].map((node) => `at ${FIRST_OUTAGE_S + i} s: suspend ${node}:${name} for 990 ms`),
-    ).join("\n"),
-  },
-  measure(lab) {
-    const observed = lab.open();
-    observed.runTo(FIRST_OUTAGE_S + SERVICES.length);
-    const tasks = named(observed, "agent.task_finished");
-    const tasksIn = (second: number): number =>
-      tasks.filter(({ atUs }) => Math.floor(atUs / 1_000_000) === second).length;
-    const tasksPerSecond = tasksIn(FIRST_OUTAGE_S - 1);
-    if (tasksPerSecond === 0) return { worstPercent: null, meanPercent: null, tasksPerSecond };
-    const shares = SERVICES.map((_, i) => (100 * tasksIn(FIRST_OUTAGE_S + i)) / tasksPerSecond);
-    const meanPercent = shares.reduce((sum, share) => sum + share, 0) / shares.length;
-    return { worstPercent: Math.min(...shares), meanPercent, tasksPerSecond };
   },
 };

@@ -1,18 +1,33 @@
 /** Proposals as an operator sees them: in the event store, in the metrics, and in the coordination monitor. */
 
-import { readAgents, readProposals, readStoredEvents } from "../../../platform/cluster/index.ts";
+import { readObservations } from "../../../engine/kernel/index.ts";
+import { sumBy } from "../../../engine/numeric/index.ts";
+import {
+  CAST_VOTES,
+  type CastVote,
+  type NodeEvent,
+  readAgents,
+  readProposals,
+  readStoredEvents,
+} from "../../../platform/cluster/index.ts";
 import { readMetrics } from "../../../platform/foundation/telemetry/index.ts";
-import type { Experiment, ObservedRun } from "../criteria/criterion.ts";
+import type { Experiment, ObservedRun, Readings } from "../criteria/criterion.ts";
 import { fieldOf, named, THREE_AGENTS } from "./observe.ts";
 
 const OPENED = "variables.proposal_opened";
 const END_S = 4;
 
+const PROPOSALS = [
+  { atMs: 1_500, change: "learning_rate = 0.03" },
+  { atMs: 2_700, change: "batch_size = 128" },
+];
+
 type WorkflowReading =
-  | "traceEvents"
-  | "withoutParent"
+  | "steps"
+  | "untraced"
   | "overheadPercent"
   | "lagMs"
+  | "miscounted"
   | "states"
   | "tracedPercent";
 
@@ -20,44 +35,85 @@ export const workflow: Experiment<WorkflowReading> = {
   id: "workflow",
   setup: {
     parameters: THREE_AGENTS,
-    plan: "at 1.5 s: propose learning_rate = 0.03\nat 2.7 s: propose batch_size = 128",
+    plan: PROPOSALS.map(({ atMs, change }) => `at ${atMs} ms: propose ${change}`).join("\n"),
   },
   measure(lab) {
     const observed = lab.open();
-    const { world } = observed.run;
-    const lagMs = metricsLagMs(observed);
-    const stored = readStoredEvents(world.nodes, { limit: 1_000 });
-    const steps = ["agent.voted", "variables.proposal_decided", "agent.applied"];
-    const trace = stored.filter(
-      (event) =>
-        steps.includes(event.type) ||
-        (event.type === "variables.version_created" && fieldOf(event, "version") !== 1),
-    );
-    const roots = new Set(stored.filter(({ type }) => type === OPENED).map(({ id }) => id));
+    const metrics = watchMetrics(observed);
+    const steps = tracedSteps(observed);
     const traced = tracedStates(observed);
     return {
-      traceEvents: trace.length,
-      withoutParent: trace.filter(({ parent }) => !roots.has(parent ?? "")).length,
-      overheadPercent: (100 * (trace.length + roots.size)) / world.events,
-      lagMs,
+      ...metrics,
+      steps: steps.length,
+      untraced: steps.filter((isTraced) => !isTraced).length,
+      overheadPercent: (100 * steps.length) / observed.run.world.events,
       states: traced.length,
       tracedPercent: (100 * traced.filter(Boolean).length) / traced.length,
     };
   },
 };
 
-/** Runs to the end, reading the metrics at each whole second as the charts do. The longest time until one showed a vote. */
-function metricsLagMs(observed: ObservedRun): number | null {
-  const counts = Array.from({ length: END_S + 1 }, (_, second) => {
-    observed.runTo(second);
-    const series = observed.run.world.nodes.flatMap((node) => readMetrics(node));
-    return series.filter(({ id }) => id === "proposals.votes").reduce((sum, { value }) => sum + value, 0);
-  });
-  const votes = named(observed, "variables.vote_cast");
-  if (votes.length === 0 || (counts.at(-1) ?? 0) < votes.length) return null;
-  return Math.max(
-    ...votes.map(({ atUs }, i) => 1_000 * counts.findIndex((count) => count > i) - atUs / 1_000),
+const COUNTERS = ["proposals.opened", "proposals.votes", "proposals.decided"];
+
+/** Runs to the end. The steps are timed where they begin, on any node, and not where the metrics are fed. */
+function watchMetrics({ run: { world }, runTo }: ObservedRun): Readings<"lagMs" | "miscounted"> {
+  const shownMs = COUNTERS.map((): number[] => []);
+  for (let ms = PROPOSALS[0]?.atMs ?? 0, seen = 0; ms <= END_S * 1_000; ms++) {
+    runTo(ms / 1_000);
+    if (world.events === seen) continue;
+    seen = world.events;
+    const series = world.nodes.flatMap((node) => readMetrics(node));
+    for (const [i, times] of shownMs.entries()) {
+      const total = sumBy(series, ({ id, value }) => (id === COUNTERS[i] ? value : 0));
+      while (times.length < total) times.push(ms);
+    }
+  }
+  const proposals = readProposals(world.nodes);
+  const votesMs = proposals.map(({ number, votes }) =>
+    readObservations<CastVote>(world.nodes, CAST_VOTES, number)
+      .filter(({ agent }) => votes.some((vote) => vote.agent === agent && vote.stage === "counted"))
+      .map(({ atUs }) => atUs / 1_000),
   );
+  // A decision begins with the vote that settles it.
+  const beganMs = [
+    PROPOSALS.map(({ atMs }) => atMs),
+    votesMs.flat(),
+    votesMs.map((times) => Math.max(...times)),
+  ];
+  const miscounted = sumBy([0, 1, 2], (i) =>
+    Math.abs(Number(beganMs[i]?.length) - Number(shownMs[i]?.length)),
+  );
+  const lagsMs = beganMs.flatMap((times, i) =>
+    times.toSorted((a, b) => a - b).map((ms, step) => Number(shownMs[i]?.[step]) - ms),
+  );
+  return { miscounted, lagMs: miscounted === 0 ? Math.max(...lagsMs) : null };
+}
+
+/** For each step that the log and the agents have taken, whether its stored event descends from the proposal's opening. */
+function tracedSteps({ run: { world } }: ObservedRun): readonly boolean[] {
+  const stored = readStoredEvents(world.nodes, { limit: Number.POSITIVE_INFINITY });
+  const rootOf = (event: NodeEvent | undefined): NodeEvent | undefined =>
+    event?.parent ? rootOf(stored.find(({ id }) => id === event.parent)) : event;
+  const agents = readAgents(world.nodes).map(({ agent }) => agent);
+  return readProposals(world.nodes).flatMap(({ id, number, state }) => {
+    const isTraced = (type: string, source = "variables"): boolean => {
+      const event = stored.find(
+        (one) => one.correlation === id && one.type === type && one.source === source,
+      );
+      const root = rootOf(event);
+      return root?.type === OPENED && fieldOf(root, "number") === number;
+    };
+    const voters = readObservations<CastVote>(world.nodes, CAST_VOTES, number).map(({ agent }) => agent);
+    const updates = [
+      isTraced("variables.version_created"),
+      ...agents.map((one) => isTraced("agent.applied", one)),
+    ];
+    return [
+      ...voters.map((voter) => isTraced("agent.voted", voter)),
+      isTraced("variables.proposal_decided"),
+      ...(state === "settled" ? updates : []),
+    ];
+  });
 }
 
 /** For each fact that the Overview and Agents pages show, whether following its correlation id leads to its event. */

@@ -6,6 +6,7 @@ import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
 const ROADMAP_PARAMETERS: Parameters = {
   protocolSafeguards: true,
   resilience: "on",
+  thoroughTests: "on",
 };
 
 /** Those that the scenario has, overridden by an experiment's own. */

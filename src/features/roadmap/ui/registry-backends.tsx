@@ -82,8 +82,8 @@ const REPORT_COLUMNS: readonly Column<RegistryData["reports"][number]>[] = [
 
 function statsOf(rows: readonly Row[]): readonly Stat[] {
   const statuses = rows.flatMap(({ status }) => status ?? []);
-  const operations = sumBy(statuses, (status) => Object.values(status.operations).reduce((a, b) => a + b, 0));
-  const bypassed = sumBy(statuses, (status) => status.operations.legacy ?? 0);
+  const requests = sumBy(statuses, (status) => status.requests);
+  const delegated = sumBy(statuses, (status) => status.delegated);
   const backends = [...new Set(statuses.map(({ active }) => active))];
   const healthy = statuses.filter(
     ({ active, health }) => active !== "legacy" && health.status === "healthy",
@@ -116,9 +116,9 @@ function statsOf(rows: readonly Row[]): readonly Stat[] {
     },
     {
       label: "Delegated",
-      value: percentText(operations === 0 ? null : 1 - bypassed / operations),
-      detail: `of ${counted(operations, "operation")}`,
-      hint: "The share of operations that reached a backend instead of the legacy stores",
+      value: percentText(requests === 0 ? null : delegated / requests),
+      detail: `of ${counted(requests, "request")}`,
+      hint: "Of the requests counted at the registry's API, the share that a backend counted too",
     },
   ];
 }

@@ -42,6 +42,7 @@ const FIGURES: readonly (readonly [name: string, title: string])[] = [
   ["p99HighMs", "upper limit"],
   ["p95Ms", "p95"],
   ["medianMs", "median"],
+  ["budgetMs", "budget"],
   ["meanMs", "mean"],
   ["samples", "samples"],
 ];

@@ -20,6 +20,9 @@ export interface Publication {
   readonly correlation?: string;
 }
 
+/** Seeded bug: agents publish nothing about proposals, so their votes and updates are missing from the store. */
+const DROPS_PROPOSAL_EVENTS = "agents_drop_proposal_events";
+
 export const PROPOSAL_OPENED = "variables.proposal_opened";
 
 export function publish(
@@ -54,6 +57,7 @@ export function publishAsAgent<S extends Publisher>(
 ): S {
   const { id: source } = state.spec;
   const proposal = data["proposal"] as string | null | undefined;
+  if (proposal != null && ctx.hasDefect(DROPS_PROPOSAL_EVENTS)) return state;
   const correlation = `${source}#${state.incarnation}`;
   // Held events are stored by blocking calls when the handler is over.
   const isHeld = isFlagOff(ctx, "cast_events");

@@ -22,6 +22,9 @@ import { queueJob } from "./jobs.ts";
 import { roleOf } from "./role.ts";
 import { validationPauseUs } from "./settings.ts";
 
+/** Seeded bug: every step is taken with a learning rate of 1e-12, so tasks finish and nothing is learnt. */
+const LEARNS_NOTHING = "learning_rate_vanishes";
+
 /** Computes a task. Its outcome counts when its virtual time has passed; see `finishTask`. */
 export function startTask(ctx: Context, state: AgentState): AgentState {
   const options = optionsOf(state);
@@ -48,7 +51,7 @@ export function startTask(ctx: Context, state: AgentState): AgentState {
       examples: examples + steps * settings.batchSize,
     };
   };
-  const own = train(learnt, options);
+  const own = train(learnt, ctx.hasDefect(LEARNS_NOTHING) ? { ...options, learningRate: 1e-12 } : options);
   const twin = train(learnt.control, spec.initial);
   const control = { model: twin.outcome.model, cursor: twin.outcome.cursor, examples: twin.examples };
   const next: AgentState = {

@@ -69,6 +69,7 @@ import { REGISTRY_BENCH } from "../registry/fixture.ts";
 import { BENCH_MODULES } from "../registry/modules.ts";
 import { flagsAtBoot } from "../stages/parameters.ts";
 import { PLACEHOLDER_MODULES, withPlaceholders } from "../stages/placeholders.ts";
+import { BENCHMARK_SAMPLES } from "../test-suites/operations.ts";
 import { TEST_RUNNER } from "../test-suites/result.ts";
 import { TEST_MODULES } from "../test-suites/runner.ts";
 import { FEATURE_VARIABLES } from "../tuning/feature-variable.ts";
@@ -138,6 +139,7 @@ function rootChildren(
 ): readonly ChildSpec[] {
   const nodes = Array.from({ length: parameters.nodes }, (_, node) => node);
   const voters = Math.min(VOTERS_MAX, ...MAX_VOTERS.valuesIn(ctx));
+  const isThorough = parameters.thoroughTests === "on";
   const [consensus, agentLayer] = agentNodeChildren({
     consensus: { members: nodes.slice(0, voters), learners: nodes.slice(voters), ...RAFT_TIMES },
     variables: {
@@ -157,7 +159,7 @@ function rootChildren(
     ...platformFoundationChildren({
       nodes: nodes.length,
       catalogue: { ...CLUSTER_EVENTS, ...catalogue },
-      metrics: [...PLATFORM_METRICS, ...CALL_METRICS, ...metrics],
+      metrics: [...PLATFORM_METRICS, ...CALL_METRICS, ...(isThorough ? [BENCHMARK_SAMPLES] : []), ...metrics],
       settings: [
         ...settingsSchema(initialSettings(parameters.taskEveryMs, parameters.trialEveryTasks)),
         ...settings,
@@ -170,7 +172,7 @@ function rootChildren(
     namedServer(AGENT_MANAGER),
     agentLayer,
     namedServer(COORDINATION_MONITOR),
-    namedServer(TEST_RUNNER),
+    namedServer(TEST_RUNNER, isThorough),
     namedServer(REGISTRY_BENCH),
   ];
 }

@@ -38,6 +38,12 @@ export const PARAMETERS: readonly ParameterSpec[] = [
     max: 60_000,
   },
   { name: "resilience", title: "Fallbacks and full health checks", initial: "off", choices: ["off", "on"] },
+  {
+    name: "thoroughTests",
+    title: "Test suites time real operations and count all processes",
+    initial: "off",
+    choices: ["off", "on"],
+  },
   ...PROTOCOL_PARAMETERS,
   ...STAGE_PARAMETERS,
   ...DATA_PARAMETERS,
@@ -51,6 +57,7 @@ export interface PlatformParameters extends Hyperparameters {
   readonly trialEveryTasks: number;
   readonly deadlineMs: number;
   readonly resilience: "off" | "on";
+  readonly thoroughTests: "off" | "on";
   readonly protocol: ProtocolName;
 }
 

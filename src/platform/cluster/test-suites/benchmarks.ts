@@ -1,48 +1,37 @@
 /** Benchmarks of every service of the node, and of the cost of starting a task under a supervisor. */
 
+import { ok } from "../../../engine/base/index.ts";
 import {
   type Blocking,
   type Context,
+  isBlocking,
   type Module,
   type Pid,
   receive,
-  receiveWithin,
-  TIMEOUT,
+  type Term,
 } from "../../../engine/kernel/index.ts";
 import { stopServer, taskAwait, taskSupervisor } from "../../../engine/otp/index.ts";
-import { CONSENSUS, readCurrent } from "../../foundation/consensus/index.ts";
 import { isFlagOn } from "../../foundation/feature-flags/index.ts";
-import {
-  listEntries,
-  PROCESS_REGISTRY,
-  register,
-  unregister,
-} from "../../foundation/process-registry/index.ts";
-import { tellService } from "../../foundation/service/index.ts";
+import { listEntries } from "../../foundation/process-registry/index.ts";
 import { pidOf } from "./fixtures.ts";
-import { concurrently, report } from "./result.ts";
-import { type Figures, gate, summarize } from "./statistics.ts";
+import { BENCHMARKS, CLUSTER_SERVICES, SERVICE_OPERATIONS, shallowOperation } from "./operations.ts";
+import { concurrently, report, type SuiteOptions } from "./result.ts";
+import { gate, summarize } from "./statistics.ts";
 
 export const BARE_TASKS = "Bare spawn";
 export const SUPERVISED_TASKS = "Supervised task";
 
-const BENCHMARKS = "benchmarks";
 const SAMPLES = 400;
 const WARM_UP = 5;
 /** More would share the delays of the same messages, and their samples would no longer be independent. */
 const CLIENTS = 2;
-const TIMEOUT_US = 1_000_000;
+/** Limits of the median. They catch a service that was slow already when its baseline was taken. */
+const BUDGET_MS = { node: 1, cluster: 500 };
 
-/** One operation without a lasting effect. Where a service has none, that is its health check. False if it failed. */
-function* operate(ctx: Context, service: string): Blocking<boolean> {
-  if (service === CONSENSUS)
-    return (yield* readCurrent(ctx, { by: "read_index", timeoutUs: TIMEOUT_US }))[0] === "ok";
-  if (service === PROCESS_REGISTRY) {
-    const [namespace, key] = [BENCHMARKS, ctx.self.toString()];
-    return (yield* register(ctx, { namespace, key })).ok && (yield* unregister(ctx, namespace, key)).ok;
-  }
-  tellService(ctx, service, ["health", ctx.self]);
-  return (yield* receiveWithin(TIMEOUT_US)) !== TIMEOUT;
+function* operate(ctx: Context, service: string, isThorough: boolean): Blocking<boolean> {
+  const operation = isThorough ? SERVICE_OPERATIONS.get(service) : undefined;
+  const result = operation === undefined ? shallowOperation(ctx, service) : operation(ctx);
+  return (isBlocking(result) ? yield* result : result) as boolean;
 }
 
 /** In ms; null as soon as an operation fails. */
@@ -61,29 +50,49 @@ function* timings(
   return taken.slice(warmUp);
 }
 
-function client(ctx: Context, service: string, warmUp: number, count: number): Blocking<number[] | null> {
-  return timings(ctx, () => operate(ctx, service), warmUp, count);
+function client(
+  ctx: Context,
+  service: string,
+  isThorough: boolean,
+  isStatistical: boolean,
+): Blocking<number[] | null> {
+  const [warmUp, count] = isStatistical ? [WARM_UP, SAMPLES / CLIENTS] : [0, 1];
+  return timings(ctx, () => operate(ctx, service, isThorough), warmUp, count);
 }
 
 /** A service without a baseline is compared with itself. */
-function* benchmark(ctx: Context, baselines: Readonly<Record<string, Figures>>): Blocking<undefined> {
-  const [clients, warmUp, count] = isFlagOn(ctx, "statistical_benchmarks")
-    ? [CLIENTS, WARM_UP, SAMPLES / CLIENTS]
-    : [1, 0, 1];
-  const services = yield* listEntries(ctx, "services");
-  if (!services.ok) report(ctx, { test: "Service discovery", verdict: "failed", figures: {} });
-  for (const { key: test } of services.ok ? services.value : []) {
-    const work = Array.from(
-      { length: clients },
-      () => [BENCHMARKS, "client", [test, warmUp, count]] as const,
-    );
-    const taken = yield* concurrently<number[] | null>(ctx, work);
-    if (taken.includes(null)) report(ctx, { test, verdict: "failed", figures: {} });
-    else {
-      const figures = summarize((taken as number[][]).flat());
-      report(ctx, { test, verdict: gate(figures, baselines[test] ?? figures), figures });
-    }
-  }
+function* benchmarkOne(
+  ctx: Context,
+  service: string,
+  options: SuiteOptions,
+  isStatistical: boolean,
+): Blocking<undefined> {
+  const { baselines, isThorough } = options;
+  const test = isThorough && !SERVICE_OPERATIONS.has(service) ? `${service} (health check only)` : service;
+  const work = Array.from(
+    { length: isStatistical ? CLIENTS : 1 },
+    () => [BENCHMARKS, "client", [service, isThorough, isStatistical]] as const,
+  );
+  const taken = yield* concurrently<number[] | null>(ctx, work);
+  if (taken.includes(null)) return void report(ctx, { test, verdict: "failed", figures: {} });
+  const budgetMs = CLUSTER_SERVICES.includes(service) ? BUDGET_MS.cluster : BUDGET_MS.node;
+  const figures = { ...summarize((taken as number[][]).flat()), ...(isThorough && { budgetMs }) };
+  report(ctx, { test, verdict: gate(figures, baselines[test] ?? figures), figures });
+}
+
+function* benchmark(ctx: Context, options: SuiteOptions): Blocking<undefined> {
+  const isStatistical = isFlagOn(ctx, "statistical_benchmarks");
+  const listed = yield* listEntries(ctx, "services");
+  if (!listed.ok) return void report(ctx, { test: "Service discovery", verdict: "failed", figures: {} });
+  const services = listed.value.map(({ key }) => key);
+  // These mostly wait for the network, so they run last and side by side.
+  const slow = options.isThorough ? services.filter((name) => CLUSTER_SERVICES.includes(name)) : [];
+  for (const service of services)
+    if (!slow.includes(service)) yield* benchmarkOne(ctx, service, options, isStatistical);
+  yield* concurrently(
+    ctx,
+    slow.map((service) => [BENCHMARKS, "benchmarkOne", [service, options, isStatistical]]),
+  );
 }
 
 function* overhead(ctx: Context): Blocking<undefined> {
@@ -114,9 +123,11 @@ export const benchmarks: Module = {
   name: BENCHMARKS,
   functions: {
     benchmark,
+    benchmarkOne,
     client,
     overhead,
     answer: (ctx: Context, to: Pid) => ctx.send(to, true),
+    echo: (_ctx: Context, value: Term) => ok(value),
     succeed: () => true,
   },
 };

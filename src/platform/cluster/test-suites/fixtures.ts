@@ -7,6 +7,7 @@ import {
   isTagged,
   type Module,
   type Pid,
+  receive,
 } from "../../../engine/kernel/index.ts";
 import {
   defineServer,
@@ -29,10 +30,16 @@ const CONCURRENT_TESTS = 4;
 const TICK_US = 250_000;
 const TIMEOUT_US = 1_000_000;
 
+/** Seeded bug: each server starts a process without a link or a name, which never ends. */
+const LEAKS_PROCESS = "fixture_leaks_process";
+/** Seeded bug: the tests of a node share one namespace. */
+const SHARES_NAMESPACE = "tests_share_namespace";
+
 /** Holds what a typical server holds: a timer and a subscription. */
 export const fixtureServer: Module = defineServer<null>(FIXTURE, {
   init(ctx) {
     subscribe(ctx, [FIXTURE]);
+    if (ctx.hasDefect(LEAKS_PROCESS)) ctx.spawn([FIXTURE_TESTS, "idle", []]);
     ctx.sendAfter(TICK_US, ctx.self, "tick");
     return started(null);
   },
@@ -62,7 +69,8 @@ function* findsOwnServer(ctx: Context): Blocking<"own" | "foreign" | "none"> {
     : undefined;
   const pid =
     supervisor === undefined ? pidOf(yield* start(ctx, FIXTURE, null)) : yield* startFixture(ctx, supervisor);
-  const namespace = isFlagOn(ctx, "isolated_tests") ? `test ${ctx.self.toString()}` : "test";
+  const owner = ctx.hasDefect(SHARES_NAMESPACE) ? ctx.nodeName : ctx.self.toString();
+  const namespace = isFlagOn(ctx, "isolated_tests") ? `test ${owner}` : "test";
   yield* register(ctx, { namespace, key: "server", pid });
   yield* readCurrent(ctx, { by: "read_index", timeoutUs: TIMEOUT_US });
   const found = yield* lookup(ctx, namespace, "server");
@@ -87,4 +95,7 @@ function* fixture(ctx: Context): Blocking<undefined> {
   });
 }
 
-export const fixtureTests: Module = { name: FIXTURE_TESTS, functions: { fixture, findsOwnServer } };
+export const fixtureTests: Module = {
+  name: FIXTURE_TESTS,
+  functions: { fixture, findsOwnServer, idle: () => receive() },
+};

@@ -5,7 +5,7 @@ import { dynamicSupervisor, stopServer } from "../../../engine/otp/index.ts";
 import { isFlagOn } from "../../foundation/feature-flags/index.ts";
 import { countEntries, listNamespaces, register } from "../../foundation/process-registry/index.ts";
 import { pidOf, startFixture } from "./fixtures.ts";
-import { report, sleep } from "./result.ts";
+import { report, type SuiteOptions, sleep } from "./result.ts";
 import { slopeOf } from "./statistics.ts";
 
 export const CLEAN_CYCLES = "Start and stop";
@@ -13,6 +13,8 @@ export const LEAKY_CYCLES = "Start and stop, with a planted leak";
 
 const CYCLES = 24;
 const CYCLE_US = 10_000;
+/** Time for the platform's short-lived processes to end. */
+const SETTLE_US = 600_000;
 /** The planted leak forgets one stop in so many. */
 const FORGETS_ONE_IN = 4;
 /** Objects per cycle by which the slope may exceed the baseline's. */
@@ -22,8 +24,8 @@ const GROWTH_MAX = 10;
 
 type Workload = "idle" | "clean" | "leaky";
 
-/** The registered processes of the whole node, so that the platform's own activity is the noise. */
-function* liveObjects(ctx: Context): Blocking<number> {
+/** Without `thoroughTests` only these are counted, so a process without a name leaks unseen. */
+function* registeredNames(ctx: Context): Blocking<number> {
   const namespaces = yield* listNamespaces(ctx);
   let total = 0;
   for (const namespace of namespaces.ok ? namespaces.value : []) {
@@ -33,30 +35,37 @@ function* liveObjects(ctx: Context): Blocking<number> {
   return total;
 }
 
-function* countsOver(ctx: Context, workload: Workload): Blocking<number[]> {
+/** After each cycle, the processes of the whole node. Those that end by themselves soon after the last cycle are no leak. */
+function* countsOver(ctx: Context, workload: Workload, isThorough: boolean): Blocking<number[]> {
   const supervisor = pidOf(yield* dynamicSupervisor.startLink(ctx));
-  const counts = [yield* liveObjects(ctx)];
+  const names = [yield* registeredNames(ctx)];
+  const processes = [ctx.processes()];
   for (let cycle = 1; cycle <= CYCLES; cycle++) {
     if (workload !== "idle") {
       const pid = yield* startFixture(ctx, supervisor);
-      yield* register(ctx, { namespace: "leak test", key: pid.toString(), pid });
+      if (!isThorough) yield* register(ctx, { namespace: "leak test", key: pid.toString(), pid });
       const isForgotten = workload === "leaky" && cycle % FORGETS_ONE_IN === 0;
       if (!isForgotten) yield* dynamicSupervisor.terminateChild(ctx, supervisor, pid);
     }
     yield* sleep(CYCLE_US);
-    counts.push(yield* liveObjects(ctx));
+    if (isThorough) processes.push(ctx.processes());
+    else names.push(yield* registeredNames(ctx));
   }
+  if (isThorough) yield* sleep(SETTLE_US);
+  const survivors = new Set(ctx.processes());
   yield* stopServer(ctx, supervisor);
-  return counts;
+  return isThorough ? processes.map((pids) => pids.filter((pid) => survivors.has(pid)).length) : names;
 }
 
-function* leak(ctx: Context): Blocking<undefined> {
-  const baselineSlope = isFlagOn(ctx, "leak_slopes") ? slopeOf(yield* countsOver(ctx, "idle")) : undefined;
+function* leak(ctx: Context, { isThorough }: SuiteOptions): Blocking<undefined> {
+  const baselineSlope = isFlagOn(ctx, "leak_slopes")
+    ? slopeOf(yield* countsOver(ctx, "idle", isThorough))
+    : undefined;
   for (const [test, workload] of [
     [CLEAN_CYCLES, "clean"],
     [LEAKY_CYCLES, "leaky"],
   ] as const) {
-    const counts = yield* countsOver(ctx, workload);
+    const counts = yield* countsOver(ctx, workload, isThorough);
     const [growth, slope] = [(counts.at(-1) ?? 0) - (counts[0] ?? 0), slopeOf(counts)];
     const leaks = baselineSlope === undefined ? growth > GROWTH_MAX : slope - baselineSlope > SLOPE_TOLERANCE;
     const figures = baselineSlope === undefined ? { growth } : { growth, slope, baselineSlope };

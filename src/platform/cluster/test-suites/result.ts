@@ -15,6 +15,14 @@ export const TEST_RUNNER = "test_runner";
 export const SUITES = ["integration", "waiting", "fixture", "leak", "benchmark", "overhead"] as const;
 export type Suite = (typeof SUITES)[number];
 
+/** What the runner gives each suite. */
+export type SuiteOptions = {
+  /** By service: the figures of its first benchmark that passed. */
+  readonly baselines: Readonly<Record<string, Outcome["figures"]>>;
+  /** The parameter `thoroughTests`. */
+  readonly isThorough: boolean;
+};
+
 export type Outcome = {
   readonly test: string;
   readonly verdict: "passed" | "failed" | "inconclusive";

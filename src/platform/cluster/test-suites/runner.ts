@@ -6,8 +6,14 @@ import { benchmarks } from "./benchmarks.ts";
 import { fixtureServer, fixtureTests } from "./fixtures.ts";
 import { leakTests } from "./leaks.ts";
 import { QUEUE_MAX } from "./read-tests.ts";
-import { type Outcome, SUITES, type Suite, TEST_RUNNER, type TestResult } from "./result.ts";
-import type { Figures } from "./statistics.ts";
+import {
+  type Outcome,
+  SUITES,
+  type Suite,
+  type SuiteOptions,
+  TEST_RUNNER,
+  type TestResult,
+} from "./result.ts";
 import { waitingTests } from "./waiting.ts";
 
 const RESULTS_KEPT = 100;
@@ -22,21 +28,20 @@ const MODULE_OF: Readonly<Record<Suite, Module>> = {
   overhead: benchmarks,
 };
 
-type RunnerState = {
+type RunnerState = SuiteOptions & {
   /** The first is running, in the process `pid`. */
   readonly queue: readonly Suite[];
   readonly pid: Pid | null;
   readonly runs: number;
   readonly results: readonly TestResult[];
-  /** By service: its first benchmark that passed. */
-  readonly baselines: Readonly<Record<string, Figures>>;
 };
 
 function startNext(ctx: Context, state: RunnerState): RunnerState {
   const [suite] = state.queue;
   if (suite === undefined || state.pid !== null) return state;
   const options = { link: true, label: `${suite} tests` };
-  const pid = ctx.spawn([MODULE_OF[suite].name, suite, [state.baselines]], options);
+  const { baselines, isThorough } = state;
+  const pid = ctx.spawn([MODULE_OF[suite].name, suite, [{ baselines, isThorough }]], options);
   return { ...state, pid, runs: state.runs + 1 };
 }
 
@@ -67,9 +72,9 @@ function handle(ctx: Context, message: Term, state: RunnerState): RunnerState {
 }
 
 const runner = defineServer<RunnerState>(TEST_RUNNER, {
-  init(ctx) {
+  init(ctx, isThorough: boolean) {
     ctx.trapExit(true);
-    return started({ queue: [], pid: null, runs: 0, results: [], baselines: {} });
+    return started({ queue: [], pid: null, runs: 0, results: [], baselines: {}, isThorough });
   },
   handleInfo: (ctx, message, state) => noreply(handle(ctx, message, state)),
 });

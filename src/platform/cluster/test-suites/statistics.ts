@@ -43,8 +43,12 @@ export function quantileRanks(count: number, quantile: number): readonly [low: n
   return [count - above, high];
 }
 
-/** Fails only when the whole p99 interval lies more than 5% above the baseline's, so that noise does not fail it. */
+/**
+ * Fails when the median is over its budget, or the whole p99 interval lies more than 5% above the baseline's, which noise
+ * does not cause.
+ */
 export function gate(candidate: Figures, baseline: Figures): "passed" | "failed" | "inconclusive" {
+  if (Number(candidate["medianMs"]) > Number(candidate["budgetMs"])) return "failed";
   const [low, limit] = [candidate["p99LowMs"], baseline["p99HighMs"]];
   if (low === undefined || limit === undefined) return "inconclusive";
   return low > REGRESSION_MAX * limit ? "failed" : "passed";

@@ -23,8 +23,16 @@ const SLEEP_US = 55_000;
 const POLL_US = 20_000;
 const TIMEOUT_US = 1_000_000;
 
-function* answerBy(style: Style, match: (message: Term) => boolean): Blocking<Term | typeof TIMEOUT> {
-  if (style === "event") return yield* receiveWithin(TIMEOUT_US, match);
+/** Seeded bug: a test that waits for its message gives up as early as one that sleeps. */
+const GIVES_UP_EARLY = "event_wait_gives_up_early";
+
+function* answerBy(
+  ctx: Context,
+  style: Style,
+  match: (message: Term) => boolean,
+): Blocking<Term | typeof TIMEOUT> {
+  if (style === "event")
+    return yield* receiveWithin(ctx.hasDefect(GIVES_UP_EARLY) ? SLEEP_US : TIMEOUT_US, match);
   const [pauseUs, looks] = style === "sleep" ? [SLEEP_US, 1] : [POLL_US, TIMEOUT_US / POLL_US];
   for (let look = 0; look < looks; look++) {
     yield* sleep(pauseUs);
@@ -39,7 +47,11 @@ function* repeat(ctx: Context, style: Style): Blocking<undefined> {
   let failures = 0;
   for (let tag = 0; tag < REPETITIONS; tag++) {
     readCurrentAsync(ctx, { by: "read_index", timeoutUs: TIMEOUT_US, tag });
-    const answer = yield* answerBy(style, (message) => isTagged(message, CONSENSUS) && message[2] === tag);
+    const answer = yield* answerBy(
+      ctx,
+      style,
+      (message) => isTagged(message, CONSENSUS) && message[2] === tag,
+    );
     if (answer === TIMEOUT || !isTagged((answer as readonly Term[])[3], "ok")) failures++;
   }
   const figures = { runs: REPETITIONS, failures, meanMs: (ctx.now() - sinceUs) / REPETITIONS / 1_000 };

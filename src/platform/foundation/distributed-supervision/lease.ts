@@ -81,6 +81,8 @@ export function reportSilent(ctx: Context, state: SupervisionState): Supervision
   let next: SupervisionState = { ...state, watched: watchedOf(state, nowUs) };
   if (failoverUs !== undefined) next = { ...next, unreachable: unreachableNodes(ctx, state) };
   if (!state.isLogLeader || isFlagOff(ctx, "distributed_supervision")) return next;
+  // Seeded bug: the leader waits for a lost node for ever.
+  if (ctx.hasDefect("placement_never_fails_over")) return next;
   for (const { record: seen, sinceUs } of next.watched) {
     const isUnreachable = nowUs - (next.unreachable?.[seen.node] ?? nowUs) >= (failoverUs ?? Infinity);
     if (!seen.isUp || (nowUs - sinceUs < patienceUs && !isUnreachable)) continue;

@@ -32,6 +32,9 @@ export const EVENT_RETENTION = "events.retention";
 /** Seeded bug: a restarted store numbers its events from 1 again. */
 const FORGETS_SEQUENCE = "event_store_forgets_sequence";
 
+/** Seeded bug: an append takes 5 ms, over 300 times as long, once the store has taken so many events. */
+const SLOWS_DOWN = { name: "event_store_slows_down", afterEvents: 500, costUs: 5_000 };
+
 /** Feeds metrics only; it would be too frequent for the trace. */
 const APPENDED = "event_store.appended";
 
@@ -63,6 +66,7 @@ const server = defineServer<EventStoreState>(EVENT_STORE, {
     return started({ hotLimit: Math.max(HOT_LIMIT, newest - oldest + 1), oldest, newest, rejected: 0 });
   },
   handleCast(ctx, request: Term, state) {
+    if (ctx.hasDefect(SLOWS_DOWN.name) && state.newest > SLOWS_DOWN.afterEvents) ctx.spend(SLOWS_DOWN.costUs);
     const next = storeEach(ctx, state, request);
     for (let sequence = Math.max(state.newest + 1, next.oldest); sequence <= next.newest; sequence++) {
       const { id, type } = ctx.tableGet(EVENT_STORE, sequence) as StoredEvent;

@@ -13,7 +13,14 @@ import {
   type Term,
   type TIMEOUT as TIMED_OUT,
 } from "../../../engine/kernel/index.ts";
-import { cast, defineServer, type NoreplyResult, noreply, started } from "../../../engine/otp/index.ts";
+import {
+  cast,
+  defineServer,
+  type NoreplyResult,
+  noreply,
+  reply,
+  started,
+} from "../../../engine/otp/index.ts";
 import { traceBegin, traceEnd } from "../call-trace/index.ts";
 import type { ConfigSchema } from "../config/index.ts";
 import {
@@ -110,6 +117,8 @@ export function createHealthMonitor(calls: HealthCalls): Module {
       };
       return started(withWatchdog(ctx, state));
     },
+    handleCall: (ctx, request: Term, _from, state) =>
+      reply(request === "assess" ? assessNode(ctx, state) : ["error", "unknown_request"], state),
     handleCast: (ctx, request: Term, state) =>
       noreply(isTagged(request, "report") ? aggregate(ctx, state, request[1] as NodeHealth) : state),
     handleInfo(ctx, message, state) {

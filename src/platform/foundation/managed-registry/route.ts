@@ -4,7 +4,7 @@
  */
 
 import type { Context, Node, Term } from "../../../engine/kernel/index.ts";
-import type { BackendName, RegistryEntry } from "../process-registry/index.ts";
+import type { Access, BackendName, RegistryEntry } from "../process-registry/index.ts";
 
 export const ROUTE_TABLE = "registry_route";
 export const COUNTERS_TABLE = "registry_counters";
@@ -47,6 +47,7 @@ export type Route = {
 
 export type Counter =
   | `operations/${BackendName}`
+  | `${"requests" | "arrivals"}/${Access}`
   | "serial"
   | "refused"
   | "cache_hits"

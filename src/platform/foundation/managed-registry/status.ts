@@ -1,16 +1,23 @@
 /** A managed registry as observers see it. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
+import { sumBy } from "../../../engine/numeric/index.ts";
 import { type BackendName, backendsIn, readRegistry } from "../process-registry/index.ts";
 import { COMPARE_US, ROLLBACK_WINDOW_US } from "./migration.ts";
 import { observerOf } from "./observer.ts";
 import { partitionedBackend } from "./partitioned-backend.ts";
 import { getCounter, type Migration, type Route, readRoute } from "./route.ts";
 
+const ACCESSES = ["read", "write"] as const;
+
 export interface RegistryStatus extends Route {
   readonly entries: number;
   /** Reads and writes that each backend has answered. All counters start again with `registry_tables`. */
   readonly operations: Readonly<Partial<Record<BackendName, number>>>;
+  /** Reads and writes that callers have asked of the API. */
+  readonly requests: number;
+  /** How many of them have arrived at a backend, which counts them by itself. */
+  readonly delegated: number;
   readonly refused: number;
   readonly cacheHits: number;
   readonly cacheMisses: number;
@@ -33,6 +40,11 @@ export function readRegistryStatus(node: Node): RegistryStatus | undefined {
     ...route,
     entries: readRegistry(node)?.entries.length ?? 0,
     operations: Object.fromEntries(backends.map((name) => [name, getCounter(ctx, `operations/${name}`)])),
+    requests: sumBy(ACCESSES, (access) => getCounter(ctx, `requests/${access}`)),
+    // The server also writes unasked, when it frees the name of a dead process.
+    delegated: sumBy(ACCESSES, (access) =>
+      Math.min(getCounter(ctx, `requests/${access}`), getCounter(ctx, `arrivals/${access}`)),
+    ),
     refused: getCounter(ctx, "refused"),
     cacheHits: getCounter(ctx, "cache_hits"),
     cacheMisses: getCounter(ctx, "cache_misses"),

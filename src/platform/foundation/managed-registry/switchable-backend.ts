@@ -7,6 +7,7 @@
 import type { Blocking, Context, Term } from "../../../engine/kernel/index.ts";
 import { cast, sameTerm } from "../../../engine/otp/index.ts";
 import {
+  type Access,
   type BackendName,
   backendNamed,
   isHeld,
@@ -63,11 +64,18 @@ function isReadable(backend: RegistryBackend<Term>, states: States): boolean {
   return backend.isDirect || backend.name in states;
 }
 
+/** The legacy stores are the registry's own, so what they answer has not arrived at a backend. */
+function countOperation(ctx: Context, { active }: Route, arrival: Access | undefined): void {
+  increment(ctx, `operations/${active}`);
+  if (arrival !== undefined && active !== "legacy") increment(ctx, `arrivals/${arrival}`);
+}
+
 /** Counts the operation. Undefined while there is no route, or the entries are in the server and this is another process. */
 function readerOf(ctx: Context, route: Route | undefined, states: States): RegistryBackend<Term> | undefined {
   const backend = route && backendNamed(ctx.code, route.active);
   if (route === undefined || backend === undefined || !isReadable(backend, states)) return undefined;
-  increment(ctx, `operations/${route.active}`);
+  // Callers read a direct backend themselves, so there the server's reads answer no request.
+  countOperation(ctx, route, backend.isDirect && backend.name in states ? undefined : "read");
   return backend;
 }
 
@@ -93,7 +101,7 @@ function writeBoth(
 ): readonly [States, RegistryEntry | undefined] {
   const route = getRoute(ctx);
   if (route === undefined) return [states, undefined];
-  increment(ctx, `operations/${route.active}`);
+  countOperation(ctx, route, "write");
   const [state, answer] = write(backendNamed(ctx.code, route.active), states[route.active]);
   const next = { ...states, [route.active]: state };
   const shadow = shadowOf(route);
@@ -120,7 +128,7 @@ function* insertInCaller(
   if (!isLegacy && !(backend.isDirect && policy.registersInCaller(ctx))) return undefined;
   // Only the server opens a namespace, in all backends at once; a later migration relies on that.
   if (!ctx.tableHas(NAMESPACES_TABLE, wanted.namespace)) return undefined;
-  increment(ctx, `operations/${route.active}`);
+  countOperation(ctx, route, "write");
   const entry = { ...wanted, serial: increment(ctx, "serial") };
   const other = isLegacy
     ? yield* insertInTwoSteps(ctx, entry)
@@ -162,6 +170,9 @@ export function createSwitchableBackend(
       isDirectNow(ctx) {
         const route = getRoute(ctx);
         return route !== undefined && backendNamed(ctx.code, route.active).isDirect;
+      },
+      countRequest(ctx, access) {
+        if (getRoute(ctx) !== undefined) increment(ctx, `requests/${access}`);
       },
       refusesInsert,
       insertInCaller: (ctx, entry) => insertInCaller(ctx, policy, entry),

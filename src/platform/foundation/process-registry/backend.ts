@@ -27,6 +27,8 @@ export const PROCESS_REGISTRY = "process_registry";
 /** Where a name is. */
 export type Place = readonly [namespace: string, key: string];
 
+export type Access = "read" | "write";
+
 /** Reads. Those of a direct backend do not look at `state`, so any process of the node may call them. */
 export interface RegistryReads<S extends Term> {
   find(ctx: Context, state: S, place: Place): RegistryEntry | undefined;
@@ -69,6 +71,8 @@ export interface Replication<S extends Term> {
 export interface Routing {
   /** Whether the backend that answers now can be read without the server. */
   isDirectNow(ctx: Context): boolean;
+  /** Counts a request at the API. What arrives at a backend is counted there. */
+  countRequest(ctx: Context, access: Access): void;
   /** Whether a new entry would be refused. Counts the refusal. */
   refusesInsert(ctx: Context): boolean;
   /** Insert-if-absent in the calling process: the entry in the way, or `inserted`; undefined if the server must decide. */

@@ -1,6 +1,6 @@
 /** The process registry: namespaced process names with metadata, on a pluggable backend. */
 
-export type { LostName, Place, RegistryBackend, Replication, Routing } from "./backend.ts";
+export type { Access, LostName, Place, RegistryBackend, Replication, Routing } from "./backend.ts";
 export type { BackendName } from "./backends/backend-module.ts";
 export { backendModule, backendNamed, backendsIn } from "./backends/backend-module.ts";
 export { MAP_BACKEND } from "./backends/map-backend.ts";

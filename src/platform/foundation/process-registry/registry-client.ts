@@ -15,7 +15,7 @@ import {
   type Term,
 } from "../../../engine/kernel/index.ts";
 import { sendRequest, tryCall } from "../../../engine/otp/index.ts";
-import type { RegistryReads } from "./backend.ts";
+import type { Access, RegistryReads } from "./backend.ts";
 import { switchableBackendIn } from "./backends/backend-module.ts";
 import { NAMESPACES_TABLE } from "./backends/registry-tables.ts";
 import { NO_STATE, type TableState, tableBackend } from "./backends/table-backend.ts";
@@ -23,6 +23,10 @@ import { isHeld, type Metadata, type MetadataValue, type RegistryEntry } from ".
 import { type RegisterError, type Registered, registerInCaller } from "./registration.ts";
 import type { RegistryRequest } from "./registry-server.ts";
 import { PROCESS_REGISTRY } from "./registry-state.ts";
+
+/** Seeded bug: a lookup reads one backend's table, instead of asking the active backend. */
+const BYPASSES_BACKEND = "registry_lookup_bypasses_backend";
+const BYPASSED_TO = "registry_optimised/entries";
 
 /** The registry did not answer: `noproc`, `timeout`, or what it ended of. A write may or may not have happened. */
 export type Unavailable = readonly ["unavailable", Term];
@@ -40,6 +44,7 @@ export function* register(
   ctx: Context,
   { namespace, key, pid = ctx.self, metadata = {} }: Registration,
 ): Blocking<Result<Registered, RegisterError | Unavailable>> {
+  countRequest(ctx, "write");
   const routing = switchableBackendIn(ctx.code)?.routing;
   const decided = routing && (yield* registerInCaller(ctx, routing, [namespace, key], [pid, metadata]));
   return decided ?? (yield* ask(ctx, ["register", namespace, key, pid, metadata]));
@@ -50,6 +55,7 @@ export function registerAsync(
   ctx: Context,
   { namespace, key, pid = ctx.self, metadata = {} }: Registration,
 ): Ref {
+  countRequest(ctx, "write");
   return sendRequest(ctx, PROCESS_REGISTRY, ["register", namespace, key, pid, metadata]);
 }
 
@@ -59,6 +65,7 @@ export function* unregister(
   namespace: string,
   key: string,
 ): Blocking<Result<Pid, "not_found" | Unavailable>> {
+  countRequest(ctx, "write");
   return yield* ask(ctx, ["unregister", namespace, key]);
 }
 
@@ -69,6 +76,7 @@ export function* updateMetadata(
   key: string,
   metadata: Metadata,
 ): Blocking<Result<Metadata, "not_found" | "invalid_metadata" | Unavailable>> {
+  countRequest(ctx, "write");
   return yield* ask(ctx, ["update_metadata", namespace, key, metadata]);
 }
 
@@ -87,7 +95,11 @@ export function* lookup(
 
 /** As `lookup`, at once and without a message; only where the node's registry is on tables. */
 export function lookupNow(ctx: Context, namespace: string, key: string): RegistryEntry | undefined {
-  const entry = directReads(ctx).find(ctx, NO_STATE, [namespace, key]);
+  countRequest(ctx, "read");
+  const entry =
+    ctx.hasDefect(BYPASSES_BACKEND) && ctx.tableExists(BYPASSED_TO)
+      ? (ctx.tableGet(BYPASSED_TO, [namespace, key]) as RegistryEntry | undefined)
+      : directReads(ctx).find(ctx, NO_STATE, [namespace, key]);
   return entry !== undefined && isHeld(ctx, entry) ? entry : undefined;
 }
 
@@ -97,6 +109,7 @@ export function* listEntries(
   namespace: string,
 ): Blocking<Result<readonly RegistryEntry[], Unavailable>> {
   if (!isDirect(ctx)) return yield* read(ctx, ["list", namespace]);
+  countRequest(ctx, "read");
   return ok(
     directReads(ctx)
       .list(ctx, NO_STATE, namespace)
@@ -118,6 +131,7 @@ export function* findByMetadata(
   value: MetadataValue,
 ): Blocking<Result<readonly RegistryEntry[], Unavailable>> {
   if (!isDirect(ctx)) return yield* read(ctx, ["find_by_metadata", namespace, field, value]);
+  countRequest(ctx, "read");
   const found = directReads(ctx).findByMetadata(ctx, NO_STATE, namespace, [field, value]);
   return ok(found.filter((entry) => isHeld(ctx, entry)));
 }
@@ -125,7 +139,12 @@ export function* findByMetadata(
 /** Namespaces that have entries, sorted. */
 export function* listNamespaces(ctx: Context): Blocking<Result<readonly string[], Unavailable>> {
   if (!isDirect(ctx)) return yield* read(ctx, ["namespaces"]);
+  countRequest(ctx, "read");
   return ok(directReads(ctx).namespaces(ctx, NO_STATE));
+}
+
+function countRequest(ctx: Context, access: Access): void {
+  switchableBackendIn(ctx.code)?.routing?.countRequest(ctx, access);
 }
 
 function isDirect(ctx: Context): boolean {
@@ -137,6 +156,7 @@ function directReads(ctx: Context): RegistryReads<TableState> {
 }
 
 function* read<T>(ctx: Context, request: RegistryRequest): Blocking<Result<T, Unavailable>> {
+  countRequest(ctx, "read");
   const answer = yield* tryCall(ctx, PROCESS_REGISTRY, request);
   return answer.ok ? ok(answer.value as T) : err(["unavailable", answer.error]);
 }

@@ -37,6 +37,9 @@ const STARTER = "monitor_starter";
 const STARTER_DELAY_US = 200_000;
 const RELEASED = "released";
 
+/** Seeded bug: a server is started without a link, whatever its flag says. */
+const STARTS_UNLINKED = "monitors_start_unlinked";
+
 export type FlaggedServer = {
   /** Child id and registered name. */
   readonly name: string;
@@ -66,7 +69,7 @@ export function flaggedServersChild(plan: Plan): ChildSpec {
 function* startServer(ctx: Context, server: FlaggedServer, args: GenServerArgs): Blocking<StartResult> {
   if (server.isDeferred && !isReleased(ctx)) return "ignore";
   const stray = ctx.whereis(server.name);
-  if (isUnsupervised(ctx, server.kind)) {
+  if (isUnsupervised(ctx, server.kind) || ctx.hasDefect(STARTS_UNLINKED)) {
     if (stray === undefined) yield* start(ctx, ...args);
     return "ignore";
   }

@@ -21,6 +21,11 @@ import { isFlagOff, isFlagOn } from "../feature-flags/index.ts";
 const HELPER = "helper";
 const HELPER_SUPERVISOR = "helper_supervisor";
 
+/** Seeded bug: the supervisor does not restart a helper that has crashed. */
+const NEVER_RESTARTED = "helpers_never_restarted";
+/** Seeded bug: a helper is spawned bare, whatever its flag says. */
+const SKIPS_SUPERVISOR = "helpers_skip_supervisor";
+
 /** The first message of every helper. */
 export const RUN = "run";
 
@@ -52,7 +57,7 @@ export function defineHelper<S extends Term>(
  * down. A supervisor can also lose the request, so the owner of a supervised helper needs a deadline.
  */
 export function startHelper(ctx: Context, kind: string, state: Term, { link = false } = {}): boolean {
-  if (isUnsupervised(ctx, kind)) {
+  if (isUnsupervised(ctx, kind) || ctx.hasDefect(SKIPS_SUPERVISOR)) {
     spawnBare(ctx, kind, state, link);
     return true;
   }
@@ -71,11 +76,18 @@ export function helperSupervisorChild(): ChildSpec {
   return namedSupervisor(name);
 }
 
-const helperSupervisor = defineSupervisor(HELPER_SUPERVISOR, () => [
+const helperSupervisor = defineSupervisor(HELPER_SUPERVISOR, (ctx) => [
   "ok",
   [
     { strategy: "simple_one_for_one", intensity: 50, period: 1 },
-    [{ id: HELPER, start: [HELPER, "start_link", []], restart: "transient", shutdown: "brutal_kill" }],
+    [
+      {
+        id: HELPER,
+        start: [HELPER, "start_link", []],
+        restart: ctx.hasDefect(NEVER_RESTARTED) ? "temporary" : "transient",
+        shutdown: "brutal_kill",
+      },
+    ],
   ],
 ]);
 

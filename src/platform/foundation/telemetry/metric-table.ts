@@ -38,6 +38,9 @@ export const NO_RULES: EventRules = { feeds: [], begins: [] };
 
 type OpenSpan = readonly [key: Term, startUs: number];
 
+/** Seeded bug: a new value replaces its series, instead of being added to it. */
+const OVERWRITES_SERIES = "telemetry_overwrites_series";
+
 const LABEL_LENGTH_MAX = 40;
 const OTHER = "other";
 
@@ -119,7 +122,9 @@ function feedSeries(ctx: Context, definition: MetricDefinition, labels: Labels, 
 
 function add(ctx: Context, definition: MetricDefinition, labels: Labels, value: number): void {
   const row = rowOf(definition, labels);
-  const before = ctx.tableGet(METRICS_TABLE, row) as Series | undefined;
+  const before = ctx.hasDefect(OVERWRITES_SERIES)
+    ? undefined
+    : (ctx.tableGet(METRICS_TABLE, row) as Series | undefined);
   ctx.tablePut(METRICS_TABLE, row, fedSeries(definition, labels, before, [value, ctx.now()]));
 }
 

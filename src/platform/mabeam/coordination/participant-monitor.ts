@@ -14,7 +14,7 @@ import {
   type Ref,
   type Term,
 } from "../../../engine/kernel/index.ts";
-import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
+import { defineServer, noreply, reply, started } from "../../../engine/otp/index.ts";
 import { CONSENSUS, subscribe } from "../../foundation/consensus/index.ts";
 import { isFlagOff } from "../../foundation/feature-flags/index.ts";
 import { recorder } from "../../foundation/telemetry/index.ts";
@@ -29,6 +29,9 @@ export const COORDINATION_MONITOR = "coordination_monitor";
 /** Longer than a vote that queues behind a task, a validation and a trial. */
 const SUSPECT_AFTER_US = 1_500_000;
 const PROPOSALS_KEPT = 20;
+
+/** Seeded bug: every look at a proposal restarts its clock, so nobody is ever overdue. */
+const RESTARTS_CLOCK = "coordination_monitor_restarts_clock";
 
 export type Suspicion = {
   readonly agent: string;
@@ -83,7 +86,7 @@ function judge(
   { known, sessions }: { readonly known?: ProposalHealth; readonly sessions: Statuses },
 ): ProposalHealth {
   const { id, number, state, electorate } = proposal;
-  const sinceUs = known?.state === state ? known.sinceUs : ctx.now();
+  const sinceUs = known?.state === state && !ctx.hasDefect(RESTARTS_CLOCK) ? known.sinceUs : ctx.now();
   const session = sessions.get(number);
   const silentUs = ctx.now() - (session?.phases.at(-1)?.startUs ?? sinceUs);
   const suspicions = (known?.suspicions ?? []).map((one) => {
@@ -164,6 +167,11 @@ export function createCoordinationMonitor(
   return defineServer<MonitorState>(COORDINATION_MONITOR, {
     init: (ctx) =>
       started(armed(ctx, connected(ctx, { consensus: null, isLeader: false, timer: null, proposals: [] }))),
+    handleCall(ctx, request: Term, _from, state) {
+      if (request !== "assess") return reply(["error", "unknown_request"], state);
+      const proposals = isWatching(ctx, state) ? look(ctx, state.proposals, NO_SESSIONS) : state.proposals;
+      return reply(proposals, { ...state, proposals });
+    },
     handleInfo(ctx, message, state) {
       const watched = isTagged(message, "timeout") && isWatching(ctx, state) ? localView(ctx).proposals : [];
       const open = watched.filter((one) => one.state === "open" && one.protocol !== undefined);

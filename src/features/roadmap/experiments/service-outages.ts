@@ -1,0 +1,99 @@
+/**
+ * Takes every server down on all nodes for 20 s while the agents search, and compares with the undisturbed run.
+ *
+ * All runs are forks of one checkpoint. The servers go down in three groups, because a fork for each would take seven
+ * times as long, and an outage of many is harder than that of one.
+ */
+
+import type { Node } from "../../../engine/kernel/index.ts";
+import { readSupervisor, serverStateOf } from "../../../engine/otp/index.ts";
+import { scriptOf } from "../../../engine/world/fault-script.ts";
+import { readAccuracy } from "../../../platform/cluster/index.ts";
+import { CONSENSUS } from "../../../platform/foundation/consensus/index.ts";
+import { HEALTH_MONITOR } from "../../../platform/foundation/health/index.ts";
+import { LEARNER } from "../../../platform/mabeam/agents/index.ts";
+import { VARIABLES } from "../../../platform/mabeam/coordination/index.ts";
+import type { Experiment, ObservedRun, RunSetup } from "../criteria/criterion.ts";
+
+const FORK_S = 1.5;
+const OUTAGE_S = 20;
+/** Without these on any node nothing may be decided, so the search can only catch up afterwards. */
+const DECIDERS = [CONSENSUS, VARIABLES];
+const CATCH_UP_S = 15;
+
+const parameters = { nodes: 3, agentsPerNode: 1, trialEveryTasks: 3 };
+
+function outageOf(servers: readonly string[]): string {
+  const targets = servers.flatMap((name) => ["n1", "n2", "n3"].map((node) => `${node}:${name}`));
+  return targets
+    .map((target) => `at ${FORK_S * 1_000 + 1} ms: suspend ${target} for ${OUTAGE_S} s`)
+    .join("\n");
+}
+
+export const REGISTRY_OUTAGE: RunSetup = { parameters, plan: outageOf(["process_registry"]) };
+
+/** From the node itself, so that a server which the health monitor does not know is included. */
+function serversOn(node: Node): readonly string[] {
+  return [...node.names].flatMap(([name, pid]) => {
+    const process = node.find(pid);
+    const module = process && readSupervisor(process) === undefined && serverStateOf(process)?.module;
+    return module && module !== LEARNER ? name : [];
+  });
+}
+
+type Progress = Readonly<Record<"tasks" | "decisions" | "accuracy", number>>;
+
+/** Advances to so many seconds after the fork. Counts the events from index `since`. */
+function progressAt({ run, events, runTo }: ObservedRun, since: number, seconds: number): Progress {
+  runTo(FORK_S + seconds);
+  const count = (name: string): number => events.slice(since).filter((event) => event.name === name).length;
+  return {
+    tasks: count("agent.task_finished"),
+    decisions: count("variables.proposal_decided"),
+    accuracy: 100 * (readAccuracy(run.world.nodes).accuracy?.mean ?? 0),
+  };
+}
+
+type Name =
+  | "servers"
+  | "taskPercent"
+  | "accuracy"
+  | "decisions"
+  | `${"undisturbed" | "undecided"}${"Accuracy" | "Decisions"}`
+  | "caughtUpAccuracy";
+
+export const serviceOutages: Experiment<Name> = {
+  id: "service_outages",
+  setup: { parameters, plan: "" },
+  measure(lab) {
+    const observed = lab.open();
+    const { run, events } = observed;
+    observed.runTo(FORK_S);
+    const servers = [...new Set(run.world.nodes.flatMap(serversOn))];
+    const checkpoint = run.capture();
+    const fork = (down: readonly string[]): Progress => {
+      run.restore(checkpoint);
+      const inputs = down.length === 0 ? [] : scriptOf(outageOf(down), run.world.scenario.actions);
+      for (const input of inputs) run.world.schedule(input);
+      return progressAt(observed, events.length, OUTAGE_S);
+    };
+    const undisturbed = fork([]);
+    // The health monitor has a turn of its own, so that it reacts to the outage of the others.
+    const others = servers.filter((name) => name !== HEALTH_MONITOR && !DECIDERS.includes(name));
+    const outages = [fork(others), fork([HEALTH_MONITOR])];
+    const undecided = fork(DECIDERS);
+    const caughtUp = progressAt(observed, events.length, OUTAGE_S + CATCH_UP_S);
+    const tasks = Math.min(...[...outages, undecided].map((one) => one.tasks));
+    return {
+      servers: servers.length,
+      taskPercent: undisturbed.tasks === 0 ? null : (100 * tasks) / undisturbed.tasks,
+      accuracy: Math.min(...outages.map((one) => one.accuracy)),
+      decisions: Math.min(...outages.map((one) => one.decisions)),
+      undisturbedAccuracy: undisturbed.accuracy,
+      undisturbedDecisions: undisturbed.decisions,
+      undecidedAccuracy: undecided.accuracy,
+      undecidedDecisions: undecided.decisions,
+      caughtUpAccuracy: caughtUp.accuracy,
+    };
+  },
+};
