@@ -104,7 +104,7 @@ async function runFeatureJob(
   const runner = await JOB_RUNNER_LOADERS[feature]?.();
   if (runner === undefined) return { ok: false, error: `the feature "${feature}" has no jobs` };
   const startedMs = nowMs();
-  const result = runner.run(job, { scenario, resources, wallClockMs: nowMs });
+  const result = runner.run(job, { scenario, resources });
   return { ok: true, value: { kind: "job", result, ms: nowMs() - startedMs } };
 }
 

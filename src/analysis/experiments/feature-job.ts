@@ -7,7 +7,6 @@ export interface JobHost {
   /** The scenario that the order names. */
   readonly scenario?: Scenario;
   readonly resources: Resources;
-  readonly wallClockMs: () => number;
 }
 
 /** The job and the result are plain data, in a format of the feature's own. */

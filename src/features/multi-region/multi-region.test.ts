@@ -24,7 +24,7 @@ function measure(placement: string, plan: string, more = {}) {
     inputs: scriptOf(plan, ACTIONS),
     untilUs: 10e6,
   };
-  return JOB_RUNNER.run(job, { resources, wallClockMs: () => 0 });
+  return JOB_RUNNER.run(job, { resources });
 }
 
 const [ONE_ZONE, THREE_ZONES, TWO_REGIONS, THREE_REGIONS] = candidatePlacements(

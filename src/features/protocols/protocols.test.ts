@@ -225,7 +225,7 @@ describe("the engine", () => {
 
 test("the comparison repeats the same inputs under each protocol", () => {
   const inputs = scriptOf(GOOD, platform.actions);
-  const host = { resources: optionsFor("platform", 1).resources, wallClockMs: () => 0 };
+  const host = { resources: optionsFor("platform", 1).resources };
   const order = {
     scenario: "platform",
     seed: 1,

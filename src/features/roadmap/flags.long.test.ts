@@ -9,7 +9,7 @@ import { HEADLINES } from "./criteria/headlines.ts";
 import { evaluate, jobKey, planJobs } from "./measure/evaluate.ts";
 import { runJob } from "./measure/job.ts";
 
-const host = { resources: optionsFor("platform", 1).resources, wallClockMs: () => 0 };
+const host = { resources: optionsFor("platform", 1).resources };
 const results = new Map<string, Readings>();
 
 function isMet(criterion: Criterion, configuration: Configuration): boolean | undefined {

@@ -47,8 +47,6 @@ export interface Lab {
   readonly configuration: Configuration;
   /** Opens the experiment's own setup at time 0. Options replace parts of it; `parameters` are merged. */
   open(options?: OpenOptions): ObservedRun;
-  /** The host's clock. Only a criterion of the kind "wall clock" may depend on it. */
-  wallClockMs(): number;
 }
 
 /** Named figures of one run. Null: it could not be measured, for example the delay of something that never happened. */
@@ -67,7 +65,7 @@ export type Phase = 1 | 2 | 3 | 4 | "global";
  * The simulator cannot measure a `static` or `model` criterion, so these are counted apart. A static one does not depend on
  * the seed, and has one sample. The value of a model follows from the simulator's assumed costs.
  */
-export type CriterionKind = "simulated" | "static" | "model" | "wall clock";
+export type CriterionKind = "simulated" | "static" | "model";
 
 export interface Target {
   readonly comparison: "<" | "<=" | "=" | ">=" | ">";

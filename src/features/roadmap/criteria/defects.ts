@@ -43,5 +43,7 @@ export const CRITERION_DEFECTS: Readonly<Record<string, string>> = {
   telemetry_overwrites_series: "A new value replaces its metric series, instead of being added to it.",
   health_ignores_timeout: "A health check never times out.",
   alerts_call_again: "A firing alert notifies again at every evaluation.",
+  health_skips_other_servers: "Only the listed services are health-checked, and no other server.",
+  search_needs_registry: "While the registry hangs no agent gets a turn to experiment, so the search stops.",
   learning_rate_vanishes: "Agents train with a learning rate of 1e-12.",
 };

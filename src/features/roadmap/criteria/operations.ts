@@ -13,8 +13,21 @@ const GLOBAL = { phase: "global", kind: "simulated" } as const;
 const LEARNT_PERCENT = 75;
 
 function shareKept(readings: Readings): number | null {
-  const { taskPercent = null, accuracy, caughtUpAccuracy, decisions, undisturbedAccuracy } = readings;
-  if (taskPercent === null || !decisions || Number(undisturbedAccuracy) < LEARNT_PERCENT) return null;
+  const {
+    taskPercent = null,
+    accuracy,
+    caughtUpAccuracy,
+    decisions,
+    undisturbedAccuracy,
+    stallAlertMs,
+  } = readings;
+  if (
+    taskPercent === null ||
+    !decisions ||
+    stallAlertMs === null ||
+    Number(undisturbedAccuracy) < LEARNT_PERCENT
+  )
+    return null;
   const worst = Math.min(Number(accuracy), Number(caughtUpAccuracy));
   return Math.min(taskPercent, (100 * worst) / Number(undisturbedAccuracy));
 }
@@ -149,16 +162,21 @@ export const OPERATIONS_CRITERIA: readonly Criterion[] = [
     id: "system_health",
     title: "System health is correct",
     method:
-      "The rolled-up health at rest, before and after a health monitor is killed and a service hangs. It must be lower during the hang.",
+      "The rolled-up health at rest, before and after a health monitor is killed and a service hangs. It must be lower during the hang. Then every server of a node hangs, and each must be shown as unhealthy.",
     unit: "%",
     target: { comparison: "=", value: 100 },
     flags: ["supervised_health_loop"],
-    defects: ["health_ignores_timeout"],
+    defects: ["health_ignores_timeout", "health_skips_other_servers"],
     experiment: hungService,
-    sample: ({ healthBefore, healthDuring, healthAfter }) =>
-      Number(healthDuring) < 100 ? Math.min(Number(healthBefore), Number(healthAfter)) : null,
+    sample: ({ healthBefore, healthDuring, healthAfter, unnoticed }) =>
+      Number(healthDuring) < 100 && unnoticed === 0
+        ? Math.min(Number(healthBefore), Number(healthAfter))
+        : null,
     combine: "min",
-    details: [{ reading: "healthDuring", title: "Health during the hang", unit: "%" }],
+    details: [
+      { reading: "healthDuring", title: "Health during the hang", unit: "%" },
+      { reading: "unnoticed", title: "Hung servers shown as healthy", unit: "servers", combine: "sum" },
+    ],
     shownAt: { seconds: 10, page: "services" },
   }),
   defineCriterion({
@@ -182,11 +200,11 @@ export const OPERATIONS_CRITERIA: readonly Criterion[] = [
     id: "graceful_degradation",
     title: "Graceful degradation",
     method:
-      "Every server is suspended on all nodes for 20 s, in three groups, while the agents search. The value is the worst task rate or accuracy against the undisturbed run, and proposals must still be decided. Without Raft and the variables servers nothing may be decided, so there accuracy counts 15 s after their return.",
+      "Every server is suspended on all nodes for 20 s, in three groups, while the agents search. The value is the worst task rate or accuracy against the undisturbed run, and proposals must still be decided. Without Raft and the variables servers nothing may be decided, so there an alert must fire, and accuracy counts 15 s after their return.",
     unit: "% of the undisturbed run",
     target: { comparison: ">=", value: 80 },
     flags: [],
-    defects: ["learning_rate_vanishes"],
+    defects: ["learning_rate_vanishes", "search_needs_registry"],
     experiment: serviceOutages,
     sample: shareKept,
     combine: "min",
@@ -200,6 +218,7 @@ export const OPERATIONS_CRITERIA: readonly Criterion[] = [
       { reading: "undisturbedDecisions", title: "Decisions, undisturbed", unit: "decisions" },
       { reading: "decisions", title: "Decisions, worst outage with Raft up", unit: "decisions" },
       { reading: "undecidedDecisions", title: "Decisions with Raft down", unit: "decisions" },
+      { reading: "stallAlertMs", title: "Time to the alert on the stalled search", unit: "ms" },
     ],
     shownAt: { seconds: 12, page: "overview", setup: REGISTRY_OUTAGE },
   }),

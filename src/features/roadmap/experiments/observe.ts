@@ -1,7 +1,10 @@
 /** What the experiments on supervision and operations have in common. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
+import { readSupervisor, serverStateOf } from "../../../engine/otp/index.ts";
 import type { DomainEvent } from "../../../engine/world/domain-log.ts";
+import { scriptOf } from "../../../engine/world/fault-script.ts";
+import { LEARNER } from "../../../platform/mabeam/agents/index.ts";
 import type { ObservedRun } from "../criteria/criterion.ts";
 
 /** Only the plan proposes anything. */
@@ -27,6 +30,20 @@ export function msUntil(observed: ObservedRun, untilS: number, isTrue: () => boo
     if (isTrue()) found ??= ms;
   }
   return found;
+}
+
+/** The named gen_servers other than agents. They are read from the node itself, so that a server which the health monitor does not know is included. */
+export function serversOn(node: Node): readonly string[] {
+  return [...node.names].flatMap(([name, pid]) => {
+    const process = node.find(pid);
+    const module = process && readSupervisor(process) === undefined && serverStateOf(process)?.module;
+    return module && module !== LEARNER ? name : [];
+  });
+}
+
+/** Adds to the plan of a running experiment. */
+export function schedule({ run: { world } }: ObservedRun, plan: string): void {
+  for (const input of scriptOf(plan, world.scenario.actions)) world.schedule(input);
 }
 
 export function copiesOf(nodes: readonly Node[], agent: string): number {

@@ -1,10 +1,31 @@
 /** Faults of single services: what the alerts and the health show, and whether the platform recovers. */
 
-import { readAgents, readHealth } from "../../../platform/cluster/index.ts";
-import type { Experiment } from "../criteria/criterion.ts";
-import { msUntil, named, THREE_AGENTS } from "./observe.ts";
+import { readAgents, readHealth, readServices } from "../../../platform/cluster/index.ts";
+import { HEALTH_MONITOR } from "../../../platform/foundation/health/index.ts";
+import type { Experiment, ObservedRun } from "../criteria/criterion.ts";
+import { msUntil, named, schedule, serversOn, THREE_AGENTS } from "./observe.ts";
 
-type HangReading = "alertMs" | "duplicates" | "resolveMs" | "healthBefore" | "healthDuring" | "healthAfter";
+type HangReading =
+  | "alertMs"
+  | "duplicates"
+  | "resolveMs"
+  | "healthBefore"
+  | "healthDuring"
+  | "healthAfter"
+  | "unnoticed";
+
+/** Suspends all servers of n2 but its health monitor, and counts those that are not shown as unhealthy 2.5 s later. */
+function unnoticedHangs(observed: ObservedRun, fromS: number): number {
+  const { nodes } = observed.run.world;
+  const servers = nodes
+    .slice(1, 2)
+    .flatMap(serversOn)
+    .filter((name) => name !== HEALTH_MONITOR);
+  schedule(observed, servers.map((name) => `at ${fromS} s: suspend n2:${name}`).join("\n"));
+  observed.runTo(fromS + 2.5);
+  const shown = readServices(nodes).filter(({ node, reason }) => node === "n2" && reason === "not answering");
+  return servers.filter((server) => !shown.some(({ name }) => name === server)).length;
+}
 
 export const hungService: Experiment<HangReading> = {
   id: "hung_service",
@@ -27,6 +48,7 @@ export const hungService: Experiment<HangReading> = {
       alertMs: raised === undefined ? null : raised.atUs / 1_000 - 3_000,
       duplicates: again.length,
       resolveMs: resolved === undefined ? null : resolved.atUs / 1_000 - 7_000,
+      unnoticed: unnoticedHangs(observed, 10.25),
     };
   },
 };

@@ -5,15 +5,12 @@
  * times as long, and an outage of many is harder than that of one.
  */
 
-import type { Node } from "../../../engine/kernel/index.ts";
-import { readSupervisor, serverStateOf } from "../../../engine/otp/index.ts";
-import { scriptOf } from "../../../engine/world/fault-script.ts";
-import { readAccuracy } from "../../../platform/cluster/index.ts";
+import { readAccuracy, SEARCH_STALLED } from "../../../platform/cluster/index.ts";
 import { CONSENSUS } from "../../../platform/foundation/consensus/index.ts";
 import { HEALTH_MONITOR } from "../../../platform/foundation/health/index.ts";
-import { LEARNER } from "../../../platform/mabeam/agents/index.ts";
 import { VARIABLES } from "../../../platform/mabeam/coordination/index.ts";
 import type { Experiment, ObservedRun, RunSetup } from "../criteria/criterion.ts";
+import { named, schedule, serversOn } from "./observe.ts";
 
 const FORK_S = 1.5;
 const OUTAGE_S = 20;
@@ -31,15 +28,6 @@ function outageOf(servers: readonly string[]): string {
 }
 
 export const REGISTRY_OUTAGE: RunSetup = { parameters, plan: outageOf(["process_registry"]) };
-
-/** From the node itself, so that a server which the health monitor does not know is included. */
-function serversOn(node: Node): readonly string[] {
-  return [...node.names].flatMap(([name, pid]) => {
-    const process = node.find(pid);
-    const module = process && readSupervisor(process) === undefined && serverStateOf(process)?.module;
-    return module && module !== LEARNER ? name : [];
-  });
-}
 
 type Progress = Readonly<Record<"tasks" | "decisions" | "accuracy", number>>;
 
@@ -60,7 +48,8 @@ type Name =
   | "accuracy"
   | "decisions"
   | `${"undisturbed" | "undecided"}${"Accuracy" | "Decisions"}`
-  | "caughtUpAccuracy";
+  | "caughtUpAccuracy"
+  | "stallAlertMs";
 
 export const serviceOutages: Experiment<Name> = {
   id: "service_outages",
@@ -73,15 +62,18 @@ export const serviceOutages: Experiment<Name> = {
     const checkpoint = run.capture();
     const fork = (down: readonly string[]): Progress => {
       run.restore(checkpoint);
-      const inputs = down.length === 0 ? [] : scriptOf(outageOf(down), run.world.scenario.actions);
-      for (const input of inputs) run.world.schedule(input);
+      if (down.length > 0) schedule(observed, outageOf(down));
       return progressAt(observed, events.length, OUTAGE_S);
     };
     const undisturbed = fork([]);
     // The health monitor has a turn of its own, so that it reacts to the outage of the others.
     const others = servers.filter((name) => name !== HEALTH_MONITOR && !DECIDERS.includes(name));
     const outages = [fork(others), fork([HEALTH_MONITOR])];
+    const since = events.length;
     const undecided = fork(DECIDERS);
+    const [alert] = named({ ...observed, events: events.slice(since) }, "alerts.raised", {
+      rule: SEARCH_STALLED,
+    });
     const caughtUp = progressAt(observed, events.length, OUTAGE_S + CATCH_UP_S);
     const tasks = Math.min(...[...outages, undecided].map((one) => one.tasks));
     return {
@@ -94,6 +86,7 @@ export const serviceOutages: Experiment<Name> = {
       undecidedAccuracy: undecided.accuracy,
       undecidedDecisions: undecided.decisions,
       caughtUpAccuracy: caughtUp.accuracy,
+      stallAlertMs: alert === undefined ? null : alert.atUs / 1_000 - FORK_S * 1_000,
     };
   },
 };

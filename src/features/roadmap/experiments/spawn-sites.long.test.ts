@@ -9,7 +9,7 @@ import { SYMPTOMS } from "./crashed-carriers.ts";
 function measure(experiment: string, site?: string): Readings {
   const configuration = { stage: 4, flags: site === undefined ? {} : { [`supervised_${site}`]: false } };
   const { resources } = optionsFor("platform", 1);
-  return runJob({ experiment, seed: 1, configuration }, { resources, wallClockMs: () => 0 });
+  return runJob({ experiment, seed: 1, configuration }, { resources });
 }
 
 test.each([

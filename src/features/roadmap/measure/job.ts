@@ -19,7 +19,7 @@ export interface Job {
   readonly configuration: Configuration;
 }
 
-export function runJob(job: Job, { resources, wallClockMs }: JobHost): Readings {
+export function runJob(job: Job, { resources }: JobHost): Readings {
   const { experiment } = ensure(
     CRITERIA.find((criterion) => criterion.experiment.id === job.experiment),
     `there is no experiment "${job.experiment}"`,
@@ -28,7 +28,6 @@ export function runJob(job: Job, { resources, wallClockMs }: JobHost): Readings 
     seed: job.seed,
     configuration: job.configuration,
     open: (options = {}) => openRun(job, experiment.setup, options, resources),
-    wallClockMs,
   });
 }
 

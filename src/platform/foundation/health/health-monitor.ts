@@ -84,6 +84,9 @@ const AGGREGATORS = 2;
 /** A round of checks, as a traced operation. */
 const CHECKS = "parallel_health_checks";
 
+/** Seeded bug: only the listed services and the agents are probed. */
+const SKIPS_OTHERS = "health_skips_other_servers";
+
 const record = recorder(HEALTH_EVENTS);
 
 /** What the monitor needs of the layers above. */
@@ -178,7 +181,7 @@ function* sendProbes(
       : undefined;
     probes.push(Array.isArray(answer) ? answered(one, answer[1]) : one);
   }
-  if (isResilient(ctx)) probes.push(...probeOthers(ctx, probes, last));
+  if (isResilient(ctx) && !ctx.hasDefect(SKIPS_OTHERS)) probes.push(...probeOthers(ctx, probes, last));
   const timer = ctx.startTimer(COLLECT_US, ctx.self, "publish");
   return noreply({ ...state, probes, agentRestartsUs, timer });
 }

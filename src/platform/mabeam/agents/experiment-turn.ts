@@ -32,6 +32,9 @@ export const FALLBACK_TURNS = "fallback_turns";
 /** The module, and the local name of a holder that the registry does not know of. */
 const TURN = "experiment_turn";
 
+/** Seeded bug: without the registry nobody gets a turn, so the search stops. */
+const NO_FALLBACK = "search_needs_registry";
+
 type Claim = { readonly agent: string; readonly variable: string; readonly pid: Pid };
 
 /** Asks for the turn: `["trial", "granted", holder]` or `["trial", "refused"]` comes later. False: no registry, no turns. */
@@ -54,6 +57,7 @@ function* claimTurn(ctx: Context, { agent, variable }: Claim): Blocking<boolean>
     if (claimed.ok) return ctx.whereis(TURN) === undefined;
     if (claimed.error[0] !== "unavailable") return false;
   }
+  if (ctx.hasDefect(NO_FALLBACK)) return false;
   if (ctx.whereis(TURN) !== undefined || lookupNow(ctx, EXPERIMENTS, variable) !== undefined) return false;
   ctx.register(TURN, ctx.self);
   countOnNode(ctx, FALLBACK_TURNS);
