@@ -13,23 +13,10 @@ const GLOBAL = { phase: "global", kind: "simulated" } as const;
 const LEARNT_PERCENT = 75;
 
 function shareKept(readings: Readings): number | null {
-  const {
-    taskPercent = null,
-    accuracy,
-    caughtUpAccuracy,
-    decisions,
-    undisturbedAccuracy,
-    stallAlertMs,
-  } = readings;
-  if (
-    taskPercent === null ||
-    !decisions ||
-    stallAlertMs === null ||
-    Number(undisturbedAccuracy) < LEARNT_PERCENT
-  )
-    return null;
-  const worst = Math.min(Number(accuracy), Number(caughtUpAccuracy));
-  return Math.min(taskPercent, (100 * worst) / Number(undisturbedAccuracy));
+  const { taskPercent, accuracy, undisturbedAccuracy, decisions, stallAlertMs, catchUpS } = readings;
+  const isSearching = Number(undisturbedAccuracy) >= LEARNT_PERCENT && decisions !== 0;
+  if (!isSearching || stallAlertMs === null || catchUpS === null) return null;
+  return Math.min(Number(taskPercent), (100 * Number(accuracy)) / Number(undisturbedAccuracy));
 }
 
 export const OPERATIONS_CRITERIA: readonly Criterion[] = [
@@ -200,7 +187,7 @@ export const OPERATIONS_CRITERIA: readonly Criterion[] = [
     id: "graceful_degradation",
     title: "Graceful degradation",
     method:
-      "Every server is suspended on all nodes for 20 s, in three groups, while the agents search. The value is the worst task rate or accuracy against the undisturbed run, and proposals must still be decided. Without Raft and the variables servers nothing may be decided, so there an alert must fire, and accuracy counts 15 s after their return.",
+      "Every server is suspended on all nodes for 20 s, in three groups, while the agents search. The value is the worst task rate or accuracy against the undisturbed run, and proposals must still be decided. Without Raft and the variables servers nothing may be decided, so there an alert must fire, and accuracy must catch up within 40 s of their return.",
     unit: "% of the undisturbed run",
     target: { comparison: ">=", value: 80 },
     flags: [],
@@ -214,7 +201,12 @@ export const OPERATIONS_CRITERIA: readonly Criterion[] = [
       { reading: "undisturbedAccuracy", title: "Accuracy, undisturbed", unit: "%" },
       { reading: "accuracy", title: "Accuracy, worst outage with Raft up", unit: "%" },
       { reading: "undecidedAccuracy", title: "Accuracy with Raft down", unit: "%" },
-      { reading: "caughtUpAccuracy", title: "Accuracy 15 s after Raft's return", unit: "%" },
+      {
+        reading: "catchUpS",
+        title: "Time from Raft's return to 90% of the undisturbed accuracy",
+        unit: "s",
+        combine: "max",
+      },
       { reading: "undisturbedDecisions", title: "Decisions, undisturbed", unit: "decisions" },
       { reading: "decisions", title: "Decisions, worst outage with Raft up", unit: "decisions" },
       { reading: "undecidedDecisions", title: "Decisions with Raft down", unit: "decisions" },

@@ -19,16 +19,16 @@ export const REGISTRY_CRITERIA: readonly Criterion[] = [
     id: "backend_delegation",
     title: "Backend delegation",
     method:
-      "The platform runs under a lookup storm. Requests are counted at the registry's API, and again where they arrive at the backend. A wrong answer fails the criterion.",
+      "The platform runs under a lookup storm. Requests are counted at the registry's API, and again where they arrive at the backend. One with a wrong answer does not count as arrived.",
     phase: 1,
     kind: "simulated",
-    unit: "% of requests",
+    unit: "% of operations",
     target: { comparison: "=", value: 100 },
     flags: [DELEGATION],
     defects: ["registry_lookup_bypasses_backend"],
     experiment: registryStorm,
     sample: ({ requests, arrived, stale, failed }) =>
-      total([stale, failed]) === 0 && requests ? (100 * Number(arrived)) / requests : null,
+      requests ? (100 * Math.max(0, Number(arrived) - Number(stale) - Number(failed))) / requests : null,
     combine: "min",
     details: [
       { reading: "requests", title: "Counted at the API", unit: "requests", combine: "sum" },

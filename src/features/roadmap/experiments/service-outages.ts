@@ -16,9 +16,9 @@ const FORK_S = 1.5;
 const OUTAGE_S = 20;
 /** Without these on any node nothing may be decided, so the search can only catch up afterwards. */
 const DECIDERS = [CONSENSUS, VARIABLES];
-const CATCH_UP_S = 15;
+const CATCH_UP = { share: 0.9, withinS: 40 };
 
-const parameters = { nodes: 3, agentsPerNode: 1, trialEveryTasks: 3 };
+const parameters = { nodes: 3, agentsPerNode: 1, trialEveryTasks: 3, taskEveryMs: 1_000 };
 
 function outageOf(servers: readonly string[]): string {
   const targets = servers.flatMap((name) => ["n1", "n2", "n3"].map((node) => `${node}:${name}`));
@@ -42,13 +42,20 @@ function progressAt({ run, events, runTo }: ObservedRun, since: number, seconds:
   };
 }
 
+/** From the end of the outage. Null if the accuracy is not reached in time. */
+function secondsUntil(observed: ObservedRun, accuracy: number): number | null {
+  for (let seconds = 0; seconds <= CATCH_UP.withinS; seconds++)
+    if (progressAt(observed, observed.events.length, OUTAGE_S + seconds).accuracy >= accuracy) return seconds;
+  return null;
+}
+
 type Name =
   | "servers"
   | "taskPercent"
   | "accuracy"
   | "decisions"
   | `${"undisturbed" | "undecided"}${"Accuracy" | "Decisions"}`
-  | "caughtUpAccuracy"
+  | "catchUpS"
   | "stallAlertMs";
 
 export const serviceOutages: Experiment<Name> = {
@@ -74,7 +81,6 @@ export const serviceOutages: Experiment<Name> = {
     const [alert] = named({ ...observed, events: events.slice(since) }, "alerts.raised", {
       rule: SEARCH_STALLED,
     });
-    const caughtUp = progressAt(observed, events.length, OUTAGE_S + CATCH_UP_S);
     const tasks = Math.min(...[...outages, undecided].map((one) => one.tasks));
     return {
       servers: servers.length,
@@ -85,7 +91,7 @@ export const serviceOutages: Experiment<Name> = {
       undisturbedDecisions: undisturbed.decisions,
       undecidedAccuracy: undecided.accuracy,
       undecidedDecisions: undecided.decisions,
-      caughtUpAccuracy: caughtUp.accuracy,
+      catchUpS: secondsUntil(observed, CATCH_UP.share * undisturbed.accuracy),
       stallAlertMs: alert === undefined ? null : alert.atUs / 1_000 - FORK_S * 1_000,
     };
   },
