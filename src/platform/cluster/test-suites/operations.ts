@@ -49,7 +49,7 @@ export const BENCHMARK_SAMPLES: MetricDefinition = {
 export type ServiceOperation = (ctx: Context) => boolean | Blocking<boolean>;
 
 /** A server answers in order, so this also waits until it has handled the caller's casts. */
-export function* answersHealthCheck(ctx: Context, service: string): Blocking<boolean> {
+function* answersHealthCheck(ctx: Context, service: string): Blocking<boolean> {
   tellService(ctx, service, ["health", ctx.self]);
   return (yield* receiveWithin(TIMEOUT_US)) !== TIMEOUT;
 }
