@@ -199,6 +199,10 @@ export function unregister(node: Node, name: string): void {
   if (process !== undefined) process.parts().name = undefined;
 }
 
+export function livePids(node: Node): readonly Pid[] {
+  return node.processes().map(({ pid }) => pid);
+}
+
 /** Sorted by name, so that the order does not depend on how the node was restored. */
 export function registered(node: Node): readonly RegisteredName[] {
   const names = Array.from(node.names, ([name, pid]) => {

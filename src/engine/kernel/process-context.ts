@@ -137,14 +137,8 @@ export class NodeContext implements Context {
   }
   processes(): readonly Pid[] {
     const node = this.home;
-    return isReplaying(node)
-      ? replay(node)
-      : answer(
-          node,
-          node.slots.flatMap((process) => process?.pid ?? []),
-        );
+    return isReplaying(node) ? replay(node) : answer(node, links.livePids(node));
   }
-
   setLabel(label: string): void {
     this.home.running.label = label;
   }
