@@ -50,6 +50,12 @@ test("it opens on the crash at both stages, the chart fills by itself, and a cri
   );
   await openDetails(page, "All 39 criteria");
   await expect(row(page, "Backend delegation")).toContainText(/missed.*met 100%/);
+  await page.getByRole("button", { name: "Comms supervised", exact: true }).click();
+  await page.getByRole("checkbox", { name: /^comms_requests_not_sent/ }).check();
+  await expect(row(page, "Comms supervised").locator("[data-label=After]")).toContainText(
+    /missed.*with comms_requests/,
+    PATIENT,
+  );
   await row(page, "Test isolation").getByRole("button", { name: "Compare" }).click();
   await expect(page.getByRole("region", { name: /^Run A/ })).toContainText("failed", PATIENT);
   await expect(page.getByRole("region", { name: "Run B" })).toContainText("passed", PATIENT);

@@ -1,8 +1,8 @@
-// Every value is measured: with one flag off alone, the criteria that depend on it fail.
+// Every criterion can fail: with one of its flags off alone, and with one of its seeded bugs while all flags are on.
 
 import { describe, expect, test } from "vitest";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
-import { FLAGS, LAST_STAGE } from "../../platform/cluster/index.ts";
+import { FLAGS, HOT_CALLS, LAST_STAGE } from "../../platform/cluster/index.ts";
 import { CRITERIA } from "./criteria/all.ts";
 import type { Configuration, Criterion, Readings } from "./criteria/criterion.ts";
 import { HEADLINES } from "./criteria/headlines.ts";
@@ -28,6 +28,20 @@ describe("on seed 1", { timeout: 180_000 }, () => {
     expect(dependents).not.toEqual([]);
     const stillMet = dependents.filter((one) => isMet(one, { stage: LAST_STAGE, flags: { [id]: false } }));
     expect(stillMet.map((one) => one.id)).toEqual([]);
+  });
+
+  test.each(
+    CRITERIA.flatMap((criterion) =>
+      (criterion.defects ?? []).map((bug) => ({ id: criterion.id, bug, criterion })),
+    ),
+  )("$id catches $bug", ({ criterion, bug }) => {
+    expect(isMet(criterion, { stage: LAST_STAGE, flags: {}, defects: [bug] })).toBe(false);
+  });
+
+  test("one cure alone does not meet call_reduction", () => {
+    const criterion = CRITERIA.find(({ id }) => id === "call_reduction") as Criterion;
+    const flags = Object.fromEntries(HOT_CALLS.map(({ id }) => [id, id === "parallel_health_checks"]));
+    expect(isMet(criterion, { stage: LAST_STAGE, flags })).toBe(false);
   });
 
   test.each(CRITERIA.filter(({ id }) => id in HEADLINES))(

@@ -38,7 +38,7 @@ export const manifest = {
       id: "bottlenecks",
       title: "Blocking-call debt",
       needs: ["platform"],
-      hint: "How long the callers of hot calls wait; Comms; the data service",
+      hint: "How long hot calls take until their result; Comms; the data service",
       keywords: ["bottlenecks", "mailbox"],
       page: "Roadmap",
       position: 4,

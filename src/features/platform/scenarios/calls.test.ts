@@ -1,14 +1,14 @@
 // The hot calls and the data service on the running platform.
 
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../../engine/world/fault-script.ts";
 import { HOT_CALLS, readAgentStates, readCalls, SESSION_HOT_CALLS } from "../../../platform/cluster/index.ts";
 import { platform } from "./platform.ts";
 
-function open(plan: string) {
-  const parameters = { nodes: 3, agentsPerNode: 1, trialEveryTasks: 0, taskEveryMs: 250 };
+function open(plan: string, more = {}) {
+  const parameters = { nodes: 3, agentsPerNode: 1, trialEveryTasks: 0, taskEveryMs: 250, ...more };
   const run = new Run({ ...optionsFor("platform", 1, parameters), inputs: scriptOf(plan, platform.actions) });
   const { nodes } = run.world;
   return (seconds: number) => {
@@ -37,6 +37,45 @@ test("a suspended server shows its backlog, and its readers do not wait", () => 
   expect(call?.mailbox).toBeGreaterThan(1);
   expect(call?.stalenessMs).toBeGreaterThan(1_500);
   expect(call?.cured.p99Ms).toBe(0);
+});
+
+test("a cast takes no time for its caller, but its result does", () => {
+  const resultOf = (plan: string) => open(plan)(7).hotCalls.find(({ id }) => id === "cast_notify");
+  const { cured, results } = resultOf("");
+  expect([cured.p99Ms, results.failures]).toEqual([0, 0]);
+  expect(results.p99Ms).toBeGreaterThan(5);
+  const paused = ["n2", "n3"].map((node) => `at 0.5 s: suspend ${node}:agent_replicas`);
+  expect(resultOf(paused.join("\n")).results.failures).toBeGreaterThan(0);
+});
+
+describe("the gossip barrier", () => {
+  const BARRIER = { nodes: 2, agentsPerNode: 3, taskEveryMs: 500, gossipBarrier: "on" };
+  const barrierIn = ({ hotCalls }) => hotCalls.find(({ id }) => id === "barrier_counter");
+
+  test("lets the agents of a node share one request", () => {
+    const [on, off] = ["on", "off"].map((gossipBarrier) => open("", { ...BARRIER, gossipBarrier })(3));
+    expect(barrierIn(off)).toBeUndefined();
+    expect(barrierIn(on).results).toMatchObject({ failures: 0, count: expect.toSatisfy((n) => n >= 24) });
+    expect(on.comms.deduplicated).toBeGreaterThan(off.comms.deduplicated + 10);
+  });
+
+  test.each([
+    ["on", false],
+    ["off", true],
+  ])(
+    "with barrier_counter %s, its suspended process holds the agents up: %s",
+    (barrier_counter, isHeldUp) => {
+      const at = open("at 1 s: suspend n1:gossip_barrier for 1.5 s", { ...BARRIER, barrier_counter });
+      expect(barrierIn(at(3)).results.p99Ms > 1_000).toBe(isHeldUp);
+    },
+  );
+
+  test("opens without a hung agent, and survives its own crash", () => {
+    const at = open("at 1 s: suspend n1:agent_01\nat 2 s: kill n1:gossip_barrier", BARRIER);
+    const { results } = barrierIn(at(4));
+    expect(results.p99Ms).toBeGreaterThan(400);
+    expect(results.p99Ms).toBeLessThan(1_600);
+  });
 });
 
 test.each(["fail 100% of data loads", "delay data loads by 5 s"])(

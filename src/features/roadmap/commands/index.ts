@@ -18,11 +18,11 @@ const USAGE = `usage: mabeam roadmap [options]
   --off FLAG,…   flags to switch off against the stage
   --defect NAME  switch on a seeded bug, which the criteria that name it must catch; may be repeated
   --only ID,…    only these criteria, with their details
-  --details      each criterion's method and further figures, in the table
+  --details      each criterion's method, further figures and seeded bugs, in the table
   --times        the wall time of each job, on standard error
   --threads N    worker threads (default: one for each processor)
 ${natsUsage(17)}
-  --json         { stage, criteria: [{ id, title, kind, samples, value, target, met, defects }] }
+  --json         { stage, defects, summary, criteria: [{ id, title, kind, samples, value, target, met, defects }] }
 
 Exit code 0 when everything was measured, whether or not the criteria are met.`;
 
@@ -70,8 +70,8 @@ const roadmapCommand: Subcommand = {
     }));
     process.stdout.write(
       flags.has("json")
-        ? reportJson(stage, rows)
-        : reportTable(stage, rows, flags.has("details") || values.has("only")),
+        ? reportJson(configuration, rows)
+        : reportTable(configuration, rows, flags.has("details") || values.has("only")),
     );
     return 0;
   },

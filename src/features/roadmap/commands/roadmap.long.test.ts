@@ -17,6 +17,8 @@ describe("roadmap", { timeout: 180_000 }, () => {
     const row = { title: expect.any(String), kind: "simulated", samples: 2, defects: expect.any(Array) };
     expect(JSON.parse(one?.stdout ?? "")).toEqual({
       stage: 2,
+      defects: [],
+      summary: { measured: { met: 1, total: 2 }, standIns: { met: 0, total: 0 } },
       criteria: [
         { ...row, id: "leak_detection", value: 0, target: "= 0 wrong verdicts", met: true },
         { ...row, id: "test_cleanup", value: expect.any(Number), target: "= 0 leftovers", met: false },
@@ -30,7 +32,14 @@ describe("roadmap", { timeout: 180_000 }, () => {
     expect(stdout).toContain("Stage 4: 0 of 1 criteria met.");
   });
 
+  it("runs with a seeded bug, which its criterion names and catches", () => {
+    const { stdout } = roadmap("--seeds 1 --only comms_supervised --defect comms_requests_not_sent --json");
+    const defects = ["comms_requests_not_sent"];
+    expect(JSON.parse(stdout)).toMatchObject({ defects, criteria: [{ met: false, defects }] });
+  });
+
   it.each([
+    ["--defect bids_not_kast", "did you mean bids_not_cast?"],
     ["--stage 5", "--stage must be a whole number from 0 to 4"],
     ["--only leak_detecton", "did you mean leak_detection?"],
     ["--on leak_slopes --off leak_slopes", "both on and off"],

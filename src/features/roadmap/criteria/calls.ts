@@ -41,15 +41,20 @@ export const CALL_CRITERIA: readonly Criterion[] = [
     id: "cast_instead_of_call",
     title: "Cast instead of call",
     method:
-      "The agents' blocking calls per task to Comms, the event store and telemetry are counted against stage 1. The value is the smallest of the three reductions. Every checkpoint, event and metric must still arrive.",
+      "The agents' blocking calls per task to Comms, the event store, telemetry and the gossip barrier are counted against stage 1. The value is the smallest of the four reductions. Every checkpoint, event, metric and release must still arrive.",
     phase: 2,
     kind: "simulated",
     unit: "%",
     target: { comparison: ">=", value: 50 },
-    flags: ["cast_notify", "cast_events", "cast_telemetry"],
+    flags: ["cast_notify", "cast_events", "cast_telemetry", "barrier_counter"],
     experiment: callCount,
     baselineStage: 1,
-    defects: ["checkpoints_not_cast", "events_not_cast", "task_metric_not_recorded"],
+    defects: [
+      "checkpoints_not_cast",
+      "events_not_cast",
+      "task_metric_not_recorded",
+      "barrier_releases_only_last",
+    ],
     sample: (readings, baseline) =>
       smallest(
         CAST_EDGES.map((edge) => reduction(perTask(readings, edge), perTask(baseline, edge))),
@@ -64,7 +69,8 @@ export const CALL_CRITERIA: readonly Criterion[] = [
         combine: "max",
       },
       { reading: "eventMs", title: "Longest time until an event is stored", unit: "ms", combine: "max" },
-      { reading: "lost", title: "Lost checkpoints, events and metrics", unit: "", combine: "sum" },
+      { reading: "releaseMs", title: "Longest time until the barrier releases", unit: "ms", combine: "max" },
+      { reading: "lost", title: "Lost on the way", unit: "", combine: "sum" },
     ],
     shownAt: { seconds: 5, page },
   }),

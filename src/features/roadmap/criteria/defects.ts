@@ -16,6 +16,8 @@ export const CRITERION_DEFECTS: Readonly<Record<string, string>> = {
   checkpoints_not_cast: "An agent sends its checkpoint to no backup.",
   events_not_cast: "An agent drops its events instead of casting them to the event store.",
   task_metric_not_recorded: "An agent does not record the metric of a task.",
+  barrier_releases_only_last:
+    "The gossip barrier sends its release event only to the last agent that arrived.",
   status_read_is_empty: "A read of an agent's status finds nothing.",
   agent_list_is_empty: "The list of a node's agents is always empty.",
   roster_table_not_updated: "The agent manager never updates a row of its read table.",

@@ -6,7 +6,7 @@ import { readCallTrace, type TracedCall } from "../../../platform/foundation/cal
 import { CONSENSUS } from "../../../platform/foundation/consensus/index.ts";
 import type { ObservedRun, Readings } from "../criteria/criterion.ts";
 
-export type ResultFigure = "worstMs" | "operations" | "failures" | "wrong";
+type ResultFigure = "worstMs" | "operations" | "failures" | "wrong";
 export type ReadFigure = ResultFigure | "promptPercent" | "oldestMs";
 
 /** A read counts as prompt if its correct answer takes less than this. */

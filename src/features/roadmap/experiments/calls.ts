@@ -16,7 +16,7 @@ import {
   type VariablesState,
   variablesOf,
 } from "../../../platform/mabeam/variables/index.ts";
-import type { Experiment, ObservedRun, Readings } from "../criteria/criterion.ts";
+import type { Experiment, ObservedRun } from "../criteria/criterion.ts";
 import { NO_ANSWER, watchCalls } from "./call-edges.ts";
 import {
   callsBetween,
@@ -25,7 +25,6 @@ import {
   planOf,
   type ReadCheck,
   type ReadFigure,
-  type ResultFigure,
   timeResults,
   watchReads,
 } from "./call-results.ts";
@@ -35,7 +34,12 @@ const parameters = { nodes: 3, agentsPerNode: 1, trialEveryTasks: 0, taskEveryMs
 /** Begins the name of a reading that counts all calls of one caller. */
 export const FROM = "from ";
 
-export const CAST_EDGES = ["agent > comms", "agent > event_store", "agent > telemetry"];
+export const CAST_EDGES = [
+  "agent > comms",
+  "agent > event_store",
+  "agent > telemetry",
+  "agent > gossip_barrier",
+];
 
 /** These have a reading even where they have no calls. */
 export const SHOWN_EDGES = [
@@ -64,7 +68,10 @@ function sample({ runTo }: ObservedRun, [from, to]: readonly [number, number], l
 /** Readings `CALLER > CALLEE` and `from CALLER` are blocking calls per finished task. */
 export const callCount: Experiment = {
   id: "call_count",
-  setup: { parameters: { ...parameters, taskEveryMs: 750 }, plan: "" },
+  setup: {
+    parameters: { ...parameters, nodes: 2, agentsPerNode: 2, taskEveryMs: 750, gossipBarrier: "on" },
+    plan: "",
+  },
   measure(lab) {
     const observed = lab.open();
     observed.runTo(1);
@@ -77,18 +84,20 @@ export const callCount: Experiment = {
     for (const { caller, callee } of calls)
       for (const name of [`${FROM}${caller}`, `${caller} > ${callee}`])
         perTask[name] = (perTask[name] ?? 0) + 1 / tasks;
-    const [checkpoints, events] = ["cast_notify", "cast_events"].map((call) =>
+    const casts = ["cast_notify", "cast_events", "barrier_counter"].map((call) =>
       timeResults(observed, callsBetween(observed, call, [1, 4.5])),
-    ) as [Readings<ResultFigure>, Readings<ResultFigure>];
+    );
+    const [checkpointMs = null, eventMs = null, releaseMs = null] = casts.map(({ worstMs }) => worstMs);
     const { freshTasks, echoedTasks } = readCalls(observed.run.world.nodes).data;
     const uncounted = Math.max(0, finished.length - freshTasks - echoedTasks);
-    const isIdle = checkpoints.operations === 0 || events.operations === 0;
+    const isIdle = casts.some(({ operations }) => operations === 0);
     return {
       ...perTask,
       callsPerTask: calls.length / tasks,
-      checkpointMs: checkpoints.worstMs,
-      eventMs: events.worstMs,
-      lost: isIdle ? null : Number(checkpoints.failures) + Number(events.failures) + uncounted,
+      checkpointMs,
+      eventMs,
+      releaseMs,
+      lost: isIdle ? null : sum(casts.map(({ failures }) => Number(failures))) + uncounted,
     };
   },
 };

@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { useComparison } from "../../../web/compare/use-comparison.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
+import { type Tally, tally } from "../measure/tally.ts";
 import { STAGE_TITLES } from "../phases.ts";
 import type { Measurement, Report } from "../view/assigns.ts";
 import { Choice } from "./choice.tsx";
@@ -19,8 +20,11 @@ const GROUPS = [1, 2, 3, 4, "global"] as const;
 
 export function AllCriteria({ report: { rows, jobs, missing }, measurement }: Props): ReactNode {
   const [session, comparison] = [useSession(), useComparison()];
-  const met = (side: "before" | "after"): string =>
-    `${rows.filter((row) => row[side]?.met).length} at stage ${measurement[side]}`;
+  const [before, after] = (["before", "after"] as const).map((side) =>
+    tally(rows.map(({ kind, [side]: cell }) => ({ kind, met: cell?.met === true }))),
+  ) as [Tally, Tally];
+  const met = (which: keyof Tally): string =>
+    `of ${after[which].total}: ${before[which].met} at stage ${measurement.before}, ${after[which].met} at stage ${measurement.after}`;
   const done = jobs - missing.length;
   return (
     <>
@@ -34,9 +38,10 @@ export function AllCriteria({ report: { rows, jobs, missing }, measurement }: Pr
           />
           <progress aria-label="Experiments done" value={done} max={jobs} />
           <span className="number">{`${done} of ${jobs} experiments`}</span>
-          <strong role="status">
-            {done === jobs ? `Criteria met, of ${rows.length}: ${met("before")}, ${met("after")}` : ""}
-          </strong>
+          <strong role="status">{done === jobs ? `Criteria met, ${met("measured")}` : ""}</strong>
+          <p className="roadmap-note">
+            {`Unfold a criterion to switch on one of its seeded bugs and see it fail. For ${after.standIns.total} only a stand-in can be measured, so they are counted apart${done === jobs ? ` (met, ${met("standIns")})` : ""}.`}
+          </p>
         </div>
       </Card>
       {GROUPS.map((phase) => {
@@ -46,7 +51,7 @@ export function AllCriteria({ report: { rows, jobs, missing }, measurement }: Pr
             <CriteriaTable
               label={title}
               rows={rows.filter((row) => row.phase === phase)}
-              stages={measurement}
+              measurement={measurement}
               onCompare={(row) => void openPairedRuns(session, comparison, row, measurement.after)}
             />
           </Card>

@@ -1,4 +1,4 @@
-/** Debt 3, blocking calls: how long the callers of each hot call wait, and the data service behind Comms. */
+/** Debt 3, blocking calls: how long each hot call takes until its result is there, and the data service behind Comms. */
 
 import type { ReactNode } from "react";
 import type { CallsReading, HotCallReading } from "../../../platform/cluster/index.ts";
@@ -10,12 +10,14 @@ import { formatDuration } from "../../../web/widgets/format.ts";
 import { counted, listed, spelled } from "../../../web/widgets/words.ts";
 import { DataService } from "./data-service.tsx";
 import { Debt, NoPlatform } from "./debt.tsx";
-import { callsOutcome, waitMsOf } from "./debt-outcomes.ts";
+import { callsOutcome } from "./debt-outcomes.ts";
 
 type Act = Pick<LensProps<"bottlenecks">, "act">;
 
 /** A healthy server has younger messages all the time. */
 const BACKLOG_MS = 100;
+
+const WITH_BARRIER = "#/run/platform?seed=1&lens=bottlenecks&set=gossipBarrier:on";
 
 export function Lens({ assigns, act }: LensProps<"bottlenecks">): ReactNode {
   const { data } = useThrottled(assigns);
@@ -44,13 +46,10 @@ function HotCalls({ hotCalls, act }: Pick<CallsReading, "hotCalls"> & Act): Reac
   const isUsed = ({ blocking, cured, stalenessMs }: HotCallReading): boolean =>
     blocking.count + cured.count > 0 || stalenessMs >= BACKLOG_MS;
   const unused = hotCalls.filter((call) => !isUsed(call)).map(({ operation }) => `“${operation}”`);
-  const longestMs = Math.max(
-    1,
-    ...hotCalls.flatMap((call) => [waitMsOf(call) ?? 0, call.blocking.p99Ms ?? 0]),
-  );
+  const longestMs = Math.max(1, ...hotCalls.map(({ results }) => results.p99Ms ?? 0));
   return (
     <>
-      <h3>How long callers wait (p99). Tick a call to make it block.</h3>
+      <h3>Time until the result is there (p99 of recent calls). Tick a call to make it block.</h3>
       <ul className="debt-calls">
         {hotCalls.filter(isUsed).map((call) => (
           <li key={call.id} data-blocking={!call.isCured} title={call.what}>
@@ -71,23 +70,31 @@ function HotCalls({ hotCalls, act }: Pick<CallsReading, "hotCalls"> & Act): Reac
             </label>
             <span>{call.isCured ? call.cure : `blocking call to ${spelled(call.server)}`}</span>
             <span className="debt-wait">
-              <i style={{ width: `${(40 * (waitMsOf(call) ?? 0)) / longestMs}%` }} />
-              {waitText(call)}
+              <i style={{ width: `${(40 * (call.results.p99Ms ?? 0)) / longestMs}%` }} />
+              {resultText(call)}
             </span>
           </li>
         ))}
       </ul>
       {unused.length === 0 ? null : <p className="roadmap-note">{`Not called so far: ${listed(unused)}.`}</p>}
+      {hotCalls.some(({ id }) => id === "barrier_counter") ? null : (
+        <p className="roadmap-note">
+          This run has no barrier. <a href={WITH_BARRIER}>Open one in which the agents meet at one</a>.
+        </p>
+      )}
     </>
   );
 }
 
-function waitText(call: HotCallReading): string {
-  const { isCured, blocking, mailbox, stalenessMs } = call;
-  const waitMs = waitMsOf(call);
-  const now = waitMs === null ? "no call yet" : waitMs === 0 ? "no wait" : duration(waitMs);
-  if (stalenessMs >= BACKLOG_MS)
-    return `${now}; the server is ${duration(stalenessMs)} behind, with ${counted(mailbox, "message")}`;
-  if (isCured && waitMs) return `${now} of work, while the server stays free`;
-  return isCured && blocking.p99Ms !== null ? `${now} (${duration(blocking.p99Ms)} while it blocked)` : now;
+function resultText({ isCured, blocking, results, mailbox, stalenessMs }: HotCallReading): string {
+  const { count, failures, p99Ms } = results;
+  // The simulator charges no time for reading or writing a table.
+  const time = p99Ms === 0 ? "at once, in the caller" : p99Ms === null ? "no result yet" : duration(p99Ms);
+  const notes = [
+    failures > 0 && `${failures} of ${count} failed`,
+    stalenessMs >= BACKLOG_MS &&
+      `the server is ${duration(stalenessMs)} behind, with ${counted(mailbox, "message")}`,
+    !isCured && blocking.p99Ms !== null && `blocked for ${duration(blocking.p99Ms)}`,
+  ];
+  return [time, ...notes.filter(Boolean)].join("; ");
 }

@@ -10,6 +10,8 @@ interface Choices {
   readonly seed: number | null;
   /** How many seeds each criterion is measured on. */
   readonly seeds: number;
+  /** By the id of a criterion, the seeded bug that its row is measured with. */
+  readonly bugs: Readonly<Record<string, string>>;
 }
 
 export const choices = createStore<Choices>(() => ({
@@ -17,4 +19,10 @@ export const choices = createStore<Choices>(() => ({
   after: STAGE_TITLES.length - 1,
   seed: null,
   seeds: 1,
+  bugs: {},
 }));
+
+export function chooseBug(criterion: string, bug: string | undefined): void {
+  const { [criterion]: _replaced, ...others } = choices.getState().bugs;
+  choices.setState({ bugs: bug === undefined ? others : { ...others, [criterion]: bug } });
+}

@@ -1,39 +1,47 @@
-/** The criteria of one phase. A title unfolds its method, flags and further figures. */
+/** The criteria of one phase. A title unfolds its method, flags, seeded bugs and further figures. */
 import { type ReactNode, useState } from "react";
 import { Button } from "../../../web/widgets/button.tsx";
 import type { Cell, CriterionRow, Measurement } from "../view/assigns.ts";
+import { CriterionBugs } from "./criterion-bugs.tsx";
 
 interface TableProps {
   readonly label: string;
   readonly rows: readonly CriterionRow[];
-  readonly stages: Pick<Measurement, "before" | "after">;
+  readonly measurement: Pick<Measurement, "before" | "after" | "bugs">;
   readonly onCompare: (row: CriterionRow) => void;
 }
 
-export function CriteriaTable({ label, rows, stages, onCompare }: TableProps): ReactNode {
+export function CriteriaTable({ label, rows, measurement, onCompare }: TableProps): ReactNode {
   return (
     <table className="roadmap-table" aria-label={label}>
       <thead>
         <tr>
           <th scope="col">Criterion</th>
           <th scope="col">Target</th>
-          <th scope="col">{`Before (stage ${stages.before})`}</th>
-          <th scope="col">{`After (stage ${stages.after})`}</th>
+          <th scope="col">{`Before (stage ${measurement.before})`}</th>
+          <th scope="col">{`After (stage ${measurement.after})`}</th>
           <th scope="col">Paired runs</th>
         </tr>
       </thead>
       {rows.map((row) => (
-        <Rows key={row.id} row={row} onCompare={onCompare} />
+        <Rows key={row.id} row={row} bug={measurement.bugs[row.id]} onCompare={onCompare} />
       ))}
     </table>
   );
 }
 
-function Rows({ row, onCompare }: { readonly row: CriterionRow } & Pick<TableProps, "onCompare">): ReactNode {
+interface RowProps extends Pick<TableProps, "onCompare"> {
+  readonly row: CriterionRow;
+  /** The seeded bug that the user has switched on for this row. */
+  readonly bug: string | undefined;
+}
+
+function Rows({ row, bug, onCompare }: RowProps): ReactNode {
+  const after = bug === undefined ? row.after : row.withBug?.bug === bug ? row.withBug : null;
   const [isOpen, setOpen] = useState(false);
   const flags = row.flags.length === 0 ? "" : ` Depends on ${row.flags.join(", ")}.`;
   return (
-    <tbody>
+    <tbody data-caught={bug !== undefined && after?.met === false}>
       <tr>
         <th scope="row">
           <button
@@ -42,12 +50,19 @@ function Rows({ row, onCompare }: { readonly row: CriterionRow } & Pick<TablePro
             aria-expanded={isOpen}
             onClick={() => setOpen(!isOpen)}
           >
-            {row.title}
+            <span>
+              {row.title}
+              {row.standIn === null ? null : (
+                <span className="roadmap-note">{` (${row.kind}, counted apart)`}</span>
+              )}
+            </span>
           </button>
         </th>
         <td data-label="Target">{row.target.replace(/^= /, "").replace(">=", "≥").replace("<=", "≤")}</td>
         <Value label="Before" cell={row.before} />
-        <Value label="After" cell={row.after} />
+        <Value label="After" cell={after}>
+          {bug === undefined ? null : <span className="roadmap-note roadmap-bug">{`with ${bug}`}</span>}
+        </Value>
         <td>
           <Button hint={`Open both runs side by side: ${row.title}`} onPress={() => onCompare(row)}>
             Compare
@@ -57,14 +72,17 @@ function Rows({ row, onCompare }: { readonly row: CriterionRow } & Pick<TablePro
       {isOpen ? (
         <>
           <tr className="roadmap-note">
-            <td colSpan={5}>{`${row.method} Kind: ${row.kind}.${flags}`}</td>
+            <td colSpan={5}>
+              {`${row.method} Kind: ${row.kind}. ${row.standIn ?? ""}${flags}`}
+              {row.bugs.length === 0 ? null : <CriterionBugs row={row} chosen={bug} />}
+            </td>
           </tr>
           {row.detailTitles.map((title, at) => (
             <tr key={title} className="roadmap-note">
               <th scope="row">{title}</th>
               <td />
               <td>{row.before?.details[at] ?? "–"}</td>
-              <td>{row.after?.details[at] ?? "–"}</td>
+              <td>{after?.details[at] ?? "–"}</td>
               <td />
             </tr>
           ))}
@@ -74,7 +92,13 @@ function Rows({ row, onCompare }: { readonly row: CriterionRow } & Pick<TablePro
   );
 }
 
-function Value({ label, cell }: { readonly label: string; readonly cell: Cell | null }): ReactNode {
+interface ValueProps {
+  readonly label: string;
+  readonly cell: Cell | null;
+  readonly children?: ReactNode;
+}
+
+function Value({ label, cell, children }: ValueProps): ReactNode {
   return (
     <td data-label={label}>
       {cell === null ? (
@@ -89,6 +113,7 @@ function Value({ label, cell }: { readonly label: string; readonly cell: Cell | 
           {cell.value}
         </>
       )}
+      {children}
     </td>
   );
 }

@@ -71,12 +71,20 @@ export function supervisionOutcome({ census, queue, fixture }: TestsData): Topic
 }
 
 /** The p99 of its callers' waits in the way that it runs now; null before the first such call. */
-export function waitMsOf({ isCured, cured, blocking }: HotCallReading): number | null {
+function waitMsOf({ isCured, cured, blocking }: HotCallReading): number | null {
   return (isCured ? cured : blocking).p99Ms;
 }
 
 export function callsOutcome({ hotCalls }: CallsReading): TopicOutcome {
   const blocking = hotCalls.filter(({ isCured }) => !isCured);
+  const [failing] = hotCalls.filter(
+    ({ results }) => results.failures > 0 && results.failures === results.count,
+  );
+  if (failing !== undefined)
+    return {
+      tone: "bad",
+      text: `“${failing.operation}” has had no result in ${counted(failing.results.count, "recent call")}.`,
+    };
   if (blocking.length === 0)
     return {
       tone: "neutral",

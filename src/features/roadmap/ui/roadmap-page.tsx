@@ -33,7 +33,7 @@ export function Lens({ assigns: { running, flags, report }, act }: LensProps<"ro
   const runSeed = useRun((run) => run.seed) ?? 1;
   const seed = chosen.seed ?? runSeed;
   const { before, after } = slide === null ? chosen : choices.getInitialState();
-  const measurement = { before, after, seeds: chosen.seeds };
+  const measurement = { before, after, seeds: chosen.seeds, bugs: chosen.bugs };
   const problem = useMeasurement(measurement, report.missing);
   const controls = (
     <div className="roadmap-controls roadmap-pair-controls">
@@ -83,13 +83,13 @@ export function Lens({ assigns: { running, flags, report }, act }: LensProps<"ro
 
 /** Runs the experiments that the view still lacks, and hands it their readings. Returns the first failure. */
 function useMeasurement(
-  { before, after, seeds }: Omit<Measurement, "results">,
+  { before, after, seeds, bugs }: Omit<Measurement, "results">,
   missing: Report["missing"],
 ): string | undefined {
   const results = useStore(jobStore, (state) => state.readings);
   useEffect(
-    () => setParams(uiStore, "roadmap", { before, after, seeds, results }),
-    [before, after, seeds, results],
+    () => setParams(uiStore, "roadmap", { before, after, seeds, bugs, results }),
+    [before, after, seeds, bugs, results],
   );
   useJobs(
     useMemo(() => missing.map(({ key, job }) => ({ key, kind: "readings", order: orderOf(job) })), [missing]),

@@ -19,6 +19,8 @@ export type Measurement = {
   readonly before: number;
   readonly after: number;
   readonly seeds: number;
+  /** By the id of a criterion, the seeded bug to measure it with as well. */
+  readonly bugs: Readonly<Record<string, string>>;
   readonly results: Readonly<Record<string, Readings>>;
 };
 
@@ -51,6 +53,10 @@ export interface CriterionRow {
   readonly limit: Target;
   readonly target: string;
   readonly flags: readonly string[];
+  readonly standIn: string | null;
+  readonly bugs: readonly { readonly name: string; readonly description: string }[];
+  /** At the stage after, with the chosen bug. Null while none is chosen, or it is not measured yet. */
+  readonly withBug: (Cell & { readonly bug: string }) | null;
   readonly detailTitles: readonly string[];
   /** Null until all its seeds are measured. */
   readonly before: Cell | null;
@@ -62,7 +68,7 @@ export interface CriterionRow {
 export interface Report {
   readonly rows: readonly CriterionRow[];
   readonly jobs: number;
-  /** The jobs without a result, those of the chart first. */
+  /** The jobs without a result, those of chosen bugs first and then those of the chart. */
   readonly missing: readonly { readonly key: string; readonly job: Job }[];
 }
 

@@ -6,7 +6,8 @@ import { type LiveView, numberParam, type ViewParams } from "../../../host/live-
 import { FLAGS, LAST_STAGE, readStage } from "../../../platform/cluster/index.ts";
 import { platform } from "../../platform/index.ts";
 import { CRITERIA } from "../criteria/all.ts";
-import type { Criterion, ShownAt } from "../criteria/criterion.ts";
+import type { Configuration, Criterion, ShownAt } from "../criteria/criterion.ts";
+import { CRITERION_DEFECTS } from "../criteria/defects.ts";
 import { HEADLINES } from "../criteria/headlines.ts";
 import { evaluate, jobKey, planJobs, type Results } from "../measure/evaluate.ts";
 import { formatTarget, formatValue } from "../measure/format.ts";
@@ -37,8 +38,13 @@ function shownRun({ setup, seconds, page }: Required<ShownAt>, stage: number): S
   };
 }
 
-function cellOf(criterion: Criterion, stage: number, seeds: number, results: Results): Cell | null {
-  const verdict = evaluate(criterion, { stage, flags: {} }, seeds, results);
+function cellOf(
+  criterion: Criterion,
+  configuration: Configuration,
+  seeds: number,
+  results: Results,
+): Cell | null {
+  const verdict = evaluate(criterion, configuration, seeds, results);
   if (verdict === undefined) return null;
   const details = (criterion.details ?? []).map(({ unit }, at) =>
     formatValue(verdict.details[at] ?? null, unit),
@@ -57,23 +63,36 @@ function reportOf(params: ViewParams): Report {
   const [before, after] = [whole("before", 0, LAST_STAGE, 0), whole("after", 0, LAST_STAGE, LAST_STAGE)];
   const seeds = whole("seeds", 1, SEEDS_MAX, 1);
   const results = new Map(Object.entries((params["results"] ?? {}) as Measurement["results"]));
+  const at = (stage: number, ...defects: string[]): Configuration => ({ stage, flags: {}, defects });
+  const chosen = (params["bugs"] ?? {}) as Measurement["bugs"];
+  const bugOf = ({ id, defects }: Criterion): string | undefined =>
+    defects?.find((name) => name === chosen[id]);
   const rows = CRITERIA.map((criterion) => {
+    const bug = bugOf(criterion);
+    const withBug = bug === undefined ? null : cellOf(criterion, at(after, bug), seeds, results);
     const { id, title, method, phase, kind, unit, flags, details = [], experiment, shownAt } = criterion;
     return {
       ...{ id, title, method, phase, kind, unit, flags },
       headline: HEADLINES[id] ?? null,
       limit: criterion.target,
       target: formatTarget(criterion),
+      standIn: criterion.standIn ?? null,
+      bugs: (criterion.defects ?? []).map((name) => ({ name, description: CRITERION_DEFECTS[name] ?? "" })),
+      withBug: withBug && { ...withBug, bug: bug as string },
       detailTitles: details.map((detail) => detail.title),
-      before: cellOf(criterion, before, seeds, results),
-      after: cellOf(criterion, after, seeds, results),
+      before: cellOf(criterion, at(before), seeds, results),
+      after: cellOf(criterion, at(after), seeds, results),
       shown: shownRun({ setup: experiment.setup, ...shownAt }, before),
     };
   });
   const planned = [...CRITERIA.filter(({ id }) => id in HEADLINES), ...CRITERIA].flatMap((criterion) =>
-    [before, after].flatMap((stage) => planJobs([criterion], { stage, flags: {} }, seeds)),
+    [before, after].flatMap((stage) => planJobs([criterion], at(stage), seeds)),
   );
-  const jobs = new Map(planned.map((job) => [jobKey(job), job]));
+  const withBugs = CRITERIA.flatMap((criterion) => {
+    const bug = bugOf(criterion);
+    return bug === undefined ? [] : planJobs([criterion], at(after, bug), seeds);
+  });
+  const jobs = new Map([...withBugs, ...planned].map((job) => [jobKey(job), job]));
   const missing = [...jobs].filter(([key]) => !results.has(key)).map(([key, job]) => ({ key, job }));
   return { rows, jobs: jobs.size, missing };
 }

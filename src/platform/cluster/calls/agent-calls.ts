@@ -17,6 +17,7 @@ import { mayShareModel, roleOf } from "../model/role.ts";
 import { MODELS, mergeModels, startTask } from "../model/training.ts";
 import { DIRECT_LOAD, LOAD_TIMEOUT_US } from "./data-service.ts";
 import { CALL_BUGS } from "./defects.ts";
+import { arriveAtBarrier, hasGossipBarrier, takeRelease } from "./gossip-barrier.ts";
 import { hotCall, type Operation, recordHotCall } from "./hot-call.ts";
 import { DATA_SERVICE } from "./names.ts";
 
@@ -78,14 +79,30 @@ export function* shareTask(ctx: Context, state: AgentState): Blocking<AgentState
     if (backups.length > 0) traceBegin(ctx, NOTIFY.id, checkpointKey(learnt));
     yield* hotCall(ctx, NOTIFY, [backups, ["put", learnt]]);
   }
-  if (!mayShareModel(ctx, state) || roleOf(ctx).mayGossip?.(ctx, state) === false) return state;
+  if (!mayGossip(ctx, state)) return state;
   const view = yield* hotCall(ctx, READ_VARIABLES, null);
   const peer = view.ok ? choosePeer(ctx, state, view.value) : undefined;
   if (peer === undefined) return state;
+  if (!hasGossipBarrier(ctx)) return askPeer(ctx, state, peer);
+  yield* arriveAtBarrier(ctx, { agent: state.spec.id, peer });
+  return state;
+}
+
+/** Undefined for a message that is not the barrier's release event. */
+export function onRelease(ctx: Context, state: AgentState, message: Term): AgentState | undefined {
+  const peer = takeRelease(ctx, state.spec.id, message);
+  return peer && (mayGossip(ctx, state) ? askPeer(ctx, state, peer) : state);
+}
+
+function mayGossip(ctx: Context, state: AgentState): boolean {
+  return mayShareModel(ctx, state) && roleOf(ctx).mayGossip?.(ctx, state) !== false;
+}
+
+function askPeer(ctx: Context, state: AgentState, peer: RemoteName): AgentState {
   // Agents of a node that ask the same peer at the same time share its answer.
   const options = { tag: GOSSIP, timeoutUs: GOSSIP_TIMEOUT_US, key: `${MODELS}/${peer.name}` };
   const comms = requestAsync(ctx, state.comms, { to: peer, message: MODELS }, options);
-  return { ...state, comms, gossip: { peer: peer.name, round: learnt.tasks } };
+  return { ...state, comms, gossip: { peer: peer.name, round: state.learnt.tasks } };
 }
 
 /** A failed request is not retried here: the next task asks again. */

@@ -8,4 +8,5 @@ export const CALL_BUGS = {
   dropsCheckpoints: "checkpoints_not_cast",
   dropsEvents: "events_not_cast",
   dropsMetric: "task_metric_not_recorded",
+  releasesOnlyLast: "barrier_releases_only_last",
 } as const;

@@ -1,6 +1,8 @@
 /** The hot calls, Comms and the data guard of a running cluster. */
 
 import type { Node, Process } from "../../../engine/kernel/index.ts";
+import { quantiles } from "../../../engine/numeric/index.ts";
+import { readCallTrace } from "../../foundation/call-trace/index.ts";
 import { breakerOn } from "../../foundation/circuit-breaker/index.ts";
 import { readFlag } from "../../foundation/feature-flags/index.ts";
 import type { PoolState } from "../../foundation/pool/index.ts";
@@ -31,8 +33,11 @@ export interface Backlog {
 
 export interface HotCallReading extends HotCall, Backlog {
   readonly isCured: boolean;
+  /** How long it has held up its caller, or its server. */
   readonly blocking: Latency;
   readonly cured: Latency;
+  /** From the request until the result was there, for the recent operations in the way that it runs now. */
+  readonly results: Latency & { readonly failures: number };
 }
 
 export interface CallsReading {
@@ -66,6 +71,22 @@ function latencyOf(reading: MetricReading | undefined): Latency {
   return { count: reading?.count ?? 0, p99Ms: (reading && quantilesOf(reading)?.p99) ?? null };
 }
 
+/** An operation that has had no result for so long counts as failed. */
+const OVERDUE_US = 5_000_000;
+
+function resultsOf(nodes: readonly Node[], call: string, isCured: boolean): HotCallReading["results"] {
+  const nowUs = Math.max(...nodes.map((node) => node.nowUs));
+  const spans = readCallTrace(nodes, call).filter(
+    ({ isBlocking, startUs, endUs }) =>
+      isBlocking !== isCured && (endUs !== null || nowUs - startUs >= OVERDUE_US),
+  );
+  const tookMs = spans.flatMap(({ startUs, endUs, isFailed }) =>
+    endUs === null || isFailed ? [] : (endUs - startUs) / 1_000,
+  );
+  const [p99Ms = null] = tookMs.length === 0 ? [] : quantiles(tookMs, [0.99]);
+  return { count: spans.length, p99Ms, failures: spans.length - tookMs.length };
+}
+
 export function readCalls(all: readonly Node[]): CallsReading {
   const nodes = all.filter(({ up }) => up);
   const flag = (id: string) => nodes[0] && readFlag(nodes[0], id);
@@ -87,6 +108,7 @@ export function readCalls(all: readonly Node[]): CallsReading {
       isCured: flag(call.id) !== false,
       blocking: latency(call.id, "blocking"),
       cured: latency(call.id, "cured"),
+      results: resultsOf(all, call.id, flag(call.id) !== false),
     })),
     requests: series(REQUEST_DURATION.id).map((reading) => {
       const { tag = "", outcome = "" } = reading.labels;

@@ -45,6 +45,7 @@ import { variableOf } from "../../mabeam/variables/index.ts";
 import {
   beginTask,
   hasEventsToStore,
+  onRelease,
   onResult,
   prefetch,
   shareTask,
@@ -153,7 +154,7 @@ function handle(ctx: Context, message: Term, state: AgentState): AgentState {
     if (message[1] === "evaluate") return onEvaluate(ctx, state, message);
     if (message[1] === "apply") return apply(ctx, state, message[2] as readonly AppliedValue[]);
   }
-  return roleOf(ctx).onOtherMessage?.(ctx, message, state) ?? state;
+  return onRelease(ctx, state, message) ?? roleOf(ctx).onOtherMessage?.(ctx, message, state) ?? state;
 }
 
 function finishJob(ctx: Context, state: AgentState, result: JobResult): AgentState {

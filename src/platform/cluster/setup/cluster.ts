@@ -41,6 +41,7 @@ import {
   VARIABLES,
 } from "../../mabeam/coordination/index.ts";
 import { DIGITS_SHAPE, flopsOfForward } from "../../mabeam/learning/index.ts";
+import { withGossipBarrier } from "../calls/gossip-barrier.ts";
 import { withHotCalls } from "../calls/hot-call.ts";
 import { coordinationMonitorModule } from "../calls/protocol-calls.ts";
 import { CALL_CHILDREN, CALL_METRICS, CALL_MODULES, CALL_SERVICES, OPERATIONS } from "../calls/wiring.ts";
@@ -231,7 +232,7 @@ export function clusterCode(
   const parameters = typed(given);
   const { task, extension, guards, variables } = extendCluster(features, given, resources);
   const { nodes, agentsPerNode } = parameters;
-  const added = withProtocolEngine(given, extension);
+  const added = withProtocolEngine(given, withGossipBarrier(given, extension));
   const extended = [
     withPlaceholders(agentModule),
     ...createTeamMachines({

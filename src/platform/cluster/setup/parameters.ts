@@ -44,6 +44,7 @@ export const PARAMETERS: readonly ParameterSpec[] = [
     initial: "off",
     choices: ["off", "on"],
   },
+  { name: "gossipBarrier", title: "A node's agents gossip together", initial: "off", choices: ["off", "on"] },
   ...PROTOCOL_PARAMETERS,
   ...STAGE_PARAMETERS,
   ...DATA_PARAMETERS,

@@ -1,9 +1,9 @@
-/** The hot calls, each with the flag that replaces it by a cast, a read table, a task or a pool. */
+/** The hot calls, each with the flag that replaces it by a cast, a read table, a counter, a task or a pool. */
 
 import type { Flag } from "./flag.ts";
 import { SESSION_HOT_CALLS } from "./session-call-flags.ts";
 
-export type Cure = "cast" | "read table" | "task" | "pool";
+export type Cure = "cast" | "read table" | "counter" | "task" | "pool";
 
 export interface HotCall extends Flag {
   /** Its number in the roadmap. */

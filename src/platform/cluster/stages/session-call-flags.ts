@@ -1,5 +1,5 @@
 /**
- * The hot calls of servers that only some runs have: those of economics, coordination protocols and orchestration.
+ * The hot calls of servers that only some runs have: those of economics, coordination protocols, the gossip barrier and orchestration.
  *
  * They are listed here and not by their features because they are the roadmap's: every run of the platform has each flag
  * as a parameter and a choice of `switch`, and a stage sets them all.
@@ -57,6 +57,16 @@ export const SESSION_HOT_CALLS = [
     phase,
     title: "Protocol sessions do not block",
     what: "The protocol engine runs each session in its own process and publishes the result, instead of waiting for it.",
+  },
+  {
+    id: "barrier_counter",
+    number: "H7",
+    operation: "Arrive at a barrier",
+    server: "gossip_barrier",
+    cure: "counter",
+    phase,
+    title: "Barrier as an atomic counter",
+    what: "An agent counts itself in a table and gets an event on release, instead of calling the barrier's process.",
   },
   {
     id: "async_orchestration",
