@@ -65,6 +65,14 @@ export const catalogLists = [
     item: ["SeededBug", "analysis/seeded-bug.ts"],
   },
   {
+    output: "criterion-defects.ts",
+    name: "CRITERION_DEFECT_LISTS",
+    file: "criteria/defects.ts",
+    exported: "CRITERION_DEFECTS",
+    type: "T",
+    item: ["MeasuredBugs", "analysis/seeded-bug.ts"],
+  },
+  {
     output: "actions.ts",
     name: "ACTION_LISTS",
     file: "actions.ts",

@@ -28,3 +28,6 @@ export interface SeededBug {
   /** The seed at which a search begins. */
   readonly seed?: number;
 }
+
+/** Seeded bugs that a measurement catches, and no checker need: what goes wrong, by name. Campaigns do not search for them. */
+export type MeasuredBugs = Readonly<Record<string, string>>;

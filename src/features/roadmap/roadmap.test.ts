@@ -2,10 +2,13 @@
 
 import { expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
+import { checkDefects } from "../../api/run-setup.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { resolveParameters } from "../../engine/world/scenario.ts";
 import { FLAGS, LAST_STAGE } from "../../platform/cluster/index.ts";
 import { CRITERIA } from "./criteria/all.ts";
+import { CRITERION_DEFECTS } from "./criteria/defects.ts";
+import { isStandIn } from "./measure/tally.ts";
 import { STAGE_TITLES } from "./phases.ts";
 import { createRoadmapView } from "./view/roadmap-view.ts";
 
@@ -20,6 +23,32 @@ test("there are 30 criteria of the phases and 9 global metrics, each with an id 
 
 test("the criteria depend on every flag, and on no other", () => {
   expect(new Set(CRITERIA.flatMap(({ flags }) => flags))).toEqual(new Set(FLAGS.map(({ id }) => id)));
+});
+
+test("every criterion has a seeded bug, except at most four that say what stands in for them", () => {
+  const standIns = CRITERIA.filter(isStandIn);
+  expect(standIns.length).toBeLessThanOrEqual(4);
+  expect(CRITERIA.filter(({ standIn }) => standIn !== undefined)).toEqual(standIns);
+  expect(CRITERIA.filter((one) => !isStandIn(one) && !one.defects?.length).map(({ id }) => id)).toEqual([]);
+});
+
+test("each seeded bug is named by a criterion, and an ordinary run takes it too", () => {
+  const names = Object.keys(CRITERION_DEFECTS);
+  expect(new Set(CRITERIA.flatMap(({ defects = [] }) => defects))).toEqual(new Set(names));
+  expect(checkDefects(names)).toEqual({ ok: true, value: names });
+});
+
+test("a chosen bug is measured first, and changes only its own row", () => {
+  const run = new Run(optionsFor("platform", 1));
+  const bugs = { async_auctions: "bids_not_cast", async_pricing: "no_bug_of_this_row" };
+  const reportWith = (results: object) =>
+    createRoadmapView().render(run, undefined as never, { bugs, results }).report;
+  const withBugs = reportWith({}).missing.filter(({ job }) => job.configuration.defects?.length);
+  expect(withBugs).toEqual(reportWith({}).missing.slice(0, 1));
+  const { rows } = reportWith({ [withBugs[0].key]: { "async_auctions.worstMs": 3_000 } });
+  expect(rows.filter(({ withBug, after }) => withBug ?? after)).toMatchObject([
+    { id: "async_auctions", after: null, withBug: { bug: "bids_not_cast", met: false } },
+  ]);
 });
 
 test("the view gives runs that can be opened, and takes any parameters", () => {

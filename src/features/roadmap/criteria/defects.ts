@@ -1,6 +1,8 @@
 /** The seeded bugs that criteria must catch, each with what goes wrong. The faulty code asks for its name with `ctx.hasDefect`. */
 
-export const CRITERION_DEFECTS: Readonly<Record<string, string>> = {
+import type { MeasuredBugs } from "../../../analysis/seeded-bug.ts";
+
+export const CRITERION_DEFECTS: MeasuredBugs = {
   // Registry
   registry_lookup_bypasses_backend: "A lookup reads a table directly, instead of asking the backend.",
   registry_stale_cache: "A write does not invalidate the lookup cache.",

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import type { Criterion, Target } from "../criteria/criterion.ts";
 import { evaluate, jobKey, planJobs } from "./evaluate.ts";
+import { tally } from "./tally.ts";
 
 const LAST = { stage: 4, flags: {} };
 
@@ -58,6 +59,14 @@ describe("a verdict", () => {
   test("pairs each seed with its own baseline", () => {
     const sample: Criterion["sample"] = (now, before) => Number(before["ms"]) - Number(now["ms"]);
     expect(verdictOf({ baselineStage: 0, sample, combine: "min" }, 2, [1, 10, 20, 23])?.value).toBe(3);
+  });
+});
+
+test("static and model criteria are counted apart", () => {
+  const kinds = ["simulated", "wall clock", "static", "model", "model"] as const;
+  expect(tally(kinds.map((kind, at) => ({ kind, met: at % 2 === 0 })))).toEqual({
+    measured: { met: 1, total: 2 },
+    standIns: { met: 2, total: 3 },
   });
 });
 

@@ -1,5 +1,6 @@
 /** The seeded bugs that a criterion must catch. Ticking one measures the criterion again with it. */
 import type { ReactNode } from "react";
+import { CRITERION_DEFECTS } from "../criteria/defects.ts";
 import type { CriterionRow } from "../view/assigns.ts";
 import { chooseBug } from "./choices.ts";
 
@@ -14,7 +15,7 @@ export function CriterionBugs({
   return (
     <fieldset className="roadmap-bugs">
       <legend>Seeded bugs that it must catch. Tick one to measure “After” with it.</legend>
-      {row.bugs.map(({ name, description }) => (
+      {row.bugs.map((name) => (
         <label key={name}>
           <input
             type="checkbox"
@@ -22,7 +23,7 @@ export function CriterionBugs({
             onChange={() => chooseBug(row.id, name === chosen ? undefined : name)}
           />
           <span>
-            <code>{name}</code> {description}
+            <code>{name}</code> {CRITERION_DEFECTS[name]}
           </span>
         </label>
       ))}

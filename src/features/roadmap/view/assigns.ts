@@ -54,7 +54,7 @@ export interface CriterionRow {
   readonly target: string;
   readonly flags: readonly string[];
   readonly standIn: string | null;
-  readonly bugs: readonly { readonly name: string; readonly description: string }[];
+  readonly bugs: readonly string[];
   /** At the stage after, with the chosen bug. Null while none is chosen, or it is not measured yet. */
   readonly withBug: (Cell & { readonly bug: string }) | null;
   readonly detailTitles: readonly string[];

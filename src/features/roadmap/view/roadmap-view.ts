@@ -7,7 +7,6 @@ import { FLAGS, LAST_STAGE, readStage } from "../../../platform/cluster/index.ts
 import { platform } from "../../platform/index.ts";
 import { CRITERIA } from "../criteria/all.ts";
 import type { Configuration, Criterion, ShownAt } from "../criteria/criterion.ts";
-import { CRITERION_DEFECTS } from "../criteria/defects.ts";
 import { HEADLINES } from "../criteria/headlines.ts";
 import { evaluate, jobKey, planJobs, type Results } from "../measure/evaluate.ts";
 import { formatTarget, formatValue } from "../measure/format.ts";
@@ -77,7 +76,7 @@ function reportOf(params: ViewParams): Report {
       limit: criterion.target,
       target: formatTarget(criterion),
       standIn: criterion.standIn ?? null,
-      bugs: (criterion.defects ?? []).map((name) => ({ name, description: CRITERION_DEFECTS[name] ?? "" })),
+      bugs: criterion.defects ?? [],
       withBug: withBug && { ...withBug, bug: bug as string },
       detailTitles: details.map((detail) => detail.title),
       before: cellOf(criterion, at(before), seeds, results),
