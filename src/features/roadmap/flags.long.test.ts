@@ -38,9 +38,10 @@ describe("on seed 1", { timeout: 180_000 }, () => {
     expect(isMet(criterion, { stage: LAST_STAGE, flags: {}, defects: [bug] })).toBe(false);
   });
 
-  test("one cure alone does not meet call_reduction", () => {
+  test("curing only the busiest caller and the barrier does not meet call_reduction", () => {
     const criterion = CRITERIA.find(({ id }) => id === "call_reduction") as Criterion;
-    const flags = Object.fromEntries(HOT_CALLS.map(({ id }) => [id, id === "parallel_health_checks"]));
+    const cured = ["parallel_health_checks", "barrier_counter"];
+    const flags = Object.fromEntries(HOT_CALLS.map(({ id }) => [id, cured.includes(id)]));
     expect(isMet(criterion, { stage: LAST_STAGE, flags })).toBe(false);
   });
 

@@ -150,7 +150,8 @@ export const CALL_CRITERIA: readonly Criterion[] = [
     kind: "simulated",
     unit: "%",
     target: { comparison: ">=", value: 50 },
-    flags: ["parallel_health_checks"],
+    // No single cure decides it.
+    flags: [],
     experiment: callCount,
     baselineStage: 1,
     defects: ["hot_calls_ignore_flags"],

@@ -26,8 +26,10 @@ import { hotCall, type Operation } from "./hot-call.ts";
 const GOSSIP_BARRIER = "gossip_barrier";
 const WAITING = "waiting";
 
+type Peer = Pick<RemoteName, "name" | "node">;
+
 /** `peer` is the one that the agent would ask by itself. */
-type Arrival = { readonly agent: string; readonly peer: RemoteName };
+type Arrival = { readonly agent: string; readonly peer: Peer };
 
 const ARRIVE: Operation<Arrival, void> = {
   id: "barrier_counter",
@@ -65,7 +67,7 @@ export function* arriveAtBarrier(ctx: Context, arrival: Arrival): Blocking<void>
 export function takeRelease(ctx: Context, agent: string, message: Term): RemoteName | undefined {
   if (!isTagged(message, GOSSIP_BARRIER)) return undefined;
   traceEnd(ctx, ARRIVE.id, agent);
-  return message[1] as RemoteName;
+  return message[1] as Peer;
 }
 
 const barrierModule = defineServer<null>(GOSSIP_BARRIER, {
