@@ -36,6 +36,8 @@ const architecture: Architecture = {
     kernel: layer("engine/kernel/", ["base"]),
     otp: layer("engine/otp/", ["base", "kernel"]),
     world: layer("engine/world/", toOtp),
+    "elixir loader": layer("elixir/(load|index)\\.ts$", ["elixir"], ["web-tree-sitter"]),
+    elixir: layer("elixir/", toOtp),
     foundation: layer("platform/foundation/", engine),
     tables: { ...layer("platform/mabeam/tables/", [...engine, "mabeam"]), npm: ["papaparse"] },
     security: {
@@ -83,7 +85,7 @@ const architecture: Architecture = {
     ),
     cli: layer(
       "cli/",
-      [...analysis, "catalog", "command catalog", "host", "dev", "api", "code"],
+      [...analysis, "catalog", "command catalog", "host", "dev", "api", "code", "elixir loader"],
       ["node:*", "@nats-io/*"],
     ),
   },

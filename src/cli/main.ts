@@ -12,6 +12,7 @@ import { benchCommand } from "./bench/bench.ts";
 import { campaignCommand } from "./campaign/campaign.ts";
 import { NeedsCheckout } from "./checkout.ts";
 import { conformanceCommand } from "./conformance-command.ts";
+import { elixirCommand } from "./elixir.ts";
 import { enginesCommand } from "./engines/engines.ts";
 import { experimentsCommand } from "./experiments/experiments.ts";
 import { exportCommand } from "./export.ts";
@@ -38,6 +39,7 @@ function withFollowers(subcommand: Subcommand): readonly Subcommand[] {
 const FOR_USERS: readonly Subcommand[] = [
   listCommand,
   runCommand,
+  elixirCommand,
   serveCommand,
   exportCommand,
   campaignCommand,

@@ -1,0 +1,71 @@
+/** `mabeam elixir`: runs a script on one simulated node, and prints what Elixir would. */
+
+import { writeSync } from "node:fs";
+import { decodeBytes, err, INPUT_LIMITS, ok, type Result } from "../engine/base/index.ts";
+import { readBytes } from "./files.ts";
+import { fail, parseOptions, type Subcommand, wholeNumbers } from "./subcommand.ts";
+
+const USAGE = `usage: mabeam elixir FILE.exs [--seed N]
+       mabeam elixir -e EXPRESSION
+
+Runs an Elixir script on one simulated node. Sleeps and timeouts take no real time.
+What the simulator's Elixir does not support is listed by name and line before anything runs.
+
+  -e, --eval EXPRESSION   the script itself
+  --seed N                for random numbers (default 1)
+
+The exit code is the script's: 0, 1 after an uncaught error, or what it gives to System.halt.`;
+
+function sourceOf(
+  file: string | undefined,
+  expression: string | undefined,
+): Result<{ file: string; text: string }> {
+  if (expression !== undefined)
+    return file === undefined ? ok({ file: "nofile", text: expression }) : err("give a file or -e, not both");
+  if (file === undefined) return err("name a script, or give an expression with -e");
+  const bytes = readBytes(file, INPUT_LIMITS.bytes);
+  return bytes.ok ? ok({ file, text: decodeBytes(bytes.value) }) : bytes;
+}
+
+/** The simulation never returns to the event loop, so a stream would hold all output until the end. */
+function write(device: "stdio" | "stderr", bytes: string): void {
+  const buffer = Buffer.from(bytes, "latin1");
+  for (let written = 0; written < buffer.length; ) {
+    try {
+      written += writeSync(device === "stdio" ? 1 : 2, buffer, written);
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== "EAGAIN") throw error;
+    }
+  }
+}
+
+async function run(args: readonly string[]): Promise<number> {
+  const spelled = args.flatMap((arg, index) =>
+    args[index - 1] === "-e" ? `--eval=${arg}` : arg === "-e" ? [] : arg,
+  );
+  const options = parseOptions(spelled, { values: ["eval", "seed"], flags: [], takesScenario: true });
+  if (!options.ok) return fail(`elixir: ${options.error}`);
+  const { positional, values } = options.value;
+  const numbers = wholeNumbers(values, { seed: { initial: 1, min: 0, max: 2 ** 32 - 1 } });
+  if (!numbers.ok) return fail(`elixir: ${numbers.error}`);
+  const source = sourceOf(positional[0], values.get("eval"));
+  if (!source.ok) return fail(`elixir: ${source.error}`);
+  const { CompileError, loadElixir, runScript } = await import("../elixir/index.ts");
+  try {
+    const compiled = (await loadElixir()).compile(source.value);
+    for (const { file, line, message } of compiled.warnings)
+      process.stderr.write(`warning: ${message}\n  ${file}:${line}\n`);
+    return runScript(compiled, { write, seed: numbers.value.seed });
+  } catch (error) {
+    if (!(error instanceof CompileError)) throw error;
+    process.stderr.write(`${error.message}\n`);
+    return 1;
+  }
+}
+
+export const elixirCommand: Subcommand = {
+  name: "elixir",
+  summary: "run an Elixir script on a simulated node",
+  usage: USAGE,
+  run,
+};

@@ -1,0 +1,162 @@
+/** Compiles calls of functions, and captures with `&`. */
+
+import { callRemote, codeOf, externalFun } from "../runtime/closures.ts";
+import { type Definition, linkTo } from "../runtime/modules.ts";
+import {
+  type Ast,
+  argument,
+  arrow,
+  type Call,
+  call,
+  isCall,
+  mapChildren,
+  type Variable,
+} from "../syntax/ast.ts";
+import { toTerm } from "../syntax/ast-terms.ts";
+import { isSmall, moduleText } from "../terms/kinds.ts";
+import type { Operand } from "./builder.ts";
+import { raiseError } from "./clauses.ts";
+import { isMacro, remoteTarget, resolve } from "./expand.ts";
+import { readField } from "./map-syntax.ts";
+import { RETURNED, type Scope } from "./scope.ts";
+
+function finishCall(code: string, node: Call, scope: Scope, isTail: boolean): Operand {
+  if (scope.context === "guard") scope.fail("cannot invoke this function inside a guard", node.line);
+  scope.locate(node.line);
+  if (!isTail) return scope.builder.call(code);
+  scope.builder.add({ kind: "exit", code: `return ${code}` });
+  return RETURNED;
+}
+
+function noteReference(
+  [module, name]: readonly [string, string],
+  arity: number,
+  scope: Scope,
+  line: number,
+): void {
+  const key = `${name}/${arity}`;
+  const { file, references } = scope.unit;
+  references.push({ module, key, file, line: line || scope.line, message: `${moduleText(module)}.${key}` });
+}
+
+export function callDefinition(definition: Definition, node: Call, scope: Scope, isTail: boolean): Operand {
+  const { builder } = scope;
+  const args = scope.values(node.args);
+  const { module, name, arity, native } = definition;
+  if (scope.context === "guard" && native !== "guard")
+    scope.fail(`cannot invoke ${moduleText(module)}.${name}/${arity} inside a guard`, node.line);
+  if (native !== undefined) {
+    scope.locate(node.line);
+    return builder.assign(builder.apply(definition.run, ...args));
+  }
+  if (isTail && definition === scope.function?.definition && builder.outer === undefined) {
+    scope.locate(node.line);
+    builder.add({ kind: "repeat", args });
+    return RETURNED;
+  }
+  // A later program may replace another module of the user's, but not this one or the library.
+  const target = module === scope.module?.name ? definition : linkTo(module, name, arity);
+  return finishCall(`${builder.use(target)}.run(${args.join(",")})`, node, scope, isTail);
+}
+
+/** `and` and `or`, whose right side is in tail position. */
+function shortCircuit(operator: "and" | "or", node: Call, scope: Scope, isTail: boolean): Operand {
+  const { builder } = scope;
+  const result = builder.assign(scope.value(argument(node, 0)));
+  builder.when(`typeof ${result}!=="boolean"`, () =>
+    raiseError(`["badbool","${operator}",${result}]`, scope, node.line),
+  );
+  builder.when(`${result}===${operator === "and"}`, () => {
+    if (isTail) scope.child().tail(argument(node, 1));
+    else builder.assign(scope.child().value(argument(node, 1)), result);
+  });
+  return result;
+}
+
+export function compileCall(node: Call, scope: Scope, isTail: boolean): Operand {
+  const { builder } = scope;
+  const { target, args, line } = node;
+  const definition = resolve(node, scope);
+  if (definition !== undefined) return callDefinition(definition, node, scope, isTail);
+  if (typeof target === "string") {
+    const message = `undefined function ${target}/${args.length}`;
+    // After an import that failed, the list of what is missing says more.
+    return scope.unit.unsupported.length > 0 ? scope.unsupported(message, line) : scope.fail(message, line);
+  }
+  const remote = remoteTarget(node, scope);
+  if (remote?.[0] === "erlang" && (remote[1] === "andalso" || remote[1] === "orelse"))
+    return shortCircuit(remote[1] === "andalso" ? "and" : "or", node, scope, isTail);
+  if (remote !== undefined) {
+    noteReference(remote, args.length, scope, line);
+    return finishCall(
+      `${builder.use(linkTo(...remote, args.length))}.run(${scope.values(args).join(",")})`,
+      node,
+      scope,
+      isTail,
+    );
+  }
+  if (!isCall(target, ".")) return scope.fail("invalid call", line);
+  const name = target.args[1] && toTerm(target.args[1]);
+  if (name !== undefined && node.meta?.["no_parens"] === true)
+    return readField(argument(target, 0), name, scope, line);
+  const left = builder.named(scope.value(argument(target, 0)));
+  const values = scope.values(args);
+  const code =
+    name === undefined
+      ? `${builder.apply(codeOf, left, args.length)}(${[`${left}?.env`, ...values].join(",")})`
+      : builder.apply(callRemote, left, builder.constant(name), `[${values.join(",")}]`);
+  return finishCall(code, node, scope, isTail);
+}
+
+/** `&name/2` and `&Module.name/2`; undefined for any other capture. */
+function captureByName(body: Ast, scope: Scope): Operand | undefined {
+  const [left, right] = isCall(body, "/", 2) ? body.args : [];
+  const arity = right?.kind === "literal" && isSmall(right.value) ? right.value : undefined;
+  const isRemote = left?.kind === "call" && isCall(left.target, ".", 2) && left.args.length === 0;
+  if (arity === undefined || !(left?.kind === "variable" || isRemote) || (isRemote && hasPlaceholder(left)))
+    return undefined;
+  const parameters = Array.from({ length: arity }, () => scope.fresh());
+  const called = call(
+    left.kind === "call" ? left.target : (left as Variable).name,
+    parameters,
+    (left as Call).line,
+  );
+  const definition = resolve(called, scope);
+  const isImported = definition !== undefined && definition.module !== scope.module?.name;
+  const remote =
+    remoteTarget(called, scope) ?? (isImported ? ([definition.module, definition.name] as const) : undefined);
+  if (remote === undefined || isMacro(definition))
+    return scope.value(call("fn", [arrow(parameters, called)], called.line));
+  noteReference(remote, arity, scope, called.line);
+  return scope.builder.constant(externalFun(...remote, arity));
+}
+
+function hasPlaceholder(ast: Ast): boolean {
+  if (ast.kind !== "call") return false;
+  return (
+    isCall(ast, "&", 1) ||
+    [ast.target, ...ast.args].some((child) => typeof child !== "string" && hasPlaceholder(child))
+  );
+}
+
+export function compileCapture(node: Call, scope: Scope): Operand {
+  const body = argument(node, 0);
+  const byName = captureByName(body, scope);
+  if (byName !== undefined) return byName;
+  const parameters: Variable[] = [];
+  const replace = (ast: Ast): Ast => {
+    if (!isCall(ast, "&", 1)) return mapChildren(ast, replace);
+    const position = toTerm(argument(ast, 0));
+    if (!isSmall(position) || position < 1 || position > 255)
+      scope.fail("nested captures are not allowed", node.line);
+    parameters[position - 1] ??= scope.fresh();
+    return parameters[position - 1] as Variable;
+  };
+  const replaced = replace(body);
+  if (parameters.length === 0 || Object.keys(parameters).length < parameters.length)
+    scope.fail(
+      "invalid args for &, expected &Mod.fun/arity, &fun/arity or an expression with &1, &2 … and none left out",
+      node.line,
+    );
+  return scope.value(call("fn", [arrow(parameters, replaced)], node.line));
+}

@@ -1,0 +1,256 @@
+/** Compiles the forms that choose between clauses: `case`, `cond`, `with`, `receive`, `try` and `fn`. */
+
+import { error, type Term } from "../../engine/kernel/index.ts";
+import { CLOSURES } from "../runtime/closures.ts";
+import { caught, errorIn, reraise } from "../runtime/errors.ts";
+import { linkTo } from "../runtime/modules.ts";
+import { receiveMatching } from "../runtime/support.ts";
+import {
+  ANY,
+  type Ast,
+  argument,
+  arrow,
+  type Call,
+  call,
+  isCall,
+  keywords,
+  list,
+  literal,
+  NIL,
+  splitOptions,
+} from "../syntax/ast.ts";
+import { type Fun, isTruthy, type Tuple } from "../terms/kinds.ts";
+import { listOf } from "../terms/lists.ts";
+import { Builder, type Operand } from "./builder.ts";
+import { expand } from "./expand.ts";
+import { checkGuard, matchAll } from "./patterns.ts";
+import { RETURNED, type Scope } from "./scope.ts";
+
+export interface Clause {
+  readonly patterns: readonly Ast[];
+  readonly guard: Ast | undefined;
+  readonly body: Ast;
+}
+
+/** Compiles the body of a branch, and leaves the form with its value. */
+type Finish = (body: Ast, scope: Scope) => void;
+
+export function clausesIn(ast: Ast | undefined, scope: Scope): Clause[] {
+  if (ast === undefined || isCall(ast, "__block__", 0)) return [];
+  return (ast.kind === "list" ? ast.items : [ast]).map((item) => {
+    const heads = isCall(item, "->", 2) ? item.args[0] : undefined;
+    if (heads?.kind !== "list") return scope.fail("expected -> clauses");
+    const [first] = heads.items;
+    const body = argument(item as Call, 1);
+    if (!isCall(first, "when")) return { patterns: heads.items, guard: undefined, body };
+    return { patterns: first.args.slice(0, -1), guard: first.args.at(-1), body };
+  });
+}
+
+/** `build` ends each way through the form by calling `finish` or by raising. */
+function branching(scope: Scope, isTail: boolean, build: (finish: Finish) => void): Operand {
+  const { builder } = scope;
+  if (isTail) {
+    build((body, inner) => inner.tail(body));
+    return RETURNED;
+  }
+  const result = builder.variable();
+  builder.block((label) =>
+    build((body, inner) => {
+      builder.assign(inner.value(body), result);
+      builder.add({ kind: "break", label });
+    }),
+  );
+  return result;
+}
+
+/** Execution goes on after it when no clause matches. */
+export function tryClauses(
+  clauses: readonly Clause[],
+  subjects: readonly Operand[],
+  scope: Scope,
+  finish: Finish,
+): void {
+  for (const { patterns, guard, body } of clauses) {
+    if (patterns.length !== subjects.length)
+      scope.fail(`expected ${subjects.length} argument(s) in each clause`);
+    scope.builder.block((next) => {
+      const inner = scope.child();
+      matchAll(patterns, subjects, inner, next);
+      if (guard !== undefined) checkGuard(guard, inner, next);
+      finish(body, inner);
+    });
+  }
+}
+
+export function raiseError(reason: Operand, scope: Scope, line: number): void {
+  scope.locate(line);
+  scope.builder.add({ kind: "exit", code: scope.builder.apply(error, reason) });
+}
+
+const noClause = (entry: Tuple, args: Tuple): Term => errorIn("function_clause", entry.with(2, listOf(args)));
+
+export function raiseNoClause(entry: Tuple, args: readonly Operand[], builder: Builder): void {
+  builder.add({ kind: "exit", code: builder.apply(noClause, builder.use(entry), `[${args.join(",")}]`) });
+}
+
+export function compileCase(node: Call, scope: Scope, isTail: boolean): Operand {
+  const subject = scope.builder.named(scope.value(argument(node, 0)));
+  const clauses = clausesIn(splitOptions(node.args.slice(1))[1].get("do"), scope);
+  return branching(scope, isTail, (finish) => {
+    tryClauses(clauses, [subject], scope, finish);
+    raiseError(`["case_clause",${subject}]`, scope, node.line);
+  });
+}
+
+export function compileCond(node: Call, scope: Scope, isTail: boolean): Operand {
+  const { builder } = scope;
+  return branching(scope, isTail, (finish) => {
+    for (const { patterns, body } of clausesIn(splitOptions(node.args)[1].get("do"), scope)) {
+      const inner = scope.child();
+      builder.when(builder.apply(isTruthy, inner.value(patterns[0] ?? NIL)), () => finish(body, inner));
+    }
+    raiseError('"cond_clause"', scope, node.line);
+  });
+}
+
+export function compileWith(node: Call, scope: Scope, isTail: boolean): Operand {
+  const { builder } = scope;
+  const [steps, options] = splitOptions(node.args);
+  const body = options.get("do") ?? scope.fail('missing :do option in "with"', node.line);
+  const unmatched = builder.variable();
+  return branching(scope, isTail, (finish) => {
+    builder.block((failed) => {
+      const inner = scope.child();
+      for (const step of steps) {
+        if (!isCall(step, "<-", 2)) {
+          inner.value(step);
+          continue;
+        }
+        const value = builder.named(inner.child().value(argument(step, 1)));
+        builder.assign(value, unmatched);
+        const [{ patterns, guard }] = clausesIn(arrow([argument(step, 0)], NIL), scope) as [Clause];
+        matchAll(patterns, [value], inner, failed);
+        if (guard !== undefined) checkGuard(guard, inner, failed);
+      }
+      finish(body, inner);
+    });
+    const itself = scope.fresh();
+    const otherwise = options.get("else") ?? arrow([itself], itself);
+    tryClauses(clausesIn(otherwise, scope), [unmatched], scope, finish);
+    raiseError(`["with_clause",${unmatched}]`, scope, node.line);
+  });
+}
+
+export function compileFn(clauses: readonly Clause[], scope: Scope, line: number): Operand {
+  const arity = clauses[0]?.patterns.length ?? 0;
+  const builder = new Builder(scope.builder.owner, arity, scope.builder);
+  const args = builder.parameters.slice(1);
+  const inner = scope.child({ builder });
+  tryClauses(clauses, args, inner, (body, clause) => clause.tail(body));
+  const entry = scope.stackEntry(line || scope.line);
+  const owner = scope.function === undefined ? "__FILE__/1" : `${String(entry[1])}/${String(entry[2])}`;
+  raiseNoClause(entry.with(1, `-${owner}-fun-0-`), args, builder);
+  CLOSURES.set(builder.id, builder.finish());
+  const { id, captured } = builder;
+  if (captured.length === 0) return scope.builder.constant({ $: "fun", id, arity, env: [] } satisfies Fun);
+  return scope.builder.assign(
+    `{$:"fun",id:${JSON.stringify(id)},arity:${arity},env:[${captured.join(",")}]}`,
+  );
+}
+
+export function compileReceive(node: Call, scope: Scope, isTail: boolean): Operand {
+  const { builder } = scope;
+  const options = splitOptions(node.args)[1];
+  const clauses = clausesIn(options.get("do"), scope);
+  const [timeout] = clausesIn(options.get("after"), scope);
+  const accepting = clauses.map((clause) => ({ ...clause, body: literal(true) }));
+  const matcher = compileFn(
+    [...accepting, { patterns: [ANY], guard: undefined, body: NIL }],
+    scope,
+    node.line,
+  );
+  const timeoutMs = scope.child().value(timeout?.patterns[0] ?? literal("infinity"));
+  scope.locate(node.line);
+  const received = builder.call(builder.apply(receiveMatching, matcher, timeoutMs));
+  return branching(scope, isTail, (finish) => {
+    builder.when(`${received}!==null`, () =>
+      tryClauses(clauses, [builder.assign(`${received}[0]`)], scope, finish),
+    );
+    finish(timeout?.body ?? NIL, scope.child());
+  });
+}
+
+/** Runs what `build` compiles, and gives its value and `{class, reason, stacktrace}` or null. */
+function attempt(scope: Scope, build: (inner: Scope) => Operand): readonly [Operand, Operand] {
+  const { builder } = scope;
+  const [result, raised] = [builder.variable(), builder.assign("null")];
+  const body = builder.nested(() => builder.assign(build(scope.child()), result));
+  builder.add({ kind: "try", body, handler: `${raised}=${builder.apply(caught, "e")}` });
+  return [result, raised];
+}
+
+/** As a clause on the class and the exception. */
+function rescueClauses({ patterns, body }: Clause, scope: Scope): Clause[] {
+  const source = patterns[0] ?? ANY;
+  const head = isCall(source, "in", 2) ? source : expand(source, scope);
+  const isNamed = isCall(head, "in", 2);
+  const variable = isNamed ? argument(head, 0) : ANY;
+  const kinds = isNamed ? expand(argument(head, 1), scope) : head;
+  const alternatives = kinds.kind === "list" ? kinds.items : [kinds];
+  return alternatives.map((kind) => {
+    const exception =
+      kind.kind === "variable" && kind.name !== "__MODULE__"
+        ? kind
+        : call("%{}", keywords({ __struct__: kind }).items);
+    return { patterns: [call("=", [variable, exception])], guard: undefined, body };
+  });
+}
+
+function handle(raised: Operand, options: ReadonlyMap<string, Ast>, outer: Scope, finish: Finish): void {
+  const { builder } = outer;
+  const [kind, reason, stack] = [0, 1, 2].map((index) => builder.assign(`${raised}[${index}]`)) as [
+    Operand,
+    Operand,
+    Operand,
+  ];
+  const scope = outer.child();
+  scope.bind({ ...ANY, name: "__STACKTRACE__" }, stack);
+  const rescues = clausesIn(options.get("rescue"), scope).flatMap((clause) => rescueClauses(clause, scope));
+  if (rescues.length > 0)
+    builder.when(`${kind}==="error"`, () => {
+      const normalize = builder.use(linkTo("Elixir.Exception", "normalize", 3));
+      tryClauses(rescues, [builder.call(`${normalize}.run(${kind},${reason},${stack})`)], scope, finish);
+    });
+  const catches = clausesIn(options.get("catch"), scope).map((clause) =>
+    clause.patterns.length === 1 ? { ...clause, patterns: [literal("throw"), ...clause.patterns] } : clause,
+  );
+  tryClauses(catches, [kind, reason], scope, finish);
+  builder.add({ kind: "exit", code: builder.apply(reraise, raised) });
+}
+
+export function compileTry(node: Call, scope: Scope, isTail: boolean): Operand {
+  const { builder } = scope;
+  const options = splitOptions(node.args)[1];
+  const body = options.get("do") ?? scope.fail('missing :do option in "try"', node.line);
+  const handled = (outer: Scope, isLast: boolean): Operand => {
+    const [result, raised] = attempt(outer, (inner) => inner.value(body));
+    return branching(outer, isLast, (finish) => {
+      builder.when(`${raised}!==null`, () => handle(raised, options, outer, finish));
+      const itself = scope.fresh();
+      tryClauses(
+        clausesIn(options.get("else") ?? list([arrow([itself], itself)]), outer),
+        [result],
+        outer,
+        finish,
+      );
+      raiseError(`["try_clause",${result}]`, outer, node.line);
+    });
+  };
+  const cleanUp = options.get("after");
+  if (cleanUp === undefined) return handled(scope, isTail);
+  const [result, raised] = attempt(scope, (inner) => handled(inner, false));
+  scope.child().value(cleanUp);
+  builder.when(`${raised}!==null`, () => builder.add({ kind: "exit", code: builder.apply(reraise, raised) }));
+  return result;
+}

@@ -1,0 +1,69 @@
+/** Compiles a user's source file: its modules into a program, and its other expressions into a function. */
+
+import { createLanes, mixString } from "../../engine/base/index.ts";
+import { CLOSURES } from "../runtime/closures.ts";
+import { atCompileTime } from "../runtime/execution.ts";
+import { activate, EMPTY_PROGRAM, findExported, isLibraryModule, type Program } from "../runtime/modules.ts";
+import { CompileError, type Problem } from "../syntax/compile-error.ts";
+import { readSource, type SourceFile } from "../syntax/read-source.ts";
+import type { Parse } from "../syntax/syntax-node.ts";
+import type { Fun } from "../terms/kinds.ts";
+import { isPartOfElixir } from "./elixir-modules.ts";
+import { newScope } from "./library.ts";
+import type { Reference, Scope } from "./scope.ts";
+
+export interface Compiled {
+  readonly program: Program;
+  /** Evaluates the file's expressions. It takes no arguments. */
+  readonly main: Fun;
+  /** Calls of functions that the program should define and does not. As in Elixir, they raise when they are made. */
+  readonly warnings: readonly Problem[];
+}
+
+const byLine = (problems: readonly Problem[]): Problem[] =>
+  [...new Map(problems.map((one) => [`${one.line} ${one.message}`, one])).values()].sort(
+    (a, b) => a.line - b.line,
+  );
+
+function isUndefined({ module, key }: Reference): boolean {
+  const slash = key.lastIndexOf("/");
+  return findExported(module, key.slice(0, slash), Number(key.slice(slash + 1))) === undefined;
+}
+
+/** Throws the list of what is unsupported, if there is any, and returns the warnings. */
+function check({ unit }: Scope): Problem[] {
+  const missing = unit.references.filter(isUndefined);
+  const isUnsupported = ({ module }: Reference): boolean =>
+    !unit.modules.has(module) && (isLibraryModule(module) || isPartOfElixir(module));
+  const unsupported = [...unit.unsupported, ...missing.filter(isUnsupported)];
+  if (unsupported.length > 0) throw new CompileError("unsupported", byLine(unsupported));
+  return byLine(missing.map((one) => ({ ...one, message: `${one.message} is undefined` })));
+}
+
+/** Throws a `CompileError`. The program has the modules of `base` as well. */
+export function compileSource(source: SourceFile, parse: Parse, base: Program = EMPTY_PROGRAM): Compiled {
+  const lanes = createLanes();
+  for (const text of [base.id, source.file, source.text]) mixString(lanes, text);
+  const modules = new Map(base.modules);
+  const program: Program = { id: [...lanes].map((lane) => (lane >>> 0).toString(36)).join(""), modules };
+  const scope = newScope(source.file, `${program.id}:`, modules);
+  scope.isTopLevel = true;
+  const before = activate(program);
+  try {
+    return atCompileTime(() => {
+      scope.tail(readSource(source, parse));
+      const { id } = scope.builder;
+      const run = scope.builder.finish();
+      CLOSURES.set(`${id} main`, () => run());
+      return { program, main: { $: "fun", id: `${id} main`, arity: 0, env: [] }, warnings: check(scope) };
+    });
+  } catch (thrown) {
+    // Something unsupported is the likelier cause of a later error.
+    const { unsupported } = scope.unit;
+    const isConsequence =
+      thrown instanceof CompileError && thrown.kind !== "unsupported" && unsupported.length > 0;
+    throw isConsequence ? new CompileError("unsupported", byLine(unsupported)) : thrown;
+  } finally {
+    activate(before);
+  }
+}

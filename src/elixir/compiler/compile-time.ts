@@ -1,0 +1,67 @@
+/** Running Elixir code while compiling: macros and module bodies, and the environment that they see. */
+
+import { Raise, type Term } from "../../engine/kernel/index.ts";
+import { CLOSURES } from "../runtime/closures.ts";
+import { traced } from "../runtime/errors.ts";
+import { callNow, elixirText, inspected } from "../runtime/execution.ts";
+import type { Code } from "../runtime/machine.ts";
+import type { Ast } from "../syntax/ast.ts";
+import { type Expansion, fromTerm } from "../syntax/ast-terms.ts";
+import { stringOf } from "../terms/binaries.ts";
+import { type Fun, isTuple, type Tuple } from "../terms/kinds.ts";
+import { itemsOf, keywordValue, listOf } from "../terms/lists.ts";
+import type { Scope } from "./scope.ts";
+
+/** The scopes of the macro calls in progress, innermost last. */
+export const CALLERS: Scope[] = [];
+
+const scopes = new WeakMap<object, Scope>();
+
+CLOSURES.set("compile time", (env, ...args) => ((env as Tuple)[0] as unknown as Code)(...args));
+
+/** Runs code now. What it raises becomes a compile error at the line where it was raised, or else at `line`. */
+export function runAtCompileTime(scope: Scope, line: number, code: Code, args: Tuple): Term {
+  const fun: Fun = { $: "fun", id: "compile time", arity: args.length, env: [code as unknown as Term] };
+  CALLERS.push(scope.child({ line: line || scope.line }));
+  try {
+    return callNow(fun, args);
+  } catch (thrown) {
+    if (!(thrown instanceof Raise)) throw thrown;
+    const { class: kind, reason, stack } = traced(thrown);
+    const banner = elixirText("Elixir.Exception", "format_banner", [kind, reason, stack]);
+    const [, name = "CompileError", message = banner] = /^\*\* \((.*?)\) (.*)$/s.exec(banner) ?? [];
+    const lines = (itemsOf(stack) ?? []).map((entry) =>
+      isTuple(entry) ? keywordValue(entry[3], "line") : 0,
+    );
+    return scope.fail(message, line || (lines.find((one) => typeof one === "number") ?? 0), name);
+  } finally {
+    CALLERS.pop();
+  }
+}
+
+export function astOf(term: Term, scope: Scope, origin: Omit<Expansion, "refuse">): Ast {
+  const refuse = (invalid: Term): never =>
+    scope.fail(`invalid quoted expression: ${inspected(invalid)}`, origin.line);
+  return fromTerm(term, { ...origin, refuse });
+}
+
+/** The `Macro.Env` of a scope. */
+export function environmentOf(scope: Scope, line = scope.line): Term {
+  const definition = scope.function?.definition;
+  const environment = {
+    __struct__: "Elixir.Macro.Env",
+    module: scope.module?.name ?? null,
+    function: definition === undefined ? null : [definition.name, definition.arity],
+    file: stringOf(scope.unit.file),
+    line,
+    context: scope.context,
+    aliases: listOf([...scope.aliases].map(([name, module]) => [`Elixir.${name}`, module])),
+  };
+  scopes.set(environment, scope.child({ line }));
+  return environment;
+}
+
+/** For an environment that was changed or copied, the scope of the macro call in progress. */
+export function scopeOf(environment: Term): Scope | undefined {
+  return scopes.get(environment as object) ?? CALLERS.at(-1);
+}

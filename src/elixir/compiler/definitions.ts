@@ -1,0 +1,146 @@
+/** A module while its body runs: attributes, and the clauses that `def` adds. */
+
+import type { Term } from "../../engine/kernel/index.ts";
+import { raiseMessage } from "../runtime/errors.ts";
+import { atCompileTime } from "../runtime/execution.ts";
+import type { Code } from "../runtime/machine.ts";
+import { type Definition, type DefinitionKind, type ElixirModule, findModule } from "../runtime/modules.ts";
+import { type Ast, argument, type Call, call, isCall, keywordsIn, NIL } from "../syntax/ast.ts";
+import { moduleText } from "../terms/kinds.ts";
+import { Builder } from "./builder.ts";
+import { type Clause, raiseNoClause, tryClauses } from "./clauses.ts";
+import type { Scope } from "./scope.ts";
+
+export interface OpenModule {
+  readonly module: ElixirModule;
+  /** Replaced on each change, since every clause keeps the attributes that it was defined under. */
+  attributes: ReadonlyMap<string, Term>;
+  readonly accumulating: Set<string>;
+  /** The attributes that `__info__(:attributes)` lists. */
+  readonly persisted: Set<string>;
+  /** By `name/arity`. */
+  readonly overridable: Set<string>;
+  readonly sources: Map<Definition, Source>;
+}
+
+interface Source {
+  readonly clauses: (Clause & { readonly scope: Scope; readonly attributes: ReadonlyMap<string, Term> })[];
+  readonly overridden: Definition | undefined;
+}
+
+export const OPEN_MODULES = new WeakMap<ElixirModule, OpenModule>();
+
+export function openModule(name: Term, operation: string): OpenModule {
+  const module = typeof name === "string" ? findModule(name) : undefined;
+  return (
+    (module && OPEN_MODULES.get(module)) ??
+    raiseMessage(
+      "ArgumentError",
+      `could not call Module.${operation} because the module ${moduleText(String(name))} is already compiled`,
+    )
+  );
+}
+
+export function nativeDefinition(
+  module: string,
+  key: string,
+  run: Code,
+  native?: Definition["native"],
+): Definition {
+  const slash = key.lastIndexOf("/");
+  const [name, arity] = [key.slice(0, slash), Number(key.slice(slash + 1))];
+  return { module, name, arity, kind: "def", run, compiled: () => run, ...(native && { native }) };
+}
+
+function compileDefinition(definition: Definition, { clauses, overridden }: Source, id: string): Code {
+  const builder = new Builder({ id, count: 0 }, definition.arity);
+  let entry: readonly Term[] | undefined;
+  for (const { scope: outer, attributes, ...clause } of clauses) {
+    const scope = outer.child({
+      builder,
+      bindings: undefined,
+      function: { definition, attributes, overridden },
+    });
+    entry ??= scope.stackEntry(scope.line);
+    tryClauses([clause], builder.parameters, scope, (body, inner) => inner.tail(body));
+  }
+  raiseNoClause(entry ?? [], builder.parameters, builder);
+  return builder.finish();
+}
+
+/** The definition that a clause belongs to. The first clause of an overridable function replaces the old ones. */
+function sourceFor(
+  open: OpenModule,
+  head: Pick<Definition, "kind" | "name" | "arity">,
+  scope: Scope,
+): Source {
+  const { module, overridable, sources } = open;
+  const key = `${head.name}/${head.arity}`;
+  const earlier = module.functions.get(key);
+  const isOverride = overridable.delete(key);
+  if (earlier !== undefined && !isOverride) {
+    if (earlier.kind !== head.kind) scope.fail(`${head.kind} ${key} already defined as ${earlier.kind}`);
+    return sources.get(earlier) ?? scope.fail(`${key} is already defined`);
+  }
+  const source: Source = { clauses: [], overridden: earlier };
+  const id = `${scope.unit.prefix}${module.name} ${key}${earlier === undefined ? "" : ` ${sources.size}`}`;
+  let code: Code | undefined;
+  let isCompiling = false;
+  const compiled = (): Code => {
+    if (code !== undefined) return code;
+    if (isCompiling) scope.fail(`${key} is needed to compile itself`);
+    if (source.clauses.length === 0)
+      scope.fail(`implementation not provided for predefined ${head.kind} ${key}`);
+    isCompiling = true;
+    code = atCompileTime(() => compileDefinition(definition, source, id));
+    definition.run = code;
+    return code;
+  };
+  const definition: Definition = {
+    ...head,
+    module: module.name,
+    compiled,
+    run: (...args) => compiled()(...args),
+  };
+  module.functions.set(key, definition);
+  sources.set(definition, source);
+  return source;
+}
+
+/** Adds the clause of a `def`, and one for each number of default arguments that may be left out. */
+export function define(kind: DefinitionKind, node: Call, outer: Scope): Term {
+  const scope = outer.child({ line: node.line || outer.line });
+  const open = openModule(scope.module?.name, kind);
+  const first = argument(node, 0);
+  const [head, guard] = isCall(first, "when", 2) ? first.args : [first];
+  const name = head?.kind === "call" ? head.target : head?.kind === "variable" ? head.name : undefined;
+  if (typeof name !== "string" || name === "__aliases__") return scope.fail(`invalid syntax in ${kind}`);
+  const parameters = head?.kind === "call" ? head.args : [];
+  const patterns = parameters.map((one) => (isCall(one, "\\\\", 2) ? argument(one, 0) : one));
+  const add = (clause: Clause): unknown =>
+    sourceFor(open, { kind, name, arity: clause.patterns.length }, scope).clauses.push({
+      ...clause,
+      scope,
+      attributes: open.attributes,
+    });
+  const blocks = keywordsIn(node.args[1]);
+  if (blocks === undefined) sourceFor(open, { kind, name, arity: patterns.length }, scope);
+  else {
+    const body = blocks.get("do") ?? scope.fail(`missing :do option in "${kind}"`);
+    add({ patterns, guard, body: blocks.size === 1 ? body : call("try", [argument(node, 1)], node.line) });
+  }
+  const optional = parameters.filter((one) => isCall(one, "\\\\", 2));
+  for (let given = 0; given < optional.length; given++) {
+    const variables: Ast[] = [];
+    const args = parameters.map((one) => {
+      if (optional.indexOf(one as never) >= given) return (one as Call).args[1] ?? NIL;
+      variables.push(scope.fresh());
+      return variables.at(-1) as Ast;
+    });
+    add({ patterns: variables, guard: undefined, body: call(WITH_DEFAULTS, [call(name, args, node.line)]) });
+  }
+  return [name, patterns.length];
+}
+
+/** Wraps the call of the full definition, which for a macro must not be expanded. No source text can have this name. */
+export const WITH_DEFAULTS = " with defaults";

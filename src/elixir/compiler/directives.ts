@@ -1,0 +1,84 @@
+/** `alias`, `import` and `require`, which change the scope of what follows them. */
+
+import { type Definition, findModule } from "../runtime/modules.ts";
+import { type Ast, argument, atomIn, type Call, isCall, keywordsIn } from "../syntax/ast.ts";
+import { toTerm } from "../syntax/ast-terms.ts";
+import { isTuple, moduleText } from "../terms/kinds.ts";
+import { itemsOf } from "../terms/lists.ts";
+import type { Operand } from "./builder.ts";
+import { expand, isMacro } from "./expand.ts";
+import type { Scope } from "./scope.ts";
+
+const segmentsOf = (ast: Ast): string[] =>
+  (isCall(ast, "__aliases__") ? ast.args : [ast]).map((one) => atomIn(one) ?? "");
+
+/** `A.{B, C}` names two. */
+function modulesIn(node: Call, scope: Scope): string[] {
+  const moduleIn = (ast: Ast): string =>
+    atomIn(expand(ast, scope)) ??
+    scope.fail(
+      `invalid argument for ${String(node.target)}, expected a compile time atom or alias`,
+      node.line,
+    );
+  const first = argument(node, 0);
+  if (first.kind !== "call" || !isCall(first.target, ".", 2) || atomIn(first.target.args[1]) !== "{}")
+    return [moduleIn(first)];
+  const base = moduleIn(argument(first.target, 0));
+  return first.args.map((rest) => [base, ...segmentsOf(rest)].join("."));
+}
+
+export function addAlias(scope: Scope, name: string, module: string): void {
+  scope.aliases = new Map(scope.aliases).set(name, module);
+}
+
+function filterOf(
+  module: string,
+  options: ReadonlyMap<string, Ast>,
+  scope: Scope,
+): (one: Definition) => boolean {
+  const keysIn = (name: string): string[] | undefined => {
+    const option = options.get(name);
+    return (
+      option && itemsOf(toTerm(expand(option, scope)))?.map((pair) => (isTuple(pair) ? pair.join("/") : ""))
+    );
+  };
+  const [only, except, kinds] = [keysIn("only"), keysIn("except"), atomIn(options.get("only"))];
+  for (const key of only ?? [])
+    if (findModule(module)?.functions.has(key) === false)
+      scope.unsupported(`${moduleText(module)}.${key}`, 0);
+  // `except` narrows an earlier import of the same module.
+  const earlier = except && scope.imports.find((one) => one.module === module);
+  return (definition) => {
+    const key = `${definition.name}/${definition.arity}`;
+    if (only !== undefined) return only.includes(key);
+    if (except?.includes(key) || definition.name.startsWith("_") || earlier?.accepts(definition) === false)
+      return false;
+    if (kinds === "sigils") return definition.name.startsWith("sigil_");
+    return kinds === undefined || isMacro(definition) === (kinds === "macros");
+  };
+}
+
+export function compileDirective(node: Call, scope: Scope): Operand {
+  const options = keywordsIn(node.args[1]) ?? new Map<string, Ast>();
+  const as = options.get("as");
+  const modules = modulesIn(node, scope);
+  for (const module of modules) {
+    if (as !== undefined)
+      addAlias(
+        scope,
+        segmentsOf(as)
+          .join(".")
+          .replace(/^Elixir\./, ""),
+        module,
+      );
+    else if (node.target === "alias") addAlias(scope, module.split(".").at(-1) as string, module);
+    if (node.target === "alias") continue;
+    if (findModule(module) === undefined)
+      scope.unsupported(`${String(node.target)} ${moduleText(module)}: there is no such module`, node.line);
+    else if (node.target === "import") {
+      const accepts = filterOf(module, options, scope);
+      scope.imports = [{ module, accepts }, ...scope.imports.filter((one) => one.module !== module)];
+    }
+  }
+  return scope.builder.constant(modules.at(-1) ?? null);
+}

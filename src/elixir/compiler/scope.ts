@@ -1,0 +1,182 @@
+/** What is known at a place in the source: variables, aliases, imports, and the module and function being compiled. */
+
+import type { Term } from "../../engine/kernel/index.ts";
+import { MACHINE } from "../runtime/machine.ts";
+import type { Definition, ElixirModule } from "../runtime/modules.ts";
+import type { Ast, Variable } from "../syntax/ast.ts";
+import { CompileError, type Problem } from "../syntax/compile-error.ts";
+import type { Tuple } from "../terms/kinds.ts";
+import { listOf } from "../terms/lists.ts";
+import type { Builder, Operand } from "./builder.ts";
+
+export const KERNEL = "Elixir.Kernel";
+
+/** What compiling an expression in tail position gives when it has already returned. */
+export const RETURNED: Operand = "";
+
+export interface Reference extends Problem {
+  readonly module: string;
+  /** `name/arity`. */
+  readonly key: string;
+}
+
+/** One source file in compilation. */
+export interface Unit {
+  readonly file: string;
+  /** What the ids of its closures begin with. It is empty for the library, whose functions are compiled on first use. */
+  readonly prefix: string;
+  readonly modules: Map<string, ElixirModule>;
+  /** Remote calls, which are checked once all modules are known. */
+  readonly references: Reference[];
+  readonly unsupported: Problem[];
+  readonly compile: (ast: Ast, scope: Scope, isTail: boolean) => Operand;
+  /** Counts the macro expansions and evaluations outside functions. */
+  count: number;
+}
+
+export interface Import {
+  readonly module: string;
+  readonly accepts: (definition: Definition) => boolean;
+}
+
+export interface Binding {
+  readonly key: string;
+  readonly variable: Variable;
+  readonly operand: Operand;
+  /** Undefined for a variable of the script, which does not exist yet when a module is compiled. */
+  readonly builder: Builder | undefined;
+  readonly next: Binding | undefined;
+}
+
+export interface FunctionScope {
+  readonly definition: Definition;
+  /** The module's attributes where the clause was defined. */
+  readonly attributes: ReadonlyMap<string, Term>;
+  /** What `super` calls. */
+  readonly overridden: Definition | undefined;
+}
+
+export function keyOf({ name, context, meta }: Variable): string {
+  return `${name} ${String(meta?.["counter"] ?? context)}`;
+}
+
+export class Scope {
+  readonly unit: Unit;
+  builder: Builder;
+  bindings: Binding | undefined = undefined;
+  aliases: ReadonlyMap<string, string> = new Map();
+  /** The latest first. */
+  imports: readonly Import[] = [{ module: KERNEL, accepts: () => true }];
+  module: ElixirModule | undefined = undefined;
+  function: FunctionScope | undefined = undefined;
+  context: "match" | "guard" | null = null;
+  /** Whether this is a script's own sequence of expressions, outside any branch. */
+  isTopLevel = false;
+  /** The line of the nearest enclosing node that has one. */
+  line = 1;
+
+  constructor(unit: Unit, builder: Builder) {
+    this.unit = unit;
+    this.builder = builder;
+  }
+
+  /** A scope whose variables, aliases and imports do not leak into this one. */
+  child(changes: Partial<Scope> = {}): Scope {
+    return Object.assign(new Scope(this.unit, this.builder), this, { isTopLevel: false }, changes);
+  }
+
+  value(ast: Ast): Operand {
+    return this.unit.compile(ast, this, false);
+  }
+
+  values(asts: readonly Ast[]): Operand[] {
+    return asts.map((ast) => this.value(ast));
+  }
+
+  /** Compiles the expression so that the function returns its value. */
+  tail(ast: Ast): void {
+    const operand = this.unit.compile(ast, this, true);
+    if (operand !== RETURNED) this.builder.add({ kind: "exit", code: `return ${operand}` });
+  }
+
+  /** Different for each macro expansion that one function's variables can come from. */
+  nextCounter(): number {
+    return this.function === undefined ? -++this.unit.count : ++this.builder.owner.count;
+  }
+
+  /** A variable that no source text can name. */
+  fresh(): Variable {
+    return {
+      kind: "variable",
+      name: "value",
+      context: KERNEL,
+      line: 0,
+      meta: { counter: this.nextCounter() },
+    };
+  }
+
+  bind(variable: Variable, operand: Operand): void {
+    const { builder, bindings } = this;
+    this.bindings = { key: keyOf(variable), variable, operand, builder, next: bindings };
+  }
+
+  /** The latest binding of each variable. */
+  visible(): Binding[] {
+    const found = new Map<string, Binding>();
+    for (let one = this.bindings; one !== undefined; one = one.next)
+      if (!found.has(one.key)) found.set(one.key, one);
+    return [...found.values()];
+  }
+
+  read(variable: Variable): Operand {
+    const key = keyOf(variable);
+    let binding = this.bindings;
+    while (binding !== undefined && binding.key !== key) binding = binding.next;
+    if (binding === undefined) this.fail(`undefined variable "${variable.name}"`, variable.line);
+    if (binding.builder === undefined)
+      return this.unsupported(`using the script's variable "${variable.name}" in a module`, variable.line);
+    return operandIn(this.builder, binding);
+  }
+
+  /** Call it before code that can raise, so that the error has this line. */
+  locate(line: number): void {
+    const { builder } = this;
+    const at = line || this.line;
+    if (this.unit.prefix === "" || this.context === "guard" || builder.lineSet === at) return;
+    builder.add({ kind: "code", code: `${builder.use(MACHINE)}.at=${builder.use(this.stackEntry(at))}` });
+    builder.lineSet = at;
+  }
+
+  stackEntry(line: number): Tuple {
+    const { name = this.module === undefined ? "__FILE__" : "__MODULE__", arity = 1 } =
+      this.function?.definition ?? {};
+    const file = listOf([...this.unit.file].map((character) => character.codePointAt(0)));
+    const location =
+      this.unit.prefix === ""
+        ? []
+        : [
+            ["file", file],
+            ["line", line],
+          ];
+    return [this.module?.name ?? "elixir_compiler", name, arity, listOf(location)];
+  }
+
+  fail(message: string, line = 0, kind = "CompileError"): never {
+    throw new CompileError(kind, [{ file: this.unit.file, line: line || this.line, message }]);
+  }
+
+  /** Notes it and goes on, so that the user gets the whole list at once. */
+  unsupported(what: string, line: number): Operand {
+    this.unit.unsupported.push({ file: this.unit.file, line: line || this.line, message: what });
+    return "null";
+  }
+}
+
+function operandIn(builder: Builder, binding: Binding): Operand {
+  if (builder === binding.builder || builder.outer === undefined) return binding.operand;
+  const outside = operandIn(builder.outer, binding);
+  const [value] = builder.outer.valuesOf([outside]) ?? [];
+  if (value !== undefined) return builder.constant(value);
+  if (!builder.captured.includes(outside)) builder.captured.push(outside);
+  return `$0[${builder.captured.indexOf(outside)}]`;
+}

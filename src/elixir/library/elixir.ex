@@ -1,0 +1,122 @@
+# What the compiler's output and Kernel's macros call.
+defmodule :elixir do
+  def run_script(main) do
+    {pid, ref} = spawn_monitor(fn -> evaluate_script(main) end)
+
+    receive do
+      {:DOWN, ^ref, _, _, reason} -> report_exit({:EXIT, pid}, reason, [])
+    end
+  end
+
+  defp evaluate_script(main) do
+    try do
+      main.()
+      :erlang.halt(0)
+    catch
+      :exit, reason when reason in [:normal, :shutdown] -> :erlang.halt(0)
+      :exit, {:shutdown, code} -> :erlang.halt(if is_integer(code), do: code, else: 0)
+      kind, reason -> report_exit(kind, reason, __STACKTRACE__)
+    end
+  end
+
+  defp report_exit(kind, reason, stacktrace) do
+    write(:stderr, Exception.format(kind, reason, stacktrace) <> "\n")
+    :erlang.halt(1)
+  end
+
+  def report_crash(:exit, _reason), do: :ok
+
+  def report_crash(_kind, {reason, stacktrace}) do
+    text = Exception.format(:error, reason, stacktrace)
+    write(:stdio, "\n[error] Process #{inspect(self())} raised an exception\n" <> text)
+  end
+
+  def exception(message) when is_binary(message), do: RuntimeError.exception(message)
+  def exception(module) when is_atom(module), do: module.exception([])
+  def exception(%_{__exception__: true} = exception), do: exception
+
+  def exception(other) do
+    ArgumentError.exception(
+      "raise/1 and reraise/2 expect a module name, string or exception as the first argument, got: #{inspect(other)}"
+    )
+  end
+
+  def reduce_bits(bits, acc, reducer) do
+    case reducer.(bits, acc) do
+      {rest, acc} -> reduce_bits(rest, acc, reducer)
+      :done when is_bitstring(bits) -> acc
+      :done -> :erlang.error({:bad_generator, bits})
+    end
+  end
+
+  def build_struct(%module{} = defaults, required, fields) do
+    {struct, missing} =
+      Enum.reduce(fields, {defaults, required}, fn {key, value}, {struct, missing} ->
+        is_map_key(struct, key) || raise(KeyError, key: key)
+        {%{struct | key => value}, missing -- [key]}
+      end)
+
+    if missing != [] do
+      raise ArgumentError,
+            "the following keys must also be given when building struct #{inspect(module)}: #{inspect(missing)}"
+    end
+
+    struct
+  end
+
+  def derive_all([], _module, _env), do: :ok
+  def derive_all(protocols, module, env), do: Protocol.__derive__(protocols, module, env)
+
+  def pad(_list, 0), do: []
+  def pad([item | rest], count), do: [item | pad(rest, count - 1)]
+  def pad(empty, count) when empty in [[], nil], do: [nil | pad([], count - 1)]
+
+  def option([{key, value} | _], key, _default), do: value
+  def option([_ | rest], key, default), do: option(rest, key, default)
+  def option([], _key, default), do: default
+
+  def without_defaults([{:\\, _, [variable, _]} | rest]), do: [variable | without_defaults(rest)]
+  def without_defaults([variable | rest]), do: [variable | without_defaults(rest)]
+  def without_defaults([]), do: []
+
+  def unescaped({:<<>>, _, [text]}) when is_binary(text), do: Macro.unescape_string(text)
+
+  def unescaped({:<<>>, meta, parts}),
+    do: {:<<>>, meta, for(part <- parts, do: if(is_binary(part), do: Macro.unescape_string(part), else: part))}
+
+  # Outside a guard, each argument is evaluated once, before the test.
+  def guard_macro(kind, {:when, _, [{_, _, args} = head, test]}) do
+    args = without_defaults(args || [])
+    names = for {name, _, _} <- args, do: name
+
+    holes =
+      Macro.postwalk(test, fn
+        {name, _, context} = variable when is_atom(context) ->
+          if name in names, do: {:unquote, [], [variable]}, else: variable
+
+        {:@, _, [_]} = attribute ->
+          {:unquote, [], [quote(do: Macro.escape(unquote(attribute)))]}
+
+        other ->
+          other
+      end)
+
+    bindings = for {name, _, _} = variable <- args, do: {name, variable}
+
+    body =
+      quote do
+        if __CALLER__.context == :guard,
+          do: unquote({:quote, [], [[do: holes]]}),
+          else: unquote({:quote, [], [[bind_quoted: bindings, unquote: true], [do: with_attributes(holes, names)]]})
+      end
+
+    {kind, [], [head, [do: body]]}
+  end
+
+  defp with_attributes(holes, names) do
+    Macro.postwalk(holes, fn
+      {:unquote, _, [{name, _, context}]} = hole when is_atom(context) -> if name in names, do: {name, [], nil}, else: hole
+      other -> other
+    end)
+  end
+end

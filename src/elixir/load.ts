@@ -1,0 +1,90 @@
+/** Loads the parser and the standard library's source. It is the only part of this layer that is not pure. */
+
+import { Language, Parser, type TreeCursor } from "web-tree-sitter";
+import runtimeUrl from "web-tree-sitter/web-tree-sitter.wasm?url&inline";
+import { type Compiled, compileSource } from "./compiler/compile-source.ts";
+import { createLibrary } from "./compiler/library.ts";
+import { NATIVE_MODULES } from "./natives/all.ts";
+import grammarUrl from "./parser/tree-sitter-elixir.wasm?url&inline";
+import { installLibrary, type Library, type Program } from "./runtime/modules.ts";
+import type { SourceFile } from "./syntax/read-source.ts";
+import type { Parse, SyntaxNode } from "./syntax/syntax-node.ts";
+
+export interface Elixir {
+  /** Throws a `CompileError`. */
+  readonly compile: (source: SourceFile, base?: Program) => Compiled;
+  readonly library: Library;
+}
+
+const SOURCES = import.meta.glob<string>("./library/**/*.ex", {
+  query: "?raw",
+  import: "default",
+  eager: true,
+});
+
+function bytesOf(dataUrl: string): Uint8Array {
+  const text = atob(dataUrl.slice(dataUrl.indexOf(",") + 1));
+  const bytes = new Uint8Array(text.length);
+  for (let index = 0; index < text.length; index++) bytes[index] = text.charCodeAt(index);
+  return bytes;
+}
+
+function copyOf(cursor: TreeCursor): SyntaxNode {
+  const children: SyntaxNode[] = [];
+  const {
+    nodeType: type,
+    currentFieldName: field,
+    nodeIsNamed: isNamed,
+    startIndex: start,
+    endIndex: end,
+  } = cursor;
+  const line = cursor.startPosition.row + 1;
+  if (cursor.gotoFirstChild()) {
+    do if (cursor.nodeType !== "comment") children.push(copyOf(cursor));
+    while (cursor.gotoNextSibling());
+    cursor.gotoParent();
+  }
+  return { type, field, isNamed, start, end, line, children };
+}
+
+function parserOf(language: Language): Parse {
+  const parser = new Parser().setLanguage(language);
+  return (source) => {
+    const tree = parser.parse(source);
+    if (tree === null) return { errorLine: 1, message: "the file could not be parsed" };
+    const cursor = tree.walk();
+    try {
+      if (!tree.rootNode.hasError) return copyOf(cursor);
+      let node = tree.rootNode;
+      for (
+        let inner: typeof node | undefined = node;
+        inner !== undefined;
+        inner = node.children.find((child) => child.hasError)
+      )
+        node = inner;
+      const message = node.isMissing
+        ? `missing terminator: ${node.type}`
+        : `syntax error at: ${node.text.split("\n")[0]?.slice(0, 60)}`;
+      return { errorLine: node.startPosition.row + 1, message };
+    } finally {
+      cursor.delete();
+      tree.delete();
+    }
+  };
+}
+
+async function load(): Promise<Elixir> {
+  await Parser.init({ wasmBinary: bytesOf(runtimeUrl) });
+  const parse = parserOf(await Language.load(bytesOf(grammarUrl)));
+  const sources = Object.entries(SOURCES).map(([path, text]) => ({ file: path.slice("./".length), text }));
+  const library = createLibrary(sources, NATIVE_MODULES, parse);
+  installLibrary(library);
+  return { compile: (source, base) => compileSource(source, parse, base), library };
+}
+
+let loading: Promise<Elixir> | undefined;
+
+export function loadElixir(): Promise<Elixir> {
+  loading ??= load();
+  return loading;
+}

@@ -1,0 +1,159 @@
+/** What macros and module bodies call: attributes, struct definitions and macro expansion. */
+
+import type { Term } from "../../engine/kernel/index.ts";
+import { astOf, scopeOf } from "../compiler/compile-time.ts";
+import { nativeDefinition, OPEN_MODULES, openModule } from "../compiler/definitions.ts";
+import { expand, expandOnce } from "../compiler/expand.ts";
+import { definitionsOf } from "../compiler/module-info.ts";
+import type { Scope } from "../compiler/scope.ts";
+import { callRemote } from "../runtime/closures.ts";
+import { raiseMessage } from "../runtime/errors.ts";
+import { type DefinitionKind, findModule } from "../runtime/modules.ts";
+import type { Ast } from "../syntax/ast.ts";
+import { toTerm } from "../syntax/ast-terms.ts";
+import { unescapeBytes } from "../syntax/quoted-text.ts";
+import { binary } from "../terms/binaries.ts";
+import { isTuple, moduleText, type Tuple } from "../terms/kinds.ts";
+import { cons, EMPTY, itemsOf, keywordValue, listOf } from "../terms/lists.ts";
+import type { Entry } from "../terms/map-entries.ts";
+import { mapOf } from "../terms/maps.ts";
+import { atomArgument, bytesArgument, listArgument, tupleArgument } from "./arguments.ts";
+import type { NativeModule } from "./native-module.ts";
+
+function getAttribute(module: Term, key: Term, otherwise: Term = null): Term {
+  const value = openModule(module, "get_attribute/2").attributes.get(atomArgument(key, 2));
+  return value === undefined ? otherwise : value;
+}
+
+function putAttribute(module: Term, key: Term, value: Term): Term {
+  const open = openModule(module, "put_attribute/3");
+  const name = atomArgument(key, 2);
+  const stored = open.accumulating.has(name) ? cons(value, open.attributes.get(name)) : value;
+  open.attributes = new Map(open.attributes).set(name, stored);
+  return "ok";
+}
+
+function registerAttribute(module: Term, key: Term, options: Term): Term {
+  const open = openModule(module, "register_attribute/3");
+  const name = atomArgument(key, 2);
+  if (keywordValue(options, "accumulate") === true && !open.accumulating.has(name)) {
+    open.accumulating.add(name);
+    open.attributes = new Map(open.attributes).set(name, EMPTY);
+  }
+  if (keywordValue(options, "persist") === true) open.persisted.add(name);
+  return "ok";
+}
+
+function deleteAttribute(module: Term, key: Term): Term {
+  const open = openModule(module, "delete_attribute/2");
+  const name = atomArgument(key, 2);
+  const before = getAttribute(module, key);
+  const attributes = new Map(open.attributes);
+  if (open.accumulating.has(name)) attributes.set(name, EMPTY);
+  else attributes.delete(name);
+  open.attributes = attributes;
+  return before;
+}
+
+const keyOf = (pair: Term): string => tupleArgument(pair).join("/");
+
+/** `functions` is a keyword list, or a behaviour whose callbacks are meant. */
+function makeOverridable(module: Term, functions: Term): Term {
+  const open = openModule(module, "make_overridable/2");
+  const callbacks = typeof functions === "string" ? findModule(functions)?.callbacks : undefined;
+  const keys =
+    callbacks?.filter((key) => open.module.functions.has(key)) ?? listArgument(functions, 2).map(keyOf);
+  for (const key of keys) {
+    if (!open.module.functions.has(key))
+      raiseMessage("ArgumentError", `cannot make function ${key} overridable because it was not defined`);
+    open.overridable.add(key);
+  }
+  return "ok";
+}
+
+function kindDefined(module: Term, pair: Term): DefinitionKind | undefined {
+  const open = openModule(module, "defines?/2");
+  return open.overridable.has(keyOf(pair)) ? undefined : open.module.functions.get(keyOf(pair))?.kind;
+}
+
+/** `fields` are names or `{name, default}`. Also defines `__struct__/0` and `__struct__/1`. */
+function putStruct(name: Term, fields: Term): Term {
+  const { module, attributes } = openModule(name, "put_struct/2");
+  if (module.struct !== undefined)
+    raiseMessage(
+      "ArgumentError",
+      `defstruct has already been called for ${moduleText(module.name)}, defstruct can only be called once per module`,
+    );
+  const entries = listArgument(fields).map((field) => (isTuple(field) ? field : [field, null]) as Entry);
+  const enforced = attributes.get("enforce_keys");
+  const defaults = mapOf([...entries, ["__struct__", module.name]]);
+  module.struct = {
+    defaults,
+    fields: entries.map(([key]) => key),
+    required: itemsOf(enforced ?? EMPTY) ?? [enforced],
+  };
+  const required = listOf(module.struct.required);
+  const build = (given: Term): Term => callRemote("elixir", "build_struct", [defaults, required, given]);
+  module.functions.set(
+    "__struct__/0",
+    nativeDefinition(module.name, "__struct__/0", () => defaults),
+  );
+  module.functions.set("__struct__/1", nativeDefinition(module.name, "__struct__/1", build));
+  return defaults;
+}
+
+const expanding =
+  (step: (ast: Ast, scope: Scope) => Ast | undefined) =>
+  (term: Term, environment: Term): Term => {
+    const scope = scopeOf(environment);
+    if (scope === undefined || !isTuple(term)) return term;
+    const ast = astOf(term, scope, { line: 0 });
+    const expanded = step(ast, scope) ?? ast;
+    return expanded === ast ? term : toTerm(expanded);
+  };
+
+export const COMPILATION_MODULES: readonly NativeModule[] = [
+  {
+    name: "Elixir.Module",
+    functions: {
+      "get_attribute/2": getAttribute,
+      "get_attribute/3": getAttribute,
+      "put_attribute/3": putAttribute,
+      "register_attribute/3": registerAttribute,
+      "delete_attribute/2": deleteAttribute,
+      "has_attribute?/2": (module, key) =>
+        openModule(module, "has_attribute?/2").attributes.has(atomArgument(key, 2)),
+      "make_overridable/2": makeOverridable,
+      "overridable?/2": (module, pair) => openModule(module, "overridable?/2").overridable.has(keyOf(pair)),
+      "defines?/2": (module, pair) => kindDefined(module, pair) !== undefined,
+      "defines?/3": (module, pair, kind) => kindDefined(module, pair) === kind,
+      "definitions_in/1": (module) => definitionsOf(openModule(module, "definitions_in/1").module, undefined),
+      "definitions_in/2": (module, kind) =>
+        definitionsOf(openModule(module, "definitions_in/2").module, kind as DefinitionKind),
+      "open?/1": (name) => {
+        const module = findModule(atomArgument(name));
+        return module !== undefined && OPEN_MODULES.has(module);
+      },
+    },
+  },
+  {
+    name: "Elixir.Macro",
+    functions: {
+      "expand/2": expanding(expand),
+      "expand_once/2": expanding(expandOnce),
+      "unescape_string/1": (text) =>
+        binary(
+          unescapeBytes(bytesArgument(text)) ?? raiseMessage("ArgumentError", "invalid \\x or \\u escape"),
+        ),
+    },
+  },
+  {
+    name: "elixir",
+    functions: {
+      "put_struct/2": putStruct,
+      "module?/1": (name) => typeof name === "string" && findModule(name) !== undefined,
+      "definition_kind/3": (module, name, arity) =>
+        findModule(atomArgument(module))?.functions.get(keyOf([name, arity] as Tuple))?.kind ?? null,
+    },
+  },
+];

@@ -1,0 +1,91 @@
+/** Raising, applying functions, tuples, and the dispatch of protocols. */
+
+import { error, exit, raiseThrow, type Term } from "../../engine/kernel/index.ts";
+import { callFun, callRemote, externalFun } from "../runtime/closures.ts";
+import { currentStack, reraise } from "../runtime/errors.ts";
+import { findExported, findModule } from "../runtime/modules.ts";
+import * as kinds from "../terms/kinds.ts";
+import { listOf } from "../terms/lists.ts";
+import { structName } from "../terms/maps.ts";
+import { atomArgument, integerArgument, listArgument, tupleArgument } from "./arguments.ts";
+import type { Functions, NativeModule } from "./native-module.ts";
+
+function putElement(tuple: Term, index: Term, value: Term, first: number): Term {
+  const items = tupleArgument(tuple, 2);
+  return items.with(integerArgument(index, 1, first, items.length - 1 + first) - first, value);
+}
+
+/** The module that a protocol's implementation for this value is named after. */
+function typeOf(term: Term): string {
+  if (kinds.isList(term)) return "Elixir.List";
+  if (kinds.isBitstring(term)) return "Elixir.BitString";
+  if (kinds.isAtom(term)) return "Elixir.Atom";
+  if (kinds.isNumber(term)) return kinds.isFloat(term) ? "Elixir.Float" : "Elixir.Integer";
+  if (kinds.isTuple(term)) return "Elixir.Tuple";
+  if (kinds.isFun(term)) return "Elixir.Function";
+  if (kinds.isPid(term)) return "Elixir.PID";
+  return kinds.isRef(term) ? "Elixir.Reference" : (structName(term) ?? "Elixir.Map");
+}
+
+/** By protocol and type. Joining the two names for each call would cost more than the call. */
+const implementationNames = new Map<Term, Map<string, string>>();
+
+function implementationFor(protocol: Term, term: Term): Term {
+  const type = typeOf(term);
+  let name = implementationNames.get(protocol)?.get(type);
+  if (name === undefined) {
+    name = `${atomArgument(protocol)}.${type.replace(/^Elixir\./, "")}`;
+    implementationNames.set(protocol, (implementationNames.get(protocol) ?? new Map()).set(type, name));
+  }
+  return findModule(name)?.functions.has("__impl__/1") === true ? name : null;
+}
+
+const SHARED: Functions = {
+  "exit/1": exit,
+  "throw/1": raiseThrow,
+};
+
+const APPLY: Functions = {
+  "apply/2": (fun, args) => callFun(fun, listArgument(args, 2)),
+  "apply/3": (module, name, args) => callRemote(module, name, listArgument(args, 3)),
+};
+
+const isExported = (module: Term, name: Term, arity: Term): boolean =>
+  findExported(atomArgument(module), atomArgument(name, 2), integerArgument(arity, 3)) !== undefined;
+
+export const KERNEL_MODULES: readonly NativeModule[] = [
+  {
+    name: "Elixir.Kernel",
+    functions: {
+      ...SHARED,
+      "put_elem/3": (tuple, index, value) => putElement(tuple, index, value, 0),
+      "function_exported?/3": isExported,
+    },
+    blocking: APPLY,
+  },
+  {
+    name: "erlang",
+    functions: {
+      ...SHARED,
+      "error/1": error,
+      "error/2": error,
+      "raise/3": (...raised) => reraise(raised),
+      "setelement/3": (index, tuple, value) => putElement(tuple, index, value, 1),
+      "tuple_to_list/1": (tuple) => listOf(tupleArgument(tuple)),
+      "list_to_tuple/1": (list) => listArgument(list),
+      "function_exported/3": isExported,
+      "make_fun/3": (module, name, arity) =>
+        externalFun(atomArgument(module), atomArgument(name, 2), integerArgument(arity, 3, 0, 255)),
+    },
+    blocking: APPLY,
+  },
+  {
+    name: "elixir",
+    functions: {
+      "type_of/1": typeOf,
+      "implementation/2": implementationFor,
+      "stacktrace/0": currentStack,
+      "fun_parts/1": (fun) => [(fun as kinds.Fun).id, (fun as kinds.Fun).arity, (fun as kinds.Fun).env],
+    },
+  },
+];

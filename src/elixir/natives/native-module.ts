@@ -1,0 +1,15 @@
+/** The part of a library module that is written in TypeScript. Functions are keyed by `name/arity`. */
+
+import type { Code } from "../runtime/machine.ts";
+
+export type Functions = Readonly<Record<string, Code>>;
+
+export interface NativeModule {
+  readonly name: string;
+  /** Allowed in guards. */
+  readonly guards?: Functions;
+  /** They return a value or raise. To call an Elixir function they use `callNow`. */
+  readonly functions?: Functions;
+  /** They may also return `waitFor(…)`, or the result of `callFun` or `callRemote`. */
+  readonly blocking?: Functions;
+}

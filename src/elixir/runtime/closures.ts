@@ -1,0 +1,67 @@
+/**
+ * Finds compiled code by the id that a closure or a saved frame holds, and calls it.
+ *
+ * An id is `OWNER#N`. The owner of library code is `MODULE NAME/ARITY`, and that of a user's code begins with the digest of
+ * its program, so an id means the same code in every thread and run.
+ */
+
+import { mistake } from "../../engine/base/index.ts";
+import { error, type Raise, type Term } from "../../engine/kernel/index.ts";
+import { atomName, type Fun, isAtom, isFun, type Tuple } from "../terms/kinds.ts";
+import { EMPTY, listOf } from "../terms/lists.ts";
+import { errorIn } from "./errors.ts";
+import type { Code } from "./machine.ts";
+import { findModule, linkTo } from "./modules.ts";
+
+/** A place at which a function can go on. */
+export interface Site {
+  /** Goes on with the result of the call that it made there, or with what that call raised. */
+  resume: (frame: Tuple, result: Term, raised: Raise | undefined) => Term;
+  /** Whether it is inside a `try`. Other frames are dropped when something was raised. */
+  readonly catches: boolean;
+}
+
+/** The id of `&Module.name/arity`, whose captured values are the module and the name. */
+const EXTERNAL = "&";
+
+export const CLOSURES = new Map<string, Code>([
+  [EXTERNAL, (env, ...args) => callRemote((env as Tuple)[0], (env as Tuple)[1], args)],
+]);
+
+/** A process begins with the frame `["apply", fun, arguments]`. */
+export const SITES = new Map<string, Site>([
+  ["apply", { resume: (frame) => callFun(frame[1], frame[2] as Tuple), catches: false }],
+]);
+
+/** A value from another thread may name library code that this one has not compiled yet. */
+export function codeById<T>(registry: ReadonlyMap<string, T>, id: string): T {
+  const found = registry.get(id);
+  if (found !== undefined) return found;
+  const [module = "", key = ""] = id.slice(0, id.lastIndexOf("#")).split(" ");
+  findModule(module)?.functions.get(key)?.compiled();
+  return registry.get(id) ?? mistake(`the Elixir code "${id}" is not loaded`);
+}
+
+export function externalFun(module: string, name: string, arity: number): Fun {
+  return { $: "fun", id: EXTERNAL, arity, env: [module, name] };
+}
+
+const refuseCall = (fun: Term): Code =>
+  isFun(fun) ? (_env, ...args) => error(["badarity", [fun, listOf(args)]]) : error(["badfun", fun]);
+
+/** To be called with `fun.env` and the arguments. */
+export function codeOf(fun: Term, arity: number): Code {
+  return isFun(fun) && fun.arity === arity ? codeById(CLOSURES, fun.id) : refuseCall(fun);
+}
+
+/** The result may be `SUSPEND`, so a native function can only return it. */
+export function callFun(fun: Term, args: Tuple): Term {
+  return codeOf(fun, args.length)((fun as Fun).env, ...args);
+}
+
+/** The result may be `SUSPEND`, so a native function can only return it. */
+export function callRemote(module: Term, name: Term, args: Tuple): Term {
+  if (!isAtom(module) || !isAtom(name))
+    errorIn("badarg", ["erlang", "apply", listOf([module, name, listOf(args)]), EMPTY]);
+  return linkTo(atomName(module), atomName(name), args.length).run(...args);
+}

@@ -1,0 +1,77 @@
+/** Raising and catching. Reasons are Erlang's; `Exception.normalize/3` makes exception structs of them. */
+
+import { type Context, Raise, type RaiseClass, type Term } from "../../engine/kernel/index.ts";
+import { stringOf } from "../terms/binaries.ts";
+import type { Tuple } from "../terms/kinds.ts";
+import { cons, EMPTY, listOf } from "../terms/lists.ts";
+import { MACHINE } from "./machine.ts";
+
+/** A raise whose stack trace is known. A plain `Raise` gets the line that was running when it is caught. */
+export class TracedRaise extends Raise {
+  readonly stack: Term;
+
+  constructor(raiseClass: RaiseClass, reason: Term, stack: Term) {
+    super(raiseClass, reason);
+    this.stack = stack;
+  }
+}
+
+export function currentStack(): Term {
+  return MACHINE.at === null ? EMPTY : cons(MACHINE.at, EMPTY);
+}
+
+/** Rethrows anything that Elixir code may not catch. */
+export function traced(thrown: unknown): TracedRaise {
+  if (thrown instanceof TracedRaise) return thrown;
+  if (thrown instanceof Raise) return new TracedRaise(thrown.class, thrown.reason, currentStack());
+  throw thrown;
+}
+
+/** `{class, reason, stacktrace}`. */
+export function caught(thrown: unknown): Tuple {
+  const raised = traced(thrown);
+  return [raised.class, raised.reason, raised.stack];
+}
+
+export function reraise([raiseClass, reason, stack]: Tuple): never {
+  throw new TracedRaise(raiseClass as RaiseClass, reason, stack);
+}
+
+/** An error that belongs to a call: `entry` is `{module, function, arguments or arity, location}`. */
+export function errorIn(reason: Term, entry: Tuple): never {
+  throw new TracedRaise("error", reason, cons(entry, currentStack()));
+}
+
+const ORDINALS = ["1st", "2nd", "3rd", "4th", "5th"];
+
+/** The `ArgumentError` of a built-in function. `position` counts from 1. */
+export function badArgument(position: number, cause: string): never {
+  argumentError(
+    `errors were found at the given arguments:\n\n  * ${ORDINALS[position - 1]} argument: ${cause}\n`,
+  );
+}
+
+/** Caught, its reason is `:badarg`; rescued, it is an `ArgumentError` with this message. */
+export function argumentError(message: string): never {
+  errorIn("badarg", ["erlang", "error", 1, listOf([["message", stringOf(message)]])]);
+}
+
+/** Raises an exception that has only a message. */
+export function raiseMessage(exception: string, message: string): never {
+  throw new Raise("error", {
+    __struct__: `Elixir.${exception}`,
+    __exception__: true,
+    message: stringOf(message),
+  });
+}
+
+/** The context of the running process. */
+export function context(): Context {
+  return (
+    MACHINE.context ??
+    raiseMessage(
+      "RuntimeError",
+      "processes, tables and time are not supported at compile time in the simulator",
+    )
+  );
+}

@@ -1,0 +1,182 @@
+/** Runs compiled code to its end: resumes saved frames, waits where it blocks, and stops an endless loop. */
+
+import {
+  type Become,
+  type Blocking,
+  become,
+  type Context,
+  exit,
+  type Term,
+  work,
+} from "../../engine/kernel/index.ts";
+import { textOf } from "../terms/binaries.ts";
+import type { Binary, Tuple } from "../terms/kinds.ts";
+import { codeById, externalFun, SITES } from "./closures.ts";
+import { currentStack, raiseMessage, type TracedRaise, traced } from "./errors.ts";
+import { MACHINE, SUSPEND } from "./machine.ts";
+import { activate, type Program } from "./modules.ts";
+
+/** The kernel module whose functions run Elixir processes. Its callbacks are the `Settings`. */
+export const ELIXIR = "elixir";
+
+export interface Settings {
+  readonly program: Program;
+  /** A process that makes about this many calls without waiting for anything is stopped. */
+  readonly callsMax: number;
+}
+
+export const CALLS_MAX = 500_000_000;
+
+/** Calls between two unwindings of the JavaScript stack. */
+const SLICE_FUEL = 1000;
+/** After this many slices a process has used `QUANTUM_US` of virtual time, and others get their turn. */
+const QUANTUM_SLICES = 100;
+const QUANTUM_US = 500;
+/** The kernel restores a process by running it again from its last `become`, so that must not be long ago. */
+const WAITS_BETWEEN_BECOMES = 16;
+
+/** A call in progress. */
+export class Execution {
+  /** Innermost last. */
+  readonly frames: Tuple[];
+  /** What the innermost frame goes on with; at the end, the result. */
+  value: Term;
+  raised: TracedRaise | undefined = undefined;
+  at: Term;
+  /** Since it last waited for something. */
+  quanta: number;
+
+  constructor(frames: Tuple[], value: Term = null, at: Term = null, quanta = 0) {
+    this.frames = frames;
+    this.value = value;
+    this.at = at;
+    this.quanta = quanta;
+  }
+
+  /** Runs until it has ended, waits or has used up a quantum. Throws what it raises and does not catch. */
+  advance(): "done" | "waiting" | "preempted" {
+    MACHINE.at = this.at;
+    MACHINE.fuel = SLICE_FUEL;
+    let slices = 0;
+    for (let frame = this.frames.pop(); frame !== undefined; frame = this.frames.pop()) {
+      if (this.resume(frame)) continue;
+      const saved = MACHINE.frames;
+      while (saved.length > 0) this.frames.push(saved.pop() as Tuple);
+      this.at = MACHINE.at;
+      if (MACHINE.wait !== undefined) return "waiting";
+      if (++slices === QUANTUM_SLICES) return "preempted";
+      MACHINE.fuel = SLICE_FUEL;
+    }
+    if (this.raised !== undefined) throw this.raised;
+    return "done";
+  }
+
+  /** False when the frame's code was suspended. */
+  private resume(frame: Tuple): boolean {
+    const { raised, value } = this;
+    const site = codeById(SITES, frame[0] as string);
+    if (raised !== undefined && !site.catches) return true;
+    this.raised = undefined;
+    this.value = null;
+    try {
+      const result = site.resume(frame, value, raised);
+      if (result === SUSPEND) return false;
+      this.value = result;
+    } catch (thrown) {
+      this.raised = traced(thrown);
+    }
+    return true;
+  }
+
+  /** The exit passes all frames, so the code cannot catch it. */
+  countQuantum(callsMax: number): void {
+    if (++this.quanta * QUANTUM_SLICES * SLICE_FUEL > callsMax) exit(["endless_loop", currentStack()]);
+  }
+}
+
+function enter(ctx: Context): Settings {
+  const settings = ctx.code.get(ELIXIR)?.callbacks as Settings;
+  MACHINE.context = ctx;
+  MACHINE.self = ctx.self;
+  activate(settings.program);
+  return settings;
+}
+
+/** One step of an execution, with the wait that follows it. True when it has ended. */
+function* proceed(ctx: Context, execution: Execution): Blocking<boolean> {
+  const { callsMax } = enter(ctx);
+  const state = execution.advance();
+  if (state === "done") return true;
+  const { wait } = MACHINE;
+  MACHINE.wait = undefined;
+  if (wait === undefined) {
+    execution.countQuantum(callsMax);
+    yield* work(QUANTUM_US);
+    return false;
+  }
+  execution.quanta = 0;
+  try {
+    execution.value = yield* wait(ctx);
+  } catch (thrown) {
+    MACHINE.at = execution.at;
+    execution.raised = traced(thrown);
+  }
+  return false;
+}
+
+/** Calls an Elixir function from blocking TypeScript code, such as a callback of a behaviour. */
+export function* callElixir(ctx: Context, fun: Term, args: Tuple): Blocking<Term> {
+  const execution = new Execution([["apply", fun, args]]);
+  while (!(yield* proceed(ctx, execution)));
+  return execution.value;
+}
+
+/** Runs the whole of a process, which goes on as `elixir:resume` with its frames from time to time. */
+export function* runProcess(ctx: Context, execution: Execution): Blocking<Become | undefined> {
+  for (let waits = 1; !(yield* proceed(ctx, execution)); waits++) {
+    const { frames, value, at, quanta, raised } = execution;
+    // Copying a deep stack often would take quadratic time.
+    const isDue = quanta > 0 ? frames.length < 1000 * waits : waits >= WAITS_BETWEEN_BECOMES;
+    if (isDue && raised === undefined) return become(ELIXIR, "resume", [frames.slice(), value, at, quanta]);
+  }
+  return undefined;
+}
+
+/** Calls an Elixir function that does not block, from a native function or the compiler. It uses none of the caller's fuel. */
+export function callNow(fun: Term, args: Tuple): Term {
+  const { fuel, at } = MACHINE;
+  const execution = new Execution([["apply", fun, args]], null, at);
+  try {
+    for (let state = execution.advance(); state !== "done"; state = execution.advance()) {
+      if (state === "waiting") {
+        MACHINE.wait = undefined;
+        raiseMessage("RuntimeError", "waiting for a message is not supported here in the simulator");
+      }
+      execution.countQuantum(CALLS_MAX);
+    }
+    return execution.value;
+  } finally {
+    MACHINE.fuel = fuel;
+    MACHINE.at = at;
+  }
+}
+
+/** Runs `act` outside any process, so that compiling a function on first use changes nothing in the run. */
+export function atCompileTime<T>(act: () => T): T {
+  const { fuel, at, context, self } = MACHINE;
+  Object.assign(MACHINE, { at: null, context: undefined, self: null });
+  try {
+    return act();
+  } finally {
+    Object.assign(MACHINE, { fuel, at, context, self });
+  }
+}
+
+/** The result of a library function that returns a string. */
+export function elixirText(module: string, name: string, args: Tuple): string {
+  return textOf(callNow(externalFun(module, name, args.length), args) as Binary);
+}
+
+export function inspected(term: Term): string {
+  return elixirText("Elixir.Kernel", "inspect", [term]);
+}

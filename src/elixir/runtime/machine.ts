@@ -1,0 +1,50 @@
+/**
+ * What compiled code shares while it runs. Nothing here outlives a turn of a process.
+ *
+ * Compiled functions are plain JavaScript functions. To block, or when the JavaScript stack has grown, the innermost one
+ * returns `SUSPEND`, and each caller saves its live variables as a frame and returns it too. A tail call saves nothing.
+ * Frames are terms, so a waiting process is plain data.
+ */
+
+import type { Blocking, Context, Term } from "../../engine/kernel/index.ts";
+import type { Tuple } from "../terms/kinds.ts";
+
+/** A compiled or native function. That of a closure takes the captured values first. */
+export type Code = (...args: Term[]) => Term;
+
+export const SUSPEND: Term = { $: "suspend" };
+
+interface Machine {
+  /** Each call uses some. It bounds the depth of the JavaScript stack and lets other processes run. */
+  fuel: number;
+  /** The stack trace entry of the line of the user's code that ran last, or null. */
+  at: Term;
+  /** The frames that were saved since `SUSPEND` was returned, innermost first: `[site, ...variables]`. */
+  frames: Tuple[];
+  /** What the process waits for, or undefined when it only ran out of fuel. */
+  wait: ((ctx: Context) => Blocking<Term>) | undefined;
+  /** Undefined at compile time. */
+  context: Context | undefined;
+  /** `self()`, which a guard of `receive` also asks for outside the process's turn. */
+  self: Term;
+}
+
+export const MACHINE: Machine = {
+  fuel: 0,
+  at: null,
+  frames: [],
+  wait: undefined,
+  context: undefined,
+  self: null,
+};
+
+export function saveFrame(frame: Tuple): Term {
+  MACHINE.frames.push(frame);
+  return SUSPEND;
+}
+
+/** For a native function to return. The generator's result is the function's, and it must use the context that it is given. */
+export function waitFor(wait: (ctx: Context) => Blocking<Term>): Term {
+  MACHINE.wait = wait;
+  return SUSPEND;
+}

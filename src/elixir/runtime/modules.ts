@@ -1,0 +1,119 @@
+/**
+ * Modules, programs and the links between them.
+ *
+ * A program is a set of the user's modules, and one program is active at a time. A remote call goes through a link, which
+ * finds its function on first use and again after another program has become active.
+ */
+
+import type { Term } from "../../engine/kernel/index.ts";
+import type { ElixirMap } from "../terms/kinds.ts";
+import { EMPTY, listOf } from "../terms/lists.ts";
+import { errorIn } from "./errors.ts";
+import type { Code } from "./machine.ts";
+
+export type DefinitionKind = "def" | "defp" | "defmacro" | "defmacrop";
+
+export interface Definition {
+  readonly module: string;
+  readonly name: string;
+  readonly arity: number;
+  readonly kind: DefinitionKind;
+  /** Compiles the function when it is first called. */
+  run: Code;
+  /** Compiles it now, unless that was done. */
+  readonly compiled: () => Code;
+  /** Set for a native function that never blocks, and is therefore called without saving a frame. */
+  readonly native?: "guard" | "direct";
+}
+
+export interface StructDefinition {
+  /** With `__struct__`. */
+  readonly defaults: ElixirMap;
+  readonly fields: readonly Term[];
+  readonly required: readonly Term[];
+}
+
+export interface ElixirModule {
+  readonly name: string;
+  /** By `name/arity`. */
+  readonly functions: Map<string, Definition>;
+  struct?: StructDefinition;
+  /** Of a behaviour, as `name/arity`. */
+  callbacks?: readonly string[];
+}
+
+export interface Program {
+  /** A digest of its sources. It is part of the ids of its closures. */
+  readonly id: string;
+  readonly modules: ReadonlyMap<string, ElixirModule>;
+}
+
+export interface Library {
+  readonly names: ReadonlySet<string>;
+  /** Loads the module on first use. */
+  readonly find: (name: string) => ElixirModule | undefined;
+}
+
+interface Link {
+  run: Code;
+}
+
+export const EMPTY_PROGRAM: Program = { id: "", modules: new Map() };
+
+const active: { program: Program; library: Library } = {
+  program: EMPTY_PROGRAM,
+  library: { names: new Set(), find: () => undefined },
+};
+
+/** By module, name and arity. */
+const links = new Map<string, Map<string, Link[]>>();
+/** Puts back the links that have found a function of the active program. */
+let unlinks: (() => void)[] = [];
+
+export function installLibrary(library: Library): void {
+  active.library = library;
+}
+
+export function isLibraryModule(name: string): boolean {
+  return active.library.names.has(name);
+}
+
+/** Returns the program that was active. */
+export function activate(program: Program): Program {
+  const before = active.program;
+  if (program === before) return before;
+  active.program = program;
+  for (const unlink of unlinks) unlink();
+  unlinks = [];
+  return before;
+}
+
+export function findModule(name: string): ElixirModule | undefined {
+  return active.program.modules.get(name) ?? active.library.find(name);
+}
+
+export function findExported(module: string, name: string, arity: number): Definition | undefined {
+  const definition = findModule(module)?.functions.get(`${name}/${arity}`);
+  return definition?.kind === "def" ? definition : undefined;
+}
+
+export function linkTo(module: string, name: string, arity: number): Link {
+  const found = links.get(module)?.get(name)?.[arity];
+  if (found !== undefined) return found;
+  const resolve: Code = (...args) => {
+    const definition =
+      findExported(module, name, arity) ?? errorIn("undef", [module, name, listOf(args), EMPTY]);
+    link.run = definition.compiled();
+    if (!isLibraryModule(module))
+      unlinks.push(() => {
+        link.run = resolve;
+      });
+    return link.run(...args);
+  };
+  const link: Link = { run: resolve };
+  const byName = links.get(module) ?? new Map<string, Link[]>();
+  const byArity = byName.get(name) ?? [];
+  byArity[arity] = link;
+  links.set(module, byName.set(name, byArity));
+  return link;
+}

@@ -1,0 +1,75 @@
+/** The functions that compiled code calls for maps, ranges and `receive`. */
+
+import { error, receiveWithin, type Term, TIMEOUT } from "../../engine/kernel/index.ts";
+import { bitSize } from "../terms/bits.ts";
+import { type ElixirMap, isBitstring, isMap, isSmall, type Tuple } from "../terms/kinds.ts";
+import type { Entry } from "../terms/map-entries.ts";
+import { mapGet, mapPut } from "../terms/maps.ts";
+import { callFun, callRemote } from "./closures.ts";
+import { argumentError } from "./errors.ts";
+import { inspected } from "./execution.ts";
+import { MACHINE, waitFor } from "./machine.ts";
+
+export function checkedMap(term: Term): ElixirMap {
+  return isMap(term) ? term : error(["badmap", term]);
+}
+
+/** Undefined when the term is no map or lacks the key. */
+export function valueAt(term: Term, key: Term): Term {
+  return isMap(term) ? mapGet(term, key) : undefined;
+}
+
+/** `%{map | key => value}`. */
+export function updateMap(term: Term, entries: readonly Entry[]): Term {
+  let map = checkedMap(term);
+  for (const [key, value] of entries)
+    map = mapGet(map, key) === undefined ? error(["badkey", key, term]) : mapPut(map, key, value);
+  return map;
+}
+
+/** `term.key`, which for a module is a call. */
+export function fieldOrCall(term: Term, key: Term): Term {
+  if (typeof term === "string") return callRemote(term, key, []);
+  const value = valueAt(term, key);
+  if (value !== undefined) return value;
+  return isMap(term) ? error(["badkey", key, term]) : error(["badmap", term]);
+}
+
+/** A segment of type `binary` or `bitstring` whose size in bits must be a multiple of `unit`. */
+export function checkedBits(term: Term, unit: number, position: number): Term {
+  return isBitstring(term) && bitSize(term) % unit === 0 ? term : badSegment(term, "binary", position);
+}
+
+/** `position` counts from 1. */
+export function badSegment(term: Term, type: string, position: number): never {
+  const expected = { binary: "a binary", integer: "an integer", float: "a float or an integer" }[type];
+  argumentError(
+    `construction of binary failed: segment ${position} of type '${type}': expected ${expected} but got: ${inspected(term)}`,
+  );
+}
+
+/** The size in bits of a segment, or -1 for an invalid one. */
+export function segmentSize(size: Term, unit: number): number {
+  return isSmall(size) && size >= 0 && size * unit < 2 ** 31 ? size * unit : -1;
+}
+
+/** `{message}` for the first message that `matcher` accepts, or `nil` after the timeout. */
+export function receiveMatching(matcher: Term, timeoutMs: Term): Term {
+  if (timeoutMs !== "infinity" && !(isSmall(timeoutMs) && timeoutMs >= 0)) error("timeout_value");
+  return waitFor(function* (ctx) {
+    const { self } = ctx;
+    // The kernel also asks while another process runs.
+    const matches = (message: Term): boolean => {
+      const { fuel, self: running } = MACHINE;
+      MACHINE.fuel = 2 ** 29;
+      MACHINE.self = self;
+      const isAccepted = callFun(matcher, [message]) === true;
+      MACHINE.fuel = fuel;
+      MACHINE.self = running;
+      return isAccepted;
+    };
+    const timeoutUs = timeoutMs === "infinity" ? Number.POSITIVE_INFINITY : 1000 * timeoutMs;
+    const message = yield* receiveWithin(timeoutUs, matches);
+    return message === TIMEOUT ? null : ([message] as Tuple);
+  });
+}

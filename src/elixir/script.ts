@@ -1,0 +1,48 @@
+/** Runs a script on one node, as the command `elixir` does. */
+
+import { createCode, Node, type Term } from "../engine/kernel/index.ts";
+import { OTP_MODULES } from "../engine/otp/index.ts";
+import type { Compiled } from "./compiler/compile-source.ts";
+import { HALT_EVENT } from "./natives/processes.ts";
+import { externalFun } from "./runtime/closures.ts";
+import { CALLS_MAX } from "./runtime/execution.ts";
+import { OUTPUT_EVENT } from "./runtime/output.ts";
+import { elixirModule, spawnable } from "./runtime/processes.ts";
+import type { Binary } from "./terms/kinds.ts";
+
+export interface ScriptOptions {
+  /** `bytes` has one character per byte. */
+  readonly write: (device: "stdio" | "stderr", bytes: string) => void;
+  readonly seed?: number;
+  readonly callsMax?: number;
+}
+
+export function bootScript(
+  { program, main }: Compiled,
+  { seed = 1, callsMax = CALLS_MAX }: Omit<ScriptOptions, "write">,
+): Node {
+  const node = new Node({
+    index: 0,
+    seed,
+    code: createCode([...OTP_MODULES, elixirModule({ program, callsMax })]),
+  });
+  node.boot(spawnable(externalFun("elixir", "run_script", 1), [main]), 0);
+  return node;
+}
+
+/** Returns the exit code. */
+export function runScript(compiled: Compiled, options: ScriptOptions): number {
+  const node = bootScript(compiled, options);
+  let exitCode: number | undefined;
+  node.onEmit = (event: string, data: Term): void => {
+    if (exitCode !== undefined) return;
+    if (event === HALT_EVENT) exitCode = data as number;
+    if (event !== OUTPUT_EVENT) return;
+    const [device, text] = data as readonly ["stdio" | "stderr", Binary];
+    options.write(device, text.bytes);
+  };
+  while (exitCode === undefined && node.step());
+  if (exitCode === undefined)
+    options.write("stderr", "** (deadlock) the script waits for a message that no process will send\n");
+  return exitCode ?? 1;
+}

@@ -1,0 +1,25 @@
+/** What keeps a program from starting. */
+
+export interface Problem {
+  readonly file: string;
+  readonly line: number;
+  readonly message: string;
+}
+
+/** It is no `Raise`, so Elixir code that runs at compile time cannot rescue it. */
+export class CompileError extends Error {
+  /** The name of Elixir's exception, or `unsupported` for valid Elixir that cannot run here. */
+  readonly kind: string;
+  readonly problems: readonly Problem[];
+
+  constructor(kind: string, problems: readonly Problem[]) {
+    const lines = problems.map(({ file, line, message }) => `${file}:${line}: ${message}`);
+    super(
+      kind === "unsupported"
+        ? `** (CompileError) this program uses what the simulator's Elixir does not support:\n    ${lines.join("\n    ")}`
+        : `** (${kind}) ${lines.join("\n")}`,
+    );
+    this.kind = kind;
+    this.problems = problems;
+  }
+}
