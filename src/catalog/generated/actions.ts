@@ -11,6 +11,7 @@ import { ACTIONS as of_ml_sessions } from "../../features/ml-sessions/actions.ts
 import { ACTIONS as of_multi_region } from "../../features/multi-region/actions.ts";
 import { ACTIONS as of_pbft } from "../../features/pbft/actions.ts";
 import { ACTIONS as of_platform } from "../../features/platform/actions.ts";
+import { ACTIONS as of_primitives } from "../../features/primitives/actions.ts";
 import { ACTIONS as of_rate_limiting } from "../../features/rate-limiting/actions.ts";
 import { ACTIONS as of_security } from "../../features/security/actions.ts";
 import { ACTIONS as of_serving } from "../../features/serving/actions.ts";
@@ -28,6 +29,7 @@ export const ACTION_LISTS: ReadonlyArray<readonly ActionSpec[]> = [
   of_multi_region,
   of_pbft,
   of_platform,
+  of_primitives,
   of_rate_limiting,
   of_security,
   of_serving,

@@ -10,6 +10,7 @@ export const FEATURE_LOADERS: Readonly<Record<string, () => Promise<PlatformFeat
   "kubernetes": async () => (await import("../../features/kubernetes/feature.ts")).FEATURE,
   "ml-sessions": async () => (await import("../../features/ml-sessions/feature.ts")).FEATURE,
   "multi-region": async () => (await import("../../features/multi-region/feature.ts")).FEATURE,
+  "primitives": async () => (await import("../../features/primitives/feature.ts")).FEATURE,
   "security": async () => (await import("../../features/security/feature.ts")).FEATURE,
   "serving": async () => (await import("../../features/serving/feature.ts")).FEATURE,
   "workload": async () => (await import("../../features/workload/feature.ts")).FEATURE,

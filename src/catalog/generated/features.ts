@@ -8,6 +8,7 @@ import { FEATURE as of_federated } from "../../features/federated/feature.ts";
 import { FEATURE as of_kubernetes } from "../../features/kubernetes/feature.ts";
 import { FEATURE as of_ml_sessions } from "../../features/ml-sessions/feature.ts";
 import { FEATURE as of_multi_region } from "../../features/multi-region/feature.ts";
+import { FEATURE as of_primitives } from "../../features/primitives/feature.ts";
 import { FEATURE as of_security } from "../../features/security/feature.ts";
 import { FEATURE as of_serving } from "../../features/serving/feature.ts";
 import { FEATURE as of_workload } from "../../features/workload/feature.ts";
@@ -21,6 +22,7 @@ export const PLATFORM_FEATURES: ReadonlyArray<PlatformFeature> = [
   of_kubernetes,
   of_ml_sessions,
   of_multi_region,
+  of_primitives,
   of_security,
   of_serving,
   of_workload,

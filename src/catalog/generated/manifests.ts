@@ -23,6 +23,7 @@ import { manifest as of_own_tree } from "../../features/own-tree/manifest.ts";
 import { manifest as of_parallel_search } from "../../features/parallel-search/manifest.ts";
 import { manifest as of_pbft } from "../../features/pbft/manifest.ts";
 import { manifest as of_platform } from "../../features/platform/manifest.ts";
+import { manifest as of_primitives } from "../../features/primitives/manifest.ts";
 import { manifest as of_protocols } from "../../features/protocols/manifest.ts";
 import { manifest as of_python } from "../../features/python/manifest.ts";
 import { manifest as of_raft } from "../../features/raft/manifest.ts";
@@ -60,6 +61,7 @@ export const MANIFESTS: ReadonlyArray<FeatureManifest> = [
   of_parallel_search,
   of_pbft,
   of_platform,
+  of_primitives,
   of_protocols,
   of_python,
   of_raft,

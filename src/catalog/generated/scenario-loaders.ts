@@ -25,6 +25,7 @@ export const SCENARIO_LOADERS: Readonly<Record<string, () => Promise<readonly Sc
   "parallel-search": async () => (await import("../../features/parallel-search/scenarios/index.ts")).SCENARIOS,
   "pbft": async () => (await import("../../features/pbft/scenarios/index.ts")).SCENARIOS,
   "platform": async () => (await import("../../features/platform/scenarios/index.ts")).SCENARIOS,
+  "primitives": async () => (await import("../../features/primitives/scenarios/index.ts")).SCENARIOS,
   "protocols": async () => (await import("../../features/protocols/scenarios/index.ts")).SCENARIOS,
   "python": async () => (await import("../../features/python/scenarios/index.ts")).SCENARIOS,
   "raft": async () => (await import("../../features/raft/scenarios/index.ts")).SCENARIOS,

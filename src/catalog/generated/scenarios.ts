@@ -23,6 +23,7 @@ import { SCENARIOS as of_own_tree } from "../../features/own-tree/scenarios/inde
 import { SCENARIOS as of_parallel_search } from "../../features/parallel-search/scenarios/index.ts";
 import { SCENARIOS as of_pbft } from "../../features/pbft/scenarios/index.ts";
 import { SCENARIOS as of_platform } from "../../features/platform/scenarios/index.ts";
+import { SCENARIOS as of_primitives } from "../../features/primitives/scenarios/index.ts";
 import { SCENARIOS as of_protocols } from "../../features/protocols/scenarios/index.ts";
 import { SCENARIOS as of_python } from "../../features/python/scenarios/index.ts";
 import { SCENARIOS as of_raft } from "../../features/raft/scenarios/index.ts";
@@ -59,6 +60,7 @@ export const SCENARIO_LISTS: ReadonlyArray<readonly Scenario[]> = [
   of_parallel_search,
   of_pbft,
   of_platform,
+  of_primitives,
   of_protocols,
   of_python,
   of_raft,

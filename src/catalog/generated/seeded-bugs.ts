@@ -15,6 +15,7 @@ import { SEEDED_BUGS as of_ml_sessions } from "../../features/ml-sessions/seeded
 import { SEEDED_BUGS as of_multi_region } from "../../features/multi-region/seeded-bugs.ts";
 import { SEEDED_BUGS as of_pbft } from "../../features/pbft/seeded-bugs.ts";
 import { SEEDED_BUGS as of_platform } from "../../features/platform/seeded-bugs.ts";
+import { SEEDED_BUGS as of_primitives } from "../../features/primitives/seeded-bugs.ts";
 import { SEEDED_BUGS as of_protocols } from "../../features/protocols/seeded-bugs.ts";
 import { SEEDED_BUGS as of_python } from "../../features/python/seeded-bugs.ts";
 import { SEEDED_BUGS as of_raft } from "../../features/raft/seeded-bugs.ts";
@@ -42,6 +43,7 @@ export const SEEDED_BUG_LISTS: ReadonlyArray<readonly SeededBug[]> = [
   of_multi_region,
   of_pbft,
   of_platform,
+  of_primitives,
   of_protocols,
   of_python,
   of_raft,

@@ -55,6 +55,7 @@ export type { AgentState, RoleWork } from "./model/agent-state.ts";
 export { resumesFromReplica } from "./model/checkers.ts";
 export { PLATFORM_EVENTS } from "./model/events.ts";
 export { MAX_LEARNING_RATE } from "./model/hyperparameters.ts";
+export { publishAsAgent } from "./model/publish.ts";
 export { AGENT_REPLICAS } from "./model/replicas.ts";
 export { requestsInOrder } from "./model/request-checker.ts";
 export { AGENT_MANAGER, LIFECYCLE, type LifecycleRequest, ROSTER } from "./model/requests.ts";

@@ -13,4 +13,4 @@ export {
   rememberLeader,
 } from "./election-violation.ts";
 export { ELECTION_EVENTS } from "./events.ts";
-export { OPEN_FENCE, pass } from "./fence.ts";
+export { type Fence, OPEN_FENCE, pass } from "./fence.ts";

@@ -29,6 +29,14 @@ export function readShared(ctx: Context, name: string): Blocking<Result<Term, Sh
   return ask(ctx, ["read", name]);
 }
 
+/** What this node has added to a growing counter itself, and under which name. Only the total can be out of date. */
+export function readOwnCount(
+  ctx: Context,
+  name: string,
+): Blocking<Result<{ readonly actor: string; readonly own: number; readonly total: number }, SharedDataError>> {
+  return ask(ctx, ["read_own", name]);
+}
+
 function* ask<T>(ctx: Context, request: readonly Term[]): Blocking<Result<T, SharedDataError>> {
   const answer = yield* tryCall(ctx, SHARED_DATA, request);
   if (!answer.ok) return err(["unavailable", answer.error]);

@@ -30,6 +30,8 @@ import {
   started,
 } from "../../../engine/otp/index.ts";
 import { recorder } from "../telemetry/index.ts";
+import { GROWING_COUNTER } from "./counters.ts";
+import { countOf, NO_CLOCK, type VectorClock } from "./vector-clock.ts";
 import { SHARED_DATA_EVENTS } from "./events.ts";
 import { type Item, isKind, kindNamed, mergeItems } from "./kinds.ts";
 
@@ -90,6 +92,11 @@ function handleCall(
       known === undefined ? ["error", "not_found"] : ["ok", kindNamed(known.kind).valueOf(known.state)],
       state,
     );
+  if (verb === "read_own") {
+    const counts = known?.kind === "counter" ? (known.state as VectorClock) : NO_CLOCK;
+    const { actor } = state;
+    return reply(["ok", { actor, own: countOf(counts, actor), total: GROWING_COUNTER.valueOf(counts) }], state);
+  }
   if (!isKind(kind)) return reply(["error", ["bad_operation", "a known kind of data"]], state);
   if (known !== undefined && known.kind !== kind) return reply(["error", ["other_kind", known.kind]], state);
   const type = kindNamed(kind);

@@ -1,0 +1,147 @@
+/** The agents use the Foundation's lock, barrier, vector clocks and shared counter, each for a job of its own. */
+
+import { err, mistake, ok, type Result } from "../../engine/base/index.ts";
+import { quoted } from "../../engine/world/faults/tokens.ts";
+import type { Term } from "../../engine/kernel/index.ts";
+import { namedServer } from "../../engine/otp/index.ts";
+import type { Parameters } from "../../engine/world/scenario.ts";
+import {
+  type ClusterExtension,
+  type LearningTask,
+  MODEL_SOURCES,
+  type ModelSource,
+  type PlatformFeature,
+  shapeFor,
+} from "../../platform/cluster/index.ts";
+import { LOCK_CHECKERS, SHARED_DATA_CHECKERS } from "../../platform/foundation/checkers/index.ts";
+import { CONSENSUS, type StateMachine } from "../../platform/foundation/consensus/index.ts";
+import {
+  BARRIER_MACHINE,
+  LOCK_MACHINE,
+  PRIMITIVE_EVENTS,
+  PRIMITIVES,
+  primitivesChild,
+  primitivesModule,
+} from "../../platform/foundation/primitives/index.ts";
+import {
+  SHARED_DATA,
+  SHARED_DATA_EVENTS,
+  sharedDataChild,
+  sharedDataModule,
+} from "../../platform/foundation/shared-data/index.ts";
+import { layersOf } from "../../platform/mabeam/learning/index.ts";
+import { ACTIONS } from "./actions.ts";
+import { CHECKER_OF, CHECKERS } from "./checkers.ts";
+import { manifest } from "./manifest.ts";
+import { budgetMachine, PERIOD_US } from "./model/budget-machine.ts";
+import { budgetModule } from "./model/budget-server.ts";
+import { SYNC_EVENTS } from "./model/events.ts";
+import { MODEL_STORE_MACHINE, type ModelStore } from "./model/model-store.ts";
+import { BUDGET, MODEL_STORE, ROUNDS } from "./model/names.ts";
+import { PARTIES_MAX } from "./model/protocol.ts";
+import { PARTY_ROLE } from "./model/role.ts";
+import { ROUNDS_MACHINE } from "./model/rounds-machine.ts";
+import { roundsModule } from "./model/rounds-server.ts";
+import { syncTasksModule } from "./model/tasks.ts";
+import { readBudget, readMachines } from "./readings.ts";
+import { safeguardsIn, summarizePrimitives } from "./summary.ts";
+import { en } from "./text/en.ts";
+
+/** A later arrival would run into the next round. */
+const ARRIVAL_MAX_MS = 800;
+const GOSSIP_US = 500_000;
+/** The first averages are close to the random initial model, and a server would take seconds to replace them. */
+const WARM_UP_ROUNDS = 3;
+
+function arrivalsUsOf(parameters: Parameters): Result<readonly number[]> {
+  const text = String(parameters["arrivalsMs"]);
+  const parts = text.split(/[/,]/, PARTIES_MAX + 1).map((part) => part.trim());
+  const isTime = (part: string): boolean => /^\d{1,3}$/.test(part) && Number(part) <= ARRIVAL_MAX_MS;
+  if (parts.length <= PARTIES_MAX && parts.every(isTime)) return ok(parts.map((part) => 1_000 * Number(part)));
+  return err(
+    `arrivalsMs must be up to ${PARTIES_MAX} whole numbers from 0 to ${ARRIVAL_MAX_MS}, like 50/75/180; got ${quoted(text)}`,
+  );
+}
+
+function cluster({ parameters }: { readonly parameters: Parameters }): ClusterExtension {
+  const nodes = Number(parameters["nodes"]);
+  const perMinute = Number(parameters["tasksPerMinute"]) * nodes * Number(parameters["agentsPerNode"]);
+  const arrivalsUs = arrivalsUsOf(parameters);
+  const replicas = Array.from({ length: nodes }, (_, node) => node);
+  return {
+    modules: [
+      primitivesModule,
+      sharedDataModule,
+      roundsModule(arrivalsUs.ok ? arrivalsUs.value : mistake(arrivalsUs.error)),
+      budgetModule(nodes),
+      syncTasksModule,
+    ],
+    children: () => [
+      primitivesChild(),
+      sharedDataChild({ nodes: replicas, gossipUs: GOSSIP_US, survivesDiskErrors: true }),
+      namedServer(ROUNDS),
+      namedServer(BUDGET),
+    ],
+    services: [
+      { name: PRIMITIVES, dependsOn: [CONSENSUS] },
+      { name: SHARED_DATA, dependsOn: [] },
+      { name: ROUNDS, dependsOn: [CONSENSUS, PRIMITIVES] },
+      { name: BUDGET, dependsOn: [CONSENSUS, SHARED_DATA] },
+    ],
+    machines: [
+      ...([LOCK_MACHINE, BARRIER_MACHINE] as unknown as StateMachine<Term>[]),
+      ROUNDS_MACHINE,
+      MODEL_STORE_MACHINE,
+      budgetMachine(Math.floor((perMinute * PERIOD_US) / 60_000_000)),
+    ],
+    role: PARTY_ROLE,
+    catalogue: { ...PRIMITIVE_EVENTS, ...SHARED_DATA_EVENTS, ...SYNC_EVENTS },
+  };
+}
+
+function publishedModelSource({ heldOut }: LearningTask): ModelSource<ModelStore, Float32Array> {
+  return {
+    id: manifest.id,
+    machine: MODEL_STORE,
+    offer: ({ model }) =>
+      model === null || model.round < WARM_UP_ROUNDS
+        ? undefined
+        : { label: `average of round ${model.round}`, score: model.score, artifact: model.weights },
+    load: (weights) => ({ layers: layersOf(shapeFor(heldOut), weights), classScores: "logits" }),
+  };
+}
+
+export const FEATURE: PlatformFeature = {
+  ...manifest.platformFeature,
+  parameters: [
+    // The least gives a team of one a task in each period.
+    {
+      name: "tasksPerMinute",
+      title: "Compute budget (tasks per agent and minute)",
+      initial: 60,
+      min: 15,
+      max: 60_000,
+      isWhole: true,
+    },
+    { name: "arrivalsMs", title: "When each agent reaches the barrier (ms, like 50/75/180)", initial: "0" },
+  ],
+  check(parameters) {
+    const arrivalsUs = arrivalsUsOf(parameters);
+    return arrivalsUs.ok ? undefined : arrivalsUs.error;
+  },
+  hooks: ({ task }) => [MODEL_SOURCES.add(publishedModelSource(task))],
+  cluster,
+  checkers: [...CHECKERS, ...LOCK_CHECKERS, ...SHARED_DATA_CHECKERS],
+  whyExpected(checker, nodes) {
+    const machines = readMachines(nodes);
+    const cause = machines && safeguardsIn(machines, "everOff").find((one) => CHECKER_OF[one] === checker);
+    return cause && `the safeguard "${cause}" was switched off`;
+  },
+  actions: ACTIONS,
+  messages: en,
+  sample(nodes) {
+    const { limit, spent } = readBudget(nodes);
+    return { limit, spent };
+  },
+  summarize: (nodes) => ({ primitives: summarizePrimitives(nodes) }),
+};

@@ -1,0 +1,35 @@
+/** What the catalog lists of this feature before its code is loaded. */
+
+import type { FeatureManifest } from "../../analysis/catalog.ts";
+
+export const manifest = {
+  id: "primitives",
+  title: "Coordination primitives",
+  platformFeature: {
+    id: "primitives",
+    title: "Coordination primitives",
+    summary: "Agents train in synchronous rounds, on a budget.",
+  },
+  scenarios: [
+    {
+      id: "primitives",
+      title: "Lock, barrier, vector clocks and counter",
+      group: "Agent coordination",
+      summary:
+        "Agents average their weights at a barrier, publish under a fenced lock and share a compute budget. Break each and see why it is there.",
+      keywords: ["fencing token", "escrow", "CRDT", "straggler", "causality"],
+      position: 18,
+      defaultSpeed: 1,
+      opensWith: "primitives",
+      provides: ["platform"],
+    },
+  ],
+  pages: [
+    {
+      id: "primitives",
+      title: "Primitives",
+      hint: "The agents' lock, barrier, vector clocks and budget counter",
+      icon: "M5 9h10v8H5zM7 9V6a3 3 0 0 1 6 0v3",
+    },
+  ],
+} as const satisfies FeatureManifest;

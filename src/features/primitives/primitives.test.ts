@@ -1,0 +1,144 @@
+import { describe, expect, test } from "vitest";
+import { Run } from "../../analysis/run/run.ts";
+import { scriptOf } from "../../engine/world/fault-script.ts";
+import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { readAgentStates, readStoredEvents } from "../../platform/cluster/index.ts";
+import { compareClocks } from "../../platform/foundation/shared-data/index.ts";
+import { CHECKER_OF } from "./checkers.ts";
+import { FEATURE } from "./feature.ts";
+import { RECEIVED, SHARED } from "./model/causality.ts";
+import { readBudget } from "./readings.ts";
+import { SEEDED_BUGS } from "./seeded-bugs.ts";
+
+const SMALL = { nodes: 3 };
+
+function open(plan: string, parameters = {}, defects: readonly string[] = []) {
+  const options = optionsFor("primitives", 1, parameters);
+  const inputs = plan === "" ? [] : scriptOf(plan, options.scenario.actions);
+  return new Run({ ...options, inputs, defects, isLean: true });
+}
+
+function at(run, seconds: number) {
+  run.advance(seconds * 1_000_000, Number.POSITIVE_INFINITY);
+  expect(run.checks.firstViolation).toBeUndefined();
+  return run.world.scenario.summarize(run.world.nodes, run.world).primitives;
+}
+
+const expectedFailures = (run) => run.checks.states().flatMap((one) => (one.expectedFailure ? [one.id] : []));
+const agentsOf = (run) => [...readAgentStates(run.world.nodes).values()];
+const tasksOf = (run) => agentsOf(run).reduce((sum, { learnt }) => sum + learnt.tasks, 0);
+
+describe("the lock", () => {
+  // One of the three holders is the Raft leader.
+  test.each([2, 3, 4])("a holder that is paused at %i s has its late write refused", (seconds) => {
+    const { lock } = at(open(`at ${seconds} s: stall the lock holder by 6000 ms`, SMALL), seconds + 8.5);
+    expect(lock).toMatchObject({ refused: 1, overwrote: 0 });
+  });
+
+  test("without fencing, the older model overwrites a newer one", () => {
+    const plan = "at 1 s: switch the safeguard fencing off\nat 2 s: stall the lock holder by 6000 ms";
+    const run = open(plan, SMALL);
+    expect(at(run, 10).lock).toMatchObject({ refused: 0, overwrote: 1 });
+    expect(expectedFailures(run)).toEqual([CHECKER_OF.fencing]);
+  });
+
+  test("serving serves the published model", () => {
+    const run = open("", { ...SMALL, with: "serving", requestsPerSecond: 10 });
+    at(run, 7);
+    const { serving } = run.world.scenario.summarize(run.world.nodes, run.world);
+    expect(serving.succeeded).toBeGreaterThan(0);
+    expect(JSON.stringify(serving)).toContain("primitives (average of round");
+  });
+});
+
+describe("the barrier", () => {
+  test("arrivals after 50, 75, 180, 60 and 200 ms wait 435 ms for the slowest, and all get the same weights", () => {
+    const run = open("");
+    const { lastRound } = at(run, 3.6).barrier;
+    expect(lastRound).toMatchObject({ parties: 5, forSlowestMs: 435 });
+    expect(lastRound.waitedMs).toBeGreaterThan(435);
+    // Once the budget is spent, only the rounds change the weights.
+    const idle = open("", { ...SMALL, tasksPerMinute: 15 });
+    at(idle, 3.6);
+    const [first, ...others] = agentsOf(idle).map(({ learnt }) => learnt.model.weights);
+    expect(tasksOf(idle)).toBe(3);
+    for (const weights of others) expect(weights).toEqual(first);
+  });
+
+  test.each(["crash n3", "cut off n3", "suspend n3:primitives", "hang n3:agent_03"])(
+    "rounds go on after: %s",
+    (fault) => {
+      const run = open(`at 2 s: ${fault}`, SMALL);
+      const before = at(run, 2).barrier;
+      const after = at(run, 9).barrier;
+      expect(after.averaged - before.averaged).toBeGreaterThanOrEqual(3);
+      expect(after.mixed).toBe(0);
+    },
+  );
+
+  test("without it, rounds mix", () => {
+    const run = open("at 2 s: switch the safeguard barrier off", SMALL);
+    expect(at(run, 4).barrier.mixed).toBeGreaterThan(0);
+    expect(expectedFailures(run)).toEqual([CHECKER_OF.barrier]);
+  });
+});
+
+describe("the vector clocks", () => {
+  test("tell concurrent from ordered in the event store, until they are not merged", () => {
+    const run = open("at 3 s: switch the safeguard clocks off", SMALL);
+    expect(at(run, 3).clocks.misjudged).toBe(0);
+    const clockOf = (source: string, type: string) =>
+      readStoredEvents(run.world.nodes, { source, type }).find(({ data }) => data.round === 2).data.clock;
+    expect(compareClocks(clockOf("agent_01", SHARED), clockOf("agent_02", SHARED))).toBe("concurrent");
+    expect(compareClocks(clockOf("agent_01", SHARED), clockOf("agent_02", RECEIVED))).toBe("before");
+    expect(at(run, 5).clocks.misjudged).toBeGreaterThan(0);
+    expect(expectedFailures(run)).toEqual([CHECKER_OF.clocks]);
+  });
+});
+
+describe("the budget", () => {
+  test("limits the agents' work", () => {
+    const [tight, ample] = [30, 600].map((tasksPerMinute) => open("", { ...SMALL, tasksPerMinute }));
+    expect(at(tight, 7.5).budget).toEqual({ limit: 12, spent: 12, overspent: 0 });
+    expect(tasksOf(tight)).toBe(12);
+    at(ample, 7.5);
+    expect(tasksOf(ample)).toBeGreaterThan(36);
+  });
+
+  test("a node that is cut off spends its share, and none of its counts is lost", () => {
+    const run = open("at 1.2 s: cut off n3 for 2.4 s", SMALL);
+    at(run, 3.5);
+    const cut = readBudget(run.world.nodes);
+    expect(cut.nodes[2].shareLeft).toBe(0);
+    expect(cut.nodes[0].seen).toBeLessThan(cut.spent);
+    at(run, 7.9);
+    const healed = readBudget(run.world.nodes);
+    expect(healed.nodes.map(({ seen }) => seen)).toEqual([24, 24, 24]);
+  });
+
+  test("is kept through duplicated messages, restarts and a lost disk", () => {
+    const plan = `
+      at 1 s: double 50 messages to n1:agent_01
+      at 1 s: double 50 messages to n1:compute_budget
+      at 1.5 s: kill n2:compute_budget
+      at 1.6 s: kill n2:shared_data
+      at 2 s: crash n3 for 500 ms`;
+    expect(at(open(plan, SMALL), 7.9).budget.overspent).toBe(0);
+  });
+
+  test("without escrow it is overspent", () => {
+    const run = open("at 1 s: switch the safeguard escrow off\nat 1.5 s: cut off n3 for 3 s", SMALL);
+    expect(at(run, 3.9).budget.overspent).toBeGreaterThan(0);
+    expect(expectedFailures(run)).toEqual([CHECKER_OF.escrow]);
+  });
+});
+
+test.each(SEEDED_BUGS)("$checker finds $id", ({ id, checker, plan = [] }) => {
+  const run = open(plan.join("\n"), SMALL, [id]);
+  run.advance(11_000_000, Number.POSITIVE_INFINITY);
+  expect(run.checks.firstViolation?.checker).toBe(checker);
+});
+
+test.each(["", "50/x", "900", "-1", "1/".repeat(30)])("the arrivals %j are refused", (arrivalsMs) => {
+  expect(FEATURE.check({ arrivalsMs }, {})).toContain("arrivalsMs must be");
+});

@@ -1,0 +1,52 @@
+/** This feature's section of `run --summary`. The field names are a public format. */
+
+import type { Node } from "../../engine/kernel/index.ts";
+import { type Comparison, comparePairs, type ModelEvent } from "./model/causality.ts";
+import { BUDGET, MODEL_STORE, ROUNDS, type Safeguard } from "./model/names.ts";
+import { type Machines, readBudget, readHistory, readMachines, waitsOf } from "./readings.ts";
+
+/** Enough for two whole rounds beside the open one. */
+const ROUNDS_COMPARED = 3;
+
+export function recentEvents(events: readonly ModelEvent[]): readonly ModelEvent[] {
+  const rounds = [...new Set(events.map(({ round }) => round))].slice(-ROUNDS_COMPARED);
+  return events.filter(({ round }) => rounds.includes(round));
+}
+
+export interface PairCounts {
+  /** By the clocks. */
+  readonly ordered: number;
+  readonly concurrent: number;
+  /** Those of them whose true order is another. */
+  readonly misjudged: number;
+}
+
+export function countPairs(pairs: readonly Comparison[]): PairCounts {
+  const concurrent = pairs.filter(({ byClocks }) => byClocks === "concurrent").length;
+  const misjudged = pairs.filter(({ byClocks, inTruth }) => byClocks !== inTruth).length;
+  return { ordered: pairs.length - concurrent, concurrent, misjudged };
+}
+
+export function safeguardsIn(machines: Machines, field: "off" | "everOff"): readonly Safeguard[] {
+  return [machines[MODEL_STORE], machines[ROUNDS], machines[BUDGET]].flatMap((machine) => machine[field]);
+}
+
+/** Null while no Raft server is running. */
+export function summarizePrimitives(nodes: readonly Node[]): object | null {
+  const machines = readMachines(nodes);
+  if (machines === undefined) return null;
+  const { model, counts, fence } = machines[MODEL_STORE];
+  const { rounds, events } = readHistory(nodes, machines);
+  const last = rounds.findLast((round) => waitsOf(round) !== undefined);
+  const { limit, spent } = readBudget(nodes);
+  return {
+    switchedOff: safeguardsIn(machines, "off"),
+    lock: { ...counts, token: fence.token, model: model && { round: model.round, score: model.score } },
+    barrier: {
+      ...machines[ROUNDS].counts,
+      lastRound: last ? { round: last.round, parties: last.parties.length, ...waitsOf(last) } : null,
+    },
+    clocks: countPairs(comparePairs(recentEvents(events))),
+    budget: { limit, spent, overspent: Math.max(0, spent - limit) },
+  };
+}
