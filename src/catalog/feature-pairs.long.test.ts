@@ -21,6 +21,8 @@ const HAS_WORKED = {
   kubernetes: ({ kubernetes }) => kubernetes?.ready >= 3 && kubernetes.tasksPerSecond > 0,
   "ml-sessions": ({ sessions }) => sessions.filter(({ status }) => status === "completed").length >= 2,
   "multi-region": ({ regions }) => regions.acknowledged >= 10 && regions.costPerHour.transfer > 0,
+  primitives: ({ primitives }) =>
+    primitives?.lock.published >= 2 && primitives.clocks.ordered > 0 && primitives.budget.spent > 0,
   security: ({ security }) => security?.allowed >= 3 && security.auditEntries >= 3,
   serving: ({ serving }) => serving?.succeeded >= 50,
 };

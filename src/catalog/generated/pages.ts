@@ -18,6 +18,7 @@ import { PAGES as of_own_tree } from "../../features/own-tree/ui/index.ts";
 import { PAGES as of_parallel_search } from "../../features/parallel-search/ui/index.ts";
 import { PAGES as of_pbft } from "../../features/pbft/ui/index.ts";
 import { PAGES as of_platform } from "../../features/platform/ui/index.ts";
+import { PAGES as of_primitives } from "../../features/primitives/ui/index.ts";
 import { PAGES as of_protocols } from "../../features/protocols/ui/index.ts";
 import { PAGES as of_python } from "../../features/python/ui/index.ts";
 import { PAGES as of_raft } from "../../features/raft/ui/index.ts";
@@ -47,6 +48,7 @@ export const FEATURE_PAGES: Readonly<Record<string, FeaturePages>> = {
   "parallel-search": of_parallel_search,
   "pbft": of_pbft,
   "platform": of_platform,
+  "primitives": of_primitives,
   "protocols": of_protocols,
   "python": of_python,
   "raft": of_raft,

@@ -18,6 +18,7 @@ import { VIEWS as of_own_tree } from "../../features/own-tree/view/index.ts";
 import { VIEWS as of_parallel_search } from "../../features/parallel-search/view/index.ts";
 import { VIEWS as of_pbft } from "../../features/pbft/view/index.ts";
 import { VIEWS as of_platform } from "../../features/platform/view/index.ts";
+import { VIEWS as of_primitives } from "../../features/primitives/view/index.ts";
 import { VIEWS as of_protocols } from "../../features/protocols/view/index.ts";
 import { VIEWS as of_python } from "../../features/python/view/index.ts";
 import { VIEWS as of_raft } from "../../features/raft/view/index.ts";
@@ -47,6 +48,7 @@ export const FEATURE_VIEWS: Readonly<Record<string, FeatureViews>> = {
   "parallel-search": of_parallel_search,
   "pbft": of_pbft,
   "platform": of_platform,
+  "primitives": of_primitives,
   "protocols": of_protocols,
   "python": of_python,
   "raft": of_raft,

@@ -84,8 +84,11 @@ const roundsDoNotMix = agentChecker(
       compared();
       const { round, inputs } = newEvent;
       const stale = inputs.find((input) => input.round !== round);
-      if (stale) return `the average of round ${round} has the weights of ${stale.agent} from round ${stale.round}`;
-      const missing = partyOf(agent).invitation?.members.find((one) => inputs.every((input) => input.agent !== one));
+      if (stale)
+        return `the average of round ${round} has the weights of ${stale.agent} from round ${stale.round}`;
+      const missing = partyOf(agent).invitation?.members.find((one) =>
+        inputs.every((input) => input.agent !== one),
+      );
       return missing && `the average of round ${round} lacks the weights of ${missing}`;
     },
   }),

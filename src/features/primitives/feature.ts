@@ -1,7 +1,6 @@
 /** The agents use the Foundation's lock, barrier, vector clocks and shared counter, each for a job of its own. */
 
-import { err, mistake, ok, type Result } from "../../engine/base/index.ts";
-import { quoted } from "../../engine/world/faults/tokens.ts";
+import { mistake } from "../../engine/base/index.ts";
 import type { Term } from "../../engine/kernel/index.ts";
 import { namedServer } from "../../engine/otp/index.ts";
 import type { Parameters } from "../../engine/world/scenario.ts";
@@ -33,39 +32,27 @@ import { layersOf } from "../../platform/mabeam/learning/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { CHECKER_OF, CHECKERS } from "./checkers.ts";
 import { manifest } from "./manifest.ts";
-import { budgetMachine, PERIOD_US } from "./model/budget-machine.ts";
+import { budgetMachine } from "./model/budget-machine.ts";
 import { budgetModule } from "./model/budget-server.ts";
 import { SYNC_EVENTS } from "./model/events.ts";
 import { MODEL_STORE_MACHINE, type ModelStore } from "./model/model-store.ts";
-import { BUDGET, MODEL_STORE, ROUNDS } from "./model/names.ts";
-import { PARTIES_MAX } from "./model/protocol.ts";
+import { BUDGET, MODEL_STORE, PERIOD_US, ROUNDS } from "./model/names.ts";
 import { PARTY_ROLE } from "./model/role.ts";
 import { ROUNDS_MACHINE } from "./model/rounds-machine.ts";
 import { roundsModule } from "./model/rounds-server.ts";
 import { syncTasksModule } from "./model/tasks.ts";
+import { ARRIVALS, arrivalsUsOf, TASKS_PER_MINUTE } from "./parameters.ts";
 import { readBudget, readMachines } from "./readings.ts";
 import { safeguardsIn, summarizePrimitives } from "./summary.ts";
 import { en } from "./text/en.ts";
 
-/** A later arrival would run into the next round. */
-const ARRIVAL_MAX_MS = 800;
 const GOSSIP_US = 500_000;
 /** The first averages are close to the random initial model, and a server would take seconds to replace them. */
 const WARM_UP_ROUNDS = 3;
 
-function arrivalsUsOf(parameters: Parameters): Result<readonly number[]> {
-  const text = String(parameters["arrivalsMs"]);
-  const parts = text.split(/[/,]/, PARTIES_MAX + 1).map((part) => part.trim());
-  const isTime = (part: string): boolean => /^\d{1,3}$/.test(part) && Number(part) <= ARRIVAL_MAX_MS;
-  if (parts.length <= PARTIES_MAX && parts.every(isTime)) return ok(parts.map((part) => 1_000 * Number(part)));
-  return err(
-    `arrivalsMs must be up to ${PARTIES_MAX} whole numbers from 0 to ${ARRIVAL_MAX_MS}, like 50/75/180; got ${quoted(text)}`,
-  );
-}
-
 function cluster({ parameters }: { readonly parameters: Parameters }): ClusterExtension {
   const nodes = Number(parameters["nodes"]);
-  const perMinute = Number(parameters["tasksPerMinute"]) * nodes * Number(parameters["agentsPerNode"]);
+  const perMinute = Number(parameters[TASKS_PER_MINUTE.name]) * nodes * Number(parameters["agentsPerNode"]);
   const arrivalsUs = arrivalsUsOf(parameters);
   const replicas = Array.from({ length: nodes }, (_, node) => node);
   return {
@@ -113,18 +100,7 @@ function publishedModelSource({ heldOut }: LearningTask): ModelSource<ModelStore
 
 export const FEATURE: PlatformFeature = {
   ...manifest.platformFeature,
-  parameters: [
-    // The least gives a team of one a task in each period.
-    {
-      name: "tasksPerMinute",
-      title: "Compute budget (tasks per agent and minute)",
-      initial: 60,
-      min: 15,
-      max: 60_000,
-      isWhole: true,
-    },
-    { name: "arrivalsMs", title: "When each agent reaches the barrier (ms, like 50/75/180)", initial: "0" },
-  ],
+  parameters: [TASKS_PER_MINUTE, ARRIVALS],
   check(parameters) {
     const arrivalsUs = arrivalsUsOf(parameters);
     return arrivalsUs.ok ? undefined : arrivalsUs.error;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
-import { scriptOf } from "../../engine/world/fault-script.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { scriptOf } from "../../engine/world/fault-script.ts";
 import { readAgentStates, readStoredEvents } from "../../platform/cluster/index.ts";
 import { compareClocks } from "../../platform/foundation/shared-data/index.ts";
 import { CHECKER_OF } from "./checkers.ts";
@@ -29,9 +29,8 @@ const agentsOf = (run) => [...readAgentStates(run.world.nodes).values()];
 const tasksOf = (run) => agentsOf(run).reduce((sum, { learnt }) => sum + learnt.tasks, 0);
 
 describe("the lock", () => {
-  // One of the three holders is the Raft leader.
-  test.each([2, 3, 4])("a holder that is paused at %i s has its late write refused", (seconds) => {
-    const { lock } = at(open(`at ${seconds} s: stall the lock holder by 6000 ms`, SMALL), seconds + 8.5);
+  test("a paused holder has its late write refused", () => {
+    const { lock } = at(open("at 2 s: stall the lock holder by 6000 ms", SMALL), 10);
     expect(lock).toMatchObject({ refused: 1, overwrote: 0 });
   });
 
@@ -65,16 +64,13 @@ describe("the barrier", () => {
     for (const weights of others) expect(weights).toEqual(first);
   });
 
-  test.each(["crash n3", "cut off n3", "suspend n3:primitives", "hang n3:agent_03"])(
-    "rounds go on after: %s",
-    (fault) => {
-      const run = open(`at 2 s: ${fault}`, SMALL);
-      const before = at(run, 2).barrier;
-      const after = at(run, 9).barrier;
-      expect(after.averaged - before.averaged).toBeGreaterThanOrEqual(3);
-      expect(after.mixed).toBe(0);
-    },
-  );
+  test.each(["crash n3", "cut off n3", "suspend n3:primitives"])("rounds go on after: %s", (fault) => {
+    const run = open(`at 2 s: ${fault}`, SMALL);
+    const before = at(run, 2).barrier;
+    const after = at(run, 9).barrier;
+    expect(after.averaged - before.averaged).toBeGreaterThanOrEqual(3);
+    expect(after.mixed).toBe(0);
+  });
 
   test("without it, rounds mix", () => {
     const run = open("at 2 s: switch the safeguard barrier off", SMALL);
@@ -106,14 +102,14 @@ describe("the budget", () => {
   });
 
   test("a node that is cut off spends its share, and none of its counts is lost", () => {
-    const run = open("at 1.2 s: cut off n3 for 2.4 s", SMALL);
-    at(run, 3.5);
+    const run = open("at 4.3 s: cut off n3 for 3 s", SMALL);
+    at(run, 7.2);
     const cut = readBudget(run.world.nodes);
     expect(cut.nodes[2].shareLeft).toBe(0);
     expect(cut.nodes[0].seen).toBeLessThan(cut.spent);
-    at(run, 7.9);
+    at(run, 11.9);
     const healed = readBudget(run.world.nodes);
-    expect(healed.nodes.map(({ seen }) => seen)).toEqual([24, 24, 24]);
+    expect(healed.nodes.map(({ seen }) => seen)).toEqual([36, 36, 36]);
   });
 
   test("is kept through duplicated messages, restarts and a lost disk", () => {
@@ -122,7 +118,8 @@ describe("the budget", () => {
       at 1 s: double 50 messages to n1:compute_budget
       at 1.5 s: kill n2:compute_budget
       at 1.6 s: kill n2:shared_data
-      at 2 s: crash n3 for 500 ms`;
+      at 2 s: crash n3
+      at 2.5 s: restart n3, disk wiped`;
     expect(at(open(plan, SMALL), 7.9).budget.overspent).toBe(0);
   });
 

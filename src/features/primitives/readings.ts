@@ -79,10 +79,12 @@ export interface History {
 /** Of the last rounds, oldest first. */
 export function readHistory(nodes: readonly Node[], machines: Machines): History {
   const newest = machines[ROUNDS].round;
-  const all = Array.from({ length: FACTS.keysKept }, (_, i) => newest - FACTS.keysKept + 1 + i).map((round) => ({
-    round,
-    facts: readObservations<Fact>(nodes, FACTS, round),
-  }));
+  const all = Array.from({ length: FACTS.keysKept }, (_, i) => newest - FACTS.keysKept + 1 + i).map(
+    (round) => ({
+      round,
+      facts: readObservations<Fact>(nodes, FACTS, round),
+    }),
+  );
   return {
     rounds: all.flatMap(({ round, facts }) => roundOf(round, facts, round === newest) ?? []),
     holds: all.flatMap(({ round, facts }) => holdOf(round, facts, machines[MODEL_STORE]) ?? []),
@@ -156,7 +158,12 @@ export function readBudget(nodes: readonly Node[]): BudgetReading {
     const counts = (data?.items.find(({ name }) => name === TASKS_SPENT)?.state ?? NO_CLOCK) as VectorClock;
     const upTo = budgetAtGate(node)?.shares.find((share) => share.node === node.index)?.upTo ?? 0;
     const shareLeft = data ? Math.max(0, upTo - countOf(counts, data.actor)) : 0;
-    return { node: node.name, seen: data ? Number(GROWING_COUNTER.valueOf(counts)) : null, shareLeft, counts };
+    return {
+      node: node.name,
+      seen: data ? Number(GROWING_COUNTER.valueOf(counts)) : null,
+      shareLeft,
+      counts,
+    };
   });
   const merged = replicas.reduce((all, { counts }) => mergeClocks(all, counts), NO_CLOCK);
   return {

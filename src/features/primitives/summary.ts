@@ -3,14 +3,12 @@
 import type { Node } from "../../engine/kernel/index.ts";
 import { type Comparison, comparePairs, type ModelEvent } from "./model/causality.ts";
 import { BUDGET, MODEL_STORE, ROUNDS, type Safeguard } from "./model/names.ts";
-import { type Machines, readBudget, readHistory, readMachines, waitsOf } from "./readings.ts";
+import { type History, type Machines, readBudget, readHistory, readMachines, waitsOf } from "./readings.ts";
 
-/** Enough for two whole rounds beside the open one. */
-const ROUNDS_COMPARED = 3;
-
-export function recentEvents(events: readonly ModelEvent[]): readonly ModelEvent[] {
-  const rounds = [...new Set(events.map(({ round }) => round))].slice(-ROUNDS_COMPARED);
-  return events.filter(({ round }) => rounds.includes(round));
+/** Those of the last two rounds that are over. */
+export function recentEvents({ rounds, events }: History): readonly ModelEvent[] {
+  const over = rounds.filter(({ state }) => state !== "open").slice(-2);
+  return events.filter((event) => over.some(({ round }) => round === event.round));
 }
 
 export interface PairCounts {
@@ -36,8 +34,8 @@ export function summarizePrimitives(nodes: readonly Node[]): object | null {
   const machines = readMachines(nodes);
   if (machines === undefined) return null;
   const { model, counts, fence } = machines[MODEL_STORE];
-  const { rounds, events } = readHistory(nodes, machines);
-  const last = rounds.findLast((round) => waitsOf(round) !== undefined);
+  const history = readHistory(nodes, machines);
+  const last = history.rounds.findLast((round) => waitsOf(round) !== undefined);
   const { limit, spent } = readBudget(nodes);
   return {
     switchedOff: safeguardsIn(machines, "off"),
@@ -46,7 +44,7 @@ export function summarizePrimitives(nodes: readonly Node[]): object | null {
       ...machines[ROUNDS].counts,
       lastRound: last ? { round: last.round, parties: last.parties.length, ...waitsOf(last) } : null,
     },
-    clocks: countPairs(comparePairs(recentEvents(events))),
+    clocks: countPairs(comparePairs(recentEvents(history))),
     budget: { limit, spent, overspent: Math.max(0, spent - limit) },
   };
 }

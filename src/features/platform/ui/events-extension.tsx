@@ -1,8 +1,9 @@
 /** The tab that the platform adds to the Events page: the event store, with correlation ids to follow. */
 
-import type { ReactNode } from "react";
+import { type ReactNode, use } from "react";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import type { ExtensionProps, LensProps } from "../../../web/lens.ts";
+import { EventStoreSlot } from "../../../web/pages/events/event-store-slot.ts";
 import type { EventSource } from "../../../web/pages/events/events-lens.tsx";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
@@ -54,6 +55,7 @@ function Store(props: LensProps<"events"> & { readonly store: StoreData }): Reac
   );
   return (
     <Page label="Event store" lead={`${counts.join(", ")}.`}>
+      {use(EventStoreSlot)}
       <Card
         title={isFollowing ? (owner?.belongsTo ?? "Correlated events") : "Newest events"}
         hint={

@@ -15,8 +15,6 @@ import type { StateMachine } from "../../../platform/foundation/consensus/index.
 import { BUDGET } from "./names.ts";
 import { ALL_ON, type Switches, withSwitches } from "./switches.ts";
 
-export const PERIOD_US = 4_000_000;
-
 export type Share = {
   readonly node: number;
   /** Changes when the node restarts: a crash can lose its last counts, so it forfeits the rest of its share. */

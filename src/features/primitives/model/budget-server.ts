@@ -21,8 +21,8 @@ import {
   tickLog,
 } from "../../../platform/foundation/consensus/index.ts";
 import { count, readOwnCount } from "../../../platform/foundation/shared-data/index.ts";
-import { type Budget, PERIOD_US, type ShareRequest } from "./budget-machine.ts";
-import { BUDGET } from "./names.ts";
+import type { Budget, ShareRequest } from "./budget-machine.ts";
+import { BUDGET, PERIOD_US } from "./names.ts";
 import { isOff } from "./switches.ts";
 
 /** The name of the shared counter. */

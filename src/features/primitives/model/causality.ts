@@ -41,7 +41,8 @@ export function ancestorsOf(event: ModelEvent, events: readonly ModelEvent[]): R
   const found = new Set<ModelEvent>();
   for (let inputs = event.inputs, size = -1; size < found.size; ) {
     size = found.size;
-    for (const { actor, serial } of inputs) newestSeen.set(actor, Math.max(serial, newestSeen.get(actor) ?? 0));
+    for (const { actor, serial } of inputs)
+      newestSeen.set(actor, Math.max(serial, newestSeen.get(actor) ?? 0));
     const added = events.filter((one) => !found.has(one) && one.serial <= (newestSeen.get(one.actor) ?? 0));
     for (const one of added) found.add(one);
     inputs = added.flatMap((one) => one.inputs);

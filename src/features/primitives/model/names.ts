@@ -1,4 +1,4 @@
-/** The names that actions, pages and the model share. */
+/** The names and constants that actions, pages and the model share. */
 
 /** Each is a state machine on the Raft log. The first two are also a server on every node. */
 export const ROUNDS = "sync_rounds";
@@ -7,6 +7,9 @@ export const MODEL_STORE = "model_store";
 
 /** The registered name of a lock holder from its read of the model store until its write. */
 export const UPLOADER = "model_uploader";
+
+/** How often the budget is refilled. */
+export const PERIOD_US = 4_000_000;
 
 /** What a user can switch off, each with the state machine that keeps its switch. */
 export const MACHINE_OF = { fencing: MODEL_STORE, barrier: ROUNDS, clocks: ROUNDS, escrow: BUDGET } as const;

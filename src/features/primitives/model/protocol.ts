@@ -28,7 +28,11 @@ export type Invitation = {
 /** Of an agent's model and of its control model, which gets the same treatment. */
 export type Weights = { readonly model: Float32Array; readonly control: Float32Array };
 
-export type Contribution = { readonly from: EventRef; readonly clock: VectorClock; readonly weights: Weights };
+export type Contribution = {
+  readonly from: EventRef;
+  readonly clock: VectorClock;
+  readonly weights: Weights;
+};
 
 export type Average = {
   readonly round: number;

@@ -28,7 +28,12 @@ export type Party = {
   readonly lastEvent: ModelEvent | null;
 };
 
-const NEW_PARTY: Party = { permit: { id: "", isUsed: true }, invitation: null, shared: null, lastEvent: null };
+const NEW_PARTY: Party = {
+  permit: { id: "", isUsed: true },
+  invitation: null,
+  shared: null,
+  lastEvent: null,
+};
 
 const PARTY = roleState<Party>("party");
 

@@ -41,7 +41,11 @@ const ABANDONED_MAX = 3;
 
 type Host = {
   readonly log: LogClient;
-  readonly open: { readonly round: number; readonly members: readonly string[]; readonly untilUs: number } | null;
+  readonly open: {
+    readonly round: number;
+    readonly members: readonly string[];
+    readonly untilUs: number;
+  } | null;
   readonly nextRoundUs: number;
   readonly slots: readonly Contribution[];
   readonly average: Average | null;
@@ -103,7 +107,9 @@ function onLog(ctx: Context, before: Host, step: LogStep, arrivalsUs: readonly n
   const notice = news?.kind === "notice" ? (news.body as readonly Term[]) : [];
   if (log.isLeader && notice[1] === "written") announce(ctx, notice[2] as Write);
   const opened = answers.find(({ command }) => isTagged(command, ROUNDS) && command[1] === "open");
-  return opened === undefined || !log.isLeader ? host : invite(ctx, host, opened.answer as Rounds, arrivalsUs);
+  return opened === undefined || !log.isLeader
+    ? host
+    : invite(ctx, host, opened.answer as Rounds, arrivalsUs);
 }
 
 function announce(ctx: Context, { outcome, agent, round, token, fence, replaced }: Write): void {
@@ -112,7 +118,12 @@ function announce(ctx: Context, { outcome, agent, round, token, fence, replaced 
   else record(ctx, "sync.model_overwritten", { agent, round, replaced });
 }
 
-function invite(ctx: Context, host: Host, { round, off, everOff }: Rounds, arrivalsUs: readonly number[]): Host {
+function invite(
+  ctx: Context,
+  host: Host,
+  { round, off, everOff }: Rounds,
+  arrivalsUs: readonly number[],
+): Host {
   const running = agentsUp(localView(ctx)).slice(0, PARTIES_MAX);
   const names = running.map(({ agent }) => agent);
   const heard = names.filter((agent) => host.present.includes(agent));

@@ -12,7 +12,11 @@ export type Switches = {
 
 export const ALL_ON: Switches = { off: [], everOff: [] };
 
-export function isOff({ off }: Switches, safeguard: Safeguard, run: Pick<AppliedEntry, "hasDefect">): boolean {
+export function isOff(
+  { off }: Switches,
+  safeguard: Safeguard,
+  run: Pick<AppliedEntry, "hasDefect">,
+): boolean {
   return off.includes(safeguard) || run.hasDefect?.(BUG_OF[safeguard]) === true;
 }
 

@@ -33,7 +33,9 @@ export function readShared(ctx: Context, name: string): Blocking<Result<Term, Sh
 export function readOwnCount(
   ctx: Context,
   name: string,
-): Blocking<Result<{ readonly actor: string; readonly own: number; readonly total: number }, SharedDataError>> {
+): Blocking<
+  Result<{ readonly actor: string; readonly own: number; readonly total: number }, SharedDataError>
+> {
   return ask(ctx, ["read_own", name]);
 }
 

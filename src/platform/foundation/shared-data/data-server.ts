@@ -31,9 +31,9 @@ import {
 } from "../../../engine/otp/index.ts";
 import { recorder } from "../telemetry/index.ts";
 import { GROWING_COUNTER } from "./counters.ts";
-import { countOf, NO_CLOCK, type VectorClock } from "./vector-clock.ts";
 import { SHARED_DATA_EVENTS } from "./events.ts";
 import { type Item, isKind, kindNamed, mergeItems } from "./kinds.ts";
+import { countOf, NO_CLOCK, type VectorClock } from "./vector-clock.ts";
 
 /** Name of the module, and the name every data server is registered under on its node. */
 export const SHARED_DATA = "shared_data";
@@ -95,7 +95,10 @@ function handleCall(
   if (verb === "read_own") {
     const counts = known?.kind === "counter" ? (known.state as VectorClock) : NO_CLOCK;
     const { actor } = state;
-    return reply(["ok", { actor, own: countOf(counts, actor), total: GROWING_COUNTER.valueOf(counts) }], state);
+    return reply(
+      ["ok", { actor, own: countOf(counts, actor), total: GROWING_COUNTER.valueOf(counts) }],
+      state,
+    );
   }
   if (!isKind(kind)) return reply(["error", ["bad_operation", "a known kind of data"]], state);
   if (known !== undefined && known.kind !== kind) return reply(["error", ["other_kind", known.kind]], state);
