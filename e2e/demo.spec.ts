@@ -15,14 +15,17 @@ test("a drawn digit is answered, the leader dies, and the same crash replays bes
   await page.getByRole("button", { name: "3-minute demo" }).click();
   const caption = page.locator(".demo-caption");
   await expect(caption).toContainText("Draw one digit", SLOW);
-  await page.keyboard.press("n");
-  await expect(page.getByText("Ask someone to draw")).toBeVisible();
-  await page.keyboard.press("n");
+  const [notes] = await Promise.all([page.waitForEvent("popup"), page.keyboard.press("n")]);
+  await expect(notes.getByText("Ask someone to draw")).toBeVisible();
+  await expect(page.getByText("Ask someone to draw")).toHaveCount(0);
 
   await page.getByRole("button", { name: "Sample", exact: true }).click();
   await expect(page.getByRole("button", { name: "Run by itself" })).toBeVisible();
-  await page.keyboard.press("PageDown");
+  await notes.keyboard.press("PageDown");
   await expect(caption).toContainText(/reads it as \d/, SLOW);
+  await expect(notes.getByRole("heading")).toHaveText("2/6 The cluster learns");
+  await notes.close();
+  await expect(page.getByRole("button", { name: "Notes" })).toHaveAttribute("aria-pressed", "false");
   expect(await axeFindings(page)).toEqual([]);
 
   await page.keyboard.press("PageDown");

@@ -17,6 +17,7 @@ test("works from a sub-folder without special headers, and on the second visit w
   page,
   context,
 }) => {
+  test.setTimeout(180_000);
   const outside: string[] = [];
   page.on("request", (request) => {
     const url = request.url();
@@ -32,6 +33,15 @@ test("works from a sub-folder without special headers, and on the second visit w
   expect((await waitForRun(page, isThere)).hash).toBe(seen.hash);
   await page.keyboard.press("5");
   await expect(page.getByRole("main", { name: "Telemetry page" }).getByRole("figure").first()).toBeVisible();
+
+  // The first visit used nothing of the demo: neither the platform nor the workers that record both stages.
+  const slow = { timeout: 90_000 };
+  await page.getByRole("button", { name: "3-minute demo" }).click();
+  await expect(page.locator(".demo-caption")).toContainText("Draw one digit", slow);
+  const [notes] = await Promise.all([page.waitForEvent("popup"), page.keyboard.press("n")]);
+  await expect(notes.getByText("Ask someone to draw")).toBeVisible();
+  for (let step = 1; step < 6; step++) await notes.getByRole("button", { name: "Next step" }).click();
+  await expect(page.locator(".demo-replay .topic-outcome")).toContainText("at stage 4 they restart", slow);
   expect(outside).toEqual([]);
 });
 

@@ -1,6 +1,6 @@
 /** The 3-minute demo: a caption bar over the live Overview, which stays usable, and at the end the crash beside stage 0. */
 
-import { type ReactNode, useCallback, useEffect, useRef, useState } from "react";
+import { type ReactNode, useEffect, useRef } from "react";
 import type { InputRecord } from "../../../../host/protocol.ts";
 import { useThrottled } from "../../../../web/charts/use-throttled.ts";
 import { useSession } from "../../../../web/shell/session-context.tsx";
@@ -14,6 +14,7 @@ import { type Crash, orderOfCrash } from "../replay/pair-order.ts";
 import { useRecordings } from "../replay/use-recordings.ts";
 import { captionOf } from "./captions.ts";
 import { crashIn, createDirector, type Director } from "./director.ts";
+import { NotesWindow, useNotesPlace } from "./notes-window.tsx";
 import { STEPS, type StepId } from "./steps.ts";
 import { usePace } from "./use-pace.ts";
 import "./demo.css";
@@ -25,9 +26,10 @@ function end(): void {
 
 export function Demo(): ReactNode {
   const session = useSession();
-  const [hasNotes, setHasNotes] = useState(false);
-  const toggleNotes = useCallback(() => setHasNotes((shown) => !shown), []);
-  const { index, isAutomatic, setAutomatic, turn } = usePace(end, toggleNotes);
+  const [notesPlace, toggleNotes] = useNotesPlace();
+  const popup = notesPlace === "page" ? null : notesPlace;
+  const pace = usePace(end, toggleNotes, popup);
+  const { index, isAutomatic, setAutomatic, turn } = pace;
   const { id, title, notes, spotlight, seconds } = STEPS[index] ?? STEPS[0];
   const director = useRef<Director>(null);
   const bar = useRef<HTMLElement>(null);
@@ -49,7 +51,12 @@ export function Demo(): ReactNode {
               {isAutomatic ? "Take over" : "Run by itself"}
             </Button>
           )}
-          <Button onPress={toggleNotes} pressed={hasNotes} shortcut="N">
+          <Button
+            onPress={toggleNotes}
+            pressed={notesPlace !== null}
+            hint="Speaker notes, in a window of their own"
+            shortcut="N"
+          >
             Notes
           </Button>
           <IconButton
@@ -72,11 +79,12 @@ export function Demo(): ReactNode {
           />
         </div>
         <Caption step={id} />
-        {hasNotes ? <p className="demo-notes">{notes}</p> : null}
+        {notesPlace === "page" ? <p className="demo-notes">{notes}</p> : null}
         {isAutomatic && !isLast ? (
           <i key={id} className="demo-timer" style={{ animationDuration: `${seconds}s` }} />
         ) : null}
       </section>
+      {popup === null ? null : <NotesWindow {...{ popup, pace }} caption={<Caption step={id} />} />}
       {spotlight === undefined ? null : <Spotlight target={spotlight} />}
       {crash === undefined ? null : isLast ? (
         <main className="demo-replay" aria-label="The crash at stages 0 and 4">

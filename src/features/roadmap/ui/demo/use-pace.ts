@@ -14,7 +14,8 @@ export interface Pace {
 const TURNS: Readonly<Record<string, number>> = { ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 };
 const USES_ARROWS = "input, select, [role=slider], [role=menu]";
 
-export function usePace(onEnd: () => void, onNotes: () => void): Pace {
+/** The keys also work in `popup`, which has the focus while the presenter reads it. */
+export function usePace(onEnd: () => void, onNotes: () => void, popup: Window | null): Pace {
   const [index, setIndex] = useState(0);
   const [isAutomatic, setAutomatic] = useState(true);
   const turn = useCallback((by: number) => {
@@ -55,11 +56,13 @@ export function usePace(onEnd: () => void, onNotes: () => void): Pace {
       if (!repeat) command();
     };
     window.addEventListener("keydown", onKey, true);
+    popup?.addEventListener("keydown", onKey, true);
     window.addEventListener("pointerdown", takeOver, true);
     return () => {
       window.removeEventListener("keydown", onKey, true);
+      if (popup?.closed === false) popup.removeEventListener("keydown", onKey, true);
       window.removeEventListener("pointerdown", takeOver, true);
     };
-  }, [onEnd, onNotes, turn]);
+  }, [onEnd, onNotes, turn, popup]);
   return { index, isAutomatic, setAutomatic, turn };
 }
