@@ -1,11 +1,12 @@
 /** Play, pause and scrub for both recordings, over a band of states for each. */
 
-import { type ReactNode, useMemo } from "react";
+import { type ReactNode, useMemo, useRef } from "react";
 import { IconButton } from "../../../../web/widgets/button.tsx";
 import { Icon } from "../../../../web/widgets/icon.tsx";
+import { useContainerSize } from "../../../../web/widgets/use-container-size.ts";
 import { secondsText } from "../../../../web/widgets/words.ts";
 import { FRAME_US } from "../../replay/recording.ts";
-import { bandsOf, type Pair, type Scene } from "./scene.ts";
+import { type Band, bandLabel, bandsOf, type Pair, type Scene } from "./scene.ts";
 import type { Clock } from "./use-clock.ts";
 
 interface Props {
@@ -14,15 +15,25 @@ interface Props {
   readonly clock: Clock;
 }
 
+const ONE_LINE_MIN_PX = 420;
+
 export function ClockBar({ pair, scene, clock }: Props): ReactNode {
   const { fromUs, untilUs, event } = scene;
   const { atUs, isPlaying } = clock;
   const bands = useMemo(() => pair.map((recording) => bandsOf(scene, recording)), [pair, scene]);
   const share = (us: number): string => `${(100 * us) / (untilUs - fromUs)}%`;
+  const track = useRef<HTMLDivElement>(null);
+  const trackPx = useContainerSize(track, true)?.width ?? 0;
+  const labelOf = (band: Band): string =>
+    bandLabel(
+      band,
+      (trackPx * (band.untilUs - band.fromUs)) / (untilUs - fromUs),
+      trackPx < ONE_LINE_MIN_PX ? 2 : 1,
+    );
   const sinceUs = atUs - (event?.atUs ?? 0);
   const time = `${event === null ? "" : sinceUs < 0 ? "−" : "+"}${secondsText(Math.abs(sinceUs))}`;
   return (
-    <div className="replay-clock">
+    <div className="replay-clock" data-wraps={trackPx > 0 && trackPx < ONE_LINE_MIN_PX}>
       <div className="replay-buttons">
         <IconButton
           label={isPlaying ? "Pause both runs" : "Play both runs"}
@@ -36,7 +47,7 @@ export function ClockBar({ pair, scene, clock }: Props): ReactNode {
           <b key={stage}>{`Stage ${stage}`}</b>
         ))}
       </div>
-      <div className="replay-track">
+      <div className="replay-track" ref={track}>
         {pair.map(({ stage }, side) => (
           <ol key={stage} aria-label={`States at stage ${stage}`}>
             {bands[side]?.map((band) => (
@@ -45,7 +56,8 @@ export function ClockBar({ pair, scene, clock }: Props): ReactNode {
                 data-state={band.tone}
                 style={{ width: share(band.untilUs - band.fromUs) }}
               >
-                <span>{band.text}</span>
+                <span aria-hidden="true">{labelOf(band)}</span>
+                <span className="visually-hidden">{band.text}</span>
               </li>
             ))}
           </ol>

@@ -6,7 +6,7 @@ import { record } from "../../replay/record.ts";
 import { frameAt } from "../../replay/recording.ts";
 import { crashOutcome, crashScene } from "./crash-scene.ts";
 import { type Crash, orderOfCrash, recordingJobsOf } from "./pair-order.ts";
-import { bandsOf, type Pair } from "./scene.ts";
+import { bandLabel, bandsOf, type Pair } from "./scene.ts";
 
 const SMALL = { nodes: 3, agentsPerNode: 1, trialEveryTasks: 0 };
 
@@ -53,4 +53,16 @@ test("without a majority neither stage recovers, and the sentence says so", () =
 
 test("a node that does not exist is refused by name", () => {
   expect(() => replay({ node: "n9" })).toThrow(/n9/);
+});
+
+test("a band has the longest wording that fits whole", () => {
+  const state = {
+    tone: "bad",
+    text: "n3 leads, but nobody restarts the 2 agents",
+    verdict: "Does not recover",
+  } as const;
+  expect(bandLabel(state, 300, 1)).toBe(state.text);
+  expect(bandLabel(state, 170, 2)).toBe(state.text);
+  expect(bandLabel(state, 170, 1)).toBe(state.verdict);
+  expect(bandLabel(state, 40, 2)).toBe("");
 });

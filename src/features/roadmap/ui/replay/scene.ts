@@ -53,6 +53,23 @@ export function bandsOf(scene: Scene, recording: Recording): readonly Band[] {
   return bands;
 }
 
+const [CHARACTER_PX, PADDING_PX] = [6.4, 7];
+
+/** The longest wording that fits whole, or none. The panel's head names the state when the clock is there. */
+export function bandLabel({ text, verdict = text }: State, widthPx: number, linesMax: number): string {
+  const length = Math.floor((widthPx - PADDING_PX) / CHARACTER_PX);
+  const fits = (label: string): boolean => {
+    const lines: string[] = [];
+    for (const word of label.split(" ")) {
+      const longer = `${lines.at(-1)} ${word}`;
+      if (lines.length > 0 && longer.length <= length) lines[lines.length - 1] = longer;
+      else lines.push(word);
+    }
+    return lines.length <= linesMax && lines.every((line) => line.length <= length);
+  };
+  return [text, verdict].find(fits) ?? "";
+}
+
 /** Agents that should run and have no process. */
 export function deadIn({ picture }: Frame): number {
   return picture.agents.filter(({ status }) => status === "failed" || status === "starting").length;
