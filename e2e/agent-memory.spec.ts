@@ -26,5 +26,7 @@ test("a memory is exported and imported, and a bad file leaves the run alone", a
   await page.getByRole("button", { name: "Restart without memory" }).press("Enter");
   await expect(page.getByText("Previous run: with imported memory").first()).toBeVisible({ timeout: 30_000 });
   await page.getByRole("button", { name: "Compare with no memory" }).press("Enter");
-  await expect(page.getByText("same seed, first 12 s")).toBeVisible({ timeout: 60_000 });
+  await expect(page.locator(".topic-outcome")).toContainText(/memory cut \d+ trials|Memory saved nothing/, {
+    timeout: 60_000,
+  });
 });

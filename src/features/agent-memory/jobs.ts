@@ -1,29 +1,24 @@
-/** What memory saves: the first seconds of a run with memory, without it, and without it but with as few trials. */
+/** One arm of the comparison of what memory saves: the first seconds of a run, with its trials limited or not. */
 
 import type { JobRunner } from "../../analysis/experiments/feature-job.ts";
-import { Run, type RunOptions } from "../../analysis/run/run.ts";
+import { Run } from "../../analysis/run/run.ts";
 import { mistake } from "../../engine/base/index.ts";
 import type { Parameters } from "../../engine/world/scenario.ts";
 import { summarizeMemory } from "./readings.ts";
 
-export interface SavingJob {
+export interface ArmJob {
   readonly seed: number;
   /** All of them, with their defaults. */
   readonly parameters: Parameters;
   readonly untilUs: number;
+  /** No further trial starts once this many have run. */
+  readonly trialsMax?: number;
 }
 
 export interface Arm {
   readonly trials: number;
   /** The agents' mean on the validation rows at the end; R² for regression. */
   readonly accuracy: number;
-}
-
-export interface Saving {
-  readonly withMemory: Arm;
-  readonly withoutMemory: Arm;
-  /** Without memory, and no further trial once as many have run as with memory. Null if memory saved none. */
-  readonly stoppedEarly: (Arm & { readonly stoppedUs: number }) | null;
 }
 
 const STEP_US = 100_000;
@@ -34,33 +29,21 @@ const STOP_TRIALS = {
   value: 0,
 } as const;
 
-function armAt(run: Run, untilUs: number): Arm {
-  run.advance(untilUs, Number.POSITIVE_INFINITY);
-  return {
-    trials: summarizeMemory(run.world.nodes).trialsRun,
-    accuracy: run.scoreboard.accuracy()?.mean ?? 0,
-  };
-}
-
-function measureSaving(options: RunOptions, untilUs: number): Saving {
-  const open = (changes: Parameters): Run =>
-    new Run({ ...options, parameters: { ...options.parameters, ...changes }, isLean: true, checks: false });
-  const withMemory = armAt(open({ useMemory: true }), untilUs);
-  const run = open({ useMemory: false });
-  let fork: ReturnType<Run["capture"]> | undefined;
-  for (let atUs = STEP_US; atUs < untilUs && fork === undefined; atUs += STEP_US)
-    if (armAt(run, atUs).trials >= withMemory.trials) fork = run.capture();
-  const withoutMemory = armAt(run, untilUs);
-  if (fork === undefined || withoutMemory.trials <= withMemory.trials)
-    return { withMemory, withoutMemory, stoppedEarly: null };
-  // Up to the fork, the third run equals the second.
-  run.restore(fork);
-  const stoppedUs = run.world.nowUs;
-  run.world.take(STOP_TRIALS);
-  return { withMemory, withoutMemory, stoppedEarly: { ...armAt(run, untilUs), stoppedUs } };
-}
-
-export const JOB_RUNNER: JobRunner<SavingJob, Saving> = {
-  run: ({ seed, parameters, untilUs }, { scenario = mistake("the order names no scenario"), resources }) =>
-    measureSaving({ scenario, seed, parameters, resources }, untilUs),
+export const JOB_RUNNER: JobRunner<ArmJob, Arm> = {
+  run(
+    { seed, parameters, untilUs, trialsMax },
+    { scenario = mistake("the order names no scenario"), resources },
+  ) {
+    const run = new Run({ scenario, seed, parameters, resources, isLean: true, checks: false });
+    const trialsAt = (atUs: number): number => {
+      run.advance(atUs, Number.POSITIVE_INFINITY);
+      return summarizeMemory(run.world.nodes).trialsRun;
+    };
+    if (trialsMax !== undefined) {
+      let atUs = STEP_US;
+      while (atUs < untilUs && trialsAt(atUs) < trialsMax) atUs += STEP_US;
+      run.world.take(STOP_TRIALS);
+    }
+    return { trials: trialsAt(untilUs), accuracy: run.scoreboard.accuracy()?.mean ?? 0 };
+  },
 };

@@ -15,8 +15,9 @@ import { Button } from "../../../web/widgets/button.tsx";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import { parseMemory, whyTooLarge } from "../memory-file.ts";
 import type { MemoryData } from "../view/memory-view.ts";
+import { type Comparison, nextArms } from "./comparison.ts";
 import { MemoryPicture } from "./memory-picture.tsx";
-import { type Comparison, lookupOf, outcomeOf } from "./outcome.ts";
+import { lookupOf, outcomeOf } from "./outcome.ts";
 import { Retrievals } from "./retrievals.tsx";
 import { useComparison } from "./use-comparison.ts";
 import "../../../web/parts/form.css";
@@ -178,13 +179,14 @@ function primaryActionOf(
     compare(0);
   };
   const { short, long } = COMPARED_SECONDS;
-  if (comparison?.saving === undefined)
+  if (comparison === undefined || nextArms(comparison).length > 0)
     return {
       label: "Compare with no memory",
-      onPress: comparison?.problem === null ? undefined : () => compare(short),
+      onPress: comparison?.problem === null ? undefined : () => compare(comparison?.seconds ?? short),
+      leavesClock: true,
     };
   if (comparison.seconds < long)
-    return { label: `Compare the first ${long} s`, onPress: () => compare(long) };
+    return { label: `Compare the first ${long} s`, onPress: () => compare(long), leavesClock: true };
   return usesMemory
     ? { label: "Erase every memory", onPress: erase }
     : { label: "Restart with memory", onPress: () => rerun({ useMemory: true }) };

@@ -10,7 +10,8 @@ import type { Arm } from "../jobs.ts";
 import { RADIUS } from "../model/vector-store.ts";
 import type { MemoryData } from "../view/memory-view.ts";
 import { hasGained } from "../view/trial-points.ts";
-import { type Comparison, type Lookup, outcomeOf } from "./outcome.ts";
+import { type Comparison, nextArms } from "./comparison.ts";
+import { type Lookup, outcomeOf } from "./outcome.ts";
 import { changeOf } from "./retrievals.tsx";
 import { Dot, QUERY, TrialMap } from "./trial-map.tsx";
 import "./memory.css";
@@ -82,7 +83,7 @@ function Decision({ data, lookup, at, width, isNarrow }: Area & Pick<Props, "dat
   const { agent, situation, neighbours, isSkipped } = lookup;
   const similar = neighbours.filter(({ distance }) => distance <= RADIUS).map(({ entry }) => entry);
   const verdict = isSkipped
-    ? "Skipped: similar trials all failed"
+    ? "Skipped: no similar trial helped"
     : similar.some(hasGained)
       ? "Run: a similar trial helped"
       : "Run: too few similar trials";
@@ -93,7 +94,9 @@ function Decision({ data, lookup, at, width, isNarrow }: Area & Pick<Props, "dat
         {agent}: try {changeOf(situation)}?
       </Label>
       <Label at={{ x: 12, y: yOf(1) }} anchor="start" size={size - 1} tone="neutral">
-        {neighbours.length === 0 ? "Its memory was empty" : "Nearest trials in its memory"}
+        {neighbours.length === 0
+          ? "Its memory was empty"
+          : `Nearest in its memory (similar: distance ≤ ${RADIUS})`}
       </Label>
       {neighbours.map(({ entry, distance }, i) => (
         <g key={entry.id}>
@@ -108,8 +111,8 @@ function Decision({ data, lookup, at, width, isNarrow }: Area & Pick<Props, "dat
             {hasGained(entry) ? "helped" : entry.gain < -entry.margin ? "made it worse" : "no gain"}
           </Label>
           <Label at={{ x: width - 12, y: yOf(2 + i) }} anchor="end" size={size - 1} tone="neutral">
-            {distance > RADIUS ? "too far: " : ""}
-            {distance.toFixed(2)} away
+            {distance > RADIUS ? "too far: " : "distance "}
+            {distance.toFixed(2)}
           </Label>
         </g>
       ))}
@@ -136,44 +139,37 @@ function Savings({
 }: Area & Pick<Props, "data" | "comparison">): ReactNode {
   const area = { at, width, rowHeight: isNarrow ? 33 : 52 };
   const { trialsRun, trialsSkipped } = data.summary;
-  if (comparison?.saving === undefined) {
+  if (comparison === undefined) {
     const barOf = (label: string, count: number) => ({
       label,
       value: `${count}`,
       share: count / Math.max(1, trialsRun, trialsSkipped),
     });
     return (
-      <>
-        <Bars
-          {...area}
-          title="This run so far"
-          bars={[
-            barOf("Trials run", trialsRun),
-            { ...barOf("Trials skipped", trialsSkipped), tone: "accent" },
-          ]}
-        />
-        {comparison?.problem === null ? (
-          <Label at={{ x: at.x, y: at.y + 34 + 2 * area.rowHeight }} anchor="start" tone="neutral">
-            Running the same seed without memory…
-          </Label>
-        ) : null}
-      </>
+      <Bars
+        {...area}
+        title="This run so far"
+        bars={[barOf("Trials run", trialsRun), { ...barOf("Trials skipped", trialsSkipped), tone: "accent" }]}
+      />
     );
   }
-  const { withMemory, withoutMemory, stoppedEarly } = comparison.saving;
-  const barOf = (label: string, { trials, accuracy }: Arm) => ({
+  const { withMemory, withoutMemory, stoppedEarly, seconds, problem } = comparison;
+  const resultOf = ({ trials, accuracy }: Arm): string =>
+    `${trials} trials, ${scoreText(accuracy, data.isRegression)}${data.isRegression ? "" : " correct"}`;
+  const barOf = (label: string, arm: Arm | undefined) => ({
     label,
-    value: `${trials} trials → ${scoreText(accuracy, data.isRegression)}`,
-    share: trials / Math.max(1, withMemory.trials, withoutMemory.trials),
+    value: arm === undefined ? (problem === null ? "computing…" : "–") : resultOf(arm),
+    share: (arm?.trials ?? 0) / Math.max(1, withMemory?.trials ?? 0, withoutMemory?.trials ?? 0),
   });
+  const hasThird = stoppedEarly !== undefined || nextArms(comparison).length > 0;
   return (
     <Bars
       {...area}
-      title={`Trials and ${data.isRegression ? "score" : "accuracy"}: same seed, first ${comparison.seconds} s`}
+      title={`Compared with no memory, over ${seconds} s`}
       bars={[
         barOf("No memory", withoutMemory),
         { ...barOf("With memory", withMemory), tone: "accent" },
-        ...(stoppedEarly === null ? [] : [barOf("No memory, stopped early", stoppedEarly)]),
+        ...(hasThird ? [barOf("No memory, stopped early", stoppedEarly)] : []),
       ]}
     />
   );

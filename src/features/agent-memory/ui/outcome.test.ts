@@ -5,6 +5,7 @@ import { JOB_RUNNER } from "../jobs.ts";
 import { manifest } from "../manifest.ts";
 import { createMemoryView } from "../view/memory-view.ts";
 import { hasGained, pointOf } from "../view/trial-points.ts";
+import { jobOf, nextArms } from "./comparison.ts";
 import { lookupOf, outcomeOf } from "./outcome.ts";
 
 const { preset } = manifest.scenarios[0];
@@ -31,12 +32,15 @@ test("the preset skips known failures, and needs fewer trials than no memory, wh
   expect(data.points.find(({ id }) => id === nearest.entry.id).change).toBe(pointOf(lookup.situation).change);
 
   const options = optionsFor("agent-memory", 1, preset);
-  const saving = JOB_RUNNER.run({ seed: 1, parameters: options.parameters, untilUs: 12_000_000 }, options);
-  const { withMemory, withoutMemory, stoppedEarly } = saving;
+  const order = { seed: 1, parameters: options.parameters, untilUs: 12_000_000 };
+  const arms = {};
+  while (nextArms(arms).length > 0)
+    for (const name of nextArms(arms)) arms[name] = JOB_RUNNER.run(jobOf(name, order, arms), options);
+  const { withMemory, withoutMemory, stoppedEarly } = arms;
   expect(withMemory.trials).toBe(data.summary.trialsRun);
   expect(withMemory.trials).toBeLessThan(0.85 * withoutMemory.trials);
   expect(Math.abs(stoppedEarly.trials - withMemory.trials)).toBeLessThan(3);
-  expect(outcomeOf(data, lookup, { seconds: 12, saving, problem: null })).toEqual({
+  expect(outcomeOf(data, lookup, { seconds: 12, ...arms, problem: null })).toEqual({
     tone: "good",
     text: expect.stringContaining("stopping early"),
   });
@@ -44,3 +48,22 @@ test("the preset skips known failures, and needs fewer trials than no memory, wh
   const erased = at(run, 12.01, ...data.agents.map((target) => ({ kind: "erase_memory", target })));
   expect(lookupOf(erased)?.isSkipped).not.toBe(true);
 }, 60_000);
+
+test.each([
+  ["pending", "Running the first 12 s", undefined, ["withMemory", "withoutMemory"]],
+  [
+    "good",
+    "cut 50 trials to 30, and scores 90.0% against 90.0%.$",
+    { trials: 30, accuracy: 0.9 },
+    ["stoppedEarly"],
+  ],
+  ["warning", "scores 80.0% against 90.0%", { trials: 30, accuracy: 0.8 }, ["stoppedEarly"]],
+  ["warning", "saved nothing", { trials: 50, accuracy: 0.9 }, []],
+])("before its third run, a comparison is %s: %s", (tone, text, withMemory, next) => {
+  const comparison = { seconds: 12, problem: null, withMemory, withoutMemory: { trials: 50, accuracy: 0.9 } };
+  expect(outcomeOf({ summary: {} }, undefined, comparison)).toEqual({
+    tone,
+    text: expect.stringMatching(text),
+  });
+  expect(nextArms(comparison)).toEqual(next);
+});

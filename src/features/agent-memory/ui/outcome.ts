@@ -2,19 +2,12 @@
 
 import { scoreText } from "../../../web/picture/score.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
-import type { Saving } from "../jobs.ts";
 import { RADIUS } from "../model/vector-store.ts";
 import type { MemoryData, RetrievalRow } from "../view/memory-view.ts";
 import { pointOf } from "../view/trial-points.ts";
+import type { Comparison } from "./comparison.ts";
 
 export type Lookup = Extract<RetrievalRow, { kind: "trial" }>;
-
-export interface Comparison {
-  readonly seconds: number;
-  /** Undefined while the runs are being computed. */
-  readonly saving: Saving | undefined;
-  readonly problem: string | null;
-}
 
 /** The newest skip, or else the newest lookup, among those whose neighbours are still remembered. */
 export function lookupOf({ retrievals, points }: MemoryData, change?: number): Lookup | undefined {
@@ -32,23 +25,27 @@ export function lookupOf({ retrievals, points }: MemoryData, change?: number): L
 const SCATTER = 0.015;
 
 function savingOutcome(
-  { withMemory, withoutMemory, stoppedEarly }: Saving,
-  seconds: number,
+  { withMemory, withoutMemory, stoppedEarly, seconds }: Comparison,
   isRegression: boolean,
 ): TopicOutcome {
   const score = (value: number): string => scoreText(value, isRegression);
-  if (stoppedEarly === null)
+  if (withMemory === undefined || withoutMemory === undefined)
+    return {
+      tone: "pending",
+      text: `Running the first ${seconds} s of this seed again, with and without memory…`,
+    };
+  if (withMemory.trials >= withoutMemory.trials)
     return {
       tone: "warning",
       text: `Memory saved nothing in the first ${seconds} s: ${withMemory.trials} trials with it, ${withoutMemory.trials} without.`,
     };
   const isWorse = withMemory.accuracy < withoutMemory.accuracy - SCATTER;
+  const tone = isWorse ? "warning" : withMemory.trials < 0.9 * withoutMemory.trials ? "good" : "neutral";
+  const saving = `By skipping known failures, memory cut ${withoutMemory.trials} trials to ${withMemory.trials}, and scores ${score(withMemory.accuracy)} against ${score(withoutMemory.accuracy)}.`;
+  if (stoppedEarly === undefined) return { tone, text: saving };
   const lead = withMemory.accuracy - stoppedEarly.accuracy;
   const verdict = Math.abs(lead) <= SCATTER ? "does about as well" : lead > 0 ? "does worse" : "does better";
-  return {
-    tone: isWorse ? "warning" : withMemory.trials < 0.9 * withoutMemory.trials ? "good" : "neutral",
-    text: `By skipping known failures, memory cut ${withoutMemory.trials} trials to ${withMemory.trials}, and scores ${score(withMemory.accuracy)} against ${score(withoutMemory.accuracy)}. Simply stopping early ${verdict}: ${score(stoppedEarly.accuracy)}.`,
-  };
+  return { tone, text: `${saving} Simply stopping early ${verdict}: ${score(stoppedEarly.accuracy)}.` };
 }
 
 export function outcomeOf(
@@ -57,18 +54,17 @@ export function outcomeOf(
   comparison: Comparison | undefined,
 ): TopicOutcome {
   const { trialsRun, trialsSkipped } = data.summary;
-  if (comparison?.saving !== undefined)
-    return savingOutcome(comparison.saving, comparison.seconds, data.isRegression);
   if (comparison?.problem) return { tone: "bad", text: comparison.problem };
+  if (comparison !== undefined) return savingOutcome(comparison, data.isRegression);
   if (!data.usesMemory)
     return {
       tone: "neutral",
-      text: `Without memory the agents run every trial, ${trialsRun} so far, and repeat each other's failures.`,
+      text: `Without memory the agents run every trial, ${trialsRun} so far, even one that has failed before.`,
     };
   if (lookup?.isSkipped) {
     const similar = lookup.neighbours.filter(({ distance }) => distance <= RADIUS).length;
     const text = `${lookup.agent} skipped a trial, because the ${similar} most similar ones in its memory gained nothing. The team has skipped ${trialsSkipped} so far.`;
-    return { tone: comparison === undefined ? "neutral" : "pending", text };
+    return { tone: "neutral", text };
   }
   return {
     tone: "pending",
