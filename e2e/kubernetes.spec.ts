@@ -12,7 +12,9 @@ test("a rollout with a port probe loses the quorum, and the download has that pr
   await openPage(page, "#/run/kubernetes?speed=2&set=nodes:3");
   await page.getByRole("button", { name: "Roll out with the port probe" }).press("Enter");
   await expect(page.locator(".topic-outcome")).toContainText(/lost the quorum for .* before Raft/, PATIENT);
-  await expect(page.getByRole("button", { name: "Retry with the Raft probe" })).toBeVisible(PATIENT);
+  await expect(page.getByRole("button", { name: "Retry with a probe that waits for Raft" })).toBeVisible(
+    PATIENT,
+  );
   await page.getByRole("button", { name: "Drain worker 1" }).press("Enter");
   await expect(page.getByRole("button", { name: "Uncordon worker 1" })).toBeVisible(PATIENT);
   await openDetails(page, "manifests");

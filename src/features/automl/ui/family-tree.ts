@@ -1,5 +1,6 @@
 /** The selected pipelines as a family tree: the path to the best, each block's steps, and its place in a grid. */
 
+import { counted } from "../../../web/widgets/words.ts";
 import type { PipelinesData, Selected } from "../view/pipelines-view.ts";
 
 export interface Step {
@@ -33,6 +34,16 @@ export function pathToBest({ selected, search }: PipelinesData): readonly Select
   return path;
 }
 
+/** The block from which an arrow leads here: its parent, if that stands before it or right beside it. */
+export function sourceOf(
+  blocks: readonly Block[],
+  { parentRound, generation, lane }: Block,
+): Block | undefined {
+  const parent = blocks.find(({ round }) => round === parentRound);
+  if (parent === undefined || parent.generation > generation) return undefined;
+  return parent.generation < generation || Math.abs(parent.lane - lane) === 1 ? parent : undefined;
+}
+
 /** The end of the path, and as many other pipelines as fit, the newest first. */
 export function blocksOf(data: PipelinesData, generations: number): readonly Block[] {
   const path = pathToBest(data).slice(-generations);
@@ -61,6 +72,19 @@ export function blocksOf(data: PipelinesData, generations: number): readonly Blo
   return blocks.sort((a, b) => a.round - b.round);
 }
 
+/** The hyperparameters that count something, by what they count. */
+const NOUNS: Readonly<Record<string, string>> = {
+  k: "neighbour",
+  trees: "tree",
+  hidden: "hidden unit",
+  epochs: "epoch",
+};
+
+function settingText([name, value]: readonly [string, number]): string {
+  const noun = NOUNS[name];
+  return noun === undefined ? `${name} ${value}` : counted(value, noun);
+}
+
 function textsOf({
   pipeline: { scaler, reduction, keepPercent, hyperparameters },
   model,
@@ -69,9 +93,7 @@ function textsOf({
     `${scaler === "none" ? "no" : scaler} scaler`,
     reduction === "none" ? "all features" : `${reduction} ${keepPercent}%`,
     model,
-    Object.entries(hyperparameters)
-      .map((entry) => entry.join(" "))
-      .join(", "),
+    Object.entries(hyperparameters).map(settingText).join(", "),
   ];
 }
 
@@ -88,8 +110,8 @@ export function stepsOf(one: Selected, parent: Selected | undefined): readonly S
       i < 3 || text.length <= SETTINGS_CHARS_MAX
         ? text
         : brief
-          ? brief.join(" ")
-          : `${settings[0]?.join(" ")}, …`,
+          ? settingText(brief)
+          : `${text.split(", ")[0]}, …`,
     isChanged: i === changed,
   }));
 }

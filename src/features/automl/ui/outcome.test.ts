@@ -4,7 +4,7 @@ import { openOnTable } from "../../../dev/testkit/sim/run-on-table.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
 import { manifest } from "../manifest.ts";
 import { createPipelinesView } from "../view/pipelines-view.ts";
-import { blocksOf, pathToBest, stepsOf } from "./family-tree.ts";
+import { blocksOf, pathToBest, sourceOf, stepsOf } from "./family-tree.ts";
 import { outcomeOf } from "./outcome.ts";
 
 const { preset } = manifest.scenarios[0];
@@ -69,4 +69,40 @@ test("the baseline leaves the search as it is", () => {
   );
   expect(compared.selected).toHaveLength(3);
   expect(compared.search.rounds).toEqual(alone.search.rounds);
+});
+
+function searchWith(changes) {
+  const selected = [0.6, 0.9, 0.8].map((score, i) => ({ round: i + 1, parentRound: i || null, score }));
+  const search = {
+    ...{ metric: "accuracy", phase: "wait", isStalled: false, testScore: null, rounds: selected },
+    ...{ best: { round: 2, validationScore: 0.9 }, rows: { validation: 300, test: 300 } },
+  };
+  return { selected, search: { ...search, ...changes } };
+}
+
+test.each([
+  [0.97, "warning", "does better"],
+  [0.92, "good", "does about as well"],
+  [0.8, "good", "does worse"],
+])("0.9 against a random search's %d is %s: that %s", (validationScore, tone, verdict) => {
+  expect(outcomeOf(searchWith({ randomSearch: { validationScore } }))).toEqual({
+    tone,
+    text: expect.stringMatching(
+      `^One change raised the pipeline from 60.0% to 90.0%. Random search ${verdict}`,
+    ),
+  });
+});
+
+test("a test score is compared with a test score, and a search that found nothing better is no success", () => {
+  const randomSearch = { validationScore: 0.6, testScore: 0.95 };
+  expect(outcomeOf(searchWith({ randomSearch, testScore: 0.85 })).text).toMatch(
+    /85.0% .* does better .* 95.0%/,
+  );
+  const best = { round: 1, validationScore: 0.6 };
+  expect(outcomeOf(searchWith({ randomSearch, best })).tone).toBe("neutral");
+});
+
+test("where the generations run out, the last child stands beside its parent and keeps its arrow", () => {
+  const blocks = blocksOf(searchWith({}), 2);
+  expect(blocks.map((block) => sourceOf(blocks, block)?.round)).toEqual([undefined, 1, 2]);
 });

@@ -40,8 +40,8 @@ export function outcomeOf(data: PipelinesData): TopicOutcome {
       : `${changes === 1 ? "One change" : `${changes} changes, one step at a time,`} raised the pipeline from ${score(path[0]?.score ?? 0)} to ${own}.`;
   const isOver = phase === "wait" || isTested;
   const other = isTested ? random?.testScore : random?.validationScore;
-  if (other == null)
-    return { tone: isOver ? (isTested || changes > 0 ? "good" : "neutral") : "pending", text: found };
+  const tone = isOver ? (isTested || changes > 0 ? "good" : "neutral") : "pending";
+  if (other == null) return { tone, text: found };
   const lead = leadOf(
     search,
     testScore ?? best.validationScore,
@@ -49,7 +49,7 @@ export function outcomeOf(data: PipelinesData): TopicOutcome {
     isTested ? rows.test : rows.validation,
   );
   return {
-    tone: !isOver ? "pending" : lead < 0 ? "warning" : "good",
+    tone: isOver && lead < 0 ? "warning" : tone,
     text: `${found} Random search ${VERDICTS[lead]} with as many evaluations: ${score(other)}.`,
   };
 }

@@ -9,7 +9,7 @@ import { type Canvas, type LegendEntry, Picture, type PictureProps } from "../..
 import { scoreText } from "../../../web/picture/score.ts";
 import { Badge, Box, Label } from "../../../web/picture/shapes.tsx";
 import type { PipelinesData } from "../view/pipelines-view.ts";
-import { type Block, blocksOf, parentOf, pathToBest, stepsOf } from "./family-tree.ts";
+import { type Block, blocksOf, parentOf, pathToBest, sourceOf, stepsOf } from "./family-tree.ts";
 
 interface Props extends Pick<PictureProps, "playing" | "drawTimeUs"> {
   readonly data: PipelinesData;
@@ -33,6 +33,7 @@ const swatch = (opacity: number): ReactNode => (
     opacity={opacity}
   />
 );
+const LANE_GAP = 14;
 const OPACITY = { lowest: 0.05, highest: 0.45 } as const;
 
 const LEGEND: readonly LegendEntry[] = [
@@ -45,6 +46,7 @@ const LEGEND: readonly LegendEntry[] = [
     mark: <Link from={{ x: -10, y: 0 }} to={{ x: 10, y: 0 }} tone="good" width={3} />,
     text: "path to the best",
   },
+  { mark: <Badge at={{ x: 0, y: 0 }} sign="tick" radius={7} />, text: "best" },
 ];
 
 function describe(data: PipelinesData): string {
@@ -86,19 +88,21 @@ function Tree({ data, onVary, canvas: { isNarrow } }: DrawingProps): ReactNode {
   const generations = Math.max(4, ...blocks.map(({ generation }) => generation + 1));
   const lanes = [...new Set(blocks.map(({ lane }) => lane))].sort();
   const size = isNarrow
-    ? { width: 116, height: 76 }
-    : { width: generations > 5 ? 122 : 142, height: lanes.length > 2 ? 96 : 136 };
-  const top = 180 - (lanes.length * (size.height + 8)) / 2;
+    ? { width: 109, height: 76 }
+    : { width: generations > 5 ? 122 : 142, height: lanes.length > 2 ? 92 : 136 };
+  const top = 186 - (lanes.length * (size.height + LANE_GAP)) / 2;
   const cornerOf = ({ generation, lane }: Block): Point =>
     isNarrow
-      ? { x: 2 + lane * 120, y: 20 + generation * 96 }
+      ? { x: 2 + lane * (size.width + LANE_GAP), y: 20 + generation * 96 }
       : {
           x: 2 + (generation * (956 - size.width)) / (generations - 1),
-          y: top + lanes.indexOf(lane) * (size.height + 8),
+          y: top + lanes.indexOf(lane) * (size.height + LANE_GAP),
         };
-  const portOf = (block: Block, side: 0 | 1): Point => {
+  const portOf = (block: Block, other: Block): Point => {
     const { x, y } = cornerOf(block);
-    return isNarrow
+    const isBeside = other.generation === block.generation;
+    const side = Number(isBeside ? other.lane > block.lane : other.generation > block.generation);
+    return isNarrow !== isBeside
       ? { x: x + size.width / 2, y: y + side * size.height }
       : { x: x + side * size.width, y: y + size.height / 2 };
   };
@@ -113,16 +117,17 @@ function Tree({ data, onVary, canvas: { isNarrow } }: DrawingProps): ReactNode {
         {hidden > 0 ? ` (${hidden} not shown)` : ""}
       </Label>
       {blocks.map((block) => {
-        const parent = blocks.find(
-          ({ round, generation }) => round === block.parentRound && generation < block.generation,
-        );
+        const parent = sourceOf(blocks, block);
         if (parent === undefined) return null;
-        const [from, to] = [portOf(parent, 1), portOf(block, 0)];
+        const [from, to] = [portOf(parent, block), portOf(block, parent)];
         const gain = ((block.score ?? 0) - (parent.score ?? 0)) * (isRegression ? 1 : 100);
         return <Descent key={block.round} {...{ from, to, block, gain, isNarrow, isRegression }} />;
       })}
       {blocks.map((block) => {
-        const shape = <PipelineBlock key={block.round} {...{ data, block }} at={cornerOf(block)} {...size} />;
+        const hasArrow = sourceOf(blocks, block) !== undefined;
+        const shape = (
+          <PipelineBlock key={block.round} {...{ data, block, hasArrow }} at={cornerOf(block)} {...size} />
+        );
         if (onVary === undefined || block.score === null) return shape;
         return (
           <Control
@@ -141,6 +146,8 @@ function Tree({ data, onVary, canvas: { isNarrow } }: DrawingProps): ReactNode {
 interface BlockProps {
   readonly data: PipelinesData;
   readonly block: Block;
+  /** Without one, the block names its parent. */
+  readonly hasArrow: boolean;
   readonly at: Point;
   readonly width: number;
   readonly height: number;
@@ -153,8 +160,8 @@ function opacityOf({ selected }: PipelinesData, score: number): number {
   return OPACITY.lowest + rank * (OPACITY.highest - OPACITY.lowest);
 }
 
-function PipelineBlock({ data, block, at, width, height }: BlockProps): ReactNode {
-  const { round, score } = block;
+function PipelineBlock({ data, block, hasArrow, at, width, height }: BlockProps): ReactNode {
+  const { round, parentRound, score } = block;
   const isBest = round === data.search.best?.round && data.selected.length > 1;
   const rowHeight = (height - 6) / 5;
   const size = height < 90 ? 10.5 : 12;
@@ -174,10 +181,10 @@ function PipelineBlock({ data, block, at, width, height }: BlockProps): ReactNod
           opacity={opacityOf(data, score)}
         />
       )}
-      <Label at={{ x: isBest ? 24 : 7, y: 2 + rowHeight / 2 }} anchor="start" size={size} isBold={isBest}>
-        {isBest ? "best" : `round ${round}`}
+      <Label at={{ x: 7, y: 2 + rowHeight / 2 }} anchor="start" size={size} isBold={isBest}>
+        {hasArrow || parentRound === null ? `round ${round}` : `${round}, from ${parentRound}`}
       </Label>
-      {isBest ? <Badge at={{ x: 13, y: 2 + rowHeight / 2 }} sign="tick" radius={7} /> : null}
+      {isBest ? <Badge at={{ x: width - 4, y: -3 }} sign="tick" radius={7} /> : null}
       <Label at={{ x: width - 7, y: 2 + rowHeight / 2 }} anchor="end" size={size + 1} isBold>
         {text}
       </Label>
@@ -206,6 +213,7 @@ function PipelineBlock({ data, block, at, width, height }: BlockProps): ReactNod
 function Comparison({ data: { search }, canvas }: Omit<DrawingProps, "onVary">): ReactNode {
   const { best, randomSearch: random, testScore, rows } = search;
   if (best === null) return null;
+  const other = testScore === null ? random?.validationScore : random?.testScore;
   const barOf = (label: string, score: number) => ({
     label,
     share: score,
@@ -220,7 +228,7 @@ function Comparison({ data: { search }, canvas }: Omit<DrawingProps, "onVary">):
       title={`${canvas.isNarrow ? "" : "Best on "}${where}${random === undefined ? "" : `, ${random.fits} evaluations each`}`}
       bars={[
         { ...barOf("Agents' search", testScore ?? best.validationScore), tone: "accent" },
-        ...(random === undefined ? [] : [barOf("Random search", random.testScore ?? random.validationScore)]),
+        ...(other == null ? [] : [barOf("Random search", other)]),
       ]}
     />
   );
@@ -244,7 +252,7 @@ function Descent({ from, to, block, gain, isNarrow, isRegression }: DescentProps
         width={block.isOnPath ? 3 : 1.5}
         hasArrow
       />
-      {block.isOnPath ? (
+      {block.isOnPath && Math.hypot(to.x - from.x, to.y - from.y) > LANE_GAP ? (
         <Label
           at={{
             x: (from.x + to.x) / 2 + (isNarrow ? 28 : 0),

@@ -10,7 +10,10 @@ import { formatDuration } from "../../../web/widgets/format.ts";
 import { counted } from "../../../web/widgets/words.ts";
 import { CONGESTED_US, type DeviceState } from "./devices.ts";
 
-export const CARD_HEIGHT = 250;
+/** A compact card has the figures without their bars, so that several rows of cards stay readable. */
+export const CARD_HEIGHTS = { full: 250, compact: 136 } as const;
+export type CardSize = keyof typeof CARD_HEIGHTS;
+const ROWS_Y = { full: [64, 102, 140, 174], compact: [57, 74, 91, 103] } as const;
 const BLOCK = 11;
 
 function statusOf({
@@ -49,7 +52,7 @@ function Row({ y, width, title, value, tone }: RowProps): ReactNode {
   );
 }
 
-function Budgets({ device, width }: { readonly device: DeviceState; readonly width: number }): ReactNode {
+function Budgets({ device, width, cardSize }: Omit<Props, "at" | "version">): ReactNode {
   const { battery, lacks, isCut, backlogUs, unsyncedTasks } = device;
   const batteryTone = lacks === "battery" ? "warning" : undefined;
   const backlogTone = !isCut && backlogUs > CONGESTED_US ? "warning" : undefined;
@@ -58,35 +61,42 @@ function Budgets({ device, width }: { readonly device: DeviceState; readonly wid
     { length: Math.min(unsyncedTasks, Math.floor((width - 14) / BLOCK)) },
     (_, index) => index,
   );
-  return (
+  const [batteryY, backlogY, tasksY] = ROWS_Y[cardSize];
+  const figures = (
     <>
       <Row
-        y={64}
+        y={batteryY}
         width={width}
         title="Battery"
         value={`${Math.round((battery ?? 0) * 100)}%`}
         tone={batteryTone}
       />
-      <Gauge at={{ x: 8, y: 75 }} width={width - 16} share={battery ?? 0} tone={batteryTone} />
       <Row
-        y={102}
+        y={backlogY}
         width={width}
-        title={isWide ? "Backlog on the link" : "Backlog"}
-        value={isCut ? "–" : `${(backlogUs / 1e6).toFixed(1)} s`}
+        title={isWide ? "Delay on the link" : "Link delay"}
+        value={isCut ? (isWide ? "no link" : "–") : `${(backlogUs / 1e6).toFixed(1)} s`}
         tone={backlogTone}
       />
+      <Row
+        y={tasksY}
+        width={width}
+        title={isWide ? "Offline work to upload" : "To upload"}
+        value={isWide ? counted(unsyncedTasks, "task") : `${unsyncedTasks}`}
+        tone={unsyncedTasks > 0 ? "warning" : undefined}
+      />
+    </>
+  );
+  if (cardSize === "compact") return figures;
+  return (
+    <>
+      {figures}
+      <Gauge at={{ x: 8, y: 75 }} width={width - 16} share={battery ?? 0} tone={batteryTone} />
       <Gauge
         at={{ x: 8, y: 113 }}
         width={width - 16}
         share={isCut ? 0 : backlogUs / QUEUE_MAX_US}
         tone={backlogTone}
-      />
-      <Row
-        y={140}
-        width={width}
-        title={isWide ? "Tasks to upload" : "To upload"}
-        value={`${unsyncedTasks}`}
-        tone={unsyncedTasks > 0 ? "warning" : undefined}
       />
       {blocks.length === 0 ? <Gauge at={{ x: 8, y: 151 }} width={width - 16} share={0} /> : null}
       {blocks.map((index) => (
@@ -104,7 +114,7 @@ function Budgets({ device, width }: { readonly device: DeviceState; readonly wid
   );
 }
 
-function Version({ device, version, width }: Omit<Props, "at">): ReactNode {
+function Version({ device, version, width, cardSize }: Omit<Props, "at">): ReactNode {
   const { versionsBehind, isCut, isCatchingUp, caughtUp } = device;
   const [x, isWide] = [width / 2, width >= 220];
   const own = `${isWide ? "settings " : ""}v${Math.max(0, version - versionsBehind)}`;
@@ -122,7 +132,7 @@ function Version({ device, version, width }: Omit<Props, "at">): ReactNode {
   return (
     <>
       <Box
-        at={{ x: 6, y: 174 }}
+        at={{ x: 6, y: ROWS_Y[cardSize][3] }}
         width={width - 12}
         height={28}
         radius={14}
@@ -133,7 +143,7 @@ function Version({ device, version, width }: Omit<Props, "at">): ReactNode {
           {`${own}, ${isBehind ? `${versionsBehind} behind` : "current"}`}
         </Label>
       </Box>
-      {notes.map((note, line) => (
+      {(cardSize === "full" ? notes : []).map((note, line) => (
         <Label
           key={note}
           at={{ x, y: 218 + 16 * line }}
@@ -151,16 +161,17 @@ interface Props {
   readonly device: DeviceState;
   /** The cloud's. */
   readonly version: number;
+  readonly cardSize: CardSize;
   readonly at: Point;
   readonly width: number;
 }
 
-export function DeviceCard({ device, version, at, width }: Props): ReactNode {
+export function DeviceCard({ device, version, at, width, cardSize }: Props): ReactNode {
   const { node, size, isUp, isCut, lacks, agents } = device;
   const [status, statusTone] = statusOf(device);
   const tone = !isUp || isCut ? "bad" : lacks === null ? "neutral" : "warning";
   return (
-    <Box {...{ at, width, tone }} height={CARD_HEIGHT} radius={12} fill={isUp ? "plain" : "down"}>
+    <Box {...{ at, width, tone }} height={CARD_HEIGHTS[cardSize]} radius={12} fill={isUp ? "plain" : "down"}>
       <Label at={{ x: width / 2, y: 18 }} size={width < 170 ? 13 : 15} isBold>
         {width < 220 ? `${node}, ${size}` : `${node}, a ${size} device`}
       </Label>
@@ -169,8 +180,8 @@ export function DeviceCard({ device, version, at, width }: Props): ReactNode {
       </Label>
       {agents.length === 0 ? null : (
         <>
-          <Budgets {...{ device, width }} />
-          <Version {...{ device, version, width }} />
+          <Budgets {...{ device, width, cardSize }} />
+          <Version {...{ device, version, width, cardSize }} />
         </>
       )}
     </Box>

@@ -9,12 +9,11 @@ import { type LegendEntry, Picture, type PictureProps } from "../../../web/pictu
 import { Box, Label, NodeShape } from "../../../web/picture/shapes.tsx";
 import { counted } from "../../../web/widgets/words.ts";
 import type { DevicesData } from "../view/devices-view.ts";
-import { CARD_HEIGHT, DeviceCard } from "./device-card.tsx";
+import { CARD_HEIGHTS, type CardSize, DeviceCard } from "./device-card.tsx";
 import { CONGESTED_US, type DeviceState, deviceStates } from "./devices.ts";
 
 const CLOUD_HEIGHT = 54;
-const LINK_HEIGHT = 88;
-const ROW_HEIGHT = LINK_HEIGHT + CARD_HEIGHT + 12;
+const LINK_HEIGHTS = { full: 88, compact: 44 } as const;
 const [COLUMN_MIN, CARD_MAX] = [120, 280];
 
 const LEGEND: readonly LegendEntry[] = [
@@ -63,18 +62,26 @@ function Cloud({ data, width }: { readonly data: DevicesData; readonly width: nu
   );
 }
 
-function Uplink({ device, width }: { readonly device: DeviceState; readonly width: number }): ReactNode {
+function Uplink({
+  device,
+  width,
+  height,
+}: {
+  readonly device: DeviceState;
+  readonly width: number;
+  readonly height: number;
+}): ReactNode {
   const { isCut, isUp, backlogUs } = device;
   const isCongested = backlogUs > CONGESTED_US;
   const x = width < 170 ? 22 : width / 2;
-  const path = { from: { x, y: 0 }, to: { x, y: LINK_HEIGHT } };
+  const path = { from: { x, y: 0 }, to: { x, y: height } };
   const tone = isCut ? "bad" : !isUp ? "quiet" : isCongested ? "warning" : "accent";
   return (
     <>
-      <rect x={x - 20} y={3} width={96} height={LINK_HEIGHT - 6} fill="transparent" />
+      <rect x={x - 20} y={3} width={96} height={height - 6} fill="transparent" />
       <Link {...path} isBroken={isCut} tone={tone} width={2.5} />
       <Flow {...path} tone={tone} count={isCut || !isUp ? 0 : isCongested ? 7 : 2} />
-      <Label at={{ x: x + 14, y: LINK_HEIGHT / 2 }} anchor="start" tone={tone} isBold>
+      <Label at={{ x: x + 14, y: height / 2 }} anchor="start" tone={tone} isBold>
         {isCut ? "link cut" : !isUp ? "silent" : isCongested ? "congested" : "online"}
       </Label>
     </>
@@ -90,23 +97,26 @@ function Device(
   props: Pick<Props, "act"> & {
     readonly device: DeviceState;
     readonly version: number;
+    readonly cardSize: CardSize;
     readonly width: number;
   },
 ): ReactNode {
-  const { device, version, width, act } = props;
+  const { device, version, width, cardSize, act } = props;
   const { node, isCut, agents, lacks } = device;
   const percent = lacks === "battery" ? 100 : 0;
   const setBatteries = (): void => {
     for (const target of agents) act({ kind: "set_battery", target, percent });
   };
-  const card = <DeviceCard at={{ x: 0, y: LINK_HEIGHT }} {...{ device, version, width }} />;
+  const card = (
+    <DeviceCard at={{ x: 0, y: LINK_HEIGHTS[cardSize] }} {...{ device, version, width, cardSize }} />
+  );
   return (
     <>
       <Control
         label={`${isCut ? "Restore" : "Cut"} the link of ${node}`}
         onPress={() => act({ kind: isCut ? "regain_coverage" : "lose_coverage", target: node })}
       >
-        <Uplink {...{ device, width }} />
+        <Uplink {...{ device, width }} height={LINK_HEIGHTS[cardSize]} />
       </Control>
       {agents.length === 0 ? (
         card
@@ -122,16 +132,18 @@ function Device(
   );
 }
 
-/** Many devices take further rows and a larger canvas, which is drawn smaller. */
+/** Many devices take further rows of compact cards, and then a larger canvas, which is drawn smaller. */
 function gridOf(count: number, width: number, aspect: number) {
   const columns = Math.min(
     count,
     Math.max(Math.floor(width / COLUMN_MIN), Math.ceil(Math.sqrt(count * aspect))),
   );
+  const cardSize: CardSize = count > columns ? "compact" : "full";
+  const rowHeight = LINK_HEIGHTS[cardSize] + CARD_HEIGHTS[cardSize] + 12;
   return {
-    columns,
+    ...{ columns, cardSize, rowHeight },
     width: Math.max(width, columns * COLUMN_MIN),
-    height: CLOUD_HEIGHT - 6 + Math.ceil(count / columns) * ROW_HEIGHT,
+    height: CLOUD_HEIGHT - 6 + Math.ceil(count / columns) * rowHeight,
   };
 }
 
@@ -146,7 +158,7 @@ function describe(devices: readonly DeviceState[], version: number): string {
 
 export function DevicesPicture({ data, act, ...clock }: Props): ReactNode {
   const devices = deviceStates(data);
-  const [wide, narrow] = [gridOf(devices.length, 960, 11), gridOf(devices.length, 360, 2.5)];
+  const [wide, narrow] = [gridOf(devices.length, 960, 11), gridOf(devices.length, 360, 1)];
   return (
     <Picture
       label="Cloud and devices"
@@ -156,7 +168,7 @@ export function DevicesPicture({ data, act, ...clock }: Props): ReactNode {
       {...clock}
     >
       {({ isNarrow }) => {
-        const { columns, width: canvasWidth } = isNarrow ? narrow : wide;
+        const { columns, cardSize, rowHeight, width: canvasWidth } = isNarrow ? narrow : wide;
         const column = canvasWidth / columns;
         const width = Math.min(CARD_MAX, column - 6);
         return (
@@ -164,8 +176,8 @@ export function DevicesPicture({ data, act, ...clock }: Props): ReactNode {
             {devices.map((device, index) => {
               const [x, row] = [((index % columns) + 0.5) * column - width / 2, Math.floor(index / columns)];
               return (
-                <g key={device.node} transform={translate({ x, y: CLOUD_HEIGHT + 2 + row * ROW_HEIGHT })}>
-                  <Device version={data.version} {...{ device, width, act }} />
+                <g key={device.node} transform={translate({ x, y: CLOUD_HEIGHT + 2 + row * rowHeight })}>
+                  <Device version={data.version} {...{ device, width, cardSize, act }} />
                 </g>
               );
             })}

@@ -1,6 +1,7 @@
 /** The global model's accuracy so far, beside that of the plain mean, with the last change of attack or rule. */
 
 import type { ReactNode } from "react";
+import { TimeAxis, ValueAxis } from "../../../web/picture/axes.tsx";
 import { clampShare, type Point, translate } from "../../../web/picture/geometry.ts";
 import { Link } from "../../../web/picture/links.tsx";
 import { scoreText } from "../../../web/picture/score.ts";
@@ -35,7 +36,12 @@ export function AccuracyPlot({ data, at, width, height }: Props): ReactNode {
       <Label at={{ x: 0, y: 9 }} anchor="start" isBold>
         {isRegression ? "Validation score" : "Validation accuracy"}
       </Label>
-      <Axes {...{ left, top, bottom, width, endS, isRegression }} />
+      <ValueAxis
+        {...{ left, top, bottom }}
+        right={width}
+        texts={isRegression ? ["0", "1"] : ["0%", "100%"]}
+      />
+      <TimeAxis left={left} right={width} y={bottom} fromS={0} toS={endS} />
       {marker === undefined ? null : (
         <>
           <Link
@@ -94,30 +100,4 @@ function linesOf(data: FederatedData) {
           } as const,
         ]),
   ] as const;
-}
-
-type AxesProps = Readonly<Record<"left" | "top" | "bottom" | "width" | "endS", number>> & {
-  readonly isRegression: boolean;
-};
-
-function Axes({ left, top, bottom, width, endS, isRegression }: AxesProps): ReactNode {
-  const yOf = (score: number): number => (score === 0 ? bottom : top);
-  return (
-    <>
-      {[0, 1].map((score) => (
-        <g key={score}>
-          <Link from={{ x: left, y: yOf(score) }} to={{ x: width, y: yOf(score) }} width={1} />
-          <Label at={{ x: left - 4, y: yOf(score) }} anchor="end" size={11} tone="quiet">
-            {isRegression ? score : `${100 * score}%`}
-          </Label>
-        </g>
-      ))}
-      <Label at={{ x: left, y: bottom + 11 }} anchor="start" size={11} tone="quiet">
-        0 s
-      </Label>
-      <Label at={{ x: width, y: bottom + 11 }} anchor="end" size={11} tone="quiet">
-        {Math.floor(endS)} s
-      </Label>
-    </>
-  );
 }

@@ -8,7 +8,7 @@ import { type Canvas, type LegendEntry, Picture, type PictureProps } from "../..
 import { Badge, Box, Label } from "../../../web/picture/shapes.tsx";
 import type { ClientRow, FederatedData } from "../view/federated-view.ts";
 import { AccuracyPlot } from "./accuracy-plot.tsx";
-import { outcomeOf, tallyOf } from "./outcome.ts";
+import { isSkewed, outcomeOf, type Tally, tallyOf } from "./outcome.ts";
 import { ServerBox } from "./server-box.tsx";
 
 interface Props extends Pick<PictureProps, "playing" | "drawTimeUs"> {
@@ -18,27 +18,39 @@ interface Props extends Pick<PictureProps, "playing" | "drawTimeUs"> {
 
 const CLIENTS_SHOWN = 12;
 
-const arrow = (tone: "accent" | "bad" | "good"): ReactNode => (
-  <Link from={{ x: -10, y: 0 }} to={{ x: 10, y: 0 }} tone={tone} width={2} hasArrow />
+const MARK = { from: { x: -10, y: 0 }, to: { x: 10, y: 0 } };
+
+const REJECTED = (
+  <>
+    <Link {...MARK} tone="bad" width={2} isDashed />
+    <Badge at={{ x: 5, y: 0 }} sign="cross" radius={6} />
+  </>
 );
 
-const LEGEND: readonly LegendEntry[] = [
-  { mark: arrow("accent"), text: "honest update" },
-  { mark: arrow("bad"), text: "poisoned: reversed and scaled up" },
-  { mark: null, text: "Arrows are a 2-D projection. Click a client to poison it." },
-];
+/** The poisoned updates have the mark with which the server draws them now. */
+function legendOf({ poisonedKept, poisonedRejected }: Tally): readonly LegendEntry[] {
+  const isRejected = poisonedRejected > 0 && poisonedKept === 0;
+  return [
+    { mark: <Link {...MARK} tone="accent" width={1.3} hasArrow />, text: "honest update" },
+    {
+      mark: isRejected ? REJECTED : <Link {...MARK} tone="bad" width={2} hasArrow />,
+      text: "poisoned: reversed and scaled up",
+    },
+    { mark: null, text: "Arrows are a 2-D projection. Click a client to poison it." },
+  ];
+}
 
 function isPoisoned({ behaviour }: ClientRow): boolean {
   return behaviour?.includes("poisoned") === true;
 }
 
 export function FederationPicture({ data, onToggle, ...clock }: Props): ReactNode {
-  const { kept, rejected } = tallyOf(data);
+  const tally = tallyOf(data);
   return (
     <Picture
       label="Clients and their updates"
-      description={`The server kept ${kept} updates and rejected ${rejected}. ${outcomeOf(data).text}`}
-      legend={LEGEND}
+      description={`The server kept ${tally.kept} updates and rejected ${tally.rejected}. ${outcomeOf(data).text}`}
+      legend={legendOf(tally)}
       narrow={{ width: 360, height: 450 }}
       {...clock}
     >
@@ -65,8 +77,8 @@ function Drawing({
   return (
     <>
       <Label at={{ x: 2, y: 9 }} anchor="start" size={isNarrow ? 11 : 13}>
-        <tspan fontWeight={700}>{some}:</tspan> {isNarrow ? "" : "each has "}a different mix of {mix} (non-IID
-        {isNarrow ? "" : " data"})
+        <tspan fontWeight={700}>{some}:</tspan> {isNarrow ? "" : "each has "}
+        {isSkewed(data) ? `a different mix of ${mix} (non-IID)` : `a similar mix of ${mix}`}
       </Label>
       <ServerBox data={data} at={server} width={width} height={serverHeight} isNarrow={isNarrow} />
       {clients.map((client, index) => {

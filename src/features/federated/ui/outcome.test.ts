@@ -4,7 +4,7 @@ import { openOnTable } from "../../../dev/testkit/sim/run-on-table.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
 import { manifest } from "../manifest.ts";
 import { createFederatedView } from "../view/federated-view.ts";
-import { nextStepOf, outcomeOf, tallyOf } from "./outcome.ts";
+import { isPulledBackwards, isSkewed, nextStepOf, outcomeOf, tallyOf } from "./outcome.ts";
 
 const { preset } = manifest.scenarios[0];
 
@@ -32,7 +32,12 @@ test("Multi-Krum rejects the poisoned updates that ruin the baseline, until the 
   expect([held.timeS.at(-1), held.accuracy.at(-1)]).toEqual([7.8, held.summary.accuracy]);
   expect([outcomeOf(held).tone, nextStepOf(held)]).toEqual(["good", "useMean"]);
   const ruined = at(run, 10, { kind: "set_aggregator", rule: "mean" });
-  expect(ruined.last.step.x).toBeLessThan(0);
+  expect(isPulledBackwards(ruined)).toBe(true);
+  expect(isPulledBackwards({ ...held, last: ruined.last })).toBe(false);
+  expect(outcomeOf({ ...held, summary: { ...held.summary, isStalled: true, coordinator: null } })).toEqual({
+    tone: "bad",
+    text: expect.stringMatching(/stalled .* no leader/),
+  });
   expect(outcomeOf(ruined)).toEqual({
     tone: "bad",
     text: expect.stringMatching(/let 2 poisoned updates in, so the model fell/),
@@ -64,4 +69,8 @@ test("the baseline leaves the model as it is", () => {
     at(open({ meanBaseline, nodes: 1, poisoned: 1 }), 3),
   );
   expect(compared.accuracy).toEqual(alone.accuracy);
+});
+
+test("the shards are called non-IID only if they are", () => {
+  expect([0.5, 1_000].map((alpha) => isSkewed(at(open({ alpha }), 0.7)))).toEqual([true, false]);
 });

@@ -34,6 +34,25 @@ export function tallyOf({ clients }: FederatedData): Tally {
   };
 }
 
+/** An honest update can point backwards too, and Krum may select it. That is no attack. */
+export function isPulledBackwards(data: FederatedData): boolean {
+  return data.last !== null && data.last.step.x < 0 && tallyOf(data).poisonedKept > 0;
+}
+
+/** Of a client's rows, the share that would have to change class to match the mix of all. Chance alone stays below it. */
+const SKEW_MIN = 0.2;
+
+/** Whether the shards are non-IID. With a large α they are not. */
+export function isSkewed({ clients }: FederatedData): boolean {
+  const total = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0);
+  const all = total(clients.flatMap(({ counts }) => counts));
+  const shareOf = (i: number): number => total(clients.map(({ counts }) => counts[i] ?? 0)) / all;
+  return clients.some(
+    ({ counts }) =>
+      total(counts.map((count, i) => Math.abs(count / total(counts) - shareOf(i)))) / 2 > SKEW_MIN,
+  );
+}
+
 /** More than the scatter between rounds. */
 const FALL_MIN = 0.15;
 
@@ -76,9 +95,11 @@ export function outcomeOf(data: FederatedData): TopicOutcome {
     const tone = summary.accuracy < 0.5 ? "warning" : "good";
     return { tone, text: `${cause}, and the model is at ${now}.${compared}` };
   }
+  const missing = clients.filter(({ update }) => update === null).length;
+  const absence = missing === 0 ? "" : ` The last round had no update from ${missing} of them.`;
   return {
     tone: "neutral",
-    text: `${counted(clients.length, "client")} trained one model to ${now} in ${counted(summary.round, "round")}, without sharing any data.`,
+    text: `${counted(clients.length, "client")} trained one model to ${now} in ${counted(summary.round, "round")}, without sharing any data.${absence}`,
   };
 }
 

@@ -1,12 +1,12 @@
 /** The server: the updates of the last round as arrows from the global model, and the step that the rule made of them. */
 
 import type { ReactNode } from "react";
-import type { Point } from "../../../web/picture/geometry.ts";
+import type { Path, Point } from "../../../web/picture/geometry.ts";
 import { Link } from "../../../web/picture/links.tsx";
 import { Badge, Box, Label } from "../../../web/picture/shapes.tsx";
 import type { Arrow } from "../model/projection.ts";
 import type { FederatedData } from "../view/federated-view.ts";
-import { RULES, tallyOf } from "./outcome.ts";
+import { isPulledBackwards, RULES, tallyOf } from "./outcome.ts";
 
 interface Props {
   readonly data: FederatedData;
@@ -30,7 +30,6 @@ export function ServerBox({ data, at, width, height, isNarrow }: Props): ReactNo
   };
   // A fourth root, so that updates of ten times the usual length fit and short ones can still be seen.
   const tipOf = (arrow: Arrow): Point => towards(arrow, Math.min(1, 0.58 * (arrow.norm / usualNorm) ** 0.25));
-  const isBackwards = last !== null && last.step.x < 0;
   return (
     <Box {...{ at, width, height }} radius={14}>
       <Label at={{ x: width / 2, y: 19 }} size={isNarrow ? 10.5 : 13}>
@@ -53,32 +52,41 @@ export function ServerBox({ data, at, width, height, isNarrow }: Props): ReactNo
         ) : null,
       )}
       {last === null ? null : (
-        <g className="federated-aggregate">
-          <Link
-            from={origin}
-            to={tipOf(last.step)}
-            tone={isBackwards ? "bad" : "good"}
-            width={4.5}
-            hasArrow
-          />
-          <Label
-            at={
-              isBackwards
-                ? { x: origin.x - 0.45 * radii.x, y: origin.y + 0.55 * radii.y }
-                : { x: origin.x + 0.62 * radii.x, y: towards(last.step, 0.6).y }
-            }
-            anchor={isBackwards ? "middle" : "start"}
-            size={isNarrow ? 11 : 13}
-            tone={isBackwards ? "bad" : "good"}
-            isBold
-          >
-            {isBackwards ? "aggregate pulled backwards" : "aggregate"}
-          </Label>
-        </g>
+        <Aggregate
+          from={origin}
+          to={tipOf(last.step)}
+          isBackwards={isPulledBackwards(data)}
+          {...{ width, height, isNarrow }}
+        />
       )}
       <circle className="picture-dot" data-tone="neutral" cx={origin.x} cy={origin.y} r={5} />
       {last === null ? null : <Counts {...{ data, width, isNarrow }} y={height - 19} />}
     </Box>
+  );
+}
+
+interface AggregateProps extends Path, Pick<Props, "width" | "height" | "isNarrow"> {
+  readonly isBackwards: boolean;
+}
+
+/** The label touches the arrow's head, and stays between the box's title and its counts. */
+function Aggregate({ from, to, isBackwards, width, height, isNarrow }: AggregateProps): ReactNode {
+  const [tone, text] = isBackwards
+    ? (["bad", "aggregate pulled backwards"] as const)
+    : (["good", "aggregate"] as const);
+  const size = isNarrow ? 11 : 13;
+  const margin = 0.33 * size * text.length + 6;
+  const at = {
+    x: Math.min(width - margin, Math.max(margin, to.x + (to.x < from.x ? -16 : 16))),
+    y: Math.min(height - 36, Math.max(37, to.y + (to.y > from.y ? 16 : -16))),
+  };
+  return (
+    <g className="federated-aggregate">
+      <Link {...{ from, to, tone }} width={4.5} hasArrow />
+      <Label {...{ at, size, tone }} isBold>
+        {text}
+      </Label>
+    </g>
   );
 }
 

@@ -1,6 +1,7 @@
 /** One rollout or drain over time: a row for each voter's pod, and the quorum that they add up to. */
 
 import type { ReactNode } from "react";
+import { TimeAxis } from "../../../web/picture/axes.tsx";
 import { type Point, translate } from "../../../web/picture/geometry.ts";
 import { Badge, Box, type Fill, Label } from "../../../web/picture/shapes.tsx";
 import type { Tone } from "../../../web/picture/tone.ts";
@@ -13,9 +14,9 @@ import { causeOfLoss, probeOf } from "./rollout.ts";
 const LEFT = 58;
 
 const TITLES: Readonly<Record<Probe, string>> = {
-  port: "port probe: Ready once the port is open",
-  caught_up: "Raft probe: Ready once caught up",
-  none: "no probe: Ready once the container runs",
+  port: "Port probe: Ready once the port is open",
+  caught_up: "Raft probe: Ready once Raft has caught up",
+  none: "No probe: Ready once the container runs",
 };
 
 export const LOOKS = {
@@ -108,7 +109,7 @@ interface Props {
 export function OperationChart({ operation, at, width, height, spanUs }: Props): ReactNode {
   const probe = probeOf(operation);
   const ordinals = [...(operation.steps[0]?.voters.keys() ?? [])];
-  const row = Math.min(30, (height - 82) / Math.max(1, ordinals.length));
+  const row = Math.min(30, (height - 92) / Math.max(1, ordinals.length));
   const quorumY = 22 + ordinals.length * row + 2;
   const unitsPerUs = (width - LEFT) / spanUs;
   return (
@@ -116,7 +117,7 @@ export function OperationChart({ operation, at, width, height, spanUs }: Props):
       <Label at={{ x: 0, y: 8 }} anchor="start" isBold>
         {probe === undefined
           ? `Drain with ${operation.safeguard}`
-          : `${width > 400 ? "Rollout with " : "With "}${TITLES[probe]}`}
+          : `${width > 400 ? "Rollout. " : ""}${TITLES[probe]}`}
       </Label>
       {ordinals.map((ordinal) => (
         <g key={ordinal}>
@@ -156,7 +157,8 @@ export function OperationChart({ operation, at, width, height, spanUs }: Props):
           texts={[span.value ? "held" : "lost"]}
         />
       ))}
-      <Verdict operation={operation} y={quorumY + 30} />
+      <TimeAxis left={LEFT} right={width} y={quorumY + 17} fromS={0} toS={spanUs / 1_000_000} />
+      <Verdict operation={operation} y={quorumY + 44} />
     </g>
   );
 }

@@ -45,7 +45,7 @@ interface Props extends Pick<PictureProps, "playing" | "drawTimeUs"> {
 function History({ data, isNarrow }: { readonly data: PodsData; readonly isNarrow: boolean }): ReactNode {
   const shown = shownOperations(data);
   const area = isNarrow
-    ? { x: 2, y: 236, width: 356, height: 264 }
+    ? { x: 2, y: 236, width: 356, height: 284 }
     : { x: 2, y: 160, width: 956, height: 236 };
   if (shown.length === 0) {
     const x = area.width / 2;
@@ -120,7 +120,7 @@ export function PodsPicture({ data, toggleDrain, ...clock }: Props): ReactNode {
       label="Pods and the quorum"
       description={describe(data)}
       legend={LEGEND}
-      narrow={{ width: 360, height: 500 }}
+      narrow={{ width: 360, height: 520 }}
       {...clock}
     >
       {(canvas) => <Scene {...{ data, toggleDrain }} {...canvas} />}

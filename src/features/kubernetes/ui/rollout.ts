@@ -83,5 +83,5 @@ export function nextRollout({ operations }: PodsData): { readonly probe: Probe; 
   const last = operations.findLast(({ kind }) => kind === "rollout");
   return last === undefined || probeOf(last) === "caught_up"
     ? { probe: "port", label: "Roll out with the port probe" }
-    : { probe: "caught_up", label: "Retry with the Raft probe" };
+    : { probe: "caught_up", label: "Retry with a probe that waits for Raft" };
 }

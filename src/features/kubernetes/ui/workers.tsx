@@ -7,9 +7,11 @@ import { Badge, Box, Label, NodeShape } from "../../../web/picture/shapes.tsx";
 import type { PodRow, PodsData } from "../view/pods-view.ts";
 
 const HEIGHT = 132;
-const POD_TOP = 22;
+const [POD_TOP, POD_INSET] = [22, 9];
 const [READY_Y, RAFT_Y] = [62, 88];
-const [COLUMN_MIN, COLUMN_MAX] = [60, 130];
+const [COLUMN_MIN, COLUMN_MAX] = [34, 130];
+/** A narrower column has only numbers and the shortest words. Its rows are named on the left. */
+const WORDED_MIN = 60;
 
 const SHORT_STATUS: Readonly<Record<string, string>> = {
   Terminating: "stopping",
@@ -39,6 +41,7 @@ function PodShape({
   const version = data.revision === 1 ? raftRole : revision === data.revision ? "new" : "old";
   const note = isRunning ? (version ?? "starting") : (SHORT_STATUS[status] ?? status.toLowerCase());
   const centre = width / 2;
+  const isTerse = width + POD_INSET < WORDED_MIN;
   return (
     <Box
       at={{ x, y: POD_TOP }}
@@ -49,7 +52,7 @@ function PodShape({
       fill={!isRunning ? "down" : isMemberRunning ? "plain" : "tint"}
     >
       <Label at={{ x: centre, y: 15 }} size={12} isBold>
-        {width < 80 ? pod.pod.replace("mabeam-", "pod ") : pod.pod}
+        {width < 80 ? pod.pod.replace("mabeam-", isTerse ? "" : "pod ") : pod.pod}
       </Label>
       <Label
         at={{ x: centre, y: 35 }}
@@ -57,12 +60,23 @@ function PodShape({
         tone={note === "new" ? "accent" : undefined}
         isBold={note === "new"}
       >
-        {note}
+        {isTerse && note.length > 3 ? "" : note}
       </Label>
       <Light at={{ x: centre, y: READY_Y }} state={isReady ? "on" : "off"} />
       <Light at={{ x: centre, y: RAFT_Y }} state={isMemberRunning ? "on" : isReady ? "wrong" : "off"} />
     </Box>
   );
+}
+
+const TERSE_ROWS = [
+  ["worker", 12],
+  ["pod", POD_TOP + 15],
+] as const;
+
+function workerTitle(worker: number | null, isCordoned: boolean, isTerse: boolean): string {
+  if (worker === null) return isTerse ? "none" : "waiting";
+  if (isTerse) return isCordoned ? `${worker} ✕` : `${worker}`;
+  return isCordoned ? "cordoned" : `worker ${worker}`;
 }
 
 interface Props {
@@ -84,8 +98,14 @@ export function Workers({ data, at, width, isNarrow, toggleDrain }: Props): Reac
   const left = isNarrow ? 46 : 104;
   const column = Math.min(COLUMN_MAX, Math.max(COLUMN_MIN, (width - left) / columnsIn(groups)));
   const scale = Math.min(1, width / (left + column * columnsIn(groups)));
+  const isTerse = column < WORDED_MIN;
   return (
     <g transform={`${translate(at)} scale(${scale})`}>
+      {(isTerse ? TERSE_ROWS : []).map(([title, y]) => (
+        <Label key={title} at={{ x: left - 4, y }} anchor="end" size={11}>
+          {title}
+        </Label>
+      ))}
       <Label at={{ x: left - 6, y: POD_TOP + READY_Y }} anchor="end" size={isNarrow ? 11 : 12} isBold>
         {isNarrow ? "Ready" : "Reports Ready"}
       </Label>
@@ -105,10 +125,10 @@ export function Workers({ data, at, width, isNarrow, toggleDrain }: Props): Reac
             fill={isCordoned || worker === null ? "dashed" : "tint"}
           >
             <Label at={{ x: boxWidth / 2, y: 12 }} size={11}>
-              {worker === null ? "waiting" : isCordoned ? "cordoned" : `worker ${worker}`}
+              {workerTitle(worker, isCordoned, isTerse)}
             </Label>
             {own.map((pod, place) => (
-              <PodShape key={pod.pod} {...{ pod, data }} x={3 + place * column} width={column - 9} />
+              <PodShape key={pod.pod} {...{ pod, data }} x={3 + place * column} width={column - POD_INSET} />
             ))}
           </Box>
         );

@@ -56,6 +56,11 @@ interface Props {
 
 const GAP = 14;
 
+function resultOf(loss: number | undefined, isWinner: boolean, boxWidth: number): string {
+  if (loss === undefined) return isWinner ? "wins" : "";
+  return `${boxWidth < 90 ? "" : "loss "}${loss.toFixed(loss < 10 ? 3 : 0)}`;
+}
+
 export function Bracket({ tournament, top, width, height }: Props): ReactNode {
   const count = Math.max(2, tournament.entrants.length);
   const columns = Math.ceil(Math.log2(count)) + 1;
@@ -85,6 +90,15 @@ export function Bracket({ tournament, top, width, height }: Props): ReactNode {
             d={`M${x + boxWidth} ${y}H${end.x - GAP / 2}V${end.y}H${end.x}`}
           />
         )}
+        {next !== undefined && next.round > entry.round + 1 ? (
+          <Label
+            at={{ x: leftOf({ ...entry, round: entry.round + 1 }).x + boxWidth / 2, y: y - 7 }}
+            size={11}
+            tone="neutral"
+          >
+            {boxWidth < 90 ? "bye" : "bye: no opponent"}
+          </Label>
+        ) : null}
         <Box
           at={{ x, y: y - boxHeight / 2 }}
           width={boxWidth}
@@ -100,7 +114,7 @@ export function Bracket({ tournament, top, width, height }: Props): ReactNode {
             isBold={!hasLost}
             tone={hasLost ? "quiet" : undefined}
           >
-            {loss === undefined && (!isWinner || boxWidth > 100) ? name : number}
+            {loss === undefined && !isWinner ? name : number}
           </Label>
           <Label
             at={{ x: boxWidth - 6, y: boxHeight / 2 }}
@@ -108,11 +122,7 @@ export function Bracket({ tournament, top, width, height }: Props): ReactNode {
             size={size}
             tone={hasLost ? "quiet" : undefined}
           >
-            {loss === undefined
-              ? isWinner
-                ? "wins"
-                : ""
-              : `${boxWidth < 90 ? "" : "loss "}${loss.toFixed(loss < 10 ? 3 : 0)}`}
+            {resultOf(loss, isWinner, boxWidth)}
           </Label>
         </Box>
       </g>

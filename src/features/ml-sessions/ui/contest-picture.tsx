@@ -52,22 +52,25 @@ export function ContestPicture({
     <Picture
       label="Tournament and ensemble"
       description={describe(data)}
-      narrow={{ width: 360, height: bracketHeight + 336 }}
+      narrow={{ width: 360, height: bracketHeight + 348 }}
       {...clock}
     >
       {({ isNarrow, width, height }) => {
-        const right = isNarrow ? { x: 2, y: bracketHeight + 26 } : { x: 500, y: 0 };
+        const right = isNarrow ? { x: 2, y: bracketHeight + 38 } : { x: 500, y: 0 };
         const size = isNarrow ? 12 : 13;
         return (
           <>
             <Label at={{ x: 2, y: 9 }} anchor="start" size={size}>
               <tspan fontWeight={700}>Tournament:</tspan> the lower loss (error) wins a match
             </Label>
+            <Label at={{ x: 2, y: 25 }} anchor="start" size={11} tone="neutral">
+              Each round tests on another sample, so the losses change
+            </Label>
             <Bracket
               tournament={tournament}
-              top={22}
+              top={34}
               width={isNarrow ? 356 : 456}
-              height={isNarrow ? bracketHeight : 304}
+              height={isNarrow ? bracketHeight : 292}
             />
             <Label at={{ x: right.x, y: right.y + 9 }} anchor="start" size={size}>
               <tspan fontWeight={700}>Ensemble:</tspan> all answer, and their answers are averaged

@@ -44,6 +44,8 @@ export function Guesses({ data, at, width, height }: Props): ReactNode {
         </Label>
       </Box>
     );
+  // These rows are no random sample, so the caption names them.
+  const isDisputed = new Set(shown.guesses.map(({ text }) => text)).size > 1;
   const top = height - STRIP_HEIGHT;
   const side = Math.min(104, top - 30, width / 4.6);
   return (
@@ -56,7 +58,7 @@ export function Guesses({ data, at, width, height }: Props): ReactNode {
       <Label at={{ x: 0, y: top + 6 }} anchor="start" size={11} tone="neutral">
         {data.isRegression
           ? "Click another row"
-          : `Click another ${noun}; the mark is for the ensemble's answer`}
+          : `Click another ${isDisputed ? "disputed " : ""}${noun}; the mark is the ensemble's`}
       </Label>
       {examples.map((example, i) => (
         <Control key={example.row} label={`Show ${noun} ${i + 1}`} onPress={() => setChosen(example.row)}>

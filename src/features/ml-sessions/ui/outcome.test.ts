@@ -43,6 +43,12 @@ test("a request in the first second waits for training, and the ensemble then be
     Array(8).fill(true),
   );
   expect(outcomeOf(data).tone).toBe("good");
+  const toneAt = (lead) =>
+    outcomeOf({ ...data, scores: { ...data.scores, ensemble: figuresOf(data).winner + lead } }).tone;
+  expect([-0.05, 0.004, 0.05].map(toneAt)).toEqual(["warning", "neutral", "good"]);
+  expect(figuresOf(data).winner).toBe(data.scores.members.find(({ name }) => name === winner).score);
+  for (const { truth, guesses, answer } of data.examples)
+    for (const { text, isRight } of [...guesses, answer]) expect(isRight).toBe(text === truth);
 
   const [session] = readSessions(run.world.nodes);
   const members = [...session.result.members, { name: "agent_07", score: 0.99 }];
@@ -60,4 +66,12 @@ test("guesses on a regression table are in the target's own unit", () => {
   } = at(run, 6, ...COMPARE);
   expect(Number(truth)).toBeGreaterThan(2_000);
   expect(Math.abs(Number(answer.text) - Number(truth))).toBeLessThan(1_500);
+});
+
+test("a single agent gets no result, and the sentence says why", () => {
+  const run = open({ nodes: 1, agentsPerNode: 1, warmUpMs: 0 });
+  at(run, 1);
+  const data = at(run, 2, ...COMPARE);
+  expect([data.scores, data.examples]).toEqual([null, []]);
+  expect(outcomeOf(data)).toEqual({ tone: "bad", text: expect.stringContaining("fewer than two agents") });
 });

@@ -12,11 +12,17 @@ interface Figures {
   readonly winner: number | undefined;
 }
 
+/** On a few hundred rows, a smaller lead is a matter of two or three of them. */
+const LEAD_MIN = 0.01;
+
+const mean = (values: readonly number[]): number =>
+  values.reduce((sum, value) => sum + value, 0) / values.length;
+
 export function figuresOf({ scores, tournament }: ContestData): Figures | undefined {
   if (scores === null) return undefined;
   const all = scores.members.map(({ score }) => score);
   return {
-    average: all.reduce((sum, score) => sum + score, 0) / all.length,
+    average: mean(all),
     best: Math.max(...all),
     winner: scores.members.find(({ name }) => name === tournament?.winner)?.score,
   };
@@ -57,8 +63,8 @@ export function outcomeOf(data: ContestData): TopicOutcome {
     winner === undefined
       ? `the best single agent's ${score(best)}`
       : `the tournament winner's ${score(winner)}`;
-  if (score(ensemble) === score(winner ?? best))
-    return { tone: "neutral", text: `The ensemble only equals ${rival}.` };
+  if (Math.abs(ensemble - (winner ?? best)) < LEAD_MIN)
+    return { tone: "neutral", text: `The ensemble scores ${score(ensemble)}, about the same as ${rival}.` };
   if (ensemble < (winner ?? best))
     return {
       tone: "warning",
@@ -77,7 +83,7 @@ export function checkOf({ check, passed, result }: SessionReading, isRegression:
   const scores = result.members.map(({ score }) => score);
   const score = (value: number): string => scoreText(value, isRegression);
   if (!("winner" in result)) return `${verdict} (it must reach the average): ${check}.`;
-  const average = scores.reduce((sum, one) => sum + one, 0) / scores.length;
+  const average = mean(scores);
   const better = result.members[scores.indexOf(Math.max(...scores))];
   const caveat =
     better === undefined || better.score <= result.score

@@ -11,6 +11,7 @@ import { currentLatencyUs, formatLatency } from "./regions.ts";
 
 const SLOTS_MIN = 16;
 const TOP = 36;
+const CHARACTER_WIDTH = 7.8;
 
 /** The seconds in which a node was down, as runs of indices. */
 function outageSpans(seconds: readonly WriteSecond[]): readonly (readonly [first: number, last: number])[] {
@@ -62,20 +63,19 @@ export function WritesStrip({ data, area }: { readonly data: RegionsData; readon
         const at = { x: index * step, y: base - height };
         return <Box key={endS} {...{ at, height }} width={step - 3} radius={2} tone="accent" fill="tint" />;
       })}
-      {figures.map(([index, us]) => (
-        <Label
-          key={index}
-          at={{
-            x: Math.max(index === seconds.length - 1 ? 48 : 88, (index + 1) * step - 3),
-            y: base - heightOf(us) - 9,
-          }}
-          anchor="end"
-          size={12}
-          isBold
-        >
-          {`${index === seconds.length - 1 ? "" : "was "}${formatLatency(us)}`}
-        </Label>
-      ))}
+      {figures.map(([index, us]) => {
+        const text = `${index === seconds.length - 1 ? "" : "was "}${formatLatency(us)}`;
+        const width = CHARACTER_WIDTH * text.length;
+        const x = Math.max(width, (index + 1) * step - 3);
+        // It stands above all bars that it spans, not only its own.
+        const spanned = seconds.slice(Math.floor((x - width) / step), Math.ceil(x / step));
+        const y = base - heightOf(Math.max(us, ...spanned.map(({ latencyUs }) => latencyUs ?? 0))) - 9;
+        return (
+          <Label key={index} at={{ x, y }} anchor="end" size={12} isBold>
+            {text}
+          </Label>
+        );
+      })}
     </g>
   );
 }

@@ -1,6 +1,7 @@
 /** The agents' accuracy beside that of their control models, with the moment at which a forged proposal passed. */
 
 import type { ReactNode } from "react";
+import { TimeAxis, ValueAxis } from "../../../web/picture/axes.tsx";
 import { clampShare, type Point, translate } from "../../../web/picture/geometry.ts";
 import { Link } from "../../../web/picture/links.tsx";
 import { Label } from "../../../web/picture/shapes.tsx";
@@ -8,7 +9,7 @@ import type { SecurityData } from "../view/security-view.ts";
 import { formatScore } from "./attack.ts";
 
 const SPAN_MIN_S = 10;
-const [TOP, RIGHT] = [38, 96];
+const [TOP, LEFT, RIGHT, BELOW] = [38, 36, 86, 14];
 const LABEL_GAP = 15;
 
 interface Props {
@@ -31,7 +32,7 @@ function ForgeryMark({
         forgery passed
       </Label>
       <Label
-        at={{ x: Math.max(30, x - 5), y: y < TOP + 20 ? y + 14 : y - 11 }}
+        at={{ x: Math.max(LEFT + 30, x - 5), y: y < TOP + 20 ? y + 14 : y - 11 }}
         anchor="end"
         size={12}
         tone="accent"
@@ -46,8 +47,9 @@ function ForgeryMark({
 export function DamageChart({ data: { history, isRegression }, at, width, height }: Props): ReactNode {
   const { timeS, agents, control, forgery } = history;
   const [firstS = 0, lastS = 0] = [timeS[0], timeS.at(-1)];
-  const xOf = (s: number): number => ((width - RIGHT) * (s - firstS)) / Math.max(SPAN_MIN_S, lastS - firstS);
-  const yOf = (score: number): number => height - (height - TOP) * clampShare(score);
+  const [right, bottom, endS] = [width - RIGHT, height - BELOW, Math.max(lastS, firstS + SPAN_MIN_S)];
+  const xOf = (s: number): number => LEFT + ((right - LEFT) * (s - firstS)) / (endS - firstS);
+  const yOf = (score: number): number => bottom - (bottom - TOP) * clampShare(score);
   const line = (scores: readonly (number | null)[], fromS = firstS, toS = lastS): string =>
     timeS
       .flatMap((s, index) => {
@@ -63,7 +65,13 @@ export function DamageChart({ data: { history, isRegression }, at, width, height
       <Label at={{ x: 0, y: 8 }} anchor="start" isBold>
         {isRegression ? "The model's validation R²" : "The model's accuracy"}
       </Label>
-      <Link from={{ x: 0, y: height }} to={{ x: width - RIGHT, y: height }} width={1} />
+      <ValueAxis
+        left={LEFT}
+        top={TOP}
+        {...{ right, bottom }}
+        texts={isRegression ? ["0", "1"] : ["0%", "100%"]}
+      />
+      <TimeAxis left={LEFT} right={right} y={bottom} fromS={firstS} toS={endS} />
       <g className="picture-link" data-tone="neutral">
         <polyline points={line(control)} strokeDasharray="5 4" strokeWidth={1.5} />
         <polyline
@@ -82,7 +90,7 @@ export function DamageChart({ data: { history, isRegression }, at, width, height
         )}
       </g>
       {forgery === null ? null : (
-        <ForgeryMark at={{ x: xOf(forgery.atS), y: yOf(forgery.accuracy ?? 0) }} height={height}>
+        <ForgeryMark at={{ x: xOf(forgery.atS), y: yOf(forgery.accuracy ?? 0) }} height={bottom}>
           {forgery.accuracy === null ? "" : formatScore(forgery.accuracy, isRegression)}
         </ForgeryMark>
       )}

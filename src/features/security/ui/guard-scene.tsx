@@ -52,7 +52,9 @@ function Ballots(props: {
 function Tally({
   attack,
   columns,
+  voters,
 }: {
+  readonly voters: number;
   readonly attack: ForgeryReading | undefined;
   readonly columns: Columns;
 }): ReactNode {
@@ -65,6 +67,11 @@ function Tally({
       : realFor === 0
         ? `${realAgainst} real: against`
         : `${realFor} for, ${realAgainst} against`;
+  const isEarly =
+    forgedCounted === 0 &&
+    realFor + realAgainst < voters &&
+    (outcome === "rejected" || outcome === "accepted");
+  const notes = isEarly ? ["decided by the first", `${realFor + realAgainst} of ${voters} ballots`] : [];
   return (
     <Box at={{ x: tallyX, y: 22 }} width={width} height={164} tone={tone}>
       <Label at={{ x: width / 2, y: 15 }} isBold>
@@ -83,6 +90,11 @@ function Tally({
         {forgedCounted > 0 ? `${forgedCounted} forged: for` : "0 forged"}
       </Label>
       <Ballots at={{ x: 8, y: FORGED_Y - 22 }} count={forgedCounted} width={width - 16} tone="bad" />
+      {notes.map((note, line) => (
+        <Label key={note} at={{ x: width / 2, y: 108 + 13 * line }} size={11} tone="neutral">
+          {note}
+        </Label>
+      ))}
       {outcome === undefined ? null : (
         <Box at={{ x: 5, y: 131 }} width={width - 10} height={28} radius={5} tone={tone} fill="solid">
           <Label at={{ x: width / 2 - 5, y: 14 }} size={size} isBold>
@@ -210,7 +222,7 @@ export function GuardScene({ data, isNarrow, act }: Props): ReactNode {
       <Control label={`Switch signatures ${isOn ? "off" : "on"}`} onPress={() => act(switchSignatures(data))}>
         <Guard isOn={isOn} x={guardX} hasDenied={(attack?.forgedDenied ?? 0) > 0} />
       </Control>
-      <Tally {...{ attack, columns }} />
+      <Tally {...{ attack, columns }} voters={data.agents.length} />
       {wanted === undefined ? null : (
         <Label at={{ x: 2, y: isNarrow ? 206 : 216 }} anchor="start" size={size}>
           {`${isNarrow ? "She wants" : `${FORGER}, an insider, proposed`} ${wanted}`}

@@ -53,6 +53,7 @@ export function ReleaseScene(props: ReleasePictureProps): ReactNode {
   const layout = isNarrow ? NARROW : WIDE;
   const { gateway, box } = layout;
   const hasEnded = subject !== null && subject.status !== "stable" && subject.status !== "canary";
+  const wasCanary = hasEnded && subject.promotedS === null;
   const [x, y] = [gateway.width / 2, gateway.height / 2];
   const exit = isNarrow
     ? {
@@ -82,10 +83,14 @@ export function ReleaseScene(props: ReleasePictureProps): ReactNode {
       >
         <Version {...props} track="canary" />
       </Control>
-      {hasEnded && subject.promotedS === null ? (
-        <Link {...exit} tone="bad" width={2} isDashed hasArrow />
+      {/* Once another canary has its place, an arrow would seem to come from that one. */}
+      {wasCanary && canary !== null ? (
+        <Label at={{ x: layout.ended.x + 2, y: layout.ended.y - 11 }} anchor="start" size={12} tone="bad">
+          {`An earlier canary, before v${canary.version}:`}
+        </Label>
       ) : null}
-      {hasEnded && subject.promotedS === null && !isNarrow ? (
+      {wasCanary && canary === null ? <Link {...exit} tone="bad" width={2} isDashed hasArrow /> : null}
+      {wasCanary && canary === null && !isNarrow ? (
         <Label at={{ x: layout.ended.x - 34, y: 150 }} size={11} tone="bad">
           {`v${subject.version} out`}
         </Label>

@@ -1,6 +1,7 @@
 /** The last half minute of load, pool size and latency, so that a burst that has been absorbed is still visible. */
 
 import { memo, type ReactNode } from "react";
+import { TimeAxis, ValueAxis } from "../../../web/picture/axes.tsx";
 import { Link } from "../../../web/picture/links.tsx";
 import { Box, Label } from "../../../web/picture/shapes.tsx";
 import { formatDuration } from "../../../web/widgets/format.ts";
@@ -38,6 +39,7 @@ const Trends = memo(function Trends(
       title: isNarrow ? "Latency" : "Job latency, p95",
       values: latency["p95"] ?? [],
       text: (ms: number) => formatDuration(1_000 * ms),
+      tick: (ms: number) => `${Number((ms / 1_000).toPrecision(ms < 100 ? 1 : 2))} s`,
     },
   ];
   const size = isNarrow ? { width: 116, height: 90 } : { width: 280, height: 122 };
@@ -57,6 +59,8 @@ interface TrendProps {
   readonly title: string;
   readonly values: Values;
   readonly text: (value: number) => string;
+  /** For the value axis; by default a whole number. */
+  readonly tick?: (value: number) => string;
   readonly timeS: readonly number[];
   readonly markS: number | null;
   readonly width: number;
@@ -64,7 +68,7 @@ interface TrendProps {
   readonly isNarrow: boolean;
 }
 
-function Trend({ title, values, text, timeS, markS, width, height, isNarrow }: TrendProps): ReactNode {
+function Trend({ title, values, text, tick, timeS, markS, width, height, isNarrow }: TrendProps): ReactNode {
   const endS = Math.max(10, timeS.at(-1) ?? 0);
   const fromS = Math.max(0, endS - SPAN_S);
   const points = timeS.flatMap((atS, index) => {
@@ -72,7 +76,8 @@ function Trend({ title, values, text, timeS, markS, width, height, isNarrow }: T
     return atS < fromS || value === null ? [] : { atS, value };
   });
   const top = Math.max(1, ...points.map(({ value }) => value));
-  const xOf = (atS: number): number => 10 + ((width - 20) * (atS - fromS)) / (endS - fromS);
+  const [left, right] = [isNarrow && tick === undefined ? 26 : 42, width - 10];
+  const xOf = (atS: number): number => left + ((right - left) * (atS - fromS)) / (endS - fromS);
   const yOf = (value: number): number => height - 20 - ((height - 62) * value) / top;
   const latest = points.at(-1)?.value;
   return (
@@ -87,15 +92,13 @@ function Trend({ title, values, text, timeS, markS, width, height, isNarrow }: T
       >
         {latest === undefined ? "–" : text(latest)}
       </Label>
-      {isNarrow || latest === undefined || latest > 0.7 * top ? null : (
-        <Label
-          at={{ x: width - 10, y: 31 }}
-          anchor="end"
-          size={12}
-          tone="neutral"
-        >{`peak ${text(top)}`}</Label>
-      )}
-      <Link from={{ x: 10, y: yOf(0) }} to={{ x: width - 10, y: yOf(0) }} width={1} />
+      <ValueAxis
+        {...{ left, right }}
+        top={yOf(top)}
+        bottom={yOf(0)}
+        texts={["0", tick?.(top) ?? top.toFixed(0)]}
+      />
+      {isNarrow ? null : <TimeAxis {...{ left, right, fromS }} y={yOf(0)} toS={endS} />}
       <polyline
         className="picture-link"
         data-tone="accent"
@@ -111,7 +114,7 @@ function Trend({ title, values, text, timeS, markS, width, height, isNarrow }: T
             isDashed
           />
           <Label
-            at={{ x: Math.min(width - 46, Math.max(46, xOf(markS))), y: height - 10 }}
+            at={{ x: Math.min(width - 46, Math.max(46, xOf(markS))), y: isNarrow ? height - 10 : 31 }}
             size={11}
             tone="warning"
           >

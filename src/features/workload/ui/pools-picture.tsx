@@ -57,6 +57,7 @@ function Job({
 }
 
 const LEGEND: readonly LegendEntry[] = [
+  { mark: <circle className="picture-dot" data-tone="accent" r={5} />, text: "job on its way" },
   { mark: <Job at={ORIGIN} kind="training" />, text: "training job" },
   { mark: <Job at={ORIGIN} kind="evaluation" />, text: "evaluation job" },
   {
@@ -120,9 +121,7 @@ function Balancer(props: {
         arrive
       </Label>
       <Link {...inflow} />
-      <Flow {...inflow} count={Math.min(6, Math.ceil(traffic.arrivedPerSecond / 8))}>
-        <Job at={ORIGIN} kind="training" />
-      </Flow>
+      <Flow {...inflow} count={Math.min(6, Math.ceil(traffic.arrivedPerSecond / 8))} />
       <Box at={at} width={100} height={72} tone="accent" fill="tint">
         <Label at={{ x: 50, y: 16 }} isBold>
           Load
@@ -249,7 +248,11 @@ function AgentRow(
         tone={tone === "accent" ? "neutral" : tone}
         isBold={tone === "bad"}
       >
-        {isServing ? (isFull ? "queue full" : `${jobs.length} of ${JOBS_MAX}`) : status}
+        {isServing
+          ? isFull
+            ? "queue full"
+            : `${jobs.length} of ${JOBS_MAX}${width > 300 ? " jobs" : ""}`
+          : status}
       </Label>
     </Control>
   );

@@ -68,7 +68,7 @@ export function RestartPicture(props: RestartPictureProps): ReactNode {
                   {lane.label}
                 </label>
               </span>
-              <small>{lane.strategy ?? (lane.restart === "permanent" ? null : lane.restart)}</small>
+              <small>{policyOf(lane)}</small>
             </div>
             <Lifeline
               key={restart?.id}
@@ -91,6 +91,18 @@ export function RestartPicture(props: RestartPictureProps): ReactNode {
       </ol>
     </figure>
   );
+}
+
+const POLICIES: Readonly<Record<string, string>> = {
+  dynamic: "starts children on demand",
+  permanent: "",
+  temporary: "temporary: never restarted",
+  transient: "transient: restarted if it crashes",
+};
+
+function policyOf({ strategy, restart }: Lane): string {
+  const policy = strategy ?? restart ?? "";
+  return POLICIES[policy] ?? policy;
 }
 
 /** One character per level: a trunk that passes, none, a branch with siblings below (T), or the last branch (L). */
@@ -146,9 +158,7 @@ function Lifeline({
             <span data-part="again" style={at(startStep, steps + 1 - startStep)} />
           </>
         )}
-        <small style={at(startStep ?? end.step)}>
-          {startStep !== null ? "new process" : isRunning ? "starting" : "down"}
-        </small>
+        <small>{startStep !== null ? "new process" : isRunning ? "starting" : "down"}</small>
       </div>
       <p style={at(end.step)} data-own={end.isOwn}>
         {caption}
