@@ -20,7 +20,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-test("each spotlight finds one element, which holds the drawing pad", async () => {
+test("each spotlight finds one element, which holds the drawing pad, and the crash finds the cluster", async () => {
   const scenario = scenarioNamed(LANDING_RUN.scenario, LANDING_RUN.parameters);
   const parameters = resolveParameters(scenario, LANDING_RUN.parameters).value;
   const digits = new Uint8Array(readFileSync("src/platform/mabeam/learning/data/digits.bin"));
@@ -51,6 +51,10 @@ test("each spotlight finds one element, which holds the drawing pad", async () =
       [...container.querySelectorAll(selector)].map(({ textContent }) => textContent),
       selector,
     ).toEqual([expect.stringContaining("Predict a digit")]);
+  const subjects = STEPS.flatMap(({ subject }) => subject ?? []);
+  expect(subjects.map((selector) => container.querySelectorAll(`${selector} .picture`).length)).toEqual([
+    1, 1,
+  ]);
 }, 60_000);
 
 test("the steps follow by themselves until a click, and the keys also work in the notes' window", () => {

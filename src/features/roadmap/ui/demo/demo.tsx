@@ -16,7 +16,7 @@ import { captionOf } from "./captions.ts";
 import { crashIn, createDirector, type Director } from "./director.ts";
 import { NotesWindow, useNotesPlace } from "./notes-window.tsx";
 import { STEPS, type StepId } from "./steps.ts";
-import { usePace } from "./use-pace.ts";
+import { type Pace, usePace } from "./use-pace.ts";
 import "./demo.css";
 
 /** The run stays as it is, on the whole dashboard. */
@@ -29,8 +29,8 @@ export function Demo(): ReactNode {
   const [notesPlace, toggleNotes] = useNotesPlace();
   const popup = notesPlace === "page" ? null : notesPlace;
   const pace = usePace(end, toggleNotes, popup);
-  const { index, isAutomatic, setAutomatic, turn } = pace;
-  const { id, title, notes, spotlight, seconds } = STEPS[index] ?? STEPS[0];
+  const { index, isAutomatic } = pace;
+  const { id, title, notes, spotlight, subject, seconds } = STEPS[index] ?? STEPS[0];
   const director = useRef<Director>(null);
   const bar = useRef<HTMLElement>(null);
   useEffect(() => {
@@ -39,45 +39,16 @@ export function Demo(): ReactNode {
     return director.current.close;
   }, [session]);
   useEffect(() => director.current?.enter(id), [id]);
+  useEffect(() => {
+    if (subject !== undefined) document.querySelector(subject)?.scrollIntoView({ block: "nearest" });
+  }, [subject]);
   const crash = useCrash();
   const isLast = index === STEPS.length - 1;
   return (
     <>
       <section className="demo" aria-label="Demo" ref={bar} tabIndex={-1}>
         <h1 aria-live="polite">{`${index + 1}/${STEPS.length} ${title}`}</h1>
-        <div className="demo-controls">
-          {isLast ? null : (
-            <Button onPress={() => setAutomatic(!isAutomatic)} hint="Any click or key also takes over">
-              {isAutomatic ? "Take over" : "Run by itself"}
-            </Button>
-          )}
-          <Button
-            onPress={toggleNotes}
-            pressed={notesPlace !== null}
-            hint="Speaker notes, in a window of their own"
-            shortcut="N"
-          >
-            Notes
-          </Button>
-          <IconButton
-            label="Previous step"
-            shortcut="←"
-            icon={<Icon name="chevronLeft" />}
-            onPress={() => turn(-1)}
-          />
-          <IconButton
-            label="Next step"
-            shortcut="→"
-            icon={<Icon name="chevronRight" />}
-            onPress={() => turn(1)}
-          />
-          <IconButton
-            label="End the demo and keep the run"
-            shortcut="Esc"
-            icon={<Icon name="close" />}
-            onPress={end}
-          />
-        </div>
+        <Controls pace={pace} hasNotes={notesPlace !== null} toggleNotes={toggleNotes} />
         <Caption step={id} />
         {notesPlace === "page" ? <p className="demo-notes">{notes}</p> : null}
         {isAutomatic && !isLast ? (
@@ -88,12 +59,61 @@ export function Demo(): ReactNode {
       {spotlight === undefined ? null : <Spotlight target={spotlight} />}
       {crash === undefined ? null : isLast ? (
         <main className="demo-replay" aria-label="The crash at stages 0 and 4">
+          <h2 className="visually-hidden">The two runs</h2>
           <CrashReplay crash={crash} isAutoplay />
         </main>
       ) : (
         <EarlyRecording crash={crash} />
       )}
     </>
+  );
+}
+
+interface ControlsProps {
+  readonly pace: Pace;
+  readonly hasNotes: boolean;
+  readonly toggleNotes: () => void;
+}
+
+function Controls({
+  pace: { index, isAutomatic, setAutomatic, turn },
+  hasNotes,
+  toggleNotes,
+}: ControlsProps): ReactNode {
+  return (
+    <div className="demo-controls">
+      {index === STEPS.length - 1 ? null : (
+        <Button onPress={() => setAutomatic(!isAutomatic)} hint="Any click or key also takes over">
+          {isAutomatic ? "Take over" : "Run by itself"}
+        </Button>
+      )}
+      <Button
+        onPress={toggleNotes}
+        pressed={hasNotes}
+        hint="Speaker notes, in a window of their own"
+        shortcut="N"
+      >
+        Notes
+      </Button>
+      <IconButton
+        label="Previous step"
+        shortcut="←"
+        icon={<Icon name="chevronLeft" />}
+        onPress={() => turn(-1)}
+      />
+      <IconButton
+        label="Next step"
+        shortcut="→"
+        icon={<Icon name="chevronRight" />}
+        onPress={() => turn(1)}
+      />
+      <IconButton
+        label="End the demo and keep the run"
+        shortcut="Esc"
+        icon={<Icon name="close" />}
+        onPress={end}
+      />
+    </div>
   );
 }
 

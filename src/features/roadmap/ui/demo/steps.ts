@@ -9,10 +9,13 @@ export interface Step {
   readonly seconds: number;
   /** A CSS selector. */
   readonly spotlight?: string;
+  /** A CSS selector for what a small screen scrolls to, in a step that dims nothing. */
+  readonly subject?: string;
   readonly notes: string;
 }
 
 const PREDICTION = '.part-card[aria-label="Predict a digit"]';
+const CLUSTER = ".cluster-container";
 
 export const STEPS: readonly [Step, ...Step[]] = [
   {
@@ -43,6 +46,7 @@ export const STEPS: readonly [Step, ...Step[]] = [
     id: "crash",
     title: "The leader's machine dies",
     seconds: 35,
+    subject: CLUSTER,
     notes:
       "Time slows down. The rings are election timers: the first to run out asks the others for votes, and a majority makes it leader. It waits until the machine is declared lost, then restarts its agents elsewhere from their checkpoints. Watch the prediction: the other machines keep answering.",
   },
@@ -50,6 +54,7 @@ export const STEPS: readonly [Step, ...Step[]] = [
     id: "rewind",
     title: "Rewind",
     seconds: 15,
+    subject: CLUSTER,
     notes:
       "A run depends only on its seed and its inputs, so any moment can be restored exactly. That makes a fair experiment possible: the same crash again, with one thing changed.",
   },
@@ -58,6 +63,6 @@ export const STEPS: readonly [Step, ...Step[]] = [
     title: "The same crash, before and after the roadmap",
     seconds: 45,
     notes:
-      "Left is the platform with its technical debts, right is the run that you have just seen. Raft keeps a leader in both. Only the right one supervises agents across machines. Drag the clock to compare any moment, then press Escape and let the audience break something.",
+      "Stage 0 is the platform with its technical debts, and stage 4 is the run that you have just seen. Raft keeps a leader in both. Only stage 4 supervises agents across machines. Drag the clock to compare any moment, then press Escape and let the audience break something.",
   },
 ];
