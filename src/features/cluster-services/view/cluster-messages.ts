@@ -55,7 +55,7 @@ function jobsText(nodes: readonly ClusterNode[], jobs: readonly ClusterJob[]): s
 }
 
 /** "n1, n2 and n3". */
-export function listed(names: readonly string[]): string {
+function listed(names: readonly string[]): string {
   const last = names.at(-1) ?? "";
   return names.length < 2 ? last : `${names.slice(0, -1).join(", ")} and ${last}`;
 }
