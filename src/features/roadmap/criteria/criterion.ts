@@ -22,7 +22,7 @@ export interface RunSetup {
   readonly plan: string;
 }
 
-export interface OpenOptions extends Partial<Omit<RunSetup, "scenario">> {
+export interface OpenOptions extends Partial<RunSetup> {
   readonly seed?: number;
   readonly configuration?: Configuration;
   /** Runs the scenario's invariants after every event, at some cost. A violation never stops the run. */

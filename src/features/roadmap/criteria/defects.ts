@@ -11,6 +11,7 @@ export const CRITERION_DEFECTS: MeasuredBugs = {
   // Supervision
   monitors_start_unlinked: "The monitors are started without a link to their supervisor.",
   helpers_never_restarted: "The helpers' supervisor does not restart one that has crashed.",
+  round_skips_barrier: "An agent asks for the average of a round without waiting at the barrier.",
   helpers_skip_supervisor: "Helpers are spawned without their supervisor.",
   // Blocking calls
   hot_calls_ignore_flags:

@@ -1,6 +1,7 @@
 /** The criteria on supervision. */
 
-import { crashedCarriers, SYMPTOMS, type Symptom } from "../experiments/crashed-carriers.ts";
+import { crashedCarriers, SYMPTOMS } from "../experiments/crashed-carriers.ts";
+import { PRIMITIVE_SYMPTOMS } from "../experiments/killed-primitives.ts";
 import { monitorKills } from "../experiments/monitor-kills.ts";
 import { processCensus } from "../experiments/process-census.ts";
 import { type Criterion, defineCriterion } from "./criterion.ts";
@@ -23,7 +24,8 @@ const PRIMITIVE_FLAGS = [
 ];
 const PLACEHOLDER_FLAGS = ["no_assignment_placeholder", "no_registration_placeholder", "no_stop_placeholder"];
 
-const symptoms = Object.keys(SYMPTOMS) as readonly Symptom[];
+const TITLES = { ...SYMPTOMS, ...PRIMITIVE_SYMPTOMS };
+const symptoms = Object.keys(TITLES) as readonly (keyof typeof TITLES)[];
 
 export const SUPERVISION_CRITERIA: readonly Criterion[] = [
   defineCriterion({
@@ -72,13 +74,13 @@ export const SUPERVISION_CRITERIA: readonly Criterion[] = [
     id: "primitives_supervised",
     title: "Coordination primitives run on supervised tasks",
     method:
-      "The first helper process of each kind crashes on each node: announcement, proposal, vote, commit, barrier and others. Operations that do not complete within 2 s are counted.",
+      "The first helper of each kind crashes on each node, and operations that do not complete within 2 s are counted. If there are none, the servers of the lock, barrier and counter are killed while the agents use them: rounds, publishing and training must resume, and no invariant break.",
     phase: 3,
     kind: "simulated",
     unit: "failed operations",
     target: { comparison: "=", value: 0 },
     flags: [...PRIMITIVE_FLAGS, ...WORKER_FLAGS, "supervised_replica_barrier"],
-    defects: ["helpers_never_restarted"],
+    defects: ["helpers_never_restarted", "round_skips_barrier"],
     experiment: crashedCarriers,
     sample(readings) {
       const failures = symptoms.reduce((sum, symptom) => sum + Number(readings[symptom]), 0);
@@ -87,7 +89,7 @@ export const SUPERVISION_CRITERIA: readonly Criterion[] = [
     combine: "sum",
     details: [
       { reading: "helperRestarts", title: "Helpers restarted", unit: "restarts" },
-      ...symptoms.map((reading) => ({ reading, title: SYMPTOMS[reading], unit: "failures" })),
+      ...symptoms.map((reading) => ({ reading, title: TITLES[reading], unit: "failures" })),
     ],
     shownAt: { seconds: 3.4, page: "overview" },
   }),

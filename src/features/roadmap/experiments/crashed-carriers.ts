@@ -1,7 +1,8 @@
 /** Crashes the first helper process of each kind on each node, and counts the operations that never complete. */
 
 import { readAgents, readProposals, readTeam, readVariableValues } from "../../../platform/cluster/index.ts";
-import type { Experiment } from "../criteria/criterion.ts";
+import type { Experiment, Readings } from "../criteria/criterion.ts";
+import { killPrimitives, PRIMITIVE_SYMPTOMS, type PrimitiveSymptom } from "./killed-primitives.ts";
 import { named, THREE_AGENTS } from "./observe.ts";
 
 const KINDS = [
@@ -28,11 +29,15 @@ export const SYMPTOMS = {
   overdueProposals: "Proposals open past their deadline",
 } as const;
 
-export type Symptom = keyof typeof SYMPTOMS;
+type Symptom = keyof typeof SYMPTOMS;
 
 const DECLARED = 5;
 
-export const crashedCarriers: Experiment<Symptom | "helperRestarts"> = {
+const NOT_MEASURED = Object.fromEntries(
+  Object.keys(PRIMITIVE_SYMPTOMS).map((name) => [name, null]),
+) as Readings<PrimitiveSymptom>;
+
+export const crashedCarriers: Experiment<Symptom | PrimitiveSymptom | "helperRestarts"> = {
   id: "crashed_carriers",
   setup: {
     parameters: { ...THREE_AGENTS, taskEveryMs: 400, deadlineMs: 1_000 },
@@ -73,10 +78,16 @@ at 4.6 s: propose momentum = 0.6`,
       killedCallers: Math.max(0, named(observed, "agent.failed").length - 1),
     };
     observed.runTo(6.5);
-    return {
+    const failures = {
       ...ofVote,
       ...ofAgents,
       overdueProposals: readProposals(nodes).filter(({ state }) => state === "open").length,
+    };
+    // The second run costs more than the first, and cannot save a criterion that has failed already.
+    const hasFailed = Object.values(failures).some((count) => count > 0);
+    return {
+      ...failures,
+      ...(hasFailed ? NOT_MEASURED : killPrimitives(lab)),
       helperRestarts: named(observed, "otp.child_restarted", { id: "helper" }).length,
     };
   },
