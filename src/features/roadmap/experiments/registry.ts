@@ -1,10 +1,11 @@
 /** The experiments on the process registry. Each node has its own, so one node is enough. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
-import { LEGACY_FAULTS } from "../../../platform/cluster/index.ts";
+import { LEGACY_FAULTS, SWITCHABLE_BACKENDS } from "../../../platform/cluster/index.ts";
 import { readRegistryStatus } from "../../../platform/foundation/managed-registry/index.ts";
 import { readRegistry } from "../../../platform/foundation/process-registry/index.ts";
 import type { Experiment, ObservedRun } from "../criteria/criterion.ts";
+import { schedule } from "./observe.ts";
 
 const parameters = { nodes: 1, agentsPerNode: 2, trialEveryTasks: 0 };
 const STORM = "at 500 ms: run a lookup storm on n1";
@@ -58,6 +59,22 @@ const SWITCHES = [
   "at 2900 ms: set the registry backend to table",
 ];
 
+const SWITCH_S = 4;
+
+/** Asks for each backend that is neither the default nor in the plan, and counts those in the code that never answered. */
+function unusedBackends(observed: ObservedRun): number | null {
+  const remaining = SWITCHABLE_BACKENDS.slice(1).filter(
+    (name) => !SWITCHES.some((line) => line.endsWith(name)),
+  );
+  for (const [i, name] of remaining.entries()) {
+    schedule(observed, `at ${6 + i * SWITCH_S} s: set the registry backend to ${name}`);
+    observed.runTo(6 + (i + 1) * SWITCH_S);
+  }
+  const operations = readRegistryStatus(onlyNode(observed))?.operations;
+  if (operations === undefined) return null;
+  return Object.entries(operations).filter(([name, count]) => name !== "legacy" && count === 0).length;
+}
+
 export const registrySwitch: Experiment<"undone" | "failed" | "lost" | "compared" | "switchMs" | "unused"> = {
   id: "registry_switch",
   setup: { parameters, plan: [STORM, ...SWITCHES, "at 5300 ms: revert the registry backend"].join("\n") },
@@ -67,9 +84,6 @@ export const registrySwitch: Experiment<"undone" | "failed" | "lost" | "compared
     const cutOvers = dataOf(observed, "registry.cut_over");
     const rollbacks = dataOf(observed, "registry.rolled_back");
     const { failed = null, lost = null } = dataOf(observed, "registry.storm_finished")[0] ?? {};
-    const operations = readRegistryStatus(onlyNode(observed))?.operations;
-    const unused =
-      operations && Object.entries(operations).filter(([name, count]) => name !== "legacy" && count === 0);
     return {
       undone: Math.abs(SWITCHES.length - cutOvers.length) + Math.abs(1 - rollbacks.length),
       failed,
@@ -77,7 +91,7 @@ export const registrySwitch: Experiment<"undone" | "failed" | "lost" | "compared
       compared: cutOvers.reduce((sum, { compared = 0 }) => sum + compared, 0),
       switchMs:
         cutOvers.length === 0 ? null : Math.max(...cutOvers.map(({ durationUs = 0 }) => durationUs)) / 1_000,
-      unused: unused?.length ?? null,
+      unused: unusedBackends(observed),
     };
   },
 };
