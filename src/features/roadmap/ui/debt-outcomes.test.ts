@@ -44,3 +44,11 @@ test("the news of each debt follows the stage and the latest probe", () => {
     like(/^bad: .* different holders/, /^bad: \d+ of 12 tests failed.* left 12 servers/, /^warning/),
   );
 });
+
+test("the registry's news reports lookups that bypass the backend", () => {
+  const options = optionsFor("platform", 5, { nodes: 1, agentsPerNode: 1 });
+  const run = new Run({ ...options, defects: ["registry_lookup_bypasses_backend"] });
+  run.advance(1_000_000, Number.POSITIVE_INFINITY);
+  const { data } = createRegistryView().render(run, { playing: false } as never, {});
+  expect(registryOutcome(ensure(data ?? undefined, "registry")).text).toMatch(/never reached a backend/);
+});

@@ -7,6 +7,9 @@ import { formatDuration } from "../../../web/widgets/format.ts";
 import { counted } from "../../../web/widgets/words.ts";
 import type { RegistryData, TestsData } from "../view/assigns.ts";
 
+/** A few requests are always under way, or refused before they reach a backend. */
+const UNROUTED_SHARE_MAX = 0.25;
+
 export function isMigrating({ backends }: RegistryData): boolean {
   return backends.some(({ status }) => status?.migration && status.migration.phase !== "cut_over");
 }
@@ -29,6 +32,11 @@ export function registryOutcome(data: RegistryData): TopicOutcome {
       tone: "warning",
       text: `On ${share(legacy)} the registry ignores its backend and uses two stores.`,
     };
+  const requests = sumBy(statuses, (status) => status.requests);
+  const unrouted =
+    requests - sumBy(statuses, ({ delegated, operations }) => delegated + (operations.legacy ?? 0));
+  if (unrouted > UNROUTED_SHARE_MAX * requests)
+    return { tone: "bad", text: `${unrouted} of ${counted(requests, "request")} never reached a backend.` };
   if (sick > 0) return { tone: "warning", text: `On ${share(sick)} the registry's backend is not healthy.` };
   if (drills.length > 0)
     return {

@@ -26,7 +26,7 @@ const PURPOSES: Readonly<Record<Suite, string>> = {
   fixture: "Concurrent tests that each start a server and look it up by name.",
   leak: "Cycles of start and stop. The test with the planted leak should fail.",
   benchmark:
-    "Times every service. A later run fails if its p99 is more than 5% above the first, beyond noise. With thoroughTests on, it times real operations against a budget.",
+    "Times every service. A later run fails if its p99 is more than 5% above the first, beyond noise. With the parameter thoroughTests on, it times real operations against a budget.",
   overhead: "Times bare spawns and supervised tasks.",
 };
 
@@ -66,7 +66,7 @@ const COLUMNS: readonly Column<Row>[] = [
     widthPx: 100,
   },
   { title: "Run", value: ({ node, run }) => `${run} on ${node}`, widthPx: 90 },
-  { title: "Figures", value: figuresOf, widthPx: 720 },
+  { title: "Figures", value: figuresOf, widthPx: 800 },
 ];
 
 interface Props {
