@@ -17,6 +17,7 @@ export function chainRoles(given: readonly AgentRole[]): AgentRole | undefined {
     afterTask: (ctx, first) => fold(first, (role, agent) => role.afterTask?.(ctx, agent)),
     afterTrial: (ctx, first, result) => fold(first, (role, agent) => role.afterTrial?.(ctx, agent, result)),
     mayTrain: (ctx, agent) => roles.every((role) => role.mayTrain?.(ctx, agent) !== false),
+    echoesNext: (ctx, agent) => roles.some((role) => role.echoesNext?.(ctx, agent) === true),
     mayShare: (ctx, agent) => roles.every((role) => role.mayShare?.(ctx, agent) !== false),
     mayGossip: (ctx, agent) => roles.every((role) => role.mayGossip?.(ctx, agent) !== false),
     onMessage(ctx, message, agent) {

@@ -33,6 +33,8 @@ export interface AgentRole {
   onOtherMessage?(ctx: Context, message: Term, agent: AgentState): AgentState;
   /** False skips the training task that is due. */
   mayTrain?(ctx: Context, agent: AgentState): boolean;
+  /** True makes the task after the one that is starting train on the same examples (data echoing). */
+  echoesNext?(ctx: Context, agent: AgentState): boolean;
   afterTask?(ctx: Context, agent: AgentState): AgentState;
   /** False forbids averaging the agent's model with its peers', by the platform and by other roles. */
   mayShare?(ctx: Context, agent: AgentState): boolean;

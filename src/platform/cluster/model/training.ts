@@ -35,8 +35,8 @@ export function startTask(ctx: Context, state: AgentState): AgentState {
   const { spec, learnt } = state;
   const dataset = getDataset(ctx, spec.config.dataset);
   const seed = state.data.echoSeed ?? ctx.draw(`agent:${spec.id}`);
-  // With nothing further loaded, both cursors stay where they are.
-  const isLast = state.data.tasks === 1;
+  // With nothing further loaded or bought, both cursors stay where they are.
+  const isEchoed = state.data.tasks === 1 || role.echoesNext?.(ctx, state) === true;
   const budget = (learnt.tasks + 1) * spec.examplesPerTask;
   const train = ({ model, cursor, examples }: Track, settings: StepOptions) => {
     // What does not fill a batch is carried over to the next task.
@@ -46,7 +46,7 @@ export function startTask(ctx: Context, state: AgentState): AgentState {
         ? { model, cursor, diverged: false as const, lossMean: learnt.lastLoss ?? 0, flops: 0 }
         : trainSteps(model, dataset, { ...settings, steps, cursor }, createPrng("task", seed));
     return {
-      outcome: isLast ? { ...outcome, cursor } : outcome,
+      outcome: isEchoed ? { ...outcome, cursor } : outcome,
       steps,
       examples: examples + steps * settings.batchSize,
     };
@@ -60,7 +60,9 @@ export function startTask(ctx: Context, state: AgentState): AgentState {
     training: own.outcome,
     pending: { examples: own.examples, control },
     gossip: null,
-    data: isLast ? { tasks: 1, echoSeed: seed } : { tasks: state.data.tasks - 1, echoSeed: null },
+    data: isEchoed
+      ? { tasks: state.data.tasks, echoSeed: seed }
+      : { tasks: state.data.tasks - 1, echoSeed: null },
   };
   return queueJob(ctx, next, own.outcome.flops + twin.outcome.flops, { kind: "task" });
 }
