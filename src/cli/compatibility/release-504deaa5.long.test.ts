@@ -19,6 +19,8 @@ const CORRECTED: Record<string, { fields: string[]; fromUs?: number }> = {
     ),
     fromUs: 9_800_000,
   },
+  // Its verdicts were about rules that the market did not apply, such as a stake of 43,086 credits.
+  "14-compute-market": { fields: ["summary.economy.incentives"] },
 };
 
 /** These belong to an engine version. */

@@ -15,6 +15,8 @@ import {
   CONDUCTS,
   type Conduct,
   ECONOMY,
+  MECHANISM_IDS,
+  type MechanismId,
   RULES,
   type Venue,
 } from "./names.ts";
@@ -27,6 +29,9 @@ declare module "../../engine/world/faults/action.ts" {
     set_procurement: { readonly rule: string };
     set_bid: { readonly percent: number };
     set_conduct: { readonly conduct: string };
+    set_mechanism: { readonly mechanism: string; readonly enforcement: string };
+    start_deviation: { readonly mechanism: string };
+    end_deviation: { readonly mechanism: string };
   }
 }
 
@@ -63,6 +68,24 @@ function ruleAction(venue: Venue, title: string, verb: string): ActionSpec {
   });
 }
 
+function deviationAction(kind: "start_deviation" | "end_deviation", verb: string, what: string): ActionSpec {
+  return defineAction({
+    ...toManager,
+    kind,
+    title: `Make an agent ${verb} a mechanism`,
+    what,
+    target: "agent",
+    fields: [choiceField("mechanism", "Mechanism", MECHANISM_IDS)],
+    phrases: [{ words: `make {target} ${verb} {mechanism}` }],
+    whySkipped: whyNoAgent,
+    apply(world, { target: agent, mechanism }, inputSeq) {
+      const command = { kind: "deviate", agent, mechanism, deviates: kind === "start_deviation" };
+      if (isAgentName(agent)) manager.send(world, [ECONOMY, command], inputSeq);
+    },
+    narration: { en: ({ mechanism }, who, target) => `${who} made ${target} ${verb} ${spaced(mechanism)}` },
+  });
+}
+
 export const ACTIONS: readonly ActionSpec[] = [
   ruleAction("auction", "Change the auction of slots", "auction slots"),
   ruleAction("exchange", "Change the resale market", "resell slots"),
@@ -95,4 +118,29 @@ export const ACTIONS: readonly ActionSpec[] = [
     },
     narration: { en: ({ conduct }, who, target) => `${who} gave ${target} the conduct “${spaced(conduct)}”` },
   }),
+  defineAction({
+    ...toManager,
+    kind: "set_mechanism",
+    title: "Turn an incentive mechanism on or off",
+    what: "With a mechanism off, the business that it protects goes on under a naive rule.",
+    target: "world",
+    fields: [
+      choiceField("mechanism", "Mechanism", ["all", ...MECHANISM_IDS]),
+      choiceField("enforcement", "State", ["on", "off"]),
+    ],
+    phrases: [{ words: "turn {mechanism} incentives {enforcement}" }],
+    apply(world, { mechanism, enforcement }, inputSeq) {
+      const ids = mechanism === "all" ? MECHANISM_IDS : [mechanism as MechanismId];
+      configure(world, { mechanisms: Object.fromEntries(ids.map((id) => [id, enforcement])) }, inputSeq);
+    },
+    narration: {
+      en: ({ mechanism, enforcement }, who) => `${who} turned ${spaced(mechanism)} incentives ${enforcement}`,
+    },
+  }),
+  deviationAction(
+    "start_deviation",
+    "deviate from",
+    "The agent cheats in the way that this mechanism is against.",
+  ),
+  deviationAction("end_deviation", "comply with", "The agent stops cheating against this mechanism."),
 ];

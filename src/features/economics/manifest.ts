@@ -21,6 +21,7 @@ export const manifest = {
       position: 175,
       defaultSpeed: 1,
       opensWith: "compute-market",
+      preset: { incentives: "on" },
       provides: ["platform"],
     },
   ],
@@ -43,7 +44,7 @@ export const manifest = {
     {
       id: "incentives",
       title: "Incentives",
-      hint: "Nine mechanisms, their properties and counter-examples",
+      hint: "What cheating earns, with and without nine mechanisms",
       page: "Economy",
       position: 3,
     },

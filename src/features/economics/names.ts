@@ -20,6 +20,7 @@ export const RULES = {
     dutch: "Dutch",
     equal_share: "Equal shares",
     first_come: "First come",
+    combinatorial: "Combinatorial",
   },
   exchange: { call_market: "Call market", order_book: "Order book" },
   procurement: { reverse: "Reverse", multi_attribute: "Multi-attribute" },
@@ -36,6 +37,22 @@ export const CONDUCTS = {
 
 export type Conduct = keyof typeof CONDUCTS;
 
+export const MECHANISM_IDS = [
+  "vcg",
+  "effort_revelation",
+  "collusion_resistance",
+  "staking",
+  "insurance",
+  "systemic_protection",
+  "multi_objective_allocation",
+  "dynamic_allocation",
+  "dynamic_pricing",
+] as const;
+
+export type MechanismId = (typeof MECHANISM_IDS)[number];
+/** With a mechanism off, the business that it protects goes on under a naive rule. */
+export type Enforcement = "on" | "off";
+
 export const BID_PERCENT_MAX = 400;
 
 export const BUGS = {
@@ -49,6 +66,11 @@ export const BUGS = {
   skipsGate: "marketplace_skips_gate",
   forgetsPenalties: "reputation_forgets_penalties",
   paysClaimsTwice: "insurance_pays_twice",
+  ignoresDataSupply: "bundles_ignore_data_supply",
+  withholdsWage: "review_wage_not_paid",
+  keepsReviewOpen: "review_stays_open",
+  skipsExposureLimit: "credit_skips_limit",
+  oversellsSpot: "spot_market_oversells",
 } as const;
 
 /** The ids of the seeded bugs that are switched on. A state machine has no context to ask, so its commands carry them. */

@@ -3,7 +3,7 @@
 import type { ParameterSpec, Parameters } from "../../engine/world/scenario.ts";
 import { agentName } from "../../platform/cluster/index.ts";
 import { SHARING } from "./model/role.ts";
-import { BID_PERCENT_MAX, CONDUCTS, RULES } from "./names.ts";
+import { BID_PERCENT_MAX, CONDUCTS, MECHANISM_IDS, RULES } from "./names.ts";
 import { SLOTS_PER_BID } from "./rules/slot-auction.ts";
 import type { Settings } from "./rules/state.ts";
 
@@ -42,7 +42,14 @@ export const PARAMETERS: readonly ParameterSpec[] = [
     choices: Object.keys(RULES.procurement),
   },
   { name: "conduct", title: "Conduct of agent_02", initial: "overstate", choices: Object.keys(CONDUCTS) },
+  { name: "incentives", title: "Incentive mechanisms", initial: "basic", choices: ["basic", "on", "off"] },
 ];
+
+/** `basic` runs only the two that the auction and the marketplace always have. */
+function mechanismsOf(incentives: Parameters[string] | undefined): object {
+  if (incentives === "basic") return { vcg: "on", staking: "on" };
+  return Object.fromEntries(MECHANISM_IDS.map((id) => [id, incentives]));
+}
 
 /** `resolveParameters` has checked the values. */
 export function settingsOf({
@@ -53,9 +60,20 @@ export function settingsOf({
   grants,
   bidPercent,
   conduct,
+  incentives,
 }: Parameters): Settings {
   const perAgent = { bidPercent: { [agentName(0)]: bidPercent }, conduct: { [agentName(1)]: conduct } };
-  return { auction, exchange, procurement, slots, grants, ...perAgent } as Settings;
+  const mechanisms = mechanismsOf(incentives);
+  return {
+    auction,
+    exchange,
+    procurement,
+    slots,
+    grants,
+    ...perAgent,
+    mechanisms,
+    deviators: {},
+  } as Settings;
 }
 
 export function roundUsOf({ taskEveryMs }: Parameters): number {

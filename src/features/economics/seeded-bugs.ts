@@ -3,12 +3,15 @@
 import type { SeededBug } from "../../analysis/seeded-bug.ts";
 import { BUGS } from "./names.ts";
 
+const MECHANISMS_ON = { parameters: { incentives: "on" } };
+
 const ROWS: readonly (readonly [
   id: string,
   component: string,
   description: string,
   invariant: string,
   checker: string,
+  setup?: Pick<SeededBug, "parameters" | "plan">,
 ])[] = [
   [
     BUGS.dropsFee,
@@ -76,14 +79,55 @@ const ROWS: readonly (readonly [
   [
     BUGS.paysClaimsTwice,
     "insurance",
-    "The insurer accepts every policy and pays a repeated claim again.",
+    "The insurer pays a repeated claim again.",
     "Solvency",
     "incentive_properties_hold",
+    { ...MECHANISMS_ON, plan: ["at 2 s: suspend n1:agent_01 for 1500 ms"] },
+  ],
+  [
+    BUGS.ignoresDataSupply,
+    "combinatorial auction",
+    "Winner determination counts slots, but not batches of data.",
+    "Feasible allocation",
+    "bundles_feasible",
+    { parameters: { auction: "combinatorial" } },
+  ],
+  [
+    BUGS.withholdsWage,
+    "peer review",
+    "A reviewer's wage is recorded as earned, but never transferred.",
+    "Earnings are real",
+    "earnings_match_ledger",
+    MECHANISMS_ON,
+  ],
+  [
+    BUGS.keepsReviewOpen,
+    "peer review",
+    "A settled review stays open, and is paid again.",
+    "Exactly-once settlement",
+    "reviews_settled_once",
+    MECHANISMS_ON,
+  ],
+  [
+    BUGS.skipsExposureLimit,
+    "credit fund",
+    "A loan is granted in full, whatever the exposure limit.",
+    "Exposure limit",
+    "loans_within_limit",
+    { ...MECHANISMS_ON, plan: ["at 1 s: make agent_03 deviate from systemic protection"] },
+  ],
+  [
+    BUGS.oversellsSpot,
+    "spot market",
+    "Every order at the posted price is served, whatever the supply.",
+    "Feasible allocation",
+    "spot_sales_sound",
+    { parameters: { incentives: "off" } },
   ],
 ];
 
 export const SEEDED_BUGS: readonly SeededBug[] = ROWS.map(
-  ([id, component, description, invariant, checker]) => {
-    return { id, component, description, invariant, checker, scenario: "compute-market" };
+  ([id, component, description, invariant, checker, setup]) => {
+    return { id, component, description, invariant, checker, scenario: "compute-market", ...setup };
   },
 );

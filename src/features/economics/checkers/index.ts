@@ -1,4 +1,4 @@
-/** The invariants of the economy. Those of the markets for slots are in `slots.ts`. */
+/** The invariants of the economy. Those of the markets for slots are in `slots.ts`, and those of the mechanisms in `incentives.ts`. */
 
 import { sum } from "../../../engine/numeric/index.ts";
 import type { Checker } from "../../../engine/world/checkers/checker.ts";
@@ -10,7 +10,8 @@ import { tenderScore } from "../rules/procurement.ts";
 import { passesGate } from "../rules/reputation.ts";
 import { traderOf } from "../rules/state.ts";
 import { economyChecker } from "./economy-checker.ts";
-import { auctionIsSound, makerIsCovered, resaleClears, trainingIsPaid } from "./slots.ts";
+import { INCENTIVE_CHECKERS, insurerIsSound } from "./incentives.ts";
+import { auctionIsSound, bundlesAreFeasible, makerIsCovered, resaleClears, trainingIsPaid } from "./slots.ts";
 
 const moneyIsConserved = economyChecker(
   {
@@ -82,7 +83,8 @@ const listingsAreEligible = economyChecker(
     for (const { seller, round } of economy.listings) {
       if (economy.round - round > LISTING_ROUNDS)
         return `a listing of ${seller} from round ${round} has not expired`;
-      if (!passesGate(economy, seller)) return `${seller} is listed with a reputation below the gate`;
+      if (economy.isGated && !passesGate(economy, seller))
+        return `${seller} is listed with a reputation below the gate`;
       if (traderOf(economy, seller).stake === 0) return `${seller} is listed without a stake`;
     }
     return undefined;
@@ -106,20 +108,7 @@ const penaltiesLast = economyChecker(
   },
 );
 
-const incentivesHold = economyChecker(
-  {
-    id: "incentive_properties_hold",
-    title: "Each incentive mechanism has its property on the agents' measured values",
-    source: "mechanism design",
-    appliesTo: ({ incentives }) => incentives.length > 0,
-  },
-  ({ incentives }) => {
-    const failed = incentives.find(({ holds }) => !holds);
-    return failed && `${failed.id} lacks its property in round ${failed.round}: ${failed.evidence}`;
-  },
-);
-
-/** Conservation comes last, so that a mistake in one market is reported by that market's own invariant. */
+/** Conservation follows the markets, so that a mistake in one market is reported by that market's own invariant. */
 export const CHECKERS: readonly Checker[] = [
   auctionIsSound,
   trainingIsPaid,
@@ -129,6 +118,8 @@ export const CHECKERS: readonly Checker[] = [
   bestTenderWins,
   listingsAreEligible,
   penaltiesLast,
-  incentivesHold,
+  insurerIsSound,
   moneyIsConserved,
+  bundlesAreFeasible,
+  ...INCENTIVE_CHECKERS,
 ];

@@ -8,6 +8,7 @@ import { watch } from "../../../engine/world/checkers/watch.ts";
 import { type AgentState, readServerState } from "../../../platform/cluster/index.ts";
 import { worthOf } from "../../market/index.ts";
 import { readEconomy } from "../readings/economy.ts";
+import { supplyOf } from "../rules/bundle-auction.ts";
 import { INVENTORY_MAX } from "../rules/market-maker.ts";
 import type { Economy } from "../rules/state.ts";
 import { economyChecker, joinEconomyChanges } from "./economy-checker.ts";
@@ -20,17 +21,33 @@ export const auctionIsSound = economyChecker(
     source: "Vickrey 1961",
     appliesTo: ({ auction }) => auction.results.length > 0,
   },
-  ({ round, auction: { rule, supply, results } }) => {
+  ({ round, auction: { rule, supply, isFree, results } }) => {
     const sold = sum(results.map(({ units }) => units));
     if (sold > supply) return `round ${round} sold ${sold} of ${supply} slots`;
-    for (const { agent, bids, units, payment, misreportGain } of results) {
-      const bid = worthOf(bids, units);
+    for (const { agent, bids, units, payment, misreportGain, bundle } of results) {
+      const bid = bundle?.bid ?? worthOf(bids, units);
       if (payment > bid)
         return `in round ${round} ${agent} paid ${payment} for slots for which it bid ${bid}`;
-      if (rule === "vcg" && misreportGain > 0)
+      if ((rule === "vcg" || rule === "combinatorial") && !isFree && misreportGain > 0)
         return `in round ${round} ${agent} gained ${misreportGain} by misreporting`;
     }
     return undefined;
+  },
+);
+
+export const bundlesAreFeasible = economyChecker(
+  {
+    id: "bundles_feasible",
+    title: "A combinatorial auction awards only bundles that were bid for, and at most its supply of data",
+    source: "the winner determination problem",
+    appliesTo: ({ auction }) => auction.results.some(({ bundle }) => bundle !== undefined),
+  },
+  ({ round, auction: { supply, results } }) => {
+    for (const { agent, bundle, bundles = [], units } of results)
+      if (bundle !== undefined && !bundles.some(({ slots, data }) => slots === units && data === bundle.data))
+        return `in round ${round} ${agent} got a bundle for which it had not bid`;
+    const [sold, { data }] = [sum(results.map(({ bundle }) => bundle?.data ?? 0)), supplyOf(supply)];
+    return sold > data ? `round ${round} sold ${sold} of ${data} batches of data` : undefined;
   },
 );
 

@@ -17,10 +17,11 @@ import {
   type VariablesState,
 } from "../../../platform/mabeam/variables/index.ts";
 import { isDemand } from "../../market/index.ts";
-import { instanceOf } from "../incentives/instance.ts";
+import { isEnforced } from "../incentives/accounts.ts";
+import { needsRequests } from "../incentives/settle.ts";
 import { BUGS, ECONOMY } from "../names.ts";
 import { SLOTS_PER_BID } from "../rules/slot-auction.ts";
-import type { Economy, Resolution, Submission } from "../rules/state.ts";
+import type { Economy, PricedBid, Resolution, Submission } from "../rules/state.ts";
 import { submitCommand } from "./follow-log.ts";
 import { calculate } from "./pricing-calculator.ts";
 
@@ -31,8 +32,15 @@ const DEADLINE = "deadline";
 
 const PRICING_TIMEOUT_US = 500_000;
 
-/** `isBlocking`: `auction` is the manager itself, and takes bids as calls. */
-export type Announcement = { readonly round: number; readonly auction: Pid; readonly isBlocking: boolean };
+export type Announcement = {
+  readonly round: number;
+  readonly auction: Pid;
+  /** `auction` is the manager itself, and takes bids as calls. */
+  readonly isBlocking: boolean;
+  readonly sellsBundles: boolean;
+  /** The incentive mechanisms expect the agent's requests. */
+  readonly takesRequests: boolean;
+};
 
 /** `economy` is the state before the round. */
 export type AuctionPlan = { readonly economy: Economy; readonly id: CommandId; readonly biddingUs: number };
@@ -45,7 +53,13 @@ export type OpenAuction = AuctionPlan & {
 
 export function openAuction(ctx: Context, plan: AuctionPlan, isBlocking: boolean): OpenAuction {
   const agents = agentsUp(localView(ctx));
-  const announcement: Announcement = { round: plan.economy.round + 1, auction: ctx.self, isBlocking };
+  const announcement: Announcement = {
+    round: plan.economy.round + 1,
+    auction: ctx.self,
+    isBlocking,
+    sellsBundles: plan.economy.settings.auction === "combinatorial",
+    takesRequests: needsRequests(plan.economy),
+  };
   for (const { agent, node } of agents) ctx.send({ name: agent, node }, [ECONOMY, ANNOUNCED, announcement]);
   ctx.sendAfter(plan.biddingUs, ctx.self, [DEADLINE, plan.id.sequence]);
   return { ...plan, openedUs: ctx.now(), awaited: agents.map(({ agent }) => agent), submissions: [] };
@@ -80,13 +94,14 @@ export function* closeAuction(ctx: Context, { economy, id, submissions }: OpenAu
   const round = economy.round + 1;
   const { auction: rule, slots: supply } = economy.settings;
   const bugs = Object.values(BUGS).filter((bug) => ctx.hasDefect(bug));
-  const bidders = submissions.map(({ agent, values, bids }) => ({ agent, values, bids }));
-  const input = {
-    kind: "round",
-    lot: { rule, supply, bidders },
-    instance: instanceOf(economy, submissions),
-    bugs,
-  } as const;
+  const bidders = submissions.map(({ agent, values, bids, bundles }) => ({
+    agent,
+    values,
+    bids,
+    ...(bundles && { bundles }),
+  }));
+  const terms = { rule, supply, isFree: !isEnforced(economy, "vcg") };
+  const input = { kind: "round", lot: { ...terms, bidders }, bugs } as const;
   const prices = bidders.length === 0 ? undefined : yield* calculate(ctx, input, PRICING_TIMEOUT_US);
   if (prices === undefined) {
     const reason = bidders.length === 0 ? "no agent has bid" : "the pricing calculator did not answer";
@@ -95,18 +110,14 @@ export function* closeAuction(ctx: Context, { economy, id, submissions }: OpenAu
   }
   const view = localView(ctx);
   const unresolved = economy.predictions.filter(({ resolved }) => resolved === null);
-  const results = bidders.map((bidder, i) => ({
-    ...bidder,
-    ...(prices.priced[i] as (typeof prices.priced)[number]),
-  }));
+  const results = bidders.map((bidder, i) => ({ ...bidder, ...(prices[i] as PricedBid) }));
   submitCommand(ctx, id, {
     kind: "settle",
     round,
     closedUs: ctx.now(),
     submissions,
-    auction: { rule, supply, results },
+    auction: { ...terms, results },
     resolutions: unresolved.flatMap(({ proposal }) => resolutionOf(view, proposal) ?? []),
-    verdicts: prices.verdicts,
     bugs,
   });
 }

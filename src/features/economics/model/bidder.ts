@@ -5,14 +5,16 @@ import type { Blocking, Context, Module, Term } from "../../../engine/kernel/ind
 import { cast, tryCall } from "../../../engine/otp/index.ts";
 import { hotCall, recordHotCall } from "../../../platform/cluster/index.ts";
 import { traceBegin } from "../../../platform/foundation/call-trace/index.ts";
-import { scaleBids } from "../incentives/allocation.ts";
+import type { Requests } from "../incentives/state.ts";
 import { bestListing } from "../rules/marketplace.ts";
+import { scaleBids } from "../rules/slot-auction.ts";
 import type { Economy, Offer, Report, Submission } from "../rules/state.ts";
 import { type Announcement, BID } from "./auction.ts";
 import { CALL_BUGS } from "./call-bugs.ts";
 import { bidKey, READ_MARKET } from "./market-data.ts";
 import { calculate } from "./pricing-calculator.ts";
 import { readReputations } from "./reputation-server.ts";
+import { habitsOf, requestsOf } from "./strategy.ts";
 import type { Valuation } from "./valuation.ts";
 
 export const BIDDER = "compute_bidder";
@@ -29,7 +31,27 @@ export type Intent = Valuation & {
   /** The snapshot that it offers; null if models are not traded. */
   readonly model: number | null;
   readonly reports: readonly Report[];
+  /** Null if no mechanism takes requests. */
+  readonly forReview: Pick<Requests, "snapshot" | "reviews"> | null;
 };
+
+/** The parts of a submission that only some rounds or strategies have. */
+function optionalParts(
+  economy: Economy,
+  round: number,
+  intent: Intent,
+): Pick<Submission, "bundles" | "auditAsk" | "requests"> {
+  const { agent, bundles, forReview } = intent;
+  const percent = economy.settings.bidPercent[agent] ?? 100;
+  return {
+    ...(bundles && {
+      bundles: bundles.map((bundle) => ({ ...bundle, bid: scaleBids([bundle.value], percent)[0] ?? 0 })),
+    }),
+    // A postponed audit is taken to fill idle time, so it displaces no training.
+    ...(habitsOf(economy.settings, agent).postpones && { auditAsk: 0 }),
+    ...(forReview && { requests: { ...forReview, ...requestsOf(economy, round, intent) } }),
+  };
+}
 
 function* offerOf(
   ctx: Context,
@@ -60,7 +82,7 @@ function* purchaseOf(
   const isWashing = settings.conduct[agent] === "wash_trade";
   const chosen = isWashing
     ? others.sort((a, b) => b.loss - a.loss)[0]
-    : bestListing(others, reputations, loss);
+    : bestListing(others, settings.mechanisms.staking === "on" ? reputations : {}, loss);
   return chosen?.id ?? null;
 }
 
@@ -86,6 +108,7 @@ function* bid(
     buys,
     reports,
     responseMs: 0,
+    ...optionalParts(economy, round, intent),
   };
   const startUs = ctx.now();
   traceBegin(ctx, "async_auctions", bidKey(round, agent));

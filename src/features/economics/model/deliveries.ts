@@ -1,4 +1,4 @@
-/** How a model gets from its seller to a buyer or an auditor, who measures it before trusting it. */
+/** How a model gets from its seller to a buyer, an auditor or a reviewer, who measures it before trusting it. */
 
 import type { Context, Pid, Term } from "../../../engine/kernel/index.ts";
 import { type AgentState, computeNow, mergeModels } from "../../../platform/cluster/index.ts";
@@ -7,6 +7,7 @@ import { type Dataset, flopsOfForward } from "../../../platform/mabeam/learning/
 import { agentOf } from "../../../platform/mabeam/variables/index.ts";
 import { ECONOMY } from "../names.ts";
 import type { Statement } from "./market-data.ts";
+import { reviewModel } from "./reviewing.ts";
 import { tradingOf, withTrading } from "./trading-state.ts";
 import { lossOf } from "./valuation.ts";
 
@@ -16,22 +17,30 @@ export const DELIVERED = "delivered";
 /** An agent validates after its tasks, so one that only buys would otherwise show an old accuracy. */
 const REVALIDATE_US = 2_000_000;
 
+/** `contract` is the id of a contract or a review. */
 export type Fetch = { readonly tester: Pid; readonly contract: number; readonly model: number };
 export type Delivery = { readonly contract: number; readonly models: readonly Term[] | null };
 
+function fetchModel(ctx: Context, owner: string, contract: number, model: number): void {
+  const node = agentOf(localView(ctx), owner)?.node;
+  const request: Fetch = { tester: ctx.self, contract, model };
+  if (node !== undefined) ctx.send({ name: owner, node }, [ECONOMY, FETCH, request]);
+}
+
 /** Asks for every model that is still untested, so a lost request is repeated with the next statement. */
 export function takeStatement(ctx: Context, agent: AgentState, statement: Statement): AgentState {
-  const { contracts } = statement;
-  const reports = tradingOf(agent).reports.filter(({ contract }) =>
-    contracts.some(({ id }) => id === contract),
-  );
-  for (const { id, listing } of contracts) {
-    const node = agentOf(localView(ctx), listing.seller)?.node;
-    if (node === undefined || reports.some(({ contract }) => contract === id)) continue;
-    const request: Fetch = { tester: ctx.self, contract: id, model: listing.model };
-    ctx.send({ name: listing.seller, node }, [ECONOMY, FETCH, request]);
+  const { contracts, reviews, habits } = statement;
+  const trading = tradingOf(agent);
+  const reports = trading.reports.filter(({ contract }) => contracts.some(({ id }) => id === contract));
+  const reviewReports = trading.reviewReports.filter(({ review }) => reviews.some(({ id }) => id === review));
+  for (const { id, kind, round, listing } of contracts) {
+    const isPostponed = habits.postpones && kind === "audit" && round === statement.round;
+    if (!isPostponed && !reports.some(({ contract }) => contract === id))
+      fetchModel(ctx, listing.seller, id, listing.model);
   }
-  return withTrading(agent, { ...statement, reports });
+  for (const { id, owner, model } of reviews)
+    if (!reviewReports.some(({ review }) => review === id)) fetchModel(ctx, owner, id, model);
+  return withTrading(agent, { ...statement, reports, reviewReports });
 }
 
 export function deliver(ctx: Context, agent: AgentState, { tester, contract, model }: Fetch): AgentState {
@@ -46,7 +55,10 @@ export function testDelivery(
   { contract: id, models }: Delivery,
   sample: Dataset,
 ): AgentState {
-  const { contracts, reports } = tradingOf(agent);
+  const { contracts, reports, reviews } = tradingOf(agent);
+  const review = reviews.find((one) => one.id === id);
+  if (review !== undefined)
+    return reviewModel(ctx, agent, { review, weights: models && (models[2] as Float32Array) }, sample);
   const contract = contracts.find((one) => one.id === id);
   if (contract === undefined || reports.some((report) => report.contract === id)) return agent;
   if (models === null) return withTrading(agent, { reports: [...reports, { contract: id, loss: null }] });

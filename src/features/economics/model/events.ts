@@ -21,6 +21,12 @@ export const ECONOMY_EVENTS = {
     measurements: [],
     metadata: ["agent", "offence"],
   },
+  "economy.agent_fined": {
+    description: "an incentive mechanism fined an agent",
+    importance: 1,
+    measurements: ["credits"],
+    metadata: ["agent", "mechanism"],
+  },
   "economy.prediction_resolved": {
     description: "the prediction market on a proposal paid out its pool",
     importance: 1,

@@ -6,18 +6,25 @@ import type { Operation } from "../../../platform/cluster/index.ts";
 import { traceEnd } from "../../../platform/foundation/call-trace/index.ts";
 import { handleLogMessage, type LogClient } from "../../../platform/foundation/consensus/index.ts";
 import { asService, HEALTHY } from "../../../platform/foundation/service/index.ts";
+import type { Review } from "../incentives/state.ts";
 import { ECONOMY, MARKET_DATA } from "../names.ts";
-import type { Contract, Economy } from "../rules/state.ts";
+import type { Contract, Economy, Trader } from "../rules/state.ts";
 import { CALL_BUGS } from "./call-bugs.ts";
 import { economyOf, followEconomy, readRow } from "./follow-log.ts";
+import { type Habits, habitsOf } from "./strategy.ts";
 
 /** After this many rounds' time without a settled one, the market counts as stalled. */
 export const STALLED_ROUNDS = 4;
 
 export const UPDATED = "market.data.updated";
 
-/** What an agent is told after a round: its slots so far, and the contracts for which it has to test a model. */
-export type Statement = { readonly slots: number; readonly contracts: readonly Contract[] };
+/** What an agent is told after a round: its slots so far, and the contracts and reviews for which it has to test a model. */
+export type Statement = Pick<Trader, "slots" | "echoSlots"> & {
+  readonly round: number;
+  readonly contracts: readonly Contract[];
+  readonly reviews: readonly Review[];
+  readonly habits: Habits;
+};
 
 type State = { readonly log: LogClient; readonly economy: Economy | null; readonly settledUs: number };
 
@@ -35,11 +42,15 @@ export function bidKey(round: number, agent: string): string {
 }
 
 function publish(ctx: Context, economy: Economy): void {
-  for (const [agent, { slots }] of Object.entries(economy.traders)) {
+  for (const [agent, { slots, echoSlots }] of Object.entries(economy.traders)) {
     const pid = ctx.whereis(agent);
     if (pid === undefined) continue;
     const statement: Statement = {
       slots,
+      echoSlots,
+      round: economy.round,
+      reviews: economy.incentives.reviews.filter(({ panel }) => panel.includes(agent)),
+      habits: habitsOf(economy.settings, agent),
       contracts: economy.contracts.filter(({ tester }) => tester === agent),
     };
     ctx.send(pid, [ECONOMY, UPDATED, statement]);

@@ -27,22 +27,19 @@ import {
 import { waitUnlessCured } from "../../../platform/cluster/index.ts";
 import { traceCall } from "../../../platform/foundation/call-trace/index.ts";
 import type { Demand } from "../../market/index.ts";
-import { clearingPrice } from "../incentives/allocation.ts";
-import { AGENTS_MAX, type Instance } from "../incentives/instance.ts";
-import { checkIncentives } from "../incentives/mechanisms.ts";
 import { type Bugs, PRICING_CALCULATOR } from "../names.ts";
-import { type Lot, priceAuction } from "../rules/slot-auction.ts";
-import type { PricedBid, Verdicts } from "../rules/state.ts";
+import { clearingPrice, type Lot, priceAuction } from "../rules/slot-auction.ts";
+import type { PricedBid } from "../rules/state.ts";
 import { CALL_BUGS } from "./call-bugs.ts";
 import { startTask } from "./tasks.ts";
 
 type Calculation =
   | { readonly kind: "slot_price"; readonly demands: readonly Demand[]; readonly supply: number }
-  | { readonly kind: "round"; readonly lot: Lot; readonly instance: Instance | null; readonly bugs: Bugs };
+  | { readonly kind: "round"; readonly lot: Lot; readonly bugs: Bugs };
 
 type Results = {
   readonly slot_price: number;
-  readonly round: { readonly priced: readonly PricedBid[]; readonly verdicts: readonly Verdicts[] };
+  readonly round: readonly PricedBid[];
 };
 
 /** `id` is the hash of the input. `result` is undefined while its task runs. */
@@ -55,22 +52,20 @@ type Entry = {
 
 const PRICING_TASK = "pricing_task";
 const WORK_US_PER_BIDDER = { slot_price: 1_000, round: 5_000 } as const;
+/** Keeps a large round within its deadline. */
+const TIMED_BIDDERS_MAX = 12;
 /** Also bounds how long a request can wait for a task that has crashed. */
 const CACHE_US = 1_000_000;
 
 function* compute(input: Calculation): Blocking<Term> {
   const bidders = input.kind === "round" ? input.lot.bidders.length : input.demands.length;
-  yield* work(WORK_US_PER_BIDDER[input.kind] * Math.min(AGENTS_MAX, bidders));
+  yield* work(WORK_US_PER_BIDDER[input.kind] * Math.min(TIMED_BIDDERS_MAX, bidders));
   return pricesOf(input);
 }
 
 export function pricesOf(input: Calculation): Term {
   if (input.kind === "slot_price") return clearingPrice(input.demands, input.supply);
-  const { lot, instance, bugs } = input;
-  return {
-    priced: priceAuction(lot, bugs),
-    verdicts: instance === null ? [] : checkIncentives(instance, bugs),
-  };
+  return priceAuction(input.lot, input.bugs);
 }
 
 /** Undefined if the calculator does not answer in time. */

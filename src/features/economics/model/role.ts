@@ -50,31 +50,41 @@ const SNAPSHOTS_KEPT = LISTING_ROUNDS + 2;
 /** An agent wants no more slots than it can use in this round and the next. */
 const UNUSED_SLOTS_MAX = 2 * SLOTS_PER_BID;
 
-type Measured = Valuation & Pick<Intent, "model">;
+type Measured = Valuation & Pick<Intent, "model"> & { readonly snapshot: number | null };
 
 /** An agent that is still measuring for an earlier round answers this one with that result. */
 function measure(ctx: Context, agent: AgentState, announcement: Announcement, setup: RoleSetup): AgentState {
   const trading = tradingOf(agent);
   if (trading.announcement !== null) return withTrading(agent, { announcement });
-  const valued = agent.isSuspended ? undefined : valueTraining(ctx, agent, setup.sample);
+  const valued = agent.isSuspended
+    ? undefined
+    : valueTraining(ctx, agent, setup.sample, announcement.sellsBundles);
   // On a low battery, valuations would otherwise leave nothing for the training that they bid for.
   if (valued === undefined || !canComputeNow(ctx, agent, valued.flops)) return agent;
   // A buyer could not use a model where another role decides the weights.
   const model = setup.sharing === "market" && !roleOf(ctx).ownsModel ? ctx.now() : null;
-  const snapshots = model === null ? [] : [...trading.snapshots, { id: model, models: modelsOf(agent) }];
+  const snapshot = announcement.takesRequests ? ctx.now() : null;
+  const id = model ?? snapshot;
+  const snapshots = id === null ? [] : [...trading.snapshots, { id, models: modelsOf(agent) }];
   const waiting = withTrading(agent, { announcement, snapshots: snapshots.slice(-SNAPSHOTS_KEPT) });
-  return computeThen(ctx, waiting, valued.flops, [ECONOMY, MEASURED, { ...valued.valuation, model }]);
+  return computeThen(ctx, waiting, valued.flops, [
+    ECONOMY,
+    MEASURED,
+    { ...valued.valuation, model, snapshot },
+  ]);
 }
 
-function submit(ctx: Context, agent: AgentState, measured: Measured): AgentState {
-  const { announcement, slots, reports, comms } = tradingOf(agent);
+function submit(ctx: Context, agent: AgentState, { snapshot, ...measured }: Measured): AgentState {
+  const { announcement, slots, reports, reviewReports: reviews, comms } = tradingOf(agent);
   if (announcement === null) return agent;
   const wanted = Math.max(0, UNUSED_SLOTS_MAX - (slots - agent.learnt.tasks));
   const intent: Intent = {
     ...measured,
     values: measured.values.slice(0, wanted),
+    ...(measured.bundles && { bundles: measured.bundles.filter((bundle) => bundle.slots <= wanted) }),
     agent: agent.spec.id,
     reports,
+    forReview: snapshot === null ? null : { snapshot, reviews },
   };
   const options = { tag: BID, timeoutUs: BID_TIMEOUT_US };
   return withTrading(agent, {
@@ -110,6 +120,7 @@ export function traderRole(setup: RoleSetup): AgentRole {
   return {
     onMessage: (ctx, message, agent) => onMessage(ctx, message, agent, setup),
     mayTrain: (ctx, agent) => agent.learnt.tasks < tradingOf(agent).slots || ctx.hasDefect(BUGS.trainsUnpaid),
+    echoesNext: (_ctx, agent) => tradingOf(agent).echoSlots.includes(agent.learnt.tasks + 2),
     mayShare: () => setup.sharing === "free",
     afterTask: mergePurchase,
     beforeVote(ctx, agent, ballot) {

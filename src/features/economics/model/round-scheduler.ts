@@ -42,7 +42,7 @@ function tick(ctx: Context, state: State): State {
   return { ...state, timer, log, open: isBlocking ? openAuction(ctx, plan, true) : null };
 }
 
-function report(ctx: Context, { round, auction, traders, predictions }: Economy): void {
+function report(ctx: Context, { round, auction, traders, predictions, incentives }: Economy): void {
   const sold = sum(auction.results.map(({ units }) => units));
   ctx.emit("economy.round_settled", {
     round,
@@ -52,6 +52,7 @@ function report(ctx: Context, { round, auction, traders, predictions }: Economy)
   for (const [agent, { penalties }] of Object.entries(traders))
     for (const { offence } of penalties.filter((penalty) => penalty.round === round))
       ctx.emit("economy.agent_penalised", { agent, offence });
+  for (const fine of incentives.fines) ctx.emit("economy.agent_fined", fine);
   for (const { proposal: number, bets, resolved } of predictions)
     if (resolved?.round === round)
       ctx.emit("economy.prediction_resolved", { number, outcome: resolved.outcome, pool: poolOf(bets) });

@@ -3,6 +3,7 @@
 import type { Term } from "../../../engine/kernel/index.ts";
 import { type AgentState, roleState } from "../../../platform/cluster/index.ts";
 import type { CommsClient } from "../../../platform/mabeam/comms/index.ts";
+import type { ReviewReport } from "../incentives/state.ts";
 import type { Report } from "../rules/state.ts";
 import type { Announcement } from "./auction.ts";
 import type { Statement } from "./market-data.ts";
@@ -14,6 +15,7 @@ export type Trading = Statement & {
   readonly snapshots: readonly { readonly id: number; readonly models: Term }[];
   /** Sent with every submission until their contracts are closed. */
   readonly reports: readonly Report[];
+  readonly reviewReports: readonly ReviewReport[];
   /** Models that it has bought, and averages in when the running task is over. */
   readonly purchased: readonly Term[] | null;
   readonly comms: CommsClient;
@@ -21,10 +23,15 @@ export type Trading = Statement & {
 
 const IDLE: Trading = {
   slots: 0,
+  echoSlots: [],
+  round: 0,
   contracts: [],
+  reviews: [],
+  habits: { shirks: false, postpones: false, ring: [] },
   announcement: null,
   snapshots: [],
   reports: [],
+  reviewReports: [],
   purchased: null,
   comms: [],
 };

@@ -14,17 +14,19 @@ import {
   trainSteps,
 } from "../../../platform/mabeam/learning/index.ts";
 import type { Demand } from "../../market/index.ts";
-import { creditsFor } from "../rules/value.ts";
+import type { Bundle } from "../rules/state.ts";
+import { creditsFor, SAMPLE_ROWS } from "../rules/value.ts";
 
 export type Valuation = {
   /** Of the next two tasks. */
   readonly values: Demand;
+  /** Only for a combinatorial auction. */
+  readonly bundles?: readonly Omit<Bundle, "bid">[];
   readonly loss: number;
   /** What the computation of an audit would be worth if it were spent on training. */
   readonly auditCost: number;
 };
 
-const SAMPLE_ROWS = 128;
 const MILLIONTHS = 1_000_000;
 
 /** All agents measure on the same validation rows, so a claim about a model can be checked exactly. */
@@ -53,6 +55,7 @@ export function valueTraining(
   ctx: Context,
   agent: AgentState,
   sample: Dataset,
+  withBundles: boolean,
 ): { readonly valuation: Valuation; readonly flops: number } | undefined {
   const options = optionsOf(agent);
   if (options === undefined) return undefined;
@@ -69,9 +72,17 @@ export function valueTraining(
   const second = trainSteps(first.model, dataset, { ...options, steps, cursor: first.cursor }, source);
   const loss = lossOf(learnt.model, sample);
   const afterOne = creditsFor(loss, lossOf(first.model, sample));
-  const values = demandOf(afterOne, creditsFor(loss, lossOf(second.model, sample)) - afterOne);
+  const afterTwo = creditsFor(loss, lossOf(second.model, sample));
+  const values = demandOf(afterOne, afterTwo - afterOne);
   const testFlops = flopsOfForward(learnt.model.shape, sample.rows);
   const taskFlops = steps * flopsOfStep(learnt.model.shape, options.batchSize);
   const auditCost = 1 + Math.floor(((values[0] ?? 0) * testFlops) / taskFlops);
-  return { valuation: { values, loss, auditCost }, flops: 2 * taskFlops + 3 * testFlops };
+  if (!withBundles) return { valuation: { values, loss, auditCost }, flops: 2 * taskFlops + 3 * testFlops };
+  const echoed = trainSteps(first.model, dataset, { ...options, steps, cursor: learnt.cursor }, source);
+  const bundles = [
+    { slots: 1, data: 1, value: afterOne },
+    { slots: 2, data: 1, value: creditsFor(loss, lossOf(echoed.model, sample)) },
+    { slots: 2, data: 2, value: afterTwo },
+  ].filter(({ value }) => value >= 1);
+  return { valuation: { values, bundles, loss, auditCost }, flops: 3 * taskFlops + 4 * testFlops };
 }

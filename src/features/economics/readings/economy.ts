@@ -3,12 +3,14 @@
 import type { Node } from "../../../engine/kernel/index.ts";
 import { sum } from "../../../engine/numeric/index.ts";
 import { readAgents, readTeam } from "../../../platform/cluster/index.ts";
-import { type Demand, efficiency } from "../../market/index.ts";
+import { efficiency } from "../../market/index.ts";
 import type { Conduct } from "../names.ts";
+import { optimalValue, supplyOf } from "../rules/bundle-auction.ts";
 import { balanceOf } from "../rules/ledger.ts";
 import { economyIn } from "../rules/machine.ts";
 import { passesGate, penaltyOf, reputationOf } from "../rules/reputation.ts";
-import { type Economy, type Offence, type Trader, traderOf } from "../rules/state.ts";
+import { valueWon } from "../rules/slot-auction.ts";
+import { type BidResult, type Economy, type Offence, type Trader, traderOf } from "../rules/state.ts";
 
 export interface TraderReading
   extends Pick<Trader, "slots" | "surplus" | "misreportGain" | "stake" | "washTrades"> {
@@ -16,12 +18,12 @@ export interface TraderReading
   readonly bidPercent: number;
   readonly conduct: Conduct;
   /** In the last auction; null if it did not take part. */
-  readonly last: {
-    readonly values: Demand;
-    readonly bids: Demand;
-    readonly won: number;
-    readonly paid: number;
-  } | null;
+  readonly last:
+    | (Pick<BidResult, "values" | "bids" | "bundles" | "bundle"> & {
+        readonly won: number;
+        readonly paid: number;
+      })
+    | null;
   readonly tasks: number;
   /** R² for regression; null while the agent has no process. */
   readonly accuracy: number | null;
@@ -37,6 +39,10 @@ export function readEconomy(nodes: readonly Node[]): Economy | undefined {
   return economyIn(readTeam(nodes));
 }
 
+function lastBidOf({ values, bids, units, payment, bundles, bundle }: BidResult): TraderReading["last"] {
+  return { values, bids, won: units, paid: payment, ...(bundles && { bundles }), ...(bundle && { bundle }) };
+}
+
 export function readTraders(nodes: readonly Node[], economy: Economy): readonly TraderReading[] {
   return readAgents(nodes).map(({ agent, accuracy, tasks }) => {
     const trader = traderOf(economy, agent);
@@ -46,10 +52,7 @@ export function readTraders(nodes: readonly Node[], economy: Economy): readonly 
       agent,
       bidPercent: economy.settings.bidPercent[agent] ?? 100,
       conduct: economy.settings.conduct[agent] ?? "honest",
-      last:
-        result === undefined
-          ? null
-          : { values: result.values, bids: result.bids, won: result.units, paid: result.payment },
+      last: result === undefined ? null : lastBidOf(result),
       slots,
       tasks,
       accuracy,
@@ -74,20 +77,28 @@ export interface Prices {
   readonly efficiency: number | null;
 }
 
-export function pricesOf({ auction: { results, supply }, session: { trades } }: Economy): Prices {
+function efficiencyOf({ rule, results, supply }: Economy["auction"]): number {
+  if (rule !== "combinatorial")
+    return efficiency(
+      results.map(({ values }) => values),
+      results.map(({ units }) => units),
+      supply,
+    );
+  const best = optimalValue(
+    results.map(({ bundles = [] }) => bundles),
+    supplyOf(supply),
+  );
+  return best === 0 ? 1 : sum(results.map((result) => valueWon(result, result))) / best;
+}
+
+export function pricesOf({ auction, session: { trades } }: Economy): Prices {
+  const { results } = auction;
   const units = results.map((result) => result.units);
   const mean = (total: number, count: number): number | null =>
     count === 0 ? null : Math.round(total / count);
   return {
     auctionPrice: mean(sum(results.map(({ payment }) => payment)), sum(units)),
     resalePrice: mean(sum(trades.map(({ price }) => price)), trades.length),
-    efficiency:
-      results.length === 0
-        ? null
-        : efficiency(
-            results.map(({ values }) => values),
-            units,
-            supply,
-          ),
+    efficiency: results.length === 0 ? null : efficiencyOf(auction),
   };
 }

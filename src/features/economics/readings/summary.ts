@@ -7,6 +7,7 @@ import { balanceOf, ENDOWMENT, FEES, MARKET_MAKER } from "../rules/ledger.ts";
 import { forecastOf, poolOf } from "../rules/predictions.ts";
 import type { ByAgent, Economy, Outcome } from "../rules/state.ts";
 import { type Prices, pricesOf, readEconomy, readTraders, type TraderReading } from "./economy.ts";
+import { type IncentiveReading, readIncentives } from "./incentives.ts";
 
 export interface EconomySample extends Prices, Pick<Economy, "round" | "auction"> {
   readonly agents: ByAgent<Pick<TraderReading, "accuracy" | "reputation">>;
@@ -33,7 +34,7 @@ export interface PredictionReading {
   readonly paidOut: number | null;
 }
 
-export interface EconomySummary extends Prices, Pick<Economy, "incentives" | "procurement"> {
+export interface EconomySummary extends Prices, Pick<Economy, "procurement"> {
   readonly rounds: number;
   readonly rules: Pick<Economy["settings"], "auction" | "exchange" | "procurement">;
   /** The sum of all accounts. */
@@ -43,6 +44,7 @@ export interface EconomySummary extends Prices, Pick<Economy, "incentives" | "pr
   readonly agents: readonly TraderReading[];
   readonly marketMaker: { readonly inventory: number; readonly cashGain: number };
   readonly predictions: readonly PredictionReading[];
+  readonly incentives: readonly IncentiveReading[];
 }
 
 export function summarizeEconomy(nodes: readonly Node[]): EconomySummary | null {
@@ -76,6 +78,6 @@ export function summarizeEconomy(nodes: readonly Node[]): EconomySummary | null 
         paidOut,
       };
     }),
-    incentives: economy.incentives,
+    incentives: readIncentives(economy),
   };
 }

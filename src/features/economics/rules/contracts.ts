@@ -3,8 +3,12 @@
  *
  * Invariants: a contract is closed once, by its tester's report or by its deadline, and its escrow is then paid out in
  * full. A seller is slashed once for a listing, however many report it.
+ *
+ * With the staking mechanism off, a seller is paid on delivery, and an overstated model has no consequence.
  */
 
+import { earn, isEnforced } from "../incentives/accounts.ts";
+import { recordAudit } from "../incentives/punctuality.ts";
 import { BUGS, type Bugs } from "../names.ts";
 import { balanceOf, ESCROW, FEES, pay, STAKES, TREASURY, tryPay, withBalance } from "./ledger.ts";
 import { penalise, rate } from "./reputation.ts";
@@ -54,16 +58,25 @@ function punishFraud(economy: Economy, { id, seller }: Listing): Economy {
   const paid = updateTrader(pay(economy, STAKES, TREASURY, slashed), seller, () => ({
     stake: stake - slashed,
   }));
-  return penalise(paid, seller, "fraud", id);
+  return penalise(earn(paid, "staking", seller, { credits: -slashed }), seller, "fraud", id);
+}
+
+function isAccepted(economy: Economy, outcome: ClosedContract["outcome"]): boolean {
+  return outcome === "as_listed" || (outcome === "overstated" && !isEnforced(economy, "staking"));
 }
 
 function release(economy: Economy, contract: ClosedContract, bugs: Bugs): Economy {
   const { kind, outcome, price, fee, tester, listing } = contract;
   const isMeasured = outcome === "as_listed" || outcome === "overstated";
-  if (kind === "audit" && isMeasured) return rate(pay(economy, ESCROW, tester, price), tester, true);
-  if (kind === "audit" || outcome !== "as_listed") return pay(economy, ESCROW, payerOf(contract), price);
+  if (kind === "audit") {
+    const paid = pay(economy, ESCROW, isMeasured ? tester : TREASURY, price);
+    return recordAudit(isMeasured ? rate(paid, tester, true) : paid, contract, isMeasured);
+  }
+  if (!isAccepted(economy, outcome)) return pay(economy, ESCROW, tester, price);
   const sold = { ...pay(economy, ESCROW, listing.seller, price), sales: economy.sales + 1 };
-  return chargeFee(sold, listing.seller, fee, bugs);
+  return earn(chargeFee(sold, listing.seller, fee, bugs), "staking", listing.seller, {
+    credits: price - fee,
+  });
 }
 
 function close(
@@ -73,7 +86,8 @@ function close(
   bugs: Bugs,
 ): Economy {
   const { kind, price, listing, isWashTrade } = contract;
-  const isSold = kind === "purchase" && outcome === "as_listed";
+  const isGood = isAccepted(economy, outcome);
+  const isSold = kind === "purchase" && isGood;
   const closed = { ...contract, outcome, fee: isSold ? Math.ceil((price * SALE_FEE_PERCENT) / 100) : 0 };
   const released = {
     ...release(economy, closed, bugs),
@@ -82,8 +96,8 @@ function close(
   };
   // After a timeout nobody knows which side failed.
   if (outcome === "timed_out" || isWashTrade) return released;
-  const rated = rate(released, listing.seller, outcome === "as_listed");
-  return outcome === "overstated" ? punishFraud(rated, listing) : rated;
+  const rated = rate(released, listing.seller, isGood);
+  return outcome === "overstated" && !isGood ? punishFraud(rated, listing) : rated;
 }
 
 export function settleContracts(before: Economy, submissions: readonly Submission[], bugs: Bugs): Economy {

@@ -7,13 +7,16 @@
 
 import type { Term } from "../../../engine/kernel/index.ts";
 import type { StateMachine } from "../../../platform/foundation/consensus/index.ts";
-import { type Bugs, ECONOMY } from "../names.ts";
+import { countRound, withDeviation, withSettings } from "../incentives/scoreboard.ts";
+import { beginRound, settleMechanisms } from "../incentives/settle.ts";
+import { NO_INCENTIVES } from "../incentives/state.ts";
+import { type Bugs, ECONOMY, type MechanismId } from "../names.ts";
 import { fund, OPENING_LEDGER } from "./ledger.ts";
 import { runMarketplace } from "./marketplace.ts";
 import { placeBet, resolvePredictions } from "./predictions.ts";
 import { runResale } from "./resale.ts";
 import { bookAuction } from "./slot-auction.ts";
-import type { Bet, Economy, IncentiveRecord, Resolution, Settings, Submission, Verdicts } from "./state.ts";
+import type { Bet, Economy, Resolution, Settings, Submission } from "./state.ts";
 
 export type ClosedRound = {
   readonly kind: "settle";
@@ -22,14 +25,18 @@ export type ClosedRound = {
   readonly submissions: readonly Submission[];
   readonly auction: Economy["auction"];
   readonly resolutions: readonly Resolution[];
-  /** Empty if too few agents bid to check the incentive mechanisms. */
-  readonly verdicts: readonly Verdicts[];
   readonly bugs: Bugs;
 };
 
 export type Command =
   | ClosedRound
   | { readonly kind: "configure"; readonly changes: Partial<Settings> }
+  | {
+      readonly kind: "deviate";
+      readonly agent: string;
+      readonly mechanism: MechanismId;
+      readonly deviates: boolean;
+    }
   | {
       readonly kind: "bet";
       readonly proposal: number;
@@ -44,51 +51,41 @@ export function openEconomy(settings: Settings): Economy {
     settings,
     ledger: OPENING_LEDGER,
     traders: {},
-    auction: { rule: settings.auction, supply: settings.slots, results: [] },
+    auction: { rule: settings.auction, supply: settings.slots, isFree: false, results: [] },
     slotsIssued: 0,
     session: { rule: settings.exchange, orders: [], trades: [] },
     maker: { inventory: 0, price: 0 },
     lastId: 0,
     listings: [],
+    isGated: true,
     contracts: [],
     closed: [],
     sales: 0,
     procurement: null,
     predictions: [],
-    incentives: [],
+    incentives: NO_INCENTIVES,
   };
-}
-
-function recordVerdicts(
-  { incentives, round }: Economy,
-  verdicts: readonly Verdicts[],
-): readonly IncentiveRecord[] {
-  if (verdicts.length === 0) return incentives;
-  return verdicts.map(({ id, mechanism, flawed }) => {
-    const last = incentives.find((record) => record.id === id);
-    return {
-      ...mechanism,
-      id,
-      round,
-      checks: (last?.checks ?? 0) + 1,
-      refutations: (last?.refutations ?? 0) + Number(!flawed.holds),
-      counterExample: flawed.holds ? (last?.counterExample ?? null) : { round, evidence: flawed.evidence },
-    };
-  });
 }
 
 function settle(before: Economy, closed: ClosedRound): Economy {
   const { round, closedUs, submissions, bugs } = closed;
   if (round !== before.round + 1) return before;
   const funded = submissions.map(({ agent }) => agent).reduce(fund, { ...before, round, closedUs });
-  const allocated = runResale(bookAuction(funded, closed.auction), bugs);
+  const allocated = runResale(bookAuction(beginRound(funded), closed.auction), bugs);
   const traded = resolvePredictions(runMarketplace(allocated, submissions, bugs), closed.resolutions, bugs);
-  return { ...traded, incentives: recordVerdicts(traded, closed.verdicts) };
+  return countRound(settleMechanisms(traded, before, submissions, bugs), submissions);
 }
 
 function configure(settings: Settings, changes: Partial<Settings>): Settings {
   const bidPercent = { ...settings.bidPercent, ...changes.bidPercent };
-  return { ...settings, ...changes, bidPercent, conduct: { ...settings.conduct, ...changes.conduct } };
+  const mechanisms = { ...settings.mechanisms, ...changes.mechanisms };
+  return {
+    ...settings,
+    ...changes,
+    bidPercent,
+    mechanisms,
+    conduct: { ...settings.conduct, ...changes.conduct },
+  };
 }
 
 /** The same object if the command changes nothing. */
@@ -97,7 +94,12 @@ export function applyCommand(economy: Economy, command: Command | undefined, ind
     case "settle":
       return settle(economy, command);
     case "configure":
-      return { ...economy, settings: configure(economy.settings, command.changes) };
+      return withSettings(economy, configure(economy.settings, command.changes));
+    case "deviate":
+      return withSettings(
+        economy,
+        withDeviation(economy.settings, command.mechanism, command.agent, command.deviates),
+      );
     case "bet":
       return placeBet(
         economy,

@@ -1,5 +1,7 @@
 /** The marketplace in which agents sell their models to each other: listings, matching, purchases and audits. */
 
+import { isEnforced } from "../incentives/accounts.ts";
+import { deliveryRisk } from "../incentives/punctuality.ts";
 import { BUGS, type Bugs } from "../names.ts";
 import { chargeFee, openContract, settleContracts } from "./contracts.ts";
 import { STAKES, tryPay } from "./ledger.ts";
@@ -42,6 +44,7 @@ function buy(economy: Economy, { agent, buys, loss }: Submission): Economy {
     listing,
     tester: agent,
     price: listing.price,
+    cost: 0,
     isWashTrade,
   });
 }
@@ -68,24 +71,27 @@ function audit(economy: Economy, submissions: readonly Submission[], bugs: Bugs)
   const listing = bySeller[economy.round % Math.max(1, bySeller.length)];
   const tenders = submissions
     .filter(({ agent }) => agent !== listing?.seller && passesGate(economy, agent))
-    .map(({ agent, auditCost: ask, responseMs }) => ({
+    .map(({ agent, auditCost, auditAsk, responseMs }) => ({
       agent,
-      ask,
+      ask: auditAsk ?? auditCost,
+      risk: deliveryRisk(economy, agent),
       responseMs,
       reputation: reputationOf(economy, agent),
     }));
   const procurement = procure(economy.settings.procurement, tenders, bugs);
   if (listing === undefined || procurement === null) return { ...economy, procurement: null };
   const { winner: tester, price } = procurement;
+  const cost = tenders.find(({ agent }) => agent === tester)?.ask ?? 0;
   return openContract(
     { ...economy, procurement },
-    { kind: "audit", listing, tester, price, isWashTrade: false },
+    { kind: "audit", listing, tester, price, cost, isWashTrade: false },
   );
 }
 
 export function runMarketplace(before: Economy, submissions: readonly Submission[], bugs: Bugs): Economy {
+  const isGated = isEnforced(before, "staking");
   const maySell = (economy: Economy, agent: string): boolean =>
-    bugs.includes(BUGS.skipsGate) || passesGate(economy, agent);
+    !isGated || bugs.includes(BUGS.skipsGate) || passesGate(economy, agent);
   const delist = (economy: Economy): Economy => ({
     ...economy,
     listings: economy.listings.filter(
@@ -97,5 +103,5 @@ export function runMarketplace(before: Economy, submissions: readonly Submission
   const bought = delist(submissions.reduce(buy, settled));
   const sellers = submissions.filter(({ agent }) => maySell(bought, agent));
   const listed = sellers.reduce((economy, seller) => list(economy, seller, bugs), bought);
-  return audit(listed, submissions, bugs);
+  return audit({ ...listed, isGated }, submissions, bugs);
 }

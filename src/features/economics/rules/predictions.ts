@@ -6,6 +6,7 @@
 
 import { sum } from "../../../engine/numeric/index.ts";
 import { BUGS, type Bugs } from "../names.ts";
+import { apportion } from "./apportion.ts";
 import { BETTING_POOLS, pay, tryPay } from "./ledger.ts";
 import type { Bet, Economy, Prediction, Resolution } from "./state.ts";
 
@@ -34,16 +35,6 @@ export function placeBet(economy: Economy, on: Pick<Prediction, "proposal" | "qu
   if (paid === undefined) return economy;
   const others = economy.predictions.filter((one) => one !== known);
   return { ...paid, predictions: [...others, { ...market, bets: [...market.bets, bet] }] };
-}
-
-/** Whole shares that add up to `total`, by the largest remainder method. */
-function apportion(total: number, weights: readonly number[]): readonly number[] {
-  const all = sum(weights);
-  const shares = weights.map((weight) => Math.floor((total * weight) / all));
-  const remainder = (i: number): number => (total * (weights[i] as number)) % all;
-  const byRemainder = weights.map((_, i) => i).sort((a, b) => remainder(b) - remainder(a));
-  const roundedUp = byRemainder.slice(0, total - sum(shares));
-  return shares.map((share, i) => share + Number(roundedUp.includes(i)));
 }
 
 export function payoutsOf(

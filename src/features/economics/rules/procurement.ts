@@ -15,9 +15,12 @@ const CREDITS_PER_REPUTATION = 1_000;
 const CREDITS_PER_MS = 1;
 
 /** The buyer's gain in credits, if it paid the ask. */
-export function tenderScore(rule: RuleOf<"procurement">, { ask, reputation, responseMs }: Tender): number {
+export function tenderScore(
+  rule: RuleOf<"procurement">,
+  { ask, reputation, responseMs, risk }: Tender,
+): number {
   const quality = Math.round(CREDITS_PER_REPUTATION * reputation - CREDITS_PER_MS * responseMs);
-  return AUDIT_VALUE + (rule === "multi_attribute" ? quality : 0) - ask;
+  return AUDIT_VALUE + (rule === "multi_attribute" ? quality : 0) - risk - ask;
 }
 
 /** Null if no tender is worth its ask. Among equals the first wins. */

@@ -20,6 +20,8 @@ const SETTINGS = {
   grants: 0,
   bidPercent: {},
   conduct: {},
+  mechanisms: { vcg: "on", staking: "on" },
+  deviators: {},
 };
 
 /** The next round of the agents a, b and c, who submit nothing but what is given. */
@@ -45,7 +47,6 @@ function roundOf(economy, given = {}, more = {}) {
     submissions,
     auction,
     resolutions: [],
-    verdicts: [],
     bugs: [],
     ...more,
   };
@@ -174,8 +175,8 @@ describe("matching", () => {
 
 test("a reverse auction pays the second-lowest ask, and a multi-attribute auction pays for quality", () => {
   const tenders = [
-    { agent: "cheap", ask: 100, reputation: 0.3, responseMs: 200 },
-    { agent: "good", ask: 300, reputation: 0.9, responseMs: 100 },
+    { agent: "cheap", ask: 100, reputation: 0.3, responseMs: 200, risk: 0 },
+    { agent: "good", ask: 300, reputation: 0.9, responseMs: 100, risk: 0 },
   ];
   expect(procure("reverse", tenders, [])).toMatchObject({ winner: "cheap", price: 300 });
   expect(procure("multi_attribute", tenders, [])).toMatchObject({ winner: "good", price: 800 });

@@ -1,7 +1,8 @@
 /** The replicated state of the economy, and what agents submit to a round. All amounts are whole credits. */
 
 import type { Award, Book, Demand, Order } from "../../market/index.ts";
-import type { Conduct, RuleOf, Venue } from "../names.ts";
+import type { ByMechanism, Incentives, Requests } from "../incentives/state.ts";
+import type { Conduct, Enforcement, RuleOf, Venue } from "../names.ts";
 
 export type ByAgent<T> = { readonly [agent: string]: T };
 
@@ -12,6 +13,18 @@ export type Settings = { readonly [V in Venue]: RuleOf<V> } & {
   /** Of its value. An agent without an entry bids truthfully. */
   readonly bidPercent: ByAgent<number>;
   readonly conduct: ByAgent<Conduct>;
+  /** One without an entry does not run. */
+  readonly mechanisms: ByMechanism<Enforcement>;
+  /** Like the bid percentages and conducts, these steer agents. No rule that moves credits reads them. */
+  readonly deviators: ByMechanism<readonly string[]>;
+};
+
+/** Compute slots and batches of data, wanted together or not at all. A slot without a batch repeats the one before. */
+export type Bundle = {
+  readonly slots: number;
+  readonly data: number;
+  readonly value: number;
+  readonly bid: number;
 };
 
 /** `model` names the seller's snapshot. Losses are validation losses in millionths of a nat. */
@@ -27,13 +40,17 @@ export type Submission = {
   /** Its true values. They are used to measure the auction, never to allocate or to price. */
   readonly values: Demand;
   readonly bids: Demand;
-  /** Its ask in the procurement auction. */
+  /** Its alternatives in a combinatorial auction. */
+  readonly bundles?: readonly Bundle[];
+  /** What an audit's computation would be worth in training, and its ask unless it has `auditAsk`. */
   readonly auditCost: number;
+  readonly auditAsk?: number;
   readonly loss: number;
   readonly offer: Offer | null;
   /** The id of the listing that it buys. */
   readonly buys: number | null;
   readonly reports: readonly Report[];
+  readonly requests?: Requests;
   /** Stamped by the auction. */
   readonly responseMs: number;
 };
@@ -46,6 +63,8 @@ export type Contract = {
   readonly listing: Listing;
   readonly tester: string;
   readonly price: number;
+  /** The ask with which an audit was won. */
+  readonly cost: number;
   /** A purchase of a model that is advertised as no better than the buyer's own. */
   readonly isWashTrade: boolean;
 };
@@ -63,6 +82,8 @@ export type History = { readonly ratings: readonly Rating[]; readonly penalties:
 export type Trader = History & {
   /** All slots that it has acquired and not sold. The agent may train while it has done fewer tasks. */
   readonly slots: number;
+  /** The newest of those slots, counted from 1, that came without data. */
+  readonly echoSlots: readonly number[];
   /** Value of its slots less what it paid for them. */
   readonly surplus: number;
   /** Its surplus in the auctions, less what truthful bids would have got it against the same other bids. */
@@ -71,8 +92,9 @@ export type Trader = History & {
   readonly washTrades: number;
 };
 
-export type PricedBid = Award & { readonly misreportGain: number };
-export type BidResult = PricedBid & Pick<Submission, "agent" | "values" | "bids">;
+/** `bundle` is the one that it won. */
+export type PricedBid = Award & { readonly misreportGain: number; readonly bundle?: Bundle };
+export type BidResult = PricedBid & Pick<Submission, "agent" | "values" | "bids" | "bundles">;
 
 export type Trade = { readonly buy: Order; readonly sell: Order; readonly price: number };
 export type Session = {
@@ -86,6 +108,8 @@ export type Tender = {
   readonly ask: number;
   readonly reputation: number;
   readonly responseMs: number;
+  /** The expected cost of its agent's delays and failures. */
+  readonly risk: number;
 };
 export type Procurement = {
   readonly rule: RuleOf<"procurement">;
@@ -112,18 +136,6 @@ export type Prediction = {
   readonly resolved: (Resolution & { readonly round: number; readonly payouts: readonly number[] }) | null;
 };
 
-/** The result of checking a property, with the figures behind it as a sentence. */
-export type Verdict = { readonly holds: boolean; readonly evidence: string };
-export type Verdicts = { readonly id: string; readonly mechanism: Verdict; readonly flawed: Verdict };
-export type IncentiveRecord = Verdict & {
-  readonly id: string;
-  readonly round: number;
-  readonly checks: number;
-  /** In how many of them the flawed rule failed, and the latest such case. */
-  readonly refutations: number;
-  readonly counterExample: { readonly round: number; readonly evidence: string } | null;
-};
-
 export type Economy = {
   /** The newest settled round, and the time on the auction's node when it closed. */
   readonly round: number;
@@ -134,6 +146,8 @@ export type Economy = {
   readonly auction: {
     readonly rule: RuleOf<"auction">;
     readonly supply: number;
+    /** The VCG mechanism was off, so the winners paid nothing. */
+    readonly isFree: boolean;
     readonly results: readonly BidResult[];
   };
   readonly slotsIssued: number;
@@ -143,19 +157,22 @@ export type Economy = {
   /** The id of the newest listing or contract. */
   readonly lastId: number;
   readonly listings: readonly Listing[];
+  /** Whether sellers had to pass the reputation gate in the newest round. */
+  readonly isGated: boolean;
   readonly contracts: readonly Contract[];
   /** The newest ones, oldest first. */
   readonly closed: readonly ClosedContract[];
   readonly sales: number;
   readonly procurement: Procurement | null;
   readonly predictions: readonly Prediction[];
-  readonly incentives: readonly IncentiveRecord[];
+  readonly incentives: Incentives;
 };
 
 const NEW_TRADER: Trader = {
   ratings: [],
   penalties: [],
   slots: 0,
+  echoSlots: [],
   surplus: 0,
   misreportGain: 0,
   stake: 0,

@@ -12,10 +12,12 @@ import { MONEY_SUPPLY } from "../rules/ledger.ts";
 const ALL = Number.POSITIVE_INFINITY;
 const PHASES = { faultsUs: 6_000_000, healthyUs: 3_000_000, meanGapUs: 250_000 };
 
-test.each([1, 2, 3, 4])(
+const EVERYTHING = { taskEveryMs: 500, slots: 2, incentives: "on", auction: "combinatorial" };
+
+test.each([[1], [2], [3, EVERYTHING], [4, EVERYTHING]])(
   "seed %i: rounds settle again after random faults, and no credit is lost",
-  (seed) => {
-    const options = optionsFor("compute-market", seed);
+  (seed, parameters = undefined) => {
+    const options = optionsFor("compute-market", seed, parameters);
     const { inputs, untilUs, violation } = runSeed({ ...options, defects: [], ...PHASES });
     expect(violation).toBeUndefined();
     const run = new Run({ ...options, inputs, checks: false });
@@ -35,10 +37,10 @@ const PENGUINS = new Uint8Array(readFileSync("src/platform/mabeam/learning/data/
 
 test.each([
   { data: "table.csv", target: "species" },
-  { data: "table.csv", target: "body_mass_g" },
+  { data: "table.csv", target: "body_mass_g", incentives: "on", auction: "combinatorial" },
   { nodes: 1, agentsPerNode: 3, slots: 2, grants: 1 },
   { nodes: 6, agentsPerNode: 3, slots: 12, auction: "english" },
-  { stage: 0 },
+  { stage: 0, incentives: "on" },
 ])(
   "agents trade and learn with %j",
   (parameters) => {

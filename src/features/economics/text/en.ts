@@ -16,6 +16,20 @@ export const en = {
       otherwise: "{agent} was caught wash trading, and loses reputation for good.",
     },
   },
+  "economy.agent_fined": {
+    operator: {
+      by: "mechanism",
+      cases: {
+        effort_revelation: "{agent} failed a spot check of its work, and pays {credits:credit|credits}.",
+        collusion_resistance:
+          "{agent} scored a model unlike the majority, and pays {credits:credit|credits}.",
+        insurance:
+          "{agent} claimed for an outage that the log does not show, and pays {credits:credit|credits}.",
+        systemic_protection: "{agent} defaulted on a loan, and pays a penalty of {credits:credit|credits}.",
+      },
+      otherwise: "{agent} delivered an audit late, and pays {credits:credit|credits}.",
+    },
+  },
   "economy.prediction_resolved": {
     operator:
       "The prediction market on proposal {number} resolved as {outcome}, and paid out {pool:credit|credits}.",

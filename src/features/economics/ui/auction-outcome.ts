@@ -3,25 +3,37 @@
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import { formatCount } from "../../../web/widgets/format.ts";
 import type { TraderReading } from "../readings/economy.ts";
+import type { BidResult, Bundle } from "../rules/state.ts";
 import type { ComputeMarketData } from "../view/assigns.ts";
 
-/** An agent's bid for its first or its second slot. */
+/** An agent's bid for its first or its second slot, or for a bundle. */
 export interface SlotBid {
   readonly trader: TraderReading;
+  readonly wanted: Bundle | "1st slot" | "2nd slot";
   readonly bid: number;
   readonly value: number;
   /** Its share of the agent's payment; null for a bid that lost. */
   readonly price: number | null;
 }
 
+/** An agent wins at most one of its bundles, so it is shown once: with that one, or else with its highest bid. */
+function bundleBid(trader: TraderReading, { bundle, bundles = [], payment }: BidResult): readonly SlotBid[] {
+  const wanted = bundle ?? bundles.toSorted((a, b) => b.bid - a.bid)[0];
+  if (wanted === undefined) return [];
+  return [
+    { trader, wanted, bid: wanted.bid, value: wanted.value, price: bundle === undefined ? null : payment },
+  ];
+}
+
 /** The winners first, each group from the highest bid down. */
 export function sortedBids({ shown, summary }: ComputeMarketData): readonly SlotBid[] {
-  const bids = summary.agents.flatMap((trader) => {
+  const bids = summary.agents.flatMap((trader): readonly SlotBid[] => {
     const result = shown.results.find(({ agent }) => agent === trader.agent);
+    if (result !== undefined && shown.rule === "combinatorial") return bundleBid(trader, result);
     const { bids = [], values = [], units: won = 0, payment: paid = 0 } = result ?? {};
     return bids.map((bid, unit) => {
       const price = unit < won ? Math.round(paid / won) : null;
-      return { trader, bid, value: values[unit] ?? 0, price };
+      return { trader, wanted: unit === 0 ? "1st slot" : "2nd slot", bid, value: values[unit] ?? 0, price };
     });
   });
   return bids.sort((a, b) => Number(a.price === null) - Number(b.price === null) || b.bid - a.bid);

@@ -8,10 +8,11 @@ import { type LegendEntry, Picture } from "../../../web/picture/picture.tsx";
 import { Box, Label } from "../../../web/picture/shapes.tsx";
 import type { Tone } from "../../../web/picture/tone.ts";
 import { formatCount } from "../../../web/widgets/format.ts";
-import { RULES } from "../names.ts";
 import type { TraderReading } from "../readings/economy.ts";
 import type { ComputeMarketData } from "../view/assigns.ts";
 import { nextBid, type SlotBid, sortedBids, subjectOf } from "./auction-outcome.ts";
+import { auctionTitle, bundleText, ruleLines } from "./auction-text.ts";
+import { DataMark, SlotMark, Wanted } from "./bid-marks.tsx";
 import { SurplusPanel, signed } from "./surplus-panel.tsx";
 
 interface AuctionProps extends Pick<LensProps<"compute-market">, "playing" | "drawTimeUs"> {
@@ -21,36 +22,45 @@ interface AuctionProps extends Pick<LensProps<"compute-market">, "playing" | "dr
 
 const SWATCH = { at: { x: -7, y: -7 }, width: 14, height: 14, radius: 2 };
 const LEGEND: readonly LegendEntry[] = [
-  { mark: <Box {...SWATCH} tone="accent" fill="tint" />, text: "what the slot is worth to the agent" },
+  { mark: <Box {...SWATCH} tone="accent" fill="tint" />, text: "worth to the agent" },
   { mark: <Box {...SWATCH} tone="good" fill="solid" />, text: "surplus: worth more than the price" },
   { mark: <Box {...SWATCH} tone="bad" fill="solid" />, text: "loss: worth less" },
   { mark: <Box {...SWATCH} tone="bad" fill="dashed" />, text: "overbid" },
 ];
+const BUNDLE_LEGEND: readonly LegendEntry[] = [
+  { mark: <SlotMark x={0} y={0} />, text: "compute slot" },
+  { mark: <DataMark x={0} y={0} />, text: "data batch" },
+  ...LEGEND,
+];
 
 export function AuctionPicture({ data, toggleBid, playing, drawTimeUs }: AuctionProps): ReactNode {
-  const { agents, rules } = data.summary;
+  const { agents } = data.summary;
   const bids = sortedBids(data);
   const subject = subjectOf(agents);
-  const pricing =
-    rules.auction === "vcg" ? "Winners pay the bids that they displace (VCG)." : RULES.auction[rules.auction];
-  const won = bids.flatMap(({ trader, bid, value, price }) =>
-    price === null ? [] : `${trader.agent} bid ${bid} for a slot worth ${value} to it, and paid ${price}.`,
-  );
+  const rule = ruleLines(data.shown);
+  const won = bids.flatMap(({ trader, wanted, bid, value, price }) => {
+    const what = typeof wanted === "string" ? `its ${wanted}` : bundleText(wanted);
+    return price === null
+      ? []
+      : `${trader.agent} bid ${bid} for ${what}, worth ${value} to it, and paid ${price}.`;
+  });
   return (
     <Picture
       label="Auction of training slots"
-      description={`Auction ${data.shown.round}. ${won.slice(0, 10).join(" ")} ${bids.length - won.length} bids lost.`}
-      legend={LEGEND}
+      description={`Auction ${data.shown.round}. ${rule.join(" ")} ${won.slice(0, 10).join(" ")} ${bids.length - won.length} bids lost.`}
+      legend={data.shown.rule === "combinatorial" ? BUNDLE_LEGEND : LEGEND}
       {...{ playing, drawTimeUs }}
     >
       {({ isNarrow }) => (
         <>
           <Label at={{ x: 4, y: 10 }} anchor="start" size={isNarrow ? 12 : 14} isBold>
-            {titleOf(data)}
+            {auctionTitle(data)}
           </Label>
-          <Label at={{ x: 4, y: 28 }} anchor="start" size={12} tone="neutral">
-            {pricing}
-          </Label>
+          {(isNarrow ? rule : [rule.join(" ")]).map((line, index) => (
+            <Label key={line} at={{ x: 4, y: 28 + 14 * index }} anchor="start" size={12} tone="neutral">
+              {line}
+            </Label>
+          ))}
           <Bids
             bids={shownBids(bids, isNarrow ? 5 : 7, subject)}
             {...(isNarrow ? NARROW : WIDE)}
@@ -65,16 +75,8 @@ export function AuctionPicture({ data, toggleBid, playing, drawTimeUs }: Auction
   );
 }
 
-function titleOf({ shown, progress }: ComputeMarketData): string {
-  if (progress.round === 0) return "No auction has closed yet";
-  return shown.round === progress.round
-    ? `Auction ${shown.round} of training slots`
-    : `Auction ${shown.round} of ${progress.round}: the last that a false bid changed`;
-}
-
-const WIDE = { width: 640, baseY: 346 };
-const NARROW = { width: 356, baseY: 226 };
-const TOP_Y = 62;
+const WIDE = { width: 640, topY: 66, baseY: 338 };
+const NARROW = { width: 356, topY: 78, baseY: 220 };
 
 /** Where there are too many: those around the margin between winning and losing, and the subject's best. */
 function shownBids(
@@ -93,17 +95,20 @@ function shownBids(
 interface BidsProps extends Pick<AuctionProps, "toggleBid"> {
   readonly bids: readonly SlotBid[];
   readonly width: number;
+  readonly topY: number;
   readonly baseY: number;
 }
 
-function Bids({ bids, width, baseY, toggleBid }: BidsProps): ReactNode {
+function Bids({ bids, width, topY, baseY, toggleBid }: BidsProps): ReactNode {
   const top = Math.max(1, ...bids.flatMap(({ bid, value }) => [bid, value]));
-  const yOf = (credits: number): number => baseY - ((baseY - TOP_Y) * credits) / top;
+  const yOf = (credits: number): number => baseY - ((baseY - topY) * credits) / top;
   const step = width / Math.max(bids.length, 5);
   const prices = bids.flatMap(({ price }) => price ?? []);
   const [low, high] = [Math.min(...prices), Math.max(...prices)];
+  // Bundles differ in size, so their prices make no common line.
+  const isBundles = bids.some(({ wanted }) => typeof wanted !== "string");
   const groups = [
-    { from: 0, to: prices.length, text: "won a slot", tone: "accent" },
+    { from: 0, to: prices.length, text: "won", tone: "accent" },
     { from: prices.length, to: bids.length, text: "lost", tone: "quiet" },
   ] as const;
   return (
@@ -115,7 +120,7 @@ function Bids({ bids, width, baseY, toggleBid }: BidsProps): ReactNode {
           <Bar slot={one} x={index * step + 5} width={step - 10} yOf={yOf} />
         </Control>
       ))}
-      {prices.length === 0 ? null : (
+      {prices.length === 0 || isBundles ? null : (
         <>
           <Link
             from={{ x: prices.length * step, y: yOf(high) }}
@@ -127,7 +132,7 @@ function Bids({ bids, width, baseY, toggleBid }: BidsProps): ReactNode {
             <Label
               at={{
                 x: width,
-                y: Math.max(TOP_Y - 16, Math.min(yOf(high), yOf(bids[prices.length]?.bid ?? 0) - 16) - 12),
+                y: Math.max(topY - 16, Math.min(yOf(high), yOf(bids[prices.length]?.bid ?? 0) - 16) - 12),
               }}
               anchor="end"
               isBold
@@ -141,12 +146,12 @@ function Bids({ bids, width, baseY, toggleBid }: BidsProps): ReactNode {
         from === to ? null : (
           <g key={text}>
             <Link
-              from={{ x: from * step + 5, y: baseY + 28 }}
-              to={{ x: to * step - 5, y: baseY + 28 }}
+              from={{ x: from * step + 5, y: baseY + 39 }}
+              to={{ x: to * step - 5, y: baseY + 39 }}
               tone={tone}
               width={2}
             />
-            <Label at={{ x: ((from + to) * step) / 2, y: baseY + 41 }} tone={tone} isBold>
+            <Label at={{ x: ((from + to) * step) / 2, y: baseY + 51 }} tone={tone} isBold>
               {text}
             </Label>
           </g>
@@ -163,7 +168,7 @@ interface BarProps {
   readonly yOf: (credits: number) => number;
 }
 
-function Bar({ slot: { trader, bid, value, price }, x, width, yOf }: BarProps): ReactNode {
+function Bar({ slot: { trader, wanted, bid, value, price }, x, width, yOf }: BarProps): ReactNode {
   const middle = x + width / 2;
   const isFalse = bid !== value;
   const part = (
@@ -223,6 +228,7 @@ function Bar({ slot: { trader, bid, value, price }, x, width, yOf }: BarProps): 
       >
         {trader.agent}
       </Label>
+      <Wanted wanted={wanted} x={middle} y={yOf(0) + 27} />
     </>
   );
 }

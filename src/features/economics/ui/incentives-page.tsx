@@ -1,79 +1,91 @@
-/** The Incentives page: each mechanism's property on the last round's values, beside a rule that fails it. */
+/** The Incentives page: what cheating earns against each of the nine mechanisms, and what it earns without them. */
 import type { ReactNode } from "react";
 import type { LensProps } from "../../../web/lens.ts";
+import { Form } from "../../../web/parts/form.tsx";
+import type { Field } from "../../../web/parts/form-fields.ts";
 import { Card, Grid, Page } from "../../../web/parts/page.tsx";
-import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
-import type { IncentivesData, MechanismRow } from "../view/assigns.ts";
-import { NoEconomy, progressStat } from "./page-elements.tsx";
+import { Details, Topic } from "../../../web/picture/topic.tsx";
+import { MECHANISM_IDS, RULES } from "../names.ts";
+import type { IncentiveReading } from "../readings/incentives.ts";
+import type { IncentivesData } from "../view/assigns.ts";
+import { incentivesOutcome, nextStep } from "./incentives-outcome.ts";
+import { IncentivesPicture } from "./incentives-picture.tsx";
+import { MECHANISM_TEXT } from "./mechanism-text.ts";
+import { idOf, NoEconomy, titledChoice } from "./page-elements.tsx";
 import "./incentives.css";
 
-function statsOf({ progress, tested, mechanisms }: IncentivesData): readonly Stat[] {
-  const records = mechanisms.flatMap(({ record }) => record ?? []);
-  const holding = records.filter(({ holds }) => holds).length;
-  const refuted = records.filter(({ counterExample }) => counterExample !== null).length;
-  return [
-    progressStat(progress),
-    {
-      label: "Agents in the tests",
-      value: `${tested} of ${progress.bidders}`,
-      detail: "those that value more training",
-    },
-    {
-      label: "Properties that hold",
-      value: `${holding} of ${mechanisms.length}`,
-      detail:
-        records[0] === undefined
-          ? "needs three agents that value training"
-          : `checked in round ${records[0].round}`,
-      tone: holding < records.length ? "bad" : undefined,
-    },
-    {
-      label: "Counter-examples found",
-      value: `${refuted} of ${mechanisms.length}`,
-      detail: "for the flawed rules",
-    },
-  ];
+const TITLES = Object.fromEntries(MECHANISM_IDS.map((id) => [id, MECHANISM_TEXT[id].title]));
+
+interface FormProps extends Pick<LensProps<"incentives">, "act"> {
+  readonly data: IncentivesData;
 }
 
-function Mechanism({ row }: { readonly row: MechanismRow }): ReactNode {
-  const { title, rule, property, flawedRule, record } = row;
-  const counterExample = record?.counterExample ?? null;
+function DeviationForm({ data: { agents }, act }: FormProps): ReactNode {
+  const fields: readonly Field[] = [
+    { name: "agent", label: "Agent", type: "choice", choices: agents },
+    titledChoice("mechanism", "Mechanism", TITLES),
+    { name: "behaviour", label: "Behaviour", type: "choice", choices: ["Cheats", "Is honest"] },
+  ];
+  return (
+    <Form
+      label="An agent's behaviour"
+      fields={fields}
+      values={{ agent: agents[0] ?? "", mechanism: MECHANISM_TEXT.vcg.title, behaviour: "Is honest" }}
+      submitLabel="Apply"
+      onSubmit={({ agent, mechanism = "", behaviour }) =>
+        act({
+          kind: behaviour === "Cheats" ? "start_deviation" : "end_deviation",
+          target: String(agent),
+          mechanism: idOf(TITLES, mechanism),
+        })
+      }
+    />
+  );
+}
+
+function Mechanism({ row, note }: { readonly row: IncentiveReading; readonly note: string }): ReactNode {
+  const { title, on, off } = MECHANISM_TEXT[row.id];
   return (
     <Card title={title}>
-      <p>{rule}</p>
       <dl className="incentive">
-        <dt data-tone={record?.holds === false ? "bad" : undefined}>
-          {`${property}: ${record === null ? "not checked yet" : record.holds ? "holds" : "violated"}`}
-        </dt>
-        <dd>{record?.evidence}</dd>
-        <dt>
-          {record === null
-            ? "Counter-example"
-            : `Counter-example: fails in ${record.refutations} of ${record.checks} rounds`}
-        </dt>
-        <dd>
-          {counterExample === null
-            ? flawedRule
-            : `${flawedRule} Round ${counterExample.round}: ${counterExample.evidence}`}
-        </dd>
+        <dt data-tone={row.holds ? undefined : "bad"}>{row.holds ? "On" : "On: cheating has paid so far"}</dt>
+        <dd>{`${on} ${note}`}</dd>
+        <dt>Off</dt>
+        <dd>{off}</dd>
       </dl>
     </Card>
   );
 }
 
-export function Lens({ assigns: { data } }: LensProps<"incentives">): ReactNode {
+function auctionNote({ auction }: IncentivesData): string {
+  const isVcg = auction === "vcg" || auction === "combinatorial";
+  return isVcg ? "" : `This run's auction has other payments: ${RULES.auction[auction]}.`;
+}
+
+export function Lens({ assigns: { data }, act, playing, drawTimeUs }: LensProps<"incentives">): ReactNode {
   if (data === null) return <NoEconomy />;
+  const { label, actions } = nextStep(data);
+  const onPress = (): void => {
+    for (const action of actions) act(action);
+  };
   return (
-    <Page
-      label="Incentives"
-      lead="In every round, each mechanism and a flawed alternative are applied to the agents' measured values and tested for the same property. These tests move no credits."
-    >
-      <StatCards label="Summary" stats={statsOf(data)} />
-      <Grid columnMinPx={320}>
-        {data.mechanisms.map((row) => (
-          <Mechanism key={row.id} row={row} />
-        ))}
-      </Grid>
+    <Page label="Incentives">
+      <Topic
+        outcome={incentivesOutcome(data)}
+        action={{ label, onPress: actions.length > 0 ? onPress : undefined }}
+      >
+        <IncentivesPicture {...{ data, act, playing, drawTimeUs }} />
+      </Topic>
+      <Details title="Rules of the mechanisms, and who cheats">
+        <Grid columnMinPx={320}>
+          <Card title="Who cheats" hint="a mechanism's comparison starts again when its cheats change">
+            <DeviationForm {...{ data, act }} />
+          </Card>
+          {data.mechanisms.map((row) => (
+            <Mechanism key={row.id} row={row} note={row.id === "vcg" ? auctionNote(data) : ""} />
+          ))}
+        </Grid>
+      </Details>
     </Page>
   );
 }

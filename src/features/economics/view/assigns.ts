@@ -1,9 +1,10 @@
 /** What the economy's pages show. */
 
 import type { Order } from "../../market/index.ts";
-import type { IncentiveMechanism } from "../incentives/instance.ts";
+import type { IncentiveReading } from "../readings/incentives.ts";
 import type { EconomySummary } from "../readings/summary.ts";
-import type { BidResult, ClosedContract, IncentiveRecord, Listing, Tender } from "../rules/state.ts";
+import type { Supply } from "../rules/bundle-auction.ts";
+import type { ClosedContract, Economy, Listing, Tender } from "../rules/state.ts";
 
 export type Lines = Readonly<Record<string, readonly (number | null)[]>>;
 
@@ -18,9 +19,9 @@ export interface OrderRow extends Order {
   readonly filledAt: number | null;
 }
 
-export interface ShownAuction {
+export interface ShownAuction extends Omit<Economy["auction"], "supply"> {
   readonly round: number;
-  readonly results: readonly BidResult[];
+  readonly supply: Supply;
 }
 
 export interface ComputeMarketData {
@@ -53,15 +54,12 @@ export interface MarketplaceData {
   readonly reputation: Lines;
 }
 
-export interface MechanismRow extends Omit<IncentiveMechanism, "check"> {
-  readonly record: IncentiveRecord | null;
-}
-
 export interface IncentivesData {
   readonly progress: Progress;
-  /** How many of the last round's bidders the mechanisms are tested on. */
-  readonly tested: number;
-  readonly mechanisms: readonly MechanismRow[];
+  /** Those that bid in the last round, by name. */
+  readonly agents: readonly string[];
+  readonly auction: Economy["settings"]["auction"];
+  readonly mechanisms: readonly IncentiveReading[];
 }
 
 /** `data` is null while no consensus server runs. */

@@ -4,13 +4,12 @@ import type { Run } from "../../../analysis/run/run.ts";
 import type { LiveView } from "../../../host/live-view.ts";
 import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
 import { featureSample, readMetric } from "../../../platform/cluster/index.ts";
-import { AGENTS_MAX } from "../incentives/instance.ts";
-import { MECHANISMS } from "../incentives/mechanisms.ts";
 import { manifest } from "../manifest.ts";
 import { STALLED_ROUNDS } from "../model/market-data.ts";
 import { roundUsOf } from "../parameters.ts";
 import { readEconomy } from "../readings/economy.ts";
 import { type EconomySample, type EconomySummary, summarizeEconomy } from "../readings/summary.ts";
+import { supplyOf } from "../rules/bundle-auction.ts";
 import { MONEY_SUPPLY } from "../rules/ledger.ts";
 import { tenderScore } from "../rules/procurement.ts";
 import { REPUTATION_MIN } from "../rules/reputation.ts";
@@ -78,7 +77,7 @@ function shownAuction({ economy, samples }: Reading): ShownAuction {
     one?.auction.results.some(({ agent, misreportGain }) => misreportGain !== 0 && misreports(agent)),
   );
   const { round, auction } = changed ?? economy;
-  return { round, results: auction.results };
+  return { ...auction, round, supply: supplyOf(auction.supply) };
 }
 
 export function createComputeMarketView(): LiveView<"compute-market"> {
@@ -127,12 +126,11 @@ export function createMarketplaceView(): LiveView<"marketplace"> {
 }
 
 export function createIncentivesView(): LiveView<"incentives"> {
-  const render = createRender(({ economy, progress }) => ({
+  const render = createRender(({ economy, progress, summary }) => ({
     progress,
-    tested: Math.min(AGENTS_MAX, economy.auction.results.filter(({ values }) => values.length > 0).length),
-    mechanisms: MECHANISMS.map(({ check: _check, ...mechanism }) => {
-      return { ...mechanism, record: economy.incentives.find(({ id }) => id === mechanism.id) ?? null };
-    }),
+    agents: economy.auction.results.map(({ agent }) => agent).sort(),
+    auction: economy.settings.auction,
+    mechanisms: summary.incentives,
   }));
   return { name: "incentives", render };
 }

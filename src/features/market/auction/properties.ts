@@ -4,15 +4,7 @@
  * `values` are what units are truly worth to each bidder, whatever it has reported.
  */
 
-import {
-  type Award,
-  type Bid,
-  type Demand,
-  isPackages,
-  type Mechanism,
-  type Sale,
-  worthOf,
-} from "./mechanism.ts";
+import { type Award, type Bid, type Demand, isPackages, worthOf } from "./mechanism.ts";
 import { bestAllocation } from "./mechanisms/package-rules.ts";
 import type { PackageBid } from "./package.ts";
 
@@ -47,18 +39,4 @@ export function jainIndex(shares: readonly number[]): number {
 
 export function revenue(awards: readonly Award[]): number {
   return awards.reduce((sum, { payment }) => sum + payment, 0);
-}
-
-/** What a bidder has of its award: the value of its units without what it paid for them. */
-export function surplus(values: Demand, { units, payment }: Award): number {
-  return worthOf(values, units) - payment;
-}
-
-/** What a bidder gains by reporting this instead of the truth, which is what stands in the sale. Below 0: it loses. */
-export function gainFromReport(mechanism: Mechanism, sale: Sale, bidder: number, report: Demand): number {
-  const truth = sale.demands[bidder] ?? [];
-  const demands = sale.demands.map((demand, i) => (i === bidder ? report : demand));
-  const surplusIn = (played: Sale): number =>
-    surplus(truth, mechanism(played).awards[bidder] ?? { units: 0, payment: 0 });
-  return surplusIn({ ...sale, demands }) - surplusIn(sale);
 }

@@ -1,8 +1,8 @@
 // Every mechanism against its contract, and what the theory says of lying under each: found by trying, never assumed.
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { affordable, type Demand, isDemand, type Sale, worthOf } from "../mechanism.ts";
-import { efficiency, gainFromReport, jainIndex, optimalWelfare, revenue, welfare } from "../properties.ts";
+import { affordable, type Demand, isDemand, type Mechanism, type Sale, worthOf } from "../mechanism.ts";
+import { efficiency, jainIndex, optimalWelfare, revenue, welfare } from "../properties.ts";
 import { SEALED_RULES, type SealedRule } from "../rules.ts";
 
 const RULES = Object.keys(SEALED_RULES) as SealedRule[];
@@ -77,6 +77,17 @@ test("the optimum is the best of all ways to share, found by trying them", () =>
     }),
   );
 });
+
+/** What a bidder gains by this report instead of the truth, which is what the sale has. */
+function gainFromReport(mechanism: Mechanism, sale: Sale, bidder: number, report: Demand): number {
+  const surplusWith = (demands: readonly Demand[]): number => {
+    const { units, payment } = mechanism({ ...sale, demands }).awards[bidder] ?? { units: 0, payment: 0 };
+    return worthOf(sale.demands[bidder] ?? [], units) - payment;
+  };
+  return (
+    surplusWith(sale.demands.map((demand, i) => (i === bidder ? report : demand))) - surplusWith(sale.demands)
+  );
+}
 
 describe("who lies", () => {
   test("gains nothing under vcg, whatever it and the others say", () => {

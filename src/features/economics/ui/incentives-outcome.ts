@@ -1,0 +1,76 @@
+/** What the Incentives page says and offers: whether cheating pays, and the next step of the comparison. */
+
+import type { Action } from "../../../engine/world/faults/action.ts";
+import type { TopicOutcome } from "../../../web/picture/topic.tsx";
+import { isAhead } from "../incentives/scoreboard.ts";
+import { suggestedDeviator } from "../incentives/suggested-deviators.ts";
+import type { Enforcement, MechanismId } from "../names.ts";
+import type { IncentiveReading } from "../readings/incentives.ts";
+import type { IncentivesData } from "../view/assigns.ts";
+import { MECHANISM_TEXT } from "./mechanism-text.ts";
+
+export interface Step {
+  readonly label: string;
+  readonly actions: readonly Action[];
+}
+
+export function turn(mechanism: MechanismId | "all", enforcement: Enforcement): Action {
+  return { kind: "set_mechanism", target: "world", mechanism, enforcement };
+}
+
+/** Starts the suggested agent's deviation, or ends all that there are. */
+export function toggleDeviation(
+  { id: mechanism, deviators }: IncentiveReading,
+  agents: readonly string[],
+): Step {
+  const { title } = MECHANISM_TEXT[mechanism];
+  if (deviators.length > 0)
+    return {
+      label: `${title}: let ${deviators.join(", ")} be honest`,
+      actions: deviators.map((target) => ({ kind: "end_deviation", target, mechanism })),
+    };
+  const target = suggestedDeviator(mechanism, agents);
+  return {
+    label: `${title}: let ${target ?? "an agent"} cheat`,
+    actions: target === undefined ? [] : [{ kind: "start_deviation", target, mechanism }],
+  };
+}
+
+export function nextStep({ mechanisms, agents }: IncentivesData): Step {
+  const unchallenged = mechanisms.filter(({ deviators }) => deviators.length === 0);
+  if (unchallenged.length > 0)
+    return {
+      label: "Let agents cheat",
+      actions: unchallenged.flatMap((one) => toggleDeviation(one, agents).actions),
+    };
+  const enforcement = mechanisms.every(({ status }) => status === "on") ? "off" : "on";
+  return { label: `Turn the mechanisms ${enforcement}`, actions: [turn("all", enforcement)] };
+}
+
+export function incentivesOutcome({ progress, mechanisms }: IncentivesData): TopicOutcome {
+  if (progress.stalledS !== null)
+    return {
+      tone: "bad",
+      text: `No round has settled for ${progress.stalledS} s, so nobody earns anything.`,
+    };
+  const compared = (enforcement: Enforcement) =>
+    mechanisms.flatMap(({ [enforcement]: tally }) =>
+      tally === null || tally.deviator === null || tally.honest === null ? [] : [tally],
+    );
+  const [on, off] = [compared("on"), compared("off")];
+  if (on.length + off.length === 0)
+    return mechanisms.some(({ deviators }) => deviators.length > 0)
+      ? { tone: "pending", text: "The comparison needs a round with both a cheat and an honest agent." }
+      : { tone: "neutral", text: "Every agent is honest. Would cheating pay?" };
+  const paying = (tallies: typeof on): string =>
+    `${tallies.filter(isAhead).length} of ${tallies.length} ${tallies.length === 1 ? "case" : "cases"}`;
+  const parts = [
+    ...(on.length > 0 ? [`${paying(on)} with the mechanism on`] : []),
+    ...(off.length > 0 ? [`${paying(off)} with the mechanism off`] : []),
+  ];
+  const paysNow = mechanisms.some((one) => {
+    const tally = one.status === "idle" ? null : one[one.status];
+    return tally !== null && isAhead(tally);
+  });
+  return { tone: paysNow ? "warning" : "good", text: `Cheating pays in ${parts.join(", and in ")}.` };
+}
