@@ -1,6 +1,6 @@
 /**
  * Dynamic allocation of a training subsidy. It is advanced in proportion to the budgets that agents request, which rewards
- * padding. So a round later it is rebalanced by what they really spent in the auction, and an unspent advance costs a surcharge.
+ * padding. So a round later it is rebalanced by what they really spent in the auction, and an unspent advance is paid back twice.
  */
 
 import { sum } from "../../../engine/numeric/index.ts";
@@ -10,7 +10,6 @@ import { isEnforced, type Participant, transfer, withIncentives } from "./accoun
 
 const ID = "dynamic_allocation";
 const SUBSIDY_PER_AGENT = 100;
-const SURCHARGE_PERCENT = 50;
 
 function rebalance(before: Economy): Economy {
   const advances = Object.entries(before.incentives.advances);
@@ -21,8 +20,7 @@ function rebalance(before: Economy): Economy {
   const shares = apportion(sum(advances.map(([, advance]) => advance)), spent);
   return advances.reduce((economy, [agent, advance], i) => {
     const due = (shares[i] as number) - advance;
-    const surcharge = Math.floor((Math.max(0, -due) * SURCHARGE_PERCENT) / 100);
-    return transfer(economy, ID, agent, due - surcharge);
+    return transfer(economy, ID, agent, due < 0 ? 2 * due : due);
   }, before);
 }
 

@@ -124,12 +124,12 @@ test("lending stops while more than a third of the agents are overdue", () => {
   expect(borrowers(["b", "c"])).toEqual(["a", "c"]);
 });
 
-test("a subsidy moves to those who spent, and an unspent advance costs half as much again", () => {
+test("a subsidy moves to those who spent, and an unspent advance is paid back twice", () => {
   const rebalanced = (state) => {
     const advanced = play(open({ dynamic_allocation: state }), { a: { budget: 2 }, b: { budget: 1 } });
     return gains(play(advanced, {}, AGENTS, { b: 10 }));
   };
-  expect(rebalanced("on")).toEqual([-100, 290, 0]);
+  expect(rebalanced("on")).toEqual([-200, 290, 0]);
   expect(rebalanced("off")).toEqual([200, 90, 0]);
 });
 

@@ -124,7 +124,7 @@ function Bids({ bids, width, topY, baseY, toggleBid }: BidsProps): ReactNode {
         <>
           <Link
             from={{ x: prices.length * step, y: yOf(high) }}
-            to={{ x: width, y: yOf(high) }}
+            to={{ x: Math.min(width, (prices.length + 1) * step), y: yOf(high) }}
             tone="neutral"
             isDashed
           />
@@ -199,7 +199,7 @@ function Bar({ slot: { trader, wanted, bid, value, price }, x, width, yOf }: Bar
         [0, Math.min(value, paid)],
         price === null ? "quiet" : "accent",
         "tint",
-        paid < value ? `pays ${paid}` : `worth ${value}`,
+        paid < value ? `pays ${paid}` : isFalse || price !== null ? `worth ${value}` : "",
       )}
       {part([Math.max(value, paid), bid], "bad", "dashed", "overbid")}
       {part([paid, value], "good", "solid", signed(value - paid))}

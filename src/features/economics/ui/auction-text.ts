@@ -36,6 +36,6 @@ export function auctionTitle({ shown, progress }: ComputeMarketData): string {
   if (shown.round !== progress.round)
     return `Auction ${shown.round} of ${progress.round}: the last that a false bid changed`;
   return shown.rule === "combinatorial"
-    ? `Auction ${shown.round}: bundles of ${bundleText(shown.supply)}`
+    ? `Auction ${shown.round}: ${bundleText(shown.supply)}, in bundles`
     : `Auction ${shown.round}: ${counted(shown.supply.slots, "training slot", "training slots")}, up to two for each agent`;
 }

@@ -139,16 +139,16 @@ interface CellProps {
   readonly layout: Layout;
 }
 
-/** Both cells of a row have one scale. */
+/** Both cells of a row have one scale. Zero is in the middle of every cell, so that a loss always points left. */
 function Cell({ row, state, layout }: CellProps): ReactNode {
   const { cellX, cellY, cellWidth: width, cellHeight: height, size } = layout;
   const tally = row[state];
   const isInForce = row.status === state;
   const pays = tally !== null && isAhead(tally);
   const amounts = [row.on, row.off].flatMap((one) => [one?.deviator ?? 0, one?.honest ?? 0]);
-  const [least, most] = [Math.min(0, ...amounts), Math.max(1, ...amounts)];
-  const [left, right] = [4.3 * size, width - 4.4 * size];
-  const xOf = (credits: number): number => left + ((right - left) * (credits - least)) / (most - least);
+  const most = Math.max(1, ...amounts.map(Math.abs));
+  const [left, right] = [4.4 * size, width - 5.2 * size];
+  const xOf = (credits: number): number => left + ((right - left) * (1 + credits / most)) / 2;
   const bars = [
     { text: "cheat", credits: tally?.deviator ?? null, tone: "second", y: 0.28 * height },
     { text: "honest", credits: tally?.honest ?? null, tone: "accent", y: 0.72 * height },

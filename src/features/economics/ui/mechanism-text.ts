@@ -12,7 +12,7 @@ interface MechanismText {
 
 export const MECHANISM_TEXT: Readonly<Record<MechanismId, MechanismText>> = {
   vcg: {
-    title: "VCG payments",
+    title: "Second price (VCG)",
     deviation: "misreports its value",
     on: "Vickrey–Clarke–Groves: the winner of a training slot pays the bid that it displaces.",
     off: "The highest bids win, and pay nothing.",
@@ -56,7 +56,7 @@ export const MECHANISM_TEXT: Readonly<Record<MechanismId, MechanismText>> = {
   dynamic_allocation: {
     title: "Dynamic allocation",
     deviation: "pads its budget",
-    on: "A training subsidy is rebalanced by what agents really spent, and an unspent advance costs a surcharge.",
+    on: "A training subsidy is rebalanced by what agents really spent, and an unspent advance is paid back twice.",
     off: "The subsidy is divided by the requested budgets.",
   },
   dynamic_pricing: {

@@ -31,6 +31,8 @@ export function SurplusPanel(props: PanelProps): ReactNode {
     { text: "with the bids it made", credits: surplus, tone: gain === 0 ? "accent" : tone },
     { text: "with truthful bids", credits: surplus - gain, tone: "accent" },
   ] as const;
+  // Until the agent misreports, the two would be the same bar twice.
+  const isCompared = gain !== 0 || subject.bidPercent !== 100;
   const [least, most] = [Math.min(0, surplus, surplus - gain), Math.max(1, surplus, surplus - gain)];
   const xOf = (credits: number): number => 16 + ((width - 32) * (credits - least)) / (most - least);
   const barHeight = isNarrow ? 14 : 28;
@@ -48,7 +50,7 @@ export function SurplusPanel(props: PanelProps): ReactNode {
       <Label at={{ x: 16, y: isNarrow ? 33 : 52 }} anchor="start" size={12} tone="neutral">
         Surplus so far: value won minus price
       </Label>
-      {rows.map(({ text, credits, tone: barTone }, index) => {
+      {rows.slice(isCompared ? 0 : 1).map(({ text, credits, tone: barTone }, index) => {
         const y = firstY + index * stepY;
         return (
           <g key={text}>
@@ -72,7 +74,9 @@ export function SurplusPanel(props: PanelProps): ReactNode {
       })}
       <Label at={{ x: 16, y: verdictY }} anchor="start" size={14} isBold tone={tone}>
         {gain === 0
-          ? "No difference so far"
+          ? isCompared
+            ? "No difference so far"
+            : "No false bid to compare yet"
           : `False bids ${gain < 0 ? "cost" : "gained"} it ${formatCount(Math.abs(gain))} credits`}
       </Label>
       {isNarrow ? null : <Purchases {...props} />}
