@@ -138,4 +138,14 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
       "at 1 s: kill n2:config_server",
     ],
   },
+  {
+    id: "registry_removal_not_replicated",
+    component: "process registry",
+    description:
+      "The replicated backend removes a name from its own replica without telling the other nodes.",
+    invariant: "N5",
+    checker: "registry_copies_match_owner",
+    scenario: "platform",
+    plan: ["at 0.5 s: set the registry backend to replicated", "at 2.5 s: clean up a test namespace on n1"],
+  },
 ];

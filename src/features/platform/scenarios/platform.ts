@@ -35,7 +35,7 @@ import {
 import { ALERT_ACTIONS } from "../../../platform/foundation/alerts/index.ts";
 import { FENCED_PLACEMENT_CHECKERS, REGISTRY_CHECKERS } from "../../../platform/foundation/checkers/index.ts";
 import { CONSENSUS_ACTIONS, RAFT_CHECKERS } from "../../../platform/foundation/consensus/index.ts";
-import { keepsMetadata } from "../../../platform/foundation/managed-registry/index.ts";
+import { copiesMatchOwner, keepsMetadata } from "../../../platform/foundation/managed-registry/index.ts";
 import { VARIABLE_CHECKERS } from "../../../platform/mabeam/checkers/index.ts";
 import {
   PROTOCOL_CHECKERS,
@@ -99,6 +99,7 @@ const WITHOUT_FEATURES: Scenario = {
     keepsMetadata,
     requestsInOrder,
     ...SAFEGUARD_CHECKERS,
+    copiesMatchOwner,
   ],
 };
 

@@ -1,4 +1,5 @@
 /** Debt 1, the registry that ignores its backends: six drills that provoke its faults, and the test bench. */
+
 import type { ReactNode } from "react";
 import { DRILL_TITLES, LEGACY_FAULTS, type LegacyFault } from "../../../platform/cluster/index.ts";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
@@ -9,6 +10,7 @@ import { Icon } from "../../../web/widgets/icon.tsx";
 import { Debt, NoPlatform } from "./debt.tsx";
 import { isMigrating, registryOutcome } from "./debt-outcomes.ts";
 import { RegistryBackends } from "./registry-backends.tsx";
+import { ReplicatedNames } from "./replicated-names.tsx";
 
 const FAULTS = Object.keys(LEGACY_FAULTS) as readonly LegacyFault[];
 
@@ -23,6 +25,7 @@ export function Lens({ assigns, act, params, setParams }: LensProps<"registry">)
   const probe = { label: "Try to take a service's name", onPress: drill("split_stores") };
   return (
     <Page label="Registry">
+      <ReplicatedNames replicas={data.replicas} />
       <Debt
         debt="Processes find each other by name in a registry. It has backends to store the names, but ignores them and writes to two stores of its own, which can disagree."
         fix="From stage 1 every operation goes through one backend, which is monitored and can be replaced under load."

@@ -9,7 +9,8 @@ import {
   REGISTRY_BENCH,
   readServerState,
 } from "../../../platform/cluster/index.ts";
-import { readRegistryStatus } from "../../../platform/foundation/managed-registry/index.ts";
+import { readClusterNames, readRegistryStatus } from "../../../platform/foundation/managed-registry/index.ts";
+import { AGENT_NAMES } from "../../../platform/mabeam/agents/index.ts";
 import type { RegistryData } from "./assigns.ts";
 import { renderDebt } from "./debt-view.ts";
 
@@ -32,6 +33,10 @@ function readRegistry({ world: { nodes } }: Run, changedUs: number): RegistryDat
       node: node.name,
       status: readRegistryStatus(node) ?? null,
     })),
+    replicas: memberNodes(nodes).flatMap((node) => {
+      const homes = readClusterNames(node, AGENT_NAMES)?.map(({ key, pid }) => [key, `n${pid.node + 1}`]);
+      return homes === undefined ? [] : { node: node.name, homes: Object.fromEntries(homes) };
+    }),
     reports: reports.map(({ node, atUs, text }) => ({ node, atUs, text })),
     drills: drills.filter((drill, at) => drills.findIndex(({ fault }) => fault === drill.fault) === at),
   };

@@ -43,4 +43,4 @@ export const DRILL_RESULTS: readonly DrillResult[] = (Object.keys(LEGACY_FAULTS)
 );
 
 /** The backends that a user can switch to, in the order in which a failover tries them. */
-export const SWITCHABLE_BACKENDS = ["optimised", "partitioned", "table"] as const;
+export const SWITCHABLE_BACKENDS = ["optimised", "partitioned", "table", "replicated"] as const;

@@ -3,6 +3,7 @@
 import type { Module } from "../../../engine/kernel/index.ts";
 import { isFlagOff, isFlagOn } from "../../foundation/feature-flags/index.ts";
 import { managedRegistryModules, namespaceCleanupModule } from "../../foundation/managed-registry/index.ts";
+import { AGENT_NAMES } from "../../mabeam/agents/index.ts";
 import { benchModule } from "./bench.ts";
 import { drillModule } from "./drills.ts";
 import { SWITCHABLE_BACKENDS } from "./faults.ts";
@@ -11,6 +12,7 @@ import { lookupStormModule } from "./lookup-storm.ts";
 
 export const MANAGED_REGISTRY_MODULES: readonly Module[] = managedRegistryModules({
   backends: [...SWITCHABLE_BACKENDS, "legacy"],
+  clusterWide: [AGENT_NAMES],
   backend(ctx) {
     if (isFlagOff(ctx, "registry_delegation")) return "legacy";
     return isFlagOff(ctx, "registry_cache") ? "table" : "optimised";

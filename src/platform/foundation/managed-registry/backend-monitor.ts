@@ -9,7 +9,7 @@ import { cast, defineServer, noreply, started } from "../../../engine/otp/index.
 import { changedFlags, subscribeToFlags } from "../feature-flags/index.ts";
 import { PROCESS_REGISTRY } from "../process-registry/index.ts";
 import type { Order } from "./commands.ts";
-import { getRoute } from "./route.ts";
+import { getRoute, type Route } from "./route.ts";
 
 /** Module and registered name. */
 export const BACKEND_MONITOR = "backend_monitor";
@@ -24,6 +24,11 @@ export function orderMessage(order: Order): Term {
   return ["order", order];
 }
 
+/** A step is also the heartbeat of the replicated backend. */
+function needsSteps(route: Route | undefined): boolean {
+  return route !== undefined && (route.migration !== null || route.active === "replicated");
+}
+
 function stepSoon(ctx: Context, state: State): State {
   if (!state.isStepping) ctx.sendAfter(STEP_EVERY_US, ctx.self, "step");
   return { isStepping: true };
@@ -35,10 +40,10 @@ function handle(ctx: Context, message: Term, state: State): State {
     cast(ctx, PROCESS_REGISTRY, ["check"]);
     const route = getRoute(ctx);
     // After a failed check, this one may start a failover.
-    return route?.migration || route?.health.failures ? stepSoon(ctx, state) : state;
+    return needsSteps(route) || route?.health.failures ? stepSoon(ctx, state) : state;
   }
   if (message === "step") {
-    if (!getRoute(ctx)?.migration) return { isStepping: false };
+    if (!needsSteps(getRoute(ctx))) return { isStepping: false };
     cast(ctx, PROCESS_REGISTRY, ["step"]);
     return stepSoon(ctx, { isStepping: false });
   }

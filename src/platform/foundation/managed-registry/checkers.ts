@@ -13,7 +13,9 @@ import {
   type RegistryState,
   readRegistry,
 } from "../process-registry/index.ts";
+import { type Replica, replicaViolationOf } from "../replicated-registry/index.ts";
 import { observerOf } from "./observer.ts";
+import { readReplicas } from "./replicated-target.ts";
 import { ROUTE_TABLE, readLastRemoval, readRoute } from "./route.ts";
 
 function nameOn({ name }: Node, { namespace, key }: RegistryEntry): string {
@@ -141,6 +143,29 @@ export const failsOverOnlyWhenSick: Checker = serviceChecker(
         return isNew && sick !== migration.from
           ? `${node.name} fails over from its healthy ${migration.from} backend`
           : undefined;
+      },
+    };
+  },
+);
+
+export const copiesMatchOwner: Checker = serviceChecker(
+  {
+    id: "registry_copies_match_owner",
+    title:
+      "Under the replicated backend, a copy of a node's names equals that node's own in the same version.",
+    source: "Naming invariant N5",
+    appliesTo: (_state, node) => (readReplicas(node)?.others.length ?? 0) > 0,
+  },
+  registryChanges,
+  () => {
+    const owned = new SmallMap<number, Replica>();
+    return {
+      memory: [owned],
+      inspect({ node }) {
+        const replicas = readReplicas(node);
+        if (replicas === undefined) return undefined;
+        owned.set(node.index, replicas.own);
+        return replicaViolationOf(replicas, (owner) => owned.get(owner));
       },
     };
   },

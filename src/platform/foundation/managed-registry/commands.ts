@@ -5,11 +5,13 @@ import {
   addPlace,
   type BackendName,
   backendNamed,
+  giveUp,
   type Place,
   type RegistryState,
 } from "../process-registry/index.ts";
 import { checkHealth } from "./health-check.ts";
 import { beginMigration, refuse, rollBack, stepMigration } from "./migration.ts";
+import { beatReplicas, hearReplicas, outrankedIn, usesReplicas } from "./replicated-target.ts";
 import { getRoute, putRoute, type Route } from "./route.ts";
 import type { RegistryPolicy, States } from "./switchable-backend.ts";
 
@@ -19,7 +21,11 @@ export type Order =
   | readonly ["rollback", inputSeq?: number]
   | readonly ["sick", boolean];
 
-type Command = Order | readonly ["check" | "configure" | "step"] | readonly ["watch", Place, Pid];
+type Command =
+  | Order
+  | readonly ["check" | "configure" | "step"]
+  | readonly ["replica", ...Term[]]
+  | readonly ["watch", Place, Pid];
 
 export function handleCommand(
   ctx: Context,
@@ -42,7 +48,10 @@ export function handleCommand(
     case "configure":
       return { ...state, data: configure(ctx, policy, route, states) };
     case "step":
-      return { ...state, data: stepMigration(ctx, route, states) };
+      return step(ctx, policy, route, state);
+    case "replica":
+      if (usesReplicas(route)) hearReplicas(ctx, command.slice(1));
+      return state;
     case "switch":
       return { ...state, data: switchTo(ctx, policy, route, [states, command[1], command[2]]) };
     case "rollback":
@@ -53,6 +62,14 @@ export function handleCommand(
     default:
       return state;
   }
+}
+
+/** One name is given up at a time, and only while this node's callers are told who has it now. */
+function step(ctx: Context, policy: RegistryPolicy, route: Route, state: RegistryState): RegistryState {
+  if (usesReplicas(route)) beatReplicas(ctx);
+  const lost = route.active === "replicated" ? outrankedIn(ctx, policy.clusterWide ?? []) : undefined;
+  if (lost !== undefined) return giveUp(ctx, state, lost);
+  return { ...state, data: stepMigration(ctx, route, state.data as States) };
 }
 
 /** Monitors a holder that inserted its own entry, unless the name has been freed since. */

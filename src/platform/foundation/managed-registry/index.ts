@@ -1,7 +1,13 @@
 /** A process registry whose backend is monitored and can be switched under load, and the backends to switch between. */
 
 export { BACKEND_MONITOR, orderMessage } from "./backend-monitor.ts";
-export { failsOverOnlyWhenSick, keepsMetadata, losesNoEntry, oneSourceOfTruth } from "./checkers.ts";
+export {
+  copiesMatchOwner,
+  failsOverOnlyWhenSick,
+  keepsMetadata,
+  losesNoEntry,
+  oneSourceOfTruth,
+} from "./checkers.ts";
 export type { Order } from "./commands.ts";
 export { MANAGED_REGISTRY_EVENTS } from "./events.ts";
 export { backupOwner } from "./legacy-backend.ts";
@@ -10,5 +16,5 @@ export { optimisedBackend } from "./optimised-backend.ts";
 export { partitionedBackend } from "./partitioned-backend.ts";
 export { COUNTERS_TABLE } from "./route.ts";
 export type { RegistryStatus } from "./status.ts";
-export { readRegistryStatus } from "./status.ts";
+export { readClusterNames, readRegistryStatus } from "./status.ts";
 export { managedRegistryChild, managedRegistryModules } from "./supervisor.ts";

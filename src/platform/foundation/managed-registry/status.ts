@@ -2,10 +2,11 @@
 
 import type { Node } from "../../../engine/kernel/index.ts";
 import { sumBy } from "../../../engine/numeric/index.ts";
-import { type BackendName, backendsIn, readRegistry } from "../process-registry/index.ts";
+import { type BackendName, backendsIn, type RegistryEntry, readRegistry } from "../process-registry/index.ts";
 import { COMPARE_US, ROLLBACK_WINDOW_US } from "./migration.ts";
 import { observerOf } from "./observer.ts";
 import { partitionedBackend } from "./partitioned-backend.ts";
+import { clusterReads, readReplicas } from "./replicated-target.ts";
 import { getCounter, type Migration, type Route, readRoute } from "./route.ts";
 
 const ACCESSES = ["read", "write"] as const;
@@ -53,6 +54,12 @@ export function readRegistryStatus(node: Node): RegistryStatus | undefined {
     progress: route.migration && progressOf(route.migration, ctx.now()),
     partitions: (partitionedBackend.tables ?? []).map((table) => ctx.tableSize(table)),
   };
+}
+
+/** What a lookup on this node finds in a cluster-wide namespace; undefined unless the replicated backend answers there. */
+export function readClusterNames(node: Node, namespace: string): readonly RegistryEntry[] | undefined {
+  const isShared = node.up && readRoute(node)?.active === "replicated" && readReplicas(node) !== undefined;
+  return isShared ? clusterReads.list(observerOf(node), null, namespace) : undefined;
 }
 
 function progressOf({ phase, copied, total, phaseStartedUs }: Migration, nowUs: number): number {

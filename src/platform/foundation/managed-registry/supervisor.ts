@@ -14,6 +14,7 @@ import { handleCommand } from "./commands.ts";
 import { legacyBackend } from "./legacy-backend.ts";
 import { optimisedBackend } from "./optimised-backend.ts";
 import { partitionedBackend } from "./partitioned-backend.ts";
+import { replicatedTarget } from "./replicated-target.ts";
 import { createSwitchableBackend, type RegistryPolicy } from "./switchable-backend.ts";
 
 const SUPERVISOR = "managed_registry_sup";
@@ -49,6 +50,7 @@ export function managedRegistryModules(policy: RegistryPolicy): readonly Module[
     backendModule("partitioned", partitionedBackend),
     backendModule("optimised", optimisedBackend),
     backendModule("legacy", legacyBackend),
+    ...(policy.backends.includes("replicated") ? [backendModule("replicated", replicatedTarget)] : []),
   ];
 }
 

@@ -16,12 +16,14 @@ import {
   PROCESS_REGISTRY,
   type RegistryBackend,
   type RegistryEntry,
+  type RegistryReads,
   type Routing,
   type TableState,
   tableBackend,
 } from "../process-registry/index.ts";
 import { insertInTwoSteps } from "./legacy-backend.ts";
 import { bySerial } from "./partitioned-backend.ts";
+import { clusterReads } from "./replicated-target.ts";
 import {
   COUNTERS_TABLE,
   getRoute,
@@ -41,6 +43,8 @@ export type States = { readonly [name: string]: Term };
 export interface RegistryPolicy {
   /** The backends that can become active. A failover tries them in this order, and never chooses `legacy`. */
   readonly backends: readonly BackendName[];
+  /** Under the replicated backend, a name of these namespaces has one holder in the cluster. Other names belong to their node. */
+  readonly clusterWide?: readonly string[];
   /** The backend that the configuration asks for. When the answer changes, the registry migrates. */
   backend(ctx: Context): BackendName;
   /** Whether a caller inserts its entry by itself, instead of calling the server. */
@@ -79,15 +83,28 @@ function readerOf(ctx: Context, route: Route | undefined, states: States): Regis
   return backend;
 }
 
-function find(ctx: Context, states: States, place: Place): RegistryEntry | undefined {
+/** The server manages only its own node's entries, so only a caller's read sees those of the others. */
+function scopeOf(
+  policy: RegistryPolicy,
+  active: RegistryBackend<Term>,
+  states: States,
+  namespace: string,
+): RegistryReads<Term> {
+  const isShared =
+    active.name === "replicated" && !(active.name in states) && policy.clusterWide?.includes(namespace);
+  return isShared ? clusterReads : active;
+}
+
+function find(ctx: Context, policy: RegistryPolicy, states: States, place: Place): RegistryEntry | undefined {
   const route = getRoute(ctx);
   const active = readerOf(ctx, route, states);
-  const entry = active?.find(ctx, states[active.name], place);
+  const entry = active && scopeOf(policy, active, states, place[0]).find(ctx, states[active.name], place);
   if (active === undefined || route?.migration?.phase !== "comparing") return entry;
   const target = backendNamed(ctx.code, route.migration.to);
   if (!isReadable(target, states)) return entry;
   increment(ctx, "compared");
-  if (!isSameAnswer(ctx, route, [entry, target.find(ctx, states[target.name], place)]))
+  const own = active.name === "replicated" ? active.find(ctx, null, place) : entry;
+  if (!isSameAnswer(ctx, route, [own, target.find(ctx, states[target.name], place)]))
     increment(ctx, "mismatches");
   return entry;
 }
@@ -184,15 +201,21 @@ export function createSwitchableBackend(
     *open(ctx, states, namespace) {
       return { ...states, table: yield* tableBackend.open(ctx, states["table"] as TableState, namespace) };
     },
-    find,
+    find: (ctx, states, place) => find(ctx, policy, states, place),
     list(ctx, states, namespace) {
       const active = readerOf(ctx, getRoute(ctx), states);
       // A migration copies old entries after it has written new ones.
-      return active?.list(ctx, states[active.name], namespace).toSorted(bySerial) ?? [];
+      return active
+        ? scopeOf(policy, active, states, namespace)
+            .list(ctx, states[active.name], namespace)
+            .toSorted(bySerial)
+        : [];
     },
     findByMetadata(ctx, states, namespace, wanted) {
       const active = readerOf(ctx, getRoute(ctx), states);
-      return active?.findByMetadata(ctx, states[active.name], namespace, wanted).toSorted(bySerial) ?? [];
+      if (active === undefined) return [];
+      const reads = scopeOf(policy, active, states, namespace);
+      return reads.findByMetadata(ctx, states[active.name], namespace, wanted).toSorted(bySerial);
     },
     namespaces(ctx, states) {
       const active = readerOf(ctx, getRoute(ctx), states);

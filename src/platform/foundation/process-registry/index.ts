@@ -1,6 +1,14 @@
 /** The process registry: namespaced process names with metadata, on a pluggable backend. */
 
-export type { Access, LostName, Place, RegistryBackend, Replication, Routing } from "./backend.ts";
+export type {
+  Access,
+  LostName,
+  Place,
+  RegistryBackend,
+  RegistryReads,
+  Replication,
+  Routing,
+} from "./backend.ts";
 export type { BackendName } from "./backends/backend-module.ts";
 export { backendModule, backendNamed, backendsIn } from "./backends/backend-module.ts";
 export { MAP_BACKEND } from "./backends/map-backend.ts";
@@ -41,3 +49,4 @@ export { PROCESS_REGISTRY } from "./registry-state.ts";
 export type { RegistryConfig } from "./registry-supervisor.ts";
 export { REGISTRY_SUPERVISOR, registryChild } from "./registry-supervisor.ts";
 export { readHolders, readRegistry } from "./registry-view.ts";
+export { giveUp } from "./replicating.ts";

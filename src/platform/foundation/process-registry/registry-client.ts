@@ -50,7 +50,7 @@ export function* register(
   return decided ?? (yield* ask(ctx, ["register", namespace, key, pid, metadata]));
 }
 
-/** As `register`, without waiting: pass the reference to `checkResponse`. Not for the replicated backend. */
+/** As `register`, without waiting: pass the reference to `checkResponse`. Not where the fixed backend is the replicated one. */
 export function registerAsync(
   ctx: Context,
   { namespace, key, pid = ctx.self, metadata = {} }: Registration,

@@ -67,8 +67,9 @@ export const processRegistryModule = defineServer<RegistryState>(PROCESS_REGISTR
   },
 
   handleCast(ctx: Context, request: Term, state): NoreplyResult<RegistryState> {
-    if (isTagged(request, "replica")) return noreply(hearReplica(ctx, state, request.slice(1)));
-    return noreply(backendNamed(ctx.code, state.backend).routing?.handle(ctx, state, request) ?? state);
+    const { routing } = backendNamed(ctx.code, state.backend);
+    if (routing !== undefined) return noreply(routing.handle(ctx, state, request));
+    return noreply(isTagged(request, "replica") ? hearReplica(ctx, state, request.slice(1)) : state);
   },
 
   handleInfo(ctx: Context, message: Term, state): NoreplyResult<RegistryState> {

@@ -36,7 +36,7 @@ export function hearReplica(ctx: Context, state: RegistryState, message: readonl
 }
 
 /** The holder hears `["process_registry", "name_lost", namespace, key, winner]`: whom to hand over what it has. */
-function giveUp(ctx: Context, state: RegistryState, { entry, winner }: LostName): RegistryState {
+export function giveUp(ctx: Context, state: RegistryState, { entry, winner }: LostName): RegistryState {
   const { namespace, key, pid } = entry;
   dropPlace(ctx, pid, [namespace, key]);
   ctx.send(pid, [PROCESS_REGISTRY, "name_lost", namespace, key, winner]);

@@ -3,8 +3,8 @@
  * So merging is taking the newer of two versions, per node: commutative, associative, idempotent (N5), a state-based CRDT
  * with one writer per part (Shapiro, Preguiça, Baquero, Zawirski, "Conflict-free Replicated Data Types", 2011).
  *
- * Two nodes may give one name to two processes, under a cut or at one instant. Of such claims the best stands: the oldest,
- * then the one of the lower node. A claim's rank never changes, so the best of all never gives way to anybody (N6).
+ * Two nodes may give one name to two processes, under a cut or at one instant. Of such claims the best stands: that of the
+ * highest `incarnation` in its metadata, then the oldest, then that of the lower node. A claim's rank never changes, so the best of all never gives way to anybody (N6).
  */
 
 import type { Place, RegistryEntry } from "../process-registry/index.ts";
@@ -55,9 +55,15 @@ export function isAt({ namespace, key }: RegistryEntry, place: Place): boolean {
   return namespace === place[0] && key === place[1];
 }
 
-/** Order of claims, best first: the oldest registration, then the lower node, then the earlier number. */
+/** Order of claims, best first. A successor outranks the copy that it has replaced, however old that is. */
 function compareClaims(a: Claim, b: Claim): number {
-  return a.entry.registeredUs - b.entry.registeredUs || a.node - b.node || a.entry.serial - b.entry.serial;
+  const incarnationOf = ({ entry }: Claim): number => Number(entry.metadata["incarnation"]) || 0;
+  return (
+    incarnationOf(b) - incarnationOf(a) ||
+    a.entry.registeredUs - b.entry.registeredUs ||
+    a.node - b.node ||
+    a.entry.serial - b.entry.serial
+  );
 }
 
 /** The claim that stands for this name, if there is one. */

@@ -57,7 +57,7 @@ type Body =
   | readonly ["yours", readonly RegistryEntry[]];
 
 /** The replicas that count now. */
-function present({ own, others, peers }: ReplicatedState): readonly Replica[] {
+export function presentReplicas({ own, others, peers }: ReplicatedState): readonly Replica[] {
   return [own, ...others.filter(({ node }) => peers.some((peer) => peer.node === node && peer.isPresent))];
 }
 
@@ -65,10 +65,35 @@ function tell(ctx: Context, to: number, { node, version }: Replica, body: Body):
   cast(ctx, { name: PROCESS_REGISTRY, node: to }, ["replica", node, version, body as unknown as Term]);
 }
 
-function write(ctx: Context, state: ReplicatedState, change: Change): ReplicatedState {
+export function writeChange(ctx: Context, state: ReplicatedState, change: Change): ReplicatedState {
   const own = changed(state.own, change);
   for (const { node } of state.peers) tell(ctx, node, own, ["change", change]);
   return { ...state, own };
+}
+
+function isPeerPresent({ peers }: ReplicatedState, node: number): boolean {
+  return peers.some((peer) => peer.node === node && peer.isPresent);
+}
+
+export function sendBeat(ctx: Context, state: ReplicatedState): ReplicatedState {
+  const nowUs = ctx.now();
+  for (const { node } of state.peers) tell(ctx, node, state.own, ["beat"]);
+  const peers = state.peers.map((peer) =>
+    peer.isPresent && nowUs - peer.heardUs >= AWAY_US ? { ...peer, isPresent: false } : peer,
+  );
+  return { ...state, peers };
+}
+
+export function hearPeer(ctx: Context, state: ReplicatedState, message: readonly Term[]): ReplicatedState {
+  const [node, version, body] = message as unknown as readonly [number, Version, Body];
+  const { others } = heard(ctx, state, { node, version, body });
+  const wasPresent = isPeerPresent(state, node);
+  // What was known of a peer that was away may be long over: it counts again when it is up to date.
+  const isPresent = wasPresent || isKnown(others, node, version);
+  const peers = state.peers.map((peer) =>
+    peer.node === node ? { node, heardUs: ctx.now(), isPresent } : peer,
+  );
+  return { ...state, others, peers };
 }
 
 const replication: Replication<ReplicatedState> = {
@@ -82,31 +107,17 @@ const replication: Replication<ReplicatedState> = {
     return { ...state, peers };
   },
 
-  beat(ctx, state) {
-    const nowUs = ctx.now();
-    for (const { node } of state.peers) tell(ctx, node, state.own, ["beat"]);
-    const peers = state.peers.map((peer) =>
-      peer.isPresent && nowUs - peer.heardUs >= AWAY_US ? { ...peer, isPresent: false } : peer,
-    );
-    return { ...state, peers };
-  },
+  beat: sendBeat,
 
   receive(ctx, state, message) {
-    const [node, version, body] = message as unknown as readonly [number, Version, Body];
-    const { others } = heard(ctx, state, { node, version, body });
-    const wasPresent = state.peers.some((peer) => peer.node === node && peer.isPresent);
-    // What was known of a peer that was away may be long over: it counts again when it is up to date.
-    const isPresent = wasPresent || isKnown(others, node, version);
-    const peers = state.peers.map((peer) =>
-      peer.node === node ? { node, heardUs: ctx.now(), isPresent } : peer,
-    );
-    const next = { ...state, others, peers };
+    const [node, , body] = message as unknown as readonly [number, Version, Body];
+    const next = hearPeer(ctx, state, message);
     if (body[0] === "yours") return regained(ctx, next, body[1]);
-    const isNews = isPresent && (others !== state.others || !wasPresent);
+    const isNews = isPeerPresent(next, node) && (next.others !== state.others || !isPeerPresent(state, node));
     return { state: next, regained: [], lost: isNews && !ctx.hasDefect(KEEPS_LOST_NAME) ? lostIn(next) : [] };
   },
 
-  homeOf: (state, place) => bestClaim(present(state), place)?.node,
+  homeOf: (state, place) => bestClaim(presentReplicas(state), place)?.node,
 };
 
 function isKnown(others: readonly Replica[], from: number, version: Version): boolean {
@@ -136,7 +147,7 @@ function heard(ctx: Context, state: ReplicatedState, { node, version, body }: He
 
 /** Own entries whose name belongs to somebody else. */
 function lostIn(state: ReplicatedState): readonly LostName[] {
-  const replicas = present(state);
+  const replicas = presentReplicas(state);
   return state.own.entries.flatMap((entry) => {
     const best = bestClaim(replicas, [entry.namespace, entry.key]);
     return best === undefined || best.node === state.own.node ? [] : [{ entry, winner: best.entry.pid }];
@@ -147,9 +158,9 @@ function lostIn(state: ReplicatedState): readonly LostName[] {
 function regained(ctx: Context, state: ReplicatedState, entries: readonly RegistryEntry[]) {
   const back = entries.filter((entry) => {
     const isAlive = entry.pid.node !== ctx.node || ctx.isAlive(entry.pid);
-    return isAlive && bestClaim(present(state), [entry.namespace, entry.key]) === undefined;
+    return isAlive && bestClaim(presentReplicas(state), [entry.namespace, entry.key]) === undefined;
   });
-  const next = back.reduce((now, entry) => write(ctx, now, { put: entry }), state);
+  const next = back.reduce((now, entry) => writeChange(ctx, now, { put: entry }), state);
   return { state: next, regained: back, lost: [] };
 }
 
@@ -167,33 +178,34 @@ export const replicatedBackend: RegistryBackend<ReplicatedState> = {
     return state;
   },
 
-  find: (_ctx, state, place) => bestClaim(present(state), place)?.entry,
-  list: (_ctx, state, namespace) => standingClaims(present(state), namespace).map(({ entry }) => entry),
+  find: (_ctx, state, place) => bestClaim(presentReplicas(state), place)?.entry,
+  list: (_ctx, state, namespace) =>
+    standingClaims(presentReplicas(state), namespace).map(({ entry }) => entry),
   findByMetadata: (_ctx, state, namespace, [field, value]) =>
-    standingClaims(present(state), namespace)
+    standingClaims(presentReplicas(state), namespace)
       .map(({ entry }) => entry)
       .filter((entry) => hasMetadata(entry, field, value)),
   namespaces: (_ctx, state) =>
-    Array.from(new Set(standingClaims(present(state)).map(({ entry }) => entry.namespace))).sort(),
+    Array.from(new Set(standingClaims(presentReplicas(state)).map(({ entry }) => entry.namespace))).sort(),
 
   insert(ctx, state, entry) {
-    const other = bestClaim(present(state), [entry.namespace, entry.key])?.entry;
-    return other === undefined ? [write(ctx, state, { put: entry }), undefined] : [state, other];
+    const other = bestClaim(presentReplicas(state), [entry.namespace, entry.key])?.entry;
+    return other === undefined ? [writeChange(ctx, state, { put: entry }), undefined] : [state, other];
   },
 
   remove(ctx, state, place) {
     const found = state.own.entries.find((entry) => isAt(entry, place));
-    return found === undefined ? [state, undefined] : [write(ctx, state, { drop: place }), found];
+    return found === undefined ? [state, undefined] : [writeChange(ctx, state, { drop: place }), found];
   },
 
   replaceMetadata(ctx, state, place, metadata) {
     const found = state.own.entries.find((entry) => isAt(entry, place));
     if (found === undefined) return [state, undefined];
-    return [write(ctx, state, { put: { ...found, metadata } }), found];
+    return [writeChange(ctx, state, { put: { ...found, metadata } }), found];
   },
 
   entriesIn: (_node, state) =>
-    state === undefined ? [] : standingClaims(present(state)).map(({ entry }) => entry),
+    state === undefined ? [] : standingClaims(presentReplicas(state)).map(({ entry }) => entry),
 };
 
 /** Needed where names are shared between nodes. */

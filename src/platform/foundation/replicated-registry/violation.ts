@@ -40,7 +40,7 @@ export function standingNames({ present }: SharedNames): readonly RegistryEntry[
 
 /** N5, between a server and the owners of the replicas it has copies of. */
 export function replicaViolationOf(
-  { own, others }: SharedNames,
+  { own, others }: Pick<SharedNames, "own" | "others">,
   ownerOf: (node: number) => Replica | undefined,
 ): string | undefined {
   for (const copy of others) {

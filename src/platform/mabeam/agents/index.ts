@@ -21,7 +21,7 @@ export { AGENT_MODULES } from "./modules.ts";
 export type { AgentNodeConfig } from "./node-children.ts";
 export { agentNodeChildren } from "./node-children.ts";
 export type { Plain } from "./plain.ts";
-export { stayEnrolled } from "./presence.ts";
+export { AGENT_NAMES, stayEnrolled } from "./presence.ts";
 export type { AgentView } from "./read-agent.ts";
 export { readAgent, readDirectory } from "./read-agent.ts";
 export { endTask } from "./training-task.ts";
