@@ -83,6 +83,8 @@ export type Transport =
   /** Takes back the last intervention before now: a branch without it, at the moment before it. */
   | { readonly kind: "undo" }
   | { readonly kind: "redo" }
+  /** Makes the inputs after `fromUs` one intervention for `undo`, up to `untilUs` or else now. It pauses the run. */
+  | { readonly kind: "join_inputs"; readonly fromUs: number; readonly untilUs?: number }
   | { readonly kind: "run_until"; readonly us: number }
   /** It also ends slow motion. */
   | { readonly kind: "speed"; readonly speed: number }

@@ -2,6 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
 import type { Branch } from "./branch.ts";
+import { joinInputs } from "./joined-inputs.ts";
 import { type BranchPlan, regrow } from "./regrow.ts";
 import type { Move } from "./timeline.ts";
 import { Timeline } from "./timeline.ts";
@@ -101,4 +102,17 @@ describe("branches made again", () => {
     if (undone !== undefined) go(again, undone);
     expect(again.branch.id).toBe("main");
   });
+});
+
+test("one undo takes back joined inputs, and leaves the one before them", () => {
+  const timeline = open();
+  const kinds = ["pause_node", "resume_node", "crash_node"] as const;
+  timeline.plan(
+    kinds.map((kind, at) => ({ atUs: 100_000 * (at + 1), action: { kind, target: "n1" } })),
+    "",
+  );
+  joinInputs(timeline.coming().slice(1));
+  seek(timeline, 400_000);
+  go(timeline, timeline.undo() as Move);
+  expect(timeline.run.world.givenInputs().map(({ action }) => action.kind)).toEqual(["pause_node"]);
 });

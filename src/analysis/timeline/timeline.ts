@@ -18,6 +18,7 @@ import { aimedAtLiving } from "../run/successor.ts";
 import { type Branch, commonSeqs, makeBranch } from "./branch.ts";
 import { type Checkpoint, isBefore, type Moment, momentOf } from "./checkpoint.ts";
 import { pushFrontier } from "./frontier.ts";
+import { startOfLast } from "./joined-inputs.ts";
 import { firstOf, nearestIn } from "./past.ts";
 import { budgetOf, Recorder, type Recording } from "./recorder.ts";
 import { goTowards, isAhead, isBehind, isReached, type Target } from "./target.ts";
@@ -205,7 +206,7 @@ export class Timeline {
 
   /** The last intervention before the present moment: what `undo` takes back. */
   undoable(): InputRecord | undefined {
-    return this.#appliedInputs().at(-1);
+    return this.#appliedInputs()[startOfLast(this.#appliedInputs())];
   }
 
   redoable(): InputRecord | undefined {
@@ -218,10 +219,10 @@ export class Timeline {
    */
   undo(): Move | undefined {
     const applied = this.#appliedInputs();
-    const last = applied.at(-1);
+    const last = this.undoable();
     if (last === undefined) return undefined;
     const left = { branch: this.#branch, moment: momentOf(this.run) };
-    const kept = applied.slice(0, -1);
+    const kept = applied.slice(0, startOfLast(applied));
     const target: Target = { kind: "time", us: last.atUs - 1 };
     const { parent, fork } = this.#branch;
     if (parent !== undefined && startsWith(parent.given, kept) && fork.nowUs >= last.atUs - 1) {

@@ -62,7 +62,7 @@ export function biddingText({ bidPercent }: TraderReading): string {
   return bidPercent === 200 ? "bids twice its value" : `bids ${bidPercent}% of its value`;
 }
 
-export function auctionOutcome({ progress, summary }: ComputeMarketData): TopicOutcome {
+export function auctionOutcome({ progress, summary, shown }: ComputeMarketData): TopicOutcome {
   const subject = subjectOf(summary.agents);
   if (progress.stalledS !== null)
     return {
@@ -81,18 +81,13 @@ export function auctionOutcome({ progress, summary }: ComputeMarketData): TopicO
   ];
   if (subject.misreportGain === 0)
     return { tone: "pending", text: `${who}. So far that has changed neither what it won nor what it paid.` };
-  if (subject.misreportGain > 0)
-    return {
-      tone: "warning",
-      text: `${who} and is ${credits} credits better off so far than with truthful bids.`,
-    };
-  const cause =
-    subject.bidPercent > 100
-      ? "wins slots that cost more than they are worth to it"
-      : "misses slots that were worth their price";
+  // The total includes auctions under earlier rules and bids, so only the round in the picture is given a cause.
+  const total = `In all auctions so far, it has ${credits} credits ${subject.misreportGain > 0 ? "more" : "less"} surplus than with truthful bids.`;
+  const gain = shown.results.find(({ agent }) => agent === subject.agent)?.misreportGain ?? 0;
+  const effect = `, which ${gain < 0 ? "cost" : "gained"} it ${formatCount(Math.abs(gain))} credits in round ${shown.round}`;
   return {
-    tone: "bad",
-    text: `${who}, so it ${cause}: ${credits} credits less surplus than with truthful bids.`,
+    tone: subject.misreportGain > 0 ? "warning" : "bad",
+    text: `${who}${gain === 0 ? "" : effect}. ${total}`,
   };
 }
 

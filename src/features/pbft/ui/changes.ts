@@ -41,7 +41,7 @@ export function primaryChange(assigns: PbftAssigns): Change {
   if (isTooMany || isBroken(assigns)) {
     const reformed = liars.slice(tolerated);
     const label = isBroken(assigns)
-      ? `Start again with ${liarsText(liars.length - reformed.length)}`
+      ? `Start again with ${faultyText(liars.slice(0, tolerated))}`
       : `Make ${reformed.length === 1 ? reformed[0]?.node : `${reformed.length} replicas`} honest`;
     return { label, behaviours: allTo(reformed, "correct") };
   }
@@ -49,15 +49,18 @@ export function primaryChange(assigns: PbftAssigns): Change {
   const added = honest.slice(0, Math.max(0, needed - liars.length));
   const label =
     added.length === 0
-      ? "Let the liars collude"
+      ? "Let the faulty replicas collude"
       : added.length === 1
         ? "Corrupt one more replica"
         : `Corrupt ${added.length} ${liars.length === 0 ? "" : "more "}replicas`;
   return { label, behaviours: allTo([...liars, ...added], "colluding") };
 }
 
-export function liarsText(count: number): string {
-  return count === 1 ? "1 liar" : `${count} liars`;
+/** A silent or delayed replica is faulty, but tells no lie. */
+export function faultyText(rows: readonly ReplicaRow[]): string {
+  const lies = ({ behaviour }: ReplicaRow): boolean => behaviour !== "silent" && behaviour !== "delayed";
+  const kind = rows.length > 0 && rows.every(lies) ? "liar" : "faulty replica";
+  return `${rows.length} ${kind}${rows.length === 1 ? "" : "s"}`;
 }
 
 export function changeOf(row: ReplicaRow): Change {

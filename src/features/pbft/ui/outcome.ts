@@ -3,7 +3,7 @@
 import { quorumSize, toleratedFaults } from "../../../platform/mabeam/pbft/index.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import type { PbftAssigns } from "../view/pbft-view.ts";
-import { isBroken, isByzantine } from "./changes.ts";
+import { faultyText, isBroken, isByzantine } from "./changes.ts";
 
 export const STALLED_S = 2;
 
@@ -11,10 +11,7 @@ export function outcomeOf(assigns: PbftAssigns): TopicOutcome {
   const { replicas, violation, claims, waitingS, summary } = assigns;
   const [size, byzantine] = [replicas.length, replicas.filter(isByzantine)];
   const tolerated = toleratedFaults(size);
-  const kind = byzantine.every(({ behaviour }) => behaviour === "silent" || behaviour === "delayed")
-    ? "faulty replica"
-    : "liar";
-  const who = `${byzantine.length} ${kind}${byzantine.length === 1 ? "" : "s"} among ${size}`;
+  const who = `${faultyText(byzantine)} among ${size}`;
   const isTooMany = byzantine.length > tolerated;
   if (violation?.checker === "pbft_agreement" && isTooMany)
     return {

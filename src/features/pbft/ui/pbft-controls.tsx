@@ -34,6 +34,7 @@ export async function applyChange(session: Session, assigns: PbftAssigns, change
     return;
   }
   for (const action of turnsFor(assigns, change)) if (!(await session.act(action))) return;
+  await session.transport({ kind: "join_inputs", fromUs: run.nowUs });
   await session.transport({ kind: "play" });
 }
 

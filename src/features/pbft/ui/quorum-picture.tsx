@@ -9,7 +9,7 @@ import { type Canvas, type LegendEntry, Picture } from "../../../web/picture/pic
 import { Box, Label, NodeShape } from "../../../web/picture/shapes.tsx";
 import type { Claims, Value } from "../view/claims.ts";
 import type { PbftAssigns, ReplicaRow } from "../view/pbft-view.ts";
-import { type Change, changeOf, isByzantine, liarsText, overlapOf } from "./changes.ts";
+import { type Change, changeOf, faultyText, isByzantine, overlapOf } from "./changes.ts";
 import { outcomeOf, STALLED_S } from "./outcome.ts";
 import { layOut, type QuorumLayout, sideOf } from "./quorum-layout.ts";
 import "./quorum-picture.css";
@@ -20,10 +20,11 @@ const ORIGIN = { x: 0, y: 0 };
 
 const LEGEND: readonly LegendEntry[] = [
   {
-    text: "backs A, the trainer's model",
+    text: "backs A, the trainer's newest model",
     mark: <NodeShape at={ORIGIN} radius={8} tone="accent" fill="solid" />,
   },
   { text: "backs B, a false value", mark: <NodeShape at={ORIGIN} radius={8} tone="second" fill="solid" /> },
+  { text: "To commit is to make a value final.", mark: null },
   { text: "Byzantine. Click a replica to corrupt it.", mark: <circle className="quorum-liar" r={8} /> },
 ];
 
@@ -81,7 +82,7 @@ function Quorum({ assigns, canvas, layout, value }: SceneProps & { readonly valu
   const area = layout.areas[value];
   if (area === undefined) return null;
   const [count, needed] = [claims.backers[value].length, summary.quorum ?? quorumSize(summary.replicas)];
-  const name = value === "A" && !canvas.isNarrow ? `A (model ${claims.version})` : value;
+  const name = value === "A" && !canvas.isNarrow ? "A, the real model" : value;
   const short = canvas.isNarrow
     ? `${count} of ${summary.replicas}`
     : `${count} of ${summary.replicas}, ${needed} needed`;
@@ -141,7 +142,8 @@ function captionOf(row: ReplicaRow, claims: Claims): string {
   if (isByzantine(row))
     return `${role}${behaviour === "silent" || behaviour === "delayed" ? behaviour : "liar"}`;
   const value = VALUES.find((one) => claims.committed[one].includes(node));
-  if (value !== undefined) return side === "B" && value === "A" ? "told B, commits A" : `commits ${value}`;
+  if (value !== undefined)
+    return `honest\n${side === "B" && value === "A" ? "told B, commits A" : `commits ${value}`}`;
   return status === "changing view" ? status : `${role}honest`;
 }
 
@@ -159,8 +161,10 @@ function Replica({ row, claims, at, radius, isNarrow }: ReplicaProps): ReactNode
   const tone = isDown ? "bad" : side === "none" ? "neutral" : side === "B" ? "second" : "accent";
   const value = side === "none" || isDown ? "" : side === "both" ? "A\u2002B" : side;
   const isLarge = radius > 16;
+  const caption = isLarge ? captionOf(row, claims).split("\n") : [];
   // In a narrow room the arrows reach this side from below.
-  const captionY = isNarrow && side === "A" && claims.lies.length > 0 ? -radius - 9 : radius + 13;
+  const captionY =
+    isNarrow && side === "A" && claims.lies.length > 0 ? 4 - radius - 13 * caption.length : radius + 13;
   return (
     <>
       <NodeShape {...{ at, radius, tone }} fill={isDown ? "down" : side === "none" ? "plain" : "solid"}>
@@ -183,16 +187,17 @@ function Replica({ row, claims, at, radius, isNarrow }: ReplicaProps): ReactNode
           </Label>
         ) : null}
       </NodeShape>
-      {isLarge ? (
+      {caption.map((line, index) => (
         <Label
-          at={{ x: at.x, y: at.y + captionY }}
+          key={line}
+          at={{ x: at.x, y: at.y + captionY + 13 * index }}
           size={12}
           isBold
           tone={isByzantine(row) ? "bad" : undefined}
         >
-          {captionOf(row, claims)}
+          {line}
         </Label>
-      ) : null}
+      ))}
     </>
   );
 }
@@ -209,11 +214,13 @@ function verdictOf({
     return [`Agreement broken${cause}`, "bad"];
   }
   if (waitingS >= STALLED_S) return [`No request confirmed for ${waitingS} s`, "bad"];
-  if (claims.isDiscarded) return [`Model ${claims.version} is committed and checkpointed`, "neutral"];
+  if (claims.isDiscarded) return [`Model no. ${claims.version} is committed and checkpointed`, "neutral"];
   if (A.length + B.length > 0)
     return [`Agreement holds: only ${A.length > 0 ? "A" : "B"} is committed`, "good"];
   return [
-    claims.version === 0 ? "Waiting for the first model" : `Voting on model ${claims.version}`,
+    claims.version === 0
+      ? "Waiting for the first model"
+      : `Voting on the trainer's model no. ${claims.version}`,
     "neutral",
   ];
 }
@@ -222,7 +229,7 @@ function Verdict({ assigns, canvas: { width, height, isNarrow } }: SceneProps): 
   const { replicas, claims } = assigns;
   const [text, tone] = verdictOf(assigns);
   const [liars, tolerated] = [replicas.filter(isByzantine).length, toleratedFaults(replicas.length)];
-  const limit = `${liarsText(liars)}; the limit is f = ${tolerated}, under a third.`;
+  const limit = `${faultyText(replicas.filter(isByzantine))}; the limit is f = ${tolerated}, under a third.`;
   const why = ` Any two quorums share ${overlapOf(assigns)} replicas, and one of those must be honest.`;
   return (
     <>

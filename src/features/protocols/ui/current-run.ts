@@ -66,8 +66,14 @@ export async function runExperiment(
   const nowUs = await timeAtRest();
   const { startUs, inputs } = schedule(data, experiment.steps, nowUs);
   const coming = [...data.inputs.filter(({ atUs }) => atUs > nowUs), ...inputs];
-  if (await session.plan(coming.sort((a, b) => a.atUs - b.atUs)))
+  if (await session.plan(coming.sort((a, b) => a.atUs - b.atUs))) {
+    await session.transport({
+      kind: "join_inputs",
+      fromUs: startUs - 1,
+      untilUs: inputs.at(-1)?.atUs ?? startUs,
+    });
     await session.transport({ kind: "seek", us: startUs });
+  }
   await session.transport({ kind: "play" });
 }
 

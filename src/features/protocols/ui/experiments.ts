@@ -2,7 +2,8 @@
 
 import type { Action, InputRecord } from "../../../engine/world/input.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
-import type { CoordinationData } from "../view/assigns.ts";
+import type { CoordinationData, ShownLie } from "../view/assigns.ts";
+import { namesText } from "./protocol-text.ts";
 import { isSwayed, liarsIn, verdictOf } from "./tally.ts";
 
 interface Step {
@@ -97,7 +98,17 @@ function stoppedIn({ shown }: CoordinationData): readonly string[] {
 export function primaryExperiment(data: CoordinationData): Experiment {
   if (data.protocol === "weighted" && data.agents.length + data.joining > 2) return onWeights(data);
   if (data.clusters.length > 0) return onClusters(data);
-  const { shown } = data;
+  const { shown, hasSafeguards, protocol } = data;
+  if (shown?.lie)
+    return {
+      label: `Replay ${hasSafeguards ? "without" : "with"} verified ballots`,
+      parameters: { protocolSafeguards: !hasSafeguards },
+    };
+  const liars = shown === null ? [] : liarsIn(shown);
+  if (protocol === "auction" && liars.length > 0)
+    return { label: `Let ${namesText(liars)} lie again`, steps: withLiars(data, liars) };
+  if (protocol === "pbft" && shown?.isOwn && verdictOf(shown) === "rejected")
+    return experimentOnCoordinator(data);
   const aim = shown?.isOwn && verdictOf(shown) === "accepted" ? "worse" : "better";
   const { target, value } = suggestionFor(data, aim);
   return { label: `Propose ${target} = ${value}`, steps: [propose(data, aim)] };
@@ -149,4 +160,31 @@ export function experimentOn(data: CoordinationData, agent: string): Experiment 
   if (isTree) return { label: `Stop ${agent} during a vote`, steps: withStopped(data, [...others, agent]) };
   const lie = data.protocol === "weighted" ? "overstate its expertise" : "lie in a vote";
   return { label: `Let ${agent} ${lie}`, steps: withLiars(data, [...others, agent]) };
+}
+
+const NEXT_LIE: Readonly<Record<ShownLie["lie"], ShownLie["lie"]>> = {
+  forge: "alter",
+  alter: "duplicate",
+  duplicate: "replay",
+  replay: "ignore",
+  ignore: "forge",
+};
+
+/** A harmful proposal that the coordinator tries to pass, with the lie after the one in view. */
+export function experimentOnCoordinator(data: CoordinationData): Experiment {
+  const { shown, agents, proposals } = data;
+  const lie = shown?.lie ? NEXT_LIE[shown.lie.lie] : "forge";
+  const handle = (handling: typeof lie | "count", afterUs: number): Step => {
+    return { afterUs, action: { kind: "set_coordinator_behaviour", target: "network", handling } };
+  };
+  // Duplicating takes one ballot in favour, and replaying a quorum of earlier ones.
+  const accomplices = lie === "duplicate" ? agents.slice(-1).map(({ agent }) => agent) : [];
+  const needsEarlier = lie === "replay" && proposals.every(({ outcome }) => outcome !== "Accepted");
+  const vote = needsEarlier
+    ? [propose(data, "better"), propose(data, "worse", SETTLING_US)]
+    : withLiars(data, accomplices);
+  return {
+    label: `Let the coordinator ${lie} ballots`,
+    steps: [handle(lie, 0), ...vote, handle("count", FAULT_US)],
+  };
 }

@@ -4,9 +4,12 @@ import { quorumSize } from "../../../platform/mabeam/pbft/index.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import { formatDuration } from "../../../web/widgets/format.ts";
 import type { CoordinationData, ShownProposal } from "../view/assigns.ts";
+import { lieOutcome } from "./lie-text.ts";
 import { namesText, PROTOCOL_TEXT, proposerText } from "./protocol-text.ts";
 import {
   bidsOf,
+  budgetsOf,
+  budgetText,
   isLiar,
   isSwayed,
   liarsIn,
@@ -27,11 +30,12 @@ export function outcomeOf(data: CoordinationData): TopicOutcome {
   if (shown === null) return { tone: "neutral", text: `No proposals yet. ${PROTOCOL_TEXT[protocol].rule}` };
   if (shown.withoutVote !== null)
     return { tone: "neutral", text: `Set by ${proposerText(shown.by)} without a vote. ${shown.withoutVote}` };
-  const unusual = unusualEnd(shown);
+  const unusual = lieOutcome(shown) ?? unusualEnd(shown);
   if (unusual !== undefined) return unusual;
   const weights = weightsOf(shown);
   return (
     (weights && ofLiarsWeight(shown, weights, data.weightCapPercent)) ??
+    ofLiarsBudget(shown) ??
     ofHandover(shown) ??
     ofTally(shown, data)
   );
@@ -83,6 +87,26 @@ function ofLiarsWeight(shown: ShownProposal, weights: Weights, capPercent: numbe
   return {
     tone: "neutral",
     text: `${who}, which was not enough: the honest agents ${verdict} the proposal.`,
+  };
+}
+
+function ofLiarsBudget(shown: ShownProposal): TopicOutcome | undefined {
+  const liars = liarsIn(shown);
+  const budgets = budgetsOf(shown)?.filter(({ agent }) => liars.includes(agent)) ?? [];
+  if (budgets.length === 0) return undefined;
+  const [before, after] = (["before", "after"] as const).map((when) =>
+    budgetText(budgets.reduce((total, budget) => total + budget[when], 0)),
+  );
+  const [who, verdict] = [namesText(liars), verdictOf(shown)];
+  if (isSwayed(shown))
+    return {
+      tone: "warning",
+      text: `${who} lied and got the proposal ${verdict}, but paid for it: ${after} is left of a budget of ${before}.`,
+    };
+  if (budgets.every(({ wanted, before: budget }) => Math.abs(wanted) <= budget)) return undefined;
+  return {
+    tone: "good",
+    text: `${who} lied, but had only ${before} left to bid, so the honest agents ${verdict} the proposal.`,
   };
 }
 

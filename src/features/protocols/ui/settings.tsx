@@ -1,5 +1,6 @@
 /** The forms below the picture: a proposal of the user's own, Byzantine agents, and the protocol with its settings. */
 import type { ReactNode } from "react";
+import { BALLOT_HANDLINGS } from "../../../platform/mabeam/protocols/index.ts";
 import type { LensProps } from "../../../web/lens.ts";
 import { parseBySpec } from "../../../web/pages/variables/variable-values.ts";
 import { Form } from "../../../web/parts/form.tsx";
@@ -25,6 +26,8 @@ type FormProps = DataProps & Pick<LensProps<"coordination">, "act">;
 /** The parameters that only this protocol reads. */
 const SETTINGS: Readonly<Partial<Record<CoordinationData["protocol"], readonly string[]>>> = {
   weighted: ["weightCapPercent"],
+  pbft: ["protocolSafeguards"],
+  auction: ["protocolSafeguards"],
   hierarchical: ["clusterSize"],
   refinement: ["protocolRounds", "qualityPercent", "convergence"],
   negotiation: ["protocolRounds"],
@@ -88,7 +91,8 @@ function SettingsForm({ data }: DataProps): ReactNode {
   const names = ["deadlineMs", ...(SETTINGS[data.protocol] ?? [])];
   const fields = specs
     .filter(({ name }) => names.includes(name))
-    .map(({ name, title: label, choices, min = 0, max = 0, isWhole }): Field => {
+    .map(({ name, title: label, choices, min = 0, max = 0, isWhole, initial }): Field => {
+      if (typeof initial === "boolean") return { name, label, type: "boolean" };
       if (choices !== undefined) return { name, label, type: "choice", choices };
       return { name, label, type: isWhole ? "integer" : "number", min, max };
     });
@@ -126,6 +130,25 @@ function ProposalForm({ data, act }: FormProps): ReactNode {
   );
 }
 
+function CoordinatorCard({ act }: Pick<FormProps, "act">): ReactNode {
+  return (
+    <Card title="Byzantine coordinator" hint="It tries to pass rejected values, until it counts again">
+      <Form
+        label="Byzantine coordinator"
+        fields={[
+          { name: "handling", label: "What it does with ballots", type: "choice", choices: BALLOT_HANDLINGS },
+        ]}
+        values={{ handling: "forge" }}
+        submitLabel="Set coordinator"
+        onSubmit={(values) => {
+          const handling = BALLOT_HANDLINGS.find((one) => one === values["handling"]) ?? "count";
+          act({ kind: "set_coordinator_behaviour", target: "network", handling });
+        }}
+      />
+    </Card>
+  );
+}
+
 export function OwnExperiments({ data, act }: FormProps): ReactNode {
   const { agents, behaviours } = data;
   const byzantine = agents.filter(({ behaviour }) => behaviour !== "correct");
@@ -155,6 +178,7 @@ export function OwnExperiments({ data, act }: FormProps): ReactNode {
           }}
         />
       </Card>
+      {data.protocol === "pbft" ? <CoordinatorCard act={act} /> : null}
     </Grid>
   );
 }

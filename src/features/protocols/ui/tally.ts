@@ -32,7 +32,8 @@ export function isSwayed(shown: ShownProposal, verdict: Verdict = verdictOf(show
   return verdict !== "undecided" && honest.length < shown.voters.length && 2 * overruled > honest.length;
 }
 
-function rankOf({ decision, stage }: Voter): number {
+function rankOf({ decision, stage, isMisreported }: Voter): number {
+  if (isMisreported) return 0;
   if (decision === "accept") return stage === "counted" ? 0 : 1;
   return decision !== "reject" ? 2 : stage === "counted" ? 4 : 3;
 }
@@ -86,6 +87,37 @@ export function weightsOf({ result, voters }: ShownProposal): Weights | undefine
 export function bidsOf({ result, voters }: ShownProposal): readonly Share[] | undefined {
   if (result?.protocol !== "auction") return undefined;
   return sharesOf(voters, (agent) => Math.abs(result.bids.find((bid) => bid.agent === agent)?.amount ?? 0));
+}
+
+export type Budget = NonNullable<
+  Extract<ShownProposal["result"], { protocol: "auction" }>["budgets"]
+>[number];
+
+/** Undefined until an auction with budgets is decided. */
+export function budgetsOf({ result }: ShownProposal): readonly Budget[] | undefined {
+  return result?.protocol === "auction" ? result.budgets : undefined;
+}
+
+export function budgetText(millionths: number): string {
+  return (millionths / 1_000_000).toFixed(2);
+}
+
+/** Whole percentages, rounded so that those of the votes in favour add up to their own total, and so do the others. */
+export function wholePercents(shares: readonly Share[]): readonly number[] {
+  const percents = shares.map(({ share }) => Math.floor(100 * share + 1e-9));
+  const totalFor = Math.round(100 * shareFor(shares));
+  for (const isFor of [true, false]) {
+    const side = shares.flatMap(({ voter, share }, at) =>
+      (voter.decision === "accept") === isFor ? { at, rest: 100 * share - (percents[at] ?? 0) } : [],
+    );
+    const missing = side.reduce(
+      (left, { at }) => left - (percents[at] ?? 0),
+      isFor ? totalFor : 100 - totalFor,
+    );
+    for (const { at } of side.sort((a, b) => b.rest - a.rest).slice(0, Math.max(0, missing)))
+      percents[at] = (percents[at] ?? 0) + 1;
+  }
+  return percents;
 }
 
 /** Just beside 50% a whole number would contradict the verdict. */

@@ -5,9 +5,15 @@ import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { manifest } from "../manifest.ts";
 import { createCoordinationView } from "../view/coordination-view.ts";
-import { experimentOn, primaryExperiment, schedule, suggestionFor } from "./experiments.ts";
+import {
+  experimentOn,
+  experimentOnCoordinator,
+  primaryExperiment,
+  schedule,
+  suggestionFor,
+} from "./experiments.ts";
 import { outcomeOf } from "./outcome.ts";
-import { liarsIn, shareFor, verdictByShares, weightsOf } from "./tally.ts";
+import { liarsIn, shareFor, verdictByShares, weightsOf, wholePercents } from "./tally.ts";
 
 function open(id, seed, parameters = {}, inputs = []) {
   const preset = manifest.scenarios.find((one) => one.id === id)?.preset;
@@ -105,4 +111,40 @@ test("a feature's variable gets suggestions within its bounds, of its type", () 
   expect([suggest(20_000, "better"), suggest(20_000, "worse"), suggest(60_000, "worse")]).toEqual([
     770, 60_000, 10,
   ]);
+});
+
+test("clicks on the coordinator go through every lie, and each is refused", () => {
+  const { press } = open("platform", 1, {
+    nodes: 2,
+    trialEveryTasks: 0,
+    protocol: "pbft",
+    protocolSafeguards: true,
+  });
+  const texts = [0.5, 4.5, 8.5, 12.5, 16.5].map(
+    (seconds) => outcomeOf(press(seconds, experimentOnCoordinator)).text,
+  );
+  expect(texts.map((text) => /^The coordinator (\w+) .* refused: /.exec(text)?.[1])).toEqual([
+    "forged",
+    "altered",
+    "duplicated",
+    "replayed",
+    "ignored",
+  ]);
+});
+
+test("a crashed node's messages stay in the trace", () => {
+  const crash = { atUs: 2_500_000, action: { kind: "crash_node", target: "n1" } };
+  const proposal = { atUs: 1_500_000, action: { kind: "propose", target: "momentum", value: 0.7 } };
+  const { at } = open("platform", 1, { ...SMALL, protocol: "pbft" }, [proposal, crash]);
+  const { arrows, phases } = at(2.4).shown;
+  expect(arrows.some(({ from }) => from === "agent_01")).toBe(true);
+  expect(at(2.6).shown).toMatchObject({ arrows, phases });
+});
+
+test("rounded shares add up to the rounded total", () => {
+  const shares = [0.356, 0.366, 0.278].map((share, at) => ({
+    share,
+    voter: { decision: at < 2 ? "accept" : "reject" },
+  }));
+  expect(wholePercents(shares).reduce((total, one, at) => total + (at < 2 ? one : 0), 0)).toBe(72);
 });

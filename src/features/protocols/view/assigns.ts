@@ -4,7 +4,7 @@ import type { InputRecord } from "../../../engine/world/input.ts";
 import type { SessionCosts, SessionReading, VoteReading } from "../../../platform/cluster/index.ts";
 import type { TracedMessage } from "../../../platform/mabeam/coordination/index.ts";
 import type { Metric } from "../../../platform/mabeam/learning/index.ts";
-import type { Behaviour, ProtocolName } from "../../../platform/mabeam/protocols/index.ts";
+import type { Behaviour, ProtocolName, TallyFact } from "../../../platform/mabeam/protocols/index.ts";
 import type { VariableSpec, VariableValue } from "../../../platform/mabeam/variables/index.ts";
 
 export interface ProposalRow {
@@ -50,7 +50,15 @@ export interface Voter extends Pick<VoteReading, "agent" | "stage" | "decision">
   readonly fault: Exclude<Behaviour, "correct"> | "stopped" | null;
   /** The change that it measured in its validation loss or the variable's metric, as a share of the current figure. */
   readonly measured: number | null;
+  /** The coordinator has had it counted as in favour, which it was not. */
+  readonly isMisreported?: boolean;
 }
+
+export type ShownLie = Extract<TallyFact, { readonly lie: string }> & {
+  /** Replicas, or the Raft log. */
+  readonly refusers: readonly string[];
+  readonly reason: string | null;
+};
 
 /** One of the clusters that report to the coordinator. */
 export interface ClusterRow {
@@ -76,6 +84,8 @@ export interface ShownProposal
   readonly metricName: string;
   /** Empty for a change that needs no vote. */
   readonly voters: readonly Voter[];
+  /** The PBFT coordinator's newest lie about it. */
+  readonly lie: ShownLie | null;
   /** Empty unless the agents vote in clusters. */
   readonly clusters: readonly ClusterRow[];
   readonly lanes: readonly Lane[];
@@ -90,6 +100,7 @@ export interface CoordinationData {
   readonly protocol: ProtocolName;
   readonly protocols: readonly ProtocolName[];
   readonly weightCapPercent: number;
+  readonly hasSafeguards: boolean;
   readonly behaviours: readonly Behaviour[];
   readonly agents: readonly { readonly agent: string; readonly behaviour: Behaviour }[];
   /** How many agents the script and the plan are still going to add. */

@@ -19,6 +19,7 @@ import { SESSIONS_TRACED, TRACED_MESSAGES_MAX } from "../../../platform/mabeam/c
 import { AGENT_BEHAVIOURS, PROTOCOLS, readBehaviour } from "../../../platform/mabeam/protocols/index.ts";
 import type { CoordinationData, ProposalRow, ShownProposal } from "./assigns.ts";
 import { clusterRowsOf } from "./cluster-rows.ts";
+import { readLie, withRealBallots } from "./coordinator-lie.ts";
 import { explain } from "./explain.ts";
 import { highlightsOf } from "./highlights.ts";
 import { lanesOf } from "./lanes.ts";
@@ -27,7 +28,13 @@ import { votersOf } from "./voters.ts";
 
 /** For this long the user's own proposal stays in view, although agents make newer ones. */
 const HELD_US = 30_000_000;
-const TEAM_CHANGES = ["add_agent", "start_agent", "stop_agent", "set_agent_behaviour"];
+const TEAM_CHANGES = [
+  "add_agent",
+  "start_agent",
+  "stop_agent",
+  "set_agent_behaviour",
+  "set_coordinator_behaviour",
+];
 const NO_SESSION = { messages: [], phases: [], durationUs: null, isDecided: true, fanIn: 0 };
 const LANES_MAX = 31;
 const INTERVAL_MS = 150;
@@ -91,6 +98,7 @@ function readCoordination(run: Run, wanted: unknown): CoordinationData | null {
     protocol,
     protocols: PROTOCOLS,
     weightCapPercent: Number(parameters["weightCapPercent"]),
+    hasSafeguards: parameters["protocolSafeguards"] === true,
     behaviours: AGENT_BEHAVIOURS,
     agents: members.map(({ agent }) => ({ agent, behaviour: readBehaviour(nodes, agent) })),
     joining: inputs.filter(({ atUs, action }) => atUs > nowUs && action.kind === "add_agent").length,
@@ -150,13 +158,14 @@ function rowOf({ id, number, changes, state, durationUs, messages, votes }: Sess
 function showProposal(run: Run, proposal: SessionReading, isOwn: boolean): ShownProposal {
   const { nodes, parameters } = run.world;
   const { id, state, changes, result, needed, against, metric, messages, withoutVote } = proposal;
-  const voters = votersOf(run, proposal);
+  const lie = readLie(nodes, proposal.number);
+  const voters = withRealBallots(votersOf(run, proposal), lie);
   const lanes = lanesOf(proposal, voters);
   const electorate = readTeam(nodes).proposals.find((one) => one.id === id)?.electorate ?? [];
   return {
     ...rowOf(proposal),
     by: proposal.by === "user" && !isYourProposal(run, id) ? "script" : proposal.by,
-    ...{ isOwn, state, changes, result, needed, for: proposal.for, against, voters, withoutVote },
+    ...{ isOwn, state, changes, result, needed, for: proposal.for, against, voters, withoutVote, lie },
     metricName: metric?.name ?? "validation loss",
     clusters: clusterRowsOf(parameters, electorate, proposal),
     lanes: lanes.slice(0, LANES_MAX),

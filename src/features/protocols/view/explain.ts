@@ -23,6 +23,10 @@ const STOP_RULES = {
   deadline: "another round would have missed the deadline",
 } as const;
 
+const TAX_RULE = "An agent whose bid turns the outcome owes the Clarke tax: what that costs the others.";
+const BUDGET_RULE =
+  "A bid counts up to its agent's budget, and is paid to the other bidders whether it wins or not.";
+
 function nats(millionths: number): string {
   return (millionths / 1_000_000).toFixed(3);
 }
@@ -132,18 +136,22 @@ function explainRounds(
   };
 }
 
-function explainBids({ bids }: Result<"auction">, metric: SessionReading["metric"]): Explanation {
+function explainBids({ bids, budgets }: Result<"auction">, metric: SessionReading["metric"]): Explanation {
   const sum = (sign: number): string =>
     nats(bids.reduce((total, { amount }) => total + Math.max(0, sign * amount), 0));
   return {
     text: `Bids ${metric ? `as shares of the current ${metric.name}` : "in nats of validation loss"}: ${sum(1)} for the change, ${sum(-1)} against it.`,
-    columns: ["Agent", "Side", "Bid", "Clarke tax"],
-    legend: `An agent whose bid turns the outcome owes the Clarke tax: what that costs the others.${metric ? "" : " A nat is the unit of the cross-entropy loss."}`,
-    rows: bids.map(({ agent, amount, tax }) => [
-      agent,
-      amount > 0 ? "for" : amount < 0 ? "against" : "none",
-      nats(Math.abs(amount)),
-      nats(tax),
-    ]),
+    columns: ["Agent", "Side", "Bid", budgets ? "Budget" : "Clarke tax"],
+    legend: `${budgets ? BUDGET_RULE : TAX_RULE}${metric ? "" : " A nat is the unit of the cross-entropy loss."}`,
+    rows: bids.map(({ agent, amount, tax }, at) => {
+      const budget = budgets?.[at];
+      const wanted = budget?.wanted ?? amount;
+      return [
+        agent,
+        wanted > 0 ? "for" : wanted < 0 ? "against" : "none",
+        `${nats(Math.abs(amount))}${wanted === amount ? "" : ` (wanted ${nats(Math.abs(wanted))})`}`,
+        budget ? `${nats(budget.before)} → ${nats(budget.after)}` : nats(tax),
+      ];
+    }),
   };
 }

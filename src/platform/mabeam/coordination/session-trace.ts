@@ -1,11 +1,17 @@
 /**
- * The messages and the status of the newest decisions, in a table on each node. Senders and receivers each write what
- * they saw, so a lost message has only a sender's row.
+ * The messages and the status of the newest decisions, as observations that outlive their node. Senders and receivers each
+ * note what they saw, so a lost message has only a sender's note. A table on each node has what simulated code reads back.
  *
  * Invariant: in a scenario whose code lacks `sessionTraceModule`, nothing here makes a system call.
  */
 
-import type { Context, Module, Node } from "../../../engine/kernel/index.ts";
+import {
+  type Context,
+  type Module,
+  type Node,
+  type ObservationLog,
+  readObservations,
+} from "../../../engine/kernel/index.ts";
 
 const SESSION_TRACE = "session_trace";
 
@@ -48,7 +54,12 @@ type Received = {
 
 type Stamped<T> = T & { readonly atUs: number };
 type Header = readonly [proposalNumber: number, receipts: number];
-type Row = "header" | "sent" | "received" | "status";
+type Row = "header" | "status";
+
+const SENT: ObservationLog = { name: "session_sent", keysKept: SESSIONS_TRACED };
+const RECEIVED: ObservationLog = { name: "session_received", keysKept: SESSIONS_TRACED };
+/** The current phase, each time that it advances. */
+const PHASES: ObservationLog = { name: "session_phases", keysKept: SESSIONS_TRACED };
 
 export const sessionTraceModule: Module = { name: SESSION_TRACE, functions: {} };
 
@@ -66,26 +77,28 @@ function claim(ctx: Context, number: number): Header | undefined {
   if (ctx.code.get(SESSION_TRACE) === undefined || !ctx.tableExists(SESSION_TRACE)) return undefined;
   const header = ctx.tableGet(SESSION_TRACE, keyOf(number, "header")) as Header | undefined;
   if (header !== undefined && header[0] >= number) return header[0] === number ? header : undefined;
-  for (const row of ["sent", "received", "status"] as const)
-    ctx.tableDelete(SESSION_TRACE, keyOf(number, row));
+  ctx.tableDelete(SESSION_TRACE, keyOf(number, "status"));
   ctx.tablePut(SESSION_TRACE, keyOf(number, "header"), [number, 0]);
   return [number, 0];
 }
 
 export function traceSent(ctx: Context, number: number, sent: Sent): void {
   if (claim(ctx, number) === undefined) return;
-  ctx.tableAppend(SESSION_TRACE, keyOf(number, "sent"), { ...sent, atUs: ctx.now() });
+  ctx.observe(SENT, number, { ...sent, atUs: ctx.now() });
 }
 
 export function traceReceived(ctx: Context, number: number, received: Received): void {
   const receipts = claim(ctx, number)?.[1];
   if (receipts === undefined || receipts >= TRACED_MESSAGES_MAX) return;
   ctx.tablePut(SESSION_TRACE, keyOf(number, "header"), [number, receipts + 1]);
-  ctx.tableAppend(SESSION_TRACE, keyOf(number, "received"), { ...received, atUs: ctx.now() });
+  ctx.observe(RECEIVED, number, { ...received, atUs: ctx.now() });
 }
 
 export function traceStatus(ctx: Context, number: number, status: SessionStatus): void {
-  if (claim(ctx, number) !== undefined) ctx.tablePut(SESSION_TRACE, keyOf(number, "status"), status);
+  if (claim(ctx, number) === undefined) return;
+  ctx.tablePut(SESSION_TRACE, keyOf(number, "status"), status);
+  const phase = status.phases.at(-1);
+  if (phase !== undefined) ctx.observe(PHASES, number, phase);
 }
 
 /** Of the session that runs, or ran, on this node. */
@@ -111,25 +124,21 @@ export interface SessionTrace {
   readonly phases: readonly Phase[];
 }
 
-/** For observers. A node that has crashed since has forgotten its part. */
+/** For observers. */
 export function readSessionTrace(nodes: readonly Node[], number: number): SessionTrace {
-  const rowsOf = <T>(row: Row): readonly T[] =>
-    nodes.flatMap((node) => {
-      const rows = node.up ? node.tables.get(SESSION_TRACE)?.rows : undefined;
-      const header = rows?.get(keyOf(number, "header")) as Header | undefined;
-      return header?.[0] === number ? ((rows?.get(keyOf(number, row)) ?? []) as T | readonly T[]) : [];
-    });
   const arrivals = new Map<string, number>();
-  for (const { from, to, kind, sentUs, atUs } of rowsOf<Stamped<Received>>("received"))
+  for (const { from, to, kind, sentUs, atUs } of readObservations<Stamped<Received>>(nodes, RECEIVED, number))
     arrivals.set(`${from} ${to} ${kind} ${sentUs}`, atUs);
-  const messages = rowsOf<Stamped<Sent>>("sent").flatMap(({ from, to: receivers, kind, detail, atUs }) =>
-    receivers.map((to) => {
-      const key = `${from} ${to} ${kind}`;
-      const receivedUs = arrivals.get(`${key} ${atUs}`) ?? arrivals.get(`${key} null`) ?? null;
-      return { from, to, kind, detail, sentUs: atUs, receivedUs };
-    }),
+  const messages = readObservations<Stamped<Sent>>(nodes, SENT, number).flatMap(
+    ({ from, to: receivers, kind, detail, atUs }) =>
+      receivers.map((to) => {
+        const key = `${from} ${to} ${kind}`;
+        const receivedUs = arrivals.get(`${key} ${atUs}`) ?? arrivals.get(`${key} null`) ?? null;
+        return { from, to, kind, detail, sentUs: atUs, receivedUs };
+      }),
   );
-  const phases = rowsOf<SessionStatus>("status").flatMap((status) => status.phases);
+  const reports = readObservations<Phase>(nodes, PHASES, number);
+  const phases = [...new Map(reports.map((phase) => [`${phase.label} ${phase.startUs}`, phase])).values()];
   return {
     messages: messages.sort((a, b) => a.sentUs - b.sentUs),
     phases: phases.sort((a, b) => a.startUs - b.startUs),

@@ -54,7 +54,7 @@ export function Heading({
 }
 
 export function toneOf(voter: Voter): Tone {
-  if (isLiar(voter)) return "bad";
+  if (isLiar(voter) || voter.isMisreported) return "bad";
   return voter.decision === "accept" ? "good" : voter.decision === "reject" ? "neutral" : "quiet";
 }
 

@@ -5,7 +5,7 @@ import { Box, type Fill, Label } from "../../../../web/picture/shapes.tsx";
 import { formatDuration } from "../../../../web/widgets/format.ts";
 import type { ShownProposal, Voter } from "../../view/assigns.ts";
 import { neededIn } from "../outcome.ts";
-import { bidsOf, isLiar, isSwayed, percent, shareFor, sharesOf, verdictOf } from "../tally.ts";
+import { bidsOf, budgetsOf, isLiar, isSwayed, percent, shareFor, sharesOf, verdictOf } from "../tally.ts";
 import {
   fitted,
   Heading,
@@ -18,6 +18,7 @@ import {
   toneOf,
   VoterShape,
 } from "./parts.tsx";
+import { BudgetRow, CoordinatorRow } from "./safeguards.tsx";
 
 const BAR_HEIGHT = 48;
 const VOTES = { accept: "for", reject: "against", abstain: "abstains" } as const;
@@ -28,7 +29,8 @@ function measuredText(measured: number | null): string {
   return `${measured < 0 ? "−" : "+"}${size > 999 ? "999" : size.toFixed(size < 9.95 ? 1 : 0)}%`;
 }
 
-function fillOf({ stage, decision }: Voter): Fill {
+function fillOf({ stage, decision, isMisreported }: Voter): Fill {
+  if (isMisreported) return "solid";
   return decision === null ? "dashed" : stage === "counted" ? "solid" : "tint";
 }
 
@@ -47,12 +49,13 @@ export function TallyScene(props: SceneProps): ReactNode {
   return (
     <>
       <Heading {...{ canvas, shown }} />
-      {shown === null ? null : <Rounds {...props} shown={shown} />}
+      <TopRow {...props} voters={segments.map(({ voter }) => voter)} />
       {segments.map((segment, at) => {
         const { voter, share } = segment;
         const x = MARGIN + pitch * (at + 0.5);
         const vote = voter.decision === null ? "" : VOTES[voter.decision];
-        const lines = [vote, bids ? percent(share) : voter.stage === "late" ? "late" : ""].filter(Boolean);
+        const note = bids ? percent(share) : voter.stage === "late" ? "late" : "";
+        const lines = voter.isMisreported ? ["for", "false"] : [vote, note].filter(Boolean);
         return (
           <g key={voter.agent}>
             {hasBar ? (
@@ -84,16 +87,30 @@ export function TallyScene(props: SceneProps): ReactNode {
   );
 }
 
+function TopRow(props: SceneProps): ReactNode {
+  const { protocol, shown } = props.data;
+  if (protocol === "pbft") return <CoordinatorRow {...props} />;
+  if (shown === null) return null;
+  const budgets = budgetsOf(shown);
+  return budgets ? <BudgetRow {...props} budgets={budgets} /> : <Rounds {...props} shown={shown} />;
+}
+
 type ShownProps = SceneProps & { readonly shown: ShownProposal };
 
 function Result({ canvas, data, shown, barY }: ShownProps & { readonly barY: number }): ReactNode {
-  const { voters, state, outcome, durationUs, against } = shown;
+  const { voters, state, outcome, durationUs, lie } = shown;
+  // While a lie is being refused, the Raft log has no ballots yet.
+  const [inFavour, against] =
+    lie && shown.result === null
+      ? ["accept", "reject"].map((side) => lie.real.filter(({ decision }) => decision === side).length)
+      : [shown.for, shown.against];
   const [bids, needed, verdict] = [bidsOf(shown), neededIn(shown, data), verdictOf(shown)];
   const x = MARGIN + (canvas.width - 2 * MARGIN) * (bids ? 0.5 : needed / voters.length);
   const rule = bids ? "the larger sum of bids wins" : `${needed} of ${voters.length} needed`;
-  const tally = bids ? `${percent(shareFor(bids))} of the bids for` : `${shown.for} for, ${against} against`;
+  const tally = bids ? `${percent(shareFor(bids))} of the bids for` : `${inFavour} for, ${against} against`;
   const isTrouble = state === "expired" || state === "rolled_back";
-  const tone = isSwayed(shown) ? "bad" : isTrouble ? "warning" : verdict === "accepted" ? "good" : "neutral";
+  const isWrong = isSwayed(shown) || (lie !== null && verdict === "accepted");
+  const tone = isWrong ? "bad" : isTrouble ? "warning" : verdict === "accepted" ? "good" : "neutral";
   const bottom = barY + BAR_HEIGHT;
   return (
     <>

@@ -22,7 +22,12 @@ export function TreeScene(props: TreeProps): ReactNode {
   const { shown } = data;
   const width = canvas.isNarrow ? 320 : 400;
   const verdict = shown === null ? "undecided" : verdictOf(shown);
-  const size = clusters.flatMap((one) => (one.verdict === verdict ? one.groups.flat() : [])).length;
+  const sizes = clusters.flatMap((one) => (one.verdict === verdict ? one.groups.flat().length : []));
+  const size = sizes.reduce((total, one) => total + one, 0);
+  const sum =
+    sizes.length > 1 && sizes.length < 5
+      ? `clusters cast ${sizes.join(" + ")} = ${size}`
+      : `clusters cast ${size}`;
   const took = shown?.durationUs == null ? "" : ` after ${formatDuration(shown.durationUs)}`;
   const state = shown === null || shown.state === "open" ? "waiting" : shown.outcome.toLowerCase();
   return (
@@ -40,8 +45,8 @@ export function TreeScene(props: TreeProps): ReactNode {
         <Label at={{ x: width / 2, y: 15 }} size={15} isBold>{`Coordinator: ${state}${took}`}</Label>
         <Label at={{ x: width / 2, y: 34 }}>
           {verdict === "undecided"
-            ? `needs clusters with over half of ${voters.length} agents`
-            : `clusters with ${size} of ${voters.length} agents are ${verdict === "accepted" ? "for" : "against"}`}
+            ? `needs ${Math.floor(voters.length / 2) + 1} of the ${voters.length} votes, cast by clusters`
+            : `${sum} of the ${voters.length} votes ${verdict === "accepted" ? "for" : "against"}`}
         </Label>
       </Box>
     </>
@@ -94,8 +99,9 @@ function Cluster(props: ClusterProps): ReactNode {
   // In a narrow cluster they would cross the text of the handover.
   const hasLinks = cluster.groups.length === 1 && (leaders.length === 1 || frame.width > 250);
   const isOver = data.shown !== null && verdictOf(data.shown) !== "undecided";
+  const block = `${members.length}${frame.width > 170 ? " votes" : ""}`;
   const vote =
-    verdict === "accepted" ? "for" : verdict === "rejected" ? "against" : isOver ? "not needed" : "";
+    verdict !== null ? `${block} ${verdict === "accepted" ? "for" : "against"}` : isOver ? "not needed" : "";
   const name = `${frame.width > 170 ? "Cluster " : ""}${clusterName(index)}`;
   return (
     <>

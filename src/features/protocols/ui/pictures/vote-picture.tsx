@@ -5,11 +5,12 @@ import { Link } from "../../../../web/picture/links.tsx";
 import { type Canvas, type LegendEntry, Picture } from "../../../../web/picture/picture.tsx";
 import { AgentShape, Badge, Box, Label } from "../../../../web/picture/shapes.tsx";
 import type { CoordinationData, ShownProposal, Voter } from "../../view/assigns.ts";
-import { type Experiment, experimentOn } from "../experiments.ts";
+import { type Experiment, experimentOn, experimentOnCoordinator } from "../experiments.ts";
 import { outcomeOf } from "../outcome.ts";
 import { PROTOCOL_TEXT, proposerText } from "../protocol-text.ts";
-import { weightsOf } from "../tally.ts";
-import { fitted, Heading } from "./parts.tsx";
+import { budgetsOf, weightsOf } from "../tally.ts";
+import { fitted, Heading, toneOf } from "./parts.tsx";
+import { COORDINATOR_CONTROL } from "./safeguards.tsx";
 import { TallyScene } from "./tally-scene.tsx";
 import { TreeScene } from "./tree-scene.tsx";
 import { WeightsScene } from "./weights-scene.tsx";
@@ -20,14 +21,17 @@ const ORIGIN = { x: 0, y: 0 };
 
 function swatch(
   text: string,
-  tone: "good" | "neutral" | "bad",
+  tone: "good" | "neutral" | "bad" | "warning",
   fill: "solid" | "tint" = "solid",
 ): LegendEntry {
   return { text, mark: <Box at={{ x: -7, y: -7 }} width={14} height={14} radius={3} {...{ tone, fill }} /> };
 }
 
-const SIDES = [swatch("for", "good"), swatch("against", "neutral"), swatch("lying", "bad")];
-const TALLY_LEGEND = [...SIDES, swatch("late: cast after the decision", "good", "tint")];
+const SIDES = [
+  ["for", "good"],
+  ["against", "neutral"],
+  ["lying", "bad"],
+] as const;
 const TREE_LEGEND: readonly LegendEntry[] = [
   {
     text: "representative",
@@ -40,7 +44,34 @@ const TREE_LEGEND: readonly LegendEntry[] = [
   { text: "stopped", mark: <AgentShape at={ORIGIN} radius={9} tone="bad" fill="down" /> },
   { text: "for", mark: <Badge at={ORIGIN} sign="tick" /> },
   { text: "against", mark: <Badge at={ORIGIN} sign="cross" tone="neutral" /> },
+  swatch("cluster with a fault", "warning", "tint"),
 ];
+
+/** Only the colours that the picture uses. */
+function legendOf(
+  { shown, protocol }: CoordinationData,
+  voters: readonly Voter[],
+  isTree: boolean,
+): readonly LegendEntry[] {
+  const note = (text: string): LegendEntry => ({ mark: null, text });
+  if (isTree)
+    return [...TREE_LEGEND, note("A cluster's majority casts all its votes. Click an agent to stop it.")];
+  const sides = SIDES.flatMap(([text, tone]) =>
+    voters.some((voter) => toneOf(voter) === tone) ? swatch(text, tone) : [],
+  );
+  if (shown !== null && weightsOf(shown) !== undefined)
+    return [...sides, note("Width is voting weight. Click an agent to make it overstate its expertise.")];
+  const late = voters.find(({ stage }) => stage === "late");
+  const lateTone = late?.decision === "accept" ? "good" : "neutral";
+  // Elsewhere the picture has room to say so.
+  const isUnexplained = shown !== null && (protocol === "pbft" || budgetsOf(shown) !== undefined);
+  const measure = isUnexplained ? `Below an agent: its measured change in ${shown.metricName}. ` : "";
+  return [
+    ...sides,
+    ...(late ? [swatch("late: cast after the decision", lateTone, "tint")] : []),
+    note(`${measure}Click ${protocol === "pbft" ? "the coordinator or " : ""}an agent to make it lie.`),
+  ];
+}
 
 function describe(data: CoordinationData): string {
   const words = { accept: "voted for", reject: "voted against", abstain: "abstained" };
@@ -71,15 +102,11 @@ export function VotePicture({ data, playing, drawTimeUs, onExperiment }: VotePic
   const { clusters } = shown ?? data;
   const weights = shown === null ? undefined : weightsOf(shown);
   const controlOf = (agent: string) => {
-    const experiment = experimentOn(data, agent);
+    const experiment =
+      agent === COORDINATOR_CONTROL ? experimentOnCoordinator(data) : experimentOn(data, agent);
     return { label: experiment.label, onPress: () => onExperiment(experiment) };
   };
-  const hint = clusters.length > 0 ? "stop it" : weights ? "make it overstate its expertise" : "make it lie";
-  const marks = clusters.length > 0 ? TREE_LEGEND : weights ? SIDES : TALLY_LEGEND;
-  const legend = [
-    ...marks,
-    { mark: null, text: `${weights ? "Width is voting weight. " : ""}Click an agent to ${hint}.` },
-  ];
+  const legend = legendOf(data, voters, clusters.length > 0);
   return (
     <Picture
       label={`${PROTOCOL_TEXT[protocol].name} vote`}

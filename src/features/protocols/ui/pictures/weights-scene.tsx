@@ -15,6 +15,7 @@ import {
   verdictByShares,
   verdictOf,
   type Weights,
+  wholePercents,
 } from "../tally.ts";
 import {
   Heading,
@@ -35,13 +36,17 @@ interface WeightsProps extends SceneProps {
   readonly weights: Weights;
 }
 
-function linesOf({ voter, share, width }: Segment, note: string | undefined): readonly string[] {
+function linesOf(
+  { voter, width }: Segment,
+  whole: number | undefined,
+  note: string | undefined,
+): readonly string[] {
   const vote = { accept: "for", reject: "against", abstain: "abstains" }[voter.decision ?? "abstain"];
   const [name, side] = [
     width > 130 ? voter.agent : shortName(voter.agent),
     voter.decision === null ? "no vote" : vote,
   ];
-  return [name, percent(share), note !== undefined && width > 150 ? `${side}, ${note}` : side];
+  return [name, `${whole}%`, note !== undefined && width > 150 ? `${side}, ${note}` : side];
 }
 
 /** What the agents on the left, who are in favour, and those on the right have to go on. */
@@ -56,7 +61,10 @@ function sideText(voters: readonly Voter[], decision: Voter["decision"], isNarro
 }
 
 function titlesOf({ capped, isCapped }: Weights, cap: number): readonly string[] {
-  const capTitle = cap * capped.length <= 100 ? "With the cap: equal shares" : `With the cap of ${cap}% each`;
+  const few = Math.floor(50 / cap);
+  const purpose = few === 0 ? "" : `, so ${few === 1 ? "one agent" : `${few} agents`} cannot win alone`;
+  const capTitle =
+    cap * capped.length <= 100 ? "With the cap: equal shares" : `Cap of ${cap}% each${purpose}`;
   return isCapped
     ? ["Without the cap", capTitle]
     : [
@@ -76,6 +84,7 @@ export function WeightsScene({ canvas, data, shown, weights, controlOf }: Weight
     if (isLower && isCapped && (capped[at]?.share ?? 0) < (uncapped[at]?.share ?? 0)) return "capped";
     return isLiar(voter) ? "lying" : undefined;
   };
+  const [upperPercents, lowerPercents] = [wholePercents(baseline), wholePercents(capped)];
   const lineX = width / 2;
   const below = lowerY + HEIGHT;
   return (
@@ -85,7 +94,7 @@ export function WeightsScene({ canvas, data, shown, weights, controlOf }: Weight
         <Ribbon
           key={from.voter.agent}
           from={{ ...from, y: upperY + HEIGHT }}
-          to={{ ...(lower[at] ?? from), y: lowerY }}
+          to={{ ...(lower[at] ?? from), y: lowerY - (isNarrow ? 44 : 26) }}
           tone={toneOf(from.voter)}
         />
       ))}
@@ -109,7 +118,7 @@ export function WeightsScene({ canvas, data, shown, weights, controlOf }: Weight
               {...{ segment, fill, lineX }}
               y={upperY}
               height={HEIGHT}
-              lines={linesOf(segment, noteOf(voter, at, false))}
+              lines={linesOf(segment, upperPercents[at], noteOf(voter, at, false))}
             />
             <SegmentBox
               segment={other}
@@ -117,7 +126,7 @@ export function WeightsScene({ canvas, data, shown, weights, controlOf }: Weight
               fill={fill}
               y={lowerY}
               height={HEIGHT}
-              lines={linesOf(other, noteOf(voter, at, true))}
+              lines={linesOf(other, lowerPercents[at], noteOf(voter, at, true))}
             />
           </Control>
         );
