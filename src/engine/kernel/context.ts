@@ -138,8 +138,8 @@ export interface Context {
   emit(event: string, data: Term): void;
   /** Tells observers that a user's action was carried out, or why not. It is neither traced nor hashed. */
   reportOutcome(inputSeq: number, refusal?: string): void;
-  /** Leaves a fact for observers that outlives this process and its node. It is neither traced nor hashed. */
-  observe(log: ObservationLog, key: number, fact: Term): void;
+  /** Leaves a fact for observers that outlives this process and its node. It is neither traced nor hashed. The key `now` is the run's time in µs. */
+  observe(log: ObservationLog, key: number | "now", fact: Term): void;
   /** Nodes this node is connected to right now, and a subscription to `["nodeup" | "nodedown", name]` messages. */
   connectedNodes(): readonly number[];
   monitorNodes(on: boolean): void;

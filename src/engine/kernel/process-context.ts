@@ -282,9 +282,10 @@ export class NodeContext implements Context {
     this.home.acknowledge?.(inputSeq);
     this.home.onOutcome?.(inputSeq, refusal);
   }
-  observe(log: ObservationLog, key: number, fact: Term): void {
+  observe(log: ObservationLog, key: number | "now", fact: Term): void {
     const node = this.home;
-    if (!isReplaying(node)) node.observations = withObservation(node.observations, log, key, fact);
+    if (!isReplaying(node))
+      node.observations = withObservation(node.observations, log, key === "now" ? node.nowUs : key, fact);
   }
   connectedNodes(): readonly number[] {
     const node = this.home;

@@ -1,4 +1,4 @@
-/** The tab that the platform adds to the Events page: the event store, with correlation ids to follow. */
+/** The tabs that the platform adds to the Events page: the event store, with correlation ids to follow, and the errors. */
 
 import { type ReactNode, use } from "react";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
@@ -12,6 +12,7 @@ import { formatCount } from "../../../web/widgets/format.ts";
 import { usePush } from "../../../web/widgets/use-push.ts";
 import { counted } from "../../../web/widgets/words.ts";
 import type { StoreData, StoredEventRow } from "../view/assigns.ts";
+import { ErrorsTab } from "./errors-tab.tsx";
 import { timeColumn } from "./page-elements.tsx";
 
 /** Rows that move faster cannot be read or pressed. */
@@ -33,7 +34,8 @@ export function Extension({ Base, ...props }: ExtensionProps<"events">): ReactNo
     title: "Event store",
     panel: store && <Store {...props} store={store} />,
   };
-  return <Base {...props} {...{ source }} />;
+  const errors: EventSource = { id: "errors", title: "Errors", panel: <ErrorsTab {...props} /> };
+  return <Base {...props} {...{ sources: [source, errors] }} />;
 }
 
 function Store(props: LensProps<"events"> & { readonly store: StoreData }): ReactNode {

@@ -16,6 +16,7 @@ import type {
   VoteReading,
 } from "../../../platform/cluster/index.ts";
 import type { QuorumStatus } from "../../../platform/foundation/consensus/index.ts";
+import type { ErrorReading } from "../../../platform/foundation/errors/index.ts";
 import type { ProposalHealth } from "../../../platform/mabeam/coordination/index.ts";
 import type { Metric } from "../../../platform/mabeam/learning/index.ts";
 import type { HealthCharts } from "./health-charts.ts";
@@ -165,9 +166,12 @@ export interface StoreData {
   readonly rows: readonly StoredEventRow[];
 }
 
+export type ErrorRow = Pick<ErrorReading, "id" | "atUs" | "node" | "code" | "type" | "severity" | "message">;
+
 declare module "../../../host/assigns/events.ts" {
   interface EventsAssigns {
     readonly store?: StoreData | null;
+    readonly errors?: readonly ErrorRow[] | null;
   }
 }
 

@@ -22,6 +22,7 @@ import type { ConfigClient } from "../../../platform/foundation/config/index.ts"
 import { readNodeCounter } from "../../../platform/foundation/service/index.ts";
 import { FALLBACK_TURNS } from "../../../platform/mabeam/agents/index.ts";
 import type { Fallback, ServicesData, StoreData } from "./assigns.ts";
+import { readErrorRows } from "./errors.ts";
 import { healthCharts } from "./health-charts.ts";
 import { createPacedReading } from "./paced-reading.ts";
 import { healthFigure, storedEventRow } from "./rows.ts";
@@ -86,8 +87,11 @@ function readFallback(nodes: readonly Node[]): Fallback {
 /** Parameter `correlation`: the id to follow. */
 export function createEventsExtension(): ViewExtension<"events"> {
   const read = createPacedReading(readStore);
-  return (run, params, { driving }) =>
-    params["tab"] === "store" ? { store: read(run, driving, params) } : {};
+  const readErrors = createPacedReading(readErrorRows);
+  return (run, params, { driving }) => {
+    if (params["tab"] === "errors") return { errors: readErrors(run, driving, params) };
+    return params["tab"] === "store" ? { store: read(run, driving, params) } : {};
+  };
 }
 
 function readStore({ world: { nodes, scenario } }: Run, params: ViewParams): StoreData {

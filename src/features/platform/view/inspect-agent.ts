@@ -9,6 +9,7 @@ import { inspectProcess } from "../../../host/views/inspect-process.ts";
 import { type AgentReading, readAgents, readMetric } from "../../../platform/cluster/index.ts";
 import { recentVotes } from "./agents-view.ts";
 import type { AgentVote } from "./assigns.ts";
+import { inspectError } from "./errors.ts";
 import { verbsFor } from "./lifecycle.ts";
 import { capitalised, decimal, METRICS, voteText } from "./messages.ts";
 
@@ -17,6 +18,7 @@ const RAW = ".state";
 export function createInspectorExtension(): ViewExtension<"inspector"> {
   return (run, params, { driving, timeline }) => {
     const target = textParam(params, "target");
+    if (target.startsWith("error.")) return inspectError(run, target);
     if (!/^(agent_|<)/.test(target)) return {};
     const { nodes } = run.world;
     const agent = readAgents(nodes).find((one) => [one.agent, one.agent + RAW, one.pid].includes(target));

@@ -31,6 +31,7 @@ import {
   submitInOrder,
   tickLog,
 } from "../../foundation/consensus/index.ts";
+import { reportError } from "../../foundation/errors/index.ts";
 import { createEventBuffer, type EventBuffer, syncEvents } from "../../foundation/event-store/index.ts";
 import { record } from "../../foundation/telemetry/index.ts";
 import { publishTo } from "../../mabeam/comms/index.ts";
@@ -189,6 +190,7 @@ function conclude(ctx: Context, state: ManagerState, { command, answer }: Answer
   const type = outcome === "ok" ? "roster.changed" : "roster.request_refused";
   const data =
     outcome === "ok" ? { verb: request.verb, agent: said, home } : { verb: request.verb, reason: said };
+  if (outcome !== "ok") reportError(ctx, "invalid_input", `The roster refuses a request: ${said}`, request);
   record(ctx, type, data);
   traceEnd(ctx, "async_lifecycle", JSON.stringify(command));
   return published(ctx, state, [{ type, source: AGENT_MANAGER, data }]);

@@ -2,6 +2,7 @@
 
 import type { Node, Term } from "../../../engine/kernel/index.ts";
 import { readTree } from "../../../engine/world/read-tree.ts";
+import { type ErrorReading, readErrors } from "../../foundation/errors/index.ts";
 import type { ProtocolResult } from "../../mabeam/protocols/index.ts";
 import { decodeValue, type ProposalState, type VariableValue } from "../../mabeam/variables/index.ts";
 import { readAlertHistory, readConfig, readEventTotals, readHealth } from "../foundation/index.ts";
@@ -38,6 +39,8 @@ export interface PlatformSummary {
     readonly resolvedAtUs: number | null;
   }[];
   readonly config: { readonly cacheHits: number; readonly queued: number; readonly drained: number };
+  /** The newest report of each error code; absent while there is none. */
+  readonly errors?: readonly ErrorReading[];
 }
 
 export function summarizePlatform(nodes: readonly Node[]): PlatformSummary {
@@ -48,6 +51,13 @@ export function summarizePlatform(nodes: readonly Node[]): PlatformSummary {
     name,
     { value: decodeValue(spec, value), version },
   ]);
+  const errors = [
+    ...new Map(
+      readErrors(nodes)
+        .toReversed()
+        .map((error) => [error.code, error]),
+    ).values(),
+  ];
   return {
     health: readHealth(nodes).health,
     orphans: nodes.flatMap((node) => node.slots.filter(readTree(node).isOrphan)).length,
@@ -63,6 +73,7 @@ export function summarizePlatform(nodes: readonly Node[]): PlatformSummary {
       resolvedAtUs,
     })),
     config: { cacheHits, queued, drained },
+    ...(errors.length > 0 && { errors }),
   };
 }
 

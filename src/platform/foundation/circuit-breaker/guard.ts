@@ -10,6 +10,7 @@
 import { err, type Result } from "../../../engine/base/index.ts";
 import type { Blocking, Context, Node, Term } from "../../../engine/kernel/index.ts";
 import { type ChildSpec, defineServer, namedServer, started } from "../../../engine/otp/index.ts";
+import { reportError } from "../errors/index.ts";
 import { recorder } from "../telemetry/index.ts";
 import { admit, type Breaker, type BreakerConfig, CLOSED_BREAKER, settle } from "./breaker.ts";
 import { CIRCUIT_EVENTS } from "./events.ts";
@@ -69,6 +70,11 @@ function keep(ctx: Context, name: string, breaker: Breaker, { openUs }: BreakerC
   if (breaker === before) return;
   ctx.tablePut(CIRCUITS, name, breaker);
   if (breaker.phase === before.phase) return;
+  if (breaker.phase === "open")
+    reportError(ctx, "external_service_error", `${name} keeps failing, so its circuit is open`, {
+      circuit: name,
+      openUs,
+    });
   if (breaker.phase === "open") record(ctx, "circuit.opened", { name, openUs });
   else record(ctx, breaker.phase === "closed" ? "circuit.closed" : "circuit.half_opened", { name });
 }

@@ -13,7 +13,7 @@ import { type Context, isTagged, type Ref, type Term } from "../../../engine/ker
 import { checkResponse, sendRequest } from "../../../engine/otp/index.ts";
 import { reportDone, reportRefused } from "../../../engine/world/outcomes.ts";
 import { type Destination, type Ticket, userRequestIn } from "../../../engine/world/requests.ts";
-import { type PlatformError, platformError, retryDelayUs } from "../errors/index.ts";
+import { type PlatformError, platformError, reportFailure, retryDelayUs } from "../errors/index.ts";
 import { CONFIG_SERVER, countOnNode, type Settings, type SettingValue } from "../service/index.ts";
 import { awaitService, lookupService } from "../service-registry/index.ts";
 import { recorder } from "../telemetry/index.ts";
@@ -87,6 +87,7 @@ export function readSettings(
   if (cache !== null && nowUs < cache.expiresUs)
     return [inMode(ctx, counted(ctx, client, "cacheHits"), "cache"), ok(cache.settings)];
   const error = platformError("config_unavailable", "The config server is down and the cache has expired");
+  reportFailure(ctx, error, { service: CONFIG_SERVER });
   return [inMode(ctx, client, "expired"), err(error)];
 }
 
@@ -112,13 +113,11 @@ function enqueue(ctx: Context, client: ConfigClient, change: Change): ConfigClie
   }
   const inFlight = client.request === null ? 0 : 1;
   const kept = client.queue.filter((write, i) => i < inFlight || write.path !== path);
-  if (kept.length >= QUEUE_MAX)
-    return withDeadLetter(
-      ctx,
-      client,
-      change,
-      platformError("queue_full", `${QUEUE_MAX} changes are waiting already`),
-    );
+  if (kept.length >= QUEUE_MAX) {
+    const error = platformError("queue_full", `${QUEUE_MAX} changes are waiting already`);
+    reportFailure(ctx, error, { path });
+    return withDeadLetter(ctx, client, change, error);
+  }
   for (const write of client.queue) if (!kept.includes(write)) tellUser(ctx, write, SUPERSEDED);
   const next = { ...client, queue: [...kept, { ...change, wasQueued: false }] };
   const isWaiting = client.retryTimer !== null || (inFlight > 0 && !lookupService(ctx, CONFIG_SERVER).ok);
@@ -150,6 +149,7 @@ export function handleConfigMessage(
     response[0] === "reply"
       ? (response[1] as Result<null, PlatformError>)
       : err(platformError("service_crashed", "The config server ended before it answered"));
+  if (!result.ok && response[0] !== "reply") reportFailure(ctx, result.error, { path: write.path });
   const answered = { ...client, request: null };
   if (!result.ok && result.error.retry !== "none") return retryLater(ctx, answered, result.error);
   const next = { ...answered, queue: rest, attempts: 0 };
@@ -176,6 +176,7 @@ function drain(ctx: Context, client: ConfigClient): ConfigClient {
   }
   // The registry's notice is the fast path; the timer covers a registry that is down too.
   awaitService(ctx, CONFIG_SERVER);
+  reportFailure(ctx, server.error, { path: write.path, attempts: client.attempts });
   return retryLater(ctx, client, server.error);
 }
 

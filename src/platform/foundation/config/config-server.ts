@@ -16,7 +16,7 @@ import {
   type Term,
 } from "../../../engine/kernel/index.ts";
 import { cast, defineServer, noreply, reply, serverStateOf, started } from "../../../engine/otp/index.ts";
-import { type PlatformError, platformError } from "../errors/index.ts";
+import { type PlatformError, platformError, reportFailure } from "../errors/index.ts";
 import {
   createEvent,
   createEventBuffer,
@@ -135,6 +135,7 @@ function update(
 ): readonly [ConfigState, Result<null, PlatformError>] {
   const refuse = (error: PlatformError) => {
     record(ctx, "config.rejected", { path, code: error.code, reason: error.message });
+    reportFailure(ctx, error, { path, value });
     return [state, err(error)] as const;
   };
   const problem = checkUpdate(state.schema, state.settings, path, value);

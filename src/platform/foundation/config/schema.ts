@@ -44,6 +44,7 @@ export function checkUpdate(
   const spec = schema.find((one) => one.path === path);
   if (spec === undefined) return platformError("unknown_setting", `There is no setting ${path}`);
   if (spec.isReadOnly) return platformError("config_update_forbidden", `${path} cannot change at run time`);
+  if (value === undefined || value === null) return platformError("missing_value", `${path} needs a value`);
   if (!isScalar(value))
     return platformError("unsafe_value", `${path} takes a number, true, false or a short text`);
   const problem = checkValue(spec, value);

@@ -20,6 +20,7 @@ import {
   stopInit,
 } from "../../../engine/otp/index.ts";
 import { CONSENSUS, subscribe } from "../consensus/index.ts";
+import { reportError } from "../errors/index.ts";
 import { recorder } from "../telemetry/index.ts";
 import { copyEnded, copyStarted, reconcile } from "./copies.ts";
 import { PLACEMENT_EVENTS } from "./events.ts";
@@ -177,8 +178,10 @@ function noticed(
     return { ...state, placements: withChild(state.placements, id, noted) };
   }
   const [node] = rest as [NodeRecord];
-  if (!node.isUp && state.isLogLeader)
+  if (!node.isUp && state.isLogLeader) {
     record(ctx, "placement.node_lost", { member: node.node, session: node.session });
+    reportError(ctx, "network_error", `n${node.node + 1} cannot be reached`, { peer: `n${node.node + 1}` });
+  }
   return informed(ctx, { ...state, placements: withNode(state.placements, node) });
 }
 

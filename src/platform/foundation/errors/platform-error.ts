@@ -1,31 +1,33 @@
-/** Errors as plain data: a stable code, a message, and a retry strategy that tells the caller what to do next. */
+/** The errors that services answer with: a stable code, a severity, a message, and a retry strategy that tells the caller what to do next. */
 
 import type { Context } from "../../../engine/kernel/index.ts";
-
-export type RetryStrategy = "none" | "immediate" | "fixed" | "exponential";
+import { ERROR_CODES, type ErrorName, type RetryStrategy, type Severity } from "./error-codes.ts";
+import { type ErrorContext, reportError } from "./report.ts";
 
 const ERROR_TYPES = {
-  invalid_path: { code: 1000, retry: "none" },
-  unknown_setting: { code: 1001, retry: "none" },
-  invalid_config_value: { code: 1002, retry: "none" },
-  constraint_violation: { code: 1003, retry: "none" },
-  range_error: { code: 1004, retry: "none" },
-  unsafe_value: { code: 1005, retry: "none" },
-  config_update_forbidden: { code: 1006, retry: "none" },
-  config_unavailable: { code: 1007, retry: "exponential" },
-  storage_failed: { code: 2001, retry: "fixed" },
-  queue_full: { code: 2002, retry: "none" },
-  service_not_found: { code: 5001, retry: "exponential" },
-  service_unresponsive: { code: 5002, retry: "exponential" },
+  invalid_path: { code: 1000, retry: "none", reportedAs: "invalid_config_structure" },
+  unknown_setting: { code: 1001, retry: "none", reportedAs: "config_not_found" },
+  invalid_config_value: { code: 1002, retry: "none", reportedAs: "invalid_config_value" },
+  constraint_violation: { code: 1003, retry: "none", reportedAs: "constraint_violation" },
+  range_error: { code: 1004, retry: "none", reportedAs: "range_error" },
+  unsafe_value: { code: 1005, retry: "none", reportedAs: "type_mismatch" },
+  missing_value: { code: 1005, retry: "none", reportedAs: "missing_required_field" },
+  config_update_forbidden: { code: 1006, retry: "none", reportedAs: "config_update_forbidden" },
+  config_unavailable: { code: 1007, retry: "exponential", reportedAs: "service_unavailable" },
+  storage_failed: { code: 2001, retry: "fixed", reportedAs: "serialization_failed" },
+  queue_full: { code: 2002, retry: "none", reportedAs: "resource_exhausted" },
+  service_not_found: { code: 5001, retry: "exponential", reportedAs: "service_unavailable" },
+  service_unresponsive: { code: 5002, retry: "exponential", reportedAs: "service_unavailable" },
   // A supervisor restarts a crashed service at once, so there is no reason to wait.
-  service_crashed: { code: 5003, retry: "immediate" },
-} as const satisfies Readonly<Record<string, { code: number; retry: RetryStrategy }>>;
+  service_crashed: { code: 5003, retry: "immediate", reportedAs: "internal_error" },
+} as const satisfies Readonly<Record<string, { code: number; retry: RetryStrategy; reportedAs: ErrorName }>>;
 
 export type ErrorType = keyof typeof ERROR_TYPES;
 
 export type PlatformError = {
   readonly type: ErrorType;
   readonly code: number;
+  readonly severity: Severity;
   readonly retry: RetryStrategy;
   /** One sentence for the user that names the cause. */
   readonly message: string;
@@ -35,7 +37,17 @@ const BASE_DELAY_US = 1_000_000;
 const MAX_DELAY_US = 30_000_000;
 
 export function platformError(type: ErrorType, message: string): PlatformError {
-  return { type, ...ERROR_TYPES[type], message };
+  const { code, retry, reportedAs } = ERROR_TYPES[type];
+  return { type, code, severity: ERROR_CODES[reportedAs][1], retry, message };
+}
+
+/** Reports it under its code in the taxonomy. */
+export function reportFailure(
+  ctx: Context,
+  { type, code, message }: PlatformError,
+  context: ErrorContext,
+): void {
+  reportError(ctx, ERROR_TYPES[type].reportedAs, message, { ...context, serviceCode: code });
 }
 
 /**

@@ -6,6 +6,7 @@
  */
 
 import type { Context } from "../../../engine/kernel/index.ts";
+import { reportError } from "../errors/index.ts";
 import { countOnNode, isUnresponsive } from "../service/index.ts";
 import { recorder } from "../telemetry/index.ts";
 import type { StoreEvent } from "./event.ts";
@@ -52,6 +53,10 @@ export function holdEvent(ctx: Context, buffer: EventBuffer, event: StoreEvent):
   if (buffer.waiting.length < buffer.capacity) return { ...buffer, waiting: [...buffer.waiting, event] };
   countOnNode(ctx, "events.dropped");
   const dropped = buffer.dropped + 1;
+  reportError(ctx, "resource_exhausted", `The event buffer of ${event.source} is full`, {
+    capacity: buffer.capacity,
+    dropped,
+  });
   record(ctx, "event_store.buffer_overflowed", { dropped, source: event.source, policy: buffer.policy });
   if (buffer.policy === "drop_newest") return { ...buffer, dropped };
   return { ...buffer, dropped, waiting: [...buffer.waiting.slice(1), event] };

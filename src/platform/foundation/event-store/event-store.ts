@@ -20,6 +20,7 @@ import {
   reply,
   started,
 } from "../../../engine/otp/index.ts";
+import { reportError } from "../errors/index.ts";
 import { recorder } from "../telemetry/index.ts";
 import { type EventProblem, problemWithEvent, type StoreEvent } from "./event.ts";
 import { EVENT_STORE_EVENTS } from "./events.ts";
@@ -78,6 +79,10 @@ function append(
 ): readonly [EventStoreState, Result<number, AppendError>] {
   const problem = problemWithBatch(ctx, state, events);
   if (problem !== undefined) {
+    if (problem[0] !== "duplicate_id")
+      reportError(ctx, "format_error", `The event store refuses an event: ${problem[0]}`, {
+        event: problem[1],
+      });
     record(ctx, "event_store.rejected", { reason: problem[0], id: problem[1] });
     return [{ ...state, rejected: state.rejected + 1 }, err(problem)];
   }

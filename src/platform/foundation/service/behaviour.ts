@@ -15,6 +15,7 @@ import {
   type Term,
 } from "../../../engine/kernel/index.ts";
 import { cast, type InitResult, noreply, type ServerCallbacks } from "../../../engine/otp/index.ts";
+import { reportError } from "../errors/index.ts";
 import { recorder } from "../telemetry/index.ts";
 import { SERVICE_EVENTS } from "./events.ts";
 import { noteStart } from "./service-table.ts";
@@ -95,6 +96,10 @@ export function asService<S extends Term>(server: Module, hooks: ServiceHooks<S>
         record(ctx, "service.dependency_ready", { service, dependency: message[1] });
         return hooks.dependencyReady?.(ctx, message[1], state) ?? state;
       case "dependency_lost":
+        reportError(ctx, "dependency_failed", `${service} has lost ${message[1]}`, {
+          service,
+          dependency: message[1],
+        });
         record(ctx, "service.dependency_lost", { service, dependency: message[1] });
         return hooks.dependencyLost?.(ctx, message[1], state) ?? state;
       case "config_changed":

@@ -30,6 +30,7 @@ import {
   reply,
   started,
 } from "../../../engine/otp/index.ts";
+import { reportError } from "../../foundation/errors/index.ts";
 import { record } from "../../foundation/telemetry/index.ts";
 import { FORGETS_INCARNATION } from "../variables/index.ts";
 import type { AgentSpec } from "./agent-spec.ts";
@@ -137,6 +138,10 @@ function noteEnd(ctx: Context, agent: string, reason: Term): void {
   const status = nextStatus(entry.status, event);
   put(ctx, { ...entry, pid: null, status: status.ok ? status.value : "failed", lastReason: reason });
   const { incarnation } = entry;
+  if (event === "start_failed")
+    reportError(ctx, "initialization_failed", `${agent} failed to start`, { agent, incarnation, reason });
+  if (event === "crashed")
+    reportError(ctx, "internal_error", `${agent} crashed`, { agent, incarnation, reason });
   record(ctx, isOrderly ? "agent.stopped" : "agent.failed", { agent, pid: entry.pid, incarnation, reason });
 }
 

@@ -19,6 +19,7 @@ import {
   reply,
   started,
 } from "../../../engine/otp/index.ts";
+import { reportError } from "../../foundation/errors/index.ts";
 import { record } from "../../foundation/telemetry/index.ts";
 import type { AppliedValue } from "../coordination/index.ts";
 import type { BatchCursor, PackedModel } from "../learning/index.ts";
@@ -98,6 +99,8 @@ function isOutOfDate(saved: SavedAgent, before: SavedAgent): boolean {
 /** The last checkpoint; undefined when there is none, or a crash has damaged it: then the agent learns anew. */
 function savedOnDisk(ctx: Context, agent: string): SavedAgent | undefined {
   const saved = ctx.diskGet(diskKey(agent));
+  if (isDamaged(saved))
+    reportError(ctx, "deserialization_failed", `The checkpoint of ${agent} on disk is damaged`, { agent });
   return isDamaged(saved) ? undefined : (saved as SavedAgent | undefined);
 }
 

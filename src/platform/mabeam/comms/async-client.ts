@@ -8,6 +8,7 @@
 import { err } from "../../../engine/base/index.ts";
 import { type Context, isTagged, type Mfa, type Ref, type Term } from "../../../engine/kernel/index.ts";
 import { checkResponse, type ServerName, sendRequest } from "../../../engine/otp/index.ts";
+import { reportError } from "../../foundation/errors/index.ts";
 import { feedEvent } from "../../foundation/telemetry/index.ts";
 import { COMMS, COMMS_HELPER, type Outcome, type Submission } from "./protocol.ts";
 
@@ -66,6 +67,13 @@ export function takeResult(ctx: Context, client: CommsClient, message: Term): As
     const outcome = response[0] === "reply" ? (response[1] as Outcome) : err("unavailable");
     const durationUs = ctx.now() - sentUs;
     feedEvent(ctx, "comms.request_finished", { tag, outcome: outcome.ok ? "ok" : outcome.error, durationUs });
+    if (!outcome.ok && (outcome.error === "timeout" || outcome.error === "unavailable"))
+      reportError(
+        ctx,
+        outcome.error === "timeout" ? "timeout" : "service_unavailable",
+        "A request through Comms got no answer",
+        { request: tag, durationUs },
+      );
     return { client: client.filter((one) => one !== pending), tag, outcome, durationUs };
   }
   return undefined;

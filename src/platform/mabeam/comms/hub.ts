@@ -28,6 +28,7 @@ import {
   replyTo,
   started,
 } from "../../../engine/otp/index.ts";
+import { reportError } from "../../foundation/errors/index.ts";
 import { isFlagOff } from "../../foundation/feature-flags/index.ts";
 import { recorder } from "../../foundation/telemetry/index.ts";
 import { COMMS_EVENTS } from "./events.ts";
@@ -136,6 +137,7 @@ function handle(ctx: Context, state: HubState, message: Term): HubState {
   const { helper } = job;
   if (kind === "done") return finish(ctx, release(ctx, state, helper as Helper), job, outcome as Outcome);
   if (kind === "DOWN") {
+    reportError(ctx, "internal_error", "A Comms helper crashed", { reason });
     record(ctx, "comms.helper_crashed", { reason });
     return finish(ctx, state, job, err("helper_crashed"));
   }

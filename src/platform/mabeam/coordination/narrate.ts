@@ -1,6 +1,7 @@
 /** Turns notices of the log into domain events; called only where the node leads, so that each is told once. */
 
 import type { Context, Term } from "../../../engine/kernel/index.ts";
+import { reportError } from "../../foundation/errors/index.ts";
 import { isFlagOff } from "../../foundation/feature-flags/index.ts";
 import { feedEvent } from "../../foundation/telemetry/index.ts";
 import {
@@ -68,6 +69,11 @@ function tellProposal(ctx: Context, notice: Notice, proposal: Proposal, index: n
       return;
     case "decided":
     case "closed":
+      if (proposal.state === "expired")
+        reportError(ctx, "timeout", `Proposal ${number} missed its deadline`, {
+          correlation: id,
+          ...countsOf(proposal),
+        });
       record(ctx, "variables.proposal_decided", { ...what, state: proposal.state, ...countsOf(proposal) });
       return;
     case "reported": {

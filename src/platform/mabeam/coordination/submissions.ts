@@ -6,6 +6,7 @@
 import type { Context, Term } from "../../../engine/kernel/index.ts";
 import { type From, replyTo } from "../../../engine/otp/index.ts";
 import { DEFERRED, logTimeUs, refusalIn, settle } from "../../foundation/consensus/index.ts";
+import { type ErrorName, reportError } from "../../foundation/errors/index.ts";
 import { isUnsupervised } from "../../foundation/spawn-sites/index.ts";
 import { record } from "../../foundation/telemetry/index.ts";
 import type { OpenCommand } from "../variables/index.ts";
@@ -92,6 +93,14 @@ export function resubmit(ctx: Context, state: CoordinatorState): CoordinatorStat
   return revised(state, { outstanding, $order });
 }
 
+/** Other refusals, such as of a late vote, are part of normal work. */
+const ERRORS_BY_REFUSAL = new Map<Term, ErrorName>([
+  ["malformed", "format_error"],
+  ["invalid_value", "validation_failed"],
+  ["unknown_variable", "data_not_found"],
+  ["unknown_proposal", "data_not_found"],
+]);
+
 /**
  * Takes the answer of the consensus server. Not performed yet: it stays under way and is submitted again in time.
  * Duties are not looked at now, because the notices of the same entry are right behind the answer.
@@ -102,6 +111,9 @@ export function answered(ctx: Context, state: CoordinatorState, key: Term, resul
   const [kind, said] = result as readonly Term[];
   const refusal = refusalIn(said);
   if (refusal !== undefined) tellRefusal(ctx, one, refusal);
+  const error = refusal === undefined ? undefined : ERRORS_BY_REFUSAL.get((said as readonly Term[])[1]);
+  if (error !== undefined)
+    reportError(ctx, error, `The Raft log refuses a command: ${refusal}`, { command: key });
   tell(ctx, one.from, kind === "ok" ? said : ["unknown", { session: one.session, sequence: one.sequence }]);
   const $order = one.$order && settle(ctx, state.$order, one.$order, kind === "ok" ? said : DEFERRED);
   const outstanding = state.outstanding.filter((other) => other !== one);

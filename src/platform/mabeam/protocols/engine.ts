@@ -34,6 +34,7 @@ import {
   submitOnce,
   tickLog,
 } from "../../foundation/consensus/index.ts";
+import { reportError } from "../../foundation/errors/index.ts";
 import { recorder } from "../../foundation/telemetry/index.ts";
 import { localView, RAFT_LOG, TICK_US } from "../coordination/index.ts";
 import {
@@ -118,6 +119,9 @@ function onAnswer(ctx: Context, state: EngineState, { command, answer }: Answere
     const { id, number } = entry;
     if (id !== (command as ConcludeCommand).proposal) return entry;
     const reason = String(answer[2]);
+    reportError(ctx, "authentication_failed", `The Raft log refuses a verdict: ${reason}`, {
+      correlation: id,
+    });
     ctx.observe(TALLY_FACTS, number, { refuser: RAFT_LOG, reason });
     record(ctx, "protocol.tally_refused", { proposal: id, number, by: RAFT_LOG, reason });
     return { ...entry, result: { status: "refused" } };

@@ -6,6 +6,7 @@
  */
 
 import type { Blocking, Context, Term } from "../../../engine/kernel/index.ts";
+import { reportError } from "../../foundation/errors/index.ts";
 import { recorder } from "../../foundation/telemetry/index.ts";
 import { type ClientRequest, createRequest, type Group, type Reply, tallyReply } from "../pbft/index.ts";
 import { entryOf, subjectOf } from "./ballot-tags.ts";
@@ -58,6 +59,9 @@ export function* pbft(ctx: Context, session: Session): Blocking<Conclusion<PbftR
       number: proposal.number,
       by: "replicas",
       reason,
+    });
+    reportError(ctx, "authentication_failed", `The replicas refuse the ballots: ${reason}`, {
+      correlation: proposal.id,
     });
     for (const untilUs = ctx.now() + ASK_AGAIN_US; ctx.now() < untilUs; ) yield* session.receive(untilUs);
   }

@@ -37,10 +37,13 @@ export interface EventSource {
   readonly panel: ReactNode;
 }
 
-export function Lens({ source, ...props }: LensProps<"events"> & { readonly source?: EventSource }) {
+export function Lens({
+  sources = [],
+  ...props
+}: LensProps<"events"> & { readonly sources?: readonly EventSource[] }) {
   const push = usePush(props);
-  const isAdded = source !== undefined && props.params["tab"] === source.id;
-  const tab = isAdded ? source.id : props.params["tab"] === "trace" ? "trace" : "events";
+  const source = sources.find(({ id }) => id === props.params["tab"]);
+  const tab = source?.id ?? (props.params["tab"] === "trace" ? "trace" : "events");
   useSelectedEvent(props, readEventParams(props.params).select, push);
   useLevel(props, push);
   return (
@@ -48,9 +51,9 @@ export function Lens({ source, ...props }: LensProps<"events"> & { readonly sour
       <Tabs tab={tab} onChoose={(chosen) => push({ tab: chosen, kinds: [] })}>
         <TabList
           label="Source of events"
-          tabs={source === undefined ? TABS : [...TABS, [source.id, source.title]]}
+          tabs={[...TABS, ...sources.map(({ id, title }) => [id, title] as const)]}
         />
-        <TabPanel id={tab}>{isAdded ? source.panel : <EventList {...props} />}</TabPanel>
+        <TabPanel id={tab}>{source ? source.panel : <EventList {...props} />}</TabPanel>
       </Tabs>
     </div>
   );
