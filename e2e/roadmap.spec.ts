@@ -53,7 +53,7 @@ test("it opens on the crash at both stages, the chart fills by itself, and a cri
   await page.getByRole("button", { name: "Comms supervised", exact: true }).click();
   await page.getByRole("checkbox", { name: /^comms_requests_not_sent/ }).check();
   await expect(row(page, "Comms supervised").locator("[data-label=After]")).toContainText(
-    /missed.*with comms_requests/,
+    /missed.*with a seeded bug/,
     PATIENT,
   );
   await row(page, "Test isolation").getByRole("button", { name: "Compare" }).click();

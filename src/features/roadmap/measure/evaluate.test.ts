@@ -63,7 +63,7 @@ describe("a verdict", () => {
 });
 
 test("static and model criteria are counted apart", () => {
-  const kinds = ["simulated", "wall clock", "static", "model", "model"] as const;
+  const kinds = ["simulated", "simulated", "static", "model", "model"] as const;
   expect(tally(kinds.map((kind, at) => ({ kind, met: at % 2 === 0 })))).toEqual({
     measured: { met: 1, total: 2 },
     standIns: { met: 2, total: 3 },

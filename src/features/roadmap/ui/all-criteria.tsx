@@ -40,7 +40,7 @@ export function AllCriteria({ report: { rows, jobs, missing }, measurement }: Pr
           <span className="number">{`${done} of ${jobs} experiments`}</span>
           <strong role="status">{done === jobs ? `Criteria met, ${met("measured")}` : ""}</strong>
           <p className="roadmap-note">
-            {`Unfold a criterion to switch on one of its seeded bugs and see it fail. For ${after.standIns.total} only a stand-in can be measured, so they are counted apart${done === jobs ? ` (met, ${met("standIns")})` : ""}.`}
+            {`Unfold a criterion to switch on one of its seeded bugs and see it fail. For ${after.standIns.total} criteria only a stand-in can be measured, so they are counted apart${done === jobs ? ` (met, ${met("standIns")})` : ""}.`}
           </p>
         </div>
       </Card>

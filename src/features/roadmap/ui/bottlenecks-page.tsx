@@ -79,7 +79,7 @@ function HotCalls({ hotCalls, act }: Pick<CallsReading, "hotCalls"> & Act): Reac
       {unused.length === 0 ? null : <p className="roadmap-note">{`Not called so far: ${listed(unused)}.`}</p>}
       {hotCalls.some(({ id }) => id === "barrier_counter") ? null : (
         <p className="roadmap-note">
-          This run has no barrier. <a href={WITH_BARRIER}>Open one in which the agents meet at one</a>.
+          “Arrive at a barrier” is off in this run. <a href={WITH_BARRIER}>Open a run that has it</a>.
         </p>
       )}
     </>

@@ -61,7 +61,7 @@ function Rows({ row, bug, onCompare }: RowProps): ReactNode {
         <td data-label="Target">{row.target.replace(/^= /, "").replace(">=", "≥").replace("<=", "≤")}</td>
         <Value label="Before" cell={row.before} />
         <Value label="After" cell={after}>
-          {bug === undefined ? null : <span className="roadmap-note roadmap-bug">{`with ${bug}`}</span>}
+          {bug === undefined ? null : <span className="roadmap-note roadmap-bug">with a seeded bug</span>}
         </Value>
         <td>
           <Button hint={`Open both runs side by side: ${row.title}`} onPress={() => onCompare(row)}>
