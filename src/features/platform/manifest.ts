@@ -21,6 +21,7 @@ export const manifest = {
       preset: {
         with: "serving",
         resilience: "on",
+        configPush: "on",
         learningRate: 0.15,
         momentum: 0.9,
         batchSize: 8,

@@ -148,4 +148,23 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     scenario: "platform",
     plan: ["at 0.5 s: set the registry backend to replicated", "at 2.5 s: clean up a test namespace on n1"],
   },
+  {
+    id: "config_reset_deletes",
+    component: "config server",
+    description: "A reset deletes the changes instead of overwriting them, so other nodes bring them back.",
+    invariant: "Config durability",
+    checker: "config_survives_restart",
+    scenario: "platform",
+    plan: ["at 0.2 s: configure events.retention = 500", "at 0.5 s: reset the configuration"],
+  },
+  {
+    id: "config_pushes_only_own",
+    component: "config server",
+    description: "A change that came from another node is not pushed to the agents.",
+    invariant: "Config push",
+    checker: "config_reaches_agents",
+    scenario: "platform",
+    parameters: { configPush: "on", taskEveryMs: 20_000 },
+    plan: ["at 1 s: configure agents.task_interval_ms = 500"],
+  },
 ];

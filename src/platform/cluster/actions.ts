@@ -13,7 +13,7 @@ import {
 } from "../../engine/world/faults/action-spec.ts";
 import { requestsTo } from "../../engine/world/faults/request-action.ts";
 import { nodeIndexOf } from "../../engine/world/faults/targets.ts";
-import { CONFIG_REQUESTS } from "../foundation/config/index.ts";
+import { CONFIG_REQUESTS, RESET_CONFIG } from "../foundation/config/index.ts";
 import { DATA_ACTIONS } from "./calls/actions.ts";
 import { AGENT_MANAGER, type LifecycleRequest, ROSTER } from "./model/requests.ts";
 import { PROTOCOL_ACTIONS } from "./protocols/actions.ts";
@@ -32,6 +32,7 @@ declare module "../../engine/world/faults/action.ts" {
     resume_agent: NoFields;
     retire_agent: NoFields;
     set_config: { readonly path: string; readonly value: ProposalValue };
+    reset_config: NoFields;
   }
 }
 
@@ -135,4 +136,15 @@ export const CLUSTER_ACTIONS: readonly ActionSpec[] = [
   RUN_TESTS,
   ...REGISTRY_ACTIONS,
   ...PROTOCOL_ACTIONS,
+  defineAction({
+    ...toManager,
+    kind: "reset_config",
+    title: "Reset the configuration",
+    what: "Every setting returns to the value that the run started with, on all nodes.",
+    target: "world",
+    fields: [],
+    phrases: [{ words: "reset the configuration" }],
+    apply: (world, _action, inputSeq) => settings.send(world, [RESET_CONFIG], inputSeq),
+    narration: { en: (_, who) => `${who} asked to reset the configuration` },
+  }),
 ];

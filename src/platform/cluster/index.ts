@@ -73,13 +73,15 @@ export {
 } from "./model/role.ts";
 export { agentName, MEMBERS_MAX, memberOf, statusOf, type TeamState } from "./model/roster.ts";
 export type { ManagerState } from "./model/roster-server.ts";
+export { agentSettingsIn, changedSettings } from "./model/settings.ts";
+export { settingsReachAgents } from "./model/settings-checker.ts";
 export { MACHINE_GUARDS } from "./model/team-machine.ts";
 export { mergeModels, modelsOf } from "./model/training.ts";
 export { CAST_VOTES, type CastVote } from "./model/vote-record.ts";
 export { votingPolicyModule } from "./model/voting-policy.ts";
 export { costsOf, readSessions, type SessionCosts, type SessionReading } from "./protocols/read-sessions.ts";
 export { type AgentReading, readAgents } from "./readings/agents.ts";
-export { describeAgentEvent, isDescribedAgentEvent, readStoredHistory } from "./readings/events.ts";
+export { describeAgentEvent, isDescribedAgentEvent } from "./readings/events.ts";
 export { readPlacement } from "./readings/placement.ts";
 export { type PredictionsReading, readPredictions } from "./readings/predictions.ts";
 export {
@@ -93,6 +95,8 @@ export {
 } from "./readings/proposals.ts";
 export { type PlatformSample, readAccuracy, readMetric, takePlatformSample } from "./readings/sample.ts";
 export { type ClusterStatus, readStatus } from "./readings/status.ts";
+export type { StoredAgent, StoredHistory, StoredVariable } from "./readings/stored-history.ts";
+export { readStoredHistory } from "./readings/stored-history.ts";
 export { summarizePlatform } from "./readings/summary.ts";
 export { readAgentStates, readServerState, readTeam } from "./readings/team.ts";
 export { readBestModel, trainedModelOf } from "./readings/trained-model.ts";

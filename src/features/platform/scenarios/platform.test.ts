@@ -123,7 +123,10 @@ describe("variables", () => {
         history.map(({ version, value }) => ({ variable: spec.name, version, value })),
       );
       expect(live).toHaveLength(8);
-      expect(readStoredHistory(nodes)).toEqual(live);
+      const rebuilt = readStoredHistory(nodes).variables.flatMap(({ name, versions }) =>
+        versions.map((one) => ({ variable: name, ...one })),
+      );
+      expect(rebuilt).toEqual(live);
     }
   });
 
@@ -275,5 +278,6 @@ test("the summary has exactly the documented fields", () => {
     proposals: [],
     alerts: [],
     config: { cacheHits: 0, queued: 0, drained: 0 },
+    replay: { events: summary.eventsStored, gaps: 0, differences: [] },
   });
 });

@@ -28,6 +28,7 @@ import {
   readSessions,
   requestsInOrder,
   resumesFromReplica,
+  settingsReachAgents,
   summarizePlatform,
   takePlatformSample,
   whyExpected,
@@ -100,6 +101,7 @@ const WITHOUT_FEATURES: Scenario = {
     requestsInOrder,
     ...SAFEGUARD_CHECKERS,
     copiesMatchOwner,
+    settingsReachAgents,
   ],
 };
 

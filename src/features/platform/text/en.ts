@@ -7,6 +7,12 @@ import type { PROTOCOL_EVENTS } from "../../../platform/mabeam/protocols/index.t
 
 export const en = {
   "agent.trial_finished": { operator: "{agent} tried {variable} = {value}; the verdict is {verdict}." },
+  "agent.reconfigured": {
+    // The agents adjust the validation interval themselves, which is no news.
+    importance: ({ data }) =>
+      (data as { readonly path: string }).path === "validation.interval_ms" ? undefined : 1,
+    operator: "{agent} took {path} = {value}, pushed by its config server.",
+  },
   "roster.changed": {
     importance: 3,
     operator: {

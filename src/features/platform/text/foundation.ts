@@ -20,6 +20,10 @@ const SERVICE_MESSAGES = {
         : 3,
     operator: "{node} changed the setting {path} from {previous} to {value}.",
   },
+  "config.reset": {
+    importance: 3,
+    operator: "{node} reset the configuration. Settings that return to their initial value: {changed}.",
+  },
   "config.rejected": {
     importance: 3,
     operator: "{node} rejected a change of a setting: {reason} (error {code}).",

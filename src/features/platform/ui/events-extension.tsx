@@ -1,4 +1,4 @@
-/** The tabs that the platform adds to the Events page: the event store, with correlation ids to follow, and the errors. */
+/** The tabs that the platform adds to the Events page: the event store, its replay, and the errors. */
 
 import { type ReactNode, use } from "react";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
@@ -14,6 +14,7 @@ import { counted } from "../../../web/widgets/words.ts";
 import type { StoreData, StoredEventRow } from "../view/assigns.ts";
 import { ErrorsTab } from "./errors-tab.tsx";
 import { timeColumn } from "./page-elements.tsx";
+import { Replay } from "./stored-history.tsx";
 
 /** Rows that move faster cannot be read or pressed. */
 const READ_INTERVAL_MS = 1_000;
@@ -27,15 +28,14 @@ const COLUMNS: readonly Column<StoredEventRow>[] = [
 ];
 
 export function Extension({ Base, ...props }: ExtensionProps<"events">): ReactNode {
-  const { store } = props.assigns;
-  if (store === null) return <Base {...props} />;
-  const source: EventSource = {
-    id: "store",
-    title: "Event store",
-    panel: store && <Store {...props} store={store} />,
-  };
-  const errors: EventSource = { id: "errors", title: "Errors", panel: <ErrorsTab {...props} /> };
-  return <Base {...props} {...{ sources: [source, errors] }} />;
+  const { store, replay } = props.assigns;
+  if (store === null || replay === null) return <Base {...props} />;
+  const sources: readonly EventSource[] = [
+    { id: "store", title: "Event store", panel: store && <Store {...props} store={store} /> },
+    { id: "replay", title: "Replay", panel: replay && <Replay {...props} replay={replay} /> },
+    { id: "errors", title: "Errors", panel: <ErrorsTab {...props} /> },
+  ];
+  return <Base {...props} {...{ sources }} />;
 }
 
 function Store(props: LensProps<"events"> & { readonly store: StoreData }): ReactNode {

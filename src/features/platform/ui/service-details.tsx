@@ -9,6 +9,7 @@ import { Card } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { Details } from "../../../web/picture/topic.tsx";
+import { Button } from "../../../web/widgets/button.tsx";
 import type { ServicesData } from "../view/assigns.ts";
 import { plainWords, serviceName } from "./health-outcome.ts";
 import { SupervisionCards } from "./supervision-cards.tsx";
@@ -29,7 +30,11 @@ export function ServiceDetails({ data, act, selection, select }: ServiceDetailsP
     <>
       <Details title="Configuration and fallback">
         <StatCards label="Fallback" stats={statsOf(data)} />
-        <Card title="Configuration" hint="the config server validates a change and spreads it to all nodes">
+        <Card
+          title="Configuration"
+          hint="the config server validates a change and spreads it to all nodes"
+          action={<Button onPress={() => act({ kind: "reset_config", target: "network" })}>Reset all</Button>}
+        >
           <Settings settings={config.settings} act={act} />
         </Card>
       </Details>
@@ -59,12 +64,12 @@ export function ServiceDetails({ data, act, selection, select }: ServiceDetailsP
 }
 
 function statsOf({ config, fallback }: ServicesData): readonly Stat[] {
-  const { live, cache, expired, waiting } = fallback;
+  const { live, cache, expired, waiting, behind } = fallback;
   return [
     {
       label: "Agents with current config",
-      value: `${live}\u00a0/\u00a0${live + cache + expired}`,
-      detail: `${cache} on their cache, ${expired} on defaults`,
+      value: `${live - behind}\u00a0/\u00a0${live + cache + expired}`,
+      detail: `${behind > 0 ? `${behind} not told yet, ` : ""}${cache} on their cache, ${expired} on defaults`,
       hint: "Without a config server an agent uses its cache until the TTL ends, and then its defaults",
       tone: cache + expired > 0 ? "warning" : undefined,
     },

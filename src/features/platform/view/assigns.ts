@@ -144,8 +144,8 @@ export interface ServicesData {
   readonly proposals: readonly ProposalHealth[];
 }
 
-/** Agents by where their last read of the settings was answered from, and the writes that wait for a config server. */
-export type Fallback = Readonly<Record<"live" | "cache" | "expired" | "waiting", number>>;
+/** Agents by where their last read of the settings was answered from, and the writes that wait for a config server. `behind`: live, but without the newest change. */
+export type Fallback = Readonly<Record<"live" | "behind" | "cache" | "expired" | "waiting", number>>;
 
 export interface AlertsData {
   readonly rules: readonly { readonly id: string; readonly title: string }[];

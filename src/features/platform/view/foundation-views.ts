@@ -6,6 +6,8 @@ import { type LiveView, textParam, type ViewExtension, type ViewParams } from ".
 import type { ManagerState } from "../../../platform/cluster/index.ts";
 import {
   AGENT_MANAGER,
+  agentSettingsIn,
+  changedSettings,
   readAgentStates,
   readAlertHistory,
   readCensus,
@@ -25,6 +27,7 @@ import type { Fallback, ServicesData, StoreData } from "./assigns.ts";
 import { readErrorRows } from "./errors.ts";
 import { healthCharts } from "./health-charts.ts";
 import { createPacedReading } from "./paced-reading.ts";
+import { readReplay } from "./replay.ts";
 import { healthFigure, storedEventRow } from "./rows.ts";
 
 const RESOLVED_SHOWN_US = 30_000_000;
@@ -48,7 +51,7 @@ export function createServicesView(): LiveView<"services"> {
       alerts: currentAlerts(nodes, world.nowUs),
       charts: charts.value,
       config,
-      fallback: readFallback(nodes),
+      fallback: readFallback(nodes, config),
       census: readCensus(nodes),
       proposals: readProposalHealth(nodes),
     };
@@ -72,12 +75,21 @@ function currentAlerts(nodes: readonly Node[], nowUs: number): ServicesData["ale
     .sort((a, b) => Number(a.resolvedAtUs !== null) - Number(b.resolvedAtUs !== null));
 }
 
-function readFallback(nodes: readonly Node[]): Fallback {
-  const agents = [...readAgentStates(nodes).values()].map(({ client }) => client);
+function readFallback(nodes: readonly Node[], config: ServicesData["config"]): Fallback {
+  const states = [...readAgentStates(nodes).values()];
+  const agents = states.map(({ client }) => client);
+  const current = agentSettingsIn(
+    Object.fromEntries(config.settings.map(({ path, value }) => [path, value])),
+  );
+  // The agents change the validation interval themselves all the time.
+  const isBehind = ({ settings }: (typeof states)[number]): boolean =>
+    config.settings.length > 0 &&
+    changedSettings({ ...settings, validateEveryMs: current.validateEveryMs }, current).length > 0;
   const managers = nodes.flatMap((node) => readServerState<ManagerState>(node, AGENT_MANAGER)?.client ?? []);
   const count = (wanted: ConfigClient["mode"]): number => agents.filter(({ mode }) => mode === wanted).length;
   return {
     live: count("live"),
+    behind: states.filter((state) => state.client.mode === "live" && isBehind(state)).length,
     cache: count("cache"),
     expired: count("expired"),
     waiting: [...agents, ...managers].flatMap(({ queue }) => queue).filter((one) => one.wasQueued).length,
@@ -87,9 +99,11 @@ function readFallback(nodes: readonly Node[]): Fallback {
 /** Parameter `correlation`: the id to follow. */
 export function createEventsExtension(): ViewExtension<"events"> {
   const read = createPacedReading(readStore);
+  const replay = createPacedReading(readReplay);
   const readErrors = createPacedReading(readErrorRows);
   return (run, params, { driving }) => {
     if (params["tab"] === "errors") return { errors: readErrors(run, driving, params) };
+    if (params["tab"] === "replay") return { replay: replay(run, driving, params) };
     return params["tab"] === "store" ? { store: read(run, driving, params) } : {};
   };
 }

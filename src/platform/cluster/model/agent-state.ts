@@ -1,6 +1,6 @@
 /** The state of a platform agent: a learner's, plus the control model and what it needs of the Foundation services. */
 
-import type { Term } from "../../../engine/kernel/index.ts";
+import type { Ref, Term } from "../../../engine/kernel/index.ts";
 import type { ConfigClient } from "../../foundation/config/index.ts";
 import type { EventBuffer } from "../../foundation/event-store/index.ts";
 import type { AgentSpec, LearnerState, Plain, SavedAgent } from "../../mabeam/agents/index.ts";
@@ -28,6 +28,8 @@ export type PlatformAgentSpec = AgentSpec & {
   readonly initial: Hyperparameters;
   /** The fallback for when neither the config server nor the cache has any. */
   readonly settings: AgentSettings;
+  /** Present if the config server is to push changes to the agent. */
+  readonly isSubscribed?: true;
 };
 
 /** A model, and where it stands in its training data. */
@@ -134,6 +136,8 @@ export type AgentState = LearnerState & {
   readonly searches?: { readonly [variable: string]: SearchProgress };
   /** As last read. */
   readonly settings: AgentSettings;
+  /** Once a pushed interval has replaced the timer of the next task: the only one that counts. */
+  readonly taskTimer?: Ref;
   readonly client: ConfigClient;
   readonly events: EventBuffer;
   readonly comms: CommsClient;

@@ -23,7 +23,7 @@ import {
   started,
   stopInit,
 } from "../../../engine/otp/index.ts";
-import { createConfigClient, handleConfigMessage } from "../../foundation/config/index.ts";
+import { createConfigClient, handleConfigMessage, pushedSettingsIn } from "../../foundation/config/index.ts";
 import { createEventBuffer, syncEvents } from "../../foundation/event-store/index.ts";
 import { record } from "../../foundation/telemetry/index.ts";
 import {
@@ -64,7 +64,7 @@ import { isNewer, newestCheckpoint, replicateFinal } from "./replicas.ts";
 import { MAY_START_AGENT, roleOf } from "./role.ts";
 import { desiredStatus, rosterTopic } from "./roster-server.ts";
 import { finishTrial, retryLater, SEARCH_STEPS, startTrial } from "./search.ts";
-import { refreshSettings } from "./settings.ts";
+import { followSettings, onPushedSettings, refreshSettings, scheduleTask } from "./settings.ts";
 import { finishTask, MODELS, modelsOf, validate } from "./training.ts";
 import { finishVote, onEvaluate, onSessionMessage } from "./votes.ts";
 
@@ -110,7 +110,11 @@ function* init(ctx: Context, spec: PlatformAgentSpec): Blocking<InitResult<Agent
     restarts,
   });
   subscribeTo(ctx, rosterTopic(spec.id));
-  const ready = followRoster(ctx, prefetch(ctx, retryLater(ctx, announced)), desiredStatus(ctx, spec.id));
+  const ready = followRoster(
+    ctx,
+    prefetch(ctx, retryLater(ctx, followSettings(ctx, announced))),
+    desiredStatus(ctx, spec.id),
+  );
   return started(roleOf(ctx).onStart?.(ctx, ready) ?? ready);
 }
 
@@ -141,6 +145,8 @@ function handle(ctx: Context, message: Term, state: AgentState): AgentState {
     default:
   }
   if (isProtocolMessage(message)) return onSessionMessage(ctx, state, message);
+  const pushed = pushedSettingsIn(message);
+  if (pushed !== undefined) return onPushedSettings(ctx, state, pushed);
   const played = roleOf(ctx).onMessage?.(ctx, message, state);
   if (played !== undefined) return played;
   const client = handleConfigMessage(ctx, state.client, message);
@@ -179,8 +185,7 @@ function finishJob(ctx: Context, state: AgentState, result: JobResult): AgentSta
 }
 
 function* tick(ctx: Context, before: AgentState): Blocking<AgentState> {
-  const state = refreshSettings(ctx, before);
-  ctx.startTimer(state.settings.taskEveryMs * 1_000, ctx.self, "task");
+  const state = scheduleTask(ctx, refreshSettings(ctx, before));
   noteSearching(ctx, state.settings.trialEveryTasks > 0);
   noteAttempt(ctx, "inputs", state.data.tasks > 0 && optionsOf(state) !== undefined);
   stayEnrolled(ctx, state);
@@ -193,7 +198,10 @@ function* tick(ctx: Context, before: AgentState): Blocking<AgentState> {
 const STEPS = { tick, status: refreshStatus, share: shareTask, events: storeHeldEvents } as const;
 
 function handleInfo(ctx: Context, message: Term, before: AgentState): NoreplyResult<AgentState> {
-  if (isTagged(message, "timeout") && message[2] === "task") return noreply(before, { continue: "tick" });
+  if (isTagged(message, "timeout") && message[2] === "task") {
+    const isReplaced = before.taskTimer !== undefined && before.taskTimer !== message[1];
+    return isReplaced ? noreply(before) : noreply(before, { continue: "tick" });
+  }
   if (publicationOf(message) !== undefined) return noreply(before, { continue: "status" });
   const state = handle(ctx, message, before);
   if (state.learnt.tasks > before.learnt.tasks) return noreply(state, { continue: "share" });

@@ -10,6 +10,12 @@ export const PLATFORM_EVENTS = {
     measurements: ["value", "score"],
     metadata: ["agent", "variable", "verdict"],
   },
+  "agent.reconfigured": {
+    description: "An agent has taken a setting that its config server pushed.",
+    importance: 1,
+    measurements: [],
+    metadata: ["agent", "path", "value"],
+  },
   "roster.changed": {
     description: "A request to add, start, stop, suspend, resume, migrate or retire an agent was committed.",
     importance: 3,

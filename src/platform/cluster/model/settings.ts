@@ -1,10 +1,21 @@
 /**
  * The agents' settings in the config server. An agent reads them before every task, through service discovery; while
  * the server is down it uses its cache, and after the cache has expired the values that the cluster started with.
+ *
+ * With `configPush` the server also pushes each change, and the agent acts on it without waiting for its next task.
  */
 
 import type { Context } from "../../../engine/kernel/index.ts";
-import { type ConfigSchema, readSettings, writeSetting } from "../../foundation/config/index.ts";
+import {
+  type ConfigSchema,
+  readSettings,
+  subscribeToSettings,
+  withLiveSettings,
+  writeSetting,
+} from "../../foundation/config/index.ts";
+import type { Settings, SettingValue } from "../../foundation/service/index.ts";
+import { record } from "../../foundation/telemetry/index.ts";
+import { postponed } from "../../mabeam/agents/index.ts";
 import type { AgentSettings, AgentState } from "./agent-state.ts";
 
 const PATHS = {
@@ -61,14 +72,62 @@ export function validationPauseUs({ validateEveryMs }: AgentSettings, teamSize: 
   return 1_000 * Math.max(validateEveryMs, Math.min(stretchedMs, VALIDATION_SCHEDULE.lastMs));
 }
 
-export function refreshSettings(ctx: Context, state: AgentState): AgentState {
+export function agentSettingsIn(all: Settings): AgentSettings {
+  return Object.fromEntries(Object.entries(PATHS).map(([key, path]) => [key, all[path]])) as AgentSettings;
+}
+
+export function changedSettings(
+  before: AgentSettings,
+  after: AgentSettings,
+): readonly { readonly path: string; readonly value: SettingValue }[] {
+  const keys = Object.keys(PATHS) as (keyof AgentSettings)[];
+  return keys
+    .filter((key) => before[key] !== after[key])
+    .map((key) => ({ path: PATHS[key], value: after[key] }));
+}
+
+function withSettings(state: AgentState, settings: AgentSettings): AgentState {
   const { spec } = state;
-  const [client, read] = readSettings(ctx, state.client);
-  const entries = Object.entries(PATHS).map(([key, path]) => [key, read.ok ? read.value[path] : undefined]);
-  const settings = read.ok ? (Object.fromEntries(entries) as AgentSettings) : spec.settings;
   const config = { ...spec.config, trialEveryTasks: trialPauseTasks(settings, spec.teamSize) };
-  const next = { ...state, spec: { ...spec, config }, settings, client };
+  return { ...state, spec: { ...spec, config }, settings };
+}
+
+export function refreshSettings(ctx: Context, state: AgentState): AgentState {
+  if (state.spec.isSubscribed) subscribeToSettings(ctx);
+  const [client, read] = readSettings(ctx, state.client);
+  const next = withSettings(
+    { ...state, client },
+    read.ok ? agentSettingsIn(read.value) : state.spec.settings,
+  );
   return read.ok ? adaptValidation(ctx, next) : next;
+}
+
+/** A subscribed agent that starts after a change has missed its push. */
+export function followSettings(ctx: Context, state: AgentState): AgentState {
+  if (!state.spec.isSubscribed) return state;
+  subscribeToSettings(ctx);
+  const [client, read] = readSettings(ctx, state.client);
+  return read.ok ? onPushedSettings(ctx, state, read.value) : { ...state, client };
+}
+
+/** What was scheduled with the old values is scheduled again. */
+export function onPushedSettings(ctx: Context, before: AgentState, all: Settings): AgentState {
+  const settings = agentSettingsIn(all);
+  const { id: agent } = before.spec;
+  for (const change of changedSettings(before.settings, settings))
+    record(ctx, "agent.reconfigured", { agent, ...change });
+  let state = withSettings({ ...before, client: withLiveSettings(ctx, before.client, all) }, settings);
+  if (settings.trialEveryTasks !== before.settings.trialEveryTasks && settings.trialEveryTasks > 0)
+    state = postponed(ctx, state, state.trials);
+  if (settings.taskEveryMs === before.settings.taskEveryMs) return state;
+  // At a random point of the interval, so that the agents of a node do not all want the schedulers at once.
+  const delayUs = ctx.drawBetween(`agent:${agent}`, 1, settings.taskEveryMs * 1_000);
+  return { ...state, taskTimer: ctx.startTimer(delayUs, ctx.self, "task") };
+}
+
+export function scheduleTask(ctx: Context, state: AgentState): AgentState {
+  const taskTimer = ctx.startTimer(state.settings.taskEveryMs * 1_000, ctx.self, "task");
+  return state.taskTimer === undefined ? state : { ...state, taskTimer };
 }
 
 /** The first agent to reach the next step of the schedule writes it for all. */

@@ -1,15 +1,9 @@
-/** The agents' stored events as sentences, and the variables' history as the event stores tell it. */
+/** The agents' stored events as sentences. */
 
-import type { Node } from "../../../engine/kernel/index.ts";
-import { readEvents, type StoreEvent } from "../../foundation/event-store/index.ts";
+import type { StoreEvent } from "../../foundation/event-store/index.ts";
 import type { Evaluation } from "../model/agent-state.ts";
-import { rebuildHistory, type Version } from "../model/variable-events.ts";
+import type { Version } from "../model/variable-events.ts";
 import { proposerName } from "./proposals.ts";
-
-export function readStoredHistory(nodes: readonly Node[]): readonly Version[] {
-  const query = { source: "variables", limit: Number.POSITIVE_INFINITY };
-  return rebuildHistory(nodes.flatMap((node) => (node.up ? readEvents(node, query).events : [])));
-}
 
 type Data = Readonly<Record<string, unknown>>;
 

@@ -8,6 +8,7 @@ import { decodeValue, type ProposalState, type VariableValue } from "../../mabea
 import { readAlertHistory, readConfig, readEventTotals, readHealth } from "../foundation/index.ts";
 import { readProposals, readVariableValues } from "./proposals.ts";
 import { takePlatformSample } from "./sample.ts";
+import { type Difference, readStoredHistory } from "./stored-history.ts";
 import { readTeam } from "./team.ts";
 
 export interface PlatformSummary {
@@ -41,12 +42,19 @@ export interface PlatformSummary {
   readonly config: { readonly cacheHits: number; readonly queued: number; readonly drained: number };
   /** The newest report of each error code; absent while there is none. */
   readonly errors?: readonly ErrorReading[];
+  /** The state rebuilt from the event stores, against the live state. */
+  readonly replay: {
+    readonly events: number;
+    readonly gaps: number;
+    readonly differences: readonly Difference[];
+  };
 }
 
 export function summarizePlatform(nodes: readonly Node[]): PlatformSummary {
   const { emitted, stored } = readEventTotals(nodes);
   const { accuracy, baseline } = takePlatformSample(nodes);
   const { cacheHits, queued, drained } = readConfig(nodes);
+  const { events, gaps, differences } = readStoredHistory(nodes);
   const variables = readVariableValues(nodes).map(({ name, spec, value, version }) => [
     name,
     { value: decodeValue(spec, value), version },
@@ -74,6 +82,7 @@ export function summarizePlatform(nodes: readonly Node[]): PlatformSummary {
     })),
     config: { cacheHits, queued, drained },
     ...(errors.length > 0 && { errors }),
+    replay: { events, gaps, differences },
   };
 }
 

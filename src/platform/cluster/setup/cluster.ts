@@ -200,6 +200,7 @@ function agentChild(
     examplesPerTask: EXAMPLES_PER_TASK,
     initial: { learningRate, momentum, batchSize },
     settings,
+    ...(parameters.configPush === "on" && { isSubscribed: true }),
     config: {
       dataset: `${task.name}/${index % shardCount(parameters, task)}`,
       heldOut: `${task.name}_held_out`,

@@ -45,6 +45,7 @@ export const PARAMETERS: readonly ParameterSpec[] = [
     choices: ["off", "on"],
   },
   { name: "gossipBarrier", title: "A node's agents gossip together", initial: "off", choices: ["off", "on"] },
+  { name: "configPush", title: "Push settings to agents", initial: "off", choices: ["off", "on"] },
   ...PROTOCOL_PARAMETERS,
   ...STAGE_PARAMETERS,
   ...DATA_PARAMETERS,
@@ -59,6 +60,7 @@ export interface PlatformParameters extends Hyperparameters {
   readonly deadlineMs: number;
   readonly resilience: "off" | "on";
   readonly thoroughTests: "off" | "on";
+  readonly configPush: "off" | "on";
   readonly protocol: ProtocolName;
 }
 

@@ -27,18 +27,24 @@ const QUEUE_MAX = 32;
 const DEAD_LETTERS_KEPT = 8;
 const RETRY = "config_retry";
 
-/** For users' changes, as `["set_config", path, value]`. They wait in the queue for as long as the server is down. */
+/** For users' changes, as `["set_config", path, value]` or `[RESET_CONFIG]`. They wait in the queue for as long as the server is down. */
 export const CONFIG_REQUESTS: Omit<Destination, "server"> = {
   stream: "config",
   patienceUs: Number.MAX_SAFE_INTEGER,
 };
 
+export const RESET_CONFIG = "reset_config";
+
 type Change = {
   readonly path: string;
   readonly value: SettingValue;
+  /** A reset waits in the same queue, so that it keeps its place among the writes. */
+  readonly isReset?: true;
   /** Present when a user asked for it. */
   readonly $order?: Ticket;
 };
+
+const RESET: Change = { path: "all settings", value: "initial values", isReset: true };
 
 type Write = Change & { readonly wasQueued: boolean };
 
@@ -77,18 +83,23 @@ export function readSettings(
   ctx: Context,
   client: ConfigClient,
 ): readonly [ConfigClient, Result<Settings, PlatformError>] {
-  const nowUs = ctx.now();
   if (lookupService(ctx, CONFIG_SERVER).ok) {
     const settings = ctx.tableGet(CONFIG_SERVER, SETTINGS_ROW) as Settings;
-    const cache = { settings, readUs: nowUs, expiresUs: nowUs + Number(settings[CACHE_TTL] ?? 0) * 1_000 };
-    return [inMode(ctx, { ...client, cache }, "live"), ok(settings)];
+    return [withLiveSettings(ctx, client, settings), ok(settings)];
   }
   const { cache } = client;
-  if (cache !== null && nowUs < cache.expiresUs)
+  if (cache !== null && ctx.now() < cache.expiresUs)
     return [inMode(ctx, counted(ctx, client, "cacheHits"), "cache"), ok(cache.settings)];
   const error = platformError("config_unavailable", "The config server is down and the cache has expired");
   reportFailure(ctx, error, { service: CONFIG_SERVER });
   return [inMode(ctx, client, "expired"), err(error)];
+}
+
+/** The client after it has read these settings from the server, or has had them pushed. */
+export function withLiveSettings(ctx: Context, client: ConfigClient, settings: Settings): ConfigClient {
+  const readUs = ctx.now();
+  const cache = { settings, readUs, expiresUs: readUs + Number(settings[CACHE_TTL] ?? 0) * 1_000 };
+  return inMode(ctx, { ...client, cache }, "live");
 }
 
 /** Sends a change to the server, or queues it. The owner must pass its messages to `handleConfigMessage`. */
@@ -132,10 +143,11 @@ export function handleConfigMessage(
 ): ConfigClient | undefined {
   const request = userRequestIn(message);
   const wanted = request?.message ?? message;
-  if (isTagged(wanted, "set_config")) {
+  if (isTagged(wanted, "set_config") || isTagged(wanted, RESET_CONFIG)) {
     // The notice that a request has had its outcome carries a copy of it, which must not be written again.
     if (request?.ticket.isClosed === true) return client;
-    const change = { path: String(wanted[1]), value: wanted[2] as SettingValue };
+    const change =
+      wanted[0] === RESET_CONFIG ? RESET : { path: String(wanted[1]), value: wanted[2] as SettingValue };
     return enqueue(ctx, client, request === undefined ? change : { ...change, $order: request.ticket });
   }
   if (isTagged(message, "service_up") && message[1] === CONFIG_SERVER) return drain(ctx, client);
@@ -157,9 +169,15 @@ export function handleConfigMessage(
   return drain(ctx, result.ok ? accepted(ctx, next, write) : withDeadLetter(ctx, next, write, result.error));
 }
 
-function accepted(ctx: Context, client: ConfigClient, { path, value, wasQueued }: Write): ConfigClient {
+function accepted(
+  ctx: Context,
+  client: ConfigClient,
+  { path, value, wasQueued, isReset }: Write,
+): ConfigClient {
   const { cache } = client;
-  const next = { ...client, cache: cache && { ...cache, settings: { ...cache.settings, [path]: value } } };
+  const next = isReset
+    ? client
+    : { ...client, cache: cache && { ...cache, settings: { ...cache.settings, [path]: value } } };
   if (!wasQueued) return next;
   record(ctx, "config.write_drained", { path, value });
   return counted(ctx, next, "drained");
@@ -171,7 +189,8 @@ function drain(ctx: Context, client: ConfigClient): ConfigClient {
   if (client.retryTimer !== null) ctx.cancelTimer(client.retryTimer);
   const server = lookupService(ctx, CONFIG_SERVER);
   if (server.ok) {
-    const request = sendRequest(ctx, server.value, ["update", write.path, write.value, write.$order?.serial]);
+    const wanted = write.isReset ? ["reset"] : ["update", write.path, write.value];
+    const request = sendRequest(ctx, server.value, [...wanted, write.$order?.serial]);
     return { ...client, request, retryTimer: null };
   }
   // The registry's notice is the fast path; the timer covers a registry that is down too.

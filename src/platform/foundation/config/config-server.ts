@@ -35,12 +35,15 @@ import {
 } from "../service/index.ts";
 import { recorder } from "../telemetry/index.ts";
 import { CONFIG_EVENTS } from "./events.ts";
-import { merge, type Overrides, settingsOf } from "./overrides.ts";
+import { merge, type Overrides, overriding, settingsOf } from "./overrides.ts";
 import { type ConfigSchema, checkUpdate } from "./schema.ts";
+import { pushSettings, subscribersOf } from "./subscribers.ts";
 
 /** Seeded bugs. */
 export const CONFIG_NOT_PERSISTED = "config_not_persisted";
 export const CONFIG_NOT_VALIDATED = "config_not_validated";
+const RESET_DELETES = "config_reset_deletes";
+const PUSHES_ONLY_OWN = "config_pushes_only_own";
 
 /** The row of the server's table from which clients read all settings. */
 export const SETTINGS_ROW = "settings";
@@ -67,6 +70,8 @@ export type ConfigState = ConfigArgs & {
   readonly isPersisted: boolean;
   readonly events: EventBuffer;
   readonly round: number;
+  /** When the settings were last published; absent until there is a subscriber. */
+  readonly changedUs?: number;
 };
 
 const record = recorder(CONFIG_EVENTS);
@@ -86,6 +91,10 @@ const server = defineServer<ConfigState>(CONFIG_SERVER, {
   },
 
   handleCall(ctx, request: Term, _from, state) {
+    if (isTagged(request, "reset")) {
+      const [next, result] = reset(ctx, state, request[1]);
+      return reply(result, next);
+    }
     if (!isTagged(request, "update")) return reply(err("unknown_request"), state);
     const [, path, value, serial] = request;
     const newest = state.overrides[String(path)]?.$order ?? 0;
@@ -100,7 +109,8 @@ const server = defineServer<ConfigState>(CONFIG_SERVER, {
     if (!isTagged(request, "merge")) return noreply(state);
     const merged = merge(state.overrides, request[1] as Overrides);
     if (merged === state.overrides) return noreply(state);
-    return noreply(publish(ctx, { ...state, isPersisted: tryPersist(ctx, DISK_KEY, merged) }, merged));
+    const isPersisted = tryPersist(ctx, DISK_KEY, merged);
+    return noreply(publish(ctx, { ...state, isPersisted }, merged, !ctx.hasDefect(PUSHES_ONLY_OWN)));
   },
 
   handleInfo(ctx, message, state) {
@@ -128,39 +138,80 @@ export function configStateOf(process: Process): ConfigState | undefined {
   return found?.module === CONFIG_SERVER ? (found.state as ConfigState) : undefined;
 }
 
-function update(
+type Answered = readonly [ConfigState, Result<null, PlatformError>];
+
+function refuse(
   ctx: Context,
   state: ConfigState,
-  [path, value, serial]: readonly Term[],
-): readonly [ConfigState, Result<null, PlatformError>] {
-  const refuse = (error: PlatformError) => {
-    record(ctx, "config.rejected", { path, code: error.code, reason: error.message });
-    reportFailure(ctx, error, { path, value });
-    return [state, err(error)] as const;
-  };
+  change: { readonly path: Term; readonly value?: Term },
+  error: PlatformError,
+): Answered {
+  const { path } = change;
+  record(ctx, "config.rejected", { path, code: error.code, reason: error.message });
+  reportFailure(ctx, error, change);
+  return [state, err(error)];
+}
+
+function update(ctx: Context, state: ConfigState, [path, value, serial]: readonly Term[]): Answered {
   const problem = checkUpdate(state.schema, state.settings, path, value);
   if (problem !== undefined && !(problem.type === "range_error" && ctx.hasDefect(CONFIG_NOT_VALIDATED)))
-    return refuse(problem);
+    return refuse(ctx, state, { path, value }, problem);
   const key = String(path);
-  const stampUs = Math.max(ctx.systemTimeUs(), (state.overrides[key]?.stampUs ?? 0) + 1);
-  const $order = typeof serial === "number" ? serial : state.overrides[key]?.$order;
-  const override = { value: value as SettingValue, stampUs, node: ctx.node, ...($order && { $order }) };
-  const overrides = { ...state.overrides, [key]: override };
+  const overrides = {
+    ...state.overrides,
+    [key]: overriding(ctx, state.overrides[key], value as SettingValue, serial),
+  };
   if (!tryPersist(ctx, DISK_KEY, overrides))
-    return refuse(
-      platformError("storage_failed", `The disk of ${ctx.nodeName} refuses the change of ${key}`),
-    );
+    return refuse(ctx, state, { path, value }, storageError(ctx, `the change of ${key}`));
   const data = { path, value, previous: state.settings[key] };
   record(ctx, "config.updated", data);
+  return spread(ctx, state, overrides, { type: "config.updated", data });
+}
+
+/**
+ * Writes the initial value of every setting, also of those that look unchanged here. Deleting the overrides would not do:
+ * anti-entropy would bring them back, and an earlier change may still be on its way.
+ */
+function reset(ctx: Context, state: ConfigState, serial: Term): Answered {
+  const isEarlier = (path: string): boolean =>
+    typeof serial !== "number" || (state.overrides[path]?.$order ?? 0) < serial;
+  const specs = state.schema.filter(({ path, isReadOnly }) => !isReadOnly && isEarlier(path));
+  if (specs.length === 0) return [state, ok(null)];
+  const writes = specs.map(({ path, initial }) => [
+    path,
+    overriding(ctx, state.overrides[path], initial, serial),
+  ]);
+  const overrides: Overrides = ctx.hasDefect(RESET_DELETES)
+    ? {}
+    : { ...state.overrides, ...Object.fromEntries(writes) };
+  if (!tryPersist(ctx, DISK_KEY, overrides))
+    return refuse(ctx, state, { path: null }, storageError(ctx, "the reset"));
+  const data = { changed: specs.filter(({ path, initial }) => state.settings[path] !== initial).length };
+  record(ctx, "config.reset", data);
+  return spread(ctx, state, overrides, { type: "config.reset", data });
+}
+
+function storageError(ctx: Context, what: string): PlatformError {
+  return platformError("storage_failed", `The disk of ${ctx.nodeName} refuses ${what}`);
+}
+
+/** Gives overrides that are on disk to the other nodes, the event store and this node's readers. */
+function spread(
+  ctx: Context,
+  state: ConfigState,
+  overrides: Overrides,
+  facts: { readonly type: string; readonly data: Term },
+): Answered {
   for (const node of ctx.connectedNodes()) cast(ctx, { name: CONFIG_SERVER, node }, ["merge", overrides]);
-  const event = createEvent(ctx, { type: "config.updated", source: CONFIG_SERVER, data });
-  const events = offerEvent(ctx, state.events, event);
+  const events = offerEvent(ctx, state.events, createEvent(ctx, { ...facts, source: CONFIG_SERVER }));
   return [publish(ctx, { ...state, events, isPersisted: true }, overrides), ok(null)];
 }
 
-function publish(ctx: Context, state: ConfigState, overrides: Overrides): ConfigState {
+function publish(ctx: Context, state: ConfigState, overrides: Overrides, isPushed = true): ConfigState {
   const settings = settingsOf(state.schema, overrides);
   ctx.tablePut(CONFIG_SERVER, SETTINGS_ROW, settings);
   for (const name of state.listeners) tellService(ctx, name, ["config_changed", settings]);
-  return { ...state, overrides, settings };
+  const subscribers = subscribersOf(ctx);
+  if (isPushed) for (const pid of subscribers) pushSettings(ctx, pid, settings);
+  return { ...state, overrides, settings, ...(subscribers.length > 0 && { changedUs: ctx.now() }) };
 }

@@ -9,6 +9,13 @@ export const CONFIG_EVENTS = {
     measurements: [],
     metadata: ["path", "value", "previous"],
   },
+  "config.reset": {
+    description:
+      "A config server has set every setting back to its initial value; `changed` of them had another.",
+    importance: 3,
+    measurements: ["changed"],
+    metadata: [],
+  },
   "config.rejected": {
     description: "A config server has refused a change.",
     importance: 3,

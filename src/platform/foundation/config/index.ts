@@ -7,9 +7,12 @@ export {
   CONFIG_REQUESTS,
   createConfigClient,
   handleConfigMessage,
+  RESET_CONFIG,
   readSettings,
+  withLiveSettings,
   writeSetting,
 } from "./config-client.ts";
+export type { ConfigState } from "./config-server.ts";
 export {
   CONFIG_NOT_PERSISTED,
   CONFIG_NOT_VALIDATED,
@@ -20,3 +23,4 @@ export {
 export { CONFIG_EVENTS } from "./events.ts";
 export type { ConfigSchema, SettingSpec } from "./schema.ts";
 export { checkUpdate } from "./schema.ts";
+export { pushedSettingsIn, readSubscribers, subscribeToSettings } from "./subscribers.ts";

@@ -3,6 +3,7 @@
  * have seen the same writes have the same settings, whatever the order.
  */
 
+import type { Context, Term } from "../../../engine/kernel/index.ts";
 import type { Settings, SettingValue } from "../service/index.ts";
 import { brokenConstraints, type ConfigSchema, defaultsOf } from "./schema.ts";
 
@@ -30,6 +31,18 @@ export function isNewer(one: Override, other: Override | undefined): boolean {
 export function merge(own: Overrides, theirs: Overrides): Overrides {
   const newer = Object.entries(theirs).filter(([path, override]) => isNewer(override, own[path]));
   return newer.length === 0 ? own : { ...own, ...Object.fromEntries(newer) };
+}
+
+/** The write that replaces `before`. `serial` is present when a user asked for it. */
+export function overriding(
+  ctx: Context,
+  before: Override | undefined,
+  value: SettingValue,
+  serial: Term,
+): Override {
+  const stampUs = Math.max(ctx.systemTimeUs(), (before?.stampUs ?? 0) + 1);
+  const $order = typeof serial === "number" ? serial : before?.$order;
+  return { value, stampUs, node: ctx.node, ...($order && { $order }) };
 }
 
 /** Two concurrent writes can break a constraint that each one kept; the lower setting is then capped at the upper. */

@@ -1,5 +1,5 @@
 /**
- * Facts about a node's services that must outlive any one of them: restarts, which are unresponsive, and counters.
+ * Facts about a node's services that must outlive any one of them: restarts, which are unresponsive, subscribers and counters.
  *
  * The table is public and owned by the services' supervisor. On a node without it, writes are dropped and reads are empty.
  */
@@ -16,48 +16,56 @@ export function createServiceTable(ctx: Context): void {
   ctx.tableNew(TABLE, { access: "public" });
 }
 
-function get(ctx: Context, key: string): Term {
+export function keptOnNode(ctx: Context, key: string): Term {
   return ctx.tableExists(TABLE) ? ctx.tableGet(TABLE, key) : undefined;
 }
 
-function put(ctx: Context, key: string, value: Term): void {
+export function keepOnNode(ctx: Context, key: string, value: Term): void {
   if (ctx.tableExists(TABLE)) ctx.tablePut(TABLE, key, value);
 }
 
+export function readKeptOnNode(node: Node, key: string): Term {
+  return node.tables.get(TABLE)?.rows.get(key);
+}
+
 export function noteStart(ctx: Context, service: string): void {
-  const before = get(ctx, `restarts/${service}`) as Restarts | undefined;
+  const before = keptOnNode(ctx, `restarts/${service}`) as Restarts | undefined;
   const restarts: Restarts =
     before === undefined
       ? { count: 0, timesUs: [] }
       : { count: before.count + 1, timesUs: [...before.timesUs, ctx.now()].slice(-RESTART_TIMES_KEPT) };
-  put(ctx, `restarts/${service}`, restarts);
+  keepOnNode(ctx, `restarts/${service}`, restarts);
 }
 
 /** When the service was restarted, oldest first; the newest 16. */
 export function recentRestartsUs(ctx: Context, service: string): readonly number[] {
-  return (get(ctx, `restarts/${service}`) as Restarts | undefined)?.timesUs ?? [];
+  return (keptOnNode(ctx, `restarts/${service}`) as Restarts | undefined)?.timesUs ?? [];
 }
 
 export function readRestarts(node: Node, service: string): number {
-  return (node.tables.get(TABLE)?.rows.get(`restarts/${service}`) as Restarts | undefined)?.count ?? 0;
+  return (readKeptOnNode(node, `restarts/${service}`) as Restarts | undefined)?.count ?? 0;
 }
 
 /** The mark names a process, so a restart clears it. Null clears it too. Returns whether anything changed. */
 export function markUnresponsive(ctx: Context, service: string, pid: Pid | null): boolean {
-  if ((get(ctx, `unresponsive/${service}`) ?? null) === pid) return false;
-  put(ctx, `unresponsive/${service}`, pid);
+  if ((keptOnNode(ctx, `unresponsive/${service}`) ?? null) === pid) return false;
+  keepOnNode(ctx, `unresponsive/${service}`, pid);
   return true;
 }
 
 export function isUnresponsive(ctx: Context, service: string, pid: Pid): boolean {
-  return get(ctx, `unresponsive/${service}`) === pid;
+  return keptOnNode(ctx, `unresponsive/${service}`) === pid;
 }
 
 /** Adds 1 to a counter that, unlike a metric, survives the restart of any one process. */
 export function countOnNode(ctx: Context, counter: string): void {
-  put(ctx, `counter/${counter}`, ((get(ctx, `counter/${counter}`) as number | undefined) ?? 0) + 1);
+  keepOnNode(
+    ctx,
+    `counter/${counter}`,
+    ((keptOnNode(ctx, `counter/${counter}`) as number | undefined) ?? 0) + 1,
+  );
 }
 
 export function readNodeCounter(node: Node, counter: string): number {
-  return (node.tables.get(TABLE)?.rows.get(`counter/${counter}`) as number | undefined) ?? 0;
+  return (readKeptOnNode(node, `counter/${counter}`) as number | undefined) ?? 0;
 }

@@ -1,0 +1,183 @@
+/** The Replay tab of the Events page: variables and agents rebuilt from stored events, beside the live state. */
+import type { CSSProperties, ReactNode } from "react";
+import type { StoredAgent, StoredHistory, StoredVariable } from "../../../platform/cluster/index.ts";
+import { useThrottled } from "../../../web/charts/use-throttled.ts";
+import type { LensProps } from "../../../web/lens.ts";
+import { Card, Page } from "../../../web/parts/page.tsx";
+import { type Column, Table } from "../../../web/parts/table.tsx";
+import { type TopicAction, TopicBar } from "../../../web/picture/topic.tsx";
+import { usePush } from "../../../web/widgets/use-push.ts";
+import type { ReplayData } from "../view/replay.ts";
+import { historyOutcome } from "./history-outcome.ts";
+import "./stored-history.css";
+
+const READ_INTERVAL_MS = 500;
+const VERSIONS_SHOWN = 8;
+
+const DIFFERENCE_COLUMNS: readonly Column<StoredHistory["differences"][number]>[] = [
+  { title: "Of", value: ({ subject }) => subject },
+  { title: "Fact", value: ({ fact }) => fact },
+  { title: "Rebuilt", value: ({ stored }) => String(stored ?? "not stored") },
+  { title: "Live", value: ({ live }) => String(live) },
+];
+
+export function Replay(props: LensProps<"events"> & { readonly replay: ReplayData }): ReactNode {
+  const push = usePush(props);
+  const { history, nowUs, untilS } = useThrottled(
+    props.replay,
+    props.playing ? READ_INTERVAL_MS : 0,
+    String(props.replay.untilS),
+  );
+  const { variables, agents, differences } = history;
+  const nowS = Math.ceil(nowUs / 1_000_000);
+  const differs = (name: string): boolean => differences.some(({ subject }) => subject === name);
+  const wantedS = Math.min(nowS, Number(props.params["replayUntil"] || nowS));
+  return (
+    <Page label="Replay">
+      <div className="replay">
+        <TopicBar outcome={historyOutcome(history, untilS)} action={actionOf(history, props.act)} />
+        <label className="replay-until">
+          Replay until
+          <input
+            type="range"
+            min={Math.min(1, nowS)}
+            max={nowS}
+            value={wantedS}
+            onChange={({ target }) => push({ replayUntil: Number(target.value) >= nowS ? "" : target.value })}
+          />
+          <output>{wantedS >= nowS ? "now" : `${wantedS} s`}</output>
+        </label>
+        <table aria-label="History rebuilt from the event stores">
+          <tbody>
+            <Heading title="Variable" history="Versions in the stores" />
+            {variables.map((variable) => (
+              <VariableRow key={variable.name} {...variable} differs={differs(variable.name)} />
+            ))}
+          </tbody>
+          <tbody>
+            <Heading title="Agent" history={`Where it ran, from 0 to ${nowS} s`} />
+            {agents.map((agent) => (
+              <AgentRow key={agent.agent} {...agent} {...{ nowUs, untilS }} differs={differs(agent.agent)} />
+            ))}
+          </tbody>
+        </table>
+      </div>
+      {differences.length === 0 ? null : (
+        <Card
+          title="Differences"
+          hint="a crashed node loses its store, and a killed agent writes no last event"
+        >
+          <Table
+            label="Differences"
+            columns={DIFFERENCE_COLUMNS}
+            rows={differences}
+            rowId={({ subject, fact }) => `${subject} ${fact}`}
+            visibleRowsMax={8}
+            empty=""
+          />
+        </Card>
+      )}
+    </Page>
+  );
+}
+
+/** A crash shows what a replay cannot give back. */
+function actionOf({ agents }: StoredHistory, act: LensProps<"events">["act"]): TopicAction {
+  const target = agents.findLast(({ live }) => live.startsWith("running"))?.incarnations.at(-1)?.node;
+  if (target === undefined) return { label: "No agent is running", onPress: undefined };
+  return { label: `Crash ${target} and lose its store`, onPress: () => act({ kind: "crash_node", target }) };
+}
+
+function Heading({ title, history }: { readonly title: string; readonly history: string }): ReactNode {
+  return (
+    <tr>
+      {[title, history, "Rebuilt", "Live now"].map((text) => (
+        <th key={text} scope="col">
+          {text}
+        </th>
+      ))}
+    </tr>
+  );
+}
+
+interface RowProps {
+  readonly name: string;
+  readonly rebuilt: string | null;
+  readonly live: string;
+  readonly differs: boolean;
+  readonly children: ReactNode;
+}
+
+function Row({ name, rebuilt, live, differs, children }: RowProps): ReactNode {
+  return (
+    <tr>
+      <th scope="row">{name}</th>
+      <td>{children}</td>
+      <td data-differs={differs}>{`${differs ? "≠ " : ""}${rebuilt ?? "not stored"}`}</td>
+      <td>{live}</td>
+    </tr>
+  );
+}
+
+function VariableRow({
+  name,
+  versions,
+  live,
+  differs,
+}: StoredVariable & { readonly differs: boolean }): ReactNode {
+  const text = (one: StoredVariable["versions"][number] | null | undefined): string | null =>
+    one?.value == null ? null : `${one.value} (v${one.version})`;
+  const earlier = versions.length - VERSIONS_SHOWN;
+  return (
+    <Row
+      name={name}
+      rebuilt={text(versions.findLast(({ value }) => value !== null))}
+      live={text(live) ?? "unknown"}
+      differs={differs}
+    >
+      <ol className="replay-versions">
+        {earlier > 0 ? <li>{earlier} earlier</li> : null}
+        {versions.slice(-VERSIONS_SHOWN).map(({ version, value }) => (
+          <li key={version} data-gap={value === null} title={`Version ${version}: ${value ?? "not stored"}`}>
+            {value === null ? `v${version} missing` : String(value)}
+          </li>
+        ))}
+      </ol>
+    </Row>
+  );
+}
+
+function AgentRow(
+  props: StoredAgent & Pick<ReplayData, "nowUs" | "untilS"> & { readonly differs: boolean },
+): ReactNode {
+  const { agent, incarnations, nowUs, untilS } = props;
+  const endUs = untilS === null ? nowUs : untilS * 1_000_000;
+  const gaps = incarnations.length === 0 && untilS === null ? [{ fromUs: 0, untilUs: endUs }] : props.gaps;
+  const span = (fromUs: number, untilUs: number): CSSProperties => ({
+    left: `${(100 * Math.min(fromUs, nowUs)) / nowUs}%`,
+    width: `${(100 * Math.max(0, Math.min(untilUs, nowUs) - fromUs)) / nowUs}%`,
+  });
+  return (
+    <Row name={agent} rebuilt={props.rebuilt} live={props.live} differs={props.differs}>
+      <ol className="replay-lane">
+        {gaps.map(({ fromUs, untilUs }) => (
+          <li key={`gap ${untilUs}`} data-gap style={span(fromUs, untilUs)} title="No store has these events">
+            events missing
+          </li>
+        ))}
+        {incarnations.map(({ node, fromUs, untilUs, status }, index) => {
+          const goesOn = index === incarnations.length - 1 && status !== "stopped";
+          return (
+            <li
+              key={`${node} ${fromUs}`}
+              style={span(fromUs, goesOn ? endUs : untilUs)}
+              title={`On ${node} from ${(fromUs / 1_000_000).toFixed(1)} s`}
+            >
+              {node}
+            </li>
+          );
+        })}
+      </ol>
+    </Row>
+  );
+}

@@ -1,0 +1,120 @@
+/** The history of the variables and agents as the event stores tell it, compared with the live state. */
+
+import type { Node } from "../../../engine/kernel/index.ts";
+import { type VariableValue, variablesOf } from "../../mabeam/variables/index.ts";
+import { readStoredEvents } from "../foundation/index.ts";
+import { rebuildHistory } from "../model/variable-events.ts";
+import { type AgentReading, readAgents } from "./agents.ts";
+import { type AgentReplay, replayAgent } from "./replay-agents.ts";
+import { readTeam } from "./team.ts";
+
+export interface StoredVariable {
+  readonly name: string;
+  /** From 1 to the newest that the stores or the log know. The value is null where no store has it. */
+  readonly versions: readonly { readonly version: number; readonly value: VariableValue | null }[];
+  /** Null while no Raft server is up. */
+  readonly live: { readonly version: number; readonly value: VariableValue } | null;
+}
+
+export interface StoredAgent extends AgentReplay {
+  readonly agent: string;
+  /** Such as "running on n2". Null if no store has an event of the agent. */
+  readonly rebuilt: string | null;
+  readonly live: string;
+}
+
+/** A fact on which the replay and the live state disagree; `stored` is null where the stores do not have it. */
+export interface Difference {
+  readonly subject: string;
+  readonly fact: string;
+  readonly stored: VariableValue | null;
+  readonly live: VariableValue;
+}
+
+export interface StoredHistory {
+  readonly events: number;
+  /** Times of which an agent's events are missing, and variables of which a version is. */
+  readonly gaps: number;
+  readonly variables: readonly StoredVariable[];
+  readonly agents: readonly StoredAgent[];
+  /** Empty when the replay stops at an earlier time, because the live state is of now. */
+  readonly differences: readonly Difference[];
+}
+
+/** Replays the events of all running nodes, or only those before `beforeUs`. */
+export function readStoredHistory(nodes: readonly Node[], beforeUs?: number): StoredHistory {
+  const query = { limit: Number.POSITIVE_INFINITY, ...(beforeUs !== undefined && { beforeUs }) };
+  const events = readStoredEvents(
+    nodes.filter(({ up }) => up),
+    query,
+  );
+  const bySource = groupBy(events, ({ source }) => source);
+  const stored = groupBy(rebuildHistory(events), ({ variable }) => variable);
+  const live = new Map(variablesOf(readTeam(nodes)).map((one) => [one.spec.name, one]));
+  const differences: Difference[] = [];
+  const variables = [...new Set([...live.keys(), ...stored.keys()])].map((name): StoredVariable => {
+    const values = new Map(stored.get(name)?.map(({ version, value }) => [version, value]));
+    const now = live.get(name);
+    for (const { version, value } of now?.history ?? [])
+      differences.push({
+        subject: name,
+        fact: `version ${version}`,
+        stored: values.get(version) ?? null,
+        live: value,
+      });
+    const length = Math.max(0, ...values.keys(), beforeUs === undefined ? (now?.version ?? 0) : 0);
+    const versions = Array.from({ length }, (_, i) => ({ version: i + 1, value: values.get(i + 1) ?? null }));
+    return { name, versions, live: now === undefined ? null : { version: now.version, value: now.value } };
+  });
+  const agents = readAgents(nodes).map((reading): StoredAgent => {
+    const replay = replayAgent(bySource.get(reading.agent) ?? []);
+    const last = replay.incarnations.at(-1);
+    const rebuilt = last === undefined ? null : placeText(last.status, last.node);
+    const agent = {
+      ...replay,
+      agent: reading.agent,
+      rebuilt,
+      live: placeText(reading.status, `n${reading.node + 1}`),
+    };
+    differences.push(...factsOf(agent, reading));
+    return agent;
+  });
+  const isDifferent = (one: Difference): boolean => beforeUs === undefined && one.stored !== one.live;
+  const gaps =
+    agents.flatMap((one) => one.gaps).length +
+    variables.filter(({ versions }) => versions.some(({ value }) => value === null)).length;
+  return { events: events.length, gaps, variables, agents, differences: differences.filter(isDifferent) };
+}
+
+/** `Map.groupBy` needs Node 21. */
+function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): ReadonlyMap<string, readonly T[]> {
+  const groups = new Map<string, T[]>();
+  for (const item of items) {
+    const group = groups.get(keyOf(item)) ?? [];
+    group.push(item);
+    groups.set(keyOf(item), group);
+  }
+  return groups;
+}
+
+function placeText(status: string, node: string): string {
+  return status === "running" || status === "suspended" ? `${status} on ${node}` : status;
+}
+
+/** An agent without a process has no restarts or versions to compare with. */
+function factsOf(agent: StoredAgent, { pid, restarts, applied }: AgentReading): readonly Difference[] {
+  const { agent: subject, rebuilt, live, incarnations, versions } = agent;
+  const status = { subject, fact: "status", stored: rebuilt, live };
+  if (pid === null) return [status];
+  const changed = Object.entries(applied).filter(([, { version }]) => version > 1);
+  return [
+    status,
+    { subject, fact: "restarts", stored: incarnations.at(-1)?.restarts ?? null, live: restarts },
+    ...changed.map(([name, { version }]) => ({
+      subject,
+      fact: `version of ${name}`,
+      stored: versions[name] ?? null,
+      live: version,
+    })),
+  ];
+}
