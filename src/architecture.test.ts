@@ -113,16 +113,7 @@ const architecture: Architecture = {
       ...["stopReply", "sys"],
     ],
     "src/engine/otp/gen-statem/": ["genStatem", "keepStateAndData", "stopAndReply"],
-    // The specification asks for stored history, error context and causal order, which no process reads yet.
-    "src/platform/cluster/readings/": ["readStoredHistory"],
-    "src/platform/foundation/event-store/": ["breadcrumbs", "correlationChain"],
     "src/platform/foundation/shared-data/": ["compareClocks"],
-    // The only clients of requests that these servers answer.
-    "src/platform/foundation/detectors/": ["suspicionLevels"],
-    "src/platform/foundation/distributed-supervision/": ["stopChild", "whichChildren"],
-    "src/platform/foundation/election/": ["elected", "resign", "subscribeLeader"],
-    "src/platform/foundation/membership/": ["members", "leave", "subscribeMembers"],
-    "src/platform/mabeam/comms/": ["unsubscribeFrom"],
   },
 };
 

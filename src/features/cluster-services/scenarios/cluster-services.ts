@@ -36,8 +36,10 @@ import {
   electionModule,
 } from "../../../platform/foundation/election/index.ts";
 import { membershipChild, membershipModule } from "../../../platform/foundation/membership/index.ts";
+import { ACTIONS } from "../actions.ts";
 import { manifest } from "../manifest.ts";
 import { CLUSTER_JOB_MODULES, JOBS, jobDescriberChild } from "../model/cluster-jobs.ts";
+import { operatorModule } from "../model/operator.ts";
 
 const MEMBERS = [0, 1, 2, 3, 4];
 const HEARTBEAT_US = 100_000;
@@ -89,7 +91,7 @@ export const clusterServices: Scenario = {
   ],
   laterProcesses: JOBS,
   resources: [],
-  actions: CONSENSUS_ACTIONS,
+  actions: [...CONSENSUS_ACTIONS, ...ACTIONS],
   checkers: [...SERVICE_CHECKERS, ...RAFT_CHECKERS, ...SUPERVISION_CHECKERS],
   code: () => [
     ...PLATFORM_MODULES,
@@ -101,6 +103,7 @@ export const clusterServices: Scenario = {
     consensusModule,
     ...DISTRIBUTED_SUPERVISION_MODULES,
     ...CLUSTER_JOB_MODULES,
+    operatorModule,
   ],
   election: readElectionOn,
   boot: (_node, parameters) => ["root", "start", ["services_root", parameters]],

@@ -1,7 +1,7 @@
 /** The client API and read-only view of a node's failure detector. */
 
-import type { Blocking, Context, Process } from "../../../engine/kernel/index.ts";
-import { cast, serverStateOf, tryCall } from "../../../engine/otp/index.ts";
+import type { Context, Process } from "../../../engine/kernel/index.ts";
+import { cast, serverStateOf } from "../../../engine/otp/index.ts";
 import { type DetectorState, FAILURE_DETECTOR } from "./detector-server.ts";
 import type { HeartbeatNumber } from "./peer.ts";
 
@@ -12,15 +12,6 @@ import type { HeartbeatNumber } from "./peer.ts";
  */
 export function subscribeSuspicions(ctx: Context): void {
   cast(ctx, FAILURE_DETECTOR, ["subscribe", ctx.self]);
-}
-
-/** Level of suspicion of each peer now; 1 or more is suspected. `undefined` when there is no detector. */
-export function* suspicionLevels(
-  ctx: Context,
-  timeoutUs?: number,
-): Blocking<readonly { readonly node: number; readonly level: number }[] | undefined> {
-  const answer = yield* tryCall(ctx, FAILURE_DETECTOR, "levels", timeoutUs);
-  return answer.ok ? (answer.value as readonly { node: number; level: number }[]) : undefined;
 }
 
 /** One peer as a detector sees it, as data for a screen and for checkers. */

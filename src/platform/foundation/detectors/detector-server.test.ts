@@ -6,11 +6,10 @@ import {
   type Node,
   receive,
   restoreSnapshot,
-  type Term,
   takeSnapshot,
 } from "../../../engine/kernel/index.ts";
 import { type DetectorPolicy, phiPolicy } from "./detector.ts";
-import { type DetectorView, readDetector, subscribeSuspicions, suspicionLevels } from "./detector-client.ts";
+import { type DetectorView, readDetector, subscribeSuspicions } from "./detector-client.ts";
 import { detectorChild, FAILURE_DETECTOR, failureDetectorModule } from "./detector-server.ts";
 import { detectorViolationOf } from "./detector-violation.ts";
 import { DETECTOR_EVENTS } from "./events.ts";
@@ -24,9 +23,6 @@ const LAB = {
   *listen(ctx: Context) {
     subscribeSuspicions(ctx);
     for (;;) ctx.emit("told", yield* receive());
-  },
-  *levels(ctx: Context) {
-    ctx.emit("told", (yield* suspicionLevels(ctx)) as Term);
   },
 };
 
@@ -127,26 +123,6 @@ describe("subscribeSuspicions", () => {
       [FAILURE_DETECTOR, "trust", 2],
       [FAILURE_DETECTOR, "suspect", 1],
     ]);
-  });
-});
-
-describe("suspicionLevels", () => {
-  it("answers the level of each peer now", () => {
-    const world = new World();
-    world.cut([2]);
-    world.run(1_000_000);
-    world.ask(0, "levels");
-    world.run(1_000_010);
-    const [levels] = world.told("told") as unknown as [{ node: number; level: number }[]];
-    expect(levels.map(({ node }) => node)).toEqual([1, 2]);
-    expect(levels.map(({ level }) => level >= 1)).toEqual([false, true]);
-  });
-
-  it("answers undefined where there is no detector", () => {
-    const world = new ServiceCluster({ seed: 1, size: 1, children: [], functions: LAB });
-    world.ask(0, "levels");
-    world.run(100_000);
-    expect(world.told()).toEqual([undefined]);
   });
 });
 

@@ -16,15 +16,12 @@ import {
   type Term,
 } from "../../../engine/kernel/index.ts";
 import {
-  type CallResult,
   type ChildSpec,
   cast,
   defineServer,
-  type From,
   type InitResult,
   type NoreplyResult,
   noreply,
-  reply,
   started,
   stopInit,
 } from "../../../engine/otp/index.ts";
@@ -124,17 +121,6 @@ function subscribed(ctx: Context, state: DetectorState, pid: Pid): DetectorState
   return { ...state, subscribers: [...state.subscribers, { pid, ref: ctx.monitor(pid) }] };
 }
 
-function handleCall(
-  ctx: Context,
-  _request: Term,
-  _from: From,
-  state: DetectorState,
-): CallResult<DetectorState> {
-  const judging = { policy: state.policy, nowUs: ctx.now(), defects: state.defects };
-  const levels = state.peers.map((peer) => ({ node: peer.node, level: peerJudged(peer, judging).level }));
-  return reply(levels, state);
-}
-
 function handleInfo(ctx: Context, message: Term, state: DetectorState): NoreplyResult<DetectorState> {
   if (isTagged(message, "timeout")) return noreply(beat(ctx, state));
   if (!isTagged(message, "DOWN")) return noreply(state);
@@ -143,7 +129,6 @@ function handleInfo(ctx: Context, message: Term, state: DetectorState): NoreplyR
 
 export const failureDetectorModule: Module = defineServer<DetectorState>(FAILURE_DETECTOR, {
   init,
-  handleCall,
   handleCast,
   handleInfo,
 });

@@ -13,19 +13,13 @@ import {
   takeSnapshot,
 } from "../../../engine/kernel/index.ts";
 import { cast, defineServer, noreply, started, stop, stopInit } from "../../../engine/otp/index.ts";
-import type { StateMachine } from "../consensus/index.ts";
+import { type StateMachine, submit } from "../consensus/index.ts";
 import type { ClusterChild } from "./cluster-child.ts";
 import { PLACEMENT_EVENTS } from "./events.ts";
 import type { PlacementState } from "./placement.ts";
 import { PLACEMENT, PLACEMENT_MACHINE } from "./placement-machine.ts";
 import { preferredNode } from "./rendezvous.ts";
-import {
-  readSupervision,
-  type SupervisionView,
-  startChild,
-  stopChild,
-  whichChildren,
-} from "./supervision-client.ts";
+import { readSupervision, type SupervisionView, startChild, whichChildren } from "./supervision-client.ts";
 import { DISTRIBUTED_SUPERVISOR, SUPERVISION_DEFAULTS, type SupervisionConfig } from "./supervision-state.ts";
 import { DISTRIBUTED_SUPERVISION_MODULES, distributedSupervisionChild } from "./supervision-tree.ts";
 import { copyViolationOf, leaseViolationOf, placementViolationOf } from "./supervision-violation.ts";
@@ -60,7 +54,14 @@ const LAB = {
     ctx.emit("told", (yield* startChild(ctx, child, timeoutUs)) as unknown as Term);
   },
   *stopChild(ctx: Context, id: string) {
-    ctx.emit("told", (yield* stopChild(ctx, id)) as unknown as Term);
+    const command = [PLACEMENT, "stop_child", id];
+    const [, [outcome, value]] = yield* submit(ctx, {
+      session: ctx.self.toString(),
+      sequence: 1,
+      command,
+      timeoutUs: 5_000_000,
+    });
+    ctx.emit("told", outcome === "ok" ? { ok: true, value } : { ok: false, error: value });
   },
   *children(ctx: Context) {
     ctx.emit("told", (yield* whichChildren(ctx)) as unknown as Term);

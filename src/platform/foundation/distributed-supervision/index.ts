@@ -8,7 +8,7 @@ export { childOf, initialPlacements, NO_PLACEMENTS } from "./placement.ts";
 export { PLACEMENT, PLACEMENT_MACHINE } from "./placement-machine.ts";
 export { readPlacedNodes } from "./read-placed-nodes.ts";
 export type { SupervisionView } from "./supervision-client.ts";
-export { readSupervision, startChild, stopChild, whichChildren } from "./supervision-client.ts";
+export { readSupervision, startChild, whichChildren } from "./supervision-client.ts";
 export type { SupervisionConfig } from "./supervision-state.ts";
 export {
   DISTRIBUTED_SUPERVISOR,

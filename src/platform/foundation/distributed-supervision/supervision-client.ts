@@ -15,7 +15,6 @@ import { type Copy, DISTRIBUTED_SUPERVISOR, type SupervisionState } from "./supe
  */
 export type PlacementError =
   | "already_present"
-  | "not_found"
   | readonly ["bad_spec", string]
   | "timeout"
   | "no_leader"
@@ -27,31 +26,19 @@ export type PlacementError =
 const TIMEOUT_US = 5_000_000;
 
 /** Describes a child to the cluster, which places it and keeps it running. Answers its id. */
-export function startChild(
+export function* startChild(
   ctx: Context,
   child: ClusterChild,
   timeoutUs = TIMEOUT_US,
 ): Blocking<Result<string, PlacementError>> {
-  return ask(ctx, ["start_child", child as unknown as Term], timeoutUs);
-}
-
-/** Takes a child away from the cluster; its copy is stopped as its specification says. */
-export function stopChild(
-  ctx: Context,
-  id: string,
-  timeoutUs = TIMEOUT_US,
-): Blocking<Result<string, PlacementError>> {
-  return ask(ctx, ["stop_child", id], timeoutUs);
-}
-
-function* ask(
-  ctx: Context,
-  command: readonly Term[],
-  timeoutUs: number,
-): Blocking<Result<string, PlacementError>> {
   const sequence = ctx.makeRef().serial;
   const session = `${PLACEMENT} client ${ctx.self.toString()}`;
-  const answer = yield* submit(ctx, { session, sequence, command: [PLACEMENT, ...command], timeoutUs });
+  const answer = yield* submit(ctx, {
+    session,
+    sequence,
+    command: [PLACEMENT, "start_child", child as unknown as Term],
+    timeoutUs,
+  });
   if (answer[0] === "error") return err(answer[1]);
   const [outcome, value] = answer[1] as readonly [string, Term];
   return outcome === "ok" ? ok(value as string) : err(value as PlacementError);

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { BOOT } from "../../../dev/testkit/boot.ts";
 import { nodeLanes } from "../../../dev/testkit/node-lanes.ts";
-import { err, lanesToHex, type Result } from "../../../engine/base/index.ts";
+import { lanesToHex } from "../../../engine/base/index.ts";
 import {
   type Blocking,
   type Context,
@@ -14,11 +14,8 @@ import {
   type Term,
   takeSnapshot,
 } from "../../../engine/kernel/index.ts";
-import { defineSupervisor, OTP_MODULES, supervisor, tryCall } from "../../../engine/otp/index.ts";
-import type { AppendError } from "./event-store.ts";
+import { defineSupervisor, OTP_MODULES, supervisor } from "../../../engine/otp/index.ts";
 import {
-  breadcrumbs,
-  correlationChain,
   createEvent,
   createEventBuffer,
   DATA_WEIGHT_MAX,
@@ -35,16 +32,6 @@ import {
   storeEvents,
   syncEvents,
 } from "./index.ts";
-
-/** Stores a batch, all or nothing, and waits for the sequence of its last event. */
-function* appendEvents(
-  ctx: Context,
-  events: readonly StoreEvent[],
-): Blocking<Result<number, AppendError | readonly ["unavailable", Term]>> {
-  const answer = yield* tryCall(ctx, EVENT_STORE, ["append", events]);
-  if (!answer.ok) return err(["unavailable", answer.error]);
-  return answer.value as Result<number, AppendError>;
-}
 
 type Script = (ctx: Context, say: (answer: unknown) => void) => Blocking<void>;
 
@@ -98,76 +85,42 @@ describe("storing", () => {
     });
   });
 
-  test("a duplicate id is rejected and overwrites nothing", () => {
-    const { node, answers } = run(function* (ctx, say) {
+  test("refuses a duplicate id, what is no event and what is too large, and stores the others", () => {
+    const { node, emitted } = run(function* (ctx) {
       const first = event(ctx, "first");
-      yield* appendEvents(ctx, [first]);
-      say(yield* appendEvents(ctx, [{ ...first, type: "again" }]));
-      storeEvents(ctx, [{ ...first, type: "again" }, event(ctx, "next")]);
+      storeEvents(ctx, [
+        first,
+        { ...first, type: "again" },
+        "no event" as never,
+        event(ctx, "big", "x".repeat(DATA_WEIGHT_MAX)),
+        event(ctx, "deep", [[new Float64Array(DATA_WEIGHT_MAX)]]),
+        event(ctx, "next"),
+      ]);
       yield* pause();
     });
-    expect(answers).toEqual([{ ok: false, error: ["duplicate_id", expect.any(String)] }]);
+    expect(emitted.filter(([name]) => name === "event_store.rejected").map(([, data]) => data)).toMatchObject(
+      ["duplicate_id", "invalid_event", "too_large", "too_large"].map((reason) => ({ reason })),
+    );
     expect(typesIn(node)).toEqual(["first", "next"]);
-  });
-
-  test("a batch is stored as a whole or not at all", () => {
-    const { node, answers } = run(function* (ctx, say) {
-      const twin = event(ctx, "twin");
-      say(yield* appendEvents(ctx, [event(ctx, "good"), twin, twin]));
-      say(yield* appendEvents(ctx, [event(ctx, "good"), { ...twin, type: "" }]));
-      say(yield* appendEvents(ctx, [event(ctx, "x"), event(ctx, "y")]));
-    });
-    expect(answers).toEqual([
-      { ok: false, error: ["duplicate_id", expect.any(String)] },
-      { ok: false, error: ["invalid_event", expect.any(String)] },
-      { ok: true, value: 2 },
-    ]);
-    expect(typesIn(node)).toEqual(["x", "y"]);
-  });
-
-  test("refuses what is no event, too large, or more than the store holds", () => {
-    const { answers } = run(function* (ctx, say) {
-      say(yield* appendEvents(ctx, ["no event" as never]));
-      say(yield* appendEvents(ctx, [event(ctx, "big", "x".repeat(DATA_WEIGHT_MAX))]));
-      say(yield* appendEvents(ctx, [event(ctx, "deep", [[new Float64Array(DATA_WEIGHT_MAX)]])]));
-      say(
-        yield* appendEvents(
-          ctx,
-          Array.from({ length: 4 }, () => event(ctx, "many")),
-        ),
-      );
-    }, 3);
-    expect(answers.map((answer) => (answer as { error: Term[] }).error[0])).toEqual([
-      "invalid_event",
-      "too_large",
-      "too_large",
-      "batch_too_large",
-    ]);
   });
 
   test("answers that the store is unavailable, and casts to nobody are no error", () => {
     const { answers } = run(function* (ctx, say) {
       yield* supervisor.terminateChild(ctx, "root", EVENT_STORE);
       storeEvents(ctx, [event(ctx, "lost")]);
-      say(yield* appendEvents(ctx, [event(ctx, "lost")]));
       say(queryEvents(ctx));
     });
-    expect(answers).toEqual([
-      { ok: false, error: ["unavailable", "noproc"] },
-      { ok: false, error: "unavailable" },
-    ]);
+    expect(answers).toEqual([{ ok: false, error: "unavailable" }]);
   });
 });
 
 describe("the hot limit", () => {
   test("keeps the newest events; the oldest leave, with their ids", () => {
-    const { node, answers, emitted } = run(function* (ctx, say) {
+    const { node, emitted } = run(function* (ctx) {
       const first = event(ctx, "first");
-      yield* appendEvents(ctx, [first]);
-      for (const type of ["b", "c", "d"]) yield* appendEvents(ctx, [event(ctx, type)]);
-      say((yield* appendEvents(ctx, [first])).ok);
+      storeEvents(ctx, [first, ...["b", "c", "d"].map((type) => event(ctx, type)), first]);
+      yield* pause();
     }, 3);
-    expect(answers).toEqual([true]);
     expect(typesIn(node)).toEqual(["c", "d", "first"]);
     expect(emitted).toContainEqual(["event_store.evicted", { events: 1, oldest: 2 }]);
   });
@@ -243,30 +196,6 @@ describe("a query", () => {
   });
 });
 
-describe("a story", () => {
-  test("is the chain of one correlation, and breadcrumbs lead from its beginning to an event", () => {
-    const { answers } = run(function* (ctx, say) {
-      const opened = event(ctx, "opened");
-      const voted = event(ctx, "voted", null, opened);
-      const decided = event(ctx, "decided", null, voted);
-      yield* appendEvents(ctx, [
-        opened,
-        event(ctx, "elsewhere"),
-        voted,
-        event(ctx, "seen", null, opened),
-        decided,
-      ]);
-      const chain = correlationChain(ctx, opened.correlation);
-      say(chain.ok && types(chain.value));
-      say(chain.ok && types(breadcrumbs(chain.value, decided.id)));
-    });
-    expect(answers).toEqual([
-      ["opened", "voted", "seen", "decided"],
-      ["opened", "voted", "decided"],
-    ]);
-  });
-});
-
 describe("the buffer at the source", () => {
   const outage = (policy: OverflowPolicy) =>
     run(function* (ctx, say) {
@@ -315,7 +244,7 @@ test("a snapshot at any event leads to the same hash", () => {
   const script: Script = function* (ctx) {
     for (let i = 0; i < 4; i++) {
       storeEvents(ctx, [event(ctx, `cast${i}`)]);
-      yield* appendEvents(ctx, [event(ctx, `call${i}`)]);
+      yield* pause();
     }
   };
   const straight = build(script, 3).node;

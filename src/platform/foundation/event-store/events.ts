@@ -10,7 +10,7 @@ export const EVENT_STORE_EVENTS = {
     metadata: [],
   },
   "event_store.rejected": {
-    description: "The store has refused an event, or a whole batch because of it.",
+    description: "The store has refused an event.",
     importance: 2,
     measurements: [],
     metadata: ["reason", "id"],

@@ -8,8 +8,7 @@ export type { EventStoreConfig } from "./event-store.ts";
 export { EVENT_STORE, eventStoreModule, HOT_LIMIT } from "./event-store.ts";
 export { EVENT_STORE_EVENTS } from "./events.ts";
 export type { EventQuery } from "./query.ts";
-export { breadcrumbs } from "./query.ts";
-export { correlationChain, eventStoreChild, queryEvents, readEvents, storeEvents } from "./store-client.ts";
+export { eventStoreChild, queryEvents, readEvents, storeEvents } from "./store-client.ts";
 export {
   createEventTable,
   EVENT_RETENTION,

@@ -63,15 +63,3 @@ function fits(event: StoreEvent, { type, source, correlation, fromUs, beforeUs }
     (beforeUs === undefined || event.atUs < beforeUs)
   );
 }
-
-/** The way from the first event of a story to this one, by parents; starts later when older ones were evicted. */
-export function breadcrumbs(events: readonly StoredEvent[], id: string): readonly StoredEvent[] {
-  const byId = new Map(events.map((event) => [event.id, event]));
-  const trail: StoredEvent[] = [];
-  let event = byId.get(id);
-  while (event !== undefined && !trail.includes(event)) {
-    trail.unshift(event);
-    event = event.parent === null ? undefined : byId.get(event.parent);
-  }
-  return trail;
-}

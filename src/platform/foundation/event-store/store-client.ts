@@ -3,7 +3,7 @@
 import { err, ok, type Result } from "../../../engine/base/index.ts";
 import type { Context, Node } from "../../../engine/kernel/index.ts";
 import { type ChildSpec, cast, namedServer } from "../../../engine/otp/index.ts";
-import type { StoredEvent, StoreEvent } from "./event.ts";
+import type { StoreEvent } from "./event.ts";
 import { EVENT_STORE, type EventStoreConfig } from "./event-store.ts";
 import { type EventPage, type EventQuery, queryRows } from "./query.ts";
 
@@ -16,15 +16,6 @@ export function storeEvents(ctx: Context, events: readonly StoreEvent[]): void {
 export function queryEvents(ctx: Context, query: EventQuery = {}): Result<EventPage, "unavailable"> {
   if (!ctx.tableExists(EVENT_STORE)) return err("unavailable");
   return ok(queryRows((key) => ctx.tableGet(EVENT_STORE, key), query));
-}
-
-/** A whole story, in the order of the store: all events it still has with this correlation. */
-export function correlationChain(
-  ctx: Context,
-  correlation: string,
-): Result<readonly StoredEvent[], "unavailable"> {
-  const page = queryEvents(ctx, { correlation, limit: Number.POSITIVE_INFINITY });
-  return page.ok ? ok(page.value.events) : page;
 }
 
 /** As `queryEvents`, for observers; an empty page when the node has no store. */

@@ -3,17 +3,8 @@
 import { err, ok, type Result } from "../../../engine/base/index.ts";
 import type { Blocking, Context, Process, Term } from "../../../engine/kernel/index.ts";
 import { cast, serverStateOf, tryCall } from "../../../engine/otp/index.ts";
-import type { Member, Saying } from "./member.ts";
+import type { Member } from "./member.ts";
 import { MEMBERSHIP, type MembershipState } from "./membership-server.ts";
-
-/** The members as this node sees them, itself included, ascending by node. */
-export function* members(
-  ctx: Context,
-  timeoutUs?: number,
-): Blocking<Result<readonly Saying[], readonly ["unavailable", Term]>> {
-  const answer = yield* tryCall(ctx, MEMBERSHIP, "members", timeoutUs);
-  return answer.ok ? ok(answer.value as readonly Saying[]) : err(["unavailable", answer.error]);
-}
 
 /** Leaves the cluster: the others are told, and nobody will take this node for dead. A restart joins again. */
 export function* leave(

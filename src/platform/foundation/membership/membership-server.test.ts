@@ -10,13 +10,7 @@ import {
 } from "../../../engine/kernel/index.ts";
 import { MEMBERSHIP_EVENTS } from "./events.ts";
 import { isPresent } from "./member.ts";
-import {
-  leave,
-  type MembershipView,
-  members,
-  readMembership,
-  subscribeMembers,
-} from "./membership-client.ts";
+import { leave, type MembershipView, readMembership, subscribeMembers } from "./membership-client.ts";
 import {
   INCARNATION_KEY,
   MEMBERSHIP,
@@ -41,9 +35,6 @@ const LAB = {
   *listen(ctx: Context) {
     subscribeMembers(ctx);
     for (;;) ctx.emit("told", yield* receive());
-  },
-  *members(ctx: Context) {
-    ctx.emit("told", (yield* members(ctx)) as unknown as Term);
   },
   // biome-ignore lint/correctness/useYield: a process function that does not wait
   *forget(ctx: Context) {
@@ -227,14 +218,12 @@ describe("clients", () => {
   it("are told how things stand, then each change", () => {
     const world = settled();
     world.ask(0, "listen");
-    world.ask(0, "members");
     world.run(world.nowUs + 100);
     world.stop(4);
     world.run(world.nowUs + BOUND_US);
     const all = [0, 1, 2, 3, 4].map((node) => ({ node, status: "alive", incarnation: 1 }));
     expect(world.told("told")).toEqual([
       [MEMBERSHIP, "state", all],
-      { ok: true, value: all },
       [MEMBERSHIP, "changed", { node: 4, status: "suspect", incarnation: 1 }],
       [MEMBERSHIP, "changed", { node: 4, status: "dead", incarnation: 1 }],
     ]);

@@ -133,9 +133,8 @@ function handleCall(
   _from: From,
   server: MembershipState,
 ): CallResult<MembershipState> {
-  if (request === "leave") return reply("ok", advance(ctx, server, { kind: "leave" }));
-  const members = server.swim.members.map(({ node, status, incarnation }) => ({ node, status, incarnation }));
-  return reply(members, server);
+  if (request !== "leave") return reply(["error", "unknown_request"], server);
+  return reply("ok", advance(ctx, server, { kind: "leave" }));
 }
 
 function handleInfo(ctx: Context, message: Term, server: MembershipState): NoreplyResult<MembershipState> {

@@ -23,7 +23,6 @@ import {
   requestAsync,
   subscribeTo,
   takeResult,
-  unsubscribeFrom,
 } from "./index.ts";
 
 const MS = 1_000;
@@ -141,22 +140,21 @@ test("a broadcast asks all at once and gives partial results", () => {
   expect(results()).toEqual([[400, 1, "not_found", 1, 1]]);
 });
 
-test("a topic reaches each subscriber once, until it unsubscribes or ends", () => {
+test("a topic reaches each subscriber once, until it ends", () => {
   const { world, kill, results } = open();
-  for (const name of ["leaves", "dies", "stays"]) {
+  for (const name of ["dies", "stays"]) {
     world.perform(function* (ctx) {
       ctx.setLabel(name);
       subscribeTo(ctx, "news");
       subscribeTo(ctx, "news");
       for (;;) {
         ctx.emit("result", `${name} ${publicationOf(yield* receive())?.[1]}`);
-        if (name === "leaves") unsubscribeFrom(ctx, "news");
       }
     });
   }
   world.perform((ctx) => void publishTo(ctx, "news", 1));
   kill("dies");
   world.perform((ctx) => void publishTo(ctx, "news", 2));
-  expect(results()).toEqual(["leaves 1", "dies 1", "stays 1", "stays 2"]);
+  expect(results()).toEqual(["dies 1", "stays 1", "stays 2"]);
   expect(world.node.tables.get(COMMS)?.rows.get("news")).toHaveLength(1);
 });

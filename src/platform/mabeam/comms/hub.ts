@@ -174,11 +174,10 @@ function storeTopic(ctx: Context, state: HubState, topic: string): HubState {
   return state;
 }
 
-function changeSubscription(ctx: Context, state: HubState, [verb, topic, pid]: readonly Term[]): HubState {
+function addSubscription(ctx: Context, state: HubState, [verb, topic, pid]: readonly Term[]): HubState {
   if (typeof topic !== "string" || !(pid instanceof Pid)) return state;
   const known = state.subscriptions.find((one) => one.topic === topic && one.pid === pid);
-  if (known !== undefined) return verb === "unsubscribe" ? withoutSubscription(ctx, state, known) : state;
-  if (verb !== "subscribe") return state;
+  if (known !== undefined || verb !== "subscribe") return state;
   const subscriptions = [...state.subscriptions, { topic, pid, monitor: ctx.monitor(pid) }];
   return storeTopic(ctx, { ...state, subscriptions }, topic);
 }
@@ -194,7 +193,7 @@ export const hubModule: Module = defineServer<HubState>(COMMS, {
     return proceed(accept(ctx, state, request[1] as Submission, from));
   },
   handleCast: (ctx: Context, request: Term, state) =>
-    noreply(Array.isArray(request) ? changeSubscription(ctx, state, request) : state),
+    noreply(Array.isArray(request) ? addSubscription(ctx, state, request) : state),
   handleInfo: (ctx, message, state) => proceed(handle(ctx, state, message)),
   *handleContinue(ctx: Context, _step: Term, state: HubState) {
     return proceed(yield* dispatch(ctx, state));

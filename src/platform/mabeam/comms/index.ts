@@ -11,7 +11,6 @@ export {
   publicationOf,
   publishTo,
   subscribeTo,
-  unsubscribeFrom,
 } from "./messaging.ts";
 export {
   COMMS,

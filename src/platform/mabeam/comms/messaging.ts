@@ -48,10 +48,6 @@ export function subscribeTo(ctx: Context, topic: string): void {
   if (!subscribersOf(ctx, topic).includes(ctx.self)) cast(ctx, COMMS, ["subscribe", topic, ctx.self]);
 }
 
-export function unsubscribeFrom(ctx: Context, topic: string): void {
-  cast(ctx, COMMS, ["unsubscribe", topic, ctx.self]);
-}
-
 /** Sends to every subscriber on this node, without passing through the hub. */
 export function publishTo(ctx: Context, topic: string, data: Term = null): void {
   for (const pid of subscribersOf(ctx, topic)) ctx.send(pid, [COMMS, "published", topic, data]);
