@@ -13,7 +13,8 @@ import { ECONOMY } from "../names.ts";
 import { type Command, economyIn } from "../rules/machine.ts";
 import type { Economy } from "../rules/state.ts";
 
-const OPTIONS = { topics: [ECONOMY], renewUs: 1_000_000, timeoutUs: 5_000_000, retryUs: 5_000_000 };
+/** A request that was lost with the consensus server is submitted again within two renewals. */
+const OPTIONS = { topics: [ECONOMY], renewUs: 1_000_000, timeoutUs: 5_000_000, retryUs: 1_000_000 };
 
 export function followEconomy(ctx: Context, server: string): LogClient {
   return tickLog(ctx, openLog(ctx, server, OPTIONS)).log;

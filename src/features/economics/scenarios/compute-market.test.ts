@@ -99,3 +99,8 @@ test("each hot call waits while its flag is off, and no longer once it is on", (
     flags.map(() => [true, 0]),
   );
 });
+
+test("a request that is lost with a hung consensus server takes effect soon after its restart", () => {
+  const plan = "at 2 s: hang n1:consensus\nat 2.1 s: auction slots by dutch\nat 2.5 s: kill n1:consensus";
+  expect(open(SMALL, plan).at(5.5).rules.auction).toBe("dutch");
+});

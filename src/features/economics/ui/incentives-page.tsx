@@ -30,7 +30,7 @@ function DeviationForm({ data: { agents }, act }: FormProps): ReactNode {
     <Form
       label="An agent's behaviour"
       fields={fields}
-      values={{ agent: agents[0] ?? "", mechanism: MECHANISM_TEXT.vcg.title, behaviour: "Is honest" }}
+      values={{ agent: agents[0] ?? "", mechanism: MECHANISM_TEXT.vcg.title, behaviour: "Cheats" }}
       submitLabel="Apply"
       onSubmit={({ agent, mechanism = "", behaviour }) =>
         act({
