@@ -1,7 +1,7 @@
 /** Compiles calls of functions, and captures with `&`. */
 
 import { callRemote, codeOf, externalFun } from "../runtime/closures.ts";
-import { type Definition, linkTo } from "../runtime/modules.ts";
+import { type Definition, findExported, linkTo } from "../runtime/modules.ts";
 import {
   type Ast,
   argument,
@@ -18,7 +18,7 @@ import type { Operand } from "./builder.ts";
 import { raiseError } from "./clauses.ts";
 import { isMacro, remoteTarget, resolve } from "./expand.ts";
 import { readField } from "./map-syntax.ts";
-import { RETURNED, type Scope } from "./scope.ts";
+import { KERNEL, RETURNED, type Scope } from "./scope.ts";
 
 function finishCall(code: string, node: Call, scope: Scope, isTail: boolean): Operand {
   if (scope.context === "guard") scope.fail("cannot invoke this function inside a guard", node.line);
@@ -128,7 +128,10 @@ function captureByName(body: Ast, scope: Scope): Operand | undefined {
   if (remote === undefined || isMacro(definition))
     return scope.value(call("fn", [arrow(parameters, called)], called.line));
   noteReference(remote, arity, scope, called.line);
-  return scope.builder.constant(externalFun(...remote, arity));
+  // Elixir compiles these to Erlang's functions of the same name.
+  const isErlang =
+    remote[0] === KERNEL && remote[1] !== "is_map_key" && findExported("erlang", remote[1], arity);
+  return scope.builder.constant(externalFun(isErlang ? "erlang" : remote[0], remote[1], arity));
 }
 
 function hasPlaceholder(ast: Ast): boolean {

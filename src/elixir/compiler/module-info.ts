@@ -15,8 +15,13 @@ export function definitionsOf({ functions }: ElixirModule, kind: DefinitionKind 
   return listOf(chosen.map(({ name, arity }) => [name, arity]).sort((a, b) => compare(a, b)));
 }
 
+export function structInfo(module: ElixirModule | undefined): Term {
+  const struct = module?.struct;
+  if (struct === undefined) return null;
+  return listOf(struct.fields.map((field) => ({ field, default: mapGet(struct.defaults, field) })));
+}
+
 export function moduleInfo({ module, attributes, persisted, accumulating }: OpenModule, kind: Term): Term {
-  const { struct } = module;
   switch (kind) {
     case "module":
       return module.name;
@@ -25,9 +30,7 @@ export function moduleInfo({ module, attributes, persisted, accumulating }: Open
     case "macros":
       return definitionsOf(module, "defmacro");
     case "struct":
-      return struct === undefined
-        ? null
-        : listOf(struct.fields.map((field) => ({ field, default: mapGet(struct.defaults, field) })));
+      return structInfo(module);
     case "attributes":
       return listOf(
         [...persisted].sort().flatMap((name) => {

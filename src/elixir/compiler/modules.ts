@@ -59,7 +59,7 @@ export function compileDef(kind: DefinitionKind, node: Call, scope: Scope): Oper
 }
 
 /** Compiles and runs an expression in a scope of its own, whose aliases and imports are returned with the value. */
-function evaluate(
+export function evaluate(
   ast: Ast,
   outer: Scope,
   variables: readonly (readonly [Variable, Term])[],

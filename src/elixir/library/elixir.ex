@@ -79,6 +79,33 @@ defmodule :elixir do
   def without_defaults([variable | rest]), do: [variable | without_defaults(rest)]
   def without_defaults([]), do: []
 
+  # `matches` are `{position, length}`. The options are those of `Regex.split/3`.
+  def split_at_matches(string, matches, options) do
+    parts = option(options, :parts, :infinity)
+    pieces(string, 0, matches, if(parts == :infinity, do: 0, else: parts), {option(options, :trim, false), option(options, :include_captures, false)})
+  end
+
+  defp pieces(string, from, [{start, size} | rest], parts, {trim?, keeps_matches?} = how) when parts != 1 do
+    dropped? = trim? and start == from
+    later = pieces(string, start + size, rest, if(dropped?, do: parts, else: parts - 1), how)
+    later = if keeps_matches? and not (trim? and size == 0), do: [binary_part(string, start, size) | later], else: later
+    if dropped?, do: later, else: [binary_part(string, from, start - from) | later]
+  end
+
+  defp pieces(string, from, _matches, _parts, {trim?, _}),
+    do: if(trim? and from == byte_size(string), do: [], else: [binary_part(string, from, byte_size(string) - from)])
+
+  # `changes` are `{{position, length}, iodata}`.
+  def replace_matches(string, changes) do
+    {parts, from} = Enum.map_reduce(changes, 0, fn {{start, size}, new}, from -> {[binary_part(string, from, start - from), new], start + size} end)
+    :erlang.iolist_to_binary([parts, binary_part(string, from, byte_size(string) - from)])
+  end
+
+  def words(text, modifiers) when modifiers in [[], [?s]], do: String.split(text)
+  def words(text, [?a]), do: Enum.map(String.split(text), &String.to_atom/1)
+  def words(text, [?c]), do: Enum.map(String.split(text), &String.to_charlist/1)
+  def words(_text, _modifiers), do: raise(ArgumentError, "modifier must be one of: s, a, c")
+
   def unescaped({:<<>>, _, [text]}) when is_binary(text), do: Macro.unescape_string(text)
 
   def unescaped({:<<>>, meta, parts}),

@@ -24,6 +24,38 @@ defmodule Protocol do
     end
   end
 
+  def assert_impl!(protocol, type) do
+    :elixir.module?(Module.concat(protocol, type)) || raise(ArgumentError, "could not load module #{inspect(Module.concat(protocol, type))} due to reason :nofile")
+    :ok
+  end
+
+  defmacro derive(protocol, module, options \\ []), do: derived(Macro.expand(protocol, __CALLER__), Macro.expand(module, __CALLER__), options)
+
+  # What `defstruct` does with `@derive`.
+  def __derive__(attributes, module, env) do
+    for entry <- :lists.flatten(:lists.reverse(attributes)) do
+      {protocol, options} = if is_tuple(entry), do: entry, else: {entry, []}
+      :elixir.evaluate(derived(protocol, module, options), env)
+    end
+  end
+
+  defp derived(protocol, module, options) do
+    any = Module.concat(protocol, Any)
+
+    cond do
+      macro_exported?(protocol, :__deriving__, 2) ->
+        quote do: unquote(protocol).__deriving__(unquote(module), unquote(options))
+
+      macro_exported?(any, :__deriving__, 3) ->
+        quote do: unquote(any).__deriving__(unquote(module), unquote(module.__struct__()), unquote(options))
+
+      true ->
+        assert_impl!(protocol, Any)
+        delegates = for {name, arity} <- protocol.__protocol__(:functions), do: quote(do: defdelegate(unquote(name)(unquote_splicing(variables(arity))), to: unquote(any)))
+        quote do: defimpl(unquote(protocol), for: unquote(module), do: unquote({:__block__, [], delegates}))
+    end
+  end
+
   defmacro def({name, _, [_ | _] = args}) do
     [first | _] = variables = variables(length(args))
 

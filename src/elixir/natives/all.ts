@@ -3,20 +3,26 @@
 import { COMPILATION_MODULES } from "./compilation.ts";
 import { CONVERSION_MODULES } from "./conversions.ts";
 import { GUARD_MODULES } from "./guards.ts";
+import { INSPECT_MODULES } from "./inspect.ts";
 import { IO_MODULES } from "./io.ts";
 import { KERNEL_MODULES } from "./kernel.ts";
 import { LIST_MODULES } from "./lists.ts";
 import { MAP_MODULES } from "./maps.ts";
 import type { NativeModule } from "./native-module.ts";
 import { PROCESS_MODULES } from "./processes.ts";
+import { REGEX_MODULES } from "./regex.ts";
+import { STRING_MODULES } from "./strings.ts";
 
 export const NATIVE_MODULES: readonly NativeModule[] = [
   ...COMPILATION_MODULES,
   ...CONVERSION_MODULES,
   ...GUARD_MODULES,
+  ...INSPECT_MODULES,
   ...IO_MODULES,
   ...KERNEL_MODULES,
   ...LIST_MODULES,
   ...MAP_MODULES,
   ...PROCESS_MODULES,
+  ...REGEX_MODULES,
+  ...STRING_MODULES,
 ];

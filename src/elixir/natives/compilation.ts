@@ -4,7 +4,9 @@ import type { Term } from "../../engine/kernel/index.ts";
 import { astOf, scopeOf } from "../compiler/compile-time.ts";
 import { nativeDefinition, OPEN_MODULES, openModule } from "../compiler/definitions.ts";
 import { expand, expandOnce } from "../compiler/expand.ts";
-import { definitionsOf } from "../compiler/module-info.ts";
+import { evaluate } from "../compiler/modules.ts";
+import { MACHINE } from "../runtime/machine.ts";
+import { definitionsOf, structInfo } from "../compiler/module-info.ts";
 import type { Scope } from "../compiler/scope.ts";
 import { callRemote } from "../runtime/closures.ts";
 import { raiseMessage } from "../runtime/errors.ts";
@@ -151,6 +153,17 @@ export const COMPILATION_MODULES: readonly NativeModule[] = [
     name: "elixir",
     functions: {
       "put_struct/2": putStruct,
+      "evaluate/2": (quoted, environment) => {
+        const scope = MACHINE.context === undefined ? scopeOf(environment) : undefined;
+        if (scope === undefined)
+          raiseMessage("RuntimeError", "the simulator evaluates quoted code only at compile time");
+        return evaluate(
+          astOf(quoted, scope, { line: scope.line }),
+          scope.child({ bindings: undefined }),
+          [],
+        )[0];
+      },
+      "struct_info/1": (name) => structInfo(findModule(atomArgument(name))),
       "module?/1": (name) => typeof name === "string" && findModule(name) !== undefined,
       "definition_kind/3": (module, name, arity) =>
         findModule(atomArgument(module))?.functions.get(keyOf([name, arity] as Tuple))?.kind ?? null,

@@ -15,6 +15,7 @@ import { mapGet, structName } from "../terms/maps.ts";
 import { integer } from "../terms/numbers.ts";
 import { equal, same } from "../terms/order.ts";
 import { bytesArgument, integerArgument, numberArgument, tupleArgument } from "./arguments.ts";
+import { isInList } from "./lists.ts";
 import type { Functions, NativeModule } from "./native-module.ts";
 
 const { add, isLess, multiply, negate, remainder, subtract } = operators;
@@ -158,9 +159,7 @@ function isMember(item: Term, collection: Term): boolean {
       remainder(subtract(item, first), step) === 0
     );
   }
-  let rest = collection;
-  for (; isCons(rest); rest = tail(rest)) if (same(head(rest), item)) return true;
-  return kinds.isEmptyList(rest) ? false : badArgument(2, "not a list");
+  return isInList(item, collection);
 }
 
 function badRange(bounds: readonly Term[]): never {

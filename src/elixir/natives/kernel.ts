@@ -71,6 +71,15 @@ export const KERNEL_MODULES: readonly NativeModule[] = [
       "error/2": error,
       "raise/3": (...raised) => reraise(raised),
       "setelement/3": (index, tuple, value) => putElement(tuple, index, value, 1),
+      "insert_element/3": (position, tuple, item) => {
+        const items = tupleArgument(tuple, 2);
+        return items.toSpliced(integerArgument(position, 1, 1, items.length + 1) - 1, 0, item);
+      },
+      "delete_element/2": (position, tuple) => {
+        const items = tupleArgument(tuple, 2);
+        return items.toSpliced(integerArgument(position, 1, 1, items.length) - 1, 1);
+      },
+      "append_element/2": (tuple, item) => [...tupleArgument(tuple), item],
       "tuple_to_list/1": (tuple) => listOf(tupleArgument(tuple)),
       "list_to_tuple/1": (list) => listArgument(list),
       "function_exported/3": isExported,

@@ -1,28 +1,64 @@
 /** The functions on maps that call no Elixir code. */
 
-import type { Term } from "../../engine/kernel/index.ts";
+import { error, type Term } from "../../engine/kernel/index.ts";
 import { badArgument } from "../runtime/errors.ts";
 import { checkedMap } from "../runtime/support.ts";
 import { isTuple } from "../terms/kinds.ts";
 import { listOf } from "../terms/lists.ts";
-import { type Entry, entriesOf } from "../terms/map-entries.ts";
-import { mapDelete, mapOf, mapPut } from "../terms/maps.ts";
+import { type Entry, entriesOf, mapSize } from "../terms/map-entries.ts";
+import { mapDelete, mapGet, mapOf, mapPut } from "../terms/maps.ts";
 import { listArgument } from "./arguments.ts";
-import type { NativeModule } from "./native-module.ts";
+import type { Functions, NativeModule } from "./native-module.ts";
 
 const entry = (pair: Term): Entry =>
   isTuple(pair) && pair.length === 2 ? (pair as Entry) : badArgument(1, "not a list of pairs");
+
+function get(map: Term, key: Term, otherwise: Term = null): Term {
+  const value = mapGet(checkedMap(map), key);
+  return value === undefined ? otherwise : value;
+}
+
+const has = (map: Term, key: Term): boolean => mapGet(checkedMap(map), key) !== undefined;
+
+function merge(left: Term, right: Term): Term {
+  const [old, recent] = [checkedMap(left), checkedMap(right)];
+  if (mapSize(old) >= mapSize(recent))
+    return entriesOf(recent).reduce((map, [key, value]) => mapPut(map, key, value), old);
+  return entriesOf(old).reduce(
+    (map, [key, value]) => (has(map, key) ? map : mapPut(map, key, value)),
+    recent,
+  );
+}
+
+const SHARED: Functions = {
+  "to_list/1": (map) => listOf(entriesOf(checkedMap(map))),
+  "keys/1": (map) => listOf(entriesOf(checkedMap(map)).map(([key]) => key)),
+  "values/1": (map) => listOf(entriesOf(checkedMap(map)).map(([, value]) => value)),
+  "merge/2": merge,
+};
 
 export const MAP_MODULES: readonly NativeModule[] = [
   {
     name: "maps",
     functions: {
+      ...SHARED,
+      "get/3": (key, map, otherwise) => get(map, key, otherwise),
       "put/3": (key, value, map) => mapPut(checkedMap(map), key, value),
       "remove/2": (key, map) => mapDelete(checkedMap(map), key),
-      "to_list/1": (map) => listOf(entriesOf(checkedMap(map))),
       "from_list/1": (list) => mapOf(listArgument(list).map(entry)),
-      "merge/2": (left, right) =>
-        entriesOf(checkedMap(right)).reduce((map, [key, value]) => mapPut(map, key, value), checkedMap(left)),
+    },
+  },
+  {
+    name: "Elixir.Map",
+    functions: {
+      ...SHARED,
+      "get/2": get,
+      "get/3": get,
+      "put/3": (map, key, value) => mapPut(checkedMap(map), key, value),
+      "delete/2": (map, key) => mapDelete(checkedMap(map), key),
+      "has_key?/2": has,
+      "fetch/2": (map, key) => (has(map, key) ? ["ok", get(map, key)] : "error"),
+      "fetch!/2": (map, key) => (has(map, key) ? get(map, key) : error(["badkey", key, map])),
     },
   },
 ];

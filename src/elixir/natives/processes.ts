@@ -26,6 +26,7 @@ const SHARED: Functions = {
 export const PROCESS_MODULES: readonly NativeModule[] = [
   { name: "Elixir.Kernel", functions: SHARED },
   { name: "erlang", functions: SHARED },
+  { name: "elixir", functions: { "draw/0": () => context().draw("elixir") } },
   {
     name: "erlang",
     functions: {

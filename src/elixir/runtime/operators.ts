@@ -69,7 +69,7 @@ export function bitXor(a: Term, b: Term): Term {
 }
 
 /** The size at which the BEAM refuses an integer. */
-const INTEGER_BITS_MAX = 4_194_240;
+export const INTEGER_BITS_MAX = 4_194_240;
 
 export function shiftLeft(a: Term, b: Term): Term {
   if (isInt32(a) && isInt32(b) && b > -32 && b < 22) return b < 0 ? a >> -b : a * (1 << b);

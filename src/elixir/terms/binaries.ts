@@ -35,7 +35,7 @@ export function isCodePoint(point: number): boolean {
   return point >= 0 && point <= 0x10ffff && (point < 0xd800 || point > 0xdfff);
 }
 
-function utf8Length(point: number): number {
+export function utf8Length(point: number): number {
   if (point < 0x800) return point < 0x80 ? 1 : 2;
   return point < 0x10000 ? 3 : 4;
 }

@@ -67,6 +67,20 @@ export function lengthOf(list: Term): number {
   return isEmptyList(rest) ? length : -1;
 }
 
+/** In logarithmic time. Undefined outside the list. */
+export function itemAt(list: Term, index: number): Term {
+  let [rest, left] = [list, index];
+  for (; isCons(rest) && left >= rest.size; rest = rest.rest) left -= rest.size;
+  if (!isCons(rest) || left < 0) return undefined;
+  let { tree, size } = rest;
+  while (left > 0) {
+    size >>= 1;
+    tree = (tree as Tuple)[left <= size ? 1 : 2];
+    left -= left <= size ? 1 : size + 1;
+  }
+  return (size === 1 ? tree : (tree as Tuple)[0]) ?? null;
+}
+
 /** The first value under `key` in a keyword list, or undefined. */
 export function keywordValue(list: Term, key: string): Term {
   for (let rest = list; isCons(rest); rest = tail(rest)) {

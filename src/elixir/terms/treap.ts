@@ -35,7 +35,7 @@ function hashText(text: string): number {
 }
 
 /** Equal for terms that are `===`. It has 30 bits, so that engines store it without allocating. */
-function hashOf(term: Term): number {
+export function hashOf(term: Term): number {
   return hashParts(term) >>> 2;
 }
 

@@ -1,0 +1,120 @@
+defmodule RuntimeError do
+  defexception message: "runtime error"
+end
+
+defmodule ArgumentError do
+  defexception message: "argument error"
+end
+
+defmodule ArithmeticError do
+  defexception message: "bad argument in arithmetic expression"
+end
+
+defmodule SystemLimitError do
+  defexception message: "a system limit has been reached"
+end
+
+defmodule MatchError do
+  defexception [:term]
+  def message(exception), do: Exception.__with_term__("no match of right hand side value:", exception.term)
+end
+
+defmodule CaseClauseError do
+  defexception [:term]
+  def message(exception), do: Exception.__with_term__("no case clause matching:", exception.term)
+end
+
+defmodule WithClauseError do
+  defexception [:term]
+  def message(exception), do: Exception.__with_term__("no with clause matching:", exception.term)
+end
+
+defmodule TryClauseError do
+  defexception [:term]
+  def message(exception), do: Exception.__with_term__("no try clause matching:", exception.term)
+end
+
+defmodule BadMapError do
+  defexception [:term]
+  def message(exception), do: Exception.__with_term__("expected a map, got:", exception.term)
+end
+
+defmodule CondClauseError do
+  defexception []
+  def message(_exception), do: "no cond clause evaluated to a truthy value"
+end
+
+defmodule BadStructError do
+  defexception [:struct, :term]
+  def message(exception), do: Exception.__with_term__("expected a struct named #{inspect(exception.struct)}, got:", exception.term)
+end
+
+defmodule BadBooleanError do
+  defexception [:term, :operator]
+  def message(exception), do: Exception.__with_term__(~s(expected a boolean on left-side of "#{exception.operator}", got:), exception.term)
+end
+
+defmodule BadFunctionError do
+  defexception [:term]
+  def message(exception), do: "expected a function, got: #{inspect(exception.term)}"
+end
+
+defmodule BadArityError do
+  defexception [:function, :args]
+
+  def message(%{function: fun, args: args}) do
+    given = Enum.map_join(args, ", ", &inspect/1)
+    count = case length(args), do: (0 -> "no arguments"; 1 -> "1 argument (#{given})"; count -> "#{count} arguments (#{given})")
+    "#{inspect(fun)} with arity #{elem(:elixir.fun_parts(fun), 1)} called with #{count}"
+  end
+end
+
+defmodule KeyError do
+  defexception [:key, :term, :message]
+
+  def message(%{message: nil, key: key, term: nil}), do: "key #{inspect(key)} not found"
+  def message(%{message: nil, key: key, term: term}), do: Exception.__with_term__("key #{inspect(key)} not found in:", term)
+  def message(%{message: message}), do: message
+end
+
+defmodule FunctionClauseError do
+  defexception [:module, :function, :arity, :kind, :args, :clauses]
+
+  def message(%{function: nil}), do: "no function clause matches"
+  def message(error), do: "no function clause matching in " <> Exception.format_mfa(error.module, error.function, error.arity)
+end
+
+defmodule UndefinedFunctionError do
+  defexception [:module, :function, :arity, :reason, :message]
+
+  def message(%{message: message}) when is_binary(message), do: message
+  def message(%{function: nil}), do: "undefined function"
+
+  def message(%{module: module} = error) do
+    start = "function #{Exception.format_mfa(module, error.function, error.arity)} is undefined"
+
+    cond do
+      error.reason == nil and :elixir.module?(module) -> start <> " or private"
+      true -> "#{start} (#{error.reason || "module #{inspect(module)} is not available"}). Make sure the module name is correct and has been specified in full (or that an alias has been defined)"
+    end
+  end
+end
+
+defmodule UnicodeConversionError do
+  defexception [:encoded, :message]
+
+  def exception(options) do
+    detail = case options[:rest], do: ([point | _] when is_integer(point) -> "code point #{point}"; rest -> "encoding starting at #{inspect(rest)}")
+    %UnicodeConversionError{encoded: options[:encoded], message: "#{options[:kind]} #{detail}"}
+  end
+end
+
+defmodule Protocol.UndefinedError do
+  defexception [:protocol, :value, description: ""]
+
+  def message(%{protocol: protocol, value: value, description: description}) do
+    type = inspect(:elixir.type_of(value)) <> if(is_struct(value), do: " (a struct)", else: "")
+    detail = if description == "", do: "", else: ", " <> description
+    Exception.__with_term__("protocol #{inspect(protocol)} not implemented for #{type}#{detail}\n\nGot value:", value)
+  end
+end

@@ -1,0 +1,153 @@
+defmodule Exception do
+  @callback exception(term) :: t
+  @callback message(t) :: String.t()
+
+  def message(%module{__exception__: true} = exception), do: module.message(exception)
+
+  def normalize(kind, reason, stacktrace \\ [])
+  def normalize(:error, %_{__exception__: true} = exception, _stacktrace), do: exception
+  def normalize(:error, reason, stacktrace), do: ErlangError.normalize(reason, stacktrace)
+  def normalize(_kind, reason, _stacktrace), do: reason
+
+  def format_banner(kind, reason, stacktrace \\ [])
+
+  def format_banner(:error, reason, stacktrace) do
+    %module{} = exception = normalize(:error, reason, stacktrace)
+    "** (#{inspect(module)}) #{message(exception)}"
+  end
+
+  def format_banner(:throw, reason, _stacktrace), do: "** (throw) #{inspect(reason)}"
+  def format_banner(:exit, reason, _stacktrace), do: "** (exit) #{format_exit(reason)}"
+  def format_banner({:EXIT, pid}, reason, _stacktrace), do: "** (EXIT from #{inspect(pid)}) #{format_exit(reason)}"
+
+  def format(kind, reason, stacktrace \\ [])
+  def format(kind, reason, stacktrace) when stacktrace == [] or is_tuple(kind), do: format_banner(kind, reason)
+  def format(kind, reason, stacktrace), do: format_banner(kind, reason, stacktrace) <> "\n" <> format_stacktrace(stacktrace)
+
+  def format_stacktrace(stacktrace \\ :elixir.stacktrace()) do
+    shown = for {_, _, _, location} = entry <- stacktrace, not Keyword.has_key?(location, :message), do: entry
+    if shown == [], do: "\n", else: Enum.map_join(shown, &"    #{format_stacktrace_entry(&1)}\n")
+  end
+
+  def format_stacktrace_entry({module, name, arity, location}) do
+    place = format_file_line(location[:file], location[:line], " ")
+
+    case name do
+      :__FILE__ -> place <> "(file)"
+      :__MODULE__ -> place <> "(module)"
+      _ -> place <> format_mfa(module, name, arity)
+    end
+  end
+
+  def format_file_line(file, line, suffix \\ "")
+  def format_file_line(nil, _line, _suffix), do: ""
+  def format_file_line(file, line, suffix) when line in [nil, 0], do: "#{file}:#{suffix}"
+  def format_file_line(file, line, suffix), do: "#{file}:#{line}:#{suffix}"
+
+  def format_fa(fun, arity) when is_function(fun), do: inspect(fun) <> format_arity(arity)
+
+  def format_mfa(module, name, arity) when is_atom(module) and is_atom(name) do
+    case :erlang.atom_to_binary(name) do
+      "-" <> rest when byte_size(rest) > 7 -> "anonymous fn#{format_arity(arity)} in #{inspect(module)}.#{binary_part(rest, 0, byte_size(rest) - 7)}"
+      _ -> "#{inspect(module)}.#{Macro.inspect_atom(:remote_call, name)}#{format_arity(arity)}"
+    end
+  end
+
+  defp format_arity(args) when is_list(args), do: "(#{Enum.map_join(args, ", ", &inspect/1)})"
+  defp format_arity(arity), do: "/#{arity}"
+
+  def format_exit(reason), do: exit_text(reason, "\n    ")
+
+  defp exit_text({:endless_loop, stacktrace}, indent),
+    do: "the process was stopped, because it seems to be in an endless loop" <> trace_text(stacktrace, indent)
+
+  defp exit_text({reason, [{module, name, _, location} | _] = stacktrace}, indent) when is_atom(module) and is_atom(name) and is_list(location),
+    do: "an exception was raised:" <> indent <> indented(format_banner(:error, reason, stacktrace), indent) <> trace_text(stacktrace, indent)
+
+  defp exit_text({%_{__exception__: true} = exception, stacktrace}, indent) when stacktrace in [[], :"$stack"],
+    do: "an exception was raised:" <> indent <> indented(format_banner(:error, exception), indent)
+
+  defp exit_text({:bad_return, {module, name, value}}, indent) when is_atom(module) and is_atom(name),
+    do: "#{format_mfa(module, name, 1)} returned a bad value: " <> indented(inspect(value), indent)
+
+  defp exit_text({reason, {module, name, args}}, indent) when is_atom(module) and is_atom(name) and is_list(args),
+    do: "exited in: " <> format_mfa(module, name, args) <> indent <> "** (EXIT) " <> exit_text(reason, indent <> "    ")
+
+  defp exit_text({:shutdown, {:failed_to_start_child, child, {:EXIT, reason}}}, indent),
+    do: exit_text({:shutdown, {:failed_to_start_child, child, reason}}, indent)
+
+  defp exit_text({:shutdown, {:failed_to_start_child, child, reason}}, indent),
+    do: "shutdown: failed to start child: #{inspect(child)}#{indent}** (EXIT) " <> exit_text(reason, indent <> "    ")
+
+  defp exit_text(reason, _indent) do
+    case reason do
+      reason when reason in [:normal, :shutdown, :killed] -> Atom.to_string(reason)
+      :calling_self -> "process attempted to call itself"
+      :timeout -> "time out"
+      :noconnection -> "no connection"
+      :noproc -> "no process: the process is not alive or there's no process currently associated with the given name, possibly because its application isn't started"
+      {:shutdown, reason} -> "shutdown: #{inspect(reason)}"
+      {:nodedown, node} when is_atom(node) -> "no connection to #{node}"
+      {:already_started, pid} -> "already started: #{inspect(pid)}"
+      {:bad_return_value, value} -> "bad return value: #{inspect(value)}"
+      {:bad_call, request} -> "bad call: #{inspect(request)}"
+      {:bad_cast, request} -> "bad cast: #{inspect(request)}"
+      other -> inspect(other)
+    end
+  end
+
+  defp trace_text(stacktrace, indent) do
+    for {_, _, _, location} = entry <- stacktrace, not Keyword.has_key?(location, :message), into: "",
+      do: indent <> "    " <> format_stacktrace_entry(entry)
+  end
+
+  defp indented(text, indent), do: for(<<byte <- text>>, into: "", do: if(byte == ?\n, do: indent, else: <<byte>>))
+
+  # The term on lines of its own, as the messages of the standard exceptions end.
+  def __with_term__(intro, term) do
+    text = for <<byte <- inspect(term, pretty: true)>>, into: "", do: if(byte == ?\n, do: "\n    ", else: <<byte>>)
+    "#{intro}\n\n    #{text}\n"
+  end
+end
+
+defmodule ErlangError do
+  defexception [:original, :reason]
+  def message(exception), do: "Erlang error: #{inspect(exception.original)}"
+
+  def normalize(reason, stacktrace) do
+    case {reason, stacktrace} do
+      {:badarg, [{_, _, _, [message: message]} | _]} -> %ArgumentError{message: message}
+      {:badarg, [{:erlang, :apply, [module, name, _], _} | _]} -> %ArgumentError{message: bad_apply(module, name)}
+      {:badarg, _} -> %ArgumentError{}
+      {{:badarg, term}, _} -> %ArgumentError{message: "argument error: #{inspect(term)}"}
+      {:badarith, _} -> %ArithmeticError{}
+      {:system_limit, _} -> %SystemLimitError{}
+      {:cond_clause, _} -> %CondClauseError{}
+      {{:badarity, {fun, args}}, _} -> %BadArityError{function: fun, args: args}
+      {{:badfun, term}, _} -> %BadFunctionError{term: term}
+      {{:badstruct, struct, term}, _} -> %BadStructError{struct: struct, term: term}
+      {{:badmatch, term}, _} -> %MatchError{term: term}
+      {{:badmap, term}, _} -> %BadMapError{term: term}
+      {{:badbool, operator, term}, _} -> %BadBooleanError{operator: operator, term: term}
+      {{:badkey, key}, _} -> %KeyError{key: key}
+      {{:badkey, key, map}, _} -> %KeyError{key: key, term: map}
+      {{:case_clause, term}, _} -> %CaseClauseError{term: term}
+      {{:with_clause, term}, _} -> %WithClauseError{term: term}
+      {{:try_clause, term}, _} -> %TryClauseError{term: term}
+      {:undef, _} -> struct(UndefinedFunctionError, failed_call(stacktrace))
+      {:function_clause, _} -> struct(FunctionClauseError, failed_call(stacktrace))
+      _ -> %ErlangError{original: reason}
+    end
+  end
+
+  defp failed_call([{module, name, args, _} | _]), do: [module: module, function: name, arity: if(is_list(args), do: length(args), else: args)]
+  defp failed_call(_stacktrace), do: []
+
+  defp bad_apply(module, name) when is_atom(module),
+    do: "you attempted to apply a function named #{inspect(name)} on module #{inspect(module)}. However, #{inspect(name)} is not a valid function name. Function names (the second argument of apply) must always be an atom"
+
+  defp bad_apply(module, name) do
+    "you attempted to apply a function named #{inspect(name)} on #{inspect(module)}. If you are using Kernel.apply/3, make sure the module is an atom. " <>
+      "If you are using the dot syntax, such as module.function(), make sure the left-hand side of the dot is an atom representing a module"
+  end
+end

@@ -1,0 +1,20 @@
+defmodule IO do
+  def write(device \\ :stdio, item)
+  def write(device, item) when device in [:stdio, :standard_io, :user], do: :elixir.write(:stdio, to_string(item))
+  def write(device, item) when device in [:stderr, :standard_error], do: :elixir.write(:stderr, to_string(item))
+  def write(device, _item), do: raise(ArgumentError, "the simulator can write only to :stdio and :stderr, got: #{Kernel.inspect(device)}")
+
+  def puts(device \\ :stdio, item), do: write(device, to_string(item) <> "\n")
+  def binwrite(device \\ :stdio, iodata), do: write(device, iodata_to_binary(iodata))
+  def warn(message, _stacktrace \\ []), do: puts(:stderr, "warning: #{message}\n")
+  def iodata_length(iodata), do: byte_size(iodata_to_binary(iodata))
+  def chardata_to_string(chardata) when is_binary(chardata) or is_list(chardata), do: to_string(chardata)
+
+  def inspect(item, options \\ []), do: inspect(:stdio, item, options)
+
+  def inspect(device, item, options) when is_list(options) do
+    label = if label = :elixir.option(options, :label, nil), do: "#{label}: ", else: ""
+    puts(device, label <> Kernel.inspect(item, options ++ [pretty: true]))
+    item
+  end
+end
