@@ -1,5 +1,8 @@
-// Makes sure that the long suite has Elixir, which it compares the simulated supervisors with.
+// Makes sure that the long suite has Elixir, which it compares the simulated supervisors and the compiler with.
 import { spawnSync } from "node:child_process";
+import { existsSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { root } from "./project.mjs";
 
 /** @type {(command: string, ...args: string[]) => boolean} */
 const succeeds = (command, ...args) => spawnSync(command, args, { stdio: "ignore" }).status === 0;
@@ -14,5 +17,27 @@ export function ensureElixir() {
   if (aptGet("install", "-y", "--no-install-recommends", "elixir")) return;
   throw new Error(
     "Elixir was not found and could not be installed with apt-get. Install it and put elixir on PATH.",
+  );
+}
+
+/** The version that the simulator's Elixir follows. */
+const referenceVersion = "1.19";
+
+/**
+ * The folder of the reference version's programs. Unless that is the one on PATH, it is fetched from conda-forge into
+ * node_modules/.cache. Throws when that fails.
+ *
+ * @returns {string}
+ */
+export function referenceElixirFolder() {
+  const version = spawnSync("elixir", ["--short-version"], { encoding: "utf8" }).stdout ?? "";
+  if (version.startsWith(`${referenceVersion}.`))
+    return dirname(spawnSync("which", ["elixir"], { encoding: "utf8" }).stdout.trim());
+  const prefix = join(root, "node_modules", ".cache", `elixir-${referenceVersion}`);
+  const create = ["create", "-y", "-q", "-p", prefix, "-c", "conda-forge", `elixir=${referenceVersion}`];
+  if (existsSync(join(prefix, "bin", "elixir")) || succeeds("micromamba", ...create))
+    return join(prefix, "bin");
+  throw new Error(
+    `Elixir ${referenceVersion} was not found and could not be fetched. Put it, or micromamba, on PATH.`,
   );
 }

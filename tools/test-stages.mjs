@@ -6,7 +6,7 @@ import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { build, checkBudget, isBuilt } from "./build.mjs";
 import { runSpecs } from "./e2e.mjs";
-import { ensureElixir } from "./elixir.mjs";
+import { ensureElixir, referenceElixirFolder } from "./elixir.mjs";
 import { platformModulesOf } from "./feature-modules.mjs";
 import { installed, root, run } from "./project.mjs";
 import { pathWithTestPrograms } from "./test-programs.mjs";
@@ -52,7 +52,10 @@ export const longStages = [
     "sweeps and outside programs",
     async (file) => {
       ensureElixir();
-      return vitest(file, [".long.test."], { PATH: pathWithTestPrograms() });
+      return vitest(file, [".long.test."], {
+        PATH: pathWithTestPrograms(),
+        REFERENCE_ELIXIR: referenceElixirFolder(),
+      });
     },
   ],
   ["campaign", () => cli("campaign", "--seeds", String(campaignSeeds))],

@@ -6,14 +6,14 @@ import { type Compiled, compileSource } from "./compiler/compile-source.ts";
 import { createLibrary } from "./compiler/library.ts";
 import { NATIVE_MODULES } from "./natives/all.ts";
 import grammarUrl from "./parser/tree-sitter-elixir.wasm?url&inline";
-import { installLibrary, type Library, type Program } from "./runtime/modules.ts";
+import { installLibrary, type Program } from "./runtime/modules.ts";
 import type { SourceFile } from "./syntax/read-source.ts";
 import type { Parse, SyntaxNode } from "./syntax/syntax-node.ts";
 
 export interface Elixir {
   /** Throws a `CompileError`. */
   readonly compile: (source: SourceFile, base?: Program) => Compiled;
-  readonly library: Library;
+  readonly library: ReturnType<typeof createLibrary>;
 }
 
 const SOURCES = import.meta.glob<string>("./library/**/*.ex", {

@@ -10,6 +10,7 @@ import {
   type Ast,
   argument,
   arrow,
+  atomIn,
   type Call,
   call,
   isCall,
@@ -17,6 +18,7 @@ import {
   list,
   literal,
   NIL,
+  remote,
   splitOptions,
 } from "../syntax/ast.ts";
 import { type Fun, isTruthy, type Tuple } from "../terms/kinds.ts";
@@ -24,7 +26,7 @@ import { listOf } from "../terms/lists.ts";
 import { Builder, type Operand } from "./builder.ts";
 import { expand } from "./expand.ts";
 import { checkGuard, matchAll } from "./patterns.ts";
-import { RETURNED, type Scope } from "./scope.ts";
+import { KERNEL, RETURNED, type Scope } from "./scope.ts";
 
 export interface Clause {
   readonly patterns: readonly Ast[];
@@ -190,7 +192,7 @@ function attempt(scope: Scope, build: (inner: Scope) => Operand): readonly [Oper
   return [result, raised];
 }
 
-/** As a clause on the class and the exception. */
+/** As clauses on the exception and the raw reason. `ErlangError` also rescues each reason that is no exception. */
 function rescueClauses({ patterns, body }: Clause, scope: Scope): Clause[] {
   const source = patterns[0] ?? ANY;
   const head = isCall(source, "in", 2) ? source : expand(source, scope);
@@ -198,12 +200,14 @@ function rescueClauses({ patterns, body }: Clause, scope: Scope): Clause[] {
   const variable = isNamed ? argument(head, 0) : ANY;
   const kinds = isNamed ? expand(argument(head, 1), scope) : head;
   const alternatives = kinds.kind === "list" ? kinds.items : [kinds];
-  return alternatives.map((kind) => {
-    const exception =
-      kind.kind === "variable" && kind.name !== "__MODULE__"
-        ? kind
-        : call("%{}", keywords({ __struct__: kind }).items);
-    return { patterns: [call("=", [variable, exception])], guard: undefined, body };
+  return alternatives.flatMap((kind): Clause[] => {
+    const isAny = kind.kind === "variable" && kind.name !== "__MODULE__";
+    const exception = isAny ? kind : call("%{}", keywords({ __struct__: kind }).items);
+    const byName: Clause = { patterns: [call("=", [variable, exception]), ANY], guard: undefined, body };
+    if (atomIn(expand(kind, scope)) !== "Elixir.ErlangError") return [byName];
+    const reason = scope.fresh();
+    const guard = remote(KERNEL, "not", [remote(KERNEL, "is_exception", [reason])]);
+    return [byName, { patterns: [variable, reason], guard, body }];
   });
 }
 
@@ -220,7 +224,12 @@ function handle(raised: Operand, options: ReadonlyMap<string, Ast>, outer: Scope
   if (rescues.length > 0)
     builder.when(`${kind}==="error"`, () => {
       const normalize = builder.use(linkTo("Elixir.Exception", "normalize", 3));
-      tryClauses(rescues, [builder.call(`${normalize}.run(${kind},${reason},${stack})`)], scope, finish);
+      tryClauses(
+        rescues,
+        [builder.call(`${normalize}.run(${kind},${reason},${stack})`), reason],
+        scope,
+        finish,
+      );
     });
   const catches = clausesIn(options.get("catch"), scope).map((clause) =>
     clause.patterns.length === 1 ? { ...clause, patterns: [literal("throw"), ...clause.patterns] } : clause,

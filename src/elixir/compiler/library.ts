@@ -11,6 +11,7 @@ import { type Ast, argument, type Call, isCall, keywordsIn, NIL } from "../synta
 import { readSource, type SourceFile } from "../syntax/read-source.ts";
 import type { Parse } from "../syntax/syntax-node.ts";
 import { Builder } from "./builder.ts";
+import { DeferredFunctions } from "./deferred-functions.ts";
 import { nativeDefinition } from "./definitions.ts";
 import { expand } from "./expand.ts";
 import { compileExpression } from "./expression.ts";
@@ -51,8 +52,8 @@ function indexOf(sources: readonly SourceFile[]): Map<string, () => SourceFile> 
   return index;
 }
 
-function nativePart(name: string, natives: readonly NativeModule[]): ElixirModule {
-  const module: ElixirModule = { name, functions: new Map() };
+function withNatives(module: ElixirModule, natives: readonly NativeModule[]): ElixirModule {
+  const { name } = module;
   for (const { guards, functions, blocking } of natives.filter((one) => one.name === name))
     for (const [group, kind] of [
       [guards, "guard"],
@@ -76,19 +77,24 @@ export function createLibrary(
   sources: readonly SourceFile[],
   natives: readonly NativeModule[],
   parse: Parse,
-): Library {
+): Library & { readonly units: readonly Unit[] } {
   const index = indexOf(sources);
   const names = new Set([...index.keys(), ...natives.map(({ name }) => name)]);
   const modules = new Map<string, ElixirModule>();
+  const units: Unit[] = [];
   const load = (name: string): ElixirModule => {
-    const module = nativePart(name, natives);
+    const functions = new DeferredFunctions();
+    const module = withNatives({ name, functions }, natives);
     modules.set(name, module);
     const source = index.get(name)?.();
-    if (source !== undefined) {
-      const scope = newScope(source.file, "", modules);
-      atCompileTime(() => buildModule(module, bodyOf(readSource(source, parse), scope), scope, []));
-    }
+    if (source === undefined) return module;
+    const read = (text: string): Ast => readSource({ file: source.file, text }, parse);
+    const scope = newScope(source.file, "", modules);
+    units.push(scope.unit);
+    const rest = functions.takeFrom(source.text);
+    const { extend } = atCompileTime(() => buildModule(module, bodyOf(read(rest), scope), scope, []));
+    functions.defineWith((text) => atCompileTime(() => extend(read(text))));
     return module;
   };
-  return { names, find: (name) => modules.get(name) ?? (names.has(name) ? load(name) : undefined) };
+  return { names, units, find: (name) => modules.get(name) ?? (names.has(name) ? load(name) : undefined) };
 }

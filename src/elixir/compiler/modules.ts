@@ -84,13 +84,20 @@ function runHooks(open: OpenModule, attribute: string, scope: Scope, extra: read
   }
 }
 
+export interface BuiltModule {
+  /** What `defmodule` returns. */
+  readonly value: Term;
+  /** Runs more definitions as if they stood at the end of the body. */
+  readonly extend: (definitions: Ast) => void;
+}
+
 /** Runs the body into `module`, which the library has already given its native functions. */
 export function buildModule(
   module: ElixirModule,
   body: Ast,
   outer: Scope,
   variables: readonly (readonly [Variable, Term])[],
-): Term {
+): BuiltModule {
   const open: OpenModule = {
     module,
     attributes: new Map(ACCUMULATING.map((name) => [name, EMPTY])),
@@ -113,7 +120,12 @@ export function buildModule(
   runHooks(open, "after_compile", scope, [literal(binary(""))]);
   OPEN_MODULES.delete(module);
   runHooks(open, "after_verify", scope, []);
-  return ["module", module.name, binary(""), value];
+  const extend = (more: Ast): void => {
+    OPEN_MODULES.set(module, open);
+    evaluate(more, scope, []);
+    OPEN_MODULES.delete(module);
+  };
+  return { value: ["module", module.name, binary(""), value], extend };
 }
 
 function defineModule(
@@ -130,7 +142,7 @@ function defineModule(
   }
   const module: ElixirModule = { name, functions: new Map() };
   unit.modules.set(name, module);
-  return buildModule(module, body, scope, variables);
+  return buildModule(module, body, scope, variables).value;
 }
 
 /** A module inside another one gets that one's name as a prefix, and an alias. */

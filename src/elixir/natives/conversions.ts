@@ -48,7 +48,7 @@ function binaryToInteger(text: Term, base: Term = 10): Term {
     : badArgument(1, "not a textual representation of an integer");
 }
 
-function parseFloat(text: Term): Term {
+function parseLeadingFloat(text: Term): Term {
   const bytes = bytesArgument(text);
   const [whole = ""] = /^[+-]?\d+(\.\d+)?([eE][+-]?\d+)?/.exec(bytes) ?? [];
   return whole === "" || !Number.isFinite(Number(whole))
@@ -149,7 +149,10 @@ export const CONVERSION_MODULES: readonly NativeModule[] = [
   },
   {
     name: "Elixir.Float",
-    functions: { "to_string/1": (term) => binary(shortFloat(floatArgument(term))), "parse/1": parseFloat },
+    functions: {
+      "to_string/1": (term) => binary(shortFloat(floatArgument(term))),
+      "parse/1": parseLeadingFloat,
+    },
   },
   {
     name: "elixir",

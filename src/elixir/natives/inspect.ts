@@ -1,10 +1,10 @@
 /** How atoms, strings, pids and references are written. */
 
-import { hashOf } from "../terms/treap.ts";
 import type { Pid, Term } from "../../engine/kernel/index.ts";
 import { MACHINE } from "../runtime/machine.ts";
 import { codePointAt, stringOf, utf8Length } from "../terms/binaries.ts";
 import { isPid } from "../terms/kinds.ts";
+import { hashOf } from "../terms/treap.ts";
 import { atomArgument, bytesArgument } from "./arguments.ts";
 import { layOut } from "./layout.ts";
 import type { NativeModule } from "./native-module.ts";
@@ -23,7 +23,7 @@ const ESCAPES: Readonly<Record<number, string>> = {
   127: "d",
 };
 /** Invisible characters, and those that change the direction of text. */
-const HIDDEN = /[\u00a0\u034f\u061c\u2000-\u200f\u2028-\u202e\u205f-\u2069\ufeff\ufff9-\ufffc]/u;
+const HIDDEN = /\u034f|[\u00a0\u061c\u2000-\u200f\u2028-\u202e\u205f-\u2069\ufeff\ufff9-\ufffc]/u;
 const OPERATORS = new Set(
   `+ - * / ** ++ -- +++ --- <> == != === !== =~ < > <= >= && || &&& ||| <<< >>> <<~ ~>> <~ ~> <~> |> = ! ^ & @ . .. ... ..//
   <- -> \\\\ | % %{} {} <<>>`.split(/\s+/),

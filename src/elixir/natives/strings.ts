@@ -17,7 +17,7 @@ const GRAPHEME = new RegExp(
   `\\r\\n|[\\p{Cc}\\p{Zl}\\p{Zp}]|(?:${HANGUL}|\\p{Regional_Indicator}{2}|${EMOJI}|[^])[${EXTEND}\\p{Mc}\\u200d]*`,
   "gu",
 );
-const ONE_BYTE_EACH = /^[\0-\f\x0e-\x7f]*$/;
+const ONE_BYTE_EACH = /^[^\r\x80-\xff]*$/;
 const SPACE =
   "(?:[\\t-\\r ]|\\xc2\\x85|\\xe1\\x9a\\x80|\\xe2\\x80[\\x80-\\x86\\x88-\\x8a\\xa8\\xa9]|\\xe2\\x81\\x9f|\\xe3\\x80\\x80)";
 /** Trimming also takes the spaces at which a line must not break. */

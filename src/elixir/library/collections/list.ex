@@ -95,7 +95,7 @@ defmodule List do
 
   def ascii_printable?(rest, _limit), do: rest == []
 
-  # Myers' algorithm: `paths` has the furthest path of each diagonal, as `{inserted and kept, old rest, new rest, edits}`.
+  # Myers' algorithm: `paths` has the furthest path of each diagonal, as `{old items used, old rest, new rest, edits}`.
   def myers_difference(old, new) when is_list(old) and is_list(new), do: shortest_edit([slide({0, old, new, []})])
 
   defp shortest_edit(paths) do
@@ -108,14 +108,14 @@ defmodule List do
     end
   end
 
-  defp extend(left, right) when left == nil or (right != nil and elem(left, 0) < elem(right, 0)) do
+  defp extend(left, right) when left == nil or (right != nil and elem(left, 0) <= elem(right, 0)) do
     case right do
-      {done, [item | old], new, edits} -> {done, old, new, [{:del, item} | edits]}
+      {done, [item | old], new, edits} -> {done + 1, old, new, [{:del, item} | edits]}
       path -> path
     end
   end
 
-  defp extend({done, old, [item | new], edits}, _right), do: {done + 1, old, new, [{:ins, item} | edits]}
+  defp extend({done, old, [item | new], edits}, _right), do: {done, old, new, [{:ins, item} | edits]}
   defp extend(path, _right), do: path
 
   defp slide({done, [item | old], [item | new], edits}), do: slide({done + 1, old, new, [{:eq, item} | edits]})
@@ -159,7 +159,7 @@ defmodule Range do
 
   def split(%Range{first: first, last: last, step: step} = range, count) when is_integer(count) do
     middle = first + step * if(count < 0, do: max(size(range) + count, 0), else: min(count, size(range)))
-    if size(range) == 0, do: {range, range}, else: {first..(middle - step)//step, middle..last//step}
+    {first..(middle - step)//step, if(size(range) == 0, do: last + step, else: middle)..last//step}
   end
 
   # Common items repeat with the least common multiple of the steps, so one period after the later start decides.

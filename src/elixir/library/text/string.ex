@@ -80,9 +80,12 @@ defmodule String do
   def slice(_string, %Range{} = range), do: raise(ArgumentError, "String.slice/2 does not accept ranges with negative steps, got: #{inspect(range)}")
 
   def byte_slice(string, start, size) do
-    part = binary_slice(string, start, size)
-    for piece <- codepoints(part), valid?(piece), into: "", do: piece
+    part = string |> binary_slice(start, byte_size(string)) |> from_next_character() |> binary_slice(0, size)
+    part |> codepoints() |> :lists.reverse() |> Enum.drop_while(&(not valid?(&1))) |> :lists.reverse() |> Enum.join()
   end
+
+  defp from_next_character(<<2::2, _::6, rest::binary>>), do: from_next_character(rest)
+  defp from_next_character(string), do: string
 
   def split_at(string, position) when is_integer(position) do
     {left, right} = string |> graphemes() |> Enum.split(position)
