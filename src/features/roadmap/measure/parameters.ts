@@ -4,6 +4,7 @@ import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
 
 /** Improvements that are off by default, because released runs must not change. One on each line, by name. */
 const ROADMAP_PARAMETERS: Parameters = {
+  incentives: "on",
   protocolSafeguards: true,
   configPush: "on",
   resilience: "on",
