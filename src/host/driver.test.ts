@@ -22,6 +22,15 @@ function playOn(driver: Driver): void {
   while (driver.tick());
 }
 
+test("a fault that is given for a time begins at once, and ends by itself", () => {
+  const run = openRun("supervision-basics", 1);
+  const driver = new Driver({ run, clock: () => 0, speed: 1, playing: false, seekUs: 0, untilUs: 1_000_000 });
+  driver.act({ kind: "pause_node", target: "n1" }, 500_000);
+  expect(run.world.nodes[0].paused).toBe(true);
+  run.advance(600_000, Number.POSITIVE_INFINITY);
+  expect(run.world.nodes[0].paused).toBe(false);
+});
+
 describe("a violation", () => {
   test("stops the run at its event, also after a person has stepped before", () => {
     const driver = brokenRun();

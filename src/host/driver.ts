@@ -136,7 +136,8 @@ export class Driver {
   #endAfter({ atUs, action }: InputRecord, forUs: number): void {
     const [, end] = compilePlan([{ atUs, forUs, action }], this.run.world.actions);
     if (end === undefined) return;
-    const coming = [...this.timeline.coming().filter((one) => one.atUs > atUs), end];
+    // The action itself is still to come: an input takes effect 1 µs after it is given.
+    const coming = [...this.timeline.coming(), end];
     this.timeline.plan(
       coming.sort((a, b) => a.atUs - b.atUs),
       "",
