@@ -22,6 +22,7 @@ export const manifest = {
       defaultSpeed: 1,
       opensWith: "primitives",
       provides: ["platform"],
+      preset: { tasksPerMinute: 90 },
     },
   ],
   pages: [

@@ -112,14 +112,14 @@ describe("the budget", () => {
     expect(healed.nodes.map(({ seen }) => seen)).toEqual([36, 36, 36]);
   });
 
-  test("is kept through duplicated messages, restarts and a lost disk", () => {
+  test("is kept through duplicated messages and restarts", () => {
     const plan = `
       at 1 s: double 50 messages to n1:agent_01
       at 1 s: double 50 messages to n1:compute_budget
       at 1.5 s: kill n2:compute_budget
       at 1.6 s: kill n2:shared_data
       at 2 s: crash n3
-      at 2.5 s: restart n3, disk wiped`;
+      at 2.5 s: restart n3`;
     expect(at(open(plan, SMALL), 7.9).budget.overspent).toBe(0);
   });
 

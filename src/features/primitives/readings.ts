@@ -18,6 +18,7 @@ import type { ModelEvent } from "./model/causality.ts";
 import { FACTS, type Fact } from "./model/facts.ts";
 import type { ModelStore, Write } from "./model/model-store.ts";
 import { BUDGET, MODEL_STORE, ROUNDS } from "./model/names.ts";
+import { BARRIER_TIMEOUT_US, ROUND_US } from "./model/protocol.ts";
 import type { Rounds } from "./model/rounds-machine.ts";
 
 export interface Machines {
@@ -98,7 +99,9 @@ function roundOf(round: number, facts: readonly Fact[], isNewest: boolean): Roun
   const inputs = facts.find((fact) => fact.kind === "averaged")?.inputs;
   const msOf = (kind: "arrived" | "released", agent: string): number | null => {
     const found = facts.find((fact) => fact.kind === kind && fact.agent === agent);
-    return found !== undefined && "atUs" in found ? Math.max(0, found.atUs - opened.atUs) / 1_000 : null;
+    const us = found !== undefined && "atUs" in found ? found.atUs - opened.atUs : Number.POSITIVE_INFINITY;
+    // A paused agent still arrives when it resumes, long after the round is over.
+    return us > ROUND_US + BARRIER_TIMEOUT_US ? null : Math.max(0, us) / 1_000;
   };
   const parties = opened.members.map((agent) => ({
     agent,

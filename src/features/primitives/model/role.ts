@@ -73,8 +73,15 @@ export const PARTY_ROLE: AgentRole = {
   },
 };
 
-function startTask(ctx: Context, { spec }: AgentState, name: string, ...given: readonly Term[]): void {
-  taskStart(ctx, [SYNC_TASKS, name, given], { link: true, label: `${spec.id} ${name}` });
+const TASK_LABELS = { takePart: "barrier task", probe: "probe", publish: "publisher" } as const;
+
+function startTask(
+  ctx: Context,
+  { spec }: AgentState,
+  name: keyof typeof TASK_LABELS,
+  ...given: readonly Term[]
+): void {
+  taskStart(ctx, [SYNC_TASKS, name, given], { link: true, label: `${spec.id}'s ${TASK_LABELS[name]}` });
 }
 
 function onInvitation(ctx: Context, agent: AgentState, invitation: Invitation): AgentState {

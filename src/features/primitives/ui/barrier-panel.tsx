@@ -73,7 +73,7 @@ function Inputs({ rounds, agents, area }: PartProps): ReactNode {
       ))}
       {failedAt < 0 ? null : (
         <Label at={{ x: failedX, y: top + step * agents.length + 10 }} size={size} tone="warning" isBold>
-          ↑ round {rounds[failedAt]?.round} timed out
+          ↑ round {rounds[failedAt]?.round} abandoned
         </Label>
       )}
     </>

@@ -13,7 +13,6 @@ interface Props {
   readonly onSelect: (place: string) => void;
 }
 
-const TONES = { same: "accent", before: "accent", after: "second", concurrent: "neutral" } as const;
 const TOP = 24;
 
 export function ClocksPanel({ order: { agents, rounds, cells }, area, onSelect }: Props): ReactNode {
@@ -79,12 +78,11 @@ type CellProps = { readonly cell: EventCell } & Readonly<
 
 function Cell({ cell: { vector, byClocks, inTruth }, x, y, width, height, size }: CellProps): ReactNode {
   const isWrong = byClocks !== inTruth;
-  const correction = width < 130 ? `missed: ${inTruth}` : `not ${byClocks}: ${inTruth}`;
   const clock = `[${vector.join(" ")}]`;
   return (
     <Box
       {...{ at: { x, y }, width, height }}
-      tone={isWrong ? "bad" : TONES[byClocks]}
+      tone={isWrong ? "bad" : byClocks === "concurrent" ? "neutral" : "accent"}
       fill={inTruth === "same" ? "solid" : inTruth === "concurrent" && !isWrong ? "plain" : "tint"}
     >
       <Label at={{ x: width / 2, y: 0.31 * height }} size={Math.min(size, (1.75 * width) / clock.length)}>
@@ -96,7 +94,7 @@ function Cell({ cell: { vector, byClocks, inTruth }, x, y, width, height, size }
         isBold
         tone={isWrong ? "bad" : undefined}
       >
-        {isWrong ? correction : inTruth === "same" ? "selected" : byClocks}
+        {isWrong ? `missed: ${inTruth}` : inTruth === "same" ? "selected" : byClocks}
       </Label>
     </Box>
   );

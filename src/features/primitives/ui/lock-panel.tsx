@@ -51,8 +51,10 @@ export function LockPanel({ data, area }: Props): ReactNode {
         </Label>
       ))}
       <Published {...{ data, area, layout, holds }} />
+      {/* The longest bar is drawn last, over the arrows that cross it. */}
       {holds
         .filter(({ node }) => lanes.includes(node))
+        .sort((a, b) => Number(a === incident) - Number(b === incident))
         .map((hold) => (
           <Hold key={hold.round} {...{ data, area, layout, hold }} y={yOf(hold.node)} />
         ))}
@@ -77,7 +79,7 @@ function Hold({
   const width = endX - x;
   const long = area.isNarrow
     ? `paused with model ${round}`
-    : `paused, holding model ${round} and token ${token}`;
+    : `paused with model ${round}, token ${token}: lease expires`;
   const text = isLate && width > long.length * (area.isNarrow ? 5.8 : 7.4) ? long : String(round);
   const isHarmless = write?.outcome === "published";
   return (

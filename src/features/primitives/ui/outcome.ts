@@ -86,8 +86,11 @@ function barrierVerdict({ rounds, roundCounts, nowUs }: PrimitivesData): Verdict
   }
   const failed = over.findLast(({ state }) => state === "abandoned");
   if (failed !== undefined) {
-    const [absent = "an agent"] = absentFrom(failed);
-    const cause = `The barrier of round ${failed.round} timed out waiting for ${absent}.`;
+    const [absent] = absentFrom(failed);
+    const cause =
+      absent === undefined
+        ? `Round ${failed.round} lost its host or a waiting agent.`
+        : `The barrier of round ${failed.round} timed out waiting for ${absent}.`;
     const since = over.filter(({ round }) => round > failed.round).length;
     return since === 0
       ? {
@@ -102,12 +105,12 @@ function barrierVerdict({ rounds, roundCounts, nowUs }: PrimitivesData): Verdict
         };
   }
   const waits = over.findLast((round) => round.waits !== null)?.waits;
-  const cost = waits ? ` That cost them ${waits.forSlowestMs} ms in all.` : "";
+  const cost = waits ? ` Waiting cost them ${waits.forSlowestMs} ms in all.` : "";
   const brief = `${counted(roundCounts.averaged, "round")} in step`;
   return {
     tone: "neutral",
     brief,
-    text: `In each round the agents wait for the slowest, and then average their weights.${cost}`,
+    text: `The agents wait for the slowest, then average their weights.${cost}`,
   };
 }
 
@@ -123,7 +126,7 @@ function clocksVerdict({ order: { ordered, concurrent, misjudged } }: Primitives
     return {
       tone: "bad",
       brief: `${misjudged} pairs wrong`,
-      text: `Without merging, the clocks miss who heard from whom: they misjudge ${misjudged} of ${pairs} pairs of stored events.`,
+      text: `Without merging, the clocks miss messages and misjudge ${misjudged} of ${pairs} pairs of stored events.`,
     };
   return {
     tone: "neutral",

@@ -19,25 +19,25 @@ interface Wording {
 export const WORDING: Readonly<Record<Safeguard, Wording>> = {
   fencing: {
     title: "Lock",
-    job: "One node at a time publishes a model",
+    job: "One node publishes at a time",
     safeguard: "Fencing",
     legend: "A bar holds the lock, and an arrow is its write. Models are numbered by round.",
   },
   barrier: {
     title: "Barrier",
-    job: "All wait, then average their weights",
+    job: "All wait, then all average",
     safeguard: "Barrier",
-    legend: "A cross never arrived. A red cell holds weights of an earlier round.",
+    legend: "A cross marks an agent that never arrived; red, weights of an earlier round.",
   },
   clocks: {
     title: "Vector clocks",
-    job: "Which event could affect which?",
+    job: "Which event affected which?",
     safeguard: "Merging",
     legend: "A clock counts the events known of each agent. Click an event to compare.",
   },
   escrow: {
     title: "Shared counter",
-    job: "Each node spends only its share",
+    job: "A node spends only its share",
     safeguard: "Escrow",
     legend: "Copies of the counter merge by gossip. Click a node to cut it off.",
   },
@@ -59,7 +59,7 @@ export function PrimitivesPicture({ data, shown, onShow, onSwitch, children, ...
       label="The agents' coordination primitives"
       description={SAFEGUARDS.map((one) => `${WORDING[one].title}: ${VERDICT_OF[one](data).text}`).join(" ")}
       legend={[{ mark: null, text: WORDING[shown].legend }]}
-      narrow={{ width: 360, height: 470 }}
+      narrow={{ width: 360, height: 510 }}
       {...clock}
     >
       {(canvas) => {
@@ -82,7 +82,7 @@ export function PrimitivesPicture({ data, shown, onShow, onSwitch, children, ...
               {job}
             </Label>
             <Control label={`Switch ${safeguard.toLowerCase()} ${isOff ? "on" : "off"}`} onPress={onSwitch}>
-              <Switch x={width - 126} y={headingY} name={safeguard} isOff={isOff} />
+              <Switch x={width - 136} y={headingY} name={safeguard} isOff={isOff} />
             </Control>
             <g transform={`translate(0 ${top})`}>{children({ width, height: height - top, isNarrow })}</g>
           </>
@@ -134,7 +134,7 @@ function Switch(props: {
   const { x, y, name, isOff } = props;
   const tone = isOff ? "bad" : "accent";
   return (
-    <Box at={{ x, y }} width={124} height={32} radius={16} tone={isOff ? "bad" : "neutral"}>
+    <Box at={{ x, y }} width={134} height={32} radius={16} tone={isOff ? "bad" : "neutral"}>
       <Box at={{ x: 8, y: 8 }} width={30} height={16} radius={8} tone={tone} fill="tint" />
       <Box at={{ x: isOff ? 8 : 22, y: 8 }} width={16} height={16} radius={8} tone={tone} fill="solid" />
       <Label at={{ x: 44, y: 16 }} anchor="start" size={12} isBold>
