@@ -3,6 +3,18 @@
 import type { Catalogue } from "../../../platform/foundation/telemetry/index.ts";
 
 export const SYNC_EVENTS = {
+  "sync.weights_shared": {
+    description: "An agent gives its weights for a round. In the event store it has a vector clock.",
+    importance: 1,
+    measurements: ["round"],
+    metadata: ["agent"],
+  },
+  "sync.average_received": {
+    description: "An agent gets the average of a round. In the event store it has a vector clock.",
+    importance: 1,
+    measurements: ["round"],
+    metadata: ["agent"],
+  },
   "sync.round_averaged": {
     description: "The weights of a round were averaged.",
     importance: 1,

@@ -10,9 +10,11 @@ import {
   roleState,
 } from "../../../platform/cluster/index.ts";
 import { countOf, mergeClocks, NO_CLOCK, tick } from "../../../platform/foundation/shared-data/index.ts";
+import { recorder } from "../../../platform/foundation/telemetry/index.ts";
 import { areWeightsOf, type PackedModel } from "../../../platform/mabeam/learning/index.ts";
 import { requestPermit } from "./budget-server.ts";
 import { type ModelEvent, RECEIVED, SHARED } from "./causality.ts";
+import { SYNC_EVENTS } from "./events.ts";
 import { note } from "./facts.ts";
 import { BUDGET, ROUNDS } from "./names.ts";
 import type { Average, Contribution, Invitation, Weights } from "./protocol.ts";
@@ -34,6 +36,8 @@ const NEW_PARTY: Party = {
   shared: null,
   lastEvent: null,
 };
+
+const record = recorder(SYNC_EVENTS);
 
 const PARTY = roleState<Party>("party");
 
@@ -129,8 +133,10 @@ function nextEvent(
 
 function stored(ctx: Context, agent: AgentState, event: ModelEvent): AgentState {
   const { type, round, actor, serial, clock } = event;
+  const data = { agent: event.agent, round };
+  record(ctx, type, data);
   note(ctx, round, { kind: "event", event });
-  return publishAsAgent(ctx, changed(agent, { lastEvent: event }), type, { round, actor, serial, clock });
+  return publishAsAgent(ctx, changed(agent, { lastEvent: event }), type, { ...data, actor, serial, clock });
 }
 
 /** Takes the average, and keeps what the agent has learnt since it shared its weights, also in a running task. */

@@ -7,6 +7,6 @@ export const en = {
   "sync.model_published": "{agent} published the model of round {round} with fencing token {token}.",
   "sync.write_refused": "The late write of {agent} was refused: its fencing token {token} is below {fence}.",
   "sync.model_overwritten": "{agent} overwrote the model of round {replaced} with that of round {round}.",
-  "sync.weights_shared": "{source} shared its weights for round {round}.",
-  "sync.average_received": "{source} received the average of round {round}.",
+  "sync.weights_shared": "{agent} shared its weights for round {round}.",
+  "sync.average_received": "{agent} received the average of round {round}.",
 };

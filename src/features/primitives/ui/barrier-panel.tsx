@@ -73,7 +73,7 @@ function Inputs({ rounds, agents, area }: PartProps): ReactNode {
       ))}
       {failedAt < 0 ? null : (
         <Label at={{ x: failedX, y: top + step * agents.length + 10 }} size={size} tone="warning" isBold>
-          ↑ round {rounds[failedAt]?.round} abandoned
+          Round {rounds[failedAt]?.round} abandoned
         </Label>
       )}
     </>
@@ -154,7 +154,9 @@ function Waits({ rounds, agents, area }: PartProps): ReactNode {
         />
       )}
       <Label at={{ x: 2, y: bottom + 10 }} anchor="start" size={size}>
-        Waited {waitedMs} ms in all, {forSlowestMs} ms of it for the slowest
+        {round.state === "mixed"
+          ? "Each went on as soon as its own weights were written"
+          : `Waited ${waitedMs} ms in all, ${forSlowestMs} ms of it for the slowest`}
       </Label>
     </>
   );

@@ -84,7 +84,9 @@ function BudgetLeft({ data: { budget, budgetLeft }, area }: Omit<Props, "onCut">
         size={size}
         tone={least < 0 ? "bad" : undefined}
       >
-        {least < 0 ? "Below the line: spent beyond the budget" : "At 0 the agents wait. It never goes below."}
+        {least < 0
+          ? "Below the line: spent beyond the budget"
+          : "Never below 0. A lost node's share stays unspent."}
       </Label>
     </>
   );

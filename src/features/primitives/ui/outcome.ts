@@ -15,7 +15,7 @@ export interface Verdict extends TopicOutcome {
   readonly brief: string;
 }
 
-export function counted(count: number, noun: string): string {
+function counted(count: number, noun: string): string {
   return `${count} ${noun}${count === 1 ? "" : "s"}`;
 }
 
@@ -81,7 +81,7 @@ function barrierVerdict({ rounds, roundCounts, nowUs }: PrimitivesData): Verdict
   if (last === undefined) return { tone: "pending", brief: "no round", text: "No round has ended lately." };
   if (last.state === "mixed") {
     const late = last.parties.filter(({ inputRound }) => inputRound !== last.round).length;
-    const text = `Without the barrier, round ${last.round} was averaged too early: the weights of ${late} of ${last.parties.length} agents were not from that round.`;
+    const text = `Without the barrier, round ${last.round} was averaged too early, with old weights of ${late} of ${last.parties.length} agents.`;
     return { tone: "bad", brief: "rounds mix", text };
   }
   const failed = over.findLast(({ state }) => state === "abandoned");
@@ -101,7 +101,7 @@ function barrierVerdict({ rounds, roundCounts, nowUs }: PrimitivesData): Verdict
       : {
           tone: "good",
           brief: "rounds went on",
-          text: `${cause} The others went on: ${counted(since, "round")} since then.`,
+          text: `${cause} The others went on: ${counted(since, "round")} so far.`,
         };
   }
   const waits = over.findLast((round) => round.waits !== null)?.waits;
@@ -149,7 +149,7 @@ function budgetVerdict({ budget: { limit, spent }, budgetLeft, nodes }: Primitiv
     return {
       tone: "good",
       brief,
-      text: `${cut.node} is cut off and gets no new share. The others go on, and the team stays within its budget: ${brief}.`,
+      text: `${cut.node} is cut off and can spend only its share. The others go on, within the budget: ${brief}.`,
     };
   const state = spent < limit ? "Each task is counted before it runs." : "They wait for the next refill.";
   return { tone: "neutral", brief, text: `The agents have used ${brief} in their budget. ${state}` };
