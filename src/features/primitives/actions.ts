@@ -54,7 +54,9 @@ export const ACTIONS: readonly ActionSpec[] = [
     apply({ nodes, controls, nowUs }, action, inputSeq) {
       const later = (us: number, effect: Parameters<ActionSpec["apply"]>[1]): void =>
         void controls.schedule(nowUs + Math.round(us), { kind: "effect", action: effect, inputSeq });
-      const holder = nodes.find(({ up, paused, names }) => up && !paused && names.has(UPLOADER));
+      const holder = nodes.find(
+        (node) => node.up && !node.paused && node.processes().some(({ label }) => label === UPLOADER),
+      );
       const waitedUs = (action.waitedUs ?? 0) + LOOK_EVERY_US;
       if (holder !== undefined) {
         later(1, { kind: "pause_node", target: holder.name });

@@ -5,8 +5,8 @@ export const ROUNDS = "sync_rounds";
 export const BUDGET = "compute_budget";
 export const MODEL_STORE = "model_store";
 
-/** The registered name of a lock holder from its read of the model store until its write. */
-export const UPLOADER = "model_uploader";
+/** The label of a lock holder from its read of the model store until its write. */
+export const UPLOADER = "model uploader";
 
 /** How often the budget is refilled. */
 export const PERIOD_US = 4_000_000;

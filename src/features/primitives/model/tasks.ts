@@ -78,14 +78,14 @@ function* publish(ctx: Context, { agent, round, weights, shape, heldOut }: Publi
       timeoutUs: REQUEST_TIMEOUT_US,
     });
   const [status, publishedRound] = yield* ask(1, "read", token);
-  if (status === "ok" && Number(publishedRound) < round && ctx.whereis(UPLOADER) === undefined) {
+  if (status === "ok" && Number(publishedRound) < round) {
     const holder = { node: ctx.nodeName, agent, token };
-    ctx.register(UPLOADER, ctx.self);
+    ctx.setLabel(UPLOADER);
     note(ctx, round, { kind: "locked", atUs: ctx.now(), ...holder });
     const velocity = new Float32Array(weights.length);
     const { accuracy: score } = evaluate({ shape, weights, velocity }, getDataset(ctx, heldOut));
     yield* sleep(UPLOAD_US);
-    ctx.unregister(UPLOADER);
+    ctx.setLabel(`${agent}'s publisher`);
     note(ctx, round, { kind: "written", atUs: ctx.now(), ...holder });
     yield* ask(2, "write", { agent, round, token, score, weights } satisfies PublishedModel);
   }

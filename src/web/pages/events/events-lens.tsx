@@ -53,7 +53,9 @@ export function Lens({
           label="Source of events"
           tabs={[...TABS, ...sources.map(({ id, title }) => [id, title] as const)]}
         />
-        <TabPanel id={tab}>{source ? source.panel : <EventList {...props} />}</TabPanel>
+        <TabPanel key={tab} id={tab}>
+          {source ? source.panel : <EventList {...props} />}
+        </TabPanel>
       </Tabs>
     </div>
   );
