@@ -24,6 +24,13 @@ export interface Chapter {
   readonly phase?: StoryPhase;
 }
 
+/** The fault itself, as the first step and as a sentence, and what follows from it. */
+export interface Plot {
+  readonly label: string;
+  readonly sentence: string;
+  readonly chapters: readonly (Chapter | undefined)[];
+}
+
 export interface Telling extends FaultEffects {
   readonly picture: ClusterPictureData;
   /** Agents that should run and have no instance. */

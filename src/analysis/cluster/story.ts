@@ -11,11 +11,12 @@ import { roleOf } from "../run/fault-effects.ts";
 import type { Run } from "../run/run.ts";
 import type { ClusterPictureData } from "./picture-data.ts";
 import { byzantine, hang, rejoin, restart } from "./story-chapters.ts";
+import { impairment } from "./story-impairment.ts";
 import {
-  type Chapter,
   election,
   failover,
   nodesText,
+  type Plot,
   type StoryPhase,
   type StoryStep,
   type Telling,
@@ -28,27 +29,24 @@ export interface Story {
   /** Those that have happened come first, in order of time. The first is the fault or cure itself. */
   readonly steps: readonly StoryStep[];
   readonly text: string;
+  /** False for a feature's fault, whose outcome the feature words itself. */
+  readonly isHeadline: boolean;
   readonly tone: OutcomeTone;
   /** Null when nothing more is under way. */
   readonly phase: StoryPhase | null;
 }
 
-interface Plot {
-  readonly label: string;
-  readonly sentence: string;
-  readonly chapters: readonly (Chapter | undefined)[];
-}
-
 const NO_MAJORITY = "No majority of the voters is left, so no leader can be elected and no agent can move.";
 const SEVERITY: readonly OutcomeTone[] = ["bad", "warning", "pending", "good"];
 
-/** Null before the first fault, and after one that has no story, such as a slow disk. */
+/** Null before the first fault, and after one that the system refused. */
 export function readStory(
-  run: Pick<Run, "world" | "faultEffects">,
+  run: Pick<Run, "world" | "faultEffects" | "reports">,
   picture: ClusterPictureData,
 ): Story | null {
   const { faultEffects, world } = run;
-  if (faultEffects === undefined) return null;
+  if (faultEffects === undefined || run.reports.about(faultEffects.note.number)?.refusal !== undefined)
+    return null;
   const { instances, waiting } = readPlacement(world.nodes);
   const isThere = (node: number): boolean =>
     picture.nodes[node]?.status === "up" && !picture.nodes[node].isCutOff;
@@ -59,11 +57,10 @@ export function readStory(
   const canFailOver = readStage(world.nodes)?.flags["distributed_supervision"] !== false;
   const telling: Telling = { ...faultEffects, picture, waiting: waiting.length, unsettled, canFailOver };
   const { number, record } = telling.note;
-  const plot = plotOf(telling, record.action);
-  if (plot === undefined) return null;
+  const plot = plotOf(telling, record.action) ?? impairment(telling, world.actions);
   const isCure = roleOf(record.action, world.actions) === "cure";
   const first: StoryStep = { label: plot.label, atUs: record.atUs, kind: isCure ? "recovery" : "fault" };
-  const told = { id: `input ${number}`, atUs: record.atUs };
+  const told = { id: `input ${number}`, atUs: record.atUs, isHeadline: telling.steps === undefined };
   const chapters = plot.chapters.filter((one) => one !== undefined);
   if (!picture.hasQuorum && picture.nodes.some(({ status, isCutOff }) => status !== "up" || isCutOff)) {
     const stuck: StoryStep = { label: "No majority", atUs: record.atUs, kind: "fault" };
@@ -82,6 +79,7 @@ export function readStory(
   };
 }
 
+/** Undefined for a fault whose effect is not certain. */
 function plotOf(telling: Telling, action: Action): Plot | undefined {
   const { note } = telling;
   const { target } = action;

@@ -185,7 +185,7 @@ function nodeLost(world: World, note: InputNote, events: readonly DomainEvent[],
   );
 }
 
-function storageText(node: string, state: string, say: Say): string {
+export function storageText(node: string, state: string, say: Say): string {
   switch (state) {
     case "full":
       return say("disk_full", { node });

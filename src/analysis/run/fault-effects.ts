@@ -6,13 +6,15 @@
  */
 
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
-import { type Action, fieldOf } from "../../engine/world/faults/action.ts";
+import { type Action, fieldOf, isSameAction } from "../../engine/world/faults/action.ts";
 import type { ActionSet } from "../../engine/world/faults/action-set.ts";
+import type { ActionSpec } from "../../engine/world/faults/action-spec.ts";
 import type { World } from "../../engine/world/world.ts";
 import type { InputNote } from "./input-note.ts";
 
 export interface FaultEffects {
   readonly note: InputNote;
+  readonly steps: ActionSpec["steps"];
   readonly events: readonly DomainEvent[];
 }
 
@@ -30,13 +32,18 @@ export function roleOf(action: Action, actions: ActionSet): "fault" | "cure" | "
   if (action.kind === "set_coordinator_behaviour")
     return fieldOf(action, "handling") === "count" ? "cure" : "fault";
   const spec = actions.find(action.kind);
-  return spec === undefined || spec.family === "load" ? "order" : spec.role;
+  if (spec === undefined || (spec.family === "load" && spec.steps === undefined)) return "order";
+  // Some faults are ended by the same action with harmless values, such as a loss of 0%.
+  const end = spec.end?.(action);
+  return end !== undefined && isSameAction(end, action) ? "cure" : spec.role;
 }
 
 /** Undefined for a command, and for what the scenario's script does. */
 export function startedBy(note: InputNote, { scenario, actions }: World): FaultEffects | undefined {
   const isUsers = note.number > (scenario.script?.length ?? 0);
-  return isUsers && roleOf(note.record.action, actions) !== "order" ? { note, events: [] } : undefined;
+  const { action } = note.record;
+  if (!isUsers || roleOf(action, actions) === "order") return undefined;
+  return { note, steps: actions.find(action.kind)?.steps, events: [] };
 }
 
 export function withEffect(effects: FaultEffects, event: DomainEvent): FaultEffects {
@@ -44,7 +51,7 @@ export function withEffect(effects: FaultEffects, event: DomainEvent): FaultEffe
   const isTold =
     name === "variables.vote_cast"
       ? (data as { readonly agent: string }).agent === effects.note.record.action.target
-      : TOLD.test(name);
+      : TOLD.test(name) || Object.hasOwn(effects.steps ?? {}, name);
   if (!isTold || effects.events.filter((one) => one.name === name).length >= KEPT_PER_NAME) return effects;
   return { ...effects, events: [...effects.events, event] };
 }

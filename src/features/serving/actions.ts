@@ -102,6 +102,11 @@ export const ACTIONS: readonly ActionSpec[] = [
     fields: [choiceField("flaw", "Flaw", FLAWS)],
     phrases: [{ words: "deploy a {flaw} model" }],
     aliases: [{ words: "deploy a {flaw} version" }],
+    steps: {
+      "serving.canary_started": ["fault", "Canary started"],
+      "serving.promoted": ["fault", "Promoted"],
+      "serving.rolled_back": ["recovery", "Rolled back"],
+    },
     narration: { en: ({ flaw }, who) => `${who} deployed a ${flaw} model` },
   }),
   defineAction({
@@ -136,7 +141,7 @@ export const ACTIONS: readonly ActionSpec[] = [
         whole: true,
       }),
     ],
-    phrases: [{ words: "route {percent} % to the canary" }],
+    phrases: [{ words: "route {percent}% to the canary" }],
     narration: { en: ({ percent }, who) => `${who} set the canary's share to ${percent}%` },
   }),
   defineAction({

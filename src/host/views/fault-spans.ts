@@ -42,7 +42,7 @@ export function faultSpansOf({ notes, world: { actions } }: Run): readonly Fault
 
 function ends(action: Action, end: Action): boolean {
   if (action.kind === "heal_all") return /^(heal_links?|rejoin|unclog_link)$/.test(end.kind);
-  if (action.kind === "calm_all") return end.kind === "calm_link";
+  if (action.kind === "calm_all") return end.kind === "calm_link" || end.kind === "loss";
   if (action.kind === "restart_node" && end.kind === "resume_node") return action.target === end.target;
   return Object.entries(end).every(
     ([field, value]) => String(value) === String(action[field as keyof Action]),

@@ -82,6 +82,10 @@ export interface ActionSpec<A = Action> {
   readonly samples?: readonly Partial<A>[];
   /** The action that ends it; absent when it does not last. */
   readonly end?: (action: A) => Action;
+  /** For a feature's fault: the events that may follow it, by name, as steps of the Overview's story line. It waits for the first. */
+  readonly steps?: Readonly<
+    Record<string, readonly [kind: "fault" | "detection" | "recovery", label: string]>
+  >;
 
   /** Checks the fields against each other, when the action is parsed. */
   readonly whyMalformed?: (action: A) => string | undefined;

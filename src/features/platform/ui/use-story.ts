@@ -33,7 +33,7 @@ export function useStory(story: Story | null): SlowMotionControls {
     return controller.close;
   }, [session]);
   useEffect(() => {
-    if (story === null) return undefined;
+    if (story === null || !story.isHeadline) return undefined;
     const { id, text, tone, phase, atUs } = story;
     const replay = (): void => void slowMotion.current?.replay(atUs);
     pageOutcome.setState({ id, text, tone, pending: phase !== null, replay }, true);

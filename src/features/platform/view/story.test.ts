@@ -138,3 +138,52 @@ test("a Byzantine agent's story ends with the decision that it lied in", () => {
   inject({ kind: "propose", target: "learning_rate", value: 0.05 }, 2_000);
   expect(story().text).toMatch(/learning_rate = 0.05.*was (accepted|rejected) \(\d for, \d against\)/);
 });
+
+test("every fault of the cluster has a story that begins with it", () => {
+  const values: Readonly<Record<string, unknown>> = {
+    node: name,
+    link: "n1-n2",
+    process: "n1:config_server",
+  };
+  const faults = run.world.actions.specs.filter(({ role, family }) => role === "fault" && family !== "load");
+  const told = faults.flatMap(({ kind, target, fields }) => {
+    run.restore(start);
+    const given = Object.fromEntries(fields.map((field) => [field.name, field.initial]));
+    const input = giveInput(run.world, { kind, target: values[target] ?? "network", ...given } as Action);
+    pass(5);
+    // Some default values are refused or skipped here.
+    if (!input.ok || story() === null) return [];
+    expect(story().steps[0], kind).toMatchObject({ kind: "fault", atUs: input.value.atUs });
+    expect(story().text, kind).not.toMatch(/undefined|did this/);
+    return kind;
+  });
+  expect(told).toEqual(
+    expect.arrayContaining([
+      "clock",
+      "storage",
+      "loss",
+      "slow_node",
+      "flood_process",
+      "clog_link",
+      "flap_link",
+      "exit_process",
+      "send_message",
+    ]),
+  );
+});
+
+test("packet loss is told as far as the cluster has noticed it, and a loss of 0% is its cure", () => {
+  const target = leader === 0 ? "n1-n2" : `n1-${name}`;
+  inject({ kind: "loss", target, percent: 100 }, 50);
+  expect(story().steps.at(-1)).toMatchObject({ label: "Detection", atUs: null });
+  pass(2_000);
+  expect([labels(), story().tone]).toEqual([[`${target} loses 100%`, "Health check failed"], "warning"]);
+  inject({ kind: "loss", target, percent: 0 }, 1_500);
+  expect(story().steps.map(({ kind }) => kind)).toEqual(["recovery", "recovery"]);
+});
+
+test("a feature's fault has the steps that it declares, and keeps its own headline", () => {
+  inject({ kind: "sicken_registry", target: "n1" }, 6_000);
+  expect(labels().slice(1)).toEqual(["Backend check failed", "Migration started", "Cut over"]);
+  expect(story().isHeadline).toBe(false);
+});

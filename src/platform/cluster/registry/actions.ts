@@ -54,6 +54,12 @@ function onNodeWith(process: string) {
   return { family: "process", target: "node", fields: [], whySkipped } as const;
 }
 
+const SWITCH_STEPS = {
+  "registry.migration_started": ["detection", "Migration started"],
+  "registry.cut_over": ["recovery", "Cut over"],
+  "registry.rolled_back": ["recovery", "Rolled back"],
+} as const;
+
 export const REGISTRY_ACTIONS: readonly ActionSpec[] = [
   defineAction({
     ...everywhere,
@@ -63,6 +69,7 @@ export const REGISTRY_ACTIONS: readonly ActionSpec[] = [
     what: "Every node moves its names to this backend by dual write, compared reads and a cut-over.",
     fields: [choiceField("backend", "Backend", SWITCHABLE_BACKENDS)],
     phrases: [{ words: "set the registry backend to {backend}" }],
+    steps: SWITCH_STEPS,
     apply: ({ nodes }, { backend }, inputSeq) => order(nodes, ["switch", backend, inputSeq], inputSeq),
     narration: { en: ({ backend }, who) => `${who} asked to switch the registry backend to ${backend}` },
   }),
@@ -85,6 +92,7 @@ export const REGISTRY_ACTIONS: readonly ActionSpec[] = [
     what: "The active backend refuses new entries. The monitor fails over after three failed checks.",
     phrases: [{ words: "make the registry backend of {target} sick" }],
     end: ({ target }) => ({ kind: "cure_registry", target }),
+    steps: { "registry.health_changed": ["detection", "Backend check failed"], ...SWITCH_STEPS },
     apply: (world, { target }, inputSeq) => order([nodeNamed(world, target)], ["sick", true], inputSeq),
     narration: { en: (_, who, target) => `${who} made the registry backend of ${target} sick` },
   }),
