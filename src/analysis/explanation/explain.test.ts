@@ -1,6 +1,6 @@
 // Why? as pages get it: a few plain steps that lead back to the fault that is to blame, and to no other.
 import { describe, expect, test } from "vitest";
-import { openRun } from "../../dev/testkit/sim/open-run.ts";
+import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import { giveInput } from "../../engine/world/give-input.ts";
 import type { Action } from "../../engine/world/input.ts";
@@ -8,7 +8,7 @@ import { storyOf } from "../../host/views/why-story.ts";
 import { readLeader } from "../../platform/foundation/consensus/index.ts";
 import { textOf } from "../narration/facts.ts";
 import { isNotable } from "../narration/narrate.ts";
-import type { Run } from "../run/run.ts";
+import { Run } from "../run/run.ts";
 
 function play(run: Run, seconds: number, ...actions: readonly Action[]): Run {
   for (const action of actions) expect(giveInput(run.world, action)).toMatchObject({ ok: true });
@@ -119,5 +119,26 @@ describe("elsewhere", () => {
     play(run, 5, { kind: "crash_node", target: "n4" });
     expect(why(run, "membership.died", { member: "1" })[0]).toBe("You crashed n2.");
     expect(why(run, "membership.died", { member: "3" })[0]).toBe("You crashed n4.");
+  });
+});
+
+describe("a feature's own timeouts", () => {
+  const light = (id: string): Run =>
+    new Run({
+      ...optionsFor(id, 7, { agentsPerNode: 1, taskEveryMs: 1_000, trialEveryTasks: 0 }),
+      checks: false,
+    });
+
+  test("a device's outage leads back to its lost link, and not to another device's crash", () => {
+    const run = play(light("edge"), 3);
+    play(run, 1, { kind: "lose_coverage", target: "n6" }, { kind: "crash_node", target: "n5" });
+    expect(why(run, "edge.offline", { agent: "agent_06" })[0]).toBe("You took n6 offline.");
+    play(run, 1.5, { kind: "regain_coverage", target: "n6" });
+    expect(why(run, "edge.caught_up", { agent: "agent_06" })[0]).toBe("You brought n6 online.");
+  });
+
+  test("a failed liveness probe leads back to the hung process", () => {
+    const run = play(play(light("kubernetes"), 7), 2, { kind: "hang_process", target: "n3:consensus" });
+    expect(why(run, "k8s.liveness_failed")).toEqual(like(/^You hung consensus \(n3\)/, /mabeam-2 failed/));
   });
 });

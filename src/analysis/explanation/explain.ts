@@ -7,6 +7,7 @@ import type { ReadRecord } from "../narration/why.ts";
 import type { Run } from "../run/run.ts";
 import type { Cause, Origin, Past, Rule } from "./past.ts";
 import { CLUSTER_RULES } from "./rules-cluster.ts";
+import { featureRule } from "./rules-features.ts";
 import { PROPOSAL_RULES } from "./rules-proposals.ts";
 import { SERVICE_RULES } from "./rules-services.ts";
 import { causeInTrace } from "./trace-cause.ts";
@@ -44,7 +45,9 @@ export function explain(run: Run, asked: EventId, read: ReadRecord): Explanation
   const causeOf = (event: DomainEvent): Cause => {
     const past = pastOf(event, event.atUs);
     return (
-      RULES.get(event.name)?.(event, past) ?? answeredInput(run, event) ?? causeInTrace(event, past, read)
+      (RULES.get(event.name) ?? featureRule)(event, past) ??
+      answeredInput(run, event) ??
+      causeInTrace(event, past, read)
     );
   };
   const causes: DomainEvent[] = [];

@@ -61,9 +61,15 @@ export function faultBehind(past: Past, silence: Silence): Cause | undefined {
 
 /** For a node that has lost the majority: the newest of the faults between it and the others, which was the one too many. */
 export function faultAround(past: Past, observer: number, atUs: number): Cause | undefined {
-  const causes = past.run.world.nodes.flatMap(({ index: silent }) =>
-    silent === observer ? [] : (faultBehind(past, { silent, observer, atUs, process: "consensus" }) ?? []),
+  const others = past.run.world.nodes.flatMap(({ index }) => (index === observer ? [] : index));
+  return newestFault(
+    past,
+    others.map((silent) => ({ silent, observer, atUs, process: "consensus" })),
   );
+}
+
+export function newestFault(past: Past, silences: readonly Silence[]): Cause | undefined {
+  const causes = silences.flatMap((silence) => faultBehind(past, silence) ?? []);
   const inputs = causes.filter((cause) => typeof cause === "number");
   return inputs.length > 0 ? Math.max(...inputs) : causes[0];
 }
@@ -138,7 +144,8 @@ function inForce(
     const cure = run.world.actions.find(action.kind)?.end?.(action);
     if (cure?.kind === action.kind && isSameAction(cure, action)) return false;
     const end = run.notes.slice(place + 1).find(({ record: { action: later }, pid }) => {
-      if (later.kind === "calm_all") return IMPAIRS_LINK.includes(action.kind);
+      if (later.kind === "calm_all") return ["loss", "link_quality"].includes(action.kind);
+      if (later.kind === "heal_all") return action.kind === "clog_link";
       const isSameTarget = later.target === action.target || (pid !== undefined && pid === note.pid);
       return isSameTarget && (later.kind === cure?.kind || later.kind === "crash_node");
     });

@@ -36,6 +36,24 @@ export interface Sentences {
 export interface EventMessage extends Sentences {
   /** Without it, the event appears in the event log but not in the narration. */
   readonly importance?: Importance | ((event: DomainEvent) => Importance | undefined);
+  /** What Why? names as the cause of an event that a timer raises, where the trace ends. Undefined leaves it to the trace. */
+  readonly cause?: (event: DomainEvent, past: CauseSearch) => DomainEvent | number | undefined;
+}
+
+/** Searches what came before an event. A number is that of an input. */
+export interface CauseSearch {
+  readonly world: World;
+  /** The newest event with one of these names and these field values. */
+  event(
+    names: readonly string[],
+    fields?: Readonly<Record<string, string | number>>,
+  ): DomainEvent | undefined;
+  /** The newest input of this kind. */
+  input(kind: string): number | undefined;
+  /** The newest fault in force that keeps the event's node from hearing one of these nodes, or its process of this name. */
+  fault(nodes: readonly number[], process?: string): DomainEvent | number | undefined;
+  /** The input that has just let it hear one of these nodes again. */
+  cure(nodes: readonly number[]): number | undefined;
 }
 
 /** By event name. A plain string is narrated with importance 2, at both levels. */

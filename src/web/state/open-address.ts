@@ -8,7 +8,7 @@ import { approveCode, isApproved } from "../../host/sandbox/approval.ts";
 import { codeIn } from "../../host/user-code.ts";
 import { firstPageOf } from "../pages/index.ts";
 import type { SessionOptions } from "./session.ts";
-import type { UiStore } from "./ui-store.ts";
+import type { UiState, UiStore } from "./ui-store.ts";
 import type { Address } from "./url-state.ts";
 
 export async function openAddress(
@@ -55,7 +55,8 @@ export async function openAddress(
     ...(address.untilUs === null ? {} : { untilUs: address.untilUs }),
   };
   const { lens, selection } = address;
-  const { params, level } = uiStore.getState();
+  const { level } = uiStore.getState();
+  const params = withoutQuestion(uiStore.getState().params, selection);
   const views: readonly MountRequest[] = [
     { view: "run", params: { level } },
     { view: lens, params: params[lens] ?? {} },
@@ -64,8 +65,15 @@ export async function openAddress(
   ];
   if (!report(await client.open(request, views)))
     return (code !== undefined || address.parameters?.["with"] !== undefined) && showAnother();
-  uiStore.setState({ lens, selection });
+  uiStore.setState((now) => ({ lens, selection, params: withoutQuestion(now.params, selection) }));
   return true;
+}
+
+/** Closes Why? unless the address asks about the same event: in another run, its id means another event. */
+function withoutQuestion(params: UiState["params"], selection: string | null): UiState["params"] {
+  const asked = params.events?.["select"] ?? null;
+  if (asked === null || asked === selection) return params;
+  return { ...params, events: { ...params.events, select: null, unfold: [] } };
 }
 
 /** Shows the code in the editor, and waits for the user's decision. */

@@ -59,6 +59,14 @@ test("opening a run dismisses the refusals of the run before, and keeps the prob
   expect(texts(uiStore)).toEqual([]);
 });
 
+test("opening another run closes Why? and keeps the filter of the events", async () => {
+  const { session, uiStore } = setUp("#/run/partition-3-2?lens=events");
+  await session.begin();
+  setParams(uiStore, "events", { select: "n1#5", filter: "raft" });
+  await session.openRun({ scenario: "platform" });
+  expect(uiStore.getState().params.events).toMatchObject({ select: null, filter: "raft" });
+});
+
 test("a scenario that is chosen on the page gets its preset, and one that a link names does not", async () => {
   const { session, calls } = setUp("#/run/serving");
   await session.begin();
