@@ -47,10 +47,14 @@ function initialText(variable: VariableReading): string {
   return choicesOf(variable)?.find((choice) => choice !== text) ?? text;
 }
 
-function forecastText({ inFavour, asked }: Forecast): string {
-  return 2 * inFavour > asked
-    ? `Likely to win: in a trial on copies, ${inFavour} of ${asked} agents measured a gain.`
-    : `No value that was tried is likely to win now. With the best, ${inFavour} of ${asked} agents measured a gain.`;
+const OUTLOOKS: Readonly<Record<Forecast["outlook"], string>> = {
+  likely: "Likely to win.",
+  close: "It could go either way: little is left to gain.",
+  unlikely: "Unlikely to win: the search has converged.",
+};
+
+function forecastText({ inFavour, asked, outlook }: Forecast): string {
+  return `${OUTLOOKS[outlook]} In trials on copies, ${inFavour} of ${asked} agents measured a gain.`;
 }
 
 /** Typing replaces the suggested value, and Enter proposes it. */

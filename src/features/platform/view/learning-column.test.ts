@@ -45,15 +45,26 @@ test.each([
   const run = runUntil(5, parameters);
   const hash = run.world.hash();
   const read = createTuningReading();
-  const { variable, value, inFavour, asked } = read(run, { suggest: "1" }).suggestion.forecast;
-  expect(2 * inFavour).toBeGreaterThan(asked);
+  const { variable, value, outlook } = read(run, { suggest: "1" }).suggestion.forecast;
+  expect(outlook).toBe("likely");
   expect(run.world.hash()).toBe(hash);
   giveInput(run.world, { kind: "propose", target: variable, value });
   run.advance(7_500_000, Number.POSITIVE_INFINITY);
-  const { proposal } = read(run, {});
+  const { proposal, suggestion } = read(run, { suggest: "1" });
+  expect(suggestion.forecast).not.toMatchObject({ variable, value });
   expect(proposal).toMatchObject({ by: "user", state: expect.stringMatching(/active|settled/) });
   const marks = (mark) => proposal.votes.filter((vote) => voteMark(vote) === mark).length;
   expect(tallyText(proposal)).toContain(`${marks("accept")} for · ${marks("reject")} against`);
+});
+
+test("where no value is better than the current one, the suggestion says that it is unlikely to win", () => {
+  const variable = { name: "ttl", type: "integer", min: 1, max: 1_000, initial: 300, metric: "cost" };
+  const variables = [{ ...variable, measure: (ttl: number) => Math.abs(ttl - 300) + 1 }];
+  const scenario = platformPreset({ features: [{ id: "cache", title: "Cache", summary: "", variables }] });
+  const run = new Run({ ...optionsFor("platform", 1, { nodes: 1, trialEveryTasks: 0 }), scenario });
+  run.advance(1_500_000, Number.POSITIVE_INFINITY);
+  const { suggestion } = createTuningReading()(run, { suggest: "1" });
+  expect(suggestion.forecast).toMatchObject({ inFavour: 0, outlook: "unlikely" });
 });
 
 test("where agents tune a feature's variable, the card and its suggestion are about that one", () => {

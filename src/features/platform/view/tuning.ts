@@ -33,9 +33,13 @@ export const NETWORK_VARIABLES = ["learning_rate", "momentum", "batch_size"];
 const USERS_SHOWN_US = 15_000_000;
 const PROPOSALS_SEARCHED = 10;
 
-/** Parameter `suggest`: `COUNT` or `COUNT VARIABLE`. A forecast is costly, so it is made once for each value of it. */
+/**
+ * Parameter `suggest`: `COUNT` or `COUNT VARIABLE`. A forecast is costly, so it is made once for each
+ * value of it, and again when the agents have changed a variable meanwhile.
+ */
 export function createTuningReading(): (run: Run, params: ViewParams) => Tuning {
   let suggestion: Tuning["suggestion"] = null;
+  let forecastVersions = "";
   return (run, params) => {
     const { world } = run;
     const { nodes, nowUs, scenario } = world;
@@ -44,8 +48,10 @@ export function createTuningReading(): (run: Run, params: ViewParams) => Tuning 
     const names = [...own, ...NETWORK_VARIABLES];
     const subject = values.some(({ spec }) => spec.metric !== undefined) ? own : names;
     const request = textParam(params, "suggest");
+    const versions = values.flatMap(({ name, version }) => (subject.includes(name) ? version : [])).join();
     if (request === "") suggestion = null;
-    else if (suggestion?.request !== request) {
+    else if (suggestion?.request !== request || versions !== forecastVersions) {
+      forecastVersions = versions;
       const [, variable] = request.split(" ");
       suggestion = {
         request,

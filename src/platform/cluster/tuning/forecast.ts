@@ -15,6 +15,7 @@ import {
   variablesOf,
 } from "../../mabeam/variables/index.ts";
 import type { AgentState } from "../model/agent-state.ts";
+import { MEMBERS_MAX } from "../model/roster.ts";
 import { scaleHorizon } from "../model/search.ts";
 import { readAgentStates, readTeam } from "../readings/team.ts";
 import { comparePaired } from "./compare.ts";
@@ -24,14 +25,19 @@ import { stepFrom } from "./steps.ts";
 export interface Forecast {
   readonly variable: string;
   readonly value: VariableValue;
-  /** Agents that measured it to be significantly better, of those that were asked. */
+  /** Agents that measured it to be significantly better, of those that were asked: the mean of the confirming rounds. */
   readonly inFavour: number;
   readonly asked: number;
+  readonly outlook: "likely" | "close" | "unlikely";
 }
 
 /** Every candidate is tried on a few agents, and only the best on all of them. */
 const AGENTS = { screened: 3, asked: 10 };
-const FINALISTS = 2;
+const FINALISTS = 3;
+/** The best of several noisy results flatters its value, so the forecast counts new samples only. */
+const CONFIRMING_ROUNDS = [1, 2];
+/** Shares of measurements in favour. With ten voters, 0.7 wins 85% of votes and 0.5 wins 38%. */
+const SHARES = { likely: 0.7, close: 0.5 };
 const STEPS_TRIED = 8;
 
 const NETWORK_STEPS: Readonly<Record<string, (value: number) => readonly number[]>> = {
@@ -50,19 +56,20 @@ function candidatesOf({ spec, value }: Variable): readonly VariableValue[] {
   return spec.metric === undefined ? (NETWORK_STEPS[spec.name]?.(value) ?? []) : steps;
 }
 
-/** Undefined where the agent could not measure it. */
+/** Undefined where the agent could not measure it. Within a round, an agent tries every value on the same samples. */
 function compare(
-  node: Node,
-  variables: readonly Variable[],
+  { node, variables }: { readonly node: Node; readonly variables: readonly Variable[] },
+  round: number,
   agent: AgentState,
   change: { readonly variable: string; readonly baseValue: VariableValue; readonly value: VariableValue },
 ): Comparison | undefined {
   const { spec, learnt } = agent;
+  const seed = spec.index + round * MEMBERS_MAX;
   const own = FEATURE_VARIABLES.valuesIn(node).find((one) => one.spec.name === change.variable);
   if (own !== undefined) {
     if (own.measure === undefined || own.validate?.(change.value) !== undefined) return undefined;
     return comparePaired(agent, own, [change], {
-      seed: spec.index,
+      seed,
       contextWith(random, values) {
         const known = variables.map((one) => [
           one.spec.name,
@@ -78,16 +85,13 @@ function compare(
   if (current === undefined || proposed === undefined) return undefined;
   const [dataset, heldOut] = [getDataset(node, spec.config.dataset), getDataset(node, spec.config.heldOut)];
   const { model, cursor } = learnt;
-  return compareValues(
-    { model, cursor, current, proposed, dataset, heldOut },
-    createPrng("forecast", spec.index),
-  );
+  return compareValues({ model, cursor, current, proposed, dataset, heldOut }, createPrng("forecast", seed));
 }
 
-/** The gain in units of its margin of error: an agent votes for a value above 1. */
+/** The gain in units of its margin of error: an agent votes for a value above 1. A larger gain wins no second vote. */
 function strengthOf(comparison: Comparison | undefined): number {
-  if (comparison?.kind !== "scored") return -3;
-  return Math.max(-3, Math.min(3, comparison.score / Math.max(1, comparison.margin)));
+  if (comparison?.kind !== "scored") return -1;
+  return Math.max(-1, Math.min(1.5, comparison.score / Math.max(1, comparison.margin)));
 }
 
 /** The most promising change of one of these variables; undefined if the agents can measure none. */
@@ -112,20 +116,33 @@ export function forecastProposal(nodes: readonly Node[], names: readonly string[
     change,
     results: [
       ...results,
-      ...agents.slice(results.length, count).map((one) => compare(node, variables, one, change)),
+      ...agents.slice(results.length, count).map((one) => compare({ node, variables }, 0, one, change)),
     ],
   });
   const strength = ({ results }: Trial): number => results.reduce((sum, one) => sum + strengthOf(one), 0);
-  const inFavour = ({ results }: Trial): number =>
-    results.filter((one) => one && verdictOf(one) === "better").length;
   const [best] = changes
     .map((change) => extended({ change, results: [] }, AGENTS.screened))
     .filter(({ results }) => results.some((one) => one !== undefined))
     .sort((a, b) => strength(b) - strength(a))
     .slice(0, FINALISTS)
     .map((trial) => extended(trial, AGENTS.asked))
-    .sort((a, b) => inFavour(b) - inFavour(a) || strength(b) - strength(a));
+    .sort((a, b) => strength(b) - strength(a));
   if (best === undefined) return undefined;
+  const asked = agents.slice(0, AGENTS.asked);
+  const gains = CONFIRMING_ROUNDS.flatMap((round) =>
+    asked.map((one) => compare({ node, variables }, round, one, best.change)),
+  ).filter((one) => one && verdictOf(one) === "better");
+  const inFavour = gains.length / CONFIRMING_ROUNDS.length;
   const { variable, value } = best.change;
-  return { variable, value, inFavour: inFavour(best), asked: best.results.length };
+  return {
+    variable,
+    value,
+    inFavour: Math.floor(inFavour),
+    asked: asked.length,
+    outlook: outlookOf(inFavour / asked.length),
+  };
+}
+
+function outlookOf(share: number): Forecast["outlook"] {
+  return share >= SHARES.likely ? "likely" : share >= SHARES.close ? "close" : "unlikely";
 }
