@@ -4,6 +4,7 @@ import type { InvariantLight } from "../../host/assigns/views.ts";
 import { LIGHT_ICONS, type Light, lightOf, summaryOf } from "../shell/invariant-state.ts";
 import { EventLink } from "../shell/narration-line.tsx";
 import { useRun } from "../state/hooks.ts";
+import { IconButton } from "../widgets/button.tsx";
 import { formatCount, formatTime } from "../widgets/format.ts";
 import { Icon } from "../widgets/icon.tsx";
 import "./invariant-list.css";
@@ -22,7 +23,15 @@ export function InvariantList({ close }: { readonly close: () => void }): ReactN
   const entries = Object.entries(lights).sort(([, a], [, b]) => URGENCY[lightOf(a)] - URGENCY[lightOf(b)]);
   return (
     <>
-      {entries.length === 0 ? null : <p className="invariants-total">{summaryOf(Object.values(lights))}</p>}
+      <div className="invariants-total">
+        <p>{entries.length === 0 ? "Invariants" : summaryOf(Object.values(lights))}</p>
+        <IconButton
+          label="Close the list of invariants"
+          shortcut="Esc"
+          icon={<Icon name="close" />}
+          onPress={close}
+        />
+      </div>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a long list scrolls, so the keyboard must reach it. */}
       <ul className="invariants-list" tabIndex={0} aria-label="Invariants">
         {entries.map(([id, light]) => (

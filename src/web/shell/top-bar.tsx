@@ -16,11 +16,14 @@ const MENUS = [
   ["share", "Share"],
 ] as const;
 
+/** A longer title does not fit beside the full labels of the tools. */
+const SHORT_TITLE_LENGTH = 20;
+
 export function TopBar(): ReactNode {
   const title = useRun((run) => run.scenarioTitle) ?? "–";
   const isNarrow = useMedia(NARROW);
   return (
-    <header className="top-bar">
+    <header className="top-bar" data-long-title={title.length > SHORT_TITLE_LENGTH}>
       <h1 className="top-bar-brand">MABEAM Live</h1>
       <PopoverButton label={`Scenario: ${title}`} overlay="scenarios" className="button scenario-button">
         <span className="scenario-title">{title}</span>

@@ -9,12 +9,20 @@ import { Details } from "../../../web/picture/topic.tsx";
 import { Icon } from "../../../web/widgets/icon.tsx";
 import { Debt, NoPlatform } from "./debt.tsx";
 import { isMigrating, registryOutcome } from "./debt-outcomes.ts";
+import { RegisteredNames } from "./registered-names.tsx";
 import { RegistryBackends } from "./registry-backends.tsx";
 import { ReplicatedNames } from "./replicated-names.tsx";
 
 const FAULTS = Object.keys(LEGACY_FAULTS) as readonly LegacyFault[];
 
-export function Lens({ assigns, act, params, setParams }: LensProps<"registry">): ReactNode {
+export function Lens({
+  assigns,
+  act,
+  params,
+  setParams,
+  selection,
+  select,
+}: LensProps<"registry">): ReactNode {
   const { data } = useThrottled(assigns);
   if (data === null) return <NoPlatform />;
   const target = data.backends.find(({ status }) => status !== null)?.node;
@@ -64,6 +72,7 @@ export function Lens({ assigns, act, params, setParams }: LensProps<"registry">)
           })}
         </ul>
       </Debt>
+      <RegisteredNames names={data.names} {...{ selection, select }} />
       <Details title="Backends and test bench">
         <RegistryBackends {...{ data, act, params, setParams }} />
       </Details>

@@ -84,7 +84,17 @@ export interface DebtAssigns<Data> {
   readonly data: (Data & { readonly running: StageReading }) | null;
 }
 
+export interface RegisteredName {
+  readonly node: string;
+  readonly namespace: string;
+  readonly key: string;
+  readonly pid: string;
+  readonly registeredUs: number;
+  readonly metadata: string;
+}
+
 export interface RegistryData {
+  readonly names: readonly RegisteredName[];
   /** One for each node; the status is null while its registry is down. */
   readonly backends: readonly { readonly node: string; readonly status: RegistryStatus | null }[];
   /** Of each node where the replicated backend answers: the node on which a lookup finds each agent. */

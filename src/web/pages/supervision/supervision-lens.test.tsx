@@ -52,6 +52,23 @@ const rowOf = (id: string) => {
 const focusedRow = () => document.activeElement?.getAttribute("data-row");
 const press = (key: string) => fireEvent.keyDown(document.activeElement ?? document.body, { key });
 
+test("the page keeps its view while processes come and go", () => {
+  const withRows = (count: number) => {
+    const order = Array.from({ length: count }, (_, index) => `n${index + 1}`);
+    const node = fixture.rows[fixture.order[0] ?? ""] as SupervisionRow;
+    const rows = Object.fromEntries(order.map((id) => [id, { ...node, id }]));
+    return <Lens {...props({ assigns: { ...fixture, order, rows, restart: null, preview: null } })} />;
+  };
+  for (const [first, next, button] of [
+    [60, 61, "Last restart"],
+    [61, 60, "Whole tree"],
+  ] as const) {
+    render(withRows(first)).rerender(withRows(next));
+    expect(screen.getByRole("button", { name: button })).toBeTruthy();
+    cleanup();
+  }
+});
+
 describe("the diagram", () => {
   const id = "n1/node_sup/agent_sup/agent_02";
 

@@ -6,6 +6,7 @@
 import { useMemo, useState } from "react";
 import { useWidth } from "../../charts/use-width.ts";
 import type { LensProps } from "../../lens.ts";
+import { useRun } from "../../state/hooks.ts";
 import { Button } from "../../widgets/button.tsx";
 import { EmptyState } from "../../widgets/empty-state.tsx";
 import { FilterBox } from "../../widgets/filter-box.tsx";
@@ -37,8 +38,21 @@ const NONE: ReadonlySet<string> = new Set();
 const WHOLE_ROWS_MAX = 60;
 
 export function Lens(props: LensProps<"supervision">) {
+  return <ChosenView key={useRun((run) => run.scenario)} {...props} />;
+}
+
+/** Processes come and go, so the first sight of the tree decides. Only a tree that was still starting can outgrow that. */
+function useFits(rows: number): boolean {
+  const [fits, setFits] = useState<boolean | null>(null);
+  if (fits === null && rows > 0) setFits(rows <= WHOLE_ROWS_MAX);
+  if (fits === true && rows > 2 * WHOLE_ROWS_MAX) setFits(false);
+  return fits ?? true;
+}
+
+function ChosenView(props: LensProps<"supervision">) {
   const [wantsWhole, setWantsWhole] = useState<boolean | null>(null);
-  return (wantsWhole ?? props.assigns.order.length <= WHOLE_ROWS_MAX) ? (
+  const fits = useFits(props.assigns.order.length);
+  return (wantsWhole ?? fits) ? (
     <WholeTree {...props} onLeave={() => setWantsWhole(false)} takesFocus={wantsWhole !== null} />
   ) : (
     <LastRestart {...props} onLeave={() => setWantsWhole(true)} takesFocus={wantsWhole !== null} />
