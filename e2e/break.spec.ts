@@ -28,9 +28,9 @@ test("a fault now, painted, and planned as sentences; the link brings all of it 
   await panel.getByRole("tab", { name: "Plan" }).click();
   const text = panel.getByLabel("Scheduled faults, one per line");
   await expect(text).toHaveValue(/resume n3/);
-  await text.fill("at 3.6 s: n1 > n4 loses 30 %\nat 4 s: crash n5 for 1 s");
+  await text.fill("at 3.6 s: n1 > n4 loses 30%\nat 4 s: crash n5 for 1 s");
   await panel.getByRole("button", { name: "Apply" }).click();
-  await expect(text).toHaveValue("at 3.6 s: n1 > n4 loses 30 %\nat 4 s: crash n5\nat 5 s: restart n5\n");
+  await expect(text).toHaveValue("at 3.6 s: n1 > n4 loses 30%\nat 4 s: crash n5\nat 5 s: restart n5\n");
   expect(await axeFindings(page)).toEqual([]);
   await page.keyboard.press("Escape");
   await expect(panel).toHaveCount(0);

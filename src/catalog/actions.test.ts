@@ -100,7 +100,7 @@ describe("a scenario", () => {
   });
 
   it("skips an action that it does not support, and can describe it", () => {
-    const phrase = "let n1:root bid 20 % below the truth";
+    const phrase = "let n1:root bid 20% below the truth";
     const inputs = scriptOf(`at 1 s: ${phrase}`, ALL_ACTIONS.specs);
     const run = openRun("supervision-basics", 1, { inputs, knownActions: ALL_ACTIONS });
     run.advance(2_000_000, ALL);

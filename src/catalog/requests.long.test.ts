@@ -31,9 +31,9 @@ const CASES: Record<string, readonly [server: string, ...requests: string[]]> = 
     "have bob start agent_02",
     "have alice propose momentum = 0.8",
   ],
-  federated: ["federation", "aggregate by median", "aggregate by mean", "set the dropout to 10 %"],
+  federated: ["federation", "aggregate by median", "aggregate by mean", "set the dropout to 10%"],
   automl: ["automl", "select pipelines by auction", "search for 20 rounds"],
-  "compute-market": ["auction_manager", "auction slots by pay as bid", "make agent_01 bid 80 % of its value"],
+  "compute-market": ["auction_manager", "auction slots by pay as bid", "make agent_01 bid 80% of its value"],
   "agent-pools": [
     "pool_manager",
     "scale the pools to 1 for 500 ms",

@@ -12,7 +12,7 @@ interface MetricEntry {
 export const METRICS = [
   {
     id: "accuracy",
-    title: "Held-out accuracy",
+    title: "Validation accuracy",
     unit: "%",
     hint: "Mean over the agents, on digits excluded from training. No value until the first evaluation.",
   },

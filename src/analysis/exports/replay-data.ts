@@ -108,7 +108,7 @@ function curvesOf({ samples, world }: Run): ReplayCurve[] {
   const values = (read: (sample: (typeof samples)[number]) => number | undefined): (number | null)[] =>
     samples.map((sample) => read(sample) ?? null);
   const all: ReplayCurve[] = [
-    { title: "Held-out accuracy", unit: "%", values: values(({ accuracy }) => percentOf(accuracy?.mean)) },
+    { title: "Validation accuracy", unit: "%", values: values(({ accuracy }) => percentOf(accuracy?.mean)) },
     { title: "Commit index", unit: "entries", values: values(({ committed }) => committed) },
     { title: "Queued messages", unit: "messages", values: values(({ mailboxTotal }) => mailboxTotal) },
     { title: "Processes", unit: "processes", values: values(({ processes }) => processes) },

@@ -147,8 +147,8 @@ test("one is not many, in both languages", () => {
     const data = { team: "alone", trials, lossPercent: 90 };
     return tellEvent({ atUs: 0, node: 0, seq: 1, name: "search.improved", data }, String, level, { en, de });
   };
-  expect(tell(1, "operator")).toBe("Team alone is within 90 % of the optimum after 1 trial.");
-  expect(tell(2, "operator")).toBe("Team alone is within 90 % of the optimum after 2 trials.");
+  expect(tell(1, "operator")).toBe("Team alone is within 90% of the optimum after 1 trial.");
+  expect(tell(2, "operator")).toBe("Team alone is within 90% of the optimum after 2 trials.");
   expect(tell(1, "operator_de")).toBe("Team alone ist nach 1 Trial noch 90 % vom Optimum entfernt.");
   expect(tell(2, "operator_de")).toBe("Team alone ist nach 2 Trials noch 90 % vom Optimum entfernt.");
 });

@@ -9,7 +9,7 @@ import { Run } from "./run.ts";
 describe.each([
   ["kubernetes", { nodes: 3 }, "control_plane", "update the pods"],
   ["multi-region", {}, "dispatcher", "invoke 2 training tasks"],
-  ["edge", {}, "agent_04", "set the battery of agent_04 to 5 %"],
+  ["edge", {}, "agent_04", "set the battery of agent_04 to 5%"],
 ])("%s", (scenario, parameters, server, request) => {
   const options = { ...optionsFor(scenario, 1, parameters), isLean: true, checks: false };
   const base = new Run(options);

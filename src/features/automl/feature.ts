@@ -45,7 +45,7 @@ function whyTooSmall(parameters: Parameters, resources: Resources): string | und
   if (!parameters["data"]) return undefined;
   const { rows } = learningTaskOf(parameters, resources).heldOut;
   if (rows >= HELD_OUT_ROWS_MIN) return undefined;
-  return `the table is too small for a test split: it leaves ${rows} held-out rows, and AutoML needs ${HELD_OUT_ROWS_MIN} (about 16 rows in all)`;
+  return `the table is too small for a test split: it leaves ${rows} validation rows, and AutoML needs ${HELD_OUT_ROWS_MIN} (about 16 rows in all)`;
 }
 
 export const FEATURE: PlatformFeature = {

@@ -97,7 +97,7 @@ export const ACTIONS: readonly ActionSpec[] = [
     what: "The agent bids this share of its measured value: 100% is truthful, less shades and more overbids.",
     target: "agent",
     fields: [numberField("percent", "Bid", [0, 200, BID_PERCENT_MAX], { unit: "%", whole: true })],
-    phrases: [{ words: "make {target} bid {percent} % of its value" }],
+    phrases: [{ words: "make {target} bid {percent}% of its value" }],
     whySkipped: whyNoAgent,
     apply(world, { target, percent }, inputSeq) {
       if (isAgentName(target)) configure(world, { bidPercent: { [target]: percent } }, inputSeq);

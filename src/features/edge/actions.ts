@@ -95,7 +95,7 @@ export const ACTIONS: readonly ActionSpec[] = [
     title: "Set a battery",
     what: "Drains or recharges the battery of an agent on a device.",
     fields: [numberField("percent", "Charge", [0, 100, 100], { unit: "%" })],
-    phrases: [{ words: "set the battery of {target} to {percent} %" }],
+    phrases: [{ words: "set the battery of {target} to {percent}%" }],
     reportsOutcome: true,
     whyLost: (world, { target }, inputSeq) => whyLostBy(world, target, [SET_BATTERY, inputSeq]),
     whySkipped: ({ nodes, parameters }, { target }) =>

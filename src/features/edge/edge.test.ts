@@ -56,7 +56,7 @@ test("offline a device keeps its agent and trains; then it applies the missed ve
 });
 
 test("an empty battery stops training, also across a restart of the agent, until it is recharged", () => {
-  const plan = "at 4 s: kill n4:agent_04\nat 6 s: set the battery of agent_04 to 100 %";
+  const plan = "at 4 s: kill n4:agent_04\nat 6 s: set the battery of agent_04 to 100%";
   const { at } = open({ batteryMillijoules: 100, chargeMilliwatts: 0 }, plan);
   const empty = at(3.9);
   expect(empty.trainingLacks).toBe("battery");
@@ -98,8 +98,8 @@ test.each([
 test("every action ends as done or skipped", () => {
   const actions = [
     "take n4 offline",
-    "set the battery of agent_04 to 5 %",
-    "set the battery of agent_01 to 5 %",
+    "set the battery of agent_04 to 5%",
+    "set the battery of agent_01 to 5%",
     "bring n4 online",
     "give n4 2 outages of 100 ms, 100 ms apart",
   ];

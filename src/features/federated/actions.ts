@@ -101,7 +101,7 @@ export const ACTIONS: readonly ActionSpec[] = [
     title: "Drop updates",
     what: "In each round, each agent drops out with this probability.",
     fields: [numberField("percent", "Dropout", [0, 30, 100], { unit: "%" })],
-    phrases: [{ words: "set the dropout to {percent} %" }],
+    phrases: [{ words: "set the dropout to {percent}%" }],
     apply: (world, { percent }, inputSeq) => configure(world, { dropoutPercent: percent }, inputSeq),
     narration: { en: ({ percent }, who) => `${who} set the dropout to ${percent}%` },
   }),

@@ -56,13 +56,13 @@ export const ACTIONS: readonly ActionSpec[] = [
     title: "Shade bids",
     what: "The agent bids this percentage below its true values; 0 means truthful bidding.",
     fields: [numberField("percent", "Bid shading", [0, 20, 99], { unit: "%", whole: true })],
-    phrases: [{ words: "let {target} bid {percent} % below the truth" }],
+    phrases: [{ words: "let {target} bid {percent}% below the truth" }],
     whySkipped: checkProcess((process, { target }) =>
       serverModuleOf(process) === BIDDER ? undefined : `${target} is not a bidder`,
     ),
     apply: sendToProcess(({ kind, percent }) => [kind, percent]),
     narration: {
-      en: ({ percent }, who, target) => `${who} made ${target} bid ${percent} % below its true values`,
+      en: ({ percent }, who, target) => `${who} made ${target} bid ${percent}% below its true values`,
       de: ({ percent }, who, target) => `${who} ${target} ${percent} % unter den wahren Werten bieten lassen`,
     },
   }),

@@ -122,7 +122,7 @@ export const ACTIONS: readonly ActionSpec[] = [
       numberField("percent", "CPU", RANGES.cpuQuotaPercent, { unit: "%" }),
       numberField("rows", "Rows in memory", RANGES.memoryQuotaRows, { whole: true }),
     ],
-    phrases: [{ words: "allow each agent {percent} % cpu and {rows} rows" }],
+    phrases: [{ words: "allow each agent {percent}% cpu and {rows} rows" }],
     apply: submitting(({ percent, rows }) => ({
       verb: "configure",
       settings: { cpuQuotaPercent: percent, memoryQuotaRows: rows },

@@ -32,7 +32,7 @@ describe("a form means a sentence, or says what is missing", () => {
     [draft("cut_link", { target: "n1-n2" }), "now: cut n1 - n2"],
     [draft("cut_link", { target: "n1>n2", lasting: "2.5" }), "now: cut n1 > n2 for 2.5 s"],
     [draft("pause_node", { target: "n3", at: "5", lasting: "0.8" }), "at 5 s: pause n3 for 800 ms"],
-    [draft("loss", { target: "n1-n2", values: { percent: "30" } }), "now: n1 - n2 loses 30 %"],
+    [draft("loss", { target: "n1-n2", values: { percent: "30" } }), "now: n1 - n2 loses 30%"],
   ])("%#", (one, sentence) => {
     expect(means(one)).toBe(sentence);
   });

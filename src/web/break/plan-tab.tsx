@@ -15,8 +15,7 @@ import { Button } from "../widgets/button.tsx";
 import { formatTime } from "../widgets/format.ts";
 
 const DONE_SHOWN_MAX = 100;
-const EXAMPLE_PLAN =
-  "at 5 s: cut n1 from n2 for 3 s\nat 8 s: pause n3 for 800 ms\nat 9 s: n1 > n2 loses 30 %";
+const EXAMPLE_PLAN = "at 5 s: cut n1 from n2 for 3 s\nat 8 s: pause n3 for 800 ms\nat 9 s: n1 > n2 loses 30%";
 
 export function PlanTab({ facade }: { readonly facade: FaultFacade }) {
   const session = useSession();

@@ -22,7 +22,8 @@ export function Histogram({ place, question, answers }: Props) {
   const given = answers.filter((answer) => answer !== null).length;
   const verdicts = answers.map((answer) => isRightAnswer(question, answer));
   const right = verdicts.includes(true) || verdicts.includes(false) ? verdicts.filter(Boolean).length : null;
-  const unit = question.kind === "number" && question.unit !== "" ? ` ${question.unit}` : "";
+  const unit =
+    question.kind === "number" && question.unit !== "" ? ` ${question.unit}`.replace(" %", "%") : "";
   return (
     <section className="histogram" aria-labelledby={id}>
       <div className="bench-row">

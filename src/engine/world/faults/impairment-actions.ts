@@ -31,16 +31,16 @@ export const IMPAIRMENT_ACTIONS: readonly ActionSpec[] = [
     title: "Packet loss",
     what: "Each message is dropped with this probability.",
     fields: [numberField("percent", "Packet loss", [0, 30, 100], { unit: "%" })],
-    phrases: [{ words: "{target} loses {percent} %" }],
-    aliases: [{ words: "lose {percent} % on {target}" }, { words: "lose {target} = {percent} %" }],
+    phrases: [{ words: "{target} loses {percent}%" }],
+    aliases: [{ words: "lose {percent}% on {target}" }, { words: "lose {target} = {percent}%" }],
     end: ({ target }) => ({ kind: "loss", target, percent: 0 }),
     apply(world, { target, percent }) {
       for (const [from, to] of waysOf(world, target))
         world.network.setLoss(from, to, Math.round(percent * PPM_OF_PERCENT));
     },
-    describe: ({ target, percent }) => `lose ${percent} % on link ${target}`,
+    describe: ({ target, percent }) => `lose ${percent}% on link ${target}`,
     narration: {
-      en: ({ percent }, who, target) => `${who} made link ${target} drop ${percent} % of its messages`,
+      en: ({ percent }, who, target) => `${who} made link ${target} drop ${percent}% of its messages`,
       de: ({ percent }, who, target) =>
         `${who} Verbindung ${target} ${percent} % ihrer Nachrichten verlieren lassen`,
     },
@@ -57,9 +57,9 @@ export const IMPAIRMENT_ACTIONS: readonly ActionSpec[] = [
     clauses: {
       delayMs: ["delay ", " ms"],
       tailMs: ["tail ", " ms"],
-      lossPercent: ["loss ", " %"],
+      lossPercent: ["loss ", "%"],
       burst: ["bursts of ", ""],
-      duplicatePercent: ["copies ", " %"],
+      duplicatePercent: ["copies ", "%"],
       replayMs: ["replay within ", " ms"],
       reorderMs: ["reordering ", " ms"],
     },

@@ -1,4 +1,4 @@
-/** Writes an action in the words of its `ActionSpec`: `n1 > n2 loses 30 %`, `disturb n2 - n3, delay 50 ms, loss 5 %`. */
+/** Writes an action in the words of its `ActionSpec`: `n1 > n2 loses 30%`, `disturb n2 - n3, delay 50 ms, loss 5%`. */
 
 import { ensure } from "../../base/index.ts";
 import { type Action, fieldOf } from "./action.ts";

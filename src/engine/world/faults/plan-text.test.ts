@@ -38,10 +38,12 @@ const TYPED: Readonly<Record<string, readonly string[]>> = {
     "at 1.5 seconds: cut link n1–n2 for 3000 ms",
     "at 1.5 s: cut n1 <-> n2, for 3 Seconds.",
   ],
-  "at 1 s: n1 > n2 loses 30 %": [
+  "at 1 s: n1 > n2 loses 30%": [
     "at 1 s: n1 -> n2 loses 30%",
-    "at 1 s: n1→n2 loses 30 percent",
+    "at 1 s: n1 > n2 loses 30 %",
     "at 1 s: lose 30 % on link n1>n2",
+    "at 1 s: n1→n2 loses 30 percent",
+    "at 1 s: lose 30% on link n1>n2",
     "1:lose:n1>n2=30",
   ],
   "at 1 s: propose learning_rate = 0.05": [
@@ -68,7 +70,7 @@ const TYPED: Readonly<Record<string, readonly string[]>> = {
   'at 1 s: kill "n1:etc."': ["at 1 s: kill n1:'etc.'"],
   "at 1 s: fail init of Blog.Größe 3 times": ['at 1 s: fail init of "Blog.Größe" 3 times'],
   "at 1 s: disk of n2 is read only": ["at 1 s: disk of n2 is Read-Only", "at 1 s: disk of n2 is read_only"],
-  "at 1 s: disturb n1 - n2, delay 1100 ms, loss 2.5 % for 2 s": [
+  "at 1 s: disturb n1 - n2, delay 1100 ms, loss 2.5% for 2 s": [
     "at 1 s: disturb n1-n2 for 2s with loss 2,5%,delay 1.1 s",
   ],
   "at 1 s: heal every link": ["at 1 s: heal all"],

@@ -54,8 +54,8 @@ describe("plans as text", () => {
     expect(writePlan(plan, ALL_ACTIONS).split("\n")).toEqual([
       "at 5 s: cut n1 - n2 for 3 s",
       "at 2 s: pause n3 for 800 ms",
-      "at 4 s: n1 > n2 loses 30 %",
-      "at 500 µs: disturb n2 - n3, delay 50 ms, loss 5 %, bursts of 4",
+      "at 4 s: n1 > n2 loses 30%",
+      "at 500 µs: disturb n2 - n3, delay 50 ms, loss 5%, bursts of 4",
       "at 6 s: crash n4, disk torn",
       "",
     ]);
@@ -79,7 +79,7 @@ describe("plans as text", () => {
       "\n\nat 1 s: pause the leader",
       'line 3: expected a node (n3), found "leader". Example: at 5 s: pause n3',
     ],
-    ["at 1 s: n1 > n2 loses 300 %", 'line 1: expected a number from 0 to 100 %, found "300"'],
+    ["at 1 s: n1 > n2 loses 300%", 'line 1: expected a number from 0 to 100%, found "300"'],
     ["at 1 s: kill n1:consensus for 2 s", "has no duration; remove"],
     ["at 1 s: disturb n1 - n2, delays 5 ms", 'found "delays". Example: at 5 s: disturb n1 - n2, delay 50 ms'],
     ["at 1 s: disturb n1 - n2", "link_quality needs at least one of"],
@@ -118,7 +118,7 @@ describe("plans as inputs", () => {
   it("give the hash of the same actions given by hand", () => {
     const text = [
       "at 1 s: cut off n1, n2 for 900 ms",
-      "at 1.2 s: disturb n3 - n4, delay 20 ms, copies 30 %, reordering 15 ms for 1 s",
+      "at 1.2 s: disturb n3 - n4, delay 20 ms, copies 30%, reordering 15 ms for 1 s",
       "at 1.5 s: set the clock of n5, drift 200000 ppm",
       "at 1.7 s: disk of n3 is slow, sync 10 ms for 500 ms",
       "at 2 s: crash n2, disk torn for 300 ms",

@@ -59,7 +59,7 @@ function grammarsOf(actions: ActionSet): readonly Grammar[] {
 function partsOf(spec: ActionSpec, words: string): readonly Part[] {
   const parts: Part[] = [];
   let unit = "";
-  for (const word of words.split(/[ ,]+/)) {
+  for (const word of words.split(/[ ,]+|(?<=\})(?=%)/)) {
     const hole = /^\{(\w+)\}$/.exec(word)?.[1];
     if (word !== unit) parts.push(hole === undefined ? word : { hole });
     unit = hole === undefined || hole === "target" ? "" : fieldNamed(spec, hole).unit;

@@ -126,7 +126,9 @@ function readQuantity(
   } else cursor.skip(unit);
   if (value >= min && value <= max && (!isWhole || Number.isInteger(value))) return value;
   cursor.at = start;
-  return cursor.fail(`a ${isWhole ? "whole " : ""}number from ${min} to ${max} ${unit}`.trimEnd());
+  return cursor.fail(
+    `a ${isWhole ? "whole " : ""}number from ${min} to ${max}${unit === "%" ? "" : " "}${unit}`.trimEnd(),
+  );
 }
 
 /** `read only`, `read-only` and `read_only` are one choice; the longest match wins. */

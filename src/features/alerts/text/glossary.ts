@@ -10,7 +10,7 @@ export const GLOSSARY: FeatureGlossary = {
       [
         "p99",
         "p99s",
-        "The 99th percentile: 99 % of measurements are at or below this value. The usual measure of tail latency.",
+        "The 99th percentile: 99% of measurements are at or below this value. The usual measure of tail latency.",
       ],
       [
         "p99",

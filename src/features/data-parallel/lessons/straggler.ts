@@ -125,7 +125,7 @@ export const stragglerLesson: Lesson = {
     },
     step: {
       title: {
-        en: "Synchronous step time with 5 % slow steps",
+        en: "Synchronous step time with 5% slow steps",
         de: "Dauer eines synchronen Schritts bei 5 % langsamen Schritten",
       },
       unit: "ms",

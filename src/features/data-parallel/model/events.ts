@@ -4,7 +4,7 @@ import type { DomainEvent } from "../../../engine/otp/index.ts";
 
 export const TRAINING_EVENTS = {
   "training.measured": {
-    description: "the shared model was evaluated on held-out data",
+    description: "the shared model was evaluated on validation data",
     importance: 1,
     measurements: ["updates", "loss", "accuracy", "staleness"],
     metadata: ["way"],

@@ -62,7 +62,7 @@ function eachWay(pick: (reading: TrainingReading) => number | null): ScenarioCha
 const CHARTS: readonly ScenarioChart[] = [
   {
     id: "loss",
-    title: "Held-out loss",
+    title: "Validation loss",
     unit: "nats",
     kind: "level",
     read: eachWay((one) => one.loss),

@@ -1,7 +1,7 @@
 /**
  * `study`: does agreement pay? Each seed runs twice for the same virtual time: once as it is, once with experiments
  * switched off, so that the start value stays. The agreed value is better when the agents end up reading more of the
- * held-out digits right than they do with the start value on the same seed.
+ * validation digits right than they do with the start value on the same seed.
  */
 
 import { Run } from "../../../analysis/run/run.ts";
@@ -27,7 +27,7 @@ const USAGE = `usage: mabeam study [options]
   --with A,B     add features to the platform
   --seeds N      how many seeds (default 20), starting at 1
   --until TIME   virtual time of each run (default 60s)
-  --accuracy A   held-out accuracy to reach (default 0.9)
+  --accuracy A   validation accuracy to reach (default 0.9)
   --need N       seeds that must reach it and end with a better value (default 19 of 20, in proportion)
   --json         one JSON object
 

@@ -175,7 +175,7 @@ export const bottleneckLesson: Lesson = {
       de: "Von da an ist der Goodput null: Der Server ist voll ausgelastet, aber jede Anfrage, die er bearbeitet, ist schon abgelaufen.",
     },
     {
-      en: "Calls also queue below capacity, because arrivals are bursty: {wait} on average at 80 % utilisation.",
+      en: "Calls also queue below capacity, because arrivals are bursty: {wait} on average at 80% utilisation.",
       de: "Auch unterhalb der Kapazität wird gewartet, weil Aufrufe gehäuft ankommen: im Mittel {wait} bei 80 % Auslastung.",
     },
   ],

@@ -27,7 +27,7 @@ export const readElsewhereLesson: Lesson = {
     de: "Ein GenServer ist überlastet, und fast alle Anfragen sind Lesezugriffe. Wie viel Last bleibt, wenn die Clients aus ETS lesen?",
   },
   setting: {
-    en: "A server stores a price and gets 600 requests a second: 95 % reads and 5 % writes, at 2 ms each. Three designs get the same requests. In ask_server every read is a call. In read_table and read_versions clients read an ETS table that the server updates after each write, and writes are asynchronous casts.",
+    en: "A server stores a price and gets 600 requests a second: 95% reads and 5% writes, at 2 ms each. Three designs get the same requests. In ask_server every read is a call. In read_table and read_versions clients read an ETS table that the server updates after each write, and writes are asynchronous casts.",
     de: "Ein Server speichert einen Preis und erhält 600 Anfragen pro Sekunde: 95 % lesen, 5 % schreiben, jede braucht 2 ms. Drei Varianten bekommen dieselben Anfragen. Bei ask_server ist jeder Lesezugriff ein call. Bei read_table und read_versions lesen die Clients eine ETS-Tabelle, die der Server nach jedem Schreiben aktualisiert; geschrieben wird asynchron per cast.",
   },
   run,
@@ -60,7 +60,7 @@ export const readElsewhereLesson: Lesson = {
       kind: "number",
       figure: "busy",
       question: {
-        en: "Serving every request would take 120 % of the server's time. What is its utilisation with read_table?",
+        en: "Serving every request would take 120% of the server's time. What is its utilisation with read_table?",
         de: "Für alle Anfragen bräuchte der Server 120 % seiner Zeit. Wie hoch ist seine Auslastung bei read_table?",
       },
       min: 0,
@@ -111,7 +111,7 @@ export const readElsewhereLesson: Lesson = {
       theory: {
         value: 6,
         text: {
-          en: "Only writes remain: 600 × 5 % × 2 ms per second.",
+          en: "Only writes remain: 600 × 5% × 2 ms per second.",
           de: "Nur Änderungen bleiben: 600 × 5 % × 2 ms in einer Sekunde.",
         },
       },
@@ -128,7 +128,7 @@ export const readElsewhereLesson: Lesson = {
       theory: {
         value: 1.67,
         text: {
-          en: "A write takes 2 ms to reach the table. At 30 writes a second, 1 % of reads fall in the last third of a millisecond of that window.",
+          en: "A write takes 2 ms to reach the table. At 30 writes a second, 1% of reads fall in the last third of a millisecond of that window.",
           de: "Eine Änderung steht 2 ms lang noch nicht in der Tabelle. Bei 30 Änderungen in der Sekunde fällt einer von hundert Blicken in das letzte Drittel einer Millisekunde davon.",
         },
       },

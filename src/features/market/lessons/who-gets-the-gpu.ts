@@ -76,7 +76,7 @@ export const whoGetsTheGpuLesson: Lesson = {
       kind: "choice",
       figure: "loser",
       question: {
-        en: "Now the units go to the highest bids, and agent_1 always bids 20 % below its true values. Under which rule is it worse off than by bidding truthfully?",
+        en: "Now the units go to the highest bids, and agent_1 always bids 20% below its true values. Under which rule is it worse off than by bidding truthfully?",
         de: "Jetzt gehen die Einheiten an die höchsten Gebote, und agent_1 bietet immer 20 % unter seinen wahren Werten. Unter welcher Regel steht er schlechter da als mit wahrheitsgemäßen Geboten?",
       },
       options: [
@@ -182,7 +182,7 @@ export const whoGetsTheGpuLesson: Lesson = {
       de: "Eine Auktion mit wahrheitsgemäßen Geboten erreicht {sold}, verteilt aber ungleicher: Die Fairness ist {soldFair} statt {equalFair}. Fairness und Effizienz sind verschiedene Ziele.",
     },
     {
-      en: "Will agents bid truthfully? Under pay as bid, shading by 20 % gains {gainBid} a second. Under a uniform price it gains less, {gainUniform}, through demand reduction: winning fewer units lowers the price of the rest.",
+      en: "Will agents bid truthfully? Under pay as bid, shading by 20% gains {gainBid} a second. Under a uniform price it gains less, {gainUniform}, through demand reduction: winning fewer units lowers the price of the rest.",
       de: "Bieten die Agenten wahrheitsgemäß? Beim Gebotspreis bringen 20 % niedrigere Gebote {gainBid} pro Sekunde. Beim Einheitspreis ist es weniger, {gainUniform}, durch Nachfragereduktion: Wer weniger Einheiten gewinnt, senkt den Preis der übrigen.",
     },
     {

@@ -39,9 +39,9 @@ export const en = {
     novice: {
       by: "percent",
       cases: { 0: "{agent} bids truthfully again." },
-      otherwise: "{agent} now bids {percent} % less than its jobs are worth to it.",
+      otherwise: "{agent} now bids {percent}% less than its jobs are worth to it.",
     },
-    operator: "{agent} now shades its bids by {percent} %.",
+    operator: "{agent} now shades its bids by {percent}%.",
   },
   "exchange.traded": {
     novice: "{buyer} buys {units:hour|hours} of GPU time from {seller}, for {price} credits each.",

@@ -23,7 +23,7 @@ export const GLOSSARY: FeatureGlossary = {
       [
         "fairness",
         "Jain's index",
-        "How evenly a resource is shared, by Jain's index: 100 % when all shares are equal, 1/n when one of n agents gets everything.",
+        "How evenly a resource is shared, by Jain's index: 100% when all shares are equal, 1/n when one of n agents gets everything.",
       ],
       [
         "Fairness",

@@ -46,7 +46,7 @@ export function ContestPicture({
     winner: null,
   };
   const bracketHeight = Math.max(120, 14 * tournament.entrants.length);
-  const rows = `${data.rows} held-out ${data.isDigits ? "digits" : "rows"}`;
+  const rows = `${data.rows} validation ${data.isDigits ? "digits" : "rows"}`;
   const title = `${data.isRegression ? "Score" : "Accuracy"} on ${rows}${scores === null ? "" : `, at ${(scores.atUs / 1_000_000).toFixed(1)} s`}`;
   return (
     <Picture

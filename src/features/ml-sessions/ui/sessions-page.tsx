@@ -201,7 +201,7 @@ function SessionCards({ session, isRegression, onCancel }: SessionCardsProps): R
         </Card>
         {scores.length === 0 ? null : (
           <BarChart
-            title={isRegression ? "R² on held-out rows" : "Accuracy on held-out rows"}
+            title={isRegression ? "R² on validation rows" : "Accuracy on validation rows"}
             category="model"
             unit={isRegression ? "" : "%"}
             bars={scores.map(({ name, score }) => ({

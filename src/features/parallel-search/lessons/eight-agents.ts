@@ -67,7 +67,7 @@ export const eightAgentsLesson: Lesson = {
       kind: "number",
       figure: "random",
       question: {
-        en: "How many trials does random search need to get within 5 % of the optimum (median of 60 runs)?",
+        en: "How many trials does random search need to get within 5% of the optimum (median of 60 runs)?",
         de: "Wie viele Trials braucht die Zufallssuche, um auf 5 % an das Optimum heranzukommen (Median aus 60 Läufen)?",
       },
       min: 0,
@@ -104,7 +104,7 @@ export const eightAgentsLesson: Lesson = {
       theory: {
         value: 37.8,
         text: {
-          en: "1.83 % of the search range is close enough, so half of all random searches hit it within ln 2 ÷ 0.0183 = 38 trials.",
+          en: "1.83% of the search range is close enough, so half of all random searches hit it within ln 2 ÷ 0.0183 = 38 trials.",
           de: "1,83 % des Suchraums sind nah genug; die Hälfte aller Zufallssuchen trifft sie binnen ln 2 ÷ 0,0183 = 38 Trials.",
         },
       },

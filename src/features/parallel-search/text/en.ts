@@ -9,8 +9,8 @@ export const en = {
     novice: {
       by: "lossPercent",
       cases: { 0: "Team “{team}” has reached the optimum." },
-      otherwise: "Team “{team}” found a better value, still {lossPercent} % worse than the optimum.",
+      otherwise: "Team “{team}” found a better value, still {lossPercent}% worse than the optimum.",
     },
-    operator: "Team {team} is within {lossPercent} % of the optimum after {trials:trial|trials}.",
+    operator: "Team {team} is within {lossPercent}% of the optimum after {trials:trial|trials}.",
   },
 } satisfies MessagesFor<typeof SEARCH_EVENTS>;

@@ -1,5 +1,6 @@
 /** The Services page, and the event store for the Events page. */
 
+import { isYourProposal } from "../../../analysis/run/proposers.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { type LiveView, textParam, type ViewExtension, type ViewParams } from "../../../host/live-view.ts";
@@ -108,7 +109,8 @@ export function createEventsExtension(): ViewExtension<"events"> {
   };
 }
 
-function readStore({ world: { nodes, scenario } }: Run, params: ViewParams): StoreData {
+function readStore(run: Run, params: ViewParams): StoreData {
+  const { nodes, scenario } = run.world;
   const correlation = textParam(params, "correlation");
   const newest = readStoredEvents(nodes, {
     order: "descending",
@@ -119,7 +121,7 @@ function readStore({ world: { nodes, scenario } }: Run, params: ViewParams): Sto
     correlation,
     isProposal: readTeam(nodes).proposals.some(({ id }) => id === correlation),
     rows: (correlation === "" ? newest : newest.toReversed()).map((event) =>
-      storedEventRow(event, scenario.messages),
+      storedEventRow(event, scenario.messages, (id) => isYourProposal(run, id)),
     ),
   };
 }

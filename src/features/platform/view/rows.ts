@@ -11,9 +11,16 @@ export function healthFigure({ word, cause, healthyServices, services }: Cluster
   return { word, cause, healthy: healthyServices, total: services.length };
 }
 
-export function storedEventRow(event: NodeEvent, messages: Messages | undefined): StoredEventRow {
+export function storedEventRow(
+  event: NodeEvent,
+  messages: Messages | undefined,
+  isYours?: (proposal: string) => boolean,
+): StoredEventRow {
   const { sequence, atUs, node, type, correlation } = event;
-  const text = describeAgentEvent(event) ?? describeServiceEvent(event, messages);
+  const told = describeAgentEvent(event) ?? describeServiceEvent(event, messages);
+  // The store does not know whether a request from outside was the user's or the scenario's.
+  const isScripted = told.startsWith("You ") && isYours?.(String(correlation)) === false;
+  const text = isScripted ? told.replace("You", "The script") : told;
   return { id: `${node}/${sequence}`, atUs, node, type, correlation, belongsTo: ownerOf(event), text };
 }
 

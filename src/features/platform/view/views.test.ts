@@ -33,6 +33,15 @@ function show<V extends "overview" | "agents" | "services" | "alerts">(
   return create().render(run, driving, params);
 }
 
+test("the event store attributes a script's proposal to the script", () => {
+  const options = optionsFor("platform", 42, { nodes: 1, trialEveryTasks: 0 });
+  const script = [{ atUs: 1_000_000, action: { kind: "propose", target: "batch_size", value: 64 } }] as const;
+  const run = new Run({ ...options, scenario: { ...options.scenario, script } });
+  advance(run, 1.5);
+  const { rows = [] } = createEventsExtension()(run, { tab: "store" }, context).store ?? {};
+  expect(rows.map(({ text }) => text)).toContain("The script proposed batch_size = 64");
+});
+
 test("the overview tells a feature's extra node from a pod", () => {
   const { nodes } = show(createOverviewView, openPlatform({ nodes: 3, with: "kubernetes" })).data.picture;
   expect(nodes.slice(2).map(({ title, isExtra }) => [title, isExtra])).toEqual([

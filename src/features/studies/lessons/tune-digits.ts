@@ -190,7 +190,7 @@ export const tuneDigitsLesson: Lesson = {
         ...run,
         seed: 9,
         look: {
-          en: "More than half of the trials are pruned, and the best remaining one is over 95 % accurate.",
+          en: "More than half of the trials are pruned, and the best remaining one is over 95% accurate.",
           de: "Mehr als die Hälfte der Trials ist abgebrochen, und der beste übrige erreicht über 95 % Genauigkeit.",
         },
       },

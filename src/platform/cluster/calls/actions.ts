@@ -42,7 +42,7 @@ export const DATA_ACTIONS: readonly ActionSpec[] = [
     title: "Make the data service fail",
     what: "The outside service that the agents load their examples from answers this share of loads with an error.",
     fields: [numberField("percent", "Error rate", [0, 100, 100], { unit: "%", whole: true })],
-    phrases: [{ words: "fail {percent} % of data loads" }],
+    phrases: [{ words: "fail {percent}% of data loads" }],
     end: ({ target }) => ({ kind: "fail_data_service", target, percent: 0 }),
     apply: ({ nodes, nowUs }, { percent }, inputSeq) =>
       deployFlags(nodes, { [DATA_ERROR_PERCENT]: percent }, nowUs, inputSeq),

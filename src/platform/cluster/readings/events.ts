@@ -33,8 +33,8 @@ const SENTENCES: Readonly<Record<string, (source: string, data: Data) => string>
   "agent.resumed": (agent) => `${agent} resumed`,
   "agent.evaluated": (agent, { accuracy, controlAccuracy, metric }) =>
     metric === "r2"
-      ? `${agent} has a validation R² of ${fixed(Number(accuracy), 3)} (baseline ${fixed(Number(controlAccuracy), 3)})`
-      : `${agent} has ${fixed(100 * Number(accuracy), 1)}% validation accuracy (baseline ${fixed(100 * Number(controlAccuracy), 1)}%)`,
+      ? `${agent} has a validation R² of ${fixed(Number(accuracy), 3)} (control ${fixed(Number(controlAccuracy), 3)})`
+      : `${agent} has ${fixed(100 * Number(accuracy), 1)}% validation accuracy (control ${fixed(100 * Number(controlAccuracy), 1)}%)`,
   "agent.trial_finished": (agent, { variable, value, verdict }) =>
     `${agent} tried ${variable} = ${value}: ${String(verdict).replace("_", " ")}`,
   "agent.voted": (agent, data) => {
