@@ -131,10 +131,11 @@ describe("a feature's own timeouts", () => {
 
   test("a device's outage leads back to its lost link, and not to another device's crash", () => {
     const run = play(light("edge"), 3);
-    play(run, 1, { kind: "lose_coverage", target: "n6" }, { kind: "crash_node", target: "n5" });
+    play(run, 1.6, { kind: "lose_coverage", target: "n6" }, { kind: "crash_node", target: "n5" });
     expect(why(run, "edge.offline", { agent: "agent_06" })[0]).toBe("You took n6 offline.");
-    play(run, 1.5, { kind: "regain_coverage", target: "n6" });
-    expect(why(run, "edge.caught_up", { agent: "agent_06" })[0]).toBe("You brought n6 online.");
+    // The script has taken n4 offline.
+    play(run, 1.3, { kind: "regain_coverage", target: "n4" });
+    expect(why(run, "edge.caught_up", { agent: "agent_04" })[0]).toBe("You brought n4 online.");
   });
 
   test("a failed liveness probe leads back to the hung process", () => {
