@@ -18,7 +18,10 @@ const DISPLAY_TEXT = new Map<string, { readonly title?: string; readonly hint?: 
   ["proposals.settle_ms", { hint: "From activating a value until every live agent uses it." }],
   [
     "agents.accuracy",
-    { hint: "Fraction of validation examples that an agent's model classifies correctly." },
+    {
+      title: "Validation accuracy",
+      hint: "Fraction of validation examples that an agent's model classifies correctly.",
+    },
   ],
   ["agents.divergences", { hint: "Training tasks whose weights diverged." }],
   ["raft.leaderless_ms", { hint: "From the old leader's last heartbeat to the election of the new one." }],

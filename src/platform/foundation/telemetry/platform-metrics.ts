@@ -89,8 +89,8 @@ const AGENT_METRICS: readonly MetricDefinition[] = [
   },
   {
     id: "agents.accuracy",
-    title: "Validation accuracy",
-    hint: "Share of validation rows an agent's model gets right.",
+    title: "Held-out accuracy",
+    hint: "Share of held-out rows an agent's model gets right.",
     kind: "gauge",
     unit: "share",
     event: "agent.evaluated",
