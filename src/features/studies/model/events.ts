@@ -29,7 +29,7 @@ export const STUDY_EVENTS = {
   },
   "study.ended": {
     description:
-      "the study finished and proposed its best hyperparameters; accuracyPercent is the voting agents' current validation accuracy",
+      "the study finished and proposed its best hyperparameters; accuracyPercent is the voting agents' current held-out accuracy",
     importance: 3,
     measurements: ["trial", "accuracyPercent"],
     metadata: [],

@@ -40,7 +40,7 @@ export const AGENT_EVENTS = {
     metadata: ["agent"],
   },
   "agent.evaluated": {
-    description: "an agent has measured its model on validation rows",
+    description: "an agent has measured its model on held-out rows",
     importance: 1,
     measurements: ["accuracy", "loss", "tasks", "rows"],
     metadata: ["agent"],
