@@ -39,7 +39,7 @@ export function ServiceDetails({ data, act, selection, select }: ServiceDetailsP
         </Card>
       </Details>
       <Details title="Dependencies">
-        <Card title="Services" hint="in start order">
+        <Card title="Start order">
           <Table
             label="Dependencies"
             columns={DEPENDENCY_COLUMNS}

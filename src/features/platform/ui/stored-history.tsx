@@ -83,7 +83,7 @@ export function Replay(props: LensProps<"events"> & { readonly replay: ReplayDat
 
 /** A crash shows what a replay cannot give back. */
 function actionOf({ agents }: StoredHistory, act: LensProps<"events">["act"]): TopicAction {
-  const target = agents.findLast(({ live }) => live.startsWith("running"))?.incarnations.at(-1)?.node;
+  const target = agents.flatMap(({ live }) => /^running on (.+)/.exec(live)?.[1] ?? []).at(-1);
   if (target === undefined) return { label: "No agent is running", onPress: undefined };
   return { label: `Crash ${target} and lose its store`, onPress: () => act({ kind: "crash_node", target }) };
 }
