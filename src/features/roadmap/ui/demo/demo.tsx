@@ -40,7 +40,7 @@ export function Demo(): ReactNode {
   }, [session]);
   useEffect(() => director.current?.enter(id), [id]);
   useEffect(() => {
-    if (subject !== undefined) document.querySelector(subject)?.scrollIntoView({ block: "nearest" });
+    if (subject !== undefined) document.querySelector(subject)?.scrollIntoView({ block: "center" });
   }, [subject]);
   const crash = useCrash();
   const isLast = index === STEPS.length - 1;
