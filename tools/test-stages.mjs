@@ -15,8 +15,9 @@ import { countPlaywright, countStage, countVitest, readReport } from "./test-rep
 /** @typedef {import("./test-report.mjs").Count} Count */
 /** @typedef {readonly [name: string, run: (reportFile: string) => Promise<Count>]} Stage */
 
-/** Always the same seeds, so that the verdict depends on the code and not on the day. */
-const campaignSeeds = 40;
+/** Each day has the next ten of the seeds 1 to 40 for every scenario. All forty would not fit CI's time limit. */
+const campaignSeeds = 10;
+const firstCampaignSeed = 1 + (Math.floor(Date.now() / 86_400_000) % 4) * campaignSeeds;
 
 /** Runs that are compared between JavaScript engines. */
 const engineRuns = 12;
@@ -58,7 +59,7 @@ export const longStages = [
       });
     },
   ],
-  ["campaign", () => cli("campaign", "--seeds", String(campaignSeeds))],
+  ["campaign", () => cli("campaign", "--first", String(firstCampaignSeed), "--seeds", String(campaignSeeds))],
   ["browser", (file) => browser(file, longSpecs)],
   ["engines", () => cli("engines", "--engine", "chromium,all", "--runs", String(engineRuns))],
 ];
