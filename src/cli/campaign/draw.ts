@@ -18,7 +18,7 @@ export interface Drawn {
 }
 
 /** Most interactions need two or three features, and a run costs more with each. */
-const SIZES = [0, 1, 2, 2, 2, 3, 3, 3, 4, 4, 6, Number.POSITIVE_INFINITY];
+const SIZES = [0, 1, 2, 2, 3, 3, 3, 3, 4, 4, 6, Number.POSITIVE_INFINITY];
 
 export function drawnParameters({ features, protocol }: Drawn): Parameters {
   return { [WITH_PARAMETER]: features.join("+"), ...(protocol !== undefined && { protocol }) };
