@@ -82,3 +82,16 @@ test("honest bidders tune as they do without budgets", () => {
   expect(paid.accepted.filter(Boolean).length).toBeGreaterThan(1);
   expect(paid.accepted).toEqual(free.accepted);
 });
+
+test.each(["pbft", "auction"])("%s keeps its promise with signatures and on edge devices", (protocol) => {
+  const liar =
+    protocol === "pbft" ? "let the coordinator ignore ballots for 1.5 s" : "make agent_02 colluding";
+  const plan = `at 1.2 s: propose learning_rate = 0.05
+    at 3 s: ${liar}
+    at 3.1 s: propose learning_rate = 0.00003
+    at 6 s: propose learning_rate = 0.00002
+    at 7 s: propose learning_rate = 0.00001`;
+  const { accepted } = play({ protocol, with: "edge+security", agentsPerNode: 1, nodes: 4 }, plan, 8.2);
+  // The bidder has saved a little in the honest auction, which buys it a second, cheap win.
+  expect(accepted).toEqual([true, protocol === "auction", protocol === "auction", false]);
+});

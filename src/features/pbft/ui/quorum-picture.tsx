@@ -132,7 +132,7 @@ function Lies({ assigns: { claims, waitingS }, layout: { places }, canvas }: Sce
   });
 }
 
-function captionOf(row: ReplicaRow, claims: Claims): string {
+function captionOf(row: ReplicaRow, claims: Claims, isNarrow: boolean): string {
   const { node, status, behaviour } = row;
   const side = sideOf(claims, node);
   const role = (claims.proposer === null ? status === "primary" : claims.proposer === node)
@@ -142,8 +142,8 @@ function captionOf(row: ReplicaRow, claims: Claims): string {
   if (isByzantine(row))
     return `${role}${behaviour === "silent" || behaviour === "delayed" ? behaviour : "liar"}`;
   const value = VALUES.find((one) => claims.committed[one].includes(node));
-  if (value !== undefined)
-    return `honest\n${side === "B" && value === "A" ? "told B, commits A" : `commits ${value}`}`;
+  const isMisled = side === "B" && value === "A" && !isNarrow;
+  if (value !== undefined) return `honest, ${isMisled ? "told B, " : ""}commits ${value}`;
   return status === "changing view" ? status : `${role}honest`;
 }
 
@@ -161,10 +161,8 @@ function Replica({ row, claims, at, radius, isNarrow }: ReplicaProps): ReactNode
   const tone = isDown ? "bad" : side === "none" ? "neutral" : side === "B" ? "second" : "accent";
   const value = side === "none" || isDown ? "" : side === "both" ? "A\u2002B" : side;
   const isLarge = radius > 16;
-  const caption = isLarge ? captionOf(row, claims).split("\n") : [];
   // In a narrow room the arrows reach this side from below.
-  const captionY =
-    isNarrow && side === "A" && claims.lies.length > 0 ? 4 - radius - 13 * caption.length : radius + 13;
+  const captionY = isNarrow && side === "A" && claims.lies.length > 0 ? -radius - 9 : radius + 13;
   return (
     <>
       <NodeShape {...{ at, radius, tone }} fill={isDown ? "down" : side === "none" ? "plain" : "solid"}>
@@ -187,17 +185,16 @@ function Replica({ row, claims, at, radius, isNarrow }: ReplicaProps): ReactNode
           </Label>
         ) : null}
       </NodeShape>
-      {caption.map((line, index) => (
+      {isLarge ? (
         <Label
-          key={line}
-          at={{ x: at.x, y: at.y + captionY + 13 * index }}
-          size={12}
+          at={{ x: at.x, y: at.y + captionY }}
+          size={isNarrow ? 10 : 12}
           isBold
           tone={isByzantine(row) ? "bad" : undefined}
         >
-          {line}
+          {captionOf(row, claims, isNarrow)}
         </Label>
-      ))}
+      ) : null}
     </>
   );
 }

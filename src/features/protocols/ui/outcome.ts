@@ -106,7 +106,7 @@ function ofLiarsBudget(shown: ShownProposal): TopicOutcome | undefined {
   if (budgets.every(({ wanted, before: budget }) => Math.abs(wanted) <= budget)) return undefined;
   return {
     tone: "good",
-    text: `${who} lied, but had only ${before} left to bid, so the honest agents ${verdict} the proposal.`,
+    text: `${who} lied, but had a budget of only ${before}, so the honest agents ${verdict} the proposal.`,
   };
 }
 

@@ -99,7 +99,8 @@ export function budgetsOf({ result }: ShownProposal): readonly Budget[] | undefi
 }
 
 export function budgetText(millionths: number): string {
-  return (millionths / 1_000_000).toFixed(2);
+  const isTiny = millionths > 0 && millionths < 5_000;
+  return isTiny ? "<0.01" : (millionths / 1_000_000).toFixed(2);
 }
 
 /** Whole percentages, rounded so that those of the votes in favour add up to their own total, and so do the others. */

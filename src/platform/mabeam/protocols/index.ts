@@ -18,7 +18,6 @@ export {
   BALLOT_HANDLINGS,
   type BallotHandling,
   handlingFlags,
-  type Lie,
   TALLY_FACTS,
   type TallyFact,
 } from "./coordinator-lies.ts";

@@ -55,7 +55,7 @@ export function TallyScene(props: SceneProps): ReactNode {
         const x = MARGIN + pitch * (at + 0.5);
         const vote = voter.decision === null ? "" : VOTES[voter.decision];
         const note = bids ? percent(share) : voter.stage === "late" ? "late" : "";
-        const lines = voter.isMisreported ? ["for", "false"] : [vote, note].filter(Boolean);
+        const lines = voter.isMisreported ? ["falsely", "for"] : [vote, note].filter(Boolean);
         return (
           <g key={voter.agent}>
             {hasBar ? (

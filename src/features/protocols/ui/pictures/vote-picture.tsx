@@ -65,7 +65,10 @@ function legendOf(
   const lateTone = late?.decision === "accept" ? "good" : "neutral";
   // Elsewhere the picture has room to say so.
   const isUnexplained = shown !== null && (protocol === "pbft" || budgetsOf(shown) !== undefined);
-  const measure = isUnexplained ? `Below an agent: its measured change in ${shown.metricName}. ` : "";
+  const measure =
+    isUnexplained && voters.some(({ measured }) => measured !== null)
+      ? `Below an agent: its measured change in ${shown.metricName}. `
+      : "";
   return [
     ...sides,
     ...(late ? [swatch("late: cast after the decision", lateTone, "tint")] : []),

@@ -60,11 +60,16 @@ function sideText(voters: readonly Voter[], decision: Voter["decision"], isNarro
   return `${side.length} ${isNarrow ? "see" : "honest, measured"} ${decision === "accept" ? "a gain" : "no gain"}`;
 }
 
-function titlesOf({ capped, isCapped }: Weights, cap: number): readonly string[] {
+function titlesOf({ capped, isCapped }: Weights, cap: number, isNarrow: boolean): readonly string[] {
   const few = Math.floor(50 / cap);
-  const purpose = few === 0 ? "" : `, so ${few === 1 ? "one agent" : `${few} agents`} cannot win alone`;
+  const purpose =
+    few === 0
+      ? ""
+      : `, so ${few === 1 ? "one agent" : `${few} agents`} cannot win${isNarrow ? "" : " alone"}`;
   const capTitle =
-    cap * capped.length <= 100 ? "With the cap: equal shares" : `Cap of ${cap}% each${purpose}`;
+    cap * capped.length <= 100
+      ? "With the cap: equal shares"
+      : `Cap ${isNarrow ? `${cap}%` : `of ${cap}% each`}${purpose}`;
   return isCapped
     ? ["Without the cap", capTitle]
     : [
@@ -79,7 +84,7 @@ export function WeightsScene({ canvas, data, shown, weights, controlOf }: Weight
   const baseline = isCapped ? uncapped : sharesOf(shown.voters);
   const [upper, lower] = [segmentsOf(baseline, canvas), segmentsOf(capped, canvas)];
   const [upperY, lowerY] = isNarrow ? [122, 268] : [96, 238];
-  const titles = titlesOf(weights, data.weightCapPercent);
+  const titles = titlesOf(weights, data.weightCapPercent, isNarrow);
   const noteOf = (voter: Voter, at: number, isLower: boolean): string | undefined => {
     if (isLower && isCapped && (capped[at]?.share ?? 0) < (uncapped[at]?.share ?? 0)) return "capped";
     return isLiar(voter) ? "lying" : undefined;
