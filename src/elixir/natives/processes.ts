@@ -1,38 +1,122 @@
-/** Spawning, sending, links and monitors. */
+/** Spawning, and the flags and description of a process. */
 
-import type { Address, Pid, Term } from "../../engine/kernel/index.ts";
+import type { Context, Mfa, Pid, ProcessInfoItem, Term } from "../../engine/kernel/index.ts";
+import { callRemote, externalFun } from "../runtime/closures.ts";
 import { badArgument, context } from "../runtime/errors.ts";
+import type { Code } from "../runtime/machine.ts";
 import { spawnable } from "../runtime/processes.ts";
-import { isFun } from "../terms/kinds.ts";
+import { onSharedState } from "../runtime/shared-state.ts";
+import { isFun, isTuple, moduleText } from "../terms/kinds.ts";
+import { listOf } from "../terms/lists.ts";
+import { atomArgument, listArgument, textArgument } from "./arguments.ts";
+import { DICTIONARY_MODULES } from "./dictionary.ts";
 import type { Functions, NativeModule } from "./native-module.ts";
+import { localPidArgument, optionsArgument, unsupported } from "./process-arguments.ts";
+import { SIGNAL_MODULES } from "./signals.ts";
+import { TIMER_MODULES } from "./timers.ts";
 
 /** Its data is the exit code. */
 export const HALT_EVENT = "elixir.halt";
 
-const started = (fun: Term): ReturnType<typeof spawnable> =>
-  spawnable(isFun(fun) ? fun : badArgument(1, "not a fun"), []);
+type How = { readonly link?: boolean; readonly monitor?: boolean };
 
-const SHARED: Functions = {
-  "spawn/1": (fun) => context().spawn(started(fun)),
-  "spawn_link/1": (fun) => context().spawn(started(fun), { link: true }),
-  "spawn_monitor/1": (fun) => context().spawnMonitor(started(fun)) as readonly [Pid, Term],
-  "make_ref/0": () => context().makeRef(),
-  "send/2": (to, message) => {
-    context().send(to as Address, message);
-    return message;
-  },
+/** `what` is a function, or a module, a name and arguments. The second result names the process in views. */
+function entryOf(what: readonly Term[]): readonly [Mfa, string] {
+  const [first, name, list] = what;
+  if (what.length === 1) return [spawnable(isFun(first) ? first : badArgument(1, "not a fun"), []), "fn"];
+  const [module, fn, args] = [atomArgument(first), atomArgument(name, 2), listArgument(list, 3)];
+  return [
+    spawnable(externalFun(module, fn, args.length), args),
+    `${moduleText(module)}.${fn}/${args.length}`,
+  ];
+}
+
+function spawn(ctx: Context, what: readonly Term[], { link = false, monitor = false }: How): Term {
+  const [entry, label] = entryOf(what);
+  return monitor ? ctx.spawnMonitor(entry, { link, label }) : ctx.spawn(entry, { link, label });
+}
+
+const spawner = (how: How): Code => onSharedState((ctx, ...what) => spawn(ctx, what, how));
+
+/** These tune the garbage collector, which no program can observe here. */
+const MEMORY_OPTIONS = ["fullsweep_after", "min_heap_size", "min_bin_vheap_size", "message_queue_data"];
+
+const spawnWithOptions = onSharedState((ctx, ...args) => {
+  const options = optionsArgument(args.at(-1), args.length, ["link", "monitor", ...MEMORY_OPTIONS]);
+  if (options.has("monitor") && options.get("monitor") !== true)
+    unsupported("option", ["monitor", options.get("monitor")]);
+  return spawn(ctx, args.slice(0, -1), { link: options.has("link"), monitor: options.has("monitor") });
+});
+
+const SPAWNING: Functions = {
+  "spawn/1": spawner({}),
+  "spawn/3": spawner({}),
+  "spawn_link/1": spawner({ link: true }),
+  "spawn_link/3": spawner({ link: true }),
+  "spawn_monitor/1": spawner({ monitor: true }),
+  "spawn_monitor/3": spawner({ monitor: true }),
 };
 
+const MAKE_REF: Functions = { "make_ref/0": () => context().makeRef() };
+
+function setFlag(flag: Term, value: Term): Term {
+  if (flag !== "trap_exit") unsupported("process flag", flag);
+  return context().trapExit(
+    typeof value === "boolean" ? value : badArgument(2, "invalid value for this process flag"),
+  );
+}
+
+/** A function of `:erlang` that is written in Elixir. */
+export const delegateTo =
+  (module: string, name: string): Code =>
+  (...args) =>
+    callRemote(module, name, args);
+
+const processes = onSharedState((ctx) => listOf(ctx.processes()));
+
 export const PROCESS_MODULES: readonly NativeModule[] = [
-  { name: "Elixir.Kernel", functions: SHARED },
-  { name: "erlang", functions: SHARED },
-  { name: "elixir", functions: { "draw/0": () => context().draw("elixir") } },
+  ...DICTIONARY_MODULES,
+  ...SIGNAL_MODULES,
+  ...TIMER_MODULES,
+  { name: "Elixir.Kernel", functions: MAKE_REF, blocking: SPAWNING },
+  {
+    name: "Elixir.Process",
+    functions: { "flag/2": setFlag },
+    blocking: { "spawn/2": spawnWithOptions, "spawn/4": spawnWithOptions, "list/0": processes },
+  },
   {
     name: "erlang",
     functions: {
+      ...MAKE_REF,
+      "process_flag/2": setFlag,
       "halt/1": (code) => {
         context().emit(HALT_EVENT, code);
         return "ok";
+      },
+    },
+    blocking: {
+      ...SPAWNING,
+      "spawn_opt/2": spawnWithOptions,
+      "spawn_opt/4": spawnWithOptions,
+      "processes/0": processes,
+      "process_info/1": delegateTo("elixir_process", "info"),
+      "process_info/2": delegateTo("elixir_process", "info"),
+    },
+  },
+  { name: "elixir", functions: { "draw/0": () => context().draw("elixir") } },
+  {
+    name: "elixir_process",
+    functions: {
+      "unsupported/2": (what, term) => unsupported(textArgument(what), term),
+      "set_view_label/1": (label) => {
+        context().setLabel(textArgument(label));
+        return "ok";
+      },
+      "is_present/1": (pid) =>
+        context().processInfo(localPidArgument(context(), pid), "status") !== undefined,
+      "kernel_info/2": (pid, item) => {
+        const value = context().processInfo(pid as Pid, item as ProcessInfoItem);
+        return isTuple(value) ? listOf(value) : (value ?? null);
       },
     },
   },

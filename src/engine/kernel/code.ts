@@ -100,6 +100,8 @@ export interface Module {
   readonly loop?: Loop;
   /** Callbacks of a behaviour (gen_server, supervisor …); the behaviour knows their shape. */
   readonly callbacks?: object;
+  /** Finds modules that the code does not list, such as those of another language. One module of a node may have it. */
+  readonly findModule?: (name: string) => Module | undefined;
 }
 
 export function become(module: string, fn: string, args: readonly Term[]): Become {
@@ -247,9 +249,23 @@ export interface Entry {
 /** All code of a node, by module name. */
 export type Code = ReadonlyMap<string, Module>;
 
+class OpenCode extends Map<string, Module> {
+  private readonly find: (name: string) => Module | undefined;
+
+  constructor(find: (name: string) => Module | undefined) {
+    super();
+    this.find = find;
+  }
+
+  override get(name: string): Module | undefined {
+    return super.get(name) ?? this.find(name);
+  }
+}
+
 /** Collects modules; two modules of one name are a mistake. */
 export function createCode(modules: readonly Module[]): Code {
-  const code = new Map<string, Module>();
+  const find = modules.find((module) => module.findModule !== undefined)?.findModule;
+  const code = find === undefined ? new Map<string, Module>() : new OpenCode(find);
   for (const module of modules) {
     if (code.has(module.name) && code.get(module.name) !== module) {
       throw new Error(`two modules are named "${module.name}": rename one of them`);

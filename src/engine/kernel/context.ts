@@ -12,6 +12,7 @@ import type { Code, Mfa } from "./code.ts";
 import type { Limits } from "./limits.ts";
 import type { ObservationLog } from "./observations.ts";
 import type { AliasMode } from "./process.ts";
+import type { ProcessInfoItem } from "./process-info.ts";
 import type { TableKey } from "./table-key.ts";
 import type { Address, Pid, Ref, RemoteName, Term } from "./term.ts";
 
@@ -36,6 +37,8 @@ export type RegisteredName = {
 export interface TableOptions {
   /** Who may write: only the owner, or every process of the node. Everybody may read. */
   readonly access?: "protected" | "public";
+  /** The table lasts as long as the node runs. */
+  readonly outlivesOwner?: boolean;
 }
 
 export interface Context {
@@ -79,6 +82,8 @@ export interface Context {
   isAlive(pid: Pid): boolean;
   /** The live processes of this node. */
   processes(): readonly Pid[];
+  /** process_info/2, with arrays for lists. Undefined unless it is a live process of this node. */
+  processInfo(pid: Pid, item: ProcessInfoItem): Term;
   /** Names this process in views. */
   setLabel(label: string): void;
   /** Ancestors of this process, parent first (proc_lib's `$ancestors`). */

@@ -5,7 +5,6 @@
  * that only have an effect do nothing (see `syscall-results.ts`).
  */
 
-import type { Prng } from "../base/index.ts";
 import type { Code, Mfa } from "./code.ts";
 import type { Context, SpawnOptions, TableOptions } from "./context.ts";
 import { writeOrRaise } from "./disk-calls.ts";
@@ -15,6 +14,7 @@ import type { Node } from "./node.ts";
 import { peersOf } from "./node-control.ts";
 import { type ObservationLog, withObservation } from "./observations.ts";
 import type { AliasMode } from "./process.ts";
+import { type ProcessInfoItem, processInfo } from "./process-info.ts";
 import { SIGNAL } from "./signal.ts";
 import { answer, isReplaying, refuse, replay } from "./syscall-results.ts";
 import * as tables from "./table-calls.ts";
@@ -22,10 +22,6 @@ import type { TableKey } from "./table-key.ts";
 import type { Address, Pid, Ref, RemoteName, Term } from "./term.ts";
 import * as timers from "./timer-calls.ts";
 import { EVENT_KIND } from "./trace.ts";
-
-function streamOf(node: Node, purpose: string): Prng {
-  return node.streams.get(purpose, node.incarnation);
-}
 
 export class NodeContext implements Context {
   private readonly home: Node;
@@ -139,6 +135,10 @@ export class NodeContext implements Context {
     const node = this.home;
     return isReplaying(node) ? replay(node) : answer(node, links.livePids(node));
   }
+  processInfo(pid: Pid, item: ProcessInfoItem): Term {
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, processInfo(node, pid, item));
+  }
   setLabel(label: string): void {
     this.home.running.label = label;
   }
@@ -199,13 +199,15 @@ export class NodeContext implements Context {
 
   draw(purpose: string): number {
     const node = this.home;
-    return isReplaying(node) ? replay(node) : answer(node, streamOf(node, purpose).nextUint32());
+    return isReplaying(node)
+      ? replay(node)
+      : answer(node, node.streams.get(purpose, node.incarnation).nextUint32());
   }
   drawBetween(purpose: string, low: number, high: number): number {
     const node = this.home;
     return isReplaying(node)
       ? replay(node)
-      : answer(node, low + streamOf(node, purpose).nextBelow(high - low + 1));
+      : answer(node, low + node.streams.get(purpose, node.incarnation).nextBelow(high - low + 1));
   }
 
   spend(us: number): void {

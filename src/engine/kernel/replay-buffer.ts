@@ -17,17 +17,23 @@ const NOTHING: readonly unknown[] = [...new Array<unknown>(KEPT)];
 export class ReplayBuffer {
   /** Answers so far. */
   count = 0;
+  private limit = KEPT;
   private readonly answers: unknown[] = NOTHING.slice();
   private injectedFailures: InjectedFailures | undefined = undefined;
 
   begin(): void {
     this.count = 0;
+    this.limit = KEPT;
     this.injectedFailures = undefined;
+  }
+
+  keepAll(): void {
+    this.limit = 2 ** 29;
   }
 
   answer(value: unknown): void {
     const at = this.count++;
-    if (at < KEPT) this.answers[at] = value;
+    if (at < this.limit) this.answers[at] = value;
   }
 
   noted(): InjectedFailures {
@@ -43,7 +49,7 @@ export class ReplayBuffer {
 
   /** To be called when the frame it was handed to has come to wait. */
   checkWhole(label: string): void {
-    if (this.count > KEPT)
+    if (this.count > this.limit)
       mistake(
         `${label} made more than ${KEPT} context calls before blocking: make that callback a generator`,
       );
@@ -52,3 +58,8 @@ export class ReplayBuffer {
 
 /** One for all nodes, since one turn runs at a time: it stays in the processor's cache however many there are. */
 export const REPLAY_BUFFER = new ReplayBuffer();
+
+/** Lets the running handler make any number of context calls before it blocks. It must bound their number itself. */
+export function keepAllResults(): void {
+  REPLAY_BUFFER.keepAll();
+}

@@ -10,8 +10,7 @@ import { Table } from "./table.ts";
 export function create(node: Node, process: Process, name: string, options: TableOptions): boolean {
   if (node.tables.has(name)) return false;
   const access = options.access ?? "protected";
-  const parts = process.parts();
-  parts.tables = [...(parts.tables ?? []), name];
+  if (options.outlivesOwner !== true) process.parts().tables = [...(process.rare?.tables ?? []), name];
   node.tables.add(new Table({ name, owner: process.pid, access, rows: new Rows() }));
   return true;
 }

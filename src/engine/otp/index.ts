@@ -110,3 +110,4 @@ export { taskAwaitMany, taskYieldMany } from "./task/task-many.ts";
 export { taskStream } from "./task/task-stream.ts";
 export type { TaskOptions } from "./task/task-supervisor.ts";
 export { taskSupervisor } from "./task/task-supervisor.ts";
+export { termKey } from "./term-order.ts";

@@ -1,0 +1,74 @@
+defmodule Process do
+  def sleep(timeout) when (is_integer(timeout) and timeout >= 0) or timeout == :infinity do
+    receive do
+    after
+      timeout -> :ok
+    end
+  end
+
+  def send_after(destination, message, time, options \\ []),
+    do: :erlang.send_after(time, destination, message, options)
+
+  def register(pid, name) when is_atom(name) and name not in [nil, false, true, :undefined] do
+    :erlang.register(name, pid)
+  catch
+    :error, :badarg when node(pid) != node() ->
+      raise ArgumentError, "could not register #{inspect(pid)} because it belongs to another node"
+
+    :error, :badarg ->
+      raise ArgumentError,
+            "could not register #{inspect(pid)} with name #{inspect(name)} because the process is not alive, " <>
+              "the name is already taken, or it has already been given another name"
+  end
+
+  def info(pid) when is_pid(pid), do: with(:undefined <- :elixir_process.info(pid), do: nil)
+
+  def info(pid, :registered_name) when is_pid(pid) do
+    case :elixir_process.info(pid, :registered_name) do
+      :undefined -> nil
+      [] -> {:registered_name, []}
+      name -> name
+    end
+  end
+
+  def info(pid, items) when is_pid(pid), do: with(:undefined <- :elixir_process.info(pid, items), do: nil)
+
+  def set_label(label) do
+    put(:"$process_label", label)
+    :elixir_process.set_view_label(if is_binary(label), do: label, else: inspect(label))
+  end
+end
+
+# What the modules on processes share.
+defmodule :elixir_process do
+  def info(pid) do
+    with [{:registered_name, []} | rest] <-
+           info(pid, [:registered_name, :status, :message_queue_len, :links, :dictionary, :trap_exit, :reductions]),
+         do: rest
+  end
+
+  def info(pid, items) do
+    # The answer must take the signals into account that the caller has sent.
+    :erlang.yield()
+
+    cond do
+      not is_present(pid) -> :undefined
+      is_list(items) -> for item <- items, do: {item, info_item(pid, item)}
+      true -> with {:registered_name, []} <- {items, info_item(pid, items)}, do: []
+    end
+  end
+
+  defp info_item(pid, :registered_name), do: kernel_info(pid, :registered_name) || []
+  defp info_item(pid, :parent), do: kernel_info(pid, :parent) || :undefined
+  defp info_item(pid, :monitors), do: for(target <- kernel_info(pid, :monitors), do: {:process, target})
+  defp info_item(pid, :dictionary), do: dictionary(pid)
+  defp info_item(pid, :label), do: info_item(pid, {:dictionary, :"$process_label"})
+  defp info_item(pid, {:dictionary, key}), do: elem(List.keyfind(dictionary(pid), key, 0, {key, :undefined}), 1)
+  defp info_item(_pid, :priority), do: :normal
+
+  defp info_item(pid, item)
+       when item in [:status, :trap_exit, :message_queue_len, :messages, :links, :monitored_by, :memory, :reductions],
+       do: kernel_info(pid, item)
+
+  defp info_item(_pid, item), do: unsupported("process information", item)
+end
