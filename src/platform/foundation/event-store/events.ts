@@ -10,7 +10,7 @@ export const EVENT_STORE_EVENTS = {
     metadata: [],
   },
   "event_store.rejected": {
-    description: "The store has refused an event.",
+    description: "The store has refused an event, or a whole batch because of it.",
     importance: 2,
     measurements: [],
     metadata: ["reason", "id"],
