@@ -13,6 +13,7 @@ import type { Limits } from "./limits.ts";
 import type { ObservationLog } from "./observations.ts";
 import type { AliasMode } from "./process.ts";
 import type { ProcessInfoItem } from "./process-info.ts";
+import type { Heir } from "./table.ts";
 import type { TableKey } from "./table-key.ts";
 import type { Address, Pid, Ref, RemoteName, Term } from "./term.ts";
 
@@ -48,6 +49,7 @@ export interface Context {
   readonly nodeName: string;
   /** How often this node has been started in this run, from 1. */
   readonly nodeIncarnation: number;
+  readonly schedulers: number;
   readonly code: Code;
   /** The node's monotonic clock, in µs: true virtual time unless the clock drifts. Timers run by it. */
   now(): number;
@@ -129,6 +131,16 @@ export interface Context {
   tableEntries(name: string): readonly (readonly [TableKey, Term])[];
   tableSize(name: string): number;
   tableExists(name: string): boolean;
+  /** Oldest first. */
+  tableNames(): readonly string[];
+  /** Undefined when there is no such table. */
+  tableOwner(name: string): Pid | undefined;
+  /** Deletes the whole table. Whoever may write to it may do so. */
+  tableDrop(name: string): void;
+  /** Raises `badarg` unless the caller owns the table and `to` is a live process of this node. */
+  tableGiveAway(name: string, to: Pid): void;
+  /** Names the process that gets the table when its owner exits. Raises `badarg` unless the caller owns it. */
+  tableSetHeir(name: string, heir: Heir | undefined): void;
 
   /**
    * The disk of the node: survives crashes and restarts of the node. A write is durable before any later signal leaves

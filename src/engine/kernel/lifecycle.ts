@@ -2,7 +2,7 @@
  * Process spawn and exit.
  *
  * Exit order, as observed on OTP 25: the process leaves the process table and its name is released, then linked processes
- * get exit signals, then monitors get DOWN in the order in which they were set. Tables that it owned are deleted.
+ * get exit signals, then monitors get DOWN in the order in which they were set. Tables that it owned go to their heirs first, or are deleted.
  */
 
 import type { Mfa } from "./code.ts";
@@ -11,6 +11,7 @@ import { Frame } from "./frame.ts";
 import type { Node } from "./node.ts";
 import { Process, STATUS } from "./process.ts";
 import { SIGNAL } from "./signal.ts";
+import { passToHeirs } from "./table-calls.ts";
 import { Pid, type Term } from "./term.ts";
 import { EVENT_KIND } from "./trace.ts";
 import { isElsewhere, leaveList } from "./watch.ts";
@@ -51,6 +52,7 @@ export function terminate(node: Node, process: Process, reason: Term): void {
   node.currentSeq = seq;
   const { pid, rare } = process;
   if (pid === node.initPid) node.halting = true;
+  if (rare?.tables !== undefined) passToHeirs(node, process, rare.tables);
   bury(node, process);
   if (process.links !== undefined) tellLinks(node, process, reason);
   if (process.firstWatcher !== undefined) tellWatchers(node, process, reason);

@@ -6,7 +6,7 @@
  */
 
 import type { Code, Mfa } from "./code.ts";
-import type { Context, SpawnOptions, TableOptions } from "./context.ts";
+import type { Context, SpawnOptions } from "./context.ts";
 import { writeOrRaise } from "./disk-calls.ts";
 import { spawnProcess } from "./lifecycle.ts";
 import * as links from "./link-calls.ts";
@@ -17,19 +17,12 @@ import type { AliasMode } from "./process.ts";
 import { type ProcessInfoItem, processInfo } from "./process-info.ts";
 import { SIGNAL } from "./signal.ts";
 import { answer, isReplaying, refuse, replay } from "./syscall-results.ts";
-import * as tables from "./table-calls.ts";
-import type { TableKey } from "./table-key.ts";
+import { TableContext } from "./table-context.ts";
 import type { Address, Pid, Ref, RemoteName, Term } from "./term.ts";
 import * as timers from "./timer-calls.ts";
 import { EVENT_KIND } from "./trace.ts";
 
-export class NodeContext implements Context {
-  private readonly home: Node;
-
-  constructor(node: Node) {
-    this.home = node;
-  }
-
+export class NodeContext extends TableContext implements Context {
   get self(): Pid {
     return this.home.running.pid;
   }
@@ -41,6 +34,9 @@ export class NodeContext implements Context {
   }
   get nodeIncarnation(): number {
     return this.home.incarnation;
+  }
+  get schedulers(): number {
+    return this.home.schedulers;
   }
   get code(): Code {
     return this.home.code;
@@ -213,53 +209,6 @@ export class NodeContext implements Context {
   spend(us: number): void {
     if (isReplaying(this.home)) return;
     this.home.spentUs += us;
-  }
-
-  tableNew(name: string, options: TableOptions = {}): boolean {
-    const node = this.home;
-    return isReplaying(node) ? replay(node) : answer(node, tables.create(node, node.running, name, options));
-  }
-  tableGet(name: string, key: TableKey): Term {
-    const node = this.home;
-    return isReplaying(node) ? replay(node) : answer(node, tables.readable(node, name).get(key));
-  }
-  tableHas(name: string, key: TableKey): boolean {
-    const node = this.home;
-    return isReplaying(node) ? replay(node) : answer(node, tables.readable(node, name).has(key));
-  }
-  tablePut(name: string, key: TableKey, value: Term): void {
-    const node = this.home;
-    if (isReplaying(node)) replay(node);
-    else answer(node, tables.writable(node, node.running, name).put(key, value));
-  }
-  tablePutNew(name: string, key: TableKey, value: Term): boolean {
-    const node = this.home;
-    return isReplaying(node)
-      ? replay(node)
-      : answer(node, tables.writable(node, node.running, name).putNew(key, value));
-  }
-  tableAppend(name: string, key: TableKey, value: Term): void {
-    const node = this.home;
-    if (isReplaying(node)) replay(node);
-    else answer(node, tables.writable(node, node.running, name).append(key, value));
-  }
-  tableDelete(name: string, key: TableKey): boolean {
-    const node = this.home;
-    return isReplaying(node)
-      ? replay(node)
-      : answer(node, tables.writable(node, node.running, name).delete(key));
-  }
-  tableEntries(name: string): readonly (readonly [TableKey, Term])[] {
-    const node = this.home;
-    return isReplaying(node) ? replay(node) : answer(node, Array.from(tables.readable(node, name).rows));
-  }
-  tableSize(name: string): number {
-    const node = this.home;
-    return isReplaying(node) ? replay(node) : answer(node, tables.readable(node, name).rows.size);
-  }
-  tableExists(name: string): boolean {
-    const node = this.home;
-    return isReplaying(node) ? replay(node) : answer(node, node.tables.has(name));
   }
 
   diskGet(key: string): Term {

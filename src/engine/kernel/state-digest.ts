@@ -28,6 +28,7 @@ export function mixNode(lanes: Lanes, node: Node): void {
   for (const table of node.tables.values()) {
     mixString(lanes, table.name);
     mixTerm(lanes, table.owner);
+    if (table.heir !== undefined) mixTerm(lanes, table.heir);
     for (const [key, value] of table.rows) {
       mixTerm(lanes, key);
       mixTerm(lanes, value);

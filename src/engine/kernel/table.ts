@@ -1,5 +1,6 @@
 /**
- * ETS tables. A table is owned by a process and deleted when it exits; the kernel holds the rows, in insertion order.
+ * ETS tables. A table is owned by a process and deleted when it exits, unless it has an heir;
+ * the kernel holds the rows, in insertion order.
  *
  * Copy-on-write: a snapshot shares the rows and the next write copies them once, so unchanged tables cost a checkpoint
  * nothing.
@@ -15,16 +16,21 @@ import { type ReadonlyRows, Rows } from "./rows.ts";
 import type { TableKey } from "./table-key.ts";
 import type { Pid, Term } from "./term.ts";
 
+/** It is sent `["ETS-TRANSFER", id, previous owner, data]` before anybody hears of the owner's exit. */
+export type Heir = { readonly pid: Pid; readonly id: Term; readonly data: Term };
+
 export interface TableSnapshot {
   readonly name: string;
   readonly owner: Pid;
+  readonly heir?: Heir | undefined;
   readonly access: "protected" | "public";
   readonly rows: ReadonlyRows<Term>;
 }
 
 export class Table {
   readonly name: string;
-  readonly owner: Pid;
+  owner: Pid;
+  heir: Heir | undefined;
   readonly access: "protected" | "public";
   /** For observers: counts what is put. */
   puts = 0;
@@ -37,6 +43,7 @@ export class Table {
   constructor(from: TableSnapshot) {
     this.name = from.name;
     this.owner = from.owner;
+    this.heir = from.heir;
     this.access = from.access;
     this.held = from.rows;
   }
@@ -98,7 +105,7 @@ export class Table {
 
   snapshot(): TableSnapshot {
     this.own = undefined;
-    return { name: this.name, owner: this.owner, access: this.access, rows: this.rows };
+    return { name: this.name, owner: this.owner, heir: this.heir, access: this.access, rows: this.rows };
   }
 
   private unshare(): Rows<Term> {
