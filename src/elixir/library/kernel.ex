@@ -67,6 +67,9 @@ defmodule Kernel do
   def binary_slice(binary, range) when is_binary(binary),
     do: raise(ArgumentError, "binary_slice/2 does not accept ranges with negative steps, got: #{inspect(range)}")
 
+  def to_timeout(timeout) when timeout == :infinity or (is_integer(timeout) and timeout >= 0), do: timeout
+  def to_timeout(span) when is_list(span) or is_struct(span, Duration), do: Duration.__timeout__(span)
+
   ## Nested data
 
   def get_in(data, [_ | _] = keys), do: Access.Path.get(data, keys)
@@ -162,9 +165,9 @@ defmodule Kernel do
   defmacro sigil_r({:<<>>, _, [text]}, flags) when is_binary(text), do: computed(Regex, :compile!, [text, List.to_string(flags)])
   defmacro sigil_r(text, flags), do: computed(Regex, :compile!, [text, List.to_string(flags)])
   defmacro sigil_R({:<<>>, _, [text]}, flags), do: computed(Regex, :compile!, [text, List.to_string(flags)])
-  defmacro sigil_D({:<<>>, _, [text]}, []), do: computed(Date, :from_iso8601!, [text])
-  defmacro sigil_T({:<<>>, _, [text]}, []), do: computed(Time, :from_iso8601!, [text])
-  defmacro sigil_N({:<<>>, _, [text]}, []), do: computed(NaiveDateTime, :from_iso8601!, [text])
+  defmacro sigil_D({:<<>>, _, [text]}, []), do: computed(Date, :__sigil__, [text])
+  defmacro sigil_T({:<<>>, _, [text]}, []), do: computed(Time, :__sigil__, [text])
+  defmacro sigil_N({:<<>>, _, [text]}, []), do: computed(NaiveDateTime, :__sigil__, [text])
   defmacro sigil_U({:<<>>, _, [text]}, []), do: computed(DateTime, :__sigil__, [text])
 
   # A sigil without interpolation is a literal, so that patterns and guards can have it.

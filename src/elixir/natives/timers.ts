@@ -9,6 +9,7 @@ import { EMPTY } from "../terms/lists.ts";
 import { integerArgument } from "./arguments.ts";
 import type { Functions, NativeModule } from "./native-module.ts";
 import { localPidArgument, optionsArgument, refArgument } from "./process-arguments.ts";
+import { monotonicUs } from "./time.ts";
 
 /** The kernel's time in microseconds must stay a safe integer. */
 const DELAY_MAX_MS = 2 ** 42;
@@ -22,7 +23,7 @@ const starter = (start: "sendAfter" | "startTimer"): Code =>
   onSharedState((ctx, ...[time, to, message, options = EMPTY]) => {
     const delayUs =
       optionsArgument(options, 4, ["abs"]).get("abs") === true
-        ? Math.max(0, 1000 * integerArgument(time, 1, -DELAY_MAX_MS, DELAY_MAX_MS) - ctx.now())
+        ? Math.max(0, 1000 * integerArgument(time, 1, -DELAY_MAX_MS, DELAY_MAX_MS) - monotonicUs())
         : 1000 * integerArgument(time, 1, 0, DELAY_MAX_MS);
     return ctx[start](delayUs, destination(ctx, to), message);
   });

@@ -10,7 +10,6 @@ import type { Context, SpawnOptions } from "./context.ts";
 import { writeOrRaise } from "./disk-calls.ts";
 import { spawnProcess } from "./lifecycle.ts";
 import * as links from "./link-calls.ts";
-import type { Node } from "./node.ts";
 import { peersOf } from "./node-control.ts";
 import { type ObservationLog, withObservation } from "./observations.ts";
 import type { AliasMode } from "./process.ts";
