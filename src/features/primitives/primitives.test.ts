@@ -7,7 +7,10 @@ import { compareClocks } from "../../platform/foundation/shared-data/index.ts";
 import { CHECKER_OF } from "./checkers.ts";
 import { FEATURE } from "./feature.ts";
 import { RECEIVED, SHARED } from "./model/causality.ts";
-import { readBudget } from "./readings.ts";
+import { MODEL_STORE_MACHINE } from "./model/model-store.ts";
+import { MODEL_STORE } from "./model/names.ts";
+import { partyOf } from "./model/role.ts";
+import { readBudget, readMachines } from "./readings.ts";
 import { SEEDED_BUGS } from "./seeded-bugs.ts";
 
 const SMALL = { nodes: 3 };
@@ -41,6 +44,13 @@ describe("the lock", () => {
     expect(expectedFailures(run)).toEqual([CHECKER_OF.fencing]);
   });
 
+  test("an earlier holder cannot write between a later holder's read and its write", () => {
+    const { initial, apply } = MODEL_STORE_MACHINE;
+    const { state } = apply(initial, { command: [MODEL_STORE, "read", 2] });
+    const write = (token: number) => apply(state, { command: [MODEL_STORE, "write", { round: 1, token }] });
+    expect([write(1).answer, write(2).answer]).toEqual(["refused", "published"]);
+  });
+
   test("serving serves the published model", () => {
     const run = open("", { ...SMALL, with: "serving", requestsPerSecond: 10 });
     at(run, 7);
@@ -62,6 +72,21 @@ describe("the barrier", () => {
     const [first, ...others] = agentsOf(idle).map(({ learnt }) => learnt.model.weights);
     expect(tasksOf(idle)).toBe(3);
     for (const weights of others) expect(weights).toEqual(first);
+  });
+
+  test("the published model is the mean of the weights that the agents shared", () => {
+    const run = open("", SMALL);
+    at(run, 2.2);
+    const sharedBy = () => agentsOf(run).flatMap((agent) => partyOf(agent).shared?.model ?? []);
+    for (let ms = 2_200; sharedBy().length < 3 && ms < 4_000; ms += 10) at(run, ms / 1_000);
+    const [a, b, c] = sharedBy();
+    const { round } = partyOf(agentsOf(run)[0]).invitation;
+    expect(a).not.toEqual(b);
+    at(run, run.world.nowUs / 1_000_000 + 1.3);
+    expect(readMachines(run.world.nodes)[MODEL_STORE].model).toMatchObject({
+      round,
+      weights: a.map((weight, i) => (weight + b[i] + c[i]) / 3),
+    });
   });
 
   test.each(["crash n3", "cut off n3", "suspend n3:primitives"])("rounds go on after: %s", (fault) => {
@@ -121,6 +146,11 @@ describe("the budget", () => {
       at 2 s: crash n3
       at 2.5 s: restart n3`;
     expect(at(open(plan, SMALL), 7.9).budget.overspent).toBe(0);
+  });
+
+  test("is kept when a crash loses counts that were not on disk yet", () => {
+    const plan = "at 4.3 s: disk of n3 is stuck for 2.5 s\nat 6.5 s: crash n3 for 0.5 s";
+    expect(at(open(plan, SMALL), 11.9).budget.overspent).toBe(0);
   });
 
   test("without escrow it is overspent", () => {
