@@ -13,8 +13,14 @@ import { ECONOMY } from "../names.ts";
 import { type Command, economyIn } from "../rules/machine.ts";
 import type { Economy } from "../rules/state.ts";
 
-/** A request that was lost with the consensus server is submitted again within two renewals. */
-const OPTIONS = { topics: [ECONOMY], renewUs: 1_000_000, timeoutUs: 5_000_000, retryUs: 1_000_000 };
+/** A request is submitted again only when the consensus server has given up on it, or has lost it in a restart. */
+const OPTIONS = {
+  topics: [ECONOMY],
+  renewUs: 1_000_000,
+  timeoutUs: 5_000_000,
+  retryUs: 5_000_000,
+  retriesAfterRestart: true,
+};
 
 export function followEconomy(ctx: Context, server: string): LogClient {
   return tickLog(ctx, openLog(ctx, server, OPTIONS)).log;

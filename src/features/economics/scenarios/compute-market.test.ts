@@ -5,7 +5,8 @@ import { Run } from "../../../analysis/run/run.ts";
 import { ALL_ACTIONS } from "../../../catalog/actions.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../../engine/world/fault-script.ts";
-import { readCalls } from "../../../platform/cluster/index.ts";
+import { readCalls, readServerState } from "../../../platform/cluster/index.ts";
+import { AUCTION_MANAGER } from "../names.ts";
 import { summarizeEconomy } from "../readings/summary.ts";
 import { MONEY_SUPPLY } from "../rules/ledger.ts";
 import { createComputeMarketView } from "../view/economy-views.ts";
@@ -103,4 +104,12 @@ test("each hot call waits while its flag is off, and no longer once it is on", (
 test("a request that is lost with a hung consensus server takes effect soon after its restart", () => {
   const plan = "at 2 s: hang n1:consensus\nat 2.1 s: auction slots by dutch\nat 2.5 s: kill n1:consensus";
   expect(open(SMALL, plan).at(5.5).rules.auction).toBe("dutch");
+});
+
+test("a request is not submitted again while its consensus server is only slow", () => {
+  const { run, at } = open(SMALL, "at 2 s: suspend n1:consensus for 2.5 s\nat 2.1 s: auction slots by dutch");
+  at(4.4);
+  const { pending } = readServerState(run.world.nodes[0], AUCTION_MANAGER).log;
+  expect(pending.map(({ sentUs }) => sentUs < 2_200_000)).toEqual([true]);
+  expect(at(5.5).rules.auction).toBe("dutch");
 });

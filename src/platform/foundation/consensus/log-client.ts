@@ -8,7 +8,14 @@
  * - The server never sees the log go back, although a restarted consensus server replays it.
  */
 
-import { type Blocking, type Context, isTagged, type Ref, type Term } from "../../../engine/kernel/index.ts";
+import {
+  type Blocking,
+  type Context,
+  isTagged,
+  type Pid,
+  type Ref,
+  type Term,
+} from "../../../engine/kernel/index.ts";
 import { userRequestIn } from "../../../engine/world/requests.ts";
 import { readLocal } from "./blocking-client.ts";
 import { type LocalRead, type SubmitResult, submitAsync, subscribe } from "./client.ts";
@@ -47,6 +54,8 @@ export type LogOptions = {
   readonly timeoutUs?: number;
   /** How long after a submission a tick repeats it. Default: every tick does. */
   readonly retryUs?: number;
+  /** A tick repeats a submission sooner if the consensus server that got it is gone. */
+  readonly retriesAfterRestart?: boolean;
   /** For requests whose command depends on the effect of the one before. */
   readonly isOneAtATime?: boolean;
 };
@@ -59,6 +68,8 @@ type Pending = {
   readonly key: string | null;
   readonly sinceUs: number;
   readonly sentUs: number | null;
+  /** The consensus server at that time, with `retriesAfterRestart`. */
+  readonly sentTo?: Pid | null;
 };
 
 export type LogClient = {
@@ -108,8 +119,10 @@ export function tickLog(ctx: Context, before: LogClient, prepare = AS_GIVEN): Lo
   if (log.pending.length === 0) return flush(ctx, { log, answers: [] }, prepare);
   const { timeoutUs = TIMEOUT_US, retryUs = 0 } = log.options;
   const kept = log.pending.filter(({ order, sinceUs }) => order !== null || ctx.now() - sinceUs < timeoutUs);
-  const isLate = ({ order, sentUs }: Pending): boolean =>
-    order !== null && sentUs !== null && ctx.now() - sentUs >= retryUs;
+  const isLost = ({ sentTo }: Pending): boolean =>
+    sentTo !== undefined && sentTo !== (ctx.whereis(CONSENSUS) ?? null);
+  const isLate = (one: Pending): boolean =>
+    one.order !== null && one.sentUs !== null && (ctx.now() - one.sentUs >= retryUs || isLost(one));
   const pending = kept.map((one) => (isLate(one) ? { ...one, sentUs: null } : one));
   return flush(ctx, { log: sendDue(ctx, { ...log, pending }), answers: [] }, prepare);
 }
@@ -212,7 +225,8 @@ function sendDue(ctx: Context, log: LogClient): LogClient {
     if (sentUs !== null || sequence >= windowEnd) return one;
     const { timeoutUs = TIMEOUT_US } = options;
     submitAsync(ctx, { session, sequence, command, tag: sequence, timeoutUs, order: order ?? undefined });
-    return { ...one, sentUs: ctx.now() };
+    const sent = { ...one, sentUs: ctx.now() };
+    return options.retriesAfterRestart === true ? { ...sent, sentTo: ctx.whereis(CONSENSUS) ?? null } : sent;
   });
   return { ...log, pending };
 }
