@@ -16,10 +16,10 @@ function rebalance(before: Economy): Economy {
   const spent = advances.map(
     ([agent]) => before.auction.results.find((result) => result.agent === agent)?.payment ?? 0,
   );
-  if (sum(spent) === 0) return before;
-  const shares = apportion(sum(advances.map(([, advance]) => advance)), spent);
+  // If nobody has spent anything, as when slots are free, all advances are unspent.
+  const shares = sum(spent) === 0 ? [] : apportion(sum(advances.map(([, advance]) => advance)), spent);
   return advances.reduce((economy, [agent, advance], i) => {
-    const due = (shares[i] as number) - advance;
+    const due = (shares[i] ?? 0) - advance;
     return transfer(economy, ID, agent, due < 0 ? 2 * due : due);
   }, before);
 }

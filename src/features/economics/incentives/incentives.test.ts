@@ -133,6 +133,11 @@ test("a subsidy moves to those who spent, and an unspent advance is paid back tw
   expect(rebalanced("off")).toEqual([200, 90, 0]);
 });
 
+test("a padded advance is also paid back when nobody has spent anything", () => {
+  const advanced = play(open({ dynamic_allocation: "on" }), { a: { budget: 2 }, b: { budget: 1 } });
+  expect(gains(play(advanced))).toEqual([-200, -100, 0]);
+});
+
 test("the spot price rises with excess demand and falls without demand", () => {
   const scarce = play(open({ dynamic_pricing: "on" }), {
     a: { spotLimits: [1_000, 1_000] },
