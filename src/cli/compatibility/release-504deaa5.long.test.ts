@@ -20,13 +20,17 @@ const CORRECTED: Record<string, { fields: string[]; fromUs?: number }> = {
     fromUs: 9_800_000,
   },
   // Its verdicts were about rules that the market did not apply, such as a stake of 43,086 credits.
-  "14-compute-market": { fields: ["summary.economy.incentives"] },
+  "14-compute-market": {
+    fields: ["evidence", "round", "checks", "refutations", "counterExample"].map(
+      (name) => `summary.economy.incentives.*.${name}`,
+    ),
+  },
 };
 
 /** These belong to an engine version. */
 const ENGINE_FIELDS = ["hash", "hashMatchesJournal", "events"];
 
-/** What a report promises: the value of each field, and only the presence of those in `changing`. */
+/** What a report promises: the value of each field, and only the presence of those in `changing`. `*` is any item. */
 function promised(report, changing: readonly string[] = []) {
   const copy = structuredClone(report);
   if (copy.invariants !== undefined)
@@ -36,8 +40,11 @@ function promised(report, changing: readonly string[] = []) {
   for (const path of [...ENGINE_FIELDS, ...changing]) {
     const keys = path.split(".");
     const last = keys.pop();
-    const parent = keys.reduce((value, key) => value[key], copy);
-    if (last in parent) parent[last] = "present";
+    const parents = keys.reduce(
+      (values, key) => values.flatMap((value) => (key === "*" ? value : [value[key]])),
+      [copy],
+    );
+    for (const parent of parents) if (last in parent) parent[last] = "present";
   }
   return copy;
 }

@@ -2,8 +2,8 @@
 
 import { type Comparison, compare, deviatorsOf, isAhead } from "../incentives/scoreboard.ts";
 import type { Tally } from "../incentives/state.ts";
-import { type Enforcement, MECHANISM_IDS, type MechanismId } from "../names.ts";
-import type { Economy } from "../rules/state.ts";
+import { type Enforcement, MECHANISM_IDS, type MechanismId, RULES } from "../names.ts";
+import type { Economy, Settings } from "../rules/state.ts";
 
 export interface TallyReading extends Comparison, Pick<Tally, "rounds" | "agents"> {}
 
@@ -15,7 +15,7 @@ export interface IncentiveReading {
   /** Earnings in the rounds with and without the mechanism, since the deviators last changed; null without such a round. */
   readonly on: TallyReading | null;
   readonly off: TallyReading | null;
-  /** False if the deviators are ahead with the mechanism on. */
+  /** False if the deviators are ahead with the mechanism on. Earnings under another auction say nothing about VCG. */
   readonly holds: boolean;
   readonly evidence: string;
   /** The newest round with the mechanism on, and the number of rounds that were counted either way. */
@@ -34,6 +34,12 @@ function evidenceOf(reading: Comparison | null): string {
   return `A deviator earns ${deviator} credits a round. ${others}`;
 }
 
+/** Undefined if the auction charges VCG prices. */
+export function otherAuctionNote(auction: Settings["auction"]): string | undefined {
+  if (auction === "vcg" || auction === "combinatorial") return undefined;
+  return `The slot auction is not VCG: ${RULES.auction[auction]}.`;
+}
+
 export function readIncentives({ settings, incentives }: Economy): readonly IncentiveReading[] {
   return MECHANISM_IDS.map((id) => {
     const deviators = deviatorsOf(settings, id);
@@ -44,14 +50,15 @@ export function readIncentives({ settings, incentives }: Economy): readonly Ince
         : { ...compare(tally, deviators), rounds: tally.rounds, agents: tally.agents };
     const [on, off] = [read(tallies.on), read(tallies.off)];
     const isRefuted = off !== null && isAhead(off);
+    const note = id === "vcg" ? otherAuctionNote(settings.auction) : undefined;
     return {
       id,
       status: settings.mechanisms[id] ?? "idle",
       deviators,
       on,
       off,
-      holds: on === null || !isAhead(on),
-      evidence: evidenceOf(on),
+      holds: on === null || note !== undefined || !isAhead(on),
+      evidence: note === undefined ? evidenceOf(on) : `${note} ${evidenceOf(on)}`,
       round: tallies.on?.lastRound ?? 0,
       checks: (on?.rounds ?? 0) + (off?.rounds ?? 0),
       refutations: tallies.off?.roundsAhead ?? 0,

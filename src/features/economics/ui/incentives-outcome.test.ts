@@ -40,3 +40,12 @@ test("the page says so, and offers to turn the mechanisms on again", () => {
   });
   expect(nextStep(data).label).toBe("Turn the mechanisms on");
 });
+
+test("a mechanism that has no say in the run is not counted", () => {
+  expect(incentivesOutcome({ ...data, tradesModels: false }).text).toMatch(
+    /in 0 of 7 cases.*No model is for sale/,
+  );
+  expect(incentivesOutcome({ ...data, auction: "pay_as_bid" }).text).toMatch(
+    /in 0 of 8 cases.*not VCG: Pay as bid/,
+  );
+});

@@ -5,7 +5,7 @@ import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import { isAhead } from "../incentives/scoreboard.ts";
 import { suggestedDeviator } from "../incentives/suggested-deviators.ts";
 import type { Enforcement, MechanismId } from "../names.ts";
-import type { IncentiveReading } from "../readings/incentives.ts";
+import { type IncentiveReading, otherAuctionNote } from "../readings/incentives.ts";
 import type { IncentivesData } from "../view/assigns.ts";
 import { MECHANISM_TEXT } from "./mechanism-text.ts";
 
@@ -47,7 +47,20 @@ export function nextStep({ mechanisms, agents }: IncentivesData): Step {
   return { label: `Turn the mechanisms ${enforcement}`, actions: [turn("all", enforcement)] };
 }
 
-export function incentivesOutcome({ progress, mechanisms }: IncentivesData): TopicOutcome {
+/** They settle sales and audits of models. */
+const MARKETPLACE: readonly MechanismId[] = ["staking", "multi_objective_allocation"];
+
+/** Why a mechanism has no say in this run, so that its row is no evidence for or against it. */
+function whyNotCounted({ auction, tradesModels }: IncentivesData, id: MechanismId): string | undefined {
+  if (id === "vcg") return otherAuctionNote(auction);
+  const isUnused = !tradesModels && MARKETPLACE.includes(id);
+  return isUnused ? "No model is for sale, so two mechanisms are unused." : undefined;
+}
+
+export function incentivesOutcome(data: IncentivesData): TopicOutcome {
+  const { progress } = data;
+  const mechanisms = data.mechanisms.filter(({ id }) => whyNotCounted(data, id) === undefined);
+  const notes = new Set(data.mechanisms.flatMap(({ id }) => whyNotCounted(data, id) ?? []));
   if (progress.stalledS !== null)
     return {
       tone: "bad",
@@ -58,10 +71,15 @@ export function incentivesOutcome({ progress, mechanisms }: IncentivesData): Top
       tally === null || tally.deviator === null || tally.honest === null ? [] : [tally],
     );
   const [on, off] = [compared("on"), compared("off")];
-  if (on.length + off.length === 0)
-    return mechanisms.some(({ deviators }) => deviators.length > 0)
-      ? { tone: "pending", text: "The comparison needs a round with both a cheat and an honest agent." }
-      : { tone: "neutral", text: "Every agent is honest. Would cheating pay?" };
+  if (on.length + off.length === 0) {
+    if (mechanisms.some(({ deviators }) => deviators.length > 0))
+      return { tone: "pending", text: "The comparison needs a round with both a cheat and an honest agent." };
+    const isHonest = data.mechanisms.every(({ deviators }) => deviators.length === 0);
+    return {
+      tone: "neutral",
+      text: `${isHonest ? "Every agent is honest." : [...notes].join(" ")} Would cheating pay?`,
+    };
+  }
   const paying = (tallies: typeof on): string =>
     `${tallies.filter(isAhead).length} of ${tallies.length} ${tallies.length === 1 ? "case" : "cases"}`;
   const parts = [
@@ -72,5 +90,6 @@ export function incentivesOutcome({ progress, mechanisms }: IncentivesData): Top
     const tally = one.status === "idle" ? null : one[one.status];
     return tally !== null && isAhead(tally);
   });
-  return { tone: paysNow ? "warning" : "good", text: `Cheating pays in ${parts.join(", and in ")}.` };
+  const text = [`Cheating pays in ${parts.join(", and in ")}.`, ...notes].join(" ");
+  return { tone: paysNow ? "warning" : "good", text };
 }

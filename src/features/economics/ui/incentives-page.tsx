@@ -5,8 +5,8 @@ import { Form } from "../../../web/parts/form.tsx";
 import type { Field } from "../../../web/parts/form-fields.ts";
 import { Card, Grid, Page } from "../../../web/parts/page.tsx";
 import { Details, Topic } from "../../../web/picture/topic.tsx";
-import { MECHANISM_IDS, RULES } from "../names.ts";
-import type { IncentiveReading } from "../readings/incentives.ts";
+import { MECHANISM_IDS } from "../names.ts";
+import { type IncentiveReading, otherAuctionNote } from "../readings/incentives.ts";
 import type { IncentivesData } from "../view/assigns.ts";
 import { incentivesOutcome, nextStep } from "./incentives-outcome.ts";
 import { IncentivesPicture } from "./incentives-picture.tsx";
@@ -57,11 +57,6 @@ function Mechanism({ row, note }: { readonly row: IncentiveReading; readonly not
   );
 }
 
-function auctionNote({ auction }: IncentivesData): string {
-  const isVcg = auction === "vcg" || auction === "combinatorial";
-  return isVcg ? "" : `This run's auction has other payments: ${RULES.auction[auction]}.`;
-}
-
 export function Lens({ assigns: { data }, act, playing, drawTimeUs }: LensProps<"incentives">): ReactNode {
   if (data === null) return <NoEconomy />;
   const { label, actions } = nextStep(data);
@@ -82,7 +77,11 @@ export function Lens({ assigns: { data }, act, playing, drawTimeUs }: LensProps<
             <DeviationForm {...{ data, act }} />
           </Card>
           {data.mechanisms.map((row) => (
-            <Mechanism key={row.id} row={row} note={row.id === "vcg" ? auctionNote(data) : ""} />
+            <Mechanism
+              key={row.id}
+              row={row}
+              note={row.id === "vcg" ? (otherAuctionNote(data.auction) ?? "") : ""}
+            />
           ))}
         </Grid>
       </Details>

@@ -59,6 +59,8 @@ export interface IncentivesData {
   /** Those that bid in the last round, by name. */
   readonly agents: readonly string[];
   readonly auction: Economy["settings"]["auction"];
+  /** Whether a model has been sold, or is for sale. */
+  readonly tradesModels: boolean;
   readonly mechanisms: readonly IncentiveReading[];
 }
 

@@ -130,6 +130,7 @@ export function createIncentivesView(): LiveView<"incentives"> {
     progress,
     agents: economy.auction.results.map(({ agent }) => agent).sort(),
     auction: economy.settings.auction,
+    tradesModels: economy.sales > 0 || economy.listings.length > 0,
     mechanisms: summary.incentives,
   }));
   return { name: "incentives", render };
