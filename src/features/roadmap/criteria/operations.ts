@@ -16,7 +16,8 @@ function shareKept(readings: Readings): number | null {
   const { taskPercent, accuracy, undisturbedAccuracy, decisions, stallAlertMs, catchUpS } = readings;
   const isSearching = Number(undisturbedAccuracy) >= LEARNT_PERCENT && decisions !== 0;
   if (!isSearching || stallAlertMs === null || catchUpS === null) return null;
-  return Math.min(Number(taskPercent), (100 * Number(accuracy)) / Number(undisturbedAccuracy));
+  const taskRate = Math.min(Number(taskPercent), Number(readings["undecidedTaskPercent"]));
+  return Math.min(taskRate, (100 * Number(accuracy)) / Number(undisturbedAccuracy));
 }
 
 export const OPERATIONS_CRITERIA: readonly Criterion[] = [
@@ -187,8 +188,8 @@ export const OPERATIONS_CRITERIA: readonly Criterion[] = [
     id: "graceful_degradation",
     title: "Graceful degradation",
     method:
-      "Every server is suspended on all nodes for 20 s, in three groups, while the agents search. The value is the worst task rate or accuracy against the undisturbed run, and proposals must still be decided. Without Raft and the variables servers nothing may be decided, so there an alert must fire, and accuracy must catch up within 40 s of their return.",
-    unit: "% of the undisturbed run",
+      "Every server is suspended on all nodes for 20 s, in three groups, while the agents search. The value is the worst task rate of any group, or the worst accuracy while Raft is up, against the undisturbed run. Proposals must still be decided while Raft is up. With Raft and the variables servers down, tasks go on, but nothing is decided and accuracy stays far below the undisturbed run's. The value leaves that loss out: there an alert must fire, and accuracy must catch up within 40 s of their return.",
+    unit: "% kept while Raft is up",
     target: { comparison: ">=", value: 80 },
     flags: [],
     defects: ["learning_rate_vanishes", "search_needs_registry"],
@@ -197,19 +198,20 @@ export const OPERATIONS_CRITERIA: readonly Criterion[] = [
     combine: "min",
     details: [
       { reading: "servers", title: "Servers taken down on each node", unit: "servers" },
-      { reading: "taskPercent", title: "Worst task rate", unit: "%", combine: "min" },
-      { reading: "undisturbedAccuracy", title: "Accuracy, undisturbed", unit: "%" },
-      { reading: "accuracy", title: "Accuracy, worst outage with Raft up", unit: "%" },
-      { reading: "undecidedAccuracy", title: "Accuracy with Raft down", unit: "%" },
+      { reading: "undisturbedAccuracy", title: "Undisturbed: accuracy", unit: "%" },
+      { reading: "undisturbedDecisions", title: "Undisturbed: decisions", unit: "" },
+      { reading: "taskPercent", title: "Worst outage with Raft up: task rate", unit: "%", combine: "min" },
+      { reading: "accuracy", title: "Worst outage with Raft up: accuracy", unit: "%" },
+      { reading: "decisions", title: "Worst outage with Raft up: decisions", unit: "" },
+      { reading: "undecidedTaskPercent", title: "Raft down: task rate", unit: "%", combine: "min" },
+      { reading: "undecidedAccuracy", title: "Raft down: accuracy, which the value leaves out", unit: "%" },
+      { reading: "undecidedDecisions", title: "Raft down: decisions", unit: "" },
       {
         reading: "catchUpS",
         title: "Time from Raft's return to 90% of the undisturbed accuracy",
         unit: "s",
         combine: "max",
       },
-      { reading: "undisturbedDecisions", title: "Decisions, undisturbed", unit: "decisions" },
-      { reading: "decisions", title: "Decisions, worst outage with Raft up", unit: "decisions" },
-      { reading: "undecidedDecisions", title: "Decisions with Raft down", unit: "decisions" },
       { reading: "stallAlertMs", title: "Time to the alert on the stalled search", unit: "ms" },
     ],
     shownAt: { seconds: 12, page: "overview", setup: REGISTRY_OUTAGE },

@@ -101,7 +101,7 @@ export const TESTING_CRITERIA: readonly Criterion[] = [
     id: "performance_test_coverage",
     title: "Performance tests for all critical components",
     method:
-      "The share of a node's services whose real operation is benchmarked, gives right answers, has mean, median, p95, p99 and their intervals, and passes the gate twice.",
+      "The share of a node's services whose real operation is benchmarked, completes without an error, has mean, median, p95, p99 and their intervals, and passes the gate twice.",
     phase: 2,
     kind: "simulated",
     unit: "% covered",

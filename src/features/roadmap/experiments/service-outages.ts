@@ -11,6 +11,7 @@ import { HEALTH_MONITOR } from "../../../platform/foundation/health/index.ts";
 import { VARIABLES } from "../../../platform/mabeam/coordination/index.ts";
 import type { Experiment, ObservedRun, RunSetup } from "../criteria/criterion.ts";
 import { named, schedule, serversOn } from "./observe.ts";
+import { ratio } from "./test-results.ts";
 
 const FORK_S = 1.5;
 const OUTAGE_S = 20;
@@ -52,6 +53,7 @@ function secondsUntil(observed: ObservedRun, accuracy: number): number | null {
 type Name =
   | "servers"
   | "taskPercent"
+  | "undecidedTaskPercent"
   | "accuracy"
   | "decisions"
   | `${"undisturbed" | "undecided"}${"Accuracy" | "Decisions"}`
@@ -81,10 +83,11 @@ export const serviceOutages: Experiment<Name> = {
     const [alert] = named({ ...observed, events: events.slice(since) }, "alerts.raised", {
       rule: SEARCH_STALLED,
     });
-    const tasks = Math.min(...[...outages, undecided].map((one) => one.tasks));
+    const rateOf = (tasks: number): number | null => ratio(tasks, undisturbed.tasks, 100);
     return {
       servers: servers.length,
-      taskPercent: undisturbed.tasks === 0 ? null : (100 * tasks) / undisturbed.tasks,
+      taskPercent: rateOf(Math.min(...outages.map((one) => one.tasks))),
+      undecidedTaskPercent: rateOf(undecided.tasks),
       accuracy: Math.min(...outages.map((one) => one.accuracy)),
       decisions: Math.min(...outages.map((one) => one.decisions)),
       undisturbedAccuracy: undisturbed.accuracy,
