@@ -49,8 +49,8 @@ function initialText(variable: VariableReading): string {
 
 const OUTLOOKS: Readonly<Record<Forecast["outlook"], string>> = {
   likely: "Likely to win.",
-  close: "It could go either way: little is left to gain.",
-  unlikely: "Unlikely to win: the search has converged.",
+  close: "It could go either way.",
+  unlikely: "Unlikely to win, although it is the best value that was tried.",
 };
 
 function forecastText({ inFavour, asked, outlook }: Forecast): string {
