@@ -86,8 +86,7 @@ export function step(
 export function election(telling: Telling): Chapter | undefined {
   const { nodes, leader } = telling.picture;
   const [elected] = named(telling, "raft.leader_elected");
-  const isLed = leader !== null && !nodes[leader]?.hung.includes("consensus");
-  if (elected === undefined && isLed) return undefined;
+  if (elected === undefined && leader !== null) return undefined;
   const timeout = telling.events.find(
     ({ name, node }) => /^raft\.(pre_vote|election)_started$/.test(name) && !nodes[node]?.isCutOff,
   );

@@ -62,7 +62,8 @@ export function readStory(
   const first: StoryStep = { label: plot.label, atUs: record.atUs, kind: isCure ? "recovery" : "fault" };
   const told = { id: `input ${number}`, atUs: record.atUs, isHeadline: telling.steps === undefined };
   const chapters = plot.chapters.filter((one) => one !== undefined);
-  if (!picture.hasQuorum && picture.nodes.some(({ status, isCutOff }) => status !== "up" || isCutOff)) {
+  const isVoterMissing = picture.nodes.some(({ hung }, node) => !isThere(node) || hung.includes("consensus"));
+  if (!picture.hasQuorum && isVoterMissing) {
     const stuck: StoryStep = { label: "No majority", atUs: record.atUs, kind: "fault" };
     const steps = [first, stuck, { label: "New leader", atUs: null, kind: "election" } as const];
     return { ...told, steps, text: `${plot.sentence} ${NO_MAJORITY}`, tone: "bad", phase: null };

@@ -32,6 +32,15 @@ export interface LinkState {
   readonly clog: Clog | undefined;
 }
 
+const ALL_PPM = 1_000_000;
+
+/** Whether it delivers nothing. Undefined is a link that has not been opened yet. */
+export function isDeadLink(link: LinkState | undefined): boolean {
+  if (link === undefined) return false;
+  const { cut, clog, model, impairment } = link;
+  return cut || clog !== undefined || model.lossPpm === ALL_PPM || impairment?.quality.lossPpm === ALL_PPM;
+}
+
 /** A link that has never carried a signal or been disturbed. */
 export function unusedLink(model: LinkModel): LinkState {
   return {

@@ -28,7 +28,7 @@ import {
   type Stuck,
   startImpairment,
 } from "./link-impairment.ts";
-import { type LinkBetween, type LinkModel, type LinkState, unusedLink } from "./link-state.ts";
+import { isDeadLink, type LinkBetween, type LinkModel, type LinkState, unusedLink } from "./link-state.ts";
 
 export type { LinkModel };
 
@@ -210,6 +210,11 @@ export class Network {
   /** Whether nothing gets through in one direction at least: then neither end trusts the connection. */
   isCut(a: number, b: number): boolean {
     return this.rows[a]?.[b]?.cut === true || this.rows[b]?.[a]?.cut === true;
+  }
+
+  /** Whether one direction at least is cut, is clogged or loses every signal. Only a cut ends the connection. */
+  isBlocked(a: number, b: number): boolean {
+    return isDeadLink(this.rows[a]?.[b]) || isDeadLink(this.rows[b]?.[a]);
   }
 
   /** For each node the smallest index it can reach through links that are not cut, among nodes that are up. */

@@ -30,7 +30,7 @@ function play(plan: string, untilS: number, parameters = {}, defects: string[] =
   for (let ms = 1_000; ms <= untilS * 1_000 && !run.stopped; ms += 50) {
     run.advance(ms * 1_000, Number.POSITIVE_INFINITY);
     const isAbsent = (node: number) => !nodes[node].names.has("consensus");
-    if (!readQuorum({ nodes, network: { isCut: (a, b) => isAbsent(a) || isAbsent(b) } })) lostMs += 50;
+    if (!readQuorum({ nodes, network: { isBlocked: (a, b) => isAbsent(a) || isAbsent(b) } })) lostMs += 50;
   }
   if (defects.length === 0) expect(run.checks.firstViolation).toBeUndefined();
   return {

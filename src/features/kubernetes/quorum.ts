@@ -11,7 +11,6 @@ import { isMemberRunning, type QuorumReading, readCluster } from "./readings.ts"
 import { extendTimelines, type Timeline } from "./timeline.ts";
 
 const RESOLUTION_US = 10_000;
-const ALL_PPM = 1_000_000;
 
 /** The feature's measurement. `applied` counts inputs, after each of which it is taken again. */
 type Measured = QuorumReading & {
@@ -34,11 +33,9 @@ const AT_START: Measured = {
 /** A pod whose Raft member has not started does not count, although its node is up. */
 export function readVoters({ nodes, network }: World): QuorumStatus | undefined {
   const isRunning = nodes.map(isMemberRunning);
-  const passes = (from: number, to: number): boolean => {
-    const { cut, clog, impairment } = network.peek(from, to);
-    return isRunning[from] === true && !cut && clog === undefined && impairment?.quality.lossPpm !== ALL_PPM;
-  };
-  return readQuorumStatus({ nodes, network: { isCut: (a, b) => !passes(a, b) || !passes(b, a) } });
+  const isBlocked = (a: number, b: number): boolean =>
+    !isRunning[a] || !isRunning[b] || network.isBlocked(a, b);
+  return readQuorumStatus({ nodes, network: { isBlocked } });
 }
 
 /** Undefined if the run has no outside clients. */

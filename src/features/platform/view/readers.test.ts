@@ -21,6 +21,7 @@ let start: RunCapture;
 let [a, b, c] = [0, 1, 2];
 
 const name = (node: number): string => `n${node + 1}`;
+const linkOf = (node: number): string => `${name(node)}-${name((node + 1) % 3)}`;
 const cut = (node: number): Action => ({ kind: "partition", target: "network", group: [name(node)] });
 const crash = (node: number): Action => ({ kind: "crash_node", target: name(node) });
 
@@ -58,6 +59,19 @@ test("paused and crashed nodes have no vote and run no agent", () => {
   });
   const { running, waiting } = readPlacement(run.world.nodes);
   expect([running, waiting.length]).toEqual([1, 2]);
+});
+
+test.each<[string, (node: number) => Action]>([
+  ["whose Raft process hangs", (node) => ({ kind: "hang_process", target: `${name(node)}:consensus` })],
+  ["behind links that lose everything", (node) => ({ kind: "loss", target: linkOf(node), percent: 100 })],
+  ["behind clogged links", (node) => ({ kind: "clog_link", target: linkOf(node) })],
+])("voters %s do not count", (_, silence) => {
+  inject(1, silence(a));
+  const { state, members } = readQuorumStatus(run.world) ?? expect.unreachable();
+  expect(state === "committing" && members.length === 3).toBe(false);
+  inject(1, silence(b), silence(c));
+  expect(readQuorumStatus(run.world)).toMatchObject({ state: "lost", leader: null });
+  expect(readStatus(run.world).word).toBe("Critical");
 });
 
 test("a stale copy is not counted as running", () => {

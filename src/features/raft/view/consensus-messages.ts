@@ -6,7 +6,7 @@
 import { narrate } from "../../../analysis/narration/narrate.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../../engine/world/domain-log.ts";
-import type { QuorumStatus } from "../../../platform/foundation/consensus/index.ts";
+import { isServerHung, type QuorumStatus } from "../../../platform/foundation/consensus/index.ts";
 import type { ConsensusConfiguration, ConsensusSide } from "./consensus-assigns.ts";
 import type { ConfigurationReading, Lane } from "./consensus-reading.ts";
 
@@ -68,6 +68,7 @@ export interface Situation {
   readonly lanes: readonly Lane[];
   readonly network: {
     isCut(a: number, b: number): boolean;
+    isBlocked(a: number, b: number): boolean;
     islands(isUp: (node: number) => boolean): readonly number[];
   };
   readonly configuration: ConfigurationReading;
@@ -93,7 +94,7 @@ export function sidesOf(situation: Situation): ConsensusSide[] {
   const { lanes, network, quorum } = situation;
   const up = lanes.flatMap(({ node }) => (node.up ? node.index : []));
   const centre = quorum?.state === "lost" ? undefined : quorum?.centre;
-  const main = up.filter((id) => centre !== undefined && !network.isCut(centre, id));
+  const main = up.filter((id) => centre !== undefined && !network.isBlocked(centre, id));
   const rest = up.filter((id) => !main.includes(id));
   const islands = network.islands((index) => rest.includes(index));
   const groups = new Map<number | undefined, number[]>();
@@ -111,8 +112,8 @@ function mainSide(
 ): ConsensusSide {
   const { members, voters, centre, leader } = quorum;
   const isApart = lanes.some(({ node }) => node.up && !group.includes(node.index));
-  const hasCut = group.some((a) => group.some((b) => a < b && network.isCut(a, b)));
-  const isWhole = lanes.every(({ node }) => acts(node)) && !hasCut;
+  const hasCut = group.some((a) => group.some((b) => a < b && network.isBlocked(a, b)));
+  const isWhole = lanes.every(({ node }) => acts(node) && !isServerHung(node)) && !hasCut;
   const count = `${members.length} of ${voters.length} voters, a quorum`;
   return {
     nodes: group.filter((id) => acts(lanes[id]?.node)).map(nameOf),
@@ -129,7 +130,7 @@ function otherSide(situation: Situation, group: readonly number[], main: readonl
   const { configuration, lanes, network, quorum } = situation;
   const side = { nodes: group.map(nameOf), hasQuorum: false };
   const bridges = main.filter(
-    (id) => acts(lanes[id]?.node) && group.some((other) => !network.isCut(id, other)),
+    (id) => acts(lanes[id]?.node) && group.some((other) => !network.isBlocked(id, other)),
   );
   if (quorum !== undefined && bridges.length > 0) {
     const centre = nameOf(quorum.centre);
@@ -193,13 +194,18 @@ function isStanding(lane: Lane | undefined): boolean {
 function lackText({ lanes, network }: Situation, voters: readonly number[]): string {
   const down = voters.filter((id) => lanes[id]?.node.up !== true);
   const paused = voters.filter((id) => lanes[id]?.node.paused === true);
+  const hung = lanes.flatMap(({ node }) =>
+    voters.includes(node.index) && isServerHung(node) ? node.index : [],
+  );
   const isPartitioned = voters.some((a) => voters.some((b) => a < b && network.isCut(a, b)));
+  const isBlocked = voters.some((a) => voters.some((b) => a < b && network.isBlocked(a, b)));
   const parts = [
     ...(down.length > 0 ? [`${listed(down.map(nameOf))} ${down.length === 1 ? "is" : "are"} down`] : []),
     ...(paused.length > 0
       ? [`${listed(paused.map(nameOf))} ${paused.length === 1 ? "is" : "are"} paused`]
       : []),
-    ...(isPartitioned ? ["links are cut"] : []),
+    ...(hung.length > 0 ? [`Raft hangs on ${listed(hung.map(nameOf))}`] : []),
+    ...(isBlocked ? [isPartitioned ? "links are cut" : "links deliver nothing"] : []),
   ];
   const text = parts.length === 0 ? "they are still starting" : parts.join(", ");
   return /^n\d/.test(text) ? `${text}.` : `${text[0]?.toUpperCase()}${text.slice(1)}.`;

@@ -12,7 +12,7 @@ import { memberNodes } from "../features/extra-nodes.ts";
 import { readServices, SEARCH_STALLED, type ServiceRow } from "../foundation/index.ts";
 import { readPlacement } from "./placement.ts";
 
-/** `cut_off`: up, but without a link to the leader, or while there is none to the voter that reaches most others. */
+/** `cut_off`: up, but without a working link to the leader, or while there is none to the voter that reaches most others. */
 export type NodeState = "up" | "down" | "paused" | "cut_off";
 
 export interface ClusterStatus {
@@ -36,7 +36,7 @@ export function readStatus(world: Reach & { readonly nowUs: number }): ClusterSt
   const quorum = readQuorumStatus(world);
   const nodes = memberNodes(world.nodes).map(({ up, paused, index }): NodeState => {
     if (!up || paused) return up ? "paused" : "down";
-    return quorum !== undefined && world.network.isCut(quorum.centre, index) ? "cut_off" : "up";
+    return quorum !== undefined && world.network.isBlocked(quorum.centre, index) ? "cut_off" : "up";
   });
   const stateOf = new Map(nodes.map((state, index) => [`n${index + 1}`, state]));
   const services = readServices(world.nodes).map((row): ServiceRow => {

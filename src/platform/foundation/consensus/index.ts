@@ -54,6 +54,7 @@ export {
 export type { OpenEntry } from "./readings/open-entries.ts";
 export { committedOn, readEntryTerm, readOpenEntries } from "./readings/open-entries.ts";
 export {
+  isServerHung,
   type QuorumStatus,
   type Reach,
   reachedFrom,

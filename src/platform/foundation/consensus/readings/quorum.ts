@@ -2,11 +2,11 @@
 
 import type { Node } from "../../../../engine/kernel/index.ts";
 import { isQuorum, majorityOf } from "../quorum.ts";
-import { readConfiguration, readLeader } from "./cluster.ts";
+import { readConfiguration, readLeader, readServer } from "./cluster.ts";
 
 export interface Reach {
   readonly nodes: readonly Node[];
-  readonly network: { isCut(a: number, b: number): boolean };
+  readonly network: { isBlocked(a: number, b: number): boolean };
 }
 
 export interface Quorum {
@@ -15,17 +15,22 @@ export interface Quorum {
   readonly members: readonly number[];
 }
 
-/** Voters that `centre` reaches, itself included. */
+/** Whether the node's Raft process is hung or suspended. */
+export function isServerHung(node: Node): boolean {
+  return (readServer(node)?.process.suspensions ?? 0) > 0;
+}
+
+/** Voters that `centre` reaches and that can answer, itself included. */
 export function reachedFrom({ nodes, network }: Reach, centre: number): readonly number[] {
   const configuration = readConfiguration(nodes);
   const isVoter = (id: number): boolean =>
     configuration === undefined || [...configuration.voters, ...configuration.outgoing].includes(id);
-  const acts = (node: Node | undefined): boolean => node?.up === true && !node.paused;
+  const acts = (node: Node | undefined): boolean => node?.up === true && !node.paused && !isServerHung(node);
   if (!acts(nodes[centre])) return [];
   return nodes
     .filter((node) => acts(node) && isVoter(node.index))
     .map(({ index }) => index)
-    .filter((index) => index === centre || !network.isCut(centre, index));
+    .filter((index) => index === centre || !network.isBlocked(centre, index));
 }
 
 export interface QuorumStatus extends Quorum {
