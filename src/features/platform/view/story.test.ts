@@ -187,3 +187,11 @@ test("a feature's fault has the steps that it declares, and keeps its own headli
   expect(labels().slice(1)).toEqual(["Backend check failed", "Migration started", "Cut over"]);
   expect(story().isHeadline).toBe(false);
 });
+
+test("a new leader is no good outcome while the fault that ousted the old one lasts", () => {
+  for (const { index, name: other } of run.world.nodes)
+    if (index !== leader) inject({ kind: "clog_link", target: `${name}-${other}` }, 10);
+  for (let ms = 0; ms < 2_000 && !labels().join().includes("elected"); ms += 20) pass(20);
+  expect(story().steps.at(-1)?.label).toMatch(/elected$/);
+  expect(story().tone).toBe("warning");
+});
