@@ -2,13 +2,14 @@
 
 import { Language, Parser, type TreeCursor } from "web-tree-sitter";
 import runtimeUrl from "web-tree-sitter/web-tree-sitter.wasm?url&inline";
+import { mistake } from "../engine/base/index.ts";
 import { type Compiled, compileSource } from "./compiler/compile-source.ts";
 import { createLibrary } from "./compiler/library.ts";
 import { NATIVE_MODULES } from "./natives/all.ts";
 import grammarUrl from "./parser/tree-sitter-elixir.wasm?url&inline";
 import { installLibrary, type Program } from "./runtime/modules.ts";
 import type { SourceFile } from "./syntax/read-source.ts";
-import type { Parse, SyntaxNode } from "./syntax/syntax-node.ts";
+import { type Parse, type SyntaxNode, TREE_DEPTH_MAX } from "./syntax/syntax-node.ts";
 
 export interface Elixir {
   /** Throws a `CompileError`. */
@@ -29,7 +30,8 @@ function bytesOf(dataUrl: string): Uint8Array {
   return bytes;
 }
 
-function copyOf(cursor: TreeCursor): SyntaxNode {
+/** Leaves out what lies deeper than the reader accepts. */
+function copyOf(cursor: TreeCursor, depth: number): SyntaxNode {
   const children: SyntaxNode[] = [];
   const {
     nodeType: type,
@@ -39,8 +41,8 @@ function copyOf(cursor: TreeCursor): SyntaxNode {
     endIndex: end,
   } = cursor;
   const line = cursor.startPosition.row + 1;
-  if (cursor.gotoFirstChild()) {
-    do if (cursor.nodeType !== "comment") children.push(copyOf(cursor));
+  if (depth <= TREE_DEPTH_MAX && cursor.gotoFirstChild()) {
+    do if (cursor.nodeType !== "comment") children.push(copyOf(cursor, depth + 1));
     while (cursor.gotoNextSibling());
     cursor.gotoParent();
   }
@@ -51,21 +53,10 @@ function parserOf(language: Language): Parse {
   const parser = new Parser().setLanguage(language);
   return (source) => {
     const tree = parser.parse(source);
-    if (tree === null) return { errorLine: 1, message: "the file could not be parsed" };
+    if (tree === null) return mistake("the parser has no language");
     const cursor = tree.walk();
     try {
-      if (!tree.rootNode.hasError) return copyOf(cursor);
-      let node = tree.rootNode;
-      for (
-        let inner: typeof node | undefined = node;
-        inner !== undefined;
-        inner = node.children.find((child) => child.hasError)
-      )
-        node = inner;
-      const message = node.isMissing
-        ? `missing terminator: ${node.type}`
-        : `syntax error at: ${node.text.split("\n")[0]?.slice(0, 60)}`;
-      return { errorLine: node.startPosition.row + 1, message };
+      return { root: copyOf(cursor, 0), hasError: tree.rootNode.hasError };
     } finally {
       cursor.delete();
       tree.delete();

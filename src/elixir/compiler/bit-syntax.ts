@@ -133,7 +133,7 @@ function buildSegment(segment: Segment, scope: Scope, line: number, position: nu
 
 export function buildBits(node: Call, scope: Scope): Operand {
   const { builder } = scope;
-  const parts = segmentsOf(node, scope).map((segment, index) =>
+  const parts = scope.sideBySide(segmentsOf(node, scope), (segment, index) =>
     buildSegment(segment, scope, node.line, index + 1),
   );
   const constants = builder.valuesOf(parts) as readonly Bitstring[] | undefined;

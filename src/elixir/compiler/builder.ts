@@ -3,7 +3,7 @@
 import type { Term } from "../../engine/kernel/index.ts";
 import { SITES, type Site } from "../runtime/closures.ts";
 import { type Code, MACHINE, SUSPEND, saveFrame } from "../runtime/machine.ts";
-import { isSmall, type Tuple } from "../terms/kinds.ts";
+import type { Tuple } from "../terms/kinds.ts";
 import { after, findSites, type Printing, print, type Statement, variableNames } from "./statements.ts";
 
 /** A JavaScript expression without effects that cannot raise. */
@@ -29,6 +29,8 @@ export class Builder {
   lineSet = 0;
   private statements: Statement[] = [];
   private variables: number;
+  /** The most variables that an earlier clause has used. */
+  private variablesMax = 0;
   private labels = 0;
   private repeats = false;
   private readonly constants = new Map<unknown, string>();
@@ -50,6 +52,12 @@ export class Builder {
     return `$${this.variables++}`;
   }
 
+  /** Begins another clause of the function. It reuses the variables, so that many clauses do not make a large stack frame. */
+  nextClause(): void {
+    this.variablesMax = Math.max(this.variablesMax, this.variables);
+    this.variables = this.parameters.length;
+  }
+
   /** The name under which the code can use any JavaScript value. */
   use(value: unknown): string {
     const name = this.constants.get(value) ?? `c${this.constants.size}`;
@@ -60,7 +68,8 @@ export class Builder {
   constant(value: Term): Operand {
     const isPlain = value === null || typeof value !== "object";
     const operand = isPlain ? JSON.stringify(value ?? null) : this.use(value);
-    const safe = typeof value === "number" && (value < 0 || !isSmall(value)) ? `(${operand})` : operand;
+    // `1.length` and `a--1` are not JavaScript.
+    const safe = typeof value === "number" ? `(${operand})` : operand;
     this.terms.set(safe, value ?? null);
     return safe;
   }
@@ -122,6 +131,7 @@ export class Builder {
 
   /** Makes the function, and registers the sites at which it can go on. */
   finish(): Code {
+    this.nextClause();
     const sites = findSites(this.statements);
     const [machine, suspend, save] = [MACHINE, SUSPEND, saveFrame].map((value) => this.use(value));
     const saving = (id: string, saved: readonly string[]): string =>
@@ -132,10 +142,10 @@ export class Builder {
       repeat: (args) =>
         `{${args.map((arg, index) => `const a${index}=${arg};`).join("")}${args.map((_, index) => `$${index}=a${index};`).join("")}continue;}`,
     };
-    const all = variableNames(this.variables);
+    const all = variableNames(this.variablesMax);
     const declare = (names: readonly string[]): string =>
       names.length === 0 ? "" : `let ${names.join(",")};`;
-    const fuel = 1 + Math.floor(this.variables / VARIABLES_PER_FUEL);
+    const fuel = 1 + Math.floor(this.variablesMax / VARIABLES_PER_FUEL);
     const body = `if((${machine}.fuel-=${fuel})<0)${saving(this.id, this.parameters)}\n${print(this.statements, printing)}`;
     const run = this.evaluate<Code>(
       `function(${this.parameters.join(",")}){${declare(all.slice(this.parameters.length))}\n${this.repeats ? `for(;;){${body}}` : body}}`,

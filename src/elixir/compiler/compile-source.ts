@@ -3,11 +3,18 @@
 import { createLanes, mixString } from "../../engine/base/index.ts";
 import { CLOSURES } from "../runtime/closures.ts";
 import { atCompileTime } from "../runtime/execution.ts";
-import { activate, EMPTY_PROGRAM, findExported, isLibraryModule, type Program } from "../runtime/modules.ts";
-import { CompileError, type Problem } from "../syntax/compile-error.ts";
+import {
+  activate,
+  EMPTY_PROGRAM,
+  findExported,
+  findModule,
+  isLibraryModule,
+  type Program,
+} from "../runtime/modules.ts";
+import { CompileError, type Problem, TOO_DEEP } from "../syntax/compile-error.ts";
 import { readSource, type SourceFile } from "../syntax/read-source.ts";
 import type { Parse } from "../syntax/syntax-node.ts";
-import type { Fun } from "../terms/kinds.ts";
+import { type Fun, moduleText } from "../terms/kinds.ts";
 import { isPartOfElixir } from "./elixir-modules.ts";
 import { newScope } from "./library.ts";
 import type { Reference, Scope } from "./scope.ts";
@@ -33,11 +40,19 @@ function isUndefined({ module, key }: Reference): boolean {
 /** Throws the list of what is unsupported, if there is any, and returns the warnings. */
 function check({ unit }: Scope): Problem[] {
   const missing = unit.references.filter(isUndefined);
-  const isUnsupported = ({ module }: Reference): boolean =>
-    !unit.modules.has(module) && (isLibraryModule(module) || isPartOfElixir(module));
+  const needsRequire = ({ module, key }: Reference): boolean =>
+    findModule(module)?.functions.get(key)?.kind === "defmacro";
+  const isUnsupported = (one: Reference): boolean =>
+    !unit.modules.has(one.module) &&
+    !needsRequire(one) &&
+    (isLibraryModule(one.module) || isPartOfElixir(one.module));
   const unsupported = [...unit.unsupported, ...missing.filter(isUnsupported)];
   if (unsupported.length > 0) throw new CompileError("unsupported", byLine(unsupported));
-  return byLine(missing.map((one) => ({ ...one, message: `${one.message} is undefined` })));
+  const warningFor = (one: Reference): string =>
+    needsRequire(one)
+      ? `you must require ${moduleText(one.module)} before invoking the macro ${one.message}`
+      : `${one.message} is undefined or private`;
+  return byLine(missing.map((one) => ({ ...one, message: warningFor(one) })));
 }
 
 /** Throws a `CompileError`. The program has the modules of `base` as well. */
@@ -58,6 +73,7 @@ export function compileSource(source: SourceFile, parse: Parse, base: Program = 
       return { program, main: { $: "fun", id: `${id} main`, arity: 0, env: [] }, warnings: check(scope) };
     });
   } catch (thrown) {
+    if (thrown instanceof RangeError) scope.fail(TOO_DEEP);
     // Something unsupported is the likelier cause of a later error.
     const { unsupported } = scope.unit;
     const isConsequence =

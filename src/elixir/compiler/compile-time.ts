@@ -10,7 +10,7 @@ import { type Expansion, fromTerm } from "../syntax/ast-terms.ts";
 import { stringOf } from "../terms/binaries.ts";
 import { type Fun, isTuple, type Tuple } from "../terms/kinds.ts";
 import { itemsOf, keywordValue, listOf } from "../terms/lists.ts";
-import type { Scope } from "./scope.ts";
+import { quotedAlias, type Scope } from "./scope.ts";
 
 /** The scopes of the macro calls in progress, innermost last. */
 export const CALLERS: Scope[] = [];
@@ -46,16 +46,18 @@ export function astOf(term: Term, scope: Scope, origin: Omit<Expansion, "refuse"
 }
 
 /** The `Macro.Env` of a scope. */
-export function environmentOf(scope: Scope, line = scope.line): Term {
+export function environmentOf(scope: Scope, line = scope.line, defining?: Tuple): Term {
   const definition = scope.function?.definition;
+  const aliases = [...scope.aliases].filter(([name]) => !name.startsWith(quotedAlias("")));
   const environment = {
     __struct__: "Elixir.Macro.Env",
     module: scope.module?.name ?? null,
-    function: definition === undefined ? null : [definition.name, definition.arity],
+    function: defining ?? (definition === undefined ? null : [definition.name, definition.arity]),
     file: stringOf(scope.unit.file),
     line,
     context: scope.context,
-    aliases: listOf([...scope.aliases].map(([name, module]) => [`Elixir.${name}`, module])),
+    aliases: listOf(aliases.map(([name, module]) => [`Elixir.${name}`, module])),
+    requires: listOf(scope.requires.toSorted()),
   };
   scopes.set(environment, scope.child({ line }));
   return environment;

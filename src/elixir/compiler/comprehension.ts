@@ -18,7 +18,6 @@ import {
 } from "../syntax/ast.ts";
 import { KERNEL, type Scope } from "./scope.ts";
 
-const ENUM = "Elixir.Enum";
 const OPTIONS = ["do", "into", "reduce", "uniq"];
 
 export function rewriteFor(node: Call, scope: Scope): Ast {
@@ -34,15 +33,17 @@ export function rewriteFor(node: Call, scope: Scope): Ast {
     return nest(steps, initial, scope, (accumulator) =>
       call("case", [accumulator, keywords({ do: body })], line),
     );
-  const item = scope.fresh();
-  const reversed = nest(steps, list([]), scope, (items) =>
-    caseOf(body, [arrow([item], list([call("|", [item, items])]))], line),
-  );
-  const all = remote("lists", "reverse", [reversed], line);
-  const uniq = options.get("uniq");
-  const items = uniq?.kind === "literal" && uniq.value === true ? remote(ENUM, "uniq", [all], line) : all;
-  const into = options.get("into");
-  return into === undefined ? items : remote(ENUM, "into", [items, into], line);
+  const [item, start, collect] = [scope.fresh(), scope.fresh(), scope.fresh()];
+  const adding = (first: Ast, add: (items: Ast) => Ast): Ast =>
+    nest(steps, first, scope, (items) => caseOf(body, [arrow([item], add(items))], line));
+  const [into = list([]), uniq = literal(false)] = [options.get("into"), options.get("uniq")];
+  if (uniq.kind !== "literal" || typeof uniq.value !== "boolean")
+    scope.fail(":uniq option for comprehensions only accepts a boolean", line);
+  if (into.kind === "list" && into.items.length === 0 && !uniq.value)
+    return remote("lists", "reverse", [adding(into, (items) => list([call("|", [item, items])]))], line);
+  // A collectable gets each item as soon as it is made, which shows when either has effects.
+  const run = adding(start, (items) => call(call(".", [collect]), [items, item], line));
+  return remote("elixir", "collect", [into, uniq, call("fn", [arrow([start, collect], run)], line)], line);
 }
 
 /** The segments and the source of `<<a, b <- source>>`. */
@@ -77,7 +78,7 @@ function nest(
     ? [call("when", [argument(pattern, 0), next, argument(pattern, 1)])]
     : [pattern, next];
   const reducer = call("fn", [arrow(head, inner), arrow([ANY, next], next)], line);
-  return remote(ENUM, "reduce", [argument(step as Call, 1), accumulator, reducer], line);
+  return remote("Elixir.Enum", "reduce", [argument(step as Call, 1), accumulator, reducer], line);
 }
 
 /** A piece of the right size that does not match is skipped, and a shorter rest ends the generator. */

@@ -1,14 +1,18 @@
 /** A module while its body runs: attributes, and the clauses that `def` adds. */
 
 import type { Term } from "../../engine/kernel/index.ts";
+import { externalFun } from "../runtime/closures.ts";
 import { raiseMessage } from "../runtime/errors.ts";
-import { atCompileTime } from "../runtime/execution.ts";
+import { atCompileTime, callNow } from "../runtime/execution.ts";
 import type { Code } from "../runtime/machine.ts";
 import { type Definition, type DefinitionKind, type ElixirModule, findModule } from "../runtime/modules.ts";
-import { type Ast, argument, type Call, call, isCall, keywordsIn, NIL } from "../syntax/ast.ts";
-import { moduleText } from "../terms/kinds.ts";
+import { type Ast, argument, type Call, call, isCall, keywordsIn, list, NIL } from "../syntax/ast.ts";
+import { toTerm } from "../syntax/ast-terms.ts";
+import { isTuple, moduleText } from "../terms/kinds.ts";
+import { itemsOf } from "../terms/lists.ts";
 import { Builder } from "./builder.ts";
 import { type Clause, raiseNoClause, tryClauses } from "./clauses.ts";
+import { environmentOf } from "./compile-time.ts";
 import type { Scope } from "./scope.ts";
 
 export interface OpenModule {
@@ -52,7 +56,9 @@ export function nativeDefinition(
   return { module, name, arity, kind: "def", run, compiled: () => run, ...(native && { native }) };
 }
 
-function compileDefinition(definition: Definition, { clauses, overridden }: Source, id: string): Code {
+function compileDefinition(definition: Definition, source: Source, id: string, open: OpenModule): Code {
+  const { clauses, overridden } = source;
+  const latest = open.attributes;
   const builder = new Builder({ id, count: 0 }, definition.arity);
   let entry: readonly Term[] | undefined;
   for (const { scope: outer, attributes, ...clause } of clauses) {
@@ -62,8 +68,14 @@ function compileDefinition(definition: Definition, { clauses, overridden }: Sour
       function: { definition, attributes, overridden },
     });
     entry ??= scope.stackEntry(scope.line);
+    // Elixir expands a clause where it stands, so its macros must see the attributes of that place.
+    open.attributes = attributes;
+    builder.nextClause();
     tryClauses([clause], builder.parameters, scope, (body, inner) => inner.tail(body));
+    if (open.attributes !== attributes)
+      scope.unsupported("a macro that sets a module attribute from inside a function", 0);
   }
+  open.attributes = latest;
   raiseNoClause(entry ?? [], builder.parameters, builder);
   return builder.finish();
 }
@@ -92,7 +104,7 @@ function sourceFor(
     if (source.clauses.length === 0)
       scope.fail(`implementation not provided for predefined ${head.kind} ${key}`);
     isCompiling = true;
-    code = atCompileTime(() => compileDefinition(definition, source, id));
+    code = atCompileTime(() => compileDefinition(definition, source, id, open));
     definition.run = code;
     return code;
   };
@@ -105,6 +117,13 @@ function sourceFor(
   module.functions.set(key, definition);
   sources.set(definition, source);
   return source;
+}
+
+/** The functions that an attribute such as `@before_compile` names, oldest first. */
+export function hooksOf(open: OpenModule, attribute: string): (readonly [module: string, name: string])[] {
+  return (itemsOf(open.attributes.get(attribute)) ?? [])
+    .map((hook) => (isTuple(hook) ? hook : [hook, `__${attribute}__`]) as [string, string])
+    .reverse();
 }
 
 /** Adds the clause of a `def`, and one for each number of default arguments that may be left out. */
@@ -124,6 +143,13 @@ export function define(kind: DefinitionKind, node: Call, outer: Scope): Term {
       attributes: open.attributes,
     });
   const blocks = keywordsIn(node.args[1]);
+  for (const hook of hooksOf(open, "on_definition")) {
+    const environment = environmentOf(scope, scope.line, [name, patterns.length]);
+    const quoted = [list(parameters), list(guard === undefined ? [] : [guard]), argument(node, 1)].map(
+      toTerm,
+    );
+    callNow(externalFun(...hook, 6), [environment, kind, name, ...quoted]);
+  }
   if (blocks === undefined) sourceFor(open, { kind, name, arity: patterns.length }, scope);
   else {
     const body = blocks.get("do") ?? scope.fail(`missing :do option in "${kind}"`);

@@ -7,7 +7,7 @@ import { isTuple, moduleText } from "../terms/kinds.ts";
 import { itemsOf } from "../terms/lists.ts";
 import type { Operand } from "./builder.ts";
 import { expand, isMacro } from "./expand.ts";
-import type { Scope } from "./scope.ts";
+import { quotedAlias, type Scope } from "./scope.ts";
 
 const segmentsOf = (ast: Ast): string[] =>
   (isCall(ast, "__aliases__") ? ast.args : [ast]).map((one) => atomIn(one) ?? "");
@@ -27,8 +27,12 @@ function modulesIn(node: Call, scope: Scope): string[] {
   return first.args.map((rest) => [base, ...segmentsOf(rest)].join("."));
 }
 
-export function addAlias(scope: Scope, name: string, module: string): void {
-  scope.aliases = new Map(scope.aliases).set(name, module);
+/** `source` is the node that names the alias. Quoted code sees only the aliases that quoted code has made. */
+export function addAlias(scope: Scope, name: string, module: string, source: Ast): void {
+  const aliases = new Map(scope.aliases).set(name, module);
+  const last = source.kind === "call" && isCall(source.target, ".") ? source.args[0] : source;
+  const isQuoted = !isCall(last, "__aliases__") || last.meta?.["alias"] !== undefined;
+  scope.aliases = isQuoted ? aliases.set(quotedAlias(name), module) : aliases;
 }
 
 function filterOf(
@@ -70,9 +74,12 @@ export function compileDirective(node: Call, scope: Scope): Operand {
           .join(".")
           .replace(/^Elixir\./, ""),
         module,
+        as,
       );
-    else if (node.target === "alias") addAlias(scope, module.split(".").at(-1) as string, module);
+    else if (node.target === "alias")
+      addAlias(scope, module.split(".").at(-1) as string, module, argument(node, 0));
     if (node.target === "alias") continue;
+    if (!scope.requires.includes(module)) scope.requires = [...scope.requires, module];
     if (findModule(module) === undefined)
       scope.unsupported(`${String(node.target)} ${moduleText(module)}: there is no such module`, node.line);
     else if (node.target === "import") {

@@ -8,7 +8,7 @@ import { isNumber, isTuple } from "../terms/kinds.ts";
 import { itemsOf } from "../terms/lists.ts";
 import { astOf, runAtCompileTime } from "./compile-time.ts";
 import { KERNEL_MACROS } from "./kernel-macros.ts";
-import { KERNEL, type Scope } from "./scope.ts";
+import { KERNEL, quotedAlias, type Scope } from "./scope.ts";
 
 /** Names that no module can define or import. */
 export const SPECIAL_FORMS: ReadonlySet<string> = new Set([
@@ -63,11 +63,20 @@ export function remoteTarget({ target }: Call, scope: Scope): readonly [string, 
   return module === undefined || name === undefined ? undefined : [module, name];
 }
 
+/** Only a call that the user wrote out is checked, because a macro may call the macros that its own module requires. */
+function lacksRequire({ target }: Call, module: string, scope: Scope): boolean {
+  const left = (target as Call).args[0];
+  const isWritten =
+    scope.unit.prefix !== "" && isCall(left, "__aliases__") && left.meta?.["alias"] === undefined;
+  return isWritten && module !== scope.module?.name && !scope.requires.includes(module);
+}
+
 export function resolve(call: Call, scope: Scope): Definition | undefined {
   const { target, args, meta } = call;
   if (typeof target !== "string") {
     const remote = remoteTarget(call, scope);
-    return remote && exported(remote[0], `${remote[1]}/${args.length}`);
+    const definition = remote && exported(remote[0], `${remote[1]}/${args.length}`);
+    return isMacro(definition) && lacksRequire(call, definition.module, scope) ? undefined : definition;
   }
   if (SPECIAL_FORMS.has(target)) return undefined;
   const key = `${target}/${args.length}`;
@@ -87,7 +96,7 @@ function expandAlias({ args, meta, line }: Call, scope: Scope): Ast {
       scope.fail("invalid alias: an alias must expand to an atom at compile time", line),
   );
   const name = first ?? "";
-  const aliased = quoted === false ? undefined : scope.aliases.get(name);
+  const aliased = scope.aliases.get(quoted === false ? quotedAlias(name) : name);
   const isWhole = name === "Elixir" || name.startsWith("Elixir.");
   const segments = rest.map((segment) => segment.replace(/^Elixir\./, ""));
   return literal([aliased ?? (isWhole ? name : `Elixir.${name}`), ...segments].join("."));

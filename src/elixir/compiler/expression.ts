@@ -2,6 +2,7 @@
 
 import type { DefinitionKind } from "../runtime/modules.ts";
 import { ANY, type Ast, argument, type Call, isCall, type Variable } from "../syntax/ast.ts";
+import { NESTING_MAX, TOO_DEEP } from "../syntax/compile-error.ts";
 import { stringOf } from "../terms/binaries.ts";
 import { cons, EMPTY, listOf } from "../terms/lists.ts";
 import { buildBits } from "./bit-syntax.ts";
@@ -153,11 +154,13 @@ function compileForm(node: Call, scope: Scope, isTail: boolean): Operand {
 export function compileExpression(source: Ast, scope: Scope, isTail: boolean): Operand {
   const outerLine = scope.line;
   if (source.kind === "call" && source.line > 0) scope.line = source.line;
+  if (++scope.depth > NESTING_MAX) scope.fail(TOO_DEEP);
   const ast = expand(source, scope);
   let operand: Operand;
   if (ast.kind === "literal") operand = scope.builder.constant(ast.value);
   else if (ast.kind === "list") operand = compileList(ast.items, scope);
   else operand = ast.kind === "variable" ? compileVariable(ast, scope) : compileForm(ast, scope, isTail);
   scope.line = outerLine;
+  scope.depth--;
   return operand;
 }

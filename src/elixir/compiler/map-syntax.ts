@@ -16,9 +16,9 @@ import type { Scope } from "./scope.ts";
 type Pair = readonly [key: Operand, value: Operand];
 
 function compilePairs(pairs: readonly Ast[], scope: Scope): Pair[] {
-  return pairs.map((pair) => {
+  return scope.sideBySide(pairs, (pair) => {
     if (!isCall(pair, "{}", 2)) scope.fail("expected key-value pairs in a map");
-    return [scope.value(argument(pair, 0)), scope.value(argument(pair, 1))];
+    return scope.values(pair.args) as unknown as Pair;
   });
 }
 
@@ -68,7 +68,7 @@ export function structFor(
   const name = moduleText(module);
   const found = findModule(module);
   if (found === undefined) {
-    scope.unsupported(`%${name}{}: there is no module ${name}`, line);
+    scope.unsupported(`%${name}{}: no module ${name} is defined before this line`, line);
     return undefined;
   }
   const struct =

@@ -45,3 +45,13 @@ export function moduleInfo({ module, attributes, persisted, accumulating }: Open
       return error("badarg");
   }
 }
+
+export function behaviourInfo({ module, attributes }: OpenModule, kind: Term): Term {
+  if (kind === "optional_callbacks")
+    return listOf((itemsOf(attributes.get(kind)) ?? []).flatMap((pairs) => itemsOf(pairs) ?? []));
+  const pairs = (module.callbacks ?? []).map((key) => [
+    key.replace(/\/\d+$/, ""),
+    Number(key.split("/").at(-1)),
+  ]);
+  return kind === "callbacks" ? listOf(pairs) : error("function_clause");
+}

@@ -16,14 +16,14 @@ import {
   type Variable,
 } from "../syntax/ast.ts";
 import { binary } from "../terms/binaries.ts";
-import { isTuple, moduleText, type Tuple } from "../terms/kinds.ts";
-import { EMPTY, itemsOf } from "../terms/lists.ts";
+import { moduleText, type Tuple } from "../terms/kinds.ts";
+import { EMPTY } from "../terms/lists.ts";
 import { Builder, type Operand } from "./builder.ts";
 import { astOf, environmentOf, runAtCompileTime } from "./compile-time.ts";
-import { define, nativeDefinition, OPEN_MODULES, type OpenModule } from "./definitions.ts";
+import { define, hooksOf, nativeDefinition, OPEN_MODULES, type OpenModule } from "./definitions.ts";
 import { addAlias } from "./directives.ts";
 import { expand } from "./expand.ts";
-import { moduleInfo } from "./module-info.ts";
+import { behaviourInfo, moduleInfo } from "./module-info.ts";
 import { fill, withHoles } from "./quote.ts";
 import type { Scope } from "./scope.ts";
 
@@ -37,8 +37,8 @@ const ACCUMULATING = [
   "dialyzer",
   "external_resource",
   "on_definition",
+  "optional_callbacks",
 ];
-const UNSUPPORTED_HOOKS = ["on_definition", "on_load"];
 
 export function compileDef(kind: DefinitionKind, node: Call, scope: Scope): Operand {
   const { builder } = scope;
@@ -75,10 +75,8 @@ export function evaluate(
   return [runAtCompileTime(outer, 0, builder.finish(), []), scope];
 }
 
-/** Runs the hooks that an attribute names, oldest first. */
 function runHooks(open: OpenModule, attribute: string, scope: Scope, extra: readonly Ast[]): void {
-  for (const hook of (itemsOf(open.attributes.get(attribute)) ?? []).toReversed()) {
-    const [module, name] = (isTuple(hook) ? hook : [hook, `__${attribute}__`]) as [string, string];
+  for (const [module, name] of hooksOf(open, attribute)) {
     const first = attribute === "after_verify" ? open.module.name : environmentOf(scope);
     evaluate(remote(module, name, [literal(first), ...extra], scope.line), scope, []);
   }
@@ -110,8 +108,12 @@ export function buildModule(
   const [value, last] = evaluate(body, outer.child({ module, function: undefined }), variables);
   const scope = last.child({ bindings: undefined, line: outer.line });
   runHooks(open, "before_compile", scope, []);
-  for (const hook of UNSUPPORTED_HOOKS)
-    if (open.attributes.has(hook) && open.attributes.get(hook) !== EMPTY) scope.unsupported(`@${hook}`, 0);
+  if (open.attributes.has("on_load")) scope.unsupported("@on_load", 0);
+  if (module.callbacks !== undefined)
+    module.functions.set(
+      "behaviour_info/1",
+      nativeDefinition(module.name, "behaviour_info/1", (kind) => behaviourInfo(open, kind)),
+    );
   module.functions.set(
     "__info__/1",
     nativeDefinition(module.name, "__info__/1", (kind) => moduleInfo(open, kind)),
@@ -149,7 +151,7 @@ function defineModule(
 function nameOf(source: Ast, scope: Scope): Ast {
   const first = isCall(source, "__aliases__") ? atomIn(source.args[0]) : undefined;
   if (first === undefined || first === "Elixir" || scope.module === undefined) return expand(source, scope);
-  addAlias(scope, first, `${scope.module.name}.${first}`);
+  addAlias(scope, first, `${scope.module.name}.${first}`, source);
   return expand(call("__aliases__", (source as Call).args), scope);
 }
 

@@ -60,13 +60,18 @@ export function keyOf({ name, context, meta }: Variable): string {
   return `${name} ${String(meta?.["counter"] ?? context)}`;
 }
 
+export const quotedAlias = (name: string): string => `quoted ${name}`;
+
 export class Scope {
   readonly unit: Unit;
   builder: Builder;
   bindings: Binding | undefined = undefined;
+  /** One that a macro made is also there under `quotedAlias(name)`. */
   aliases: ReadonlyMap<string, string> = new Map();
   /** The latest first. */
   imports: readonly Import[] = [{ module: KERNEL, accepts: () => true }];
+  /** The modules whose macros may be called. */
+  requires: readonly string[] = [KERNEL];
   module: ElixirModule | undefined = undefined;
   function: FunctionScope | undefined = undefined;
   context: "match" | "guard" | null = null;
@@ -74,6 +79,8 @@ export class Scope {
   isTopLevel = false;
   /** The line of the nearest enclosing node that has one. */
   line = 1;
+  /** How many expressions enclose this place. */
+  depth = 0;
 
   constructor(unit: Unit, builder: Builder) {
     this.unit = unit;
@@ -90,7 +97,23 @@ export class Scope {
   }
 
   values(asts: readonly Ast[]): Operand[] {
-    return asts.map((ast) => this.value(ast));
+    return this.sideBySide(asts, (ast) => this.value(ast));
+  }
+
+  /** Arguments do not see each other's variables, but the code after them sees all. */
+  sideBySide<Item, Result>(items: readonly Item[], compile: (item: Item, index: number) => Result): Result[] {
+    const before = this.bindings;
+    let after = before;
+    const results = items.map((item, index) => {
+      const result = compile(item, index);
+      const added: Binding[] = [];
+      for (let one = this.bindings; one !== undefined && one !== before; one = one.next) added.push(one);
+      after = added.reduceRight<Binding | undefined>((next, one) => ({ ...one, next }), after);
+      this.bindings = before;
+      return result;
+    });
+    this.bindings = after;
+    return results;
   }
 
   /** Compiles the expression so that the function returns its value. */

@@ -35,10 +35,17 @@ export interface SiteInfo {
   readonly catches: boolean;
 }
 
+/** Strings are skipped, because an atom such as `:"$1"` looks like a variable. */
 function usesOf(code: string): Live {
   let live = 0n;
-  for (const match of code.matchAll(/\$(\d+)/g)) live |= 1n << BigInt(match[1] as string);
+  for (const [, index] of code.matchAll(/"(?:[^"\\]|\\.)*"|\$(\d+)/g))
+    if (index !== undefined) live |= 1n << BigInt(index);
   return live;
+}
+
+function namesOf(live: Live): string[] {
+  const bits = live.toString(2);
+  return Array.from(bits.matchAll(/1/g), ({ index }) => `$${bits.length - 1 - index}`).reverse();
 }
 
 /** Finds, for each call, the variables that are needed after it. */
@@ -67,9 +74,7 @@ export function findSites(body: readonly Statement[]): Map<CallStatement, SiteIn
           return live | visit(statement.body, live, live | (onRaise ?? 0n));
         default: {
           const needed = (live | (onRaise ?? 0n)) & ~usesOf(statement.target);
-          const saved = variableNames(statement.variables).filter(
-            (_, index) => (needed >> BigInt(index)) & 1n,
-          );
+          const saved = namesOf(BigInt.asUintN(statement.variables, needed));
           sites.set(statement, { call: statement, saved, catches: onRaise !== undefined });
           return needed | usesOf(statement.code);
         }

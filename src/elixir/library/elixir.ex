@@ -49,6 +49,25 @@ defmodule :elixir do
     end
   end
 
+  # `for` with `into:` or `uniq:`. `run` gets the first accumulator and the function that adds an item to one.
+  def collect(collectable, uniq?, run) do
+    {initial, collector} = Collectable.into(collectable)
+    add = &collector.(&1, {:cont, &2})
+
+    try do
+      if uniq?, do: elem(run.({initial, %{}}, &add_once(&1, &2, add)), 0), else: run.(initial, add)
+    catch
+      kind, reason ->
+        collector.(initial, :halt)
+        :erlang.raise(kind, reason, __STACKTRACE__)
+    else
+      acc -> collector.(acc, :done)
+    end
+  end
+
+  defp add_once({_acc, seen} = state, item, _add) when is_map_key(seen, item), do: state
+  defp add_once({acc, seen}, item, add), do: {add.(acc, item), :maps.put(item, true, seen)}
+
   def build_struct(%module{} = defaults, required, fields) do
     {struct, missing} =
       Enum.reduce(fields, {defaults, required}, fn {key, value}, {struct, missing} ->

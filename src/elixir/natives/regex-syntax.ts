@@ -66,7 +66,8 @@ function refuse(token: string): never {
 function setOf(token: string, { ucp }: RegexOptions): readonly [string, boolean] | undefined {
   const [, caret, posix] = /^\[:(\^?)(\w+):\]$/.exec(token) ?? [];
   const letter = token.length === 2 && token.startsWith("\\") ? token.charAt(1) : "";
-  const [ascii, unicode] = POSIX[posix ?? CLASS_ESCAPES[letter.toLowerCase()] ?? ""] ?? [];
+  const name = posix ?? CLASS_ESCAPES[letter.toLowerCase()] ?? "";
+  const [ascii, unicode] = (Object.hasOwn(POSIX, name) ? POSIX[name] : undefined) ?? [];
   if (ascii !== undefined)
     return [(ucp && unicode) || ascii, caret === "^" || letter !== letter.toLowerCase()];
   const [, kind, negation, property] = /^\\([pP])\{?(\^?)(\w+)\}?$/.exec(token) ?? [];

@@ -24,6 +24,8 @@ export function currentStack(): Term {
 export function traced(thrown: unknown): TracedRaise {
   if (thrown instanceof TracedRaise) return thrown;
   if (thrown instanceof Raise) return new TracedRaise(thrown.class, thrown.reason, currentStack());
+  // The engine has refused a string, an integer or a depth of recursion that is beyond its limits.
+  if (thrown instanceof RangeError) return new TracedRaise("error", "system_limit", currentStack());
   throw thrown;
 }
 

@@ -15,6 +15,7 @@ import { codeById, externalFun, SITES } from "./closures.ts";
 import { currentStack, raiseMessage, type TracedRaise, traced } from "./errors.ts";
 import { MACHINE, SUSPEND } from "./machine.ts";
 import { activate, type Program } from "./modules.ts";
+import { isRunaway } from "./runaway.ts";
 
 /** The kernel module whose functions run Elixir processes. Its callbacks are the `Settings`. */
 export const ELIXIR = "elixir";
@@ -90,7 +91,8 @@ export class Execution {
 
   /** The exit passes all frames, so the code cannot catch it. */
   countQuantum(callsMax: number): void {
-    if (++this.quanta * QUANTUM_SLICES * SLICE_FUEL > callsMax) exit(["endless_loop", currentStack()]);
+    const isEndless = ++this.quanta * QUANTUM_SLICES * SLICE_FUEL > callsMax || isRunaway(this.frames);
+    if (isEndless) exit(["endless_loop", currentStack()]);
   }
 }
 

@@ -23,3 +23,7 @@ export class CompileError extends Error {
     this.problems = problems;
   }
 }
+
+/** The compiler is recursive, and this many levels fit the stack of every JavaScript engine. */
+export const NESTING_MAX = 400;
+export const TOO_DEEP = `expressions may be nested only ${NESTING_MAX} levels deep in the simulator`;

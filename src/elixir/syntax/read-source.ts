@@ -4,8 +4,9 @@ import { binary, encodeUtf8, textOf } from "../terms/binaries.ts";
 import { atomNamed } from "../terms/kinds.ts";
 import { float, integer } from "../terms/numbers.ts";
 import { ANY, type Ast, argument, block, call, isCall, list, literal, NIL, remote, tuple } from "./ast.ts";
-import { CompileError } from "./compile-error.ts";
+import { CompileError, NESTING_MAX, TOO_DEEP } from "./compile-error.ts";
 import { readQuoted, unescapeBytes } from "./quoted-text.ts";
+import { syntaxError } from "./syntax-error.ts";
 import { fieldOf, namedChildren, type Parse, type SyntaxNode } from "./syntax-node.ts";
 
 export interface SourceFile {
@@ -14,19 +15,19 @@ export interface SourceFile {
 }
 
 export function readSource(source: SourceFile, parse: Parse): Ast {
-  const tree = parse(source.text);
-  if ("errorLine" in tree)
-    throw new CompileError("SyntaxError", [
-      { file: source.file, line: tree.errorLine, message: tree.message },
-    ]);
-  return new Reader(source).body(namedChildren(tree));
+  const { root, hasError } = parse(source.text);
+  if (hasError) throw syntaxError(root, source.file, source.text);
+  return new Reader(source).body(namedChildren(root));
 }
+
+const RESERVED = /^(do|end|else|after|rescue|catch|when|and|or|in)$/;
 
 const codePoints = (text: string): Ast =>
   list([...text].map((character) => literal(character.codePointAt(0))));
 
 class Reader {
   private readonly source: SourceFile;
+  private depth = 0;
 
   constructor(source: SourceFile) {
     this.source = source;
@@ -61,9 +62,18 @@ class Reader {
   }
 
   private read(node: SyntaxNode): Ast {
+    if (++this.depth > NESTING_MAX) this.fail(node, TOO_DEEP);
+    const ast = this.form(node);
+    this.depth--;
+    return ast;
+  }
+
+  private form(node: SyntaxNode): Ast {
     const { line } = node;
     switch (node.type) {
       case "identifier":
+        // The grammar takes a reserved word in the wrong place for a name.
+        if (RESERVED.test(this.text(node))) this.fail(node, `unexpected reserved word: ${this.text(node)}`);
         return { kind: "variable", name: this.text(node), context: null, line };
       case "alias":
         return call("__aliases__", this.segments(node), line);

@@ -1,5 +1,7 @@
 /** The concrete syntax tree that tree-sitter-elixir gives, as plain data. The parser is loaded outside the pure code. */
 
+import { NESTING_MAX } from "./compile-error.ts";
+
 export interface SyntaxNode {
   /** The grammar's name for it; for punctuation and keywords, their text. */
   readonly type: string;
@@ -14,8 +16,11 @@ export interface SyntaxNode {
   readonly children: readonly SyntaxNode[];
 }
 
-/** The tree, or the place of the first syntax error. */
-export type Parse = (source: string) => SyntaxNode | { readonly errorLine: number; readonly message: string };
+/** A tree with an error has nodes of the type `ERROR`, or empty tokens that the parser has made up. */
+export type Parse = (source: string) => { readonly root: SyntaxNode; readonly hasError: boolean };
+
+/** Nodes below this depth are left out. The reader refuses such a tree before it gets there. */
+export const TREE_DEPTH_MAX = 3 * NESTING_MAX;
 
 export function fieldOf(node: SyntaxNode, field: string): SyntaxNode | undefined {
   return node.children.find((child) => child.field === field);

@@ -51,25 +51,33 @@ function sign<T extends string | number | bigint>(a: T, b: T): number {
 
 /** Negative, zero or positive. `isStrict` is the order of map keys, in which every integer comes before every float. */
 export function compare(a: Term, b: Term, isStrict = false): number {
+  return compareAt(a, b, isStrict, 0);
+}
+
+/** Parts that lie deeper are compared without recursion, since a linked structure can be deeper than the stack. */
+const RECURSION_MAX = 200;
+
+function compareAt(a: Term, b: Term, isStrict: boolean, depth: number): number {
   if (a === b) return 0;
   const rank = rankOf(a);
   const difference = rank - rankOf(b);
   if (difference !== 0) return difference;
+  if (depth > RECURSION_MAX) return compareDeep(a, b, isStrict);
   switch (rank) {
     case RANK.number:
       return compareNumbers(a, b, isStrict);
     case RANK.atom:
       return sign(atomName(a as Atom), atomName(b as Atom));
     case RANK.tuple:
-      return compareTuples(a as Tuple, b as Tuple, isStrict);
+      return compareTuples(a as Tuple, b as Tuple, isStrict, depth);
     case RANK.bits:
       return sign((a as Bits).bytes, (b as Bits).bytes) || unusedBits(b as Bits) - unusedBits(a as Bits);
     case RANK.list:
-      return compareLists(a, b, isStrict);
+      return compareLists(a, b, isStrict, depth);
     case RANK.map:
-      return compareMaps(a as ElixirMap, b as ElixirMap, isStrict);
+      return compareMaps(a as ElixirMap, b as ElixirMap, isStrict, depth);
     case RANK.fun:
-      return compareFuns(a as Fun, b as Fun);
+      return compareFuns(a as Fun, b as Fun, depth);
     case RANK.empty:
       return 0;
     default:
@@ -89,35 +97,63 @@ function compareNumbers(a: Term, b: Term, isStrict: boolean): number {
   return order === 0 && isStrict ? Number(Object.is(right, -0)) - Number(Object.is(left, -0)) : order;
 }
 
-function compareTuples(a: Tuple, b: Tuple, isStrict: boolean): number {
+function compareTuples(a: Tuple, b: Tuple, isStrict: boolean, depth: number): number {
   let order = a.length - b.length;
-  for (let index = 0; order === 0 && index < a.length; index++) order = compare(a[index], b[index], isStrict);
+  for (let index = 0; order === 0 && index < a.length; index++)
+    order = compareAt(a[index], b[index], isStrict, depth + 1);
   return order;
 }
 
-function compareLists(a: Term, b: Term, isStrict: boolean): number {
+function compareLists(a: Term, b: Term, isStrict: boolean, depth: number): number {
   let left = a;
   let right = b;
   for (; left !== right && isCons(left) && isCons(right); left = tail(left), right = tail(right)) {
-    const order = compare(head(left), head(right), isStrict);
+    const order = compareAt(head(left), head(right), isStrict, depth + 1);
     if (order !== 0) return order;
   }
-  return compare(left, right, isStrict);
+  return compareAt(left, right, isStrict, depth + 1);
 }
 
-function compareMaps(a: ElixirMap, b: ElixirMap, isStrict: boolean): number {
+const column = (entries: readonly Tuple[], index: number): Tuple => entries.map((entry) => entry[index]);
+
+function compareMaps(a: ElixirMap, b: ElixirMap, isStrict: boolean, depth: number): number {
   const difference = mapSize(a) - mapSize(b);
   if (difference !== 0) return difference;
   const [left, right] = [entriesOf(a), entriesOf(b)];
-  const column = (entries: readonly Tuple[], index: number): Tuple => entries.map((entry) => entry[index]);
   return (
-    compareTuples(column(left, 0), column(right, 0), true) ||
-    compareTuples(column(left, 1), column(right, 1), isStrict)
+    compareTuples(column(left, 0), column(right, 0), true, depth) ||
+    compareTuples(column(left, 1), column(right, 1), isStrict, depth)
   );
 }
 
-function compareFuns(a: Fun, b: Fun): number {
-  return sign(a.id, b.id) || compareTuples(a.env, b.env, true) || a.arity - b.arity;
+function compareFuns(a: Fun, b: Fun, depth: number): number {
+  return sign(a.id, b.id) || compareTuples(a.env, b.env, true, depth) || a.arity - b.arity;
+}
+
+/** What decides the order of two containers of one kind, most significant first, and whether it is compared strictly. */
+function partsOf(term: Term, rank: number, isStrict: boolean): (readonly [Term, boolean])[] | undefined {
+  const all = (parts: Tuple, strictly: boolean): [Term, boolean][] => parts.map((part) => [part, strictly]);
+  if (isTuple(term)) return all([term.length, ...term], isStrict);
+  if (isCons(term)) return all([head(term), tail(term)], isStrict);
+  if (rank === RANK.fun) return all([(term as Fun).id, (term as Fun).env, (term as Fun).arity], true);
+  if (rank !== RANK.map) return undefined;
+  const entries = entriesOf(term as ElixirMap);
+  return [...all([entries.length, ...column(entries, 0)], true), ...all(column(entries, 1), isStrict)];
+}
+
+function compareDeep(a: Term, b: Term, isStrict: boolean): number {
+  const pending: (readonly [Term, Term, boolean])[] = [[a, b, isStrict]];
+  for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
+    const [left, right, strictly] = next;
+    const rank = rankOf(left);
+    const parts = left !== right && rank === rankOf(right) ? partsOf(left, rank, strictly) : undefined;
+    const order = parts === undefined ? compare(left, right, strictly) : 0;
+    if (order !== 0) return order;
+    const others = parts && partsOf(right, rank, strictly);
+    for (const [index, [part, isKey]] of [...(parts ?? []).entries()].reverse())
+      pending.push([part, others?.[index]?.[0], isKey]);
+  }
+  return 0;
 }
 
 /** `===`, which is also the equality of patterns and map keys. */

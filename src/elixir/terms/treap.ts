@@ -36,23 +36,27 @@ function hashText(text: string): number {
 
 /** Equal for terms that are `===`. It has 30 bits, so that engines store it without allocating. */
 export function hashOf(term: Term): number {
-  return hashParts(term) >>> 2;
+  return hashParts(term, 0) >>> 2;
 }
 
-function hashParts(term: Term): number {
+/** What lies deeper is left out, so that a term of any depth has a hash. */
+const HASH_DEPTH_MAX = 200;
+
+function hashParts(term: Term, depth: number): number {
+  if (depth > HASH_DEPTH_MAX) return 0;
   if (typeof term === "number" && (term | 0) === term) return mixed(1, term);
   if (isAtom(term)) return hashText(String(term ?? null));
   if (isBitstring(term)) return hashText(term.bytes);
-  if (isTuple(term)) return term.reduce<number>((hash, item) => mixed(hash, hashParts(item)), 3);
+  if (isTuple(term)) return term.reduce<number>((hash, item) => mixed(hash, hashParts(item, depth + 1)), 3);
   if (isNumber(term)) return hashText(isBig(term) ? term.hex : String(toNumber(term)));
   if (isList(term)) {
     const items: Term[] = [];
     collectItems(term, items);
-    return mixed(5, hashParts(items));
+    return mixed(5, hashParts(items, depth));
   }
-  if (isMap(term)) return hashParts(entriesOf(term));
+  if (isMap(term)) return hashParts(entriesOf(term), depth);
   const { id, env } = term as unknown as Fun;
-  return id === undefined ? hashText(String(term)) : mixed(hashText(id), hashParts(env));
+  return id === undefined ? hashText(String(term)) : mixed(hashText(id), hashParts(env, depth));
 }
 
 function order(a: Term, b: Term): number {

@@ -94,6 +94,9 @@ defmodule UndefinedFunctionError do
     start = "function #{Exception.format_mfa(module, error.function, error.arity)} is undefined"
 
     cond do
+      macro_exported?(module, error.function, error.arity) ->
+        start <> " or private. However, there is a macro with the same name and arity. Be sure to require #{inspect(module)} if you intend to invoke this macro"
+
       error.reason == nil and :elixir.module?(module) -> start <> " or private"
       true -> "#{start} (#{error.reason || "module #{inspect(module)} is not available"}). Make sure the module name is correct and has been specified in full (or that an alias has been defined)"
     end
