@@ -1,13 +1,12 @@
 /** Runs a script on one node, as the command `elixir` does. */
 
-import { createCode, Node, type Term } from "../engine/kernel/index.ts";
-import { OTP_MODULES } from "../engine/otp/index.ts";
+import { Node, type Term } from "../engine/kernel/index.ts";
 import type { Compiled } from "./compiler/compile-source.ts";
 import { HALT_EVENT } from "./natives/processes.ts";
 import { externalFun } from "./runtime/closures.ts";
 import { CALLS_MAX } from "./runtime/execution.ts";
 import { OUTPUT_EVENT } from "./runtime/output.ts";
-import { elixirModule, spawnable } from "./runtime/processes.ts";
+import { createElixirCode, spawnable } from "./runtime/processes.ts";
 import type { Binary } from "./terms/kinds.ts";
 
 export interface ScriptOptions {
@@ -24,7 +23,7 @@ export function bootScript(
   const node = new Node({
     index: 0,
     seed,
-    code: createCode([...OTP_MODULES, elixirModule({ program, callsMax })]),
+    code: createElixirCode({ program, callsMax }),
   });
   node.boot(spawnable(externalFun("elixir", "run_script", 1), [main]), 0);
   return node;

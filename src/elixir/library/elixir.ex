@@ -24,13 +24,6 @@ defmodule :elixir do
     :erlang.halt(1)
   end
 
-  def report_crash(:exit, _reason), do: :ok
-
-  def report_crash(_kind, {reason, stacktrace}) do
-    text = Exception.format(:error, reason, stacktrace)
-    write(:stdio, "\n[error] Process #{inspect(self())} raised an exception\n" <> text)
-  end
-
   def exception(message) when is_binary(message), do: RuntimeError.exception(message)
   def exception(module) when is_atom(module), do: module.exception([])
   def exception(%_{__exception__: true} = exception), do: exception

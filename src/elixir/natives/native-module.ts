@@ -1,5 +1,6 @@
 /** The part of a library module that is written in TypeScript. Functions are keyed by `name/arity`. */
 
+import { callRemote } from "../runtime/closures.ts";
 import type { Code } from "../runtime/machine.ts";
 
 export type Functions = Readonly<Record<string, Code>>;
@@ -12,4 +13,9 @@ export interface NativeModule {
   readonly functions?: Functions;
   /** They may also return `waitFor(…)`, or the result of `callFun` or `callRemote`. */
   readonly blocking?: Functions;
+}
+
+/** A `blocking` function that is written in Elixir, in another module. */
+export function delegateTo(module: string, name: string): Code {
+  return (...args) => callRemote(module, name, args);
 }

@@ -1,7 +1,7 @@
 /** Spawning, and the flags and description of a process. */
 
 import type { Context, Mfa, Pid, ProcessInfoItem, Term } from "../../engine/kernel/index.ts";
-import { callRemote, externalFun } from "../runtime/closures.ts";
+import { externalFun } from "../runtime/closures.ts";
 import { badArgument, context } from "../runtime/errors.ts";
 import type { Code } from "../runtime/machine.ts";
 import { spawnable } from "../runtime/processes.ts";
@@ -10,8 +10,11 @@ import { isFun, isTuple, moduleText } from "../terms/kinds.ts";
 import { listOf } from "../terms/lists.ts";
 import { atomArgument, listArgument, textArgument } from "./arguments.ts";
 import { DICTIONARY_MODULES } from "./dictionary.ts";
-import type { Functions, NativeModule } from "./native-module.ts";
+import { delegateTo, type Functions, type NativeModule } from "./native-module.ts";
+import { NODE_MODULES } from "./nodes.ts";
+import { OTP_BRIDGE_MODULES } from "./otp.ts";
 import { localPidArgument, optionsArgument, unsupported } from "./process-arguments.ts";
+import { REGISTRY_MODULES } from "./registry.ts";
 import { SIGNAL_MODULES } from "./signals.ts";
 import { TIMER_MODULES } from "./timers.ts";
 
@@ -66,16 +69,13 @@ function setFlag(flag: Term, value: Term): Term {
   );
 }
 
-/** A function of `:erlang` that is written in Elixir. */
-export const delegateTo =
-  (module: string, name: string): Code =>
-  (...args) =>
-    callRemote(module, name, args);
-
 const processes = onSharedState((ctx) => listOf(ctx.processes()));
 
 export const PROCESS_MODULES: readonly NativeModule[] = [
   ...DICTIONARY_MODULES,
+  ...NODE_MODULES,
+  ...OTP_BRIDGE_MODULES,
+  ...REGISTRY_MODULES,
   ...SIGNAL_MODULES,
   ...TIMER_MODULES,
   { name: "Elixir.Kernel", functions: MAKE_REF, blocking: SPAWNING },
@@ -106,8 +106,14 @@ export const PROCESS_MODULES: readonly NativeModule[] = [
   { name: "elixir", functions: { "draw/0": () => context().draw("elixir") } },
   {
     name: "elixir_process",
+    blocking: {
+      "spawn_labelled/3": onSharedState((ctx, fun, label, link) =>
+        ctx.spawn(spawnable(fun, []), { link: link === true, label: textArgument(label) }),
+      ),
+    },
     functions: {
       "unsupported/2": (what, term) => unsupported(textArgument(what), term),
+      "now_us/0": () => Math.floor(context().now()),
       "set_view_label/1": (label) => {
         context().setLabel(textArgument(label));
         return "ok";

@@ -29,6 +29,12 @@ export function traced(thrown: unknown): TracedRaise {
   throw thrown;
 }
 
+/** The reason with which a process exits when it does not catch something. */
+export function exitReason({ class: kind, reason, stack }: TracedRaise): Term {
+  if (kind === "exit") return reason;
+  return [kind === "throw" ? ["nocatch", reason] : reason, stack];
+}
+
 /** `{class, reason, stacktrace}`. */
 export function caught(thrown: unknown): Tuple {
   const raised = traced(thrown);

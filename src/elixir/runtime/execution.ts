@@ -6,6 +6,8 @@ import {
   become,
   type Context,
   exit,
+  keepAllResults,
+  type Mfa,
   type Term,
   work,
 } from "../../engine/kernel/index.ts";
@@ -13,7 +15,7 @@ import { textOf } from "../terms/binaries.ts";
 import type { Binary, Tuple } from "../terms/kinds.ts";
 import { codeById, externalFun, SITES } from "./closures.ts";
 import { currentStack, raiseMessage, type TracedRaise, traced } from "./errors.ts";
-import { MACHINE, SUSPEND } from "./machine.ts";
+import { type Code, MACHINE, SUSPEND } from "./machine.ts";
 import { activate, type Program } from "./modules.ts";
 import { isRunaway } from "./runaway.ts";
 
@@ -89,6 +91,15 @@ export class Execution {
     return true;
   }
 
+  /** Copying a deep stack often would take quadratic time. */
+  isDueToBecome(waits: number): boolean {
+    const isDue =
+      this.quanta > 0
+        ? this.frames.length < 1000 * waits
+        : waits >= WAITS_BETWEEN_BECOMES + (this.frames.length >> 4);
+    return isDue && this.raised === undefined;
+  }
+
   /** The exit passes all frames, so the code cannot catch it. */
   countQuantum(callsMax: number): void {
     const isEndless = ++this.quanta * QUANTUM_SLICES * SLICE_FUEL > callsMax || isRunaway(this.frames);
@@ -104,44 +115,76 @@ function enter(ctx: Context): Settings {
   return settings;
 }
 
-/** One step of an execution, with the wait that follows it. True when it has ended. */
-function* proceed(ctx: Context, execution: Execution): Blocking<boolean> {
-  const { callsMax } = enter(ctx);
-  const state = execution.advance();
-  if (state === "done") return true;
+/**
+ * Runs an execution to its end and returns its result. That of a whole process may instead go on as `elixir:resume` with
+ * its frames. `firstWait` is what an execution that has already begun waits for.
+ */
+function* drive(ctx: Context, execution: Execution, isProcess: boolean, firstWait?: Wait): Blocking<Term> {
+  let wait = firstWait;
+  for (let waits = 1; ; waits++) {
+    if (wait === undefined) {
+      const { callsMax } = enter(ctx);
+      if (execution.advance() === "done") return execution.value;
+      wait = takeWait();
+      if (wait === undefined) execution.countQuantum(callsMax);
+    }
+    if (wait === undefined) yield* work(QUANTUM_US);
+    else {
+      execution.quanta = 0;
+      try {
+        execution.value = yield* wait(ctx);
+      } catch (thrown) {
+        MACHINE.at = execution.at;
+        execution.raised = traced(thrown);
+      }
+      wait = undefined;
+    }
+    if (isProcess && execution.isDueToBecome(waits)) {
+      const { frames, value, at, quanta } = execution;
+      return continueAs(ELIXIR, "resume", [frames.slice(), value, at, quanta]);
+    }
+  }
+}
+
+type Wait = NonNullable<typeof MACHINE.wait>;
+
+function takeWait(): Wait | undefined {
   const { wait } = MACHINE;
   MACHINE.wait = undefined;
-  if (wait === undefined) {
-    execution.countQuantum(callsMax);
-    yield* work(QUANTUM_US);
-    return false;
-  }
-  execution.quanta = 0;
-  try {
-    execution.value = yield* wait(ctx);
-  } catch (thrown) {
-    MACHINE.at = execution.at;
-    execution.raised = traced(thrown);
-  }
-  return false;
+  return wait;
 }
 
-/** Calls an Elixir function from blocking TypeScript code, such as a callback of a behaviour. */
-export function* callElixir(ctx: Context, fun: Term, args: Tuple): Blocking<Term> {
-  const execution = new Execution([["apply", fun, args]]);
-  while (!(yield* proceed(ctx, execution)));
-  return execution.value;
+/** Calls an Elixir function from blocking TypeScript code. */
+export function callElixir(ctx: Context, fun: Term, args: Tuple): Blocking<Term> {
+  return drive(ctx, new Execution([["apply", fun, args]]), false);
 }
 
-/** Runs the whole of a process, which goes on as `elixir:resume` with its frames from time to time. */
-export function* runProcess(ctx: Context, execution: Execution): Blocking<Become | undefined> {
-  for (let waits = 1; !(yield* proceed(ctx, execution)); waits++) {
-    const { frames, value, at, quanta, raised } = execution;
-    // Copying a deep stack often would take quadratic time.
-    const isDue = quanta > 0 ? frames.length < 1000 * waits : waits >= WAITS_BETWEEN_BECOMES;
-    if (isDue && raised === undefined) return become(ELIXIR, "resume", [frames.slice(), value, at, quanta]);
-  }
-  return undefined;
+/** As `callElixir` for a callback of a behaviour: it runs at once, and the result is a generator only if it has not ended. */
+export function callEagerly(ctx: Context, run: Code, args: Tuple): Term | Blocking<Term> {
+  enter(ctx);
+  // One slice bounds the number of results.
+  keepAllResults();
+  MACHINE.at = null;
+  MACHINE.fuel = SLICE_FUEL;
+  const result = run(...args);
+  if (result !== SUSPEND) return result;
+  return drive(ctx, new Execution(MACHINE.frames.splice(0).reverse(), null, MACHINE.at), false, takeWait());
+}
+
+/** When the function of a process returns this, the process goes on as a function of a kernel module. */
+export function continueAs(module: string, name: string, args: Tuple): Term {
+  return { $: "become", mfa: [module, name, args] };
+}
+
+/** Runs the whole of a process. */
+export function runProcess(ctx: Context, execution: Execution): Blocking<Term> {
+  return drive(ctx, execution, true);
+}
+
+/** What the kernel is to do after `runProcess` has returned `result`. */
+export function nextFunction(result: Term): Become | undefined {
+  const marker = result as { readonly $?: string; readonly mfa: Mfa } | null;
+  return marker?.$ === "become" ? become(...marker.mfa) : undefined;
 }
 
 /** Calls an Elixir function that does not block, from a native function or the compiler. It uses none of the caller's fuel. */

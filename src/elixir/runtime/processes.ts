@@ -3,26 +3,24 @@
 import {
   type Become,
   type Blocking,
+  type Code,
   type Context,
+  createCode,
   exit,
   type Mfa,
   type Module,
   type Term,
 } from "../../engine/kernel/index.ts";
+import { OTP_MODULES } from "../../engine/otp/index.ts";
 import type { Tuple } from "../terms/kinds.ts";
+import { kernelModuleOf } from "./behaviours.ts";
 import { externalFun } from "./closures.ts";
-import { type TracedRaise, traced } from "./errors.ts";
-import { callElixir, ELIXIR, Execution, runProcess, type Settings } from "./execution.ts";
+import { exitReason, traced } from "./errors.ts";
+import { callElixir, ELIXIR, Execution, nextFunction, runProcess, type Settings } from "./execution.ts";
 
 /** What `ctx.spawn` needs to run `fun` in a new process. */
 export function spawnable(fun: Term, args: Tuple): Mfa {
   return [ELIXIR, "resume", [[["apply", fun, args]], null, null, 0]];
-}
-
-/** The reason with which a process exits when it does not catch something. */
-function exitReason({ class: kind, reason, stack }: TracedRaise): Term {
-  if (kind === "exit") return reason;
-  return [kind === "throw" ? ["nocatch", reason] : reason, stack];
 }
 
 function* resume(
@@ -30,14 +28,33 @@ function* resume(
   ...[frames, value, at, quanta]: [Tuple[], Term, Term, number]
 ): Blocking<Become | undefined> {
   try {
-    return yield* runProcess(ctx, new Execution([...frames], value, at, quanta));
+    return nextFunction(yield* runProcess(ctx, new Execution([...frames], value, at, quanta)));
   } catch (thrown) {
     const raised = traced(thrown);
-    yield* callElixir(ctx, externalFun("elixir", "report_crash", 2), [raised.class, exitReason(raised)]);
+    if (raised.class !== "exit")
+      yield* callElixir(ctx, externalFun("elixir_process", "report_crash", 1), [exitReason(raised)]);
     return exit(exitReason(raised));
   }
 }
 
-export function elixirModule(settings: Settings): Module {
-  return { name: ELIXIR, functions: { resume }, callbacks: settings };
+/** The change of `:sys.replace_state/2`. */
+const replaceState = (ctx: Context, state: Term, fun: Term): Blocking<Term> => callElixir(ctx, fun, [state]);
+
+/** A start function for the server through which other nodes spawn processes on this one. */
+const startLink = (ctx: Context): Blocking<Term> =>
+  callElixir(ctx, externalFun("elixir_node", "start_link", 0), []);
+
+function elixirModule(settings: Settings): Module {
+  return {
+    name: ELIXIR,
+    functions: { resume, replace_state: replaceState, start_link: startLink },
+    callbacks: settings,
+    findModule: (name) =>
+      name.startsWith("Elixir.") || settings.program.modules.has(name) ? kernelModuleOf(name) : undefined,
+  };
+}
+
+/** The code of a node that runs a program beside `others`. Its `values()` are what a scenario lists. */
+export function createElixirCode(settings: Settings, others: readonly Module[] = []): Code {
+  return createCode([...OTP_MODULES, ...others, elixirModule(settings)]);
 }

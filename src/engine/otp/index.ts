@@ -30,7 +30,16 @@ export type {
   StartResult,
   Then,
 } from "./gen-server/server-results.ts";
-export { ignore, noreply, reply, started, stop, stopInit, stopReply } from "./gen-server/server-results.ts";
+export {
+  DECLINED,
+  ignore,
+  noreply,
+  reply,
+  started,
+  stop,
+  stopInit,
+  stopReply,
+} from "./gen-server/server-results.ts";
 export type { StartOptions } from "./gen-server/server-start.ts";
 export { start, startLink, startMonitor } from "./gen-server/server-start.ts";
 export { GEN_SERVER, serverModuleOf, serverStateOf } from "./gen-server/server-state.ts";
@@ -64,6 +73,7 @@ export {
   selectEntries,
   unregisterKey,
   unregisterMatch,
+  unregisterWhere,
   updateValue,
 } from "./registry/registry.ts";
 export type { Via } from "./registry/registry-names.ts";
@@ -78,6 +88,7 @@ export {
 } from "./registry/registry-names.ts";
 export type { RegistryStart } from "./registry/registry-server.ts";
 export { startRegistry } from "./registry/registry-server.ts";
+export { allEntries, isUnique } from "./registry/registry-tables.ts";
 export { sameTerm } from "./same-term.ts";
 export type {
   AutoShutdown,

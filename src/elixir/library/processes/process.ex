@@ -41,6 +41,52 @@ end
 
 # What the modules on processes share.
 defmodule :elixir_process do
+  def report_crash({reason, stacktrace}) do
+    Logger.__report__(fn ->
+      "Process #{inspect(self())} raised an exception\n" <> format_failure(:error, reason, stacktrace)
+    end)
+  end
+
+  # The banner and the stack trace of a crash report, without a final line break.
+  def format_failure(kind, reason, stacktrace) do
+    text =
+      case {kind, reason} do
+        {:exit, {error, [{_, _, _, place} | _] = trace}} when is_list(place) -> Exception.format(:error, error, trace)
+        {:exit, _} -> String.replace_prefix(Exception.format(:exit, reason, stacktrace), "** (exit)", "** (stop)")
+        {:throw, _} -> Exception.format(:error, {:nocatch, reason}, stacktrace)
+        {:error, _} -> Exception.format(:error, reason, stacktrace)
+      end
+
+    String.trim_trailing(text, "\n")
+  end
+
+  def orderly?(reason), do: reason in [:normal, :shutdown] or match?({:shutdown, _}, reason)
+
+  def name_or_pid(pid) when node(pid) == node(), do: kernel_info(pid, :registered_name) || pid
+  def name_or_pid(pid), do: pid
+
+  def flush_exit(pid) do
+    Process.unlink(pid)
+
+    receive do
+      {:EXIT, ^pid, _} -> :ok
+    after
+      0 -> :ok
+    end
+  end
+
+  def deadline(:infinity), do: :infinity
+  def deadline(timeout), do: now_us() + 1000 * timeout
+
+  def time_left(:infinity), do: :infinity
+  def time_left(deadline), do: max(div(deadline - now_us() + 999, 1000), 0)
+
+  # Raises for an option that is not `known`.
+  def check_options(options, known) do
+    for {key, _} = option <- options, key not in known, do: unsupported("option", option)
+    options
+  end
+
   def info(pid) do
     with [{:registered_name, []} | rest] <-
            info(pid, [:registered_name, :status, :message_queue_len, :links, :dictionary, :trap_exit, :reductions]),

@@ -43,6 +43,7 @@ function* handleCall(ctx: Context, request: Term, _from: unknown, apps: Applicat
   if (request === "which_applications")
     return reply(apps.started.map((app) => [app.id, app.pid]).reverse(), apps);
   const [verb, name] = asPair(request);
+  if (verb === "load") return reply("ok", { ...apps, loaded: [name as Application, ...apps.loaded] });
   if (verb === "start") return yield* handleStart(ctx, apps, name);
   if (verb === "ensure_all_started") return yield* handleEnsure(ctx, apps, name);
   return verb === "stop" ? yield* handleStop(ctx, apps, name) : error("function_clause");

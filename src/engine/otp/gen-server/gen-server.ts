@@ -22,6 +22,8 @@ export interface ServerCallbacks<S extends Term> {
 /** The callbacks as the behaviour's own code calls them: it knows nothing of their state. */
 export interface AnyCallbacks {
   init(ctx: Context, args: Term): unknown;
+  /** A supervisor calls it in place of `init`, for a module that may serve either behaviour. */
+  initSupervisor?(ctx: Context, args: Term): unknown;
   handleCall?(ctx: Context, request: Term, from: From, state: Term): unknown;
   handleCast?(ctx: Context, request: Term, state: Term): unknown;
   handleInfo?(ctx: Context, message: Term, state: Term): unknown;

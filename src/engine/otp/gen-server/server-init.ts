@@ -12,6 +12,7 @@ import {
   exitReasonOf,
   type FunctionResult,
   isBlocking,
+  isTagged,
   type Pid,
   Raise,
   type Term,
@@ -20,7 +21,7 @@ import { callbacksOf } from "./gen-server.ts";
 import { proceed } from "./server-follow.ts";
 import { serverLoop } from "./server-loop.ts";
 import { giveUpName, holderOf, type OwnName, takeName } from "./server-name.ts";
-import { isThen, type StartResult, type Then } from "./server-results.ts";
+import { DECLINED, isThen, type StartResult, type Then } from "./server-results.ts";
 import type { Server } from "./server-state.ts";
 
 /** How the process of a behaviour comes to life. */
@@ -140,6 +141,10 @@ function enter(
       const next = proceed(ctx, server, state, result[2] as Then | undefined);
       return isBlocking(next) ? enterAfter(server, next) : enterLoop(server, next);
     }
+  }
+  if (isTagged(result as Term, DECLINED)) {
+    fail(ctx, birth, ["error", (result as readonly Term[])[1]]);
+    return undefined;
   }
   const isStop = Array.isArray(result) && result[0] === "stop" && result.length === 2;
   const reason = isStop ? (result[1] as Term) : ["bad_return_value", result as Term];

@@ -21,6 +21,9 @@ export function isThen(then: unknown): then is Then {
   return "timeoutUs" in then && typeof then.timeoutUs === "number" && then.timeoutUs >= 0;
 }
 
+/** `[DECLINED, reason]` from `init` fails the start, and the process exits normally: `{error, Reason}` since OTP 26. */
+export const DECLINED = "$declined";
+
 export type InitResult<S extends Term> =
   | readonly ["ok", S]
   | readonly ["ok", S, Then]

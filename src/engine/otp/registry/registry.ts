@@ -56,7 +56,13 @@ export function unregisterMatch(ctx: Context, registry: string, key: Term, match
   return unregisterWhere(ctx, registry, key, (value) => fits([key, ctx.self, value]));
 }
 
-function unregisterWhere(ctx: Context, registry: string, key: Term, isMeant: (value: Term) => boolean): "ok" {
+/** As `unregisterMatch`, with any test of the value. */
+export function unregisterWhere(
+  ctx: Context,
+  registry: string,
+  key: Term,
+  isMeant: (value: Term) => boolean,
+): "ok" {
   const options = optionsOf(ctx, registry);
   const entries = entriesOf(ctx, registry, key);
   const left = entries.filter(([pid, value]) => pid !== ctx.self || !isMeant(value));

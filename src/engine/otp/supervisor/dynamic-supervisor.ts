@@ -63,6 +63,8 @@ type Settings = Pick<DynamicOptions, "extraArguments" | "strategy"> & {
   readonly maxRestarts: number;
   readonly maxSeconds: number;
   readonly maxChildren: number | undefined;
+  /** The callback module that observers see. */
+  readonly module?: string;
 };
 
 type Answer = CallResult<SupervisorState>;
@@ -91,7 +93,7 @@ export const dynamicCallbacks = {
     const wrong = invalidSetting(settings);
     if (wrong !== undefined) return stopInit(["supervisor_data", wrong]);
     const state: SupervisorState = {
-      module: DYNAMIC_SUPERVISOR,
+      module: settings.module ?? DYNAMIC_SUPERVISOR,
       flags: { strategy: "one_for_one", intensity, period, autoShutdown: "never" },
       children: NO_CHILDREN,
       dynamic: EMPTY_TABLE,

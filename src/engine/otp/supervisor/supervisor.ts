@@ -84,8 +84,8 @@ function* planOf(
   module: string,
   args: Term,
 ): Blocking<Checked<{ readonly flags: Flags; readonly children: Child[] }> | "ignore"> {
-  const { init: initOf } = callbacksOf(ctx.code, module) as { init(ctx: Context, args: Term): unknown };
-  const said = initOf(ctx, args);
+  const callbacks = callbacksOf(ctx.code, module);
+  const said = (callbacks.initSupervisor ?? callbacks.init)(ctx, args);
   const answer = (isBlocking(said) ? yield* said : said) as Term;
   if (answer === "ignore") return "ignore";
   if (!isTagged(answer, "ok") || !Array.isArray(answer[1]) || answer[1].length !== 2) {

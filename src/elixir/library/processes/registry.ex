@@ -1,0 +1,148 @@
+# The tables and processes are the engine's registry. natives/registry.ts has the functions that need no conversion.
+defmodule Registry do
+  def child_spec(options),
+    do: %{id: Keyword.get(options, :name, Registry), start: {Registry, :start_link, [options]}, type: :supervisor}
+
+  def start_link(options) do
+    keys =
+      case options[:keys] do
+        keys when keys in [:unique, :duplicate] -> keys
+        {:duplicate, by} when by in [:key, :pid] -> :duplicate
+        other -> invalid(:keys, "given and be one of :unique, :duplicate, {:duplicate, :key}, or {:duplicate, :pid}", other)
+      end
+
+    Keyword.has_key?(options, :name) || raise(ArgumentError, "expected :name option to be present")
+    name = option(options, :name, nil, &is_atom/1, "an atom")
+    meta = option(options, :meta, [], &Keyword.keyword?/1, "a keyword list")
+    option(options, :partitions, 1, &(is_integer(&1) and &1 > 0), "a positive integer")
+    listeners = option(options, :listeners, [], &(is_list(&1) and Enum.all?(&1, fn one -> is_atom(one) end)), "a list of named processes")
+
+    with {:ok, _} = started <- :elixir_registry.start_link(name, keys, listeners) do
+      for {key, value} <- meta, do: put_meta(name, key, value)
+      started
+    end
+  end
+
+  defp option(options, key, default, valid?, expected) do
+    value = Keyword.get(options, key, default)
+    if valid?.(value), do: value, else: invalid(key, expected, value)
+  end
+
+  defp invalid(key, expected, value), do: raise(ArgumentError, "expected #{inspect(key)} to be #{expected}, got: #{inspect(value)}")
+
+  def update_value(registry, key, fun) when is_atom(registry) and is_function(fun, 1) do
+    :elixir_registry.unique?(registry) ||
+      raise(ArgumentError, "Registry.update_value/3 is not supported for {:duplicate, :pid} registries")
+
+    case values(registry, key, self()) do
+      [value] -> :elixir_registry.put_value(registry, key, fun.(value))
+      [] -> :error
+    end
+  end
+
+  def dispatch(registry, key, callback, options \\ [])
+      when is_atom(registry) and is_list(options) and (is_function(callback, 1) or tuple_size(callback) == 3) do
+    case {lookup(registry, key), callback} do
+      {[], _} -> :ok
+      {entries, {module, name, args}} -> apply(module, name, [entries | args])
+      {entries, fun} -> fun.(entries)
+    end
+
+    :ok
+  end
+
+  def match(registry, key, pattern, guards \\ []) when is_atom(registry) and is_list(guards) do
+    rows = for entry <- lookup(registry, key), do: {key, entry}
+    run(rows, [{{:_, {:_, pattern}}, guards, [{:element, 2, :"$_"}]}])
+  end
+
+  def count_match(registry, key, pattern, guards \\ []), do: length(match(registry, key, pattern, guards))
+
+  def unregister_match(registry, key, pattern, guards \\ []) do
+    own = for {pid, value} <- match(registry, key, pattern, guards), pid == self(), do: value
+    :elixir_registry.unregister_values(registry, key, own)
+  end
+
+  def select(registry, spec) when is_atom(registry) and is_list(spec), do: selected(registry, spec, "select/2")
+
+  def count_select(registry, spec) when is_atom(registry) and is_list(spec),
+    do: Enum.count(selected(registry, spec, "count_select/2"), &(&1 == true))
+
+  defp selected(registry, spec, function) do
+    clauses =
+      Enum.map(spec, fn
+        {{key, pid, value}, guards, body} -> {{key, {pid, value}}, guards, body}
+        _ -> raise ArgumentError, "invalid match specification in Registry.#{function}: #{inspect(spec)}"
+      end)
+
+    run(:elixir_registry.entries(registry), clauses)
+  end
+
+  defp run(_rows, []), do: []
+  defp run(rows, spec), do: :ets.match_spec_run(rows, :ets.match_spec_compile(spec))
+
+  def lock(registry, key, fun) when is_atom(registry) and is_function(fun, 0) do
+    # It raises for an unknown registry.
+    :elixir_registry.unique?(registry)
+    GenServer.start(Registry.Locks, %{}, name: Registry.Locks)
+    hold = GenServer.call(Registry.Locks, {:lock, {registry, key}}, :infinity)
+
+    try do
+      fun.()
+    after
+      GenServer.cast(Registry.Locks, {:unlock, hold})
+    end
+  end
+
+  ## Names of the form {:via, Registry, name}
+
+  def whereis_name({registry, key, _value}), do: whereis_name({registry, key})
+
+  def whereis_name({registry, key}) do
+    :elixir_registry.unique?(registry) || raise(ArgumentError, ":via is not supported for duplicate registries")
+
+    case lookup(registry, key) do
+      [{pid, _}] -> pid
+      [] -> :undefined
+    end
+  end
+
+  def register_name({registry, key}, pid), do: register_name({registry, key, nil}, pid)
+
+  def register_name({registry, key, value}, pid) when pid == self(),
+    do: if(match?({:ok, _}, register(registry, key, value)), do: :yes, else: :no)
+
+  def unregister_name(name), do: unregister(elem(name, 0), elem(name, 1))
+
+  def send(name, message) do
+    case lookup(elem(name, 0), elem(name, 1)) do
+      [{pid, _}] -> :erlang.send(pid, message)
+      [] -> :erlang.error(:badarg)
+    end
+  end
+end
+
+# The server of `Registry.lock/3`. For each key it has a queue of `{monitor, caller}`, whose first entry holds the lock.
+defmodule Registry.Locks do
+  def init(queues), do: {:ok, queues}
+
+  def handle_call({:lock, key}, {pid, _} = from, queues),
+    do: {:noreply, put_queue(queues, key, Map.get(queues, key, []) ++ [{Process.monitor(pid), from}])}
+
+  def handle_cast({:unlock, hold}, queues) do
+    Process.demonitor(hold, [:flush])
+    {:noreply, release(queues, hold)}
+  end
+
+  def handle_info({:DOWN, hold, _, _, _}, queues), do: {:noreply, release(queues, hold)}
+
+  defp release(queues, hold),
+    do: Enum.reduce(queues, queues, fn {key, queue}, queues -> put_queue(queues, key, List.keydelete(queue, hold, 0)) end)
+
+  defp put_queue(queues, key, []), do: Map.delete(queues, key)
+
+  defp put_queue(queues, key, [{hold, from} = first | _] = queue) do
+    if not match?(%{^key => [^first | _]}, queues), do: GenServer.reply(from, hold)
+    Map.put(queues, key, queue)
+  end
+end

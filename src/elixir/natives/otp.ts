@@ -1,0 +1,92 @@
+/** The clients of the behaviours in `engine/otp`. A server is a pid or `{name, node}`, and the library converts exit reasons. */
+
+import { type Blocking, type Context, exit, type Term } from "../../engine/kernel/index.ts";
+import {
+  call,
+  cast,
+  type From,
+  GEN_SERVER,
+  replyTo,
+  type ServerName,
+  stopServer,
+  supervisor,
+  sys,
+} from "../../engine/otp/index.ts";
+import { context } from "../runtime/errors.ts";
+import { continueAs, ELIXIR } from "../runtime/execution.ts";
+import { type Code, waitFor } from "../runtime/machine.ts";
+import { onSharedState } from "../runtime/shared-state.ts";
+import { isPid, isRef, type Tuple } from "../terms/kinds.ts";
+import { atomArgument } from "./arguments.ts";
+import type { NativeModule } from "./native-module.ts";
+import { addressOf } from "./process-arguments.ts";
+
+type NameOnNode = readonly [name: string, node: string];
+
+function serverOf(ctx: Context, server: Term): ServerName {
+  if (isPid(server)) return server;
+  return addressOf(ctx, server as NameOnNode) ?? exit([["nodedown", (server as NameOnNode)[1]], null]);
+}
+
+/** The arguments of the native function are the server, one value and a timeout. */
+const client = (
+  ask: (ctx: Context, to: ServerName, value: Term, timeoutUs: number) => Blocking<Term>,
+): Code =>
+  onSharedState((ctx, server, value, timeout) => {
+    const to = serverOf(ctx, server);
+    const timeoutUs = timeout === "infinity" ? Number.POSITIVE_INFINITY : 1000 * (timeout as number);
+    return waitFor((running) => ask(running, to, value, timeoutUs));
+  });
+
+const SYSTEM_REQUESTS = {
+  get_state: sys.getState,
+  get_status: sys.getStatus,
+  suspend: sys.suspend,
+  resume: sys.resume,
+};
+
+export const OTP_BRIDGE_MODULES: readonly NativeModule[] = [
+  {
+    name: "elixir_otp",
+    functions: {
+      "server_module?/1": (module) => "init" in (context().code.get(atomArgument(module))?.callbacks ?? {}),
+      "continue_as_server/4": (starter, isLinked, module, argument) =>
+        continueAs(GEN_SERVER, "init_it", [
+          starter,
+          isLinked === true ? starter : undefined,
+          module,
+          argument,
+          undefined,
+        ]),
+      "check_child/1": (spec) => {
+        const checked = supervisor.checkChildSpecs([spec]);
+        return checked.ok ? ["ok", checked.value[0]] : ["error", checked.error];
+      },
+      /** The engine's `undefined` would be read as `nil`. */
+      "with_undefined/1": (tuple) =>
+        (tuple as Tuple).map((item) => (item === undefined ? "undefined" : item)),
+    },
+    blocking: {
+      "call/3": client(call),
+      "stop/3": client(stopServer),
+      "system/3": client((ctx, to, request, timeoutUs) =>
+        SYSTEM_REQUESTS[request as keyof typeof SYSTEM_REQUESTS](ctx, to, timeoutUs),
+      ),
+      "replace_state/3": client((ctx, to, fun, timeoutUs) =>
+        sys.replaceState(ctx, to, [ELIXIR, "replace_state", [fun]], timeoutUs),
+      ),
+      "cast/2": onSharedState((ctx, server, request) => {
+        const to = isPid(server) ? server : addressOf(ctx, server as NameOnNode);
+        if (to !== undefined) cast(ctx, to, request);
+        return "ok";
+      }),
+      "reply/2": onSharedState((ctx, from, value) => {
+        const [pid, tag] = from as From;
+        // The engine takes every reference for an alias, but one from `make_ref/0` is only a tag.
+        if (isRef(tag) && tag.slot < 0) ctx.send(pid, [tag, value]);
+        else replyTo(ctx, from as From, value);
+        return "ok";
+      }),
+    },
+  },
+];
