@@ -113,7 +113,6 @@ const architecture: Architecture = {
       ...["stopReply", "sys"],
     ],
     "src/engine/otp/gen-statem/": ["genStatem", "keepStateAndData", "stopAndReply"],
-    "src/platform/foundation/shared-data/": ["compareClocks"],
   },
 };
 

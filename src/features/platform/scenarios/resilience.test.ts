@@ -5,6 +5,7 @@ import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../../engine/world/fault-script.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
+import { runShardsInProcess } from "../../../engine/world/shards/in-process.ts";
 import {
   readAgentStates,
   readAlertHistory,
@@ -39,6 +40,14 @@ describe("an outage", { timeout: 60_000 }, () => {
     expect(accuracyWith(plan, "off")).toBeLessThan(undisturbed - 0.2);
   });
 
+  test("of the helpers' supervisor does not delay a vote", () => {
+    const plan = "at 0.5 s: suspend n1:helper_supervisor for 9 s\nat 3 s: propose learning_rate = 0.05";
+    const outcomeWith = (resilience: string) =>
+      summarizePlatform(open(plan, { resilience, trialEveryTasks: 0 })(4).nodes).proposals[0]?.outcome;
+    expect(outcomeWith("on")).toBe("accepted");
+    expect(outcomeWith("off")).not.toBe("accepted");
+  });
+
   test.each(["comms", "data_pool"])("of %s leaves the agents fresh examples", (name) => {
     const isEchoing = (resilience: string) => {
       const { nodes } = open(`at 1 s: suspend n1:${name} for 20 s`, { resilience, trialEveryTasks: 0 })(9);
@@ -66,6 +75,31 @@ at 1 s: suspend n1:comms_sup`;
     expect(cause).toBe("comms_sup on n1 is unhealthy");
   });
 });
+
+describe("the status", { timeout: 60_000 }, () => {
+  test("goes from Starting to Healthy with nothing between", () => {
+    const until = open("");
+    const words = Array.from({ length: 40 }, (_, step) => readStatus(until(step / 20)).word);
+    expect([...new Set(words)]).toEqual(["Starting", "Healthy"]);
+  });
+
+  test.each([
+    ["at 1 s: suspend n1:agent_01 for 9 s", {}, "agent_01 is not answering"],
+    ["at 1 s: suspend n1:alerts for 9 s", {}, "alerts on n1 is unhealthy"],
+    ["at 3 s: crash n4", { nodes: 3, agentsPerNode: 1, with: "kubernetes" }, "n4 is down"],
+  ])("is not Healthy after %s", (plan, parameters, cause) => {
+    const world = open(plan, { taskEveryMs: 5_000, ...parameters })(4);
+    expect(readStatus(world)).toMatchObject({ word: "Degraded", cause });
+  });
+});
+
+test("a run with fallbacks and pushed settings is the same on several shards", () => {
+  const options = optionsFor("platform", 3, { ...SMALL, nodes: 2, agentsPerNode: 1, configPush: "on" });
+  const plan = "at 0.5 s: suspend n2:comms for 9 s\nat 1 s: configure agents.task_interval_ms = 400";
+  const inputs = scriptOf(`${plan}\nat 2.5 s: reset the configuration`, options.scenario.actions);
+  const hashOn = (shards: number) => runShardsInProcess({ ...options, inputs, shards }, 3_000_000).hash;
+  expect(hashOn(2)).toBe(hashOn(1));
+}, 60_000);
 
 describe("the alert on a stalled search", { timeout: 60_000 }, () => {
   test.each([

@@ -9,7 +9,7 @@ import type { Node } from "../../../engine/kernel/index.ts";
 import { type Reach, readQuorumStatus } from "../../foundation/consensus/index.ts";
 import { readAlertBook } from "../../foundation/health/index.ts";
 import { memberNodes } from "../features/extra-nodes.ts";
-import { readServices, SEARCH_STALLED, type ServiceRow } from "../foundation/index.ts";
+import { readHealth, readServices, SEARCH_STALLED, type ServiceRow } from "../foundation/index.ts";
 import { readPlacement } from "./placement.ts";
 
 /** `cut_off`: up, but without a working link to the leader, or while there is none to the voter that reaches most others. */
@@ -27,8 +27,8 @@ export interface ClusterStatus {
   readonly healthyServices: number;
 }
 
-/** Time for the first health reports and the first election. */
-const STARTING_US = 1_000_000;
+/** Time for the first election and the second round of health checks; the first round finds no leader yet. */
+const STARTING_US = 1_500_000;
 
 const STATE_TEXT = { down: "down", paused: "paused", cut_off: "cut off" } as const;
 
@@ -55,12 +55,15 @@ export function readStatus(world: Reach & { readonly nowUs: number }): ClusterSt
     quorum?.state === "electing" ? "no leader" : null,
     stalledText(world.nodes),
     services.length === 0 ? "no health monitor is running" : servicesText(ailing),
-    waiting.length === 0
-      ? null
-      : `${subject(
-          waiting.map(({ agent }) => agent),
-          "agents",
-        )} not running`,
+    agentsText(
+      waiting.map(({ agent }) => agent),
+      "not running",
+    ),
+    agentsText(
+      readHealth(world.nodes).nodes.flatMap((node) => node.unresponsiveAgents),
+      "not answering",
+    ),
+    extraNodesText(world.nodes),
   ];
   const cause = causes.find((one) => one !== null) ?? null;
   if (cause === null) return { word: "Healthy", cause, ...counts };
@@ -76,6 +79,16 @@ function nodesText(nodes: readonly NodeState[]): string | null {
     return names.length === 0 ? [] : `${subject(names, "nodes")} ${text}`;
   });
   return parts.length === 0 ? null : parts.join(", ");
+}
+
+/** A feature's extra node has no health monitor, so only the state of the whole node is known. */
+function extraNodesText(nodes: readonly Node[]): string | null {
+  const lost = nodes.slice(memberNodes(nodes).length).find(({ up, paused }) => !up || paused);
+  return lost === undefined ? null : `${lost.name} is ${lost.up ? "paused" : "down"}`;
+}
+
+function agentsText(agents: readonly string[], state: string): string | null {
+  return agents.length === 0 ? null : `${subject(agents, "agents")} ${state}`;
 }
 
 function stalledText(nodes: readonly Node[]): string | null {

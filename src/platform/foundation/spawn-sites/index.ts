@@ -6,6 +6,7 @@ export { defineCoordinator, runIsolated } from "./isolated-work.ts";
 export {
   defineHelper,
   HELPER_MODULES,
+  HELPER_SUPERVISOR,
   helperSupervisorChild,
   isUnsupervised,
   RUN,

@@ -19,7 +19,7 @@ import {
 import { isFlagOff, isFlagOn } from "../feature-flags/index.ts";
 
 const HELPER = "helper";
-const HELPER_SUPERVISOR = "helper_supervisor";
+export const HELPER_SUPERVISOR = "helper_supervisor";
 
 /** Seeded bug: the supervisor does not restart a helper that has crashed. */
 const NEVER_RESTARTED = "helpers_never_restarted";

@@ -8,7 +8,14 @@
 
 import { type Context, isTagged, type Module, type Pid, type Term } from "../../../engine/kernel/index.ts";
 import { CONSENSUS, submitAsync } from "../../foundation/consensus/index.ts";
-import { defineHelper, isUnsupervised, RUN, startHelper } from "../../foundation/spawn-sites/index.ts";
+import { shouldBypass } from "../../foundation/service/index.ts";
+import {
+  defineHelper,
+  HELPER_SUPERVISOR,
+  isUnsupervised,
+  RUN,
+  startHelper,
+} from "../../foundation/spawn-sites/index.ts";
 import { agentOf, findProposal, type VariablesState } from "../variables/index.ts";
 import { localView } from "./client.ts";
 import {
@@ -69,6 +76,8 @@ export function startCarrier(ctx: Context, submission: Submission): string | und
   const [word = ""] = key.split(":", 1);
   const kind = CARRIERS.get(word);
   if (kind === undefined || (kind === ENROLMENT_CARRIER && !isUnsupervised(ctx, kind))) return undefined;
+  // Waiting for a carrier that a hung supervisor never starts would delay every step of every vote.
+  if (shouldBypass(ctx, HELPER_SUPERVISOR) && !isUnsupervised(ctx, kind)) return undefined;
   const untilUs = word === "open" ? ctx.now() + GIVE_UP_TICKS * TICK_US : Number.MAX_SAFE_INTEGER;
   const carrier: Carrier = { key, session, sequence, command, issuedUs, owner: ctx.self, untilUs };
   return startHelper(ctx, kind, $order === undefined ? carrier : { ...carrier, $order }) ? kind : undefined;
