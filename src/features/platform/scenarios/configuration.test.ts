@@ -46,7 +46,8 @@ at 1.2 s: configure events.retention = 700`,
       { "events.retention": 700 },
     ],
   ])("%s", (_name, plan, changed) => {
-    expect(play(7, `${change}\n${plan}`)).toMatchObject({ changed, stale: [], violated: undefined });
+    const { tasks: _tasks, ...outcome } = play(7, `${change}\n${plan}`);
+    expect(outcome).toEqual({ changed, stale: [], violated: undefined });
   });
 
   test("that deletes the changes is caught", () => {

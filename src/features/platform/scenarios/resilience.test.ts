@@ -16,9 +16,14 @@ import {
 
 const SMALL = { nodes: 1, agentsPerNode: 2, resilience: "on" };
 
-function open(plan: string, parameters: Parameters = {}) {
+function open(plan: string, parameters: Parameters = {}, defects: string[] = []) {
   const options = optionsFor("platform", 3, { ...SMALL, ...parameters });
-  const run = new Run({ ...options, inputs: scriptOf(plan, options.scenario.actions), isLean: true });
+  const run = new Run({
+    ...options,
+    inputs: scriptOf(plan, options.scenario.actions),
+    defects,
+    isLean: true,
+  });
   return (seconds: number) => {
     run.advance(seconds * 1_000_000, Number.POSITIVE_INFINITY);
     expect(run.checks.firstViolation).toBeUndefined();
@@ -116,6 +121,11 @@ describe("the alert on a stalled search", { timeout: 60_000 }, () => {
     expect(readStatus(until(11.5)).word).not.toBe("Healthy");
     expect(stalls(until(16))).toMatchObject([{ resolvedAtUs: expect.any(Number) }]);
     expect(readStatus(until(16)).word).toBe("Healthy");
+  });
+
+  test("fires when no agent gets a turn for a trial", () => {
+    const until = open("at 0.5 s: suspend n1:process_registry for 18 s", {}, ["search_needs_registry"]);
+    expect(stalls(until(17))).toMatchObject([{ subject: "n1", resolvedAtUs: null }]);
   });
 
   test("stays silent while the search is switched off", () => {
