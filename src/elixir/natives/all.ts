@@ -12,6 +12,7 @@ import type { NativeModule } from "./native-module.ts";
 import { PROCESS_MODULES } from "./processes.ts";
 import { REGEX_MODULES } from "./regex.ts";
 import { STRING_MODULES } from "./strings.ts";
+import { TABLE_MODULES } from "./tables/all.ts";
 import { TIME_MODULES } from "./time.ts";
 
 export const NATIVE_MODULES: readonly NativeModule[] = [
@@ -26,5 +27,6 @@ export const NATIVE_MODULES: readonly NativeModule[] = [
   ...PROCESS_MODULES,
   ...REGEX_MODULES,
   ...STRING_MODULES,
+  ...TABLE_MODULES,
   ...TIME_MODULES,
 ];

@@ -59,16 +59,17 @@ function hashParts(term: Term, depth: number): number {
   return id === undefined ? hashText(String(term)) : mixed(hashText(id), hashParts(env, depth));
 }
 
-function order(a: Term, b: Term): number {
+/** Without `isStrict`, `1` and `1.0` are the same key, as in an `ordered_set`. */
+function order(a: Term, b: Term, isStrict: boolean): number {
   return Number.isSafeInteger(a) && Number.isSafeInteger(b)
     ? (a as number) - (b as number)
-    : compare(a, b, true);
+    : compare(a, b, isStrict);
 }
 
 /** Undefined when the key is absent. */
-export function treapGet(root: Treap, key: Term): Term {
+export function treapGet(root: Treap, key: Term, isStrict = true): Term {
   for (let node = root; node !== null; ) {
-    const side = order(key, node[0]);
+    const side = order(key, node[0], isStrict);
     if (side === 0) return node[1];
     node = side < 0 ? node[3] : node[4];
   }
@@ -76,27 +77,27 @@ export function treapGet(root: Treap, key: Term): Term {
 }
 
 /** Of two equal priorities, the smaller key is nearer to the root. */
-export function treapPut(node: Treap, key: Term, value: Term): Branch {
+export function treapPut(node: Treap, key: Term, value: Term, isStrict = true): Branch {
   if (node === null) return [key, value, hashOf(key), null, null];
-  const side = order(key, node[0]);
+  const side = order(key, node[0], isStrict);
   if (side === 0) return [key, value, node[2], node[3], node[4]];
   if (side < 0) {
-    const left = treapPut(node[3], key, value);
+    const left = treapPut(node[3], key, value, isStrict);
     if (left[2] < node[2]) return [node[0], node[1], node[2], left, node[4]];
     return [left[0], left[1], left[2], left[3], [node[0], node[1], node[2], left[4], node[4]]];
   }
-  const right = treapPut(node[4], key, value);
+  const right = treapPut(node[4], key, value, isStrict);
   if (right[2] <= node[2]) return [node[0], node[1], node[2], node[3], right];
   return [right[0], right[1], right[2], [node[0], node[1], node[2], node[3], right[3]], right[4]];
 }
 
-export function treapDelete(node: Treap, key: Term): Treap {
+export function treapDelete(node: Treap, key: Term, isStrict = true): Treap {
   if (node === null) return null;
-  const side = order(key, node[0]);
+  const side = order(key, node[0], isStrict);
   if (side === 0) return join(node[3], node[4]);
   return side < 0
-    ? [node[0], node[1], node[2], treapDelete(node[3], key), node[4]]
-    : [node[0], node[1], node[2], node[3], treapDelete(node[4], key)];
+    ? [node[0], node[1], node[2], treapDelete(node[3], key, isStrict), node[4]]
+    : [node[0], node[1], node[2], node[3], treapDelete(node[4], key, isStrict)];
 }
 
 function join(left: Treap, right: Treap): Treap {
