@@ -1,0 +1,6 @@
+{_, ref} = spawn_monitor(fn -> :persistent_term.put({MyApp, "routes"}, %{"/" => :home}) end)
+receive do: ({:DOWN, ^ref, _, _, _} -> IO.inspect(:persistent_term.get({MyApp, "routes"})))
+:persistent_term.put({MyApp, "limit"}, nil)
+IO.inspect({:persistent_term.get({MyApp, "limit"}, 10), :persistent_term.get({MyApp, "other"}, 10)})
+IO.inspect(Enum.sort(for {{MyApp, key}, _} <- :persistent_term.get(), do: key))
+IO.inspect({:persistent_term.erase({MyApp, "limit"}), :persistent_term.erase({MyApp, "limit"})})

@@ -1,0 +1,8 @@
+{:ok, sent, offset} = DateTime.from_iso8601("2024-03-10T23:45:10.250+05:30")
+received = DateTime.add(sent, 90_500, :millisecond)
+IO.inspect({sent, offset, received, DateTime.compare(sent, received)})
+IO.inspect(for unit <- [:minute, :second, :millisecond], do: DateTime.diff(sent, received, unit))
+IO.puts(DateTime.to_iso8601(DateTime.truncate(received, :second), :extended, offset))
+IO.inspect(received |> DateTime.to_unix(:microsecond) |> DateTime.from_unix!(:microsecond))
+IO.puts(Calendar.strftime(received, "%d/%m/%y %I:%M %p %Z"))
+IO.inspect({DateTime.to_naive(sent), Time.add(DateTime.to_time(sent), 7, :hour), DateTime.shift_zone(sent, "Asia/Tokyo")})
