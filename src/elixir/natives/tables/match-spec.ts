@@ -26,7 +26,7 @@ function invalid(): never {
   throw new InvalidSpec();
 }
 
-const isVariable = (term: Term): term is string =>
+const isVariable = (term: Term): term is `$${number}` =>
   typeof term === "string" && term.startsWith("$") && /^\$(0|[1-9]\d*)$/.test(term);
 
 function partsOf(term: Term): readonly Term[] {
