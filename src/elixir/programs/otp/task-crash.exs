@@ -1,0 +1,5 @@
+Logger.configure(level: :none)
+task = Task.async(fn -> String.to_integer("twelve") end)
+IO.puts("waiting")
+Task.await(task)
+IO.puts("not reached")

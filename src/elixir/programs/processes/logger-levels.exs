@@ -1,0 +1,16 @@
+require Logger
+:logger.update_handler_config(:default, :formatter, Logger.Formatter.new(format: "[$level] $metadata$message\n", metadata: [:user, :job]))
+
+Logger.debug("one")
+Logger.metadata(user: "ann")
+Logger.info(fn -> "two" end, job: 7)
+Logger.configure(level: :warning)
+Logger.info(raise("the message of a disabled level is not evaluated"))
+Logger.warning(["th", ?r, "ee"])
+Logger.metadata(user: nil)
+Logger.log(:critical, code: 4)
+Logger.put_process_level(self(), :none)
+Logger.error("silenced")
+Logger.flush()
+Process.sleep(50)
+IO.inspect({Logger.level(), Logger.metadata(), Logger.compare_levels(:info, :error)})

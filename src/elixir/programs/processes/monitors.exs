@@ -1,0 +1,15 @@
+pid = spawn(fn -> receive do: (reason -> exit(reason)) end)
+Process.register(pid, :worker)
+by_pid = Process.monitor(pid)
+by_name = Process.monitor(:worker)
+dropped = Process.monitor(pid)
+IO.inspect(Process.demonitor(dropped, [:info]))
+send(:worker, :finished)
+
+receive do: ({:DOWN, ^by_pid, :process, ^pid, reason} -> IO.inspect(reason))
+receive do: ({:DOWN, ^by_name, :process, {name, node}, reason} -> IO.inspect({name, node == node(), reason}))
+IO.inspect({Process.alive?(pid), Process.whereis(:worker), Process.demonitor(by_pid, [:flush, :info])})
+
+late = Process.monitor(pid)
+receive do: ({:DOWN, ^late, _, _, reason} -> IO.inspect(reason))
+IO.inspect(Process.info(self(), :messages))
