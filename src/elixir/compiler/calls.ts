@@ -19,6 +19,7 @@ import { raiseError } from "./clauses.ts";
 import { isMacro, remoteTarget, resolve } from "./expand.ts";
 import { readField } from "./map-syntax.ts";
 import { KERNEL, RETURNED, type Scope } from "./scope.ts";
+import { configureAtCompileTime } from "./script-config.ts";
 
 function finishCall(code: string, node: Call, scope: Scope, isTail: boolean): Operand {
   if (scope.context === "guard") scope.fail("cannot invoke this function inside a guard", node.line);
@@ -76,6 +77,7 @@ function shortCircuit(operator: "and" | "or", node: Call, scope: Scope, isTail: 
 export function compileCall(node: Call, scope: Scope, isTail: boolean): Operand {
   const { builder } = scope;
   const { target, args, line } = node;
+  if (scope.isTopLevel) configureAtCompileTime(node, scope);
   const definition = resolve(node, scope);
   if (definition !== undefined) return callDefinition(definition, node, scope, isTail);
   if (typeof target === "string") {

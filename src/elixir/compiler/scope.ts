@@ -71,7 +71,7 @@ export class Scope {
   /** The latest first. */
   imports: readonly Import[] = [{ module: KERNEL, accepts: () => true }];
   /** The modules whose macros may be called. */
-  requires: readonly string[] = [KERNEL];
+  requires: readonly string[] = ["Elixir.Application", KERNEL];
   module: ElixirModule | undefined = undefined;
   function: FunctionScope | undefined = undefined;
   context: "match" | "guard" | null = null;

@@ -1,21 +1,11 @@
-/** The process dictionary, and the settings of the node. */
+/** The process dictionary. */
 
 import type { Pid, Term } from "../../engine/kernel/index.ts";
-import {
-  deleteStored,
-  dictionaryOf,
-  NODE_STORE,
-  putStored,
-  storedAt,
-  storedRows,
-} from "../runtime/dictionary.ts";
+import { deleteStored, dictionaryOf, putStored, storedAt, storedRows } from "../runtime/dictionary.ts";
 import { context } from "../runtime/errors.ts";
-import { MACHINE } from "../runtime/machine.ts";
-import { onSharedState } from "../runtime/shared-state.ts";
-import { isTuple, type Tuple } from "../terms/kinds.ts";
-import { EMPTY, listOf } from "../terms/lists.ts";
+import type { Tuple } from "../terms/kinds.ts";
+import { listOf } from "../terms/lists.ts";
 import { same } from "../terms/order.ts";
-import { listArgument } from "./arguments.ts";
 import type { Functions, NativeModule } from "./native-module.ts";
 
 const own = (): string => dictionaryOf(context().self);
@@ -24,8 +14,6 @@ const orElse = (value: Term, otherwise: Term): Term => (value === undefined ? ot
 /** Elixir's functions cannot tell the value `:undefined` from an absent key. */
 const defined = (value: Term, otherwise: Term = null): Term =>
   value === undefined || value === "undefined" ? otherwise : value;
-
-const setting = onSharedState((ctx, key, otherwise) => orElse(storedAt(ctx, NODE_STORE, key), otherwise));
 
 const LISTING: Functions = {
   "get/0": () => listOf(rows()),
@@ -62,21 +50,6 @@ export const DICTIONARY_MODULES: readonly NativeModule[] = [
     name: "elixir_process",
     functions: {
       "dictionary/1": (pid) => listOf(storedRows(context(), dictionaryOf(pid as Pid))),
-    },
-    blocking: {
-      "setting/2": (key, otherwise) => (MACHINE.context === undefined ? otherwise : setting(key, otherwise)),
-      /** Changes one entry of a setting that is a list of pairs, in one step. `change` is `{value}`, or `nil` to delete it. */
-      "store_setting_entry/3": onSharedState((ctx, setting, key, change) => {
-        const others = listArgument(storedAt(ctx, NODE_STORE, setting) ?? EMPTY).filter(
-          (pair) => !same((pair as Tuple)[0], key),
-        );
-        putStored(ctx, NODE_STORE, setting, listOf(isTuple(change) ? [...others, [key, change[0]]] : others));
-        return "ok";
-      }),
-      "put_setting/2": onSharedState((ctx, key, value) => {
-        putStored(ctx, NODE_STORE, key, value);
-        return "ok";
-      }),
     },
   },
 ];

@@ -12,20 +12,23 @@ import {
   supervisor,
   sys,
 } from "../../engine/otp/index.ts";
+import { replyByPid } from "../runtime/behaviours.ts";
 import { context } from "../runtime/errors.ts";
 import { continueAs, ELIXIR } from "../runtime/execution.ts";
 import { type Code, waitFor } from "../runtime/machine.ts";
 import { onSharedState } from "../runtime/shared-state.ts";
-import { isPid, isRef, type Tuple } from "../terms/kinds.ts";
-import { atomArgument } from "./arguments.ts";
+import { isPid, type Tuple } from "../terms/kinds.ts";
+import { atomArgument, integerArgument } from "./arguments.ts";
 import type { NativeModule } from "./native-module.ts";
-import { addressOf } from "./process-arguments.ts";
+import { addressOf, isNameOnNode } from "./process-arguments.ts";
 
-type NameOnNode = readonly [name: string, node: string];
+/** Longer than any run, and still a safe integer in microseconds. */
+const TIMEOUT_MAX_MS = 2 ** 42;
 
 function serverOf(ctx: Context, server: Term): ServerName {
   if (isPid(server)) return server;
-  return addressOf(ctx, server as NameOnNode) ?? exit([["nodedown", (server as NameOnNode)[1]], null]);
+  if (!isNameOnNode(server)) exit(["noproc", null]);
+  return addressOf(ctx, server) ?? exit([["nodedown", server[1]], null]);
 }
 
 /** The arguments of the native function are the server, one value and a timeout. */
@@ -34,7 +37,10 @@ const client = (
 ): Code =>
   onSharedState((ctx, server, value, timeout) => {
     const to = serverOf(ctx, server);
-    const timeoutUs = timeout === "infinity" ? Number.POSITIVE_INFINITY : 1000 * (timeout as number);
+    const timeoutUs =
+      timeout === "infinity"
+        ? Number.POSITIVE_INFINITY
+        : 1000 * Math.min(integerArgument(timeout, 3, 0), TIMEOUT_MAX_MS);
     return waitFor((running) => ask(running, to, value, timeoutUs));
   });
 
@@ -76,15 +82,12 @@ export const OTP_BRIDGE_MODULES: readonly NativeModule[] = [
         sys.replaceState(ctx, to, [ELIXIR, "replace_state", [fun]], timeoutUs),
       ),
       "cast/2": onSharedState((ctx, server, request) => {
-        const to = isPid(server) ? server : addressOf(ctx, server as NameOnNode);
-        if (to !== undefined) cast(ctx, to, request);
+        const to = isPid(server) ? server : isNameOnNode(server) && addressOf(ctx, server);
+        if (to) cast(ctx, to, request);
         return "ok";
       }),
       "reply/2": onSharedState((ctx, from, value) => {
-        const [pid, tag] = from as From;
-        // The engine takes every reference for an alias, but one from `make_ref/0` is only a tag.
-        if (isRef(tag) && tag.slot < 0) ctx.send(pid, [tag, value]);
-        else replyTo(ctx, from as From, value);
+        if (!replyByPid(ctx, from, value)) replyTo(ctx, from as From, value);
         return "ok";
       }),
     },

@@ -6,7 +6,7 @@ import { inspected } from "../runtime/execution.ts";
 import { isPid, isRef, isTuple } from "../terms/kinds.ts";
 import { listArgument } from "./arguments.ts";
 
-export function pidArgument(term: Term, position = 1): Pid {
+function pidArgument(term: Term, position = 1): Pid {
   return isPid(term) ? term : badArgument(position, "not a pid");
 }
 

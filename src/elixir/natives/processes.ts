@@ -15,6 +15,7 @@ import { NODE_MODULES } from "./nodes.ts";
 import { OTP_BRIDGE_MODULES } from "./otp.ts";
 import { localPidArgument, optionsArgument, unsupported } from "./process-arguments.ts";
 import { REGISTRY_MODULES } from "./registry.ts";
+import { SETTING_MODULES } from "./settings.ts";
 import { SIGNAL_MODULES } from "./signals.ts";
 import { TIMER_MODULES } from "./timers.ts";
 
@@ -76,6 +77,7 @@ export const PROCESS_MODULES: readonly NativeModule[] = [
   ...NODE_MODULES,
   ...OTP_BRIDGE_MODULES,
   ...REGISTRY_MODULES,
+  ...SETTING_MODULES,
   ...SIGNAL_MODULES,
   ...TIMER_MODULES,
   { name: "Elixir.Kernel", functions: MAKE_REF, blocking: SPAWNING },
@@ -89,6 +91,8 @@ export const PROCESS_MODULES: readonly NativeModule[] = [
     functions: {
       ...MAKE_REF,
       "process_flag/2": setFlag,
+      "garbage_collect/0": () => true,
+      "garbage_collect/1": (pid) => context().isAlive(localPidArgument(context(), pid)),
       "halt/1": (code) => {
         context().emit(HALT_EVENT, code);
         return "ok";

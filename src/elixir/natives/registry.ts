@@ -35,7 +35,7 @@ export const REGISTRY_MODULES: readonly NativeModule[] = [
       "lookup/2": operation((ctx, registry, key) => listOf(otp.lookupKey(ctx, registry, key))),
       "keys/2": operation((ctx, registry, pid) => listOf(otp.registeredKeys(ctx, registry, pid as Pid))),
       "values/3": operation((ctx, registry, key, pid) =>
-        listOf(otp.registeredValues(ctx, registry, key, pid as Pid).toReversed()),
+        listOf(otp.registeredValues(ctx, registry, key, pid as Pid)),
       ),
       "count/1": operation(otp.countEntries),
       "meta/2": operation(otp.readMeta),

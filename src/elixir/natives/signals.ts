@@ -4,7 +4,7 @@ import { type AliasMode, type Context, receiveWithin, type Term } from "../../en
 import { badArgument } from "../runtime/errors.ts";
 import { waitFor } from "../runtime/machine.ts";
 import { onSharedState } from "../runtime/shared-state.ts";
-import { isPid, isRef } from "../terms/kinds.ts";
+import { atomName, isAtom, isPid, isRef } from "../terms/kinds.ts";
 import { EMPTY, listOf } from "../terms/lists.ts";
 import { atomArgument } from "./arguments.ts";
 import type { Functions, NativeModule } from "./native-module.ts";
@@ -13,7 +13,6 @@ import {
   isNameOnNode,
   localPidArgument,
   optionsArgument,
-  pidArgument,
   refArgument,
   unsupported,
 } from "./process-arguments.ts";
@@ -44,7 +43,7 @@ function monitor(ctx: Context, to: Term, options: Term = EMPTY): Term {
   if (alias !== undefined && !["explicit_unalias", "demonitor", "reply_demonitor"].includes(alias))
     badArgument(3, "invalid option in list");
   const how = alias === undefined ? {} : { alias };
-  if (isPid(to) || typeof to === "string") return ctx.monitor(to, how);
+  if (isPid(to) || isAtom(to)) return ctx.monitor(isPid(to) ? to : atomName(to), how);
   if (!isNameOnNode(to)) badArgument(2, "not a pid");
   const address = addressOf(ctx, to);
   if (address !== undefined) return ctx.monitor(address, how);
@@ -86,7 +85,7 @@ const alias = onSharedState((ctx, options = EMPTY) =>
 /** Those that `Process` and `:erlang` spell alike. */
 const SHARED: Functions = {
   "exit/2": onSharedState((ctx, pid, reason) => {
-    ctx.exit(pidArgument(pid), reason);
+    ctx.exit(isPid(pid) ? pid : badArgument(1, "invalid destination"), reason);
     return true;
   }),
   "link/1": onSharedState((ctx, pid) => {

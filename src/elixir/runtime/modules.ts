@@ -88,6 +88,10 @@ export function activate(program: Program): Program {
   return before;
 }
 
+export function activeProgram(): Program {
+  return active.program;
+}
+
 export function findModule(name: string): ElixirModule | undefined {
   return active.program.modules.get(name) ?? active.library.find(name);
 }

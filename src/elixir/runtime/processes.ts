@@ -17,6 +17,7 @@ import { kernelModuleOf } from "./behaviours.ts";
 import { externalFun } from "./closures.ts";
 import { exitReason, traced } from "./errors.ts";
 import { callElixir, ELIXIR, Execution, nextFunction, runProcess, type Settings } from "./execution.ts";
+import { isLibraryModule } from "./modules.ts";
 
 /** What `ctx.spawn` needs to run `fun` in a new process. */
 export function spawnable(fun: Term, args: Tuple): Mfa {
@@ -50,7 +51,9 @@ function elixirModule(settings: Settings): Module {
     functions: { resume, replace_state: replaceState, start_link: startLink },
     callbacks: settings,
     findModule: (name) =>
-      name.startsWith("Elixir.") || settings.program.modules.has(name) ? kernelModuleOf(name) : undefined,
+      name.startsWith("Elixir.") || settings.program.modules.has(name) || isLibraryModule(name)
+        ? kernelModuleOf(name)
+        : undefined,
   };
 }
 

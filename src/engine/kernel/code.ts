@@ -252,25 +252,29 @@ export type Code = ReadonlyMap<string, Module>;
 class OpenCode extends Map<string, Module> {
   private readonly find: (name: string) => Module | undefined;
 
-  constructor(find: (name: string) => Module | undefined) {
-    super();
+  constructor(listed: Code, find: (name: string) => Module | undefined) {
+    super(listed);
     this.find = find;
   }
 
   override get(name: string): Module | undefined {
     return super.get(name) ?? this.find(name);
   }
+
+  override has(name: string): boolean {
+    return this.get(name) !== undefined;
+  }
 }
 
 /** Collects modules; two modules of one name are a mistake. */
 export function createCode(modules: readonly Module[]): Code {
   const find = modules.find((module) => module.findModule !== undefined)?.findModule;
-  const code = find === undefined ? new Map<string, Module>() : new OpenCode(find);
+  const code = new Map<string, Module>();
   for (const module of modules) {
     if (code.has(module.name) && code.get(module.name) !== module) {
       throw new Error(`two modules are named "${module.name}": rename one of them`);
     }
     code.set(module.name, module);
   }
-  return code;
+  return find === undefined ? code : new OpenCode(code, find);
 }

@@ -48,10 +48,17 @@ defmodule Application do
     do: Enum.reduce(keys, fetch_env(app, key), fn key, found -> with({:ok, value} <- found, do: Access.fetch(value, key)) end)
 
   def get_all_env(app) when is_atom(app), do: :elixir_process.setting({Application, :env, app}, [])
-  def get_env(app, key, default \\ nil) when is_atom(app), do: elem(List.keyfind(get_all_env(app), key, 0, {key, default}), 1)
+
+  def get_env(app, key, default \\ nil) when is_atom(app) do
+    case fetch_env(app, key) do
+      {:ok, value} -> value
+      :error -> default
+    end
+  end
 
   def fetch_env(app, key) when is_atom(app) do
     case List.keyfind(get_all_env(app), key, 0) do
+      {_, :"$run_time_value"} -> raise "the simulator can read #{inspect(key)} of #{inspect(app)} in a module's body only if its value is a literal"
       {_, value} -> {:ok, value}
       nil -> :error
     end

@@ -308,3 +308,25 @@ defmodule :sys do
     {:status, pid, {:module, :gen_server}, [if(local?, do: :elixir_process.dictionary(pid), else: []), mode, parent, [], details]}
   end
 end
+
+defmodule :gen_server do
+  def start_link(module, argument, options), do: GenServer.start_link(module, argument, options)
+  def start_link(name, module, argument, options), do: GenServer.start_link(module, argument, named(name, options))
+  def start(module, argument, options), do: GenServer.start(module, argument, options)
+  def start(name, module, argument, options), do: GenServer.start(module, argument, named(name, options))
+
+  defp named({:local, name}, options), do: [{:name, name} | options]
+  defp named(name, options), do: [{:name, name} | options]
+
+  def call(server, request), do: calling([server, request])
+  def call(server, request, timeout), do: calling([server, request, timeout])
+
+  defp calling(args) do
+    apply(GenServer, :call, args)
+  catch
+    :exit, {reason, _} -> exit({reason, {:gen_server, :call, args}})
+  end
+
+  def cast(server, request), do: GenServer.cast(server, request)
+  def reply(from, reply), do: GenServer.reply(from, reply)
+end

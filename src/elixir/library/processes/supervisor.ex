@@ -191,6 +191,15 @@ defmodule :elixir_supervisor do
   def to_engine({id, start, restart, shutdown, type, modules}),
     do: to_engine(%{id: id, start: start, restart: restart, shutdown: shutdown, type: type, modules: modules})
 
+  # The engine would take `nil` for the default.
+  def to_engine(%{restart: nil}), do: {:error, {:invalid_restart_type, nil}}
+  def to_engine(%{type: nil}), do: {:error, {:invalid_child_type, nil}}
+  def to_engine(%{shutdown: nil}), do: {:error, {:invalid_shutdown, nil}}
+
+  # The engine has a module of this name too, whose start function takes other arguments.
+  def to_engine(%{start: {:gen_server, name, args}} = spec) when length(args) > 2,
+    do: to_engine(Map.put_new(%{spec | start: {Kernel, :apply, [:gen_server, name, args]}}, :modules, [:gen_server]))
+
   def to_engine(%{id: _, start: {module, name, args}} = spec) when is_list(args) do
     spec = Map.take(spec, [:id, :start, :restart, :shutdown, :type, :modules, :significant])
     spec = %{spec | start: {module, name, List.to_tuple(args)}}

@@ -45,6 +45,7 @@ defmodule Task.Stream do
   defp next(%{runner: runner, watch: watch} = state, config) do
     receive do
       {^runner, _position, :timeout} -> exit({:timeout, {Task.Supervised, :stream, [config.timeout]}})
+      {^runner, _position, {:raised, :exit, reason, _}} -> exit({reason, {Task.Supervised, :stream, [config.timeout]}})
       {^runner, _position, {:raised, kind, reason, stacktrace}} -> :erlang.raise(kind, reason, stacktrace)
       {^runner, _position, outcome} when not config.ordered? -> {[outcome], %{state | running: state.running - 1}}
       {^runner, position, outcome} -> in_order([], %{state | running: state.running - 1, ready: Map.put(state.ready, position, outcome)})

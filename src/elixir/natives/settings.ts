@@ -1,0 +1,61 @@
+/** The settings of a node. At compile time each program has its own, which the run does not see. */
+
+import type { Term } from "../../engine/kernel/index.ts";
+import { termKey } from "../../engine/otp/index.ts";
+import { NODE_STORE, putStored, storedAt } from "../runtime/dictionary.ts";
+import { type Code, MACHINE } from "../runtime/machine.ts";
+import { activeProgram, type Program } from "../runtime/modules.ts";
+import { onSharedState } from "../runtime/shared-state.ts";
+import { isTuple, type Tuple } from "../terms/kinds.ts";
+import { EMPTY, listOf } from "../terms/lists.ts";
+import { same } from "../terms/order.ts";
+import { listArgument } from "./arguments.ts";
+import type { NativeModule } from "./native-module.ts";
+
+const compileTimeSettings = new WeakMap<Program, Map<string, Term>>();
+
+function ownSettings(): Map<string, Term> {
+  const settings = compileTimeSettings.get(activeProgram()) ?? new Map<string, Term>();
+  compileTimeSettings.set(activeProgram(), settings);
+  return settings;
+}
+
+const readAtRunTime = onSharedState((ctx, key, otherwise) =>
+  orElse(storedAt(ctx, NODE_STORE, key), otherwise),
+);
+const orElse = (value: Term, otherwise: Term): Term => (value === undefined ? otherwise : value);
+
+const read: Code = (key, otherwise) =>
+  MACHINE.context === undefined
+    ? orElse(ownSettings().get(termKey(key)), otherwise)
+    : readAtRunTime(key, otherwise);
+
+/** A native function that takes a key, and changes its setting in one step. */
+function updater(change: (current: Term, ...args: Term[]) => Term): Code {
+  const atRunTime = onSharedState((ctx, key, ...args) => {
+    putStored(ctx, NODE_STORE, key, change(storedAt(ctx, NODE_STORE, key), ...args));
+    return "ok";
+  });
+  return (key, ...args) => {
+    if (MACHINE.context !== undefined) return atRunTime(key, ...args);
+    ownSettings().set(termKey(key), change(ownSettings().get(termKey(key)), ...args));
+    return "ok";
+  };
+}
+
+/** `entry` is `{value}`, or `nil` to delete the key from the list of pairs. */
+function withEntry(pairs: Term, key: Term, entry: Term): Term {
+  const others = listArgument(pairs ?? EMPTY).filter((pair) => !same((pair as Tuple)[0], key));
+  return listOf(isTuple(entry) ? [...others, [key, entry[0]]] : others);
+}
+
+export const SETTING_MODULES: readonly NativeModule[] = [
+  {
+    name: "elixir_process",
+    blocking: {
+      "setting/2": read,
+      "put_setting/2": updater((_, value) => value),
+      "store_setting_entry/3": updater(withEntry),
+    },
+  },
+];
