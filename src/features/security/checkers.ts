@@ -11,7 +11,7 @@ import { readServerState } from "../../platform/cluster/index.ts";
 import { CONSENSUS, consensusStateOf } from "../../platform/foundation/consensus/index.ts";
 import { firstProblem } from "../../platform/mabeam/checkers/index.ts";
 import { type CoordinatorState, VARIABLES } from "../../platform/mabeam/coordination/index.ts";
-import { uncastVoteIn, VOTES_WERE_CAST } from "../../platform/mabeam/protocols/index.ts";
+import { QUORUM_VOTED, uncastVoteIn, VOTES_WERE_CAST } from "../../platform/mabeam/protocols/index.ts";
 import { type AuditEntry, hashOfEntry, NO_HASH } from "../../platform/security/audit/index.ts";
 import { readLocalPolicy } from "./model/local-policy.ts";
 import { CLUSTER, type Role, SEND_BALLOT } from "./model/names.ts";
@@ -177,7 +177,7 @@ export function whyForgeryExpected(checker: string, nodes: readonly Node[]): str
   const isOff =
     checker === updatesAuthentic.id
       ? nodes.some((node) => !readLocalPolicy(node).requiresSignatures)
-      : [VOTES_AUTHENTIC, VOTES_WERE_CAST].includes(checker) &&
+      : [VOTES_AUTHENTIC, VOTES_WERE_CAST, QUORUM_VOTED].includes(checker) &&
         readSecured(nodes)?.security.requiresSignatures === false;
   return isOff ? "signatures are off" : undefined;
 }

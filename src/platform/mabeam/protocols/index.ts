@@ -35,7 +35,7 @@ export {
 export { reviewConclusion } from "./review.ts";
 export type { ProtocolResult } from "./run-session.ts";
 export { resultOf } from "./run-session.ts";
-export { SAFEGUARD_CHECKERS, whyLieExpected } from "./safeguard-checkers.ts";
+export { QUORUM_VOTED, SAFEGUARD_CHECKERS, whyLieExpected } from "./safeguard-checkers.ts";
 export { safeguardsModule } from "./safeguards.ts";
 export type { ProtocolName, ProtocolSettings } from "./settings.ts";
 export { CONVERGENCE_METHODS, PROTOCOLS } from "./settings.ts";

@@ -15,7 +15,7 @@ import { ballotOn } from "./participant.ts";
 import { resultOf } from "./run-session.ts";
 import { hasSafeguards } from "./safeguards.ts";
 
-const QUORUM_VOTED = "pbft_quorum_voted";
+export const QUORUM_VOTED = "pbft_quorum_voted";
 
 function isAcceptedByPbft({ protocol, transitions }: Proposal): boolean {
   return protocol === "pbft" && transitions[1]?.state === "accepted";
