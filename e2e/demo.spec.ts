@@ -45,5 +45,6 @@ test("a drawn digit is answered, the leader dies, and the same crash replays bes
 
   await page.keyboard.press("Escape");
   await expect(page.getByRole("navigation", { name: "Pages" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "3-minute demo" })).toBeFocused();
   await expect(page).toHaveURL(new RegExp(`:kill:${leader}`));
 });

@@ -45,15 +45,15 @@ test("it opens on the crash at both stages, the chart fills by itself, and a cri
   await expect(stage(4)).toContainText("Recovering", PATIENT);
   const chart = page.getByRole("region", { name: "What each phase fixed" });
   await expect(chart).toContainText(
-    "Stage 0: 0% of operations, missed. Stage 4: 100% of operations, met.",
+    "Stage 0: 0% of operations, not met. Stage 4: 100% of operations, met.",
     PATIENT,
   );
   await openDetails(page, "All 39 criteria");
-  await expect(row(page, "Backend delegation")).toContainText(/missed.*met 100%/);
+  await expect(row(page, "Backend delegation")).toContainText(/Not met: .*Met: 100%/);
   await page.getByRole("button", { name: "Comms supervised", exact: true }).click();
   await page.getByRole("checkbox", { name: /^comms_requests_not_sent/ }).check();
   await expect(row(page, "Comms supervised").locator("[data-label=After]")).toContainText(
-    /missed.*with a seeded bug/,
+    /Not met: .*with a seeded bug/,
     PATIENT,
   );
   await row(page, "Test isolation").getByRole("button", { name: "Compare" }).click();
@@ -69,7 +69,7 @@ const SLIDES = [
   [/nobody restarts it/, /Health monitors4 \/ 5.*Health monitors5 \/ 5/],
   [/cannot train/, /2 blocked.*10 \/ 10/],
   [/they stay dead/, /2 dead.*10 \/ 10/],
-  [/these 8 criteria, stage 0 meets 0 and stage 4 meets 8/, /(missed.*met.*){8}/],
+  [/these 8 criteria, stage 0 meets 0 and stage 4 meets 8/, /(not met.*, met.*){8}/],
 ] as const;
 
 /** The text of the figures and rows that lie wholly in a hole of the spotlight, and on the screen. */

@@ -2,6 +2,7 @@
 
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import type { OutcomeTone } from "../../engine/world/messages.ts";
+import { eventIdText } from "../narration/why.ts";
 import type { FaultEffects } from "../run/fault-effects.ts";
 import type { ClusterPictureData } from "./picture-data.ts";
 
@@ -11,6 +12,8 @@ export interface StoryStep {
   /** Null until it has happened. */
   readonly atUs: number | null;
   readonly kind: "fault" | "election" | "detection" | "recovery";
+  /** The id of the event that is this step, for "Why?". */
+  readonly event?: string;
 }
 
 /** What the cluster is doing. `timeout`: election timers run down. `voting`: votes are, or are about to be, under way. */
@@ -79,7 +82,8 @@ export function step(
   coming: string,
   happened: (event: DomainEvent) => string,
 ): StoryStep {
-  return { kind, atUs: event?.atUs ?? null, label: event === undefined ? coming : happened(event) };
+  if (event === undefined) return { kind, atUs: null, label: coming };
+  return { kind, atUs: event.atUs, label: happened(event), event: eventIdText(event.node, event.seq) };
 }
 
 /** Undefined if the leader is unaffected. */

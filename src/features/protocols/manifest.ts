@@ -53,7 +53,7 @@ export const manifest = {
       title: "Proposals",
       needs: ["platform"],
       hint: "Each proposal with its vote and its messages, and all protocols compared",
-      keywords: ["coordination", "protocol", "vote", "quorum", "Byzantine"],
+      keywords: ["coordination", "coordinator", "protocol", "vote", "quorum", "Byzantine"],
       page: "Decisions",
       position: 1,
     },

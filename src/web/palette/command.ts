@@ -181,6 +181,19 @@ function openCommands({ runStore }: CommandContext): readonly Command[] {
       }),
     ),
     {
+      id: "lying coordinator",
+      group: "Exercise",
+      text: "Lying coordinator",
+      keywords: ["coordinator", "PBFT vote"],
+      description: "Opens the platform's Decisions page under PBFT. Click the coordinator to make it lie.",
+      bias: 4,
+      async run({ session, uiStore }) {
+        const parameters = { protocol: "pbft", protocolSafeguards: true };
+        await session.openRun({ scenario: "platform", parameters });
+        setLens(uiStore, "coordination");
+      },
+    },
+    {
       id: "incident",
       group: "Exercise",
       text: "Incident drill: find the root cause of an alert",

@@ -49,6 +49,9 @@ test.each([
   ["gossip", "open cluster-services"],
   ["fault injection", "key D"],
   ["health", "page services"],
+  ["coordinator", "lying coordinator"],
+  ["lying coordinator", "lying coordinator"],
+  ["reset config", "page services"],
   ["batch_size", "page overview"],
 ])("%s", (query, id) => {
   expect(matching(all, query)[0]?.id).toBe(id);

@@ -67,6 +67,15 @@ test("opening another run closes Why? and keeps the filter of the events", async
   expect(uiStore.getState().params.events).toMatchObject({ select: null, filter: "raft" });
 });
 
+test("a chosen scenario opens on its own page, and another seed stays on the open one", async () => {
+  const { session, uiStore } = setUp("#/run/platform?lens=coordination");
+  await session.begin();
+  await session.openRun({ seed: 2 });
+  expect(uiStore.getState().lens).toBe("coordination");
+  await session.openRun({ scenario: "serving" });
+  expect(uiStore.getState().lens).toBe("serving");
+});
+
 test("a scenario that is chosen on the page gets its preset, and one that a link names does not", async () => {
   const { session, calls } = setUp("#/run/serving");
   await session.begin();

@@ -57,7 +57,7 @@ export interface Session {
   navigate(): Promise<void>;
   /** Opens a run with all that a link can say of it, at its moment, and there plays on or rests; the page stands as before. */
   openLink(address: Omit<Address, "display" | "lesson" | "carried">, isPlaying: boolean): Promise<boolean>;
-  /** Opens another scenario, seed or set of parameters from its start. */
+  /** Opens another scenario, seed or set of parameters from its start. A scenario that is named opens on its first page. */
   openRun(run: RunChange): Promise<void>;
   /** Starts the run again with these features besides the scenario's own. */
   setFeatures(features: readonly string[]): Promise<void>;
@@ -117,9 +117,8 @@ export function createSession(options: SessionOptions): Session {
     },
     openLink: open,
     async openRun(run) {
-      const now = currentAddress(options);
-      const fresh = addressOfFreshRun(now, run);
-      await open({ ...fresh, lens: lensAfter(now, fresh) });
+      const fresh = addressOfFreshRun(currentAddress(options), run);
+      await open(run.scenario === undefined ? fresh : { ...fresh, lens: firstPageOf(run.scenario) });
     },
     setFeatures: async (features) =>
       (await import("./set-features.ts")).setFeatures(options, features, { open, report }),
@@ -242,13 +241,6 @@ function addressOfFreshRun({ parameters, defects, ...now }: Address, run: RunCha
 function standing(address: Address): Pick<UiState, "display" | "lesson" | "carried"> {
   const { display = WHOLE_PAGE, lesson = null, carried = NOTHING_CARRIED } = address;
   return { display, lesson, carried };
-}
-
-/** Another scenario opens on its first page, unless the user has chosen a page that applies to it too. */
-function lensAfter(now: Address, fresh: Address): LensId {
-  if (fresh.scenario === now.scenario) return now.lens;
-  const isKept = now.lens !== firstPageOf(now.scenario) && lensesOf(fresh).includes(now.lens);
-  return isKept ? now.lens : firstPageOf(fresh.scenario);
 }
 
 /** The features of a user's code are not known before it has run, so its page stays. */

@@ -62,7 +62,7 @@ export function ClusterCard(props: LensProps<"overview"> & { readonly data: Over
           links to cut them.
         </p>
       ) : (
-        <StoryLine story={story} />
+        <StoryLine story={story} onWhy={select} />
       )}
       <div className="cluster-container">
         <ClusterPicture

@@ -65,5 +65,6 @@ test("events that wait for a hung store are a difference until it is back", () =
     stored: null,
     live: 2,
   });
+  expect(historyOutcome(until(4), null).text).toMatch(/differs from the live state in .+ about .*agent_02/);
   expect(until(8).differences).toEqual([]);
 });

@@ -27,10 +27,12 @@ export function historyOutcome(
       tone: gaps === 0 ? "neutral" : "warning",
       text: `The state rebuilt from ${replayed} equals the live state.${lost}`,
     };
-  const example = `${first.subject}, ${first.fact}: ${first.stored ?? "not stored"}, but live ${first.live}`;
+  const subjects = [...new Set(differences.map(({ subject }) => subject))];
+  const about =
+    subjects.length > 2 ? `${first.subject} and ${subjects.length - 1} others` : subjects.join(" and ");
   const count = differences.length === 1 ? "one fact" : `${differences.length} facts`;
   return {
     tone: "warning",
-    text: `The replay of ${replayed} differs from the live state in ${count} (${example}).${lost}`,
+    text: `The replay of ${replayed} differs from the live state in ${count} about ${about}.${lost}`,
   };
 }

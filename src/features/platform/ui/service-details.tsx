@@ -1,5 +1,5 @@
 /** The sections below the Health page's grid: the settings with the agents' fallback, dependencies, and coordination. */
-import type { ReactNode } from "react";
+import { type ReactNode, useState } from "react";
 import type { ConfigReading, ServiceRow } from "../../../platform/cluster/index.ts";
 import { checkUpdate } from "../../../platform/foundation/config/index.ts";
 import type { LensProps } from "../../../web/lens.ts";
@@ -30,13 +30,7 @@ export function ServiceDetails({ data, act, selection, select }: ServiceDetailsP
     <>
       <Details title="Configuration and fallback">
         <StatCards label="Fallback" stats={statsOf(data)} />
-        <Card
-          title="Configuration"
-          hint="the config server validates a change and spreads it to all nodes"
-          action={<Button onPress={() => act({ kind: "reset_config", target: "network" })}>Reset all</Button>}
-        >
-          <Settings settings={config.settings} act={act} />
-        </Card>
+        <ConfigurationCard settings={config.settings} act={act} />
       </Details>
       <Details title="Dependencies">
         <Card title="Start order">
@@ -61,6 +55,37 @@ export function ServiceDetails({ data, act, selection, select }: ServiceDetailsP
       </Details>
     </>
   );
+}
+
+type SettingsProps = Pick<ConfigReading, "settings"> & Pick<LensProps<"services">, "act">;
+
+function ConfigurationCard({ settings, act }: SettingsProps): ReactNode {
+  const [isResetLast, setIsResetLast] = useState(false);
+  const request: typeof act = (action) => {
+    setIsResetLast(action.kind === "reset_config");
+    act(action);
+  };
+  return (
+    <Card
+      title="Configuration"
+      hint="the config server validates a change and spreads it to all nodes"
+      action={<Button onPress={() => request({ kind: "reset_config", target: "network" })}>Reset all</Button>}
+    >
+      <div aria-live="polite">{isResetLast ? <strong>{resetText(settings)}</strong> : null}</div>
+      <Settings settings={settings} act={request} />
+    </Card>
+  );
+}
+
+/** Read from the servers' settings, because a reset can wait in a queue or be refused. */
+function resetText(settings: ConfigReading["settings"]): string {
+  if (settings.length === 0) return "The reset waits for a config server.";
+  const others = settings.filter(
+    ({ value, initial, staleOn, isReadOnly }) => !isReadOnly && (value !== initial || staleOn.length > 0),
+  );
+  return others.length === 0
+    ? "Reset: every setting has its initial value."
+    : `Reset requested. Not at the initial value now: ${others.map(({ path }) => path).join(", ")}.`;
 }
 
 function statsOf({ config, fallback }: ServicesData): readonly Stat[] {
@@ -92,8 +117,7 @@ function fieldOf(setting: ConfigReading["settings"][number]): Field {
   return { ...common, type: setting.type, min: setting.min, max: setting.max };
 }
 
-function Settings(props: Pick<ConfigReading, "settings"> & Pick<LensProps<"services">, "act">): ReactNode {
-  const { settings, act } = props;
+function Settings({ settings, act }: SettingsProps): ReactNode {
   if (settings.length === 0) return <p className="platform-quiet">No config server is running.</p>;
   const values = Object.fromEntries(settings.map(({ path, value }) => [path, value]));
   const submit: FormProps["onSubmit"] = (wanted, changed) => {

@@ -109,11 +109,16 @@ interface RowProps {
 }
 
 function Row({ name, rebuilt, live, differs, children }: RowProps): ReactNode {
+  // The difference can be in a fact that these columns do not show, such as an earlier version.
+  const isUnequal = differs && rebuilt !== live;
   return (
     <tr>
       <th scope="row">{name}</th>
       <td>{children}</td>
-      <td data-differs={differs}>{`${differs ? "≠ " : ""}${rebuilt ?? "not stored"}`}</td>
+      <td data-differs={isUnequal}>
+        {`${isUnequal ? "≠ " : ""}${rebuilt ?? "not stored"}`}
+        {differs && !isUnequal ? <div className="platform-quiet">see Differences</div> : null}
+      </td>
       <td>{live}</td>
     </tr>
   );

@@ -54,7 +54,7 @@ function lockVerdict(data: PrimitivesData): Verdict {
     return {
       tone: "bad",
       brief: "newer model lost",
-      text: `Without fencing, ${hold.node} came back after losing the lock and overwrote model ${hold.write.replaced} with the older model ${hold.round}.`,
+      text: `Without fencing, ${hold.node} came back after losing the lock and overwrote model ${hold.write.replaced} with the older model ${hold.round}.${data.off.includes("fencing") ? " Its invariant lists this as an expected failure." : ""}`,
     };
   if (hold !== undefined && hold.write === null)
     return {

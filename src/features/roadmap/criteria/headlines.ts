@@ -7,6 +7,6 @@ export const HEADLINES: Readonly<Record<string, string>> = {
   cqrs_reads: "Correct reads in 1 ms while a server stalls",
   primitives_supervised: "Operations lost when a helper crashes",
   test_cleanup: "Leftovers after a test run",
-  distributed_supervision: "Agents lost with their machine",
+  distributed_supervision: "Agents lost when 1 of 3 machines crashes",
   automated_alerts: "Time until a hung service raises an alert",
 };

@@ -75,7 +75,7 @@ function Row({
   const [from, to] = [place(before?.number ?? null), place(after?.number ?? null)];
   const comparison = limit.comparison.replace(">=", "≥").replace("<=", "≤");
   const spoken = (stage: number, cell: Cell | null): string =>
-    `Stage ${stage}: ${cell === null ? "not measured yet" : `${cell.value}, ${cell.met ? "met" : "missed"}`}.`;
+    `Stage ${stage}: ${cell === null ? "not measured yet" : `${cell.value}, ${cell.met ? "met" : "not met"}`}.`;
   const mark = (side: "before" | "after", cell: Cell, isLeft: boolean): ReactNode => (
     <i
       className="criteria-dot"
@@ -111,7 +111,7 @@ function Row({
       <span className="criteria-target number">{`${comparison} ${shortValue(limit.value, unit)}`}</span>
       <span className="criteria-verdict" aria-hidden="true">
         <Icon name={after === null ? "clock" : after.met ? "check" : "close"} size={16} />
-        {after === null ? "" : after.met ? "met" : "missed"}
+        {after === null ? "" : after.met ? "met" : "not met"}
       </span>
     </li>
   );

@@ -108,7 +108,7 @@ function Value({ label, cell, children }: ValueProps): ReactNode {
       ) : (
         <>
           <span className="roadmap-verdict" data-bad={!cell.met}>
-            {cell.met ? "met" : "missed"}
+            {cell.met ? "Met:" : "Not met:"}
           </span>{" "}
           {cell.value}
         </>

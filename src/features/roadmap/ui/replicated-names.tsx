@@ -39,47 +39,56 @@ export function ReplicatedNames({ replicas }: Pick<RegistryData, "replicas">): R
           playing={false}
           drawTimeUs={() => 0}
         >
-          {({ width }) => {
-            const fitting = Math.floor((width - LEFT) / COLUMN_WIDTH_MIN);
-            const shown = [...new Set([...disputed, ...agents])].slice(0, fitting).sort();
-            const pitch = Math.min(96, (width - LEFT) / shown.length);
-            return (
-              <>
-                {shown.map((agent, column) => (
-                  <Label key={agent} at={{ x: LEFT + pitch * (column + 0.5), y: ROW_HEIGHT / 2 }} size={12}>
-                    {pitch > 70 ? agent : agent.replace("agent_", "")}
-                  </Label>
-                ))}
-                {replicas.map(({ node, homes }, row) => (
-                  <g key={node} transform={`translate(0 ${ROW_HEIGHT * (row + 1)})`}>
-                    <Label
-                      at={{ x: 2, y: ROW_HEIGHT / 2 - 2 }}
-                      anchor="start"
-                      size={12}
-                      isBold
-                    >{`${node} finds`}</Label>
-                    {shown.map((agent, column) => (
-                      <Box
-                        key={agent}
-                        at={{ x: LEFT + pitch * column + 1, y: 0 }}
-                        width={pitch - 2}
-                        height={ROW_HEIGHT - 4}
-                        radius={4}
-                        tone={disputed.includes(agent) ? "warning" : "quiet"}
-                        fill={disputed.includes(agent) ? "tint" : "plain"}
-                      >
-                        <Label at={{ x: pitch / 2 - 1, y: ROW_HEIGHT / 2 - 2 }} size={12}>
-                          {homes[agent] ?? "?"}
-                        </Label>
-                      </Box>
-                    ))}
-                  </g>
-                ))}
-              </>
-            );
-          }}
+          {({ width }) => <NameGrid {...{ replicas, agents, disputed, width }} />}
         </Picture>
       </div>
     </Card>
+  );
+}
+
+interface NameGridProps extends Pick<RegistryData, "replicas"> {
+  readonly agents: readonly string[];
+  readonly disputed: readonly string[];
+  readonly width: number;
+}
+
+/** Where not all names fit, the disputed ones are shown first. */
+function NameGrid({ replicas, agents, disputed, width }: NameGridProps): ReactNode {
+  const fitting = Math.floor((width - LEFT) / COLUMN_WIDTH_MIN);
+  const shown = [...new Set([...disputed, ...agents])].slice(0, fitting).sort();
+  const pitch = Math.min(96, (width - LEFT) / shown.length);
+  return (
+    <>
+      {shown.map((agent, column) => (
+        <Label key={agent} at={{ x: LEFT + pitch * (column + 0.5), y: ROW_HEIGHT / 2 }} size={12}>
+          {pitch > 70 ? agent : agent.replace("agent_", "")}
+        </Label>
+      ))}
+      {replicas.map(({ node, homes }, row) => (
+        <g key={node} transform={`translate(0 ${ROW_HEIGHT * (row + 1)})`}>
+          <Label
+            at={{ x: 2, y: ROW_HEIGHT / 2 - 2 }}
+            anchor="start"
+            size={12}
+            isBold
+          >{`${node} finds`}</Label>
+          {shown.map((agent, column) => (
+            <Box
+              key={agent}
+              at={{ x: LEFT + pitch * column + 1, y: 0 }}
+              width={pitch - 2}
+              height={ROW_HEIGHT - 4}
+              radius={4}
+              tone={disputed.includes(agent) ? "warning" : "quiet"}
+              fill={disputed.includes(agent) ? "tint" : "plain"}
+            >
+              <Label at={{ x: pitch / 2 - 1, y: ROW_HEIGHT / 2 - 2 }} size={12}>
+                {homes[agent] ?? "?"}
+              </Label>
+            </Box>
+          ))}
+        </g>
+      ))}
+    </>
   );
 }

@@ -13,11 +13,17 @@ const LOOKS: Readonly<Record<StoryStep["kind"], readonly [Tone, Sign]>> = {
   recovery: ["good", "tick"],
 };
 
-export function StoryLine({ story }: { readonly story: Story }): ReactNode {
+interface StoryLineProps {
+  readonly story: Story;
+  /** Shows the causes of a step's event. */
+  readonly onWhy: (event: string) => void;
+}
+
+export function StoryLine({ story, onWhy }: StoryLineProps): ReactNode {
   const current = story.steps.findLastIndex(({ atUs }) => atUs !== null);
   return (
     <ol className="story-line picture" aria-label="What happened">
-      {story.steps.map(({ label, atUs, kind }, index) => {
+      {story.steps.map(({ label, atUs, kind, event }, index) => {
         const [tone, sign] = LOOKS[kind];
         return (
           <li
@@ -35,7 +41,20 @@ export function StoryLine({ story }: { readonly story: Story }): ReactNode {
             <b>{label}</b>
             <span className="number">
               {atUs === null ? "not yet" : `${index === 0 ? "" : "+"}${durationText(atUs - story.atUs)}`}
+              {event === undefined ? null : (
+                <span className="story-why" aria-hidden="true">
+                  Why?
+                </span>
+              )}
             </span>
+            {event === undefined ? null : (
+              <button
+                type="button"
+                aria-label="Why?"
+                title={`Show what caused this: ${label}`}
+                onClick={() => onWhy(event)}
+              />
+            )}
           </li>
         );
       })}

@@ -69,9 +69,13 @@ function legendOf(
     isUnexplained && voters.some(({ measured }) => measured !== null)
       ? `Below an agent: its measured change in ${shown.metricName}. `
       : "";
+  const hasDoubter = voters.some(
+    ({ decision, fault, measured }) => decision === "reject" && fault === null && (measured ?? 0) < 0,
+  );
   return [
     ...sides,
     ...(late ? [swatch("late: cast after the decision", lateTone, "tint")] : []),
+    ...(hasDoubter ? [note("A gain too small to tell from noise is a vote against.")] : []),
     note(`${measure}Click ${protocol === "pbft" ? "the coordinator or " : ""}an agent to make it lie.`),
   ];
 }

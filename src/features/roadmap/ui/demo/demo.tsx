@@ -22,6 +22,10 @@ import "./demo.css";
 /** The run stays as it is, on the whole dashboard. */
 function end(): void {
   uiStore.setState(({ display }) => ({ demoOpen: false, display: { ...display, frame: "page" } }));
+  // The top bar is visible again only after the next render. On a phone the demo's button is in its menu.
+  requestAnimationFrame(() =>
+    document.querySelector<HTMLElement>(".demo-button, .top-bar-tools > .icon-button")?.focus(),
+  );
 }
 
 export function Demo(): ReactNode {
