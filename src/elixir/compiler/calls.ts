@@ -9,7 +9,9 @@ import {
   type Call,
   call,
   isCall,
+  literal,
   mapChildren,
+  remote as remoteCall,
   type Variable,
 } from "../syntax/ast.ts";
 import { toTerm } from "../syntax/ast-terms.ts";
@@ -127,6 +129,10 @@ function captureByName(body: Ast, scope: Scope): Operand | undefined {
   const isImported = definition !== undefined && definition.module !== scope.module?.name;
   const remote =
     remoteTarget(called, scope) ?? (isImported ? ([definition.module, definition.name] as const) : undefined);
+  if (remote === undefined && isCall(called.target, ".", 2))
+    return scope.value(
+      remoteCall("erlang", "make_fun", [...called.target.args, literal(arity)], called.line),
+    );
   if (remote === undefined || isMacro(definition))
     return scope.value(call("fn", [arrow(parameters, called)], called.line));
   noteReference(remote, arity, scope, called.line);

@@ -140,7 +140,7 @@ export function compileWith(node: Call, scope: Scope, isTail: boolean): Operand 
     const itself = scope.fresh();
     const otherwise = options.get("else") ?? arrow([itself], itself);
     tryClauses(clausesIn(otherwise, scope), [unmatched], scope, finish);
-    raiseError(`["with_clause",${unmatched}]`, scope, node.line);
+    raiseError(`["else_clause",${unmatched}]`, scope, node.line);
   });
 }
 

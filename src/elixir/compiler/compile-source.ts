@@ -11,6 +11,7 @@ import {
   isLibraryModule,
   type Program,
 } from "../runtime/modules.ts";
+import { type Ast, atomIn, isCall, mapChildren } from "../syntax/ast.ts";
 import { CompileError, type Problem, TOO_DEEP } from "../syntax/compile-error.ts";
 import { readSource, type SourceFile } from "../syntax/read-source.ts";
 import type { Parse } from "../syntax/syntax-node.ts";
@@ -32,6 +33,13 @@ const byLine = (problems: readonly Problem[]): Problem[] =>
     (a, b) => a.line - b.line,
   );
 
+function collectAtoms(ast: Ast, atoms: Set<string>): Ast {
+  const name = ast.kind === "variable" ? ast.name : ast.kind === "call" ? ast.target : atomIn(ast);
+  if (isCall(ast, "__aliases__")) atoms.add(["Elixir", ...ast.args.map(atomIn)].join("."));
+  if (typeof name === "string") atoms.add(name);
+  return mapChildren(ast, (child) => collectAtoms(child, atoms));
+}
+
 function isUndefined({ module, key }: Reference): boolean {
   const slash = key.lastIndexOf("/");
   return findExported(module, key.slice(0, slash), Number(key.slice(slash + 1))) === undefined;
@@ -43,9 +51,10 @@ function check({ unit }: Scope): Problem[] {
   const needsRequire = ({ module, key }: Reference): boolean =>
     findModule(module)?.functions.get(key)?.kind === "defmacro";
   const isUnsupported = (one: Reference): boolean =>
-    !unit.modules.has(one.module) &&
-    !needsRequire(one) &&
-    (isLibraryModule(one.module) || isPartOfElixir(one.module));
+    one.key.startsWith("module_info/") ||
+    (!unit.modules.has(one.module) &&
+      !needsRequire(one) &&
+      (isLibraryModule(one.module) || isPartOfElixir(one.module)));
   const unsupported = [...unit.unsupported, ...missing.filter(isUnsupported)];
   if (unsupported.length > 0) throw new CompileError("unsupported", byLine(unsupported));
   const warningFor = (one: Reference): string =>
@@ -60,13 +69,19 @@ export function compileSource(source: SourceFile, parse: Parse, base: Program = 
   const lanes = createLanes();
   for (const text of [base.id, source.file, source.text]) mixString(lanes, text);
   const modules = new Map(base.modules);
-  const program: Program = { id: [...lanes].map((lane) => (lane >>> 0).toString(36)).join(""), modules };
+  const program: Program = {
+    id: [...lanes].map((lane) => (lane >>> 0).toString(36)).join(""),
+    modules,
+    atoms: new Set(base.atoms),
+  };
   const scope = newScope(source.file, `${program.id}:`, modules);
   scope.isTopLevel = true;
   const before = activate(program);
   try {
     return atCompileTime(() => {
-      scope.tail(readSource(source, parse));
+      const ast = readSource(source, parse);
+      collectAtoms(ast, program.atoms);
+      scope.tail(ast);
       const { id } = scope.builder;
       const run = scope.builder.finish();
       CLOSURES.set(`${id} main`, () => run());

@@ -11,6 +11,7 @@ import {
   call,
   caseOf,
   isCall,
+  keywords,
   keywordsIn,
   list,
   literal,
@@ -18,6 +19,7 @@ import {
   remote,
   tuple,
 } from "../syntax/ast.ts";
+import { listOf } from "../terms/lists.ts";
 import { KERNEL, type Scope } from "./scope.ts";
 
 /** Undefined leaves the call to the compiler. */
@@ -45,8 +47,11 @@ function conditional(name: "if" | "unless"): Rewrite {
       const message = `invalid or duplicate keys for ${name}, only "do" and an optional "else" are permitted`;
       return scope.fail(message, node.line, "ArgumentError");
     }
-    const [ifTruthy, ifFalsy] = name === "if" ? [first, second ?? NIL] : [second ?? NIL, first];
-    return branch(argument(node, 0), ifTruthy, ifFalsy, node.line);
+    if (name === "if") return branch(argument(node, 0), first, second ?? NIL, node.line);
+    const imports = listOf([[2, KERNEL]]);
+    return call("if", [argument(node, 0), keywords({ do: second ?? NIL, else: first })], node.line, {
+      imports,
+    });
   };
 }
 

@@ -4,6 +4,7 @@
  * In a library file, each `defmodule`, `defprotocol` and `defimpl` begins and ends in the first column.
  */
 
+import { mistake } from "../../engine/base/index.ts";
 import type { NativeModule } from "../natives/native-module.ts";
 import { atCompileTime } from "../runtime/execution.ts";
 import type { ElixirModule, Library } from "../runtime/modules.ts";
@@ -41,6 +42,7 @@ function indexOf(sources: readonly SourceFile[]): Map<string, () => SourceFile> 
   for (const { file, text } of sources)
     for (const { 0: source, 1: name = "", 2: types, index: offset } of text.matchAll(DEFINITION)) {
       const module = name.startsWith(":") ? name.slice(1) : `Elixir.${name}`;
+      if (types === undefined && index.has(module)) mistake(`${file} defines ${name} again`);
       for (const type of types?.match(/[\w.]+/g) ?? [undefined]) {
         const own = type === undefined ? source : source.replace(`for: ${types}`, `for: ${type}`);
         index.set(type === undefined ? module : `${module}.${type}`, () => ({
@@ -96,5 +98,17 @@ export function createLibrary(
     functions.defineWith((text) => atCompileTime(() => extend(read(text))));
     return module;
   };
-  return { names, units, find: (name) => modules.get(name) ?? (names.has(name) ? load(name) : undefined) };
+  let words: ReadonlySet<string> | undefined;
+  const mentions = (word: string): boolean => {
+    words ??= new Set(
+      sources.flatMap(({ text }) => text.replace(/^ *# .*/gm, "").match(/[a-z_]\w*[?!]?/g) ?? []),
+    );
+    return words.has(word);
+  };
+  return {
+    names,
+    units,
+    mentions,
+    find: (name) => modules.get(name) ?? (names.has(name) ? load(name) : undefined),
+  };
 }

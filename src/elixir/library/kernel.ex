@@ -37,6 +37,8 @@ defmodule Kernel do
     end
   end
 
+  defmacro dbg(code \\ quote(do: binding()), options \\ []), do: :elixir_debug.expand(code, options, __CALLER__)
+
   defmacro destructure(left, right) when is_list(left),
     do: quote(do: unquote(left) = :elixir.pad(unquote(right), unquote(length(left))))
 

@@ -1,5 +1,6 @@
 /** Every native module. Several entries may add to the same Elixir module. */
 
+import { ATOM_MODULE } from "./atoms.ts";
 import { COMPILATION_MODULES } from "./compilation.ts";
 import { CONVERSION_MODULES } from "./conversions.ts";
 import { GUARD_MODULES } from "./guards.ts";
@@ -9,6 +10,7 @@ import { KERNEL_MODULES } from "./kernel.ts";
 import { LIST_MODULES } from "./lists.ts";
 import { MAP_MODULES } from "./maps.ts";
 import type { NativeModule } from "./native-module.ts";
+import { PHASH_MODULE } from "./phash.ts";
 import { PROCESS_MODULES } from "./processes.ts";
 import { REGEX_MODULES } from "./regex.ts";
 import { STRING_MODULES } from "./strings.ts";
@@ -16,6 +18,8 @@ import { TABLE_MODULES } from "./tables/all.ts";
 import { TIME_MODULES } from "./time.ts";
 
 export const NATIVE_MODULES: readonly NativeModule[] = [
+  ATOM_MODULE,
+  PHASH_MODULE,
   ...COMPILATION_MODULES,
   ...CONVERSION_MODULES,
   ...GUARD_MODULES,

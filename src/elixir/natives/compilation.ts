@@ -8,7 +8,7 @@ import { definitionsOf, structInfo } from "../compiler/module-info.ts";
 import { evaluate } from "../compiler/modules.ts";
 import type { Scope } from "../compiler/scope.ts";
 import { callRemote } from "../runtime/closures.ts";
-import { raiseMessage } from "../runtime/errors.ts";
+import { context, raiseMessage } from "../runtime/errors.ts";
 import { MACHINE } from "../runtime/machine.ts";
 import { type DefinitionKind, findModule } from "../runtime/modules.ts";
 import type { Ast } from "../syntax/ast.ts";
@@ -19,7 +19,7 @@ import { isTuple, moduleText, type Tuple } from "../terms/kinds.ts";
 import { cons, EMPTY, itemsOf, keywordValue, listOf } from "../terms/lists.ts";
 import type { Entry } from "../terms/map-entries.ts";
 import { mapOf } from "../terms/maps.ts";
-import { atomArgument, bytesArgument, listArgument, tupleArgument } from "./arguments.ts";
+import { atomArgument, bytesArgument, listArgument, textArgument, tupleArgument } from "./arguments.ts";
 import type { NativeModule } from "./native-module.ts";
 
 function getAttribute(module: Term, key: Term, otherwise: Term = null): Term {
@@ -163,6 +163,11 @@ export const COMPILATION_MODULES: readonly NativeModule[] = [
           [],
         )[0];
       },
+      "unsupported/1": (what) => {
+        scopeOf(null)?.unsupported(textArgument(what), 0);
+        return null;
+      },
+      "next_counter/0": () => scopeOf(null)?.nextCounter() ?? context().makeRef().serial,
       "struct_info/1": (name) => structInfo(findModule(atomArgument(name))),
       "module?/1": (name) => typeof name === "string" && findModule(name) !== undefined,
       "definition_kind/3": (module, name, arity) =>

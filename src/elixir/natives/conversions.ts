@@ -4,14 +4,12 @@ import { error, type Term } from "../../engine/kernel/index.ts";
 import { badArgument } from "../runtime/errors.ts";
 import { INTEGER_BITS_MAX } from "../runtime/operators.ts";
 import { binary, stringOf } from "../terms/binaries.ts";
-import { atomNamed, isFloat, isInteger } from "../terms/kinds.ts";
+import { isFloat, isInteger } from "../terms/kinds.ts";
 import { itemsOf, keywordValue } from "../terms/lists.ts";
 import { float, integer, toBigInt, toNumber } from "../terms/numbers.ts";
-import { atomArgument, bytesArgument, integerArgument, numberArgument, textArgument } from "./arguments.ts";
+import { atomArgument, bytesArgument, integerArgument, numberArgument } from "./arguments.ts";
 import type { NativeModule } from "./native-module.ts";
 import { decompose, REAL_FUNCTIONS } from "./real-functions.ts";
-
-const ATOM_LENGTH_MAX = 255;
 
 const floatArgument = (term: Term): number =>
   isFloat(term) ? toNumber(term) : badArgument(1, "not a float");
@@ -118,11 +116,6 @@ function integerPower(base: Term, exponent: Term): Term {
   return integer(result);
 }
 
-function binaryToAtom(text: Term): Term {
-  const name = textArgument(text);
-  return name.length > ATOM_LENGTH_MAX ? error("system_limit") : atomNamed(name);
-}
-
 const MATH = Object.entries(REAL_FUNCTIONS).map(([key, compute]) => [
   key,
   (...args: Term[]) => float(compute(...args.map((arg, index) => numberArgument(arg, index + 1)))),
@@ -136,8 +129,6 @@ export const CONVERSION_MODULES: readonly NativeModule[] = [
     functions: {
       "atom_to_binary/1": (atom) => stringOf(atomArgument(atom)),
       "atom_to_binary/2": (atom) => stringOf(atomArgument(atom)),
-      "binary_to_atom/1": binaryToAtom,
-      "binary_to_atom/2": binaryToAtom,
       "integer_to_binary/1": integerToBinary,
       "integer_to_binary/2": integerToBinary,
       "binary_to_integer/1": binaryToInteger,
@@ -159,6 +150,8 @@ export const CONVERSION_MODULES: readonly NativeModule[] = [
     functions: {
       "parse_integer/2": parseInteger,
       "integer_power/2": integerPower,
+      "fixed_point/2": (term, places) =>
+        binary(withDecimals(floatArgument(term), integerArgument(places, 2, 0, 253), 0)),
       "round_float/3": (term, places, direction) =>
         float(Number(withDecimals(toNumber(term), places as number, direction as number))),
     },

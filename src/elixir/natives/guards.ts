@@ -1,11 +1,11 @@
 /** The built-in functions that guards may use, under their names in `Kernel`, `:erlang` and `Bitwise`. */
 
-import { error, type Term } from "../../engine/kernel/index.ts";
+import type { Term } from "../../engine/kernel/index.ts";
 import { argumentError, badArgument, context, raiseMessage } from "../runtime/errors.ts";
 import { inspected } from "../runtime/execution.ts";
 import { type Code, MACHINE } from "../runtime/machine.ts";
 import * as operators from "../runtime/operators.ts";
-import { checkedMap, valueAt } from "../runtime/support.ts";
+import { checkedMap, missingKey, valueAt } from "../runtime/support.ts";
 import { binary } from "../terms/binaries.ts";
 import { bitSize } from "../terms/bits.ts";
 import * as kinds from "../terms/kinds.ts";
@@ -137,7 +137,7 @@ const ERLANG: Functions = {
   "is_map_key/2": (key, map) => mapGet(checkedMap(map), key) !== undefined,
   "map_get/2": (key, map) => {
     const value = mapGet(checkedMap(map), key);
-    return value === undefined ? error(["badkey", key]) : value;
+    return value === undefined ? missingKey(key, map) : value;
   },
   "size/1": (term) => (isTuple(term) ? term.length : bitSize(bitsIn(term)) >> 3),
 };

@@ -1,8 +1,8 @@
 /** The functions on maps that call no Elixir code. */
 
-import { error, type Term } from "../../engine/kernel/index.ts";
-import { badArgument } from "../runtime/errors.ts";
-import { checkedMap } from "../runtime/support.ts";
+import type { Term } from "../../engine/kernel/index.ts";
+import { argumentError } from "../runtime/errors.ts";
+import { checkedMap, missingKey } from "../runtime/support.ts";
 import { isTuple } from "../terms/kinds.ts";
 import { listOf } from "../terms/lists.ts";
 import { type Entry, entriesOf, mapSize } from "../terms/map-entries.ts";
@@ -11,7 +11,7 @@ import { listArgument } from "./arguments.ts";
 import type { Functions, NativeModule } from "./native-module.ts";
 
 const entry = (pair: Term): Entry =>
-  isTuple(pair) && pair.length === 2 ? (pair as Entry) : badArgument(1, "not a list of pairs");
+  isTuple(pair) && pair.length === 2 ? (pair as Entry) : argumentError("argument error");
 
 function get(map: Term, key: Term, otherwise: Term = null): Term {
   const value = mapGet(checkedMap(map), key);
@@ -58,7 +58,7 @@ export const MAP_MODULES: readonly NativeModule[] = [
       "delete/2": (map, key) => mapDelete(checkedMap(map), key),
       "has_key?/2": has,
       "fetch/2": (map, key) => (has(map, key) ? ["ok", get(map, key)] : "error"),
-      "fetch!/2": (map, key) => (has(map, key) ? get(map, key) : error(["badkey", key, map])),
+      "fetch!/2": (map, key) => (has(map, key) ? get(map, key) : missingKey(key, map)),
     },
   },
 ];

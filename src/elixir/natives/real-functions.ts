@@ -143,6 +143,14 @@ const isPositive = (value: number): boolean => value > 0;
 const isUnit = (value: number): boolean => Math.abs(value) <= 1;
 const otherSide = (real: Arithmetic, x: Fixed): Fixed => real.root(real.one - real.times(x, x));
 
+const isModest = (value: number): boolean => Math.abs(value) < 711;
+
+/** e^x. */
+function grown(real: Arithmetic, x: Fixed): Fixed {
+  const [mantissa, scale] = real.exp(x);
+  return mantissa << BigInt(scale);
+}
+
 function power(base: number, exponent: number): number {
   if (exponent === 0 || base === 1) return 1;
   if (base < 0)
@@ -185,10 +193,11 @@ export const REAL_FUNCTIONS: Readonly<Record<string, (...values: number[]) => nu
     const real = new Arithmetic(y, x);
     return x === 0 && y === 0 ? 0 : real.round(real.angle(real.of(y), real.of(x)));
   },
+  "sinh/1": unary((real, x) => (grown(real, x) - grown(real, -x)) / 2n, isModest),
+  "cosh/1": unary((real, x) => (grown(real, x) + grown(real, -x)) / 2n, isModest),
   "tanh/1": unary((real, x) => {
     const limit = 32n * real.one;
-    const [mantissa, scale] = real.exp(2n * (x > limit ? limit : x < -limit ? -limit : x));
-    const grown = mantissa << BigInt(scale);
-    return real.over(grown - real.one, grown + real.one);
+    const square = grown(real, 2n * (x > limit ? limit : x < -limit ? -limit : x));
+    return real.over(square - real.one, square + real.one);
   }),
 };

@@ -44,15 +44,17 @@ const ANCHORS: Readonly<Record<string, string>> = {
   Z: `(?=\\n?${END})`,
   R: "(?:\\r\\n|[\\n-\\r])",
   N: "[^\\n]",
+  v: "[\\n-\\r\\x85]",
 };
 
-const ESCAPE = String.raw`\\(?:[pP]\{[^}]*\}|[pP]\w|x\{[\da-fA-F]+\}|x[\da-fA-F]{1,2}|k[<{]\w+[>}]|g\{?\d+\}?|[1-9]\d?|Q[^]*?(?:\\E|$)|[^])`;
+const ESCAPE = String.raw`\\(?:[pP]\{[^}]*\}|[pP]\w|x\{[\da-fA-F]+\}|x[\da-fA-F]{1,2}|k[<{]\w+[>}]|g\{?\d+\}?|[0-7]{3}|[1-9]\d?|Q[^]*?(?:\\E|$)|[^])`;
 const CLASS = String.raw`\[\^?\]?(?:\[:\^?\w+:\]|\\[^]|[^\]])*\]`;
-const QUANTIFIER = String.raw`(?:[*+?]|\{\d+(?:,\d*)?\})[?+]?`;
+const QUANTIFIER = String.raw`(?:[*+?]|\{\d+(?:,\d*)?\}|\{,\d+\})[?+]?`;
 const TOKEN = new RegExp(
   String.raw`${ESCAPE}|${CLASS}|${QUANTIFIER}|\(\?#[^)]*\)|\(\?(?:P?<\w+>|<?[=!]|[^])|[^]`,
   "gu",
 );
+const OCTAL = /^\\[0-7]{3}$/;
 const CLASS_ITEM = new RegExp(String.raw`\[:\^?\w+:\]|${ESCAPE}|[^]`, "gu");
 
 const literal = (text: string): string =>
@@ -78,6 +80,7 @@ function setOf(token: string, { ucp }: RegexOptions): readonly [string, boolean]
 function characterOf(token: string): string {
   if (!token.startsWith("\\")) return literal(token);
   if (token.startsWith("\\x")) return `\\u{${token.replace(/[\\x{}]/g, "") || "0"}}`;
+  if (OCTAL.test(token)) return literal(String.fromCharCode(Number.parseInt(token.slice(1), 8)));
   if (token.startsWith("\\Q")) return literal(token.slice(2).replace(/\\E$/, ""));
   const name = token.slice(1);
   return literal(CONTROL_ESCAPES[name] ?? (/^[\da-zA-Z]/.test(name) ? refuse(token) : name));
@@ -114,7 +117,7 @@ function escapeOf(token: string, options: RegexOptions): string {
     const boundary = `(?<=${word})(?!${word})|(?<!${word})(?=${word})`;
     return token === "\\b" ? `(?:${boundary})` : `(?!${boundary})`;
   }
-  if (/^\\(g\{?)?[1-9]/.test(token)) return `(?:\\${token.replace(/\D/g, "")})`;
+  if (/^\\(g\{?)?[1-9]/.test(token) && !OCTAL.test(token)) return `(?:\\${token.replace(/\D/g, "")})`;
   return token.startsWith("\\k")
     ? `\\k<${token.slice(3, -1)}>`
     : (ANCHORS[token.slice(1)] ?? characterOf(token));
@@ -126,9 +129,11 @@ function translateToken(token: string, options: RegexOptions): string {
   if (token.startsWith("(?#")) return "";
   if (token.startsWith("(?"))
     return /^\(\?(P?<|[:=!])/.test(token) ? token.replace("?P<", "?<") : refuse(token);
-  if (/^([*+?]|\{\d)/.test(token)) {
+  if (/^([*+?]|\{[\d,])/.test(token)) {
     const [, count, mode] = /^(.|\{.*\})([?+]?)$/.exec(token) ?? [];
-    return mode === "+" ? refuse(token) : `${count}${(mode === "?") !== options.ungreedy ? "?" : ""}`;
+    return mode === "+"
+      ? refuse(token)
+      : `${count?.replace("{,", "{0,")}${(mode === "?") !== options.ungreedy ? "?" : ""}`;
   }
   if (token === ".") return options.dotall ? "[^]" : "[^\\n]";
   if (token === "^") return options.multiline ? `(?:(?<![^])|(?<=\\n)(?=[^]))` : (ANCHORS["A"] as string);

@@ -46,10 +46,14 @@ export interface Program {
   /** A digest of its sources. It is part of the ids of its closures. */
   readonly id: string;
   readonly modules: ReadonlyMap<string, ElixirModule>;
+  /** The names of the atoms in its sources, and of those that were made while it was compiled. */
+  readonly atoms: Set<string>;
 }
 
 export interface Library {
   readonly names: ReadonlySet<string>;
+  /** Whether the word is in its source. */
+  readonly mentions: (word: string) => boolean;
   /** Loads the module on first use. */
   readonly find: (name: string) => ElixirModule | undefined;
 }
@@ -58,11 +62,11 @@ interface Link {
   run: Code;
 }
 
-export const EMPTY_PROGRAM: Program = { id: "", modules: new Map() };
+export const EMPTY_PROGRAM: Program = { id: "", modules: new Map(), atoms: new Set() };
 
 const active: { program: Program; library: Library } = {
   program: EMPTY_PROGRAM,
-  library: { names: new Set(), find: () => undefined },
+  library: { names: new Set(), mentions: () => false, find: () => undefined },
 };
 
 /** By module, name and arity. */
@@ -76,6 +80,17 @@ export function installLibrary(library: Library): void {
 
 export function isLibraryModule(name: string): boolean {
   return active.library.names.has(name);
+}
+
+export function isNamedAtom(name: string): boolean {
+  const { program, library } = active;
+  return (
+    program.atoms.has(name) || program.modules.has(name) || library.names.has(name) || library.mentions(name)
+  );
+}
+
+export function addAtom(name: string): void {
+  active.program.atoms.add(name);
 }
 
 /** Returns the program that was active. */

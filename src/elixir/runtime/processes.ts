@@ -12,7 +12,7 @@ import {
   type Term,
 } from "../../engine/kernel/index.ts";
 import { OTP_MODULES } from "../../engine/otp/index.ts";
-import type { Tuple } from "../terms/kinds.ts";
+import { isTuple, type Tuple } from "../terms/kinds.ts";
 import { kernelModuleOf } from "./behaviours.ts";
 import { externalFun } from "./closures.ts";
 import { exitReason, traced } from "./errors.ts";
@@ -32,7 +32,7 @@ function* resume(
     return nextFunction(yield* runProcess(ctx, new Execution([...frames], value, at, quanta)));
   } catch (thrown) {
     const raised = traced(thrown);
-    if (raised.class !== "exit")
+    if (raised.class !== "exit" || (isTuple(raised.reason) && raised.reason[0] === "endless_loop"))
       yield* callElixir(ctx, externalFun("elixir_process", "report_crash", 1), [exitReason(raised)]);
     return exit(exitReason(raised));
   }

@@ -3,10 +3,11 @@
 import { error, receiveWithin, type Term, TIMEOUT } from "../../engine/kernel/index.ts";
 import { bitSize } from "../terms/bits.ts";
 import { type ElixirMap, isBitstring, isMap, isSmall, type Tuple } from "../terms/kinds.ts";
+import { EMPTY, listOf } from "../terms/lists.ts";
 import type { Entry } from "../terms/map-entries.ts";
 import { mapGet, mapPut } from "../terms/maps.ts";
 import { callFun, callRemote } from "./closures.ts";
-import { argumentError } from "./errors.ts";
+import { argumentError, errorIn } from "./errors.ts";
 import { inspected } from "./execution.ts";
 import { MACHINE, waitFor } from "./machine.ts";
 
@@ -19,11 +20,16 @@ export function valueAt(term: Term, key: Term): Term {
   return isMap(term) ? mapGet(term, key) : undefined;
 }
 
+/** The reason lacks the map, which `KeyError` takes from the stack trace. */
+export function missingKey(key: Term, map: Term): never {
+  errorIn(["badkey", key], ["erlang", "map_get", listOf([key, map]), EMPTY]);
+}
+
 /** `%{map | key => value}`. */
 export function updateMap(term: Term, entries: readonly Entry[]): Term {
   let map = checkedMap(term);
   for (const [key, value] of entries)
-    map = mapGet(map, key) === undefined ? error(["badkey", key, term]) : mapPut(map, key, value);
+    map = mapGet(map, key) === undefined ? missingKey(key, term) : mapPut(map, key, value);
   return map;
 }
 

@@ -45,7 +45,8 @@ function unbalanced(root: SyntaxNode, text: string): Cause | undefined {
   }
   const last = open.at(-1);
   if (last === undefined) return undefined;
-  const message = `missing terminator: ${CLOSERS.get(last.word) ?? last.word} (for "${last.word}" starting at line ${last.line})`;
+  const what = CLOSERS.has(last.word) ? `"${last.word}"` : "string";
+  const message = `missing terminator: ${CLOSERS.get(last.word) ?? last.word} (for ${what} starting at line ${last.line})`;
   return ["TokenMissingError", last.line, message];
 }
 

@@ -72,7 +72,28 @@ export function readInteger(bits: Bitstring, offset: number, size: number, forma
   return integer(format.isSigned ? BigInt.asIntN(size, whole) : whole);
 }
 
+/** The smallest half-precision float is 2^-24, and its bits count the floats from zero. */
+const HALF_UNITS = 1 << 24;
+const HALF_INFINITY = 0x7c00;
+
+function halfBits(value: number): number {
+  let [units, exponent] = [Math.abs(value) * HALF_UNITS, 0];
+  for (; units >= 2048 && exponent < 31; exponent++) units /= 2;
+  const nearest = units % 1 === 0.5 ? 2 * Math.round(units / 2) : Math.round(units);
+  return (
+    (value < 0 || Object.is(value, -0) ? 0x8000 : 0) + Math.min(1024 * exponent + nearest, HALF_INFINITY)
+  );
+}
+
+function halfValue(bits: number): Term {
+  const size = bits & 0x7fff;
+  if (size >= HALF_INFINITY) return undefined;
+  const exponent = Math.max(0, (size >> 10) - 1);
+  return float(((size === bits ? 1 : -1) * (size - 1024 * exponent) * (1 << exponent)) / HALF_UNITS);
+}
+
 export function floatBits(value: Term, size: number, { isLittle }: NumberFormat): Bitstring {
+  if (size === 16) return integerBits(halfBits(toNumber(value)), 16, { isSigned: false, isLittle });
   if (size !== 32 && size !== 64) error("badarg");
   if (size === 32) FLOAT_BYTES.setFloat32(0, toNumber(value), isLittle);
   else FLOAT_BYTES.setFloat64(0, toNumber(value), isLittle);
@@ -81,6 +102,7 @@ export function floatBits(value: Term, size: number, { isLittle }: NumberFormat)
 
 /** Undefined for the bits of an infinity or NaN. */
 export function readFloat(bits: Bitstring, offset: number, size: number, { isLittle }: NumberFormat): Term {
+  if (size === 16) return halfValue(readInteger(bits, offset, 16, { isSigned: false, isLittle }) as number);
   if (size !== 32 && size !== 64) return undefined;
   const { bytes } = sliceBits(bits, offset, size);
   for (let index = 0; index < bytes.length; index++) FLOAT_BYTES.setUint8(index, bytes.charCodeAt(index));

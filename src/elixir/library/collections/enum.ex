@@ -239,6 +239,7 @@ defmodule Enum do
   ## Order
 
   def sort(enumerable), do: :lists.sort(to_list(enumerable))
+  def sort(enumerable, :desc), do: :lists.reverse(sort(enumerable))
   def sort(enumerable, sorter) when is_function(sorter, 2), do: :lists.sort(sorter, to_list(enumerable))
   def sort(enumerable, sorter), do: sort_by(enumerable, & &1, sorter)
 

@@ -24,6 +24,20 @@ defmodule :lists do
   def zip3(a, b, c) when length(a) == length(b) and length(b) == length(c), do: Enum.zip([a, b, c])
   def zipwith(fun, left, right) when length(left) == length(right), do: Enum.zip_with(left, right, fun)
   def unzip(list) when is_list(list), do: Enum.unzip(list)
+  def merge(lists), do: foldr(&merge/2, [], lists)
+  def umerge(left, right), do: without_repeats(merge(left, right))
+  def uniq(fun, list) when is_list(list), do: Enum.uniq_by(list, fun)
+  def enumerate(first, list), do: enumerate(first, 1, list)
+  def enumerate(first, step, list), do: Enum.with_index(list, &{first + &2 * step, &1})
+  def flatten(list, tail), do: flatten(list) ++ tail
+  def flatlength(list), do: length(flatten(list))
+  def concat(things), do: flatmap(&if(is_list(&1), do: &1, else: to_charlist(&1)), things)
+  def unzip3(list), do: {map(&elem(&1, 0), list), map(&elem(&1, 1), list), map(&elem(&1, 2), list)}
+  def zipwith3(fun, a, b, c), do: map(fn {x, y, z} -> fun.(x, y, z) end, zip3(a, b, c))
+  def mapfoldr(fun, acc, list), do: with({mapped, acc} <- mapfoldl(fun, acc, reverse(list)), do: {reverse(mapped), acc})
+  def keymap(fun, position, list), do: map(&put_elem(&1, position - 1, fun.(elem(&1, position - 1))), list)
+  def keymerge(position, left, right), do: merge(&(elem(&1, position - 1) <= elem(&2, position - 1)), left, right)
+  def ukeysort(position, list), do: position |> keysort(list) |> Enum.dedup_by(&elem(&1, position - 1))
   def merge(left, right), do: merge(&<=/2, left, right)
 
   defp without_repeats([a, b | rest]) when a == b, do: without_repeats([a | rest])

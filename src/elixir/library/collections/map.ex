@@ -73,6 +73,7 @@ defmodule :maps do
   def foreach(fun, map), do: Enum.each(to_list(map), fn {key, value} -> fun.(key, value) end)
   def map(fun, map), do: from_list(for {key, value} <- to_list(map), do: {key, fun.(key, value)})
   def filter(fun, map), do: from_list(for {key, value} = pair <- to_list(map), fun.(key, value), do: pair)
+  def filtermap(fun, map), do: from_list(:lists.filtermap(fn {key, value} -> with({true, new} <- fun.(key, value), do: {true, {key, new}}) end, to_list(map)))
   def intersect(left, right), do: intersect_with(fn _, _, value -> value end, left, right)
   def groups_from_list(key_fun, list), do: Enum.group_by(list, key_fun)
   def groups_from_list(key_fun, value_fun, list), do: Enum.group_by(list, key_fun, value_fun)

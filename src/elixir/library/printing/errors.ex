@@ -98,6 +98,7 @@ defmodule UndefinedFunctionError do
         start <> " or private. However, there is a macro with the same name and arity. Be sure to require #{inspect(module)} if you intend to invoke this macro"
 
       error.reason == nil and :elixir.module?(module) -> start <> " or private"
+      not match?("Elixir." <> _, Atom.to_string(module)) -> "#{start} (#{error.reason || "module #{inspect(module)} is not available"})"
       true -> "#{start} (#{error.reason || "module #{inspect(module)} is not available"}). Make sure the module name is correct and has been specified in full (or that an alias has been defined)"
     end
   end

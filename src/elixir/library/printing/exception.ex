@@ -59,7 +59,7 @@ defmodule Exception do
   def format_exit(reason), do: exit_text(reason, "\n    ")
 
   defp exit_text({:endless_loop, stacktrace}, indent),
-    do: "the process was stopped, because it seems to be in an endless loop" <> trace_text(stacktrace, indent)
+    do: "the process was stopped, because it seems to be in an endless loop or recursion" <> trace_text(stacktrace, indent)
 
   defp exit_text({reason, [{module, name, _, location} | _] = stacktrace}, indent) when is_atom(module) and is_atom(name) and is_list(location),
     do: "an exception was raised:" <> indent <> indented(format_banner(:error, reason, stacktrace), indent) <> trace_text(stacktrace, indent)
@@ -129,11 +129,13 @@ defmodule ErlangError do
       {{:badmatch, term}, _} -> %MatchError{term: term}
       {{:badmap, term}, _} -> %BadMapError{term: term}
       {{:badbool, operator, term}, _} -> %BadBooleanError{operator: operator, term: term}
+      {{:badkey, key}, [{:erlang, :map_get, [_, map], _} | _]} -> %KeyError{key: key, term: map}
       {{:badkey, key}, _} -> %KeyError{key: key}
       {{:badkey, key, map}, _} -> %KeyError{key: key, term: map}
       {{:case_clause, term}, _} -> %CaseClauseError{term: term}
-      {{:with_clause, term}, _} -> %WithClauseError{term: term}
+      {{:else_clause, term}, _} -> %WithClauseError{term: term}
       {{:try_clause, term}, _} -> %TryClauseError{term: term}
+      {:endless_loop, _} -> %RuntimeError{message: Exception.format_exit({:endless_loop, []})}
       {:undef, _} -> struct(UndefinedFunctionError, failed_call(stacktrace))
       {:function_clause, _} -> struct(FunctionClauseError, failed_call(stacktrace))
       _ -> %ErlangError{original: reason}

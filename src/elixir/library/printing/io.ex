@@ -4,6 +4,7 @@ defmodule IO do
   def write(device, item) when device in [:stderr, :standard_error], do: :elixir.write(:stderr, to_string(item))
   def write(device, _item), do: raise(ArgumentError, "the simulator can write only to :stdio and :stderr, got: #{Kernel.inspect(device)}")
 
+  def stream(device \\ :stdio, unit \\ :line), do: %IO.Stream{device: if(device == :stdio, do: :standard_io, else: device), line_or_bytes: unit, raw: false}
   def puts(device \\ :stdio, item), do: write(device, to_string(item) <> "\n")
   def binwrite(device \\ :stdio, iodata), do: write(device, iodata_to_binary(iodata))
   def warn(message, _stacktrace \\ []), do: puts(:stderr, "warning: #{message}\n")
@@ -17,4 +18,20 @@ defmodule IO do
     puts(device, label <> Kernel.inspect(item, options ++ [pretty: true]))
     item
   end
+end
+
+# Only for writing, because a simulated node has no input.
+defmodule IO.Stream do
+  defstruct device: nil, raw: true, line_or_bytes: :line
+end
+
+defimpl Collectable, for: IO.Stream do
+  def into(stream), do: {:ok, fn :ok, {:cont, item} -> IO.write(stream.device, item); :ok, _ -> stream end}
+end
+
+defimpl Enumerable, for: IO.Stream do
+  def reduce(_stream, _command, _fun), do: raise(ArgumentError, "reading input is not supported in the simulator")
+  def count(_stream), do: {:error, __MODULE__}
+  def member?(_stream, _item), do: {:error, __MODULE__}
+  def slice(_stream), do: {:error, __MODULE__}
 end

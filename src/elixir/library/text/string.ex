@@ -166,7 +166,7 @@ defmodule String do
   ## Conversions
 
   def to_atom(string), do: :erlang.binary_to_atom(string)
-  def to_existing_atom(string), do: :erlang.binary_to_atom(string)
+  def to_existing_atom(string), do: :erlang.binary_to_existing_atom(string)
   def to_integer(string, base \\ 10), do: :erlang.binary_to_integer(string, base)
   def to_float(string), do: :erlang.binary_to_float(string)
 
@@ -217,6 +217,24 @@ defmodule :binary do
   def list_to_bin(list), do: :erlang.iolist_to_binary(list)
   def encode_unsigned(number) when number >= 0, do: number |> Integer.digits(256) |> list_to_bin()
   def decode_unsigned(subject), do: subject |> bin_to_list() |> Integer.undigits(256)
+
+  def encode_unsigned(number, :big), do: encode_unsigned(number)
+  def encode_unsigned(number, :little), do: reversed(encode_unsigned(number))
+  def decode_unsigned(subject, :big), do: decode_unsigned(subject)
+  def decode_unsigned(subject, :little), do: decode_unsigned(reversed(subject))
+  def encode_hex(subject), do: Base.encode16(subject)
+  def encode_hex(subject, :uppercase), do: Base.encode16(subject)
+  def encode_hex(subject, :lowercase), do: Base.encode16(subject, case: :lower)
+  def decode_hex(text), do: with({:ok, bytes} <- Base.decode16(text, case: :mixed), do: bytes, else: (_ -> :erlang.error(:badarg)))
+  def bin_to_list(subject, {start, size}), do: bin_to_list(subject, start, size)
+  def bin_to_list(subject, start, size), do: subject |> part(start, size) |> bin_to_list()
+  def join(parts, separator), do: parts |> Enum.intersperse(separator) |> list_to_bin()
+  def longest_common_suffix(subjects), do: subjects |> Enum.map(&reversed/1) |> longest_common_prefix()
+
+  def longest_common_prefix([_ | _] = subjects),
+    do: subjects |> Enum.map(&bin_to_list/1) |> Enum.zip_with(&Enum.uniq/1) |> Enum.take_while(&(length(&1) == 1)) |> length()
+
+  defp reversed(subject), do: subject |> bin_to_list() |> :lists.reverse() |> list_to_bin()
 
   def split(subject, pattern, options \\ []) when options in [[], [:global], [:global, :trim_all], [:trim_all, :global]],
     do: String.split(subject, pattern, parts: if(options == [], do: 2, else: :infinity), trim: :trim_all in options)

@@ -1,0 +1,7 @@
+pairs = :lists.zip([:c, :a, :b, :a], :lists.seq(1, 4))
+IO.inspect({:lists.ukeysort(1, pairs), :lists.keyfind(:a, 1, pairs), :lists.keymap(&(&1 * 2), 2, pairs)})
+IO.inspect({:lists.concat([:file, 1, ~c".txt"]), :lists.merge([[1, 4], [2, 3]]), :lists.mapfoldr(&{&2, &1 + &2}, 0, [1, 2, 3])})
+IO.inspect({:string.tokens(~c"a, b", ~c", "), :string.uppercase("straße"), :string.trim(~c"  x "), :string.split("k=v=w", "=")})
+IO.inspect({:erlang.integer_to_list(255, 16), :erlang.list_to_atom(~c"abc"), :erlang.make_tuple(2, 0), :erlang.split_binary("abc", 1)})
+IO.inspect({:binary.longest_common_prefix(["interval", "internet"]), :binary.encode_unsigned(258, :little), :binary.encode_hex("hi")})
+IO.inspect(:maps.filtermap(fn _, value -> value > 1 and {true, -value} end, %{1 => 1, 2 => 2}))

@@ -1,0 +1,5 @@
+text = ~S({"name": "caf\u00e9 \ud83d\ude00", "tags": ["a\/b", null, true], "size": {"w": 1.5e2, "h": -3}})
+data = IO.inspect(JSON.decode!(text))
+IO.puts(JSON.encode!(put_in(data["size"]["w"], "line\n\"two\"")))
+IO.inspect(Enum.map(["[1,]", "{", "01", "nul", " [] "], &JSON.decode/1))
+try do: JSON.decode!("[1 2]"), rescue: (error -> IO.puts(error.message))
