@@ -120,7 +120,7 @@ describe("a program that does not end", () => {
 it("runs a function with many clauses, and a long script with Windows line ends", () => {
   const clauses = Array.from({ length: 400 }, (_, n) => `def f({:k${n}, x}), do: Enum.sum([x, ${n}])\r`);
   const steps = Array.from({ length: 400 }, (_, n) => `x = A.f({:k${n}, x})\r`);
-  expect(run(["defmodule A do\r", ...clauses, "end\r", "x = 0\r", ...steps, "IO.puts(x)\r"]).printed).toBe(
+  expect(run(["defmodule A do\r", ...clauses, "end\r", "x = 0\r", ...steps, "IO.puts(x)"]).printed).toBe(
     "79800\n",
   );
 });

@@ -1,0 +1,68 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, afterEach, expect, test, vi } from "vitest";
+import { elixirCommand } from "./elixir.ts";
+
+const output = vi.hoisted(() => ({ 1: "", 2: "" }));
+vi.mock("node:fs", async (original) => ({
+  ...(await original<object>()),
+  writeSync: (descriptor: 1 | 2, bytes: Buffer) => {
+    output[descriptor] += bytes.toString();
+    return bytes.length;
+  },
+}));
+
+const folder = mkdtempSync(join(tmpdir(), "mabeam-elixir-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+afterEach(() => vi.restoreAllMocks());
+
+async function elixir(...args: string[]) {
+  Object.assign(output, { 1: "", 2: "" });
+  vi.spyOn(process.stderr, "write").mockImplementation((text) => {
+    output[2] += text;
+    return true;
+  });
+  const code = await elixirCommand.run(args);
+  return { code, stdout: output[1], stderr: output[2] };
+}
+
+function saved(contents: string | Buffer): string {
+  const file = join(folder, "script.exs");
+  writeFileSync(file, contents);
+  return file;
+}
+
+test("prints the script's output, and exits with its code", async () => {
+  const script = '-1 |> IO.puts(); IO.puts(:stderr, "é"); System.halt(3)';
+  expect(await elixir("-e", script)).toEqual({ code: 3, stdout: "-1\n", stderr: "é\n" });
+});
+
+test("names the file and line of an uncaught error", async () => {
+  const file = saved('IO.puts("before")\nraise "boom"\n');
+  const { code, stdout, stderr } = await elixir(file);
+  expect([code, stdout]).toEqual([1, "before\n"]);
+  expect(stderr).toContain(`** (RuntimeError) boom\n    ${file}:2: (file)\n`);
+});
+
+test("runs nothing of a script that uses something unsupported", async () => {
+  const { code, stdout, stderr } = await elixir("-e", 'IO.puts(1)\nFile.rm("a")');
+  expect([code, stdout, stderr]).toEqual([1, "", expect.stringContaining("nofile:2: File.rm/1")]);
+});
+
+test("reads a file as Windows editors save it, and an empty one", async () => {
+  const text = '\ufeff# é\r\nIO.puts("é")\r\n';
+  for (const contents of [text, Buffer.from(text, "utf16le")])
+    expect(await elixir(saved(contents))).toEqual({ code: 0, stdout: "é\n", stderr: "" });
+  expect(await elixir(saved(""))).toEqual({ code: 0, stdout: "", stderr: "" });
+});
+
+test.each([
+  [[], "name a script"],
+  [["-e"], "name a script"],
+  [["a.exs", "-e", "1"], "not both"],
+  [["missing.exs"], "missing.exs"],
+  [["-e", "1", "--seed", "x"], "--seed"],
+])("refuses the arguments %j", async (args, cause) => {
+  expect(await elixir(...args)).toEqual({ code: 2, stdout: "", stderr: expect.stringContaining(cause) });
+});
