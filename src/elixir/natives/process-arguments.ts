@@ -20,7 +20,7 @@ export function refArgument(term: Term, position = 1): Ref {
 }
 
 /** Undefined unless the node is this one or is connected to it. */
-export function reachableNode(ctx: Context, name: Term): number | undefined {
+function reachableNode(ctx: Context, name: Term): number | undefined {
   return name === ctx.nodeName ? ctx.node : ctx.connectedNodes().find((index) => `n${index + 1}` === name);
 }
 

@@ -31,7 +31,7 @@ function deliver(ctx: Context, to: Term, message: Term): Term {
 const send = onSharedState(deliver);
 
 /** Goes on with `result` when the signals that are under way on this node have arrived. */
-export function afterSignals(result: (ctx: Context) => Term): Term {
+function afterSignals(result: (ctx: Context) => Term): Term {
   return waitFor(function* (ctx) {
     yield* receiveWithin(0, () => false);
     return result(ctx);
