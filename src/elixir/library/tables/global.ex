@@ -1,6 +1,11 @@
 # Names and locks for all connected nodes. Each node has a copy of the names, which is read without a message.
 defmodule :global do
-  def whereis_name(name), do: :ets.lookup_element(:elixir_global_registrar.table(), name, 2, :undefined)
+  # A supervisor may restart a named process before the name server has seen its exit.
+  def whereis_name(name) do
+    pid = :ets.lookup_element(:elixir_global_registrar.table(), name, 2, :undefined)
+    if is_pid(pid) and node(pid) == node() and not Process.alive?(pid), do: :undefined, else: pid
+  end
+
   def registered_names, do: for({name, _, _, _} <- :ets.tab2list(:elixir_global_registrar.table()), do: name)
   def sync, do: :elixir_global_registrar.run(:merge)
 
