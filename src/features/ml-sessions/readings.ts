@@ -117,7 +117,7 @@ function verdictOf(result: SessionResult, { check }: SessionData): Verdict {
     disagreement === null ? "" : `; they disagree on ${Math.round(100 * disagreement)}% of the rows`;
   return {
     answer: "winner" in result ? `${result.winner}: ${own}` : `${own} together`,
-    check: `on ${check.rows} validation rows the average ${MEMBER_NOUNS[result.kind]} scores ${average} and the best ${best}${disputed}`,
+    check: `on ${check.rows} held-out rows the average ${MEMBER_NOUNS[result.kind]} scores ${average} and the best ${best}${disputed}`,
     // Equal scores must pass, however their mean is rounded.
     passed: result.score >= mean - 1e-9,
   };
