@@ -7,8 +7,9 @@ import { expand, expandOnce } from "../compiler/expand.ts";
 import { definitionsOf, structInfo } from "../compiler/module-info.ts";
 import { evaluate } from "../compiler/modules.ts";
 import type { Scope } from "../compiler/scope.ts";
-import { callRemote } from "../runtime/closures.ts";
+import { callRemote, externalFun } from "../runtime/closures.ts";
 import { context, raiseMessage } from "../runtime/errors.ts";
+import { callNow } from "../runtime/execution.ts";
 import { MACHINE } from "../runtime/machine.ts";
 import { type DefinitionKind, findModule } from "../runtime/modules.ts";
 import type { Ast } from "../syntax/ast.ts";
@@ -111,7 +112,11 @@ const expanding =
     if (scope === undefined || !isTuple(term)) return term;
     const ast = astOf(term, scope, { line: 0 });
     const expanded = step(ast, scope) ?? ast;
-    return expanded === ast ? term : toTerm(expanded);
+    if (expanded === ast) return term;
+    // An attribute expands to its value, which may be a map or a tuple.
+    return expanded.kind === "literal"
+      ? callNow(externalFun("Elixir.Macro", "escape", 1), [expanded.value])
+      : toTerm(expanded);
   };
 
 export const COMPILATION_MODULES: readonly NativeModule[] = [

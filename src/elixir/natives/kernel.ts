@@ -2,7 +2,7 @@
 
 import { error, exit, raiseThrow, type Term } from "../../engine/kernel/index.ts";
 import { callFun, callRemote, externalFun } from "../runtime/closures.ts";
-import { currentStack, reraise } from "../runtime/errors.ts";
+import { badArgument, currentStack, reraise } from "../runtime/errors.ts";
 import { findExported, findModule } from "../runtime/modules.ts";
 import * as kinds from "../terms/kinds.ts";
 import { listOf } from "../terms/lists.ts";
@@ -69,7 +69,10 @@ export const KERNEL_MODULES: readonly NativeModule[] = [
       ...SHARED,
       "error/1": error,
       "error/2": error,
-      "raise/3": (...raised) => reraise(raised),
+      "raise/3": (kind, reason, stack) =>
+        (kind === "error" || kind === "exit" || kind === "throw") && kinds.isList(stack)
+          ? reraise([kind, reason, stack])
+          : "badarg",
       "setelement/3": (index, tuple, value) => putElement(tuple, index, value, 1),
       "insert_element/3": (position, tuple, item) => {
         const items = tupleArgument(tuple, 2);
@@ -94,7 +97,7 @@ export const KERNEL_MODULES: readonly NativeModule[] = [
       "type_of/1": typeOf,
       "implementation/2": implementationFor,
       "stacktrace/0": currentStack,
-      "fun_parts/1": (fun) => [(fun as kinds.Fun).id, (fun as kinds.Fun).arity, (fun as kinds.Fun).env],
+      "fun_parts/1": (fun) => (kinds.isFun(fun) ? [fun.id, fun.arity, fun.env] : badArgument(1, "not a fun")),
     },
   },
 ];

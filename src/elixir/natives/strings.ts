@@ -5,7 +5,7 @@ import { badArgument } from "../runtime/errors.ts";
 import { binary, codePointAt, encodeUtf8, textOf, utf8Length } from "../terms/binaries.ts";
 import { isBinary } from "../terms/kinds.ts";
 import { itemsOf, listOf } from "../terms/lists.ts";
-import { atomArgument, bytesArgument, integerArgument } from "./arguments.ts";
+import { atomArgument, bytesArgument, integerArgument, textArgument } from "./arguments.ts";
 import type { NativeModule } from "./native-module.ts";
 
 const EXTEND = "\\p{Grapheme_Extend}\\p{Emoji_Modifier}";
@@ -111,6 +111,7 @@ export const STRING_MODULES: readonly NativeModule[] = [
         return ONE_BYTE_EACH.test(bytes) ? bytes.length : graphemesOf(bytes).length;
       },
       "first_grapheme/1": (text) => binary(firstGrapheme(bytesArgument(text))),
+      "valid?/1": (text) => encodeUtf8(textArgument(text)) === bytesArgument(text),
       "code_points/1": (text) => binaries(codePointsOf(bytesArgument(text))),
       "upcase/1": mapped((text) => text.toUpperCase()),
       "downcase/2": mapped((text, isGreek) => (isGreek ? text : text.replaceAll("Σ", "σ")).toLowerCase()),

@@ -29,7 +29,7 @@ export function missingKey(key: Term, map: Term): never {
 export function updateMap(term: Term, entries: readonly Entry[]): Term {
   let map = checkedMap(term);
   for (const [key, value] of entries)
-    map = mapGet(map, key) === undefined ? missingKey(key, term) : mapPut(map, key, value);
+    map = mapGet(map, key) === undefined ? error(["badkey", key]) : mapPut(map, key, value);
   return map;
 }
 

@@ -39,7 +39,10 @@ defmodule Function do
   def identity(value), do: value
   def capture(module, name, arity), do: :erlang.make_fun(module, name, arity)
 
-  def info(fun) when is_function(fun), do: for(item <- [:module, :name, :arity, :env, :type], do: info(fun, item))
+  def info(fun) when is_function(fun) do
+    items = if info(fun, :type) == {:type, :local}, do: [:arity, :type], else: [:module, :name, :arity, :env, :type]
+    Enum.map(items, &info(fun, &1))
+  end
 
   def info(fun, item) when is_function(fun) do
     case {item, :elixir.fun_parts(fun)} do

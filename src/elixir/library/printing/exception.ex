@@ -2,7 +2,16 @@ defmodule Exception do
   @callback exception(term) :: t
   @callback message(t) :: String.t()
 
-  def message(%module{__exception__: true} = exception), do: module.message(exception)
+  def message(%module{__exception__: true} = exception) do
+    module.message(exception)
+  rescue
+    error -> failed_message("#{inspect(error.__struct__)} with message #{inspect(message(error))}", exception, "")
+  else
+    text when is_binary(text) -> text
+    other -> failed_message(inspect(other), exception, " (expected a string)")
+  end
+
+  defp failed_message(result, exception, hint), do: "got #{result} while retrieving Exception.message/1 for #{inspect(exception)}#{hint}"
 
   def normalize(kind, reason, stacktrace \\ [])
   def normalize(:error, %_{__exception__: true} = exception, _stacktrace), do: exception

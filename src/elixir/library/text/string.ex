@@ -22,7 +22,7 @@ defmodule String do
 
   defp cut(string, size), do: {binary_part(string, 0, size), binary_part(string, size, byte_size(string) - size)}
 
-  def valid?(string, _algorithm \\ :default) when is_binary(string), do: invalid_rest(string) == ""
+  def valid?(string, _algorithm \\ :default) when is_binary(string), do: :elixir.valid?(string)
   def printable?(string, limit \\ :infinity) when is_binary(string), do: :elixir.printable?(string, limit)
 
   defp invalid_rest(<<_::utf8, rest::binary>>), do: invalid_rest(rest)
