@@ -1,5 +1,6 @@
 /** Compiles calls of functions, and captures with `&`. */
 
+import type { Term } from "../../engine/kernel/index.ts";
 import { callRemote, codeOf, externalFun } from "../runtime/closures.ts";
 import { type Definition, findExported, linkTo } from "../runtime/modules.ts";
 import {
@@ -112,6 +113,16 @@ export function compileCall(node: Call, scope: Scope, isTail: boolean): Operand 
   return finishCall(code, node, scope, isTail);
 }
 
+const LOCAL_CAPTURES = new WeakMap<Definition, Term>();
+
+/** Two captures of a local function are equal. The library's are not shared, since it is compiled in any order. */
+function sharedCapture(fn: Call, definition: Definition | undefined, scope: Scope): Operand {
+  if (definition === undefined || isMacro(definition) || scope.unit.prefix === "") return scope.value(fn);
+  if (!LOCAL_CAPTURES.has(definition))
+    LOCAL_CAPTURES.set(definition, scope.builder.valuesOf([scope.value(fn)])?.[0]);
+  return scope.builder.constant(LOCAL_CAPTURES.get(definition));
+}
+
 /** `&name/2` and `&Module.name/2`; undefined for any other capture. */
 function captureByName(body: Ast, scope: Scope): Operand | undefined {
   const [left, right] = isCall(body, "/", 2) ? body.args : [];
@@ -134,7 +145,7 @@ function captureByName(body: Ast, scope: Scope): Operand | undefined {
       remoteCall("erlang", "make_fun", [...called.target.args, literal(arity)], called.line),
     );
   if (remote === undefined || isMacro(definition))
-    return scope.value(call("fn", [arrow(parameters, called)], called.line));
+    return sharedCapture(call("fn", [arrow(parameters, called)], called.line), definition, scope);
   noteReference(remote, arity, scope, called.line);
   // Elixir compiles these to Erlang's functions of the same name.
   const isErlang =

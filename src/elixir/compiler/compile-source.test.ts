@@ -32,6 +32,7 @@ describe("before the run", () => {
         "if false, do: Code.eval_string(1)",
         "App.module_info(:exports)",
         "dbg(if true, do: 1)",
+        ":elixir.write(1, 2)",
       ),
     ).toEqual([
       "unsupported",
@@ -40,6 +41,7 @@ describe("before the run", () => {
       "5: Code.eval_string/1",
       "6: App.module_info/1",
       "7: dbg of if",
+      "8: the internal module :elixir",
     ]);
   });
 

@@ -11,7 +11,7 @@ import {
   isLibraryModule,
   type Program,
 } from "../runtime/modules.ts";
-import { type Ast, atomIn, isCall, mapChildren } from "../syntax/ast.ts";
+import { type Ast, atomIn, type Call, isCall, mapChildren } from "../syntax/ast.ts";
 import { CompileError, type Problem, TOO_DEEP } from "../syntax/compile-error.ts";
 import { readSource, type SourceFile } from "../syntax/read-source.ts";
 import type { Parse } from "../syntax/syntax-node.ts";
@@ -33,11 +33,15 @@ const byLine = (problems: readonly Problem[]): Problem[] =>
     (a, b) => a.line - b.line,
   );
 
-function collectAtoms(ast: Ast, atoms: Set<string>): Ast {
+/** Collects the atoms of the user's own text, and refuses its calls of the library's helpers, which check nothing. */
+function survey(ast: Ast, atoms: Set<string>, scope: Scope): Ast {
+  const module = isCall(ast, ".", 2) ? atomIn(ast.args[0]) : undefined;
+  if (module !== undefined && /^elixir(_|$)/.test(module) && isLibraryModule(module))
+    scope.unsupported(`the internal module :${module}`, (ast as Call).line);
   const name = ast.kind === "variable" ? ast.name : ast.kind === "call" ? ast.target : atomIn(ast);
   if (isCall(ast, "__aliases__")) atoms.add(["Elixir", ...ast.args.map(atomIn)].join("."));
   if (typeof name === "string") atoms.add(name);
-  return mapChildren(ast, (child) => collectAtoms(child, atoms));
+  return mapChildren(ast, (child) => survey(child, atoms, scope));
 }
 
 function isUndefined({ module, key }: Reference): boolean {
@@ -80,7 +84,7 @@ export function compileSource(source: SourceFile, parse: Parse, base: Program = 
   try {
     return atCompileTime(() => {
       const ast = readSource(source, parse);
-      collectAtoms(ast, program.atoms);
+      survey(ast, program.atoms, scope);
       scope.tail(ast);
       const { id } = scope.builder;
       const run = scope.builder.finish();

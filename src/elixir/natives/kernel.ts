@@ -70,9 +70,7 @@ export const KERNEL_MODULES: readonly NativeModule[] = [
       "error/1": error,
       "error/2": error,
       "raise/3": (kind, reason, stack) =>
-        (kind === "error" || kind === "exit" || kind === "throw") && kinds.isList(stack)
-          ? reraise([kind, reason, stack])
-          : "badarg",
+        kind === "error" || kind === "exit" || kind === "throw" ? reraise([kind, reason, stack]) : "badarg",
       "setelement/3": (index, tuple, value) => putElement(tuple, index, value, 1),
       "insert_element/3": (position, tuple, item) => {
         const items = tupleArgument(tuple, 2);
