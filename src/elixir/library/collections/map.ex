@@ -14,7 +14,7 @@ defmodule Map do
   def put_new(map, key, value), do: if(has_key?(map, key), do: map, else: put(map, key, value))
   def put_new_lazy(map, key, fun) when is_function(fun, 0), do: if(has_key?(map, key), do: map, else: put(map, key, fun.()))
   def replace(map, key, value), do: if(has_key?(map, key), do: put(map, key, value), else: map)
-  def replace!(map, key, value), do: %{map | key => value}
+  def replace!(map, key, value), do: update!(map, key, fn _ -> value end)
   def replace_lazy(map, key, fun) when is_function(fun, 1), do: if(has_key?(map, key), do: update!(map, key, fun), else: map)
   def update!(map, key, fun) when is_function(fun, 1), do: put(map, key, fun.(fetch!(map, key)))
 
@@ -62,7 +62,7 @@ defmodule :maps do
   def is_key(key, map), do: is_map_key(map, key)
   def find(key, map), do: Map.fetch(map, key)
   def get(key, map), do: :erlang.map_get(key, map)
-  def update(key, value, map), do: %{map | key => value}
+  def update(key, value, map), do: Map.replace!(map, key, value)
   def update_with(key, fun, map), do: put(key, fun.(get(key, map)), map)
   def update_with(key, fun, initial, map), do: Map.update(map, key, initial, fun)
   def take(key, map), do: if(is_map_key(map, key), do: Map.pop(map, key), else: :error)
