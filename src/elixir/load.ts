@@ -2,7 +2,6 @@
 
 import { Language, Parser, type TreeCursor } from "web-tree-sitter";
 import runtimeUrl from "web-tree-sitter/web-tree-sitter.wasm?url&inline";
-import { mistake } from "../engine/base/index.ts";
 import { type Compiled, compileSource } from "./compiler/compile-source.ts";
 import { createLibrary } from "./compiler/library.ts";
 import { NATIVE_MODULES } from "./natives/all.ts";
@@ -53,7 +52,7 @@ function parserOf(language: Language): Parse {
   const parser = new Parser().setLanguage(language);
   return (source) => {
     const tree = parser.parse(source);
-    if (tree === null) return mistake("the parser has no language");
+    if (tree === null) throw new Error("the parser has no language");
     const cursor = tree.walk();
     try {
       return { root: copyOf(cursor, 0), hasError: tree.rootNode.hasError };
