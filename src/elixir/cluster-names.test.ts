@@ -17,7 +17,7 @@ const source = (clauses: string): string => `
   defmodule Demo do
     def boot do
       Logger.configure(level: :none)
-      :elixir_node.start_link()
+      Supervisor.start_link([%{id: :rex, start: {:elixir, :start_link, []}}], strategy: :one_for_one)
       main(node())
       Process.sleep(:infinity)
     end

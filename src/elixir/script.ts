@@ -22,6 +22,7 @@ export function bootScript(
 ): Node {
   const node = new Node({
     index: 0,
+    name: "nonode@nohost",
     seed,
     code: createElixirCode({ program, callsMax }),
   });

@@ -41,9 +41,10 @@ function binaryPart(whole: Term, start: Term, length: Term): Term {
   return binary(bytes.slice(Math.min(from, to), Math.max(from, to)));
 }
 
-/** Nodes are `:n1`, `:n2` and so on. */
+/** The nodes of a cluster are `:n1`, `:n2` and so on. That of a script has its own name. */
 function nodeOf(term: Term): Term {
-  return kinds.isPid(term) || kinds.isRef(term) ? `n${term.node + 1}` : badArgument(1, "not a pid");
+  if (!kinds.isPid(term) && !kinds.isRef(term)) badArgument(1, "not a pid");
+  return MACHINE.context?.node === term.node ? MACHINE.context.nodeName : `n${term.node + 1}`;
 }
 
 const self = (): Term => MACHINE.self ?? context().self;

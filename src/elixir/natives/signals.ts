@@ -109,7 +109,8 @@ const SHARED: Functions = {
   "registered/0": onSharedState((ctx) => listOf(ctx.registered().map(({ name }) => name))),
   "send/3": onSharedState((ctx, to, message, options) => {
     const isLocalOnly = optionsArgument(options, 3, ["noconnect", "nosuspend"]).has("noconnect");
-    const node = isPid(to) ? `n${to.node + 1}` : isNameOnNode(to) ? to[1] : ctx.nodeName;
+    const node =
+      isPid(to) && to.node !== ctx.node ? `n${to.node + 1}` : isNameOnNode(to) ? to[1] : ctx.nodeName;
     if (isLocalOnly && addressOf(ctx, ["", node]) === undefined) return "noconnect";
     deliver(ctx, to, message);
     return "ok";

@@ -66,11 +66,13 @@ export function receiveMatching(matcher: Term, timeoutMs: Term): Term {
     const { self } = ctx;
     // The kernel also asks while another process runs.
     const matches = (message: Term): boolean => {
-      const { fuel, self: running } = MACHINE;
+      const { fuel, context, self: running } = MACHINE;
       MACHINE.fuel = 2 ** 29;
+      MACHINE.context = ctx;
       MACHINE.self = self;
       const isAccepted = callFun(matcher, [message]) === true;
       MACHINE.fuel = fuel;
+      MACHINE.context = context;
       MACHINE.self = running;
       return isAccepted;
     };

@@ -5,6 +5,8 @@ import type { Transmit } from "./signal.ts";
 
 export interface NodeOptions {
   readonly index: number;
+  /** Only for a node outside a cluster, whose nodes are always `n1`, `n2` and so on. */
+  readonly name?: string;
   readonly seed: number;
   readonly code: Code;
   /** Virtual schedulers; processes queue for them when handlers cost time. */

@@ -121,7 +121,7 @@ export class Node {
   constructor(options: NodeOptions) {
     assert(Number.isInteger(options.index) && options.index >= 0, "a node's index is a whole number from 0");
     this.index = options.index;
-    this.name = `n${options.index + 1}`;
+    this.name = options.name ?? `n${options.index + 1}`;
     this.code = options.code;
     this.baseCode = options.code;
     this.schedulers = options.schedulers ?? 1;

@@ -27,8 +27,9 @@ export class ReplayBuffer {
     this.injectedFailures = undefined;
   }
 
+  /** An answer that was already dropped must still fail `checkWhole`. */
   keepAll(): void {
-    this.limit = 2 ** 29;
+    if (this.count <= KEPT) this.limit = 2 ** 29;
   }
 
   answer(value: unknown): void {

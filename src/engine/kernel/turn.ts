@@ -192,7 +192,9 @@ export function settle(node: Node, process: Process, isAtOnce: boolean): void {
   const { status, frame } = process;
   if (status !== 0) {
     if ((status & STATUS.ending) !== 0) {
-      terminate(node, process, process.rare?.exitReason ?? "normal");
+      // Null is a reason like any other: it is Elixir's `nil`.
+      const reason = process.rare?.exitReason;
+      terminate(node, process, reason === undefined ? "normal" : reason);
       return;
     }
     if ((status & STATUS.limited) !== 0 && restIfSpent(node, process)) return;

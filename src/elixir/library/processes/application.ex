@@ -6,6 +6,8 @@ defmodule Application do
 
   # They count as running, and have no processes here.
   @built_in [:logger, :elixir, :stdlib, :kernel]
+  # Projects name them as dependencies. They can be started, which starts no process of theirs.
+  @loadable [:crypto, :runtime_tools, :telemetry]
 
   defmacro __using__(_options) do
     quote do
@@ -97,6 +99,7 @@ defmodule Application do
   defp version(:stdlib), do: ~c"8.0"
   defp version(_elixir), do: ~c"1.19.5"
 
+  def load(app) when app in @loadable, do: :application.load({:application, app, []})
   def load(app) when is_atom(app), do: {:error, if(spec(app), do: {:already_loaded, app}, else: not_found(app))}
   def ensure_loaded(app) when is_atom(app), do: if(spec(app), do: :ok, else: load(app))
 

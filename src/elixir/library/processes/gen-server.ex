@@ -124,7 +124,8 @@ defmodule :elixir_server do
       {:error, {:already_started, holder}}
     else
       starter = self()
-      pid = :elixir_process.spawn_labelled(fn -> begin(starter, link?, name, plan) end, label(name || module), link?)
+      ancestors = [:elixir_process.name_or_pid(starter) | Process.get(:"$ancestors", [])]
+      pid = :elixir_process.spawn_labelled(fn -> begin(starter, ancestors, link?, name, plan) end, label(name || module), link?)
       await_start(pid, Process.monitor(pid), name, Keyword.get(options, :timeout, :infinity))
     end
   end
@@ -143,7 +144,9 @@ defmodule :elixir_server do
   defp label({:via, _, name}), do: inspect(name)
   defp label(name), do: String.replace_prefix(Atom.to_string(name), "Elixir.", "")
 
-  defp begin(starter, link?, name, plan) do
+  defp begin(starter, ancestors, link?, name, plan) do
+    Process.put(:"$ancestors", ancestors)
+
     with :ok <- take_name(name), {:ok, module, argument} <- plan.() do
       check_module(module, argument)
       :elixir_otp.continue_as_server(starter, link?, module, argument)

@@ -1,7 +1,7 @@
 # The simulated network makes and breaks connections, so `connect/1` and `ping/1` only report them.
 defmodule Node do
   def self, do: node()
-  def alive?, do: true
+  def alive?, do: node() != :nonode@nohost
 
   def list(kinds) when is_list(kinds), do: kinds |> Enum.flat_map(&list/1) |> Enum.uniq()
   def list(kind) when kind in [:visible, :connected], do: list()
@@ -9,8 +9,8 @@ defmodule Node do
   def list(:hidden), do: []
   def list(:known), do: [node() | list()]
 
-  def connect(node) when is_atom(node), do: node in list(:known)
-  def ping(node), do: if(connect(node), do: :pong, else: :pang)
+  def connect(node) when is_atom(node), do: if(alive?(), do: node in list(:known), else: :ignored)
+  def ping(node), do: if(connect(node) == true, do: :pong, else: :pang)
 
   def spawn(node, fun), do: :elixir_node.spawn_on(node, fun, [])
   def spawn(node, fun, options), do: :elixir_node.spawn_on(node, fun, options)
@@ -27,6 +27,8 @@ defmodule Node do
     owner = Kernel.self()
 
     cond do
+      node == node() -> :ok
+      not alive?() -> :erlang.error(:notalive)
       on? and not connect(node) -> send(owner, {:nodedown, node})
       on? -> Process.put(key, [:elixir_process.spawn_labelled(fn -> :elixir_node.watch(node, owner) end, "Node.monitor", false) | watchers])
       watchers != [] -> Process.exit(hd(watchers), :kill)

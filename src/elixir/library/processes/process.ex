@@ -11,14 +11,15 @@ defmodule Process do
 
   def register(pid, name) when is_atom(name) and name not in [nil, false, true, :undefined] do
     :erlang.register(name, pid)
-  catch
-    :error, :badarg when node(pid) != node() ->
-      raise ArgumentError, "could not register #{inspect(pid)} because it belongs to another node"
+  rescue
+    ArgumentError -> raise ArgumentError, "could not register #{inspect(pid)} " <> obstacle(pid, name)
+  end
 
-    :error, :badarg ->
-      raise ArgumentError,
-            "could not register #{inspect(pid)} with name #{inspect(name)} because the process is not alive, " <>
-              "the name is already taken, or it has already been given another name"
+  defp obstacle(pid, _name) when node(pid) != node(), do: "because it belongs to another node"
+
+  defp obstacle(_pid, name) do
+    "with name #{inspect(name)} because the process is not alive, the name is already taken, " <>
+      "or it has already been given another name"
   end
 
   def info(pid) when is_pid(pid), do: with(:undefined <- :elixir_process.info(pid), do: nil)

@@ -48,13 +48,12 @@ defmodule Supervisor do
   end
 
   def child_spec(child, overrides) do
-    Enum.reduce(overrides, :elixir_supervisor.expand(child), fn
-      {key, value}, spec when key in [:id, :start, :restart, :shutdown, :type, :modules, :significant] ->
-        Map.put(spec, key, value)
+    spec = :elixir_supervisor.expand(child)
 
-      {key, _}, _ ->
-        raise ArgumentError, "unknown key #{inspect(key)} in child specification override"
-    end)
+    for {key, _} <- overrides, key not in :elixir_supervisor.spec_keys(),
+        do: raise(ArgumentError, "unknown key #{inspect(key)} in child specification override")
+
+    Map.merge(spec, Map.new(overrides))
   end
 
   def start_child(supervisor, args) when is_list(args),
@@ -201,7 +200,7 @@ defmodule :elixir_supervisor do
     do: to_engine(Map.put_new(%{spec | start: {Kernel, :apply, [:gen_server, name, args]}}, :modules, [:gen_server]))
 
   def to_engine(%{id: _, start: {module, name, args}} = spec) when is_list(args) do
-    spec = Map.take(spec, [:id, :start, :restart, :shutdown, :type, :modules, :significant])
+    spec = Map.take(spec, spec_keys())
     spec = %{spec | start: {module, name, List.to_tuple(args)}}
     {:ok, if(is_list(spec[:modules]), do: %{spec | modules: List.to_tuple(spec.modules)}, else: spec)}
   end
@@ -210,6 +209,8 @@ defmodule :elixir_supervisor do
   def to_engine(%{id: _}), do: {:error, :missing_start}
   def to_engine(%{}), do: {:error, :missing_id}
   def to_engine(other), do: {:error, {:invalid_child_spec, other}}
+
+  def spec_keys, do: [:id, :start, :restart, :shutdown, :type, :modules, :significant]
 
   def listed(modules), do: if(is_tuple(modules), do: Tuple.to_list(modules), else: modules)
 

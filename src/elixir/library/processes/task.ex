@@ -190,14 +190,25 @@ end
 defmodule Task.Supervised do
   def origin, do: {:elixir_process.name_or_pid(self()), [self() | Process.get(:"$callers", [])]}
 
-  def start(origin, work, link?), do: {:ok, :elixir_process.spawn_labelled(fn -> run(origin, work) end, "Task", link?)}
+  def start(origin, work, link?), do: spawn_task(fn -> run(origin, work) end, link?)
 
   def async(origin, work) do
     {:ok, pid} = start_waiting(self())
     assign(pid, origin, work)
   end
 
-  def start_waiting(owner), do: {:ok, :elixir_process.spawn_labelled(fn -> await_work(owner) end, "Task", true)}
+  def start_waiting(owner), do: spawn_task(fn -> await_work(owner) end, true)
+
+  defp spawn_task(fun, link?) do
+    ancestors = [self() | Process.get(:"$ancestors", [])]
+
+    begin = fn ->
+      Process.put(:"$ancestors", ancestors)
+      fun.()
+    end
+
+    {:ok, :elixir_process.spawn_labelled(begin, "Task", link?)}
+  end
 
   def assign(pid, origin, {module, name, args} = work) do
     ref = Process.monitor(pid, alias: :demonitor)
