@@ -65,7 +65,7 @@ export const manifest = {
       id: "services",
       title: "Services",
       hint: "Every service on every node, firing alerts and six charts",
-      keywords: ["health", "ConfigServer", "EventStore", "dependencies", "reset configuration", "settings"],
+      keywords: ["health", "ConfigServer", "EventStore", "dependencies", "reset the configuration", "settings"],
       page: "Health",
       position: 1,
     },

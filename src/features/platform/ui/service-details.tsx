@@ -28,7 +28,7 @@ export function ServiceDetails({ data, act, selection, select }: ServiceDetailsP
   const onFirstNode = services.filter(({ node }) => node === services[0]?.node);
   return (
     <>
-      <Details title="Configuration and fallback">
+      <Details title="Configuration and fallback: change or reset settings">
         <StatCards label="Fallback" stats={statsOf(data)} />
         <ConfigurationCard settings={config.settings} act={act} />
       </Details>
@@ -85,7 +85,7 @@ function resetText(settings: ConfigReading["settings"]): string {
   );
   return others.length === 0
     ? "Reset: every setting has its initial value."
-    : `Reset requested. Not at the initial value now: ${others.map(({ path }) => path).join(", ")}.`;
+    : `Reset requested. Changed again by the agents, or not yet reset on every node: ${others.map(({ path }) => path).join(", ")}.`;
 }
 
 function statsOf({ config, fallback }: ServicesData): readonly Stat[] {
