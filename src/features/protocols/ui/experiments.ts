@@ -45,7 +45,7 @@ export function schedule(
 
 /** A guess; the agents' measurements decide. It is on a feature's numeric variable if agents tune one. */
 export function suggestionFor(
-  { variables }: Pick<CoordinationData, "variables">,
+  { variables, shown }: Pick<CoordinationData, "variables"> & Partial<Pick<CoordinationData, "shown">>,
   aim: "better" | "worse",
 ): { readonly target: string; readonly value: number } {
   const { spec, value: now } =
@@ -55,7 +55,10 @@ export function suggestionFor(
   if (spec === undefined || !("min" in spec))
     return { target: LEARNING_RATE, value: aim === "better" ? 0.03 : 0.000_1 };
   const { name, min, max, type } = spec;
-  const current = Number(now);
+  // An accepted value becomes active a moment later, and proposing it again would be refused.
+  const coming =
+    shown?.state === "accepted" ? shown.changes.find(({ variable }) => variable === name) : undefined;
+  const current = Number(coming?.to ?? now);
   const middle = spec.scale === "log" ? Math.sqrt(min * max) : (min + max) / 2;
   const [nearer, farther] = current > middle ? [max, min] : [min, max];
   const guesses =

@@ -113,6 +113,15 @@ test("a feature's variable gets suggestions within its bounds, of its type", () 
   ]);
 });
 
+test("a value that is accepted and not yet active is not suggested again", () => {
+  const variables = [
+    { spec: { name: "learning_rate", type: "float", min: 1e-6, max: 1, scale: "log" }, value: 0.01 },
+  ];
+  const shown = { state: "accepted", changes: [{ variable: "learning_rate", from: 0.01, to: 0.0001 }] };
+  expect(suggestionFor({ variables }, "worse").value).toBe(0.0001);
+  expect(suggestionFor({ variables, shown }, "worse").value).toBe(0.000_001);
+});
+
 test("clicks on the coordinator go through every lie, and each is refused", () => {
   const { press } = open("platform", 1, {
     nodes: 2,
