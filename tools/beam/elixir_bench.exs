@@ -15,9 +15,24 @@ defmodule Cases do
   def run(:list_building), do: Enum.sum(for _ <- 1..5, do: 200_000 |> count_down() |> hd())
   def run(:enum), do: 1..500_000 |> Enum.map(&(&1 * 3)) |> Enum.filter(&(rem(&1, 2) == 0)) |> Enum.sum()
   def run(:sort), do: 1..200_000 |> Enum.map(&rem(&1 * 7919, 100_003)) |> Enum.sort() |> Enum.at(1000)
-  def run(:maps), do: 1..200_000 |> Enum.reduce(%{}, &Map.update(&2, rem(&1 * 31, 5000), 1, fn n -> n + 1 end)) |> map_size()
-  def run(:structs), do: 1..1_000_000 |> Enum.reduce(%Particle{}, fn _, p -> %{p | x: p.x + p.speed * 0.01} end) |> then(&round(&1.x))
-  def run(:strings), do: 1..100_000 |> Enum.map_join(" ", &"word#{&1}") |> String.split() |> Enum.count(&String.ends_with?(&1, "7"))
+
+  def run(:maps),
+    do:
+      1..200_000 |> Enum.reduce(%{}, &Map.update(&2, rem(&1 * 31, 5000), 1, fn n -> n + 1 end)) |> map_size()
+
+  def run(:structs),
+    do:
+      1..1_000_000
+      |> Enum.reduce(%Particle{}, fn _, p -> %{p | x: p.x + p.speed * 0.01} end)
+      |> then(&round(&1.x))
+
+  def run(:strings),
+    do:
+      1..100_000
+      |> Enum.map_join(" ", &"word#{&1}")
+      |> String.split()
+      |> Enum.count(&String.ends_with?(&1, "7"))
+
   def run(:binaries), do: "abcdefghij" |> String.duplicate(300_000) |> checksum(0)
 
   def run(:gen_server_call) do

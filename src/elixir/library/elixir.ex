@@ -94,22 +94,42 @@ defmodule :elixir do
   # `matches` are `{position, length}`. The options are those of `Regex.split/3`.
   def split_at_matches(string, matches, options) do
     parts = option(options, :parts, :infinity)
-    pieces(string, 0, matches, if(parts == :infinity, do: 0, else: parts), {option(options, :trim, false), option(options, :include_captures, false)})
+
+    pieces(
+      string,
+      0,
+      matches,
+      if(parts == :infinity, do: 0, else: parts),
+      {option(options, :trim, false), option(options, :include_captures, false)}
+    )
   end
 
   defp pieces(string, from, [{start, size} | rest], parts, {trim?, keeps_matches?} = how) when parts != 1 do
     dropped? = trim? and start == from
     later = pieces(string, start + size, rest, if(dropped?, do: parts, else: parts - 1), how)
-    later = if keeps_matches? and not (trim? and size == 0), do: [binary_part(string, start, size) | later], else: later
+
+    later =
+      if keeps_matches? and not (trim? and size == 0),
+        do: [binary_part(string, start, size) | later],
+        else: later
+
     if dropped?, do: later, else: [binary_part(string, from, start - from) | later]
   end
 
   defp pieces(string, from, _matches, _parts, {trim?, _}),
-    do: if(trim? and from == byte_size(string), do: [], else: [binary_part(string, from, byte_size(string) - from)])
+    do:
+      if(trim? and from == byte_size(string),
+        do: [],
+        else: [binary_part(string, from, byte_size(string) - from)]
+      )
 
   # `changes` are `{{position, length}, iodata}`.
   def replace_matches(string, changes) do
-    {parts, from} = Enum.map_reduce(changes, 0, fn {{start, size}, new}, from -> {[binary_part(string, from, start - from), new], start + size} end)
+    {parts, from} =
+      Enum.map_reduce(changes, 0, fn {{start, size}, new}, from ->
+        {[binary_part(string, from, start - from), new], start + size}
+      end)
+
     :erlang.iolist_to_binary([parts, binary_part(string, from, byte_size(string) - from)])
   end
 
@@ -121,7 +141,8 @@ defmodule :elixir do
   def unescaped({:<<>>, _, [text]}) when is_binary(text), do: Macro.unescape_string(text)
 
   def unescaped({:<<>>, meta, parts}),
-    do: {:<<>>, meta, for(part <- parts, do: if(is_binary(part), do: Macro.unescape_string(part), else: part))}
+    do:
+      {:<<>>, meta, for(part <- parts, do: if(is_binary(part), do: Macro.unescape_string(part), else: part))}
 
   # Outside a guard, each argument is evaluated once, before the test.
   def guard_macro(kind, {:when, _, [{_, _, args} = head, test]}) do
@@ -146,7 +167,10 @@ defmodule :elixir do
       quote do
         if __CALLER__.context == :guard,
           do: unquote({:quote, [], [[do: holes]]}),
-          else: unquote({:quote, [], [[bind_quoted: bindings, unquote: true], [do: with_attributes(holes, names)]]})
+          else:
+            unquote(
+              {:quote, [], [[bind_quoted: bindings, unquote: true], [do: with_attributes(holes, names)]]}
+            )
       end
 
     {kind, [], [head, [do: body]]}
@@ -154,8 +178,11 @@ defmodule :elixir do
 
   defp with_attributes(holes, names) do
     Macro.postwalk(holes, fn
-      {:unquote, _, [{name, _, context}]} = hole when is_atom(context) -> if name in names, do: {name, [], nil}, else: hole
-      other -> other
+      {:unquote, _, [{name, _, context}]} = hole when is_atom(context) ->
+        if name in names, do: {name, [], nil}, else: hole
+
+      other ->
+        other
     end)
   end
 end

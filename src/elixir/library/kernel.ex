@@ -37,7 +37,8 @@ defmodule Kernel do
     end
   end
 
-  defmacro dbg(code \\ quote(do: binding()), options \\ []), do: :elixir_debug.expand(code, options, __CALLER__)
+  defmacro dbg(code \\ quote(do: binding()), options \\ []),
+    do: :elixir_debug.expand(code, options, __CALLER__)
 
   defmacro destructure(left, right) when is_list(left),
     do: quote(do: unquote(left) = :elixir.pad(unquote(right), unquote(length(left))))
@@ -47,18 +48,25 @@ defmodule Kernel do
 
   def inspect(term, options \\ []) when is_list(options) do
     opts = Inspect.Opts.new(options)
-    term |> Inspect.Algebra.to_doc(opts) |> Inspect.Algebra.group() |> :elixir.lay_out(if opts.pretty, do: opts.width, else: :infinity)
+
+    term
+    |> Inspect.Algebra.to_doc(opts)
+    |> Inspect.Algebra.group()
+    |> :elixir.lay_out(if opts.pretty, do: opts.width, else: :infinity)
   end
 
   def macro_exported?(module, name, arity), do: :elixir.definition_kind(module, name, arity) == :defmacro
 
-  def base ** exponent when is_integer(base) and is_integer(exponent) and exponent >= 0, do: Integer.pow(base, exponent)
+  def base ** exponent when is_integer(base) and is_integer(exponent) and exponent >= 0,
+    do: Integer.pow(base, exponent)
+
   def base ** exponent when is_number(base) and is_number(exponent), do: :math.pow(base, exponent)
 
   def text =~ part when is_binary(text) and is_binary(part), do: String.contains?(text, part)
   def text =~ regex when is_binary(text), do: Regex.match?(regex, text)
 
-  def binary_slice(binary, start, size) when is_binary(binary) and is_integer(start) and is_integer(size) and size >= 0 do
+  def binary_slice(binary, start, size)
+      when is_binary(binary) and is_integer(start) and is_integer(size) and size >= 0 do
     start = if start < 0, do: max(byte_size(binary) + start, 0), else: min(start, byte_size(binary))
     binary_part(binary, start, min(size, byte_size(binary) - start))
   end
@@ -67,7 +75,11 @@ defmodule Kernel do
     do: binary |> :binary.bin_to_list() |> Enum.slice(range) |> :erlang.iolist_to_binary()
 
   def binary_slice(binary, range) when is_binary(binary),
-    do: raise(ArgumentError, "binary_slice/2 does not accept ranges with negative steps, got: #{inspect(range)}")
+    do:
+      raise(
+        ArgumentError,
+        "binary_slice/2 does not accept ranges with negative steps, got: #{inspect(range)}"
+      )
 
   def to_timeout(timeout) when timeout == :infinity or (is_integer(timeout) and timeout >= 0), do: timeout
   def to_timeout(span) when is_list(span) or is_struct(span, Duration), do: Duration.__timeout__(span)
@@ -76,8 +88,13 @@ defmodule Kernel do
 
   def get_in(data, [_ | _] = keys), do: Access.Path.get(data, keys)
   def put_in(data, [_ | _] = keys, value), do: update_in(data, keys, fn _ -> value end)
-  def update_in(data, [_ | _] = keys, fun) when is_function(fun), do: elem(get_and_update_in(data, keys, &{nil, fun.(&1)}), 1)
-  def get_and_update_in(data, [_ | _] = keys, fun) when is_function(fun, 1), do: Access.Path.get_and_update(data, keys, fun)
+
+  def update_in(data, [_ | _] = keys, fun) when is_function(fun),
+    do: elem(get_and_update_in(data, keys, &{nil, fun.(&1)}), 1)
+
+  def get_and_update_in(data, [_ | _] = keys, fun) when is_function(fun, 1),
+    do: Access.Path.get_and_update(data, keys, fun)
+
   def pop_in(nil, [key | _]), do: Access.pop(nil, key)
   def pop_in(data, [_ | _] = keys), do: Access.Path.pop(data, keys)
 
@@ -164,7 +181,10 @@ defmodule Kernel do
   defmacro sigil_C({:<<>>, _, [text]}, []), do: String.to_charlist(text)
   defmacro sigil_w(text, modifiers), do: computed(:elixir, :words, [:elixir.unescaped(text), modifiers])
   defmacro sigil_W({:<<>>, _, [text]}, modifiers), do: :elixir.words(text, modifiers)
-  defmacro sigil_r({:<<>>, _, [text]}, flags) when is_binary(text), do: computed(Regex, :compile!, [text, List.to_string(flags)])
+
+  defmacro sigil_r({:<<>>, _, [text]}, flags) when is_binary(text),
+    do: computed(Regex, :compile!, [text, List.to_string(flags)])
+
   defmacro sigil_r(text, flags), do: computed(Regex, :compile!, [text, List.to_string(flags)])
   defmacro sigil_R({:<<>>, _, [text]}, flags), do: computed(Regex, :compile!, [text, List.to_string(flags)])
   defmacro sigil_D({:<<>>, _, [text]}, []), do: computed(Date, :__sigil__, [text])
@@ -173,7 +193,9 @@ defmodule Kernel do
   defmacro sigil_U({:<<>>, _, [text]}, []), do: computed(DateTime, :__sigil__, [text])
 
   # A sigil without interpolation is a literal, so that patterns and guards can have it.
-  defp computed(module, name, [text | _] = args) when is_binary(text), do: Macro.escape(apply(module, name, args))
+  defp computed(module, name, [text | _] = args) when is_binary(text),
+    do: Macro.escape(apply(module, name, args))
+
   defp computed(module, name, args), do: {{:., [], [module, name]}, [], args}
 end
 

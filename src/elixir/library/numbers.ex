@@ -3,7 +3,9 @@ defmodule Integer do
   defguard is_odd(integer) when is_integer(integer) and rem(integer, 2) != 0
 
   def to_string(integer, base \\ 10), do: :erlang.integer_to_binary(integer, base)
-  def to_charlist(integer, base \\ 10), do: integer |> :erlang.integer_to_binary(base) |> :binary.bin_to_list()
+
+  def to_charlist(integer, base \\ 10),
+    do: integer |> :erlang.integer_to_binary(base) |> :binary.bin_to_list()
 
   def parse(text, base \\ 10)
   def parse(_text, base) when base not in 2..36, do: raise(ArgumentError, "invalid base #{inspect(base)}")
@@ -22,9 +24,12 @@ defmodule Integer do
   def extended_gcd(a, b) when is_integer(a) and is_integer(b), do: euclid({a, 1, 0}, {b, 0, 1})
 
   defp euclid({gcd, u, v}, {0, _, _}), do: if(gcd < 0, do: {-gcd, -u, -v}, else: {gcd, u, v})
-  defp euclid({a, u, v}, {b, x, y} = next), do: euclid(next, {rem(a, b), u - div(a, b) * x, v - div(a, b) * y})
 
-  def digits(integer, base \\ 10) when is_integer(integer) and is_integer(base) and base >= 2, do: digits(div(integer, base), base, [rem(integer, base)])
+  defp euclid({a, u, v}, {b, x, y} = next),
+    do: euclid(next, {rem(a, b), u - div(a, b) * x, v - div(a, b) * y})
+
+  def digits(integer, base \\ 10) when is_integer(integer) and is_integer(base) and base >= 2,
+    do: digits(div(integer, base), base, [rem(integer, base)])
 
   defp digits(0, _base, found), do: found
   defp digits(integer, base, found), do: digits(div(integer, base), base, [rem(integer, base) | found])
@@ -42,8 +47,11 @@ defmodule Float do
   def floor(float, precision \\ 0) when is_float(float), do: rounded(float, precision, -1)
   def ceil(float, precision \\ 0) when is_float(float), do: rounded(float, precision, 1)
 
-  defp rounded(float, precision, direction) when precision in 0..15, do: :elixir.round_float(float, precision, direction)
-  defp rounded(_float, precision, _direction), do: raise(ArgumentError, "precision #{precision} is out of valid range of 0..15")
+  defp rounded(float, precision, direction) when precision in 0..15,
+    do: :elixir.round_float(float, precision, direction)
+
+  defp rounded(_float, precision, _direction),
+    do: raise(ArgumentError, "precision #{precision} is out of valid range of 0..15")
 
   def pow(base, exponent) when is_float(base) and is_number(exponent), do: :math.pow(base, exponent)
   def to_charlist(float), do: float |> Float.to_string() |> :binary.bin_to_list()
@@ -63,12 +71,19 @@ defmodule :rand do
   @mask (1 <<< 58) - 1
 
   def seed(algorithm) when is_atom(algorithm), do: seed(algorithm, :elixir.draw())
-  def seed({algorithm, [_ | _]} = state) when algorithm == :exsss, do: tap(state, &Process.put(:rand_seed, &1))
+
+  def seed({algorithm, [_ | _]} = state) when algorithm == :exsss,
+    do: tap(state, &Process.put(:rand_seed, &1))
+
   def seed(algorithm, seed), do: seed(seed_s(algorithm, seed))
   def export_seed, do: Process.get(:rand_seed, :undefined)
 
   def seed_s(algorithm, _seed) when algorithm not in [:exsss, :default],
-    do: raise(ArgumentError, "the simulator supports only the random number generator :exsss, got: #{inspect(algorithm)}")
+    do:
+      raise(
+        ArgumentError,
+        "the simulator supports only the random number generator :exsss, got: #{inspect(algorithm)}"
+      )
 
   def seed_s(_algorithm, {a, b, c}) do
     {_, mixed} = split_mix(a)
@@ -100,7 +115,10 @@ defmodule :rand do
 
   def uniform_s(count, state) when is_integer(count) and count in 1..@mask do
     {bits, state} = next(state)
-    if bits - rem(bits, count) <= @mask + 1 - count, do: {rem(bits, count) + 1, state}, else: uniform_s(count, state)
+
+    if bits - rem(bits, count) <= @mask + 1 - count,
+      do: {rem(bits, count) + 1, state},
+      else: uniform_s(count, state)
   end
 
   def uniform, do: draw(&uniform_s/1)

@@ -13,23 +13,30 @@ defmodule Protocol do
             if(@fallback_to_any, do: :elixir.implementation(__MODULE__, %{__struct__: Any}))
         end
 
-        Kernel.def impl_for!(term),
+        Kernel.def(impl_for!(term),
           do: impl_for(term) || raise(Protocol.UndefinedError, protocol: __MODULE__, value: term)
+        )
 
-        Kernel.def __protocol__(:module), do: __MODULE__
-        Kernel.def __protocol__(:functions), do: :lists.sort(@__functions__)
-        Kernel.def __protocol__(:consolidated?), do: false
-        Kernel.def __protocol__(:impls), do: :not_consolidated
+        Kernel.def(__protocol__(:module), do: __MODULE__)
+        Kernel.def(__protocol__(:functions), do: :lists.sort(@__functions__))
+        Kernel.def(__protocol__(:consolidated?), do: false)
+        Kernel.def(__protocol__(:impls), do: :not_consolidated)
       end
     end
   end
 
   def assert_impl!(protocol, type) do
-    :elixir.module?(Module.concat(protocol, type)) || raise(ArgumentError, "could not load module #{inspect(Module.concat(protocol, type))} due to reason :nofile")
+    :elixir.module?(Module.concat(protocol, type)) ||
+      raise(
+        ArgumentError,
+        "could not load module #{inspect(Module.concat(protocol, type))} due to reason :nofile"
+      )
+
     :ok
   end
 
-  defmacro derive(protocol, module, options \\ []), do: derived(Macro.expand(protocol, __CALLER__), Macro.expand(module, __CALLER__), options)
+  defmacro derive(protocol, module, options \\ []),
+    do: derived(Macro.expand(protocol, __CALLER__), Macro.expand(module, __CALLER__), options)
 
   # What `defstruct` does with `@derive`.
   def __derive__(attributes, module, env) do
@@ -51,7 +58,11 @@ defmodule Protocol do
 
       true ->
         assert_impl!(protocol, Any)
-        delegates = for {name, arity} <- protocol.__protocol__(:functions), do: quote(do: defdelegate(unquote(name)(unquote_splicing(variables(arity))), to: unquote(any)))
+
+        delegates =
+          for {name, arity} <- protocol.__protocol__(:functions),
+              do: quote(do: defdelegate(unquote(name)(unquote_splicing(variables(arity))), to: unquote(any)))
+
         quote do: defimpl(unquote(protocol), for: unquote(module), do: unquote({:__block__, [], delegates}))
     end
   end
@@ -61,8 +72,9 @@ defmodule Protocol do
 
     quote do
       @__functions__ {unquote(name), unquote(length(args))}
-      Kernel.def unquote(name)(unquote_splicing(variables)),
+      Kernel.def(unquote(name)(unquote_splicing(variables)),
         do: impl_for!(unquote(first)).unquote(name)(unquote_splicing(variables))
+      )
     end
   end
 
@@ -73,15 +85,24 @@ defmodule Protocol do
     body = :elixir.option(options, :do, nil)
 
     case :elixir.option(options, :for, env.module) do
-      nil -> raise ArgumentError, "defimpl/3 expects a :for option when declared outside a module"
-      types when is_list(types) -> {:__block__, [], for(type <- types, do: implementation(protocol, type, body, env))}
-      type -> implementation(protocol, type, body, env)
+      nil ->
+        raise ArgumentError, "defimpl/3 expects a :for option when declared outside a module"
+
+      types when is_list(types) ->
+        {:__block__, [], for(type <- types, do: implementation(protocol, type, body, env))}
+
+      type ->
+        implementation(protocol, type, body, env)
     end
   end
 
   defp implementation(protocol, type, body, env) do
     {protocol, type} = {Macro.expand(protocol, env), Macro.expand(type, env)}
-    name = if is_atom(type), do: {:__aliases__, [], [Elixir, protocol, type]}, else: quote(do: Module.concat(unquote(protocol), unquote(type)))
+
+    name =
+      if is_atom(type),
+        do: {:__aliases__, [], [Elixir, protocol, type]},
+        else: quote(do: Module.concat(unquote(protocol), unquote(type)))
 
     quote do
       defmodule unquote(name) do

@@ -33,7 +33,12 @@ defmodule Doctests do
 
     case Regex.run(~r/\A\*\* \(([\w.]+)\) ?(.*)\z/s, expected) do
       [_, exception, message] ->
-        pattern = message |> String.trim_trailing("...") |> String.trim_trailing() |> inspect(printable_limit: :infinity)
+        pattern =
+          message
+          |> String.trim_trailing("...")
+          |> String.trim_trailing()
+          |> inspect(printable_limit: :infinity)
+
         ending = if String.ends_with?(message, "..."), do: "_", else: ~s(ending when ending in ["", "\\n"])
 
         """
@@ -50,7 +55,9 @@ defmodule Doctests do
         code
 
       nil ->
-        {show, wanted} = if expected =~ ~r/\A#[A-Z][\w.]*</, do: {"inspect", inspect(expected)}, else: {"", expected}
+        {show, wanted} =
+          if expected =~ ~r/\A#[A-Z][\w.]*</, do: {"inspect", inspect(expected)}, else: {"", expected}
+
         ~s|doctest_value = #{show}((#{code}\n))\nif doctest_value !== (#{wanted}\n), do: raise("got " <> inspect(doctest_value))|
     end
   end

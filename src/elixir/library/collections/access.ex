@@ -17,7 +17,11 @@ defmodule Access do
   end
 
   def fetch(list, key) when is_list(list),
-    do: raise(ArgumentError, "the Access module supports only keyword lists (with atom keys), got: #{inspect(key)}\n\nIf you want to search lists of tuples, use List.keyfind/3")
+    do:
+      raise(
+        ArgumentError,
+        "the Access module supports only keyword lists (with atom keys), got: #{inspect(key)}\n\nIf you want to search lists of tuples, use List.keyfind/3"
+      )
 
   def fetch!(container, key) do
     case fetch(container, key) do
@@ -39,7 +43,9 @@ defmodule Access do
   def get_and_update(%_{} = struct, key, fun), do: implemented(struct, :get_and_update, [key, fun])
   def get_and_update(map, key, fun) when is_map(map), do: Map.get_and_update(map, key, fun)
   def get_and_update(list, key, fun) when is_list(list), do: Keyword.get_and_update(list, key, fun)
-  def get_and_update(nil, key, _fun), do: raise(ArgumentError, "could not put/update key #{inspect(key)} on a nil value")
+
+  def get_and_update(nil, key, _fun),
+    do: raise(ArgumentError, "could not put/update key #{inspect(key)} on a nil value")
 
   def pop(%_{} = struct, key), do: implemented(struct, :pop, [key])
   def pop(map, key) when is_map(map), do: Map.pop(map, key)
@@ -65,8 +71,11 @@ defmodule Access do
 
   def key(key, default \\ nil) do
     fn
-      :get, map, next -> next.(Map.get(map, key, default))
-      :get_and_update, map, next -> change(Map.get(map, key, default), next, &Map.put(map, key, &1), fn -> Map.delete(map, key) end)
+      :get, map, next ->
+        next.(Map.get(map, key, default))
+
+      :get_and_update, map, next ->
+        change(Map.get(map, key, default), next, &Map.put(map, key, &1), fn -> Map.delete(map, key) end)
     end
   end
 
@@ -79,16 +88,26 @@ defmodule Access do
 
   def elem(index) when is_integer(index) and index >= 0 do
     expecting(&is_tuple/1, "Access.elem/1 expected a tuple", fn
-      :get, tuple, next -> next.(elem(tuple, index))
-      :get_and_update, tuple, next -> change(elem(tuple, index), next, &put_elem(tuple, index, &1), fn -> raise "cannot pop data from a tuple" end)
+      :get, tuple, next ->
+        next.(elem(tuple, index))
+
+      :get_and_update, tuple, next ->
+        change(elem(tuple, index), next, &put_elem(tuple, index, &1), fn ->
+          raise "cannot pop data from a tuple"
+        end)
     end)
   end
 
   def at(index) when is_integer(index), do: one("Access.at/1", fn _ -> index end, fn _ -> nil end)
   def at!(index) when is_integer(index), do: one("Access.at!/1", fn _ -> index end, &Enum.fetch!(&1, index))
-  def find(fun) when is_function(fun, 1), do: one("Access.find/1", &(Enum.find_index(&1, fun) || length(&1)), fn _ -> nil end)
+
+  def find(fun) when is_function(fun, 1),
+    do: one("Access.find/1", &(Enum.find_index(&1, fun) || length(&1)), fn _ -> nil end)
+
   def all, do: many("Access.all/0", fn _ -> fn _, _ -> true end end)
-  def filter(fun) when is_function(fun, 1), do: many("Access.filter/1", fn _ -> fn item, _ -> fun.(item) end end)
+
+  def filter(fun) when is_function(fun, 1),
+    do: many("Access.filter/1", fn _ -> fn item, _ -> fun.(item) end end)
 
   def slice(%Range{step: step} = range) when step > 0 do
     chosen = fn list ->
@@ -102,7 +121,12 @@ defmodule Access do
     end
   end
 
-  def slice(%Range{} = range), do: raise(ArgumentError, "Access.slice/1 does not accept ranges with negative steps, got: #{inspect(range)}")
+  def slice(%Range{} = range),
+    do:
+      raise(
+        ArgumentError,
+        "Access.slice/1 does not accept ranges with negative steps, got: #{inspect(range)}"
+      )
 
   def values do
     expecting(&(is_map(&1) or Keyword.keyword?(&1)), "Access.values/0 expected a map or a keyword list", fn
@@ -121,10 +145,17 @@ defmodule Access do
       index = index_in.(list)
 
       case {operation, Enum.fetch(list, index)} do
-        {:get, {:ok, item}} -> next.(item)
-        {:get, :error} -> next.(missing.(list))
-        {_, {:ok, item}} -> change(item, next, &List.replace_at(list, index, &1), fn -> List.delete_at(list, index) end)
-        {_, :error} -> {missing.(list), list}
+        {:get, {:ok, item}} ->
+          next.(item)
+
+        {:get, :error} ->
+          next.(missing.(list))
+
+        {_, {:ok, item}} ->
+          change(item, next, &List.replace_at(list, index, &1), fn -> List.delete_at(list, index) end)
+
+        {_, :error} ->
+          {missing.(list), list}
       end
     end)
   end
@@ -139,7 +170,8 @@ defmodule Access do
         {kept, values} =
           Enum.flat_map_reduce(Enum.with_index(list), [], fn {item, index}, values ->
             if chosen?.(item, index),
-              do: with({value, kept} <- change(item, next, &[&1], fn -> [] end), do: {kept, [value | values]}),
+              do:
+                with({value, kept} <- change(item, next, &[&1], fn -> [] end), do: {kept, [value | values]}),
               else: {[item], values}
           end)
 
@@ -171,7 +203,8 @@ defmodule Access.Path do
   def get_and_update(data, [accessor | rest], fun) when is_function(accessor, 3),
     do: accessor.(:get_and_update, data, &get_and_update(&1, rest, fun))
 
-  def get_and_update(data, [key | rest], fun), do: Access.get_and_update(data, key, &get_and_update(&1, rest, fun))
+  def get_and_update(data, [key | rest], fun),
+    do: Access.get_and_update(data, key, &get_and_update(&1, rest, fun))
 
   def pop(nil, _keys), do: :pop
   def pop(data, [accessor]) when is_function(accessor), do: accessor.(:get_and_update, data, fn _ -> :pop end)
@@ -181,20 +214,29 @@ defmodule Access.Path do
   # The root and the keys. A key that is a function stays a key.
   def split(path, name) do
     case split_path(path, []) do
-      {_, []} -> raise ArgumentError, "expected expression given to #{name} to access at least one element, got: #{Macro.to_string(path)}"
-      parts -> parts
+      {_, []} ->
+        raise ArgumentError,
+              "expected expression given to #{name} to access at least one element, got: #{Macro.to_string(path)}"
+
+      parts ->
+        parts
     end
   end
 
-  defp split_path({{:., _, [Access, :get]}, _, [data, key]}, keys), do: split_path(data, [quote(do: Access.Path.plain(unquote(key))) | keys])
+  defp split_path({{:., _, [Access, :get]}, _, [data, key]}, keys),
+    do: split_path(data, [quote(do: Access.Path.plain(unquote(key))) | keys])
 
-  defp split_path({{:., _, [{name, _, _} = data, field]}, _, []}, keys) when is_atom(field) and name not in [:__aliases__, :__MODULE__],
-    do: split_path(data, [quote(do: Access.key!(unquote(field))) | keys])
+  defp split_path({{:., _, [{name, _, _} = data, field]}, _, []}, keys)
+       when is_atom(field) and name not in [:__aliases__, :__MODULE__],
+       do: split_path(data, [quote(do: Access.key!(unquote(field))) | keys])
 
   defp split_path(root, keys), do: {root, keys}
 
   def plain(key) when is_function(key),
-    do: fn :get, data, next -> next.(data[key]); :get_and_update, data, next -> Access.get_and_update(data, key, next) end
+    do: fn
+      :get, data, next -> next.(data[key])
+      :get_and_update, data, next -> Access.get_and_update(data, key, next)
+    end
 
   def plain(key), do: key
 end

@@ -21,7 +21,10 @@ defmodule Enum do
   defp reduce_or([first | rest], fun, _fallback), do: fold(rest, first, fun)
 
   defp reduce_or(enumerable, fun, fallback) do
-    case reduce(enumerable, {}, fn item, {} -> {item}; item, {acc} -> {fun.(item, acc)} end) do
+    case reduce(enumerable, {}, fn
+           item, {} -> {item}
+           item, {acc} -> {fun.(item, acc)}
+         end) do
       {} -> fallback.()
       {result} -> result
     end
@@ -38,7 +41,12 @@ defmodule Enum do
   def to_list(map) when is_non_struct_map(map), do: :maps.to_list(map)
   def to_list(enumerable), do: collect(enumerable, &[&1 | &2])
 
-  def each(enumerable, fun), do: reduce(enumerable, :ok, fn item, :ok -> fun.(item); :ok end)
+  def each(enumerable, fun),
+    do:
+      reduce(enumerable, :ok, fn item, :ok ->
+        fun.(item)
+        :ok
+      end)
 
   ## Mapping and filtering
 
@@ -80,16 +88,31 @@ defmodule Enum do
     do: with_index(enumerable, &if(nth > 0 and rem(&2, nth) == 0, do: fun.(&1), else: &1))
 
   def with_index(enumerable, offset \\ 0)
-  def with_index(enumerable, fun) when is_function(fun, 2), do: enumerable |> map_reduce(0, &{fun.(&1, &2), &2 + 1}) |> elem(0)
-  def with_index(enumerable, offset) when is_integer(offset), do: enumerable |> map_reduce(offset, &{{&1, &2}, &2 + 1}) |> elem(0)
 
-  def scan(enumerable, fun), do: collect(enumerable, fn item, [] -> [item]; item, [acc | _] = all -> [fun.(item, acc) | all] end)
-  def scan(enumerable, acc, fun), do: enumerable |> reduce([acc], &[fun.(&1, hd(&2)) | &2]) |> :lists.reverse() |> tl()
+  def with_index(enumerable, fun) when is_function(fun, 2),
+    do: enumerable |> map_reduce(0, &{fun.(&1, &2), &2 + 1}) |> elem(0)
+
+  def with_index(enumerable, offset) when is_integer(offset),
+    do: enumerable |> map_reduce(offset, &{{&1, &2}, &2 + 1}) |> elem(0)
+
+  def scan(enumerable, fun),
+    do:
+      collect(enumerable, fn
+        item, [] -> [item]
+        item, [acc | _] = all -> [fun.(item, acc) | all]
+      end)
+
+  def scan(enumerable, acc, fun),
+    do: enumerable |> reduce([acc], &[fun.(&1, hd(&2)) | &2]) |> :lists.reverse() |> tl()
 
   def intersperse(enumerable, separator), do: map_intersperse(enumerable, separator, & &1)
 
   def map_intersperse(enumerable, separator, fun),
-    do: collect(enumerable, fn item, [] -> [fun.(item)]; item, done -> [fun.(item), separator | done] end)
+    do:
+      collect(enumerable, fn
+        item, [] -> [fun.(item)]
+        item, done -> [fun.(item), separator | done]
+      end)
 
   def join(enumerable, joiner \\ ""), do: map_join(enumerable, joiner, & &1)
 
@@ -105,7 +128,9 @@ defmodule Enum do
 
   def all?(enumerable, fun \\ & &1), do: not any?(enumerable, &(!fun.(&1)))
   def any?(enumerable, fun \\ & &1), do: find_value(enumerable, false, &(fun.(&1) && true))
-  def find(enumerable, default \\ nil, fun), do: enumerable |> find_value({default}, &(fun.(&1) && {&1})) |> elem(0)
+
+  def find(enumerable, default \\ nil, fun),
+    do: enumerable |> find_value({default}, &(fun.(&1) && {&1})) |> elem(0)
 
   def find_value(enumerable, default \\ nil, fun)
   def find_value([item | rest], default, fun), do: fun.(item) || find_value(rest, default, fun)
@@ -148,7 +173,9 @@ defmodule Enum do
   end
 
   def at(enumerable, index, default \\ nil)
-  def at(list, index, default) when is_list(list) and is_integer(index), do: :elixir.item_at(list, index, default)
+
+  def at(list, index, default) when is_list(list) and is_integer(index),
+    do: :elixir.item_at(list, index, default)
 
   def at(enumerable, index, default) do
     case fetch(enumerable, index) do
@@ -188,7 +215,9 @@ defmodule Enum do
   def product(enumerable), do: reduce(enumerable, 1, &(&2 * &1))
   def product_by(enumerable, fun), do: reduce(enumerable, 1, &(&2 * fun.(&1)))
   def frequencies(enumerable), do: frequencies_by(enumerable, & &1)
-  def frequencies_by(enumerable, fun), do: reduce(enumerable, %{}, &Map.update(&2, fun.(&1), 1, fn n -> n + 1 end))
+
+  def frequencies_by(enumerable, fun),
+    do: reduce(enumerable, %{}, &Map.update(&2, fun.(&1), 1, fn n -> n + 1 end))
 
   def group_by(enumerable, key_fun, value_fun \\ & &1) when is_function(key_fun) do
     enumerable
@@ -203,11 +232,17 @@ defmodule Enum do
   def min(enumerable, sorter \\ &<=/2, fallback \\ &empty/0), do: min_by(enumerable, & &1, sorter, fallback)
 
   def max_by(enumerable, fun, sorter \\ &>=/2, fallback \\ &empty/0)
-  def max_by(enumerable, fun, fallback, _) when is_function(fallback, 0), do: max_by(enumerable, fun, &>=/2, fallback)
+
+  def max_by(enumerable, fun, fallback, _) when is_function(fallback, 0),
+    do: max_by(enumerable, fun, &>=/2, fallback)
+
   def max_by(enumerable, fun, sorter, fallback), do: best(enumerable, fun, ordering(sorter, :desc), fallback)
 
   def min_by(enumerable, fun, sorter \\ &<=/2, fallback \\ &empty/0)
-  def min_by(enumerable, fun, fallback, _) when is_function(fallback, 0), do: min_by(enumerable, fun, &<=/2, fallback)
+
+  def min_by(enumerable, fun, fallback, _) when is_function(fallback, 0),
+    do: min_by(enumerable, fun, &<=/2, fallback)
+
   def min_by(enumerable, fun, sorter, fallback), do: best(enumerable, fun, ordering(sorter, :asc), fallback)
 
   defp best(enumerable, fun, keeps?, fallback) do
@@ -217,10 +252,13 @@ defmodule Enum do
     |> elem(1)
   end
 
-  def min_max(enumerable, sorter \\ &</2, fallback \\ &empty/0), do: min_max_by(enumerable, & &1, sorter, fallback)
+  def min_max(enumerable, sorter \\ &</2, fallback \\ &empty/0),
+    do: min_max_by(enumerable, & &1, sorter, fallback)
 
   def min_max_by(enumerable, fun, sorter \\ &</2, fallback \\ &empty/0)
-  def min_max_by(enumerable, fun, fallback, _) when is_function(fallback, 0), do: min_max_by(enumerable, fun, &</2, fallback)
+
+  def min_max_by(enumerable, fun, fallback, _) when is_function(fallback, 0),
+    do: min_max_by(enumerable, fun, &</2, fallback)
 
   def min_max_by(enumerable, fun, sorter, fallback) do
     less? = if is_atom(sorter), do: &(sorter.compare(&1, &2) == :lt), else: sorter
@@ -266,7 +304,8 @@ defmodule Enum do
   def reverse(enumerable), do: :lists.reverse(to_list(enumerable))
   def reverse(enumerable, tail), do: :lists.reverse(to_list(enumerable), to_list(tail))
 
-  def reverse_slice(enumerable, start, count) when is_integer(start) and start >= 0 and is_integer(count) and count >= 0 do
+  def reverse_slice(enumerable, start, count)
+      when is_integer(start) and start >= 0 and is_integer(count) and count >= 0 do
     {before, rest} = split(enumerable, start)
     {middle, later} = split(rest, count)
     before ++ :lists.reverse(middle, later)
@@ -281,10 +320,18 @@ defmodule Enum do
     {moved, later} = split(rest, Kernel.max(last - first + 1, 0))
 
     cond do
-      first < 0 or moved == [] or to == first -> list
-      to < first -> take(before, to) ++ moved ++ drop(before, to) ++ later
-      to > last -> before ++ take(later, to - last) ++ moved ++ drop(later, to - last)
-      true -> raise ArgumentError, "insertion index for slide must be outside the range being moved (tried to insert #{first}..#{last} at #{to})"
+      first < 0 or moved == [] or to == first ->
+        list
+
+      to < first ->
+        take(before, to) ++ moved ++ drop(before, to) ++ later
+
+      to > last ->
+        before ++ take(later, to - last) ++ moved ++ drop(later, to - last)
+
+      true ->
+        raise ArgumentError,
+              "insertion index for slide must be outside the range being moved (tried to insert #{first}..#{last} at #{to})"
     end
   end
 
@@ -316,7 +363,8 @@ defmodule Enum do
     {index + floor(:math.log(:rand.uniform()) / :math.log(1 - weight)) + 1, weight}
   end
 
-  def random(%Range{} = range), do: if(Range.size(range) == 0, do: empty(), else: at(range, random_below(Range.size(range))))
+  def random(%Range{} = range),
+    do: if(Range.size(range) == 0, do: empty(), else: at(range, random_below(Range.size(range))))
 
   def random(enumerable) do
     list = to_list(enumerable)
@@ -330,7 +378,9 @@ defmodule Enum do
 
   def take(enumerable, count) when is_integer(count) do
     enumerable
-    |> reduce_while({[], count}, fn item, {taken, left} -> {if(left == 1, do: :halt, else: :cont), {[item | taken], left - 1}} end)
+    |> reduce_while({[], count}, fn item, {taken, left} ->
+      {if(left == 1, do: :halt, else: :cont), {[item | taken], left - 1}}
+    end)
     |> elem(0)
     |> :lists.reverse()
   end
@@ -347,17 +397,26 @@ defmodule Enum do
     :lists.split(if(count < 0, do: Kernel.max(size + count, 0), else: Kernel.min(count, size)), list)
   end
 
-  def take_while(enumerable, fun), do: collect_while(enumerable, &if(fun.(&1), do: {:cont, [&1 | &2]}, else: {:halt, &2}))
+  def take_while(enumerable, fun),
+    do: collect_while(enumerable, &if(fun.(&1), do: {:cont, [&1 | &2]}, else: {:halt, &2}))
+
   def drop_while(enumerable, fun), do: enumerable |> split_while(fun) |> elem(1)
   def split_while(enumerable, fun), do: :lists.splitwith(&(!!fun.(&1)), to_list(enumerable))
 
   def split_with(enumerable, fun) do
-    {yes, no} = reduce(enumerable, {[], []}, fn item, {yes, no} -> if fun.(item), do: {[item | yes], no}, else: {yes, [item | no]} end)
+    {yes, no} =
+      reduce(enumerable, {[], []}, fn item, {yes, no} ->
+        if fun.(item), do: {[item | yes], no}, else: {yes, [item | no]}
+      end)
+
     {:lists.reverse(yes), :lists.reverse(no)}
   end
 
-  def take_every(enumerable, nth) when is_integer(nth) and nth >= 0, do: enumerable |> Stream.take_every(nth) |> to_list()
-  def drop_every(enumerable, nth) when is_integer(nth) and nth >= 0, do: enumerable |> Stream.drop_every(nth) |> to_list()
+  def take_every(enumerable, nth) when is_integer(nth) and nth >= 0,
+    do: enumerable |> Stream.take_every(nth) |> to_list()
+
+  def drop_every(enumerable, nth) when is_integer(nth) and nth >= 0,
+    do: enumerable |> Stream.drop_every(nth) |> to_list()
 
   def slice(enumerable, start, amount) when is_integer(start) and is_integer(amount) and amount >= 0 do
     cond do
@@ -368,10 +427,12 @@ defmodule Enum do
     end
   end
 
-  def slice(enumerable, %Range{first: first, last: last, step: -1}) when first > last, do: slice(enumerable, first..last//1)
+  def slice(enumerable, %Range{first: first, last: last, step: -1}) when first > last,
+    do: slice(enumerable, first..last//1)
 
-  def slice(enumerable, %Range{first: first, last: last, step: step}) when step > 0 and first >= 0 and last >= 0,
-    do: enumerable |> slice(first, Kernel.max(last - first + 1, 0)) |> take_every(step)
+  def slice(enumerable, %Range{first: first, last: last, step: step})
+      when step > 0 and first >= 0 and last >= 0,
+      do: enumerable |> slice(first, Kernel.max(last - first + 1, 0)) |> take_every(step)
 
   def slice(enumerable, %Range{first: first, last: last, step: step}) when step > 0 do
     with_size(enumerable, fn sized, size ->
@@ -381,16 +442,22 @@ defmodule Enum do
   end
 
   def slice(_enumerable, %Range{} = range),
-    do: raise(ArgumentError, "Enum.slice/2 does not accept ranges with negative steps, got: #{inspect(range)}")
+    do:
+      raise(ArgumentError, "Enum.slice/2 does not accept ranges with negative steps, got: #{inspect(range)}")
 
   # A stream is run only once.
   defp with_size(%Range{} = range, fun), do: fun.(range, Range.size(range))
   defp with_size(enumerable, fun), do: enumerable |> to_list() |> then(&fun.(&1, length(&1)))
 
   def chunk_every(enumerable, count), do: chunk_every(enumerable, count, count)
-  def chunk_every(enumerable, count, step, leftover \\ []), do: enumerable |> Stream.chunk_every(count, step, leftover) |> to_list()
+
+  def chunk_every(enumerable, count, step, leftover \\ []),
+    do: enumerable |> Stream.chunk_every(count, step, leftover) |> to_list()
+
   def chunk_by(enumerable, fun), do: enumerable |> Stream.chunk_by(fun) |> to_list()
-  def chunk_while(enumerable, acc, chunk_fun, after_fun), do: enumerable |> Stream.chunk_while(acc, chunk_fun, after_fun) |> to_list()
+
+  def chunk_while(enumerable, acc, chunk_fun, after_fun),
+    do: enumerable |> Stream.chunk_while(acc, chunk_fun, after_fun) |> to_list()
 
   ## Several enumerables
 
@@ -401,7 +468,10 @@ defmodule Enum do
 
   def zip_reduce([a | left], [b | right], acc, fun), do: zip_reduce(left, right, fun.(a, b, acc), fun)
   def zip_reduce(left, right, acc, _fun) when is_list(left) and is_list(right), do: acc
-  def zip_reduce(left, right, acc, fun), do: zip_reduce([left, right], acc, fn [a, b], acc -> fun.(a, b, acc) end)
+
+  def zip_reduce(left, right, acc, fun),
+    do: zip_reduce([left, right], acc, fn [a, b], acc -> fun.(a, b, acc) end)
+
   def zip_reduce(enumerables, acc, fun), do: enumerables |> Stream.zip_with(& &1) |> reduce(acc, fun)
 
   def unzip(enumerable) do
@@ -410,7 +480,9 @@ defmodule Enum do
 
   def into(enumerable, collectable), do: into(enumerable, collectable, & &1)
   def into(enumerable, list, fun) when is_list(list), do: list ++ map(enumerable, fun)
-  def into(enumerable, map, fun) when is_non_struct_map(map), do: :maps.merge(map, :maps.from_list(map(enumerable, fun)))
+
+  def into(enumerable, map, fun) when is_non_struct_map(map),
+    do: :maps.merge(map, :maps.from_list(map(enumerable, fun)))
 
   def into(enumerable, collectable, fun) do
     {initial, collector} = Collectable.into(collectable)

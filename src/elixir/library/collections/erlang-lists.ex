@@ -9,7 +9,10 @@ defmodule :lists do
   def nthtail(count, list) when count in 0..length(list)//1, do: Enum.drop(list, count)
   def sublist(list, count) when is_list(list) and count >= 0, do: Enum.take(list, count)
   def sublist(list, start, count) when is_list(list) and start >= 1, do: Enum.slice(list, start - 1, count)
-  def seq(first, last) when is_integer(first) and is_integer(last) and first - 1 <= last, do: seq(first, last, 1)
+
+  def seq(first, last) when is_integer(first) and is_integer(last) and first - 1 <= last,
+    do: seq(first, last, 1)
+
   def seq(first, last, step) when (last - first + step) * step >= 0, do: Enum.to_list(first..last//step)
   def sum(list) when is_list(list), do: Enum.sum(list)
   def max([_ | _] = list), do: Enum.max(list)
@@ -34,9 +37,15 @@ defmodule :lists do
   def concat(things), do: flatmap(&if(is_list(&1), do: &1, else: to_charlist(&1)), things)
   def unzip3(list), do: {map(&elem(&1, 0), list), map(&elem(&1, 1), list), map(&elem(&1, 2), list)}
   def zipwith3(fun, a, b, c), do: map(fn {x, y, z} -> fun.(x, y, z) end, zip3(a, b, c))
-  def mapfoldr(fun, acc, list), do: with({mapped, acc} <- mapfoldl(fun, acc, reverse(list)), do: {reverse(mapped), acc})
+
+  def mapfoldr(fun, acc, list),
+    do: with({mapped, acc} <- mapfoldl(fun, acc, reverse(list)), do: {reverse(mapped), acc})
+
   def keymap(fun, position, list), do: map(&put_elem(&1, position - 1, fun.(elem(&1, position - 1))), list)
-  def keymerge(position, left, right), do: merge(&(elem(&1, position - 1) <= elem(&2, position - 1)), left, right)
+
+  def keymerge(position, left, right),
+    do: merge(&(elem(&1, position - 1) <= elem(&2, position - 1)), left, right)
+
   def ukeysort(position, list), do: position |> keysort(list) |> Enum.dedup_by(&elem(&1, position - 1))
   def merge(left, right), do: merge(&<=/2, left, right)
 
@@ -66,18 +75,46 @@ defmodule :lists do
   defp splitwith(_fun, [], taken), do: {reverse(taken), []}
 
   def filtermap(fun, list) do
-    flatmap(fn item -> case(fun.(item), do: (true -> [item]; false -> []; {true, value} -> [value])) end, list)
+    flatmap(
+      fn item ->
+        case(fun.(item),
+          do: (
+            true -> [item]
+            false -> []
+            {true, value} -> [value]
+          )
+        )
+      end,
+      list
+    )
   end
 
   def keymember(key, position, list), do: keyfind(key, position, list) != false
-  def keysearch(key, position, list), do: if(tuple = keyfind(key, position, list), do: {:value, tuple}, else: false)
-  def keydelete(key, position, list), do: keysplice(key, position, list, [], [])
-  def keyreplace(key, position, list, tuple) when is_tuple(tuple), do: keysplice(key, position, list, [tuple], [])
-  def keystore(key, position, list, tuple) when is_tuple(tuple), do: keysplice(key, position, list, [tuple], [tuple])
-  def keytake(key, position, list), do: if(tuple = keyfind(key, position, list), do: {:value, tuple, keydelete(key, position, list)}, else: false)
 
-  defp keysplice(key, position, [tuple | rest], found, _absent) when elem(tuple, position - 1) == key, do: found ++ rest
-  defp keysplice(key, position, [item | rest], found, absent), do: [item | keysplice(key, position, rest, found, absent)]
+  def keysearch(key, position, list),
+    do: if(tuple = keyfind(key, position, list), do: {:value, tuple}, else: false)
+
+  def keydelete(key, position, list), do: keysplice(key, position, list, [], [])
+
+  def keyreplace(key, position, list, tuple) when is_tuple(tuple),
+    do: keysplice(key, position, list, [tuple], [])
+
+  def keystore(key, position, list, tuple) when is_tuple(tuple),
+    do: keysplice(key, position, list, [tuple], [tuple])
+
+  def keytake(key, position, list),
+    do:
+      if(tuple = keyfind(key, position, list),
+        do: {:value, tuple, keydelete(key, position, list)},
+        else: false
+      )
+
+  defp keysplice(key, position, [tuple | rest], found, _absent) when elem(tuple, position - 1) == key,
+    do: found ++ rest
+
+  defp keysplice(key, position, [item | rest], found, absent),
+    do: [item | keysplice(key, position, rest, found, absent)]
+
   defp keysplice(_key, _position, [], _found, absent), do: absent
 
   def sort(_in_order?, list) when length(list) < 2, do: list
@@ -90,7 +127,9 @@ defmodule :lists do
   def merge(in_order?, left, right), do: merge(in_order?, left, right, [])
 
   defp merge(in_order?, [a | more_left] = left, [b | more_right] = right, done) do
-    if in_order?.(a, b), do: merge(in_order?, more_left, right, [a | done]), else: merge(in_order?, left, more_right, [b | done])
+    if in_order?.(a, b),
+      do: merge(in_order?, more_left, right, [a | done]),
+      else: merge(in_order?, left, more_right, [b | done])
   end
 
   defp merge(_in_order?, left, right, done), do: reverse(done, if(left == [], do: right, else: left))
@@ -108,15 +147,29 @@ defmodule :queue do
   def member(item, {rear, front}), do: :lists.member(item, rear) or :lists.member(item, front)
   def join(left, {[], []}), do: left
   def join({[], []}, right), do: right
-  def join({rear, front}, {later_rear, later_front}), do: {later_rear, front ++ :lists.reverse(rear, later_front)}
+
+  def join({rear, front}, {later_rear, later_front}),
+    do: {later_rear, front ++ :lists.reverse(rear, later_front)}
+
   def fold(fun, acc, queue), do: :lists.foldl(fun, acc, to_list(queue))
   def any(fun, queue), do: Enum.any?(to_list(queue), fun)
   def all(fun, queue), do: Enum.all?(to_list(queue), fun)
   def delete(item, queue), do: from_list(to_list(queue) -- [item])
-  def split(count, queue), do: with({left, right} <- :lists.split(count, to_list(queue)), do: {from_list(left), from_list(right)})
+
+  def split(count, queue),
+    do: with({left, right} <- :lists.split(count, to_list(queue)), do: {from_list(left), from_list(right)})
 
   def filter(fun, {rear, front}) do
-    kept = &Enum.flat_map(&1, fn item -> case(fun.(item), do: (true -> [item]; false -> []; items -> items)) end)
+    kept =
+      &Enum.flat_map(&1, fn item ->
+        case(fun.(item),
+          do: (
+            true -> [item]
+            false -> []
+            items -> items
+          )
+        )
+      end)
 
     case {kept.(front), rear |> :lists.reverse() |> kept.() |> :lists.reverse()} do
       {front, []} -> from_list(front)
@@ -131,7 +184,10 @@ defmodule :queue do
 
   def out({[], []} = queue), do: {:empty, queue}
   def out({[item], []}), do: {{:value, item}, {[], []}}
-  def out({[newest | rear], []}), do: with([item | front] <- :lists.reverse(rear), do: {{:value, item}, {[newest], front}})
+
+  def out({[newest | rear], []}),
+    do: with([item | front] <- :lists.reverse(rear), do: {{:value, item}, {[newest], front}})
+
   def out({rear, [item]}), do: {{:value, item}, halve(rear)}
   def out({rear, [item | front]}), do: {{:value, item}, {rear, front}}
   def out_r(queue), do: with({result, rest} <- out(reverse(queue)), do: {result, reverse(rest)})
@@ -152,5 +208,7 @@ defmodule :queue do
   defp halve([]), do: {[], []}
   defp halve([item]), do: {[], [item]}
   defp halve([newer, older]), do: {[newer], [older]}
-  defp halve(rear), do: with({rear, front} <- :lists.split(div(length(rear), 2), rear), do: {rear, :lists.reverse(front)})
+
+  defp halve(rear),
+    do: with({rear, front} <- :lists.split(div(length(rear), 2), rear), do: {rear, :lists.reverse(front)})
 end

@@ -4,7 +4,16 @@ defmodule Keyword do
 
   def new, do: []
   def new(pairs), do: new(pairs, & &1)
-  def new(pairs, fun), do: pairs |> Enum.reverse() |> Enum.reduce([], fn item, acc -> {key, value} = fun.(item); put_new(acc, key, value) end)
+
+  def new(pairs, fun),
+    do:
+      pairs
+      |> Enum.reverse()
+      |> Enum.reduce([], fn item, acc ->
+        {key, value} = fun.(item)
+        put_new(acc, key, value)
+      end)
+
   def from_keys(keys, value) when is_list(keys), do: for(key <- keys, do: {key, value})
   def to_list(keywords) when is_list(keywords), do: keywords
   def equal?(left, right) when is_list(left) and is_list(right), do: :lists.sort(left) === :lists.sort(right)
@@ -25,8 +34,13 @@ defmodule Keyword do
 
   def has_key?(keywords, key) when is_list(keywords) and is_atom(key), do: :lists.keymember(key, 1, keywords)
   def fetch!(keywords, key), do: get_lazy(keywords, key, fn -> raise KeyError, key: key, term: keywords end)
-  def get_lazy(keywords, key, fun) when is_function(fun, 0), do: if(has_key?(keywords, key), do: get(keywords, key), else: fun.())
-  def get_values(keywords, key) when is_list(keywords) and is_atom(key), do: for({^key, value} <- keywords, do: value)
+
+  def get_lazy(keywords, key, fun) when is_function(fun, 0),
+    do: if(has_key?(keywords, key), do: get(keywords, key), else: fun.())
+
+  def get_values(keywords, key) when is_list(keywords) and is_atom(key),
+    do: for({^key, value} <- keywords, do: value)
+
   def values(keywords) when is_list(keywords), do: Enum.map(keywords, fn {_, value} -> value end)
 
   def keys(keywords) when is_list(keywords) do
@@ -40,15 +54,26 @@ defmodule Keyword do
     end)
   end
 
-  def delete(keywords, key) when is_list(keywords) and is_atom(key), do: Enum.reject(keywords, &match?({^key, _}, &1))
-  def delete_first(keywords, key) when is_list(keywords) and is_atom(key), do: :lists.keydelete(key, 1, keywords)
-  def put(keywords, key, value) when is_list(keywords) and is_atom(key), do: [{key, value} | delete(keywords, key)]
+  def delete(keywords, key) when is_list(keywords) and is_atom(key),
+    do: Enum.reject(keywords, &match?({^key, _}, &1))
+
+  def delete_first(keywords, key) when is_list(keywords) and is_atom(key),
+    do: :lists.keydelete(key, 1, keywords)
+
+  def put(keywords, key, value) when is_list(keywords) and is_atom(key),
+    do: [{key, value} | delete(keywords, key)]
+
   def put_new(keywords, key, value), do: put_new_lazy(keywords, key, fn -> value end)
-  def put_new_lazy(keywords, key, fun) when is_function(fun, 0), do: if(has_key?(keywords, key), do: keywords, else: [{key, fun.()} | keywords])
+
+  def put_new_lazy(keywords, key, fun) when is_function(fun, 0),
+    do: if(has_key?(keywords, key), do: keywords, else: [{key, fun.()} | keywords])
 
   def replace(keywords, key, value), do: replace_lazy(keywords, key, fn _ -> value end)
   def replace!(keywords, key, value), do: update!(keywords, key, fn _ -> value end)
-  def replace_lazy([{key, value} | rest], key, fun) when is_atom(key), do: [{key, fun.(value)} | delete(rest, key)]
+
+  def replace_lazy([{key, value} | rest], key, fun) when is_atom(key),
+    do: [{key, fun.(value)} | delete(rest, key)]
+
   def replace_lazy([{_, _} = pair | rest], key, fun), do: [pair | replace_lazy(rest, key, fun)]
   def replace_lazy([], key, _fun) when is_atom(key), do: []
 
@@ -64,9 +89,14 @@ defmodule Keyword do
     current = get(keywords, key)
 
     case fun.(current) do
-      {value, new} -> {value, if(has_key?(keywords, key), do: replace(keywords, key, new), else: [{key, new} | keywords])}
-      :pop -> {current, delete_first(keywords, key)}
-      other -> raise "the given function must return a two-element tuple or :pop, got: #{inspect(other)}"
+      {value, new} ->
+        {value, if(has_key?(keywords, key), do: replace(keywords, key, new), else: [{key, new} | keywords])}
+
+      :pop ->
+        {current, delete_first(keywords, key)}
+
+      other ->
+        raise "the given function must return a two-element tuple or :pop, got: #{inspect(other)}"
     end
   end
 
@@ -81,7 +111,9 @@ defmodule Keyword do
   def pop_first(keywords, key, default \\ nil), do: {get(keywords, key, default), delete_first(keywords, key)}
   def pop_values(keywords, key), do: {get_values(keywords, key), delete(keywords, key)}
 
-  def split(keywords, keys) when is_list(keywords) and is_list(keys), do: Enum.split_with(keywords, fn {key, _} -> key in keys end)
+  def split(keywords, keys) when is_list(keywords) and is_list(keys),
+    do: Enum.split_with(keywords, fn {key, _} -> key in keys end)
+
   def take(keywords, keys), do: keywords |> split(keys) |> elem(0)
   def drop(keywords, keys), do: keywords |> split(keys) |> elem(1)
   def split_with(keywords, fun) when is_list(keywords), do: Enum.split_with(keywords, fun)
@@ -115,14 +147,18 @@ defmodule Keyword do
   end
 
   defp check_both(left, right) do
-    for {list, position} <- [{right, "second"}, {left, "first"}], not keyword?(list),
-      do: raise(ArgumentError, "expected a keyword list as the #{position} argument, got: #{inspect(list)}")
+    for {list, position} <- [{right, "second"}, {left, "first"}],
+        not keyword?(list),
+        do: raise(ArgumentError, "expected a keyword list as the #{position} argument, got: #{inspect(list)}")
   end
 
   def validate(keywords, allowed) when is_list(keywords) and is_list(allowed) do
     case keys(keywords) -- Enum.map(allowed, &key_of/1) do
-      [] -> {:ok, Enum.reverse(for({key, _} = pair <- allowed, not has_key?(keywords, key), do: pair), keywords)}
-      unknown -> {:error, :lists.reverse(unknown)}
+      [] ->
+        {:ok, Enum.reverse(for({key, _} = pair <- allowed, not has_key?(keywords, key), do: pair), keywords)}
+
+      unknown ->
+        {:error, :lists.reverse(unknown)}
     end
   end
 
@@ -135,8 +171,12 @@ defmodule Keyword do
         names = Enum.map(allowed, &key_of/1)
 
         case Enum.reject(invalid, &(&1 in names)) do
-          [] -> raise ArgumentError, "duplicate keys #{inspect(invalid)} in #{inspect(keywords)}"
-          unknown -> raise ArgumentError, "unknown keys #{inspect(unknown)} in #{inspect(keywords)}, the allowed keys are: #{inspect(names)}"
+          [] ->
+            raise ArgumentError, "duplicate keys #{inspect(invalid)} in #{inspect(keywords)}"
+
+          unknown ->
+            raise ArgumentError,
+                  "unknown keys #{inspect(unknown)} in #{inspect(keywords)}, the allowed keys are: #{inspect(names)}"
         end
     end
   end

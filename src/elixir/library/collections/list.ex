@@ -42,19 +42,27 @@ defmodule List do
     end
   end
 
-  def keyfind(list, key, position, default \\ nil) when is_integer(position), do: :lists.keyfind(key, position + 1, list) || default
+  def keyfind(list, key, position, default \\ nil) when is_integer(position),
+    do: :lists.keyfind(key, position + 1, list) || default
 
   def keyfind!(list, key, position) do
     keyfind(list, key, position) ||
-      raise KeyError, key: key, term: list, message: "key #{inspect(key)} at position #{inspect(position)} not found in: #{inspect(list)}"
+      raise KeyError,
+        key: key,
+        term: list,
+        message: "key #{inspect(key)} at position #{inspect(position)} not found in: #{inspect(list)}"
   end
 
   def keymember?(list, key, position), do: :lists.keymember(key, position + 1, list)
   def keyreplace(list, key, position, tuple), do: :lists.keyreplace(key, position + 1, list, tuple)
   def keystore(list, key, position, tuple), do: :lists.keystore(key, position + 1, list, tuple)
   def keydelete(list, key, position), do: :lists.keydelete(key, position + 1, list)
-  def keysort(list, position, sorter \\ :asc) when is_list(list), do: Enum.sort_by(list, &elem(&1, position), sorter)
-  def keytake(list, key, position), do: if(tuple = keyfind(list, key, position), do: {tuple, keydelete(list, key, position)})
+
+  def keysort(list, position, sorter \\ :asc) when is_list(list),
+    do: Enum.sort_by(list, &elem(&1, position), sorter)
+
+  def keytake(list, key, position),
+    do: if(tuple = keyfind(list, key, position), do: {tuple, keydelete(list, key, position)})
 
   def to_string(list) when is_list(list), do: :elixir.chardata_or_nil(list) || refuse_chardata(list)
 
@@ -96,12 +104,14 @@ defmodule List do
   def ascii_printable?(rest, _limit), do: rest == []
 
   # Myers' algorithm: `paths` has the furthest path of each diagonal, as `{old items used, old rest, new rest, edits}`.
-  def myers_difference(old, new) when is_list(old) and is_list(new), do: shortest_edit([slide({0, old, new, []})])
+  def myers_difference(old, new) when is_list(old) and is_list(new),
+    do: shortest_edit([slide({0, old, new, []})])
 
   defp shortest_edit(paths) do
     case Enum.find(paths, &match?({_, [], [], _}, &1)) do
       {_, _, _, edits} ->
-        for [{kind, _} | _] = run <- edits |> :lists.reverse() |> Enum.chunk_by(&elem(&1, 0)), do: {kind, Keyword.values(run)}
+        for [{kind, _} | _] = run <- edits |> :lists.reverse() |> Enum.chunk_by(&elem(&1, 0)),
+            do: {kind, Keyword.values(run)}
 
       nil ->
         [nil | paths] |> Enum.zip_with(paths ++ [nil], &slide(extend(&1, &2))) |> shortest_edit()
@@ -118,7 +128,9 @@ defmodule List do
   defp extend({done, old, [item | new], edits}, _right), do: {done, old, new, [{:ins, item} | edits]}
   defp extend(path, _right), do: path
 
-  defp slide({done, [item | old], [item | new], edits}), do: slide({done + 1, old, new, [{:eq, item} | edits]})
+  defp slide({done, [item | old], [item | new], edits}),
+    do: slide({done + 1, old, new, [{:eq, item} | edits]})
+
   defp slide(path), do: path
 end
 
@@ -136,7 +148,10 @@ end
 
 defmodule Tuple do
   def to_list(tuple), do: :erlang.tuple_to_list(tuple)
-  def duplicate(item, size) when is_integer(size) and size >= 0, do: List.to_tuple(:lists.duplicate(size, item))
+
+  def duplicate(item, size) when is_integer(size) and size >= 0,
+    do: List.to_tuple(:lists.duplicate(size, item))
+
   def append(tuple, item), do: insert_at(tuple, tuple_size(tuple), item)
   def insert_at(tuple, index, item), do: :erlang.insert_element(index + 1, tuple, item)
   def delete_at(tuple, index), do: :erlang.delete_element(index + 1, tuple)
@@ -151,7 +166,9 @@ defmodule Range do
   def new(first, last, step), do: first..last//step
   def to_list(%Range{} = range), do: Enum.to_list(range)
 
-  def size(%Range{first: first, last: last, step: step}) when (step > 0 and first > last) or (step < 0 and first < last), do: 0
+  def size(%Range{first: first, last: last, step: step})
+      when (step > 0 and first > last) or (step < 0 and first < last), do: 0
+
   def size(%Range{first: first, last: last, step: step}), do: div(last - first, step) + 1
 
   def shift(%Range{first: first, last: last, step: step}, steps) when is_integer(steps),
@@ -173,7 +190,9 @@ defmodule Range do
     end
   end
 
-  defp ascending(%Range{first: first, step: step} = range) when step < 0, do: (first + step * (size(range) - 1))..first//-step
+  defp ascending(%Range{first: first, step: step} = range) when step < 0,
+    do: (first + step * (size(range) - 1))..first//-step
+
   defp ascending(range), do: range
 end
 

@@ -10,12 +10,20 @@ defmodule Map do
   def equal?(%{} = left, %{} = right), do: left === right
   def equal?(left, right), do: :erlang.error({:badmap, if(is_map(left), do: right, else: left)})
 
-  def get_lazy(map, key, fun) when is_function(fun, 0), do: if(has_key?(map, key), do: get(map, key), else: fun.())
+  def get_lazy(map, key, fun) when is_function(fun, 0),
+    do: if(has_key?(map, key), do: get(map, key), else: fun.())
+
   def put_new(map, key, value), do: if(has_key?(map, key), do: map, else: put(map, key, value))
-  def put_new_lazy(map, key, fun) when is_function(fun, 0), do: if(has_key?(map, key), do: map, else: put(map, key, fun.()))
+
+  def put_new_lazy(map, key, fun) when is_function(fun, 0),
+    do: if(has_key?(map, key), do: map, else: put(map, key, fun.()))
+
   def replace(map, key, value), do: if(has_key?(map, key), do: put(map, key, value), else: map)
   def replace!(map, key, value), do: update!(map, key, fn _ -> value end)
-  def replace_lazy(map, key, fun) when is_function(fun, 1), do: if(has_key?(map, key), do: update!(map, key, fun), else: map)
+
+  def replace_lazy(map, key, fun) when is_function(fun, 1),
+    do: if(has_key?(map, key), do: update!(map, key, fun), else: map)
+
   def update!(map, key, fun) when is_function(fun, 1), do: put(map, key, fun.(fetch!(map, key)))
 
   def update(map, key, default, fun) when is_function(fun, 1) do
@@ -30,7 +38,9 @@ defmodule Map do
   def pop_lazy(map, key, fun) when is_function(fun, 0), do: {get_lazy(map, key, fun), delete(map, key)}
 
   def get_and_update(map, key, fun) when is_function(fun, 1), do: apply_update(map, key, get(map, key), fun)
-  def get_and_update!(map, key, fun) when is_function(fun, 1), do: apply_update(map, key, fetch!(map, key), fun)
+
+  def get_and_update!(map, key, fun) when is_function(fun, 1),
+    do: apply_update(map, key, fetch!(map, key), fun)
 
   defp apply_update(map, key, current, fun) do
     case fun.(current) do
@@ -67,22 +77,47 @@ defmodule :maps do
   def update_with(key, fun, initial, map), do: Map.update(map, key, initial, fun)
   def take(key, map), do: if(is_map_key(map, key), do: Map.pop(map, key), else: :error)
   def from_keys(keys, value), do: from_list(for key <- keys, do: {key, value})
-  def unquote(:with)(keys, map), do: from_list(for key <- keys, is_map_key(map, key), do: {key, get(key, map)})
+
+  def unquote(:with)(keys, map),
+    do: from_list(for key <- keys, is_map_key(map, key), do: {key, get(key, map)})
+
   def without(keys, map), do: Enum.reduce(keys, merge(map, %{}), &remove/2)
-  def fold(fun, acc, map), do: Enum.reduce(to_list(map), acc, fn {key, value}, acc -> fun.(key, value, acc) end)
+
+  def fold(fun, acc, map),
+    do: Enum.reduce(to_list(map), acc, fn {key, value}, acc -> fun.(key, value, acc) end)
+
   def foreach(fun, map), do: Enum.each(to_list(map), fn {key, value} -> fun.(key, value) end)
   def map(fun, map), do: from_list(for {key, value} <- to_list(map), do: {key, fun.(key, value)})
   def filter(fun, map), do: from_list(for {key, value} = pair <- to_list(map), fun.(key, value), do: pair)
-  def filtermap(fun, map), do: from_list(:lists.filtermap(fn {key, value} -> with({true, new} <- fun.(key, value), do: {true, {key, new}}) end, to_list(map)))
+
+  def filtermap(fun, map),
+    do:
+      from_list(
+        :lists.filtermap(
+          fn {key, value} -> with({true, new} <- fun.(key, value), do: {true, {key, new}}) end,
+          to_list(map)
+        )
+      )
+
   def intersect(left, right), do: intersect_with(fn _, _, value -> value end, left, right)
   def groups_from_list(key_fun, list), do: Enum.group_by(list, key_fun)
   def groups_from_list(key_fun, value_fun, list), do: Enum.group_by(list, key_fun, value_fun)
 
   def intersect_with(fun, left, right),
-    do: from_list(for {key, value} <- to_list(left), is_map_key(right, key), do: {key, fun.(key, value, get(key, right))})
+    do:
+      from_list(
+        for {key, value} <- to_list(left),
+            is_map_key(right, key),
+            do: {key, fun.(key, value, get(key, right))}
+      )
 
   def merge_with(fun, left, right),
-    do: fold(fn key, value, map -> Map.update(map, key, value, &fun.(key, &1, value)) end, merge(left, %{}), right)
+    do:
+      fold(
+        fn key, value, map -> Map.update(map, key, value, &fun.(key, &1, value)) end,
+        merge(left, %{}),
+        right
+      )
 end
 
 defmodule MapSet do
@@ -100,7 +135,10 @@ defmodule MapSet do
   def equal?(%MapSet{map: left}, %MapSet{map: right}), do: left === right
   def union(%MapSet{map: left}, %MapSet{map: right}), do: %MapSet{map: :maps.merge(left, right)}
   def intersection(%MapSet{map: left}, %MapSet{map: right}), do: %MapSet{map: :maps.intersect(left, right)}
-  def difference(%MapSet{map: left}, %MapSet{map: right}), do: %MapSet{map: :maps.without(:maps.keys(right), left)}
+
+  def difference(%MapSet{map: left}, %MapSet{map: right}),
+    do: %MapSet{map: :maps.without(:maps.keys(right), left)}
+
   def symmetric_difference(left, right), do: union(difference(left, right), difference(right, left))
   def subset?(left, %MapSet{} = right), do: Enum.all?(to_list(left), &member?(right, &1))
   def disjoint?(left, %MapSet{} = right), do: not Enum.any?(to_list(left), &member?(right, &1))

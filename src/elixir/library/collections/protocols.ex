@@ -35,7 +35,10 @@ defimpl Enumerable, for: Range do
 
   defp walk(_next, _last, _step, {:halt, acc}, _fun), do: {:halted, acc}
   defp walk(next, last, step, {:suspend, acc}, fun), do: {:suspended, acc, &walk(next, last, step, &1, fun)}
-  defp walk(next, last, step, {:cont, acc}, _fun) when (step > 0 and next > last) or (step < 0 and next < last), do: {:done, acc}
+
+  defp walk(next, last, step, {:cont, acc}, _fun)
+       when (step > 0 and next > last) or (step < 0 and next < last), do: {:done, acc}
+
   defp walk(next, last, step, {:cont, acc}, fun), do: walk(next + step, last, step, fun.(next, acc), fun)
 
   def count(range), do: {:ok, Range.size(range)}
@@ -70,16 +73,30 @@ defprotocol Collectable do
 end
 
 defimpl Collectable, for: List do
-  def into(list), do: {[], fn items, {:cont, item} -> [item | items]; items, :done -> list ++ :lists.reverse(items); _, :halt -> :ok end}
+  def into(list),
+    do:
+      {[],
+       fn
+         items, {:cont, item} -> [item | items]
+         items, :done -> list ++ :lists.reverse(items)
+         _, :halt -> :ok
+       end}
 end
 
 defimpl Collectable, for: Map do
   def into(map) do
     collector = fn
-      map, {:cont, {key, value}} -> :maps.put(key, value, map)
-      map, :done -> map
-      _, :halt -> :ok
-      _, {:cont, other} -> raise ArgumentError, "collecting into a map requires {key, value} tuples, got: #{inspect(other)}"
+      map, {:cont, {key, value}} ->
+        :maps.put(key, value, map)
+
+      map, :done ->
+        map
+
+      _, :halt ->
+        :ok
+
+      _, {:cont, other} ->
+        raise ArgumentError, "collecting into a map requires {key, value} tuples, got: #{inspect(other)}"
     end
 
     {map, collector}
@@ -87,16 +104,30 @@ defimpl Collectable, for: Map do
 end
 
 defimpl Collectable, for: MapSet do
-  def into(set), do: {set, fn set, {:cont, item} -> MapSet.put(set, item); set, :done -> set; _, :halt -> :ok end}
+  def into(set),
+    do:
+      {set,
+       fn
+         set, {:cont, item} -> MapSet.put(set, item)
+         set, :done -> set
+         _, :halt -> :ok
+       end}
 end
 
 defimpl Collectable, for: BitString do
   def into(bits) do
     collector = fn
-      bits, {:cont, more} when is_bitstring(more) -> <<bits::bits, more::bits>>
-      bits, :done -> bits
-      _, :halt -> :ok
-      _, {:cont, other} -> raise ArgumentError, "collecting into a binary requires a bitstring, got: #{inspect(other)}"
+      bits, {:cont, more} when is_bitstring(more) ->
+        <<bits::bits, more::bits>>
+
+      bits, :done ->
+        bits
+
+      _, :halt ->
+        :ok
+
+      _, {:cont, other} ->
+        raise ArgumentError, "collecting into a binary requires a bitstring, got: #{inspect(other)}"
     end
 
     {bits, collector}

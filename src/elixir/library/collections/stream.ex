@@ -25,7 +25,13 @@ defmodule Stream do
 
   defp emit({:lazy, enumerable}, {_, state} = source, command, {_, finish, reducer} = funs) do
     tagged = fn item, {_, acc} -> with({tag, acc} <- reducer.(item, acc), do: {tag, {tag, acc}}) end
-    drain(&guarded(state, finish, fn command -> Enumerable.reduce(enumerable, command, tagged) end, &1), source, command, funs)
+
+    drain(
+      &guarded(state, finish, fn command -> Enumerable.reduce(enumerable, command, tagged) end, &1),
+      source,
+      command,
+      funs
+    )
   end
 
   # The inner reduction carries the reader's last command, to tell its halt from the enumerable's own end.
@@ -57,16 +63,36 @@ defmodule Stream do
   defp without_cursor(state), do: state
 
   def unfold(initial, fun) do
-    resource(fn -> initial end, &with({item, next} <- fun.(&1), do: {[item], next}, else: (nil -> {:halt, &1})), & &1)
+    resource(
+      fn -> initial end,
+      &with({item, next} <- fun.(&1), do: {[item], next}, else: (nil -> {:halt, &1})),
+      & &1
+    )
   end
 
   def repeatedly(fun) when is_function(fun, 0), do: unfold(nil, &{fun.(), &1})
-  def iterate(first, fun), do: unfold({}, fn {} -> {first, {first}}; {last} -> with(next = fun.(last), do: {next, {next}}) end)
-  def duplicate(item, count) when is_integer(count) and count >= 0, do: unfold(count, &if(&1 > 0, do: {item, &1 - 1}))
+
+  def iterate(first, fun),
+    do:
+      unfold({}, fn
+        {} -> {first, {first}}
+        {last} -> with(next = fun.(last), do: {next, {next}})
+      end)
+
+  def duplicate(item, count) when is_integer(count) and count >= 0,
+    do: unfold(count, &if(&1 > 0, do: {item, &1 - 1}))
+
   def from_index(offset \\ 0)
   def from_index(offset) when is_integer(offset), do: unfold(offset, &{&1, &1 + 1})
   def from_index(fun) when is_function(fun, 1), do: unfold(0, &{fun.(&1), &1 + 1})
-  def interval(ms), do: unfold(0, fn count -> Process.sleep(ms); {count, count + 1} end)
+
+  def interval(ms),
+    do:
+      unfold(0, fn count ->
+        Process.sleep(ms)
+        {count, count + 1}
+      end)
+
   def timer(ms), do: take(interval(ms), 1)
 
   def cycle([]), do: raise(ArgumentError, "cannot cycle over an empty enumerable")
@@ -90,7 +116,9 @@ defmodule Stream do
 
   defp advance([item | rest]), do: {item, rest}
   defp advance([]), do: :done
-  defp advance({:unread, enumerable}), do: advance(&Enumerable.reduce(enumerable, &1, fn item, _ -> {:suspend, {item}} end))
+
+  defp advance({:unread, enumerable}),
+    do: advance(&Enumerable.reduce(enumerable, &1, fn item, _ -> {:suspend, {item}} end))
 
   defp advance(continue) do
     case continue.({:cont, nil}) do
@@ -106,17 +134,27 @@ defmodule Stream do
   ## Transformations
 
   def transform(enumerable, acc, reducer), do: transform(enumerable, fn -> acc end, reducer, & &1)
-  def transform(enumerable, start, reducer, finish), do: transform(enumerable, start, reducer, &{[], &1}, finish)
+
+  def transform(enumerable, start, reducer, finish),
+    do: transform(enumerable, start, reducer, &{[], &1}, finish)
 
   def transform(enumerable, start, reducer, last, finish) do
     next = fn {Stream, cursor, acc} ->
       case advance(cursor) do
-        {item, cursor} -> step(cursor, reducer, item, acc)
-        :done -> with {items, acc} <- last.(acc), do: {:last, if(items == :halt, do: [], else: items), {Stream, nil, acc}}
+        {item, cursor} ->
+          step(cursor, reducer, item, acc)
+
+        :done ->
+          with {items, acc} <- last.(acc),
+               do: {:last, if(items == :halt, do: [], else: items), {Stream, nil, acc}}
       end
     end
 
-    close = fn {Stream, cursor, acc} -> abandon(cursor); finish.(acc) end
+    close = fn {Stream, cursor, acc} ->
+      abandon(cursor)
+      finish.(acc)
+    end
+
     %Stream{enum: enumerable, funs: [&resource(fn -> {Stream, open(&1), start.()} end, next, close).(&2, &3)]}
   end
 
@@ -132,9 +170,12 @@ defmodule Stream do
   end
 
   # Those without a state of their own wrap the reader's function, which needs no cursor.
-  defp wrapping(enumerable, wrap), do: %Stream{enum: enumerable, funs: [&Enumerable.reduce(&1, &2, wrap.(&3))]}
+  defp wrapping(enumerable, wrap),
+    do: %Stream{enum: enumerable, funs: [&Enumerable.reduce(&1, &2, wrap.(&3))]}
 
-  def map(enumerable, fun) when is_function(fun, 1), do: wrapping(enumerable, fn next -> &next.(fun.(&1), &2) end)
+  def map(enumerable, fun) when is_function(fun, 1),
+    do: wrapping(enumerable, fn next -> &next.(fun.(&1), &2) end)
+
   def each(enumerable, fun), do: map(enumerable, &tap(&1, fun))
   def reject(enumerable, fun), do: filter(enumerable, &(!fun.(&1)))
 
@@ -151,10 +192,14 @@ defmodule Stream do
   def with_index(enumerable, offset \\ 0)
   def with_index(enumerable, fun) when is_function(fun, 2), do: counting(enumerable, &[fun.(&1, &2)])
   def with_index(enumerable, offset) when is_integer(offset), do: counting(enumerable, &[{&1, &2 + offset}])
-  def intersperse(enumerable, separator), do: counting(enumerable, &if(&2 == 0, do: [&1], else: [separator, &1]))
+
+  def intersperse(enumerable, separator),
+    do: counting(enumerable, &if(&2 == 0, do: [&1], else: [separator, &1]))
 
   def take_every(_enumerable, 0), do: map([], & &1)
-  def take_every(enumerable, nth) when is_integer(nth) and nth > 0, do: counting(enumerable, &if(rem(&2, nth) == 0, do: [&1], else: []))
+
+  def take_every(enumerable, nth) when is_integer(nth) and nth > 0,
+    do: counting(enumerable, &if(rem(&2, nth) == 0, do: [&1], else: []))
 
   def drop_every(enumerable, nth) when is_integer(nth) and nth >= 0,
     do: counting(enumerable, &if(nth > 0 and rem(&2, nth) == 0, do: [], else: [&1]))
@@ -163,20 +208,36 @@ defmodule Stream do
     do: counting(enumerable, &[if(nth > 0 and rem(&2, nth) == 0, do: fun.(&1), else: &1)])
 
   def take(_enumerable, 0), do: map([], & &1)
-  def take(enumerable, count) when is_integer(count) and count < 0, do: flat_map([enumerable], &Enum.take(&1, count))
+
+  def take(enumerable, count) when is_integer(count) and count < 0,
+    do: flat_map([enumerable], &Enum.take(&1, count))
 
   def take(enumerable, count) when is_integer(count),
     do: transform(enumerable, count, &if(&2 == 1, do: {:last, [&1], 0}, else: {[&1], &2 - 1}))
 
-  def drop(enumerable, count) when is_integer(count) and count >= 0, do: counting(enumerable, &if(&2 < count, do: [], else: [&1]))
+  def drop(enumerable, count) when is_integer(count) and count >= 0,
+    do: counting(enumerable, &if(&2 < count, do: [], else: [&1]))
 
   def drop(enumerable, count) when is_integer(count),
-    do: transform(enumerable, [], &if(length(&2) < -count, do: {[], &2 ++ [&1]}, else: {[hd(&2)], tl(&2) ++ [&1]}))
+    do:
+      transform(
+        enumerable,
+        [],
+        &if(length(&2) < -count, do: {[], &2 ++ [&1]}, else: {[hd(&2)], tl(&2) ++ [&1]})
+      )
 
   def take_while(enumerable, fun), do: transform(enumerable, nil, &{if(fun.(&1), do: [&1], else: :halt), &2})
-  def drop_while(enumerable, fun), do: transform(enumerable, true, &if(&2 && fun.(&1), do: {[], true}, else: {[&1], false}))
 
-  def scan(enumerable, fun), do: transform(enumerable, [], fn item, [] -> {[item], [item]}; item, [acc] -> twice([fun.(item, acc)]) end)
+  def drop_while(enumerable, fun),
+    do: transform(enumerable, true, &if(&2 && fun.(&1), do: {[], true}, else: {[&1], false}))
+
+  def scan(enumerable, fun),
+    do:
+      transform(enumerable, [], fn
+        item, [] -> {[item], [item]}
+        item, [acc] -> twice([fun.(item, acc)])
+      end)
+
   def scan(enumerable, acc, fun), do: transform(enumerable, [acc], &twice([fun.(&1, hd(&2))]))
   defp twice(value), do: {value, value}
 
@@ -199,7 +260,10 @@ defmodule Stream do
   end
 
   def chunk_while(enumerable, acc, chunk_fun, after_fun) do
-    emitted = fn {:cont, chunk, acc} -> {[chunk], acc}; {:cont, acc} -> {[], acc} end
+    emitted = fn
+      {:cont, chunk, acc} -> {[chunk], acc}
+      {:cont, acc} -> {[], acc}
+    end
 
     reducer = fn item, acc ->
       case chunk_fun.(item, acc) do
@@ -220,17 +284,27 @@ defmodule Stream do
       end
     end
 
-    chunk_while(enumerable, nil, add, fn nil -> {:cont, nil}; {_, items} -> {:cont, :lists.reverse(items), nil} end)
+    chunk_while(enumerable, nil, add, fn
+      nil -> {:cont, nil}
+      {_, items} -> {:cont, :lists.reverse(items), nil}
+    end)
   end
 
   def chunk_every(enumerable, count), do: chunk_every(enumerable, count, count)
 
   # `size` is negative while items between two chunks are skipped.
-  def chunk_every(enumerable, count, step, leftover \\ []) when is_integer(count) and count > 0 and is_integer(step) and step > 0 do
+  def chunk_every(enumerable, count, step, leftover \\ [])
+      when is_integer(count) and count > 0 and is_integer(step) and step > 0 do
     add = fn
-      _item, {[], size} when size < 0 -> {:cont, {[], size + 1}}
-      item, {items, size} when size + 1 < count -> {:cont, {[item | items], size + 1}}
-      item, {items, _} -> {:cont, :lists.reverse([item | items]), {Enum.take([item | items], max(count - step, 0)), count - step}}
+      _item, {[], size} when size < 0 ->
+        {:cont, {[], size + 1}}
+
+      item, {items, size} when size + 1 < count ->
+        {:cont, {[item | items], size + 1}}
+
+      item, {items, _} ->
+        {:cont, :lists.reverse([item | items]),
+         {Enum.take([item | items], max(count - step, 0)), count - step}}
     end
 
     rest = fn
@@ -243,7 +317,10 @@ defmodule Stream do
 
   def into(enumerable, collectable, fun \\ & &1) do
     add = fn item, {acc, collector} -> {[item], {collector.(acc, {:cont, fun.(item)}), collector}} end
-    transform(enumerable, fn -> Collectable.into(collectable) end, add, fn {acc, collector} -> collector.(acc, :done) end)
+
+    transform(enumerable, fn -> Collectable.into(collectable) end, add, fn {acc, collector} ->
+      collector.(acc, :done)
+    end)
   end
 
   def zip(left, right), do: zip([left, right])
@@ -252,7 +329,15 @@ defmodule Stream do
 
   def zip_with(enumerables, fun) do
     start = fn -> Enum.map(enumerables, &open/1) end
-    resource(start, fn [] -> {:halt, []}; cursors -> advance_all(cursors, [], [], fun) end, &Enum.each(&1, fn cursor -> abandon(cursor) end))
+
+    resource(
+      start,
+      fn
+        [] -> {:halt, []}
+        cursors -> advance_all(cursors, [], [], fun)
+      end,
+      &Enum.each(&1, fn cursor -> abandon(cursor) end)
+    )
   end
 
   defp advance_all([], items, moved, fun), do: {[fun.(:lists.reverse(items))], :lists.reverse(moved)}

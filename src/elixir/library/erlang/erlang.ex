@@ -8,21 +8,42 @@ defmodule :erlang do
   def float_to_list(float, options \\ []), do: float |> float_to_binary(options) |> binary_to_list()
   def list_to_float(list), do: list |> list_to_binary() |> binary_to_float()
   def binary_to_list(binary), do: :binary.bin_to_list(binary)
-  def binary_to_list(binary, first, last), do: binary |> binary_part(first - 1, last - first + 1) |> binary_to_list()
+
+  def binary_to_list(binary, first, last),
+    do: binary |> binary_part(first - 1, last - first + 1) |> binary_to_list()
+
   def list_to_binary(list), do: if(is_list(list), do: iolist_to_binary(list), else: error(:badarg))
   def iolist_size(iodata), do: byte_size(iolist_to_binary(iodata))
-  def split_binary(binary, size), do: {binary_part(binary, 0, size), binary_part(binary, size, byte_size(binary) - size)}
+
+  def split_binary(binary, size),
+    do: {binary_part(binary, 0, size), binary_part(binary, size, byte_size(binary) - size)}
+
   def binary_part(binary, {start, size}), do: binary_part(binary, start, size)
   def make_tuple(size, item), do: list_to_tuple(:lists.duplicate(size, item))
-  def make_tuple(size, item, given), do: :lists.foldl(fn {position, value}, tuple -> setelement(position, tuple, value) end, make_tuple(size, item), given)
+
+  def make_tuple(size, item, given),
+    do:
+      :lists.foldl(
+        fn {position, value}, tuple -> setelement(position, tuple, value) end,
+        make_tuple(size, item),
+        given
+      )
+
   def append(left, right), do: left ++ right
   def subtract(left, right), do: left -- right
   def xor(left, right), do: not left != not right
-  def unquote(:and)(left, right), do: if(is_boolean(left) and is_boolean(right), do: left and right, else: error(:badarg))
-  def unquote(:or)(left, right), do: if(is_boolean(left) and is_boolean(right), do: left or right, else: error(:badarg))
+
+  def unquote(:and)(left, right),
+    do: if(is_boolean(left) and is_boolean(right), do: left and right, else: error(:badarg))
+
+  def unquote(:or)(left, right),
+    do: if(is_boolean(left) and is_boolean(right), do: left or right, else: error(:badarg))
+
   def fun_info(fun), do: Function.info(fun)
   def fun_info(fun, item), do: Function.info(fun, item)
-  def pid_to_list(pid) when is_pid(pid), do: pid |> inspect() |> String.replace_prefix("#PID", "") |> binary_to_list()
+
+  def pid_to_list(pid) when is_pid(pid),
+    do: pid |> inspect() |> String.replace_prefix("#PID", "") |> binary_to_list()
 
   def crc32(crc \\ 0, iodata) do
     bytes = iodata |> iolist_to_binary() |> binary_to_list()
@@ -55,16 +76,40 @@ defmodule :string do
   def equal(left, right), do: string(left) == string(right)
   def uppercase(text), do: like(text, String.upcase(string(text)))
   def lowercase(text), do: like(text, String.downcase(string(text)))
-  def titlecase(text), do: with({first, rest} <- String.split_at(string(text), 1), do: like(text, String.capitalize(first) <> rest))
+
+  def titlecase(text),
+    do:
+      with(
+        {first, rest} <- String.split_at(string(text), 1),
+        do: like(text, String.capitalize(first) <> rest)
+      )
+
   def reverse(text), do: text |> string() |> String.reverse() |> String.to_charlist()
-  def slice(text, start, count \\ :infinity), do: like(text, String.slice(string(text), start, min(count, length(text))))
-  def lexemes(text, separators), do: for(part <- String.split(string(text), Enum.map(separators, &string([&1])), trim: true), do: like(text, part))
+
+  def slice(text, start, count \\ :infinity),
+    do: like(text, String.slice(string(text), start, min(count, length(text))))
+
+  def lexemes(text, separators),
+    do:
+      for(
+        part <- String.split(string(text), Enum.map(separators, &string([&1])), trim: true),
+        do: like(text, part)
+      )
+
   def tokens(text, separators) when is_list(text), do: lexemes(text, separators)
-  def join(parts, separator) when is_list(separator), do: parts |> Enum.intersperse(separator) |> :lists.append()
+
+  def join(parts, separator) when is_list(separator),
+    do: parts |> Enum.intersperse(separator) |> :lists.append()
+
   def to_upper(list) when is_list(list), do: Enum.map(list, &to_upper/1)
-  def to_upper(char), do: if(char in ?a..?z or (char in 0xE0..0xFE and char != 0xF7), do: char - 32, else: char)
+
+  def to_upper(char),
+    do: if(char in ?a..?z or (char in 0xE0..0xFE and char != 0xF7), do: char - 32, else: char)
+
   def to_lower(list) when is_list(list), do: Enum.map(list, &to_lower/1)
-  def to_lower(char), do: if(char in ?A..?Z or (char in 0xC0..0xDE and char != 0xD7), do: char + 32, else: char)
+
+  def to_lower(char),
+    do: if(char in ?A..?Z or (char in 0xC0..0xDE and char != 0xD7), do: char + 32, else: char)
 
   def to_integer(text) do
     case Integer.parse(string(text)) do
@@ -73,11 +118,16 @@ defmodule :string do
     end
   end
 
-  def trim(text, side \\ :both, unwanted \\ ~c"\t\n\v\f\r \u0085\u200E\u200F\u2028\u2029") when side in [:both, :leading, :trailing] do
+  def trim(text, side \\ :both, unwanted \\ ~c"\t\n\v\f\r \u0085\u200E\u200F\u2028\u2029")
+      when side in [:both, :leading, :trailing] do
     drop = &Enum.drop_while(&1, fn char -> char in List.flatten(unwanted) end)
     chars = String.to_charlist(string(text))
     chars = if side == :trailing, do: chars, else: drop.(chars)
-    like(text, string(if side == :leading, do: chars, else: chars |> :lists.reverse() |> drop.() |> :lists.reverse()))
+
+    like(
+      text,
+      string(if side == :leading, do: chars, else: chars |> :lists.reverse() |> drop.() |> :lists.reverse())
+    )
   end
 
   def split(text, separator, where \\ :leading) when where in [:leading, :trailing, :all] do

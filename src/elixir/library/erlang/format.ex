@@ -20,14 +20,29 @@ defmodule :io_lib do
     {modifiers, rest} = Enum.split_while(rest, &(&1 == ?t))
 
     case {rest, args} do
-      {[?n | rest], _} -> [:lists.duplicate(width || 1, ?\n) | walk(rest, args)]
-      {[?~ | rest], _} -> [:lists.duplicate(width || 1, ?~) | walk(rest, args)]
-      {[?i | rest], [_ | args]} -> walk(rest, args)
-      {[?s | rest], [arg | args]} -> [string(characters(arg, modifiers != []), width, precision, pad) | walk(rest, args)]
-      {[?c | rest], [arg | args]} when is_integer(arg) -> [field(:lists.duplicate(precision || abs(width || 1), arg), width, pad) | walk(rest, args)]
-      {[?p | rest], [arg | args]} -> [String.to_charlist(term(arg, true)) | walk(rest, args)]
-      {[control | rest], [arg | args]} -> [field(String.to_charlist(convert(control, arg, precision)), width, pad) | walk(rest, args)]
-      _ -> :erlang.error(:badarg)
+      {[?n | rest], _} ->
+        [:lists.duplicate(width || 1, ?\n) | walk(rest, args)]
+
+      {[?~ | rest], _} ->
+        [:lists.duplicate(width || 1, ?~) | walk(rest, args)]
+
+      {[?i | rest], [_ | args]} ->
+        walk(rest, args)
+
+      {[?s | rest], [arg | args]} ->
+        [string(characters(arg, modifiers != []), width, precision, pad) | walk(rest, args)]
+
+      {[?c | rest], [arg | args]} when is_integer(arg) ->
+        [field(:lists.duplicate(precision || abs(width || 1), arg), width, pad) | walk(rest, args)]
+
+      {[?p | rest], [arg | args]} ->
+        [String.to_charlist(term(arg, true)) | walk(rest, args)]
+
+      {[control | rest], [arg | args]} ->
+        [field(String.to_charlist(convert(control, arg, precision)), width, pad) | walk(rest, args)]
+
+      _ ->
+        :erlang.error(:badarg)
     end
   end
 
@@ -36,7 +51,9 @@ defmodule :io_lib do
   defp walk([], _unused), do: :erlang.error(:badarg)
 
   defp number([?* | rest], [number | args]), do: {number, rest, args}
-  defp number([?- | rest], args), do: with({number, rest, args} <- number(rest, args), do: {-number, rest, args})
+
+  defp number([?- | rest], args),
+    do: with({number, rest, args} <- number(rest, args), do: {-number, rest, args})
 
   defp number(format, args) do
     {digits, rest} = Enum.split_while(format, &(&1 in ?0..?9))
@@ -44,7 +61,10 @@ defmodule :io_lib do
   end
 
   defp characters(atom, _unicode?) when is_atom(atom), do: Atom.to_charlist(atom)
-  defp characters(chardata, true) when is_list(chardata) or is_binary(chardata), do: :unicode.characters_to_list(chardata)
+
+  defp characters(chardata, true) when is_list(chardata) or is_binary(chardata),
+    do: :unicode.characters_to_list(chardata)
+
   defp characters(iodata, false), do: iodata |> :erlang.iolist_to_binary() |> :binary.bin_to_list()
   defp characters(_other, true), do: :erlang.error(:badarg)
 
@@ -59,10 +79,15 @@ defmodule :io_lib do
   defp convert(?w, term, _precision), do: term(term, false)
   defp convert(?B, integer, base) when is_integer(integer), do: Integer.to_string(integer, base || 10)
   defp convert(?b, integer, base), do: String.downcase(convert(?B, integer, base))
-  defp convert(?f, float, places) when is_float(float) and places != 0, do: :elixir.fixed_point(float, places || 6)
+
+  defp convert(?f, float, places) when is_float(float) and places != 0,
+    do: :elixir.fixed_point(float, places || 6)
 
   defp convert(?e, float, digits) when is_float(float),
-    do: float |> :erlang.float_to_binary(scientific: (digits || 6) - 1) |> String.replace(~r/(?<=e.)0(?=\d)/, "")
+    do:
+      float
+      |> :erlang.float_to_binary(scientific: (digits || 6) - 1)
+      |> String.replace(~r/(?<=e.)0(?=\d)/, "")
 
   defp convert(control, _arg, _precision) when control in ~c"gWPxX#+lkK",
     do: raise(ArgumentError, "the control sequence ~#{[control]} is not supported in the simulator")
@@ -73,16 +98,37 @@ defmodule :io_lib do
 
   defp term(atom, _strings?) when is_atom(atom) do
     name = Atom.to_string(atom)
-    reserved = ~w(after and andalso band begin bnot bor bsl bsr bxor case catch cond div else end fun if let maybe not of or orelse receive rem try when xor)
-    if name =~ ~r/^[a-z][\w@]*\z/ and name not in reserved, do: name, else: quoted(String.to_charlist(name), "'")
+
+    reserved =
+      ~w(after and andalso band begin bnot bor bsl bsr bxor case catch cond div else end fun if let maybe not of or orelse receive rem try when xor)
+
+    if name =~ ~r/^[a-z][\w@]*\z/ and name not in reserved,
+      do: name,
+      else: quoted(String.to_charlist(name), "'")
   end
 
   defp term(number, _strings?) when is_number(number), do: to_string(number)
   defp term(tuple, strings?) when is_tuple(tuple), do: "{#{items(Tuple.to_list(tuple), strings?)}}"
-  defp term(list, strings?) when is_list(list), do: if(strings? and list != [] and printable?(list), do: quoted(list, "\""), else: "[#{items(list, strings?)}]")
-  defp term(map, strings?) when is_map(map), do: "\#{" <> Enum.map_join(:maps.to_list(map), ",", fn {key, value} -> "#{term(key, strings?)} => #{term(value, strings?)}" end) <> "}"
+
+  defp term(list, strings?) when is_list(list),
+    do:
+      if(strings? and list != [] and printable?(list),
+        do: quoted(list, "\""),
+        else: "[#{items(list, strings?)}]"
+      )
+
+  defp term(map, strings?) when is_map(map),
+    do:
+      "\#{" <>
+        Enum.map_join(:maps.to_list(map), ",", fn {key, value} ->
+          "#{term(key, strings?)} => #{term(value, strings?)}"
+        end) <> "}"
+
   defp term(pid, _strings?) when is_pid(pid), do: List.to_string(:erlang.pid_to_list(pid))
-  defp term(reference, _strings?) when is_reference(reference), do: String.replace(inspect(reference), "Reference", "Ref")
+
+  defp term(reference, _strings?) when is_reference(reference),
+    do: String.replace(inspect(reference), "Reference", "Ref")
+
   defp term(fun, _strings?) when is_function(fun), do: String.replace(inspect(fun), "Function", "Fun")
 
   defp term(bits, strings?) do
@@ -98,11 +144,17 @@ defmodule :io_lib do
 
   defp items([], _strings?), do: ""
   defp items([last], strings?), do: term(last, strings?)
-  defp items([item | rest], strings?) when is_list(rest), do: "#{term(item, strings?)},#{items(rest, strings?)}"
+
+  defp items([item | rest], strings?) when is_list(rest),
+    do: "#{term(item, strings?)},#{items(rest, strings?)}"
+
   defp items([item | rest], strings?), do: "#{term(item, strings?)}|#{term(rest, strings?)}"
 
-  defp printable?([char | rest]) when char in 32..126 or char in 160..255 or char in 8..13 or char == 27, do: printable?(rest)
+  defp printable?([char | rest]) when char in 32..126 or char in 160..255 or char in 8..13 or char == 27,
+    do: printable?(rest)
+
   defp printable?(rest), do: rest == []
 
-  defp quoted(chars, mark), do: mark <> Enum.map_join(chars, &elem(:elixir.escape(<<&1::utf8>>, mark, 1), 0)) <> mark
+  defp quoted(chars, mark),
+    do: mark <> Enum.map_join(chars, &elem(:elixir.escape(<<&1::utf8>>, mark, 1), 0)) <> mark
 end

@@ -4,9 +4,15 @@ defmodule Macro do
   ## Building
 
   def var(name, context) when is_atom(name) and is_atom(context), do: {name, [], context}
-  def unique_var(name, context) when is_atom(name) and is_atom(context), do: {name, [counter: :elixir.next_counter()], context}
-  def generate_arguments(count, context) when count >= 0, do: for(index <- 1..count//1, do: var(:"arg#{index}", context))
-  def generate_unique_arguments(count, context) when count >= 0, do: for(index <- 1..count//1, do: unique_var(:"arg#{index}", context))
+
+  def unique_var(name, context) when is_atom(name) and is_atom(context),
+    do: {name, [counter: :elixir.next_counter()], context}
+
+  def generate_arguments(count, context) when count >= 0,
+    do: for(index <- 1..count//1, do: var(:"arg#{index}", context))
+
+  def generate_unique_arguments(count, context) when count >= 0,
+    do: for(index <- 1..count//1, do: unique_var(:"arg#{index}", context))
 
   def update_meta({target, meta, args}, fun) when is_list(meta), do: {target, fun.(meta), args}
   def update_meta(other, _fun), do: other
@@ -14,10 +20,12 @@ defmodule Macro do
   def unpipe({:|>, _, [left, right]}), do: unpipe(left) ++ unpipe(right)
   def unpipe(other), do: [{other, 0}]
 
-  def pipe(value, {name, meta, context}, position) when is_atom(name) and is_atom(context), do: pipe(value, {name, meta, []}, position)
+  def pipe(value, {name, meta, context}, position) when is_atom(name) and is_atom(context),
+    do: pipe(value, {name, meta, []}, position)
 
-  def pipe(value, {target, meta, args}, position) when is_list(args) and target not in [:fn, :&, :{}, :%{}, :__aliases__, :<<>>],
-    do: {target, meta, List.insert_at(args, position, value)}
+  def pipe(value, {target, meta, args}, position)
+      when is_list(args) and target not in [:fn, :&, :{}, :%{}, :__aliases__, :<<>>],
+      do: {target, meta, List.insert_at(args, position, value)}
 
   def pipe(value, other, _position) do
     raise ArgumentError,
@@ -25,9 +33,10 @@ defmodule Macro do
   end
 
   def escape(term, options) do
-    if Keyword.validate!(options, unquote: false, prune_metadata: false, generated: false) |> Enum.any?(&elem(&1, 1)),
-      do: raise(ArgumentError, "the options of Macro.escape/2 are not supported in the simulator"),
-      else: escape(term)
+    if Keyword.validate!(options, unquote: false, prune_metadata: false, generated: false)
+       |> Enum.any?(&elem(&1, 1)),
+       do: raise(ArgumentError, "the options of Macro.escape/2 are not supported in the simulator"),
+       else: escape(term)
   end
 
   def escape({left, right}), do: {escape(left), escape(right)}
@@ -38,7 +47,12 @@ defmodule Macro do
   def escape(other), do: other
 
   def struct_info!(module, _env),
-    do: :elixir.struct_info(module) || raise(ArgumentError, "#{inspect(module)}.__struct__/1 is undefined, cannot expand struct #{inspect(module)}")
+    do:
+      :elixir.struct_info(module) ||
+        raise(
+          ArgumentError,
+          "#{inspect(module)}.__struct__/1 is undefined, cannot expand struct #{inspect(module)}"
+        )
 
   ## Walking
 
@@ -71,7 +85,9 @@ defmodule Macro do
     {{target, meta, args}, acc}
   end
 
-  defp reduce_children({left, right}, acc, fun), do: with({[left, right], acc} <- Enum.map_reduce([left, right], acc, fun), do: {{left, right}, acc})
+  defp reduce_children({left, right}, acc, fun),
+    do: with({[left, right], acc} <- Enum.map_reduce([left, right], acc, fun), do: {{left, right}, acc})
+
   defp reduce_children(list, acc, fun) when is_list(list), do: Enum.map_reduce(list, acc, fun)
   defp reduce_children(other, acc, _fun), do: {other, acc}
 
@@ -80,12 +96,16 @@ defmodule Macro do
   def to_string(ast), do: :elixir_quoted.text(ast)
 
   def decompose_call({:{}, _, args}) when is_list(args), do: :error
-  def decompose_call({{:., _, [module, name]}, _, args}) when is_tuple(module) or is_atom(module), do: {module, name, args}
+
+  def decompose_call({{:., _, [module, name]}, _, args}) when is_tuple(module) or is_atom(module),
+    do: {module, name, args}
+
   def decompose_call({name, _, context}) when is_atom(name) and is_atom(context), do: {name, []}
   def decompose_call({name, _, args}) when is_atom(name) and is_list(args), do: {name, args}
   def decompose_call(_other), do: :error
 
-  def operator?(name, arity) when is_atom(name) and is_integer(arity), do: :elixir_quoted.operator?(name, arity)
+  def operator?(name, arity) when is_atom(name) and is_integer(arity),
+    do: :elixir_quoted.operator?(name, arity)
 
   def quoted_literal?({:__aliases__, _, segments}), do: quoted_literal?(segments)
   def quoted_literal?({target, _, args}) when target in [:%, :%{}, :{}], do: quoted_literal?(args)
@@ -116,7 +136,8 @@ defmodule Macro do
     |> String.downcase(:ascii)
   end
 
-  def camelize(name) when is_binary(name), do: name |> String.split("/") |> Enum.map_join(".", &camelize_segment/1)
+  def camelize(name) when is_binary(name),
+    do: name |> String.split("/") |> Enum.map_join(".", &camelize_segment/1)
 
   defp camelize_segment(segment) do
     text = String.replace(segment, ~r/^_+|_+$|_+(?=_)/, "")

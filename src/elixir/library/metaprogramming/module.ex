@@ -32,7 +32,8 @@ defmodule Code do
   def ensure_compiled(module), do: ensure_loaded(module)
   def ensure_compiled!(module), do: ensure_loaded!(module)
 
-  defp missing(module), do: raise(ArgumentError, "could not load module #{inspect(module)} due to reason :nofile")
+  defp missing(module),
+    do: raise(ArgumentError, "could not load module #{inspect(module)} due to reason :nofile")
 end
 
 defmodule Function do
@@ -40,7 +41,9 @@ defmodule Function do
   def capture(module, name, arity), do: :erlang.make_fun(module, name, arity)
 
   def info(fun) when is_function(fun) do
-    items = if info(fun, :type) == {:type, :local}, do: [:arity, :type], else: [:module, :name, :arity, :env, :type]
+    items =
+      if info(fun, :type) == {:type, :local}, do: [:arity, :type], else: [:module, :name, :arity, :env, :type]
+
     Enum.map(items, &info(fun, &1))
   end
 

@@ -17,32 +17,54 @@ defmodule :elixir_quoted do
     left: [:*, :/],
     left: [:**]
   ]
-  @binary for {{side, names}, level} <- Enum.with_index(@levels), name <- names, into: %{}, do: {name, {side, level}}
+  @binary for {{side, names}, level} <- Enum.with_index(@levels),
+              name <- names,
+              into: %{},
+              do: {name, {side, level}}
   @unary [:!, :^, :not, :+, :-, :@, :&]
   @sections [:do, :else, :rescue, :catch, :after]
   @without_parentheses ~w(def defp defmacro defmacrop defguard defguardp defdelegate defstruct defexception defoverridable
                           alias import require use raise reraise assert refute)a
 
-  def operator?(name, arity), do: (arity == 2 and is_map_key(@binary, name)) or (arity == 1 and name in @unary) or {name, arity} in [{:.., 0}, {:..//, 3}, {:., 2}]
+  def operator?(name, arity),
+    do:
+      (arity == 2 and is_map_key(@binary, name)) or (arity == 1 and name in @unary) or
+        {name, arity} in [{:.., 0}, {:..//, 3}, {:., 2}]
 
   def text({name, _, context}) when is_atom(name) and is_atom(context), do: Atom.to_string(name)
-  def text({:__aliases__, _, segments}), do: Enum.map_join(segments, ".", &if(is_atom(&1), do: Atom.to_string(&1), else: text(&1)))
+
+  def text({:__aliases__, _, segments}),
+    do: Enum.map_join(segments, ".", &if(is_atom(&1), do: Atom.to_string(&1), else: text(&1)))
+
   def text({:__block__, _, []}), do: "(\n\n)"
   def text({:__block__, _, statements}), do: statements |> Enum.map(&text/1) |> paragraphs()
   def text({:{}, _, items}), do: "{#{arguments(items)}}"
   def text({:%{}, _, [{:|, _, [map, pairs]}]}), do: "%{#{inner(map)} | #{pairs(pairs)}}"
   def text({:%{}, _, pairs}), do: "%{#{pairs(pairs)}}"
   def text({:%, _, [name, map]}), do: "%" <> text(name) <> String.replace_prefix(text(map), "%", "")
-  def text({:<<>>, _, parts}), do: if(interpolated?(parts), do: ~s("#{contents(parts, &escaped/1)}"), else: "<<#{Enum.map_join(parts, ", ", &segment/1)}>>")
+
+  def text({:<<>>, _, parts}),
+    do:
+      if(interpolated?(parts),
+        do: ~s("#{contents(parts, &escaped/1)}"),
+        else: "<<#{Enum.map_join(parts, ", ", &segment/1)}>>"
+      )
+
   def text({:fn, _, [{:->, _, [heads, body]}]}), do: function(heads(heads), text(body))
   def text({:fn, _, clauses}), do: "fn\n#{indented(clauses(clauses))}\nend"
   def text({:.., _, []}), do: "(..)"
   def text({:..//, _, [first, last, step]}), do: "#{operand(first)}..#{operand(last)}//#{operand(step)}"
-  def text({:&, _, [{:/, _, [name, arity]}]}) when is_integer(arity) and elem(name, 0) != :&, do: "&#{text(name)}/#{arity}"
+
+  def text({:&, _, [{:/, _, [name, arity]}]}) when is_integer(arity) and elem(name, 0) != :&,
+    do: "&#{text(name)}/#{arity}"
+
   def text({:&, _, [{:&, _, [_]} = value]}), do: "& " <> text(value)
   def text({:&, _, [{{:., _, [{:&, _, _} | _]}, _, _} = value]}), do: "& " <> text(value)
   def text({:@, _, [{name, _, [value]}]}) when is_atom(name), do: "@#{name} #{arguments([value])}"
-  def text({:not, _, [{:in, _, [left, right]}]}), do: "#{side(left, :in, :left)} not in #{side(right, :in, :right)}"
+
+  def text({:not, _, [{:in, _, [left, right]}]}),
+    do: "#{side(left, :in, :left)} not in #{side(right, :in, :right)}"
+
   def text({:not, _, [value]}), do: "not " <> operand(value)
   def text({:!, _, [{:!, _, [_]} = value]}), do: "!" <> text(value)
   def text({operator, _, [value]}) when operator in @unary, do: "#{operator}#{operand(value)}"
@@ -65,6 +87,7 @@ defmodule :elixir_quoted do
     case {Atom.to_string(name), args, meta[:delimiter]} do
       {"sigil_" <> letter, [{:<<>>, _, parts}, modifiers], opening} when opening != nil ->
         closing = Map.get(%{"(" => ")", "[" => "]", "{" => "}", "<" => ">"}, opening, opening)
+
         "~#{letter}#{opening}#{contents(parts, &String.replace(&1, closing, "\\" <> closing))}#{closing}#{modifiers}"
 
       {target, _, _} ->
@@ -95,7 +118,11 @@ defmodule :elixir_quoted do
   defp inner(ast), do: text(ast)
 
   defp operand({operator, _, [_, _]} = ast) when is_map_key(@binary, operator), do: "(#{text(ast)})"
-  defp operand({operator, _, [value]} = ast) when operator in [:not, :!, :-, :+, :&] and not (operator == :& and is_integer(value)), do: "(#{text(ast)})"
+
+  defp operand({operator, _, [value]} = ast)
+       when operator in [:not, :!, :-, :+, :&] and not (operator == :& and is_integer(value)),
+       do: "(#{text(ast)})"
+
   defp operand(ast), do: inner(ast)
 
   defp receiver({:fn, _, _} = ast), do: "(#{text(ast)})"
@@ -130,7 +157,9 @@ defmodule :elixir_quoted do
 
   defp with_blocks(target, args, sections) do
     head = if args == [], do: target, else: "#{target} #{arguments(args)}"
-    head <> " " <> Enum.map_join(sections, fn {name, body} -> "#{name}\n#{indented(section(body))}\n" end) <> "end"
+
+    head <>
+      " " <> Enum.map_join(sections, fn {name, body} -> "#{name}\n#{indented(section(body))}\n" end) <> "end"
   end
 
   defp section([{:->, _, _} | _] = clauses), do: clauses(clauses)
@@ -143,7 +172,8 @@ defmodule :elixir_quoted do
 
   defp pairs(pairs) do
     if Inspect.List.keyword?(pairs),
-      do: Enum.map_join(pairs, ", ", fn {key, value} -> "#{Macro.inspect_atom(:key, key)} #{inner(value)}" end),
+      do:
+        Enum.map_join(pairs, ", ", fn {key, value} -> "#{Macro.inspect_atom(:key, key)} #{inner(value)}" end),
       else: Enum.map_join(pairs, ", ", &association/1)
   end
 
@@ -152,7 +182,8 @@ defmodule :elixir_quoted do
 
   ## Clauses
 
-  defp function(heads, body), do: if(body =~ "\n", do: "fn #{heads}->\n#{indented(body)}\nend", else: "fn #{heads}-> #{body} end")
+  defp function(heads, body),
+    do: if(body =~ "\n", do: "fn #{heads}->\n#{indented(body)}\nend", else: "fn #{heads}-> #{body} end")
 
   defp heads([]), do: ""
   defp heads([{:when, _, parts}]), do: "#{arguments(Enum.drop(parts, -1))} when #{text(List.last(parts))} "
@@ -168,14 +199,22 @@ defmodule :elixir_quoted do
 
   # A statement of several lines has an empty line on each side.
   defp paragraphs([last]), do: last
-  defp paragraphs([first, next | rest]), do: first <> if(first =~ "\n" or next =~ "\n", do: "\n\n", else: "\n") <> paragraphs([next | rest])
 
-  defp indented(text), do: text |> String.split("\n") |> Enum.map_join("\n", &if(&1 == "", do: "", else: "  " <> &1))
+  defp paragraphs([first, next | rest]),
+    do: first <> if(first =~ "\n" or next =~ "\n", do: "\n\n", else: "\n") <> paragraphs([next | rest])
+
+  defp indented(text),
+    do: text |> String.split("\n") |> Enum.map_join("\n", &if(&1 == "", do: "", else: "  " <> &1))
 
   ## Binaries
 
   defp interpolated?(parts),
-    do: not Enum.all?(parts, &is_binary/1) and Enum.all?(parts, &(is_binary(&1) or match?({:"::", _, [{{:., _, [Kernel, :to_string]}, _, [_]}, _]}, &1)))
+    do:
+      not Enum.all?(parts, &is_binary/1) and
+        Enum.all?(
+          parts,
+          &(is_binary(&1) or match?({:"::", _, [{{:., _, [Kernel, :to_string]}, _, [_]}, _]}, &1))
+        )
 
   defp contents(parts, escape) do
     Enum.map_join(parts, fn
@@ -189,14 +228,17 @@ defmodule :elixir_quoted do
   defp segment({:"::", _, [value, type]}), do: "#{operand(value)}::#{specifier(type)}"
   defp segment(value), do: text(value)
 
-  defp specifier({operator, _, [left, right]}) when operator in [:-, :*], do: "#{specifier(left)}#{operator}#{specifier(right)}"
+  defp specifier({operator, _, [left, right]}) when operator in [:-, :*],
+    do: "#{specifier(left)}#{operator}#{specifier(right)}"
+
   defp specifier(other), do: text(other)
 end
 
 # `Kernel.dbg/2`.
 defmodule :elixir_debug do
-  def expand({form, _, args}, _options, _env) when form in [:case, :cond, :if, :with, :__block__] and is_list(args),
-    do: :elixir.unsupported("dbg of #{if form == :__block__, do: "a block", else: form}")
+  def expand({form, _, args}, _options, _env)
+      when form in [:case, :cond, :if, :with, :__block__] and is_list(args),
+      do: :elixir.unsupported("dbg of #{if form == :__block__, do: "a block", else: form}")
 
   def expand(code, options, env) do
     header = "[#{Exception.format_stacktrace_entry(hd(Macro.Env.stacktrace(env)))}]"
@@ -225,7 +267,11 @@ defmodule :elixir_debug do
 
   def print(header, [{_, result} | _] = steps, options) do
     {location?, options} = Keyword.pop(options, :print_location, true)
-    lines = for {source, value} <- :lists.reverse(steps), do: "#{source}\e[2m #=>\e[0m #{inspect(value, options ++ [pretty: true])}\n"
+
+    lines =
+      for {source, value} <- :lists.reverse(steps),
+          do: "#{source}\e[2m #=>\e[0m #{inspect(value, options ++ [pretty: true])}\n"
+
     # Elixir writes these styles also when the output is no terminal.
     IO.write([if(location?, do: "\e[36m\e[3m#{header}\e[0m\n\e[0m", else: ""), lines, "\n\e[0m"])
     result

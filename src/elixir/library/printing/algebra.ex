@@ -48,7 +48,10 @@ defmodule Inspect.Algebra do
   def fold_doc(docs, fun), do: fold(docs, fun)
 
   def to_doc(term, opts), do: elem(to_doc_with_opts(term, opts), 0)
-  def to_doc_with_opts(%_{} = struct, %Inspect.Opts{structs: false} = opts), do: Inspect.Map.inspect(struct, opts)
+
+  def to_doc_with_opts(%_{} = struct, %Inspect.Opts{structs: false} = opts),
+    do: Inspect.Map.inspect(struct, opts)
+
   def to_doc_with_opts(term, %Inspect.Opts{} = opts), do: with_opts(opts.inspect_fun.(term, opts), opts)
 
   defp with_opts({doc, %Inspect.Opts{} = opts}, _given), do: {doc, opts}
@@ -64,8 +67,20 @@ defmodule Inspect.Algebra do
     {reversed, opts} = item_docs(items, opts, fun, [])
     break = :elixir.option(options, :break, :maybe)
     fills? = break == :flex or (break == :maybe and all_simple?(reversed))
-    body = join(reversed, :elixir.option(options, :separator, ","), if(fills?, do: flex_break(), else: break()), empty())
-    doc = if fills?, do: concat(concat(left, nest(body, 1)), right), else: glue(nest(glue(left, "", body), 2), "", right)
+
+    body =
+      join(
+        reversed,
+        :elixir.option(options, :separator, ","),
+        if(fills?, do: flex_break(), else: break()),
+        empty()
+      )
+
+    doc =
+      if fills?,
+        do: concat(concat(left, nest(body, 1)), right),
+        else: glue(nest(glue(left, "", body), 2), "", right)
+
     {group(doc), opts}
   end
 
@@ -80,17 +95,30 @@ defmodule Inspect.Algebra do
       item_docs(rest, opts, fun, [doc | docs])
     else
       {tail, _} = item_doc(rest, opts, fun)
-      {[join([tail, doc], " |", if(all_simple?([tail, doc | docs]), do: flex_break(), else: break()), empty()) | docs], opts}
+
+      {[
+         join(
+           [tail, doc],
+           " |",
+           if(all_simple?([tail, doc | docs]), do: flex_break(), else: break()),
+           empty()
+         )
+         | docs
+       ], opts}
     end
   end
 
   defp item_doc(item, %{limit: :infinity} = opts, fun), do: with_opts(fun.(item, opts), opts)
-  defp item_doc(item, opts, fun), do: with(opts = %{opts | limit: opts.limit - 1}, do: with_opts(fun.(item, opts), opts))
+
+  defp item_doc(item, opts, fun),
+    do: with(opts = %{opts | limit: opts.limit - 1}, do: with_opts(fun.(item, opts), opts))
 
   defp join([], _separator, _break, joined), do: joined
   defp join([:doc_nil | rest], separator, break, joined), do: join(rest, separator, break, joined)
   defp join([doc | rest], separator, break, :doc_nil), do: join(rest, separator, break, doc)
-  defp join([doc | rest], separator, break, joined), do: join(rest, separator, break, concat(concat(doc, separator), concat(break, joined)))
+
+  defp join([doc | rest], separator, break, joined),
+    do: join(rest, separator, break, concat(concat(doc, separator), concat(break, joined)))
 
   defp all_simple?([doc | rest]), do: simple?(doc) and all_simple?(rest)
   defp all_simple?([]), do: true

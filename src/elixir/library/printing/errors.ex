@@ -46,12 +46,20 @@ end
 
 defmodule BadStructError do
   defexception [:struct, :term]
-  def message(exception), do: Exception.__with_term__("expected a struct named #{inspect(exception.struct)}, got:", exception.term)
+
+  def message(exception),
+    do: Exception.__with_term__("expected a struct named #{inspect(exception.struct)}, got:", exception.term)
 end
 
 defmodule BadBooleanError do
   defexception [:term, :operator]
-  def message(exception), do: Exception.__with_term__(~s(expected a boolean on left-side of "#{exception.operator}", got:), exception.term)
+
+  def message(exception),
+    do:
+      Exception.__with_term__(
+        ~s(expected a boolean on left-side of "#{exception.operator}", got:),
+        exception.term
+      )
 end
 
 defmodule BadFunctionError do
@@ -64,7 +72,15 @@ defmodule BadArityError do
 
   def message(%{function: fun, args: args}) do
     given = Enum.map_join(args, ", ", &inspect/1)
-    count = case length(args), do: (0 -> "no arguments"; 1 -> "1 argument (#{given})"; count -> "#{count} arguments (#{given})")
+
+    count =
+      case length(args),
+        do: (
+          0 -> "no arguments"
+          1 -> "1 argument (#{given})"
+          count -> "#{count} arguments (#{given})"
+        )
+
     "#{inspect(fun)} with arity #{elem(:elixir.fun_parts(fun), 1)} called with #{count}"
   end
 end
@@ -73,7 +89,10 @@ defmodule KeyError do
   defexception [:key, :term, :message]
 
   def message(%{message: nil, key: key, term: nil}), do: "key #{inspect(key)} not found"
-  def message(%{message: nil, key: key, term: term}), do: Exception.__with_term__("key #{inspect(key)} not found in:", term)
+
+  def message(%{message: nil, key: key, term: term}),
+    do: Exception.__with_term__("key #{inspect(key)} not found in:", term)
+
   def message(%{message: message}), do: message
 end
 
@@ -81,7 +100,9 @@ defmodule FunctionClauseError do
   defexception [:module, :function, :arity, :kind, :args, :clauses]
 
   def message(%{function: nil}), do: "no function clause matches"
-  def message(error), do: "no function clause matching in " <> Exception.format_mfa(error.module, error.function, error.arity)
+
+  def message(error),
+    do: "no function clause matching in " <> Exception.format_mfa(error.module, error.function, error.arity)
 end
 
 defmodule UndefinedFunctionError do
@@ -95,11 +116,17 @@ defmodule UndefinedFunctionError do
 
     cond do
       macro_exported?(module, error.function, error.arity) ->
-        start <> " or private. However, there is a macro with the same name and arity. Be sure to require #{inspect(module)} if you intend to invoke this macro"
+        start <>
+          " or private. However, there is a macro with the same name and arity. Be sure to require #{inspect(module)} if you intend to invoke this macro"
 
-      error.reason == nil and :elixir.module?(module) -> start <> " or private"
-      not match?("Elixir." <> _, Atom.to_string(module)) -> "#{start} (#{error.reason || "module #{inspect(module)} is not available"})"
-      true -> "#{start} (#{error.reason || "module #{inspect(module)} is not available"}). Make sure the module name is correct and has been specified in full (or that an alias has been defined)"
+      error.reason == nil and :elixir.module?(module) ->
+        start <> " or private"
+
+      not match?("Elixir." <> _, Atom.to_string(module)) ->
+        "#{start} (#{error.reason || "module #{inspect(module)} is not available"})"
+
+      true ->
+        "#{start} (#{error.reason || "module #{inspect(module)} is not available"}). Make sure the module name is correct and has been specified in full (or that an alias has been defined)"
     end
   end
 end
@@ -108,7 +135,13 @@ defmodule UnicodeConversionError do
   defexception [:encoded, :message]
 
   def exception(options) do
-    detail = case options[:rest], do: ([point | _] when is_integer(point) -> "code point #{point}"; rest -> "encoding starting at #{inspect(rest)}")
+    detail =
+      case options[:rest],
+        do: (
+          [point | _] when is_integer(point) -> "code point #{point}"
+          rest -> "encoding starting at #{inspect(rest)}"
+        )
+
     %UnicodeConversionError{encoded: options[:encoded], message: "#{options[:kind]} #{detail}"}
   end
 end
@@ -119,6 +152,10 @@ defmodule Protocol.UndefinedError do
   def message(%{protocol: protocol, value: value, description: description}) do
     type = inspect(:elixir.type_of(value)) <> if(is_struct(value), do: " (a struct)", else: "")
     detail = if description == "", do: "", else: ", " <> description
-    Exception.__with_term__("protocol #{inspect(protocol)} not implemented for #{type}#{detail}\n\nGot value:", value)
+
+    Exception.__with_term__(
+      "protocol #{inspect(protocol)} not implemented for #{type}#{detail}\n\nGot value:",
+      value
+    )
   end
 end

@@ -5,13 +5,15 @@ defmodule Exception do
   def message(%module{__exception__: true} = exception) do
     module.message(exception)
   rescue
-    error -> failed_message("#{inspect(error.__struct__)} with message #{inspect(message(error))}", exception, "")
+    error ->
+      failed_message("#{inspect(error.__struct__)} with message #{inspect(message(error))}", exception, "")
   else
     text when is_binary(text) -> text
     other -> failed_message(inspect(other), exception, " (expected a string)")
   end
 
-  defp failed_message(result, exception, hint), do: "got #{result} while retrieving Exception.message/1 for #{inspect(exception)}#{hint}"
+  defp failed_message(result, exception, hint),
+    do: "got #{result} while retrieving Exception.message/1 for #{inspect(exception)}#{hint}"
 
   def normalize(kind, reason, stacktrace \\ [])
   def normalize(:error, %_{__exception__: true} = exception, _stacktrace), do: exception
@@ -27,11 +29,17 @@ defmodule Exception do
 
   def format_banner(:throw, reason, _stacktrace), do: "** (throw) #{inspect(reason)}"
   def format_banner(:exit, reason, _stacktrace), do: "** (exit) #{format_exit(reason)}"
-  def format_banner({:EXIT, pid}, reason, _stacktrace), do: "** (EXIT from #{inspect(pid)}) #{format_exit(reason)}"
+
+  def format_banner({:EXIT, pid}, reason, _stacktrace),
+    do: "** (EXIT from #{inspect(pid)}) #{format_exit(reason)}"
 
   def format(kind, reason, stacktrace \\ [])
-  def format(kind, reason, stacktrace) when stacktrace == [] or is_tuple(kind), do: format_banner(kind, reason)
-  def format(kind, reason, stacktrace), do: format_banner(kind, reason, stacktrace) <> "\n" <> format_stacktrace(stacktrace)
+
+  def format(kind, reason, stacktrace) when stacktrace == [] or is_tuple(kind),
+    do: format_banner(kind, reason)
+
+  def format(kind, reason, stacktrace),
+    do: format_banner(kind, reason, stacktrace) <> "\n" <> format_stacktrace(stacktrace)
 
   def format_stacktrace(stacktrace \\ :elixir.stacktrace()) do
     shown = for {_, _, _, location} = entry <- stacktrace, not Keyword.has_key?(location, :message), do: entry
@@ -57,8 +65,11 @@ defmodule Exception do
 
   def format_mfa(module, name, arity) when is_atom(module) and is_atom(name) do
     case :erlang.atom_to_binary(name) do
-      "-" <> rest when byte_size(rest) > 7 -> "anonymous fn#{format_arity(arity)} in #{inspect(module)}.#{binary_part(rest, 0, byte_size(rest) - 7)}"
-      _ -> "#{inspect(module)}.#{Macro.inspect_atom(:remote_call, name)}#{format_arity(arity)}"
+      "-" <> rest when byte_size(rest) > 7 ->
+        "anonymous fn#{format_arity(arity)} in #{inspect(module)}.#{binary_part(rest, 0, byte_size(rest) - 7)}"
+
+      _ ->
+        "#{inspect(module)}.#{Macro.inspect_atom(:remote_call, name)}#{format_arity(arity)}"
     end
   end
 
@@ -68,53 +79,93 @@ defmodule Exception do
   def format_exit(reason), do: exit_text(reason, "\n    ")
 
   defp exit_text({:endless_loop, stacktrace}, indent),
-    do: "the process was stopped, because it seems to be in an endless loop or recursion" <> trace_text(stacktrace, indent)
+    do:
+      "the process was stopped, because it seems to be in an endless loop or recursion" <>
+        trace_text(stacktrace, indent)
 
-  defp exit_text({reason, [{module, name, _, location} | _] = stacktrace}, indent) when is_atom(module) and is_atom(name) and is_list(location),
-    do: "an exception was raised:" <> indent <> indented(format_banner(:error, reason, stacktrace), indent) <> trace_text(stacktrace, indent)
+  defp exit_text({reason, [{module, name, _, location} | _] = stacktrace}, indent)
+       when is_atom(module) and is_atom(name) and is_list(location),
+       do:
+         "an exception was raised:" <>
+           indent <>
+           indented(format_banner(:error, reason, stacktrace), indent) <> trace_text(stacktrace, indent)
 
-  defp exit_text({%_{__exception__: true} = exception, stacktrace}, indent) when stacktrace in [[], :"$stack"],
-    do: "an exception was raised:" <> indent <> indented(format_banner(:error, exception), indent)
+  defp exit_text({%_{__exception__: true} = exception, stacktrace}, indent)
+       when stacktrace in [[], :"$stack"],
+       do: "an exception was raised:" <> indent <> indented(format_banner(:error, exception), indent)
 
   defp exit_text({:bad_return, {module, name, value}}, indent) when is_atom(module) and is_atom(name),
     do: "#{format_mfa(module, name, 1)} returned a bad value: " <> indented(inspect(value), indent)
 
-  defp exit_text({reason, {module, name, args}}, indent) when is_atom(module) and is_atom(name) and is_list(args),
-    do: "exited in: " <> format_mfa(module, name, args) <> indent <> "** (EXIT) " <> exit_text(reason, indent <> "    ")
+  defp exit_text({reason, {module, name, args}}, indent)
+       when is_atom(module) and is_atom(name) and is_list(args),
+       do:
+         "exited in: " <>
+           format_mfa(module, name, args) <> indent <> "** (EXIT) " <> exit_text(reason, indent <> "    ")
 
   defp exit_text({:shutdown, {:failed_to_start_child, child, {:EXIT, reason}}}, indent),
     do: exit_text({:shutdown, {:failed_to_start_child, child, reason}}, indent)
 
   defp exit_text({:shutdown, {:failed_to_start_child, child, reason}}, indent),
-    do: "shutdown: failed to start child: #{inspect(child)}#{indent}** (EXIT) " <> exit_text(reason, indent <> "    ")
+    do:
+      "shutdown: failed to start child: #{inspect(child)}#{indent}** (EXIT) " <>
+        exit_text(reason, indent <> "    ")
 
   defp exit_text(reason, _indent) do
     case reason do
-      reason when reason in [:normal, :shutdown, :killed] -> Atom.to_string(reason)
-      :calling_self -> "process attempted to call itself"
-      :timeout -> "time out"
-      :noconnection -> "no connection"
-      :noproc -> "no process: the process is not alive or there's no process currently associated with the given name, possibly because its application isn't started"
-      {:shutdown, reason} -> "shutdown: #{inspect(reason)}"
-      {:nodedown, node} when is_atom(node) -> "no connection to #{node}"
-      {:already_started, pid} -> "already started: #{inspect(pid)}"
-      {:bad_return_value, value} -> "bad return value: #{inspect(value)}"
-      {:bad_call, request} -> "bad call: #{inspect(request)}"
-      {:bad_cast, request} -> "bad cast: #{inspect(request)}"
-      other -> inspect(other)
+      reason when reason in [:normal, :shutdown, :killed] ->
+        Atom.to_string(reason)
+
+      :calling_self ->
+        "process attempted to call itself"
+
+      :timeout ->
+        "time out"
+
+      :noconnection ->
+        "no connection"
+
+      :noproc ->
+        "no process: the process is not alive or there's no process currently associated with the given name, possibly because its application isn't started"
+
+      {:shutdown, reason} ->
+        "shutdown: #{inspect(reason)}"
+
+      {:nodedown, node} when is_atom(node) ->
+        "no connection to #{node}"
+
+      {:already_started, pid} ->
+        "already started: #{inspect(pid)}"
+
+      {:bad_return_value, value} ->
+        "bad return value: #{inspect(value)}"
+
+      {:bad_call, request} ->
+        "bad call: #{inspect(request)}"
+
+      {:bad_cast, request} ->
+        "bad cast: #{inspect(request)}"
+
+      other ->
+        inspect(other)
     end
   end
 
   defp trace_text(stacktrace, indent) do
-    for {_, _, _, location} = entry <- stacktrace, not Keyword.has_key?(location, :message), into: "",
-      do: indent <> "    " <> format_stacktrace_entry(entry)
+    for {_, _, _, location} = entry <- stacktrace,
+        not Keyword.has_key?(location, :message),
+        into: "",
+        do: indent <> "    " <> format_stacktrace_entry(entry)
   end
 
-  defp indented(text, indent), do: for(<<byte <- text>>, into: "", do: if(byte == ?\n, do: indent, else: <<byte>>))
+  defp indented(text, indent),
+    do: for(<<byte <- text>>, into: "", do: if(byte == ?\n, do: indent, else: <<byte>>))
 
   # The term on lines of its own, as the messages of the standard exceptions end.
   def __with_term__(intro, term) do
-    text = for <<byte <- inspect(term, pretty: true)>>, into: "", do: if(byte == ?\n, do: "\n    ", else: <<byte>>)
+    text =
+      for <<byte <- inspect(term, pretty: true)>>, into: "", do: if(byte == ?\n, do: "\n    ", else: <<byte>>)
+
     "#{intro}\n\n    #{text}\n"
   end
 end
@@ -125,37 +176,85 @@ defmodule ErlangError do
 
   def normalize(reason, stacktrace) do
     case {reason, stacktrace} do
-      {:badarg, [{_, _, _, [message: message]} | _]} -> %ArgumentError{message: message}
-      {:badarg, [{:erlang, :apply, [module, name, _], _} | _]} -> %ArgumentError{message: bad_apply(module, name)}
-      {:badarg, _} -> %ArgumentError{}
-      {{:badarg, term}, _} -> %ArgumentError{message: "argument error: #{inspect(term)}"}
-      {:badarith, _} -> %ArithmeticError{}
-      {:system_limit, _} -> %SystemLimitError{}
-      {:cond_clause, _} -> %CondClauseError{}
-      {{:badarity, {fun, args}}, _} -> %BadArityError{function: fun, args: args}
-      {{:badfun, term}, _} -> %BadFunctionError{term: term}
-      {{:badstruct, struct, term}, _} -> %BadStructError{struct: struct, term: term}
-      {{:badmatch, term}, _} -> %MatchError{term: term}
-      {{:badmap, term}, _} -> %BadMapError{term: term}
-      {{:badbool, operator, term}, _} -> %BadBooleanError{operator: operator, term: term}
-      {{:badkey, key}, [{:erlang, :map_get, [_, map], _} | _]} -> %KeyError{key: key, term: map}
-      {{:badkey, key}, _} -> %KeyError{key: key}
-      {{:badkey, key, map}, _} -> %KeyError{key: key, term: map}
-      {{:case_clause, term}, _} -> %CaseClauseError{term: term}
-      {{:else_clause, term}, _} -> %WithClauseError{term: term}
-      {{:try_clause, term}, _} -> %TryClauseError{term: term}
-      {:endless_loop, _} -> %RuntimeError{message: Exception.format_exit({:endless_loop, []})}
-      {:undef, _} -> struct(UndefinedFunctionError, failed_call(stacktrace))
-      {:function_clause, _} -> struct(FunctionClauseError, failed_call(stacktrace))
-      _ -> %ErlangError{original: reason}
+      {:badarg, [{_, _, _, [message: message]} | _]} ->
+        %ArgumentError{message: message}
+
+      {:badarg, [{:erlang, :apply, [module, name, _], _} | _]} ->
+        %ArgumentError{message: bad_apply(module, name)}
+
+      {:badarg, _} ->
+        %ArgumentError{}
+
+      {{:badarg, term}, _} ->
+        %ArgumentError{message: "argument error: #{inspect(term)}"}
+
+      {:badarith, _} ->
+        %ArithmeticError{}
+
+      {:system_limit, _} ->
+        %SystemLimitError{}
+
+      {:cond_clause, _} ->
+        %CondClauseError{}
+
+      {{:badarity, {fun, args}}, _} ->
+        %BadArityError{function: fun, args: args}
+
+      {{:badfun, term}, _} ->
+        %BadFunctionError{term: term}
+
+      {{:badstruct, struct, term}, _} ->
+        %BadStructError{struct: struct, term: term}
+
+      {{:badmatch, term}, _} ->
+        %MatchError{term: term}
+
+      {{:badmap, term}, _} ->
+        %BadMapError{term: term}
+
+      {{:badbool, operator, term}, _} ->
+        %BadBooleanError{operator: operator, term: term}
+
+      {{:badkey, key}, [{:erlang, :map_get, [_, map], _} | _]} ->
+        %KeyError{key: key, term: map}
+
+      {{:badkey, key}, _} ->
+        %KeyError{key: key}
+
+      {{:badkey, key, map}, _} ->
+        %KeyError{key: key, term: map}
+
+      {{:case_clause, term}, _} ->
+        %CaseClauseError{term: term}
+
+      {{:else_clause, term}, _} ->
+        %WithClauseError{term: term}
+
+      {{:try_clause, term}, _} ->
+        %TryClauseError{term: term}
+
+      {:endless_loop, _} ->
+        %RuntimeError{message: Exception.format_exit({:endless_loop, []})}
+
+      {:undef, _} ->
+        struct(UndefinedFunctionError, failed_call(stacktrace))
+
+      {:function_clause, _} ->
+        struct(FunctionClauseError, failed_call(stacktrace))
+
+      _ ->
+        %ErlangError{original: reason}
     end
   end
 
-  defp failed_call([{module, name, args, _} | _]), do: [module: module, function: name, arity: if(is_list(args), do: length(args), else: args)]
+  defp failed_call([{module, name, args, _} | _]),
+    do: [module: module, function: name, arity: if(is_list(args), do: length(args), else: args)]
+
   defp failed_call(_stacktrace), do: []
 
   defp bad_apply(module, name) when is_atom(module),
-    do: "you attempted to apply a function named #{inspect(name)} on module #{inspect(module)}. However, #{inspect(name)} is not a valid function name. Function names (the second argument of apply) must always be an atom"
+    do:
+      "you attempted to apply a function named #{inspect(name)} on module #{inspect(module)}. However, #{inspect(name)} is not a valid function name. Function names (the second argument of apply) must always be an atom"
 
   defp bad_apply(module, name) do
     "you attempted to apply a function named #{inspect(name)} on #{inspect(module)}. If you are using Kernel.apply/3, make sure the module is an atom. " <>

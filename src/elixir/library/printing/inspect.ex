@@ -11,7 +11,12 @@ defprotocol Inspect do
       defimpl Inspect, for: unquote(module) do
         def inspect(struct, opts) do
           defaults = @for.__struct__()
-          shown = for key <- unquote(shown), key not in unquote(optional) or Map.get(struct, key) != Map.get(defaults, key), do: key
+
+          shown =
+            for key <- unquote(shown),
+                key not in unquote(optional) or Map.get(struct, key) != Map.get(defaults, key),
+                do: key
+
           Inspect.Any.fields(struct, shown, unquote(shown == fields), opts)
         end
       end
@@ -32,7 +37,9 @@ defimpl Inspect, for: Integer do
 end
 
 defimpl Inspect, for: Float do
-  def inspect(float, _opts) when abs(float) >= 1.0 and abs(float) < 1.0e16 and trunc(float) == float, do: "#{trunc(float)}.0"
+  def inspect(float, _opts) when abs(float) >= 1.0 and abs(float) < 1.0e16 and trunc(float) == float,
+    do: "#{trunc(float)}.0"
+
   def inspect(float, _opts), do: Float.to_string(float)
 end
 
@@ -50,14 +57,21 @@ defimpl Inspect, for: BitString do
 
   defp bytes(bits, opts) do
     left = if opts.limit == :infinity, do: byte_size(bits), else: max(opts.limit, 0)
-    body = bits |> segments(left, opts) |> Inspect.Algebra.fold(&Inspect.Algebra.flex_glue(Inspect.Algebra.concat(&1, ","), &2))
+
+    body =
+      bits
+      |> segments(left, opts)
+      |> Inspect.Algebra.fold(&Inspect.Algebra.flex_glue(Inspect.Algebra.concat(&1, ","), &2))
+
     doc = Inspect.Algebra.group(Inspect.Algebra.concat(["<<", Inspect.Algebra.nest(body, 2), ">>"]))
     {doc, if(opts.limit == :infinity, do: opts, else: %{opts | limit: max(left - byte_size(bits), 0)})}
   end
 
   defp segments(<<>>, _left, _opts), do: []
   defp segments(_bits, 0, _opts), do: ["..."]
-  defp segments(<<byte, rest::bits>>, left, opts), do: [Inspect.Integer.inspect(byte, opts) | segments(rest, left - 1, opts)]
+
+  defp segments(<<byte, rest::bits>>, left, opts),
+    do: [Inspect.Integer.inspect(byte, opts) | segments(rest, left - 1, opts)]
 
   defp segments(bits, _left, opts) do
     size = bit_size(bits)
@@ -73,7 +87,8 @@ defimpl Inspect, for: List do
 
   def inspect(list, %{charlists: mode, printable_limit: limit} = opts) do
     cond do
-      mode == :as_charlists or (mode == :infer and is_integer(hd(list)) and List.ascii_printable?(list, limit)) ->
+      mode == :as_charlists or
+          (mode == :infer and is_integer(hd(list)) and List.ascii_printable?(list, limit)) ->
         {text, more?} = :elixir.escape(List.to_string(list), "\"", limit)
         "~c\"" <> text <> if(more?, do: "\" ++ ...", else: "\"")
 
@@ -90,14 +105,19 @@ defimpl Inspect, for: List do
     {space(Macro.inspect_atom(:key, key), doc), opts}
   end
 
-  def keyword?([{key, _} | rest]) when is_atom(key), do: not match?("Elixir." <> _, :erlang.atom_to_binary(key)) and keyword?(rest)
+  def keyword?([{key, _} | rest]) when is_atom(key),
+    do: not match?("Elixir." <> _, :erlang.atom_to_binary(key)) and keyword?(rest)
+
   def keyword?(other), do: other == []
 end
 
 defimpl Inspect, for: Tuple do
   def inspect(tuple, opts) do
     items = :erlang.tuple_to_list(tuple)
-    Inspect.Algebra.container_doc_with_opts("{", items, "}", opts, &Inspect.Algebra.to_doc_with_opts/2, break: :flex)
+
+    Inspect.Algebra.container_doc_with_opts("{", items, "}", opts, &Inspect.Algebra.to_doc_with_opts/2,
+      break: :flex
+    )
   end
 end
 
@@ -129,8 +149,15 @@ defimpl Inspect, for: Any do
   def fields(%module{} = struct, keys, complete?, opts) do
     name = Macro.inspect_atom(:literal, module)
     pairs = for key <- keys, do: {key, :erlang.map_get(key, struct)}
-    {left, items, right} = if complete?, do: {"%#{name}{", pairs, "}"}, else: {"##{name}<", pairs ++ [:...], ">"}
-    item = fn :..., _ -> "..."; pair, opts -> Inspect.List.keyword(pair, opts) end
+
+    {left, items, right} =
+      if complete?, do: {"%#{name}{", pairs, "}"}, else: {"##{name}<", pairs ++ [:...], ">"}
+
+    item = fn
+      :..., _ -> "..."
+      pair, opts -> Inspect.List.keyword(pair, opts)
+    end
+
     Inspect.Algebra.container_doc_with_opts(left, items, right, opts, item, break: :strict)
   end
 end
@@ -157,7 +184,9 @@ end
 
 defimpl Inspect, for: MapSet do
   def inspect(set, opts) do
-    {doc, %{limit: limit}} = Inspect.Algebra.to_doc_with_opts(MapSet.to_list(set), %{opts | charlists: :as_lists})
+    {doc, %{limit: limit}} =
+      Inspect.Algebra.to_doc_with_opts(MapSet.to_list(set), %{opts | charlists: :as_lists})
+
     {Inspect.Algebra.concat(["MapSet.new(", doc, ")"]), %{opts | limit: limit}}
   end
 end

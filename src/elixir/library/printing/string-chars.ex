@@ -11,7 +11,10 @@ defimpl String.Chars, for: BitString do
   def to_string(binary) when is_binary(binary), do: binary
 
   def to_string(bits) do
-    raise Protocol.UndefinedError, protocol: @protocol, value: bits, description: "cannot convert a bitstring to a string"
+    raise Protocol.UndefinedError,
+      protocol: @protocol,
+      value: bits,
+      description: "cannot convert a bitstring to a string"
   end
 end
 

@@ -2,7 +2,11 @@ defmodule Agent do
   defmacro __using__(options) do
     quote do
       def child_spec(argument),
-        do: Supervisor.child_spec(%{id: __MODULE__, start: {__MODULE__, :start_link, [argument]}}, unquote(options))
+        do:
+          Supervisor.child_spec(
+            %{id: __MODULE__, start: {__MODULE__, :start_link, [argument]}},
+            unquote(options)
+          )
 
       defoverridable child_spec: 1
     end
@@ -10,15 +14,25 @@ defmodule Agent do
 
   def child_spec(argument), do: %{id: Agent, start: {Agent, :start_link, [argument]}}
 
-  def start_link(fun, options \\ []) when is_function(fun, 0), do: GenServer.start_link(Agent.Server, fun, options)
-  def start_link(module, name, args, options \\ []), do: GenServer.start_link(Agent.Server, {module, name, args}, options)
+  def start_link(fun, options \\ []) when is_function(fun, 0),
+    do: GenServer.start_link(Agent.Server, fun, options)
+
+  def start_link(module, name, args, options \\ []),
+    do: GenServer.start_link(Agent.Server, {module, name, args}, options)
+
   def start(fun, options \\ []) when is_function(fun, 0), do: GenServer.start(Agent.Server, fun, options)
-  def start(module, name, args, options \\ []), do: GenServer.start(Agent.Server, {module, name, args}, options)
 
-  def get(agent, fun, timeout \\ 5000) when is_function(fun, 1), do: GenServer.call(agent, {:get, fun}, timeout)
-  def get(agent, module, name, args, timeout \\ 5000), do: GenServer.call(agent, {:get, {module, name, args}}, timeout)
+  def start(module, name, args, options \\ []),
+    do: GenServer.start(Agent.Server, {module, name, args}, options)
 
-  def update(agent, fun, timeout \\ 5000) when is_function(fun, 1), do: GenServer.call(agent, {:update, fun}, timeout)
+  def get(agent, fun, timeout \\ 5000) when is_function(fun, 1),
+    do: GenServer.call(agent, {:get, fun}, timeout)
+
+  def get(agent, module, name, args, timeout \\ 5000),
+    do: GenServer.call(agent, {:get, {module, name, args}}, timeout)
+
+  def update(agent, fun, timeout \\ 5000) when is_function(fun, 1),
+    do: GenServer.call(agent, {:update, fun}, timeout)
 
   def update(agent, module, name, args, timeout \\ 5000),
     do: GenServer.call(agent, {:update, {module, name, args}}, timeout)

@@ -30,7 +30,9 @@ defmodule Application do
   end
 
   defp check_module_body(%{function: nil}, _name), do: :ok
-  defp check_module_body(_env, name), do: raise("Application.#{name} cannot be called inside functions, only in the module body")
+
+  defp check_module_body(_env, name),
+    do: raise("Application.#{name} cannot be called inside functions, only in the module body")
 
   def compile_env(_env, app, path, default) do
     case fetch_path(app, List.wrap(path)) do
@@ -47,7 +49,10 @@ defmodule Application do
   end
 
   defp fetch_path(app, [key | keys]),
-    do: Enum.reduce(keys, fetch_env(app, key), fn key, found -> with({:ok, value} <- found, do: Access.fetch(value, key)) end)
+    do:
+      Enum.reduce(keys, fetch_env(app, key), fn key, found ->
+        with({:ok, value} <- found, do: Access.fetch(value, key))
+      end)
 
   def get_all_env(app) when is_atom(app), do: :elixir_process.setting({Application, :env, app}, [])
 
@@ -60,9 +65,14 @@ defmodule Application do
 
   def fetch_env(app, key) when is_atom(app) do
     case List.keyfind(get_all_env(app), key, 0) do
-      {_, :"$run_time_value"} -> raise "the simulator can read #{inspect(key)} of #{inspect(app)} in a module's body only if its value is a literal"
-      {_, value} -> {:ok, value}
-      nil -> :error
+      {_, :"$run_time_value"} ->
+        raise "the simulator can read #{inspect(key)} of #{inspect(app)} in a module's body only if its value is a literal"
+
+      {_, value} ->
+        {:ok, value}
+
+      nil ->
+        :error
     end
   end
 
@@ -74,8 +84,13 @@ defmodule Application do
   end
 
   defp missing(app, key) do
-    cause = if spec(app), do: "configuration at #{inspect(key)} was not set", else: "the application was not loaded nor configured"
-    raise ArgumentError, "could not fetch application environment #{inspect(key)} for application #{inspect(app)} because #{cause}"
+    cause =
+      if spec(app),
+        do: "configuration at #{inspect(key)} was not set",
+        else: "the application was not loaded nor configured"
+
+    raise ArgumentError,
+          "could not fetch application environment #{inspect(key)} for application #{inspect(app)} because #{cause}"
   end
 
   def put_env(app, key, value, options \\ []) when is_atom(app) and is_list(options),
@@ -91,7 +106,9 @@ defmodule Application do
 
   ## Specifications
 
-  def spec(app) when app in @built_in, do: [description: Atom.to_charlist(app), vsn: version(app), modules: [], applications: []]
+  def spec(app) when app in @built_in,
+    do: [description: Atom.to_charlist(app), vsn: version(app), modules: [], applications: []]
+
   def spec(app) when is_atom(app), do: :elixir_process.setting({Application, :specs}, [])[app]
   def spec(app, key), do: spec(app)[key]
 
@@ -100,15 +117,23 @@ defmodule Application do
   defp version(_elixir), do: ~c"1.19.5"
 
   def load(app) when app in @loadable, do: :application.load({:application, app, []})
-  def load(app) when is_atom(app), do: {:error, if(spec(app), do: {:already_loaded, app}, else: not_found(app))}
+
+  def load(app) when is_atom(app),
+    do: {:error, if(spec(app), do: {:already_loaded, app}, else: not_found(app))}
+
   def ensure_loaded(app) when is_atom(app), do: if(spec(app), do: :ok, else: load(app))
 
   defp not_found(app), do: {~c"no such file or directory", ~c"#{app}.app"}
 
   def get_application(module) when is_atom(module),
-    do: Enum.find_value(:elixir_process.setting({Application, :specs}, []), fn {app, spec} -> module in spec[:modules] && app end)
+    do:
+      Enum.find_value(:elixir_process.setting({Application, :specs}, []), fn {app, spec} ->
+        module in spec[:modules] && app
+      end)
 
-  def loaded_applications, do: described(Keyword.keys(:elixir_process.setting({Application, :specs}, [])) ++ @built_in)
+  def loaded_applications,
+    do: described(Keyword.keys(:elixir_process.setting({Application, :specs}, [])) ++ @built_in)
+
   def started_applications(_timeout \\ 5000), do: described(running())
 
   defp described(apps), do: for(app <- apps, do: {app, spec(app, :description), spec(app, :vsn)})
@@ -136,10 +161,13 @@ defmodule Application do
     end
   end
 
-  def ensure_started(app, type \\ :temporary), do: with({:error, {:already_started, ^app}} <- start(app, type), do: :ok)
+  def ensure_started(app, type \\ :temporary),
+    do: with({:error, {:already_started, ^app}} <- start(app, type), do: :ok)
 
   def ensure_all_started(apps, type \\ :temporary)
-  def ensure_all_started(apps, options) when is_list(options), do: ensure_all_started(apps, options[:type] || :temporary)
+
+  def ensure_all_started(apps, options) when is_list(options),
+    do: ensure_all_started(apps, options[:type] || :temporary)
 
   def ensure_all_started(apps, type) do
     Enum.reduce_while(start_order(List.wrap(apps), [], []) -- running(), {:ok, []}, fn app, {:ok, started} ->
@@ -157,12 +185,16 @@ defmodule Application do
   # `path` ends a cycle of dependencies, whose start then fails.
   defp start_order(apps, path, order) do
     Enum.reduce(apps, order, fn app, order ->
-      if app in order or app in path, do: order, else: start_order(spec(app, :applications) || [], [app | path], order) ++ [app]
+      if app in order or app in path,
+        do: order,
+        else: start_order(spec(app, :applications) || [], [app | path], order) ++ [app]
     end)
   end
 
   def stop(app) when app in @built_in, do: :elixir_process.unsupported("stop of the application", app)
-  def stop(app) when is_atom(app), do: with(:ok <- controller({:stop, app}), do: Application.Master.report_exit(app, :stopped))
+
+  def stop(app) when is_atom(app),
+    do: with(:ok <- controller({:stop, app}), do: Application.Master.report_exit(app, :stopped))
 
   defp running, do: for({app, _pid} <- Tuple.to_list(controller(:which_applications)), do: app) ++ @built_in
 
@@ -228,7 +260,8 @@ defmodule Application.Master do
 
   def report_exit(app, reason) do
     Logger.bare_log(:notice, fn ->
-      "Application #{app} exited: " <> if(reason == :stopped, do: ":stopped", else: Exception.format_exit(reason))
+      "Application #{app} exited: " <>
+        if(reason == :stopped, do: ":stopped", else: Exception.format_exit(reason))
     end)
   end
 end
@@ -238,7 +271,10 @@ defmodule :application do
     if Application.spec(app) do
       {:error, {:already_loaded, app}}
     else
-      for {key, value} <- spec[:env] || [], Application.fetch_env(app, key) == :error, do: Application.put_env(app, key, value)
+      for {key, value} <- spec[:env] || [],
+          Application.fetch_env(app, key) == :error,
+          do: Application.put_env(app, key, value)
+
       spec = Keyword.merge([description: [], vsn: [], modules: [], applications: [], mod: []], spec)
       :elixir_process.store_setting_entry({Application, :specs}, app, {spec})
     end

@@ -15,7 +15,11 @@ defmodule GenServer do
       @before_compile GenServer
 
       def child_spec(argument),
-        do: Supervisor.child_spec(%{id: __MODULE__, start: {__MODULE__, :start_link, [argument]}}, unquote(options))
+        do:
+          Supervisor.child_spec(
+            %{id: __MODULE__, start: {__MODULE__, :start_link, [argument]}},
+            unquote(options)
+          )
 
       def handle_call(_request, _from, _state), do: :elixir_server.no_clause("call", "handle_call/3")
       def handle_cast(_request, _state), do: :elixir_server.no_clause("cast", "handle_cast/2")
@@ -23,7 +27,12 @@ defmodule GenServer do
       def terminate(_reason, _state), do: :ok
       def code_change(_old, state, _extra), do: {:ok, state}
 
-      defoverridable child_spec: 1, handle_call: 3, handle_cast: 2, handle_info: 2, terminate: 2, code_change: 3
+      defoverridable child_spec: 1,
+                     handle_call: 3,
+                     handle_cast: 2,
+                     handle_info: 2,
+                     terminate: 2,
+                     code_change: 3
     end
   end
 
@@ -37,7 +46,8 @@ defmodule GenServer do
   def start(module, argument, options \\ []) when is_atom(module) and is_list(options),
     do: :elixir_server.start(false, module, options, fn -> {:ok, module, argument} end)
 
-  def call(server, request, timeout \\ 5000) when (is_integer(timeout) and timeout >= 0) or timeout == :infinity do
+  def call(server, request, timeout \\ 5000)
+      when (is_integer(timeout) and timeout >= 0) or timeout == :infinity do
     target = whereis(server) || exit({:noproc, {GenServer, :call, [server, request, timeout]}})
 
     try do
@@ -58,7 +68,9 @@ defmodule GenServer do
 
   def cast(name, request) when is_atom(name), do: cast({name, node()}, request)
   def cast(pid, request) when is_pid(pid), do: :elixir_otp.cast(pid, request)
-  def cast({name, node} = server, request) when is_atom(name) and is_atom(node), do: :elixir_otp.cast(server, request)
+
+  def cast({name, node} = server, request) when is_atom(name) and is_atom(node),
+    do: :elixir_otp.cast(server, request)
 
   def reply({pid, _tag} = from, reply) when is_pid(pid), do: :elixir_otp.reply(from, reply)
 
@@ -73,7 +85,9 @@ defmodule GenServer do
     end
   end
 
-  defp stop_failure({cause, {:sys, :terminate, {pid, reason, _}}}), do: {cause, {:sys, :terminate, [pid, reason, :infinity]}}
+  defp stop_failure({cause, {:sys, :terminate, {pid, reason, _}}}),
+    do: {cause, {:sys, :terminate, [pid, reason, :infinity]}}
+
   defp stop_failure({{:nodedown, _} = cause, nil}), do: cause
   defp stop_failure(cause), do: cause
 
@@ -118,14 +132,26 @@ defmodule :elixir_server do
   def start(link?, module, options, plan) do
     name = checked_name(options[:name])
     if options[:debug] not in [nil, []], do: :elixir_process.unsupported("option", {:debug, options[:debug]})
-    :elixir_process.check_options(options[:spawn_opt] || [], [:fullsweep_after, :min_heap_size, :message_queue_data])
+
+    :elixir_process.check_options(options[:spawn_opt] || [], [
+      :fullsweep_after,
+      :min_heap_size,
+      :message_queue_data
+    ])
 
     if holder = name && GenServer.whereis(name) do
       {:error, {:already_started, holder}}
     else
       starter = self()
       ancestors = [:elixir_process.name_or_pid(starter) | Process.get(:"$ancestors", [])]
-      pid = :elixir_process.spawn_labelled(fn -> begin(starter, ancestors, link?, name, plan) end, label(name || module), link?)
+
+      pid =
+        :elixir_process.spawn_labelled(
+          fn -> begin(starter, ancestors, link?, name, plan) end,
+          label(name || module),
+          link?
+        )
+
       await_start(pid, Process.monitor(pid), name, Keyword.get(options, :timeout, :infinity))
     end
   end
@@ -259,17 +285,25 @@ defmodule :elixir_server do
 
   defp formatted_status(module, status) do
     cond do
-      function_exported?(module, :format_status, 1) -> Map.merge(status, module.format_status(status))
-      function_exported?(module, :format_status, 2) -> %{status | state: module.format_status(:terminate, [Process.get(), status.state])}
-      true -> status
+      function_exported?(module, :format_status, 1) ->
+        Map.merge(status, module.format_status(status))
+
+      function_exported?(module, :format_status, 2) ->
+        %{status | state: module.format_status(:terminate, [Process.get(), status.state])}
+
+      true ->
+        status
     end
   end
 
   defp client(nil), do: ""
-  defp client(pid) when node(pid) != node(), do: "\nClient #{inspect(pid)} is remote on node #{inspect(node(pid))}"
+
+  defp client(pid) when node(pid) != node(),
+    do: "\nClient #{inspect(pid)} is remote on node #{inspect(node(pid))}"
 
   defp client(pid),
-    do: "\nClient #{inspect(:elixir_process.name_or_pid(pid))} is #{if Process.alive?(pid), do: "alive", else: "dead"}"
+    do:
+      "\nClient #{inspect(:elixir_process.name_or_pid(pid))} is #{if Process.alive?(pid), do: "alive", else: "dead"}"
 end
 
 defmodule :sys do
@@ -284,7 +318,8 @@ defmodule :sys do
   def get_status(server), do: status(server, ask(:get_status, [server], 5000))
   def get_status(server, timeout), do: status(server, ask(:get_status, [server, timeout], timeout))
 
-  defp ask(request, [server | rest] = args, timeout) when (is_integer(timeout) and timeout >= 0) or timeout == :infinity do
+  defp ask(request, [server | rest] = args, timeout)
+       when (is_integer(timeout) and timeout >= 0) or timeout == :infinity do
     target = GenServer.whereis(server) || exit({:noproc, nil})
 
     if request == :replace_state,
@@ -300,7 +335,11 @@ defmodule :sys do
     parent = Map.get(status, :parent) || pid
     name = if local?, do: :elixir_process.name_or_pid(pid), else: pid
     title = if is_atom(name), do: Atom.to_string(name), else: String.replace_prefix(inspect(name), "#PID", "")
-    shown = if function_exported?(module, :format_status, 1), do: module.format_status(%{state: state, log: []}).state, else: state
+
+    shown =
+      if function_exported?(module, :format_status, 1),
+        do: module.format_status(%{state: state, log: []}).state,
+        else: state
 
     details = [
       header: String.to_charlist("Status for generic server " <> title),
@@ -308,13 +347,17 @@ defmodule :sys do
       data: [{~c"State", shown}]
     ]
 
-    {:status, pid, {:module, :gen_server}, [if(local?, do: :elixir_process.dictionary(pid), else: []), mode, parent, [], details]}
+    {:status, pid, {:module, :gen_server},
+     [if(local?, do: :elixir_process.dictionary(pid), else: []), mode, parent, [], details]}
   end
 end
 
 defmodule :gen_server do
   def start_link(module, argument, options), do: GenServer.start_link(module, argument, options)
-  def start_link(name, module, argument, options), do: GenServer.start_link(module, argument, named(name, options))
+
+  def start_link(name, module, argument, options),
+    do: GenServer.start_link(module, argument, named(name, options))
+
   def start(module, argument, options), do: GenServer.start(module, argument, options)
   def start(name, module, argument, options), do: GenServer.start(module, argument, named(name, options))
 

@@ -63,7 +63,8 @@ defmodule Logger do
   defp text([{_, _} | _] = report), do: inspect(report)
   defp text(message), do: to_string(message)
 
-  def __handler__, do: setting(:handler, %{level: :all, device: :stdio, formatter: elem(Logger.Formatter.new(), 1)})
+  def __handler__,
+    do: setting(:handler, %{level: :all, device: :stdio, formatter: elem(Logger.Formatter.new(), 1)})
 
   def __update_handler__(changes) do
     if handler = __handler__(),
@@ -101,7 +102,9 @@ defmodule Logger do
   end
 
   def configure(options) do
-    for {:level, level} <- :elixir_process.check_options(options, [:level]), do: put_setting(:level, checked(level))
+    for {:level, level} <- :elixir_process.check_options(options, [:level]),
+        do: put_setting(:level, checked(level))
+
     :ok
   end
 
@@ -155,7 +158,9 @@ defmodule Logger do
   def put_module_level(modules, level),
     do: put_setting(:modules, Enum.into(List.wrap(modules), setting(:modules, %{}), &{&1, checked(level)}))
 
-  def delete_module_level(modules), do: put_setting(:modules, Map.drop(setting(:modules, %{}), List.wrap(modules)))
+  def delete_module_level(modules),
+    do: put_setting(:modules, Map.drop(setting(:modules, %{}), List.wrap(modules)))
+
   def delete_all_module_levels, do: put_setting(:modules, %{})
 end
 
@@ -188,15 +193,20 @@ defmodule Logger.Formatter do
   defp field("message" <> rest, {formatter, _, text, _}), do: truncated(text, formatter.truncate) <> rest
 
   defp field("metadata" <> rest, {formatter, _, _, metadata}),
-    do: for(key <- formatter.metadata, text = metadata_text(key, metadata), into: "", do: "#{key}=#{text} ") <> rest
+    do:
+      for(key <- formatter.metadata, text = metadata_text(key, metadata), into: "", do: "#{key}=#{text} ") <>
+        rest
 
   defp field(other, _event), do: "$" <> other
 
-  defp truncated(text, size) when byte_size(text) > size, do: String.byte_slice(text, 0, size) <> " (truncated)"
+  defp truncated(text, size) when byte_size(text) > size,
+    do: String.byte_slice(text, 0, size) <> " (truncated)"
+
   defp truncated(text, _size), do: text
 
   defp time_of_day(ms) do
     pad = &String.pad_leading(Integer.to_string(&1), &2, "0")
+
     "#{pad.(rem(div(ms, 3_600_000), 24), 2)}:#{pad.(rem(div(ms, 60_000), 60), 2)}:#{pad.(rem(div(ms, 1000), 60), 2)}.#{pad.(rem(ms, 1000), 3)}"
   end
 
@@ -230,5 +240,6 @@ defmodule :logger do
   def update_handler_config(:default, :formatter, {Logger.Formatter, formatter}),
     do: Logger.__update_handler__(%{formatter: formatter})
 
-  def update_handler_config(id, key, value), do: :elixir_process.unsupported("logger setting", {id, key, value})
+  def update_handler_config(id, key, value),
+    do: :elixir_process.unsupported("logger setting", {id, key, value})
 end

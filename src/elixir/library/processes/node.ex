@@ -14,7 +14,10 @@ defmodule Node do
 
   def spawn(node, fun), do: :elixir_node.spawn_on(node, fun, [])
   def spawn(node, fun, options), do: :elixir_node.spawn_on(node, fun, options)
-  def spawn(node, module, name, args, options \\ []), do: :elixir_node.spawn_on(node, fn -> apply(module, name, args) end, options)
+
+  def spawn(node, module, name, args, options \\ []),
+    do: :elixir_node.spawn_on(node, fn -> apply(module, name, args) end, options)
+
   def spawn_link(node, fun), do: :elixir_node.spawn_on(node, fun, [:link])
   def spawn_link(node, module, name, args), do: spawn(node, module, name, args, [:link])
   def spawn_monitor(node, fun), do: :elixir_node.spawn_on(node, fun, [:monitor])
@@ -27,12 +30,26 @@ defmodule Node do
     owner = Kernel.self()
 
     cond do
-      node == node() -> :ok
-      not alive?() -> :erlang.error(:notalive)
-      on? and not connect(node) -> send(owner, {:nodedown, node})
-      on? -> Process.put(key, [:elixir_process.spawn_labelled(fn -> :elixir_node.watch(node, owner) end, "Node.monitor", false) | watchers])
-      watchers != [] -> Process.exit(hd(watchers), :kill)
-      true -> :ok
+      node == node() ->
+        :ok
+
+      not alive?() ->
+        :erlang.error(:notalive)
+
+      on? and not connect(node) ->
+        send(owner, {:nodedown, node})
+
+      on? ->
+        Process.put(key, [
+          :elixir_process.spawn_labelled(fn -> :elixir_node.watch(node, owner) end, "Node.monitor", false)
+          | watchers
+        ])
+
+      watchers != [] ->
+        Process.exit(hd(watchers), :kill)
+
+      true ->
+        :ok
     end
 
     true
@@ -150,7 +167,10 @@ defmodule :erpc do
 
   def multicall(nodes, module, name, args, timeout \\ :infinity) do
     valid? = is_list(nodes) and Enum.all?([module, name | nodes], &is_atom/1) and is_list(args)
-    if valid?, do: :elixir_node.call_all(nodes, {module, name, args}, timeout), else: :erlang.error({:erpc, :badarg})
+
+    if valid?,
+      do: :elixir_node.call_all(nodes, {module, name, args}, timeout),
+      else: :erlang.error({:erpc, :badarg})
   end
 
   def cast(node, fun), do: cast(node, :erlang, :apply, [fun, []])
@@ -170,7 +190,10 @@ defmodule :rpc do
   def cast(node, module, name, args), do: :erpc.cast(node, module, name, args) == :ok
 
   def multicall(module, name, args), do: multicall(module, name, args, :infinity)
-  def multicall(nodes, module, name, args) when is_list(nodes), do: multicall(nodes, module, name, args, :infinity)
+
+  def multicall(nodes, module, name, args) when is_list(nodes),
+    do: multicall(nodes, module, name, args, :infinity)
+
   def multicall(module, name, args, timeout), do: multicall(Node.list(:known), module, name, args, timeout)
 
   def multicall(nodes, module, name, args, timeout) do

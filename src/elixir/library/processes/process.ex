@@ -52,10 +52,17 @@ defmodule :elixir_process do
   def format_failure(kind, reason, stacktrace) do
     text =
       case {kind, reason} do
-        {:exit, {error, [{_, _, _, place} | _] = trace}} when is_list(place) -> Exception.format(:error, error, trace)
-        {:exit, _} -> String.replace_prefix(Exception.format(:exit, reason, stacktrace), "** (exit)", "** (stop)")
-        {:throw, _} -> Exception.format(:error, {:nocatch, reason}, stacktrace)
-        {:error, _} -> Exception.format(:error, reason, stacktrace)
+        {:exit, {error, [{_, _, _, place} | _] = trace}} when is_list(place) ->
+          Exception.format(:error, error, trace)
+
+        {:exit, _} ->
+          String.replace_prefix(Exception.format(:exit, reason, stacktrace), "** (exit)", "** (stop)")
+
+        {:throw, _} ->
+          Exception.format(:error, {:nocatch, reason}, stacktrace)
+
+        {:error, _} ->
+          Exception.format(:error, reason, stacktrace)
       end
 
     String.trim_trailing(text, "\n")
@@ -90,7 +97,15 @@ defmodule :elixir_process do
 
   def info(pid) do
     with [{:registered_name, []} | rest] <-
-           info(pid, [:registered_name, :status, :message_queue_len, :links, :dictionary, :trap_exit, :reductions]),
+           info(pid, [
+             :registered_name,
+             :status,
+             :message_queue_len,
+             :links,
+             :dictionary,
+             :trap_exit,
+             :reductions
+           ]),
          do: rest
   end
 
@@ -110,11 +125,23 @@ defmodule :elixir_process do
   defp info_item(pid, :monitors), do: for(target <- kernel_info(pid, :monitors), do: {:process, target})
   defp info_item(pid, :dictionary), do: dictionary(pid)
   defp info_item(pid, :label), do: info_item(pid, {:dictionary, :"$process_label"})
-  defp info_item(pid, {:dictionary, key}), do: elem(List.keyfind(dictionary(pid), key, 0, {key, :undefined}), 1)
+
+  defp info_item(pid, {:dictionary, key}),
+    do: elem(List.keyfind(dictionary(pid), key, 0, {key, :undefined}), 1)
+
   defp info_item(_pid, :priority), do: :normal
 
   defp info_item(pid, item)
-       when item in [:status, :trap_exit, :message_queue_len, :messages, :links, :monitored_by, :memory, :reductions],
+       when item in [
+              :status,
+              :trap_exit,
+              :message_queue_len,
+              :messages,
+              :links,
+              :monitored_by,
+              :memory,
+              :reductions
+            ],
        do: kernel_info(pid, item)
 
   defp info_item(_pid, item), do: unsupported("process information", item)

@@ -1,21 +1,42 @@
 # The tables and processes are the engine's registry. natives/registry.ts has the functions that need no conversion.
 defmodule Registry do
   def child_spec(options),
-    do: %{id: Keyword.get(options, :name, Registry), start: {Registry, :start_link, [options]}, type: :supervisor}
+    do: %{
+      id: Keyword.get(options, :name, Registry),
+      start: {Registry, :start_link, [options]},
+      type: :supervisor
+    }
 
   def start_link(options) do
     keys =
       case options[:keys] do
-        keys when keys in [:unique, :duplicate] -> keys
-        {:duplicate, by} when by in [:key, :pid] -> :duplicate
-        other -> invalid(:keys, "given and be one of :unique, :duplicate, {:duplicate, :key}, or {:duplicate, :pid}", other)
+        keys when keys in [:unique, :duplicate] ->
+          keys
+
+        {:duplicate, by} when by in [:key, :pid] ->
+          :duplicate
+
+        other ->
+          invalid(
+            :keys,
+            "given and be one of :unique, :duplicate, {:duplicate, :key}, or {:duplicate, :pid}",
+            other
+          )
       end
 
     Keyword.has_key?(options, :name) || raise(ArgumentError, "expected :name option to be present")
     name = option(options, :name, nil, &is_atom/1, "an atom")
     meta = option(options, :meta, [], &Keyword.keyword?/1, "a keyword list")
     option(options, :partitions, 1, &(is_integer(&1) and &1 > 0), "a positive integer")
-    listeners = option(options, :listeners, [], &(is_list(&1) and Enum.all?(&1, fn one -> is_atom(one) end)), "a list of named processes")
+
+    listeners =
+      option(
+        options,
+        :listeners,
+        [],
+        &(is_list(&1) and Enum.all?(&1, fn one -> is_atom(one) end)),
+        "a list of named processes"
+      )
 
     with {:ok, _} = started <- :elixir_registry.start_link(name, keys, listeners) do
       for {key, value} <- meta, do: put_meta(name, key, value)
@@ -28,7 +49,8 @@ defmodule Registry do
     if valid?.(value), do: value, else: invalid(key, expected, value)
   end
 
-  defp invalid(key, expected, value), do: raise(ArgumentError, "expected #{inspect(key)} to be #{expected}, got: #{inspect(value)}")
+  defp invalid(key, expected, value),
+    do: raise(ArgumentError, "expected #{inspect(key)} to be #{expected}, got: #{inspect(value)}")
 
   def update_value(registry, key, fun) when is_atom(registry) and is_function(fun, 1) do
     :elixir_registry.unique?(registry) ||
@@ -63,7 +85,8 @@ defmodule Registry do
     :elixir_registry.unregister_values(registry, key, own)
   end
 
-  def select(registry, spec) when is_atom(registry) and is_list(spec), do: selected(registry, spec, "select/2")
+  def select(registry, spec) when is_atom(registry) and is_list(spec),
+    do: selected(registry, spec, "select/2")
 
   def count_select(registry, spec) when is_atom(registry) and is_list(spec),
     do: Enum.count(selected(registry, spec, "count_select/2"), &(&1 == true))
@@ -99,7 +122,8 @@ defmodule Registry do
   def whereis_name({registry, key, _value}), do: whereis_name({registry, key})
 
   def whereis_name({registry, key}) do
-    :elixir_registry.unique?(registry) || raise(ArgumentError, ":via is not supported for duplicate registries")
+    :elixir_registry.unique?(registry) ||
+      raise(ArgumentError, ":via is not supported for duplicate registries")
 
     case lookup(registry, key) do
       [{pid, _}] -> pid
@@ -137,7 +161,10 @@ defmodule Registry.Locks do
   def handle_info({:DOWN, hold, _, _, _}, queues), do: {:noreply, release(queues, hold)}
 
   defp release(queues, hold),
-    do: Enum.reduce(queues, queues, fn {key, queue}, queues -> put_queue(queues, key, List.keydelete(queue, hold, 0)) end)
+    do:
+      Enum.reduce(queues, queues, fn {key, queue}, queues ->
+        put_queue(queues, key, List.keydelete(queue, hold, 0))
+      end)
 
   defp put_queue(queues, key, []), do: Map.delete(queues, key)
 

@@ -50,7 +50,8 @@ defmodule Supervisor do
   def child_spec(child, overrides) do
     spec = :elixir_supervisor.expand(child)
 
-    for {key, _} <- overrides, key not in :elixir_supervisor.spec_keys(),
+    for {key, _} <- overrides,
+        key not in :elixir_supervisor.spec_keys(),
         do: raise(ArgumentError, "unknown key #{inspect(key)} in child specification override")
 
     Map.merge(spec, Map.new(overrides))
@@ -63,13 +64,18 @@ defmodule Supervisor do
     spec = :elixir_supervisor.expand(child)
 
     with {:ok, converted} <- :elixir_supervisor.to_engine(spec),
-         {:error, reason} <- :elixir_supervisor.call(supervisor, {:start_child, converted}, {:start_child, spec}),
+         {:error, reason} <-
+           :elixir_supervisor.call(supervisor, {:start_child, converted}, {:start_child, spec}),
          do: {:error, from_engine(reason)}
   end
 
-  defp from_engine({reason, {:child, _, id, {module, name, args}, restart, significant, shutdown, type, modules}}) do
+  defp from_engine(
+         {reason, {:child, _, id, {module, name, args}, restart, significant, shutdown, type, modules}}
+       ) do
     start = {module, name, Tuple.to_list(args)}
-    {reason, {:child, :undefined, id, start, restart, significant, shutdown, type, :elixir_supervisor.listed(modules)}}
+
+    {reason,
+     {:child, :undefined, id, start, restart, significant, shutdown, type, :elixir_supervisor.listed(modules)}}
   end
 
   defp from_engine({:bad_combination, {first, second}}), do: {:bad_combination, [first, second]}
@@ -88,7 +94,8 @@ defmodule Supervisor do
     end
   end
 
-  def stop(supervisor, reason \\ :normal, timeout \\ :infinity), do: GenServer.stop(supervisor, reason, timeout)
+  def stop(supervisor, reason \\ :normal, timeout \\ :infinity),
+    do: GenServer.stop(supervisor, reason, timeout)
 end
 
 defmodule Supervisor.Default do
@@ -142,7 +149,8 @@ defmodule DynamicSupervisor do
   defp complete({id, start, restart, shutdown, type, modules}),
     do: complete(%{id: id, start: start, restart: restart, shutdown: shutdown, type: type, modules: modules})
 
-  defp complete(%{significant: significant}) when significant != false, do: {:error, {:invalid_significant, significant}}
+  defp complete(%{significant: significant}) when significant != false,
+    do: {:error, {:invalid_significant, significant}}
 
   defp complete(%{id: _, start: {module, _, _}} = spec) do
     type = Map.get(spec, :type, :worker)
@@ -161,7 +169,9 @@ defmodule DynamicSupervisor do
   def terminate_child(supervisor, pid) when is_pid(pid), do: Supervisor.terminate_child(supervisor, pid)
   def which_children(supervisor), do: Supervisor.which_children(supervisor)
   def count_children(supervisor), do: Supervisor.count_children(supervisor)
-  def stop(supervisor, reason \\ :normal, timeout \\ :infinity), do: GenServer.stop(supervisor, reason, timeout)
+
+  def stop(supervisor, reason \\ :normal, timeout \\ :infinity),
+    do: GenServer.stop(supervisor, reason, timeout)
 end
 
 # Converts between Elixir and the engine's supervisors, whose lists are tuples and whose keys are in camel case.
@@ -180,7 +190,8 @@ defmodule :elixir_supervisor do
     end
   end
 
-  defp flags_to_engine({strategy, intensity, period}), do: %{strategy: strategy, intensity: intensity, period: period}
+  defp flags_to_engine({strategy, intensity, period}),
+    do: %{strategy: strategy, intensity: intensity, period: period}
 
   defp flags_to_engine(%{} = flags),
     do: flags |> Map.take([:strategy, :intensity, :period]) |> Map.put(:autoShutdown, flags[:auto_shutdown])
@@ -197,7 +208,10 @@ defmodule :elixir_supervisor do
 
   # The engine has a module of this name too, whose start function takes other arguments.
   def to_engine(%{start: {:gen_server, name, args}} = spec) when length(args) > 2,
-    do: to_engine(Map.put_new(%{spec | start: {Kernel, :apply, [:gen_server, name, args]}}, :modules, [:gen_server]))
+    do:
+      to_engine(
+        Map.put_new(%{spec | start: {Kernel, :apply, [:gen_server, name, args]}}, :modules, [:gen_server])
+      )
 
   def to_engine(%{id: _, start: {module, name, args}} = spec) when is_list(args) do
     spec = Map.take(spec, spec_keys())
@@ -219,7 +233,8 @@ defmodule :elixir_supervisor do
     reply = GenServer.call(supervisor, request, :infinity)
     if is_tuple(reply), do: :elixir_otp.with_undefined(reply), else: reply
   catch
-    :exit, {reason, {GenServer, :call, _}} -> exit({reason, {GenServer, :call, [supervisor, shown || request, :infinity]}})
+    :exit, {reason, {GenServer, :call, _}} ->
+      exit({reason, {GenServer, :call, [supervisor, shown || request, :infinity]}})
   end
 
   def named_spec(module, options) do
@@ -254,7 +269,11 @@ defmodule :elixir_supervisor do
       strategy: Map.get(flags, :strategy, :one_for_one),
       maxRestarts: Map.get(flags, :intensity, 1),
       maxSeconds: Map.get(flags, :period, 5),
-      extraArguments: if(is_list(extra), do: List.to_tuple(extra), else: exit({:supervisor_data, {:invalid_extra_arguments, extra}}))
+      extraArguments:
+        if(is_list(extra),
+          do: List.to_tuple(extra),
+          else: exit({:supervisor_data, {:invalid_extra_arguments, extra}})
+        )
     }
 
     case Map.get(flags, :max_children, :infinity) do
@@ -267,9 +286,15 @@ defmodule :elixir_supervisor do
 
   def expand({module, argument}) when is_atom(module) do
     cond do
-      function_exported?(module, :child_spec, 1) -> module.child_spec(argument)
-      :elixir.module?(module) -> raise ArgumentError, without_child_spec(inspect(module))
-      true -> raise ArgumentError, "The module #{inspect(module)} was given as a child to a supervisor but it does not exist"
+      function_exported?(module, :child_spec, 1) ->
+        module.child_spec(argument)
+
+      :elixir.module?(module) ->
+        raise ArgumentError, without_child_spec(inspect(module))
+
+      true ->
+        raise ArgumentError,
+              "The module #{inspect(module)} was given as a child to a supervisor but it does not exist"
     end
   end
 

@@ -7,9 +7,24 @@ defmodule Task.Stream do
       work: work,
       start: start,
       linked?: linked?,
-      max: option(options, :max_concurrency, System.schedulers_online(), &(is_integer(&1) and &1 > 0), "an integer greater than zero"),
-      on_timeout: option(options, :on_timeout, :exit, &(&1 in [:exit, :kill_task]), "either :exit or :kill_task"),
-      timeout: option(options, :timeout, 5000, &(&1 == :infinity or (is_integer(&1) and &1 >= 0)), "either a positive integer or :infinity"),
+      max:
+        option(
+          options,
+          :max_concurrency,
+          System.schedulers_online(),
+          &(is_integer(&1) and &1 > 0),
+          "an integer greater than zero"
+        ),
+      on_timeout:
+        option(options, :on_timeout, :exit, &(&1 in [:exit, :kill_task]), "either :exit or :kill_task"),
+      timeout:
+        option(
+          options,
+          :timeout,
+          5000,
+          &(&1 == :infinity or (is_integer(&1) and &1 >= 0)),
+          "either a positive integer or :infinity"
+        ),
       ordered?: Keyword.get(options, :ordered, true),
       zip?: Keyword.get(options, :zip_input_on_exit, false)
     }
@@ -29,7 +44,16 @@ defmodule Task.Stream do
     config = Map.merge(config, %{consumer: self(), origin: Task.Supervised.origin(), fatal?: fatal?})
     runner = :elixir_process.spawn_labelled(fn -> run(config) end, "Task.async_stream", true)
     source = &Enumerable.reduce(enumerable, &1, fn item, _ -> {:suspend, {item}} end)
-    %{runner: runner, watch: Process.monitor(runner), source: source, started: 0, running: 0, emitted: 0, ready: %{}}
+
+    %{
+      runner: runner,
+      watch: Process.monitor(runner),
+      source: source,
+      started: 0,
+      running: 0,
+      emitted: 0,
+      ready: %{}
+    }
   end
 
   defp next(%{source: nil, running: 0} = state, _config), do: {:halt, state}
@@ -44,12 +68,23 @@ defmodule Task.Stream do
 
   defp next(%{runner: runner, watch: watch} = state, config) do
     receive do
-      {^runner, _position, :timeout} -> exit({:timeout, {Task.Supervised, :stream, [config.timeout]}})
-      {^runner, _position, {:raised, :exit, reason, _}} -> exit({reason, {Task.Supervised, :stream, [config.timeout]}})
-      {^runner, _position, {:raised, kind, reason, stacktrace}} -> :erlang.raise(kind, reason, stacktrace)
-      {^runner, _position, outcome} when not config.ordered? -> {[outcome], %{state | running: state.running - 1}}
-      {^runner, position, outcome} -> in_order([], %{state | running: state.running - 1, ready: Map.put(state.ready, position, outcome)})
-      {:DOWN, ^watch, _, _, reason} -> exit({reason, {Task.Supervised, :stream, [config.timeout]}})
+      {^runner, _position, :timeout} ->
+        exit({:timeout, {Task.Supervised, :stream, [config.timeout]}})
+
+      {^runner, _position, {:raised, :exit, reason, _}} ->
+        exit({reason, {Task.Supervised, :stream, [config.timeout]}})
+
+      {^runner, _position, {:raised, kind, reason, stacktrace}} ->
+        :erlang.raise(kind, reason, stacktrace)
+
+      {^runner, _position, outcome} when not config.ordered? ->
+        {[outcome], %{state | running: state.running - 1}}
+
+      {^runner, position, outcome} ->
+        in_order([], %{state | running: state.running - 1, ready: Map.put(state.ready, position, outcome)})
+
+      {:DOWN, ^watch, _, _, reason} ->
+        exit({reason, {Task.Supervised, :stream, [config.timeout]}})
     end
   end
 
@@ -128,7 +163,10 @@ defmodule Task.Stream do
       end
 
     task = config.start.(config.origin, work)
-    timer = if config.timeout != :infinity, do: Process.send_after(self(), {:timeout, task.ref}, config.timeout)
+
+    timer =
+      if config.timeout != :infinity, do: Process.send_after(self(), {:timeout, task.ref}, config.timeout)
+
     Map.put(tasks, task.ref, %{pid: task.pid, position: position, item: item, timer: timer, outcome: nil})
   catch
     kind, reason ->

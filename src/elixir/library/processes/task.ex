@@ -34,8 +34,9 @@ defmodule Task do
   def async_stream(enumerable, fun, options \\ []) when is_function(fun, 1) and is_list(options),
     do: Task.Stream.new(enumerable, fun, options, true, &Task.Supervised.async/2)
 
-  def async_stream(enumerable, module, name, args, options \\ []) when is_atom(module) and is_atom(name) and is_list(args),
-    do: Task.Stream.new(enumerable, {module, name, args}, options, true, &Task.Supervised.async/2)
+  def async_stream(enumerable, module, name, args, options \\ [])
+      when is_atom(module) and is_atom(name) and is_list(args),
+      do: Task.Stream.new(enumerable, {module, name, args}, options, true, &Task.Supervised.async/2)
 
   def completed(result) do
     ref = make_ref()
@@ -43,7 +44,8 @@ defmodule Task do
     %Task{mfa: {Task, :completed, 1}, owner: self(), pid: nil, ref: ref}
   end
 
-  def await(%Task{ref: ref} = task, timeout \\ 5000) when (is_integer(timeout) and timeout >= 0) or timeout == :infinity do
+  def await(%Task{ref: ref} = task, timeout \\ 5000)
+      when (is_integer(timeout) and timeout >= 0) or timeout == :infinity do
     check_owner(task)
 
     receive do
@@ -54,8 +56,11 @@ defmodule Task do
     end
   end
 
-  def await_many(tasks, timeout \\ 5000) when (is_integer(timeout) and timeout >= 0) or timeout == :infinity do
-    replies = await_all(pending(tasks), %{}, :elixir_process.deadline(timeout), {Task, :await_many, [tasks, timeout]})
+  def await_many(tasks, timeout \\ 5000)
+      when (is_integer(timeout) and timeout >= 0) or timeout == :infinity do
+    replies =
+      await_all(pending(tasks), %{}, :elixir_process.deadline(timeout), {Task, :await_many, [tasks, timeout]})
+
     for task <- tasks, do: Map.fetch!(replies, task.ref)
   end
 
@@ -78,8 +83,9 @@ defmodule Task do
     exit(reason)
   end
 
-  def yield(%Task{} = task, timeout \\ 5000) when (is_integer(timeout) and timeout >= 0) or timeout == :infinity,
-    do: outcome(task, timeout, {Task, :yield, [task, timeout]})
+  def yield(%Task{} = task, timeout \\ 5000)
+      when (is_integer(timeout) and timeout >= 0) or timeout == :infinity,
+      do: outcome(task, timeout, {Task, :yield, [task, timeout]})
 
   defp outcome(%Task{ref: ref} = task, timeout, call) do
     check_owner(task)
@@ -93,14 +99,21 @@ defmodule Task do
   end
 
   def yield_many(tasks, options \\ [])
-  def yield_many(tasks, timeout) when is_integer(timeout) or timeout == :infinity, do: yield_many(tasks, timeout: timeout)
+
+  def yield_many(tasks, timeout) when is_integer(timeout) or timeout == :infinity,
+    do: yield_many(tasks, timeout: timeout)
 
   def yield_many(tasks, options) when is_list(options) do
     pending = pending(tasks)
     timeout = Keyword.get(options, :timeout, 5000)
     limit = min(Keyword.get(options, :limit, map_size(pending)), map_size(pending))
-    outcomes = yield_all(pending, %{}, limit, :elixir_process.deadline(timeout), {Task, :yield_many, [tasks, timeout]})
-    on_timeout = if map_size(outcomes) < limit, do: Keyword.get(options, :on_timeout, :nothing), else: :nothing
+
+    outcomes =
+      yield_all(pending, %{}, limit, :elixir_process.deadline(timeout), {Task, :yield_many, [tasks, timeout]})
+
+    on_timeout =
+      if map_size(outcomes) < limit, do: Keyword.get(options, :on_timeout, :nothing), else: :nothing
+
     for task <- tasks, do: {task, outcomes[task.ref] || timed_out(on_timeout, task)}
   end
 
@@ -131,7 +144,8 @@ defmodule Task do
   def shutdown(task, how \\ 5000)
   def shutdown(%Task{pid: nil} = task, _how), do: ignore(task)
 
-  def shutdown(%Task{pid: pid, ref: ref} = task, how) when (is_integer(how) and how >= 0) or how in [:infinity, :brutal_kill] do
+  def shutdown(%Task{pid: pid, ref: ref} = task, how)
+      when (is_integer(how) and how >= 0) or how in [:infinity, :brutal_kill] do
     check_owner(task)
     watch = Process.monitor(pid)
     Process.unlink(pid)
@@ -152,7 +166,9 @@ defmodule Task do
     receive do
       {^ref, reply} -> {:ok, reply}
     after
-      0 -> if reason != if(how == :brutal_kill, do: :killed, else: :shutdown), do: exited(reason, pid, {Task, :shutdown, [task, how]})
+      0 ->
+        if reason != if(how == :brutal_kill, do: :killed, else: :shutdown),
+          do: exited(reason, pid, {Task, :shutdown, [task, how]})
     end
   end
 
@@ -183,7 +199,11 @@ defmodule Task do
   defp check_owner(%Task{owner: owner}) when owner == self(), do: :ok
 
   defp check_owner(task),
-    do: raise(ArgumentError, "task #{inspect(task)} must be queried from the owner but was queried from #{inspect(self())}")
+    do:
+      raise(
+        ArgumentError,
+        "task #{inspect(task)} must be queried from the owner but was queried from #{inspect(self())}"
+      )
 end
 
 # What runs in the process of a task. Its origin is the name of the process that started it, and its `$callers`.
@@ -234,7 +254,8 @@ defmodule Task.Supervised do
     apply(module, name, args)
   catch
     kind, reason ->
-      if kind != :exit or not :elixir_process.orderly?(reason), do: report(starter, work, kind, reason, __STACKTRACE__)
+      if kind != :exit or not :elixir_process.orderly?(reason),
+        do: report(starter, work, kind, reason, __STACKTRACE__)
 
       case kind do
         :exit -> exit(reason)
@@ -261,13 +282,19 @@ defmodule Task.Supervisor do
   def child_spec(options) when is_list(options), do: :elixir_supervisor.named_spec(Task.Supervisor, options)
 
   def start_link(options \\ []) do
-    for {key, _} = option <- options, key in [:restart, :shutdown], do: :elixir_process.unsupported("option", option)
+    for {key, _} = option <- options,
+        key in [:restart, :shutdown],
+        do: :elixir_process.unsupported("option", option)
+
     :elixir_supervisor.start_dynamic(:task_supervisor, Task.Supervisor, options, options)
   end
 
-  def init(options), do: DynamicSupervisor.init(Keyword.take(options, [:max_children, :max_restarts, :max_seconds]))
+  def init(options),
+    do: DynamicSupervisor.init(Keyword.take(options, [:max_children, :max_restarts, :max_seconds]))
 
-  def children(supervisor), do: for({_, pid, _, _} <- Supervisor.which_children(supervisor), is_pid(pid), do: pid)
+  def children(supervisor),
+    do: for({_, pid, _, _} <- Supervisor.which_children(supervisor), is_pid(pid), do: pid)
+
   def terminate_child(supervisor, pid) when is_pid(pid), do: Supervisor.terminate_child(supervisor, pid)
 
   def start_child(supervisor, fun, options \\ []) when is_function(fun, 0),
@@ -283,7 +310,8 @@ defmodule Task.Supervisor do
   def async(supervisor, module, name, args, options \\ []),
     do: starter(supervisor, true, options).(Task.Supervised.origin(), {module, name, args})
 
-  def async_nolink(supervisor, fun, options \\ []), do: async_nolink(supervisor, :erlang, :apply, [fun, []], options)
+  def async_nolink(supervisor, fun, options \\ []),
+    do: async_nolink(supervisor, :erlang, :apply, [fun, []], options)
 
   def async_nolink(supervisor, module, name, args, options \\ []),
     do: starter(supervisor, false, options).(Task.Supervised.origin(), {module, name, args})
@@ -291,14 +319,17 @@ defmodule Task.Supervisor do
   def async_stream(supervisor, enumerable, fun, options \\ []) when is_function(fun, 1),
     do: Task.Stream.new(enumerable, fun, options, true, starter(supervisor, true, options))
 
-  def async_stream(supervisor, enumerable, module, name, args, options \\ []) when is_atom(name) and is_list(args),
-    do: Task.Stream.new(enumerable, {module, name, args}, options, true, starter(supervisor, true, options))
+  def async_stream(supervisor, enumerable, module, name, args, options \\ [])
+      when is_atom(name) and is_list(args),
+      do: Task.Stream.new(enumerable, {module, name, args}, options, true, starter(supervisor, true, options))
 
   def async_stream_nolink(supervisor, enumerable, fun, options \\ []) when is_function(fun, 1),
     do: Task.Stream.new(enumerable, fun, options, false, starter(supervisor, false, options))
 
-  def async_stream_nolink(supervisor, enumerable, module, name, args, options \\ []) when is_atom(name) and is_list(args),
-    do: Task.Stream.new(enumerable, {module, name, args}, options, false, starter(supervisor, false, options))
+  def async_stream_nolink(supervisor, enumerable, module, name, args, options \\ [])
+      when is_atom(name) and is_list(args),
+      do:
+        Task.Stream.new(enumerable, {module, name, args}, options, false, starter(supervisor, false, options))
 
   defp starter(supervisor, link?, options) do
     fn origin, work ->
@@ -316,5 +347,11 @@ defmodule Task.Supervisor do
   end
 
   defp add(supervisor, start, restart, options),
-    do: DynamicSupervisor.start_child(supervisor, %{id: Task, start: start, restart: restart, shutdown: options[:shutdown] || 5000})
+    do:
+      DynamicSupervisor.start_child(supervisor, %{
+        id: Task,
+        start: start,
+        restart: restart,
+        shutdown: options[:shutdown] || 5000
+      })
 end

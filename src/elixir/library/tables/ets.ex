@@ -26,7 +26,11 @@ defmodule :counters do
   def new(size, [:write_concurrency]), do: {:write_concurrency, :atomics.new(size, [])}
 
   def new(_size, _options),
-    do: raise(ArgumentError, "errors were found at the given arguments:\n\n  * 2nd argument: invalid option in list\n")
+    do:
+      raise(
+        ArgumentError,
+        "errors were found at the given arguments:\n\n  * 2nd argument: invalid option in list\n"
+      )
 
   def get(counters, index), do: :atomics.get(array(counters), index)
   def put(counters, index, value), do: :atomics.put(array(counters), index, value)

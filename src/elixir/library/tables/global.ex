@@ -15,7 +15,8 @@ defmodule :global do
   def re_register_name(name, pid, resolve \\ &:global.random_exit_name/3) when is_pid(pid),
     do: :elixir_global_registrar.run({:register, name, pid, resolve, :any})
 
-  def unregister_name(name), do: if(whereis_name(name) == :undefined, do: :ok, else: :elixir_global_registrar.run({:unregister, name}))
+  def unregister_name(name),
+    do: if(whereis_name(name) == :undefined, do: :ok, else: :elixir_global_registrar.run({:unregister, name}))
 
   def send(name, message) do
     pid = whereis_name(name)
@@ -78,7 +79,9 @@ defmodule :global do
 
   # Rivals ask the nodes in the same order, so one of them gets the lock. A node that cannot be reached does not count.
   defp try_lock(id, nodes, retries, attempt) do
-    {granted, refused} = Enum.split_while(nodes, &(:elixir_global_server.call(&1, {:lock, id, :or_refuse}) != {:ok, false}))
+    {granted, refused} =
+      Enum.split_while(nodes, &(:elixir_global_server.call(&1, {:lock, id, :or_refuse}) != {:ok, false}))
+
     if refused != [], do: del_lock(id, granted)
 
     cond do
@@ -139,7 +142,13 @@ defmodule :elixir_global_registrar do
   # All registrars queue at the nodes in the same order, so they cannot deadlock.
   defp perform(job) do
     id = {:global, self()}
-    nodes = Enum.filter(Enum.sort([node() | Node.list()]), &match?({:ok, _}, :elixir_global_server.call(&1, {:lock, id, :or_wait})))
+
+    nodes =
+      Enum.filter(
+        Enum.sort([node() | Node.list()]),
+        &match?({:ok, _}, :elixir_global_server.call(&1, {:lock, id, :or_wait}))
+      )
+
     answer = change(job, nodes)
     :elixir_global_server.call_all(nodes, {:unlock, id})
     answer
@@ -166,7 +175,14 @@ defmodule :elixir_global_registrar do
   defp change(:merge, nodes) do
     rows = for {:ok, rows} <- :elixir_global_server.call_all(nodes, :names), row <- rows, do: row
     claims = Enum.group_by(rows, &elem(&1, 0), fn {_, pid, resolve, _} -> {pid, resolve} end)
-    write(nodes, for({name, all} <- claims, do: {name, Enum.reduce(Enum.uniq_by(all, &elem(&1, 0)), &resolve(name, &2, &1))}))
+
+    write(
+      nodes,
+      for(
+        {name, all} <- claims,
+        do: {name, Enum.reduce(Enum.uniq_by(all, &elem(&1, 0)), &resolve(name, &2, &1))}
+      )
+    )
   end
 
   defp other_names(pid), do: with([] <- :ets.lookup_element(:global_pid_names, pid, 2, []), do: nil)
@@ -178,7 +194,10 @@ defmodule :elixir_global_registrar do
     if winner in [one, other], do: {winner, resolve}
   catch
     kind, reason ->
-      Logger.error("global: the resolver of #{inspect(name)} failed: #{Exception.format_banner(kind, reason)}")
+      Logger.error(
+        "global: the resolver of #{inspect(name)} failed: #{Exception.format_banner(kind, reason)}"
+      )
+
       nil
   end
 
@@ -201,7 +220,8 @@ defmodule :elixir_global_server do
     end
   end
 
-  def call_all(nodes, request), do: nodes |> Enum.map(&:elixir_service.ask(address(&1), request)) |> Enum.map(&:elixir_service.await/1)
+  def call_all(nodes, request),
+    do: nodes |> Enum.map(&:elixir_service.ask(address(&1), request)) |> Enum.map(&:elixir_service.await/1)
 
   defp address(node), do: {:global_name_server, node}
 
@@ -259,7 +279,12 @@ defmodule :elixir_global_server do
   end
 
   defp answer({:unlock, {resource, requester}}, {pid, _} = from, locks),
-    do: replied(from, true, if(match?(%{^resource => {^requester, _, _}}, locks), do: release(locks, resource, pid), else: locks))
+    do:
+      replied(
+        from,
+        true,
+        if(match?(%{^resource => {^requester, _, _}}, locks), do: release(locks, resource, pid), else: locks)
+      )
 
   defp replied(from, answer, locks) do
     :elixir_service.reply(from, answer)
@@ -272,7 +297,10 @@ defmodule :elixir_global_server do
     if ref, do: Process.demonitor(ref, [:flush])
 
     if holders == %{},
-      do: Enum.reduce(waiting, Map.delete(locks, resource), fn {request, from}, locks -> answer(request, from, locks) end),
+      do:
+        Enum.reduce(waiting, Map.delete(locks, resource), fn {request, from}, locks ->
+          answer(request, from, locks)
+        end),
       else: Map.put(locks, resource, {requester, holders, waiting})
   end
 

@@ -1,11 +1,17 @@
 # Process groups. Each node's server owns the memberships of its own processes and tells its peers, the servers of the same
 # scope on connected nodes. Readers use the server's table, whose rows are `{group, members, local members}`.
 defmodule :pg do
-  def start_link(scope \\ :pg) when is_atom(scope), do: :elixir_service.start(scope, [:link], fn -> init(scope) end)
+  def start_link(scope \\ :pg) when is_atom(scope),
+    do: :elixir_service.start(scope, [:link], fn -> init(scope) end)
+
   def start(scope) when is_atom(scope), do: :elixir_service.start(scope, [], fn -> init(scope) end)
 
-  def join(scope \\ :pg, group, pids) when is_pid(pids) or is_list(pids), do: :elixir_service.call!(scope, {:join, group, local(pids)})
-  def leave(scope \\ :pg, group, pids) when is_pid(pids) or is_list(pids), do: :elixir_service.call!(scope, {:leave, group, local(pids)})
+  def join(scope \\ :pg, group, pids) when is_pid(pids) or is_list(pids),
+    do: :elixir_service.call!(scope, {:join, group, local(pids)})
+
+  def leave(scope \\ :pg, group, pids) when is_pid(pids) or is_list(pids),
+    do: :elixir_service.call!(scope, {:leave, group, local(pids)})
+
   def monitor(scope \\ :pg, group), do: :elixir_service.call!(scope, {:monitor, {:group, group}})
   def monitor_scope(scope \\ :pg), do: :elixir_service.call!(scope, {:monitor, :scope})
 
@@ -16,11 +22,16 @@ defmodule :pg do
 
   def get_members(scope \\ :pg, group), do: column(scope, group, 2)
   def get_local_members(scope \\ :pg, group), do: column(scope, group, 3)
-  def which_groups(scope \\ :pg) when is_atom(scope), do: for({group, _, _} <- :ets.tab2list(scope), do: group)
-  def which_local_groups(scope \\ :pg) when is_atom(scope), do: for({group, _, [_ | _]} <- :ets.tab2list(scope), do: group)
+
+  def which_groups(scope \\ :pg) when is_atom(scope),
+    do: for({group, _, _} <- :ets.tab2list(scope), do: group)
+
+  def which_local_groups(scope \\ :pg) when is_atom(scope),
+    do: for({group, _, [_ | _]} <- :ets.tab2list(scope), do: group)
 
   defp local(pids) do
-    for pid <- List.wrap(pids), do: if(is_pid(pid) and node(pid) == node(), do: pid, else: :erlang.error({:nolocal, pid}))
+    for pid <- List.wrap(pids),
+        do: if(is_pid(pid) and node(pid) == node(), do: pid, else: :erlang.error({:nolocal, pid}))
   end
 
   defp column(scope, group, position) do
@@ -118,7 +129,12 @@ defmodule :pg do
   end
 
   defp handle({:discover, peer}, state) do
-    send(peer, {:sync, self(), for({group, _, [_ | _] = own} <- :ets.tab2list(state.scope), into: %{}, do: {group, own})})
+    send(
+      peer,
+      {:sync, self(),
+       for({group, _, [_ | _] = own} <- :ets.tab2list(state.scope), into: %{}, do: {group, own})}
+    )
+
     if not is_map_key(state.peers, peer), do: send(peer, {:discover, self()})
     meet(state, peer)
   end
@@ -177,7 +193,9 @@ defmodule :pg do
       members -> :ets.insert(scope, {group, members, own})
     end
 
-    for {ref, {watcher, subject}} <- watchers, subject in [:scope, {:group, group}], do: send(watcher, {ref, change, group, pids})
+    for {ref, {watcher, subject}} <- watchers,
+        subject in [:scope, {:group, group}],
+        do: send(watcher, {ref, change, group, pids})
   end
 
   defp changed(members, :join, pids), do: pids ++ members

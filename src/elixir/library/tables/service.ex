@@ -57,7 +57,10 @@ defmodule :elixir_service do
 
   def ask(server, request) do
     ref = Process.monitor(server)
-    if target = if(is_atom(server), do: Process.whereis(server), else: server), do: send(target, {:call, {self(), ref}, request})
+
+    if target = if(is_atom(server), do: Process.whereis(server), else: server),
+      do: send(target, {:call, {self(), ref}, request})
+
     ref
   end
 

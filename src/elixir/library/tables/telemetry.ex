@@ -5,8 +5,12 @@ defmodule :telemetry do
   def attach(id, event, function, config), do: attach_many(id, [event], function, config)
 
   def attach_many(id, events, function, config) when is_function(function, 4) do
-    added = for event <- events, do: %{id: id, event_name: event_name(event), function: function, config: config}
-    change(fn all -> if Enum.any?(all, &(&1.id === id)), do: {{:error, :already_exists}, all}, else: {:ok, all ++ added} end)
+    added =
+      for event <- events, do: %{id: id, event_name: event_name(event), function: function, config: config}
+
+    change(fn all ->
+      if Enum.any?(all, &(&1.id === id)), do: {{:error, :already_exists}, all}, else: {:ok, all ++ added}
+    end)
   end
 
   def detach(id) do
@@ -39,7 +43,12 @@ defmodule :telemetry do
       fun.()
     catch
       kind, reason ->
-        emit.(:exception, since(start), Map.merge(metadata, %{kind: kind, reason: reason, stacktrace: __STACKTRACE__}))
+        emit.(
+          :exception,
+          since(start),
+          Map.merge(metadata, %{kind: kind, reason: reason, stacktrace: __STACKTRACE__})
+        )
+
         :erlang.raise(kind, reason, __STACKTRACE__)
     else
       {result, metadata} ->
@@ -69,10 +78,19 @@ defmodule :telemetry do
       execute(
         [:telemetry, :handler, :failure],
         %{monotonic_time: :erlang.monotonic_time(), system_time: :erlang.system_time()},
-        %{event_name: event, handler_id: id, handler_config: config, kind: kind, reason: reason, stacktrace: __STACKTRACE__}
+        %{
+          event_name: event,
+          handler_id: id,
+          handler_config: config,
+          kind: kind,
+          reason: reason,
+          stacktrace: __STACKTRACE__
+        }
       )
 
-      Logger.error("Handler #{inspect(id)} has failed and has been detached. Class=#{inspect(kind)}\nReason=#{inspect(reason)}")
+      Logger.error(
+        "Handler #{inspect(id)} has failed and has been detached. Class=#{inspect(kind)}\nReason=#{inspect(reason)}"
+      )
   end
 
   # By event.
@@ -80,7 +98,8 @@ defmodule :telemetry do
   defp all_handlers, do: Enum.concat(Map.values(handlers()))
 
   # One process makes all changes, so that none is lost.
-  defp change(fun), do: :elixir_service.call!(:elixir_service.ensure(:telemetry_handler_table, fn -> &serve/0 end), fun)
+  defp change(fun),
+    do: :elixir_service.call!(:elixir_service.ensure(:telemetry_handler_table, fn -> &serve/0 end), fun)
 
   defp serve do
     receive do

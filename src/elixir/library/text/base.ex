@@ -38,8 +38,15 @@ defmodule Base do
     {bits, group, alphabet} = encoding(name)
     alphabet = if bits < 6 and options[:case] == :lower, do: String.downcase(alphabet), else: alphabet
     filled = data <> <<0>>
-    text = for index <- 0..(bit_size(data) - 1)//bits, into: "", do: binary_part(alphabet, digit_at(filled, index, bits), 1)
-    if Keyword.get(options, :padding, true), do: text <> :binary.copy("=", Integer.mod(-byte_size(text), group)), else: text
+
+    text =
+      for index <- 0..(bit_size(data) - 1)//bits,
+          into: "",
+          do: binary_part(alphabet, digit_at(filled, index, bits), 1)
+
+    if Keyword.get(options, :padding, true),
+      do: text <> :binary.copy("=", Integer.mod(-byte_size(text), group)),
+      else: text
   end
 
   defp digit_at(data, index, bits) do
@@ -56,7 +63,10 @@ defmodule Base do
 
   defp decode!(text, name, options) when is_binary(text) do
     {bits, group, alphabet} = encoding(name)
-    text = if options[:ignore] == :whitespace, do: String.replace(text, [" ", "\t", "\r", "\n"], ""), else: text
+
+    text =
+      if options[:ignore] == :whitespace, do: String.replace(text, [" ", "\t", "\r", "\n"], ""), else: text
+
     body = if name == :base16, do: text, else: String.trim_trailing(text, "=")
     values = values(alphabet, if(bits < 6, do: Keyword.get(options, :case, :upper), else: :upper))
 
@@ -66,7 +76,11 @@ defmodule Base do
               "Double check your string for unwanted characters or pad it accordingly"
     end
 
-    {bytes, _, left} = for <<char <- body>>, reduce: {[], 0, 0}, do: (acc -> add_digit(acc, values[char] || bad_character(char), bits))
+    {bytes, _, left} =
+      for <<char <- body>>,
+        reduce: {[], 0, 0},
+        do: (acc -> add_digit(acc, values[char] || bad_character(char), bits))
+
     missing = Integer.mod(-byte_size(body), group)
     padded? = byte_size(text) - byte_size(body) == missing or (body == text and options[:padding] == false)
     if left >= bits or not padded?, do: raise(ArgumentError, "incorrect padding")
@@ -75,12 +89,20 @@ defmodule Base do
 
   defp add_digit({bytes, pending, size}, digit, bits) do
     {pending, size} = {Bitwise.bsl(pending, bits) + digit, size + bits}
-    if size < 8, do: {bytes, pending, size}, else: {[Bitwise.bsr(pending, size - 8) | bytes], rem(pending, Bitwise.bsl(1, size - 8)), size - 8}
+
+    if size < 8,
+      do: {bytes, pending, size},
+      else: {[Bitwise.bsr(pending, size - 8) | bytes], rem(pending, Bitwise.bsl(1, size - 8)), size - 8}
   end
 
   defp values(alphabet, :upper), do: alphabet |> :binary.bin_to_list() |> Enum.with_index() |> Map.new()
   defp values(alphabet, :lower), do: values(String.downcase(alphabet), :upper)
   defp values(alphabet, :mixed), do: Map.merge(values(alphabet, :upper), values(alphabet, :lower))
 
-  defp bad_character(byte), do: raise(ArgumentError, "non-alphabet character found: #{inspect(<<byte>>, binaries: :as_strings)} (byte #{byte})")
+  defp bad_character(byte),
+    do:
+      raise(
+        ArgumentError,
+        "non-alphabet character found: #{inspect(<<byte>>, binaries: :as_strings)} (byte #{byte})"
+      )
 end

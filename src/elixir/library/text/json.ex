@@ -1,5 +1,7 @@
 defmodule JSON do
-  def encode!(term, encoder \\ &protocol_encode/2), do: term |> encode_to_iodata!(encoder) |> IO.iodata_to_binary()
+  def encode!(term, encoder \\ &protocol_encode/2),
+    do: term |> encode_to_iodata!(encoder) |> IO.iodata_to_binary()
+
   def encode_to_iodata!(term, encoder \\ &protocol_encode/2), do: encoder.(term, encoder)
   def protocol_encode(term, encoder), do: JSON.Encoder.encode(term, encoder)
 
@@ -14,19 +16,33 @@ defmodule JSON do
 
   def decode!(text) do
     case decode(text) do
-      {:ok, value} -> value
-      {:error, reason} -> raise JSON.DecodeError, message: problem(reason), data: text, offset: elem(reason, 1)
+      {:ok, value} ->
+        value
+
+      {:error, reason} ->
+        raise JSON.DecodeError, message: problem(reason), data: text, offset: elem(reason, 1)
     end
   end
 
-  defp problem({:unexpected_end, offset}), do: "unexpected end of JSON binary at position (byte offset) #{offset}"
+  defp problem({:unexpected_end, offset}),
+    do: "unexpected end of JSON binary at position (byte offset) #{offset}"
+
   defp problem({:invalid_byte, offset, byte}), do: "invalid byte #{byte} at position (byte offset) #{offset}"
-  defp problem({:unexpected_sequence, offset, bytes}), do: "unexpected sequence #{inspect(bytes)} at position (byte offset) #{offset}"
+
+  defp problem({:unexpected_sequence, offset, bytes}),
+    do: "unexpected sequence #{inspect(bytes)} at position (byte offset) #{offset}"
 
   # Each of these gives `{value, rest}`, or throws the text from where it is wrong.
   defp value("\"" <> rest), do: string(rest, "")
   defp value("[" <> rest), do: items(skip(rest), ?], &value/1)
-  defp value("{" <> rest), do: with({pairs, rest} <- items(skip(rest), ?}, &pair/1), do: {pairs |> :lists.reverse() |> Map.new(), rest})
+
+  defp value("{" <> rest),
+    do:
+      with(
+        {pairs, rest} <- items(skip(rest), ?}, &pair/1),
+        do: {pairs |> :lists.reverse() |> Map.new(), rest}
+      )
+
   defp value("t" <> rest), do: {true, expect(rest, "rue")}
   defp value("f" <> rest), do: {false, expect(rest, "alse")}
   defp value("n" <> rest), do: {nil, expect(rest, "ull")}
@@ -75,15 +91,26 @@ defmodule JSON do
   defp after_exponent(<<e, sign, rest::binary>>) when e in ~c"eE" and sign in ~c"+-", do: after_digits(rest)
   defp after_exponent(<<e, rest::binary>>) when e in ~c"eE", do: after_digits(rest)
   defp after_exponent(text), do: text
-  defp after_digits(<<a, b, rest::binary>>) when a in ?0..?9 and b in ?0..?9, do: after_digits(<<b, rest::binary>>)
+
+  defp after_digits(<<a, b, rest::binary>>) when a in ?0..?9 and b in ?0..?9,
+    do: after_digits(<<b, rest::binary>>)
+
   defp after_digits(<<digit, rest::binary>>) when digit in ?0..?9, do: rest
   defp after_digits(text), do: throw(text)
 
   defp string("\"" <> rest, done), do: {done, rest}
-  defp string("\\u" <> _ = text, done), do: with({point, rest} <- escaped_point(text), do: string(rest, <<done::binary, point::utf8>>))
-  defp string(<<?\\, char, rest::binary>>, done) when char in ~c(\"\\/bfnrt), do: string(rest, done <> Macro.unescape_string(<<?\\, char>>))
+
+  defp string("\\u" <> _ = text, done),
+    do: with({point, rest} <- escaped_point(text), do: string(rest, <<done::binary, point::utf8>>))
+
+  defp string(<<?\\, char, rest::binary>>, done) when char in ~c(\"\\/bfnrt),
+    do: string(rest, done <> Macro.unescape_string(<<?\\, char>>))
+
   defp string("\\" <> rest, _done), do: throw(rest)
-  defp string(<<point::utf8, rest::binary>>, done) when point >= 32, do: string(rest, <<done::binary, point::utf8>>)
+
+  defp string(<<point::utf8, rest::binary>>, done) when point >= 32,
+    do: string(rest, <<done::binary, point::utf8>>)
+
   defp string(text, _done), do: throw(text)
 
   defp escaped_point(text) do
@@ -97,7 +124,8 @@ defmodule JSON do
   end
 
   defp unit(text) do
-    with <<hex::binary-4, rest::binary>> <- expect(text, "\\u"), {:ok, <<unit::16>>} <- Base.decode16(hex, case: :mixed) do
+    with <<hex::binary-4, rest::binary>> <- expect(text, "\\u"),
+         {:ok, <<unit::16>>} <- Base.decode16(hex, case: :mixed) do
       {unit, rest}
     else
       :error -> throw({:sequence, binary_part(text, 0, 6), text})
@@ -119,7 +147,8 @@ defprotocol JSON.Encoder do
 
     quote do
       defimpl JSON.Encoder, for: unquote(module) do
-        def encode(struct, encoder), do: JSON.Encoder.Map.object(Enum.map(unquote(shown), &{&1, Map.fetch!(struct, &1)}), encoder)
+        def encode(struct, encoder),
+          do: JSON.Encoder.Map.object(Enum.map(unquote(shown), &{&1, Map.fetch!(struct, &1)}), encoder)
       end
     end
   end
@@ -139,8 +168,13 @@ defimpl JSON.Encoder, for: BitString do
   def encode(text, _encoder) when is_binary(text), do: [?", escaped(text, ""), ?"]
 
   defp escaped("", done), do: done
-  defp escaped(<<char, rest::binary>>, done) when char in ~c(\"\\\b\f\n\r\t), do: escaped(rest, done <> elem(:elixir.escape(<<char>>, "\"", 1), 0))
-  defp escaped(<<char, rest::binary>>, done) when char < 32, do: escaped(rest, done <> "\\u00" <> Base.encode16(<<char>>))
+
+  defp escaped(<<char, rest::binary>>, done) when char in ~c(\"\\\b\f\n\r\t),
+    do: escaped(rest, done <> elem(:elixir.escape(<<char>>, "\"", 1), 0))
+
+  defp escaped(<<char, rest::binary>>, done) when char < 32,
+    do: escaped(rest, done <> "\\u00" <> Base.encode16(<<char>>))
+
   defp escaped(<<point::utf8, rest::binary>>, done), do: escaped(rest, <<done::binary, point::utf8>>)
   defp escaped(<<byte, _::binary>>, _done), do: :erlang.error({:invalid_byte, byte})
 end
@@ -153,7 +187,13 @@ defimpl JSON.Encoder, for: Map do
   def encode(map, encoder), do: object(:maps.to_list(map), encoder)
 
   def object(pairs, encoder),
-    do: [?{, Enum.map_intersperse(pairs, ?,, fn {key, value} -> [encoder.(name(key), encoder), ?:, encoder.(value, encoder)] end), ?}]
+    do: [
+      ?{,
+      Enum.map_intersperse(pairs, ?,, fn {key, value} ->
+        [encoder.(name(key), encoder), ?:, encoder.(value, encoder)]
+      end),
+      ?}
+    ]
 
   defp name(key), do: if(is_atom(key), do: Atom.to_string(key), else: to_string(key))
 end

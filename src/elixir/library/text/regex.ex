@@ -2,7 +2,15 @@ defmodule Regex do
   # `re_pattern` holds the numbers of the named groups.
   defstruct re_pattern: nil, source: "", opts: []
 
-  @flags %{?i => [:caseless], ?m => [:multiline], ?s => [:dotall], ?u => [:unicode, :ucp], ?x => [:extended], ?U => [:ungreedy], ?f => [:firstline]}
+  @flags %{
+    ?i => [:caseless],
+    ?m => [:multiline],
+    ?s => [:dotall],
+    ?u => [:unicode, :ucp],
+    ?x => [:extended],
+    ?U => [:ungreedy],
+    ?f => [:firstline]
+  }
 
   def compile(source, options \\ "")
 
@@ -20,7 +28,8 @@ defmodule Regex do
     end
   end
 
-  defp problem_in(<<first, _::binary>>) when first in ~c"*+?", do: {~c"quantifier does not follow a repeatable item", 0}
+  defp problem_in(<<first, _::binary>>) when first in ~c"*+?",
+    do: {~c"quantifier does not follow a repeatable item", 0}
 
   defp problem_in(source) do
     count = &String.count(source, &1)
@@ -45,11 +54,20 @@ defmodule Regex do
   def __flags__, do: @flags
 
   def escape(string) when is_binary(string),
-    do: for(<<byte <- string>>, into: "", do: if(byte in ~c".^$*+?()[]{}|#-\\\t\n\v\f\r ", do: <<?\\, byte>>, else: <<byte>>))
+    do:
+      for(<<byte <- string>>,
+        into: "",
+        do: if(byte in ~c".^$*+?()[]{}|#-\\\t\n\v\f\r ", do: <<?\\, byte>>, else: <<byte>>)
+      )
 
-  def match?(%Regex{} = regex, string) when is_binary(string), do: :elixir.run_regex(regex, string, 0, false) != []
-  def run(%Regex{} = regex, string, options \\ []) when is_binary(string), do: List.first(captures(regex, string, options, false))
-  def scan(%Regex{} = regex, string, options \\ []) when is_binary(string), do: captures(regex, string, options, true)
+  def match?(%Regex{} = regex, string) when is_binary(string),
+    do: :elixir.run_regex(regex, string, 0, false) != []
+
+  def run(%Regex{} = regex, string, options \\ []) when is_binary(string),
+    do: List.first(captures(regex, string, options, false))
+
+  def scan(%Regex{} = regex, string, options \\ []) when is_binary(string),
+    do: captures(regex, string, options, true)
 
   def named_captures(regex, string, options \\ []) do
     values = run(regex, string, [capture: :all_names] ++ options)
@@ -71,7 +89,11 @@ defmodule Regex do
 
   defp chosen(groups, wanted, %{re_pattern: names}) when is_list(wanted) do
     for group <- wanted do
-      {_, number} = if is_integer(group), do: {nil, group}, else: List.keyfind(names, to_string(group), 0, {nil, length(groups)})
+      {_, number} =
+        if is_integer(group),
+          do: {nil, group},
+          else: List.keyfind(names, to_string(group), 0, {nil, length(groups)})
+
       Enum.at(groups, number, {-1, 0})
     end
   end
@@ -93,12 +115,20 @@ defmodule Regex do
     :elixir.replace_matches(string, changes)
   end
 
-  defp substitute(fun, group) when is_function(fun), do: apply(fun, Enum.map(0..(elem(:elixir.fun_parts(fun), 1) - 1)//1, group))
+  defp substitute(fun, group) when is_function(fun),
+    do: apply(fun, Enum.map(0..(elem(:elixir.fun_parts(fun), 1) - 1)//1, group))
+
   defp substitute("\\\\" <> rest, group), do: [?\\ | substitute(rest, group)]
-  defp substitute("\\g{" <> rest, group), do: with({number, "}" <> rest} <- Integer.parse(rest), do: [group.(number) | substitute(rest, group)])
+
+  defp substitute("\\g{" <> rest, group),
+    do: with({number, "}" <> rest} <- Integer.parse(rest), do: [group.(number) | substitute(rest, group)])
 
   defp substitute(<<?\\, digit, rest::binary>>, group) when digit in ?0..?9,
-    do: with({number, rest} <- Integer.parse(<<digit, rest::binary>>), do: [group.(number) | substitute(rest, group)])
+    do:
+      with(
+        {number, rest} <- Integer.parse(<<digit, rest::binary>>),
+        do: [group.(number) | substitute(rest, group)]
+      )
 
   defp substitute(<<byte, rest::binary>>, group), do: [byte | substitute(rest, group)]
   defp substitute("", _group), do: []
@@ -111,7 +141,17 @@ end
 defimpl Inspect, for: Regex do
   def inspect(%{source: source, opts: options}, _opts) do
     flags = for option <- :lists.reverse(options), {flag, [^option | _]} <- Regex.__flags__(), do: flag
-    escapes = %{"/" => "\\/", "\#{" => "\\\#{", "\n" => "\\n", "\t" => "\\t", "\r" => "\\r", "\\/" => "\\/", "\\\\" => "\\\\"}
+
+    escapes = %{
+      "/" => "\\/",
+      "\#{" => "\\\#{",
+      "\n" => "\\n",
+      "\t" => "\\t",
+      "\r" => "\\r",
+      "\\/" => "\\/",
+      "\\\\" => "\\\\"
+    }
+
     "~r/#{String.replace(source, Map.keys(escapes), &escapes[&1])}/#{flags}"
   end
 end

@@ -10,17 +10,22 @@ defmodule String do
   def last(string), do: at(string, -1)
   def at(string, position) when is_integer(position), do: Enum.at(graphemes(string), position)
   def reverse(string), do: string |> graphemes() |> :lists.reverse() |> :erlang.iolist_to_binary()
-  def duplicate(string, count) when is_binary(string) and is_integer(count) and count >= 0, do: :binary.copy(string, count)
+
+  def duplicate(string, count) when is_binary(string) and is_integer(count) and count >= 0,
+    do: :binary.copy(string, count)
 
   def next_grapheme(""), do: nil
   def next_grapheme(string) when is_binary(string), do: cut(string, byte_size(:elixir.first_grapheme(string)))
-  def next_grapheme_size(string), do: with({first, rest} <- next_grapheme(string), do: {byte_size(first), rest})
+
+  def next_grapheme_size(string),
+    do: with({first, rest} <- next_grapheme(string), do: {byte_size(first), rest})
 
   def next_codepoint(<<point::utf8, rest::binary>>), do: {<<point::utf8>>, rest}
   def next_codepoint(<<byte, rest::binary>>), do: {<<byte>>, rest}
   def next_codepoint(""), do: nil
 
-  defp cut(string, size), do: {binary_part(string, 0, size), binary_part(string, size, byte_size(string) - size)}
+  defp cut(string, size),
+    do: {binary_part(string, 0, size), binary_part(string, size, byte_size(string) - size)}
 
   def valid?(string, _algorithm \\ :default) when is_binary(string), do: :elixir.valid?(string)
   def printable?(string, limit \\ :infinity) when is_binary(string), do: :elixir.printable?(string, limit)
@@ -36,26 +41,41 @@ defmodule String do
   # A sequence that breaks off is replaced as a whole.
   def replace_invalid(bytes, replacement \\ "\uFFFD") when is_binary(bytes) and is_binary(replacement) do
     case cut(bytes, byte_size(bytes) - byte_size(invalid_rest(bytes))) do
-      {valid, ""} -> valid
-      {valid, <<lead, rest::binary>>} -> valid <> replacement <> replace_invalid(after_broken(lead, rest), replacement)
+      {valid, ""} ->
+        valid
+
+      {valid, <<lead, rest::binary>>} ->
+        valid <> replacement <> replace_invalid(after_broken(lead, rest), replacement)
     end
   end
 
   defp after_broken(lead, <<2::2, _::6, 2::2, _::6, rest::binary>>) when lead in 0xF0..0xF4, do: rest
-  defp after_broken(lead, <<second, rest::binary>>) when lead in 0xE0..0xF4 and second in 0x80..0xBF and (lead != 0xED or second < 0xA0), do: rest
+
+  defp after_broken(lead, <<second, rest::binary>>)
+       when lead in 0xE0..0xF4 and second in 0x80..0xBF and (lead != 0xED or second < 0xA0), do: rest
+
   defp after_broken(_lead, rest), do: rest
 
   ## Case and normal forms
 
   def upcase(string, mode \\ :default)
-  def upcase(string, :ascii) when is_binary(string), do: for(<<byte <- string>>, into: "", do: <<if(byte in ?a..?z, do: byte - 32, else: byte)>>)
+
+  def upcase(string, :ascii) when is_binary(string),
+    do: for(<<byte <- string>>, into: "", do: <<if(byte in ?a..?z, do: byte - 32, else: byte)>>)
+
   def upcase(string, :turkic), do: string |> replace("i", "İ") |> upcase()
   def upcase(string, mode) when is_binary(string) and mode in [:default, :greek], do: :elixir.upcase(string)
 
   def downcase(string, mode \\ :default)
-  def downcase(string, :ascii) when is_binary(string), do: for(<<byte <- string>>, into: "", do: <<if(byte in ?A..?Z, do: byte + 32, else: byte)>>)
-  def downcase(string, :turkic), do: string |> replace(["İ", "I\u0307"], "i") |> replace("I", "ı") |> downcase()
-  def downcase(string, mode) when is_binary(string) and mode in [:default, :greek], do: :elixir.downcase(string, mode == :greek)
+
+  def downcase(string, :ascii) when is_binary(string),
+    do: for(<<byte <- string>>, into: "", do: <<if(byte in ?A..?Z, do: byte + 32, else: byte)>>)
+
+  def downcase(string, :turkic),
+    do: string |> replace(["İ", "I\u0307"], "i") |> replace("I", "ı") |> downcase()
+
+  def downcase(string, mode) when is_binary(string) and mode in [:default, :greek],
+    do: :elixir.downcase(string, mode == :greek)
 
   # The capital of a ligature is several letters, of which only the first stays large.
   def capitalize(string, mode \\ :default) when is_binary(string) do
@@ -66,7 +86,9 @@ defmodule String do
     end
   end
 
-  def normalize(string, form) when is_binary(string) and form in [:nfc, :nfd, :nfkc, :nfkd], do: :elixir.normalize(string, form)
+  def normalize(string, form) when is_binary(string) and form in [:nfc, :nfd, :nfkc, :nfkd],
+    do: :elixir.normalize(string, form)
+
   def equivalent?(left, right), do: normalize(left, :nfd) == normalize(right, :nfd)
 
   ## Parts
@@ -74,14 +96,26 @@ defmodule String do
   def slice(string, start, count) when is_integer(start) and is_integer(count) and count >= 0,
     do: string |> graphemes() |> Enum.slice(start, count) |> :erlang.iolist_to_binary()
 
-  def slice(string, %Range{first: first, last: last, step: step} = range) when step > 0 or (step == -1 and first > last),
-    do: string |> graphemes() |> Enum.slice(range) |> :erlang.iolist_to_binary()
+  def slice(string, %Range{first: first, last: last, step: step} = range)
+      when step > 0 or (step == -1 and first > last),
+      do: string |> graphemes() |> Enum.slice(range) |> :erlang.iolist_to_binary()
 
-  def slice(_string, %Range{} = range), do: raise(ArgumentError, "String.slice/2 does not accept ranges with negative steps, got: #{inspect(range)}")
+  def slice(_string, %Range{} = range),
+    do:
+      raise(
+        ArgumentError,
+        "String.slice/2 does not accept ranges with negative steps, got: #{inspect(range)}"
+      )
 
   def byte_slice(string, start, size) do
     part = string |> binary_slice(start, byte_size(string)) |> from_next_character() |> binary_slice(0, size)
-    part |> codepoints() |> :lists.reverse() |> Enum.drop_while(&(not valid?(&1))) |> :lists.reverse() |> Enum.join()
+
+    part
+    |> codepoints()
+    |> :lists.reverse()
+    |> Enum.drop_while(&(not valid?(&1)))
+    |> :lists.reverse()
+    |> Enum.join()
   end
 
   defp from_next_character(<<2::2, _::6, rest::binary>>), do: from_next_character(rest)
@@ -95,27 +129,38 @@ defmodule String do
   def split(string) when is_binary(string), do: :elixir.split_words(string)
   def split(string, pattern, options \\ [])
   def split(string, %Regex{} = regex, options) when is_binary(string), do: Regex.split(regex, string, options)
-  def split(string, pattern, options) when is_binary(string) and is_list(options), do: :elixir.split_at_matches(string, separators(string, pattern), options)
+
+  def split(string, pattern, options) when is_binary(string) and is_list(options),
+    do: :elixir.split_at_matches(string, separators(string, pattern), options)
 
   def splitter(string, pattern, options \\ []), do: string |> split(pattern, options) |> Stream.map(& &1)
 
-  defp separators(string, ""), do: string |> graphemes() |> Enum.scan({0, 0}, &{elem(&2, 0) + byte_size(&1), 0}) |> then(&[{0, 0} | &1])
+  defp separators(string, ""),
+    do: string |> graphemes() |> Enum.scan({0, 0}, &{elem(&2, 0) + byte_size(&1), 0}) |> then(&[{0, 0} | &1])
+
   defp separators(string, pattern), do: :elixir.find_all(string, pattern, :all)
 
   ## Searching
 
-  def contains?(string, parts) when is_binary(string) and is_list(parts), do: Enum.any?(parts, &contains?(string, &1))
-  def contains?(string, part) when is_binary(string), do: part == "" or :elixir.find_all(string, part, 1) != []
+  def contains?(string, parts) when is_binary(string) and is_list(parts),
+    do: Enum.any?(parts, &contains?(string, &1))
 
-  def starts_with?(string, prefixes) when is_binary(string) and is_list(prefixes), do: Enum.any?(prefixes, &starts_with?(string, &1))
+  def contains?(string, part) when is_binary(string),
+    do: part == "" or :elixir.find_all(string, part, 1) != []
+
+  def starts_with?(string, prefixes) when is_binary(string) and is_list(prefixes),
+    do: Enum.any?(prefixes, &starts_with?(string, &1))
 
   def starts_with?(string, prefix) when is_binary(string) and is_binary(prefix),
     do: byte_size(prefix) <= byte_size(string) and binary_part(string, 0, byte_size(prefix)) == prefix
 
-  def ends_with?(string, suffixes) when is_binary(string) and is_list(suffixes), do: Enum.any?(suffixes, &ends_with?(string, &1))
+  def ends_with?(string, suffixes) when is_binary(string) and is_list(suffixes),
+    do: Enum.any?(suffixes, &ends_with?(string, &1))
 
   def ends_with?(string, suffix) when is_binary(string) and is_binary(suffix),
-    do: byte_size(suffix) <= byte_size(string) and binary_part(string, byte_size(string), -byte_size(suffix)) == suffix
+    do:
+      byte_size(suffix) <= byte_size(string) and
+        binary_part(string, byte_size(string), -byte_size(suffix)) == suffix
 
   def match?(string, regex) when is_binary(string), do: Regex.match?(regex, string)
 
@@ -125,12 +170,19 @@ defmodule String do
   ## Replacing
 
   def replace(string, pattern, replacement, options \\ [])
-  def replace(string, %Regex{} = regex, replacement, options), do: Regex.replace(regex, string, replacement, options)
 
-  def replace(string, pattern, replacement, options) when is_binary(string) and (is_binary(replacement) or is_function(replacement, 1)) do
+  def replace(string, %Regex{} = regex, replacement, options),
+    do: Regex.replace(regex, string, replacement, options)
+
+  def replace(string, pattern, replacement, options)
+      when is_binary(string) and (is_binary(replacement) or is_function(replacement, 1)) do
     matches = separators(string, pattern)
     matches = if Keyword.get(options, :global, true), do: matches, else: Enum.take(matches, 1)
-    new = fn {start, size} -> if is_binary(replacement), do: replacement, else: replacement.(binary_part(string, start, size)) end
+
+    new = fn {start, size} ->
+      if is_binary(replacement), do: replacement, else: replacement.(binary_part(string, start, size))
+    end
+
     :elixir.replace_matches(string, Enum.map(matches, &{&1, new.(&1)}))
   end
 
@@ -138,17 +190,31 @@ defmodule String do
     do: if(starts_with?(string, prefix), do: new <> elem(cut(string, byte_size(prefix)), 1), else: string)
 
   def replace_suffix(string, suffix, new) when is_binary(suffix) and is_binary(new),
-    do: if(ends_with?(string, suffix), do: elem(cut(string, byte_size(string) - byte_size(suffix)), 0) <> new, else: string)
+    do:
+      if(ends_with?(string, suffix),
+        do: elem(cut(string, byte_size(string) - byte_size(suffix)), 0) <> new,
+        else: string
+      )
 
-  def replace_leading(_string, "", _new), do: raise(ArgumentError, "cannot use an empty string as the match to replace")
+  def replace_leading(_string, "", _new),
+    do: raise(ArgumentError, "cannot use an empty string as the match to replace")
 
   def replace_leading(string, prefix, new),
-    do: if(starts_with?(string, prefix), do: new <> replace_leading(replace_prefix(string, prefix, ""), prefix, new), else: string)
+    do:
+      if(starts_with?(string, prefix),
+        do: new <> replace_leading(replace_prefix(string, prefix, ""), prefix, new),
+        else: string
+      )
 
-  def replace_trailing(_string, "", _new), do: raise(ArgumentError, "cannot use an empty string as the match to replace")
+  def replace_trailing(_string, "", _new),
+    do: raise(ArgumentError, "cannot use an empty string as the match to replace")
 
   def replace_trailing(string, suffix, new),
-    do: if(ends_with?(string, suffix), do: replace_trailing(replace_suffix(string, suffix, ""), suffix, new) <> new, else: string)
+    do:
+      if(ends_with?(string, suffix),
+        do: replace_trailing(replace_suffix(string, suffix, ""), suffix, new) <> new,
+        else: string
+      )
 
   def trim(string), do: string |> trim_leading() |> trim_trailing()
   def trim(string, unwanted), do: string |> trim_leading(unwanted) |> trim_trailing(unwanted)
@@ -157,11 +223,16 @@ defmodule String do
   def trim_trailing(string) when is_binary(string), do: :elixir.trim_trailing(string)
   def trim_trailing(string, unwanted), do: replace_trailing(string, unwanted, "")
 
-  def pad_leading(string, count, padding \\ " ") when is_binary(string) and is_integer(count) and count >= 0, do: filler(string, count, padding) <> string
-  def pad_trailing(string, count, padding \\ " ") when is_binary(string) and is_integer(count) and count >= 0, do: string <> filler(string, count, padding)
+  def pad_leading(string, count, padding \\ " ") when is_binary(string) and is_integer(count) and count >= 0,
+    do: filler(string, count, padding) <> string
+
+  def pad_trailing(string, count, padding \\ " ") when is_binary(string) and is_integer(count) and count >= 0,
+    do: string <> filler(string, count, padding)
 
   defp filler(string, count, padding) when is_binary(padding), do: filler(string, count, graphemes(padding))
-  defp filler(string, count, [_ | _] = padding), do: padding |> Stream.cycle() |> Enum.take(max(count - length(string), 0)) |> Enum.join()
+
+  defp filler(string, count, [_ | _] = padding),
+    do: padding |> Stream.cycle() |> Enum.take(max(count - length(string), 0)) |> Enum.join()
 
   ## Conversions
 
@@ -172,13 +243,20 @@ defmodule String do
 
   def to_charlist(string) when is_binary(string) do
     points = for <<point::utf8 <- string>>, do: point
-    with "" <- invalid_rest(string), do: points, else: (rest -> raise UnicodeConversionError, encoded: points, rest: rest, kind: :invalid)
+
+    with "" <- invalid_rest(string),
+         do: points,
+         else: (rest -> raise UnicodeConversionError, encoded: points, rest: rest, kind: :invalid)
   end
 
   ## Distances
 
   def myers_difference(left, right),
-    do: for({kind, part} <- List.myers_difference(graphemes(left), graphemes(right)), do: {kind, Enum.join(part)})
+    do:
+      for(
+        {kind, part} <- List.myers_difference(graphemes(left), graphemes(right)),
+        do: {kind, Enum.join(part)}
+      )
 
   def bag_distance("", ""), do: 1.0
 
@@ -193,14 +271,19 @@ defmodule String do
     reach = div(max(length(left), length(right)), 2)
 
     {pairs, _} =
-      Enum.flat_map_reduce(Enum.with_index(graphemes(left)), Enum.with_index(graphemes(right)), fn {letter, index}, unused ->
+      Enum.flat_map_reduce(Enum.with_index(graphemes(left)), Enum.with_index(graphemes(right)), fn {letter,
+                                                                                                    index},
+                                                                                                   unused ->
         partner = Enum.find(unused, fn {other, at} -> other == letter and abs(at - index) < reach end)
         if partner, do: {[partner], unused -- [partner]}, else: {[], unused}
       end)
 
     common = Enum.count(pairs)
     swapped = pairs |> Enum.zip(List.keysort(pairs, 1)) |> Enum.count(fn {{a, _}, {b, _}} -> a != b end)
-    if common == 0, do: 0.0, else: (common / length(left) + common / length(right) + (common - swapped / 2) / common) / 3
+
+    if common == 0,
+      do: 0.0,
+      else: (common / length(left) + common / length(right) + (common - swapped / 2) / common) / 3
   end
 end
 
@@ -225,19 +308,33 @@ defmodule :binary do
   def encode_hex(subject), do: Base.encode16(subject)
   def encode_hex(subject, :uppercase), do: Base.encode16(subject)
   def encode_hex(subject, :lowercase), do: Base.encode16(subject, case: :lower)
-  def decode_hex(text), do: with({:ok, bytes} <- Base.decode16(text, case: :mixed), do: bytes, else: (_ -> :erlang.error(:badarg)))
+
+  def decode_hex(text),
+    do:
+      with({:ok, bytes} <- Base.decode16(text, case: :mixed), do: bytes, else: (_ -> :erlang.error(:badarg)))
+
   def bin_to_list(subject, {start, size}), do: bin_to_list(subject, start, size)
   def bin_to_list(subject, start, size), do: subject |> part(start, size) |> bin_to_list()
   def join(parts, separator), do: parts |> Enum.intersperse(separator) |> list_to_bin()
   def longest_common_suffix(subjects), do: subjects |> Enum.map(&reversed/1) |> longest_common_prefix()
 
   def longest_common_prefix([_ | _] = subjects),
-    do: subjects |> Enum.map(&bin_to_list/1) |> Enum.zip_with(&Enum.uniq/1) |> Enum.take_while(&(length(&1) == 1)) |> length()
+    do:
+      subjects
+      |> Enum.map(&bin_to_list/1)
+      |> Enum.zip_with(&Enum.uniq/1)
+      |> Enum.take_while(&(length(&1) == 1))
+      |> length()
 
   defp reversed(subject), do: subject |> bin_to_list() |> :lists.reverse() |> list_to_bin()
 
-  def split(subject, pattern, options \\ []) when options in [[], [:global], [:global, :trim_all], [:trim_all, :global]],
-    do: String.split(subject, pattern, parts: if(options == [], do: 2, else: :infinity), trim: :trim_all in options)
+  def split(subject, pattern, options \\ [])
+      when options in [[], [:global], [:global, :trim_all], [:trim_all, :global]],
+      do:
+        String.split(subject, pattern,
+          parts: if(options == [], do: 2, else: :infinity),
+          trim: :trim_all in options
+        )
 
   def replace(subject, pattern, new, options \\ []) when options in [[], [:global]],
     do: String.replace(subject, pattern, new, global: options != [])

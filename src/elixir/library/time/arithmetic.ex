@@ -45,7 +45,8 @@ defmodule :elixir_calendar do
   end
 
   def naive(microseconds, precision),
-    do: NaiveDateTime.new!(date(Integer.floor_div(microseconds, 86_400_000_000)), time(microseconds, precision))
+    do:
+      NaiveDateTime.new!(date(Integer.floor_div(microseconds, 86_400_000_000)), time(microseconds, precision))
 
   def unix_epoch, do: 62_167_219_200
 
@@ -78,7 +79,9 @@ defmodule :elixir_calendar do
 
     if unit not in units and not (is_integer(unit) and unit > 0) do
       expected = Enum.map_join(units, ", ", &inspect/1)
-      raise ArgumentError, "unsupported time unit. Expected #{expected}, or a positive integer, got #{inspect(unit)}"
+
+      raise ArgumentError,
+            "unsupported time unit. Expected #{expected}, or a positive integer, got #{inspect(unit)}"
     end
 
     unit
@@ -101,12 +104,19 @@ defmodule :elixir_calendar do
   def ok!({:error, reason}, failure), do: raise(ArgumentError, "#{failure.()}, reason: #{inspect(reason)}")
 
   def sigil(text, type, parse),
-    do: ok!(parse.(String.replace_suffix(text, " Calendar.ISO", "")), fn -> "cannot parse #{inspect(text)} as #{type} for Calendar.ISO" end)
+    do:
+      ok!(parse.(String.replace_suffix(text, " Calendar.ISO", "")), fn ->
+        "cannot parse #{inspect(text)} as #{type} for Calendar.ISO"
+      end)
 
   def iso!(Calendar.ISO), do: Calendar.ISO
 
   def iso!(calendar),
-    do: raise(ArgumentError, "the calendar #{inspect(calendar)} is not supported in the simulator, only Calendar.ISO")
+    do:
+      raise(
+        ArgumentError,
+        "the calendar #{inspect(calendar)} is not supported in the simulator, only Calendar.ISO"
+      )
 end
 
 # Reading and writing ISO 8601. `format` is `:extended` or `:basic`, which has no separators.
@@ -191,7 +201,10 @@ defmodule :elixir_iso8601 do
   end
 
   def read_digits(text, read \\ "")
-  def read_digits(<<digit, rest::binary>>, read) when digit in ?0..?9, do: read_digits(rest, read <> <<digit>>)
+
+  def read_digits(<<digit, rest::binary>>, read) when digit in ?0..?9,
+    do: read_digits(rest, read <> <<digit>>)
+
   def read_digits(rest, read), do: {read, rest}
 
   def read_fraction(<<mark, text::binary>>) when mark in [?., ?,] do
@@ -210,8 +223,11 @@ defmodule :elixir_iso8601 do
 
   defp read_offset(<<sign, text::binary>>) when sign in [?+, ?-] do
     case read_fields(text, [2, 2], if(byte_size(text) == 5, do: ":", else: ""), []) do
-      {[hours, minutes], ""} when hours < 24 and minutes < 60 -> {:ok, (hours * 60 + minutes) * if(sign == ?+, do: 60, else: -60)}
-      _ -> :error
+      {[hours, minutes], ""} when hours < 24 and minutes < 60 ->
+        {:ok, (hours * 60 + minutes) * if(sign == ?+, do: 60, else: -60)}
+
+      _ ->
+        :error
     end
   end
 

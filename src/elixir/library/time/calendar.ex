@@ -20,7 +20,9 @@ defmodule Calendar do
 
     options =
       Enum.reduce(options, defaults, fn {key, option}, options ->
-        is_map_key(options, key) || raise(ArgumentError, "unknown option #{inspect(key)} given to Calendar.strftime/3")
+        is_map_key(options, key) ||
+          raise(ArgumentError, "unknown option #{inspect(key)} given to Calendar.strftime/3")
+
         %{options | key => option}
       end)
 
@@ -38,17 +40,27 @@ defmodule Calendar do
   defp directive(<<digit, rest::binary>>, pad, width, value, options) when digit in ?0..?9,
     do: directive(rest, pad, (width || 0) * 10 + digit - ?0, value, options)
 
-  defp directive(<<letter, _::binary>>, _pad, width, _value, _options) when letter in ~c"cxX" and width != nil,
-    do: raise(ArgumentError, "a width for %#{<<letter>>} is not supported in the simulator")
+  defp directive(<<letter, _::binary>>, _pad, width, _value, _options)
+       when letter in ~c"cxX" and width != nil,
+       do: raise(ArgumentError, "a width for %#{<<letter>>} is not supported in the simulator")
 
   defp directive(<<letter::utf8, rest::binary>>, pad, width, value, options) do
     text =
       case field(letter, value, options) do
-        {:fixed, text} -> text
-        {:name, text} -> padded(text, width || 0, pad || " ")
-        {sign, number, digits} -> sign <> padded(Integer.to_string(number), width || digits, pad || "0")
-        {number, digits} when number < 0 -> "-" <> padded(Integer.to_string(-number), width || digits, pad || "0")
-        {number, digits} -> padded(to_string(number), width || digits, pad || "0")
+        {:fixed, text} ->
+          text
+
+        {:name, text} ->
+          padded(text, width || 0, pad || " ")
+
+        {sign, number, digits} ->
+          sign <> padded(Integer.to_string(number), width || digits, pad || "0")
+
+        {number, digits} when number < 0 ->
+          "-" <> padded(Integer.to_string(-number), width || digits, pad || "0")
+
+        {number, digits} ->
+          padded(to_string(number), width || digits, pad || "0")
       end
 
     text <> write(rest, value, options)
@@ -59,7 +71,9 @@ defmodule Calendar do
   defp padded(text, _width, ""), do: text
   defp padded(text, width, pad), do: String.pad_leading(text, width, pad)
 
-  defp field(?a, value, options), do: name(options.abbreviated_day_of_week_names, Date.day_of_week(value), value)
+  defp field(?a, value, options),
+    do: name(options.abbreviated_day_of_week_names, Date.day_of_week(value), value)
+
   defp field(?A, value, options), do: name(options.day_of_week_names, Date.day_of_week(value), value)
   defp field(?b, value, options), do: name(options.abbreviated_month_names, value.month, value)
   defp field(?B, value, options), do: name(options.month_names, value.month, value)
@@ -95,13 +109,20 @@ defmodule Calendar do
   end
 
   defp field(?z, _value, _options), do: {:fixed, ""}
-  defp field(letter, _value, _options), do: raise(ArgumentError, "invalid strftime format: %#{<<letter::utf8>>}")
 
-  defp name(names, key, value), do: {:name, if(is_function(names, 2), do: names.(key, value), else: names.(key))}
-  defp half_of_day(value, options), do: elem(name(options.am_pm_names, if(value.hour > 11, do: :pm, else: :am), value), 1)
+  defp field(letter, _value, _options),
+    do: raise(ArgumentError, "invalid strftime format: %#{<<letter::utf8>>}")
+
+  defp name(names, key, value),
+    do: {:name, if(is_function(names, 2), do: names.(key, value), else: names.(key))}
+
+  defp half_of_day(value, options),
+    do: elem(name(options.am_pm_names, if(value.hour > 11, do: :pm, else: :am), value), 1)
 
   defp preferred(key, value, options) do
-    format = Map.fetch!(options, key) || raise(ArgumentError, "tried to format #{key} within another #{key} format")
+    format =
+      Map.fetch!(options, key) || raise(ArgumentError, "tried to format #{key} within another #{key} format")
+
     {:fixed, write(format, value, %{options | key => nil})}
   end
 end
@@ -110,7 +131,9 @@ defmodule Calendar.ISO do
   def leap_year?(year) when is_integer(year), do: :elixir_calendar.leap_year?(year)
   def days_in_month(year, month) when is_integer(year), do: :elixir_calendar.days_in_month(year, month)
   def valid_date?(year, month, day), do: match?({:ok, _}, Date.new(year, month, day))
-  def valid_time?(hour, minute, second, microsecond), do: match?({:ok, _}, Time.new(hour, minute, second, microsecond))
+
+  def valid_time?(hour, minute, second, microsecond),
+    do: match?({:ok, _}, Time.new(hour, minute, second, microsecond))
 end
 
 # Local time is UTC.
@@ -127,11 +150,20 @@ defmodule :calendar do
   def date_to_gregorian_days({year, month, day}), do: date_to_gregorian_days(year, month, day)
   def date_to_gregorian_days(year, month, day), do: Date.to_gregorian_days(Date.new!(year, month, day))
   def gregorian_days_to_date(days), do: Date.to_erl(Date.from_gregorian_days(days))
-  def datetime_to_gregorian_seconds({date, time}), do: date_to_gregorian_days(date) * 86_400 + time_to_seconds(time)
-  def gregorian_seconds_to_datetime(seconds), do: NaiveDateTime.to_erl(NaiveDateTime.from_gregorian_seconds(seconds))
+
+  def datetime_to_gregorian_seconds({date, time}),
+    do: date_to_gregorian_days(date) * 86_400 + time_to_seconds(time)
+
+  def gregorian_seconds_to_datetime(seconds),
+    do: NaiveDateTime.to_erl(NaiveDateTime.from_gregorian_seconds(seconds))
+
   def time_to_seconds({hour, minute, second}), do: hour * 3600 + minute * 60 + second
-  def seconds_to_time(seconds) when seconds in 0..86_399, do: Time.to_erl(Time.from_seconds_after_midnight(seconds))
-  def seconds_to_daystime(seconds), do: {Integer.floor_div(seconds, 86_400), seconds_to_time(Integer.mod(seconds, 86_400))}
+
+  def seconds_to_time(seconds) when seconds in 0..86_399,
+    do: Time.to_erl(Time.from_seconds_after_midnight(seconds))
+
+  def seconds_to_daystime(seconds),
+    do: {Integer.floor_div(seconds, 86_400), seconds_to_time(Integer.mod(seconds, 86_400))}
 
   # A week belongs to the year of its Thursday.
   def iso_week_number({_, _, _} = date) do

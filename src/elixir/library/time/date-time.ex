@@ -1,24 +1,58 @@
 # As in Elixir without a time zone database, only "Etc/UTC" can be looked up.
 defmodule DateTime do
-  @enforce_keys [:year, :month, :day, :hour, :minute, :second, :time_zone, :zone_abbr, :utc_offset, :std_offset]
-  defstruct [:year, :month, :day, :hour, :minute, :second, :time_zone, :zone_abbr, :utc_offset, :std_offset, microsecond: {0, 0}, calendar: Calendar.ISO]
+  @enforce_keys [
+    :year,
+    :month,
+    :day,
+    :hour,
+    :minute,
+    :second,
+    :time_zone,
+    :zone_abbr,
+    :utc_offset,
+    :std_offset
+  ]
+  defstruct [
+    :year,
+    :month,
+    :day,
+    :hour,
+    :minute,
+    :second,
+    :time_zone,
+    :zone_abbr,
+    :utc_offset,
+    :std_offset,
+    microsecond: {0, 0},
+    calendar: Calendar.ISO
+  ]
 
   def utc_now(calendar_or_unit \\ Calendar.ISO)
-  def utc_now(unit) when unit in [:native, :microsecond, :millisecond, :second], do: utc_now(unit, Calendar.ISO)
+
+  def utc_now(unit) when unit in [:native, :microsecond, :millisecond, :second],
+    do: utc_now(unit, Calendar.ISO)
+
   def utc_now(calendar), do: utc_now(:microsecond, calendar)
   def utc_now(unit, calendar), do: from_unix!(System.os_time(unit), unit, calendar)
 
   def now(zone), do: shift_zone(utc_now(), zone)
-  def now!(zone), do: :elixir_calendar.ok!(now(zone), fn -> "cannot get current datetime in #{inspect(zone)} time zone" end)
 
-  def new(%Date{} = date, %Time{} = time, zone \\ "Etc/UTC"), do: from_naive(NaiveDateTime.new!(date, time), zone)
+  def now!(zone),
+    do: :elixir_calendar.ok!(now(zone), fn -> "cannot get current datetime in #{inspect(zone)} time zone" end)
+
+  def new(%Date{} = date, %Time{} = time, zone \\ "Etc/UTC"),
+    do: from_naive(NaiveDateTime.new!(date, time), zone)
 
   def new!(date, time, zone \\ "Etc/UTC"),
-    do: :elixir_calendar.ok!(new(date, time, zone), fn -> "cannot build datetime with #{inspect(date)} and #{inspect(time)}" end)
+    do:
+      :elixir_calendar.ok!(new(date, time, zone), fn ->
+        "cannot build datetime with #{inspect(date)} and #{inspect(time)}"
+      end)
 
   def __sigil__(text) do
     :elixir_calendar.sigil(text, "UTC DateTime", fn text ->
-      with {:ok, datetime, offset} <- from_iso8601(text), do: if(offset == 0, do: {:ok, datetime}, else: {:error, :non_utc_offset})
+      with {:ok, datetime, offset} <- from_iso8601(text),
+           do: if(offset == 0, do: {:ok, datetime}, else: {:error, :non_utc_offset})
     end)
   end
 
@@ -26,22 +60,42 @@ defmodule DateTime do
 
   def from_naive(naive, "Etc/UTC"), do: {:ok, utc(to_naive(naive))}
   def from_naive(%{calendar: _}, _zone), do: {:error, :utc_only_time_zone_database}
-  def from_naive!(naive, zone), do: :elixir_calendar.ok!(from_naive(naive, zone), fn -> "cannot convert #{inspect(naive)} to datetime" end)
+
+  def from_naive!(naive, zone),
+    do:
+      :elixir_calendar.ok!(from_naive(naive, zone), fn -> "cannot convert #{inspect(naive)} to datetime" end)
 
   def shift_zone(%{time_zone: zone} = datetime, zone), do: {:ok, datetime}
-  def shift_zone(%{time_zone: _} = datetime, zone), do: from_naive(NaiveDateTime.add(datetime, -offset(datetime)), zone)
+
+  def shift_zone(%{time_zone: _} = datetime, zone),
+    do: from_naive(NaiveDateTime.add(datetime, -offset(datetime)), zone)
 
   def shift_zone!(datetime, zone),
-    do: :elixir_calendar.ok!(shift_zone(datetime, zone), fn -> "cannot shift #{inspect(datetime)} to #{inspect(zone)} time zone" end)
+    do:
+      :elixir_calendar.ok!(shift_zone(datetime, zone), fn ->
+        "cannot shift #{inspect(datetime)} to #{inspect(zone)} time zone"
+      end)
 
-  defp utc(naive), do: Map.merge(naive, %{__struct__: DateTime, time_zone: "Etc/UTC", zone_abbr: "UTC", utc_offset: 0, std_offset: 0})
+  defp utc(naive),
+    do:
+      Map.merge(naive, %{
+        __struct__: DateTime,
+        time_zone: "Etc/UTC",
+        zone_abbr: "UTC",
+        utc_offset: 0,
+        std_offset: 0
+      })
+
   defp offset(%{utc_offset: utc, std_offset: std}), do: utc + std
 
   ## Conversions
 
   def from_unix(time, unit \\ :second, calendar \\ Calendar.ISO) when is_integer(time) do
     :elixir_calendar.iso!(calendar)
-    microseconds = System.convert_time_unit(time, unit, :microsecond) + :elixir_calendar.unix_epoch() * 1_000_000
+
+    microseconds =
+      System.convert_time_unit(time, unit, :microsecond) + :elixir_calendar.unix_epoch() * 1_000_000
+
     per_second = System.convert_time_unit(1, :second, unit)
     naive = :elixir_calendar.naive(microseconds, Enum.find(0..5, 6, &(10 ** &1 == per_second)))
     if naive.year in -9999..9999, do: {:ok, utc(naive)}, else: {:error, :invalid_unix_time}
@@ -55,20 +109,28 @@ defmodule DateTime do
   end
 
   def from_iso8601(text, format_or_calendar \\ Calendar.ISO)
-  def from_iso8601(text, format) when format in [:basic, :extended], do: from_iso8601(text, Calendar.ISO, format)
+
+  def from_iso8601(text, format) when format in [:basic, :extended],
+    do: from_iso8601(text, Calendar.ISO, format)
+
   def from_iso8601(text, calendar), do: from_iso8601(text, calendar, :extended)
 
   def from_iso8601(text, calendar, format) when is_binary(text) do
     :elixir_calendar.iso!(calendar)
 
     with {:ok, naive, offset} <- :elixir_iso8601.parse_naive(text, format),
-         do: if(offset, do: {:ok, utc(NaiveDateTime.add(naive, -offset)), offset}, else: {:error, :missing_offset})
+         do:
+           if(offset,
+             do: {:ok, utc(NaiveDateTime.add(naive, -offset)), offset},
+             else: {:error, :missing_offset}
+           )
   end
 
   def from_gregorian_seconds(seconds, microsecond \\ {0, 0}, calendar \\ Calendar.ISO),
     do: utc(NaiveDateTime.from_gregorian_seconds(seconds, microsecond, calendar))
 
-  def to_gregorian_seconds(%{time_zone: _, microsecond: {part, _}} = datetime), do: {:elixir_calendar.seconds(datetime) - offset(datetime), part}
+  def to_gregorian_seconds(%{time_zone: _, microsecond: {part, _}} = datetime),
+    do: {:elixir_calendar.seconds(datetime) - offset(datetime), part}
 
   def to_unix(%{utc_offset: _} = datetime, unit \\ :second) do
     {seconds, part} = to_gregorian_seconds(datetime)
@@ -78,14 +140,19 @@ defmodule DateTime do
   def to_date(datetime), do: NaiveDateTime.to_date(datetime)
   def to_time(datetime), do: NaiveDateTime.to_time(datetime)
   def to_naive(datetime), do: NaiveDateTime.new!(to_date(datetime), to_time(datetime))
-  def truncate(%DateTime{} = datetime, precision), do: %{datetime | microsecond: Calendar.truncate(datetime.microsecond, precision)}
+
+  def truncate(%DateTime{} = datetime, precision),
+    do: %{datetime | microsecond: Calendar.truncate(datetime.microsecond, precision)}
 
   def to_string(%{time_zone: "Etc/UTC"} = datetime), do: NaiveDateTime.to_string(datetime) <> "Z"
 
   def to_string(%{time_zone: zone, zone_abbr: abbreviation} = datetime),
-    do: NaiveDateTime.to_string(datetime) <> :elixir_iso8601.offset(offset(datetime), :extended) <> " #{abbreviation} #{zone}"
+    do:
+      NaiveDateTime.to_string(datetime) <>
+        :elixir_iso8601.offset(offset(datetime), :extended) <> " #{abbreviation} #{zone}"
 
-  def to_iso8601(%{time_zone: zone} = datetime, format \\ :extended, offset \\ nil) when format in [:basic, :extended] do
+  def to_iso8601(%{time_zone: zone} = datetime, format \\ :extended, offset \\ nil)
+      when format in [:basic, :extended] do
     offset = offset || offset(datetime)
     suffix = if zone == "Etc/UTC" and offset == 0, do: "Z", else: :elixir_iso8601.offset(offset, format)
     NaiveDateTime.to_iso8601(NaiveDateTime.add(datetime, offset - offset(datetime)), format) <> suffix
@@ -108,10 +175,17 @@ defmodule DateTime do
   def diff(%{utc_offset: _} = left, %{utc_offset: _} = right, unit \\ :second) do
     :elixir_calendar.unit!(unit, [:day, :hour, :minute])
     microseconds = to_unix(left, :microsecond) - to_unix(right, :microsecond)
-    :elixir_calendar.difference(unit, [:day, :hour, :minute], &System.convert_time_unit(microseconds, :microsecond, &1))
+
+    :elixir_calendar.difference(
+      unit,
+      [:day, :hour, :minute],
+      &System.convert_time_unit(microseconds, :microsecond, &1)
+    )
   end
 
-  def compare(%{utc_offset: _} = left, %{utc_offset: _} = right), do: :elixir_calendar.order(to_gregorian_seconds(left), to_gregorian_seconds(right))
+  def compare(%{utc_offset: _} = left, %{utc_offset: _} = right),
+    do: :elixir_calendar.order(to_gregorian_seconds(left), to_gregorian_seconds(right))
+
   def before?(left, right), do: compare(left, right) == :lt
   def after?(left, right), do: compare(left, right) == :gt
 end
@@ -121,6 +195,8 @@ defimpl String.Chars, for: DateTime do
 end
 
 defimpl Inspect, for: DateTime do
-  def inspect(%{time_zone: "Etc/UTC", year: year} = datetime, _opts) when year in -9999..9999, do: "~U[#{datetime}]"
+  def inspect(%{time_zone: "Etc/UTC", year: year} = datetime, _opts) when year in -9999..9999,
+    do: "~U[#{datetime}]"
+
   def inspect(datetime, _opts), do: "#DateTime<#{datetime}>"
 end

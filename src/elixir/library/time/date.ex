@@ -2,7 +2,8 @@ defmodule Date do
   @enforce_keys [:year, :month, :day]
   defstruct [:year, :month, :day, calendar: Calendar.ISO]
 
-  def new(year, month, day, calendar \\ Calendar.ISO) when is_integer(year) and is_integer(month) and is_integer(day) do
+  def new(year, month, day, calendar \\ Calendar.ISO)
+      when is_integer(year) and is_integer(month) and is_integer(day) do
     if month in 1..12 and day >= 1 and day <= :elixir_calendar.days_in_month(year, month),
       do: {:ok, %Date{year: year, month: month, day: day, calendar: :elixir_calendar.iso!(calendar)}},
       else: {:error, :invalid_date}
@@ -35,13 +36,20 @@ defmodule Date do
   def to_erl(%{year: year, month: month, day: day}), do: {year, month, day}
   def to_gregorian_days(date), do: :elixir_calendar.days(date)
   def to_string(%{calendar: _} = date), do: :elixir_iso8601.date(date, :extended)
-  def to_iso8601(date, format \\ :extended) when format in [:basic, :extended], do: :elixir_iso8601.date(date, format)
+
+  def to_iso8601(date, format \\ :extended) when format in [:basic, :extended],
+    do: :elixir_iso8601.date(date, format)
 
   ## Arithmetic
 
   def add(%{calendar: _} = date, days), do: :elixir_calendar.date(to_gregorian_days(date) + days)
-  def diff(%{calendar: _} = left, %{calendar: _} = right), do: to_gregorian_days(left) - to_gregorian_days(right)
-  def compare(%{calendar: _} = left, %{calendar: _} = right), do: :elixir_calendar.order(to_erl(left), to_erl(right))
+
+  def diff(%{calendar: _} = left, %{calendar: _} = right),
+    do: to_gregorian_days(left) - to_gregorian_days(right)
+
+  def compare(%{calendar: _} = left, %{calendar: _} = right),
+    do: :elixir_calendar.order(to_erl(left), to_erl(right))
+
   def before?(left, right), do: compare(left, right) == :lt
   def after?(left, right), do: compare(left, right) == :gt
 
@@ -50,7 +58,8 @@ defmodule Date do
     add(:elixir_calendar.shift_months(date, duration), duration.week * 7 + duration.day)
   end
 
-  def range(%{calendar: _} = first, %{calendar: _} = last), do: range(first, last, if(after?(first, last), do: -1, else: 1))
+  def range(%{calendar: _} = first, %{calendar: _} = last),
+    do: range(first, last, if(after?(first, last), do: -1, else: 1))
 
   def range(%{calendar: _} = first, %{calendar: _} = last, step) when is_integer(step) and step != 0 do
     %Date.Range{
@@ -79,7 +88,9 @@ defmodule Date do
   def day_of_era(%{year: year} = date) when year > 0, do: {to_gregorian_days(date) - 365, 1}
   def day_of_era(date), do: {366 - to_gregorian_days(date), 0}
 
-  def day_of_week(date, starting_on \\ :default), do: Integer.mod(to_gregorian_days(date) + 6 - weekday(starting_on), 7) + 1
+  def day_of_week(date, starting_on \\ :default),
+    do: Integer.mod(to_gregorian_days(date) + 6 - weekday(starting_on), 7) + 1
+
   def beginning_of_week(date, starting_on \\ :default), do: add(date, 1 - day_of_week(date, starting_on))
   def end_of_week(date, starting_on \\ :default), do: add(date, 7 - day_of_week(date, starting_on))
   def beginning_of_month(%{year: year, month: month}), do: new!(year, month, 1)
@@ -109,7 +120,9 @@ defmodule Date.Range do
 end
 
 defimpl Enumerable, for: Date.Range do
-  def reduce(range, command, fun), do: Enumerable.Range.reduce(days(range), command, &fun.(Date.from_gregorian_days(&1), &2))
+  def reduce(range, command, fun),
+    do: Enumerable.Range.reduce(days(range), command, &fun.(Date.from_gregorian_days(&1), &2))
+
   def count(range), do: {:ok, Range.size(days(range))}
   def member?(range, %Date{} = date), do: {:ok, Date.to_gregorian_days(date) in days(range)}
   def member?(_range, _other), do: {:ok, false}

@@ -10,9 +10,14 @@ defmodule Duration do
   defp build(units, allowed) do
     Enum.reduce(units, %Duration{}, fn {unit, value}, duration ->
       cond do
-        unit not in all_units() -> raise ArgumentError, "unknown unit #{inspect(unit)}. Expected #{listed(allowed)}"
-        unit not in allowed -> raise ArgumentError, "unsupported unit #{inspect(unit)}. Expected #{listed(allowed)}"
-        true -> %{duration | unit => checked(unit, value)}
+        unit not in all_units() ->
+          raise ArgumentError, "unknown unit #{inspect(unit)}. Expected #{listed(allowed)}"
+
+        unit not in allowed ->
+          raise ArgumentError, "unsupported unit #{inspect(unit)}. Expected #{listed(allowed)}"
+
+        true ->
+          %{duration | unit => checked(unit, value)}
       end
     end)
   end
@@ -25,7 +30,9 @@ defmodule Duration do
   end
 
   defp checked(_unit, value) when is_integer(value), do: value
-  defp checked(unit, value), do: raise(ArgumentError, "unsupported value #{inspect(value)} for #{inspect(unit)}. Expected an integer")
+
+  defp checked(unit, value),
+    do: raise(ArgumentError, "unsupported value #{inspect(value)} for #{inspect(unit)}. Expected an integer")
 
   # A duration by which a date or a time can be shifted.
   def __only__(%Duration{} = duration, allowed, mismatch) do
@@ -111,17 +118,21 @@ defmodule Duration do
     end
   end
 
-  defp parts(duration, symbols), do: for({unit, symbol} <- symbols, amount = amount(duration, unit), do: amount <> symbol)
+  defp parts(duration, symbols),
+    do: for({unit, symbol} <- symbols, amount = amount(duration, unit), do: amount <> symbol)
 
   defp amount(%{second: 0, microsecond: {0, _}}, :second), do: nil
 
   defp amount(%{second: second, microsecond: {part, precision}}, :second) do
     total = second * 1_000_000 + part
     sign = if total < 0, do: "-", else: ""
-    "#{sign}#{div(abs(total), 1_000_000)}" <> :elixir_iso8601.fraction({rem(abs(total), 1_000_000), precision})
+
+    "#{sign}#{div(abs(total), 1_000_000)}" <>
+      :elixir_iso8601.fraction({rem(abs(total), 1_000_000), precision})
   end
 
-  defp amount(duration, unit), do: if(Map.fetch!(duration, unit) != 0, do: Integer.to_string(Map.fetch!(duration, unit)))
+  defp amount(duration, unit),
+    do: if(Map.fetch!(duration, unit) != 0, do: Integer.to_string(Map.fetch!(duration, unit)))
 
   def from_iso8601(text) when is_binary(text) do
     case :elixir_iso8601.read_sign(text) do
@@ -136,8 +147,11 @@ defmodule Duration do
 
   def from_iso8601!(text) do
     case from_iso8601(text) do
-      {:ok, duration} -> duration
-      {:error, reason} -> raise ArgumentError, ~s(failed to parse duration "#{text}". reason: #{inspect(reason)})
+      {:ok, duration} ->
+        duration
+
+      {:error, reason} ->
+        raise ArgumentError, ~s(failed to parse duration "#{text}". reason: #{inspect(reason)})
     end
   end
 
@@ -151,9 +165,15 @@ defmodule Duration do
     {sign, text} = :elixir_iso8601.read_sign(text)
 
     with {digits, rest} when digits != "" <- :elixir_iso8601.read_digits(text),
-         {{part, precision}, <<letter, rest::binary>>} when precision == 0 or letter == ?S <- :elixir_iso8601.read_fraction(rest),
+         {{part, precision}, <<letter, rest::binary>>} when precision == 0 or letter == ?S <-
+           :elixir_iso8601.read_fraction(rest),
          [{unit, _} | expected] <- Enum.drop_while(expected, &(elem(&1, 1) != letter)) do
-      read(rest, expected, error, units ++ [{unit, sign * String.to_integer(digits)}, microsecond: {sign * part, precision}])
+      read(
+        rest,
+        expected,
+        error,
+        units ++ [{unit, sign * String.to_integer(digits)}, microsecond: {sign * part, precision}]
+      )
     else
       _ -> {:error, error}
     end
@@ -162,7 +182,11 @@ end
 
 defimpl Inspect, for: Duration do
   def inspect(duration, opts) do
-    units = for %{field: unit} <- Duration.__info__(:struct), Map.fetch!(duration, unit) not in [0, {0, 0}], do: unit
+    units =
+      for %{field: unit} <- Duration.__info__(:struct),
+          Map.fetch!(duration, unit) not in [0, {0, 0}],
+          do: unit
+
     Inspect.Any.fields(duration, units, true, opts)
   end
 end

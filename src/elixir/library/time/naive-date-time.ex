@@ -13,7 +13,10 @@ defmodule NaiveDateTime do
   def new!(date, time), do: elem(new(date, time), 1)
 
   def new!(year, month, day, hour, minute, second, microsecond \\ {0, 0}, calendar \\ Calendar.ISO),
-    do: :elixir_calendar.ok!(new(year, month, day, hour, minute, second, microsecond, calendar), fn -> "cannot build naive datetime" end)
+    do:
+      :elixir_calendar.ok!(new(year, month, day, hour, minute, second, microsecond, calendar), fn ->
+        "cannot build naive datetime"
+      end)
 
   def utc_now(calendar_or_unit \\ Calendar.ISO), do: DateTime.to_naive(DateTime.utc_now(calendar_or_unit))
   def utc_now(unit, calendar), do: DateTime.to_naive(DateTime.utc_now(unit, calendar))
@@ -26,7 +29,10 @@ defmodule NaiveDateTime do
     do: new(year, month, day, hour, minute, second, microsecond, calendar)
 
   def from_erl!(tuple, microsecond \\ {0, 0}, calendar \\ Calendar.ISO),
-    do: :elixir_calendar.ok!(from_erl(tuple, microsecond, calendar), fn -> "cannot convert #{inspect(tuple)} to naive datetime" end)
+    do:
+      :elixir_calendar.ok!(from_erl(tuple, microsecond, calendar), fn ->
+        "cannot convert #{inspect(tuple)} to naive datetime"
+      end)
 
   def from_iso8601(text, calendar \\ Calendar.ISO) when is_binary(text) do
     :elixir_calendar.iso!(calendar)
@@ -34,10 +40,18 @@ defmodule NaiveDateTime do
   end
 
   def from_iso8601!(text, calendar \\ Calendar.ISO),
-    do: :elixir_calendar.ok!(from_iso8601(text, calendar), fn -> "cannot parse #{inspect(text)} as naive datetime" end)
+    do:
+      :elixir_calendar.ok!(from_iso8601(text, calendar), fn ->
+        "cannot parse #{inspect(text)} as naive datetime"
+      end)
 
-  def from_gregorian_seconds(seconds, microsecond \\ {0, 0}, calendar \\ Calendar.ISO) when is_integer(seconds),
-    do: %{:elixir_calendar.naive(seconds * 1_000_000, 0) | microsecond: microsecond, calendar: :elixir_calendar.iso!(calendar)}
+  def from_gregorian_seconds(seconds, microsecond \\ {0, 0}, calendar \\ Calendar.ISO)
+      when is_integer(seconds),
+      do: %{
+        :elixir_calendar.naive(seconds * 1_000_000, 0)
+        | microsecond: microsecond,
+          calendar: :elixir_calendar.iso!(calendar)
+      }
 
   def to_date(%{year: year, month: month, day: day, hour: _}), do: %Date{year: year, month: month, day: day}
 
@@ -47,7 +61,10 @@ defmodule NaiveDateTime do
   def to_erl(naive), do: {Date.to_erl(naive), Time.to_erl(naive)}
   def to_gregorian_seconds(%{microsecond: {part, _}} = naive), do: {:elixir_calendar.seconds(naive), part}
   def to_string(%{calendar: _} = naive), do: Date.to_string(naive) <> " " <> Time.to_string(naive)
-  def to_iso8601(naive, format \\ :extended), do: Date.to_iso8601(naive, format) <> "T" <> Time.to_iso8601(naive, format)
+
+  def to_iso8601(naive, format \\ :extended),
+    do: Date.to_iso8601(naive, format) <> "T" <> Time.to_iso8601(naive, format)
+
   def truncate(naive, precision), do: new!(to_date(naive), Time.truncate(to_time(naive), precision))
 
   ## Arithmetic
@@ -57,10 +74,15 @@ defmodule NaiveDateTime do
 
   def shift(%{microsecond: microsecond} = naive, duration) do
     duration = Duration.new!(duration)
-    moved(:elixir_calendar.shift_months(naive, duration), :elixir_calendar.duration_addend(duration, microsecond))
+
+    moved(
+      :elixir_calendar.shift_months(naive, duration),
+      :elixir_calendar.duration_addend(duration, microsecond)
+    )
   end
 
-  defp moved(naive, {amount, precision}), do: :elixir_calendar.naive(:elixir_calendar.microseconds(naive) + amount, precision)
+  defp moved(naive, {amount, precision}),
+    do: :elixir_calendar.naive(:elixir_calendar.microseconds(naive) + amount, precision)
 
   # Unlike those of Time and DateTime, it rounds each side before it subtracts.
   def diff(%{calendar: _} = left, %{calendar: _} = right, unit \\ :second) do
@@ -70,11 +92,14 @@ defmodule NaiveDateTime do
     :elixir_calendar.difference(unit, larger, &(count.(left, &1) - count.(right, &1)))
   end
 
-  def compare(%{calendar: _} = left, %{calendar: _} = right), do: :elixir_calendar.order(to_gregorian_seconds(left), to_gregorian_seconds(right))
+  def compare(%{calendar: _} = left, %{calendar: _} = right),
+    do: :elixir_calendar.order(to_gregorian_seconds(left), to_gregorian_seconds(right))
+
   def before?(left, right), do: compare(left, right) == :lt
   def after?(left, right), do: compare(left, right) == :gt
 
-  def beginning_of_day(%{microsecond: {_, precision}} = naive), do: new!(to_date(naive), Time.new!(0, 0, 0, {0, precision}))
+  def beginning_of_day(%{microsecond: {_, precision}} = naive),
+    do: new!(to_date(naive), Time.new!(0, 0, 0, {0, precision}))
 
   def end_of_day(%{microsecond: {_, precision}} = naive),
     do: new!(to_date(naive), Time.new!(23, 59, 59, {1_000_000 - 10 ** (6 - precision), precision}))

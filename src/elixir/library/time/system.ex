@@ -20,7 +20,9 @@ defmodule System do
 
   def fetch_env(name) when is_binary(name), do: Map.fetch(get_env(), name)
   def fetch_env!(name) when is_binary(name), do: get_env(name) || raise(System.EnvError, env: name)
-  def delete_env(name) when is_binary(name), do: :elixir_process.put_setting({System, :environment}, Map.delete(get_env(), name))
+
+  def delete_env(name) when is_binary(name),
+    do: :elixir_process.put_setting({System, :environment}, Map.delete(get_env(), name))
 
   def put_env(name, value) when is_binary(name) and is_binary(value) do
     if String.contains?(name, "=") do

@@ -3,7 +3,9 @@ defmodule :timer do
   def minutes(count), do: 60_000 * count
   def hours(count), do: 3_600_000 * count
   def hms(hours, minutes, seconds), do: hours(hours) + minutes(minutes) + seconds(seconds)
-  def now_diff({mega2, second2, micro2}, {mega1, second1, micro1}), do: ((mega2 - mega1) * 1_000_000 + second2 - second1) * 1_000_000 + micro2 - micro1
+
+  def now_diff({mega2, second2, micro2}, {mega1, second1, micro1}),
+    do: ((mega2 - mega1) * 1_000_000 + second2 - second1) * 1_000_000 + micro2 - micro1
 
   def sleep(time) do
     receive do
@@ -29,12 +31,16 @@ defmodule :timer do
 
   def send_after(time, message), do: send_after(time, self(), message)
 
-  def send_after(time, pid, message) when is_integer(time) and time > 0 and is_pid(pid) and node(pid) == node(),
-    do: {:ok, {:send_local, :erlang.send_after(time, pid, message)}}
+  def send_after(time, pid, message)
+      when is_integer(time) and time > 0 and is_pid(pid) and node(pid) == node(),
+      do: {:ok, {:send_local, :erlang.send_after(time, pid, message)}}
 
   def send_after(time, to, message), do: once(time, sending(to, message))
   def exit_after(time, reason), do: exit_after(time, self(), reason)
-  def exit_after(time, to, reason), do: once(time, fn -> Process.exit(if(is_pid(to), do: to, else: Process.whereis(to)), reason) end)
+
+  def exit_after(time, to, reason),
+    do: once(time, fn -> Process.exit(if(is_pid(to), do: to, else: Process.whereis(to)), reason) end)
+
   def kill_after(time, to \\ self()), do: exit_after(time, to, :kill)
   def apply_after(time, fun), do: apply_after(time, fun, [])
   def apply_after(time, fun, args), do: once(time, applying(fun, args))
@@ -58,12 +64,20 @@ defmodule :timer do
 
   # An action is a function, or nil when its arguments are wrong.
   defp sending(to, message) when is_pid(to) or is_atom(to), do: fn -> send(to, message) end
-  defp sending({name, node} = to, message) when is_atom(name) and is_atom(node), do: fn -> send(to, message) end
+
+  defp sending({name, node} = to, message) when is_atom(name) and is_atom(node),
+    do: fn -> send(to, message) end
+
   defp sending(_to, _message), do: nil
 
-  defp applying(fun, args) when is_function(fun, length(args)), do: fn -> spawn(:erlang, :apply, [fun, args]) end
+  defp applying(fun, args) when is_function(fun, length(args)),
+    do: fn -> spawn(:erlang, :apply, [fun, args]) end
+
   defp applying(_fun, _args), do: nil
-  defp applying(module, name, args) when is_atom(module) and is_atom(name) and is_list(args), do: fn -> spawn(module, name, args) end
+
+  defp applying(module, name, args) when is_atom(module) and is_atom(name) and is_list(args),
+    do: fn -> spawn(module, name, args) end
+
   defp applying(_module, _name, _args), do: nil
 
   defp once(time, action) when not is_integer(time) or time < 0 or action == nil, do: {:error, :badarg}
@@ -76,7 +90,9 @@ defmodule :timer do
   defp once(time, action), do: call({:once, time, action})
 
   # The timer ends with `owner`.
-  defp every(time, _owner, action) when not is_integer(time) or time < 0 or action == nil, do: {:error, :badarg}
+  defp every(time, _owner, action) when not is_integer(time) or time < 0 or action == nil,
+    do: {:error, :badarg}
+
   defp every(time, owner, action), do: call({:interval, time, owner, action})
 
   defp perform(action) do
@@ -87,7 +103,8 @@ defmodule :timer do
 
   ## The server, whose state is the kernel's current timer for each of its own
 
-  defp call(request), do: :elixir_service.call!(:elixir_service.ensure(:timer_server, fn -> fn -> serve(%{}) end end), request)
+  defp call(request),
+    do: :elixir_service.call!(:elixir_service.ensure(:timer_server, fn -> fn -> serve(%{}) end end), request)
 
   defp serve(timers) do
     receive do
@@ -118,7 +135,8 @@ defmodule :timer do
     end
   end
 
-  defp arm(timers, ref, time, job), do: Map.put(timers, ref, :erlang.send_after(time, self(), {:due, ref, job}))
+  defp arm(timers, ref, time, job),
+    do: Map.put(timers, ref, :erlang.send_after(time, self(), {:due, ref, job}))
 
   defp disarm(timers, ref) do
     {timer, timers} = Map.pop(timers, ref)
