@@ -24,7 +24,8 @@ async function measure(command, args, env) {
   for await (const line of createInterface(stdout)) {
     const now = performance.now();
     const [name, result] = line.split(" ");
-    if (result !== undefined) cases.set(name, { ms: Math.min(now - before, cases.get(name)?.ms ?? Infinity), result });
+    if (result !== undefined)
+      cases.set(name, { ms: Math.min(now - before, cases.get(name)?.ms ?? Infinity), result });
     before = now;
   }
   return cases;
@@ -40,7 +41,12 @@ const rows = [...real].map(([name, beam]) => {
     console.error(`${name}: the simulator gives ${result}, and the BEAM ${beam.result}`);
     process.exitCode = 1;
   }
-  return { name, "BEAM ms": Math.round(beam.ms), "simulator ms": Math.round(ms), ratio: Number((ms / beam.ms).toFixed(1)) };
+  return {
+    name,
+    "BEAM ms": Math.round(beam.ms),
+    "simulator ms": Math.round(ms),
+    ratio: Number((ms / beam.ms).toFixed(1)),
+  };
 });
 console.table(rows);
 const sequential = rows.filter(({ name }) => name !== callCase);

@@ -66,6 +66,7 @@ export async function bundleForNode(folder, { entries = {}, sourcemap }) {
       },
     },
   });
+  cpSync(join(src, "elixir/parser/LICENSE.md"), join(folder, "LICENSE-tree-sitter-elixir.md"));
   for (const data of files.filter((file) => /[\\/]data[\\/].*\.csv$|\.bin$/.test(relative(src, file))))
     for (const file of [data, join(dirname(data), "LICENSE.md")].filter(existsSync))
       cpSync(file, join(folder, "files", relative(src, file)));

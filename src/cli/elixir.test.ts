@@ -2,29 +2,22 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, afterEach, expect, test, vi } from "vitest";
-import { elixirCommand } from "./elixir.ts";
-
-const output = vi.hoisted(() => ({ 1: "", 2: "" }));
-vi.mock("node:fs", async (original) => ({
-  ...(await original<object>()),
-  writeSync: (descriptor: 1 | 2, bytes: Buffer) => {
-    output[descriptor] += bytes.toString();
-    return bytes.length;
-  },
-}));
+import { runElixir } from "./elixir.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-elixir-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 afterEach(() => vi.restoreAllMocks());
 
 async function elixir(...args: string[]) {
-  Object.assign(output, { 1: "", 2: "" });
+  const output = { stdio: "", stderr: "" };
   vi.spyOn(process.stderr, "write").mockImplementation((text) => {
-    output[2] += text;
+    output.stderr += text;
     return true;
   });
-  const code = await elixirCommand.run(args);
-  return { code, stdout: output[1], stderr: output[2] };
+  const code = await runElixir(args, (device, bytes) => {
+    output[device] += Buffer.from(bytes, "latin1").toString();
+  });
+  return { code, stdout: output.stdio, stderr: output.stderr };
 }
 
 function saved(contents: string | Buffer): string {

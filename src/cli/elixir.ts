@@ -28,7 +28,7 @@ function sourceOf(
 }
 
 /** The simulation never returns to the event loop, so a stream would hold all output until the end. */
-function write(device: "stdio" | "stderr", bytes: string): void {
+function writeNow(device: "stdio" | "stderr", bytes: string): void {
   const buffer = Buffer.from(bytes, "latin1");
   for (let written = 0; written < buffer.length; ) {
     try {
@@ -39,7 +39,7 @@ function write(device: "stdio" | "stderr", bytes: string): void {
   }
 }
 
-async function run(args: readonly string[]): Promise<number> {
+export async function runElixir(args: readonly string[], write: typeof writeNow): Promise<number> {
   const spelled = args.flatMap((arg, index) =>
     args[index - 1] === "-e" ? `--eval=${arg}` : arg === "-e" ? [] : arg,
   );
@@ -67,5 +67,5 @@ export const elixirCommand: Subcommand = {
   name: "elixir",
   summary: "run an Elixir script on a simulated node",
   usage: USAGE,
-  run,
+  run: (args) => runElixir(args, writeNow),
 };
