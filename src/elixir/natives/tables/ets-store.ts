@@ -36,7 +36,7 @@ export const STORE_PREFIX = "$ets.";
 const NAMES = "$ets";
 const ROW = 0;
 
-export const storeOf = (id: Ref): string => STORE_PREFIX + id.serial;
+const storeOf = (id: Ref): string => STORE_PREFIX + id.serial;
 
 /** One operation's view of a table. Changes take effect with `save`, so an operation that raises changes nothing. */
 export class EtsTable {
