@@ -58,7 +58,7 @@ export function suggestionFor(
   // An accepted value becomes active a moment later, and proposing it again would be refused.
   const coming =
     shown?.state === "accepted" ? shown.changes.find(({ variable }) => variable === name) : undefined;
-  const current = Number(coming?.to ?? now);
+  const current = Number(coming?.value ?? now);
   const middle = spec.scale === "log" ? Math.sqrt(min * max) : (min + max) / 2;
   const [nearer, farther] = current > middle ? [max, min] : [min, max];
   const guesses =
