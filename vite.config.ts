@@ -9,7 +9,7 @@ import { DEFAULT_SCENARIO } from "./src/catalog/summaries.ts";
 import { firstPageOf } from "./src/web/pages/index.ts";
 import { assembled } from "./tools/assembly-plugin.mjs";
 import { chunkFileName, pageChunks, workerChunks } from "./tools/chunks.mjs";
-import { sandboxScript, typeService, typescriptLicence } from "./tools/code-plugins.mjs";
+import { parserWithoutFiles, sandboxScripts, typeService, typescriptLicence } from "./tools/code-plugins.mjs";
 import { contentSecurityPolicy, offline, styleInPage, workerAtOnce } from "./tools/page-plugins.mjs";
 import { pythonFiles } from "./tools/python-plugin.mjs";
 
@@ -28,7 +28,7 @@ export default defineConfig(({ isSsrBuild }) => ({
   plugins: [
     react(),
     assembled(),
-    sandboxScript({ optimization, checks }),
+    sandboxScripts({ optimization, checks }),
     typeService(),
     typescriptLicence(),
     pythonFiles(),
@@ -39,7 +39,7 @@ export default defineConfig(({ isSsrBuild }) => ({
   ],
   worker: {
     format: "es",
-    plugins: () => [assembled(), typeService()],
+    plugins: () => [assembled(), typeService(), parserWithoutFiles()],
     rolldownOptions: {
       optimization,
       checks,

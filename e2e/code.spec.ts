@@ -220,7 +220,8 @@ test.describe("offline", () => {
       );
       expect(await cachedParts()).toEqual([]);
       await page.getByRole("button", { name: "Edit code" }).click();
-      const built = readFileSync("dist/sw.js", "utf8").match(/optional\.\w+\.[^"/]+\.js/g) ?? [];
+      const built =
+        readFileSync("dist/sw.js", "utf8").match(/optional\.(editor|types|sandbox)\.[^"/]+\.js/g) ?? [];
       await expect
         .poll(async () => (await cachedParts()).sort(), { timeout: 45_000 })
         .toEqual([...built].sort());

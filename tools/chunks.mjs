@@ -56,6 +56,7 @@ export const optionalParts = [
   { id: "types", test: /\/@typescript\/|virtual:api-types|\/type-service\./, bytesMax: 1_300_000 },
   { id: "editor", test: /\/src\/web\/editor\/|\/node_modules\/@codemirror\//, bytesMax: 220_000 },
   { id: "sandbox", test: /virtual:sandbox-script/, bytesMax: 900_000 },
+  { id: "sandbox_elixir", test: /virtual:sandbox-elixir/, bytesMax: 800_000 },
   // Not chunks, but a folder of files (tools/python-plugin.mjs).
   { id: "python", bytesMax: 6_600_000 },
 ];

@@ -1,4 +1,4 @@
-// The generated modules that users' code needs in the page: the sandbox's program, and the type service's declarations.
+// The generated modules that users' code needs in the page: the sandbox's scripts, and the type service's declarations.
 import { readFileSync } from "node:fs";
 import { createRequire, isBuiltin } from "node:module";
 import { dirname, join } from "node:path";
@@ -75,7 +75,8 @@ const withoutUnusedSucrase = {
 
 /**
  * In a single script a dynamic import saves no download, but makes the bundler wrap every module behind it in a lazy
- * initialiser. Static imports are 3% smaller.
+ * initialiser. Static imports are 3% smaller. The exception is a path with "elixir" in it: what only such imports reach
+ * goes into the second script, which is linked first.
  *
  * @type {import("vite").Plugin}
  */
@@ -87,7 +88,8 @@ const staticImports = {
     handler(source) {
       /** @type {string[]} */
       const imports = [];
-      const code = source.replace(/\bimport\(("\.[^"]+")\)/g, (_call, path) => {
+      const code = source.replace(/\bimport\(\s*("\.[^"]+")\s*\)/g, (call, path) => {
+        if (path.includes("elixir")) return `linker.addElixir().then(() => ${call})`;
         const name = `__imported${imports.length}`;
         imports.push(`import * as ${name} from ${path};`);
         return `Promise.resolve(${name})`;
@@ -98,31 +100,131 @@ const staticImports = {
 };
 
 /**
- * The engine and the loader as one string: a sandbox can fetch nothing, so the page posts it its program.
+ * Removes the ways in which the parser's runtime finds files: it is given its WebAssembly as bytes. The bundler would
+ * add a second copy of that, and warn of Node's modules.
+ *
+ * @returns {import("vite").Plugin}
+ */
+export function parserWithoutFiles() {
+  return {
+    name: "parser-without-files",
+    enforce: "pre",
+    transform: {
+      filter: { id: /\/web-tree-sitter\.js$/ },
+      handler: (source) =>
+        source
+          .replace('new URL("web-tree-sitter.wasm", import.meta.url).href', '""')
+          .replaceAll("import.meta.url", '""')
+          .replace(/await import\("[\w/]+"\)/g, "{}")
+          .replaceAll(" eval(", " (0, eval)("),
+    },
+  };
+}
+
+/** @typedef {import("vite").Rolldown.OutputChunk} Chunk */
+
+/** @param {readonly Chunk[]} chunks in CommonJS */
+function factoriesOf(chunks) {
+  const entries = chunks.map(({ fileName, code }) => `"./${fileName}"(exports, require) {${code}\n}`);
+  return `({${entries.join(",\n")}})`;
+}
+
+/**
+ * A script that runs the first of its chunks. Their `linker` is declared in src/code/sandbox.worker.ts.
+ *
+ * @param {readonly Chunk[]} chunks
+ */
+function programOf(chunks) {
+  return `(() => {
+const modules = {};
+const load = (name) => {
+  if (modules[name] === undefined) factories[name]((modules[name] = {}), load);
+  return modules[name];
+};
+let adding;
+const linker = {
+  addElixir: () => (adding ??= linker.fetchElixir().then(
+    (script) => Object.assign(factories, (0, eval)(script)(linker)),
+    (error) => { adding = undefined; throw error; },
+  )),
+};
+const factories = ${factoriesOf(chunks)};
+load("./${chunks[0]?.fileName}");
+})()`;
+}
+
+/**
+ * One build, so that Elixir uses the very engine that the sandbox runs.
+ *
+ * @param {import("vite").Rolldown.InputOptions} rolldownOptions
+ * @param {boolean} minify
+ */
+async function buildSandbox(rolldownOptions, minify) {
+  const { build } = await import("vite");
+  const built = await build({
+    root,
+    configFile: false,
+    logLevel: "warn",
+    plugins: [
+      assembled(),
+      withoutBuiltInScenarios,
+      withoutUnusedSucrase,
+      parserWithoutFiles(),
+      staticImports,
+    ],
+    build: {
+      write: false,
+      minify,
+      target: "es2022",
+      reportCompressedSize: false,
+      lib: { entry: join(root, "src/code/sandbox.worker.ts"), formats: ["cjs"] },
+      rolldownOptions: {
+        ...rolldownOptions,
+        output: {
+          strict: true,
+          dynamicImportInCjs: false,
+          minifyInternalExports: true,
+          codeSplitting: { groups: [{ name: "engine", tags: ["$initial"] }] },
+        },
+      },
+    },
+  });
+  const outputs = [built].flat().flatMap((result) => ("output" in result ? result.output : []));
+  const chunks = outputs.filter((output) => output.type === "chunk");
+  const first = new Set(chunks.filter(({ isEntry }) => isEntry));
+  for (const { imports } of first)
+    for (const chunk of chunks) if (imports.includes(chunk.fileName)) first.add(chunk);
+  if ([...first].some(({ moduleIds }) => moduleIds.some((id) => id.endsWith("/src/elixir/load.ts"))))
+    throw new Error('The sandbox may reach Elixir only through import() of a path with "elixir" in it.');
+  return {
+    script: programOf([...first]),
+    elixir: `(linker) => ${factoriesOf(chunks.filter((chunk) => !first.has(chunk)))}`,
+    files: chunks.flatMap(({ moduleIds }) => moduleIds.filter((id) => /\.ts$|\?raw$/.test(id))),
+  };
+}
+
+/**
+ * A sandbox can fetch nothing, so the page posts it its program as strings: the engine and the loader, and later Elixir
+ * if it asks for that.
  *
  * @param {import("vite").Rolldown.InputOptions} rolldownOptions those of the page
+ * @returns {import("vite").Plugin[]}
  */
-export function sandboxScript(rolldownOptions) {
-  return virtualModule("virtual:sandbox-script", async (watch) => {
-    const { build } = await import("vite");
-    const entry = join(root, "src/code/sandbox.worker.ts");
-    const built = await build({
-      root,
-      configFile: false,
-      logLevel: "warn",
-      plugins: [assembled(), withoutBuiltInScenarios, withoutUnusedSucrase, staticImports],
-      build: {
-        write: false,
-        target: "es2022",
-        lib: { entry, formats: ["iife"], name: "sandbox" },
-        rolldownOptions,
-      },
+export function sandboxScripts(rolldownOptions, minify = true) {
+  /** @type {ReturnType<typeof buildSandbox> | undefined} */
+  let building;
+  /** @param {"script" | "elixir"} part */
+  const moduleOf = (part) =>
+    virtualModule(`virtual:sandbox-${part}`, async (watch) => {
+      building ??= buildSandbox(rolldownOptions, minify);
+      const built = await building;
+      for (const id of built.files) watch(id.replace("?raw", ""));
+      return `export const script = ${JSON.stringify(built[part])};`;
     });
-    const [chunk] = [built].flat().flatMap((result) => ("output" in result ? result.output : []));
-    if (chunk?.type !== "chunk") throw new Error("the sandbox's build has no script");
-    for (const id of chunk.moduleIds) if (/\.ts$|\.py\?raw$/.test(id)) watch(id.replace("?raw", ""));
-    return `export const script = ${JSON.stringify(chunk.code)};`;
-  });
+  const watchChange = () => {
+    building = undefined;
+  };
+  return [moduleOf("script"), { ...moduleOf("elixir"), watchChange }];
 }
 
 /** The lib/ folder of the TypeScript that the editor uses. */

@@ -1,6 +1,6 @@
 /**
  * The program of a sandbox (host/sandbox/README.md): loads the user's file, then serves one role as an ordinary worker
- * would. It is built as one script, because a sandbox can fetch nothing.
+ * would. A sandbox can fetch nothing, so this is built as one script, and Elixir as a second one that the page hands over.
  */
 
 import { expose } from "comlink";
@@ -10,14 +10,18 @@ import type { Scenario } from "../engine/world/scenario.ts";
 import { CompareHost } from "../host/compare-host.ts";
 import { serveExperiments } from "../host/experiment-host.ts";
 import { loadSimd } from "../host/load-simd.ts";
+import type { Reply } from "../host/protocol.ts";
 import { RunHost } from "../host/run-host.ts";
-import type { SandboxStart, SandboxStatus } from "../host/sandbox/protocol.ts";
+import type { SandboxSignal, SandboxStart, SandboxStatus } from "../host/sandbox/protocol.ts";
 import { serveShard, type Wire } from "../host/shard-server.ts";
 import { checkCode } from "./check.ts";
 import { installScenario } from "./install.ts";
 import { loadCode } from "./load.ts";
 import { startInSandbox } from "./python/in-sandbox.ts";
 import { loadPython } from "./python/load-python.ts";
+
+/** Joins the two scripts (tools/code-plugins.mjs). It calls `fetchElixir` before the first `import()` of Elixir. */
+declare const linker: { fetchElixir: () => Promise<string> };
 
 const clock = (): number => performance.now();
 
@@ -65,10 +69,21 @@ self.onmessage = async ({ data: start, ports }: MessageEvent<SandboxStart>) => {
   const [port, statusPort] = ports as [MessagePort, MessagePort];
   const report = (status: SandboxStatus): void => statusPort.postMessage(status);
   self.addEventListener("error", ({ message }) => report({ kind: "failed", message }));
+  let isLoaded = false;
+  let onElixir = (_script: Reply<string>): void => undefined;
+  statusPort.onmessage = ({ data: signal }: MessageEvent<SandboxSignal>) => {
+    if (signal !== "ping") onElixir(signal);
+    // A boot which waits for ever counts as silence.
+    else if (isLoaded) report({ kind: "alive" });
+  };
+  linker.fetchElixir = () =>
+    new Promise((resolve, reject) => {
+      onElixir = (script) => (script.ok ? resolve(script.value) : reject(new Error(script.error)));
+      report({ kind: "needs-elixir" });
+    });
   try {
     const { id } = installScenario(await scenarioOf(start, () => report({ kind: "booted" })));
-    // Only now, so that a boot which waits for ever counts as silence.
-    statusPort.onmessage = () => report({ kind: "alive" });
+    isLoaded = true;
     void loadSimd();
     serve(start, port);
     report({ kind: "loaded", scenario: id });

@@ -1,4 +1,4 @@
-/** A user's TypeScript or Python file in a run: the file parameter `code`. A run that has it takes its scenario from that file. */
+/** A user's TypeScript, Python or Elixir file in a run: the file parameter `code`. A run that has it takes its scenario from that file. */
 
 import { CODE_PARAMETER, isReference, referencesIn } from "../engine/world/attachments.ts";
 import type { Parameters } from "../engine/world/scenario.ts";
@@ -12,6 +12,10 @@ export interface UserCode {
 
 export function isPython(fileName: string): boolean {
   return /\.py$/i.test(fileName);
+}
+
+export function isElixir(fileName: string): boolean {
+  return /\.exs?$/i.test(fileName);
 }
 
 /** The reference of a run's code, if it has any. */

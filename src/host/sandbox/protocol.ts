@@ -1,6 +1,7 @@
 /** What the page and a sandbox say to each other, besides the protocol of the worker's role. */
 
 import type { Resources } from "../../engine/world/scenario.ts";
+import type { Reply } from "../protocol.ts";
 
 export type SandboxRole = "simulation" | "compare" | "experiment" | "shard";
 
@@ -21,5 +22,10 @@ export type SandboxStatus =
   | { readonly kind: "booted" }
   | { readonly kind: "loaded"; readonly scenario: string }
   | { readonly kind: "failed"; readonly message: string }
-  /** The answer to any message on the status port. */
+  /** Asks for the script that has Elixir. */
+  | { readonly kind: "needs-elixir" }
+  /** The answer to a ping. */
   | { readonly kind: "alive" };
+
+/** What the page sends on the status port: a ping, or the answer to `needs-elixir`. */
+export type SandboxSignal = "ping" | Reply<string>;

@@ -6,9 +6,10 @@ import type { Parameters } from "../../engine/world/scenario.ts";
 import { keepParts } from "../keep-offline.ts";
 import type { Reply } from "../protocol.ts";
 import { loadEveryResource } from "../resources.ts";
-import { codeIn, isPython } from "../user-code.ts";
+import { codeIn, isElixir, isPython } from "../user-code.ts";
 import { isApproved } from "./approval.ts";
-import type { SandboxRole, SandboxStart } from "./protocol.ts";
+import { loadElixirScript } from "./elixir-script.ts";
+import type { SandboxRole, SandboxSignal, SandboxStart } from "./protocol.ts";
 import { loadPythonFiles } from "./python-files.ts";
 import { createFrameCheck, isAnswer, isStatus } from "./validate.ts";
 
@@ -21,7 +22,7 @@ const SILENCE_MAX: Readonly<Record<SandboxRole, number>> = {
   shard: 90,
 };
 
-/** Starting Python blocks for some seconds, and much longer on a slow device. */
+/** Starting Python, or compiling an Elixir project, blocks for some seconds, and much longer on a slow device. */
 const BOOT_SILENCE_MAX = 120;
 
 export class Sandbox extends EventTarget {
@@ -37,14 +38,16 @@ export class Sandbox extends EventTarget {
   #settle: (loaded: Reply<string>) => void = () => undefined;
   #heartbeat: ReturnType<typeof setInterval> | undefined;
   #silence = 0;
-  #isBooting: boolean;
+  /** The language that is still starting. */
+  #booting: "Python" | "Elixir" | undefined;
   #isEnded = false;
 
   constructor(role: SandboxRole, parameters: Parameters) {
     super();
     this.#role = role;
     this.#code = ensure(codeIn(parameters), "a sandbox is for a run with code");
-    this.#isBooting = isPython(fileNameOf(this.#code));
+    const fileName = fileNameOf(this.#code);
+    this.#booting = isPython(fileName) ? "Python" : isElixir(fileName) ? "Elixir" : undefined;
     this.loaded = new Promise((resolve) => {
       this.#settle = resolve;
     });
@@ -56,12 +59,13 @@ export class Sandbox extends EventTarget {
     });
     this.#listen(this.#status.port1, (data) => {
       if (!isStatus(data)) return false;
-      if (data.kind === "booted") this.#isBooting = false;
+      if (data.kind === "needs-elixir") void loadElixirScript().then((script) => this.#signal(script));
+      if (data.kind === "booted" || data.kind === "loaded") this.#booting = undefined;
       if (data.kind === "loaded") this.#settle({ ok: true, value: data.scenario });
       if (data.kind === "failed") this.#fail(data.message);
       return true;
     });
-    const part = this.#isBooting ? "Python" : "The sandbox";
+    const part = this.#booting ?? "The sandbox";
     this.#start(parameters).catch((error: unknown) =>
       this.#fail(`${part} could not be loaded; it needs the network on first use. ${String(error)}`),
     );
@@ -94,7 +98,9 @@ export class Sandbox extends EventTarget {
     const [{ script }, resources, python] = await Promise.all([
       import("virtual:sandbox-script"),
       loadEveryResource(parameters),
-      this.#isBooting ? loadPythonFiles() : undefined,
+      this.#booting === "Python" ? loadPythonFiles() : undefined,
+      // The sandbox will ask for it, and a slow download must not count as its silence.
+      this.#booting === "Elixir" ? loadElixirScript() : undefined,
     ]);
     if (!isApproved(this.#code))
       return this.#fail("This code has not been approved. Open it in the editor and run it there.");
@@ -108,15 +114,19 @@ export class Sandbox extends EventTarget {
     this.#heartbeat = setInterval(() => this.#beat(), HEARTBEAT_MS);
   }
 
+  #signal(signal: SandboxSignal): void {
+    this.#status.port1.postMessage(signal);
+  }
+
   /** Counts heartbeats instead of time, so that a sleeping machine does not end the run. */
   #beat(): void {
-    this.#status.port1.postMessage("ping");
-    const silenceMax = this.#isBooting ? BOOT_SILENCE_MAX : SILENCE_MAX[this.#role];
+    this.#signal("ping");
+    const silenceMax = this.#booting === undefined ? SILENCE_MAX[this.#role] : BOOT_SILENCE_MAX;
     if (++this.#silence <= silenceMax) return;
     const seconds = (silenceMax * HEARTBEAT_MS) / 1_000;
     this.#fail(
-      this.#isBooting
-        ? `Python did not start within ${seconds} s.`
+      this.#booting !== undefined
+        ? `${this.#booting} did not start within ${seconds} s.`
         : `${fileNameOf(this.#code)}: stopped after ${seconds} s without returning. Look for an endless loop or recursion.`,
     );
   }
