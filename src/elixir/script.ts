@@ -25,6 +25,7 @@ export function bootScript(
     name: "nonode@nohost",
     seed,
     code: createElixirCode({ program, callsMax }),
+    containsErrors: () => true,
   });
   node.boot(spawnable(externalFun("elixir", "run_script", 1), [main]), 0);
   return node;

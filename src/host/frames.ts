@@ -8,6 +8,7 @@
 
 import type { Run } from "../analysis/run/run.ts";
 import type { Timeline } from "../analysis/timeline/timeline.ts";
+import { tryReading } from "../engine/world/console-errors.ts";
 import type { ViewName } from "./assigns/views.ts";
 import { diff, type Patch } from "./diff.ts";
 import type { Driving, LiveView, ViewParams } from "./live-view.ts";
@@ -72,7 +73,9 @@ export function createFrames(): Frames {
       for (const [name, entry] of mounted) {
         entry.view ??= createView(name);
         if (entry.view === undefined) continue;
-        const assigns = entry.view.render(run, driving, entry.params, timeline);
+        const { view } = entry;
+        const assigns = tryReading(run.world, () => view.render(run, driving, entry.params, timeline));
+        if (assigns === undefined) continue;
         const patch = diff(entry.sent, assigns);
         entry.sent = assigns;
         if (patch === undefined) continue;

@@ -15,6 +15,7 @@ import type { TraceTail } from "../../engine/kernel/index.ts";
 import { AppendLog } from "../../engine/world/append-log.ts";
 import { whySkipped } from "../../engine/world/check-action.ts";
 import { type Checks, createChecks } from "../../engine/world/checks.ts";
+import { tryReading } from "../../engine/world/console-errors.ts";
 import { type DomainEvent, DomainLog } from "../../engine/world/domain-log.ts";
 import type { InputRecord } from "../../engine/world/input.ts";
 import { World, type WorldOptions } from "../../engine/world/world.ts";
@@ -264,12 +265,9 @@ export class Run {
     if (untilUs < this.#sampleDueUs) return;
     this.#sampleDueUs = untilUs + SECOND_US;
     if (this.#isLean) return;
-    const sample = takeSample(this.world, this.scoreboard.accuracy());
-    const [first, , ...rest] = this.#samples;
-    this.#samples =
-      this.#samples.length < SAMPLES_MAX || first === undefined
-        ? [...this.#samples, sample]
-        : [first, ...rest, sample];
+    const sample = tryReading(this.world, () => takeSample(this.world, this.scoreboard.accuracy()));
+    if (sample !== undefined)
+      this.#samples = [...this.#samples.toSpliced(1, this.#samples.length < SAMPLES_MAX ? 0 : 1), sample];
     this.#hashSecond(untilUs);
   }
 

@@ -8,6 +8,7 @@ import {
   EMPTY_PROGRAM,
   findExported,
   findModule,
+  isInternalModule,
   isLibraryModule,
   type Program,
 } from "../runtime/modules.ts";
@@ -36,7 +37,7 @@ const byLine = (problems: readonly Problem[]): Problem[] =>
 /** Collects the atoms of the user's own text, and refuses its calls of the library's helpers, which check nothing. */
 function survey(ast: Ast, atoms: Set<string>, scope: Scope): Ast {
   const module = isCall(ast, ".", 2) ? atomIn(ast.args[0]) : undefined;
-  if (module !== undefined && /^elixir(_|$)/.test(module) && isLibraryModule(module))
+  if (module !== undefined && isInternalModule(module))
     scope.unsupported(`the internal module :${module}`, (ast as Call).line);
   const name = ast.kind === "variable" ? ast.name : ast.kind === "call" ? ast.target : atomIn(ast);
   if (isCall(ast, "__aliases__")) atoms.add(["Elixir", ...ast.args.map(atomIn)].join("."));

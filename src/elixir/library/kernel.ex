@@ -179,7 +179,14 @@ defmodule Kernel do
   defmacro sigil_S({:<<>>, _, [text]}, []), do: text
   defmacro sigil_c(text, []), do: computed(String, :to_charlist, [:elixir.unescaped(text)])
   defmacro sigil_C({:<<>>, _, [text]}, []), do: String.to_charlist(text)
-  defmacro sigil_w(text, modifiers), do: computed(:elixir, :words, [:elixir.unescaped(text), modifiers])
+
+  defmacro sigil_w(text, modifiers) do
+    case :elixir.unescaped(text) do
+      text when is_binary(text) -> :elixir.words(text, modifiers)
+      parts -> computed(:elixir, :words, [parts, modifiers])
+    end
+  end
+
   defmacro sigil_W({:<<>>, _, [text]}, modifiers), do: :elixir.words(text, modifiers)
 
   defmacro sigil_r({:<<>>, _, [text]}, flags) when is_binary(text),

@@ -7,7 +7,7 @@ import { expand, expandOnce } from "../compiler/expand.ts";
 import { definitionsOf, structInfo } from "../compiler/module-info.ts";
 import { evaluate } from "../compiler/modules.ts";
 import type { Scope } from "../compiler/scope.ts";
-import { callRemote, externalFun } from "../runtime/closures.ts";
+import { externalFun } from "../runtime/closures.ts";
 import { context, raiseMessage } from "../runtime/errors.ts";
 import { callNow } from "../runtime/execution.ts";
 import { MACHINE } from "../runtime/machine.ts";
@@ -21,7 +21,7 @@ import { cons, EMPTY, itemsOf, keywordValue, listOf } from "../terms/lists.ts";
 import type { Entry } from "../terms/map-entries.ts";
 import { mapOf } from "../terms/maps.ts";
 import { atomArgument, bytesArgument, listArgument, textArgument, tupleArgument } from "./arguments.ts";
-import type { NativeModule } from "./native-module.ts";
+import { delegateTo, type NativeModule } from "./native-module.ts";
 
 function getAttribute(module: Term, key: Term, otherwise: Term = null): Term {
   const value = openModule(module, "get_attribute/2").attributes.get(atomArgument(key, 2));
@@ -96,7 +96,7 @@ function putStruct(name: Term, fields: Term): Term {
     required: itemsOf(enforced ?? EMPTY) ?? [enforced],
   };
   const required = listOf(module.struct.required);
-  const build = (given: Term): Term => callRemote("elixir", "build_struct", [defaults, required, given]);
+  const build = (given: Term): Term => delegateTo("elixir", "build_struct")(defaults, required, given);
   module.functions.set(
     "__struct__/0",
     nativeDefinition(module.name, "__struct__/0", () => defaults),

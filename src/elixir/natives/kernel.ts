@@ -1,9 +1,10 @@
 /** Raising, applying functions, tuples, and the dispatch of protocols. */
 
 import { error, exit, raiseThrow, type Term } from "../../engine/kernel/index.ts";
-import { callFun, callRemote, externalFun } from "../runtime/closures.ts";
+import { callFun, callRemote, externalFun, publicModule } from "../runtime/closures.ts";
 import { badArgument, currentStack, reraise } from "../runtime/errors.ts";
 import { findExported, findModule } from "../runtime/modules.ts";
+import { adopted } from "../terms/foreign.ts";
 import * as kinds from "../terms/kinds.ts";
 import { listOf } from "../terms/lists.ts";
 import { structName } from "../terms/maps.ts";
@@ -85,7 +86,11 @@ export const KERNEL_MODULES: readonly NativeModule[] = [
       "list_to_tuple/1": (list) => listArgument(list),
       "function_exported/3": isExported,
       "make_fun/3": (module, name, arity) =>
-        externalFun(atomArgument(module), atomArgument(name, 2), integerArgument(arity, 3, 0, 255)),
+        externalFun(
+          publicModule(atomArgument(module), name, arity),
+          atomArgument(name, 2),
+          integerArgument(arity, 3, 0, 255),
+        ),
     },
     blocking: APPLY,
   },
@@ -93,6 +98,7 @@ export const KERNEL_MODULES: readonly NativeModule[] = [
     name: "elixir",
     functions: {
       "type_of/1": typeOf,
+      "adopted/1": adopted,
       "implementation/2": implementationFor,
       "stacktrace/0": currentStack,
       "fun_parts/1": (fun) => (kinds.isFun(fun) ? [fun.id, fun.arity, fun.env] : badArgument(1, "not a fun")),

@@ -1,7 +1,7 @@
 /** The part of a library module that is written in TypeScript. Functions are keyed by `name/arity`. */
 
-import { callRemote } from "../runtime/closures.ts";
 import type { Code } from "../runtime/machine.ts";
+import { linkTo } from "../runtime/modules.ts";
 
 export type Functions = Readonly<Record<string, Code>>;
 
@@ -17,5 +17,5 @@ export interface NativeModule {
 
 /** A `blocking` function that is written in Elixir, in another module. */
 export function delegateTo(module: string, name: string): Code {
-  return (...args) => callRemote(module, name, args);
+  return (...args) => linkTo(module, name, args.length).run(...args);
 }

@@ -13,10 +13,11 @@ import {
   sys,
 } from "../../engine/otp/index.ts";
 import { replyByPid } from "../runtime/behaviours.ts";
-import { context } from "../runtime/errors.ts";
+import { badArgument, context } from "../runtime/errors.ts";
 import { continueAs, ELIXIR } from "../runtime/execution.ts";
 import { type Code, waitFor } from "../runtime/machine.ts";
 import { onSharedState } from "../runtime/shared-state.ts";
+import { adopted } from "../terms/foreign.ts";
 import { isPid, type Tuple } from "../terms/kinds.ts";
 import { atomArgument, integerArgument } from "./arguments.ts";
 import type { NativeModule } from "./native-module.ts";
@@ -44,12 +45,12 @@ const client = (
     return waitFor((running) => ask(running, to, value, timeoutUs));
   });
 
-const SYSTEM_REQUESTS = {
-  get_state: sys.getState,
-  get_status: sys.getStatus,
-  suspend: sys.suspend,
-  resume: sys.resume,
-};
+const SYSTEM_REQUESTS = new Map<Term, typeof sys.getState>([
+  ["get_state", sys.getState],
+  ["get_status", sys.getStatus],
+  ["suspend", sys.suspend],
+  ["resume", sys.resume],
+]);
 
 export const OTP_BRIDGE_MODULES: readonly NativeModule[] = [
   {
@@ -75,9 +76,10 @@ export const OTP_BRIDGE_MODULES: readonly NativeModule[] = [
     blocking: {
       "call/3": client(call),
       "stop/3": client(stopServer),
-      "system/3": client((ctx, to, request, timeoutUs) =>
-        SYSTEM_REQUESTS[request as keyof typeof SYSTEM_REQUESTS](ctx, to, timeoutUs),
-      ),
+      "system/3": client(function* (ctx, to, request, timeoutUs) {
+        const ask = SYSTEM_REQUESTS.get(request) ?? badArgument(2, "not a system request");
+        return adopted(yield* ask(ctx, to, timeoutUs));
+      }),
       "replace_state/3": client((ctx, to, fun, timeoutUs) =>
         sys.replaceState(ctx, to, [ELIXIR, "replace_state", [fun]], timeoutUs),
       ),

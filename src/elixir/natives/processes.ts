@@ -1,7 +1,7 @@
 /** Spawning, and the flags and description of a process. */
 
 import type { Context, Mfa, Pid, ProcessInfoItem, Term } from "../../engine/kernel/index.ts";
-import { externalFun } from "../runtime/closures.ts";
+import { externalFun, publicModule } from "../runtime/closures.ts";
 import { badArgument, context } from "../runtime/errors.ts";
 import type { Code } from "../runtime/machine.ts";
 import { spawnable } from "../runtime/processes.ts";
@@ -30,7 +30,7 @@ function entryOf(what: readonly Term[]): readonly [Mfa, string] {
   if (what.length === 1) return [spawnable(isFun(first) ? first : badArgument(1, "not a fun"), []), "fn"];
   const [module, fn, args] = [atomArgument(first), atomArgument(name, 2), listArgument(list, 3)];
   return [
-    spawnable(externalFun(module, fn, args.length), args),
+    spawnable(externalFun(publicModule(module, fn, list), fn, args.length), args),
     `${moduleText(module)}.${fn}/${args.length}`,
   ];
 }

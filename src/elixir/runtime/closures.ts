@@ -11,7 +11,7 @@ import { atomName, type Fun, isAtom, isFun, type Tuple } from "../terms/kinds.ts
 import { EMPTY, listOf } from "../terms/lists.ts";
 import { errorIn } from "./errors.ts";
 import type { Code } from "./machine.ts";
-import { findModule, linkTo } from "./modules.ts";
+import { findModule, isInternalModule, linkTo } from "./modules.ts";
 
 /** A place at which a function can go on. */
 export interface Site {
@@ -25,7 +25,7 @@ export interface Site {
 const EXTERNAL = "&";
 
 export const CLOSURES = new Map<string, Code>([
-  [EXTERNAL, (env, ...args) => callRemote((env as Tuple)[0], (env as Tuple)[1], args)],
+  [EXTERNAL, (env, ...args) => linkTo(...(env as [string, string]), args.length).run(...args)],
 ]);
 
 /** A process begins with the frame `["apply", fun, arguments]`. */
@@ -63,5 +63,10 @@ export function callFun(fun: Term, args: Tuple): Term {
 export function callRemote(module: Term, name: Term, args: Tuple): Term {
   if (!isAtom(module) || !isAtom(name))
     errorIn("badarg", ["erlang", "apply", listOf([module, name, listOf(args)]), EMPTY]);
-  return linkTo(atomName(module), atomName(name), args.length).run(...args);
+  return linkTo(publicModule(atomName(module), name, listOf(args)), atomName(name), args.length).run(...args);
+}
+
+/** For a module that is known only at run time. The library's internal ones seem not to exist. */
+export function publicModule(module: string, name: Term, argumentsOrArity: Term): string {
+  return isInternalModule(module) ? errorIn("undef", [module, name, argumentsOrArity, EMPTY]) : module;
 }

@@ -20,12 +20,17 @@ export function currentStack(): Term {
   return MACHINE.at === null ? EMPTY : cons(MACHINE.at, EMPTY);
 }
 
+const WRONG_ARGUMENT = [TypeError, SyntaxError, URIError];
+
 /** Rethrows anything that Elixir code may not catch. */
 export function traced(thrown: unknown): TracedRaise {
   if (thrown instanceof TracedRaise) return thrown;
   if (thrown instanceof Raise) return new TracedRaise(thrown.class, thrown.reason, currentStack());
   // The engine has refused a string, an integer or a depth of recursion that is beyond its limits.
   if (thrown instanceof RangeError) return new TracedRaise("error", "system_limit", currentStack());
+  // A native function has met an argument that it does not check. The text of the exception depends on the engine.
+  if (WRONG_ARGUMENT.some((kind) => thrown instanceof kind))
+    return new TracedRaise("error", "badarg", currentStack());
   throw thrown;
 }
 

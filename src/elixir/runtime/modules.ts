@@ -82,6 +82,11 @@ export function isLibraryModule(name: string): boolean {
   return active.library.names.has(name);
 }
 
+/** The library's helpers check nothing, so a program may not call them. */
+export function isInternalModule(name: string): boolean {
+  return name.startsWith("elixir") && /^elixir(_|$)/.test(name) && isLibraryModule(name);
+}
+
 export function isNamedAtom(name: string): boolean {
   const { program, library } = active;
   return (

@@ -57,6 +57,7 @@ export class Node {
   readonly entries: Entries;
   readonly context: NodeContext;
   readonly acknowledge: NodeOptions["acknowledge"];
+  readonly containsErrors: NodeOptions["containsErrors"];
   /** Told of every domain event; an observer, it must not touch the node. */
   onEmit: ((event: string, data: Term, seq: number) => void) | undefined = undefined;
   /** Told of every `ctx.reportOutcome`; also an observer. */
@@ -130,6 +131,7 @@ export class Node {
     this.defects = options.defects ?? new Set();
     this.transmit = options.transmit ?? (() => undefined);
     this.acknowledge = options.acknowledge;
+    this.containsErrors = options.containsErrors;
     this.trace = new Trace(this, options.traceCapacity);
     this.streams = new Streams(options.seed, options.index);
     this.entries = new Entries(options.code);

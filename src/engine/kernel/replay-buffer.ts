@@ -42,6 +42,18 @@ export class ReplayBuffer {
     return this.injectedFailures;
   }
 
+  /** Runs `act`, which uses the buffer for other handlers, and puts back what it held. */
+  aside<T>(act: () => T): T {
+    const { count, limit, injectedFailures } = this;
+    const answers = this.answers.slice(0, count);
+    try {
+      return act();
+    } finally {
+      Object.assign(this, { count, limit, injectedFailures });
+      Object.assign(this.answers, answers);
+    }
+  }
+
   /** Makes it the beginning of a frame. */
   handTo(frame: Frame): void {
     frame.injectedFailures = this.injectedFailures;
@@ -63,4 +75,9 @@ export const REPLAY_BUFFER = new ReplayBuffer();
 /** Lets the running handler make any number of context calls before it blocks. It must bound their number itself. */
 export function keepAllResults(): void {
   REPLAY_BUFFER.keepAll();
+}
+
+/** Lets a handler step a node of its own, which shares nothing with the handler's. */
+export function withinTurn<T>(act: () => T): T {
+  return REPLAY_BUFFER.aside(act);
 }

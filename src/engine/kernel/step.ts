@@ -82,7 +82,7 @@ export function stepNode(node: Node): boolean {
         if (frame === undefined) runHandler(node, process, body);
         else advance(node, process, frame, body);
       } catch (raised) {
-        fail(process, raised);
+        fail(node, process, raised);
       }
       closeTurn(node, process);
     } else deliverMessage(node, process, from, body, causeNode, causeSeq);

@@ -5,7 +5,7 @@
  * end.
  *
  * Invariants
- * - Only `Raise` is caught here; any other exception is a programmer error and stops the run.
+ * - Only `Raise` is caught here; any other exception is a programmer error and stops the run, unless the node `containsErrors`.
  * - A turn changes the state of one process; it affects others only through signals.
  */
 
@@ -23,7 +23,7 @@ import { terminate } from "./lifecycle.ts";
 import { restIfSpent } from "./limit-check.ts";
 import type { Node } from "./node.ts";
 import { type Process, STATUS } from "./process.ts";
-import { exitReasonOf, Raise, SelfExit } from "./raise.ts";
+import { exitReasonOf, Raise, SelfExit, STACK } from "./raise.ts";
 import { endDeadline, startDeadline } from "./receive-timeout.ts";
 import type { Pid, Term } from "./term.ts";
 import { TIMED_CLASS } from "./timed-queue.ts";
@@ -47,7 +47,7 @@ export function turn(
     else if (frame.started === false) begin(node, process, frame);
     else advance(node, process, frame, kind === EVENT_KIND.timed_out ? TIMEOUT : body);
   } catch (raised) {
-    fail(process, raised);
+    fail(node, process, raised);
   }
   closeTurn(node, process);
 }
@@ -88,9 +88,11 @@ export function closeTurn(node: Node, process: Process): void {
 }
 
 /** Its code is over by an exception; should it still be busy, nothing may run or rebuild it again. */
-export function fail(process: Process, raised: unknown): void {
+export function fail(node: Node, process: Process, raised: unknown): void {
   if (raised instanceof Raise) process.end(exitReasonOf(raised));
   else if (raised instanceof SelfExit) process.end(raised.reason);
+  // The exception's text differs between JavaScript engines, so it must not enter the run.
+  else if (node.containsErrors?.() === true) process.end(["badarg", STACK]);
   else throw raised;
   process.frame = undefined;
 }

@@ -137,7 +137,12 @@ class SideBySide implements Checks {
   private tell(place: number, node: Node): void {
     const check = this.running[place] as RunningChecker;
     if (check.violation !== undefined) return;
-    check.afterEvent(node, this.world.nowUs);
+    try {
+      check.afterEvent(node, this.world.nowUs);
+    } catch (error) {
+      // A state that a console line has made unreadable is compared again once its process has restarted.
+      if (node.containsErrors?.() !== true) throw error;
+    }
     if (check.violation !== undefined) this.note(this.checkers[place] as Checker, check.violation);
   }
 

@@ -23,6 +23,7 @@ import {
 import { AppendLog } from "./append-log.ts";
 import { applyControl } from "./apply-control.ts";
 import { connectAll, type Outage, takeDown } from "./connections.ts";
+import { hasConsoleInput, tryReading } from "./console-errors.ts";
 import { Controls } from "./controls.ts";
 import type { Action, InputRecord } from "./faults/action.ts";
 import type { ActionSet } from "./faults/action-set.ts";
@@ -102,11 +103,12 @@ export class World {
     const defects = new Set(this.defects);
     const traceCapacity = traceCapacityOf(scenario.nodes, options.isLean === true);
     const acknowledge = (inputSeq: number): void => this.requests.reported(inputSeq, this.nowUs);
+    const containsErrors = (): boolean => hasConsoleInput(this);
     this.nodes = Array.from({ length: scenario.nodes }, (_, index) => {
       const transmit = (to: number, signal: RemoteSignal): void => this.transport.transmit(index, to, signal);
       const { schedulers, handlerCostUs } = scenario;
       const nodeOptions = { index, seed, code: this.code, schedulers, handlerCostUs, defects, transmit };
-      const node = new Node({ ...nodeOptions, traceCapacity, acknowledge });
+      const node = new Node({ ...nodeOptions, traceCapacity, acknowledge, containsErrors });
       node.trace.recording = options.isLean !== true;
       return node;
     });
@@ -144,7 +146,7 @@ export class World {
     this.steps++;
     if (node.halting) takeDown(this, node, 0);
     this.refresh(node);
-    if (this.scenario.measure !== undefined) this.measured = this.scenario.measure(this);
+    if (this.scenario.measure !== undefined) this.measure();
     this.observer?.(node);
     return true;
   }
@@ -268,13 +270,19 @@ export class World {
     this.transport.unclog(from, to);
   }
 
+  private measure(): void {
+    tryReading(this, () => {
+      this.measured = this.scenario.measure?.(this);
+    });
+  }
+
   private control(): boolean {
     const entry = this.controls.take();
     if (entry === undefined) return false;
     this.nowUs = Math.max(this.nowUs, entry.atUs);
     this.steps++;
     applyControl(this, entry.control);
-    if (this.scenario.measure !== undefined) this.measured = this.scenario.measure(this);
+    if (this.scenario.measure !== undefined) this.measure();
     return true;
   }
 }

@@ -40,7 +40,13 @@ defimpl Inspect, for: Float do
   def inspect(float, _opts) when abs(float) >= 1.0 and abs(float) < 1.0e16 and trunc(float) == float,
     do: "#{trunc(float)}.0"
 
-  def inspect(float, _opts), do: Float.to_string(float)
+  # A TypeScript process may have sent NaN or an infinity.
+  def inspect(float, opts) do
+    case :elixir.adopted(float) do
+      atom when is_atom(atom) -> Inspect.Atom.inspect(atom, opts)
+      _ -> Float.to_string(float)
+    end
+  end
 end
 
 defimpl Inspect, for: BitString do
@@ -123,6 +129,9 @@ end
 
 defimpl Inspect, for: Map do
   import Inspect.Algebra
+
+  # Protocols take the typed array of a TypeScript process for a map.
+  def inspect(array, opts) when not is_map(array), do: Inspect.List.inspect(:elixir.adopted(array), opts)
 
   def inspect(map, opts) do
     pairs = :maps.to_list(map)

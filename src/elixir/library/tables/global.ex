@@ -214,7 +214,7 @@ defmodule :elixir_global_server do
   # Starts the server where it does not run yet.
   def call(node, request) do
     with {:down, :noproc} <- :elixir_service.call(address(node), request) do
-      {_, ref} = Node.spawn_monitor(node, :elixir_global_server, :ensure, [])
+      {_, ref} = Node.spawn_monitor(node, &:elixir_global_server.ensure/0)
       :elixir_service.await(ref)
       :elixir_service.call(address(node), request)
     end
