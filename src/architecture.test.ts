@@ -37,7 +37,9 @@ const architecture: Architecture = {
     otp: layer("engine/otp/", ["base", "kernel"]),
     world: layer("engine/world/", toOtp),
     "elixir loader": layer("elixir/(load|index)\\.ts$", ["elixir"], ["web-tree-sitter"]),
-    elixir: layer("elixir/", toOtp),
+    // The page reads and writes bundles without loading the compiler.
+    "elixir files": layer("elixir/project/(bundle|files)\\.ts$", []),
+    elixir: layer("elixir/", [...toOtp, "elixir files"]),
     foundation: layer("platform/foundation/", engine),
     tables: { ...layer("platform/mabeam/tables/", [...engine, "mabeam"]), npm: ["papaparse"] },
     security: {
@@ -71,7 +73,7 @@ const architecture: Architecture = {
       [...analysis, "catalog"],
       ["comlink", "fflate", "@noble/hashes", "lezer-elixir", "valibot", "virtual:*"],
     ),
-    web: layer("web/", [...analysis, "catalog", "host"], [...screen, ...editor]),
+    web: layer("web/", [...analysis, "catalog", "host", "elixir files"], [...screen, ...editor]),
     dev: layer("dev/", [...analysis, "feature"]),
     api: layer(
       "(api/|index\\.ts$)",
@@ -80,12 +82,12 @@ const architecture: Architecture = {
     ),
     code: layer(
       "code/",
-      [...analysis, "feature", "catalog", "host", "api"],
+      [...analysis, "feature", "catalog", "host", "api", "elixir loader", "elixir files"],
       ["@lezer/*", "comlink", "sucrase"],
     ),
     cli: layer(
       "cli/",
-      [...analysis, "catalog", "command catalog", "host", "dev", "api", "code", "elixir loader"],
+      [...analysis, "catalog", "command catalog", "host", "dev", "api", "code", "elixir loader", "elixir files"],
       ["node:*", "@nats-io/*"],
     ),
   },

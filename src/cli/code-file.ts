@@ -1,7 +1,12 @@
-/** A user's TypeScript or Python file on the command line. There is no sandbox here: the file runs with the user's own rights. */
+/** A user's TypeScript or Python file, or Elixir project, on the command line. There is no sandbox here: the file runs with the user's own rights. */
 
 import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
-import { hasResource, readResource } from "../api/resources.ts";
+import { attachText, hasResource, readResource } from "../api/resources.ts";
+import { findScenario } from "../catalog/scenarios.ts";
+import { bundleOf } from "../elixir/project/bundle.ts";
+import { isElixirFile, isErlangFile } from "../elixir/project/files.ts";
+import { readProject } from "./elixir-project.ts";
+import { namesFolder } from "./files.ts";
 import { checkCode } from "../code/check.ts";
 import { CodeError } from "../code/code-error.ts";
 import { installScenario } from "../code/install.ts";
@@ -19,16 +24,32 @@ import { note } from "./subcommand.ts";
 const INHERITED = "mabeam:code";
 
 export function isCodeFile(name: string | undefined): name is string {
-  return name !== undefined && (/\.m?[jt]s$/i.test(name) || isPython(name));
+  return name !== undefined && (/\.m?[jt]s$/i.test(name) || isPython(name) || isProjectPath(name));
 }
 
-export function scenarioOfFile(path: string): Result<Scenario> {
-  const reference = attachFile(path);
+/** An Elixir file or a folder. A scenario's id means that scenario, even beside a folder of its name. */
+export function isProjectPath(name: string): boolean {
+  return isElixirFile(name) || isErlangFile(name) || (name !== "" && namesFolder(name) && !findScenario(name).ok);
+}
+
+/** Only an Elixir project can have several paths. */
+export async function scenarioOfFile(path: string, ...others: readonly string[]): Promise<Result<Scenario>> {
+  const reference = isProjectPath(path) ? attachProject([path, ...others]) : attachFile(path);
   return reference.ok ? install(reference.value, path) : reference;
 }
 
+/** A single file is attached as it is, as on the page. */
+export function attachProject(paths: readonly string[]): Result<string> {
+  const project = readProject(paths);
+  if (!project.ok) return project;
+  const { name, files } = project.value;
+  const [first] = files;
+  if (first?.file === name && files.length === 1) return ok(attachText(name, first.text));
+  return ok(attachText(`${name}.ex`, bundleOf(files)));
+}
+
 /** Undefined for a journal without code. */
-export function scenarioOfJournal(journal: Journal, isAllowed: boolean): Result<Scenario> | undefined {
+export async function scenarioOfJournal(journal: Journal, isAllowed: boolean): Promise<Result<Scenario> | undefined> {
   const reference = codeIn(journal.parameters);
   if (reference === undefined) return undefined;
   const name = fileNameOf(reference);
@@ -44,9 +65,9 @@ export function scenarioOfJournal(journal: Journal, isAllowed: boolean): Result<
 }
 
 /** In a worker thread: loads the file that the command has loaded, if any. */
-export function inheritCode(): void {
+export async function inheritCode(): Promise<void> {
   const reference = getEnvironmentData(INHERITED);
-  if (typeof reference === "string") installScenario(load(codeOf(reference), loadCode), reference);
+  if (typeof reference === "string") await adoptCode(reference);
 }
 
 /** The reference of the file that the command has loaded, if any. */
@@ -56,13 +77,14 @@ export function loadedCode(): string | undefined {
 
 /** In a thread of `worker`: loads the file that a command on another machine has loaded. It must be attached. */
 export async function adoptCode(reference: string): Promise<Scenario> {
-  return installScenario(load(codeOf(reference), loadCode), reference);
+  return installScenario(await load(codeOf(reference), loadCode), reference);
 }
 
-function install(reference: string, origin: string): Result<Scenario> {
-  note(`running ${origin} with your user's rights, without a sandbox`);
+async function install(reference: string, origin: string): Promise<Result<Scenario>> {
+  // Elixir code reaches nothing but the simulated cluster.
+  if (!isElixirFile(fileNameOf(reference))) note(`running ${origin} with your user's rights, without a sandbox`);
   try {
-    const scenario = installScenario(load(codeOf(reference), checkCode), reference);
+    const scenario = installScenario(await load(codeOf(reference), checkCode), reference);
     setEnvironmentData(INHERITED, reference);
     return ok(scenario);
   } catch (error) {
@@ -71,7 +93,8 @@ function install(reference: string, origin: string): Result<Scenario> {
   }
 }
 
-function load(code: UserCode, loadTypeScript: (code: UserCode) => Scenario): Scenario {
+async function load(code: UserCode, loadTypeScript: (code: UserCode) => Scenario): Promise<Scenario> {
+  if (isElixirFile(code.fileName)) return (await import("../code/elixir/load-elixir.ts")).scenarioOfElixir(code);
   return isPython(code.fileName) ? loadPython(code, pythonThread) : loadTypeScript(code);
 }
 

@@ -48,14 +48,14 @@ export const exportCommand: Subcommand = {
     if (!checked.ok) return fail(checked.error);
     if (!FORMAT_IDS.includes(id)) return fail(`there is no format "${id}"; known: ${FORMAT_IDS.join(", ")}`);
     const ofFeature = await loadFeatureFormat(id);
-    const run = openAndRun(parsed.value, isModelFormat(id) ? whyNoModel : ofFeature?.whyUnavailable);
+    const run = await openAndRun(parsed.value, isModelFormat(id) ? whyNoModel : ofFeature?.whyUnavailable);
     if (!run.ok) return fail(run.error);
     return isFolderWanted ? deliverFolder(run.value, out) : deliverFile(run.value, ofFeature ?? id, out);
   },
 };
 
-function openAndRun(options: ParsedOptions, whyUnavailable: ExportFormat["whyUnavailable"]): Result<Run> {
-  const plan = planOf(options);
+async function openAndRun(options: ParsedOptions, whyUnavailable: ExportFormat["whyUnavailable"]): Promise<Result<Run>> {
+  const plan = await planOf(options);
   if (!plan.ok) return plan;
   const run = openPlan(plan.value, { checks: true });
   const problem = whyUnavailable?.(run.world.scenario);

@@ -48,7 +48,7 @@ export const historyCommand: Subcommand = {
     const parsed = parseOptions(args, OPTIONS);
     if (!parsed.ok) return fail(parsed.error);
     const { flags, values } = parsed.value;
-    const plan = planOf(parsed.value, findWithClients);
+    const plan = await planOf(parsed.value, findWithClients);
     if (!plan.ok) return fail(plan.error);
     const lagUs = durationOption(values, "lag", `${LAG_US}us`);
     if (!lagUs.ok) return fail(lagUs.error);

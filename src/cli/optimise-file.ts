@@ -36,8 +36,8 @@ interface Outcome {
   readonly failed: number;
 }
 
-export function ownObjective(path: string): Result<OwnObjective> {
-  const scenario = scenarioOfFile(path);
+export async function ownObjective(path: string): Promise<Result<OwnObjective>> {
+  const scenario = await scenarioOfFile(path);
   if (!scenario.ok) return scenario;
   const objective = objectiveOfScenario(scenario.value);
   const needed = isPython(path)

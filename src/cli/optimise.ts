@@ -41,7 +41,7 @@ export const optimiseCommand: Subcommand = {
   async run(args) {
     const parsed = parseOptions(args, OPTIONS);
     if (!parsed.ok) return fail(parsed.error);
-    const plan = planOf(parsed.value.values);
+    const plan = await planOf(parsed.value.values);
     if (!plan.ok) return fail(plan.error);
     const asJson = parsed.value.flags.has("json");
     if (parsed.value.flags.has("gates")) {
@@ -83,9 +83,9 @@ interface Plan extends SearchPlan {
   readonly objective: Objective | OwnObjective;
 }
 
-function planOf(values: ReadonlyMap<string, string>): Result<Plan> {
+async function planOf(values: ReadonlyMap<string, string>): Promise<Result<Plan>> {
   const name = values.get("objective") ?? "hartmann6";
-  const objective = isCodeFile(name) ? ownObjective(name) : pick(OBJECTIVES, "objective", name);
+  const objective = isCodeFile(name) ? await ownObjective(name) : pick(OBJECTIVES, "objective", name);
   if (!objective.ok) return objective;
   const wanted = values.get("sampler");
   const sampler = wanted === undefined ? ok(undefined) : pick(SAMPLERS, "sampler", wanted);

@@ -35,7 +35,7 @@ import {
 import type { Scenario } from "../engine/world/scenario.ts";
 import { codeIn } from "../host/user-code.ts";
 import { featureIdsIn, WITH_PARAMETER } from "../platform/cluster/index.ts";
-import { isCodeFile, scenarioOfFile, scenarioOfJournal } from "./code-file.ts";
+import { isCodeFile, isProjectPath, scenarioOfFile, scenarioOfJournal } from "./code-file.ts";
 import { FILE_OPTIONS } from "./file-parameters.ts";
 import { readBytes } from "./files.ts";
 import { startProgress } from "./progress.ts";
@@ -61,6 +61,7 @@ export function planOptions(own: Pick<OptionSpec, "values" | "flags">): OptionSp
     lists: ["with", "set", "defect"],
     flags: [...own.flags, "no-limits", "allow-code"],
     takesScenario: true,
+    takesSeveral: isProjectPath,
   };
 }
 
@@ -85,19 +86,19 @@ const SLICE_US = 100_000;
 const OUTCOMES_SHOWN = 20;
 
 /** Reads SCENARIO and the options of `PLAN_USAGE`; every refusal names the option or file that is wrong. */
-export function planOf(
+export async function planOf(
   { positional, values, flags }: ParsedOptions,
   find: (id: string) => Result<Scenario> = findScenario,
-): Result<RunPlan> {
+): Promise<Result<RunPlan>> {
   const limits = flags.has("no-limits") ? NO_LIMITS : INPUT_LIMITS;
   const journal = readJournal(values.get("input"), limits);
   if (!journal.ok) return journal;
   const recorded = journal.value;
   const id = positional[0] ?? recorded?.scenario ?? impliedScenario(values);
   if (id === undefined) return err("no scenario given; name one, or pass --input FILE; see --help");
-  const found = isCodeFile(id)
-    ? scenarioOfFile(id)
-    : ((recorded && scenarioOfJournal(recorded, flags.has("allow-code"))) ?? find(id));
+  const found = isCodeFile(positional[0])
+    ? await scenarioOfFile(id, ...positional.slice(1))
+    : ((recorded && (await scenarioOfJournal(recorded, flags.has("allow-code")))) ?? find(id));
   if (!found.ok) return found;
   const seed = parseSeed(values.get("seed") ?? String(recorded?.seed ?? DEFAULT_SEED));
   if (!seed.ok) return seed;

@@ -22,7 +22,7 @@ import { chooseByPrefix, runSpread } from "./workers/run-spread.ts";
 
 const USAGE = `usage: mabeam run SCENARIO [options]
 
-SCENARIO is the id of a built-in scenario, or your own FILE.ts or FILE.py (docs/code.md).
+SCENARIO is the id of a built-in scenario, your own FILE.ts or FILE.py (docs/code.md), or Elixir files or a project folder.
 
 ${PLAN_USAGE}
   --no-checks       do not check invariants (for timing)
@@ -43,7 +43,7 @@ export const runCommand: Subcommand = {
   async run(args) {
     const parsed = parseOptions(args, OPTIONS);
     if (!parsed.ok) return fail(parsed.error);
-    const plan = planOf(parsed.value);
+    const plan = await planOf(parsed.value);
     if (!plan.ok) return fail(plan.error);
     const { flags } = parsed.value;
     const problem = flags.has("summary") ? whyNoSummary(plan.value) : undefined;
@@ -56,8 +56,8 @@ interface Plan extends RunPlan {
   readonly workers: number | "auto";
 }
 
-function planOf(options: ParsedOptions): Result<Plan> {
-  const plan = planOfRun(options);
+async function planOf(options: ParsedOptions): Promise<Result<Plan>> {
+  const plan = await planOfRun(options);
   if (!plan.ok) return plan;
   const workers = parseWorkers(options.values.get("workers") ?? "1");
   return workers.ok ? ok({ ...plan.value, workers: workers.value }) : workers;

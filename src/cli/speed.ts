@@ -41,7 +41,7 @@ export const speedCommand: Subcommand = {
       takesScenario: true,
     });
     if (!parsed.ok) return fail(parsed.error);
-    const plan = planOf(parsed.value);
+    const plan = await planOf(parsed.value);
     if (!plan.ok) return fail(plan.error);
     if (plan.value.untilUs < LEGS) return fail(`--until must be at least ${LEGS}us`);
     const checked = openPlan(plan.value, { checks: true, isLean: true });

@@ -28,11 +28,13 @@ export interface OptionSpec {
   readonly flags: readonly string[];
   /** Whether one positional argument, the scenario, is allowed. */
   readonly takesScenario?: boolean;
+  /** More positional arguments are allowed if this accepts them all. */
+  readonly takesSeveral?: (word: string) => boolean;
 }
 
 /** Reads `--name value`, `--name=value` and `--flag`. Every argument is either used or refused by name. */
 export function parseOptions(args: readonly string[], spec: OptionSpec): Result<ParsedOptions> {
-  const { lists = [], takesScenario = false } = spec;
+  const { lists = [], takesScenario = false, takesSeveral } = spec;
   const valued = [...spec.values, ...lists];
   const known = [...valued, ...spec.flags];
   const options = Object.fromEntries(valued.map((name) => [name, { type: "string" as const }]));
@@ -44,7 +46,8 @@ export function parseOptions(args: readonly string[], spec: OptionSpec): Result<
   for (const token of tokens) {
     if (token.kind === "option-terminator") continue;
     if (token.kind === "positional") {
-      if (!takesScenario || positional.length > 0)
+      const isAnother = takesSeveral !== undefined && [...positional, token.value].every(takesSeveral);
+      if (!takesScenario || (positional.length > 0 && !isAnother))
         return err(strayWord(token.value, args[token.index - 1], known));
       positional.push(token.value);
       continue;

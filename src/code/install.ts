@@ -13,7 +13,7 @@ export function installScenario(given: Scenario, initial = ""): Scenario {
     ...scenario,
     parameters: [
       ...scenario.parameters,
-      { name: CODE_PARAMETER, title: "Code", initial, file: { accept: ".ts,.py" } },
+      { name: CODE_PARAMETER, title: "Code", initial, file: { accept: ".ts,.py,.ex,.exs" } },
     ],
     code: (parameters, resources) => scenario.code(own(parameters), resources),
     boot: (node, parameters) => scenario.boot(node, own(parameters)),

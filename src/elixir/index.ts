@@ -3,3 +3,5 @@
 export { loadElixir } from "./load.ts";
 export { runScript } from "./script.ts";
 export { CompileError } from "./syntax/compile-error.ts";
+export { applicationOf, NODES_MAX } from "./project/application.ts";
+export type { CompiledProject } from "./project/compile-project.ts";

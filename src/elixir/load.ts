@@ -6,6 +6,7 @@ import { type Compiled, compileSource } from "./compiler/compile-source.ts";
 import { createLibrary } from "./compiler/library.ts";
 import { NATIVE_MODULES } from "./natives/all.ts";
 import grammarUrl from "./parser/tree-sitter-elixir.wasm?url&inline";
+import { type CompiledProject, compileProject, type ProjectOptions } from "./project/compile-project.ts";
 import { installLibrary, type Program } from "./runtime/modules.ts";
 import type { SourceFile } from "./syntax/read-source.ts";
 import { type Parse, type SyntaxNode, TREE_DEPTH_MAX } from "./syntax/syntax-node.ts";
@@ -13,6 +14,8 @@ import { type Parse, type SyntaxNode, TREE_DEPTH_MAX } from "./syntax/syntax-nod
 export interface Elixir {
   /** Throws a `CompileError`. */
   readonly compile: (source: SourceFile, base?: Program) => Compiled;
+  /** Throws a `CompileError`. The files may come in any order, and may include mix.exs and config/. */
+  readonly compileProject: (files: readonly SourceFile[], options?: ProjectOptions) => CompiledProject;
   readonly library: ReturnType<typeof createLibrary>;
 }
 
@@ -69,7 +72,11 @@ async function load(): Promise<Elixir> {
   const sources = Object.entries(SOURCES).map(([path, text]) => ({ file: path.slice("./".length), text }));
   const library = createLibrary(sources, NATIVE_MODULES, parse);
   installLibrary(library);
-  return { compile: (source, base) => compileSource(source, parse, base), library };
+  return {
+    compile: (source, base) => compileSource(source, parse, base),
+    compileProject: (files, options) => compileProject(files, parse, options),
+    library,
+  };
 }
 
 let loading: Promise<Elixir> | undefined;

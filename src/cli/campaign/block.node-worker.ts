@@ -6,5 +6,5 @@ import { inheritCode } from "../code-file.ts";
 import { type Block, carryOut } from "./block.ts";
 
 await loadSimd();
-inheritCode();
+await inheritCode();
 parentPort?.on("message", (block: Block) => parentPort?.postMessage(carryOut(block)));

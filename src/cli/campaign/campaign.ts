@@ -49,7 +49,7 @@ export const campaignCommand: Subcommand = {
   async run(args) {
     const parsed = parseOptions(args, OPTIONS);
     if (!parsed.ok) return fail(parsed.error);
-    const plan = planOf(parsed.value);
+    const plan = await planOf(parsed.value);
     if (!plan.ok) return fail(plan.error);
     if (!plan.value.isCatalogue) noteUnused(parsed.value, ["page"], "without --plant all");
     if (plan.value.nats !== undefined) noteUnused(parsed.value, ["threads"], "with --nats");

@@ -9,7 +9,7 @@ import { failureText, journalText } from "./failure.ts";
 import { OPTIONS, planOf } from "./plan.ts";
 
 const SEEDS = Array.from({ length: 100 }, (_, index) => index + 1);
-const planFor = (line: string) => planOf(parseOptions(line.split(" "), OPTIONS).value).value;
+const planFor = async (line: string) => (await planOf(parseOptions(line.split(" "), OPTIONS).value)).value;
 
 function drawAll(parameters = {}) {
   const block = { scenario: "platform", parameters, defects: [] };
@@ -38,13 +38,13 @@ it.each([
   ["platform --with=", false],
   ["platform --set with=serving", false],
   ["platform --plant raft_small_quorum", false],
-])("campaign %s draws features: %s", (line, isDrawn) => {
-  expect(planFor(line).drawsFeatures).toBe(isDrawn);
+])("campaign %s draws features: %s", async (line, isDrawn) => {
+  expect((await planFor(line)).drawsFeatures).toBe(isDrawn);
 });
 
 it("a failure's command and journal carry what was drawn", { timeout: 60_000 }, async () => {
   const options = "--set nodes=3 --faults 500ms --healthy 500ms";
-  const plan = planFor(`platform ${options}`);
+  const plan = await planFor(`platform ${options}`);
   const first = 1 + drawAll(plan.parameters).findIndex((one) => one.features.length === 1 && one.protocol);
   const { parameters, phases, drawsFeatures } = plan;
   const block = { scenario: "platform", parameters, drawsFeatures, defects: [], first, count: 1, ...phases };

@@ -36,7 +36,7 @@ export function failureText(
     `  ${outcome.faults.length} faults${shrinking}:`,
     ...faults.map(({ atUs, action }) => `    t ${secondsOf(atUs)} s  ${describeAction(action, ALL_ACTIONS)}`),
     ...(healing === undefined ? [] : [`    t ${secondsOf(healing.atUs)} s  heal all faults`]),
-    `  reproduce: mabeam campaign --scenario ${file ?? scenario} --first ${seed} --seeds 1${chosen}${phaseOptions}${planted}`,
+    `  reproduce: mabeam campaign ${file?.includes(" ") ? file : `--scenario ${file ?? scenario}`} --first ${seed} --seeds 1${chosen}${phaseOptions}${planted}`,
   ].join("\n");
 }
 

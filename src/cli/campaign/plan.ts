@@ -9,7 +9,7 @@ import { err, ok, type Result } from "../../engine/base/index.ts";
 import { SEED_MAX } from "../../engine/world/journal.ts";
 import type { Parameters } from "../../engine/world/scenario.ts";
 import { WITH_PARAMETER } from "../../platform/cluster/index.ts";
-import { isCodeFile, scenarioOfFile } from "../code-file.ts";
+import { isCodeFile, isProjectPath, scenarioOfFile } from "../code-file.ts";
 import { attachSettings, FILE_OPTIONS } from "../file-parameters.ts";
 import { outputPath } from "../files.ts";
 import { NATS_OPTIONS, type NatsServer, natsServerOf } from "../nats/options.ts";
@@ -59,6 +59,7 @@ export const OPTIONS = {
   lists: ["with", "set"],
   flags: ["json"],
   takesScenario: true,
+  takesSeveral: isProjectPath,
 };
 
 const FAULTS = "8s";
@@ -66,7 +67,7 @@ const HEALTHY = "4s";
 const THREADS_MAX = 1_024;
 const ALL = "all";
 
-export function planOf({ positional, values, flags }: ParsedOptions): Result<Plan> {
+export async function planOf({ positional, values, flags }: ParsedOptions): Promise<Result<Plan>> {
   const name = values.get("plant");
   const plant = name === undefined || name === ALL ? undefined : findSeededBug(name);
   if (plant?.ok === false) return err(unknownDefect(name ?? ""));
@@ -74,7 +75,7 @@ export function planOf({ positional, values, flags }: ParsedOptions): Result<Pla
   // With a seeded bug, --with adds to the bug's own scenario.
   const implied = plant !== undefined && values.has("with") ? undefined : impliedScenario(values);
   const chosen = positional[0] ?? values.get("scenario") ?? implied;
-  const scenarios = scenariosOf(chosen ?? plant?.value.scenario);
+  const scenarios = await scenariosOf(chosen ?? plant?.value.scenario, positional.slice(1));
   if (!scenarios.ok) return scenarios;
   const parameters = parametersOf(values, name === ALL ? [] : scenarios.value, plant ? [plant.value.id] : []);
   if (!parameters.ok) return parameters;
@@ -103,7 +104,7 @@ export function planOf({ positional, values, flags }: ParsedOptions): Result<Pla
   );
   return ok({
     scenarios: scenarios.value,
-    file: isCodeFile(chosen) ? chosen : undefined,
+    file: isCodeFile(chosen) ? [chosen, ...positional.slice(1)].map(shellWord).join(" ") : undefined,
     parameters: parameters.value,
     // A seeded bug keeps the runs whose seeds are recorded.
     drawsFeatures: name === undefined && !isCodeFile(chosen) && !(WITH_PARAMETER in parameters.value),
@@ -143,8 +144,8 @@ function parametersOf(
   return setup.ok ? given : setup;
 }
 
-function scenariosOf(id: string | undefined): Result<readonly string[]> {
+async function scenariosOf(id: string | undefined, others: readonly string[]): Promise<Result<readonly string[]>> {
   if (id === undefined) return ok(SCENARIOS.map((scenario) => scenario.id));
-  const found = isCodeFile(id) ? scenarioOfFile(id) : findScenario(id);
+  const found = isCodeFile(id) ? await scenarioOfFile(id, ...others) : findScenario(id);
   return found.ok ? ok([found.value.id]) : found;
 }

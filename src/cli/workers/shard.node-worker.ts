@@ -29,7 +29,7 @@ function threadTimeMs(): number | undefined {
 }
 
 await loadSimd();
-inheritCode();
+await inheritCode();
 if (parentPort !== null) {
   serveShard({
     wire: wireOf(parentPort),

@@ -15,7 +15,7 @@ export interface DefaultRun {
 /** Runs a scenario with its default seed and parameters. */
 export async function defaultRunOf(id: string, until: string): Promise<DefaultRun> {
   await loadSimd();
-  const plan = planOf({ positional: [id], values: new Map([["until", until]]), flags: new Set() });
+  const plan = await planOf({ positional: [id], values: new Map([["until", until]]), flags: new Set() });
   if (!plan.ok) throw new Error(plan.error);
   const run = openPlan(plan.value, { checks: false, isLean: true });
   const times = new Map<string, string[]>();

@@ -19,7 +19,7 @@ import type { Parse } from "../syntax/syntax-node.ts";
 import { type Fun, moduleText } from "../terms/kinds.ts";
 import { isPartOfElixir } from "./elixir-modules.ts";
 import { newScope } from "./library.ts";
-import type { Reference, Scope } from "./scope.ts";
+import type { Reference, Scope, Unit } from "./scope.ts";
 
 export interface Compiled {
   readonly program: Program;
@@ -29,13 +29,19 @@ export interface Compiled {
   readonly warnings: readonly Problem[];
 }
 
-const byLine = (problems: readonly Problem[]): Problem[] =>
-  [...new Map(problems.map((one) => [`${one.line} ${one.message}`, one])).values()].sort(
-    (a, b) => a.line - b.line,
+export const byLine = (problems: readonly Problem[]): Problem[] =>
+  [...new Map(problems.map((one) => [`${one.file}:${one.line} ${one.message}`, one])).values()].sort((a, b) =>
+    a.file === b.file ? a.line - b.line : a.file < b.file ? -1 : 1,
   );
 
+export function programIdOf(texts: readonly string[]): string {
+  const lanes = createLanes();
+  for (const text of texts) mixString(lanes, text);
+  return [...lanes].map((lane) => (lane >>> 0).toString(36)).join("");
+}
+
 /** Collects the atoms of the user's own text, and refuses its calls of the library's helpers, which check nothing. */
-function survey(ast: Ast, atoms: Set<string>, scope: Scope): Ast {
+export function survey(ast: Ast, atoms: Set<string>, scope: Scope): Ast {
   const module = isCall(ast, ".", 2) ? atomIn(ast.args[0]) : undefined;
   if (module !== undefined && isInternalModule(module))
     scope.unsupported(`the internal module :${module}`, (ast as Call).line);
@@ -51,7 +57,9 @@ function isUndefined({ module, key }: Reference): boolean {
 }
 
 /** Throws the list of what is unsupported, if there is any, and returns the warnings. */
-function check({ unit }: Scope): Problem[] {
+export function check(
+  unit: Pick<Unit, "references" | "unsupported"> & Pick<Program, "modules">,
+): Problem[] {
   const missing = unit.references.filter(isUndefined);
   const needsRequire = ({ module, key }: Reference): boolean =>
     findModule(module)?.functions.get(key)?.kind === "defmacro";
@@ -71,11 +79,9 @@ function check({ unit }: Scope): Problem[] {
 
 /** Throws a `CompileError`. The program has the modules of `base` as well. */
 export function compileSource(source: SourceFile, parse: Parse, base: Program = EMPTY_PROGRAM): Compiled {
-  const lanes = createLanes();
-  for (const text of [base.id, source.file, source.text]) mixString(lanes, text);
   const modules = new Map(base.modules);
   const program: Program = {
-    id: [...lanes].map((lane) => (lane >>> 0).toString(36)).join(""),
+    id: programIdOf([base.id, source.file, source.text]),
     modules,
     atoms: new Set(base.atoms),
   };
@@ -90,7 +96,7 @@ export function compileSource(source: SourceFile, parse: Parse, base: Program = 
       const { id } = scope.builder;
       const run = scope.builder.finish();
       CLOSURES.set(`${id} main`, () => run());
-      return { program, main: { $: "fun", id: `${id} main`, arity: 0, env: [] }, warnings: check(scope) };
+      return { program, main: { $: "fun", id: `${id} main`, arity: 0, env: [] }, warnings: check(scope.unit) };
     });
   } catch (thrown) {
     if (thrown instanceof RangeError) scope.fail(TOO_DEEP);

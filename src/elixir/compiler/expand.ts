@@ -1,6 +1,6 @@
 /** Finds what a call refers to, and expands aliases and macros. */
 
-import { type Definition, findModule } from "../runtime/modules.ts";
+import { type Definition, findCompiled } from "../runtime/modules.ts";
 import { negate } from "../runtime/operators.ts";
 import { type Ast, atomIn, type Call, isCall, literal } from "../syntax/ast.ts";
 import { toTerm } from "../syntax/ast-terms.ts";
@@ -41,7 +41,7 @@ export function isMacro(definition: Definition | undefined): definition is Defin
 }
 
 function exported(module: string, key: string): Definition | undefined {
-  const definition = findModule(module)?.functions.get(key);
+  const definition = findCompiled(module)?.functions.get(key);
   return definition?.kind === "def" || definition?.kind === "defmacro" ? definition : undefined;
 }
 

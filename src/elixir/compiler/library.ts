@@ -23,13 +23,18 @@ import { KERNEL, Scope, type Unit } from "./scope.ts";
 const DEFINITION =
   /^def(?:module|protocol|impl) (:?[\w.]+)(?:, for: ([\w.]+|\[[\w.,\s]+\]))? do$[\s\S]*?^end$/gm;
 
-export function newScope(file: string, prefix: string, modules: Map<string, ElixirModule>): Scope {
+/** The files of a project share their `lists`. */
+export function newScope(
+  file: string,
+  prefix: string,
+  modules: Map<string, ElixirModule>,
+  lists: Pick<Unit, "references" | "unsupported"> = { references: [], unsupported: [] },
+): Scope {
   const unit: Unit = {
     file,
     prefix,
     modules,
-    references: [],
-    unsupported: [],
+    ...lists,
     compile: compileExpression,
     count: 0,
   };

@@ -1,5 +1,6 @@
 /** Every native module. Several entries may add to the same Elixir module. */
 
+import { OBSERVER_MODULE } from "../project/observe.ts";
 import { ATOM_MODULE } from "./atoms.ts";
 import { COMPILATION_MODULES } from "./compilation.ts";
 import { CONVERSION_MODULES } from "./conversions.ts";

@@ -48,6 +48,8 @@ export interface Program {
   readonly modules: ReadonlyMap<string, ElixirModule>;
   /** The names of the atoms in its sources, and of those that were made while it was compiled. */
   readonly atoms: Set<string>;
+  /** Of a project: compiles a module that is needed before its turn. */
+  readonly compileOnDemand?: (name: string) => ElixirModule | undefined;
 }
 
 export interface Library {
@@ -112,8 +114,13 @@ export function activeProgram(): Program {
   return active.program;
 }
 
-export function findModule(name: string): ElixirModule | undefined {
+/** As `findModule`, where the module is not needed before the run. Compiling it now could close a cycle. */
+export function findCompiled(name: string): ElixirModule | undefined {
   return active.program.modules.get(name) ?? active.library.find(name);
+}
+
+export function findModule(name: string): ElixirModule | undefined {
+  return findCompiled(name) ?? active.program.compileOnDemand?.(name);
 }
 
 export function findExported(module: string, name: string, arity: number): Definition | undefined {

@@ -49,12 +49,12 @@ const auditCommand: Subcommand = {
 
 export const COMMANDS: readonly Subcommand[] = [auditCommand];
 
-function exportLog(args: readonly string[]): number {
+async function exportLog(args: readonly string[]): Promise<number> {
   const parsed = parseOptions(args, planOptions({ values: ["out"], flags: [] }));
   if (!parsed.ok) return fail(parsed.error);
   const out = outputPath("out", parsed.value.values.get("out"));
   if (!out.ok) return fail(out.error);
-  const plan = planOf(parsed.value);
+  const plan = await planOf(parsed.value);
   if (!plan.ok) return fail(plan.error);
   const { id, features } = plan.value.scenario;
   if (!features?.some((feature) => feature.id === manifest.platformFeature.id))

@@ -1,0 +1,166 @@
+# What invariants call is native. They run outside any process, so they cannot change the run.
+defmodule MABEAM.Simulation do
+  defmacro __using__(options) do
+    quote do
+      import MABEAM.Simulation
+      def __simulation__, do: unquote(options)
+    end
+  end
+
+  def states(name) when is_atom(name), do: Map.new(:elixir_application.read(:states, name))
+  def tables(name) when is_atom(name), do: Map.new(:elixir_application.read(:tables, name))
+
+  def servers(module) when is_atom(module),
+    do: for({_node, servers} <- :elixir_application.read(:servers, module), server <- servers, do: server)
+
+  def up_nodes, do: for({node, _} <- :elixir_application.read(:nodes, nil), do: node)
+  def now_ms, do: :elixir_application.read(:now, nil)
+  def healthy_for?(ms) when is_integer(ms), do: :elixir_application.read(:healthy, ms)
+end
+
+# Runs a project on a node of a scenario: `plan/3` at compile time, and `boot/2` as the node's first process.
+defmodule :elixir_application do
+  @restart_ms 100
+  @nothing_to_run "there is nothing to run: add a module with use Application, a Supervisor or GenServer with " <>
+                    "start_link/1, or a module with use MABEAM.Simulation that defines children/0 or workload/0"
+
+  def plan(modules, apps, script?) do
+    simulation = simulation_in(modules)
+    own = if exports?(simulation, :children, 0), do: [{:simulation, {__MODULE__, simulation}}], else: []
+    callbacks = for module <- modules, behaviour?(module, Application), do: {app_of(module), {module, []}}
+    given? = script? or own != [] or Enum.any?(apps, &elem(&1, 1))
+    callbacks = if given? or apps != [], do: [], else: callbacks
+    guessed = if given? or callbacks != [], do: [], else: roots(modules)
+    made = callbacks ++ own ++ if(guessed == [], do: [], else: [{:simulation, {__MODULE__, guessed}}])
+    workload = if exports?(simulation, :workload, 0), do: simulation
+    if not given? and made == [] and workload == nil, do: raise(@nothing_to_run)
+    options = if simulation, do: Keyword.validate!(simulation.__simulation__(), [:nodes]), else: []
+    apps = for({app, _} <- apps, do: app) ++ Keyword.keys(made)
+    {{apps, made, workload, script?}, simulation, options[:nodes], guessed}
+  end
+
+  defp simulation_in(modules) do
+    case Enum.filter(modules, &exports?(&1, :__simulation__, 0)) do
+      [_, _ | _] = several -> raise "only one module may have use MABEAM.Simulation, got: #{inspect(several)}"
+      found -> List.first(found)
+    end
+  end
+
+  defp exports?(module, name, arity), do: module != nil and function_exported?(module, name, arity)
+
+  defp behaviour?(module, behaviour),
+    do: behaviour in List.flatten(Keyword.get_values(module.__info__(:attributes), :behaviour))
+
+  defp app_of(module), do: module |> Module.split() |> hd() |> Macro.underscore() |> String.to_atom()
+
+  # The supervisors that no other one starts, or without any, all servers.
+  defp roots(modules) do
+    startable? = &(exports?(&1, :start_link, 1) or exports?(&1, :start_link, 0))
+    all = Enum.filter(modules, &(startable?.(&1) and exports?(&1, :child_spec, 1)))
+
+    case Enum.filter(all, &behaviour?(&1, Supervisor)) do
+      [] -> all
+      supervisors -> supervisors -- Enum.flat_map(supervisors, &children_of/1)
+    end
+  end
+
+  defp children_of(supervisor) do
+    {:ok, {_flags, children}} = supervisor.init([])
+    for %{start: {module, _, _}} <- children, module != supervisor, do: module
+  catch
+    _, _ -> []
+  end
+
+  # The application callback for children that have no application of their own.
+  def start(_type, simulation) when is_atom(simulation), do: supervise(simulation.children())
+  def start(_type, modules), do: supervise(Enum.map(modules, &guessed_child/1))
+
+  defp supervise(children), do: Supervisor.start_link(children, strategy: :one_for_one, name: :root)
+
+  defp guessed_child(module) do
+    if exports?(module, :start_link, 1),
+      do: module,
+      else: Supervisor.child_spec(module, start: {module, :start_link, []})
+  end
+
+  def boot(main, {_apps, _made, workload, script?} = plan) do
+    Process.set_label(:init)
+    Process.flag(:trap_exit, true)
+    :elixir_node.start_link()
+    init = self()
+    {pid, ref} = spawn_monitor(fn -> start_up(init, main, plan) end)
+
+    receive do
+      {^pid, :started} -> if workload, do: keep_running(workload)
+      {:DOWN, ^ref, _, _, {:failed, text}} -> fail(text)
+      {:DOWN, ^ref, _, _, reason} when script? and reason in [:normal, :shutdown] -> :ok
+      {:DOWN, ^ref, _, _, reason} -> fail("the start was ended: " <> Exception.format_exit(reason))
+    end
+
+    Process.sleep(:infinity)
+  end
+
+  defp start_up(init, main, {apps, made, _workload, script?}) do
+    Process.set_label(if script?, do: :script, else: :start)
+    main.()
+    for {app, callback} <- made, do: :application.load({:application, app, [mod: callback]})
+
+    with {:error, {app, reason}} <- Application.ensure_all_started(apps),
+         do: exit({:failed, "could not start application #{app}: " <> Exception.format_exit(reason)})
+
+    send(init, {self(), :started})
+    # A supervisor that the script has started would end with it.
+    if script?, do: Process.sleep(:infinity)
+  catch
+    kind, reason when kind != :exit -> exit({:failed, Exception.format(kind, reason, __STACKTRACE__)})
+  end
+
+  # A call that a fault interrupts ends the workload, so it is started again unless it has returned.
+  defp keep_running(simulation) do
+    {_pid, ref} = spawn_monitor(fn -> work(simulation) end)
+
+    receive do
+      {:DOWN, ^ref, _, _, reason} when reason != :normal ->
+        Process.sleep(@restart_ms)
+        keep_running(simulation)
+
+      {:DOWN, ^ref, _, _, :normal} ->
+        :ok
+    end
+  end
+
+  defp work(simulation) do
+    Process.register(self(), :workload)
+    simulation.workload()
+  catch
+    :exit, reason ->
+      if reason != :normal, do: Logger.__report__("the workload exited: " <> Exception.format_exit(reason))
+      exit(reason)
+
+    kind, reason ->
+      fail("the workload crashed: " <> Exception.format(kind, reason, __STACKTRACE__))
+      exit({reason, __STACKTRACE__})
+  end
+
+  defp fail(text) do
+    note_failure(text)
+    Logger.__report__(String.trim_trailing(text))
+  end
+
+  # The invariant `application_runs` reads it.
+  def note_failure(text), do: :elixir_process.put_setting(:failure, String.trim_trailing(text))
+
+  # `{:ok, memory}`, or `{:error, text}`. `memory` is `{}` for an invariant that takes none.
+  def check(simulation, name, memory) do
+    case apply(simulation, name, Tuple.to_list(memory)) do
+      {:ok, next} when memory != {} -> {:ok, {next}}
+      holds when holds in [:ok, true, nil] -> {:ok, memory}
+      false -> {:error, "#{name} returned false"}
+      {:error, text} when is_binary(text) -> {:error, text}
+      {:error, reason} -> {:error, inspect(reason)}
+      other -> {:error, "#{name} must return :ok or {:error, message}, got: #{inspect(other)}"}
+    end
+  catch
+    kind, reason -> {:error, "#{name} failed: " <> Exception.format(kind, reason, __STACKTRACE__)}
+  end
+end

@@ -1,0 +1,33 @@
+/** The files of a project as one text, in which a line `# ==> lib/cache.ex <==` starts each file. It needs no compiler. */
+
+export interface ProjectFile {
+  /** Its path in the project, with forward slashes. */
+  readonly file: string;
+  readonly text: string;
+}
+
+const MARKER = /^# ==> (.+) <==[ \t]*(?:\n|$)/m;
+
+/** Elixir ignores a byte order mark, and reads CRLF as a line end. */
+const cleaned = (text: string): string => text.replace(/^\uFEFF+/, "").replaceAll("\r\n", "\n");
+
+/** A file's own line that looks like a marker gets one more `#`, which `filesOfBundle` removes. */
+export function bundleOf(files: readonly ProjectFile[]): string {
+  const section = ({ file, text }: ProjectFile): string => {
+    const escaped = cleaned(text).replace(/^#+ ==> /gm, "#$&");
+    return `# ==> ${file.replace(/[\r\n]/g, " ")} <==\n${escaped}${/(^|\n)$/.test(escaped) ? "" : "\n"}`;
+  };
+  return files.map(section).join("");
+}
+
+/** Text without a marker, or before the first one, is the file `fileName`. */
+export function filesOfBundle(fileName: string, bundle: string): ProjectFile[] {
+  const [head = "", ...parts] = cleaned(bundle).split(MARKER);
+  const files = parts.length === 0 || head.trim() !== "" ? [{ file: fileName, text: head }] : [];
+  for (let index = 0; index < parts.length; index += 2)
+    files.push({
+      file: (parts[index] as string).trim(),
+      text: (parts[index + 1] as string).replace(/^#(#+ ==> )/gm, "$1"),
+    });
+  return files;
+}
