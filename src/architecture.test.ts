@@ -87,7 +87,17 @@ const architecture: Architecture = {
     ),
     cli: layer(
       "cli/",
-      [...analysis, "catalog", "command catalog", "host", "dev", "api", "code", "elixir loader", "elixir files"],
+      [
+        ...analysis,
+        "catalog",
+        "command catalog",
+        "host",
+        "dev",
+        "api",
+        "code",
+        "elixir loader",
+        "elixir files",
+      ],
       ["node:*", "@nats-io/*"],
     ),
   },

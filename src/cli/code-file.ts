@@ -3,21 +3,21 @@
 import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
 import { attachText, hasResource, readResource } from "../api/resources.ts";
 import { findScenario } from "../catalog/scenarios.ts";
-import { bundleOf } from "../elixir/project/bundle.ts";
-import { isElixirFile, isErlangFile } from "../elixir/project/files.ts";
-import { readProject } from "./elixir-project.ts";
-import { namesFolder } from "./files.ts";
 import { checkCode } from "../code/check.ts";
 import { CodeError } from "../code/code-error.ts";
 import { installScenario } from "../code/install.ts";
 import { loadCode } from "../code/load.ts";
 import { loadPython } from "../code/python/load-python.ts";
+import { bundleOf } from "../elixir/project/bundle.ts";
+import { isElixirFile, isErlangFile } from "../elixir/project/files.ts";
 import { decodeBytes, err, ok, type Result } from "../engine/base/index.ts";
 import { fileNameOf } from "../engine/world/attachments.ts";
 import type { Journal } from "../engine/world/journal.ts";
 import type { Scenario } from "../engine/world/scenario.ts";
 import { codeIn, isPython, type UserCode } from "../host/user-code.ts";
+import { readProject } from "./elixir-project.ts";
 import { attachEmbedded, attachFile } from "./file-parameters.ts";
+import { namesFolder } from "./files.ts";
 import { pythonThread } from "./python/python-thread.ts";
 import { note } from "./subcommand.ts";
 
@@ -29,7 +29,9 @@ export function isCodeFile(name: string | undefined): name is string {
 
 /** An Elixir file or a folder. A scenario's id means that scenario, even beside a folder of its name. */
 export function isProjectPath(name: string): boolean {
-  return isElixirFile(name) || isErlangFile(name) || (name !== "" && namesFolder(name) && !findScenario(name).ok);
+  return (
+    isElixirFile(name) || isErlangFile(name) || (name !== "" && namesFolder(name) && !findScenario(name).ok)
+  );
 }
 
 /** Only an Elixir project can have several paths. */
@@ -49,7 +51,10 @@ export function attachProject(paths: readonly string[]): Result<string> {
 }
 
 /** Undefined for a journal without code. */
-export async function scenarioOfJournal(journal: Journal, isAllowed: boolean): Promise<Result<Scenario> | undefined> {
+export async function scenarioOfJournal(
+  journal: Journal,
+  isAllowed: boolean,
+): Promise<Result<Scenario> | undefined> {
   const reference = codeIn(journal.parameters);
   if (reference === undefined) return undefined;
   const name = fileNameOf(reference);
@@ -82,7 +87,8 @@ export async function adoptCode(reference: string): Promise<Scenario> {
 
 async function install(reference: string, origin: string): Promise<Result<Scenario>> {
   // Elixir code reaches nothing but the simulated cluster.
-  if (!isElixirFile(fileNameOf(reference))) note(`running ${origin} with your user's rights, without a sandbox`);
+  if (!isElixirFile(fileNameOf(reference)))
+    note(`running ${origin} with your user's rights, without a sandbox`);
   try {
     const scenario = installScenario(await load(codeOf(reference), checkCode), reference);
     setEnvironmentData(INHERITED, reference);
@@ -94,7 +100,8 @@ async function install(reference: string, origin: string): Promise<Result<Scenar
 }
 
 async function load(code: UserCode, loadTypeScript: (code: UserCode) => Scenario): Promise<Scenario> {
-  if (isElixirFile(code.fileName)) return (await import("../code/elixir/load-elixir.ts")).scenarioOfElixir(code);
+  if (isElixirFile(code.fileName))
+    return (await import("../code/elixir/load-elixir.ts")).scenarioOfElixir(code);
   return isPython(code.fileName) ? loadPython(code, pythonThread) : loadTypeScript(code);
 }
 

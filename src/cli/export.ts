@@ -54,7 +54,10 @@ export const exportCommand: Subcommand = {
   },
 };
 
-async function openAndRun(options: ParsedOptions, whyUnavailable: ExportFormat["whyUnavailable"]): Promise<Result<Run>> {
+async function openAndRun(
+  options: ParsedOptions,
+  whyUnavailable: ExportFormat["whyUnavailable"],
+): Promise<Result<Run>> {
   const plan = await planOf(options);
   if (!plan.ok) return plan;
   const run = openPlan(plan.value, { checks: true });

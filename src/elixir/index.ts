@@ -1,7 +1,7 @@
 /** Entry point of `elixir`: Elixir source, compiled to run on the simulated BEAM. */
 
 export { loadElixir } from "./load.ts";
-export { runScript } from "./script.ts";
-export { CompileError } from "./syntax/compile-error.ts";
 export { applicationOf, NODES_MAX } from "./project/application.ts";
 export type { CompiledProject } from "./project/compile-project.ts";
+export { runScript } from "./script.ts";
+export { CompileError } from "./syntax/compile-error.ts";

@@ -144,7 +144,10 @@ function parametersOf(
   return setup.ok ? given : setup;
 }
 
-async function scenariosOf(id: string | undefined, others: readonly string[]): Promise<Result<readonly string[]>> {
+async function scenariosOf(
+  id: string | undefined,
+  others: readonly string[],
+): Promise<Result<readonly string[]>> {
   if (id === undefined) return ok(SCENARIOS.map((scenario) => scenario.id));
   const found = isCodeFile(id) ? await scenarioOfFile(id, ...others) : findScenario(id);
   return found.ok ? ok([found.value.id]) : found;

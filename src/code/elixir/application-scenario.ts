@@ -12,6 +12,7 @@ export function applicationScenario(project: CompiledProject, fileName: string):
     ...defineScenario({ id: "elixir-application", title: fileName, nodes, children: [] }),
     parameters: [{ name: "nodes", title: "Nodes", initial: nodes, min: 1, max: NODES_MAX, isWhole: true }],
     nodesParameter: "nodes",
+    checkers: [],
     code: () => code,
     boot: () => boot,
     warnings: () => [...project.notes, ...notes, ...warnings],

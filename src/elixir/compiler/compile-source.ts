@@ -30,8 +30,8 @@ export interface Compiled {
 }
 
 export const byLine = (problems: readonly Problem[]): Problem[] =>
-  [...new Map(problems.map((one) => [`${one.file}:${one.line} ${one.message}`, one])).values()].sort((a, b) =>
-    a.file === b.file ? a.line - b.line : a.file < b.file ? -1 : 1,
+  [...new Map(problems.map((one) => [`${one.file}:${one.line} ${one.message}`, one])).values()].sort(
+    (a, b) => (a.file === b.file ? a.line - b.line : a.file < b.file ? -1 : 1),
   );
 
 export function programIdOf(texts: readonly string[]): string {
@@ -57,9 +57,7 @@ function isUndefined({ module, key }: Reference): boolean {
 }
 
 /** Throws the list of what is unsupported, if there is any, and returns the warnings. */
-export function check(
-  unit: Pick<Unit, "references" | "unsupported"> & Pick<Program, "modules">,
-): Problem[] {
+export function check(unit: Pick<Unit, "references" | "unsupported"> & Pick<Program, "modules">): Problem[] {
   const missing = unit.references.filter(isUndefined);
   const needsRequire = ({ module, key }: Reference): boolean =>
     findModule(module)?.functions.get(key)?.kind === "defmacro";
@@ -96,7 +94,11 @@ export function compileSource(source: SourceFile, parse: Parse, base: Program = 
       const { id } = scope.builder;
       const run = scope.builder.finish();
       CLOSURES.set(`${id} main`, () => run());
-      return { program, main: { $: "fun", id: `${id} main`, arity: 0, env: [] }, warnings: check(scope.unit) };
+      return {
+        program,
+        main: { $: "fun", id: `${id} main`, arity: 0, env: [] },
+        warnings: check(scope.unit),
+      };
     });
   } catch (thrown) {
     if (thrown instanceof RangeError) scope.fail(TOO_DEEP);

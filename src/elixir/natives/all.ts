@@ -21,6 +21,7 @@ import { TIME_MODULES } from "./time.ts";
 export const NATIVE_MODULES: readonly NativeModule[] = [
   ATOM_MODULE,
   PHASH_MODULE,
+  OBSERVER_MODULE,
   ...COMPILATION_MODULES,
   ...CONVERSION_MODULES,
   ...GUARD_MODULES,

@@ -63,7 +63,9 @@ export function applicationOf(project: CompiledProject, file: string): Applicati
   const invariants = functions.filter(({ name }) => name.startsWith("invariant_"));
   for (const { name, arity, kind } of invariants)
     if (kind !== "def" || arity > 1 || invariants.filter((other) => other.name === name).length > 1)
-      refuse(`${name}/${arity}: an invariant is one public function with no argument, or with one for its memory`);
+      refuse(
+        `${name}/${arity}: an invariant is one public function with no argument, or with one for its memory`,
+      );
   const started = ((itemsOf(guessed) ?? []) as string[]).map(moduleText).join(", ");
   return {
     code: [...createElixirCode({ program, callsMax: CALLS_MAX }).values()],
@@ -74,7 +76,9 @@ export function applicationOf(project: CompiledProject, file: string): Applicati
     notes:
       started === ""
         ? []
-        : [`there is no application, so each node starts ${started}, with [] for an argument; to choose, define children/0 in a module with use MABEAM.Simulation`],
+        : [
+            `there is no application, so each node starts ${started}, with [] for an argument; to choose, define children/0 in a module with use MABEAM.Simulation`,
+          ],
   };
 }
 

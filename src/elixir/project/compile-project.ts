@@ -72,7 +72,9 @@ function sourcesOf(
 function notesOn(files: readonly ProjectFile[], missing: readonly string[]): string[] {
   const erlang = files.map(({ file }) => file).filter(isErlangFile);
   return [
-    ...(missing.length > 0 ? [`these dependencies are not available in the simulator: ${missing.join(", ")}`] : []),
+    ...(missing.length > 0
+      ? [`these dependencies are not available in the simulator: ${missing.join(", ")}`]
+      : []),
     ...(erlang.length > 0 ? [`Erlang is not read, so these files are left out: ${erlang.join(", ")}`] : []),
   ];
 }
@@ -83,18 +85,28 @@ function checkCalls(compilation: Compilation, hasMissing: boolean): Problem[] {
   const absent = references.filter(
     ({ module }) => hasMissing && !isPartOfElixir(module) && findModule(module) === undefined,
   );
-  return check({ references, unsupported: [...compilation.unsupported, ...absent], modules: program.modules });
+  return check({
+    references,
+    unsupported: [...compilation.unsupported, ...absent],
+    modules: program.modules,
+  });
 }
 
 function specificationsOf(projects: readonly MixProject[], compilation: Compilation, missing: Term): Term {
   const specificationOf = ({ app, specification, sourceFolders }: MixProject): Tuple => {
-    const own = [...compilation.files].filter(([, file]) => sourceFolders.some((one) => file.startsWith(one)));
+    const own = [...compilation.files].filter(([, file]) =>
+      sourceFolders.some((one) => file.startsWith(one)),
+    );
     return [app, specification, listOf(own.map(([name]) => name)), missing];
   };
   return listOf(projects.filter(({ app }) => app !== null).map(specificationOf));
 }
 
-function build(compilation: Compilation, files: readonly ProjectFile[], environment: string): CompiledProject {
+function build(
+  compilation: Compilation,
+  files: readonly ProjectFile[],
+  environment: string,
+): CompiledProject {
   callProject("mix.exs", "begin", [environment]);
   const projects = readMixFiles(compilation, files);
   const applications = projects.flatMap(({ app }) => app ?? []);
@@ -117,8 +129,19 @@ function build(compilation: Compilation, files: readonly ProjectFile[], environm
     const main: Fun = { $: "fun", id: `${program.id} main`, arity: 0, env: [] };
     const args = [settings, listOf(configure), specifications, listOf(scripts)];
     CLOSURES.set(main.id, () => callRemote(PROJECT, "load", args));
-    const withCallback = projects.flatMap(({ app, specification }) => (keywordValue(specification, "mod") && app) || []);
-    return { program, main, warnings, applications, withCallback, files: compilation.files, hasExpressions, notes };
+    const withCallback = projects.flatMap(
+      ({ app, specification }) => (keywordValue(specification, "mod") && app) || [],
+    );
+    return {
+      program,
+      main,
+      warnings,
+      applications,
+      withCallback,
+      files: compilation.files,
+      hasExpressions,
+      notes,
+    };
   } catch (thrown) {
     if (!(thrown instanceof CompileError)) throw thrown;
     throw explained(thrown, compilation, notes);
@@ -126,7 +149,11 @@ function build(compilation: Compilation, files: readonly ProjectFile[], environm
 }
 
 /** Something unsupported is the likelier cause of another error. */
-function explained(error: CompileError, { unsupported }: Compilation, notes: readonly string[]): CompileError {
+function explained(
+  error: CompileError,
+  { unsupported }: Compilation,
+  notes: readonly string[],
+): CompileError {
   const isConsequence = error.kind !== "unsupported" && unsupported.length > 0;
   const cause = isConsequence ? new CompileError("unsupported", byLine(unsupported)) : error;
   if (cause.kind === "unsupported") cause.message = [cause.message, ...notes].join("\n");
