@@ -36,10 +36,10 @@ const architecture: Architecture = {
     kernel: layer("engine/kernel/", ["base"]),
     otp: layer("engine/otp/", ["base", "kernel"]),
     world: layer("engine/world/", toOtp),
-    "elixir loader": layer("elixir/(load|index)\\.ts$", ["elixir"], ["web-tree-sitter"]),
+    "elixir loader": layer("elixir/(load|index)\\.ts$", ["elixir", "world"], ["web-tree-sitter"]),
     // The page reads and writes bundles without loading the compiler.
     "elixir files": layer("elixir/project/(bundle|files)\\.ts$", []),
-    elixir: layer("elixir/", [...toOtp, "elixir files"]),
+    elixir: layer("elixir/", [...engine, "elixir files"]),
     foundation: layer("platform/foundation/", engine),
     tables: { ...layer("platform/mabeam/tables/", [...engine, "mabeam"]), npm: ["papaparse"] },
     security: {
@@ -70,7 +70,7 @@ const architecture: Architecture = {
     catalog: layer("catalog/", [...analysis, "feature", "feature view", "feature ui", "host", "web"], []),
     host: layer(
       "host/",
-      [...analysis, "catalog"],
+      [...analysis, "catalog", "elixir loader"],
       ["comlink", "fflate", "@noble/hashes", "lezer-elixir", "valibot", "virtual:*"],
     ),
     web: layer("web/", [...analysis, "catalog", "host", "elixir files"], [...screen, ...editor]),

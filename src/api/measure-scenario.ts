@@ -4,10 +4,11 @@ import { withSharedCode } from "../analysis/campaign/shared-code.ts";
 import { medianInterval } from "../analysis/experiments/median.ts";
 import { MetricReader } from "../analysis/experiments/metrics.ts";
 import { Run } from "../analysis/run/run.ts";
+import { prepareInputs } from "../host/load-console.ts";
 import { refuseUnknown, wholeNumber } from "./arguments.ts";
 import { type Cluster, clusterOf } from "./define-checker.ts";
 import type { Scenario } from "./define-scenario.ts";
-import { firstOfSeeds, openScenario, settingsOf } from "./options.ts";
+import { firstOfSeeds, openScenario, orThrow, settingsOf } from "./options.ts";
 import { reportOf } from "./run-report.ts";
 import type { RunOptions, RunReport } from "./run-scenario.ts";
 
@@ -73,6 +74,7 @@ export async function measureScenario(
     ...options,
     seed: first,
   });
+  orThrow(await prepareInputs(settings.inputs));
   const runs: RunReport[] = [];
   const samples = new Map<string, MetricSummary["values"]>();
   for (let seed = first; seed < first + count; seed++) {

@@ -2,9 +2,10 @@
 
 import { Run } from "../analysis/run/run.ts";
 import { SUMMARIES } from "../catalog/summaries.ts";
+import { prepareInputs } from "../host/load-console.ts";
 import { refuseUnknown } from "./arguments.ts";
 import type { Scenario } from "./define-scenario.ts";
-import { openScenario, settingsOf } from "./options.ts";
+import { openScenario, orThrow, settingsOf } from "./options.ts";
 import { reportOf } from "./run-report.ts";
 
 /**
@@ -83,6 +84,7 @@ export interface RunReport {
 export async function runScenario(scenario: Scenario | string, options: RunOptions = {}): Promise<RunReport> {
   refuseUnknown("runScenario", options, ["seed", "until", "parameters", "faults", "defects"]);
   const settings = settingsOf(await openScenario(scenario, options.parameters), options);
+  orThrow(await prepareInputs(settings.inputs));
   const run = new Run(settings);
   run.advance(settings.untilUs, Number.POSITIVE_INFINITY);
   return reportOf(run, settings);

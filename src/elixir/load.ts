@@ -2,8 +2,11 @@
 
 import { Language, Parser, type TreeCursor } from "web-tree-sitter";
 import runtimeUrl from "web-tree-sitter/web-tree-sitter.wasm?url&inline";
+import type { ConsoleRuntime } from "../engine/world/console.ts";
 import { type Compiled, compileSource } from "./compiler/compile-source.ts";
 import { createLibrary } from "./compiler/library.ts";
+import { consoleNatives } from "./console/natives.ts";
+import { createConsole } from "./console/runtime.ts";
 import { NATIVE_MODULES } from "./natives/all.ts";
 import grammarUrl from "./parser/tree-sitter-elixir.wasm?url&inline";
 import { type CompiledProject, compileProject, type ProjectOptions } from "./project/compile-project.ts";
@@ -16,6 +19,7 @@ export interface Elixir {
   readonly compile: (source: SourceFile, base?: Program) => Compiled;
   /** Throws a `CompileError`. The files may come in any order, and may include mix.exs and config/. */
   readonly compileProject: (files: readonly SourceFile[], options?: ProjectOptions) => CompiledProject;
+  readonly console: ConsoleRuntime;
   readonly library: ReturnType<typeof createLibrary>;
 }
 
@@ -70,11 +74,12 @@ async function load(): Promise<Elixir> {
   await Parser.init({ wasmBinary: bytesOf(runtimeUrl) });
   const parse = parserOf(await Language.load(bytesOf(grammarUrl)));
   const sources = Object.entries(SOURCES).map(([path, text]) => ({ file: path.slice("./".length), text }));
-  const library = createLibrary(sources, NATIVE_MODULES, parse);
+  const library = createLibrary(sources, [...NATIVE_MODULES, consoleNatives(parse)], parse);
   installLibrary(library);
   return {
     compile: (source, base) => compileSource(source, parse, base),
     compileProject: (files, options) => compileProject(files, parse, options),
+    console: createConsole(library, parse),
     library,
   };
 }

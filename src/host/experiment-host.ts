@@ -10,6 +10,7 @@ import { JOB_RUNNER_LOADERS } from "../catalog/generated/job-runners.ts";
 import { loadScenario } from "../catalog/load-scenario.ts";
 import { resourceNamesOf } from "../engine/world/attachments.ts";
 import type { Resources, Scenario } from "../engine/world/scenario.ts";
+import { prepareInputs } from "./load-console.ts";
 import { defectProblem } from "./variations.ts";
 
 /** To the worker; `id` comes back with everything that is said about this order. */
@@ -90,6 +91,8 @@ async function compute(
   const unknown = defectProblem(order.defects);
   if (unknown !== undefined) return { ok: false, error: unknown };
   const resources = await resourcesOf(resourceNamesOf(scenario.value, order.parameters));
+  const prepared = await prepareInputs(order.kind === "seed" ? (order.faults ?? []) : order.inputs);
+  if (!prepared.ok) return prepared;
   if (order.kind === "seed") return searchSeed(scenario.value, order, resources);
   const trial = openTrial(scenario.value, order, resources);
   return trial.ok ? runTrial(id, trial.value, options) : trial;

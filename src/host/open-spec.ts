@@ -7,6 +7,7 @@ import { actionsOf } from "../engine/world/faults/core-actions.ts";
 import { parseInputs, parseSeed } from "../engine/world/journal.ts";
 import { resolveParameters } from "../engine/world/scenario.ts";
 import type { RunSpec } from "./compare-protocol.ts";
+import { prepareInputs } from "./load-console.ts";
 import type { Reply } from "./protocol.ts";
 import { loadViewExtensions } from "./views/index.ts";
 
@@ -29,6 +30,8 @@ export async function openSpec(spec: RunSpec, loadResource: LoadResource): Promi
     inputs = parseInputs(spec.inputs, knownActions);
   }
   if (!inputs.ok) return inputs;
+  const prepared = await prepareInputs(inputs.value);
+  if (!prepared.ok) return prepared;
   const defects = spec.defects ?? [];
   const unknown = defects.length === 0 ? undefined : (await import("./variations.ts")).defectProblem(defects);
   if (unknown !== undefined) return { ok: false, error: unknown };

@@ -10,6 +10,7 @@
  */
 
 import type { Run } from "../analysis/run/run.ts";
+import { needsConsole } from "../engine/world/console.ts";
 import { parseAction } from "../engine/world/input.ts";
 import { journalOf } from "../engine/world/journal.ts";
 import type { ViewName } from "./assigns/views.ts";
@@ -20,6 +21,7 @@ import { greet } from "./hello.ts";
 import { inputFacts } from "./input-facts.ts";
 import { lastEventLines } from "./last-events.ts";
 import type { Driving } from "./live-view.ts";
+import { prepareInputs } from "./load-console.ts";
 import { loadLanguage } from "./load-language.ts";
 import { openSpec } from "./open-spec.ts";
 import type {
@@ -78,6 +80,8 @@ export class RunHost implements WorkerApi {
     for (const view of views) loadLanguage(view)?.catch(() => undefined);
     const run = await openSpec({ ...request, inputs }, this.#options.loadResource);
     if (!run.ok) return run;
+    const prepared = await prepareInputs(branches?.plans.flatMap((plan) => plan.inputs) ?? []);
+    if (!prepared.ok) return prepared;
     this.#driver = this.#drive(run.value, request);
     this.#frames.reset();
     for (const view of views) void this.mount(view);
@@ -103,7 +107,7 @@ export class RunHost implements WorkerApi {
   }
 
   async act(action: Action, forUs?: number): Promise<Reply<InputRecord>> {
-    return this.#withDriver((driver) => {
+    return this.#withInputs([{ action }], (driver) => {
       const parsed = parseAction(action, driver.run.world.actions);
       if (!parsed.ok) return parsed;
       return driver.act(parsed.value, forUs);
@@ -111,7 +115,7 @@ export class RunHost implements WorkerApi {
   }
 
   async plan(coming: readonly PlannedInput[]): Promise<Reply> {
-    return this.#withDriver((driver) => {
+    return this.#withInputs(coming, (driver) => {
       const accepted = acceptPlan(driver.run.world, coming);
       return accepted.ok ? driver.plan(accepted.value) : refuse(accepted.error);
     });
@@ -148,6 +152,15 @@ export class RunHost implements WorkerApi {
 
   async ping(): Promise<Reply<number>> {
     return { ok: true, value: this.#driver?.run.world.nowUs ?? 0 };
+  }
+
+  /** Only a console entry waits, so that other requests keep their order. */
+  async #withInputs<T>(
+    inputs: readonly Pick<InputRecord, "action">[],
+    work: (driver: Driver) => Reply<T>,
+  ): Promise<Reply<T>> {
+    const prepared = needsConsole(inputs) ? await prepareInputs(inputs) : DONE;
+    return prepared.ok ? this.#withDriver(work) : prepared;
   }
 
   #withDriver<T>(work: (driver: Driver) => Reply<T>): Reply<T> {

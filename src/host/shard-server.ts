@@ -9,6 +9,7 @@ import { loadScenario } from "../catalog/load-scenario.ts";
 import type { Scenario } from "../engine/world/scenario.ts";
 import type { Member, MemberMetrics } from "../engine/world/shards/member.ts";
 import { openMember, type ShardOrder } from "../engine/world/shards/order.ts";
+import { prepareInputs } from "./load-console.ts";
 import { PortPolling } from "./port-polling.ts";
 
 /** A way to another thread: what a message port is in a browser and in Node. */
@@ -110,9 +111,14 @@ export function serveShard(host: ShardHost): void {
     if (command.kind === "advance") return advance(command.untilUs);
     if (command.kind !== "open") return work(() => mixHash(command));
     const fail = (error: unknown): void => answer({ kind: "failed", message: String(error) });
-    loadScenario(command.order.scenario, command.order.parameters).then((found) => {
-      if (found.ok) work(() => open(found.value, command.order, command.ports));
-      else fail(found.error);
-    }, fail);
+    const { order, ports } = command;
+    Promise.all([loadScenario(order.scenario, order.parameters), prepareInputs(order.inputs)]).then(
+      ([found, prepared]) => {
+        if (!found.ok) fail(found.error);
+        else if (!prepared.ok) fail(prepared.error);
+        else work(() => open(found.value, order, ports));
+      },
+      fail,
+    );
   });
 }

@@ -53,13 +53,15 @@ export function callDefinition(definition: Definition, node: Call, scope: Scope,
     scope.locate(node.line);
     return builder.assign(builder.apply(definition.run, ...args));
   }
-  if (isTail && definition === scope.function?.definition && builder.outer === undefined) {
+  // A console may redefine a module of the user's, and a call with the module's name then reaches the new code.
+  const isLocal =
+    module === scope.module?.name && (typeof node.target === "string" || scope.unit.prefix === "");
+  if (isTail && isLocal && definition === scope.function?.definition && builder.outer === undefined) {
     scope.locate(node.line);
     builder.add({ kind: "repeat", args });
     return RETURNED;
   }
-  // A later program may replace another module of the user's, but not this one or the library.
-  const target = module === scope.module?.name ? definition : linkTo(module, name, arity);
+  const target = isLocal ? definition : linkTo(module, name, arity);
   return finishCall(`${builder.use(target)}.run(${args.join(",")})`, node, scope, isTail);
 }
 

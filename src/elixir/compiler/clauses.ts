@@ -155,9 +155,12 @@ export function compileFn(clauses: readonly Clause[], scope: Scope, line: number
   raiseNoClause(entry.with(1, `-${owner}-fun-0-`), args, builder);
   CLOSURES.set(builder.id, builder.finish());
   const { id, captured } = builder;
-  if (captured.length === 0) return scope.builder.constant({ $: "fun", id, arity, env: [] } satisfies Fun);
+  const { origin } = scope.unit;
+  const fun: Fun = { $: "fun", id, arity, env: [], ...(origin !== undefined && { origin }) };
+  if (captured.length === 0) return scope.builder.constant(fun);
+  const rest = origin === undefined ? "" : `,origin:${scope.builder.use(origin)}`;
   return scope.builder.assign(
-    `{$:"fun",id:${JSON.stringify(id)},arity:${arity},env:[${captured.join(",")}]}`,
+    `{$:"fun",id:${JSON.stringify(id)},arity:${arity},env:[${captured.join(",")}]${rest}}`,
   );
 }
 

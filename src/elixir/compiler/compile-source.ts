@@ -75,8 +75,13 @@ export function check(unit: Pick<Unit, "references" | "unsupported"> & Pick<Prog
   return byLine(missing.map((one) => ({ ...one, message: warningFor(one) })));
 }
 
-/** Throws a `CompileError`. The program has the modules of `base` as well. */
-export function compileSource(source: SourceFile, parse: Parse, base: Program = EMPTY_PROGRAM): Compiled {
+/** Throws a `CompileError`. The program has the modules of `base` as well. `build` compiles the body of `main`. */
+export function compileSource(
+  source: SourceFile,
+  parse: Parse,
+  base: Program = EMPTY_PROGRAM,
+  build = (scope: Scope, ast: Ast): void => scope.tail(ast),
+): Compiled {
   const modules = new Map(base.modules);
   const program: Program = {
     id: programIdOf([base.id, source.file, source.text]),
@@ -90,7 +95,7 @@ export function compileSource(source: SourceFile, parse: Parse, base: Program = 
     return atCompileTime(() => {
       const ast = readSource(source, parse);
       survey(ast, program.atoms, scope);
-      scope.tail(ast);
+      build(scope, ast);
       const { id } = scope.builder;
       const run = scope.builder.finish();
       CLOSURES.set(`${id} main`, () => run());

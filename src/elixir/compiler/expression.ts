@@ -1,7 +1,7 @@
 /** Compiles an expression: expands it, and hands it to the code for its form. */
 
 import type { DefinitionKind } from "../runtime/modules.ts";
-import { ANY, type Ast, argument, type Call, isCall, type Variable } from "../syntax/ast.ts";
+import { ANY, type Ast, argument, type Call, call, isCall, type Variable } from "../syntax/ast.ts";
 import { NESTING_MAX, TOO_DEEP } from "../syntax/compile-error.ts";
 import { stringOf } from "../terms/binaries.ts";
 import { cons, EMPTY, listOf } from "../terms/lists.ts";
@@ -22,7 +22,7 @@ import { CALLERS, environmentOf } from "./compile-time.ts";
 import { rewriteFor } from "./comprehension.ts";
 import { WITH_DEFAULTS } from "./definitions.ts";
 import { compileDirective } from "./directives.ts";
-import { expand, isMacro, resolve, SPECIAL_FORMS } from "./expand.ts";
+import { expand, findImported, isMacro, resolve, SPECIAL_FORMS } from "./expand.ts";
 import { buildMap, buildStruct } from "./map-syntax.ts";
 import { compileDef, compileDefmodule } from "./modules.ts";
 import { matchAll } from "./patterns.ts";
@@ -115,6 +115,12 @@ function compileList(items: readonly Ast[], scope: Scope): Operand {
   return builder.apply(listOf, `[${operands.slice(0, -1).join(",")}]`, operands.at(-1) as Operand);
 }
 
+/** As in iex, `self` and `flush` need no parentheses. */
+function isBareCall(variable: Variable, scope: Scope): boolean {
+  const isAtPrompt = scope.unit.origin !== undefined && scope.module === undefined;
+  return isAtPrompt && !scope.has(variable) && findImported(scope, `${variable.name}/0`) !== undefined;
+}
+
 function compileVariable(variable: Variable, scope: Scope): Operand {
   const { builder } = scope;
   switch (variable.name) {
@@ -131,7 +137,9 @@ function compileVariable(variable: Variable, scope: Scope): Operand {
     case "_":
       return scope.fail("invalid use of _, which can only be used inside patterns", variable.line);
     default:
-      return scope.read(variable);
+      return isBareCall(variable, scope)
+        ? scope.value(call(variable.name, [], variable.line))
+        : scope.read(variable);
   }
 }
 

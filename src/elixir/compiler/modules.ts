@@ -138,7 +138,8 @@ function defineModule(
 ): Term {
   if (typeof name !== "string") return scope.fail("invalid module name", 0, "ArgumentError");
   const { unit } = scope;
-  if (unit.prefix !== "" && (isLibraryModule(name) || unit.modules.has(name))) {
+  const isTaken = isLibraryModule(name) || (unit.modules.has(name) && unit.origin === undefined);
+  if (unit.prefix !== "" && isTaken) {
     scope.unsupported(`redefining the module ${moduleText(name)}`, 0);
     return null;
   }

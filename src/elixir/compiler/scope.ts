@@ -32,6 +32,8 @@ export interface Unit {
   readonly compile: (ast: Ast, scope: Scope, isTail: boolean) => Operand;
   /** Counts the macro expansions and evaluations outside functions. */
   count: number;
+  /** Set for an entry of a console: see `Fun`. */
+  origin?: Term;
 }
 
 export interface Import {
@@ -149,6 +151,10 @@ export class Scope {
     for (let one = this.bindings; one !== undefined; one = one.next)
       if (!found.has(one.key)) found.set(one.key, one);
     return [...found.values()];
+  }
+
+  has(variable: Variable): boolean {
+    return this.visible().some(({ key }) => key === keyOf(variable));
   }
 
   read(variable: Variable): Operand {

@@ -35,7 +35,7 @@ function rethrow(thrown: unknown): never {
 
 function callFunction(ctx: Context, module: string, name: string, args: Tuple): MayBlock {
   return andThen<Term, Term>(
-    () => callEagerly(ctx, linkTo(module, name, args.length).run, args),
+    () => callEagerly(ctx, linkTo(module, name, args.length), args),
     (result) => result,
     rethrow,
   );
@@ -86,7 +86,7 @@ class Handler {
   handle(ctx: Context, args: Tuple): MayBlock {
     let result: MayBlock;
     try {
-      result = callEagerly(ctx, this.link.run, args);
+      result = callEagerly(ctx, this.link, args);
     } catch (thrown) {
       return this.rescue(ctx, args, thrown);
     }

@@ -11,9 +11,11 @@ import {
   type Term,
   work,
 } from "../../engine/kernel/index.ts";
+import { CONSOLE_TABLE } from "../../engine/world/console.ts";
 import { textOf } from "../terms/binaries.ts";
 import type { Binary, Tuple } from "../terms/kinds.ts";
 import { codeById, externalFun, SITES } from "./closures.ts";
+import { CONSOLE_PROGRAMS, ROW } from "./console-state.ts";
 import { currentStack, raiseMessage, type TracedRaise, traced } from "./errors.ts";
 import { type Code, MACHINE, SUSPEND } from "./machine.ts";
 import { activate, type Program } from "./modules.ts";
@@ -29,6 +31,8 @@ export interface Settings {
 }
 
 export const CALLS_MAX = 500_000_000;
+/** Somebody waits at a console. */
+const CONSOLE_CALLS_MAX = 60_000_000;
 
 /** Calls between two unwindings of the JavaScript stack. */
 const SLICE_FUEL = 1000;
@@ -107,8 +111,16 @@ export class Execution {
   }
 }
 
-function enter(ctx: Context): Settings {
+function settingsOf(ctx: Context): Settings {
   const settings = ctx.code.get(ELIXIR)?.callbacks as Settings;
+  if (!ctx.tableExists(CONSOLE_TABLE)) return settings;
+  const program =
+    CONSOLE_PROGRAMS.get(ctx.tableGet(CONSOLE_TABLE, ROW.program) as string) ?? settings.program;
+  return { ...settings, program, callsMax: Math.min(settings.callsMax, CONSOLE_CALLS_MAX) };
+}
+
+function enter(ctx: Context): Settings {
+  const settings = settingsOf(ctx);
   MACHINE.context = ctx;
   MACHINE.self = ctx.self;
   activate(settings.program);
@@ -141,6 +153,8 @@ function* drive(ctx: Context, execution: Execution, isProcess: boolean, firstWai
     }
     if (isProcess && execution.isDueToBecome(waits)) {
       const { frames, value, at, quanta } = execution;
+      // Time must pass in a loop of messages, or no interrupt could reach it.
+      if (ctx.tableExists(CONSOLE_TABLE)) ctx.spend(1);
       return continueAs(ELIXIR, "resume", [frames.slice(), value, at, quanta]);
     }
   }
@@ -160,13 +174,14 @@ export function callElixir(ctx: Context, fun: Term, args: Tuple): Blocking<Term>
 }
 
 /** As `callElixir` for a callback of a behaviour: it runs at once, and the result is a generator only if it has not ended. */
-export function callEagerly(ctx: Context, run: Code, args: Tuple): Term | Blocking<Term> {
+export function callEagerly(ctx: Context, link: { readonly run: Code }, args: Tuple): Term | Blocking<Term> {
   enter(ctx);
   // One slice bounds the number of results.
   keepAllResults();
   MACHINE.at = null;
   MACHINE.fuel = SLICE_FUEL;
-  const result = run(...args);
+  // The link is read only now, because the node's program may just have become active.
+  const result = link.run(...args);
   if (result !== SUSPEND) return result;
   return drive(ctx, new Execution(MACHINE.frames.splice(0).reverse(), null, MACHINE.at), false, takeWait());
 }

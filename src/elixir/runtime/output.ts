@@ -1,7 +1,10 @@
 /** What Elixir code prints. It is a domain event, so it rewinds with the run. */
 
 import type { Term } from "../../engine/kernel/index.ts";
-import type { Tuple } from "../terms/kinds.ts";
+import { CONSOLE_TABLE } from "../../engine/world/console.ts";
+import { textOf } from "../terms/binaries.ts";
+import type { Binary, Tuple } from "../terms/kinds.ts";
+import { transcribe } from "./console-state.ts";
 import { MACHINE } from "./machine.ts";
 
 /** Its data is `{device, binary}`, and the device is `stdio` or `stderr`. */
@@ -13,5 +16,10 @@ export const COMPILE_TIME_OUTPUT: Tuple[] = [];
 export function writeOutput(device: Term, text: Term): Term {
   if (MACHINE.context === undefined) COMPILE_TIME_OUTPUT.push([device, text]);
   else MACHINE.context.emit(OUTPUT_EVENT, [device, text]);
+  if (MACHINE.context?.tableExists(CONSOLE_TABLE) === true) {
+    transcribe(MACHINE.context, device === "stderr" ? device : "stdio", 0, textOf(text as Binary));
+    // Writing is slow, so it counts as many calls: an endless loop that prints is stopped as soon as any other.
+    MACHINE.fuel = 0;
+  }
   return "ok";
 }

@@ -266,6 +266,11 @@ class OpenCode extends Map<string, Module> {
   }
 }
 
+/** Code that looks elsewhere for a module that it does not have. */
+export function withFallback(code: Code, find: (name: string) => Module | undefined): Code {
+  return new OpenCode(code, code instanceof OpenCode ? (name) => code.get(name) ?? find(name) : find);
+}
+
 /** Collects modules; two modules of one name are a mistake. */
 export function createCode(modules: readonly Module[]): Code {
   const find = modules.find((module) => module.findModule !== undefined)?.findModule;

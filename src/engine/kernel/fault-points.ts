@@ -6,7 +6,7 @@
  * injected inside a frame is recorded there, because a replay must raise it again.
  */
 
-import type { Code, Module } from "./code.ts";
+import { type Module, withFallback } from "./code.ts";
 import type { Node } from "./node.ts";
 import { error } from "./raise.ts";
 
@@ -43,10 +43,10 @@ export function patchModules(node: Node, modules: readonly string[]): void {
   }
   const code = new Map(node.baseCode);
   for (const name of modules) {
-    const module = code.get(name);
+    const module = node.baseCode.get(name);
     if (module?.callbacks !== undefined) code.set(name, patched(node, module, module.callbacks));
   }
-  node.code = code satisfies Code;
+  node.code = withFallback(code, (name) => node.baseCode.get(name));
 }
 
 type Callback = (...args: unknown[]) => unknown;

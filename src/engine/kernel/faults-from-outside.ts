@@ -5,9 +5,12 @@
 
 import { armSync, finishSync } from "./barrier.ts";
 import { changedClock } from "./clock.ts";
+import type { Mfa } from "./code.ts";
 import type { DiskMode, StorageFate } from "./disk.ts";
 import { type ArmedFault, armFault } from "./fault-points.ts";
+import { spawnProcess } from "./lifecycle.ts";
 import type { Limits } from "./limits.ts";
+import { register } from "./link-calls.ts";
 import type { Node } from "./node.ts";
 import { type Process, STATUS } from "./process.ts";
 import { SIGNAL } from "./signal.ts";
@@ -34,6 +37,18 @@ export function floodFromOutside(node: Node, pid: Pid, count: number, inputSeq: 
 export function messageFromOutside(node: Node, pid: Pid, message: Term, inputSeq: number): void {
   if (aimedAt(node, pid, inputSeq, message) === undefined) return;
   node.arrivals.push(SIGNAL.message, pid, undefined, message, node.currentSeq);
+}
+
+/** Starts a process without a parent. The name, if there is one, must be free. */
+export function spawnFromOutside(
+  node: Node,
+  mfa: Mfa,
+  { label, name }: { readonly label: string; readonly name?: string },
+  inputSeq: number,
+): void {
+  noteInput(node, ["spawn", label], inputSeq);
+  const { pid } = spawnProcess(node, mfa, { label });
+  if (name !== undefined) register(node, name, pid);
 }
 
 /** The next `count` messages reach the process twice. */

@@ -27,6 +27,7 @@ export {
   TIMEOUT,
   untilAnswered,
   untilEvent,
+  withFallback,
   work,
 } from "./code.ts";
 export type { Context, SpawnOptions } from "./context.ts";
@@ -48,6 +49,7 @@ export {
   setClock,
   setDisk,
   slowDown,
+  spawnFromOutside,
 } from "./faults-from-outside.ts";
 export type { Limits } from "./limits.ts";
 export { Node } from "./node.ts";

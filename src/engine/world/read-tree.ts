@@ -7,6 +7,7 @@
 
 import { formatTerm, type Node, Pid, type Process } from "../kernel/index.ts";
 import { isSupervisor, readSupervisor, type SupervisedChild, type SupervisorView } from "../otp/index.ts";
+import { CONSOLE_TABLE } from "./console.ts";
 
 export interface TreeRow {
   /** Ids from the root down; stable across restarts. */
@@ -46,7 +47,10 @@ export function readSupervision(node: Node, supervisors: readonly Process[]): Su
     for (const { pid } of children)
       if (pid instanceof Pid && node.find(pid) !== undefined) slots[pid.slot] = true;
   const isOrphan = (process: Process | undefined): process is Process =>
-    process !== undefined && slots[process.pid.slot] !== true && !isRootOrHelper(process);
+    process !== undefined &&
+    slots[process.pid.slot] !== true &&
+    !isRootOrHelper(process) &&
+    !isTriedOut(node, process);
   return { views, slots, isOrphan };
 }
 
@@ -97,4 +101,9 @@ export function supervisorsOf(node: Node): readonly Process[] {
 function isRootOrHelper(process: Process): boolean {
   if (process.parent === undefined || process.loop === undefined) return true;
   return process.isLinkedTo(process.parent);
+}
+
+/** A server that was started by hand at a console is not meant to have a supervisor. */
+function isTriedOut(node: Node, { loop }: Process): boolean {
+  return loop?.module?.startsWith("Elixir.") === true && node.tables.has(CONSOLE_TABLE);
 }

@@ -12,7 +12,6 @@
 import { assert, createLanes, KeyHeap, lanesToHex, mix } from "../base/index.ts";
 import {
   type Code,
-  createCode,
   mixNode,
   Node,
   type NodeSnapshot,
@@ -23,6 +22,7 @@ import {
 import { AppendLog } from "./append-log.ts";
 import { applyControl } from "./apply-control.ts";
 import { connectAll, type Outage, takeDown } from "./connections.ts";
+import { codeWithConsole } from "./console.ts";
 import { hasConsoleInput, tryReading } from "./console-errors.ts";
 import { Controls } from "./controls.ts";
 import type { Action, InputRecord } from "./faults/action.ts";
@@ -94,7 +94,7 @@ export class World {
     this.parameters = parameters;
     this.actions = options.knownActions?.with(scenario.actions) ?? actionsOf(scenario);
     this.resources = options.resources;
-    this.code = createCode(scenario.code(parameters, this.resources));
+    this.code = codeWithConsole(scenario.code(parameters, this.resources), () => this.scheduled);
     this.aliases = scenario.aliases?.(parameters, this.resources);
     this.network = new Network(scenario.nodes, seed, scenario.link, scenario.linkBetween);
     this.order = new KeyHeap(scenario.nodes);

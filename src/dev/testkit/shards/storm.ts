@@ -175,8 +175,11 @@ const TARGETS: Targets = {
   agent: fc.constant("agent_01"),
 };
 
+/** The console is tested with entries that compile. */
+const SPECS = actionsOf(STORM).specs.filter(({ kind }) => !kind.endsWith("console"));
+
 const action: fc.Arbitrary<Action> = fc.oneof(
-  { weight: 8, arbitrary: fc.oneof(...actionsOf(STORM).specs.map((spec) => actionOf(spec, TARGETS))) },
+  { weight: 8, arbitrary: fc.oneof(...SPECS.map((spec) => actionOf(spec, TARGETS))) },
   { weight: 6, arbitrary: nodeName.map((target): Action => ({ kind: "restart_node", target })) },
   {
     weight: 3,

@@ -64,7 +64,7 @@ defmodule :elixir_node do
     {:ok, pid}
   end
 
-  defp serve do
+  def serve do
     receive do
       {:spawn, parent, ref, fun} -> send(ref, {ref, spawn(fn -> await_release(parent, ref, fun) end)})
       _ -> :ok

@@ -43,9 +43,12 @@ end
 # What the modules on processes share.
 defmodule :elixir_process do
   def report_crash({reason, stacktrace}) do
-    Logger.__report__(fn ->
-      "Process #{inspect(self())} raised an exception\n" <> format_failure(:error, reason, stacktrace)
-    end)
+    # A console reports the end of its evaluator itself.
+    if !Process.get(:iex_evaluator) do
+      Logger.__report__(fn ->
+        "Process #{inspect(self())} raised an exception\n" <> format_failure(:error, reason, stacktrace)
+      end)
+    end
   end
 
   # The banner and the stack trace of a crash report, without a final line break.

@@ -55,6 +55,10 @@ export interface ActionsByKind {
   flap_link: { readonly periodMs: number; readonly count: number };
   clog_link: { readonly capacity?: number };
   unclog_link: NoFields;
+
+  /** `text` is Elixir source. */
+  console: { readonly text: string };
+  interrupt_console: NoFields;
 }
 
 export interface Quality {

@@ -2,6 +2,7 @@
 
 import type { Scenario } from "../scenario.ts";
 import { ActionSet } from "./action-set.ts";
+import { CONSOLE_ACTIONS } from "./console-actions.ts";
 import { IMPAIRMENT_ACTIONS } from "./impairment-actions.ts";
 import { NODE_ACTIONS } from "./node-actions.ts";
 import { PARTITION_ACTIONS } from "./partition-actions.ts";
@@ -12,6 +13,7 @@ export const CORE_ACTIONS: ActionSet = new ActionSet([
   ...NODE_ACTIONS,
   ...PARTITION_ACTIONS,
   ...IMPAIRMENT_ACTIONS,
+  ...CONSOLE_ACTIONS,
 ]);
 
 const SETS = new WeakMap<object, ActionSet>();

@@ -12,9 +12,10 @@
  */
 
 import { assert, type Lanes, mix } from "../../base/index.ts";
-import { crashNode, createCode, mixNode, Node, type RemoteSignal } from "../../kernel/index.ts";
+import { crashNode, mixNode, Node, type RemoteSignal } from "../../kernel/index.ts";
 import { applyInput } from "../apply-input.ts";
 import { noticeConnect, noticeDisconnect, scheduleCrashNotices } from "../connections.ts";
+import { codeWithConsole } from "../console.ts";
 import { actionOf, type Control, Controls } from "../controls.ts";
 import type { ActionSpec } from "../faults/action-spec.ts";
 import { actionsOf } from "../faults/core-actions.ts";
@@ -79,7 +80,7 @@ export class Shard {
     this.lookAheadUs = lookAheadUs(scenario.link, scenario.linkBetween === undefined);
     this.#outbox = new Outbox(this.network, scenario.nodes);
     this.#nextUs = new Float64Array(this.range.end - this.range.first).fill(NEVER);
-    const code = createCode(scenario.code(parameters, resources));
+    const code = codeWithConsole(scenario.code(parameters, resources), () => options.inputs);
     const defects = new Set(options.defects ?? []);
     const { schedulers, handlerCostUs } = scenario;
     const acknowledge = (inputSeq: number) => this.answered.push({ inputSeq, atUs: this.nowUs });

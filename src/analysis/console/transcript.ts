@@ -1,0 +1,87 @@
+/** Reads what a node's console has been given and has answered. It is rewound with the run, and outlasts a crash of the node. */
+
+import type { Node, ObservationLog } from "../../engine/kernel/index.ts";
+import { CONSOLE_SERVER, type ConsoleFact, ENTRY_LOG, OUTPUT_LOG } from "../../engine/world/console.ts";
+
+export interface TranscriptLine {
+  /** Unique in a transcript, and the same on each reading. */
+  readonly id: string;
+  readonly atUs: number;
+  /** Output can come from another node than the console's. */
+  readonly node: string;
+  readonly kind: ConsoleFact["kind"];
+  /** Of the entry; 0 for output and notices. */
+  readonly number: number;
+  /** Output is as it was written, with its line ends. */
+  readonly text: string;
+  /** Of an entry. `lost`: its console or node ended first. */
+  readonly status?: "queued" | "running" | "done" | "lost";
+}
+
+export interface Transcript {
+  /** The newest ones, oldest first. */
+  readonly lines: readonly TranscriptLine[];
+  /** How many entries run or wait for their turn. */
+  readonly unfinished: number;
+}
+
+const LINES_MAX = 1_000;
+
+interface Placed {
+  readonly atUs: number;
+  readonly node: Node;
+  readonly fact: ConsoleFact;
+}
+
+/** The newest `count` of a log. */
+function factsOf(node: Node, log: ObservationLog, count: number): Placed[] {
+  const placed: Placed[] = [];
+  for (const [atUs, facts] of [...(node.observations[log.name] ?? [])].reverse()) {
+    if (placed.length >= count) break;
+    for (const fact of facts.slice(-count) as ConsoleFact[]) placed.push({ atUs, node, fact });
+  }
+  return placed;
+}
+
+const inOrder = (a: Placed, b: Placed): number =>
+  a.atUs - b.atUs || a.node.index - b.node.index || a.fact.order - b.fact.order;
+
+/** Output appears in the console of its own node, and in the console that was used last. */
+function factsFor(nodes: readonly Node[], own: Node): Placed[] {
+  let usedLast: Node | undefined;
+  let isOpen = false;
+  return nodes
+    .flatMap((node) => [...factsOf(node, ENTRY_LOG, LINES_MAX), ...factsOf(node, OUTPUT_LOG, LINES_MAX)])
+    .sort(inOrder)
+    .filter(({ node, fact: { kind } }) => {
+      if (kind === "entry") usedLast = node;
+      if (kind !== "stdio" && kind !== "stderr") {
+        isOpen ||= node === own;
+        return node === own;
+      }
+      return isOpen && (node === own || usedLast === own);
+    });
+}
+
+export function readTranscript(nodes: readonly Node[], own: Node): Transcript {
+  const placed = factsFor(nodes, own);
+  const keyOf = ({ writer, number }: ConsoleFact): string => `${writer} ${number}`;
+  const ended = new Set(
+    placed.flatMap(({ fact }) => (fact.kind === "result" || fact.kind === "error" ? keyOf(fact) : [])),
+  );
+  const server = own.names.get(CONSOLE_SERVER)?.serial;
+  let unfinished = 0;
+  const statusOf = (fact: ConsoleFact): NonNullable<TranscriptLine["status"]> => {
+    if (ended.has(keyOf(fact))) return "done";
+    if (fact.writer !== server) return "lost";
+    return unfinished++ === 0 ? "running" : "queued";
+  };
+  const lines = placed
+    .filter(({ fact }) => fact.kind !== "result" || fact.text !== "")
+    .map(({ atUs, node, fact }): TranscriptLine => {
+      const { kind, number, text, order } = fact;
+      const line = { id: `${node.name} ${atUs} ${order}`, atUs, node: node.name, kind, number, text };
+      return kind === "entry" ? { ...line, status: statusOf(fact) } : line;
+    });
+  return { lines: lines.slice(-LINES_MAX), unfinished };
+}

@@ -1,0 +1,126 @@
+/**
+ * Compiles the entries of a console. An entry's code depends on the earlier ones that defined modules or changed aliases and
+ * imports. Their list is plain data, and each closure carries it, so another thread can compile the same code.
+ */
+
+import { type Compiled, compileSource } from "../compiler/compile-source.ts";
+import { KERNEL, keyOf, type Scope } from "../compiler/scope.ts";
+import type { Program } from "../runtime/modules.ts";
+import { ANY, type Ast, call, literal, remote, tuple, type Variable } from "../syntax/ast.ts";
+import { CompileError } from "../syntax/compile-error.ts";
+import type { Parse } from "../syntax/syntax-node.ts";
+
+/** The modules that every console imports. */
+const CONSOLE_IMPORTS = ["Elixir.IEx.Helpers"];
+
+/** The key in the evaluator's dictionary under which an entry finds the values of its variables. */
+const VALUES_KEY = "$iex_values";
+
+/** `after` is the index in the history of the entry whose aliases and imports it starts with, or -1. */
+export type EntrySource = readonly [
+  number: number,
+  text: string,
+  variables: readonly string[],
+  after: number,
+];
+
+export type Directives = Pick<Scope, "aliases" | "imports" | "requires">;
+
+export const FIRST_DIRECTIVES: Directives = {
+  aliases: new Map(),
+  imports: [KERNEL, ...CONSOLE_IMPORTS].map((module) => ({
+    module,
+    accepts: ({ name }) => module === KERNEL || !name.startsWith("_"),
+  })),
+  requires: ["Elixir.Application", KERNEL, ...CONSOLE_IMPORTS],
+};
+
+/** Its `main` returns `{result, values}`, with the values of `variables`. */
+export interface Entry extends Compiled {
+  readonly variables: readonly string[];
+  readonly directives: Directives;
+  /** The modules that it defines. */
+  readonly modules: readonly string[];
+  /** Those among them that existed before. */
+  readonly replaced: readonly string[];
+  /** The atoms that it is the first to name. */
+  readonly atoms: readonly string[];
+  /** Whether later entries depend on it. */
+  readonly isKept: boolean;
+}
+
+/** A restored process compiles its entry again, and that must be quick and give the same closures. */
+const compiled = new Map<string, Entry | CompileError>();
+
+const variableNamed = (name: string): Variable => ({ ...ANY, name });
+
+/** Returns the variables that exist afterwards. Those that macros have made are left out. */
+function compileBody(scope: Scope, ast: Ast, variables: readonly string[]): string[] {
+  const { builder } = scope;
+  scope.value(
+    call("=", [tuple(...variables.map(variableNamed)), remote("erlang", "erase", [literal(VALUES_KEY)])]),
+  );
+  const result = builder.named(scope.value(ast));
+  const kept = scope.visible().filter(({ key, variable }) => key === keyOf(variableNamed(variable.name)));
+  builder.add({ kind: "exit", code: `return [${result},[${kept.map(({ operand }) => operand).join(",")}]]` });
+  return kept.map(({ variable }) => variable.name);
+}
+
+function compileEntry(
+  history: readonly EntrySource[],
+  base: Program,
+  before: Directives,
+  parse: Parse,
+): Entry {
+  const [number, text, given] = history.at(-1) as EntrySource;
+  // As in iex, an entry that begins with a pipe goes on from the last result.
+  const source = { file: "iex", text: "\n".repeat(number - 1) + text.replace(/^\s*(?=\|>)/, "v() ") };
+  let [variables, directives] = [given, before];
+  const result = compileSource(source, parse, base, (scope, ast) => {
+    Object.assign(scope, before);
+    scope.unit.origin = history;
+    variables = compileBody(scope, ast, given);
+    directives = { aliases: scope.aliases, imports: scope.imports, requires: scope.requires };
+  });
+  const modules = [...result.program.modules].flatMap(([name, one]) =>
+    base.modules.get(name) === one ? [] : name,
+  );
+  const isRedirected = (["aliases", "imports", "requires"] as const).some(
+    (key) => directives[key] !== before[key],
+  );
+  return {
+    ...result,
+    variables,
+    directives,
+    modules,
+    replaced: modules.filter((name) => base.modules.has(name)),
+    atoms: [...result.program.atoms].slice(base.atoms.size),
+    isKept: modules.length > 0 || isRedirected,
+  };
+}
+
+/** Compiles each source on top of those before it. Throws the `CompileError` of the last one; the others have none. */
+export function compileHistory(
+  history: readonly EntrySource[],
+  base: Program,
+  parse: Parse,
+): readonly Entry[] {
+  const entries: Entry[] = [];
+  for (const [index, [number, text, variables, after]] of history.entries()) {
+    const previous = entries.at(-1)?.program ?? base;
+    const id = `${previous.id} ${after} ${variables.join()}`;
+    const key = `${id} ${number} ${text}`;
+    let entry = compiled.get(key);
+    try {
+      const before = entries[after]?.directives ?? FIRST_DIRECTIVES;
+      entry ??= compileEntry(history.slice(0, index + 1), { ...previous, id }, before, parse);
+    } catch (thrown) {
+      if (!(thrown instanceof CompileError)) throw thrown;
+      entry = thrown;
+    }
+    compiled.set(key, entry);
+    if (entry instanceof CompileError) throw entry;
+    entries.push(entry);
+  }
+  return entries;
+}

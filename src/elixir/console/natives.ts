@@ -1,0 +1,88 @@
+/** The native half of `:elixir_console` (library/console/server.ex). */
+
+import type { Code, Context, Term } from "../../engine/kernel/index.ts";
+import { CONSOLE_EVENT, CONSOLE_TABLE, type ConsoleFact } from "../../engine/world/console.ts";
+import type { NativeModule } from "../natives/native-module.ts";
+import { CONSOLE_PROGRAMS, countUp, ROW, transcribe } from "../runtime/console-state.ts";
+import { NODE_STORE, putStored } from "../runtime/dictionary.ts";
+import { context } from "../runtime/errors.ts";
+import { ELIXIR, type Settings } from "../runtime/execution.ts";
+import { activate, EMPTY_PROGRAM, type Program } from "../runtime/modules.ts";
+import { spawnable } from "../runtime/processes.ts";
+import { CompileError } from "../syntax/compile-error.ts";
+import type { Parse } from "../syntax/syntax-node.ts";
+import { stringOf, textOf } from "../terms/binaries.ts";
+import { type Binary, moduleText } from "../terms/kinds.ts";
+import { listOf } from "../terms/lists.ts";
+import { compileHistory, type Entry, type EntrySource } from "./entries.ts";
+
+/** What the next entry starts with: the names of the variables, and the `after` of an `EntrySource`. */
+export type Names = readonly [variables: readonly string[], after: number];
+
+export function scenarioProgram(code: Code): Program {
+  return (code.get(ELIXIR)?.callbacks as Settings | undefined)?.program ?? EMPTY_PROGRAM;
+}
+
+/** A call at the prompt raises at once, so only a module gets a warning about a missing function. */
+function warningsOf({ replaced, modules, warnings }: Entry): Term {
+  const texts = [
+    ...replaced.map((name) => `redefining module ${moduleText(name)} (current version defined in memory)`),
+    ...(modules.length === 0 ? [] : warnings).map(
+      ({ file, line, message }) => `${message}\n  ${file}:${line}`,
+    ),
+  ];
+  return listOf(texts.map(stringOf));
+}
+
+/** `{:ok, fun, names, warnings}` or `{:error, text}`. The entry's modules are the node's from here on. */
+function compile(ctx: Context, source: EntrySource, parse: Parse): Term {
+  const history = [...((ctx.tableGet(CONSOLE_TABLE, ROW.history) ?? []) as readonly EntrySource[]), source];
+  let entry: Entry;
+  try {
+    entry = compileHistory(history, scenarioProgram(ctx.code), parse).at(-1) as Entry;
+  } catch (thrown) {
+    if (!(thrown instanceof CompileError)) throw thrown;
+    return ["error", stringOf(thrown.message.replace("this program uses", "this entry uses"))];
+  }
+  const { program, isKept } = entry;
+  for (const name of entry.atoms) putStored(ctx, NODE_STORE, ["atom", name], true);
+  if (isKept) {
+    CONSOLE_PROGRAMS.set(program.id, program);
+    ctx.tablePut(CONSOLE_TABLE, ROW.history, history);
+    ctx.tablePut(CONSOLE_TABLE, ROW.program, program.id);
+    activate(program);
+  }
+  const names: Names = [entry.variables, isKept ? history.length - 1 : source[3]];
+  return ["ok", entry.main, names, warningsOf(entry)];
+}
+
+export function consoleNatives(parse: Parse): NativeModule {
+  return {
+    name: "elixir_console",
+    functions: {
+      "create_table/0": () => context().tableNew(CONSOLE_TABLE, { access: "public", outlivesOwner: true }),
+      "boot_count/0": () => context().nodeIncarnation,
+      "next_number/0": () => countUp(context(), ROW.entries),
+      "transcribe/3": (kind, number, text) => {
+        const ctx = context();
+        ctx.emit(
+          CONSOLE_EVENT,
+          transcribe(ctx, kind as ConsoleFact["kind"], Number(number), textOf(text as Binary)),
+        );
+        return "ok";
+      },
+      /** For completion. */
+      "publish_names/1": (names) => {
+        context().tablePut(CONSOLE_TABLE, ROW.session, names);
+        return "ok";
+      },
+      /** Its turns cost no time, so that its signals leave at once, as those of a script do. */
+      "spawn_evaluator/1": (fun) =>
+        context().spawn(spawnable(fun, []), { link: true, label: "iex", costUs: 0 }),
+      "compile/3": (number, text, names) =>
+        compile(context(), [Number(number), textOf(text as Binary), ...(names as Names)], parse),
+      "compile_origin/1": (history) =>
+        compileHistory(history as readonly EntrySource[], scenarioProgram(context().code), parse).length,
+    },
+  };
+}

@@ -1,0 +1,36 @@
+/** The console as the engine sees it: what its inputs do to the nodes, and the code that it adds to them. */
+
+import { type Mfa, type Node, sendFromOutside, spawnFromOutside } from "../../engine/kernel/index.ts";
+import { CONSOLE_SERVER, CONSOLE_TABLE, type ConsoleRuntime } from "../../engine/world/console.ts";
+import { externalFun } from "../runtime/closures.ts";
+import { CALLS_MAX } from "../runtime/execution.ts";
+import { EMPTY_PROGRAM, type Library } from "../runtime/modules.ts";
+import { createElixirCode, spawnable } from "../runtime/processes.ts";
+import type { Parse } from "../syntax/syntax-node.ts";
+import { stringOf } from "../terms/binaries.ts";
+import { complete } from "./complete.ts";
+
+/** The server through which other nodes spawn processes. */
+const REX = "rex";
+
+const running = (name: string): Mfa => spawnable(externalFun("elixir_console", name, 0), []);
+
+function evaluate(nodes: readonly Node[], own: Node, text: string, inputSeq: number): void {
+  if (!own.names.has(CONSOLE_SERVER))
+    spawnFromOutside(own, running("serve"), { label: "IEx.Server", name: CONSOLE_SERVER }, inputSeq);
+  for (const node of nodes)
+    if (node.up && !node.paused && !(node.names.has(REX) && node.tables.has(CONSOLE_TABLE)))
+      spawnFromOutside(node, running("attach"), { label: REX }, inputSeq);
+  sendFromOutside(own, CONSOLE_SERVER, ["evaluate", stringOf(text)], inputSeq);
+}
+
+export function createConsole(library: Library, parse: Parse): ConsoleRuntime {
+  // It has all of OTP, because a scenario lists only the behaviours that it uses.
+  const code = createElixirCode({ program: EMPTY_PROGRAM, callsMax: CALLS_MAX });
+  return {
+    findModule: (name) => code.get(name),
+    evaluate,
+    interrupt: (node, inputSeq) => sendFromOutside(node, CONSOLE_SERVER, "interrupt", inputSeq),
+    complete: (node, text) => complete(node, text, library, parse),
+  };
+}

@@ -1,0 +1,120 @@
+# A console is two processes. The server queues entries and keeps the session, and the evaluator runs them one at a time.
+# The evaluator is the user's `self()`, so its mailbox never holds an entry while it runs one.
+defmodule :elixir_console do
+  @fresh %{names: {{}, -1}, values: {}, results: []}
+  @results_kept 20
+
+  # Lets a console on any node spawn processes here, and see their output.
+  def attach do
+    create_table()
+
+    if Process.whereis(:rex) == nil do
+      Process.register(self(), :rex)
+      :elixir_node.serve()
+    end
+  end
+
+  def serve do
+    Process.flag(:trap_exit, true)
+    create_table()
+    take(with_session(%{evaluator: nil, running: nil, queue: [], session: nil, greets?: true}, @fresh))
+  end
+
+  defp with_session(state, session) do
+    publish_names(session.names)
+    %{state | session: session}
+  end
+
+  defp take(%{running: nil, queue: [{number, text} | queue]} = state) do
+    server = self()
+    evaluator = state.evaluator || spawn_evaluator(fn -> start_evaluator(server) end)
+    send(evaluator, {:"$iex", server, number, text, state.session})
+    take(%{state | evaluator: evaluator, running: number, queue: queue})
+  end
+
+  defp take(%{evaluator: evaluator, running: running} = state) do
+    receive do
+      {:evaluate, text} when is_binary(text) ->
+        number = next_number()
+        if state.greets?, do: greet(number)
+        transcribe(:entry, number, text)
+        take(%{state | queue: state.queue ++ [{number, text}], greets?: false})
+
+      {:evaluated, ^evaluator, kind, text, session} when running != nil ->
+        transcribe(kind, running, text)
+        take(with_session(%{state | running: nil}, session))
+
+      :interrupt when running != nil ->
+        Process.exit(evaluator, :kill)
+        take(abandon(state, "** (EXIT) interrupted"))
+
+      {:EXIT, ^evaluator, reason} ->
+        take(after_exit(state, reason))
+
+      _ ->
+        take(state)
+    end
+  end
+
+  defp greet(number) do
+    cond do
+      number > 1 -> say_fresh("The console's process was killed, so this is a new console")
+      boot_count() > 1 -> say_fresh("#{node()} has restarted, so this is a new console")
+      true -> :ok
+    end
+  end
+
+  defp say_fresh(cause), do: transcribe(:notice, 0, cause <> ", without variables, aliases or imports.")
+
+  defp after_exit(state, {:endless_loop, _} = reason),
+    do: abandon(state, "** (EXIT) " <> Exception.format_exit(reason))
+
+  defp after_exit(state, reason) do
+    banner = "** (EXIT from #{inspect(state.evaluator)}) shell process exited with reason: "
+    state = abandon(state, banner <> Exception.format_exit(reason))
+    say_fresh("This is a new console")
+    with_session(state, @fresh)
+  end
+
+  defp abandon(state, text) do
+    transcribe(:error, state.running || 0, text)
+    %{state | evaluator: nil, running: nil}
+  end
+
+  defp start_evaluator(server) do
+    Process.put(:iex_evaluator, true)
+    await_entry(server)
+  end
+
+  defp await_entry(server) do
+    receive do
+      {:"$iex", ^server, number, text, session} ->
+        {kind, text, session} = evaluate(number, text, session)
+        send(server, {:evaluated, self(), kind, text, session})
+        await_entry(server)
+
+      {:EXIT, ^server, reason} ->
+        exit(reason)
+    end
+  end
+
+  defp evaluate(number, text, session) do
+    case compile(number, text, session.names) do
+      {:ok, main, names, warnings} ->
+        Enum.each(warnings, &IO.puts(:stderr, "warning: " <> &1))
+        Process.put(:"$iex_results", session.results)
+        Process.put(:"$iex_values", session.values)
+        {result, values} = main.()
+        results = Enum.take([{number, result} | session.results], @results_kept)
+        {:result, show(result), %{names: names, values: values, results: results}}
+
+      {:error, message} ->
+        {:error, message, session}
+    end
+  catch
+    kind, reason -> {:error, String.trim_trailing(Exception.format(kind, reason, __STACKTRACE__)), session}
+  end
+
+  defp show(:"do not show this result in output"), do: ""
+  defp show(result), do: inspect(result, pretty: true)
+end

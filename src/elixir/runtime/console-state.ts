@@ -1,0 +1,45 @@
+/**
+ * What a console changes for every Elixir process of a node: which modules there are, and where output goes.
+ *
+ * Invariant: it is read through the context, so a process that is restored sees the modules that it saw the first time.
+ */
+
+import type { Context } from "../../engine/kernel/index.ts";
+import { CONSOLE_TABLE, type ConsoleFact, ENTRY_LOG, OUTPUT_LOG } from "../../engine/world/console.ts";
+import type { Program } from "./modules.ts";
+
+/** By id. The thread that runs a node has compiled each program that the node's table has ever named. */
+export const CONSOLE_PROGRAMS = new Map<string, Program>();
+
+/** The rows of the console's table. */
+export const ROW = {
+  program: "program",
+  history: "history",
+  session: "session",
+  entries: "entries",
+  facts: "facts",
+} as const;
+
+/** A transcript keeps this many characters of one text. */
+const TEXT_LENGTH_MAX = 50_000;
+
+/** Adds 1 to a counter of the table, and returns it. */
+export function countUp(ctx: Context, row: string): number {
+  const count = Number(ctx.tableGet(CONSOLE_TABLE, row) ?? 0) + 1;
+  ctx.tablePut(CONSOLE_TABLE, row, count);
+  return count;
+}
+
+/** Adds to the node's transcript, and returns the fact with its whole text. */
+export function transcribe(
+  ctx: Context,
+  kind: ConsoleFact["kind"],
+  number: number,
+  text: string,
+): ConsoleFact {
+  const fact = { kind, number, text, writer: ctx.self.serial, order: countUp(ctx, ROW.facts) };
+  const kept =
+    text.length > TEXT_LENGTH_MAX ? { ...fact, text: `${text.slice(0, TEXT_LENGTH_MAX)}…\n` } : fact;
+  ctx.observe(kind === "stdio" || kind === "stderr" ? OUTPUT_LOG : ENTRY_LOG, "now", kept);
+  return fact;
+}

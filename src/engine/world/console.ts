@@ -1,0 +1,83 @@
+/**
+ * The contract of the Elixir console. The engine has no Elixir, so a host installs the runtime in its thread before a world
+ * applies a console input. A run without such an input does not depend on whether that was done.
+ */
+
+import { mistake } from "../base/index.ts";
+import {
+  type Code,
+  createCode,
+  type Module,
+  type Node,
+  type ObservationLog,
+  withFallback,
+} from "../kernel/index.ts";
+import type { InputRecord } from "./faults/action.ts";
+
+/** In characters. */
+export const ENTRY_LENGTH_MAX = 20_000;
+
+/** The registered name of the process that takes a node's entries. */
+export const CONSOLE_SERVER = "Elixir.IEx.Server";
+/** Every running node has this table once any console has been used. */
+export const CONSOLE_TABLE = "$console";
+
+/** The domain event of everything in a transcript but output. Its data is a `ConsoleFact`. */
+export const CONSOLE_EVENT = "console";
+
+export type ConsoleFact = {
+  /** A `result` or an `error` ends the entry with its number. A result has no text if it is not to be shown. */
+  readonly kind: "entry" | "result" | "error" | "notice" | "stdio" | "stderr";
+  /** Of the entry, from 1 on each boot of the node; 0 for what belongs to none. */
+  readonly number: number;
+  readonly text: string;
+  /** The serial of the process that wrote it. */
+  readonly writer: number;
+  /** Orders the facts of one node within an instant. */
+  readonly order: number;
+};
+
+/** Both are filed by time. Output has its own log, so that a talkative process does not evict the entries. */
+export const ENTRY_LOG: ObservationLog = { name: "console entries", keysKept: 600 };
+export const OUTPUT_LOG: ObservationLog = { name: "console output", keysKept: 300 };
+
+export interface Completions {
+  /** The end of the text, which a choice replaces. */
+  readonly prefix: string;
+  /** Sorted, and each begins with `prefix`. */
+  readonly choices: readonly string[];
+}
+
+export interface ConsoleRuntime {
+  /** The modules that consoles need and a scenario does not list. */
+  readonly findModule: (name: string) => Module | undefined;
+  /** `node` is up and not paused. */
+  readonly evaluate: (nodes: readonly Node[], node: Node, text: string, inputSeq: number) => void;
+  readonly interrupt: (node: Node, inputSeq: number) => void;
+  /** Modules, functions, variables and registered names that can end `text`. It does not touch the node. */
+  readonly complete: (node: Node, text: string) => Completions;
+}
+
+let installed: ConsoleRuntime | undefined;
+
+export function installConsole(runtime: ConsoleRuntime): void {
+  installed = runtime;
+}
+
+export function consoleRuntime(): ConsoleRuntime {
+  return installed ?? mistake("this run has console entries, so its host must load the console first");
+}
+
+/** The inputs need not have been validated. */
+export function needsConsole(inputs: readonly Pick<InputRecord, "action">[]): boolean {
+  return Array.isArray(inputs) && inputs.some((input) => input?.action?.kind === "console");
+}
+
+/** The code of a world's nodes. It has the console's modules from when `inputs` first has an entry. */
+export function codeWithConsole(modules: readonly Module[], inputs: () => readonly InputRecord[]): Code {
+  let isNeeded = false;
+  return withFallback(createCode(modules), (name) => {
+    isNeeded ||= needsConsole(inputs());
+    return isNeeded ? installed?.findModule(name) : undefined;
+  });
+}

@@ -1,0 +1,31 @@
+/** Loads Elixir on demand, and installs its console for this thread. */
+
+import { err, ok, type Result } from "../engine/base/index.ts";
+import { type ConsoleRuntime, installConsole, needsConsole } from "../engine/world/console.ts";
+import type { InputRecord } from "../engine/world/input.ts";
+
+let loading: Promise<Result<ConsoleRuntime>> | undefined;
+
+async function load(): Promise<Result<ConsoleRuntime>> {
+  try {
+    const runtime = (await (await import("../elixir/index.ts")).loadElixir()).console;
+    installConsole(runtime);
+    return ok(runtime);
+  } catch (error) {
+    loading = undefined;
+    return err(`Elixir could not be loaded; it needs the network on first use (${String(error)})`);
+  }
+}
+
+/** Never rejects. After a failure the next call tries again. */
+export function loadConsole(): Promise<Result<ConsoleRuntime>> {
+  loading ??= load();
+  return loading;
+}
+
+/** To be awaited before a world gets these inputs. It loads nothing unless one of them is a console entry. */
+export async function prepareInputs(
+  inputs: readonly Pick<InputRecord, "action">[],
+): Promise<Result<unknown>> {
+  return needsConsole(inputs) ? loadConsole() : ok(undefined);
+}
