@@ -6,9 +6,13 @@ import { findExported } from "./runtime/modules.ts";
 import { moduleText } from "./terms/kinds.ts";
 
 /** Helper modules that Elixir does not have. */
-const INTERNAL = ["Access.Path", "Application.Master", "Registry.Locks", "Task.Stream"].map(
-  (name) => `Elixir.${name}`,
-);
+const INTERNAL = [
+  "Access.Path",
+  "Application.Master",
+  "Application.Root",
+  "Registry.Locks",
+  "Task.Stream",
+].map((name) => `Elixir.${name}`);
 
 it("compiles every function of the library, and has every function that one of them calls", async () => {
   const { library } = await loadElixir();

@@ -1,9 +1,7 @@
 /** A compiled project as the code and the first process of a scenario's nodes. */
 
-import type { Mfa, Module, Node, Term } from "../../engine/kernel/index.ts";
-import { runAtCompileTime } from "../compiler/compile-time.ts";
-import { newScope } from "../compiler/library.ts";
-import { callRemote, externalFun } from "../runtime/closures.ts";
+import type { Mfa, Module, Node } from "../../engine/kernel/index.ts";
+import { externalFun } from "../runtime/closures.ts";
 import { NODE_STORE } from "../runtime/dictionary.ts";
 import { atCompileTime, CALLS_MAX } from "../runtime/execution.ts";
 import { activate, type Definition } from "../runtime/modules.ts";
@@ -13,6 +11,7 @@ import { textOf } from "../terms/binaries.ts";
 import { type Binary, isSmall, moduleText, type Tuple } from "../terms/kinds.ts";
 import { itemsOf, listOf } from "../terms/lists.ts";
 import type { CompiledProject } from "./compile-project.ts";
+import { callProject } from "./mix.ts";
 
 /** The library's part of this, in library/projects/simulation.ex. */
 export const APPLICATION = "elixir_application";
@@ -40,8 +39,7 @@ function planOf(project: CompiledProject, file: string): Tuple {
   const args = [listOf(modules), listOf(apps), hasExpressions];
   const before = activate(program);
   try {
-    const plan = (): Term => callRemote(APPLICATION, "plan", args);
-    return atCompileTime(() => runAtCompileTime(newScope(file, "", new Map()), 0, plan, [])) as Tuple;
+    return atCompileTime(() => callProject(file, "plan", args, APPLICATION)) as Tuple;
   } finally {
     activate(before);
   }

@@ -4,9 +4,9 @@ import type { Term } from "../../engine/kernel/index.ts";
 import { Compilation } from "../compiler/compilation.ts";
 import { byLine, type Compiled, check } from "../compiler/compile-source.ts";
 import { isPartOfElixir } from "../compiler/elixir-modules.ts";
-import { CLOSURES, callRemote } from "../runtime/closures.ts";
+import { CLOSURES } from "../runtime/closures.ts";
 import { atCompileTime } from "../runtime/execution.ts";
-import { activate, EMPTY_PROGRAM, findModule, type Program } from "../runtime/modules.ts";
+import { activate, EMPTY_PROGRAM, findModule, linkTo, type Program } from "../runtime/modules.ts";
 import { CompileError, type Problem } from "../syntax/compile-error.ts";
 import type { Parse } from "../syntax/syntax-node.ts";
 import type { Fun, Tuple } from "../terms/kinds.ts";
@@ -128,7 +128,7 @@ function build(
     const specifications = specificationsOf(projects, compilation, listOf(missing));
     const main: Fun = { $: "fun", id: `${program.id} main`, arity: 0, env: [] };
     const args = [settings, listOf(configure), specifications, listOf(scripts)];
-    CLOSURES.set(main.id, () => callRemote(PROJECT, "load", args));
+    CLOSURES.set(main.id, () => linkTo(PROJECT, "load", args.length).run(...args));
     const withCallback = projects.flatMap(
       ({ app, specification }) => (keywordValue(specification, "mod") && app) || [],
     );

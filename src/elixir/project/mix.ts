@@ -4,8 +4,8 @@ import type { Term } from "../../engine/kernel/index.ts";
 import type { Compilation } from "../compiler/compilation.ts";
 import { runAtCompileTime } from "../compiler/compile-time.ts";
 import { newScope } from "../compiler/library.ts";
-import { callRemote } from "../runtime/closures.ts";
 import { raiseMessage } from "../runtime/errors.ts";
+import { linkTo } from "../runtime/modules.ts";
 import { textOf } from "../terms/binaries.ts";
 import type { Binary, Fun, Tuple } from "../terms/kinds.ts";
 import { itemsOf } from "../terms/lists.ts";
@@ -42,8 +42,8 @@ function joined(folder: string, relative: string): string {
 }
 
 /** Calls a function of the library now. What it raises becomes a compile error in `file`. */
-export function callProject(file: string, name: string, args: Tuple): Term {
-  return runAtCompileTime(newScope(file, "", new Map()), 0, () => callRemote(PROJECT, name, args), []);
+export function callProject(file: string, name: string, args: Tuple, module = PROJECT): Term {
+  return runAtCompileTime(newScope(file, "", new Map()), 0, linkTo(module, name, args.length).run, args);
 }
 
 function readMixFile(compilation: Compilation, source: ProjectFile): MixProject {

@@ -26,12 +26,12 @@ defmodule :elixir_application do
 
   def plan(modules, apps, script?) do
     simulation = simulation_in(modules)
-    own = if exports?(simulation, :children, 0), do: [{:simulation, {__MODULE__, simulation}}], else: []
+    own = if exports?(simulation, :children, 0), do: [{:simulation, {Application.Root, simulation}}], else: []
     callbacks = for module <- modules, behaviour?(module, Application), do: {app_of(module), {module, []}}
     given? = script? or own != [] or Enum.any?(apps, &elem(&1, 1))
     callbacks = if given? or apps != [], do: [], else: callbacks
     guessed = if given? or callbacks != [], do: [], else: roots(modules)
-    made = callbacks ++ own ++ if(guessed == [], do: [], else: [{:simulation, {__MODULE__, guessed}}])
+    made = callbacks ++ own ++ if(guessed == [], do: [], else: [{:simulation, {Application.Root, guessed}}])
     workload = if exports?(simulation, :workload, 0), do: simulation
     if not given? and made == [] and workload == nil, do: raise(@nothing_to_run)
     options = if simulation, do: Keyword.validate!(simulation.__simulation__(), [:nodes]), else: []
@@ -69,18 +69,6 @@ defmodule :elixir_application do
     for %{start: {module, _, _}} <- children, module != supervisor, do: module
   catch
     _, _ -> []
-  end
-
-  # The application callback for children that have no application of their own.
-  def start(_type, simulation) when is_atom(simulation), do: supervise(simulation.children())
-  def start(_type, modules), do: supervise(Enum.map(modules, &guessed_child/1))
-
-  defp supervise(children), do: Supervisor.start_link(children, strategy: :one_for_one, name: :root)
-
-  defp guessed_child(module) do
-    if exports?(module, :start_link, 1),
-      do: module,
-      else: Supervisor.child_spec(module, start: {module, :start_link, []})
   end
 
   def boot(main, {_apps, _made, workload, script?} = plan) do
@@ -162,5 +150,19 @@ defmodule :elixir_application do
     end
   catch
     kind, reason -> {:error, "#{name} failed: " <> Exception.format(kind, reason, __STACKTRACE__)}
+  end
+end
+
+# The application callback for children that have no application of their own.
+defmodule Application.Root do
+  def start(_type, simulation) when is_atom(simulation), do: supervise(simulation.children())
+  def start(_type, modules), do: supervise(Enum.map(modules, &guessed_child/1))
+
+  defp supervise(children), do: Supervisor.start_link(children, strategy: :one_for_one, name: :root)
+
+  defp guessed_child(module) do
+    if function_exported?(module, :start_link, 1),
+      do: module,
+      else: Supervisor.child_spec(module, start: {module, :start_link, []})
   end
 end
