@@ -70,7 +70,7 @@ const architecture: Architecture = {
     catalog: layer("catalog/", [...analysis, "feature", "feature view", "feature ui", "host", "web"], []),
     host: layer(
       "host/",
-      [...analysis, "catalog", "elixir loader"],
+      [...analysis, "catalog", "elixir loader", "elixir files"],
       ["comlink", "fflate", "@noble/hashes", "lezer-elixir", "valibot", "virtual:*"],
     ),
     web: layer("web/", [...analysis, "catalog", "host", "elixir files"], [...screen, ...editor]),

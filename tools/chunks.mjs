@@ -57,6 +57,12 @@ export const optionalParts = [
   { id: "editor", test: /\/src\/web\/editor\/|\/node_modules\/@codemirror\//, bytesMax: 220_000 },
   { id: "sandbox", test: /virtual:sandbox-script/, bytesMax: 900_000 },
   { id: "sandbox_elixir", test: /virtual:sandbox-elixir/, bytesMax: 800_000 },
+  // For ordinary workers. The few modules of src/elixir/ that the page and the views import must stay precached.
+  {
+    id: "elixir",
+    test: /\/src\/elixir\/(compiler|natives|library)\/|\/web-tree-sitter\//,
+    bytesMax: 800_000,
+  },
   // Not chunks, but a folder of files (tools/python-plugin.mjs).
   { id: "python", bytesMax: 6_600_000 },
 ];

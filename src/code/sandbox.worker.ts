@@ -4,6 +4,7 @@
  */
 
 import { expose } from "comlink";
+import { isElixirFile } from "../elixir/project/files.ts";
 import { decodeBytes, ensure } from "../engine/base/index.ts";
 import { fileNameOf } from "../engine/world/attachments.ts";
 import type { Scenario } from "../engine/world/scenario.ts";
@@ -57,6 +58,7 @@ function serve({ role, resources }: SandboxStart, port: MessagePort): void {
 async function scenarioOf(start: SandboxStart, onBooted: () => void): Promise<Scenario> {
   const text = decodeBytes(ensure(start.resources[start.code], "the code is among the resources"));
   const code = { fileName: fileNameOf(start.code), text };
+  if (isElixirFile(code.fileName)) return (await import("./elixir/load-elixir.ts")).scenarioOfElixir(code);
   // The other roles start only for a run on the screen, whose file has been checked.
   if (start.python === undefined) return start.role === "simulation" ? checkCode(code) : loadCode(code);
   const interpreter = await startInSandbox(start.python);

@@ -14,10 +14,6 @@ export function isPython(fileName: string): boolean {
   return /\.py$/i.test(fileName);
 }
 
-export function isElixir(fileName: string): boolean {
-  return /\.exs?$/i.test(fileName);
-}
-
 /** The reference of a run's code, if it has any. */
 export function codeIn(parameters: Parameters | undefined): string | undefined {
   const value = parameters?.[CODE_PARAMETER];

@@ -31,3 +31,13 @@ export function filesOfBundle(fileName: string, bundle: string): ProjectFile[] {
     });
   return files;
 }
+
+/** How many lines of the bundle come before each file's first. */
+export function fileOffsetsOf(fileName: string, bundle: string): Map<string, number> {
+  const offsets = new Map([[fileName, 0]]);
+  for (const [index, line] of cleaned(bundle).split("\n").entries()) {
+    const file = MARKER.exec(line)?.[1];
+    if (file !== undefined) offsets.set(file.trim(), index + 1);
+  }
+  return offsets;
+}

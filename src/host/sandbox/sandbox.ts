@@ -1,12 +1,13 @@
 /** A worker for a run with a user's code: the same interface as a `Worker`, but without network and storage. See README.md. */
 
+import { isElixirFile } from "../../elixir/project/files.ts";
 import { ensure } from "../../engine/base/index.ts";
 import { fileNameOf } from "../../engine/world/attachments.ts";
 import type { Parameters } from "../../engine/world/scenario.ts";
 import { keepParts } from "../keep-offline.ts";
 import type { Reply } from "../protocol.ts";
 import { loadEveryResource } from "../resources.ts";
-import { codeIn, isElixir, isPython } from "../user-code.ts";
+import { codeIn, isPython } from "../user-code.ts";
 import { isApproved } from "./approval.ts";
 import { loadElixirScript } from "./elixir-script.ts";
 import type { SandboxRole, SandboxSignal, SandboxStart } from "./protocol.ts";
@@ -47,7 +48,7 @@ export class Sandbox extends EventTarget {
     this.#role = role;
     this.#code = ensure(codeIn(parameters), "a sandbox is for a run with code");
     const fileName = fileNameOf(this.#code);
-    this.#booting = isPython(fileName) ? "Python" : isElixir(fileName) ? "Elixir" : undefined;
+    this.#booting = isPython(fileName) ? "Python" : isElixirFile(fileName) ? "Elixir" : undefined;
     this.loaded = new Promise((resolve) => {
       this.#settle = resolve;
     });

@@ -9,6 +9,11 @@ import { basicSetup } from "codemirror";
 import { type ReactNode, useEffect, useRef } from "react";
 import { useUi } from "../state/hooks.ts";
 import { themeOf } from "../state/ui-store.ts";
+import type { Mark } from "./error-places.ts";
+
+export interface Place {
+  readonly line: number;
+}
 
 interface CodeViewProps {
   /** A text other than the one last given to `onChange` replaces the document, and can be undone. */
@@ -16,27 +21,34 @@ interface CodeViewProps {
   readonly label: string;
   /** Must keep its identity. */
   readonly language: Extension;
-  /** Marked and scrolled into view. */
-  readonly errorLine?: number | undefined;
+  /** Lines with errors. The first is scrolled into view. Must keep its identity. */
+  readonly marks?: readonly Mark[];
+  /** Each new object moves the cursor there. */
+  readonly place?: Place | undefined;
   /** Without it, the text is read-only. */
   readonly onChange?: (text: string) => void;
+  /** Answers true if it has taken the text, which is then not inserted. */
+  readonly onPaste?: (text: string) => boolean;
   readonly onRun?: () => void;
 }
 
 const COLOURS = HighlightStyle.define([
   { tag: tags.keyword, color: "var(--series-4)" },
   { tag: [tags.string, tags.regexp], color: "var(--series-3)" },
-  { tag: [tags.number, tags.bool, tags.null], color: "var(--series-2)" },
+  { tag: [tags.number, tags.bool, tags.null, tags.atom], color: "var(--series-2)" },
   { tag: [tags.typeName, tags.function(tags.variableName)], color: "var(--series-1)" },
   { tag: tags.comment, color: "var(--text-hint)" },
+  { tag: tags.heading, fontWeight: "bold" },
 ]);
 
-const ERROR_LINE = Decoration.line({ class: "editor-error-line" });
 const theme = new Compartment();
-const marks = new Compartment();
+const errors = new Compartment();
+
+/** A paste can replace the editor with that of another draft, which then gets the focus. */
+let passesFocus = false;
 
 export function CodeView(props: CodeViewProps): ReactNode {
-  const { text, label, language, errorLine } = props;
+  const { text, label, language, marks, place } = props;
   const isDark = useUi(themeOf) === "dark";
   const parent = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView>(undefined);
@@ -49,11 +61,16 @@ export function CodeView(props: CodeViewProps): ReactNode {
       latest.current.onRun?.();
       return true;
     };
+    const paste = ({ clipboardData }: ClipboardEvent): boolean => {
+      passesFocus = latest.current.onPaste?.(clipboardData?.getData("text/plain") ?? "") === true;
+      return passesFocus;
+    };
     const created = new EditorView({
       parent: parent.current as HTMLElement,
       doc: latest.current.text,
       extensions: [
         Prec.highest(keymap.of([{ key: "Mod-Enter", run }])),
+        EditorView.domEventHandlers({ paste }),
         basicSetup,
         language,
         lintGutter(),
@@ -66,10 +83,12 @@ export function CodeView(props: CodeViewProps): ReactNode {
           if (docChanged) latest.current.onChange?.(state.doc.toString());
         }),
         theme.of([]),
-        marks.of([]),
+        errors.of([]),
       ],
     });
     view.current = created;
+    if (passesFocus) created.focus();
+    passesFocus = false;
     return () => created.destroy();
   }, [label, language]);
   useEffect(() => {
@@ -81,19 +100,34 @@ export function CodeView(props: CodeViewProps): ReactNode {
     () => view.current?.dispatch({ effects: theme.reconfigure(EditorView.darkTheme.of(isDark)) }),
     [isDark],
   );
-  useEffect(() => markLine(view.current, errorLine), [errorLine]);
+  useEffect(() => view.current && markLines(view.current, marks ?? []), [marks]);
+  useEffect(() => {
+    if (place === undefined || view.current === undefined) return;
+    goTo(view.current, place.line);
+    view.current.focus();
+  }, [place]);
   return <div className="editor-code" ref={parent} />;
 }
 
-function markLine(view: EditorView | undefined, line: number | undefined): void {
-  if (view === undefined) return;
-  const decorations = EditorView.decorations.compute(["doc"], ({ doc }) =>
-    line === undefined || line < 1 || line > doc.lines
-      ? Decoration.none
-      : Decoration.set(ERROR_LINE.range(doc.line(line).from)),
-  );
-  view.dispatch({ effects: marks.reconfigure(decorations) });
-  if (line === undefined || line < 1 || line > view.state.doc.lines) return;
+function markLines(view: EditorView, marks: readonly Mark[]): void {
+  const notes = new Map<number, string>();
+  for (const { line, note } of marks) notes.set(line, [notes.get(line), note].filter(Boolean).join("; "));
+  const decorations = EditorView.decorations.compute(["doc"], ({ doc }) => {
+    const ranges = [...notes]
+      .filter(([line]) => line >= 1 && line <= doc.lines)
+      .map(([line, note]) =>
+        Decoration.line({ class: "editor-error-line", attributes: { "data-note": note } }).range(
+          doc.line(line).from,
+        ),
+      );
+    return Decoration.set(ranges, true);
+  });
+  view.dispatch({ effects: errors.reconfigure(decorations) });
+  if (marks[0] !== undefined) goTo(view, marks[0].line);
+}
+
+function goTo(view: EditorView, line: number): void {
+  if (line < 1 || line > view.state.doc.lines) return;
   const anchor = view.state.doc.line(line).from;
   view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: "center" }) });
 }

@@ -1,10 +1,10 @@
 /** The editor's files: the templates, and the user's drafts, which are saved in this browser on every change. */
 
 import { createStore } from "zustand/vanilla";
-import { isPython } from "../../host/user-code.ts";
 import { readKept, writeKept } from "../state/kept-text.ts";
+import { EXTENSIONS, languageOf } from "./languages.ts";
 
-const SOURCES = import.meta.glob<string>("../../../examples/*.{ts,py}", {
+const SOURCES = import.meta.glob<string>("../../../examples/*.{ts,py,ex,exs}", {
   query: "?raw",
   import: "default",
   eager: true,
@@ -20,12 +20,17 @@ export const TEMPLATE_TITLES: Readonly<Record<string, string>> = {
   "objective.ts": "Objective with a search space",
   "invariant.ts": "Invariant",
   "protocol-bug.ts": "Protocol with a bug",
+  "supervised-app.ex": "Elixir: supervised application",
+  "replicated-app.ex": "Elixir: replicated counter with a bug",
   "voting-policy.py": "Python: voting policy",
   "objective.py": "Python: objective",
   "failing-objective.py": "Python: objective that fails",
 };
 
 const FIRST_FILE = "gen-server.ts";
+export const FIRST_ELIXIR_FILE = "supervised-app.ex";
+/** With a number and an extension, a name fits into a reference. */
+const STEM_LENGTH_MAX = 70;
 /** One key for each file, so that two tabs overwrite each other only in the same file. */
 const DRAFT_KEY = "mabeam.code.draft.";
 const OPEN_KEY = "mabeam.code.open";
@@ -34,12 +39,14 @@ interface Drafts {
   readonly open: string;
   /** Texts by file name. */
   readonly files: Readonly<Record<string, string>>;
+  /** The drafts whose latest text the storage has refused, because it is full or switched off. */
+  readonly unsaved: readonly string[];
   /** Set until the editor has started the open draft. */
   readonly isRunRequested?: boolean;
 }
 
 export function templateOf(fileName: string): string | undefined {
-  return SOURCES[`../../../examples/${fileName}`];
+  return Object.hasOwn(TEMPLATE_TITLES, fileName) ? SOURCES[`../../../examples/${fileName}`] : undefined;
 }
 
 function savedNames(): readonly string[] {
@@ -57,7 +64,7 @@ function readDrafts(): Drafts {
   const files = Object.fromEntries(
     names.map((name) => [name, readKept(DRAFT_KEY + name) ?? templateOf(name) ?? ""]),
   );
-  return { files, open: names.find((name) => name === readKept(OPEN_KEY)) ?? FIRST_FILE };
+  return { files, unsaved: [], open: names.find((name) => name === readKept(OPEN_KEY)) ?? FIRST_FILE };
 }
 
 export const draftStore = createStore<Drafts>(readDrafts);
@@ -75,18 +82,26 @@ export function requestRun(fileName: string): void {
 
 export function saveDraft(fileName: string, text: string): void {
   writeKept(DRAFT_KEY + fileName, text);
-  draftStore.setState(({ files }) => ({ files: { ...files, [fileName]: text } }));
+  const refused = readKept(DRAFT_KEY + fileName) === text ? [] : [fileName];
+  draftStore.setState(({ files, unsaved }) => ({
+    files: { ...files, [fileName]: text },
+    unsaved: [...unsaved.filter((name) => name !== fileName), ...refused],
+  }));
 }
 
-/** Opens a text from a file or a link. It gets a new name where it would replace another draft. */
-export function importDraft(fileName: string, text: string): void {
+/** Opens a text from a file or a link. Returns its name, which is a new one where it would replace another draft. */
+export function importDraft(fileName: string, text: string): string {
   const { files } = draftStore.getState();
-  const stem = fileName.replace(/\.\w+$/, "").replace(/[^\w.-]+/g, "_");
-  const extension = isPython(fileName) ? "py" : "ts";
+  const stem = fileName
+    .replace(/\.\w+$/, "")
+    .replace(/[^\w.-]+/g, "_")
+    .slice(0, STEM_LENGTH_MAX);
+  const extension = /\.exs$/i.test(fileName) ? "exs" : EXTENSIONS[languageOf(fileName)];
   let name = `${stem}.${extension}`;
   for (let n = 2; Object.hasOwn(files, name) && files[name] !== text; n++) name = `${stem}-${n}.${extension}`;
   saveDraft(name, text);
   openDraft(name);
+  return name;
 }
 
 /** Only for files that are no template. */

@@ -6,7 +6,8 @@ import { decodeBytes } from "../../engine/base/index.ts";
 import { fileNameOf } from "../../engine/world/attachments.ts";
 import { storedBytes } from "../../host/attachments/store.ts";
 import { keepParts } from "../../host/keep-offline.ts";
-import { isPython } from "../../host/user-code.ts";
+import { useSession } from "../shell/session-context.tsx";
+import { onFileDrag } from "../shell/use-file-drop.ts";
 import { uiStore, useUi } from "../state/hooks.ts";
 import type { CodeOffer } from "../state/ui-store.ts";
 import { Button, IconButton } from "../widgets/button.tsx";
@@ -15,10 +16,16 @@ import { usePanelFocus } from "../widgets/panel-focus.ts";
 import { CodeView } from "./code-view.tsx";
 import { DraftEditor } from "./draft-editor.tsx";
 import { importDraft } from "./drafts.ts";
+import { ELIXIR_LANGUAGE } from "./elixir-language.ts";
+import { languageOf } from "./languages.ts";
 import { PYTHON_SUPPORT } from "./python-support.ts";
 import "./editor.css";
 
-const HIGHLIGHTING = javascript({ typescript: true });
+const HIGHLIGHTING = {
+  TypeScript: javascript({ typescript: true }),
+  Elixir: ELIXIR_LANGUAGE,
+  Python: PYTHON_SUPPORT,
+};
 
 function close(): void {
   uiStore.getState().codeOffer?.decide(false);
@@ -27,6 +34,7 @@ function close(): void {
 
 export function EditorPanel(): ReactNode {
   const offer = useUi((state) => state.codeOffer);
+  const session = useSession();
   const panel = usePanelFocus(close);
   useEffect(() => {
     keepParts("editor", "types", "sandbox");
@@ -38,7 +46,14 @@ export function EditorPanel(): ReactNode {
     if (panel.current !== null && getComputedStyle(panel.current).position === "fixed") close();
   };
   return (
-    <aside className="editor" ref={panel} tabIndex={-1} aria-label="Code editor">
+    <aside
+      className="editor"
+      ref={panel}
+      tabIndex={-1}
+      aria-label="Code editor"
+      // Before CodeMirror, which would insert the files as text.
+      onDropCapture={(event) => onFileDrag(session, event.nativeEvent)}
+    >
       <header className="editor-bar">
         <h2>{offer === null ? "Edit code" : "Run this code?"}</h2>
         <IconButton label="Close the editor" shortcut="Esc" icon={<Icon name="close" />} onPress={close} />
@@ -73,11 +88,7 @@ function Review({
         in a sandbox without access to the network or to your browser’s storage. Its results are only as
         trustworthy as its author.
       </p>
-      <CodeView
-        text={text}
-        label={`Code of ${fileName}`}
-        language={isPython(fileName) ? PYTHON_SUPPORT : HIGHLIGHTING}
-      />
+      <CodeView text={text} label={`Code of ${fileName}`} language={HIGHLIGHTING[languageOf(fileName)]} />
       <footer className="editor-bar">
         <Button variant="primary" onPress={() => decide(true)}>
           Run this code

@@ -1,4 +1,4 @@
-/** Runs a draft in place of the open run, and finds the line that an error names. */
+/** Runs a draft in place of the open run. */
 
 import { featureOf } from "../../catalog/folders.ts";
 import { belongsToFile, type Parameters } from "../../engine/world/scenario.ts";
@@ -45,10 +45,4 @@ export async function runDraft(session: Session, { fileName, text }: UserCode): 
   // The session gives its reason as a notice, which the editor may cover.
   const reason = uiStore.getState().notices.findLast(({ tone }) => tone === "problem")?.text;
   return { reference, error: reason ?? "The run could not be opened." };
-}
-
-/** From a message such as "Error: counter.ts:12: …". */
-export function lineOf(message: string | undefined): number | undefined {
-  const line = /[\w.-]+\.\w+:(\d+): /.exec(message ?? "")?.[1];
-  return line === undefined ? undefined : Number(line);
 }

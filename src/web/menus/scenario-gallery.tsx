@@ -7,10 +7,12 @@ import { type ReactNode, useEffect, useState } from "react";
 import type { ScenarioEntry } from "../../analysis/catalog.ts";
 import { byTopic, findScenarios, RECOMMENDED } from "../../catalog/gallery.ts";
 import { SUMMARIES } from "../../catalog/summaries.ts";
+import { openElixirEditor } from "../shell/open-editor.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { uiStore, useRun, useRunState } from "../state/hooks.ts";
 import { loadMomentLinks, type MomentLink } from "../state/moment-links.ts";
 import { addNotice } from "../state/ui-store.ts";
+import { Button } from "../widgets/button.tsx";
 import "./scenario-gallery.css";
 
 const START = "Start here";
@@ -84,7 +86,21 @@ export function ScenarioGallery({ close }: { readonly close: () => void }): Reac
           />
         )}
       </section>
+      <OwnElixir close={close} />
     </div>
+  );
+}
+
+function OwnElixir({ close }: { readonly close: () => void }): ReactNode {
+  const open = (): void => {
+    close();
+    openElixirEditor();
+  };
+  return (
+    <p className="gallery-own">
+      <Button onPress={open}>Run my Elixir code</Button>
+      <span>Paste it, or drop .ex files or a Mix project on the page.</span>
+    </p>
   );
 }
 

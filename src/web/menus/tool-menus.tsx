@@ -20,7 +20,11 @@ const RUN: MenuGroup = {
       shortcut: "D",
       run: () => toggleBreak(uiStore),
     },
-    { title: "Edit code", description: "Write and run your own scenario in TypeScript", run: toggleEditor },
+    {
+      title: "Edit code",
+      description: "Write and run your own Elixir, TypeScript or Python",
+      run: toggleEditor,
+    },
     {
       title: "Search",
       description: "Every command, scenario and term by name",

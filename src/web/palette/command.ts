@@ -14,6 +14,7 @@ import { SUMMARIES } from "../../catalog/summaries.ts";
 import type { Level } from "../../host/assigns/views.ts";
 import { copyEmbedCode, copyLink } from "../menus/copy-link.ts";
 import { LENS_IDS, LENSES, lensesOf } from "../pages/index.ts";
+import { openElixirEditor } from "../shell/open-editor.ts";
 import { saveFile } from "../shell/save-file.ts";
 import { SHORTCUTS, type Shortcut } from "../shell/shortcuts.ts";
 import { WHOLE_PAGE } from "../state/display.ts";
@@ -252,6 +253,13 @@ function frameCommands({ uiStore }: CommandContext): readonly Command[] {
         "own service",
       ],
       run: () => uiStore.setState({ editorOpen: true }),
+    },
+    {
+      id: "elixir",
+      group: "Page",
+      text: "Run my Elixir code",
+      keywords: ["own application", "Mix project", "paste", "drop", "folder", "ExUnit", ".ex", ".exs"],
+      run: openElixirEditor,
     },
     {
       id: "embed",

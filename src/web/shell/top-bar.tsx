@@ -92,7 +92,7 @@ function Tools(): ReactNode {
       <button
         type="button"
         className="button"
-        title="Write and run your own scenario in TypeScript"
+        title="Write and run your own code"
         aria-expanded={isEditorOpen}
         onClick={toggleEditor}
       >

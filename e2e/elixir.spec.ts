@@ -1,0 +1,107 @@
+/** A user's Elixir in the page: a template, pasted code, errors at their lines, a dropped project, links, and Node's hash. */
+
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { expect, type Page, test } from "playwright/test";
+import { axeFindings } from "./axe.ts";
+import { headless } from "./headless.ts";
+import { openPage, waitForRun } from "./page.ts";
+
+const PATIENT = { timeout: 90_000 };
+test.setTimeout(240_000);
+test.use({ timezoneId: "Asia/Kolkata", locale: "tr-TR" });
+
+const START = "#/run/supervision-basics?t=0.1&lang=en";
+const VALUES = "fixtures/portable-values.ex";
+const editor = (page: Page) => page.getByRole("complementary", { name: "Code editor" });
+const run = (page: Page) => editor(page).getByRole("button", { name: "Run", exact: true }).click();
+const isRunning = (page: Page) =>
+  expect(editor(page).getByRole("status")).toContainText("This is the code of the open run", PATIENT);
+
+function inPage<T>(page: Page, expression: string): Promise<T> {
+  return page.evaluate(`(({ session }) => ${expression})(window.mabeam)`);
+}
+
+async function hashAt(page: Page, us: number): Promise<string> {
+  await inPage(page, `session.transport({ kind: "seek", us: ${us} })`);
+  return (await waitForRun(page, (now) => now.hashAtUs === us && !now.playing)).hash;
+}
+
+/** Only the browser itself can drop a folder. */
+async function drop(page: Page, path: string, at: { readonly x: number; readonly y: number }): Promise<void> {
+  const browser = await page.context().newCDPSession(page);
+  const data = { items: [], files: [path], dragOperationsMask: 1 };
+  for (const type of ["dragEnter", "dragOver", "drop"] as const)
+    await browser.send("Input.dispatchDragEvent", { type, ...at, data });
+}
+
+test("pasted Elixir has Node's hash, also from a link, and only it fetches Elixir", async ({
+  page,
+  context,
+}) => {
+  const { hash } = headless("run", VALUES, "--until", "1s");
+  const fetched: string[] = [];
+  page.on("request", (request) => void (/sandbox.elixir/.test(request.url()) && fetched.push(request.url())));
+  await openPage(page, START);
+  await page.getByRole("button", { name: "Edit code" }).click();
+  await run(page);
+  await isRunning(page);
+  expect(fetched).toEqual([]);
+
+  await editor(page)
+    .getByRole("textbox")
+    .evaluate(
+      (box, text) => {
+        const clipboardData = new DataTransfer();
+        clipboardData.setData("text/plain", text);
+        box.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
+      },
+      readFileSync(VALUES, "utf8"),
+    );
+  await expect(editor(page).getByRole("textbox", { name: "Code of pasted.ex" })).toBeFocused();
+  await expect(editor(page).getByRole("combobox")).not.toContainText("edited");
+  await run(page);
+  await isRunning(page);
+  expect(fetched).not.toEqual([]);
+  expect(await hashAt(page, 1_000_000)).toBe(hash);
+
+  const other = await context.newPage();
+  await other.goto(`./${await inPage<string>(page, "session.linkHash()")}`);
+  await expect(editor(other).getByRole("textbox")).toContainText("defmodule Values.Application");
+  await expect(other.locator("iframe[title=Sandbox]")).toHaveCount(0);
+  await other.getByRole("button", { name: "Run this code" }).click();
+  expect((await waitForRun(other, (now) => now.hashAtUs === 1_000_000)).hash).toBe(hash);
+});
+
+test("the gallery leads to a template, and a dropped project shows each unsupported call", async ({
+  page,
+}, info) => {
+  await openPage(page, START);
+  await page.getByRole("button", { name: /^Scenario: / }).click();
+  await page.getByRole("button", { name: "Run my Elixir code" }).click();
+  await run(page);
+  await isRunning(page);
+  await expect(page.getByRole("main")).toContainText("Shop.Cache");
+
+  const folder = info.outputPath("notes");
+  const files = {
+    "lib/a.ex": 'defmodule A do\n  def a, do: File.read("a")\nend\n',
+    "lib/b.ex": "defmodule B do\n  def b, do: 1\n  def c, do: :gen_tcp.close(1)\nend\n",
+    "deps/other/lib/other.ex": "never read",
+  };
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), text);
+  }
+  const box = await editor(page).locator(".editor-code").boundingBox();
+  await drop(page, folder, { x: (box?.x ?? 0) + 200, y: (box?.y ?? 0) + 50 });
+  const code = editor(page).getByRole("textbox", { name: "Code of notes.ex" });
+  await expect(code).toContainText("# ==> lib/b.ex <==");
+  await expect(code).not.toContainText("never read");
+  await run(page);
+  await expect(editor(page).getByRole("alert")).toContainText("lib/b.ex:3: :gen_tcp.close/1", PATIENT);
+  await expect(page.locator(".editor-error-line")).toHaveText([/File\.read/, /:gen_tcp\.close/]);
+  await editor(page).getByRole("button", { name: "lib/b.ex:3" }).click();
+  await expect(page.locator(".cm-activeLine")).toContainText(":gen_tcp.close");
+  expect(await axeFindings(page, ".editor")).toEqual([]);
+});

@@ -1,0 +1,79 @@
+/** Chooses, resets, opens and downloads drafts. */
+
+import { type ReactNode, useRef } from "react";
+import { useStore } from "zustand";
+import { saveFile } from "../shell/save-file.ts";
+import { uiStore } from "../state/hooks.ts";
+import { addNotice } from "../state/ui-store.ts";
+import { Button } from "../widgets/button.tsx";
+import { deleteDraft, draftStore, openDraft, saveDraft, TEMPLATE_TITLES, templateOf } from "./drafts.ts";
+import { EXTENSIONS, languageOf } from "./languages.ts";
+import { openChosen } from "./open-files.ts";
+
+const OWN = "Your files";
+
+function DraftChoice(): ReactNode {
+  const { open, files } = useStore(draftStore);
+  const groupOf = (name: string): string => (templateOf(name) === undefined ? OWN : languageOf(name));
+  const titleOf = (name: string): string =>
+    groupOf(name) === OWN
+      ? name
+      : `${TEMPLATE_TITLES[name]}${files[name] === templateOf(name) ? "" : " (edited)"}`;
+  return (
+    <select
+      aria-label="Template or draft"
+      value={open}
+      onChange={(event) => openDraft(event.currentTarget.value)}
+    >
+      {[...Object.keys(EXTENSIONS), OWN].map((group) => {
+        const names = Object.keys(files).filter((name) => groupOf(name) === group);
+        return names.length === 0 ? null : (
+          <optgroup key={group} label={group}>
+            {names.map((name) => (
+              <option key={name} value={name}>
+                {titleOf(name)}
+              </option>
+            ))}
+          </optgroup>
+        );
+      })}
+    </select>
+  );
+}
+
+export function DraftToolbar(): ReactNode {
+  const { open, files } = useStore(draftStore);
+  const picker = useRef<HTMLInputElement>(null);
+  const text = files[open] ?? "";
+  const template = templateOf(open);
+  const discard = (): void => {
+    if (template === undefined) deleteDraft(open);
+    else saveDraft(open, template);
+    const press = (): void => {
+      saveDraft(open, text);
+      openDraft(open);
+    };
+    addNotice(uiStore, "info", `${open} was ${template === undefined ? "deleted" : "reset"}.`, {
+      label: "Undo",
+      press,
+    });
+  };
+  return (
+    <div className="editor-bar">
+      <DraftChoice />
+      <Button disabled={text === template} onPress={discard}>
+        {template === undefined ? "Delete" : "Reset"}
+      </Button>
+      <Button onPress={() => picker.current?.click()}>Open…</Button>
+      <Button onPress={() => saveFile(open, new Blob([text], { type: "text/plain" }))}>Download</Button>
+      <input
+        ref={picker}
+        type="file"
+        accept=".ts,.mts,.js,.mjs,.py,.ex,.exs"
+        multiple={true}
+        hidden={true}
+        onChange={(event) => openChosen(event.currentTarget)}
+      />
+    </div>
+  );
+}

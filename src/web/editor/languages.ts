@@ -1,0 +1,25 @@
+/** The language of a draft, by its name, and of a pasted text, by its content. */
+
+import { isElixirFile } from "../../elixir/project/files.ts";
+import { isPython } from "../../host/user-code.ts";
+
+export const EXTENSIONS = { TypeScript: "ts", Elixir: "ex", Python: "py" } as const;
+
+export type Language = keyof typeof EXTENSIONS;
+
+/** Lines that only a whole file or script of the language has. A file may quote another language, so Elixir's come last. */
+const SIGNS: readonly (readonly [Language, RegExp])[] = [
+  ["TypeScript", /^export default define|^(import|\}) .*from "mabeam-live/m],
+  ["Python", /^def (vote|objective)\(.*\).*:[ \t]*$/m],
+  ["Elixir", /^[ \t]*(def(module|protocol|impl) [A-Z].*\bdo\b|IO\.(puts|inspect)\b|ExUnit\.start\b)/m],
+];
+
+export function languageOf(fileName: string): Language {
+  return isPython(fileName) ? "Python" : isElixirFile(fileName) ? "Elixir" : "TypeScript";
+}
+
+/** The language of a text, if that is plainly not the one of its draft. */
+export function otherLanguageOf(fileName: string, text: string): Language | undefined {
+  const found = SIGNS.find(([, sign]) => sign.test(text))?.[0];
+  return found === languageOf(fileName) ? undefined : found;
+}

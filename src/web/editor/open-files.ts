@@ -1,0 +1,70 @@
+/** Makes drafts of dropped or chosen files, and shows them. Several Elixir files become one draft, a bundle. */
+
+import { bundleOf } from "../../elixir/project/bundle.ts";
+import { isElixirFile, isErlangFile } from "../../elixir/project/files.ts";
+import { decodeBytes, err, INPUT_LIMITS, ok, type Result } from "../../engine/base/index.ts";
+import type { UserCode } from "../../host/user-code.ts";
+import { uiStore } from "../state/hooks.ts";
+import { type Item, itemOfEntry, itemsOfFiles, readProject } from "../state/project-files.ts";
+import { addNotice } from "../state/ui-store.ts";
+import { draftStore, FIRST_ELIXIR_FILE, importDraft, openDraft } from "./drafts.ts";
+
+function showEditor(): void {
+  uiStore.getState().codeOffer?.decide(false);
+  uiStore.setState({ editorOpen: true });
+}
+
+async function readElixir(items: readonly Item[]): Promise<Result<UserCode>> {
+  const project = await readProject(items);
+  if (!project.ok) return project;
+  const { name, files } = project.value;
+  const [first] = files;
+  return ok(
+    files.length === 1 && first?.file === name
+      ? { fileName: name, text: first.text }
+      : { fileName: `${name}.ex`, text: bundleOf(files) },
+  );
+}
+
+async function readCode(items: readonly Item[]): Promise<Result<UserCode>> {
+  const [item] = items;
+  const isProject = items.some((one) => "list" in one || isElixirFile(one.name) || isErlangFile(one.name));
+  if (isProject || item === undefined || "list" in item) return readElixir(items);
+  if (items.length > 1) return err("only Elixir code can have several files");
+  const file = await item.file().catch(() => undefined);
+  if ((file?.size ?? 0) > INPUT_LIMITS.bytes) return err(`it is larger than ${INPUT_LIMITS.bytes / 1e6} MB`);
+  const bytes = await file?.arrayBuffer().catch(() => undefined);
+  if (bytes === undefined) return err("it cannot be read");
+  return ok({ fileName: item.name, text: decodeBytes(new Uint8Array(bytes)) });
+}
+
+async function open(items: readonly Item[]): Promise<void> {
+  const code = await readCode(items);
+  if (!code.ok) {
+    const what = items.length === 1 ? `${items[0]?.name} was` : "The files were";
+    return addNotice(uiStore, "problem", `${what} not opened: ${code.error}.`);
+  }
+  importDraft(code.value.fileName, code.value.text);
+  showEditor();
+}
+
+export function openDropped(dropped: readonly (FileSystemEntry | File)[]): Promise<void> {
+  return open(dropped.map(itemOfEntry));
+}
+
+export function openChosen(input: HTMLInputElement): void {
+  const files = [...(input.files ?? [])];
+  input.value = "";
+  if (files.length > 0) void open(itemsOfFiles(files));
+}
+
+export function chooseFolder(): void {
+  const input = Object.assign(document.createElement("input"), { type: "file", webkitdirectory: true });
+  input.onchange = () => openChosen(input);
+  input.click();
+}
+
+export function openElixir(): void {
+  if (!isElixirFile(draftStore.getState().open)) openDraft(FIRST_ELIXIR_FILE);
+  showEditor();
+}
