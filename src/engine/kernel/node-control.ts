@@ -22,6 +22,8 @@ export function crashNode(node: Node, inputSeq: number): void {
   node.up = false;
   node.paused = false;
   node.names.clear();
+  // Those that outlive their owners are still there.
+  node.tables.delete(Array.from(node.tables.values(), ({ name }) => name));
   node.watches.clear();
   node.connected.clear();
   node.nodeWatchers.clear();
