@@ -17,6 +17,7 @@ import { enginesCommand } from "./engines/engines.ts";
 import { experimentsCommand } from "./experiments/experiments.ts";
 import { exportCommand } from "./export.ts";
 import { historyCommand } from "./history.ts";
+import { iexCommand } from "./iex/iex.ts";
 import { listCommand } from "./list.ts";
 import { VERSION } from "./nats/job.ts";
 import { workerCommand } from "./nats/worker-command.ts";
@@ -39,6 +40,7 @@ function withFollowers(subcommand: Subcommand): readonly Subcommand[] {
 const FOR_USERS: readonly Subcommand[] = [
   listCommand,
   runCommand,
+  iexCommand,
   elixirCommand,
   serveCommand,
   exportCommand,

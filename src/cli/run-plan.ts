@@ -33,6 +33,7 @@ import {
   parseSeed,
 } from "../engine/world/journal.ts";
 import type { Scenario } from "../engine/world/scenario.ts";
+import { prepareInputs } from "../host/load-console.ts";
 import { codeIn } from "../host/user-code.ts";
 import { featureIdsIn, WITH_PARAMETER } from "../platform/cluster/index.ts";
 import { isCodeFile, isProjectPath, scenarioOfFile, scenarioOfJournal } from "./code-file.ts";
@@ -115,6 +116,9 @@ export async function planOf(
   // Only now is it known which actions the journal's code defines.
   const replayed = parseInputs(recorded?.inputs ?? [], allActionsFor(setup.scenario));
   if (!replayed.ok) return err(`${values.get("input")}: ${replayed.error}`);
+  const inputs = [...replayed.value, ...faults.value].sort((a, b) => a.atUs - b.atUs);
+  const prepared = await prepareInputs(inputs);
+  if (!prepared.ok) return prepared;
   const same =
     recorded !== undefined &&
     contentHashOf(codeIn(parameters) ?? "") === contentHashOf(codeIn(recorded.parameters) ?? "") &&
@@ -126,7 +130,7 @@ export async function planOf(
   return ok({
     ...setup,
     untilUs: untilUs.value,
-    inputs: [...replayed.value, ...faults.value].sort((a, b) => a.atUs - b.atUs),
+    inputs,
     defects: defects.value,
     expectedHash: same && recorded.hash !== "" ? recorded.hash : undefined,
     events: same ? recorded.events : undefined,

@@ -5,9 +5,8 @@ import type { Compiled } from "./compiler/compile-source.ts";
 import { HALT_EVENT } from "./natives/processes.ts";
 import { externalFun } from "./runtime/closures.ts";
 import { CALLS_MAX } from "./runtime/execution.ts";
-import { OUTPUT_EVENT } from "./runtime/output.ts";
+import { OUTPUT_EVENT, type Output } from "./runtime/output.ts";
 import { createElixirCode, spawnable } from "./runtime/processes.ts";
-import type { Binary } from "./terms/kinds.ts";
 
 export interface ScriptOptions {
   /** `bytes` has one character per byte. */
@@ -39,7 +38,7 @@ export function runScript(compiled: Compiled, options: ScriptOptions): number {
     if (exitCode !== undefined) return;
     if (event === HALT_EVENT) exitCode = data as number;
     if (event !== OUTPUT_EVENT) return;
-    const [device, text] = data as readonly ["stdio" | "stderr", Binary];
+    const [device, text] = data as Output;
     options.write(device, text.bytes);
   };
   while (exitCode === undefined && node.step());

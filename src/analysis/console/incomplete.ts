@@ -6,7 +6,7 @@ const CLOSERS: ReadonlyMap<string, string> = new Map(
 const CLOSING: ReadonlySet<string> = new Set(CLOSERS.values());
 
 const WORD = String.raw`[\p{L}_][\p{L}\p{M}\d_@]*[?!]?`;
-const OPERATOR = String.raw`<<<|>>>|<<~|~>>|<<|>>|\.\.\.?|[-+*/=|&^!~\\@.,%]+>?|<[-=>~|]?|>=?|::`;
+const OPERATOR = String.raw`<<<|>>>|<<~|~>>|<<|>>|\.\.\.?|[-+*/=|&^!~\\@.%]+>?|<[-=>~|]?|>=?|::`;
 /** A comment, a character, the start of a quoted text, an atom, a field, a word or key, a number, an operator, or anything else. */
 const TOKEN = new RegExp(
   [

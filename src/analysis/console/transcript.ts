@@ -1,7 +1,14 @@
 /** Reads what a node's console has been given and has answered. It is rewound with the run, and outlasts a crash of the node. */
 
 import type { Node, ObservationLog } from "../../engine/kernel/index.ts";
-import { CONSOLE_SERVER, type ConsoleFact, ENTRY_LOG, OUTPUT_LOG } from "../../engine/world/console.ts";
+import {
+  CONSOLE_SERVER,
+  CONSOLE_TABLE,
+  type ConsoleFact,
+  ENTRY_COUNT_ROW,
+  ENTRY_LOG,
+  OUTPUT_LOG,
+} from "../../engine/world/console.ts";
 
 export interface TranscriptLine {
   /** Unique in a transcript, and the same on each reading. */
@@ -61,6 +68,12 @@ function factsFor(nodes: readonly Node[], own: Node): Placed[] {
       }
       return isOpen && (node === own || usedLast === own);
     });
+}
+
+/** For a prompt. */
+export function nextEntryNumber(node: Node): number {
+  const count = node.up ? node.tables.get(CONSOLE_TABLE)?.get(ENTRY_COUNT_ROW) : 0;
+  return Number(count ?? 0) + 1;
 }
 
 export function readTranscript(nodes: readonly Node[], own: Node): Transcript {

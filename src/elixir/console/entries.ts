@@ -5,6 +5,7 @@
 
 import { type Compiled, compileSource } from "../compiler/compile-source.ts";
 import { KERNEL, keyOf, type Scope } from "../compiler/scope.ts";
+import { withConsoleLimit } from "../runtime/execution.ts";
 import type { Program } from "../runtime/modules.ts";
 import { ANY, type Ast, call, literal, remote, tuple, type Variable } from "../syntax/ast.ts";
 import { CompileError } from "../syntax/compile-error.ts";
@@ -113,7 +114,9 @@ export function compileHistory(
     let entry = compiled.get(key);
     try {
       const before = entries[after]?.directives ?? FIRST_DIRECTIVES;
-      entry ??= compileEntry(history.slice(0, index + 1), { ...previous, id }, before, parse);
+      entry ??= withConsoleLimit(() =>
+        compileEntry(history.slice(0, index + 1), { ...previous, id }, before, parse),
+      );
     } catch (thrown) {
       if (!(thrown instanceof CompileError)) throw thrown;
       entry = thrown;

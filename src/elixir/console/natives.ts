@@ -1,7 +1,13 @@
 /** The native half of `:elixir_console` (library/console/server.ex). */
 
 import type { Code, Context, Term } from "../../engine/kernel/index.ts";
-import { CONSOLE_EVENT, CONSOLE_TABLE, type ConsoleFact } from "../../engine/world/console.ts";
+import {
+  CONSOLE_EVENT,
+  CONSOLE_TABLE,
+  type ConsoleFact,
+  ENTRY_COUNT_ROW,
+  EVALUATOR_LABEL,
+} from "../../engine/world/console.ts";
 import type { NativeModule } from "../natives/native-module.ts";
 import { CONSOLE_PROGRAMS, countUp, ROW, transcribe } from "../runtime/console-state.ts";
 import { NODE_STORE, putStored } from "../runtime/dictionary.ts";
@@ -62,7 +68,7 @@ export function consoleNatives(parse: Parse): NativeModule {
     functions: {
       "create_table/0": () => context().tableNew(CONSOLE_TABLE, { access: "public", outlivesOwner: true }),
       "boot_count/0": () => context().nodeIncarnation,
-      "next_number/0": () => countUp(context(), ROW.entries),
+      "next_number/0": () => countUp(context(), ENTRY_COUNT_ROW),
       "transcribe/3": (kind, number, text) => {
         const ctx = context();
         ctx.emit(
@@ -78,7 +84,7 @@ export function consoleNatives(parse: Parse): NativeModule {
       },
       /** Its turns cost no time, so that its signals leave at once, as those of a script do. */
       "spawn_evaluator/1": (fun) =>
-        context().spawn(spawnable(fun, []), { link: true, label: "iex", costUs: 0 }),
+        context().spawn(spawnable(fun, []), { link: true, label: EVALUATOR_LABEL, costUs: 0 }),
       "compile/3": (number, text, names) =>
         compile(context(), [Number(number), textOf(text as Binary), ...(names as Names)], parse),
       "compile_origin/1": (history) =>

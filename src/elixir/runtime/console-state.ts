@@ -16,7 +16,6 @@ export const ROW = {
   program: "program",
   history: "history",
   session: "session",
-  entries: "entries",
   facts: "facts",
 } as const;
 

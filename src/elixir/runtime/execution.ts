@@ -202,6 +202,19 @@ export function nextFunction(result: Term): Become | undefined {
   return marker?.$ === "become" ? become(...marker.mfa) : undefined;
 }
 
+let immediateCallsMax = CALLS_MAX;
+
+/** Compiles with the console's limit on the calls that a macro or a module's body makes. */
+export function withConsoleLimit<T>(compile: () => T): T {
+  const before = immediateCallsMax;
+  immediateCallsMax = CONSOLE_CALLS_MAX;
+  try {
+    return compile();
+  } finally {
+    immediateCallsMax = before;
+  }
+}
+
 /** Calls an Elixir function that does not block, from a native function or the compiler. It uses none of the caller's fuel. */
 export function callNow(fun: Term, args: Tuple): Term {
   const { fuel, at } = MACHINE;
@@ -212,7 +225,7 @@ export function callNow(fun: Term, args: Tuple): Term {
         MACHINE.wait = undefined;
         raiseMessage("RuntimeError", "waiting for a message is not supported here in the simulator");
       }
-      execution.countQuantum(CALLS_MAX);
+      execution.countQuantum(immediateCallsMax);
     }
     return execution.value;
   } finally {

@@ -7,7 +7,9 @@ import type { Binary, Tuple } from "../terms/kinds.ts";
 import { transcribe } from "./console-state.ts";
 import { MACHINE } from "./machine.ts";
 
-/** Its data is `{device, binary}`, and the device is `stdio` or `stderr`. */
+export type Output = readonly [device: "stdio" | "stderr", text: Binary];
+
+/** Its data is an `Output`. */
 export const OUTPUT_EVENT = "elixir.output";
 
 /** What the body of a module has printed. */

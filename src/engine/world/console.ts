@@ -21,6 +21,10 @@ export const ENTRY_LENGTH_MAX = 20_000;
 export const CONSOLE_SERVER = "Elixir.IEx.Server";
 /** Every running node has this table once any console has been used. */
 export const CONSOLE_TABLE = "$console";
+/** The row of that table which counts the node's entries. */
+export const ENTRY_COUNT_ROW = "entries";
+/** The label of the process that runs the entries. */
+export const EVALUATOR_LABEL = "iex";
 
 /** The domain event of everything in a transcript but output. Its data is a `ConsoleFact`. */
 export const CONSOLE_EVENT = "console";

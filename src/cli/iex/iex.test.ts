@@ -1,0 +1,98 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { PassThrough, Readable } from "node:stream";
+import { afterAll, afterEach, expect, test, vi } from "vitest";
+import { runIex } from "./iex.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "mabeam-iex-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+afterEach(() => vi.restoreAllMocks());
+
+function start(stdin: Readable, args: readonly string[]) {
+  const result = { stdout: "", stderr: "" };
+  const stdout = Object.assign(new PassThrough(), { isTTY: stdin.isTTY, columns: 100 });
+  stdout.on("data", (bytes) => {
+    result.stdout += bytes;
+  });
+  vi.spyOn(process.stderr, "write").mockImplementation((text) => {
+    result.stderr += text;
+    return true;
+  });
+  return { result, ended: runIex(args, { stdin, stdout, stderr: process.stderr }) };
+}
+
+async function piped(text: string, ...args: string[]) {
+  const { result, ended } = start(Readable.from([Buffer.from(text)]), args);
+  return { code: await ended, ...result };
+}
+
+const SMALL = ["consensus-five", "--until", "500ms"];
+
+test("prints the output, results and errors of piped entries", async () => {
+  const lines = '# comment\r\nx = [\r\n  1]\r\n\r\nIO.puts("é")\nhd(tl(x)) rescue\nnode()\n{x,';
+  const { code, stdout } = await piped(lines, ...SMALL, "--node", "n2");
+  expect(code).toBe(0);
+  expect(stdout).toMatch(/^\[1\]\né\n:ok\n\*\* \(SyntaxError\).*\n:n2\n\*\* \(TokenMissingError\).*\n$/);
+});
+
+test("interrupts an entry that waits too long, and goes on", async () => {
+  const lines = "x = 1\nProcess.sleep(500)\nreceive do: (_ -> 0)\nx\nSystem.halt(3)\nx";
+  expect(await piped(lines, ...SMALL, "--wait", "1s")).toEqual({
+    code: 3,
+    stdout: "1\n:ok\n** (EXIT) interrupted\n1\n",
+    stderr: expect.stringContaining("entry 3 has not ended within 1 s of virtual time"),
+  });
+});
+
+test("saves a journal from which another session goes on", async () => {
+  const file = join(folder, "session.json");
+  await piped("x = 41", ...SMALL, "--save", file);
+  expect(JSON.parse(readFileSync(file, "utf8")).inputs).toEqual([
+    { atUs: 500_001, action: { kind: "console", target: "n1", text: "x = 41" } },
+  ]);
+  expect((await piped("x + 1", "--input", file, "--echo")).stdout).toBe("iex(n1)2> x + 1\n42\n");
+});
+
+test("says when its node goes down", async () => {
+  const plan = join(folder, "plan.txt");
+  writeFileSync(plan, "at 1 s: crash n1");
+  expect(await piped("Process.sleep(900)\n1", ...SMALL, "--faults", plan, "--wait", "1s")).toEqual({
+    code: 1,
+    stdout: "** (EXIT) n1 went down\n",
+    stderr: expect.stringContaining("n1 is down"),
+  });
+});
+
+test("refuses a wrong node and an entry that is too long", async () => {
+  expect(await piped("1", ...SMALL, "--node", "n9")).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining('no node "n9"'),
+  });
+  expect(await piped(`[\n${"1,\n".repeat(2)}${"1".repeat(20_000)}]`, ...SMALL)).toMatchObject({
+    code: 2,
+    stdout: "",
+    stderr: expect.stringContaining("line 4: an entry may have 20000 characters"),
+  });
+});
+
+test("on a terminal, completes, recalls and interrupts", async () => {
+  const stdin = Object.assign(new PassThrough(), { isTTY: true });
+  const { result, ended } = start(stdin, [...SMALL, "--wait", "600min"]);
+  const press = async (keys: string, expected: string) => {
+    result.stdout = "";
+    stdin.write(keys);
+    await vi.waitFor(() => expect(result.stdout).toContain(expected), { timeout: 20_000, interval: 5 });
+  };
+  await press("", "iex(n1)1> ");
+  await press("Enum.max_b", "max_b");
+  await press("\t", "y");
+  await press("([3, 4], & &1 * -1) * 111\r", "iex(n1)2> ");
+  expect(result.stdout).toContain("333\n");
+  await press("\x1b[A", "Enum.max_by(");
+  await press("\x03", "iex(n1)2> ");
+  await press('IO.puts("as" <> "leep"); Process.sleep(:infinity)\r', "asleep");
+  await press("\x03", "** (EXIT) interrupted");
+  stdin.write("\x04");
+  expect(await ended).toBe(0);
+});

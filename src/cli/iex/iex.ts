@@ -1,0 +1,110 @@
+/** `mabeam iex`: an Elixir console on a node of a running scenario. */
+
+import { writeFileSync } from "node:fs";
+import type { Readable, Writable } from "node:stream";
+import { outcomesOf } from "../../analysis/run/input-outcomes.ts";
+import type { Run } from "../../analysis/run/run.ts";
+import { ENTRY_LENGTH_MAX } from "../../engine/world/console.ts";
+import { nodeIndexOf } from "../../engine/world/input.ts";
+import { journalOf } from "../../engine/world/journal.ts";
+import { loadConsole } from "../../host/load-console.ts";
+import { readLeader, readServer } from "../../platform/foundation/consensus/index.ts";
+import { outputPath } from "../files.ts";
+import { notesOf, openPlan, PLAN_USAGE, planOf, planOptions, type RunPlan, runPlan } from "../run-plan.ts";
+import { impliedScenario, runName } from "../settings.ts";
+import {
+  durationOption,
+  fail,
+  note,
+  type ParsedOptions,
+  parseOptions,
+  type Subcommand,
+} from "../subcommand.ts";
+import { readPiped, readTerminal } from "./read-entries.ts";
+import type { Write } from "./session.ts";
+
+/** By then the services of every built-in scenario have started. */
+const START_US = 2_000_000;
+const READY_WITHIN_US = 30_000_000;
+const WAIT = "90s";
+
+const USAGE = `usage: mabeam iex [SCENARIO] [options]
+       echo 'Process.registered()' | mabeam iex
+
+An Elixir console on one node of a running scenario (docs/console.md). SCENARIO is platform by default, and may be your own code.
+Virtual time passes only while an entry waits, and for 100 ms after each, so the same lines always give the same run.
+An entry may have several lines and ${ENTRY_LENGTH_MAX} characters.
+
+  --node NAME       the console's node (default n1)
+  --wait TIME       virtual time after which an entry is interrupted (default ${WAIT})
+  --echo            print each piped line after its prompt
+  --save FILE       write the session as a journal, which the page and --input replay
+${PLAN_USAGE.replace(/^ {2}--until .*/m, "  --until TIME      virtual time of the first entry (default 2s, or when Raft has a leader; or the journal's end)")}
+
+Exit code 0, also after an entry that raised; 1 when an invariant was violated or the node stays down; 2 for a usage error.`;
+
+const OPTIONS = planOptions({ values: ["node", "wait", "save"], flags: ["echo"] });
+
+export interface Streams {
+  readonly stdin: Readable & { readonly isTTY?: boolean };
+  readonly stdout: Writable & { readonly isTTY?: boolean };
+  readonly stderr: Writable;
+}
+
+function withDefaults(options: ParsedOptions): ParsedOptions {
+  const { positional, values } = options;
+  const isNamed = positional.length > 0 || values.has("input") || impliedScenario(values) !== undefined;
+  return isNamed ? options : { ...options, positional: ["platform"] };
+}
+
+/** A cluster with Raft takes no proposal until it has a leader. */
+function runUntilReady(run: Run, { scenario, parameters }: RunPlan): void {
+  const { world } = run;
+  const isLeaderless = (): boolean =>
+    world.nodes.some((node) => readServer(node) !== undefined) && readLeader(world.nodes) === undefined;
+  run.advance(START_US + (scenario.startUpUs?.(parameters, world.resources) ?? 0), Number.POSITIVE_INFINITY);
+  while (isLeaderless() && world.nowUs < READY_WITHIN_US && !run.stopped)
+    run.advance(world.nowUs + START_US / 2, Number.POSITIVE_INFINITY);
+}
+
+export async function runIex(args: readonly string[], { stdin, stdout, stderr }: Streams): Promise<number> {
+  const options = parseOptions(args, OPTIONS);
+  if (!options.ok) return fail(`iex: ${options.error}`);
+  const { values, flags } = options.value;
+  const waitUs = durationOption(values, "wait", WAIT, 1_000);
+  if (!waitUs.ok) return fail(waitUs.error);
+  const path = outputPath("save", values.get("save"));
+  if (!path.ok) return fail(path.error);
+  const plan = await planOf(withDefaults(options.value));
+  if (!plan.ok) return fail(plan.error);
+  const loaded = await loadConsole();
+  if (!loaded.ok) return fail(loaded.error);
+  const run = openPlan(plan.value, { checks: true, isLean: true });
+  const { world } = run;
+  const name = values.get("node") ?? "n1";
+  const node = world.nodes[nodeIndexOf(name, world.nodes.length) ?? -1];
+  if (node === undefined)
+    return fail(`--node: there is no node "${name}"; the last one is n${world.nodes.length}`);
+  if (values.has("until") || values.has("input")) runPlan(run, plan.value);
+  else runUntilReady(run, plan.value);
+  const write: Write = (device, text) => (device === "stdio" ? stdout : stderr).write(text);
+  const session = new (await import("./session.ts")).Session(run, node, waitUs.value, write);
+  if (run.stopped) session.reportViolation();
+  let refusal: string | undefined;
+  if (stdin.isTTY === true && stdout.isTTY === true) {
+    const title = `${runName(world.scenario.id, world.parameters)}, seed ${world.seed}, at ${world.nowUs / 1e6} s`;
+    stdout.write(`Elixir on ${node.name} of ${title}. Type h for help, Ctrl+D to leave.\n`);
+    await readTerminal(session, stdin, stdout);
+  } else refusal = await readPiped(session, stdin, flags.has("echo") ? write : undefined);
+  for (const text of notesOf({ ...plan.value, inputs: [] }, outcomesOf(run), world.nodes)) note(text);
+  if (path.value !== undefined) writeFileSync(path.value, `${JSON.stringify(journalOf(world), null, 2)}\n`);
+  if (refusal !== undefined) return fail(`iex: ${refusal}`);
+  return session.exitCode ?? (run.checks.firstViolation === undefined ? 0 : 1);
+}
+
+export const iexCommand: Subcommand = {
+  name: "iex",
+  summary: "open an Elixir console on a node of a running scenario",
+  usage: USAGE,
+  run: (args) => runIex(args, process),
+};
