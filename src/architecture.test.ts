@@ -53,6 +53,12 @@ const architecture: Architecture = {
       npm: ["@lezer/common", "@prometheus-io/lezer-promql", "re2js", "yaml"],
     },
     analysis: layer("analysis/", platform),
+    "platform console": layer(
+      "elixir-platform/index\\.ts$",
+      [...analysis, "elixir", "elixir loader", "elixir platform"],
+      [],
+    ),
+    "elixir platform": layer("elixir-platform/", [...analysis, "elixir"]),
     "feature ui": layer(
       "features/[^/]+/ui/",
       [...analysis, "feature", "feature view", "host", "web"],
@@ -70,7 +76,7 @@ const architecture: Architecture = {
     catalog: layer("catalog/", [...analysis, "feature", "feature view", "feature ui", "host", "web"], []),
     host: layer(
       "host/",
-      [...analysis, "catalog", "elixir loader", "elixir files"],
+      [...analysis, "catalog", "platform console", "elixir loader", "elixir files"],
       ["comlink", "fflate", "@noble/hashes", "lezer-elixir", "valibot", "virtual:*"],
     ),
     web: layer("web/", [...analysis, "catalog", "host", "elixir files"], [...screen, ...editor]),

@@ -1,11 +1,12 @@
 /** Public API: the event store and telemetry. */
 
+import { whyBadEventName } from "../analysis/narration/event-names.ts";
 import { err, ok } from "../engine/base/index.ts";
 import { cast } from "../engine/otp/index.ts";
 import * as store from "../platform/foundation/event-store/index.ts";
 import { feedEvent } from "../platform/foundation/telemetry/index.ts";
 import { refuseUnknown } from "./arguments.ts";
-import { DECLARED_EVENTS, whyBadEventName } from "./features/events.ts";
+import { DECLARED_EVENTS } from "./features/events.ts";
 import { METRIC_EVENT, METRIC_NAMES } from "./features/metrics.ts";
 import { noSuch, requireName, requirePlatform } from "./features/on-platform.ts";
 import { EVENT_BUFFER } from "./features/runtime.ts";

@@ -21,7 +21,9 @@ export const DEFAULT_SCENARIO: ScenarioEntry = ensure(SUMMARIES[0], "the catalog
 /** What a run has for pages to show. */
 export function providedBy(run: RunOutline): ReadonlySet<string> {
   const ofScenario = SUMMARIES.find(({ id }) => id === run.scenario)?.provides ?? [];
-  const provided = new Set([...foldersOf(run), ...ofScenario]);
+  // For a feature that a user's file brings, and that is therefore in no manifest.
+  const ofFeatures = run.features?.map(({ id }) => `feature:${id}`) ?? [];
+  const provided = new Set([...foldersOf(run), ...ofScenario, ...ofFeatures]);
   // The loop also visits what it adds.
   for (const name of provided)
     for (const inherited of MANIFESTS.find(({ id }) => id === name)?.provides ?? []) provided.add(inherited);

@@ -6,7 +6,7 @@ import type { ConsoleRuntime } from "../engine/world/console.ts";
 import { type Compiled, compileSource } from "./compiler/compile-source.ts";
 import { createLibrary } from "./compiler/library.ts";
 import { consoleNatives } from "./console/natives.ts";
-import { createConsole } from "./console/runtime.ts";
+import { type ConsoleExtension, createConsole } from "./console/runtime.ts";
 import { NATIVE_MODULES } from "./natives/all.ts";
 import grammarUrl from "./parser/tree-sitter-elixir.wasm?url&inline";
 import { type CompiledProject, compileProject, type ProjectOptions } from "./project/compile-project.ts";
@@ -19,7 +19,7 @@ export interface Elixir {
   readonly compile: (source: SourceFile, base?: Program) => Compiled;
   /** Throws a `CompileError`. The files may come in any order, and may include mix.exs and config/. */
   readonly compileProject: (files: readonly SourceFile[], options?: ProjectOptions) => CompiledProject;
-  readonly console: ConsoleRuntime;
+  readonly consoleWith: (extension: ConsoleExtension) => ConsoleRuntime;
   readonly library: ReturnType<typeof createLibrary>;
 }
 
@@ -79,7 +79,7 @@ async function load(): Promise<Elixir> {
   return {
     compile: (source, base) => compileSource(source, parse, base),
     compileProject: (files, options) => compileProject(files, parse, options),
-    console: createConsole(library, parse),
+    consoleWith: (extension) => createConsole(library, parse, extension),
     library,
   };
 }

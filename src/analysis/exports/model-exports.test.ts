@@ -21,9 +21,9 @@ def call(text):
     return json.dumps({"inputs": inputs, "notData": not_data, "warnings": [str(one.message) for one in caught]})
 call`;
 
-let callPython: (text: string) => string;
+let callFunction: (text: string) => string;
 beforeAll(async () => {
-  callPython = (await loadPyodide()).runPython(CELLS + CALL);
+  callFunction = (await loadPyodide()).runPython(CELLS + CALL);
 });
 
 interface Loaded {
@@ -44,7 +44,7 @@ async function load({ onnx }: Probe, frame: Frame): Promise<Loaded> {
     one.name,
     { ...columns[one.name], isText: one.isTensor && one.type === "string" },
   ]);
-  return JSON.parse(callPython(frameJson([Object.fromEntries(rules), frame])));
+  return JSON.parse(callFunction(frameJson([Object.fromEntries(rules), frame])));
 }
 
 async function encode({ onnx }: Probe, inputs: Loaded["inputs"]): Promise<unknown> {

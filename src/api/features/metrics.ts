@@ -1,5 +1,6 @@
 /** A feature's metrics. They live in each node's telemetry, so cards, exports and alert rules treat them like the platform's. */
 
+import { whyBadEventName } from "../../analysis/narration/event-names.ts";
 import type { Node } from "../../engine/kernel/index.ts";
 import type { ScenarioChart } from "../../engine/world/scenario.ts";
 import { defineHook } from "../../platform/foundation/hooks/index.ts";
@@ -12,7 +13,6 @@ import {
 } from "../../platform/foundation/telemetry/index.ts";
 import { refuseUnknown } from "../arguments.ts";
 import type { MetricOption } from "../feature-options.ts";
-import { whyBadEventName } from "./events.ts";
 import { DOTTED_NAME, entriesOf, requireTypes } from "./options.ts";
 
 /** Those that `recordMetric` feeds, by an event of this prefix that never enters the trace. */

@@ -6,21 +6,22 @@ import type { Scenario } from "../../engine/world/scenario.ts";
 import {
   type Call,
   type Failure,
-  NO_STATE,
   type Outcome,
   objectiveScenario,
-  type PythonFunction,
+  PYTHON,
   policyScenario,
+  type UserFunction,
   withFileName,
 } from "../../features/python/index.ts";
 import type { UserCode } from "../../host/user-code.ts";
 import type { Point } from "../../platform/mabeam/objectives/index.ts";
 import { CodeError, FatalCodeError } from "../code-error.ts";
+import { reportingFailures } from "../report-failures.ts";
 import type { Interpreter } from "./protocol.ts";
 
 /** What `load` in bridge.py returns. */
 interface Definition {
-  readonly name: PythonFunction["name"];
+  readonly name: UserFunction["name"];
   readonly budget: number;
   readonly problem: Omit<Parameters<typeof defineObjective>[0], "value"> | null;
 }
@@ -39,7 +40,12 @@ export function loadPython({ fileName, text }: UserCode, interpreter: Interprete
     throw errorOf(fileName, outcome);
   };
   const { name, budget, problem } = resultOf(run()) as Definition;
-  const python = { name, stepBudget: budget, call: reportingFailures(fileName, run) };
+  const python = {
+    name,
+    language: PYTHON,
+    stepBudget: budget,
+    call: reportingFailures(PYTHON, fileName, run),
+  };
   if (problem === null) return policyScenario(python);
   const value = outsideProcess((call) => Number(resultOf(run(call))));
   const checked = ask(fileName, () => defineObjective({ ...{ id: "objective" }, ...problem, value })).problem;
@@ -60,26 +66,10 @@ function errorOf(fileName: string, { error, line, traceback }: Failure): CodeErr
   return new CodeError(fileName, line ?? undefined, error + details);
 }
 
-/** Writes one traceback for each line and type of exception to the console, so that every command shows it. */
-function reportingFailures(fileName: string, run: PythonFunction["call"]): PythonFunction["call"] {
-  const reported = new Set<string>();
-  return (call) => {
-    const outcome = run(call);
-    if (outcome.ok) return outcome;
-    const kind = `${outcome.line} ${outcome.error.split(":")[0]}`;
-    if (!reported.has(kind))
-      console.warn(
-        `A Python call failed at ${call.timeUs / 1e6} s, so its process exits. Failures like it are not shown again.\n${withFileName(outcome.traceback, fileName)}`,
-      );
-    reported.add(kind);
-    return outcome;
-  };
-}
-
 /** For `optimise`, which has no process to keep a state. */
 function outsideProcess(evaluate: (call: Call) => number): (point: Point) => number {
   return (point) => {
     const seed = createPrng("python", JSON.stringify(point)).nextUint32();
-    return evaluate({ input: point, state: NO_STATE, seed, timeUs: 0 });
+    return evaluate({ input: point, state: PYTHON.noState, seed, timeUs: 0 });
   };
 }

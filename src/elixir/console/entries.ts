@@ -11,8 +11,8 @@ import { ANY, type Ast, call, literal, remote, tuple, type Variable } from "../s
 import { CompileError } from "../syntax/compile-error.ts";
 import type { Parse } from "../syntax/syntax-node.ts";
 
-/** The modules that every console imports. */
-const CONSOLE_IMPORTS = ["Elixir.IEx.Helpers"];
+/** The modules that every console imports. An extension may define the second. */
+const CONSOLE_IMPORTS = ["Elixir.IEx.Helpers", "Elixir.IEx.ExtraHelpers"];
 
 /** The key in the evaluator's dictionary under which an entry finds the values of its variables. */
 const VALUES_KEY = "$iex_values";

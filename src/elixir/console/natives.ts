@@ -25,8 +25,27 @@ import { compileHistory, type Entry, type EntrySource } from "./entries.ts";
 /** What the next entry starts with: the names of the variables, and the `after` of an `EntrySource`. */
 export type Names = readonly [variables: readonly string[], after: number];
 
+/** The kernel module whose callbacks are the program of the console's extension. */
+export const EXTENSION = "console_extension";
+
+/** What the first entry builds on: the scenario's own modules, and those of the extension that it does not define. */
 export function scenarioProgram(code: Code): Program {
-  return (code.get(ELIXIR)?.callbacks as Settings | undefined)?.program ?? EMPTY_PROGRAM;
+  const own = (code.get(ELIXIR)?.callbacks as Settings | undefined)?.program ?? EMPTY_PROGRAM;
+  const added = (code.get(EXTENSION)?.callbacks as Program | undefined) ?? EMPTY_PROGRAM;
+  const id = `${added.id}+${own.id}`;
+  const program = CONSOLE_PROGRAMS.get(id) ?? {
+    id,
+    modules: new Map([...added.modules, ...own.modules]),
+    atoms: new Set([...added.atoms, ...own.atoms]),
+  };
+  CONSOLE_PROGRAMS.set(id, program);
+  return program;
+}
+
+function createTable(ctx: Context): Term {
+  if (!ctx.tableNew(CONSOLE_TABLE, { access: "public", outlivesOwner: true })) return false;
+  ctx.tablePut(CONSOLE_TABLE, ROW.program, scenarioProgram(ctx.code).id);
+  return true;
 }
 
 /** A call at the prompt raises at once, so only a module gets a warning about a missing function. */
@@ -66,7 +85,7 @@ export function consoleNatives(parse: Parse): NativeModule {
   return {
     name: "elixir_console",
     functions: {
-      "create_table/0": () => context().tableNew(CONSOLE_TABLE, { access: "public", outlivesOwner: true }),
+      "create_table/0": () => createTable(context()),
       "boot_count/0": () => context().nodeIncarnation,
       "next_number/0": () => countUp(context(), ENTRY_COUNT_ROW),
       "transcribe/3": (kind, number, text) => {

@@ -1,14 +1,21 @@
 /** The console as the engine sees it: what its inputs do to the nodes, and the code that it adds to them. */
 
-import { type Mfa, type Node, sendFromOutside, spawnFromOutside } from "../../engine/kernel/index.ts";
+import {
+  type Mfa,
+  type Module,
+  type Node,
+  sendFromOutside,
+  spawnFromOutside,
+} from "../../engine/kernel/index.ts";
 import { CONSOLE_SERVER, CONSOLE_TABLE, type ConsoleRuntime } from "../../engine/world/console.ts";
 import { externalFun } from "../runtime/closures.ts";
 import { CALLS_MAX } from "../runtime/execution.ts";
-import { EMPTY_PROGRAM, type Library } from "../runtime/modules.ts";
+import { EMPTY_PROGRAM, type Library, type Program } from "../runtime/modules.ts";
 import { createElixirCode, spawnable } from "../runtime/processes.ts";
 import type { Parse } from "../syntax/syntax-node.ts";
 import { stringOf } from "../terms/binaries.ts";
 import { complete } from "./complete.ts";
+import { EXTENSION } from "./natives.ts";
 
 /** The server through which other nodes spawn processes. */
 const REX = "rex";
@@ -24,9 +31,17 @@ function evaluate(nodes: readonly Node[], own: Node, text: string, inputSeq: num
   sendFromOutside(own, CONSOLE_SERVER, ["evaluate", stringOf(text)], inputSeq);
 }
 
-export function createConsole(library: Library, parse: Parse): ConsoleRuntime {
+/** What a host adds to every console. */
+export interface ConsoleExtension {
+  readonly program: Program;
+  /** Nodes find these beside their scenario's. */
+  readonly modules: readonly Module[];
+}
+
+export function createConsole(library: Library, parse: Parse, extension: ConsoleExtension): ConsoleRuntime {
+  const added = [...extension.modules, { name: EXTENSION, callbacks: extension.program }];
   // It has all of OTP, because a scenario lists only the behaviours that it uses.
-  const code = createElixirCode({ program: EMPTY_PROGRAM, callsMax: CALLS_MAX });
+  const code = createElixirCode({ program: EMPTY_PROGRAM, callsMax: CALLS_MAX }, added);
   return {
     findModule: (name) => code.get(name),
     evaluate,

@@ -9,7 +9,15 @@ export { OTP_EVENTS } from "./events.ts";
 export { agent } from "./gen-server/agent.ts";
 export type { ServerCallbacks } from "./gen-server/gen-server.ts";
 export { defineServer } from "./gen-server/gen-server.ts";
-export { CALL_TIMEOUT_US, call, cast, replyTo, stopServer, tryCall } from "./gen-server/server-call.ts";
+export {
+  CALL_TIMEOUT_US,
+  call,
+  cast,
+  replyTo,
+  stopServer,
+  tryAsk,
+  tryCall,
+} from "./gen-server/server-call.ts";
 export { enterServer } from "./gen-server/server-enter.ts";
 export { abcast, multiCall } from "./gen-server/server-many.ts";
 export type { ServerName } from "./gen-server/server-name.ts";

@@ -1,12 +1,15 @@
-/** Scenarios whose processes call a Python function. The loader (src/code/python/) supplies the function. */
+/** Scenarios whose processes call a user's function. The loaders in src/code/python/ and src/code/elixir/ supply it. */
 
 export {
   type Call,
+  ELIXIR,
   type Failure,
-  NO_STATE,
+  type Language,
   type Outcome,
-  type PythonFunction,
+  PYTHON,
+  type UserFunction,
   withFileName,
 } from "./model/contract.ts";
+export type { Ballot } from "./model/voter.ts";
 export { objectiveScenario } from "./scenarios/objective.ts";
 export { policyScenario } from "./scenarios/policy.ts";

@@ -37,5 +37,12 @@ export const manifest = {
       hint: "Calls of your Python function, with their state and tracebacks",
       icon: "M4 6l4 4-4 4M10 14h6",
     },
+    {
+      id: "policy",
+      title: "Voting policy",
+      needs: ["feature:elixir-policy"],
+      hint: "Calls of your Elixir function",
+      icon: "M4 6l4 4-4 4M10 14h6",
+    },
   ],
 } as const satisfies FeatureManifest;

@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
 import { readStudy } from "../studies/index.ts";
 import { readCallTotals } from "./model/call-log.ts";
+import { PYTHON } from "./model/contract.ts";
 import { objectiveScenario } from "./scenarios/objective.ts";
 import { createPythonView } from "./view/python-view.ts";
 
@@ -19,7 +20,9 @@ function failingWhen(fails) {
   const problem = { id: "test", space: SPACE, direction: "maximize", optimum: undefined, value: () => 0 };
   const call = ({ input, state }) =>
     fails(input.x) ? FAILURE : { ok: true, steps: 1, result: input.x, state: `${state}.` };
-  return { scenario: objectiveScenario(problem, { name: "objective", stepBudget: 10, call }) };
+  return {
+    scenario: objectiveScenario(problem, { name: "objective", language: PYTHON, stepBudget: 10, call }),
+  };
 }
 
 test("agents vote through the function, each with its own state", () => {

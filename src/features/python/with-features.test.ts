@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
 import { playFeatures } from "../../dev/testkit/sim/play-features.ts";
 import { readTeam } from "../../platform/cluster/index.ts";
+import { PYTHON } from "./model/contract.ts";
 import { policyScenario } from "./scenarios/policy.ts";
 
 test("a policy gets another feature's decision as its default, and overrules it", () => {
@@ -10,7 +11,7 @@ test("a policy gets another feature's decision as its default, and overrules it"
     defaults.add(input.default_decision);
     return { ok: true, steps: 1, result: { decision: "accept" }, state };
   };
-  const [policy] = policyScenario({ name: "vote", stepBudget: 10, call }).features;
+  const [policy] = policyScenario({ name: "vote", language: PYTHON, stepBudget: 10, call }).features;
   const role = { beforeVote: (_ctx, agent) => ({ agent, decision: "abstain" }) };
   // By id it would come after the policy.
   const other = { id: "veto", title: "Veto", summary: "", cluster: () => ({ role }) };

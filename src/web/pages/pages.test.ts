@@ -72,7 +72,9 @@ test.each(SCENARIOS)("$id keeps its pages, and gains only those of the platform"
 });
 
 test("every page is listed in some scenario", () => {
-  expect(new Set(SCENARIOS.flatMap(({ id }) => lensesOf({ scenario: id })))).toEqual(new Set(LENS_IDS));
+  const ofElixirPolicy = { scenario: "platform", features: [{ id: "elixir-policy" }] };
+  const runs = [...SCENARIOS.map(({ id }) => ({ scenario: id })), ofElixirPolicy];
+  expect(new Set(runs.flatMap((run) => lensesOf(run)))).toEqual(new Set(LENS_IDS));
 });
 
 test("a platform feature adds its own pages and no others, also to a user's scenario", () => {

@@ -1,6 +1,13 @@
 /** A server on each node that keeps the latest calls, so that a traceback outlives the process that it ended. */
 
-import { type Context, isTagged, type Node, type Pid, type Term } from "../../../engine/kernel/index.ts";
+import {
+  type Context,
+  isTagged,
+  type Module,
+  type Node,
+  type Pid,
+  type Term,
+} from "../../../engine/kernel/index.ts";
 import {
   type ChildSpec,
   defineServer,
@@ -10,8 +17,7 @@ import {
   started,
 } from "../../../engine/otp/index.ts";
 import { processAt } from "../../../engine/world/process-at.ts";
-import type { Failure, Outcome } from "./contract.ts";
-import { CALL_LOG } from "./names.ts";
+import { type Failure, functionIn, type Language, type Outcome, type State } from "./contract.ts";
 
 const CALLS_KEPT = 20;
 
@@ -21,7 +27,7 @@ export type LoggedCall = {
   readonly atUs: number;
   readonly input: Term;
   /** The state that the call was given. */
-  readonly state: string;
+  readonly state: State;
   readonly outcome: Outcome;
 };
 
@@ -35,14 +41,20 @@ export type CallLog = {
   readonly lastFailure: (Failure & Pick<LoggedCall, "caller" | "atUs">) | null;
 };
 
-export const callLogChild: ChildSpec = namedServer(CALL_LOG);
+const logName = ({ id }: Language): string => `${id}_log`;
 
-export const callLogModule = defineServer<CallLog>(CALL_LOG, {
-  init: () =>
-    started({ calls: 0, failures: 0, failuresInRow: 0, stepsMax: 0, recent: [], lastFailure: null }),
-  handleInfo: (_ctx, message, log) =>
-    noreply(isTagged(message, "python_call") ? withCall(log, message[1] as LoggedCall) : log),
-});
+export function callLogChild(language: Language): ChildSpec {
+  return namedServer(logName(language));
+}
+
+export function callLogModule(language: Language): Module {
+  return defineServer<CallLog>(logName(language), {
+    init: () =>
+      started({ calls: 0, failures: 0, failuresInRow: 0, stepsMax: 0, recent: [], lastFailure: null }),
+    handleInfo: (_ctx, message, log) =>
+      noreply(isTagged(message, `${language.id}_call`) ? withCall(log, message[1] as LoggedCall) : log),
+  });
+}
 
 function withCall(log: CallLog, call: LoggedCall): CallLog {
   const { caller, atUs, outcome } = call;
@@ -59,14 +71,15 @@ function withCall(log: CallLog, call: LoggedCall): CallLog {
 }
 
 /** Calls go on while the log is down. */
-export function logCall(ctx: Context, call: LoggedCall): void {
-  const log = ctx.whereis(CALL_LOG);
-  if (log !== undefined) ctx.send(log, ["python_call", call]);
+export function logCall(ctx: Context, language: Language, call: LoggedCall): void {
+  const log = ctx.whereis(logName(language));
+  if (log !== undefined) ctx.send(log, [`${language.id}_call`, call]);
 }
 
 /** For observers; undefined while the node's log is down. */
 export function readCallLog(node: Node): CallLog | undefined {
-  const process = processAt(node, CALL_LOG);
+  const language = functionIn(node.code)?.language;
+  const process = language && processAt(node, logName(language));
   return process === undefined ? undefined : (serverStateOf(process)?.state as CallLog | undefined);
 }
 

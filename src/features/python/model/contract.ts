@@ -1,13 +1,28 @@
-/** A Python function as simulated code sees it: pure, `(input, state) → (result, state)`. */
+/** A user's function in Python or Elixir as simulated code sees it: pure, `(input, state) → (result, state)`. */
 
-import type { Term } from "../../../engine/kernel/index.ts";
+import type { Code, Module, Term } from "../../../engine/kernel/index.ts";
 
-/** States are Python literals, which only Python reads. */
-export const NO_STATE = "None";
+/** The names of a run's processes, events and invariants begin with `id`. */
+export interface Language {
+  readonly id: "python" | "elixir";
+  readonly name: string;
+  /** The state of a process's first call. */
+  readonly noState: string;
+}
+
+export const PYTHON: Language = { id: "python", name: "Python", noState: "None" };
+export const ELIXIR: Language = { id: "elixir", name: "Elixir", noState: "nil" };
+
+/** A literal, which only the language reads, or a term together with the text that shows it. */
+export type State = string | { readonly term: Term; readonly text: string };
+
+export function stateText(state: State): string {
+  return typeof state === "string" ? state : state.text;
+}
 
 export type Call = {
   readonly input: Term;
-  readonly state: string;
+  readonly state: State;
   readonly seed: number;
   readonly timeUs: number;
 };
@@ -20,29 +35,42 @@ export type Failure = {
   readonly traceback: string;
 };
 
-/** `steps` is the number of lines that Python executed. */
-export type Outcome = { readonly steps: number } & (
-  | { readonly ok: true; readonly result: Term; readonly state: string }
+/** `steps` is the number of lines that Python executed. `inputText` shows the input where JSON would not. */
+export type Outcome = { readonly steps: number; readonly inputText?: string } & (
+  | { readonly ok: true; readonly result: Term; readonly state: State }
   | ({ readonly ok: false } & Failure)
 );
 
-export interface PythonFunction {
+export interface UserFunction {
   readonly name: "vote" | "objective";
-  /** Null for the stand-in that a scenario has until a file is loaded. */
+  readonly language: Language;
+  /** Null where steps are not counted: in Elixir, and for the stand-in that a scenario has until a file is loaded. */
   readonly stepBudget: number | null;
   readonly call: (call: Call) => Outcome;
 }
 
+/** A function cannot be process state, so it is part of the nodes' code. */
+const FUNCTION = "python_function";
+
+export function functionModule(callbacks: UserFunction): Module {
+  return { name: FUNCTION, callbacks };
+}
+
+export function functionIn(code: Code): UserFunction | undefined {
+  return code.get(FUNCTION)?.callbacks as UserFunction | undefined;
+}
+
 /** Lets a scenario run without an interpreter. Its state counts its calls; any other state fails, as it would in Python. */
-export function standIn<Input>(name: PythonFunction["name"], rule: (input: Input) => Term): PythonFunction {
+export function standIn<Input>(name: UserFunction["name"], rule: (input: Input) => Term): UserFunction {
   return {
     name,
+    language: PYTHON,
     stepBudget: null,
     call({ input, state }) {
-      const calls = state === NO_STATE ? 0 : Number(state);
+      const calls = state === PYTHON.noState ? 0 : Number(state);
       if (!Number.isNaN(calls))
         return { ok: true, result: rule(input as Input), state: String(calls + 1), steps: 0 };
-      const error = `NameError: name '${state}' is not defined`;
+      const error = `NameError: name '${stateText(state)}' is not defined`;
       return { ok: false, error, line: null, traceback: error, steps: 0 };
     },
   };

@@ -1,5 +1,4 @@
 /** Names that files outside the model need without loading it. */
 
-export const CALL_LOG = "python_log";
 export const STATE_DROPPED = "python_state_dropped";
 export const NULL_FOR_NONE = "python_null_for_none";

@@ -4,8 +4,8 @@ import type { Module } from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, started, tryCall } from "../../../engine/otp/index.ts";
 import { type Evaluation, evaluationOf, reportOf } from "../../black-box/index.ts";
 import { type Assignment, STUDY } from "../../studies/index.ts";
-import { callPython } from "./call.ts";
-import { NO_STATE } from "./contract.ts";
+import { callFunction } from "./call.ts";
+import { type State as FunctionState, PYTHON } from "./contract.ts";
 
 export const STUDY_NODE = 0;
 const SERVER = { name: STUDY, node: STUDY_NODE };
@@ -21,7 +21,7 @@ export type WorkerOptions = {
 
 type State = WorkerOptions & {
   /** The objective's own state. */
-  readonly python: string;
+  readonly python: FunctionState;
   readonly assignment: Exclude<Assignment, "rest"> | null;
   /** Reported until the study answers. */
   readonly result: Evaluation | null;
@@ -30,14 +30,14 @@ type State = WorkerOptions & {
 export const workerModule: Module = defineServer<State>("python_worker", {
   init(ctx, options: WorkerOptions) {
     ctx.send(ctx.self, "next");
-    return started({ ...options, python: NO_STATE, assignment: null, result: null });
+    return started({ ...options, python: PYTHON.noState, assignment: null, result: null });
   },
   *handleInfo(ctx, message, state) {
     if (message !== "next") return noreply(state);
     const { name, sign, assignment, result } = state;
     // The call comes at the end of the evaluation's time, so that a failing objective does not spin.
     if (assignment !== null) {
-      const answer = callPython(ctx, name, assignment.point, state.python);
+      const answer = callFunction(ctx, name, assignment.point, state.python);
       const evaluated = evaluationOf(assignment.trial, sign * Number(answer.result));
       ctx.send(ctx.self, "next");
       return noreply({ ...state, python: answer.state, assignment: null, result: evaluated });

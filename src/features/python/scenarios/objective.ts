@@ -6,11 +6,10 @@ import { type ChildSpec, defineSupervisor, namedServer } from "../../../engine/o
 import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
 import { type Problem, studyOf } from "../../black-box/index.ts";
 import { STUDY } from "../../studies/index.ts";
-import { PYTHON_CHECKERS } from "../checkers.ts";
+import { callCheckers } from "../checkers.ts";
 import { manifest } from "../manifest.ts";
-import { functionModule } from "../model/call.ts";
 import { callLogChild, callLogModule, readCallTotals } from "../model/call-log.ts";
-import type { PythonFunction } from "../model/contract.ts";
+import { functionModule, PYTHON, type UserFunction } from "../model/contract.ts";
 import { STUDY_NODE, workerModule } from "../model/worker.ts";
 import { en } from "../text/en.ts";
 
@@ -26,7 +25,7 @@ const workerSupervisor = defineSupervisor("worker_sup", (_ctx, workers: readonly
   [{ strategy: "one_for_one", intensity: RESTARTS_PER_WORKER * workers.length, period: 5 }, workers],
 ]);
 
-export function objectiveScenario(problem: Problem, objective: PythonFunction): Scenario {
+export function objectiveScenario(problem: Problem, objective: UserFunction): Scenario {
   const study = studyOf(problem);
   const sign = problem.direction === "minimize" ? 1 : -1;
   const childrenOf = (node: number, { sampler, trials, workers }: Parameters): readonly ChildSpec[] => {
@@ -37,18 +36,18 @@ export function objectiveScenario(problem: Problem, objective: PythonFunction): 
     const { name } = workerSupervisor;
     // Transient, so that the log and its traceback stay when the workers' supervisor gives up.
     const start = ["supervisor", "start_link", [name, own, { name }]] as const;
-    return [callLogChild, { id: name, type: "supervisor", restart: "transient", start }];
+    return [callLogChild(PYTHON), { id: name, type: "supervisor", restart: "transient", start }];
   };
   const root = defineSupervisor("python_root", (ctx, parameters: Parameters) => [
     "ok",
     [{ strategy: "one_for_one", intensity: 10, period: 10 }, childrenOf(ctx.node, parameters)],
   ]);
-  const modules = [root, workerSupervisor, workerModule, callLogModule, functionModule(objective)];
+  const modules = [root, workerSupervisor, workerModule, callLogModule(PYTHON), functionModule(objective)];
   return {
     ...study,
     ...summaryIn(manifest, "python-objective"),
     messages: { en: { ...study.messages?.en, ...en } },
-    checkers: [...PYTHON_CHECKERS, ...study.checkers],
+    checkers: [...callCheckers(PYTHON), ...study.checkers],
     summarize: (nodes, given) => ({
       python: readCallTotals(nodes),
       ...(study.summarize?.(nodes, given) as object),

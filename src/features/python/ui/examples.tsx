@@ -5,7 +5,7 @@ import { Card } from "../../../web/parts/page.tsx";
 import { uiStore } from "../../../web/state/hooks.ts";
 import { addNotice } from "../../../web/state/ui-store.ts";
 import { Button } from "../../../web/widgets/button.tsx";
-import type { PythonFunction } from "../model/contract.ts";
+import type { UserFunction } from "../model/contract.ts";
 
 const EXAMPLES = [
   { fileName: "voting-policy.py", defines: "vote", label: "Run the voting policy" },
@@ -24,7 +24,7 @@ function run(fileName: string): void {
 }
 
 /** `first` is the function whose example is the primary button. */
-export function Examples({ first }: { readonly first: PythonFunction["name"] }): ReactNode {
+export function Examples({ first }: { readonly first: UserFunction["name"] }): ReactNode {
   return (
     <Card title="Start from an example">
       <div className="python-examples">

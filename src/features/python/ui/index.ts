@@ -2,4 +2,6 @@
 
 import type { FeaturePages } from "../../../web/lens.ts";
 
-export const PAGES: FeaturePages = { pages: { python: () => import("./python-page.tsx") } };
+export const PAGES: FeaturePages = {
+  pages: { python: () => import("./python-page.tsx"), policy: () => import("./policy-page.tsx") },
+};

@@ -3,5 +3,8 @@
 import type { FeatureViews } from "../../../host/live-view.ts";
 
 export const VIEWS: FeatureViews = {
-  views: { python: async () => (await import("./python-view.ts")).createPythonView },
+  views: {
+    python: async () => (await import("./python-view.ts")).createPythonView,
+    policy: async () => (await import("./python-view.ts")).createPolicyView,
+  },
 };

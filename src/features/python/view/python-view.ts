@@ -1,9 +1,17 @@
 /** Reads the nodes' call logs into the rows that the page shows. */
 
+import type { World } from "../../../engine/world/world.ts";
 import type { LiveView } from "../../../host/live-view.ts";
-import { functionIn } from "../model/call.ts";
 import { type CallTotals, type LoggedCall, readCallLog, readCallTotals } from "../model/call-log.ts";
-import type { PythonFunction } from "../model/contract.ts";
+import {
+  ELIXIR,
+  functionIn,
+  type Language,
+  PYTHON,
+  type State,
+  stateText,
+  type UserFunction,
+} from "../model/contract.ts";
 
 const ROWS_MAX = 40;
 const STATE_LENGTH_MAX = 500;
@@ -20,7 +28,7 @@ export interface CallRow extends Pick<LoggedCall, "caller" | "atUs"> {
   readonly steps: number;
 }
 
-export interface PythonAssigns extends CallTotals, Pick<PythonFunction, "name" | "stepBudget"> {
+export interface CallsAssigns extends CallTotals, Pick<UserFunction, "name" | "stepBudget"> {
   /** Newest first. */
   readonly rows: readonly CallRow[];
 }
@@ -28,25 +36,28 @@ export interface PythonAssigns extends CallTotals, Pick<PythonFunction, "name" |
 declare module "../../../host/assigns/views.ts" {
   interface AssignsByView {
     /** Null in other scenarios. */
-    readonly python: { readonly python: PythonAssigns | null };
+    readonly python: { readonly python: CallsAssigns | null };
+    readonly policy: { readonly calls: CallsAssigns | null };
   }
 }
 
 export function createPythonView(): LiveView<"python"> {
-  return {
-    name: "python",
-    render({ world }) {
-      const python = functionIn(world.code);
-      if (python === undefined) return { python: null };
-      const rows = world.nodes
-        .flatMap((node) => readCallLog(node)?.recent ?? [])
-        .sort((a, b) => b.atUs - a.atUs)
-        .slice(0, ROWS_MAX)
-        .map(rowOf);
-      const { name, stepBudget } = python;
-      return { python: { name, stepBudget, ...readCallTotals(world.nodes), rows } };
-    },
-  };
+  return { name: "python", render: ({ world }) => ({ python: readCalls(world, PYTHON) }) };
+}
+
+export function createPolicyView(): LiveView<"policy"> {
+  return { name: "policy", render: ({ world }) => ({ calls: readCalls(world, ELIXIR) }) };
+}
+
+function readCalls({ code, nodes }: World, language: Language): CallsAssigns | null {
+  const called = functionIn(code);
+  if (called?.language !== language) return null;
+  const rows = nodes
+    .flatMap((node) => readCallLog(node)?.recent ?? [])
+    .sort((a, b) => b.atUs - a.atUs)
+    .slice(0, ROWS_MAX)
+    .map(rowOf);
+  return { name: called.name, stepBudget: called.stepBudget, ...readCallTotals(nodes), rows };
 }
 
 function rowOf({ caller, pid, atUs, input, state, outcome }: LoggedCall): CallRow {
@@ -55,7 +66,7 @@ function rowOf({ caller, pid, atUs, input, state, outcome }: LoggedCall): CallRo
     caller,
     pid: pid.toString(),
     atUs,
-    input: JSON.stringify(input),
+    input: outcome.inputText ?? JSON.stringify(input),
     isFailure: !outcome.ok,
     result: outcome.ok ? resultText(outcome.result) : outcome.error,
     stateBefore: shortened(state),
@@ -70,6 +81,7 @@ function resultText(result: unknown): string {
   return Object.values(result as object).join(": ");
 }
 
-function shortened(state: string): string {
-  return state.length > STATE_LENGTH_MAX ? `${state.slice(0, STATE_LENGTH_MAX)}…` : state;
+function shortened(state: State): string {
+  const text = stateText(state);
+  return text.length > STATE_LENGTH_MAX ? `${text.slice(0, STATE_LENGTH_MAX)}…` : text;
 }

@@ -1,6 +1,7 @@
 /** An agent's history and state, folded from its stored events alone. Pure. */
 
 import type { NodeEvent } from "../foundation/index.ts";
+import { isDescribedAgentEvent } from "./events.ts";
 
 /** One process of an agent, from the first to the last event that a store still has of it. */
 export interface Incarnation {
@@ -45,6 +46,8 @@ export function replayAgent(events: readonly NodeEvent[]): AgentReplay {
     const isStart = type === "agent.started";
     // By node, because a stale copy goes on writing after its successor has started.
     const index = isStart ? -1 : incarnations.findLastIndex((one) => one.node === node);
+    // Any process may emit an event in an agent's name, also on a node where the agent has never run.
+    if (index < 0 && !isDescribedAgentEvent(type)) continue;
     const before = incarnations[index] ?? {
       node,
       fromUs: atUs,

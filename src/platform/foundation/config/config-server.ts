@@ -15,7 +15,16 @@ import {
   type Process,
   type Term,
 } from "../../../engine/kernel/index.ts";
-import { cast, defineServer, noreply, reply, serverStateOf, started } from "../../../engine/otp/index.ts";
+import {
+  type CallResult,
+  cast,
+  defineServer,
+  noreply,
+  reply,
+  serverStateOf,
+  started,
+} from "../../../engine/otp/index.ts";
+import { CONSOLE_TABLE } from "../../../engine/world/console.ts";
 import { type PlatformError, platformError, reportFailure } from "../errors/index.ts";
 import {
   createEvent,
@@ -24,6 +33,7 @@ import {
   offerEvent,
   syncEvents,
 } from "../event-store/index.ts";
+import { defineHook } from "../hooks/index.ts";
 import {
   asService,
   CONFIG_SERVER,
@@ -52,6 +62,16 @@ export const SUPERSEDED = platformError(
   "config_update_forbidden",
   "A later change of this setting has replaced it",
 );
+
+/** Answers the calls in Elixir's terms, which the server's own clients do not make. It applies once a console is in use. */
+export const CONSOLE_REQUESTS =
+  defineHook<
+    (
+      request: Term,
+      settings: Settings,
+      write: (path: string, value: Term) => Result<null, PlatformError>,
+    ) => Term
+  >("config_console_requests");
 
 const DISK_KEY = "config_overrides";
 const ANTI_ENTROPY_US = 2_000_000;
@@ -95,7 +115,8 @@ const server = defineServer<ConfigState>(CONFIG_SERVER, {
       const [next, result] = reset(ctx, state, request[1]);
       return reply(result, next);
     }
-    if (!isTagged(request, "update")) return reply(err("unknown_request"), state);
+    if (!isTagged(request, "update") || typeof request[1] !== "string")
+      return answerOther(ctx, request, state);
     const [, path, value, serial] = request;
     const newest = state.overrides[String(path)]?.$order ?? 0;
     if (typeof serial === "number" && serial <= newest)
@@ -132,6 +153,24 @@ export const configServerModule = asService<ConfigState>(server, {
     isPersisted ? HEALTHY : { status: "degraded", reason: "cannot write to disk" },
   dependencyReady: (ctx, _dependency, state) => ({ ...state, events: syncEvents(ctx, state.events) }),
 });
+
+function answerOther(ctx: Context, request: Term, before: ConfigState): CallResult<ConfigState> {
+  let state = before;
+  const write = (path: string, value: Term): Answered[1] => {
+    const [next, result] = update(ctx, state, [path, value]);
+    state = next;
+    return result;
+  };
+  const [answer] = CONSOLE_REQUESTS.valuesIn(ctx);
+  if (answer !== undefined && ctx.tableExists(CONSOLE_TABLE)) {
+    const answered = answer(request, state.settings, write);
+    return reply(answered, state);
+  }
+  const result = isTagged(request, "update")
+    ? update(ctx, state, request.slice(1))[1]
+    : err("unknown_request");
+  return reply(result, state);
+}
 
 export function configStateOf(process: Process): ConfigState | undefined {
   const found = serverStateOf(process);

@@ -16,6 +16,7 @@ export type { ConfigState } from "./config-server.ts";
 export {
   CONFIG_NOT_PERSISTED,
   CONFIG_NOT_VALIDATED,
+  CONSOLE_REQUESTS,
   configServerModule,
   configStateOf,
   SETTINGS_ROW,

@@ -1,5 +1,6 @@
 /** The variables server of a node, and what its agents and observers use of it. */
 
+export { DECISION_TIMEOUT_MAX_US, DECISION_TIMEOUT_US, endingOf, proposeAndAwait } from "./await-decision.ts";
 export { COORDINATION_HELPERS } from "./carriers.ts";
 export type { ProposeResult } from "./client.ts";
 export { current, localView, propose, proposeAsync } from "./client.ts";
