@@ -2,12 +2,17 @@
 
 import type { Functions } from "../elixir/natives/native-module.ts";
 import { listOf } from "../elixir/terms/lists.ts";
-import type { Term } from "../engine/kernel/index.ts";
+import { receiveWithin, type Term } from "../engine/kernel/index.ts";
 import { listEntries, lookup } from "../platform/foundation/process-registry/index.ts";
+import { isService } from "../platform/foundation/service/index.ts";
 import { lookupService, SERVICE_NAMES } from "../platform/foundation/service-registry/index.ts";
 import { TELEMETRY } from "../platform/foundation/telemetry/index.ts";
 import { AGENT_NAMES } from "../platform/mabeam/agents/index.ts";
 import { failure, nameOf, onPlatform } from "./native.ts";
+
+/** A service is registered a moment after its start, and a console may be quicker than that. */
+const START_WAITS = 20;
+const START_WAIT_US = 10_000;
 
 /** The original has one namespace where the registry here has two. */
 function namespacesOf(namespace: Term): readonly string[] {
@@ -22,11 +27,15 @@ export const SERVICE_FUNCTIONS: Functions = {
   "lookup/2": onPlatform((namespace, name) => {
     const [namespaces, key] = [namespacesOf(namespace), keyOf(name)];
     return function* (ctx) {
-      for (const one of namespaces) {
-        const found = yield* lookup(ctx, one, key);
-        if (found.ok) return ["ok", found.value.pid];
+      const waits = isService(ctx, key) && namespaces.includes(SERVICE_NAMES) ? START_WAITS : 0;
+      for (let waited = 0; ; waited++) {
+        for (const one of namespaces) {
+          const found = yield* lookup(ctx, one, key);
+          if (found.ok) return ["ok", found.value.pid];
+        }
+        if (waited === waits) return "error";
+        yield* receiveWithin(START_WAIT_US, () => false);
       }
-      return "error";
     };
   }),
   /** Unlike `lookup`, it leaves out a service that fails its health checks. */

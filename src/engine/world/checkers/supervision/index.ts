@@ -1,10 +1,14 @@
 /** Entry point of the supervision checkers: OTP's guarantees about live processes, checked when a node is quiescent. */
 
-import { formatTerm, Pid } from "../../../kernel/index.ts";
+import { formatTerm, type Node, Pid } from "../../../kernel/index.ts";
 import type { SupervisedChild } from "../../../otp/index.ts";
+import { CONSOLE_TABLE } from "../../console.ts";
 import type { Checker } from "../checker.ts";
 import { noOrphan } from "./no-orphan.ts";
 import { treeChecker } from "./settled.ts";
+
+/** `terminate_child` and `restart_child` leave no mark in a supervisor's state, and a console may have called them. */
+const mayBeManagedByHand = (node: Node): boolean => node.tables.has(CONSOLE_TABLE);
 
 /** S2 and S3: after a restart is over, every child that must run does. */
 export const permanentChildrenRun = treeChecker({
@@ -15,6 +19,7 @@ export const permanentChildrenRun = treeChecker({
   problem({ children }, node) {
     for (const { id, pid, restart } of children) {
       if (restart !== "permanent" || (pid instanceof Pid ? node.find(pid) : pid) !== undefined) continue;
+      if (pid === undefined && mayBeManagedByHand(node)) continue;
       const was = pid === undefined ? "it has no process" : `its pid ${pid.toString()} is dead`;
       return `/${formatTerm(id, 40)} is permanent, but ${was} and no restart is pending on ${node.name}`;
     }
@@ -42,6 +47,7 @@ const groupsRestart = treeChecker({
   appliesTo: ({ strategy }) => strategy === "one_for_all" || strategy === "rest_for_one",
   problem({ strategy, children }, node) {
     if (strategy !== "one_for_all" && strategy !== "rest_for_one") return undefined;
+    if (mayBeManagedByHand(node)) return undefined;
     let youngest: SupervisedChild | undefined;
     for (const child of children) {
       if (!(child.pid instanceof Pid)) continue;
