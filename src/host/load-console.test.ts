@@ -90,6 +90,15 @@ describe("a console", () => {
     expect(run.checks.firstViolation).toBeUndefined();
   });
 
+  test("takes what is tried out for no orphan, and nests modules beside variables", () => {
+    const run = openRun("supervision-basics", 1);
+    enter(run, "{:ok, agent} = Agent.start(fn -> 1 end); Application.started_applications()", "n1", 500_000);
+    enter(run, "defmodule A do defmodule B do def b, do: 2 end end");
+    expect(enter(run, "dbg(A.B.b() + Agent.get(agent, & &1))")).toContain("Agent.get(agent, & &1) #=> 3");
+    expect(run.world.scenario.checkers.map(({ id }) => id)).toContain("no_orphan");
+    expect(run.checks.firstViolation).toBeUndefined();
+  });
+
   test("queues entries behind one that waits, until it is interrupted", () => {
     const run = started();
     enter(run, "x = 1");

@@ -26,7 +26,7 @@ import type { Write } from "./session.ts";
 /** By then the services of every built-in scenario have started. */
 const START_US = 2_000_000;
 const READY_WITHIN_US = 30_000_000;
-const WAIT = "90s";
+const WAIT = "65s";
 
 const USAGE = `usage: mabeam iex [SCENARIO] [options]
        echo 'Process.registered()' | mabeam iex

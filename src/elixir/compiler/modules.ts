@@ -162,7 +162,7 @@ export function compileDefmodule(node: Call, scope: Scope): Operand {
     keywordsIn(node.args[1])?.get("do") ?? scope.fail('missing :do option in "defmodule"', node.line);
   const name = nameOf(argument(node, 0), scope);
   const here = scope.child({ line: node.line || scope.line, bindings: undefined });
-  const variables = scope.visible().map(({ variable }) => variable);
+  const variables = scope.visible().flatMap((one) => (one.builder === undefined ? [] : one.variable));
   if (scope.module !== undefined && scope.function === undefined) {
     const build = (module: Term, values: Tuple): Term =>
       defineModule(

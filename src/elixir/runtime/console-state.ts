@@ -21,6 +21,8 @@ export const ROW = {
 
 /** A transcript keeps this many characters of one text. */
 const TEXT_LENGTH_MAX = 50_000;
+/** Colours, which only a terminal shows. */
+const ANSI_STYLE = /\p{Cc}\[[\d;]*m/gu;
 
 /** Adds 1 to a counter of the table, and returns it. */
 export function countUp(ctx: Context, row: string): number {
@@ -37,8 +39,15 @@ export function transcribe(
   text: string,
 ): ConsoleFact {
   const fact = { kind, number, text, writer: ctx.self.serial, order: countUp(ctx, ROW.facts) };
-  const kept =
-    text.length > TEXT_LENGTH_MAX ? { ...fact, text: `${text.slice(0, TEXT_LENGTH_MAX)}…\n` } : fact;
+  const plain = text.slice(0, TEXT_LENGTH_MAX).replace(ANSI_STYLE, "");
+  const kept = {
+    ...fact,
+    text:
+      text.length > TEXT_LENGTH_MAX
+        ? `${plain}…
+`
+        : plain,
+  };
   ctx.observe(kind === "stdio" || kind === "stderr" ? OUTPUT_LOG : ENTRY_LOG, "now", kept);
   return fact;
 }

@@ -103,7 +103,7 @@ function isRootOrHelper(process: Process): boolean {
   return process.isLinkedTo(process.parent);
 }
 
-/** A server that was started by hand at a console is not meant to have a supervisor. */
-function isTriedOut(node: Node, { loop }: Process): boolean {
-  return loop?.module?.startsWith("Elixir.") === true && node.tables.has(CONSOLE_TABLE);
+/** What Elixir code starts at a console is not meant to have a supervisor. */
+function isTriedOut(node: Node, { entry }: Process): boolean {
+  return entry.module === "elixir" && node.tables.has(CONSOLE_TABLE);
 }
