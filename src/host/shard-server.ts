@@ -6,6 +6,7 @@
  */
 
 import { loadScenario } from "../catalog/load-scenario.ts";
+import type { Result } from "../engine/base/index.ts";
 import type { Scenario } from "../engine/world/scenario.ts";
 import type { Member, MemberMetrics } from "../engine/world/shards/member.ts";
 import { openMember, type ShardOrder } from "../engine/world/shards/order.ts";
@@ -46,6 +47,11 @@ export interface ShardHost {
   readonly cpuMs?: () => number | undefined;
   /** Turns a port that was posted into a wire. */
   readonly wireOf: (port: MessagePort) => Wire;
+}
+
+async function loadFor({ scenario, parameters, inputs }: ShardOrder): Promise<Result<Scenario>> {
+  const [found, prepared] = await Promise.all([loadScenario(scenario, parameters), prepareInputs(inputs)]);
+  return prepared.ok ? found : prepared;
 }
 
 /** Serves one shard for as long as the thread lives. */
@@ -111,14 +117,9 @@ export function serveShard(host: ShardHost): void {
     if (command.kind === "advance") return advance(command.untilUs);
     if (command.kind !== "open") return work(() => mixHash(command));
     const fail = (error: unknown): void => answer({ kind: "failed", message: String(error) });
-    const { order, ports } = command;
-    Promise.all([loadScenario(order.scenario, order.parameters), prepareInputs(order.inputs)]).then(
-      ([found, prepared]) => {
-        if (!found.ok) fail(found.error);
-        else if (!prepared.ok) fail(prepared.error);
-        else work(() => open(found.value, order, ports));
-      },
-      fail,
-    );
+    loadFor(command.order).then((found) => {
+      if (found.ok) work(() => open(found.value, command.order, command.ports));
+      else fail(found.error);
+    }, fail);
   });
 }
