@@ -76,8 +76,8 @@ test.each(commands)("%s: %s", (_page, command) => {
       args.find((arg) => arg.endsWith(".ts")),
     );
   const { status, stderr } = mabeam(name, ...args);
-  // A campaign and a run with a seeded bug report with 1 what they found or did not find.
-  const mayFindFailures = name === "campaign" || args.includes("--defect");
+  // A campaign, tests and a run with a seeded bug report with 1 what they found or did not find.
+  const mayFindFailures = name === "campaign" || name === "test" || args.includes("--defect");
   expect(stderr).not.toMatch(/MABEAM_DEBUG/);
   expect(mayFindFailures ? [0, 1] : [0], stderr).toContain(status);
 });

@@ -22,6 +22,7 @@ const ENTRIES_MAX = 100_000;
 export interface Project {
   /** That of the only file, or of the folder that holds all. */
   readonly name: string;
+  readonly folder: string;
   /** With paths from that folder, in their order. */
   readonly files: readonly ProjectFile[];
 }
@@ -85,5 +86,9 @@ export function readProject(paths: readonly string[], limits = PROJECT_LIMITS): 
     files.push({ file, text: decodeBytes(bytes.value) });
   }
   const isOneFile = roots.length === 1 && roots[0] === found[0];
-  return ok({ name: basename(isOneFile ? (found[0] as string) : top), files: inPathOrder(files) });
+  return ok({
+    name: basename(isOneFile ? (found[0] as string) : top),
+    folder: top,
+    files: inPathOrder(files),
+  });
 }

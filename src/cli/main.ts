@@ -14,6 +14,7 @@ import { NeedsCheckout } from "./checkout.ts";
 import { conformanceCommand } from "./conformance-command.ts";
 import { elixirCommand } from "./elixir.ts";
 import { enginesCommand } from "./engines/engines.ts";
+import { testCommand } from "./ex-unit/test-command.ts";
 import { experimentsCommand } from "./experiments/experiments.ts";
 import { exportCommand } from "./export.ts";
 import { historyCommand } from "./history.ts";
@@ -42,6 +43,7 @@ const FOR_USERS: readonly Subcommand[] = [
   runCommand,
   iexCommand,
   elixirCommand,
+  testCommand,
   serveCommand,
   exportCommand,
   campaignCommand,

@@ -1,10 +1,13 @@
 /** Entry point of `elixir`: Elixir source, compiled to run on the simulated BEAM. */
 
-export { loadElixir } from "./load.ts";
+export { DEADLOCK, type Filters, failureIn, TEST_NODE, TestSuite } from "./ex-unit/suite.ts";
+export { type Elixir, loadElixir } from "./load.ts";
+export { type ListedTest, TEST_EVENTS, type TestNews } from "./natives/ex-unit.ts";
 export { HALT_EVENT } from "./natives/processes.ts";
 export { applicationOf, NODES_MAX } from "./project/application.ts";
 export type { CompiledProject } from "./project/compile-project.ts";
 export { type Policy, policyOf } from "./project/policy.ts";
 export { OUTPUT_EVENT, type Output } from "./runtime/output.ts";
+export { type LoggedOperation, OPERATION_EVENT } from "./scheduling/operation-log.ts";
 export { runScript } from "./script.ts";
 export { CompileError } from "./syntax/compile-error.ts";

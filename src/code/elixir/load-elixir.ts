@@ -2,12 +2,13 @@
 
 import { CompileError, loadElixir, policyOf } from "../../elixir/index.ts";
 import { filesOfBundle } from "../../elixir/project/bundle.ts";
-import { whyTooLarge } from "../../elixir/project/files.ts";
+import { isTestBundle, whyTooLarge } from "../../elixir/project/files.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
 import type { UserCode } from "../../host/user-code.ts";
 import { CodeError } from "../code-error.ts";
 import { applicationScenario } from "./application-scenario.ts";
 import { elixirPolicyScenario } from "./policy-scenario.ts";
+import { compileTests, testScenario } from "./test-scenario.ts";
 
 /** Its message begins with the place of the first problem: a file of the bundle, and that file's own line. */
 function codeErrorOf({ kind, message, problems: [first] }: CompileError, fileName: string): CodeError {
@@ -24,6 +25,7 @@ export async function scenarioOfElixir({ fileName, text }: UserCode): Promise<Sc
   if (problem !== undefined) throw new CodeError(fileName, undefined, problem);
   const elixir = await loadElixir();
   try {
+    if (isTestBundle(files)) return testScenario(compileTests(elixir, files), fileName);
     const project = elixir.compileProject(files);
     const policy = policyOf(project, files);
     if (policy !== undefined) return elixirPolicyScenario(policy, fileName);

@@ -142,6 +142,8 @@ export function define(kind: DefinitionKind, node: Call, outer: Scope): Term {
       scope,
       attributes: open.attributes,
     });
+  const doc = open.module.docs?.at(-1);
+  if (doc?.subject === null) doc.subject = [name, patterns.length];
   const blocks = keywordsIn(node.args[1]);
   for (const hook of hooksOf(open, "on_definition")) {
     const environment = environmentOf(scope, scope.line, [name, patterns.length]);

@@ -11,7 +11,8 @@ defmodule :elixir do
   defp evaluate_script(main) do
     try do
       main.()
-      :erlang.halt(0)
+      # ExUnit runs the tests of a script here.
+      :erlang.halt(:elixir_process.setting(:at_exit, fn -> nil end).() || 0)
     catch
       :exit, reason when reason in [:normal, :shutdown] -> :erlang.halt(0)
       :exit, {:shutdown, code} -> :erlang.halt(if is_integer(code), do: code, else: 0)

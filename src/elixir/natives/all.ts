@@ -4,6 +4,7 @@ import { OBSERVER_MODULE } from "../project/observe.ts";
 import { ATOM_MODULE } from "./atoms.ts";
 import { COMPILATION_MODULES } from "./compilation.ts";
 import { CONVERSION_MODULES } from "./conversions.ts";
+import { EX_UNIT_MODULES } from "./ex-unit.ts";
 import { GUARD_MODULES } from "./guards.ts";
 import { INSPECT_MODULES } from "./inspect.ts";
 import { IO_MODULES } from "./io.ts";
@@ -24,6 +25,7 @@ export const NATIVE_MODULES: readonly NativeModule[] = [
   OBSERVER_MODULE,
   ...COMPILATION_MODULES,
   ...CONVERSION_MODULES,
+  ...EX_UNIT_MODULES,
   ...GUARD_MODULES,
   ...INSPECT_MODULES,
   ...IO_MODULES,

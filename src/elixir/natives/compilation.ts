@@ -16,7 +16,7 @@ import type { Ast } from "../syntax/ast.ts";
 import { toTerm } from "../syntax/ast-terms.ts";
 import { unescapeBytes } from "../syntax/quoted-text.ts";
 import { binary } from "../terms/binaries.ts";
-import { isTuple, moduleText, type Tuple } from "../terms/kinds.ts";
+import { isBinary, isTuple, moduleText, type Tuple } from "../terms/kinds.ts";
 import { cons, EMPTY, itemsOf, keywordValue, listOf } from "../terms/lists.ts";
 import type { Entry } from "../terms/map-entries.ts";
 import { mapOf } from "../terms/maps.ts";
@@ -31,6 +31,10 @@ function getAttribute(module: Term, key: Term, otherwise: Term = null): Term {
 function putAttribute(module: Term, key: Term, value: Term): Term {
   const open = openModule(module, "put_attribute/3");
   const name = atomArgument(key, 2);
+  if ((name === "doc" || name === "moduledoc") && isBinary(value) && MACHINE.at !== null) {
+    open.module.docs ??= [];
+    open.module.docs.push({ subject: name === "doc" ? null : name, at: MACHINE.at, text: value });
+  }
   const stored = open.accumulating.has(name) ? cons(value, open.attributes.get(name)) : value;
   open.attributes = new Map(open.attributes).set(name, stored);
   return "ok";

@@ -63,12 +63,12 @@ const SPAWNING: Functions = {
 
 const MAKE_REF: Functions = { "make_ref/0": () => context().makeRef() };
 
-function setFlag(flag: Term, value: Term): Term {
+const setFlag = onSharedState((ctx, flag, value) => {
   if (flag !== "trap_exit") unsupported("process flag", flag);
-  return context().trapExit(
+  return ctx.trapExit(
     typeof value === "boolean" ? value : badArgument(2, "invalid value for this process flag"),
   );
-}
+});
 
 const processes = onSharedState((ctx) => listOf(ctx.processes()));
 
@@ -83,14 +83,17 @@ export const PROCESS_MODULES: readonly NativeModule[] = [
   { name: "Elixir.Kernel", functions: MAKE_REF, blocking: SPAWNING },
   {
     name: "Elixir.Process",
-    functions: { "flag/2": setFlag },
-    blocking: { "spawn/2": spawnWithOptions, "spawn/4": spawnWithOptions, "list/0": processes },
+    blocking: {
+      "flag/2": setFlag,
+      "spawn/2": spawnWithOptions,
+      "spawn/4": spawnWithOptions,
+      "list/0": processes,
+    },
   },
   {
     name: "erlang",
     functions: {
       ...MAKE_REF,
-      "process_flag/2": setFlag,
       "garbage_collect/0": () => true,
       "garbage_collect/1": (pid) => context().isAlive(localPidArgument(context(), pid)),
       "halt/1": (code) => {
@@ -102,6 +105,7 @@ export const PROCESS_MODULES: readonly NativeModule[] = [
       ...SPAWNING,
       "spawn_opt/2": spawnWithOptions,
       "spawn_opt/4": spawnWithOptions,
+      "process_flag/2": setFlag,
       "processes/0": processes,
       "process_info/1": delegateTo("elixir_process", "info"),
       "process_info/2": delegateTo("elixir_process", "info"),
@@ -117,6 +121,8 @@ export const PROCESS_MODULES: readonly NativeModule[] = [
     },
     functions: {
       "unsupported/2": (what, term) => unsupported(textArgument(what), term),
+      /** It is no scheduling point, so the process that was just spawned cannot exit before it. */
+      "monitor_spawned/1": (pid) => context().monitor(pid as Pid),
       "now_us/0": () => Math.floor(context().now()),
       "set_view_label/1": (label) => {
         context().setLabel(textArgument(label));

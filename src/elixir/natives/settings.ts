@@ -1,11 +1,11 @@
 /** The settings of a node. At compile time each program has its own, which the run does not see. */
 
-import type { Term } from "../../engine/kernel/index.ts";
+import { isTagged, type Term } from "../../engine/kernel/index.ts";
 import { termKey } from "../../engine/otp/index.ts";
 import { NODE_STORE, putStored, storedAt } from "../runtime/dictionary.ts";
+import { context } from "../runtime/errors.ts";
 import { type Code, MACHINE } from "../runtime/machine.ts";
 import { activeProgram, type Program } from "../runtime/modules.ts";
-import { onSharedState } from "../runtime/shared-state.ts";
 import { isTuple, type Tuple } from "../terms/kinds.ts";
 import { EMPTY, listOf } from "../terms/lists.ts";
 import { same } from "../terms/order.ts";
@@ -20,26 +20,35 @@ function ownSettings(): Map<string, Term> {
   return settings;
 }
 
-const readAtRunTime = onSharedState((ctx, key, otherwise) =>
-  orElse(storedAt(ctx, NODE_STORE, key), otherwise),
-);
 const orElse = (value: Term, otherwise: Term): Term => (value === undefined ? otherwise : value);
+
+/** Only an application's environment has scheduling points. The library changes its own settings in several steps. */
+function atRunTime(name: string, key: Term, args: Tuple, perform: () => Term): Term {
+  const { scheduler } = MACHINE;
+  const isShared = scheduler !== undefined && isTagged(key, "Elixir.Application") && key[1] === "env";
+  return isShared ? scheduler.operate(name, [key[2], ...args], perform) : perform();
+}
 
 const read: Code = (key, otherwise) =>
   MACHINE.context === undefined
     ? orElse(ownSettings().get(termKey(key)), otherwise)
-    : readAtRunTime(key, otherwise);
+    : atRunTime("Application.get_all_env", key, [], () =>
+        orElse(storedAt(context(), NODE_STORE, key), otherwise),
+      );
 
 /** A native function that takes a key, and changes its setting in one step. */
 function updater(change: (current: Term, ...args: Term[]) => Term): Code {
-  const atRunTime = onSharedState((ctx, key, ...args) => {
-    putStored(ctx, NODE_STORE, key, change(storedAt(ctx, NODE_STORE, key), ...args));
-    return "ok";
-  });
   return (key, ...args) => {
-    if (MACHINE.context !== undefined) return atRunTime(key, ...args);
-    ownSettings().set(termKey(key), change(ownSettings().get(termKey(key)), ...args));
-    return "ok";
+    if (MACHINE.context === undefined) {
+      ownSettings().set(termKey(key), change(ownSettings().get(termKey(key)), ...args));
+      return "ok";
+    }
+    const [name, entry] = args;
+    const shown = isTuple(entry) ? [name, entry[0]] : [name];
+    return atRunTime(`Application.${isTuple(entry) ? "put" : "delete"}_env`, key, shown, () => {
+      putStored(context(), NODE_STORE, key, change(storedAt(context(), NODE_STORE, key), ...args));
+      return "ok";
+    });
   };
 }
 

@@ -2,6 +2,7 @@
 
 import type { Term } from "../../engine/kernel/index.ts";
 import { badArgument, context } from "../runtime/errors.ts";
+import { MACHINE } from "../runtime/machine.ts";
 import { isInteger, isSmall } from "../terms/kinds.ts";
 import { integer, toBigInt } from "../terms/numbers.ts";
 import { listArgument } from "./arguments.ts";
@@ -37,8 +38,10 @@ function convert(time: Term, from: number, to: number): Term {
   return integer(scaled / divisor - (scaled % divisor < 0n ? 1n : 0n));
 }
 
-export const monotonicUs = (): number => MONOTONIC_START_US + context().now();
-const systemUs = (): number => EPOCH_US + context().systemTimeUs();
+const aheadUs = (): number => MACHINE.scheduler?.clockAheadUs() ?? 0;
+
+export const monotonicUs = (): number => MONOTONIC_START_US + context().now() + aheadUs();
+const systemUs = (): number => EPOCH_US + context().systemTimeUs() + aheadUs();
 
 function clock(name: string, readUs: () => number): Functions {
   const read = (unit: Term): Term => convert(readUs(), MICROSECONDS, unitArgument(unit, 1));

@@ -60,6 +60,7 @@ function sourcesOf(
     const { file } = source;
     if (isErlangFile(file) || /(^|\/)(mix|config\/[^/]+)\.exs$/.test(file)) return false;
     if (isTest(file)) return environment === "test" || !hasOthers;
+    if (environment === "test" && /(^|\/)test\/support\//.test(file)) return true;
     if (isSimulation(source)) return environment !== "test";
     if (!projects.some(({ folder }) => file.startsWith(folder))) return true;
     return file.endsWith(".ex") && folders.some((folder) => file.startsWith(folder));

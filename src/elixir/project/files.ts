@@ -36,3 +36,35 @@ export function whyTooLarge(files: number, bytes: number, limits = PROJECT_LIMIT
 export function inPathOrder(files: readonly ProjectFile[]): ProjectFile[] {
   return files.toSorted((a, b) => (a.file < b.file ? -1 : Number(a.file > b.file)));
 }
+
+/** `mabeam test` adds it to a bundle. */
+export const TESTS_MARK: ProjectFile = {
+  file: "mabeam/test_helper.exs",
+  text: "# With this file, the tests of the project are run instead of its application.\n",
+};
+
+export const isTestFile = ({ file, text }: ProjectFile): boolean =>
+  file.endsWith("_test.exs") || (/^\s*use ExUnit\.Case\b/m.test(text) && /^\s*(doc)?test\b/m.test(text));
+
+/** Whether a bundle means its tests. A Mix project or a simulation that merely has tests does not. */
+export function isTestBundle(files: readonly ProjectFile[]): boolean {
+  const isApplication = ({ file, text }: ProjectFile): boolean =>
+    /(^|\/)mix\.exs$/.test(file) || /^\s*use MABEAM\.Simulation\b/m.test(text);
+  return (
+    files.some(({ file }) => file === TESTS_MARK.file) ||
+    (files.some(isTestFile) && !files.some(isApplication))
+  );
+}
+
+/** A line that is only `Code.require_file("path")`, perhaps with `__DIR__`. */
+export const REQUIRED_FILE = /^Code\.require_file[( ]"([^"#\n]+)"(, *__DIR__)?\)? *$/gm;
+
+/** Every file of a project is compiled anyway, so a line that requires one of them has nothing left to do. */
+export function withoutRequiredFiles(files: readonly ProjectFile[]): ProjectFile[] {
+  const nameOf = (path: string): string => path.slice(path.lastIndexOf("/") + 1);
+  const names = new Set(files.map(({ file }) => nameOf(file)));
+  return files.map(({ file, text }) => ({
+    file,
+    text: text.replace(REQUIRED_FILE, (line, path: string) => (names.has(nameOf(path)) ? "" : line)),
+  }));
+}

@@ -17,7 +17,7 @@ import type { Binary, Tuple } from "../terms/kinds.ts";
 import { codeById, externalFun, SITES } from "./closures.ts";
 import { CONSOLE_PROGRAMS, ROW } from "./console-state.ts";
 import { currentStack, raiseMessage, type TracedRaise, traced } from "./errors.ts";
-import { type Code, MACHINE, SUSPEND } from "./machine.ts";
+import { type Code, MACHINE, type Scheduler, SUSPEND } from "./machine.ts";
 import { activate, type Program } from "./modules.ts";
 import { isRunaway } from "./runaway.ts";
 
@@ -28,6 +28,7 @@ export interface Settings {
   readonly program: Program;
   /** A process that makes about this many calls without waiting for anything is stopped. */
   readonly callsMax: number;
+  readonly scheduler?: Scheduler;
 }
 
 export const CALLS_MAX = 500_000_000;
@@ -119,10 +120,11 @@ function settingsOf(ctx: Context): Settings {
   return { ...settings, program, callsMax: Math.min(settings.callsMax, CONSOLE_CALLS_MAX) };
 }
 
-function enter(ctx: Context): Settings {
+export function enter(ctx: Context): Settings {
   const settings = settingsOf(ctx);
   MACHINE.context = ctx;
   MACHINE.self = ctx.self;
+  MACHINE.scheduler = settings.scheduler;
   activate(settings.program);
   return settings;
 }
@@ -162,7 +164,7 @@ function* drive(ctx: Context, execution: Execution, isProcess: boolean, firstWai
 
 type Wait = NonNullable<typeof MACHINE.wait>;
 
-function takeWait(): Wait | undefined {
+export function takeWait(): Wait | undefined {
   const { wait } = MACHINE;
   MACHINE.wait = undefined;
   return wait;
@@ -217,7 +219,8 @@ export function withConsoleLimit<T>(compile: () => T): T {
 
 /** Calls an Elixir function that does not block, from a native function or the compiler. It uses none of the caller's fuel. */
 export function callNow(fun: Term, args: Tuple): Term {
-  const { fuel, at } = MACHINE;
+  const { fuel, at, scheduler } = MACHINE;
+  MACHINE.scheduler = undefined;
   const execution = new Execution([["apply", fun, args]], null, at);
   try {
     for (let state = execution.advance(); state !== "done"; state = execution.advance()) {
@@ -231,6 +234,7 @@ export function callNow(fun: Term, args: Tuple): Term {
   } finally {
     MACHINE.fuel = fuel;
     MACHINE.at = at;
+    MACHINE.scheduler = scheduler;
   }
 }
 

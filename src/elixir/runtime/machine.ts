@@ -14,6 +14,16 @@ export type Code = (...args: Term[]) => Term;
 
 export const SUSPEND: Term = { $: "suspend" };
 
+/** Decides the order of shared operations in a test. `operate` and `receive` return what a native function does. */
+export interface Scheduler {
+  /** `native` is the function that was called, or its name. */
+  operate(native: Code | string, args: Tuple, perform: () => Term): Term;
+  /** A timeout that is not 0 lasts `lateUs` longer. */
+  receive(wait: (ctx: Context, lateUs: number) => Blocking<Term>): Term;
+  /** For one reading of the clock. */
+  clockAheadUs(): number;
+}
+
 interface Machine {
   /** Each call uses some. It bounds the depth of the JavaScript stack and lets other processes run. */
   fuel: number;
@@ -27,6 +37,8 @@ interface Machine {
   context: Context | undefined;
   /** `self()`, which a guard of `receive` also asks for outside the process's turn. */
   self: Term;
+  /** Undefined in an ordinary run, and where the code cannot wait. */
+  scheduler: Scheduler | undefined;
 }
 
 export const MACHINE: Machine = {
@@ -36,6 +48,7 @@ export const MACHINE: Machine = {
   wait: undefined,
   context: undefined,
   self: null,
+  scheduler: undefined,
 };
 
 export function saveFrame(frame: Tuple): Term {

@@ -40,6 +40,16 @@ export interface ElixirModule {
   struct?: StructDefinition;
   /** Of a behaviour, as `name/arity`. */
   callbacks?: readonly string[];
+  /** For doctests. */
+  docs?: Doc[];
+}
+
+export interface Doc {
+  /** `moduledoc`, or `{name, arity}`; null until the definition has come. */
+  subject: Term;
+  /** The stack trace entry of the attribute. */
+  readonly at: Term;
+  readonly text: Term;
 }
 
 export interface Program {
@@ -58,6 +68,8 @@ export interface Library {
   readonly mentions: (word: string) => boolean;
   /** Loads the module on first use. */
   readonly find: (name: string) => ElixirModule | undefined;
+  /** Parses a text to a quoted expression, with the parser that the library has. */
+  readonly quote?: (file: string, text: string) => Term;
 }
 
 interface Link {
@@ -87,6 +99,10 @@ export function isLibraryModule(name: string): boolean {
 /** The library's helpers check nothing, so a program may not call them. */
 export function isInternalModule(name: string): boolean {
   return name.startsWith("elixir") && /^elixir(_|$)/.test(name) && isLibraryModule(name);
+}
+
+export function readQuoted(file: string, text: string): Term {
+  return active.library.quote?.(file, text);
 }
 
 export function isNamedAtom(name: string): boolean {

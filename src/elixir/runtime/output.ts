@@ -4,6 +4,7 @@ import type { Term } from "../../engine/kernel/index.ts";
 import { CONSOLE_TABLE } from "../../engine/world/console.ts";
 import { textOf } from "../terms/binaries.ts";
 import type { Binary, Tuple } from "../terms/kinds.ts";
+import { capture } from "./captures.ts";
 import { transcribe } from "./console-state.ts";
 import { MACHINE } from "./machine.ts";
 
@@ -16,6 +17,7 @@ export const OUTPUT_EVENT = "elixir.output";
 export const COMPILE_TIME_OUTPUT: Tuple[] = [];
 
 export function writeOutput(device: Term, text: Term): Term {
+  if (MACHINE.context !== undefined && capture(MACHINE.context, device, (text as Binary).bytes)) return "ok";
   if (MACHINE.context === undefined) COMPILE_TIME_OUTPUT.push([device, text]);
   else MACHINE.context.emit(OUTPUT_EVENT, [device, text]);
   if (MACHINE.context?.tableExists(CONSOLE_TABLE) === true) {

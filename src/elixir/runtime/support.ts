@@ -1,6 +1,13 @@
 /** The functions that compiled code calls for maps, ranges and `receive`. */
 
-import { error, receiveWithin, type Term, TIMEOUT } from "../../engine/kernel/index.ts";
+import {
+  type Blocking,
+  type Context,
+  error,
+  receiveWithin,
+  type Term,
+  TIMEOUT,
+} from "../../engine/kernel/index.ts";
 import { bitSize } from "../terms/bits.ts";
 import { type ElixirMap, isBitstring, isMap, isSmall, type Tuple } from "../terms/kinds.ts";
 import { EMPTY, listOf } from "../terms/lists.ts";
@@ -62,7 +69,7 @@ export function segmentSize(size: Term, unit: number): number {
 /** `{message}` for the first message that `matcher` accepts, or `nil` after the timeout. */
 export function receiveMatching(matcher: Term, timeoutMs: Term): Term {
   if (timeoutMs !== "infinity" && !(isSmall(timeoutMs) && timeoutMs >= 0)) error("timeout_value");
-  return waitFor(function* (ctx) {
+  const wait = function* (ctx: Context, lateUs = 0): Blocking<Term> {
     const { self } = ctx;
     // The kernel also asks while another process runs.
     const matches = (message: Term): boolean => {
@@ -77,7 +84,8 @@ export function receiveMatching(matcher: Term, timeoutMs: Term): Term {
       return isAccepted;
     };
     const timeoutUs = timeoutMs === "infinity" ? Number.POSITIVE_INFINITY : 1000 * timeoutMs;
-    const message = yield* receiveWithin(timeoutUs, matches);
+    const message = yield* receiveWithin(timeoutUs && timeoutUs + lateUs, matches);
     return message === TIMEOUT ? null : ([message] as Tuple);
-  });
+  };
+  return MACHINE.scheduler === undefined ? waitFor(wait) : MACHINE.scheduler.receive(wait);
 }

@@ -152,7 +152,7 @@ defmodule :elixir_server do
           link?
         )
 
-      await_start(pid, Process.monitor(pid), name, Keyword.get(options, :timeout, :infinity))
+      await_start(pid, :elixir_process.monitor_spawned(pid), name, Keyword.get(options, :timeout, :infinity))
     end
   end
 

@@ -52,7 +52,13 @@ defmodule Logger do
     metadata = Enum.into(metadata, place |> Map.put(:pid, self()) |> Map.merge(own_metadata()))
     handler = __handler__()
 
-    if handler != nil and rank(level) >= rank(handler.level),
+    captures =
+      for {id, {owner, least, formatter}} <- setting(:captures, []), :elixir_process.is_present(owner) do
+        if rank(level) >= rank(least),
+          do: :elixir_capture.write(id, Logger.Formatter.__format__(formatter, level, text, metadata))
+      end
+
+    if captures == [] and handler != nil and rank(level) >= rank(handler.level),
       do: IO.write(handler.device, Logger.Formatter.__format__(handler.formatter, level, text, metadata))
 
     :ok

@@ -103,6 +103,8 @@ defmodule :elixir_project do
     end
 
     Enum.each(Application.get_all_env(:logger), &configure_logger/1)
+    # Under `mabeam test` the applications start here, before test_helper.exs.
+    :elixir_process.setting(:before_scripts, fn -> :ok end).()
     Enum.each(scripts, & &1.())
   end
 

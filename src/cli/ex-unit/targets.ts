@@ -1,0 +1,142 @@
+/** Which files and tests the paths of `mabeam test` mean. */
+
+import { existsSync } from "node:fs";
+import { basename, dirname, join, relative, resolve, sep } from "node:path";
+import type { ListedTest } from "../../elixir/index.ts";
+import type { ProjectFile } from "../../elixir/project/bundle.ts";
+import {
+  inPathOrder,
+  isElixirFile,
+  isTestFile,
+  REQUIRED_FILE,
+  TESTS_MARK,
+} from "../../elixir/project/files.ts";
+import { err, ok, type Result } from "../../engine/base/index.ts";
+import { readProject } from "../elixir-project.ts";
+import { isFolder, userPath } from "../files.ts";
+
+interface Choice {
+  /** Absolute. */
+  readonly path: string;
+  /** Of `FILE:LINE`. */
+  readonly lines: readonly number[];
+}
+
+/** Files that are compiled together. */
+export interface Target {
+  readonly name: string;
+  /** The files' paths begin here. */
+  readonly folder: string;
+  readonly files: readonly ProjectFile[];
+  readonly choices: readonly Choice[];
+  /** The user's other files that it needs, outside a project. */
+  readonly companions: readonly string[];
+}
+
+const isWithin = (path: string, outer: string): boolean => relative(outer, path).split(sep)[0] !== "..";
+
+function choiceOf(word: string): Result<Choice> {
+  const [, file = word, numbers = ""] = /^(.*\.exs?)((?::\d+)+)$/.exec(word) ?? [];
+  const path = userPath(file);
+  if (word === "" || !existsSync(path)) return err(`${file}: there is no such file or folder`);
+  if (!isFolder(path) && !isElixirFile(path)) return err(`${file}: this is no .exs or .ex file`);
+  const lines = numbers.split(":").slice(1).map(Number);
+  return ok({ path: basename(path) === "mix.exs" ? dirname(path) : path, lines });
+}
+
+/** The nearest folder with a mix.exs, or with lib/ beside the test/ that holds the path. A script is in no project. */
+function projectOf(path: string): string | undefined {
+  if (!isFolder(path) && !path.endsWith("_test.exs")) return undefined;
+  for (let folder = path; folder !== dirname(folder); folder = dirname(folder)) {
+    const tests = join(folder, "test");
+    const hasTests = folder === path || isWithin(path, tests);
+    if (existsSync(join(folder, "mix.exs"))) return hasTests ? folder : undefined;
+    if (hasTests && isFolder(tests) && isFolder(join(folder, "lib"))) return folder;
+  }
+  return undefined;
+}
+
+/** As `mix test`, it leaves out the test files that were not named, and scripts. */
+function projectTarget(folder: string, choices: readonly Choice[]): Result<Target> {
+  const project = readProject([folder]);
+  if (!project.ok) return project;
+  const isWanted = ({ file }: ProjectFile): boolean =>
+    file.endsWith("_test.exs")
+      ? choices.some(({ path }) => isWithin(join(folder, file), path))
+      : !file.endsWith(".exs") || /(^|\/)(mix\.exs$|config\/|test\/)/.test(file);
+  const files = inPathOrder([...project.value.files.filter(isWanted), TESTS_MARK]);
+  return ok({ name: project.value.name, folder, files, choices, companions: [] });
+}
+
+/** Reads the files, and those that they load with `Code.require_file`. */
+function withRequired(paths: readonly string[]): ReturnType<typeof readProject> {
+  const project = readProject(paths);
+  if (!project.ok) return project;
+  const { folder, files } = project.value;
+  const required = files.flatMap(({ file, text }) =>
+    [...text.matchAll(REQUIRED_FILE)].map(([, path = "", isBeside]) =>
+      isBeside === undefined ? userPath(path) : resolve(folder, dirname(file), path),
+    ),
+  );
+  const more = required.filter((path) => existsSync(path) && !paths.includes(path));
+  return more.length === 0 ? project : withRequired([...paths, ...more]);
+}
+
+/** Outside a project each test file stands alone, since scripts often define the same modules. */
+function looseTargets(choices: readonly Choice[]): Result<Target[]> {
+  const project = readProject(choices.map(({ path }) => path));
+  if (!project.ok) return project;
+  const pathOf = ({ file }: ProjectFile): string => join(project.value.folder, file);
+  const isShared = (one: ProjectFile): boolean =>
+    !isTestFile(one) && (one.file.endsWith(".ex") || choices.some(({ path }) => path === pathOf(one)));
+  const companions = project.value.files.filter(isShared).map(pathOf);
+  const tests = project.value.files.filter(isTestFile).map(pathOf);
+  const targets: Target[] = [];
+  // A file whose tests come from its own macros is known to have them only once it is compiled.
+  for (const path of tests.length > 0 ? tests : companions.slice(0, 1)) {
+    const helper = [join(dirname(path), "test_helper.exs")].filter((one) => one !== path && existsSync(one));
+    const read = withRequired([...new Set([path, ...helper, ...companions])]);
+    if (!read.ok) return read;
+    const { folder, files } = read.value;
+    const others = companions.filter((one) => one !== path);
+    targets.push({
+      name: basename(path),
+      folder,
+      files: inPathOrder([...files, TESTS_MARK]),
+      choices,
+      companions: others,
+    });
+  }
+  return ok(targets);
+}
+
+export function targetsOf(words: readonly string[]): Result<Target[]> {
+  const byProject = new Map<string | undefined, Choice[]>();
+  for (const word of words) {
+    const choice = choiceOf(word);
+    if (!choice.ok) return choice;
+    const project = projectOf(choice.value.path);
+    byProject.set(project, [...(byProject.get(project) ?? []), choice.value]);
+  }
+  const targets: Target[] = [];
+  for (const [folder, choices] of byProject) {
+    const found = folder === undefined ? looseTargets(choices) : projectTarget(folder, choices);
+    if (!found.ok) return found;
+    targets.push(...[found.value].flat());
+  }
+  return ok(targets);
+}
+
+/** As under `mix test`, a line means the `describe` that begins there, or else the last test that begins at or before it. */
+export function statusOf(test: ListedTest, all: readonly ListedTest[], target: Target): ListedTest["status"] {
+  const path = join(target.folder, test.file);
+  const choices = target.choices.filter((choice) => isWithin(path, choice.path));
+  if (choices.length === 0 || choices.some(({ lines }) => lines.length === 0)) return test.status;
+  const inFile = all.filter(({ file }) => file === test.file);
+  const isMeant = (line: number): boolean =>
+    inFile.some(({ describeLine }) => describeLine === line && line > 0)
+      ? test.describeLine === line
+      : test.line <= line && !inFile.some((other) => other.line > test.line && other.line <= line);
+  if (!choices.some(({ lines }) => lines.some(isMeant))) return "excluded";
+  return test.status === "skipped" ? "skipped" : "included";
+}

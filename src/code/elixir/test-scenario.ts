@@ -1,0 +1,85 @@
+/** The scenario in which one node runs a user's ExUnit tests under the schedule of the run's seed. */
+
+import { defineScenario } from "../../api/define-scenario.ts";
+import {
+  DEADLOCK,
+  type Elixir,
+  failureIn,
+  OPERATION_EVENT,
+  TEST_EVENTS,
+  TEST_NODE,
+  type TestNews,
+  TestSuite,
+} from "../../elixir/index.ts";
+import type { ProjectFile } from "../../elixir/project/bundle.ts";
+import { withoutRequiredFiles } from "../../elixir/project/files.ts";
+import type { Checker } from "../../engine/world/checkers/checker.ts";
+import { Cell } from "../../engine/world/checkers/memory/memory.ts";
+import { watch } from "../../engine/world/checkers/watch.ts";
+import type { EventMessages } from "../../engine/world/messages.ts";
+import type { Scenario } from "../../engine/world/scenario.ts";
+import { CodeError } from "../code-error.ts";
+
+const MESSAGES: EventMessages = {
+  [OPERATION_EVENT]: { operator: "{process}: {operation}[ at {place}]", importance: 2 },
+  [TEST_EVENTS.started]: "The tests of {title} begin.",
+  [TEST_EVENTS.passed]: { operator: "Passed: {title}.", importance: 3 },
+  [TEST_EVENTS.failed]: { operator: "Failed: {title}.", importance: 3 },
+  [TEST_EVENTS.finished]: "All tests have run. Another seed gives another schedule.",
+};
+
+const TESTS_PASS: Checker = {
+  id: "tests_pass",
+  title: "Every ExUnit test passes",
+  source: "ExUnit",
+  create({ emitted }) {
+    const seen = new Cell(emitted?.count ?? 0);
+    const hasFinished = new Cell(false);
+    return watch({
+      memory: [seen, hasFinished],
+      look(node, compared) {
+        const events = emitted?.since(seen.value) ?? [];
+        seen.value += events.length;
+        for (const { name, data } of events) {
+          const failure = failureIn(name, data);
+          if (failure !== undefined || name === TEST_EVENTS.passed) compared();
+          if (failure !== undefined) return `${(data as Partial<TestNews>).title ?? ""}\n${failure}`.trim();
+          if (name === TEST_EVENTS.finished) hasFinished.value = true;
+        }
+        const isStuck = node.up && !node.paused && node.nextTimeUs() === Number.POSITIVE_INFINITY;
+        return isStuck && !hasFinished.value ? DEADLOCK.trim() : undefined;
+      },
+    });
+  },
+};
+
+/** Throws a `CompileError`. */
+export function compileTests(elixir: Elixir, files: readonly ProjectFile[]): TestSuite {
+  return new TestSuite(elixir.compileProject(withoutRequiredFiles(files), { environment: "test" }), files);
+}
+
+export function testScenario(suite: TestSuite, fileName: string): Scenario {
+  if (suite.tests.length === 0) throw new CodeError(fileName, undefined, "there is no ExUnit test");
+  const { notes, warnings } = suite.project;
+  return {
+    ...defineScenario({ id: "elixir-tests", title: fileName, children: [] }),
+    ...TEST_NODE,
+    summary:
+      "ExUnit tests under a seeded schedule. Each seed gives another order of sends, table and name operations.",
+    parameters: [
+      {
+        name: "test",
+        title: "Number of the test (0 for all)",
+        initial: 0,
+        min: 0,
+        max: suite.tests.length,
+        isWhole: true,
+      },
+    ],
+    checkers: [TESTS_PASS],
+    messages: { en: MESSAGES },
+    code: () => [...suite.loggingCode.values()],
+    boot: (_node, { test = 0 }) => suite.boot(Number(test)),
+    warnings: () => [...notes, ...warnings.map(({ file, line, message }) => `${file}:${line}: ${message}`)],
+  };
+}

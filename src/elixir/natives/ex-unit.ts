@@ -1,0 +1,118 @@
+/** What ExUnit's runner, captures and doctests need from the simulator. */
+
+import type { Pid, Term } from "../../engine/kernel/index.ts";
+import { closeCapture, openCapture, writeCaptured } from "../runtime/captures.ts";
+import { context, raiseMessage } from "../runtime/errors.ts";
+import { MACHINE } from "../runtime/machine.ts";
+import { activeProgram, findModule, isLibraryModule, readQuoted } from "../runtime/modules.ts";
+import { putSchedule, scheduleOf } from "../scheduling/policies.ts";
+import { binary } from "../terms/binaries.ts";
+import { moduleText, type Tuple } from "../terms/kinds.ts";
+import { EMPTY, listOf } from "../terms/lists.ts";
+import { atomArgument, bytesArgument, textArgument } from "./arguments.ts";
+import type { NativeModule } from "./native-module.ts";
+
+/** The data of each is a `TestNews`, apart from that of `listed`. */
+export const TEST_EVENTS = {
+  listed: "exunit.listed",
+  started: "exunit.started",
+  passed: "exunit.passed",
+  failed: "exunit.failed",
+  finished: "exunit.finished",
+} as const;
+
+export type TestNews = { readonly title: string; readonly report: string };
+
+export type ListedTest = {
+  readonly title: string;
+  readonly type: string;
+  readonly status: "included" | "excluded" | "skipped";
+  readonly file: string;
+  readonly line: number;
+  /** 0 outside `describe`. */
+  readonly describeLine: number;
+};
+
+function emit(name: Term, data: Term): Term {
+  context().emit(TEST_EVENTS[name as keyof typeof TEST_EVENTS], data);
+  return "ok";
+}
+
+function list(status: Term, title: Term, type: Term, place: Term): Term {
+  const [file, line, describeLine] = place as Tuple;
+  return emit("listed", {
+    title: textArgument(title),
+    type,
+    status,
+    file: textArgument(file),
+    line,
+    describeLine,
+  });
+}
+
+function watch(pid: Term, label: Term): Term {
+  if (MACHINE.scheduler === undefined) return "ok";
+  const ctx = context();
+  const schedule = scheduleOf(ctx);
+  const watched = {
+    pid: pid as Pid,
+    label: textArgument(label),
+    runner: ctx.self,
+    operationsBefore: schedule.operations,
+  };
+  putSchedule(ctx, { ...schedule, watched, watchedAt: null });
+  return "ok";
+}
+
+function watchedStack(): Term {
+  const at = MACHINE.scheduler === undefined ? null : scheduleOf(context()).watchedAt;
+  return at === null ? EMPTY : listOf([at]);
+}
+
+function testModules(): Term {
+  const modules = [...activeProgram().modules.values()];
+  return listOf(modules.filter(({ functions }) => functions.has("__ex_unit__/0")).map(({ name }) => name));
+}
+
+function docsOf(module: Term): Term {
+  const name = atomArgument(module);
+  if (isLibraryModule(name))
+    raiseMessage("ArgumentError", `the simulator has no documentation of ${moduleText(name)}`);
+  return listOf(
+    (findModule(name)?.docs ?? []).map(({ subject, at, text }) => [subject, (at as Tuple)[3], text]),
+  );
+}
+
+export const EX_UNIT_MODULES: readonly NativeModule[] = [
+  {
+    name: "elixir_test",
+    functions: {
+      "modules/0": testModules,
+      "announce/3": (name, title, report) =>
+        emit(name, { title: textArgument(title), report: textArgument(report) }),
+      "list/4": list,
+      "watch/2": watch,
+      "watched_stack/0": watchedStack,
+      /** What follows is the runner's own code, which has no scheduling points. */
+      "forget_line/0": () => {
+        MACHINE.at = null;
+        return "ok";
+      },
+    },
+  },
+  {
+    name: "elixir_capture",
+    functions: {
+      "open/1": (device) => openCapture(context(), device),
+      "close/1": (id) => binary(closeCapture(context(), id)),
+      "write/2": (id, text) => writeCaptured(context(), id, bytesArgument(text)),
+    },
+  },
+  {
+    name: "elixir_doctest",
+    functions: {
+      "docs/1": docsOf,
+      "parse/2": (file, text) => readQuoted(textArgument(file), textArgument(text)),
+    },
+  },
+];

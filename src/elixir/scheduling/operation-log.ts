@@ -1,0 +1,104 @@
+/** Describes shared operations in the words of the user's code, as domain events. */
+
+import type { Context, Term } from "../../engine/kernel/index.ts";
+import { atCompileTime, elixirText } from "../runtime/execution.ts";
+import type { SourceFile } from "../syntax/read-source.ts";
+import { isPid, moduleText, type Tuple } from "../terms/kinds.ts";
+import { itemsOf, keywordValue, listOf } from "../terms/lists.ts";
+import type { Schedule } from "./policies.ts";
+
+export const OPERATION_EVENT = "elixir.operation";
+
+export type LoggedOperation = {
+  readonly process: string;
+  readonly operation: string;
+  /** `file:line`, or empty. */
+  readonly place: string;
+};
+
+export interface Operation {
+  /** `Module.function`, or `receive`, `reply` or `exit`. */
+  readonly name: string;
+  readonly args: Tuple;
+  /** Undefined for a timeout, and for an operation that has none yet. */
+  readonly result?: Term;
+  readonly hasRaised?: boolean;
+  readonly at: Term;
+}
+
+/** The library makes these for tasks, calls and starts. They are listed only where the user's line names them. */
+const PLUMBING =
+  /^(send|receive|(de)?monitor|(un)?link|(un)?alias|whereis|register|flag|process_flag|exit|alive\?|send_after|cancel_timer)$/;
+
+/** The public names of the library's helpers. Its other helpers are not listed. */
+const PUBLIC_NAMES: Readonly<Record<string, string>> = {
+  ":elixir_otp.call": "GenServer.call",
+  ":elixir_otp.cast": "GenServer.cast",
+  ":elixir_otp.reply": "GenServer.reply",
+  ":elixir_otp.stop": "GenServer.stop",
+  ":elixir_otp.system": ":sys.request",
+  ":elixir_otp.replace_state": ":sys.replace_state",
+  ":elixir_process.spawn_labelled": "spawn",
+  ":elixir_registry.entries": "Registry.select",
+  ":elixir_registry.put_value": "Registry.update_value",
+  ":erlang.register": "Process.register",
+};
+
+const WITHOUT_RESULT = /^(send|exit|reply|GenServer\..*|Process\.(exit|link|unlink))$/;
+const TERM_LENGTH_MAX = 60;
+const INSPECT_OPTIONS = listOf([
+  ["limit", 8],
+  ["printable_limit", 40],
+]);
+
+/** It runs outside the process, so that a user's `Inspect` implementation cannot change the run. */
+function brief(term: Term): string {
+  const text = atCompileTime(() => elixirText("Elixir.Kernel", "inspect", [term, INSPECT_OPTIONS]))
+    .replace(/#(Function|Reference)<[^>]*>/g, "#$1<…>")
+    .replace(/\s*\n\s*/g, " ");
+  return text.length > TERM_LENGTH_MAX ? `${text.slice(0, TERM_LENGTH_MAX)}…` : text;
+}
+
+export function placeOf(at: Term): readonly [file: string, line: number] | undefined {
+  if (at === null) return undefined;
+  const location = (at as Tuple)[3];
+  const file = String.fromCodePoint(...((itemsOf(keywordValue(location, "file")) ?? []) as number[]));
+  return [file, keywordValue(location, "line") as number];
+}
+
+function nameOf(ctx: Context, term: Term): string | undefined {
+  const name = isPid(term) ? ctx.processInfo(term, "registered_name") : undefined;
+  return typeof name === "string" ? moduleText(name) : undefined;
+}
+
+function textOf(ctx: Context, name: string, { args, result, hasRaised }: Operation): string {
+  const isClient = /^(GenServer|:sys)\./.test(name);
+  const shown = name.startsWith("spawn") ? [] : args.slice(0, isClient ? 2 : undefined);
+  const texts = shown.map((arg, index) => (isClient && index === 0 && nameOf(ctx, arg)) || brief(arg));
+  if (name === "Process.register") texts.reverse();
+  const call = texts.length === 0 ? name : `${name}(${texts.join(", ")})`;
+  if (hasRaised === true) return `${call} raises`;
+  if (result === undefined) return name === "receive" ? "receive times out" : call;
+  return WITHOUT_RESULT.test(name) ? call : `${call} → ${brief(result)}`;
+}
+
+export type OperationLog = (ctx: Context, operation: Operation, watched: Schedule["watched"]) => void;
+
+export function createOperationLog(sources: readonly SourceFile[]): OperationLog {
+  const lines = new Map(sources.map(({ file, text }) => [file, text.split("\n")]));
+  return (ctx, operation, watched) => {
+    const name = PUBLIC_NAMES[operation.name] ?? operation.name.replace(/^Kernel\./, "");
+    const word = name.slice(name.lastIndexOf(".") + 1);
+    const place = placeOf(operation.at);
+    const source = (place && lines.get(place[0])?.[place[1] - 1]) ?? "";
+    const isPlumbing = PLUMBING.test(word) && !/^(exit$|Registry)/.test(name) && !source.includes(word);
+    if (name.startsWith(":elixir") || (isPlumbing && operation.hasRaised !== true)) return;
+    const label = ctx.self === watched?.pid ? watched.label : nameOf(ctx, ctx.self);
+    const logged: LoggedOperation = {
+      process: label === undefined ? brief(ctx.self) : `${brief(ctx.self)} ${label}`,
+      operation: textOf(ctx, name, operation),
+      place: place?.join(":") ?? "",
+    };
+    ctx.emit(OPERATION_EVENT, logged);
+  };
+}

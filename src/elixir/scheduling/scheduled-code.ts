@@ -1,0 +1,236 @@
+/**
+ * The code of a node on which a seeded schedule decides the order of shared operations.
+ *
+ * A process may pause before a shared operation, a `receive`, a server's reply and its own exit. Signals
+ * still arrive at once and in order, so every run is one in which the BEAM has preempted its processes at those points.
+ * A process that has run none of the user's code does not pause, so the library's own servers need not be free of races.
+ */
+
+import {
+  andThen,
+  type Blocking,
+  type Code,
+  type Context,
+  createCode,
+  exitReasonOf,
+  isTagged,
+  type Module,
+  type ProcessFunction,
+  Raise,
+  type Term,
+} from "../../engine/kernel/index.ts";
+import { type From, replyTo } from "../../engine/otp/index.ts";
+import { NATIVE_MODULES } from "../natives/all.ts";
+import { replyByPid } from "../runtime/behaviours.ts";
+import { deleteStored, dictionaryOf, NODE_STORE, putStored, storedAt } from "../runtime/dictionary.ts";
+import { context, currentStack } from "../runtime/errors.ts";
+import { CALLS_MAX, ELIXIR, enter, takeWait } from "../runtime/execution.ts";
+import { MACHINE, type Code as Native, type Scheduler, SUSPEND, waitFor } from "../runtime/machine.ts";
+import type { Program } from "../runtime/modules.ts";
+import { createElixirCode } from "../runtime/processes.ts";
+import { moduleText, type Tuple } from "../terms/kinds.ts";
+import type { Operation, OperationLog } from "./operation-log.ts";
+import { drawPause, type Point, scheduleOf } from "./policies.ts";
+
+/** A test in which more are made is taken to be in an endless loop. */
+const OPERATIONS_MAX = 3_000_000;
+/** Describing an operation costs far more than making it. */
+const LOGGED_OPERATIONS_MAX = 50_000;
+/** `{from, reply}` in the dictionary of a server that stops with a reply. */
+const LAST_REPLY = "$last_reply";
+/** The setting that counts the readings of the clock. */
+const READINGS = "clock_readings";
+
+const NAMES = new Map<Native, string>(
+  NATIVE_MODULES.toReversed().flatMap(({ name, blocking = {} }) =>
+    Object.entries(blocking).map(
+      ([key, code]) => [code, `${moduleText(name)}.${key.split("/")[0]}`] as const,
+    ),
+  ),
+);
+
+type Callback = (ctx: Context, ...args: Term[]) => Term | Blocking<Term>;
+
+const readingsOn = (ctx: Context): number => (storedAt(ctx, NODE_STORE, READINGS) ?? 0) as number;
+
+/** Goes on with `next` after a pause that belongs to no line. */
+const afterPause = (ctx: Context, name: string, next: () => Term | Blocking<Term>): Blocking<Term> =>
+  andThen<unknown, Term>(() => drawPause(ctx, scheduleOf(ctx), { name, at: null }), next);
+
+class SeededScheduler implements Scheduler {
+  private readonly log: OperationLog | undefined;
+
+  constructor(log: OperationLog | undefined) {
+    this.log = log;
+  }
+
+  note(ctx: Context, operation: Operation): void {
+    if (this.log === undefined) return;
+    const { watched, operations } = scheduleOf(ctx);
+    if (operations > LOGGED_OPERATIONS_MAX) return;
+    // The log runs Elixir code, which must not find the operation's wait.
+    const wait = takeWait();
+    enter(ctx);
+    this.log(ctx, operation, watched);
+    MACHINE.wait = wait;
+  }
+
+  operate(native: Native | string, args: Tuple, perform: () => Term): Term {
+    const { at } = MACHINE;
+    if (at === null) return perform();
+    const name = typeof native === "string" ? native : (NAMES.get(native) ?? "");
+    const logged = (): Term => this.perform({ name, args, at }, perform);
+    return this.after(this.pause({ name, at }), logged);
+  }
+
+  /** As on the BEAM, a timeout ends with a millisecond of the clock, so that `Process.sleep(5)` moves it by 6. */
+  receive(wait: (ctx: Context, lateUs: number) => Blocking<Term>): Term {
+    const { at } = MACHINE;
+    if (at === null) return waitFor((ctx) => wait(ctx, 0));
+    const pause = this.pause({ name: "receive", at });
+    return waitFor((ctx) =>
+      andThen<Term, Term>(
+        () =>
+          andThen<unknown, Term>(
+            () => pause,
+            () => wait(ctx, 1000 - ((ctx.now() + readingsOn(ctx)) % 1000)),
+          ),
+        (found) => {
+          this.note(ctx, { name: "receive", args: [], result: (found as Tuple | null)?.[0], at });
+          return found;
+        },
+      ),
+    );
+  }
+
+  /** Each reading moves the clock, because tests rely on two readings being different. */
+  clockAheadUs(): number {
+    putStored(context(), NODE_STORE, READINGS, readingsOn(context()) + 1);
+    return readingsOn(context());
+  }
+
+  /** Before an operation of the user's code. */
+  private pause(point: Point): Blocking<void> | undefined {
+    const ctx = context();
+    const schedule = scheduleOf(ctx);
+    const { watched, operations } = schedule;
+    if (watched !== null && operations - watched.operationsBefore === OPERATIONS_MAX)
+      ctx.send(watched.runner, ["endless_loop", currentStack()]);
+    if (operations === LOGGED_OPERATIONS_MAX)
+      this.note(ctx, { name: "(later operations are not listed)", args: [], at: null });
+    return drawPause(ctx, schedule, point);
+  }
+
+  private perform(operation: Operation, perform: () => Term): Term {
+    if (this.log === undefined) return perform();
+    try {
+      const result = perform();
+      this.note(context(), { ...operation, result: result === SUSPEND ? undefined : result });
+      return result;
+    } catch (thrown) {
+      if (thrown instanceof Raise) this.note(context(), { ...operation, hasRaised: true });
+      throw thrown;
+    }
+  }
+
+  private after(pause: Blocking<void> | undefined, perform: () => Term): Term {
+    if (pause === undefined) return perform();
+    const { at } = MACHINE;
+    return waitFor(function* (ctx) {
+      yield* pause;
+      enter(ctx);
+      MACHINE.at = at;
+      const result = perform();
+      const wait = takeWait();
+      return wait === undefined ? result : yield* wait(ctx);
+    });
+  }
+}
+
+/** An exit frees the name and the tables of a process, so others may run first. */
+function withExitPoint(run: ProcessFunction, scheduler: SeededScheduler): ProcessFunction {
+  return (ctx: Context, ...args: Term[]) => {
+    const leave = (reason: Term, raised?: Raise): Blocking<Term> => {
+      const { at } = MACHINE;
+      const isTask = storedAt(ctx, dictionaryOf(ctx.self), "$callers") !== undefined;
+      return afterPause(ctx, "exit", () => {
+        if (at !== null && !(isTask && reason === "normal"))
+          scheduler.note(ctx, { name: "exit", args: [reason], at });
+        if (raised !== undefined) throw raised;
+        return undefined;
+      });
+    };
+    return andThen<Term, Term>(
+      () => (run as Callback)(ctx, ...args),
+      (next) => next ?? leave("normal"),
+      (raised) => leave(exitReasonOf(raised), raised),
+    ) as never;
+  };
+}
+
+/** The engine sends a server's reply, and ends a server that stops with a reply in the same step. */
+function withReplyPoints(module: Module, scheduler: SeededScheduler): Module {
+  const { handleCall, terminate } = module.callbacks as Record<"handleCall" | "terminate", Callback>;
+  const reply = (ctx: Context, from: Term, result: Term): Term | Blocking<Term> => {
+    const { at } = MACHINE;
+    const isLast = isTagged(result, "stop") && result.length === 4;
+    if (!isLast && !isTagged(result, "reply")) return result;
+    if (isLast) putStored(ctx, dictionaryOf(ctx.self), LAST_REPLY, [from, result[2]]);
+    return afterPause(ctx, "reply", () => {
+      scheduler.note(ctx, { name: "reply", args: [result[isLast ? 2 : 1]], at });
+      return isLast ? result.toSpliced(2, 1) : result;
+    });
+  };
+  const leave = (ctx: Context, reason: Term, raised?: Raise): Blocking<Term> => {
+    const last = deleteStored(ctx, dictionaryOf(ctx.self), LAST_REPLY) as Tuple | undefined;
+    if (last !== undefined && !replyByPid(ctx, last[0], last[1])) replyTo(ctx, last[0] as From, last[1]);
+    return afterPause(ctx, "exit", () => {
+      scheduler.note(ctx, { name: "exit", args: [reason], at: null });
+      if (raised !== undefined) throw raised;
+      return "ok";
+    });
+  };
+  const callbacks = {
+    ...module.callbacks,
+    handleCall: (ctx: Context, request: Term, from: Term, state: Term) =>
+      andThen<Term, Term>(
+        () => handleCall(ctx, request, from, state),
+        (result) => reply(ctx, from, result),
+      ),
+    terminate: (ctx: Context, reason: Term, state: Term) =>
+      andThen<Term, Term>(
+        () => terminate(ctx, reason, state),
+        () => leave(ctx, reason),
+        (raised) => leave(ctx, exitReasonOf(raised), raised),
+      ),
+  };
+  return { ...module, callbacks };
+}
+
+/** A supervisor may be late to restart a child, and a registry to forget a process. */
+function withLateReaction(module: Module): Module {
+  const { handleInfo } = (module.callbacks ?? {}) as { readonly handleInfo?: Callback };
+  if (handleInfo === undefined) return module;
+  const late: Callback = (ctx, ...args) => afterPause(ctx, "reaction", () => handleInfo(ctx, ...args));
+  return { ...module, callbacks: { ...module.callbacks, handleInfo: late } };
+}
+
+/** With a `log`, the run has the same order, and tells its operations. */
+export function createScheduledCode(program: Program, log?: OperationLog): Code {
+  const scheduler = new SeededScheduler(log);
+  const servers = new Map<string, Module | undefined>();
+  const scheduled = (elixir: Module): Module => ({
+    ...elixir,
+    functions: {
+      ...elixir.functions,
+      resume: withExitPoint(elixir.functions?.["resume"] as ProcessFunction, scheduler),
+    },
+    findModule(name) {
+      const found = servers.has(name) ? undefined : elixir.findModule?.(name);
+      if (found !== undefined) servers.set(name, withReplyPoints(found, scheduler));
+      return servers.get(name);
+    },
+  });
+  const modules = [...createElixirCode({ program, callsMax: CALLS_MAX, scheduler }).values()];
+  return createCode(modules.map((one) => (one.name === ELIXIR ? scheduled(one) : withLateReaction(one))));
+}
