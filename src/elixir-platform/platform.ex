@@ -69,4 +69,13 @@ end
 defmodule IEx.ExtraHelpers do
   @doc "`{:ok, settings}` without a call to the config server."
   def get_cached_config, do: :mabeam.cached_config([])
+
+  def __help__ do
+    """
+      get_cached_config()  the platform's settings, also while the config server is down
+
+    The platform's API is in Foundation.ProcessRegistry, Foundation.Config, MABEAM.Foundation.Interface,
+    MABEAM.Events and MABEAM.Coordination.\
+    """
+  end
 end

@@ -102,7 +102,7 @@ function run(
     name: "nonode@nohost",
     seed,
     code,
-    traceCapacity: 64,
+    traceCapacity: 128,
     containsErrors: () => true,
   });
   let [returned, bytes]: [Term, string] = [undefined, ""];

@@ -100,8 +100,12 @@ class SideBySide implements Checks {
   }
 
   afterEvent(node: Node): void {
-    const concerned = this.subscriptions.concernedBy(node);
-    for (let i = 0; i < concerned.length; i++) this.tell(concerned[i] as number, node);
+    try {
+      const concerned = this.subscriptions.concernedBy(node);
+      for (let i = 0; i < concerned.length; i++) this.tell(concerned[i] as number, node);
+    } catch (error) {
+      if (node.containsErrors?.() !== true) throw error;
+    }
   }
 
   states(): readonly CheckState[] {

@@ -12,6 +12,7 @@ defmodule IEx.Helpers do
       Process.registered() the names on this node\
     """)
 
+    if function_exported?(IEx.ExtraHelpers, :__help__, 0), do: IO.puts(apply(IEx.ExtraHelpers, :__help__, []))
     IEx.dont_display_result()
   end
 

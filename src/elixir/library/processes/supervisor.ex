@@ -90,9 +90,20 @@ defmodule Supervisor do
   def which_children(supervisor) do
     for row <- Tuple.to_list(GenServer.call(supervisor, :which_children, :infinity)) do
       {id, pid, type, modules} = :elixir_otp.with_undefined(row)
-      {id, pid, type, :elixir_supervisor.listed(modules)}
+      {id, pid, type, :elixir_supervisor.listed(callback_modules(supervisor, id, modules))}
     end
   end
+
+  # A TypeScript child is started through its behaviour, with its own module as the first argument.
+  defp callback_modules(supervisor, id, {behaviour} = modules)
+       when behaviour in [:gen_server, :supervisor] and id != :undefined do
+    case GenServer.call(supervisor, {:get_childspec, id}, :infinity) do
+      {:ok, %{start: {^behaviour, _, args}}} when is_atom(elem(args, 0)) -> {elem(args, 0)}
+      _ -> modules
+    end
+  end
+
+  defp callback_modules(_supervisor, _id, modules), do: modules
 
   def stop(supervisor, reason \\ :normal, timeout \\ :infinity),
     do: GenServer.stop(supervisor, reason, timeout)

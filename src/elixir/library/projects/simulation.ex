@@ -22,7 +22,8 @@ end
 defmodule :elixir_application do
   @restart_ms 100
   @nothing_to_run "there is nothing to run: add a module with use Application, a Supervisor or GenServer with " <>
-                    "start_link/1, or a module with use MABEAM.Simulation that defines children/0 or workload/0"
+                    "start_link/1, a module with use MABEAM.Simulation that defines children/0 or workload/0, " <>
+                    "or a voting policy with vote/2"
 
   def plan(modules, apps, script?) do
     simulation = simulation_in(modules)
