@@ -43,7 +43,8 @@ function emit(agent: Term, name: Term, term: Term): Operation {
     const after = store.offerEvent(ctx, before, event);
     if (after !== before) keepOnNode(ctx, BUFFER, after);
     // A node without the Foundation has no place for the buffer either.
-    if (bufferOf(ctx).waiting.length < after.waiting.length) return failure("unavailable", `${ctx.nodeName} has no event store`);
+    if (bufferOf(ctx).waiting.length < after.waiting.length)
+      return failure("unavailable", `${ctx.nodeName} has no event store`);
     return before.waiting.length === 0 && after.waiting.length > 0 ? "first_buffered" : "ok";
   };
 }

@@ -19,7 +19,8 @@ const PROPOSE = "{:ok, consensus} = MABEAM.Coordination.propose_variable_change(
 const CACHED = /^\{:ok, %\{ agents: .*task_interval_ms: 2000/;
 
 const propose = (args: string): string => `MABEAM.Coordination.propose_variable_change(${args})`;
-const started = (more = {}, options = {}): Session => new Session("platform", { ...SMALL, ...more }, options).wait(700);
+const started = (more = {}, options = {}): Session =>
+  new Session("platform", { ...SMALL, ...more }, options).wait(700);
 
 describe("service discovery", () => {
   it("finds the config server from the first instant, which answers Elixir's requests", () => {
@@ -57,15 +58,23 @@ describe("an agent's event", () => {
     ]);
     expect(JSON.stringify(session.run.metrics())).toContain("event_store.by_type");
     expect(readStoredHistory(nodes).differences).toEqual([]);
-    session.type('data = %{"text" => [1.0, "é"], at: {1, self()}}; MABEAM.Events.emit_agent_event(:me, :noted, data)');
-    expect(session.type("match?({:ok, [%{data: ^data}]}, MABEAM.Events.query_agent_history(:me))")).toBe("true");
-    expect(session.type('MABEAM.Events.emit_agent_event(:me, :"agent.voted", %{})')).toContain(":invalid_event");
+    session.type(
+      'data = %{"text" => [1.0, "é"], at: {1, self()}}; MABEAM.Events.emit_agent_event(:me, :noted, data)',
+    );
+    expect(session.type("match?({:ok, [%{data: ^data}]}, MABEAM.Events.query_agent_history(:me))")).toBe(
+      "true",
+    );
+    expect(session.type('MABEAM.Events.emit_agent_event(:me, :"agent.voted", %{})')).toContain(
+      ":invalid_event",
+    );
   });
 
   it("waits while the store is down", () => {
     const session = started({ nodes: 1 });
     const stored = () => readStoredEvents(session.run.world.nodes, { type: "parameter_updated" });
-    session.type(`Supervisor.terminate_child(:foundation, :event_store); agent_id = :agent_01; ${EMIT}; ${EMIT}`);
+    session.type(
+      `Supervisor.terminate_child(:foundation, :event_store); agent_id = :agent_01; ${EMIT}; ${EMIT}`,
+    );
     expect(stored()).toEqual([]);
     session.type("Supervisor.restart_child(:foundation, :event_store); Process.sleep(300)");
     expect(stored()).toHaveLength(2);
@@ -92,23 +101,36 @@ describe("a proposal", () => {
     expect(session.type(propose(":nothing, 1"))).toContain("{:unknown_variable, ");
     for (const value of ["1.5", '"many"', "10 ** 30", "& &1", "[1 | 2]"])
       expect(session.type(propose(`:batch_size, ${value}`))).toContain("{:invalid_value, ");
-    session.type("for n <- 2..3, do: :sys.suspend({:\"agent_0#{n}\", :\"n#{n}\"})");
+    session.type('for n <- 2..3, do: :sys.suspend({:"agent_0#{n}", :"n#{n}"})');
     session.type(`first = Task.async(fn -> ${propose(":momentum, 0.9")} end); Process.sleep(200)`);
     expect(session.type(propose(":momentum, 0.8"))).toContain("{:conflict, ");
     expect(session.type("Task.await(first)")).toContain("{:no_quorum, ");
   });
 
   it("changes a user's structured variable", () => {
-    const variables = [{ name: "limits", type: "structured", initial: { names: ["a"], size: 1 }, conflictRule: "last_write_wins" }];
+    const variables = [
+      {
+        name: "limits",
+        type: "structured",
+        initial: { names: ["a"], size: 1 },
+        conflictRule: "last_write_wins",
+      },
+    ];
     const scenario = scenarioNamed("platform").withFeatures([defineFeature({ id: "mine", variables })]).value;
     const session = started({ nodes: 1 }, { scenario });
-    expect(session.type(propose(':limits, %{"size" => 2, names: ["b", :c]}'))).toContain("outcome: :accepted");
-    expect(session.type("MABEAM.Coordination.get_variable(:limits)")).toBe('{:ok, %{names: ["b", "c"], size: 2}}');
+    expect(session.type(propose(':limits, %{"size" => 2, names: ["b", :c]}'))).toContain(
+      "outcome: :accepted",
+    );
+    expect(session.type("MABEAM.Coordination.get_variable(:limits)")).toBe(
+      '{:ok, %{names: ["b", "c"], size: 2}}',
+    );
   });
 });
 
 it("says so in a scenario without the platform", () => {
   const session = new Session("objective");
   for (const entry of [LOOKUP, FALLBACK, EMIT, PROPOSE, "get_cached_config()"])
-    expect(session.type(`{request, agent_id} = {:get_all, :agent_01}\n${entry}`)).toContain("does not run the platform");
+    expect(session.type(`{request, agent_id} = {:get_all, :agent_01}\n${entry}`)).toContain(
+      "does not run the platform",
+    );
 });

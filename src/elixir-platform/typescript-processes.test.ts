@@ -26,7 +26,9 @@ it.each([
 
 it("shows what Elixir has no value for, and crashes a server that throws", () => {
   const session = new Session("objective", undefined, { scenario, parameters: {} }).wait(1);
-  expect(session.type(":sys.get_state(:odd)")).toBe("%{gap: {nil}, loss: :nan, row: [1], weights: [1.0, 0.5]}");
+  expect(session.type(":sys.get_state(:odd)")).toBe(
+    "%{gap: {nil}, loss: :nan, row: [1], weights: [1.0, 0.5]}",
+  );
   expect(session.type("GenServer.call(:odd, :get)")).toMatch(/loss: :nan.*weights: \[1.0, 0.5\]/);
   expect(session.type('GenServer.call(:odd, "text")')).toContain("(EXIT) {:badarg");
   expect(session.wait(10).type("GenServer.call(:odd, 7)")).toBe(':"7"');
@@ -36,7 +38,9 @@ it("still stops at a JavaScript exception before the first entry", () => {
   const faulty = defineServer("odd", { init: () => started(ODD.missing.field) });
   const broken = defineScenario({ id: "odd", modules: [faulty], children: [namedServer("odd")] });
   const inputs = [{ atUs: 1_000_000, action: { kind: "console", target: "n1", text: "1" } }];
-  expect(() => new Session("objective", undefined, { scenario: broken, parameters: {}, inputs }).wait(1)).toThrow(TypeError);
+  expect(() =>
+    new Session("objective", undefined, { scenario: broken, parameters: {}, inputs }).wait(1),
+  ).toThrow(TypeError);
 });
 
 it("lists a supervisor's children as Elixir does", () => {
@@ -44,7 +48,9 @@ it("lists a supervisor's children as Elixir does", () => {
   expect(session.type("List.keyfind(Supervisor.which_children(:foundation), :config_server, 0)")).toMatch(
     /^\{:config_server, #PID<0\.\d+\.0>, :worker, \[:config_server\]\}$/,
   );
-  expect(session.type("Supervisor.count_children(:foundation)")).toBe("%{active: 7, specs: 7, supervisors: 1, workers: 6}");
+  expect(session.type("Supervisor.count_children(:foundation)")).toBe(
+    "%{active: 7, specs: 7, supervisors: 1, workers: 6}",
+  );
 });
 
 it("goes on after strange messages to every server, and after unreadable states", () => {

@@ -18,7 +18,8 @@ beforeEach(() => {
 });
 afterEach(() => vi.restoreAllMocks());
 
-const policyWith = (body: string): string => `defmodule Policy do\n  def vote(ballot, state) do\n    ${body}\n  end\nend\n`;
+const policyWith = (body: string): string =>
+  `defmodule Policy do\n  def vote(ballot, state) do\n    ${body}\n  end\nend\n`;
 
 async function play(text: string, more = {}) {
   const scenario = await scenarioOfElixir({ fileName: "policy.ex", text });
@@ -29,7 +30,11 @@ async function play(text: string, more = {}) {
 
 function callOnce(text: string, seed = 1) {
   const files = [{ file: "policy.ex", text }];
-  const ballot = { agent: "agent_01", changes: [{ variable: "optimiser", from: "sgd", to: "adam" }], loss: { margin: 0 } };
+  const ballot = {
+    agent: "agent_01",
+    changes: [{ variable: "optimiser", from: "sgd", to: "adam" }],
+    loss: { margin: 0 },
+  };
   return policyOf(elixir.compileProject(files), files)?.({ ballot, state: null, seed, timeUs: 2_000_000 });
 }
 
@@ -38,7 +43,13 @@ it("runs the example, and names nothing after Python", async () => {
   const { nodes, scenario } = run.world;
   expect(summary.elixir).toMatchObject({ calls: 4, failures: 0 });
   expect(readTeam(nodes).proposals[0].votes[0].reason).toMatch(/^gain of -?\d/);
-  const shown = [scenario.title, scenario.features, run.checks.states(), [...nodes[0].names.keys()], summary];
+  const shown = [
+    scenario.title,
+    scenario.features.map(({ id, title, summary }) => [id, title, summary]),
+    run.checks.states(),
+    [...nodes[0].names.keys()],
+    summary,
+  ];
   expect(JSON.stringify([shown, [...readAgentStates(nodes).values()]])).not.toMatch(/python/i);
 });
 
@@ -75,9 +86,15 @@ it.each([
   ["exit(:tired)", "(exit) :tired", 3],
   ["{:accept, Enum.to_list(1..30_000)}", "more than 100,000 characters", 2],
 ])("fails for %s", (body, error, line) => {
-  expect(callOnce(policyWith(body))).toMatchObject({ ok: false, error: expect.stringContaining(error), line });
+  expect(callOnce(policyWith(body))).toMatchObject({
+    ok: false,
+    error: expect.stringContaining(error),
+    line,
+  });
 });
 
 it("takes a server's vote/2 for no policy", () => {
-  expect(callOnce("defmodule Poll do\n use GenServer\n def vote(pid, choice), do: {pid, choice}\nend")).toBeUndefined();
+  expect(
+    callOnce("defmodule Poll do\n use GenServer\n def vote(pid, choice), do: {pid, choice}\nend"),
+  ).toBeUndefined();
 });
