@@ -12,7 +12,7 @@ import { float } from "./numbers.ts";
 const DEPTH_MAX = 200;
 
 /** NaN and the infinities, which the BEAM does not have, become atoms. */
-export function numberOrAtom(value: number): Term {
+function numberOrAtom(value: number): Term {
   if (Number.isFinite(value)) return Object.is(value, -0) ? 0 : value;
   if (Number.isNaN(value)) return "nan";
   return value > 0 ? "infinity" : "neg_infinity";

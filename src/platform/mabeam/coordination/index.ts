@@ -2,7 +2,6 @@
 
 export { DECISION_TIMEOUT_MAX_US, DECISION_TIMEOUT_US, endingOf, proposeAndAwait } from "./await-decision.ts";
 export { COORDINATION_HELPERS } from "./carriers.ts";
-export type { ProposeResult } from "./client.ts";
 export { current, localView, propose, proposeAsync } from "./client.ts";
 export type { CoordinatorState, VariablesArgs } from "./coordinator-state.ts";
 export { TICK_US, VARIABLES } from "./coordinator-state.ts";
