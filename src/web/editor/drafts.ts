@@ -22,6 +22,7 @@ export const TEMPLATE_TITLES: Readonly<Record<string, string>> = {
   "protocol-bug.ts": "Protocol with a bug",
   "supervised-app.ex": "Elixir: supervised application",
   "replicated-app.ex": "Elixir: replicated counter with a bug",
+  "voting-policy.ex": "Elixir: voting policy",
   "voting-policy.py": "Python: voting policy",
   "objective.py": "Python: objective",
   "failing-objective.py": "Python: objective that fails",
