@@ -10,6 +10,9 @@ export interface UserCode {
   readonly text: string;
 }
 
+/** The scenario of a user's ExUnit tests. */
+export const TESTS_SCENARIO = "elixir-tests";
+
 export function isPython(fileName: string): boolean {
   return /\.py$/i.test(fileName);
 }

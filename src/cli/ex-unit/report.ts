@@ -87,7 +87,7 @@ export function summaryText(results: readonly TestResult[], wallMs: number): str
     counts.join(", ") + (excluded > 0 ? ` (${excluded} excluded)` : ""),
     ...(failed > 0
       ? [
-          "Drop a journal on the dashboard to see its interleaving, or replay it: mabeam run --input JOURNAL --allow-code",
+          "To see a journal, run mabeam serve and choose Share → Open a journal file.\nTo replay it: mabeam run --input JOURNAL --allow-code",
         ]
       : []),
     "",

@@ -39,13 +39,21 @@ interface Compiled {
   readonly suite: TestSuite;
 }
 
+/** A single file travels as it is, so that the editor shows its own line numbers, unless an attachment cannot have its name. */
+function codeOf({ name, files }: Target): UserCode {
+  const [only] = files;
+  if (files.length === 1 && only !== undefined && /^\w[\w.-]{0,60}$/.test(only.file))
+    return { fileName: only.file, text: only.text };
+  return { fileName: `${name.replace(/\.exs?$/, "")}.exs`, text: bundleOf(files) };
+}
+
 /** All targets are compiled before any test runs, so that an error comes first. */
 export async function compileTargets(targets: readonly Target[]): Promise<Result<Compiled[]>> {
   const elixir = await loadElixir();
   try {
     return ok(
       targets.map((target) => {
-        const code = { fileName: `${target.name.replace(/\.exs?$/, "")}.exs`, text: bundleOf(target.files) };
+        const code = codeOf(target);
         // The page reads the bundle, so the command does too.
         return { target, code, suite: compileTests(elixir, filesOfBundle(code.fileName, code.text)) };
       }),

@@ -7,6 +7,7 @@ import type { ProjectFile } from "../../elixir/project/bundle.ts";
 import {
   inPathOrder,
   isElixirFile,
+  isTestBundle,
   isTestFile,
   REQUIRED_FILE,
   TESTS_MARK,
@@ -34,6 +35,9 @@ export interface Target {
 }
 
 const isWithin = (path: string, outer: string): boolean => relative(outer, path).split(sep)[0] !== "..";
+
+const marked = (files: readonly ProjectFile[]): readonly ProjectFile[] =>
+  isTestBundle(files) ? files : inPathOrder([...files, TESTS_MARK]);
 
 function choiceOf(word: string): Result<Choice> {
   const [, file = word, numbers = ""] = /^(.*\.exs?)((?::\d+)+)$/.exec(word) ?? [];
@@ -64,7 +68,7 @@ function projectTarget(folder: string, choices: readonly Choice[]): Result<Targe
     file.endsWith("_test.exs")
       ? choices.some(({ path }) => isWithin(join(folder, file), path))
       : !file.endsWith(".exs") || /(^|\/)(mix\.exs$|config\/|test\/)/.test(file);
-  const files = inPathOrder([...project.value.files.filter(isWanted), TESTS_MARK]);
+  const files = marked(project.value.files.filter(isWanted));
   return ok({ name: project.value.name, folder, files, choices, companions: [] });
 }
 
@@ -102,7 +106,7 @@ function looseTargets(choices: readonly Choice[]): Result<Target[]> {
     targets.push({
       name: basename(path),
       folder,
-      files: inPathOrder([...files, TESTS_MARK]),
+      files: marked(files),
       choices,
       companions: others,
     });

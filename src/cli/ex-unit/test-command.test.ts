@@ -97,7 +97,9 @@ it("reports a race with its interleaving, a command that repeats it, and a journ
     {
       hash,
       hashMatchesJournal: true,
-      invariants: [{ id: "tests_pass", violation: expect.stringContaining("left:  1") }],
+      invariants: [
+        { id: "tests_pass", violation: expect.stringContaining("left: 1; right: 2; at race_test.exs:38") },
+      ],
     },
   ]);
 });

@@ -18,6 +18,7 @@ import { Cell } from "../../engine/world/checkers/memory/memory.ts";
 import { watch } from "../../engine/world/checkers/watch.ts";
 import type { EventMessages } from "../../engine/world/messages.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
+import { TESTS_SCENARIO } from "../../host/user-code.ts";
 import { CodeError } from "../code-error.ts";
 
 const MESSAGES: EventMessages = {
@@ -27,6 +28,12 @@ const MESSAGES: EventMessages = {
   [TEST_EVENTS.failed]: { operator: "Failed: {title}.", importance: 3 },
   [TEST_EVENTS.finished]: "All tests have run. Another seed gives another schedule.",
 };
+
+/** The page shows a violation without line breaks. */
+function inOneLine(title: string | undefined, report: string): string {
+  const text = `${title ?? ""}\n${report.replace(/^stacktrace:\n/m, "at ")}`.trim();
+  return text.replace(/\s*\n\s*/g, "; ").replace(/ +/g, " ");
+}
 
 const TESTS_PASS: Checker = {
   id: "tests_pass",
@@ -43,7 +50,7 @@ const TESTS_PASS: Checker = {
         for (const { name, data } of events) {
           const failure = failureIn(name, data);
           if (failure !== undefined || name === TEST_EVENTS.passed) compared();
-          if (failure !== undefined) return `${(data as Partial<TestNews>).title ?? ""}\n${failure}`.trim();
+          if (failure !== undefined) return inOneLine((data as Partial<TestNews>).title, failure);
           if (name === TEST_EVENTS.finished) hasFinished.value = true;
         }
         const isStuck = node.up && !node.paused && node.nextTimeUs() === Number.POSITIVE_INFINITY;
@@ -62,7 +69,7 @@ export function testScenario(suite: TestSuite, fileName: string): Scenario {
   if (suite.tests.length === 0) throw new CodeError(fileName, undefined, "there is no ExUnit test");
   const { notes, warnings } = suite.project;
   return {
-    ...defineScenario({ id: "elixir-tests", title: fileName, children: [] }),
+    ...defineScenario({ id: TESTS_SCENARIO, title: fileName, children: [] }),
     ...TEST_NODE,
     summary:
       "ExUnit tests under a seeded schedule. Each seed gives another order of sends, table and name operations.",

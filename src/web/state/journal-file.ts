@@ -5,6 +5,7 @@ import { fileNameOf } from "../../engine/world/attachments.ts";
 import { attach } from "../../host/attachments/attach.ts";
 import * as format from "../../host/journal-format.ts";
 import type { RunSettings } from "../../host/protocol.ts";
+import { TESTS_SCENARIO } from "../../host/user-code.ts";
 import type { Parsed, TimedAction } from "./input-codec.ts";
 import { addNotice, type UiStore } from "./ui-store.ts";
 
@@ -30,6 +31,18 @@ export function parseJournal(text: string): Parsed<JournalRun> {
     ...(defects === undefined ? {} : { defects }),
   };
   return { ok: true, value: { scenario, seed, inputs, untilUs, hash, ...settings } };
+}
+
+/** A failing test is about the order of its operations, which take microseconds. False for any other run. */
+export function prepareForInterleaving(
+  { scenario }: Pick<JournalRun, "scenario">,
+  uiStore: UiStore,
+): boolean {
+  if (scenario !== TESTS_SCENARIO) return false;
+  uiStore.setState(({ params }) => ({
+    params: { ...params, spacetime: { ...params.spacetime, axis: "order" } },
+  }));
+  return true;
 }
 
 /** Hands the file's text to `importJournal`, and says so when another engine version made it. */

@@ -211,14 +211,14 @@ async function importJournal(
   open: (address: Address) => Promise<boolean>,
 ): Promise<void> {
   const { runStore, uiStore } = options;
-  const { parseJournal } = await import("./journal-file.ts");
+  const { parseJournal, prepareForInterleaving } = await import("./journal-file.ts");
   const parsed = parseJournal(text);
   if (!parsed.ok) return addNotice(uiStore, "problem", parsed.error);
   const { untilUs, hash, ...run } = parsed.value;
   const { parameters: _replaced, defects: _planted, ...now } = currentAddress(options);
   const address = { ...now, ...run, selection: null, atUs: untilUs, untilUs: null };
-  if (await open({ ...address, lens: lensThatApplies(address) }))
-    compareHash(runStore, uiStore, { untilUs, hash });
+  const lens = prepareForInterleaving(run, uiStore) ? "events" : lensThatApplies(address);
+  if (await open({ ...address, lens })) compareHash(runStore, uiStore, { untilUs, hash });
 }
 
 /** Another scenario or seed from its start. Parameters and defects stay with their scenario, and so does the selection. */
