@@ -111,8 +111,8 @@ function metaFor(node: Call, context: string, scope: Scope): Meta {
   return imports.length === 0 ? {} : { context, imports: listOf(imports) };
 }
 
-export function compileQuote(node: Call, scope: Scope): Operand {
-  const { builder } = scope;
+/** The template of a `quote`, and the expressions whose values `fill` puts into it. */
+export function quoteTemplate(node: Call, scope: Scope): readonly [Ast, readonly Ast[]] {
   const options = splitOptions(node.args)[1];
   const body = options.get("do") ?? scope.fail('missing :do option in "quote"', node.line);
   const bound = keywordsIn(options.get("bind_quoted"));
@@ -130,6 +130,12 @@ export function compileQuote(node: Call, scope: Scope): Operand {
     context,
     scope,
   );
+  return [template, holes];
+}
+
+export function compileQuote(node: Call, scope: Scope): Operand {
+  const { builder } = scope;
+  const [template, holes] = quoteTemplate(node, scope);
   if (holes.length === 0) return builder.constant(toTerm(template));
   return builder.assign(builder.apply(fill, builder.use(template), `[${scope.values(holes).join(",")}]`));
 }

@@ -1,0 +1,92 @@
+/**
+ * Answers the questions that code asks of unknown values. Each question is answered once in an evaluation, so that two tests of
+ * one setting agree. A setting is taken as not set, and any other call as successful, unless the question is flipped.
+ */
+
+import type { Term } from "../../engine/kernel/index.ts";
+import { isTruthy } from "../terms/kinds.ts";
+import { same } from "../terms/order.ts";
+import { describe, isUnknown, type Place, type Unknown, unknown } from "./unknown.ts";
+
+export interface Question {
+  /** Needs no quotes in a shell, and has no comma. */
+  readonly id: string;
+  readonly place: Place;
+  readonly subject: string;
+  /** What was assumed of the subject: "is not set". */
+  readonly claim: string;
+  readonly answer: boolean;
+}
+
+/** `Application.get_env(:shop, :mail)[:enabled]` gives `shop.mail.enabled`. */
+function slugOf(text: string): string {
+  const bare = text.replace(/\b(Application|System)\.(get|fetch|compile)_env!?/g, "");
+  return (bare.match(/[\p{L}\p{N}_]+/gu) ?? ["empty"]).join(".");
+}
+
+export class Assumptions {
+  /** In the order of their last use. */
+  readonly asked = new Map<string, Question>();
+  private readonly values = new Map<string, Term>();
+  private readonly flips: ReadonlySet<string>;
+  private readonly here: () => Place;
+
+  constructor(flips: ReadonlySet<string>, here: () => Place) {
+    this.flips = flips;
+    this.here = here;
+  }
+
+  /** `test` tells the questions about one subject apart. */
+  ask(subject: string, test: string | undefined, initial: boolean, yes: string, no: string): boolean {
+    const id = test === undefined ? slugOf(subject) : `${slugOf(subject)}=${slugOf(test)}`;
+    const answer = initial !== this.flips.has(id);
+    const question = this.asked.get(id) ?? { id, place: this.here(), subject, claim: answer ? yes : no, answer };
+    this.asked.delete(id);
+    this.asked.set(id, question);
+    return question.answer;
+  }
+
+  /** The value that an unknown was assumed to equal, or else the term itself. */
+  resolved(term: Term): Term {
+    return isUnknown(term) && this.values.has(term.label) ? this.values.get(term.label) : term;
+  }
+
+  /** Whether the value is nil unless a question about it is flipped. */
+  isUnset({ isSetting, label }: Unknown): boolean {
+    return isSetting === true && this.asked.get(slugOf(label))?.answer !== true;
+  }
+
+  /** `preferred` is the answer that keeps the code from raising, where that is evident. */
+  isTruthy(term: Term, preferred?: boolean): boolean {
+    const value = this.resolved(term);
+    if (!isUnknown(value)) return isTruthy(value);
+    const [yes, no] = value.isSetting ? ["is set", "is not set"] : ["is truthy", "is nil or false"];
+    return this.ask(value.label, undefined, preferred ?? value.isSetting !== true, yes, no);
+  }
+
+  equals(term: Term, other: Term, preferred?: boolean): boolean {
+    const [value, known] = [this.resolved(term), this.resolved(other)];
+    if (!isUnknown(value)) return isUnknown(known) ? this.equals(known, value, preferred) : same(value, known);
+    if (same(value, known)) return true;
+    if (known === null) return !this.isTruthy(value, preferred === undefined ? undefined : !preferred);
+    const truthiness = this.asked.get(slugOf(value.label))?.answer;
+    if (truthiness !== undefined && truthiness !== isTruthy(known)) return false;
+    const text = describe(known);
+    const initial = preferred ?? (!this.isUnset(value) && (known === true || known === "ok"));
+    const isEqual = this.ask(value.label, text, initial, `is ${text}`, `is not ${text}`);
+    if (isEqual && !isUnknown(known)) this.values.set(value.label, known);
+    return isEqual;
+  }
+
+  /** The value of a setting that the source does not give, read with a default. */
+  setting(label: string, otherwise: Term = null): Term {
+    if (otherwise === null) return this.resolved(unknown(label, this.here(), { isSetting: true }));
+    if (typeof otherwise === "boolean") return this.ask(label, undefined, otherwise, "is true", "is false");
+    const text = describe(otherwise);
+    const isDefault = this.ask(label, "default", true, `has its default, ${text}`, `is not ${text}`);
+    if (isDefault) return otherwise;
+    // As an environment variable spells it.
+    const opposite = new Map([['"true"', "false"], ['"false"', "true"], ['"1"', "0"], ['"0"', "1"]]).get(text);
+    return opposite === undefined ? unknown(label, this.here()) : { $: "binary", bytes: opposite };
+  }
+}
