@@ -15,7 +15,7 @@ import { pythonFiles } from "./tools/python-plugin.mjs";
 
 /** The engine: plain TypeScript, without styles, pictures or JSX. */
 const engine =
-  /\/src\/(?!.*\/(ui|view|commands|testkit)\/|elixir\/(index|load)\.)(engine|elixir|platform|analysis|features|dev)\/.*(?<!\.test)\.ts$/;
+  /\/src\/(?!.*\/(ui|view|commands|testkit)\/|elixir\/(index|load|load-tree)\.)(engine|elixir|platform|analysis|features|dev)\/.*(?<!\.test)\.ts$/;
 
 /** Constants are written where they are used: a kB less, and a twentieth faster in Firefox. */
 const optimization = { inlineConst: { mode: "all" } } as const;

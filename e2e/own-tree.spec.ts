@@ -16,10 +16,15 @@ test("pasted code becomes a tree that can be edited, crashed and shared", async 
   const code = page.getByRole("textbox", { name: /children list/ });
   await code.fill("children = [Db, Jobs");
   await page.getByRole("button", { name: "Import", exact: true }).click();
-  await expect(page.getByRole("alert").filter({ hasText: "line 1: the code ends too early" })).toBeVisible();
-  await code.fill("children = [Db, Jobs] ++ extra()\nSupervisor.init(children, strategy: :rest_for_one)");
+  await expect(page.getByRole("alert").filter({ hasText: "Not imported: line 1: " })).toBeVisible({
+    timeout: 30_000,
+  });
+  await code.fill(`jobs = if System.get_env("JOBS"), do: [Jobs], else: []
+    Supervisor.init([Db] ++ jobs ++ extra(), strategy: :rest_for_one)`);
   await page.getByRole("button", { name: "Import", exact: true }).click();
-  await expect(page.getByText(/left out extra\(\)/)).toBeVisible();
+  await expect(page.getByText(/left out the children from extra\(\)/)).toBeVisible({ timeout: 30_000 });
+  await page.getByRole("switch", { name: /"JOBS"\) is not set/ }).click();
+  await expect(page.getByRole("switch", { name: /"JOBS"\) is set/ })).toBeChecked({ timeout: 30_000 });
 
   await openDetails(page, "Edit the selected process");
   await page.getByRole("radio", { name: "Application" }).check();
@@ -38,6 +43,9 @@ test("pasted code becomes a tree that can be edited, crashed and shared", async 
   await openDetails(other, "Edit the selected process");
   await other.getByRole("radio", { name: "Application" }).check();
   await expect(other.getByLabel("max_restarts")).toHaveValue("1");
+  // The link holds the tree and its assumptions, but no code that could be evaluated again.
+  await expect(other.getByText(/"JOBS"\) is set/)).toBeVisible();
+  await expect(other.getByRole("switch", { name: /JOBS/ })).toHaveCount(0);
 
   const download = page.waitForEvent("download");
   await chooseFromMenu(page, "Share", /^Journal/);

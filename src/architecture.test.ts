@@ -36,7 +36,7 @@ const architecture: Architecture = {
     kernel: layer("engine/kernel/", ["base"]),
     otp: layer("engine/otp/", ["base", "kernel"]),
     world: layer("engine/world/", toOtp),
-    "elixir loader": layer("elixir/(load|index)\\.ts$", ["elixir", "world"], ["web-tree-sitter"]),
+    "elixir loader": layer("elixir/(load|load-tree|index)\\.ts$", ["elixir", "world"], ["web-tree-sitter"]),
     // The page reads and writes bundles without loading the compiler.
     "elixir files": layer("elixir/project/(bundle|files)\\.ts$", []),
     elixir: layer("elixir/", [...engine, "elixir files"]),
@@ -61,7 +61,7 @@ const architecture: Architecture = {
     "elixir platform": layer("elixir-platform/", [...analysis, "elixir"]),
     "feature ui": layer(
       "features/[^/]+/ui/",
-      [...analysis, "feature", "feature view", "host", "web"],
+      [...analysis, "feature", "feature view", "host", "web", "elixir files"],
       screen,
     ),
     "feature view": layer("features/[^/]+/view/", [...analysis, "feature", "host"], []),
@@ -77,7 +77,7 @@ const architecture: Architecture = {
     host: layer(
       "host/",
       [...analysis, "catalog", "platform console", "elixir loader", "elixir files"],
-      ["comlink", "fflate", "@noble/hashes", "lezer-elixir", "valibot", "virtual:*"],
+      ["comlink", "fflate", "@noble/hashes", "valibot", "virtual:*"],
     ),
     web: layer("web/", [...analysis, "catalog", "host", "elixir files"], [...screen, ...editor]),
     dev: layer("dev/", [...analysis, "feature"]),

@@ -56,6 +56,8 @@ export const optionalParts = [
   { id: "types", test: /\/@typescript\/|virtual:api-types|\/type-service\./, bytesMax: 1_300_000 },
   { id: "editor", test: /\/src\/web\/editor\/|\/node_modules\/@codemirror\//, bytesMax: 220_000 },
   { id: "sandbox", test: /virtual:sandbox-script/, bytesMax: 900_000 },
+  // The worker that evaluates a supervision tree is built apart, with its own copy of Elixir.
+  { id: "tree", test: /\/src\/elixir\/tree\//, bytesMax: 800_000 },
   { id: "sandbox_elixir", test: /virtual:sandbox-elixir/, bytesMax: 800_000 },
   // For ordinary workers. The few modules of src/elixir/ that the page and the views import must stay precached.
   {

@@ -249,6 +249,24 @@ describe("a user's supervision tree", () => {
     expect(JSON.parse((await cli("run --input tree-run.json --json")).stdout).hashMatchesJournal).toBe(true);
   });
 
+  it("comes from several files, says what it assumed, and takes the opposite with --flip", async () => {
+    writeFileSync(
+      join(folder, "top.ex"),
+      'children = [Db | if(System.get_env("JOBS"), do: [Jobs], else: [])]',
+    );
+    writeFileSync(join(folder, "jobs,1.ex"), "defmodule Jobs do\n use GenServer, restart: :temporary\nend");
+    const plain = await cli("run --tree top.ex jobs,1.ex --until 1s");
+    expect(plain.stderr).toContain(
+      'top.ex:1: assumed that System.get_env("JOBS") is not set. The opposite adds Jobs. (--flip JOBS)',
+    );
+    const flipped = await cli("run --tree jobs,1.ex --tree top.ex --flip JOBS --until 1s --summary --json");
+    expect(JSON.parse(flipped.stdout).summary.impacts[2]).toMatchObject({
+      id: "Jobs",
+      outcome: "not_restarted",
+    });
+    expect(await cli("run --tree top.ex --flip JOB")).toEqual(refusal("did you mean JOBS?"));
+  });
+
   it("is refused with the process and the field that are wrong", async () => {
     writeFileSync(join(folder, "bad.json"), '{"children": [{"id": "a", "restart": "always"}]}');
     const { code, stderr } = await cli("run --tree bad.json");

@@ -4,8 +4,8 @@ import { attachText, hasResource, readResources } from "../api/resources.ts";
 import { ATTACHMENT_BYTES_MAX, decodeBytes, err, ok, type Result } from "../engine/base/index.ts";
 import { type Attachments, fileNameOf, isReference } from "../engine/world/attachments.ts";
 import type { Parameters, Scenario } from "../engine/world/scenario.ts";
-import { treeJsonOf } from "../host/elixir/tree-source.ts";
 import { readBytes } from "./files.ts";
+import { attachTree } from "./tree-option.ts";
 
 /** Options that set the parameter of their name, which is a file or describes one, each with the scenario that it implies. */
 export const FILE_OPTIONS: Readonly<Record<string, string>> = {
@@ -16,21 +16,23 @@ export const FILE_OPTIONS: Readonly<Record<string, string>> = {
   decimal: "platform",
 };
 
-/** `convert` brings the text into the form that the scenario reads. */
-export function attachFile(path: string, convert: (text: string) => Result<string> = ok): Result<string> {
+export function attachFile(path: string): Result<string> {
   const bytes = readBytes(path, ATTACHMENT_BYTES_MAX);
   if (!bytes.ok) return err(`${path}: ${bytes.error.replace(/ \(--no-limits.*/, "")}`);
-  const text = convert(decodeBytes(bytes.value));
-  return text.ok ? ok(attachText(path, text.value)) : err(`${path}: ${text.error}`);
+  return ok(attachText(path, decodeBytes(bytes.value)));
 }
 
 /** The user's settings with each path replaced by a reference. A path that does not exist may name a shipped file. */
-export function attachSettings(scenario: Scenario, settings: Parameters): Result<Parameters> {
+export async function attachSettings(
+  scenario: Scenario,
+  settings: Parameters,
+  flips?: string,
+): Promise<Result<Parameters>> {
   const attached = { ...settings };
   for (const { name, file } of scenario.parameters) {
     const path = String(settings[name] ?? "");
     if (file === undefined || path === "") continue;
-    const reference = attachFile(path, name === "tree" ? treeJsonOf : undefined);
+    const reference = name === "tree" ? await attachTree(path, flips?.split(",") ?? []) : attachFile(path);
     if (reference.ok) attached[name] = reference.value;
     else if (!hasResource(path)) return reference;
   }

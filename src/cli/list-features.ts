@@ -33,11 +33,11 @@ export function featuresText(): string {
   return `Features (mabeam run platform --with A,B; mabeam list --with A,B shows their parameters)\n${table(rows)}`;
 }
 
-export function listParameters(options: ParsedOptions): number {
+export async function listParameters(options: ParsedOptions): Promise<number> {
   const [id = "platform", word] = options.positional;
   if (word !== undefined) return fail(`unexpected argument "${word}"; separate features with commas`);
   const found = findScenario(id);
-  const configured = found.ok ? configure(found.value, options.values) : found;
+  const configured = found.ok ? await configure(found.value, options.values) : found;
   if (!configured.ok) return fail(configured.error);
   noteUnused(options, ["markdown", "features"], "with --with");
   const { parameters, features = [] } = configured.value.scenario;

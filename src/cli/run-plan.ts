@@ -42,6 +42,7 @@ import { readBytes } from "./files.ts";
 import { startProgress } from "./progress.ts";
 import { configure, impliedScenario } from "./settings.ts";
 import { durationOption, type OptionSpec, type ParsedOptions } from "./subcommand.ts";
+import { withTreePaths } from "./tree-option.ts";
 
 export interface RunPlan extends RunSetup {
   readonly untilUs: number;
@@ -59,7 +60,7 @@ export interface RunPlan extends RunSetup {
 export function planOptions(own: Pick<OptionSpec, "values" | "flags">): OptionSpec {
   return {
     values: [...own.values, "seed", "until", "input", "faults", ...Object.keys(FILE_OPTIONS)],
-    lists: ["with", "set", "defect"],
+    lists: ["with", "set", "defect", "tree", "flip"],
     flags: [...own.flags, "no-limits", "allow-code"],
     takesScenario: true,
     takesSeveral: isProjectPath,
@@ -70,7 +71,9 @@ export function planOptions(own: Pick<OptionSpec, "values" | "flags">): OptionSp
 export const PLAN_USAGE = `  --seed N          whole number from 0 to 4294967295 (default 42)
   --until TIME      virtual time to reach, e.g. 60s, 1500ms, 2min (default 60s, or the journal's)
   --input FILE      replay a journal exported from the page; SCENARIO may be left out
-  --tree FILE       your supervision tree as Elixir code or JSON (docs/your-tree.md); SCENARIO may be left out
+  --tree PATH       your supervision tree: JSON, Elixir files or a project folder (docs/your-tree.md); may be repeated,
+                    and SCENARIO may be left out
+  --flip ID         with --tree: take the opposite of an assumption, by the id that its note gives; may be repeated
   --data FILE       a CSV file for the agents of platform to learn from (docs/your-data.md); penguins.csv is built in
   --target COLUMN   the column to predict, in any letter case
   --types LIST      corrected column types, e.g. "zip:category,price:number,notes:ignore"
@@ -88,9 +91,10 @@ const OUTCOMES_SHOWN = 20;
 
 /** Reads SCENARIO and the options of `PLAN_USAGE`; every refusal names the option or file that is wrong. */
 export async function planOf(
-  { positional, values, flags }: ParsedOptions,
+  options: ParsedOptions,
   find: (id: string) => Result<Scenario> = findScenario,
 ): Promise<Result<RunPlan>> {
+  const { positional, values, flags } = withTreePaths(options);
   const limits = flags.has("no-limits") ? NO_LIMITS : INPUT_LIMITS;
   const journal = readJournal(values.get("input"), limits);
   if (!journal.ok) return journal;
@@ -105,7 +109,7 @@ export async function planOf(
   if (!seed.ok) return seed;
   const untilUs = durationOption(values, "until", `${recorded?.untilUs ?? DEFAULT_UNTIL_US}us`);
   if (!untilUs.ok) return untilUs;
-  const configured = configure(found.value, values, recorded);
+  const configured = await configure(found.value, values, recorded);
   if (!configured.ok) return configured;
   const { parameters } = configured.value;
   const defects = checkDefects(values.get("defect")?.split(",") ?? recorded?.defects ?? []);

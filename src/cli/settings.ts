@@ -34,13 +34,19 @@ export function settingsOf(values: Values): Result<Parameters> {
   const settings = parseSettings(values.get("set"));
   if (!settings.ok) return settings;
   const files = Object.fromEntries([...values].filter(([name]) => Object.hasOwn(FILE_OPTIONS, name)));
+  if (values.has("flip") && !values.has("tree") && !("tree" in settings.value))
+    return err("--flip needs --tree");
   const lists = [values.get("with"), settings.value[WITH_PARAMETER]].filter((list) => list !== undefined);
   const features = lists.length > 0 && { [WITH_PARAMETER]: featureIdsIn(lists.join()).join("+") };
   return ok({ ...settings.value, ...files, ...features });
 }
 
 /** The journal's parameters, overridden by the options, with all their files at hand. */
-export function configure(found: Scenario, values: Values, recorded?: Journal): Result<Configured> {
+export async function configure(
+  found: Scenario,
+  values: Values,
+  recorded?: Journal,
+): Promise<Result<Configured>> {
   const settings = settingsOf(values);
   if (!settings.ok) return settings;
   // "No features" is true of every scenario.
@@ -49,7 +55,11 @@ export function configure(found: Scenario, values: Values, recorded?: Journal): 
   if (!composed.ok) return composed;
   const scenario = composed.value;
   attachEmbedded(recorded?.attachments);
-  const attached = attachSettings(scenario, hasParameter(scenario, WITH_PARAMETER) ? settings.value : plain);
+  const attached = await attachSettings(
+    scenario,
+    hasParameter(scenario, WITH_PARAMETER) ? settings.value : plain,
+    values.get("flip"),
+  );
   if (!attached.ok) return attached;
   // The scenario comes from the code, so the code is already chosen.
   if (CODE_PARAMETER in settings.value)

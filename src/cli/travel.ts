@@ -66,7 +66,7 @@ export const travelCommand: Subcommand = {
     if (!parsed.ok) return fail(parsed.error);
     const { values, flags, positional } = parsed.value;
     const found = findScenario(positional[0] ?? impliedScenario(values) ?? "learning-cluster");
-    const configured = found.ok ? configure(found.value, values) : found;
+    const configured = found.ok ? await configure(found.value, values) : found;
     if (!configured.ok) return fail(configured.error);
     const { scenario } = configured.value;
     const until = durationOption(values, "until", flags.has("every-kind") ? "3s" : "600s", 1);

@@ -20,6 +20,7 @@ export interface Elixir {
   /** Throws a `CompileError`. The files may come in any order, and may include mix.exs and config/. */
   readonly compileProject: (files: readonly SourceFile[], options?: ProjectOptions) => CompiledProject;
   readonly consoleWith: (extension: ConsoleExtension) => ConsoleRuntime;
+  readonly parse: Parse;
   readonly library: ReturnType<typeof createLibrary>;
 }
 
@@ -80,6 +81,7 @@ async function load(): Promise<Elixir> {
     compile: (source, base) => compileSource(source, parse, base),
     compileProject: (files, options) => compileProject(files, parse, options),
     consoleWith: (extension) => createConsole(library, parse, extension),
+    parse,
     library,
   };
 }

@@ -26,7 +26,7 @@ const USAGE = `usage: mabeam campaign [SCENARIO] [options]
   --healthy TIME  length of the healthy phase (default 4s)
   --threads N     seeds run in parallel (default: one per CPU core)
 ${natsUsage(18)}
-  --tree FILE     your supervision tree, as for run
+  --tree PATH     your supervision tree, with --flip ID, as for run
   --data FILE     your CSV file, with --target COLUMN, --types LIST and --decimal WORD, as for run
   --plant NAME    enable a seeded bug (docs/defects.md): its checker must find it
   --plant all     each seeded bug in turn, plus a canary; prints which were found and how quickly

@@ -15,6 +15,7 @@ import { outputPath } from "../files.ts";
 import { NATS_OPTIONS, type NatsServer, natsServerOf } from "../nats/options.ts";
 import { impliedScenario, settingsOf } from "../settings.ts";
 import { durationOption, type ParsedOptions, wholeNumbers } from "../subcommand.ts";
+import { withTreePaths } from "../tree-option.ts";
 import { type Block, setupOf } from "./block.ts";
 
 export interface Plan {
@@ -56,7 +57,7 @@ export const OPTIONS = {
     ...NATS_OPTIONS,
     ...Object.keys(FILE_OPTIONS),
   ],
-  lists: ["with", "set"],
+  lists: ["with", "set", "tree", "flip"],
   flags: ["json"],
   takesScenario: true,
   takesSeveral: isProjectPath,
@@ -67,7 +68,8 @@ const HEALTHY = "4s";
 const THREADS_MAX = 1_024;
 const ALL = "all";
 
-export async function planOf({ positional, values, flags }: ParsedOptions): Promise<Result<Plan>> {
+export async function planOf(options: ParsedOptions): Promise<Result<Plan>> {
+  const { positional, values, flags } = withTreePaths(options);
   const name = values.get("plant");
   const plant = name === undefined || name === ALL ? undefined : findSeededBug(name);
   if (plant?.ok === false) return err(unknownDefect(name ?? ""));
@@ -77,7 +79,11 @@ export async function planOf({ positional, values, flags }: ParsedOptions): Prom
   const chosen = positional[0] ?? values.get("scenario") ?? implied;
   const scenarios = await scenariosOf(chosen ?? plant?.value.scenario, positional.slice(1));
   if (!scenarios.ok) return scenarios;
-  const parameters = parametersOf(values, name === ALL ? [] : scenarios.value, plant ? [plant.value.id] : []);
+  const parameters = await parametersOf(
+    values,
+    name === ALL ? [] : scenarios.value,
+    plant ? [plant.value.id] : [],
+  );
   if (!parameters.ok) return parameters;
   const counts = wholeNumbers(values, {
     seeds: { initial: 200, min: 1, max: SEED_MAX },
@@ -99,7 +105,7 @@ export async function planOf({ positional, values, flags }: ParsedOptions): Prom
   if (!page.ok) return page;
   if (!faults.ok) return faults;
   if (!healthy.ok) return healthy;
-  const given = ["faults", "healthy", "with", "set", ...Object.keys(FILE_OPTIONS)].filter((option) =>
+  const given = ["faults", "healthy", "with", "set", "flip", ...Object.keys(FILE_OPTIONS)].filter((option) =>
     values.has(option),
   );
   return ok({
@@ -128,17 +134,19 @@ function shellWord(text: string): string {
   return /^[\w.,:=/@+-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }
 
-function parametersOf(
+async function parametersOf(
   values: ParsedOptions["values"],
   scenarios: readonly string[],
   defects: readonly string[],
-): Result<Parameters> {
+): Promise<Result<Parameters>> {
   const settings = settingsOf(values);
   if (!settings.ok || Object.keys(settings.value).length === 0) return settings;
   const found = findScenario(scenarios.length === 1 ? (scenarios[0] as string) : "");
   if (!found.ok) return err("--set needs one --scenario, and does not go with --plant all; nor does --with");
   const scenario = withFeaturesOf(found.value, settings.value);
-  const given = scenario.ok ? attachSettings(scenario.value, settings.value) : scenario;
+  const given = scenario.ok
+    ? await attachSettings(scenario.value, settings.value, values.get("flip"))
+    : scenario;
   if (!given.ok) return given;
   const setup = setupOf({ scenario: found.value.id, parameters: given.value, defects });
   return setup.ok ? given : setup;

@@ -80,7 +80,7 @@ async function speed(
 ): Promise<number> {
   const scenario = findScenario(values.get("scenario") ?? impliedScenario(values) ?? "learning-cluster");
   if (!scenario.ok) return fail(scenario.error);
-  const configured = configure(scenario.value, values);
+  const configured = await configure(scenario.value, values);
   if (!configured.ok) return fail(configured.error);
   const features = configured.value.parameters[WITH_PARAMETER];
   const added = features ? { parameters: { [WITH_PARAMETER]: features } } : {};

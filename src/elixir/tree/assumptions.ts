@@ -4,7 +4,8 @@
  */
 
 import type { Term } from "../../engine/kernel/index.ts";
-import { isTruthy } from "../terms/kinds.ts";
+import { binary } from "../terms/binaries.ts";
+import { isEmptyList, isTruthy } from "../terms/kinds.ts";
 import { same } from "../terms/order.ts";
 import { describe, isUnknown, type Place, type Unknown, unknown } from "./unknown.ts";
 
@@ -40,10 +41,24 @@ export class Assumptions {
   ask(subject: string, test: string | undefined, initial: boolean, yes: string, no: string): boolean {
     const id = test === undefined ? slugOf(subject) : `${slugOf(subject)}=${slugOf(test)}`;
     const answer = initial !== this.flips.has(id);
-    const question = this.asked.get(id) ?? { id, place: this.here(), subject, claim: answer ? yes : no, answer };
+    const question = this.asked.get(id) ?? {
+      id,
+      place: this.here(),
+      subject,
+      claim: answer ? yes : no,
+      answer,
+    };
     this.asked.delete(id);
     this.asked.set(id, question);
     return question.answer;
+  }
+
+  /** One of several values, of which each but the first is a question. */
+  choose(subject: string, [initial, ...others]: readonly [string, ...string[]]): string {
+    const flipped = others.filter((one) => this.flips.has(`${slugOf(subject)}=${one}`));
+    const isChosen = (one: string): boolean =>
+      this.ask(subject, one, false, `is ${one}`, `is ${initial}, not ${one}`);
+    return [...flipped, ...others].find(isChosen) ?? initial;
   }
 
   /** The value that an unknown was assumed to equal, or else the term itself. */
@@ -60,19 +75,22 @@ export class Assumptions {
   isTruthy(term: Term, preferred?: boolean): boolean {
     const value = this.resolved(term);
     if (!isUnknown(value)) return isTruthy(value);
+    if (value.isEmptyByDefault) return true;
     const [yes, no] = value.isSetting ? ["is set", "is not set"] : ["is truthy", "is nil or false"];
     return this.ask(value.label, undefined, preferred ?? value.isSetting !== true, yes, no);
   }
 
   equals(term: Term, other: Term, preferred?: boolean): boolean {
     const [value, known] = [this.resolved(term), this.resolved(other)];
-    if (!isUnknown(value)) return isUnknown(known) ? this.equals(known, value, preferred) : same(value, known);
+    if (!isUnknown(value))
+      return isUnknown(known) ? this.equals(known, value, preferred) : same(value, known);
     if (same(value, known)) return true;
     if (known === null) return !this.isTruthy(value, preferred === undefined ? undefined : !preferred);
     const truthiness = this.asked.get(slugOf(value.label))?.answer;
     if (truthiness !== undefined && truthiness !== isTruthy(known)) return false;
     const text = describe(known);
-    const initial = preferred ?? (!this.isUnset(value) && (known === true || known === "ok"));
+    const isSuccess = !this.isUnset(value) && (known === true || known === "ok");
+    const initial = preferred ?? (value.isEmptyByDefault ? isEmptyList(known) : isSuccess);
     const isEqual = this.ask(value.label, text, initial, `is ${text}`, `is not ${text}`);
     if (isEqual && !isUnknown(known)) this.values.set(value.label, known);
     return isEqual;
@@ -81,12 +99,18 @@ export class Assumptions {
   /** The value of a setting that the source does not give, read with a default. */
   setting(label: string, otherwise: Term = null): Term {
     if (otherwise === null) return this.resolved(unknown(label, this.here(), { isSetting: true }));
-    if (typeof otherwise === "boolean") return this.ask(label, undefined, otherwise, "is true", "is false");
+    if (isEmptyList(otherwise)) return this.resolved(unknown(label, this.here(), { isEmptyByDefault: true }));
+    if (typeof otherwise === "boolean")
+      return this.ask(label, String(!otherwise), false, `is ${!otherwise}`, `is ${otherwise}`) !== otherwise;
     const text = describe(otherwise);
-    const isDefault = this.ask(label, "default", true, `has its default, ${text}`, `is not ${text}`);
-    if (isDefault) return otherwise;
+    if (!this.ask(label, undefined, false, `is not ${text}`, `has its default, ${text}`)) return otherwise;
     // As an environment variable spells it.
-    const opposite = new Map([['"true"', "false"], ['"false"', "true"], ['"1"', "0"], ['"0"', "1"]]).get(text);
-    return opposite === undefined ? unknown(label, this.here()) : { $: "binary", bytes: opposite };
+    const opposite = new Map([
+      ['"true"', "false"],
+      ['"false"', "true"],
+      ['"1"', "0"],
+      ['"0"', "1"],
+    ]).get(text);
+    return opposite === undefined ? unknown(label, this.here()) : binary(opposite);
   }
 }

@@ -9,11 +9,20 @@ import { toTerm } from "../syntax/ast-terms.ts";
 import { isMap, moduleText, type Tuple } from "../terms/kinds.ts";
 import { itemsOf } from "../terms/lists.ts";
 import { stubSpec } from "./child-specs.ts";
-import { type Env, type Evaluation, evaluate, inner, isUsersError, locate, TOP_LEVEL, type UserFunction } from "./evaluation.ts";
+import {
+  type Env,
+  type Evaluation,
+  evaluate,
+  inner,
+  isUsersError,
+  locate,
+  TOP_LEVEL,
+  type UserFunction,
+} from "./evaluation.ts";
 import { invoke } from "./functions.ts";
 import { applyFun, applyLibrary, isPure } from "./library-calls.ts";
 import { astOfTerm } from "./modules.ts";
-import { fieldOf } from "./patterns.ts";
+import { clausesIn, fieldOf } from "./patterns.ts";
 import { REFLECTION } from "./reflection.ts";
 import { SETTINGS } from "./settings.ts";
 import { SUPERVISORS } from "./supervisors.ts";
@@ -39,7 +48,10 @@ export function apply(run: Evaluation, module: Term, name: string, args: Tuple):
   if (own !== undefined) return invoke(run, own, callee, args);
   const result = STAND_INS.get(callee)?.(run, args);
   if (result !== undefined) return result;
-  if (name === "child_spec" && args.length > 0) return stubSpec(module, args[0]);
+  if (name === "child_spec" && args.length === 1) return stubSpec(module, args[0]);
+  // As in `:poolboy.child_spec(:pool, options)`.
+  if (name === "child_spec" && typeof args[0] === "string")
+    return run.unknown(`${callee}(${describe(args[0])}, …)`, describe(args[0]));
   if (inLibrary(module, key)?.kind === "def") return applyLibrary(run, module as string, name, args);
   return run.resultOf(callee, args);
 }
@@ -60,12 +72,24 @@ function argumentsOf(node: Call, env: Env): Term[] {
   return args;
 }
 
-/** It may be a macro, whose arguments need not be expressions. One with a `do` block is taken to wrap that block. */
+/** A missing macro is assumed to run its `do` block. In a module's body, only a block with functions matters. */
+function runBlock(callee: string, blocks: ReadonlyMap<string, Ast>, env: Env): Term {
+  const block = blocks.get("do") ?? NIL;
+  const isInBody = env.function === undefined && env.module.name !== TOP_LEVEL;
+  const defines = (isCall(block, "__block__") ? block.args : [block]).some(
+    (one) => isCall(one, "def") || isCall(one, "defp"),
+  );
+  if (clausesIn(block).length > 0 || (isInBody && !defines)) return env.run.unknown(callee);
+  const isRun = env.run.assumptions.ask(callee, undefined, true, "runs its do block", "skips its do block");
+  return evaluate(isRun ? block : (blocks.get("else") ?? NIL), inner(env));
+}
+
+/** It may be a macro, whose arguments need not be expressions. */
 function callMissing(callee: string, node: Call, env: Env): Term {
   const { run } = env;
-  const isInBody = env.function === undefined && env.module.name !== TOP_LEVEL;
-  const block = keywordsIn(node.args.at(-1))?.get("do");
-  if (block !== undefined) return isInBody || block.kind === "list" ? run.unknown(callee) : evaluate(block, inner(env));
+  const blocks = keywordsIn(node.args.at(-1));
+  locate(env, node.line);
+  if (blocks?.has("do")) return runBlock(callee, blocks, env);
   const args = node.args.map((arg) => {
     try {
       return evaluate(arg, env);
@@ -120,7 +144,9 @@ export function evaluateCall(node: Call, env: Env): Term {
   if (typeof target === "string") {
     const own = module.functions.get(`${target}/${args.length}`);
     if (own !== undefined) return callOwn(own, module.name, target, node, env);
-    const from = [...env.imports, ...IMPLICIT_IMPORTS].find((one) => isDefined(run, one, target, args.length));
+    const from = [...env.imports, ...IMPLICIT_IMPORTS].find((one) =>
+      isDefined(run, one, target, args.length),
+    );
     if (from !== undefined) return callRemote(from, target, node, env);
     const isOwn = module.name !== TOP_LEVEL && env.imports.length === 0;
     return callMissing(isOwn ? `${moduleText(module.name)}.${target}` : target, node, env);

@@ -30,17 +30,20 @@ function usualSpec(module: Term, argument: Term, behaviour: string): ElixirMap {
 /** `Module.child_spec(argument)` where the source has no such function. */
 export function stubSpec(module: Term, argument: Term): ElixirMap {
   const name = describe(module);
-  const given = name === ":poolboy" ? argument : NAMED.test(name) ? knownOption(argument, "name") : undefined;
+  const given = NAMED.test(name) ? knownOption(argument, "name") : undefined;
   const spec = usualSpec(module, argument, name);
   return given === undefined || given === null ? spec : mapPut(spec, "id", given);
 }
 
 export function overridden(run: Evaluation, spec: ElixirMap, overrides: Term, keys = SPEC_KEYS): ElixirMap {
   const hidden = itemsOrSpread(overrides)?.find(isSpread);
-  if (hidden !== undefined) run.note(`${describe(hidden)} is not known, and is taken to change no child specification.`);
+  if (hidden !== undefined)
+    run.note(`${describe(hidden)} is not known, and is taken to change no child specification.`);
   return keys.reduce((result, key) => {
     const value = knownOption(overrides, key);
-    return value === undefined ? result : mapPut(key === "id" ? mapDelete(result, GUESSED) : result, key, value);
+    return value === undefined
+      ? result
+      : mapPut(key === "id" ? mapDelete(result, GUESSED) : result, key, value);
   }, spec);
 }
 
@@ -53,7 +56,12 @@ export function defineChildSpec({ run, module }: Env, behaviour: Term, options: 
   // The options of an unknown macro need not be expressions.
   const given = isOtp || /Stage|Server|Supervisor|Statem|StateMachine|Worker/.test(name) ? options() : EMPTY;
   const build = ([argument]: Tuple): Term =>
-    overridden(run, usualSpec(module.name, argument, name), given, isOtp ? SPEC_KEYS : ["restart", "shutdown"]);
+    overridden(
+      run,
+      usualSpec(module.name, argument, name),
+      given,
+      isOtp ? SPEC_KEYS : ["restart", "shutdown"],
+    );
   module.functions.set("child_spec/1", { isMacro: false, clauses: [], run: build, isOverridable: true });
 }
 
@@ -66,7 +74,8 @@ export function specOf(run: Evaluation, child: Term): ElixirMap {
     return { id, start, restart, shutdown, type };
   }
   const [module, argument] = isTuple(child) && child.length === 2 ? child : [child, EMPTY];
-  const spec = typeof module === "string" || isUnknown(module) ? run.apply(module, "child_spec", [argument]) : undefined;
+  const spec =
+    typeof module === "string" || isUnknown(module) ? run.apply(module, "child_spec", [argument]) : undefined;
   if (isUnknown(spec)) return stubSpec(module, argument);
   if (isMap(spec) || (isTuple(spec) && spec.length === 6)) return specOf(run, spec);
   return raiseMessage("ArgumentError", `${describe(spec ?? child)} is not a child specification`);

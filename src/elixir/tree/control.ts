@@ -73,19 +73,27 @@ const withForm: Form = (node, outer) => {
     const isArrow = isCall(step, "<-", 2);
     const value = evaluate(isArrow ? argument(step, 1) : step, env);
     const next = isArrow ? bind(step, value, env) : env;
-    if (next === undefined) return blocks.has("else") ? branchOn(value, blocks.get("else"), outer, "else_clause") : value;
+    if (next === undefined)
+      return blocks.has("else") ? branchOn(value, blocks.get("else"), outer, "else_clause") : value;
     env = next;
   }
   return evaluate(blocks.get("do") ?? NIL, env);
 };
 
 /** Calls `visit` for each combination, and `skip` where a generator has items that are not known. */
-function generate(steps: readonly Ast[], env: Env, visit: (env: Env) => void, skip: (spread: Term) => void): void {
+function generate(
+  steps: readonly Ast[],
+  env: Env,
+  visit: (env: Env) => void,
+  skip: (spread: Term) => void,
+): void {
   const [step, ...rest] = steps;
   if (step === undefined) visit(env);
   else if (isCall(step, "<-", 2)) {
     const source = evaluate(argument(step, 1), env);
-    for (const item of itemsOrSpread(source) ?? itemsOrSpread(env.run.apply(ENUM, "to_list", [source])) ?? []) {
+    for (const item of itemsOrSpread(source) ??
+      itemsOrSpread(env.run.apply(ENUM, "to_list", [source])) ??
+      []) {
       env.run.spend(1);
       const next = isSpread(item) ? undefined : bind(step, item, env);
       if (isSpread(item)) skip(item);
@@ -107,7 +115,11 @@ const comprehension: Form = (node, env) => {
     };
     generate(steps, inner(env), fold, keep);
     const known = itemsOf(result);
-    return items.length === 0 ? result : known === undefined ? env.run.unknown("for") : listOf([...known, ...items]);
+    return items.length === 0
+      ? result
+      : known === undefined
+        ? env.run.unknown("for")
+        : listOf([...known, ...items]);
   }
   generate(steps, inner(env), (local) => keep(evaluate(body, local)), keep);
   const all = option("uniq") === true ? env.run.apply(ENUM, "uniq", [listOf(items)]) : listOf(items);
@@ -119,7 +131,11 @@ function recover(raised: Raise, blocks: ReadonlyMap<string, Ast>, env: Env): Ter
   for (const { patterns, body } of kind === "error" ? clausesIn(blocks.get("rescue")) : []) {
     const exception = env.run.apply("Elixir.Exception", "normalize", [kind, reason, stack]);
     const [head = NIL] = patterns;
-    const [variable, types] = isCall(head, "in", 2) ? head.args : head.kind === "variable" ? [head] : [undefined, head];
+    const [variable, types] = isCall(head, "in", 2)
+      ? head.args
+      : head.kind === "variable"
+        ? [head]
+        : [undefined, head];
     const wanted = types && evaluate(types, env);
     if (wanted !== undefined && !(itemsOf(wanted) ?? [wanted]).includes(structName(exception))) continue;
     const local = inner(env);

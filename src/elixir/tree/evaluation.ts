@@ -11,12 +11,14 @@ import { CompileError } from "../syntax/compile-error.ts";
 import type { ElixirMap, Tuple } from "../terms/kinds.ts";
 import { Assumptions } from "./assumptions.ts";
 import type { Sources } from "./sources.ts";
-import { describe, hasUnknown, type Place, placeText, type Unknown, unknown } from "./unknown.ts";
+import { briefly, describe, hasUnknown, type Place, placeText, type Unknown, unknown } from "./unknown.ts";
 
 export interface Clause {
   readonly patterns: readonly Ast[];
   readonly guard: Ast | undefined;
   readonly body: Ast;
+  /** Of a `def`. */
+  readonly line?: number;
 }
 
 export interface UserFunction {
@@ -141,7 +143,12 @@ export class Evaluation {
 
   /** The result of a call that is not made. */
   resultOf(callee: string, args: Tuple): Term {
-    return this.assumptions.resolved(this.unknown(`${callee}(${args.map((arg) => describe(arg, 1)).join(", ")})`));
+    const name = callee === ":elixir.range" ? ".." : callee.replace(/^(Kernel|String\.Chars)\./, "");
+    const texts = args.map(briefly);
+    const isOperator = args.length === 2 && /^\W+$/.test(name);
+    return this.assumptions.resolved(
+      this.unknown(isOperator ? `(${texts.join(` ${name} `)})` : `${name}(${texts.join(", ")})`),
+    );
   }
 
   /** The module whose function is running. */
@@ -176,7 +183,8 @@ export class Evaluation {
   }
 }
 
-export const isUsersError = (thrown: unknown): boolean => thrown instanceof Raise || thrown instanceof CompileError;
+export const isUsersError = (thrown: unknown): boolean =>
+  thrown instanceof Raise || thrown instanceof CompileError;
 
 export const evaluate = (ast: Ast, env: Env): Term => env.run.interpreter.evaluate(ast, env);
 

@@ -7,7 +7,18 @@ import { evaluate as compileAndRun } from "../compiler/modules.ts";
 import { fill, quoteTemplate } from "../compiler/quote.ts";
 import { keyOf } from "../compiler/scope.ts";
 import { isLibraryModule, findModule as libraryModule } from "../runtime/modules.ts";
-import { ANY, type Ast, argument, arrow, type Call, call, isCall, literal, mapChildren, type Variable } from "../syntax/ast.ts";
+import {
+  ANY,
+  type Ast,
+  argument,
+  arrow,
+  type Call,
+  call,
+  isCall,
+  literal,
+  mapChildren,
+  type Variable,
+} from "../syntax/ast.ts";
 import { toTerm } from "../syntax/ast-terms.ts";
 import { binary, textOf } from "../terms/binaries.ts";
 import { isBinary, isMap, type Tuple } from "../terms/kinds.ts";
@@ -41,7 +52,9 @@ function evaluateVariable(variable: Variable, env: Env): Term {
   if (name === "__CALLER__") return environmentOf((env.run.caller ?? env).scope);
   locate(env, line);
   // Old code calls a function without parentheses.
-  return env.module.functions.has(`${name}/0`) ? evaluateCall(call(name, [], line), env) : env.run.unknown(name);
+  return env.module.functions.has(`${name}/0`)
+    ? evaluateCall(call(name, [], line), env)
+    : env.run.unknown(name);
 }
 
 function evaluateMap({ args }: Call, env: Env, defaults: readonly Entry[] = []): Term {
@@ -57,8 +70,13 @@ function evaluateMap({ args }: Call, env: Env, defaults: readonly Entry[] = []):
 const struct: Form = (node, env) => {
   const name = evaluateExpression(argument(node, 0), env);
   const isLibrary = typeof name === "string" && isLibraryModule(name);
-  const defaults = env.run.findModule(name)?.struct ?? (isLibrary ? libraryModule(name)?.struct?.defaults : undefined);
-  return evaluateMap(argument(node, 1) as Call, env, defaults === undefined ? [["__struct__", name]] : entriesOf(defaults));
+  const defaults =
+    env.run.findModule(name)?.struct ?? (isLibrary ? libraryModule(name)?.struct?.defaults : undefined);
+  return evaluateMap(
+    argument(node, 1) as Call,
+    env,
+    defaults === undefined ? [["__struct__", name]] : entriesOf(defaults),
+  );
 };
 
 function concatenate(values: Tuple, { run }: Env): Term {
@@ -67,13 +85,18 @@ function concatenate(values: Tuple, { run }: Env): Term {
     return binary(values.map(({ bytes }) => bytes).join(""));
   }
   if (!values.some(isUnknown)) return error("badarg");
-  const stem = values.map((one) => (isBinary(one) ? textOf(one) : isUnknown(one) ? (one.stem ?? "") : "")).join("");
+  const stem = values
+    .map((one) => (isBinary(one) ? textOf(one) : isUnknown(one) ? (one.stem ?? "") : ""))
+    .join("");
   return run.unknown(values.map((one) => describe(one)).join(" <> "), stem);
 }
 
 const bits: Form = (node, env) => {
   const segments = node.args.map((one) => (isCall(one, "::", 2) ? one.args : [one]));
-  const values = valuesOf(segments.map(([value]) => value as Ast), env);
+  const values = valuesOf(
+    segments.map(([value]) => value as Ast),
+    env,
+  );
   const isText = segments.every(([, type], index) =>
     type === undefined ? isBinary(values[index]) : type.kind === "variable" && type.name === "binary",
   );
@@ -118,7 +141,9 @@ const capture: Form = (node, env) => {
 const superCall: Form = ({ args }, env) => {
   const overridden = env.function?.own.overridden;
   const values = valuesOf(args, env);
-  return overridden === undefined ? env.run.resultOf("super", values) : invoke(env.run, overridden, "super", values);
+  return overridden === undefined
+    ? env.run.resultOf("super", values)
+    : invoke(env.run, overridden, "super", values);
 };
 
 const FORMS = new Map<string, Form>(
@@ -136,7 +161,8 @@ const FORMS = new Map<string, Form>(
     "%": struct,
     "<<>>": bits,
     "<>": ({ args }, env) => concatenate(valuesOf(args, env), env),
-    "..": ({ args }, env) => env.run.apply("elixir", "range", args.length === 0 ? [0, -1, 1] : valuesOf(args, env)),
+    "..": ({ args }, env) =>
+      env.run.apply("elixir", "range", args.length === 0 ? [0, -1, 1] : valuesOf(args, env)),
     "..//": ({ args }, env) => env.run.apply("elixir", "range", valuesOf(args, env)),
     in: ({ args }, env) => env.run.apply("Elixir.Enum", "member?", valuesOf(args, env).reverse()),
     "=": match,

@@ -26,7 +26,8 @@ export function closure(run: Evaluation, arity: number, code: (args: Tuple) => T
 }
 
 /** Undefined for a fun of the library. */
-export const codeOfClosure = (fun: Term): ((args: Tuple) => Term) | undefined => CODE.get((fun as Fun | null)?.env as Tuple);
+export const codeOfClosure = (fun: Term): ((args: Tuple) => Term) | undefined =>
+  CODE.get((fun as Fun | null)?.env as Tuple);
 
 /** Unwinds a recursion to the outermost call of the function that repeats. */
 class TooDeep extends Error {
@@ -48,12 +49,16 @@ export function invoke(run: Evaluation, own: UserFunction, name: string, args: T
     const chosen = choose(own.clauses, args, ({ env }) => env);
     if (chosen !== undefined) return evaluate(...chosen);
     const given = args.map((arg) => describe(arg)).join(", ");
-    return name === "fn" ? error("function_clause") : raiseMessage("ArgumentError", `no clause matches ${name}(${given})`);
+    return name === "fn"
+      ? error("function_clause")
+      : raiseMessage("ArgumentError", `no clause matches ${name}(${given})`);
   } catch (thrown) {
     // The engine's own stack may end first.
     const overflow = thrown instanceof RangeError ? new TooDeep(stack) : thrown;
     if (!(overflow instanceof TooDeep) || overflow.depth !== depth) throw overflow;
-    run.note(`${name}/${args.length} recurses too deeply, and was stopped as an endless loop; its result is not known.`);
+    run.note(
+      `${name}/${args.length} recurses too deeply, and was stopped as an endless loop; its result is not known.`,
+    );
     return run.resultOf(name, args);
   } finally {
     stack.length = depth;

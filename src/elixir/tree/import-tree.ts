@@ -23,13 +23,18 @@ export interface Switch {
 export interface ImportedTree {
   /** In the format of docs/your-tree.md. */
   readonly json: string;
+  readonly assumptions: readonly string[];
   readonly switches: readonly Switch[];
 }
 
 /** For all evaluations after the first. Assumptions that there was no time to flip are stated without their effect. */
-const SEARCH_STEPS_MAX = 6_000_000;
+const SEARCH_STEPS_MAX = 5_000_000;
 const REPAIR_ROUNDS = 12;
 const REPAIR_QUESTIONS = 12;
+const QUESTIONS_PER_FAILURE = 4;
+/** How bad an outcome is, in errors that were passed over. */
+const EMPTY_TREE = 1_000;
+const NO_TREE = 2_000;
 /** How many assumptions may have to be flipped together before the tree changes. */
 const LOOKAHEAD = 3;
 const NAMES_SHOWN = 12;
@@ -48,8 +53,14 @@ function differenceOf(before: TreeNode, after: TreeNode): string | undefined {
   if (JSON.stringify(before) === JSON.stringify(after)) return undefined;
   const [old = [], now = []] = [before, after].map((root) => nodesOf(root).map(({ id }) => id));
   const [added, removed] = [now.filter((id) => !old.includes(id)), old.filter((id) => !now.includes(id))];
-  const parts = [added.length > 0 && `adds ${listed(added)}`, removed.length > 0 && `removes ${listed(removed)}`];
-  return parts.filter(Boolean).join(" and ") || (old.length === now.length ? "changes options or order" : "changes the number of children");
+  const parts = [
+    added.length > 0 && `adds ${listed(added)}`,
+    removed.length > 0 && `removes ${listed(removed)}`,
+  ];
+  return (
+    parts.filter(Boolean).join(" and ") ||
+    (old.length === now.length ? "changes options or order" : "changes the number of children")
+  );
 }
 
 class Search {
@@ -70,22 +81,34 @@ class Search {
     return outcome;
   }
 
-  /** An assumption under which the code fails or starts nothing is the wrong one. Those in `fixed` are the user's. */
-  repair(root: Root, start: ReadonlySet<string>, fixed: readonly string[]): readonly [Outcome, ReadonlySet<string>] {
+  /** An assumption under which the code fails or starts nothing is the wrong one. Those in `fixed` are not changed. */
+  repair(
+    root: Root,
+    start: ReadonlySet<string>,
+    fixed: readonly string[],
+    tolerated = 0,
+  ): readonly [Outcome, ReadonlySet<string>] {
     const troubleOf = (one: Outcome): number =>
-      one.run.failures.length + (one.tree === undefined ? 2_000 : sizeOf(one) === 1 && fixed.length === 0 ? 1_000 : 0);
+      one.run.failures.length +
+      (one.tree === undefined ? NO_TREE : sizeOf(one) === 1 && fixed.length === 0 ? EMPTY_TREE : 0);
     let [best, flips] = [this.evaluate(root, start), start];
     const tried = new Set(fixed);
-    for (let round = 0; round < REPAIR_ROUNDS && troubleOf(best) > 0; round++) {
+    for (let round = 0; round < REPAIR_ROUNDS && troubleOf(best) > tolerated; round++) {
       const { failures, assumptions } = best.run;
-      const recent = failures.flatMap(({ questions }) => questions.slice(0, 3));
-      const all = troubleOf(best) >= 1_000 ? [...assumptions.asked.keys()].reverse() : [];
-      const candidates = [...new Set([...recent, ...all])].filter((id) => !tried.has(id) && !id.startsWith("MIX_ENV="));
+      const recent = failures.flatMap(({ questions }) => questions.slice(0, QUESTIONS_PER_FAILURE));
+      const all = troubleOf(best) >= EMPTY_TREE ? [...assumptions.asked.keys()].reverse() : [];
+      const candidates = [...new Set([...recent, ...all])].filter(
+        (id) => !tried.has(id) && !id.startsWith("MIX_ENV="),
+      );
       const before = best;
       for (const id of candidates.slice(0, REPAIR_QUESTIONS)) {
         if (!this.hasTime) break;
         const other = this.evaluate(root, toggled(flips, id));
-        const hasMovedOn = other.tree === undefined && best.error !== undefined && other.error !== best.error && other.run.steps > best.run.steps;
+        const hasMovedOn =
+          other.tree === undefined &&
+          best.error !== undefined &&
+          other.error !== best.error &&
+          other.run.steps > best.run.steps;
         if (troubleOf(other) >= troubleOf(best) && !hasMovedOn) continue;
         [best, flips] = [other, toggled(flips, id)];
         tried.add(id);
@@ -99,16 +122,22 @@ class Search {
   /** What flipping an assumption does; undefined if it changes nothing, or only makes the code fail. */
   effectOf(root: Root, base: Outcome, flips: ReadonlySet<string>, id: string, depth = 1): string | undefined {
     if (!this.hasTime) return "may change the tree";
-    const next = toggled(flips, id);
-    const other = this.evaluate(root, next);
+    const [other, next] = this.repair(root, toggled(flips, id), [id], base.run.failures.length);
     if (base.tree === undefined || other.tree === undefined) return undefined;
     const difference = differenceOf(base.tree.root, other.tree.root);
-    if (difference !== undefined) return other.run.failures.length > base.run.failures.length && sizeOf(other) === sizeOf(base) ? undefined : difference;
+    if (difference !== undefined)
+      return other.run.failures.length > base.run.failures.length && sizeOf(other) === sizeOf(base)
+        ? undefined
+        : difference;
     const { notes } = base.tree;
     if (other.tree.notes.some((note) => note.includes("left out the children") && !notes.includes(note)))
       return "adds children that are known only at run time";
-    const revealed = [...other.run.assumptions.asked.keys()].filter((one) => !base.run.assumptions.asked.has(one));
-    const matters = depth < LOOKAHEAD && revealed.some((one) => this.effectOf(root, other, next, one, depth + 1) !== undefined);
+    const revealed = [...other.run.assumptions.asked.keys()].filter(
+      (one) => !base.run.assumptions.asked.has(one),
+    );
+    const matters =
+      depth < LOOKAHEAD &&
+      revealed.some((one) => this.effectOf(root, other, next, one, depth + 1) !== undefined);
     return matters ? "leads to further assumptions" : undefined;
   }
 }
@@ -134,63 +163,122 @@ function candidateOf(search: Search, alternatives: readonly Root[]): Candidate {
 /** The other trees of the project, which the largest one does not contain. */
 function otherRoots(candidates: readonly Candidate[], chosen: Candidate): Switch[] {
   const [largest] = candidates;
-  const inside = new Set([...(largest?.outcome.tree?.supervisors ?? [])].map(({ place }) => placeText(place)));
+  const inside = new Set(
+    [...(largest?.outcome.tree?.supervisors ?? [])].map(({ place }) => placeText(place)),
+  );
   return candidates.slice(1).flatMap((one) => {
     const [first] = one.outcome.tree?.supervisors ?? [];
     const name = moduleText(one.root.module);
     if (first === undefined || (inside.has(placeText(first.place)) && one !== chosen)) return [];
-    const text = one === chosen
-      ? `${placeText(first.place)}: the tree begins at ${name}. Flipped, it begins at ${largest?.outcome.tree?.root.id}.`
-      : `${placeText(first.place)}: ${name} has a tree of its own, which is left out. Flipped, the tree begins there.`;
+    const text =
+      one === chosen
+        ? `${placeText(first.place)}: the tree begins at ${name}. Flipped, it begins at ${largest?.outcome.tree?.root.id}.`
+        : `${placeText(first.place)}: ${name} has a tree of its own, which is left out. Flipped, the tree begins there.`;
     return { id: rootId(one), text, isFlipped: one === chosen };
   });
 }
 
 function whyNoTree({ error, run, tree }: Outcome): string {
-  const reason = tree === undefined ? "found no children = [...] and no call of Supervisor.start_link or Supervisor.init" : "none of the children is known";
-  return error ?? [`${reason}.`, ...run.notes, ...(tree?.notes ?? [])].join(" ").replace(/\.$/, "");
+  const reason =
+    tree === undefined
+      ? "found no children = [...] and no call of Supervisor.start_link or Supervisor.init"
+      : "none of the children is known";
+  const erlang =
+    run.sources.erlang.length > 0
+      ? ["Erlang is not read; dump the running application with dump_tree.exs."]
+      : [];
+  return (
+    error ?? [`${reason}.`, ...run.notes, ...(tree?.notes ?? []), ...erlang].join(" ").replace(/\.$/, "")
+  );
 }
 
 function read(sources: Sources, wanted: readonly string[]): Result<ImportedTree> {
   const search = new Search(sources);
   const rank = ({ outcome }: Candidate): number => sizeOf(outcome) + (outcome.error === undefined ? 0 : 1.5);
-  const candidates = findRoots(sources).map((alternatives) => candidateOf(search, alternatives)).toSorted((a, b) => rank(b) - rank(a));
-  const chosen = candidates.find((one) => rootId(one) === wanted.findLast((id) => id.startsWith("root="))) ?? (candidates[0] as Candidate);
+  const candidates = findRoots(sources)
+    .map((alternatives) => candidateOf(search, alternatives))
+    .toSorted((a, b) => rank(b) - rank(a));
+  const chosen =
+    candidates.find((one) => rootId(one) === wanted.findLast((id) => id.startsWith("root="))) ??
+    (candidates[0] as Candidate);
   const own = wanted.filter((id) => id !== rootId(chosen));
-  const [outcome, flips] = own.length === 0 ? [chosen.outcome, chosen.flips] : search.repair(chosen.root, own.reduce(toggled, chosen.flips), own);
+  const [outcome, flips] =
+    own.length === 0
+      ? [chosen.outcome, chosen.flips]
+      : search.repair(chosen.root, own.reduce(toggled, chosen.flips), own);
   const { run, tree } = outcome;
-  const isAllLeftOut = sizeOf(outcome) === 1 && [...(tree?.supervisors ?? [])][0]?.children.some(({ spec }) => spec === undefined);
+  const isAllLeftOut =
+    sizeOf(outcome) === 1 &&
+    [...(tree?.supervisors ?? [])][0]?.children.some(({ spec }) => spec === undefined);
   if (tree === undefined || isAllLeftOut) return err(whyNoTree(outcome));
-  const questions = [...run.assumptions.asked.values()].toSorted((a, b) => (a.place.file === b.place.file ? a.place.line - b.place.line : a.place.file < b.place.file ? -1 : 1));
-  const stray = own.find((id) => !run.assumptions.asked.has(id) && !chosen.outcome.run.assumptions.asked.has(id));
+  const questions = [...run.assumptions.asked.values()].toSorted((a, b) =>
+    a.place.file === b.place.file
+      ? a.place.line - b.place.line || (a.id < b.id ? -1 : 1)
+      : a.place.file < b.place.file
+        ? -1
+        : 1,
+  );
+  const stray = own.find(
+    (id) => !run.assumptions.asked.has(id) && !chosen.outcome.run.assumptions.asked.has(id),
+  );
   const switches: Switch[] = [];
   const immaterial: Question[] = [];
   for (const question of questions) {
     const { id, place, subject, claim } = question;
     const isFlipped = own.includes(id);
-    const effect = search.effectOf(chosen.root, outcome, flips, id) ?? (isFlipped ? "changes nothing" : undefined);
+    const effect =
+      search.effectOf(chosen.root, outcome, flips, id) ?? (isFlipped ? "changes nothing" : undefined);
     if (effect === undefined) immaterial.push(question);
-    else switches.push({ id, isFlipped, text: `${placeText(place)}: assumed that ${subject} ${claim}. The opposite ${effect}.` });
+    else
+      switches.push({
+        id,
+        isFlipped,
+        text: `${placeText(place)}: assumed that ${subject} ${claim}. The opposite ${effect}.`,
+      });
   }
   switches.push(...otherRoots(candidates, chosen));
   if (stray !== undefined) {
-    const nearest = nearestName(stray, switches.map(({ id }) => id));
-    return err(`there is no assumption ${stray} to flip${nearest === undefined ? "" : `; did you mean ${nearest}?`}`);
+    const nearest = nearestName(
+      stray,
+      switches.map(({ id }) => id),
+    );
+    return err(
+      `there is no assumption ${stray} to flip${nearest === undefined ? "" : `; did you mean ${nearest}?`}`,
+    );
   }
-  const failed = candidates.filter((one) => one !== chosen && one.root.isApplication && one.outcome.tree === undefined);
-  const subjects = [...new Set(immaterial.map(({ subject }) => subject))];
+  const failed = candidates.filter(
+    (one) => one !== chosen && one.root.isApplication && one.outcome.tree === undefined,
+  );
+  const subjects = [...new Set(immaterial.map(({ subject }) => subject.replace(/^is_\w+\((.*)\)$/, "$1")))];
   const assumptions = new Set([
     ...switches.map(({ text }) => text),
     ...run.notes,
-    ...failed.map((one) => `The application ${moduleText(one.root.module)} is left out: ${whyNoTree(one.outcome)}.`),
+    ...failed.map(
+      (one) => `The application ${moduleText(one.root.module)} is left out: ${whyNoTree(one.outcome)}.`,
+    ),
     ...tree.notes,
-    ...(subjects.length > 0 ? [`These are not known either, but no other branch on them starts another tree: ${listed(subjects)}.`] : []),
+    ...(sources.erlang.length > 0
+      ? [
+          `Erlang is not read, so these files are left out: ${listed(sources.erlang)}. For their processes, dump the running application with dump_tree.exs.`,
+        ]
+      : []),
+    ...(subjects.length > 0
+      ? [`These are not known either, but flipping one of them gives no other tree: ${listed(subjects)}.`]
+      : []),
   ]);
-  return ok({ json: JSON.stringify({ ...tree.root, assumptions: [...assumptions] }), switches });
+  return ok({
+    json: JSON.stringify({ ...tree.root, assumptions: [...assumptions] }),
+    assumptions: [...assumptions],
+    switches,
+  });
 }
 
 /** `flips` are ids of switches. */
-export function importTree(files: readonly ProjectFile[], parse: Parse, flips: readonly string[]): Result<ImportedTree> {
+export function importTree(
+  files: readonly ProjectFile[],
+  parse: Parse,
+  flips: readonly string[],
+): Result<ImportedTree> {
   const before = activate(EMPTY_PROGRAM);
   try {
     return atCompileTime(() => read(new Sources(files, parse), [...new Set(flips)]));

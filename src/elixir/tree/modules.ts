@@ -40,10 +40,17 @@ import {
 } from "./evaluation.ts";
 import { invoke } from "./functions.ts";
 
+/** A clause is matched in a copy of it. */
+const NO_VARIABLES = new Map<string, Term>();
+const DEFINITION_STEPS = 10;
 const IGNORED_ATTRIBUTES = /^(spec|typep?|opaque|(macro)?callback|(module|type)?doc|impl|derive|dialyzer)$/;
 
 export function astOfTerm(term: Term, line: number, origin: { module?: string; counter?: number } = {}): Ast {
-  return fromTerm(term, { ...origin, line, refuse: () => raiseMessage("ArgumentError", "invalid quoted expression") });
+  return fromTerm(term, {
+    ...origin,
+    line,
+    refuse: () => raiseMessage("ArgumentError", "invalid quoted expression"),
+  });
 }
 
 /** An error in one statement of a module or a configuration file does not concern the others. */
@@ -121,7 +128,13 @@ function withFragments(node: Call, env: Env): Call {
   }
   const [template, holes] = TEMPLATES.get(node) as readonly [Ast, readonly Ast[]];
   if (holes.length === 0) return node;
-  return astOfTerm(fill(template, holes.map((hole) => evaluate(hole, env))), node.line) as Call;
+  return astOfTerm(
+    fill(
+      template,
+      holes.map((hole) => evaluate(hole, env)),
+    ),
+    node.line,
+  ) as Call;
 }
 
 function defineDefaults(name: string, parameters: readonly Ast[], isMacro: boolean, env: Env): void {
@@ -152,13 +165,16 @@ const define: Form = (written, outer) => {
   const isMacro = String(node.target).startsWith("defmacro");
   const isNew = earlier === undefined || earlier.isOverridable === true || earlier.run !== undefined;
   const own = isNew ? { isMacro, clauses: [], overridden: earlier } : earlier;
-  const scope = outer.scope.child({ line: node.line });
-  const env: Env = { ...outer, scope, variables: new Map(), function: { attributes, own } };
+  const { run, module, scope, imports } = outer;
+  const { line } = node;
+  const env: Env = { run, module, scope, imports, variables: NO_VARIABLES, function: { attributes, own } };
+  run.spend(DEFINITION_STEPS);
   const patterns = parameters.map((one) => (isCall(one, "\\\\", 2) ? argument(one, 0) : one));
   const blocks = keywordsIn(node.args[1]);
   const body = blocks?.size === 1 ? blocks.get("do") : blocks && call("try", [argument(node, 1)], node.line);
-  if (String(node.target).startsWith("defguard")) own.clauses.push({ patterns, guard: undefined, body: guard ?? NIL, env });
-  else if (body !== undefined) own.clauses.push({ patterns, guard, body, env });
+  if (String(node.target).startsWith("defguard"))
+    own.clauses.push({ patterns, guard: undefined, body: guard ?? NIL, env, line });
+  else if (body !== undefined) own.clauses.push({ patterns, guard, body, env, line });
   functions.set(key, own);
   defineDefaults(name, parameters, isMacro, env);
   return [name, parameters.length];
@@ -213,7 +229,9 @@ const directive: Form = (node, env) => {
 
 const defstruct: Form = (node, env) => {
   const { module } = env;
-  const fields = (itemsOf(evaluate(argument(node, 0), env)) ?? []).map((one) => (isTuple(one) ? one : [one, null]));
+  const fields = (itemsOf(evaluate(argument(node, 0), env)) ?? []).map((one) =>
+    isTuple(one) ? one : [one, null],
+  );
   const marks = node.target === "defexception" ? [["__exception__", true]] : [];
   const entries = [...fields, ...marks, ["__struct__", module.name]] as Entry[];
   module.struct = mapOf(entries);
@@ -231,7 +249,9 @@ const defoverridable: Form = (node, env) => {
 };
 
 export const MODULE_FORMS: Readonly<Record<string, Form>> = {
-  ...Object.fromEntries(["def", "defp", "defmacro", "defmacrop", "defguard", "defguardp"].map((kind) => [kind, define])),
+  ...Object.fromEntries(
+    ["def", "defp", "defmacro", "defmacrop", "defguard", "defguardp"].map((kind) => [kind, define]),
+  ),
   defmodule,
   defstruct,
   defexception: defstruct,

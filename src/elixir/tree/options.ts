@@ -10,7 +10,9 @@ import { describe, isSpread, itemsOrSpread, type Unknown } from "./unknown.ts";
 /** What the known entries say; undefined if none has the key. */
 export function knownOption(options: Term, key: Term): Term {
   if (isMap(options)) return mapGet(options, key);
-  const pair = itemsOrSpread(options)?.find((item) => isTuple(item) && item.length === 2 && same(item[0], key));
+  const pair = itemsOrSpread(options)?.find(
+    (item) => isTuple(item) && item.length === 2 && same(item[0], key),
+  );
   return isTuple(pair) ? pair[1] : undefined;
 }
 
@@ -18,7 +20,9 @@ export function knownOption(options: Term, key: Term): Term {
 export function optionIn(run: Evaluation, options: Term, key: Term, otherwise: Term = null): Term {
   const known = knownOption(options, key);
   const value = known === undefined ? otherwise : known;
-  const first = itemsOrSpread(options)?.find((item) => isSpread(item) || (isTuple(item) && same(item[0], key)));
+  const first = itemsOrSpread(options)?.find(
+    (item) => isSpread(item) || (isTuple(item) && same(item[0], key)),
+  );
   if (first === undefined || isTuple(first)) return value;
   return run.assumptions.setting(`${(first as Unknown).label}[${describe(key)}]`, value);
 }

@@ -23,7 +23,7 @@ import { head, itemsOf, tail } from "../terms/lists.ts";
 import { mapGet } from "../terms/maps.ts";
 import { same } from "../terms/order.ts";
 import { type Clause, type Env, evaluate, inner, locate } from "./evaluation.ts";
-import { describe, isSpread, isUnknown, type Unknown } from "./unknown.ts";
+import { briefly, describe, isSpread, isUnknown, type Unknown } from "./unknown.ts";
 
 interface Match {
   readonly env: Env;
@@ -54,10 +54,17 @@ function doubt(pattern: Ast, value: Unknown, { env, bound, doubts }: Match): tru
   const { run } = env;
   const shape = shapeOf(pattern);
   for (const variable of variablesIn(pattern))
-    bound.set(keyOf(variable), run.unknown(`${variable.name} of ${value.label}`));
-  const isLikely = !run.assumptions.isUnset(value) && !/^(\{:error\b|")/.test(shape);
+    bound.set(keyOf(variable), run.unknown(`${variable.name} of ${briefly(value)}`));
+  const isLikely =
+    !run.assumptions.isUnset(value) && !value.isEmptyByDefault && !/^(\{:error\b|")/.test(shape);
   doubts.push((preferred) =>
-    run.assumptions.ask(value.label, shape, preferred ?? isLikely, `matches ${shape}`, `does not match ${shape}`),
+    run.assumptions.ask(
+      value.label,
+      shape,
+      preferred ?? isLikely,
+      `matches ${shape}`,
+      `does not match ${shape}`,
+    ),
   );
   return true;
 }
@@ -70,7 +77,9 @@ function matchValue(expected: Term, value: Term, { env, doubts }: Match): boolea
 
 function matchList(items: readonly Ast[], value: Term, state: Match): boolean {
   const last = items.at(-1);
-  const [leading, end] = isCall(last, "|", 2) ? [[...items.slice(0, -1), argument(last, 0)], argument(last, 1)] : [items];
+  const [leading, end] = isCall(last, "|", 2)
+    ? [[...items.slice(0, -1), argument(last, 0)], argument(last, 1)]
+    : [items];
   let rest = value;
   for (const [index, item] of leading.entries()) {
     if (!isCons(rest)) return false;
@@ -142,10 +151,16 @@ function matchOne(pattern: Ast, given: Term, state: Match): boolean {
     return true;
   }
   if (isCall(pattern, "=", 2)) return pattern.args.every((side) => matchOne(side, value, state));
-  const isContainer = pattern.kind === "list" ? pattern.items.length > 0 : ["{}", "%{}", "%"].some((form) => isCall(pattern, form));
-  if (!isContainer && variablesIn(pattern).length === 0) return matchValue(evaluate(pattern, env), value, state);
+  const isContainer =
+    pattern.kind === "list"
+      ? pattern.items.length > 0
+      : ["{}", "%{}", "%"].some((form) => isCall(pattern, form));
+  if (!isContainer && variablesIn(pattern).length === 0)
+    return matchValue(evaluate(pattern, env), value, state);
   if (isUnknown(value)) return doubt(pattern, value, state);
-  return pattern.kind === "list" ? matchList(pattern.items, value, state) : matchCall(pattern as Call, value, state);
+  return pattern.kind === "list"
+    ? matchList(pattern.items, value, state)
+    : matchCall(pattern as Call, value, state);
 }
 
 function matchAll(patterns: readonly Ast[], values: Tuple, state: Match): boolean {
@@ -153,7 +168,13 @@ function matchAll(patterns: readonly Ast[], values: Tuple, state: Match): boolea
 }
 
 /** Binds the variables in `env`. Where a mismatch could only raise, `isRequired` takes every doubt as settled. */
-export function matches(patterns: readonly Ast[], values: Tuple, env: Env, isRequired: boolean, preferred?: boolean): boolean {
+export function matches(
+  patterns: readonly Ast[],
+  values: Tuple,
+  env: Env,
+  isRequired: boolean,
+  preferred?: boolean,
+): boolean {
   const state: Match = { env, bound: new Map(), doubts: [] };
   const { place } = env.run;
   const isPossible = matchAll(patterns, values, state);
@@ -199,12 +220,15 @@ export function choose<One extends Clause>(
   envOf: (clause: One) => Env,
   isTotal = true,
 ): readonly [Ast, Env] | undefined {
+  const lastUseful = clauses.findLastIndex(({ body }) => !alwaysRaises(body));
   for (const [index, clause] of clauses.entries()) {
+    envOf(clause).run.spend(1);
     const env = inner(envOf(clause));
-    const isLast = isTotal && clauses.slice(index + 1).every(({ body }) => alwaysRaises(body));
+    const isLast = isTotal && index >= lastUseful;
     const preferred = alwaysRaises(clause.body) ? false : undefined;
-    if (env.function?.own.clauses.includes(clause as never)) locate(env, env.scope.line);
-    if (matches(clause.patterns, args, env, isLast, preferred) && passes(clause.guard, env)) return [clause.body, env];
+    locate(env, clause.line ?? 0);
+    if (matches(clause.patterns, args, env, isLast, preferred) && passes(clause.guard, env))
+      return [clause.body, env];
   }
   return undefined;
 }

@@ -12,10 +12,13 @@ import { knownOption } from "./options.ts";
 import { describe } from "./unknown.ts";
 
 function isLoaded(run: Evaluation, module: Term): boolean {
-  const isHere = run.findModule(module) !== undefined || (typeof module === "string" && isLibraryModule(module));
+  const isHere =
+    run.findModule(module) !== undefined || (typeof module === "string" && isLibraryModule(module));
   // Tools are not part of a release.
   const isLikely = !/^(IEx|Mix|ExUnit)\b/.test(describe(module));
-  return isHere || run.assumptions.ask(describe(module), "loaded", isLikely, "is available", "is not available");
+  return (
+    isHere || run.assumptions.ask(describe(module), "loaded", isLikely, "is available", "is not available")
+  );
 }
 
 const ensure: StandIn = (run, [module]) => (isLoaded(run, module) ? ["module", module] : ["error", "nofile"]);
@@ -23,7 +26,9 @@ const ensure: StandIn = (run, [module]) => (isLoaded(run, module) ? ["module", m
 const applyAny: StandIn = (run, args) => {
   const given = itemsOf(args.at(-1));
   if (given !== undefined && args.length === 2) return applyFun(run, args[0], given);
-  return given !== undefined && typeof args[1] === "string" ? run.apply(args[0], args[1], given) : run.resultOf("apply", args);
+  return given !== undefined && typeof args[1] === "string"
+    ? run.apply(args[0], args[1], given)
+    : run.resultOf("apply", args);
 };
 
 const build: StandIn = (run, [module, fields = EMPTY]) => {
@@ -40,7 +45,9 @@ const raising =
 const isExported: StandIn = (run, [module, name, arity]: Tuple) => {
   const key = `${describe(name).slice(1)}/${describe(arity)}`;
   const found = run.findModule(module)?.functions.has(key);
-  return found ?? run.assumptions.ask(describe(module), key, false, `exports ${key}`, `does not export ${key}`);
+  return (
+    found ?? run.assumptions.ask(describe(module), key, false, `exports ${key}`, `does not export ${key}`)
+  );
 };
 
 export const REFLECTION: Readonly<Record<string, StandIn>> = {
@@ -75,5 +82,6 @@ export const REFLECTION: Readonly<Record<string, StandIn>> = {
     module.accumulating.add(String(key));
     return "ok";
   },
-  "Module.defines?": (run, [module, pair]) => run.findModule(module)?.functions.has((pair as Tuple).join("/")) === true,
+  "Module.defines?": (run, [module, pair]) =>
+    run.findModule(module)?.functions.has((pair as Tuple).join("/")) === true,
 };

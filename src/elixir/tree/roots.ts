@@ -4,10 +4,21 @@ import type { Term } from "../../engine/kernel/index.ts";
 import { keyOf } from "../compiler/scope.ts";
 import type { ProjectFile } from "../project/bundle.ts";
 import { ANY, type Ast, isCall } from "../syntax/ast.ts";
+import { CompileError } from "../syntax/compile-error.ts";
 import { isList, isTuple, moduleText } from "../terms/kinds.ts";
 import { EMPTY, itemsOf } from "../terms/lists.ts";
 import { apply } from "./calls.ts";
-import { type Env, Evaluation, evaluate, type Process, Refusal, TOP_LEVEL, topLevelOf, type UserFunction, type UserModule } from "./evaluation.ts";
+import {
+  type Env,
+  Evaluation,
+  evaluate,
+  type Process,
+  Refusal,
+  TOP_LEVEL,
+  topLevelOf,
+  type UserFunction,
+  type UserModule,
+} from "./evaluation.ts";
 import { evaluateExpression } from "./expressions.ts";
 import { invoke } from "./functions.ts";
 import { findModule, loadFile } from "./modules.ts";
@@ -34,7 +45,7 @@ export interface Outcome {
 }
 
 const INTERPRETER = { evaluate: evaluateExpression, apply, findModule };
-const IS_APPLICATION = /\b(use|@behaviour)[ (]+Application\b|\bdef start\(\s*(_|type|:normal)/;
+const IS_APPLICATION = /^\s{0,80}(use|@behaviour)[ (]+Application\b|\bdo use Application\b/m;
 const STARTS_SUPERVISOR = /[Ss]upervisor\.(start_link|init)\b|\bsupervise\(|\bchildren\b/;
 const FILES_MAX = 60;
 
@@ -48,7 +59,7 @@ function runScripts(run: Evaluation): readonly [Env, Term] | undefined {
     try {
       statements = run.sources.statementsOf(source);
     } catch (thrown) {
-      if (run.sources.scripts.length === 1) throw thrown;
+      if (run.sources.scripts.length === 1 || IS_APPLICATION.test(source.text)) throw thrown;
       run.notes.add(`${run.fail(thrown)}. This file is left out.`);
       run.loadedFiles.add(source);
       continue;
@@ -57,7 +68,8 @@ function runScripts(run: Evaluation): readonly [Env, Term] | undefined {
     run.loadedFiles.add(source);
     const env = topLevelOf(run, source);
     run.modules.set(TOP_LEVEL, env.module);
-    const isHeader = (ast: Ast): boolean => isDefinition(ast) || ["@", "alias", "import", "use"].some((form) => isCall(ast, form));
+    const isHeader = (ast: Ast): boolean =>
+      isDefinition(ast) || ["@", "alias", "import", "use"].some((form) => isCall(ast, form));
     const ordered = [...statements.filter(isHeader), ...statements.filter((one) => !isHeader(one))];
     last = [env, ordered.map((statement) => evaluate(statement, env)).at(-1)];
   }
@@ -84,15 +96,20 @@ function applicationsOf(run: Evaluation): Map<Term, Term> {
 function mentions(ast: Ast, name: RegExp): boolean {
   if (ast.kind === "literal") return typeof ast.value === "string" && name.test(ast.value);
   if (ast.kind === "variable") return name.test(ast.name);
-  const parts = ast.kind === "list" ? ast.items : [...ast.args, ...(typeof ast.target === "string" ? [] : [ast.target])];
+  const parts =
+    ast.kind === "list" ? ast.items : [...ast.args, ...(typeof ast.target === "string" ? [] : [ast.target])];
   return parts.some((part) => mentions(part, name));
 }
 
 /** The functions from which a module's tree may begin, likeliest first. */
 function entriesOf({ name, source, functions, behaviours }: UserModule): Root[] {
-  const supervises = (own: UserFunction): boolean => own.clauses.some(({ body }) => mentions(body, /Supervisor$|^supervisor$|^children$/));
-  const keys = [...functions].flatMap(([key, own]) => (!own.isMacro && supervises(own) && key !== "child_spec/1" ? key : []));
-  const isApplication = functions.has("start/2") && (behaviours.has("Elixir.Application") || keys.includes("start/2"));
+  const supervises = (own: UserFunction): boolean =>
+    own.clauses.some(({ body }) => mentions(body, /Supervisor$|^supervisor$|^children$/));
+  const keys = [...functions].flatMap(([key, own]) =>
+    !own.isMacro && supervises(own) && key !== "child_spec/1" ? key : [],
+  );
+  const isApplication =
+    functions.has("start/2") && (behaviours.has("Elixir.Application") || keys.includes("start/2"));
   if (isApplication) return [{ module: name, key: "start/2", source, isApplication }];
   if (keys.length === 0) return [];
   const starts = [...functions.keys()].filter((key) => key.startsWith("start_link/")).toSorted();
@@ -114,17 +131,25 @@ export function findRoots(sources: Sources): readonly (readonly Root[])[] {
   try {
     loadConfiguration(run);
     const named = [...applicationsOf(run).keys()].flatMap((name) => run.findModule(name) ?? []);
-    if (named.length > 0) return named.map(({ name, source }) => [{ module: name, key: "start/2", source, isApplication: true }]);
+    if (named.length > 0)
+      return named.map(({ name, source }) => [{ module: name, key: "start/2", source, isApplication: true }]);
     try {
       runScripts(run);
     } catch (thrown) {
+      if (thrown instanceof CompileError) throw thrown;
       // The evaluation of each root meets it again.
       run.fail(thrown);
     }
-    const applications = modulesIn(run, IS_APPLICATION).map(entriesOf).filter(([first]) => first?.isApplication);
+    const applications = modulesIn(run, IS_APPLICATION)
+      .map(entriesOf)
+      .filter(([first]) => first?.isApplication);
     if (applications.length > 0) return applications;
     const hasMany = sources.code.length > FILES_MAX;
-    const others = modulesIn(run, hasMany ? /Supervisor\.(start_link|init)\b/ : STARTS_SUPERVISOR).map(entriesOf);
+    const others = modulesIn(run, hasMany ? /Supervisor\.(start_link|init)\b/ : STARTS_SUPERVISOR).map(
+      entriesOf,
+    );
+    const plain = others.filter(([first]) => first?.isApplication);
+    if (plain.length > 0) return plain;
     return [[{ module: TOP_LEVEL }], ...others.filter((entries) => entries.length > 0)];
   } catch (thrown) {
     throw thrown instanceof Refusal ? thrown : new Refusal(run.fail(thrown));
@@ -137,7 +162,7 @@ function callRoot(run: Evaluation, { module, key = "", source, isApplication }: 
   const own = run.findModule(module)?.functions.get(key);
   const [name = "", arity] = key.split("/");
   const [clause] = own?.clauses ?? [];
-  run.place = { file: source?.file ?? "", line: clause?.env.scope.line ?? 1 };
+  run.place = { file: source?.file ?? "", line: clause?.line ?? 1 };
   const args = Array.from({ length: Number(arity) }, (_, index): Term => {
     const pattern = clause?.patterns[index];
     if (isApplication && (index === 0 || argument !== undefined)) return index === 0 ? "normal" : argument;
@@ -149,15 +174,27 @@ function callRoot(run: Evaluation, { module, key = "", source, isApplication }: 
 /** The supervisor that the root returns, or else the first that it started or described. */
 function rootProcess(run: Evaluation, root: Root, result: Term, top: Env | undefined): Process | undefined {
   const returned = processIn(run, result);
-  const started = returned?.flags === undefined ? [...run.processes.values()].find(({ flags }) => flags !== undefined) : returned;
+  const started =
+    returned?.flags === undefined
+      ? [...run.processes.values()].find(({ flags }) => flags !== undefined)
+      : returned;
   if (started !== undefined) return started;
   const variable = (name: string): Term => top?.variables.get(keyOf({ ...ANY, name }));
   const isFragment = root.key === undefined;
-  const listed = isFragment ? (variable("children") ?? (isList(result) ? result : undefined)) : run.handedOver?.[0];
-  const isInitialised = isTuple(result) && isTuple(result[1]) && result[1].length === 2 && root.key === "init/1";
+  const listed = isFragment
+    ? (variable("children") ?? (isList(result) ? result : undefined))
+    : run.handedOver?.[0];
+  const isInitialised =
+    isTuple(result) && isTuple(result[1]) && result[1].length === 2 && root.key === "init/1";
   if (run.initialised === undefined && !isInitialised && itemsOf(listed) !== undefined) {
-    if (!isFragment) run.note("the list named children is taken as the tree, although the function that gets it is not here.");
-    run.apply("Elixir.Supervisor", "init", [listed, (isFragment ? variable("opts") : run.handedOver?.[1]) ?? EMPTY]);
+    if (!isFragment)
+      run.note(
+        "the list named children is taken as the tree, although the function that gets it is not here.",
+      );
+    run.apply("Elixir.Supervisor", "init", [
+      listed,
+      (isFragment ? variable("opts") : run.handedOver?.[1]) ?? EMPTY,
+    ]);
   }
   return processIn(run, startSupervisor(run, root.module, isInitialised ? result : run.initialised, null));
 }
@@ -177,7 +214,11 @@ export function evaluateRoot(sources: Sources, root: Root, flips: ReadonlySet<st
         run.notes.add(`${placeText(other.place)}: left out a supervisor that is started outside the tree.`);
     return { run, tree };
   } catch (thrown) {
-    if (thrown instanceof RangeError) return { run, error: `${placeText(run.place)}: the code nests too deeply, and was stopped as an endless loop` };
+    if (thrown instanceof RangeError)
+      return {
+        run,
+        error: `${placeText(run.place)}: the code nests too deeply, and was stopped as an endless loop`,
+      };
     return { run, error: thrown instanceof Refusal ? thrown.message : run.fail(thrown) };
   }
 }

@@ -9,7 +9,8 @@ import { loadFile } from "./modules.ts";
 import { knownOption } from "./options.ts";
 import { describe, isUnknown, spreadOf } from "./unknown.ts";
 
-const applicationKey = (app: Term, key: Term): string => `Application.get_env(${describe(app)}, ${describe(key)})`;
+const applicationKey = (app: Term, key: Term): string =>
+  `Application.get_env(${describe(app)}, ${describe(key)})`;
 const variableKey = (name: Term): string => `System.get_env(${describe(name)})`;
 
 function get(run: Evaluation, label: string, otherwise: Term): Term {
@@ -44,7 +45,9 @@ const requireEnv: StandIn = (run, args) =>
 
 function keywordsOf(term: Term): Tuple[] | undefined {
   const items = itemsOf(term);
-  return items?.every((item) => isTuple(item) && typeof item[0] === "string") ? (items as Tuple[]) : undefined;
+  return items?.every((item) => isTuple(item) && typeof item[0] === "string")
+    ? (items as Tuple[])
+    : undefined;
 }
 
 /** Keyword lists are merged deeply, and anything else is replaced. */
@@ -65,28 +68,32 @@ const config: StandIn = (run, [app, ...rest]) => {
 };
 
 const importConfig: StandIn = (run, [path]) => {
-  const wanted = run.place.file.replace(/[^/]*$/, "") + (isBinary(path) ? textOf(path).replace(/^\.\//, "") : describe(path));
+  const wanted =
+    run.place.file.replace(/[^/]*$/, "") +
+    (isBinary(path) ? textOf(path).replace(/^\.\//, "") : describe(path));
   const source = run.sources.configs.find(({ file }) => file === wanted);
   if (source === undefined) run.note(`${wanted} is not here, so its settings are not known.`);
   else if (!run.loadedFiles.has(source)) loadFile(run, source);
   return "ok";
 };
 
-function environment({ assumptions }: Evaluation): string {
-  const isChosen = (name: string): boolean => assumptions.ask("MIX_ENV", name, false, `is ${name}`, `is prod, not ${name}`);
-  return ["dev", "test"].find(isChosen) ?? "prod";
-}
+const environment = ({ assumptions }: Evaluation): string =>
+  assumptions.choose("MIX_ENV", ["prod", "dev", "test"]);
 
-const schedulers: StandIn = ({ assumptions }) => (assumptions.ask("schedulers_online", "8", false, "is 8", "is 4, not 8") ? 8 : 4);
+const schedulers: StandIn = ({ assumptions }) => Number(assumptions.choose("schedulers_online", ["4", "8"]));
 
 /** In the order of a release's start. Without a config.exs, each given file counts unless it is for another environment. */
 export function loadConfiguration(run: Evaluation): void {
   const { configs } = run.sources;
-  const [main] = configs.filter(({ file }) => /(^|\/)config\.exs$/.test(file)).toSorted((a, b) => a.file.length - b.file.length);
+  const [main] = configs
+    .filter(({ file }) => /(^|\/)config\.exs$/.test(file))
+    .toSorted((a, b) => a.file.length - b.file.length);
   const isRuntime = (file: string): boolean => /(^|\/)(runtime|releases)\.exs$/.test(file);
-  const isOther = (file: string): boolean => (/(?:^|\/)(dev|test|prod)\.exs$/.exec(file)?.[1] ?? environment(run)) !== environment(run);
+  const isOther = (file: string): boolean =>
+    (/(?:^|\/)(dev|test|prod)\.exs$/.exec(file)?.[1] ?? environment(run)) !== environment(run);
   const folder = main?.file.replace(/[^/]*$/, "") ?? "";
-  const early = main === undefined ? configs.filter(({ file }) => !isRuntime(file) && !isOther(file)) : [main];
+  const early =
+    main === undefined ? configs.filter(({ file }) => !isRuntime(file) && !isOther(file)) : [main];
   const late = configs.filter(({ file }) => isRuntime(file) && file.startsWith(folder));
   for (const source of [...early, ...late])
     try {
@@ -105,7 +112,9 @@ export const SETTINGS: Readonly<Record<string, StandIn>> = {
   "Application.put_env": (run, [app, key, value]) => put(run, applicationKey(app, key), value),
   "Application.get_all_env": (run, [app]) => {
     const prefix = `Application.get_env(${describe(app)}, :`;
-    const known = [...run.settings].flatMap(([label, value]) => (label.startsWith(prefix) ? [[label.slice(prefix.length, -1), value]] : []));
+    const known = [...run.settings].flatMap(([label, value]) =>
+      label.startsWith(prefix) ? [[label.slice(prefix.length, -1), value]] : [],
+    );
     const rest = run.resultOf("Application.get_all_env", [app]);
     return listOf(isUnknown(rest) ? [...known, spreadOf(rest)] : known);
   },
@@ -114,7 +123,8 @@ export const SETTINGS: Readonly<Record<string, StandIn>> = {
     const found = otherwise.length === 0 ? fetch(run, label) : get(run, label, otherwise[0]);
     return found === "error" && otherwise.length === 0 ? "undefined" : found;
   },
-  "System.get_env": (run, [name, otherwise = null]) => (name === undefined ? undefined : get(run, variableKey(name), otherwise)),
+  "System.get_env": (run, [name, otherwise = null]) =>
+    name === undefined ? undefined : get(run, variableKey(name), otherwise),
   "System.fetch_env!": (run, [name]) => required(run, variableKey(name)),
   "System.fetch_env": (run, [name]) => fetch(run, variableKey(name)),
   "System.put_env": (run, [name, value]) => (value === undefined ? "ok" : put(run, variableKey(name), value)),
@@ -125,6 +135,7 @@ export const SETTINGS: Readonly<Record<string, StandIn>> = {
     const label = `:persistent_term.get(${describe(key)})`;
     return otherwise === undefined ? required(run, label) : get(run, label, otherwise);
   },
+  "Process.whereis": (run, [name]) => get(run, `Process.whereis(${describe(name)})`, null),
   "Mix.env": environment,
   "Config.config_env": environment,
   "Config.config": config,

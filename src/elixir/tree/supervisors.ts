@@ -15,7 +15,12 @@ import { describe, isSpread, isUnknown, itemsOrSpread, placeText, type Unknown }
 /** Above the limits of the tree format, which has the messages for them. */
 const CHILDREN_MAX = 2_000;
 const DEPTH_MAX = 22;
-const FLAGS = { strategy: "strategy", max_restarts: "intensity", max_seconds: "period", auto_shutdown: "auto_shutdown" };
+const FLAGS = {
+  strategy: "strategy",
+  max_restarts: "intensity",
+  max_seconds: "period",
+  auto_shutdown: "auto_shutdown",
+};
 
 function record(run: Evaluation, process: Process): Term {
   const pid = run.unknown(`process ${++run.serial}`);
@@ -28,7 +33,8 @@ export const processIn = (run: Evaluation, result: Term): Process | undefined =>
 
 function flagsOf(run: Evaluation, options: Term): ElixirMap {
   const hidden = itemsOrSpread(options)?.find(isSpread);
-  if (hidden !== undefined) run.note(`${describe(hidden)} is not known, and is taken to set no option of the supervisor.`);
+  if (hidden !== undefined)
+    run.note(`${describe(hidden)} is not known, and is taken to set no option of the supervisor.`);
   const given = Object.entries(FLAGS).map(([option, flag]) => [flag, knownOption(options, option)] as const);
   return Object.fromEntries(given.filter(([, value]) => value !== undefined));
 }
@@ -50,10 +56,20 @@ function startFrom(run: Evaluation, spec: ElixirMap): Child {
   const own = run.findModule(module);
   if (typeof name !== "string" || args === undefined) return { spec, process: undefined };
   // A pasted supervisor often comes without its start_link.
-  const isBare = own?.functions.has("init/1") && !own.functions.has(`${name}/${args.length}`) && /Supervisor\.init\b/.test(own.source.text);
+  const isBare =
+    own?.functions.has("init/1") &&
+    !own.functions.has(`${name}/${args.length}`) &&
+    /Supervisor\.init\b/.test(own.source.text);
   const result = isBare ? startModule(run, module, args[0] ?? EMPTY, null) : run.apply(module, name, args);
-  if (result === "ignore") return { spec, process: undefined, isLeftOut: true, remark: "is left out, because its start returns :ignore" };
-  if (isTuple(result) && result[0] === "error") raiseMessage("RuntimeError", `the start returns ${describe(result)}`);
+  if (result === "ignore")
+    return {
+      spec,
+      process: undefined,
+      isLeftOut: true,
+      remark: "is left out, because its start returns :ignore",
+    };
+  if (isTuple(result) && result[0] === "error")
+    raiseMessage("RuntimeError", `the start returns ${describe(result)}`);
   return { spec, process: processIn(run, result) };
 }
 
@@ -72,7 +88,10 @@ function startChild(run: Evaluation, child: Term): Child {
     const reason = run.fail(thrown);
     const module = isTuple(child) ? child[0] : child;
     spec ??= typeof module === "string" ? { id: module } : undefined;
-    const remark = spec === undefined ? `${reason}, so it is left out.` : `runs as one worker, because its start could not be evaluated (${reason})`;
+    const remark =
+      spec === undefined
+        ? `${reason}, so it is left out.`
+        : `runs as one worker, because its start could not be evaluated (${reason})`;
     return { spec, process: undefined, remark };
   } finally {
     run.place = place;
@@ -82,14 +101,22 @@ function startChild(run: Evaluation, child: Term): Child {
 /** `initialised` is what a supervisor's `init/1` has returned. */
 export function startSupervisor(run: Evaluation, module: Term, initialised: Term, name: Term): Term {
   const [given, list] = isTuple(initialised) && isTuple(initialised[1]) ? initialised[1] : [];
-  if (given === undefined) return initialised === "ignore" ? initialised : run.resultOf(`${describe(module)}.init`, []);
+  if (given === undefined)
+    return initialised === "ignore" ? initialised : run.resultOf(`${describe(module)}.init`, []);
   const { place } = run;
-  const entries = isTuple(given) ? Object.values(FLAGS).map((flag, index) => [flag, given[index]]) : isMap(given) ? entriesOf(given) : [];
+  const entries = isTuple(given)
+    ? Object.values(FLAGS).map((flag, index) => [flag, given[index]])
+    : isMap(given)
+      ? entriesOf(given)
+      : [];
   const flags = new Map(entries as [string, Term][]);
   const isTemplate = flags.get("strategy") === "simple_one_for_one";
   if (isTemplate) flags.set("strategy", "dynamic");
-  const items = itemsOrSpread(list) ?? raiseMessage("ArgumentError", `the children must be a list, got: ${describe(list)}`);
-  if (++run.supervisorDepth > DEPTH_MAX) run.refuse(`${describe(module)} is among its own children, or nested too deeply`);
+  const items =
+    itemsOrSpread(list) ??
+    raiseMessage("ArgumentError", `the children must be a list, got: ${describe(list)}`);
+  if (++run.supervisorDepth > DEPTH_MAX)
+    run.refuse(`${describe(module)} is among its own children, or nested too deeply`);
   const process: Process = { place, module: describe(module), name, flags, children: [] };
   const result = record(run, process);
   for (const item of isTemplate ? [] : items) process.children.push(startChild(run, item));
@@ -104,7 +131,8 @@ function startModule(run: Evaluation, module: Term, argument: Term, name: Term):
 const nameIn = (options: Term): Term => knownOption(options, "name") ?? null;
 
 const startLink: StandIn = (run, [first, second, third]) => {
-  if (third !== undefined || !(isList(first) || isUnknown(first))) return startModule(run, first, second, nameIn(third));
+  if (third !== undefined || !(isList(first) || isUnknown(first)))
+    return startModule(run, first, second, nameIn(third));
   return startSupervisor(run, run.owner(), init(run, [first, second]), nameIn(second));
 };
 
@@ -120,8 +148,15 @@ const startPartitions: StandIn = (run, [options]) => {
   if (typeof count !== "number" || child === undefined) return undefined;
   const name = describe(nameIn(options)).replace(/^:/, "");
   const spec = specOf(run, child);
-  const children = Array.from({ length: Math.min(count, CHILDREN_MAX) }, (_, index) => mapPut(spec, "id", `${name}.${index}`));
-  return startSupervisor(run, "Elixir.PartitionSupervisor", ["ok", [{ strategy: "one_for_one", ...flagsOf(run, options) }, listOf(children)]], nameIn(options));
+  const children = Array.from({ length: Math.min(count, CHILDREN_MAX) }, (_, index) =>
+    mapPut(spec, "id", `${name}.${index}`),
+  );
+  return startSupervisor(
+    run,
+    "Elixir.PartitionSupervisor",
+    ["ok", [{ strategy: "one_for_one", ...flagsOf(run, options) }, listOf(children)]],
+    nameIn(options),
+  );
 };
 
 const startWorker: StandIn = (run) => record(run, { place: run.place, module: "", name: null, children: [] });
@@ -158,7 +193,12 @@ export const SUPERVISORS: Readonly<Record<string, StandIn>> = {
   "Supervisor.Spec.supervise": init,
   ":supervisor.start_link": (run, args) => {
     const [name] = args;
-    return startModule(run, args.at(-2), args.at(-1), args.length === 3 && isTuple(name) ? name.at(-1) : null);
+    return startModule(
+      run,
+      args.at(-2),
+      args.at(-1),
+      args.length === 3 && isTuple(name) ? name.at(-1) : null,
+    );
   },
   "DynamicSupervisor.start_link": startDynamic,
   "DynamicSupervisor.init": initDynamic,

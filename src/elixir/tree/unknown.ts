@@ -17,6 +17,8 @@ export interface Unknown extends Fun {
   readonly place: Place;
   /** Configuration, an environment variable or an option, which is nil unless somebody sets it. */
   readonly isSetting?: boolean;
+  /** A setting whose default is `[]`. */
+  readonly isEmptyByDefault?: boolean;
   /** As an item of a list, it stands for any number of items. */
   readonly isSpread?: boolean;
   /** The known part of a name that was built from it. */
@@ -24,16 +26,22 @@ export interface Unknown extends Fun {
 }
 
 const LABEL_LENGTH_MAX = 160;
+const BRIEF_LENGTH_MAX = 70;
 const ITEMS_SHOWN = 4;
 const TERMS_SEARCHED = 10_000;
 
-export function unknown(text: string, place: Place, traits: Pick<Unknown, "isSetting" | "stem"> = {}): Unknown {
+export function unknown(
+  text: string,
+  place: Place,
+  traits: Pick<Unknown, "isSetting" | "isEmptyByDefault" | "stem"> = {},
+): Unknown {
   const half = LABEL_LENGTH_MAX / 2;
   const label = text.length > LABEL_LENGTH_MAX ? `${text.slice(0, half)}…${text.slice(-half)}` : text;
   return { $: "fun", id: "unknown", arity: 255, env: [stringOf(label)], label, place, ...traits };
 }
 
-export const isUnknown = (term: Term): term is Unknown => (term as Fun | null)?.id === "unknown" && !isMap(term);
+export const isUnknown = (term: Term): term is Unknown =>
+  (term as Fun | null)?.id === "unknown" && !isMap(term);
 export const isSpread = (term: Term): boolean => isUnknown(term) && term.isSpread === true;
 export const spreadOf = (value: Unknown): Unknown => ({ ...value, isSpread: true });
 
@@ -69,4 +77,11 @@ export function describe(term: Term, depth = 3): string {
   return isMap(term) ? "%{…}" : "…";
 }
 
-export const placeText = ({ file, line }: Place): string => (file === "" ? `line ${line}` : `${file}:${line}`);
+/** For use inside another label. */
+export function briefly(term: Term): string {
+  const text = describe(term, 1);
+  return text.length > BRIEF_LENGTH_MAX ? text.replace(/\(.*\)/, "(…)") : text;
+}
+
+export const placeText = ({ file, line }: Place): string =>
+  file === "" ? `line ${line}` : `${file}:${line}`;

@@ -31,6 +31,19 @@ test("killing each child of a dumped application restarts and stops the same pro
   expect(simulated.toSorted()).toEqual(real.toSorted());
 });
 
+test("evaluating a project gives the tree that Elixir starts", () => {
+  const { tree: real } = dumpBy("dump-project.exs");
+  const args = ["export", "--tree", "src/features/own-tree/project", "--until", "1ms", "--format", "journal"];
+  const folder = mkdtempSync(join(tmpdir(), "mabeam-tree-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  execFileSync("node", ["tools/cli.mjs", ...args, "--out", join(folder, "run.json")], { stdio: "pipe" });
+  const { attachments } = JSON.parse(readFileSync(join(folder, "run.json"), "utf8"));
+  const evaluated = readTreeText(Object.values(attachments)[0]).value;
+  expect(processesOf(real)).toHaveLength(13);
+  expect(evaluated.children).toEqual(real.children);
+  expect([evaluated.strategy, evaluated.intensity]).toEqual([real.strategy, real.intensity]);
+});
+
 test("the dump sends nothing but one system message to each supervisor, and notes what it cannot read", () => {
   const { printed, tree } = dumpBy("odd-supervisors.exs");
   expect(printed).toEqual([

@@ -1,26 +1,36 @@
-/** A user's description of a supervision tree, JSON or Elixir, as JSON text. Load it on demand: it brings the parser. */
+/** Tells what a user has given as a supervision tree: JSON, Elixir code, or something that is refused. It needs no compiler. */
 
+import { filesOfBundle, type ProjectFile } from "../../elixir/project/bundle.ts";
+import { isErlangFile, PROJECT_LIMITS, type ProjectLimits } from "../../elixir/project/files.ts";
 import { err, normaliseText, ok, type Result } from "../../engine/base/index.ts";
-import { treeOfModules } from "./child-specs.ts";
-import { modulesOf } from "./modules.ts";
-import { parseElixir } from "./terms.ts";
 
-const CODE_LENGTH_MAX = 200_000;
+export const TREE_LIMITS: ProjectLimits = { files: 4 * PROJECT_LIMITS.files, bytes: 20_000_000 };
+
 /** The fence around code that was copied from a chat or a README. */
 const FENCE = /^[ \t]*```\w*[ \t]*$/gm;
+const ERLANG_MODULE = /^-(module|behaviou?r|export)\s*\(.*\)\s*\./m;
+const DUMP_ADVICE =
+  "dump the running application with dump_tree.exs, and give the JSON file that it writes (docs/your-tree.md)";
 
-export function treeJsonOf(text: string): Result<string> {
-  const unfenced = text.replace(FENCE, "");
-  if (/^\s*\{\s*["}]/.test(unfenced)) return ok(unfenced);
-  if (text.trim() === "") return err("there is no code to import");
-  if (text.length > CODE_LENGTH_MAX) return err(`Elixir code may have at most ${CODE_LENGTH_MAX / 1_000} kB`);
-  const code = normaliseText(text).replace(FENCE, "");
-  const asWritten = parseElixir(code);
-  // Word processors and chats put in typographic quotes and spaces.
-  const parsed = asWritten.ok
-    ? asWritten
-    : parseElixir(code.replace(/[\u201C-\u201E]/g, '"').replace(/[\u00A0\u200B\u202F]/g, " "));
-  if (!parsed.ok) return parsed;
-  const tree = treeOfModules(modulesOf(parsed.value));
-  return tree.ok ? ok(JSON.stringify(tree.value)) : tree;
+export type TreeSource = { readonly json: string } | { readonly files: readonly ProjectFile[] };
+
+/** Adds the way out to a refusal of Erlang files. */
+export function withAdvice(refusal: string): string {
+  return refusal.includes("Erlang is not read") ? `${refusal}; ${DUMP_ADVICE}` : refusal;
+}
+
+/** Pasted text has the file name "". */
+export function treeSourceOf(given: readonly ProjectFile[]): Result<TreeSource> {
+  const [only] = given.length === 1 ? given : [];
+  if (only === undefined)
+    return ok({ files: given.map(({ file, text }) => ({ file, text: normaliseText(text) })) });
+  const unfenced = only.text.replace(FENCE, "");
+  if (/^\s*\{\s*["}]/.test(unfenced)) return ok({ json: unfenced });
+  const isErlang =
+    isErlangFile(only.file) || (ERLANG_MODULE.test(only.text) && !only.text.includes("defmodule"));
+  if (isErlang) return err(withAdvice("Erlang is not read"));
+  if (unfenced.trim() === "") return err("there is no code to import");
+  if (only.text.length > TREE_LIMITS.bytes)
+    return err(`Elixir code may have at most ${TREE_LIMITS.bytes / 1e6} MB`);
+  return ok({ files: filesOfBundle(only.file, normaliseText(only.text).replace(FENCE, "")) });
 }

@@ -51,7 +51,7 @@ const studyCommand: Subcommand = {
     const { values, flags } = parsed.value;
     const found = findScenario(values.get("scenario") ?? impliedScenario(values) ?? "learning-cluster");
     if (!found.ok) return fail(found.error);
-    const configured = configure(found.value, values);
+    const configured = await configure(found.value, values);
     if (!configured.ok) return fail(configured.error);
     if (!resolveParameters(found.value, NO_TRIALS).ok)
       return fail(`${found.value.id} has no agents that tune a learning rate; try learning-cluster`);

@@ -1,13 +1,15 @@
-/** The ways in and out: pasted Elixir code, a file, an empty tree, the download, and what the import assumed. */
+/** The ways in and out: pasted Elixir code, files, a folder, an empty tree, the download, and what the import assumed. */
 
-import { type ReactNode, useRef, useState } from "react";
-import { decodeBytes, err, INPUT_LIMITS, type Result } from "../../../engine/base/index.ts";
+import { type ChangeEvent, type ReactNode, useRef, useState } from "react";
+import type { Result } from "../../../engine/base/index.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { saveFile } from "../../../web/shell/save-file.ts";
+import { itemsOfFiles } from "../../../web/state/project-files.ts";
 import { Button } from "../../../web/widgets/button.tsx";
-import { readTree, readTreeText } from "../model/read-tree.ts";
+import { readTree } from "../model/read-tree.ts";
 import type { Tree } from "../model/tree.ts";
 import type { ApplyTree } from "./process-editor.tsx";
+import { type Importer, useImport } from "./use-import.ts";
 
 const PLACEHOLDER = `children = [
   MyApp.Repo,
@@ -19,31 +21,21 @@ Supervisor.start_link(children, strategy: :one_for_one, name: MyApp.Supervisor)`
 /** Outlives the page, so that pasted code is still there after a look at another page. */
 const draft = { text: "" };
 
-async function readSource(text: string): Promise<Result<Tree>> {
-  const importer = await import("../../../host/elixir/tree-source.ts").catch(() => undefined);
-  if (importer === undefined) return err("the importer could not be loaded; check the connection");
-  const json = importer.treeJsonOf(text);
-  return json.ok ? readTreeText(json.value) : json;
-}
-
-async function readFile(file: File): Promise<Result<Tree>> {
-  if (file.size > INPUT_LIMITS.bytes) return err(`a tree may have at most ${INPUT_LIMITS.bytes / 1e6} MB`);
-  const bytes = await file.arrayBuffer().catch(() => undefined);
-  return bytes === undefined
-    ? err("the file could not be read")
-    : readSource(decodeBytes(new Uint8Array(bytes)));
-}
-
 export function ImportCard({ tree, apply }: { readonly tree: Tree; readonly apply: ApplyTree }): ReactNode {
   const [isPasting, setIsPasting] = useState(false);
   const [refusal, setRefusal] = useState<string | undefined>();
   const buttons = useRef<HTMLDivElement>(null);
-  const fileInput = useRef<HTMLInputElement>(null);
-  const take = (read: Result<Tree>): void => {
+  const focusButtons = (): void => buttons.current?.querySelector("button")?.focus();
+  const take = (read: Result<Tree>, isFlip = false): void => {
     setRefusal(apply(read));
-    if (!read.ok) return;
-    buttons.current?.querySelector("button")?.focus();
+    if (!read.ok || isFlip) return;
+    focusButtons();
     setIsPasting(false);
+  };
+  const importer = useImport(take);
+  const cancel = (): void => {
+    importer.cancel();
+    focusButtons();
   };
   const download = (): void =>
     saveFile("tree.json", new Blob([`${JSON.stringify(tree, null, 2)}\n`], { type: "application/json" }));
@@ -53,7 +45,7 @@ export function ImportCard({ tree, apply }: { readonly tree: Tree; readonly appl
         <Button pressed={isPasting} onPress={() => setIsPasting(!isPasting)}>
           Paste Elixir code
         </Button>
-        <Button onPress={() => fileInput.current?.click()}>Open a file…</Button>
+        <FileButtons open={importer.open} />
         <Button onPress={() => take(readTree({ children: [] }))}>Start empty</Button>
         <Button onPress={download}>Download JSON</Button>
         <span>
@@ -64,35 +56,96 @@ export function ImportCard({ tree, apply }: { readonly tree: Tree; readonly appl
           writes the file to open.
         </span>
       </div>
-      <input
-        ref={fileInput}
-        type="file"
-        accept=".json,.ex,.exs"
-        hidden
-        aria-label="Tree file"
-        onChange={({ currentTarget }) => {
-          const file = currentTarget.files?.[0];
-          if (file !== undefined) void readFile(file).then(take);
-          currentTarget.value = "";
-        }}
-      />
-      {isPasting ? <PasteForm onImport={(text) => void readSource(text).then(take)} /> : null}
-      {refusal === undefined ? null : (
+      {isPasting ? <PasteForm onImport={importer.paste} /> : null}
+      {importer.isBusy ? (
+        <div className="own-tree-buttons">
+          <span role="status">Evaluating the code…</span>
+          <Button onPress={cancel}>Cancel</Button>
+        </div>
+      ) : null}
+      {refusal === undefined || importer.isBusy ? null : (
         <p className="part-form-error" role="alert">
           Not imported: {refusal}
         </p>
       )}
-      {tree.assumptions.length === 0 ? null : (
-        <details open className="own-tree-assumptions">
-          <summary>Assumed on import ({tree.assumptions.length})</summary>
-          <ul>
-            {[...new Set(tree.assumptions)].map((line) => (
-              <li key={line}>{line}</li>
-            ))}
-          </ul>
-        </details>
-      )}
+      <Assumptions lines={[...new Set(tree.assumptions)]} importer={importer} />
     </Card>
+  );
+}
+
+function FileButtons({ open }: Pick<Importer, "open">): ReactNode {
+  const fileInput = useRef<HTMLInputElement>(null);
+  const folderInput = useRef<HTMLInputElement>(null);
+  const onChange = ({ currentTarget }: ChangeEvent<HTMLInputElement>): void => {
+    const files = [...(currentTarget.files ?? [])];
+    if (files.length > 0) open(itemsOfFiles(files));
+    currentTarget.value = "";
+  };
+  return (
+    <>
+      <Button onPress={() => fileInput.current?.click()}>Open files…</Button>
+      <Button onPress={() => folderInput.current?.click()}>Open a project folder…</Button>
+      <input
+        ref={fileInput}
+        type="file"
+        accept=".json,.ex,.exs,.erl"
+        multiple
+        hidden
+        aria-label="Tree file"
+        onChange={onChange}
+      />
+      <input
+        ref={folderInput}
+        type="file"
+        {...{ webkitdirectory: "" }}
+        hidden
+        aria-label="Project folder"
+        onChange={onChange}
+      />
+    </>
+  );
+}
+
+/** A tree from a link or a JSON file comes without its code, so its assumptions have no switches. */
+function Assumptions({
+  lines,
+  importer,
+}: {
+  readonly lines: readonly string[];
+  readonly importer: Importer;
+}): ReactNode {
+  if (lines.length === 0) return null;
+  const rows = lines.map((line) => ({ line, found: importer.switches.find(({ text }) => text === line) }));
+  return (
+    <details open className="own-tree-assumptions">
+      <summary>Assumed on import ({lines.length})</summary>
+      {rows.some(({ found }) => found !== undefined) ? (
+        <p>
+          Tick an assumption to take its opposite. The code is then imported again, which undoes edits to the
+          tree.
+        </p>
+      ) : null}
+      <ul>
+        {rows.map(({ line, found }) => (
+          <li key={found?.id ?? line}>
+            {found === undefined ? (
+              line
+            ) : (
+              <label>
+                <input
+                  type="checkbox"
+                  role="switch"
+                  checked={found.isFlipped}
+                  aria-checked={found.isFlipped}
+                  onChange={() => importer.flip(found.id)}
+                />
+                {line}
+              </label>
+            )}
+          </li>
+        ))}
+      </ul>
+    </details>
   );
 }
 

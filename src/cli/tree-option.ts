@@ -1,0 +1,63 @@
+/** `--tree` and `--flip`: a supervision tree from a JSON file, or from Elixir files and folders, which are evaluated. */
+
+import { existsSync } from "node:fs";
+import { basename } from "node:path";
+import { attachText } from "../api/resources.ts";
+import { isElixirFile } from "../elixir/project/files.ts";
+import { decodeBytes, err, ok, type Result } from "../engine/base/index.ts";
+import { TREE_LIMITS, treeSourceOf, withAdvice } from "../host/elixir/tree-source.ts";
+import { type Project, readProject } from "./elixir-project.ts";
+import { isFolder, readBytes, userPath } from "./files.ts";
+import { note, type ParsedOptions } from "./subcommand.ts";
+
+/** A shell makes `--tree a.ex b.ex` of `--tree *.ex`. */
+export function withTreePaths(options: ParsedOptions): ParsedOptions {
+  const { positional, values } = options;
+  const more = values.has("tree") ? positional.filter(isElixirFile) : [];
+  if (more.length === 0) return options;
+  const all = new Map(values).set("tree", [values.get("tree"), ...more].join(","));
+  return { ...options, positional: positional.filter((word) => !more.includes(word)), values: all };
+}
+
+/** Repeated options are joined with commas, which a path may also contain. */
+function pathsIn(list: string): string[] {
+  const parts = list.split(",");
+  const count =
+    parts.findLastIndex((_, last) => existsSync(userPath(parts.slice(0, last + 1).join(",")))) + 1 || 1;
+  const rest = parts.slice(count);
+  return [parts.slice(0, count).join(","), ...(rest.length === 0 ? [] : pathsIn(rest.join(",")))];
+}
+
+/** A single file may have any name, and may be a pipe. */
+function readFiles(paths: readonly string[]): Result<Project> {
+  const [path = ""] = paths;
+  const name = basename(path);
+  const json = paths.length > 1 ? paths.find((one) => /\.json$/i.test(one)) : undefined;
+  if (json !== undefined) return err(`${json}: a JSON tree cannot be combined with other files`);
+  if (paths.length > 1 || isFolder(userPath(path)) || name === "mix.exs")
+    return readProject(paths, TREE_LIMITS);
+  const bytes = readBytes(path, TREE_LIMITS.bytes);
+  if (!bytes.ok) return err(`${path}: ${bytes.error.replace(/ \(--no-limits.*/, "")}`);
+  return ok({ name, files: [{ file: name, text: decodeBytes(bytes.value) }] });
+}
+
+/** Returns the reference of the tree as JSON, and prints what was assumed. */
+export async function attachTree(list: string, flips: readonly string[]): Promise<Result<string>> {
+  const project = readFiles(pathsIn(list));
+  if (!project.ok) return err(withAdvice(project.error));
+  const { name, files } = project.value;
+  const source = treeSourceOf(files);
+  if (!source.ok) return err(`${list}: ${source.error}`);
+  if ("json" in source.value)
+    return flips.length > 0
+      ? err("--flip needs Elixir code; a JSON tree has nothing to flip")
+      : ok(attachText(name, source.value.json));
+  const tree = await (await import("../elixir/load-tree.ts")).evaluateTree(source.value.files, flips);
+  if (!tree.ok) return err(tree.error.startsWith(`${name}:`) ? tree.error : `${list}: ${tree.error}`);
+  const { json, assumptions, switches } = tree.value;
+  for (const text of assumptions) {
+    const found = switches.find((one) => one.text === text);
+    note(found === undefined ? text : `${text} (${found.isFlipped ? "flipped by " : ""}--flip ${found.id})`);
+  }
+  return ok(attachText(name, json));
+}

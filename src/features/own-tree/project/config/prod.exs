@@ -1,0 +1,3 @@
+import Config
+
+config :harbour, docks: [south: [berths: 2, mode: :transient]]

@@ -1,0 +1,94 @@
+/** Turns pasted code, files or a folder into the page's tree. Only the resulting JSON goes into links and journals, never the code. */
+
+import { useEffect, useRef, useState } from "react";
+import type { ProjectFile } from "../../../elixir/project/bundle.ts";
+import { isElixirFile } from "../../../elixir/project/files.ts";
+import { decodeBytes, err, ok, type Result } from "../../../engine/base/index.ts";
+import { evaluateInWorker, type Switches } from "../../../host/elixir/evaluate-in-worker.ts";
+import { TREE_LIMITS, treeSourceOf, withAdvice } from "../../../host/elixir/tree-source.ts";
+import { type Item, readProject } from "../../../web/state/project-files.ts";
+import { readTreeText } from "../model/read-tree.ts";
+import type { Tree } from "../model/tree.ts";
+
+type Files = Result<readonly ProjectFile[]>;
+
+export interface Importer {
+  readonly isBusy: boolean;
+  readonly switches: Switches;
+  readonly paste: (text: string) => void;
+  readonly open: (items: readonly Item[]) => void;
+  readonly flip: (id: string) => void;
+  readonly cancel: () => void;
+}
+
+/** Outlives the page, so that the switches still work after a look at another page. */
+let evaluated: { readonly files: readonly ProjectFile[]; readonly switches: Switches } = {
+  files: [],
+  switches: [],
+};
+
+/** A single file may have any name. */
+async function filesOf(items: readonly Item[]): Promise<Files> {
+  const [only] = items.length === 1 ? items : [];
+  if (only === undefined || "list" in only) {
+    const json = items.find(({ name }) => /\.json$/i.test(name));
+    if (
+      json !== undefined &&
+      items.every((item) => "file" in item) &&
+      items.some(({ name }) => isElixirFile(name))
+    )
+      return err(`${json.name}: a JSON tree cannot be combined with other files`);
+    const project = await readProject(items, TREE_LIMITS.bytes);
+    return project.ok ? ok(project.value.files) : err(withAdvice(project.error));
+  }
+  const file = await only.file();
+  if (file.size > TREE_LIMITS.bytes) return err(`a file may have at most ${TREE_LIMITS.bytes / 1e6} MB`);
+  return ok([{ file: only.name, text: decodeBytes(new Uint8Array(await file.arrayBuffer())) }]);
+}
+
+async function treeOf(given: Files, flips: readonly string[], signal: AbortSignal): Promise<Result<Tree>> {
+  const source = given.ok ? treeSourceOf(given.value) : given;
+  if (!source.ok) return source;
+  if ("json" in source.value) return readTreeText(source.value.json);
+  const { files } = source.value;
+  const imported = await evaluateInWorker(files, flips, signal);
+  if (!imported.ok) return imported;
+  const tree = readTreeText(imported.value.json);
+  if (tree.ok) evaluated = { files, switches: imported.value.switches };
+  return tree;
+}
+
+export function useImport(take: (read: Result<Tree>, isFlip: boolean) => void): Importer {
+  const [isBusy, setIsBusy] = useState(false);
+  const running = useRef<AbortController>(undefined);
+  useEffect(() => () => running.current?.abort(), []);
+  const cancel = (): void => {
+    running.current?.abort();
+    setIsBusy(false);
+  };
+  const start = async (files: Files | Promise<Files>, flips?: readonly string[]): Promise<void> => {
+    running.current?.abort();
+    running.current = new AbortController();
+    const { signal } = running.current;
+    setIsBusy(true);
+    const read = await treeOf(await files, flips ?? [], signal);
+    if (signal.aborted) return;
+    setIsBusy(false);
+    take(read, flips !== undefined);
+  };
+  const flip = (id: string): void => {
+    const flipped = evaluated.switches
+      .filter((one) => one.isFlipped !== (one.id === id))
+      .map((one) => one.id);
+    // Another root has other assumptions.
+    void start(ok(evaluated.files), id.startsWith("root=") ? flipped.filter((one) => one === id) : flipped);
+  };
+  return {
+    isBusy,
+    switches: evaluated.switches,
+    paste: (text) => void start(ok([{ file: "", text }])),
+    open: (items) => void start(filesOf(items).catch(() => err("the file could not be read"))),
+    flip,
+    cancel,
+  };
+}
