@@ -38,7 +38,12 @@ export class Assumptions {
   }
 
   /** `test` tells the questions about one subject apart. */
-  ask(subject: string, test: string | undefined, initial: boolean, yes: string, no: string): boolean {
+  ask(
+    subject: string,
+    test: string | undefined,
+    initial: boolean,
+    [yes, no]: readonly [string, string],
+  ): boolean {
     const id = test === undefined ? slugOf(subject) : `${slugOf(subject)}=${slugOf(test)}`;
     const answer = initial !== this.flips.has(id);
     const question = this.asked.get(id) ?? {
@@ -57,7 +62,7 @@ export class Assumptions {
   choose(subject: string, [initial, ...others]: readonly [string, ...string[]]): string {
     const flipped = others.filter((one) => this.flips.has(`${slugOf(subject)}=${one}`));
     const isChosen = (one: string): boolean =>
-      this.ask(subject, one, false, `is ${one}`, `is ${initial}, not ${one}`);
+      this.ask(subject, one, false, [`is ${one}`, `is ${initial}, not ${one}`]);
     return [...flipped, ...others].find(isChosen) ?? initial;
   }
 
@@ -77,7 +82,7 @@ export class Assumptions {
     if (!isUnknown(value)) return isTruthy(value);
     if (value.isEmptyByDefault) return true;
     const [yes, no] = value.isSetting ? ["is set", "is not set"] : ["is truthy", "is nil or false"];
-    return this.ask(value.label, undefined, preferred ?? value.isSetting !== true, yes, no);
+    return this.ask(value.label, undefined, preferred ?? value.isSetting !== true, [yes, no]);
   }
 
   equals(term: Term, other: Term, preferred?: boolean): boolean {
@@ -91,7 +96,7 @@ export class Assumptions {
     const text = describe(known);
     const isSuccess = !this.isUnset(value) && (known === true || known === "ok");
     const initial = preferred ?? (value.isEmptyByDefault ? isEmptyList(known) : isSuccess);
-    const isEqual = this.ask(value.label, text, initial, `is ${text}`, `is not ${text}`);
+    const isEqual = this.ask(value.label, text, initial, [`is ${text}`, `is not ${text}`]);
     if (isEqual && !isUnknown(known)) this.values.set(value.label, known);
     return isEqual;
   }
@@ -101,9 +106,11 @@ export class Assumptions {
     if (otherwise === null) return this.resolved(unknown(label, this.here(), { isSetting: true }));
     if (isEmptyList(otherwise)) return this.resolved(unknown(label, this.here(), { isEmptyByDefault: true }));
     if (typeof otherwise === "boolean")
-      return this.ask(label, String(!otherwise), false, `is ${!otherwise}`, `is ${otherwise}`) !== otherwise;
+      return (
+        this.ask(label, String(!otherwise), false, [`is ${!otherwise}`, `is ${otherwise}`]) !== otherwise
+      );
     const text = describe(otherwise);
-    if (!this.ask(label, undefined, false, `is not ${text}`, `has its default, ${text}`)) return otherwise;
+    if (!this.ask(label, undefined, false, [`is not ${text}`, `has its default, ${text}`])) return otherwise;
     // As an environment variable spells it.
     const opposite = new Map([
       ['"true"', "false"],

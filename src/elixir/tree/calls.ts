@@ -56,14 +56,20 @@ export function apply(run: Evaluation, module: Term, name: string, args: Tuple):
   return run.resultOf(callee, args);
 }
 
-function callOwn(own: UserFunction, module: string, name: string, node: Call, env: Env): Term {
+function callOwn(own: UserFunction, name: string, node: Call, env: Env): Term {
   const { run } = env;
   if (!own.isMacro) return invoke(run, own, name, argumentsOf(node, env));
   const { caller } = run;
   run.caller = env;
   const quoted = invoke(run, own, name, node.args.map(toTerm));
   run.caller = caller;
-  return evaluate(astOfTerm(quoted, node.line, { module, counter: ++run.serial }), env);
+  return evaluate(
+    astOfTerm(quoted, node.line, {
+      module: own.clauses[0]?.env.module.name ?? TOP_LEVEL,
+      counter: ++run.serial,
+    }),
+    env,
+  );
 }
 
 function argumentsOf(node: Call, env: Env): Term[] {
@@ -80,7 +86,7 @@ function runBlock(callee: string, blocks: ReadonlyMap<string, Ast>, env: Env): T
     (one) => isCall(one, "def") || isCall(one, "defp"),
   );
   if (clausesIn(block).length > 0 || (isInBody && !defines)) return env.run.unknown(callee);
-  const isRun = env.run.assumptions.ask(callee, undefined, true, "runs its do block", "skips its do block");
+  const isRun = env.run.assumptions.ask(callee, undefined, true, ["runs its do block", "skips its do block"]);
   return evaluate(isRun ? block : (blocks.get("else") ?? NIL), inner(env));
 }
 
@@ -119,7 +125,7 @@ function callRemote(module: Term, name: string, node: Call, env: Env): Term {
   const key = `${name}/${node.args.length}`;
   if (module === "Elixir.Logger") return "ok";
   const own = run.findModule(module)?.functions.get(key);
-  if (own?.isMacro) return callOwn(own, module as string, name, node, env);
+  if (own?.isMacro) return callOwn(own, name, node, env);
   if (own === undefined && isMacro(inLibrary(module, key))) {
     const qualified = remote(module as string, name, node.args, node.line);
     const expansion = EXPANSIONS.get(node) ?? expandOnce(qualified, env.scope) ?? NIL;
@@ -143,7 +149,7 @@ export function evaluateCall(node: Call, env: Env): Term {
   const { run, module } = env;
   if (typeof target === "string") {
     const own = module.functions.get(`${target}/${args.length}`);
-    if (own !== undefined) return callOwn(own, module.name, target, node, env);
+    if (own !== undefined) return callOwn(own, target, node, env);
     const from = [...env.imports, ...IMPLICIT_IMPORTS].find((one) =>
       isDefined(run, one, target, args.length),
     );

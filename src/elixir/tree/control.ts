@@ -139,7 +139,7 @@ function recover(raised: Raise, blocks: ReadonlyMap<string, Ast>, env: Env): Ter
     const wanted = types && evaluate(types, env);
     if (wanted !== undefined && !(itemsOf(wanted) ?? [wanted]).includes(structName(exception))) continue;
     const local = inner(env);
-    if (variable !== undefined) matches([variable], [exception], local, true);
+    if (variable !== undefined) matches([variable], [exception], local);
     return evaluate(body, local);
   }
   for (const clause of clausesIn(blocks.get("catch"))) {

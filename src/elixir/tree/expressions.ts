@@ -110,7 +110,7 @@ const bits: Form = (node, env) => {
 const match: Form = (node, env) => {
   const value = evaluateExpression(argument(node, 1), env);
   locate(env, node.line);
-  return matches([argument(node, 0)], [value], env, true) ? value : error(["badmatch", value]);
+  return matches([argument(node, 0)], [value], env) ? value : error(["badmatch", value]);
 };
 
 const fn: Form = ({ args }, outer) => {

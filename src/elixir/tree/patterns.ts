@@ -58,13 +58,10 @@ function doubt(pattern: Ast, value: Unknown, { env, bound, doubts }: Match): tru
   const isLikely =
     !run.assumptions.isUnset(value) && !value.isEmptyByDefault && !/^(\{:error\b|")/.test(shape);
   doubts.push((preferred) =>
-    run.assumptions.ask(
-      value.label,
-      shape,
-      preferred ?? isLikely,
+    run.assumptions.ask(value.label, shape, preferred ?? isLikely, [
       `matches ${shape}`,
       `does not match ${shape}`,
-    ),
+    ]),
   );
   return true;
 }
@@ -172,8 +169,10 @@ export function matches(
   patterns: readonly Ast[],
   values: Tuple,
   env: Env,
-  isRequired: boolean,
-  preferred?: boolean,
+  {
+    isRequired = true,
+    preferred,
+  }: { readonly isRequired?: boolean; readonly preferred?: boolean | undefined } = {},
 ): boolean {
   const state: Match = { env, bound: new Map(), doubts: [] };
   const { place } = env.run;
@@ -227,7 +226,7 @@ export function choose<One extends Clause>(
     const isLast = isTotal && index >= lastUseful;
     const preferred = alwaysRaises(clause.body) ? false : undefined;
     locate(env, clause.line ?? 0);
-    if (matches(clause.patterns, args, env, isLast, preferred) && passes(clause.guard, env))
+    if (matches(clause.patterns, args, env, { isRequired: isLast, preferred }) && passes(clause.guard, env))
       return [clause.body, env];
   }
   return undefined;

@@ -17,7 +17,7 @@ function isLoaded(run: Evaluation, module: Term): boolean {
   // Tools are not part of a release.
   const isLikely = !/^(IEx|Mix|ExUnit)\b/.test(describe(module));
   return (
-    isHere || run.assumptions.ask(describe(module), "loaded", isLikely, "is available", "is not available")
+    isHere || run.assumptions.ask(describe(module), "loaded", isLikely, ["is available", "is not available"])
   );
 }
 
@@ -46,7 +46,7 @@ const isExported: StandIn = (run, [module, name, arity]: Tuple) => {
   const key = `${describe(name).slice(1)}/${describe(arity)}`;
   const found = run.findModule(module)?.functions.has(key);
   return (
-    found ?? run.assumptions.ask(describe(module), key, false, `exports ${key}`, `does not export ${key}`)
+    found ?? run.assumptions.ask(describe(module), key, false, [`exports ${key}`, `does not export ${key}`])
   );
 };
 

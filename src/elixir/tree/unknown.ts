@@ -6,12 +6,9 @@ import { atomName, type Fun, isAtom, isBinary, isList, isMap, isTuple, moduleTex
 import { itemsOf } from "../terms/lists.ts";
 import { entriesOf } from "../terms/map-entries.ts";
 
-export interface Place {
-  readonly file: string;
-  readonly line: number;
-}
+export type Place = { readonly file: string; readonly line: number };
 
-export interface Unknown extends Fun {
+export type Unknown = Fun & {
   /** The expression that it stands for. Unknowns with one label are one value. */
   readonly label: string;
   readonly place: Place;
@@ -23,7 +20,7 @@ export interface Unknown extends Fun {
   readonly isSpread?: boolean;
   /** The known part of a name that was built from it. */
   readonly stem?: string;
-}
+};
 
 const LABEL_LENGTH_MAX = 160;
 const BRIEF_LENGTH_MAX = 70;
