@@ -36,7 +36,11 @@ const architecture: Architecture = {
     kernel: layer("engine/kernel/", ["base"]),
     otp: layer("engine/otp/", ["base", "kernel"]),
     world: layer("engine/world/", toOtp),
-    "elixir loader": layer("elixir/(load|load-tree|index)\\.ts$", ["elixir", "world"], ["web-tree-sitter"]),
+    "elixir loader": layer(
+      "elixir/(load|load-tree|index)\\.ts$",
+      ["base", "elixir", "elixir files", "world"],
+      ["web-tree-sitter"],
+    ),
     // The page reads and writes bundles without loading the compiler.
     "elixir files": layer("elixir/project/(bundle|files)\\.ts$", []),
     elixir: layer("elixir/", [...engine, "elixir files"]),

@@ -209,7 +209,7 @@ test.each([
     "none of the children is known. app.ex:4: left out the children from Plugins.all()",
   ],
   [application('raise "no database"'), "app.ex:4: (RuntimeError) no database"],
-  [application("Stream.cycle([A]) |> Enum.each(&Function.identity/1)"), "endless loop"],
+  [application("Stream.cycle([A]) |> Enum.to_list()"), "endless loop"],
   [application("Enum.reduce(1..99, [A], fn _, all -> all ++ all end)"), "endless loop"],
   [application("for n <- 1..9_999, do: %{id: n}"), "more than 500 processes"],
   ["IO.puts(1)", "found no children"],

@@ -54,7 +54,7 @@ export function astOfTerm(term: Term, line: number, origin: { module?: string; c
 }
 
 /** An error in one statement of a module or a configuration file does not concern the others. */
-export function runStatements(statements: readonly Ast[], env: Env): void {
+function runStatements(statements: readonly Ast[], env: Env): void {
   for (const statement of statements)
     try {
       evaluate(statement, env);

@@ -32,7 +32,7 @@ interface Match {
   readonly doubts: ((preferred: boolean | undefined) => boolean)[];
 }
 
-export function variablesIn(ast: Ast): Variable[] {
+function variablesIn(ast: Ast): Variable[] {
   if (ast.kind === "variable") return ast.name === "__MODULE__" ? [] : [ast];
   if (ast.kind === "list") return ast.items.flatMap(variablesIn);
   if (ast.kind === "literal" || isCall(ast, "^") || isCall(ast, "@")) return [];

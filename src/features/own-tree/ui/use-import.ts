@@ -27,6 +27,9 @@ let evaluated: { readonly files: readonly ProjectFile[]; readonly switches: Swit
   switches: [],
 };
 
+/** The page shows the old tree until its run has been replaced, and a switch that vanished meanwhile would lose the focus. */
+let earlierSwitches: Switches = [];
+
 /** A single file may have any name. */
 async function filesOf(items: readonly Item[]): Promise<Files> {
   const [only] = items.length === 1 ? items : [];
@@ -54,7 +57,10 @@ async function treeOf(given: Files, flips: readonly string[], signal: AbortSigna
   const imported = await evaluateInWorker(files, flips, signal);
   if (!imported.ok) return imported;
   const tree = readTreeText(imported.value.json);
-  if (tree.ok) evaluated = { files, switches: imported.value.switches };
+  if (!tree.ok) return tree;
+  earlierSwitches =
+    flips.length > 0 || evaluated.switches.some(({ isFlipped }) => isFlipped) ? evaluated.switches : [];
+  evaluated = { files, switches: imported.value.switches };
   return tree;
 }
 
@@ -85,7 +91,7 @@ export function useImport(take: (read: Result<Tree>, isFlip: boolean) => void): 
   };
   return {
     isBusy,
-    switches: evaluated.switches,
+    switches: [...evaluated.switches, ...earlierSwitches],
     paste: (text) => void start(ok([{ file: "", text }])),
     open: (items) => void start(filesOf(items).catch(() => err("the file could not be read"))),
     flip,
