@@ -29,7 +29,7 @@ function pathsIn(list: string): string[] {
 }
 
 /** A single file may have any name, and may be a pipe. */
-function readFiles(paths: readonly string[]): Result<Project> {
+function readFiles(paths: readonly string[]): Result<Pick<Project, "name" | "files">> {
   const [path = ""] = paths;
   const name = basename(path);
   const json = paths.length > 1 ? paths.find((one) => /\.json$/i.test(one)) : undefined;
