@@ -59,7 +59,7 @@ function brief(term: Term): string {
   return text.length > TERM_LENGTH_MAX ? `${text.slice(0, TERM_LENGTH_MAX)}…` : text;
 }
 
-export function placeOf(at: Term): readonly [file: string, line: number] | undefined {
+function placeOf(at: Term): readonly [file: string, line: number] | undefined {
   if (at === null) return undefined;
   const location = (at as Tuple)[3];
   const file = String.fromCodePoint(...((itemsOf(keywordValue(location, "file")) ?? []) as number[]));
