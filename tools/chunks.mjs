@@ -62,9 +62,10 @@ export const optionalParts = [
   // For ordinary workers. The few modules of src/elixir/ that the page and the views import must stay precached.
   {
     id: "elixir",
-    test: /\/src\/elixir\/(compiler|natives|library)\/|\/web-tree-sitter\//,
+    test: /\/src\/elixir\/(compiler|natives|library)\/|\/src\/elixir-platform\/|\/web-tree-sitter\//,
     bytesMax: 800_000,
   },
+  { id: "console", test: /\/src\/web\/console\//, bytesMax: 15_000 },
   // Not chunks, but a folder of files (tools/python-plugin.mjs).
   { id: "python", bytesMax: 6_600_000 },
 ];

@@ -4,6 +4,7 @@ import type { ViewName } from "./assigns/views.ts";
 import type {
   Action,
   CarriedParameters,
+  Completions,
   ExportFile,
   FeatureChange,
   FrameMessage,
@@ -54,6 +55,8 @@ export interface Client {
   journal(): Promise<Reply<Journal>>;
   exportRun(format: string): Promise<Reply<ExportFile>>;
   changeFeatures(change: FeatureChange): Promise<Reply<CarriedParameters>>;
+  completeEntry(node: string, text: string): Promise<Reply<Completions>>;
+  stepToAnswer(node: string): Promise<Reply<boolean>>;
   /** Inputs of the open branch, oldest first, those still to come included. */
   inputs(): readonly InputRecord[];
   /** What the open run was given beside scenario, seed and inputs: parameters and seeded bugs, where there are any. */

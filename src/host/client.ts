@@ -78,6 +78,9 @@ export function createClient(options: ClientOptions): Client {
     exportRun: (format) => ask((api) => api.exportRun(format)),
     changeFeatures: (change) =>
       askLink(memory, (api) => api.changeFeatures(change), { deadlineMs: FETCH_DEADLINE_MS }),
+    completeEntry: (node, text) =>
+      askLink(memory, (api) => api.completeEntry(node, text), { deadlineMs: FETCH_DEADLINE_MS }),
+    stepToAnswer: (node) => ask((api) => api.stepToAnswer(node)),
     inputs: () => memory.inputs,
     settings: () => settingsOf(memory.opened),
     reopen: (untilUs) => reopen(memory, options, untilUs),

@@ -2,5 +2,5 @@
 
 export function keepParts(...parts: readonly string[]): void {
   // The worker may be registered only later; the files then come from the HTTP cache.
-  void navigator.serviceWorker?.ready.then(({ active }) => active?.postMessage({ keep: parts }));
+  void globalThis.navigator?.serviceWorker?.ready.then(({ active }) => active?.postMessage({ keep: parts }));
 }

@@ -12,6 +12,7 @@
 
 import type { ExportFile } from "../analysis/exports/export-format.ts";
 import type { BranchPlan } from "../analysis/timeline/regrow.ts";
+import type { Completions } from "../engine/world/console.ts";
 import type { Action, InputRecord } from "../engine/world/input.ts";
 import type { Journal } from "../engine/world/journal.ts";
 import type { Parameters } from "../engine/world/scenario.ts";
@@ -19,7 +20,16 @@ import type { ScenarioSummary } from "../engine/world/scenario-summary.ts";
 import type { ViewName } from "./assigns/views.ts";
 import type { Patch } from "./diff.ts";
 
-export type { Action, BranchPlan, ExportFile, InputRecord, Journal, Parameters, ScenarioSummary };
+export type {
+  Action,
+  BranchPlan,
+  Completions,
+  ExportFile,
+  InputRecord,
+  Journal,
+  Parameters,
+  ScenarioSummary,
+};
 
 export const PROTOCOL_VERSION = 1;
 
@@ -126,6 +136,10 @@ export interface WorkerApi {
   exportRun(format: string): Promise<Reply<ExportFile>>;
   /** The parameters that still apply with other features. It opens no run. */
   changeFeatures(change: FeatureChange): Promise<Reply<CarriedParameters>>;
+  /** The names that can end a console entry. It fetches Elixir first. */
+  completeEntry(node: string, text: string): Promise<Reply<Completions>>;
+  /** Moves a paused run on a little, for the answer of a console. True if the run must play for it. */
+  stepToAnswer(node: string): Promise<Reply<boolean>>;
   /** The port on which frames are posted and acknowledged (`{ack: frameId}`). */
   connect(port: MessagePort): Promise<Reply>;
   ping(): Promise<Reply<number>>;

@@ -14,12 +14,11 @@ import { needsConsole } from "../engine/world/console.ts";
 import { parseAction } from "../engine/world/input.ts";
 import { journalOf } from "../engine/world/journal.ts";
 import type { ViewName } from "./assigns/views.ts";
-import { acceptPlan, type PlannedInput } from "./check-plan.ts";
+import type { PlannedInput } from "./check-plan.ts";
 import { Driver } from "./driver.ts";
 import { createFrames, type Frames } from "./frames.ts";
 import { greet } from "./hello.ts";
 import { inputFacts } from "./input-facts.ts";
-import { lastEventLines } from "./last-events.ts";
 import type { Driving } from "./live-view.ts";
 import { prepareInputs } from "./load-console.ts";
 import { loadLanguage } from "./load-language.ts";
@@ -27,6 +26,7 @@ import { openSpec } from "./open-spec.ts";
 import type {
   Action,
   CarriedParameters,
+  Completions,
   ExportFile,
   FeatureChange,
   HaltMessage,
@@ -115,6 +115,7 @@ export class RunHost implements WorkerApi {
   }
 
   async plan(coming: readonly PlannedInput[]): Promise<Reply> {
+    const { acceptPlan } = await import("./check-plan.ts");
     return this.#withInputs(coming, (driver) => {
       const accepted = acceptPlan(driver.run.world, coming);
       return accepted.ok ? driver.plan(accepted.value) : refuse(accepted.error);
@@ -148,6 +149,15 @@ export class RunHost implements WorkerApi {
 
   async changeFeatures(change: FeatureChange): Promise<Reply<CarriedParameters>> {
     return (await import("./change-features.ts")).changeFeatures(change);
+  }
+
+  async completeEntry(node: string, text: string): Promise<Reply<Completions>> {
+    return this.#withDriver(await (await import("./console/requests.ts")).loadCompletion(node, text));
+  }
+
+  async stepToAnswer(node: string): Promise<Reply<boolean>> {
+    const { stepToAnswer } = await import("./console/requests.ts");
+    return this.#withDriver((driver) => stepToAnswer(driver, node));
   }
 
   async ping(): Promise<Reply<number>> {
@@ -192,20 +202,23 @@ export class RunHost implements WorkerApi {
     try {
       return work();
     } catch (error) {
-      this.#halt(error);
+      void this.#halt(error);
       return undefined;
     }
   }
 
-  #halt(error: unknown): void {
+  async #halt(error: unknown): Promise<void> {
     this.#halted = true;
     const world = this.#driver?.run.world;
+    // Without a network the report goes without the last events.
+    const describer = await import("./last-events.ts").catch(() => undefined);
+    if (world !== this.#driver?.run.world) return;
     const message: HaltMessage = {
       kind: "halt",
       message: error instanceof Error ? `${error.name}: ${error.message}` : String(error),
       seed: world?.seed ?? 0,
       atUs: world?.nowUs ?? 0,
-      lastEvents: world === undefined ? [] : lastEventLines(world),
+      lastEvents: (world && describer?.lastEventLines(world)) ?? [],
     };
     this.#port?.postMessage(message);
   }

@@ -48,6 +48,7 @@ export function recordingSession(): Recorded<Session> {
     reopen: note("reopen"),
     setHidden: () => undefined,
     drawTimeUs: () => 0,
+    console: recordingClient().subject,
     end: () => undefined,
   };
   return { subject, calls };
@@ -90,6 +91,9 @@ export function recordingClient(
       }),
     changeFeatures: (change) =>
       answer("changeFeatures", [change], { ok: true, value: { parameters: {}, resets: [] } }),
+    completeEntry: (...args) =>
+      answer("completeEntry", args, { ok: true, value: { prefix: "", choices: [] } }),
+    stepToAnswer: (node) => answer("stepToAnswer", [node], { ok: true, value: false }),
     inputs: () => inputs,
     settings: () => ({}),
     reopen: (untilUs) => answer("reopen", [untilUs], DONE),

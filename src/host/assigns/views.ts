@@ -13,6 +13,7 @@ import type { OutcomeTone } from "../../engine/world/messages.ts";
 import type { ParameterSpec, Parameters } from "../../engine/world/scenario.ts";
 import type { FeatureSummary } from "../../platform/cluster/index.ts";
 import type { InputFacts } from "../input-facts.ts";
+import type { ConsoleAssigns } from "./console.ts";
 import type { DensityAssigns } from "./density.ts";
 import type { EventsAssigns } from "./events.ts";
 import type { InspectorAssigns } from "./inspector.ts";
@@ -284,4 +285,5 @@ export interface AssignsByView {
   readonly events: EventsAssigns;
   readonly spacetime: SpacetimeAssigns;
   readonly inspector: InspectorAssigns;
+  readonly console: ConsoleAssigns;
 }

@@ -75,6 +75,8 @@ const RESULTS: Readonly<Record<string, v.GenericSchema>> = {
   journal: v.object({ scenario: scenarioId, seed: time, parameters, inputs, untilUs: time, hash: text }),
   exportRun: exportFile,
   changeFeatures: v.object({ parameters, resets: v.array(text) }),
+  completeEntry: v.object({ prefix: text, choices: v.array(text) }),
+  stepToAnswer: v.boolean(),
   variations: v.object({ parameters: parameterSpecs, defects: v.array(v.object({ id: text })) }),
   advance: v.object(progress),
   facts: v.object({ ...progress, rows: v.array(v.object({})), a: curves, b: curves }),
@@ -156,7 +158,7 @@ const PORT_MESSAGE = v.variant("kind", [
   v.object({ kind: v.literal("halt"), message: text, seed: number, atUs: number, lastEvents: v.array(text) }),
 ]);
 
-/** The views that the shell and the address bar read. */
+/** The views that the shell, the console and the address bar read. */
 const SHELL_VIEWS: ReadonlyMap<string, v.GenericSchema> = new Map<string, v.GenericSchema>([
   [
     "run",
@@ -202,6 +204,16 @@ const SHELL_VIEWS: ReadonlyMap<string, v.GenericSchema> = new Map<string, v.Gene
       recipes: v.record(text, v.object({})),
       inputs,
       marks: v.array(v.object({ atUs: number })),
+    }),
+  ],
+  [
+    "console",
+    v.object({
+      node: text,
+      nodes: v.array(v.object({ name: text, status: text })),
+      lines: v.array(v.object({ id: text, node: text, kind: text, number, text })),
+      nextNumber: number,
+      examples: v.array(v.object({ title: text, text })),
     }),
   ],
 ]);

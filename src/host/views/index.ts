@@ -22,6 +22,7 @@ const HOST_VIEWS: ViewLoaders = {
   events: async () => (await import("./events-view.ts")).createEventsView,
   spacetime: async () => (await import("./spacetime-view.ts")).createSpacetimeView,
   inspector: async () => (await import("./inspector-view.ts")).createInspectorView,
+  console: async () => (await import("../console/console-view.ts")).createConsoleView,
 };
 
 const LOADERS: ViewLoaders = Object.assign(

@@ -14,6 +14,7 @@ import { Shell } from "../shell/shell.tsx";
 import { createDrawClock } from "../state/draw-clock.ts";
 import { whenDrawn } from "../state/drawing.ts";
 import { experimentStore } from "../state/experiment-store.ts";
+import { guardConsole } from "../state/guard-console.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { applyFrame, type RunStore } from "../state/run-store.ts";
 import { createSession, type Session } from "../state/session.ts";
@@ -89,7 +90,7 @@ async function startOffline(): Promise<void> {
 
 function createRun(bar: AddressBar): { readonly client: Client; readonly session: Session } {
   const clock = createDrawClock(() => performance.now());
-  const client = createClient({
+  const unguarded = createClient({
     startWorker: startSimWorker,
     startSandbox: (parameters) =>
       import("../../host/sandbox/prepare.ts").then(
@@ -107,6 +108,7 @@ function createRun(bar: AddressBar): { readonly client: Client; readonly session
     onHalt: (halt) => runStore.setState({ connection: { kind: "halted", halt } }),
     onStatus: (connection) => runStore.setState({ connection }),
   });
+  const client = guardConsole({ client: unguarded, runStore, uiStore });
   const session = createSession({
     client,
     runStore,

@@ -2,6 +2,7 @@
 import { fileNameOf, referencesIn } from "../../engine/world/attachments.ts";
 import { WHOLE_PAGE } from "../state/display.ts";
 import { writeLinkFiles } from "../state/link-files.ts";
+import { packInputs } from "../state/packed-inputs.ts";
 import type { Session } from "../state/session.ts";
 import { defaultAddress } from "../state/session-address.ts";
 import { addNotice, type UiStore } from "../state/ui-store.ts";
@@ -13,9 +14,7 @@ const TOO_LONG =
 
 export async function copyLink(session: Session, uiStore: UiStore): Promise<void> {
   const hash = session.linkHash();
-  // Code and trees make any link long, and are worth it.
-  if (hash.replace(/&file=[^&]*/, "").length > LINK_LENGTH_MAX)
-    return addNotice(uiStore, "problem", TOO_LONG);
+  if (withoutCode(hash).length > LINK_LENGTH_MAX) return addNotice(uiStore, "problem", TOO_LONG);
   const link = `${location.href.split("#")[0] ?? ""}${hash}`;
   try {
     await navigator.clipboard.writeText(link);
@@ -27,6 +26,14 @@ export async function copyLink(session: Session, uiStore: UiStore): Promise<void
   } catch {
     addNotice(uiStore, "problem", `The browser blocked clipboard access. The link is ${link}`);
   }
+}
+
+/** Code, trees and console entries make any link long, and are worth it. */
+function withoutCode(hash: string): string {
+  const { inputs } = parseAddress(hash, [], defaultAddress([])).address;
+  const others = inputs.filter(({ action }) => action.kind !== "console");
+  const rest = hash.replace(/&file=[^&]*/, "");
+  return others.length === inputs.length ? rest : rest.replace(/&(?:do|x)=[^&]*/, `&x=${packInputs(others)}`);
 }
 
 /** What the recipient of a link with users' files should know. */

@@ -7,7 +7,7 @@ import { startDemo } from "../shell/demo-slot.tsx";
 import { toggleEditor } from "../shell/editor-slot.tsx";
 import { compareStore, toggleCompare } from "../state/compare-store.ts";
 import { uiStore } from "../state/hooks.ts";
-import { toggleBreak, toggleLessons, toggleTeach } from "../state/ui-store.ts";
+import { toggleBreak, toggleConsole, toggleLessons, toggleTeach } from "../state/ui-store.ts";
 import { useShareGroups } from "./share-entries.ts";
 
 const RUN: MenuGroup = {
@@ -24,6 +24,12 @@ const RUN: MenuGroup = {
       title: "Edit code",
       description: "Write and run your own Elixir, TypeScript or Python",
       run: toggleEditor,
+    },
+    {
+      title: "Console",
+      description: "Run Elixir on a node of this cluster",
+      shortcut: "R",
+      run: () => toggleConsole(uiStore),
     },
     {
       title: "Search",

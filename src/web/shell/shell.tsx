@@ -12,6 +12,7 @@ import { partsOff } from "../state/display.ts";
 import { useUi } from "../state/hooks.ts";
 import type { Session } from "../state/session.ts";
 import { TeachSlot } from "../teach/teach-slot.tsx";
+import { ConsoleSlot } from "./console-slot.tsx";
 import { DemoSlot } from "./demo-slot.tsx";
 import { EditorSlot } from "./editor-slot.tsx";
 import { Headline } from "./headline.tsx";
@@ -59,6 +60,7 @@ function Frame() {
       <DemoSlot />
       <LensArea />
       <CompareSlot />
+      <ConsoleSlot />
       <Inspector />
       <BreakSlot />
       <LessonSlot />

@@ -13,7 +13,15 @@ import { LENS_IDS, LENSES, type LensId } from "../pages/index.ts";
 import { compareStore, toggleCompare, toggleGhosts } from "../state/compare-store.ts";
 import type { RunStore } from "../state/run-store.ts";
 import type { Session } from "../state/session.ts";
-import { select, setLens, toggleBreak, toggleLessons, toggleTeach, type UiStore } from "../state/ui-store.ts";
+import {
+  select,
+  setLens,
+  toggleBreak,
+  toggleConsole,
+  toggleLessons,
+  toggleTeach,
+  type UiStore,
+} from "../state/ui-store.ts";
 import { SPEEDS } from "../state/url-state.ts";
 import { pressInspectorAction } from "./inspector-action.ts";
 
@@ -114,6 +122,14 @@ const PAGE: readonly Shortcut[] = [
     text: "Inject fault: now or as a plan",
     keywords: ["fault injection", "chaos", "crash", "partition", "nemesis"],
     run: ({ uiStore }) => toggleBreak(uiStore),
+  },
+  {
+    key: "r",
+    face: "R",
+    group: "General",
+    text: "Console: run Elixir on a node",
+    keywords: ["iex", "repl", "shell"],
+    run: ({ uiStore }) => toggleConsole(uiStore),
   },
   {
     key: "e",

@@ -36,7 +36,7 @@ export function useShortcuts(): void {
 }
 
 /** Opens a panel or a menu. */
-const isTool = ({ group, key }: Shortcut): boolean => group === "General" && "ldembk".includes(key);
+const isTool = ({ group, key }: Shortcut): boolean => group === "General" && "ldembkr".includes(key);
 
 const TYPING = "input, textarea, select, [contenteditable=true]";
 const PRESSABLE = "button, a[href], summary, [role=button], [role=menuitem], [role=option], [role=tab]";
@@ -49,11 +49,13 @@ const actsInPopover = ({ group }: Shortcut, target: Element): boolean =>
 
 /** Whether a shortcut may act while `target` has the focus. */
 export function mayRun(shortcut: Shortcut, target: EventTarget | null): boolean {
-  const { helpOpen, paletteOpen, explained, keyboardEnabled } = uiStore.getState();
+  const { helpOpen, paletteOpen, consoleOpen, explained, keyboardEnabled } = uiStore.getState();
   if (paletteOpen || explained !== null) return false;
   if (target instanceof Element && target.closest(".popover") !== null && !actsInPopover(shortcut, target))
     return false;
   if (shortcut.key === "Escape") return !(target instanceof Element && target.matches(TYPING));
+  // The console is still being fetched, and what is typed is meant for it.
+  if (consoleOpen && document.querySelector(".console") === null) return false;
   if (!keyboardEnabled && shortcut.ctrl !== true) return false;
   if (helpOpen && shortcut.key !== "?") return false;
   if (!(target instanceof Element)) return true;

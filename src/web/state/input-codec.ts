@@ -3,12 +3,14 @@
  *
  * One entry is `seconds:verb:object`. A pid is written without its brackets (n3.17), so `kill:n3` kills the node and
  * `kill:n3.17` the process. A value follows after `=`. The verb `do` stands before any other kind with its fields.
+ * A console entry is in base64url: the repair of links would take its blanks and percent signs for damage.
  *
  * Invariant: parse(write(inputs)) is deeply equal to inputs.
  */
 
 import { INPUT_LIMITS } from "../../engine/base/index.ts";
 import type { Action } from "../../host/protocol.ts";
+import { fromBase64Url, toBase64Url } from "./base64url.ts";
 import { parseFields, writeFields } from "./codec-fields.ts";
 import {
   isPid,
@@ -47,6 +49,7 @@ export const VERBS: readonly string[] = [
   "lose",
   "set",
   "do",
+  "iex",
 ];
 export const INPUTS_MAX: number = INPUT_LIMITS.inputs;
 export const TOO_MANY_INPUTS: string = `A link can hold at most ${INPUTS_MAX.toLocaleString("en-US")} interventions.`;
@@ -105,6 +108,8 @@ function writeAction(action: Action): string {
     case "propose":
       if (action.also !== undefined) break;
       return `set:${target}=${writeValue(action.value)}`;
+    case "console":
+      return `iex:${target}=${toBase64Url(new TextEncoder().encode(action.text))}`;
     case "partition":
       if (action.group !== undefined) return `split:${target}=${action.group.map(writeName).join(",")}`;
       break;
@@ -135,6 +140,7 @@ function parseAction(verb: string, object: string): Action | null {
   if (target === null) return null;
   if (verb === "set") return value === undefined ? null : parseProposal(target, value);
   if (verb === "split") return value === undefined ? null : parsePartition(target, value);
+  if (verb === "iex") return parseEntry(target, value);
   if (verb === "lose") return parseLoss(target, value);
   if (verb === "exit") return parseExit(target, value);
   if (value !== undefined) return null;
@@ -168,6 +174,12 @@ function parseProposal(target: string, text: string): Action | null {
   return value === null ? null : { kind: "propose", target, value };
 }
 
+function parseEntry(target: string, packed: string | undefined): Action | null {
+  const bytes = packed === undefined ? undefined : fromBase64Url(packed);
+  if (bytes === undefined) return null;
+  return { kind: "console", target, text: new TextDecoder("utf-8", { ignoreBOM: true }).decode(bytes) };
+}
+
 function parseLoss(target: string, text: string | undefined): Action | null {
   const percent = text !== undefined && readsAsOther(text) ? Number(text) : Number.NaN;
   return percent >= 0 && percent <= 100 ? { kind: "loss", target, percent } : null;
@@ -194,6 +206,7 @@ function example(verb: string): string {
     exit: "exit:n3.17=shutdown",
     restart: "restart:n3",
     pause: "pause:n3",
+    iex: "iex:n1=MSArIDE (base64url)",
     do: "do:slow_node:n3=factor~10",
   };
   return objects[verb] ?? `${verb}:n3.17`;

@@ -3,6 +3,7 @@
 import { isReference } from "../../engine/world/attachments.ts";
 import { storedBytes } from "../../host/attachments/store.ts";
 import type { Parameters } from "../../host/protocol.ts";
+import { fromBase64Url, toBase64Url } from "./base64url.ts";
 
 /** A data set may be private, so it never leaves the tab in a link. */
 const PRIVATE_PARAMETER = "data";
@@ -12,17 +13,12 @@ export function writeLinkFiles(parameters: Parameters = {}): readonly string[] {
   return Object.entries(parameters).flatMap(([name, value]) => {
     const bytes = name !== PRIVATE_PARAMETER && isReference(value) ? storedBytes(value) : undefined;
     if (bytes === undefined || bytes.length > FILE_BYTES_MAX) return [];
-    const binary = Array.from(bytes, (byte) => String.fromCharCode(byte)).join("");
-    return btoa(binary).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+    return toBase64Url(bytes);
   });
 }
 
 /** Undefined for a damaged one. */
 export function readLinkFile(packed: string): string | undefined {
-  try {
-    const binary = atob(packed.replaceAll("-", "+").replaceAll("_", "/"));
-    return new TextDecoder().decode(Uint8Array.from(binary, (letter) => letter.charCodeAt(0)));
-  } catch {
-    return undefined;
-  }
+  const bytes = fromBase64Url(packed);
+  return bytes && new TextDecoder().decode(bytes);
 }

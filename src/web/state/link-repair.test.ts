@@ -192,3 +192,17 @@ describe("limits", () => {
     },
   );
 });
+
+test.each([1, 7])("%i console entries come through a link as they were typed", (count) => {
+  const text = '\uFEFFIO.puts("größe 😀 %20 %2C;1:kill:n1 &amp; x=~")\r\n  |> f(?\\n)  # ???';
+  const inputs = Array.from(
+    { length: count },
+    (_, i): TimedAction => ({
+      atUs: i,
+      action: { kind: "console", target: "n2", text: text + "?".repeat(i) },
+    }),
+  );
+  const link = writeAddress({ ...FALLBACK, inputs });
+  for (const [name, change] of Object.entries(CHANGES))
+    expect(meaning(change(link)), name).toMatchObject({ inputs, problems: [] });
+});

@@ -10,6 +10,7 @@
  * - Verbs keep their numbers for ever: new ones are added at the end of `VERBS`.
  */
 
+import { fromBase64Url, toBase64Url } from "./base64url.ts";
 import {
   INPUTS_MAX,
   type Parsed,
@@ -43,7 +44,7 @@ export function packInputs(inputs: readonly TimedAction[]): string {
 }
 
 export function unpackInputs(text: string): Parsed<readonly TimedAction[]> {
-  const bytes = fromBase64Url(text);
+  const bytes = /^[\w-]*$/.test(text) ? fromBase64Url(text) : undefined;
   if (bytes === undefined || bytes.length < 2)
     return damaged("it has an invalid character or length; perhaps the link was cut off");
   const body = bytes.slice(2);
@@ -134,19 +135,4 @@ function checksum(bytes: Iterable<number>): number {
     high = (high + low) % 251;
   }
   return (high << 8) | low;
-}
-
-function toBase64Url(bytes: readonly number[]): string {
-  const text = btoa(bytes.map((byte) => String.fromCharCode(byte)).join(""));
-  return text.replaceAll("+", "-").replaceAll("/", "_").replace(/=+$/, "");
-}
-
-function fromBase64Url(text: string): Uint8Array | undefined {
-  if (!/^[A-Za-z0-9_-]*$/.test(text)) return undefined;
-  try {
-    const binary = atob(text.replaceAll("-", "+").replaceAll("_", "/"));
-    return new Uint8Array(binary.length).map((_, i) => binary.charCodeAt(i));
-  } catch {
-    return undefined;
-  }
 }

@@ -19,7 +19,7 @@ import { INPUTS_MAX, TOO_MANY_INPUTS } from "./input-codec.ts";
 import { withEndCheck } from "./link-fields.ts";
 import type { RunState } from "./run-store.ts";
 import type { SessionOptions } from "./session.ts";
-import { addNotice } from "./ui-store.ts";
+import { addNotice, type UiState } from "./ui-store.ts";
 import { type Address, type ParsedAddress, parseAddress, writeAddress } from "./url-state.ts";
 
 export const CATALOG_IDS: readonly string[] = SUMMARIES.map(({ id }) => id);
@@ -74,7 +74,7 @@ export function followAddress(options: SessionOptions): AddressFollower {
   const isSettled = (): boolean =>
     catchingUp === 0 &&
     showsOpenedRun(options.runStore.getState()) &&
-    options.uiStore.getState().codeOffer === null;
+    offerOf(options.uiStore.getState()) === null;
   const write = (): void => {
     const { assigns, engineVersion } = options.runStore.getState();
     if (!isSettled()) return;
@@ -101,7 +101,7 @@ export function followAddress(options: SessionOptions): AddressFollower {
   const stopUi = options.uiStore.subscribe((state, before) => {
     const { lens, selection, lesson, carried } = before;
     const isSame = state.lens === lens && state.selection === selection && state.lesson === lesson;
-    if (!isSame || state.carried !== carried || state.codeOffer !== before.codeOffer) schedule();
+    if (!isSame || state.carried !== carried || offerOf(state) !== offerOf(before)) schedule();
   });
   const stopRun = options.runStore.subscribe((state, before) => {
     if (state.opened !== before.opened || addressChanged(state, before) || branchChanged(state, before))
@@ -127,6 +127,8 @@ export function followAddress(options: SessionOptions): AddressFollower {
     },
   };
 }
+
+const offerOf = ({ codeOffer, lineOffer }: UiState): object | null => codeOffer ?? lineOffer;
 
 /** Features count, because they change the defaults of other parameters. */
 function showsOpenedRun({ assigns: { run }, opened }: RunState): boolean {

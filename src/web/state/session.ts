@@ -81,6 +81,8 @@ export interface Session {
   /** The page was hidden or shown again: a hidden run waits. */
   setHidden(hidden: boolean): void;
   drawTimeUs(): number;
+  /** For the console, which mounts its own view. */
+  readonly console: Pick<Client, "mount" | "unmount" | "completeEntry" | "stepToAnswer">;
   end(): void;
 }
 
@@ -144,6 +146,7 @@ export function createSession(options: SessionOptions): Session {
     },
     setHidden: waitWhileHidden(options),
     drawTimeUs: options.drawTimeUs,
+    console: client,
     end() {
       stopViews();
       follower.stop();

@@ -49,6 +49,14 @@ export interface CodeOffer {
   readonly decide: (isApproved: boolean) => void;
 }
 
+/** Console lines from a link, journal or plan, which the console shows until the user decides whether to run them. */
+export interface LineOffer {
+  /** A line without a time would run at once. */
+  readonly lines: readonly { readonly atUs?: number; readonly node: string; readonly text: string }[];
+  /** `withdrawn`: something else was opened or offered meanwhile. */
+  readonly decide: (decision: "approved" | "declined" | "withdrawn") => void;
+}
+
 export interface UiState {
   readonly lens: LensId;
   readonly selection: string | null;
@@ -77,6 +85,8 @@ export interface UiState {
   readonly editorOpen: boolean;
   readonly demoOpen: boolean;
   readonly codeOffer: CodeOffer | null;
+  readonly consoleOpen: boolean;
+  readonly lineOffer: LineOffer | null;
   /** Questions and talks that came with the link. */
   readonly carried: Carried;
   readonly dismissedOutcome: string | null;
@@ -111,6 +121,8 @@ export const INITIAL_UI: UiState = {
   editorOpen: false,
   demoOpen: false,
   codeOffer: null,
+  consoleOpen: false,
+  lineOffer: null,
   carried: NOTHING_CARRIED,
   dismissedOutcome: null,
   notices: [],
@@ -153,6 +165,13 @@ export function toggleLessons(store: UiStore): void {
 
 export function toggleTeach(store: UiStore): void {
   store.setState({ teachOpen: !store.getState().teachOpen, breakOpen: false, lesson: null });
+}
+
+/** Closing the console declines the lines that it offers. */
+export function toggleConsole(store: UiStore): void {
+  const { consoleOpen, lineOffer } = store.getState();
+  if (consoleOpen) lineOffer?.decide("declined");
+  store.setState({ consoleOpen: !consoleOpen });
 }
 
 /** Whether the link locks this; a notice has said so then. */

@@ -4,9 +4,16 @@ import type { Node } from "../../kernel/index.ts";
 import { CONSOLE_SERVER, consoleRuntime, ENTRY_LENGTH_MAX } from "../console.ts";
 import { type ActionSpec, defineAction } from "./action-spec.ts";
 import { nodeNamed } from "./node-actions.ts";
-import { quoted } from "./tokens.ts";
 
 const ofConsole = { family: "process", role: "order", target: "node", samples: [] } as const;
+
+const EXCERPT_LENGTH_MAX = 60;
+
+/** The start of an entry on one line, without control characters. */
+function excerpt(text: string): string {
+  const line = text.replace(/[\s\p{Cc}\p{Cf}]+/gu, " ").trim();
+  return `“${line.length > EXCERPT_LENGTH_MAX ? `${line.slice(0, EXCERPT_LENGTH_MAX)}…` : line}”`;
+}
 
 function whyStopped({ name, up, paused }: Node): string | undefined {
   if (!up) return `${name} is down; restart it first`;
@@ -45,9 +52,10 @@ export const CONSOLE_ACTIONS: readonly ActionSpec[] = [
       const node = nodeNamed(world, target);
       if (whyStopped(node) === undefined) consoleRuntime().evaluate(world.nodes, node, text, inputSeq);
     },
+    describe: ({ target, text }) => `evaluate ${excerpt(text)} on ${target}`,
     narration: {
-      en: ({ text }, who, target) => `${who} evaluated ${quoted(text)} on ${target}`,
-      de: ({ text }, who, target) => `${who} auf ${target} ${quoted(text)} ausgewertet`,
+      en: ({ text }, who, target) => `${who} evaluated ${excerpt(text)} on ${target}`,
+      de: ({ text }, who, target) => `${who} auf ${target} ${excerpt(text)} ausgewertet`,
     },
   }),
   defineAction({

@@ -1,0 +1,23 @@
+/** The console of one node. Parameters: `node`, and `examples` (true to list them although the console is not empty). */
+
+import type { TranscriptLine } from "../../analysis/console/transcript.ts";
+
+export interface ConsoleAssigns {
+  readonly node: string;
+  readonly nodes: readonly { readonly name: string; readonly status: "up" | "paused" | "down" }[];
+  /** The newest, oldest first. Output that follows other output of its node is joined to it. */
+  readonly lines: readonly ConsoleLine[];
+  readonly hasEarlierLines: boolean;
+  /** The number in the prompt. */
+  readonly nextNumber: number;
+  /** An entry has been given and has no result yet. */
+  readonly isWaiting: boolean;
+  readonly examples: readonly ConsoleExample[];
+}
+
+export type ConsoleLine = TranscriptLine;
+
+export interface ConsoleExample {
+  readonly title: string;
+  readonly text: string;
+}

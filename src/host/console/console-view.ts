@@ -1,0 +1,72 @@
+/** The transcript of a node's console at the moment shown. It needs no Elixir. */
+
+import { nextEntryNumber, readTranscript } from "../../analysis/console/transcript.ts";
+import type { Run } from "../../analysis/run/run.ts";
+import type { Node } from "../../engine/kernel/index.ts";
+import type { ConsoleExample, ConsoleLine } from "../assigns/console.ts";
+import { type LiveView, textParam } from "../live-view.ts";
+import { examplesFor } from "./examples.ts";
+import { isWaiting } from "./requests.ts";
+
+const LINES_MAX = 400;
+const CHARACTERS_MAX = 100_000;
+/** Finding names for the examples walks all of a node's processes. */
+const EXAMPLES_EVERY_US = 1_000_000;
+
+export function createConsoleView(): LiveView<"console"> {
+  let found = { key: "", examples: [] as readonly ConsoleExample[] };
+  return {
+    name: "console",
+    render(run, _driving, params) {
+      const { nodes, nowUs } = run.world;
+      const node = nodeFor(run, textParam(params, "node"));
+      const transcript = readTranscript(nodes, node);
+      const lines = newest(transcript.lines);
+      const hasExamples = lines.length === 0 || params["examples"] === true;
+      const key = `${node.name} ${node.names.size} ${Math.floor(nowUs / EXAMPLES_EVERY_US)}`;
+      if (hasExamples && key !== found.key) found = { key, examples: examplesFor(node) };
+      return {
+        node: node.name,
+        nodes: nodes.map(({ name, up, paused }) => ({
+          name,
+          status: up ? (paused ? "paused" : "up") : "down",
+        })),
+        lines: joinOutput(lines),
+        hasEarlierLines: lines.length < transcript.lines.length,
+        nextNumber: nextEntryNumber(node),
+        isWaiting: isWaiting(run, node, transcript),
+        examples: hasExamples ? found.examples : [],
+      };
+    },
+  };
+}
+
+/** Without a choice it is the node of the first entry, so that a link opens on its own lines. */
+function nodeFor({ world }: Run, chosen: string): Node {
+  const named = (name: string | undefined): Node | undefined =>
+    world.nodes.find((node) => node.name === name);
+  const first = world.givenInputs().find(({ action }) => action.kind === "console");
+  return named(chosen) ?? named(first?.action.target) ?? (world.nodes[0] as Node);
+}
+
+function newest(lines: readonly ConsoleLine[]): readonly ConsoleLine[] {
+  let characters = 0;
+  const lastTooMany = lines.findLastIndex(({ text }) => {
+    characters += text.length;
+    return characters > CHARACTERS_MAX;
+  });
+  return lines.slice(lastTooMany + 1).slice(-LINES_MAX);
+}
+
+/** `IO.write` continues the line before it. */
+function joinOutput(lines: readonly ConsoleLine[]): readonly ConsoleLine[] {
+  const joined: ConsoleLine[] = [];
+  for (const line of lines) {
+    const last = joined.at(-1);
+    const isOutput = line.kind === "stdio" || line.kind === "stderr";
+    if (isOutput && last?.kind === line.kind && last.node === line.node)
+      joined[joined.length - 1] = { ...last, text: last.text + line.text };
+    else joined.push(line);
+  }
+  return joined;
+}

@@ -1,0 +1,73 @@
+/** Entries that an empty console offers, with the names of processes that run on its node. */
+
+import type { Node, Process } from "../../engine/kernel/index.ts";
+import { readTree, type TreeRow } from "../../engine/world/read-tree.ts";
+import { PLATFORM_ROOT } from "../../platform/cluster/index.ts";
+import type { ConsoleExample } from "../assigns/console.ts";
+
+const PLATFORM: readonly ConsoleExample[] = [
+  {
+    title: "Propose a change, and let the agents vote",
+    text: "{:ok, consensus} = MABEAM.Coordination.propose_variable_change(:batch_size, 128)",
+  },
+  {
+    title: "Look up a service, with a fallback",
+    text: `{:ok, config_pid} = Foundation.ProcessRegistry.lookup(:production, :config_server)
+request = :get_config
+
+MABEAM.Foundation.Interface.with_service_fallback(
+  :config_server,
+  fn pid -> GenServer.call(pid, request) end,
+  fn -> get_cached_config() end
+)`,
+  },
+  {
+    title: "Emit an agent's event",
+    text: `agent_id = :agent_01
+MABEAM.Events.emit_agent_event(agent_id, :parameter_updated, %{variable: :learning_rate, value: 0.01})`,
+  },
+];
+
+const OWN_SERVER: ConsoleExample = {
+  title: "Define a server and call it",
+  text: `defmodule Tally do
+  use GenServer
+  def init(count), do: {:ok, count}
+  def handle_call(:next, _from, count), do: {:reply, count + 1, count + 1}
+end
+
+{:ok, tally} = GenServer.start(Tally, 0)
+GenServer.call(tally, :next)`,
+};
+
+export function examplesFor(node: Node): readonly ConsoleExample[] {
+  return [...(node.code.has(PLATFORM_ROOT) ? PLATFORM : []), ...aboutProcesses(node), OWN_SERVER];
+}
+
+function aboutProcesses(node: Node): readonly ConsoleExample[] {
+  const names = new Map([...node.names].map(([name, pid]) => [pid, atomText(name)]));
+  const rows = node.up ? readTree(node).rows : [];
+  /** One with a name is preferred, because its pid changes when it restarts. */
+  const choose = (isWanted: (row: TreeRow) => boolean): Process | undefined => {
+    const processes = rows.flatMap((row) => (isWanted(row) ? (row.process ?? []) : []));
+    return processes.find((process) => names.has(process.pid)) ?? processes[0];
+  };
+  const about = (process: Process | undefined, title: string, write: (server: string) => string) =>
+    process === undefined
+      ? []
+      : { title, text: write(names.get(process.pid) ?? `pid(0, ${process.pid.serial}, 0)`) };
+  const supervisor = choose(({ kind }) => kind === "supervisor");
+  const server = choose(({ kind, process }) => kind === "worker" && process?.loop !== undefined);
+  const victim = server ?? choose(({ kind }) => kind === "worker");
+  const pidOf = (text: string): string => (text.startsWith("pid(") ? text : `Process.whereis(${text})`);
+  return [
+    about(supervisor, "List a supervisor's children", (name) => `Supervisor.which_children(${name})`),
+    about(server, "Read a server's state", (name) => `:sys.get_state(${name})`),
+    about(victim, "Kill a supervised process", (name) => `Process.exit(${pidOf(name)}, :kill)`),
+  ].flat();
+}
+
+function atomText(name: string): string {
+  if (/^Elixir(?:\.[A-Z]\w*)+$/.test(name)) return name.slice("Elixir.".length);
+  return /^[a-zA-Z_][\w@]*$/.test(name) ? `:${name}` : `:${JSON.stringify(name).replaceAll("#", "\\#")}`;
+}

@@ -1,0 +1,44 @@
+/** Gives a console its input. A paused run moves on until the answer is there, and is then paused again. */
+import type { Action } from "../../host/protocol.ts";
+import { approveLines } from "../state/approved-lines.ts";
+import { runStore } from "../state/hooks.ts";
+import type { Session } from "../state/session.ts";
+import { consoleStore } from "./console-store.ts";
+import { addToHistory } from "./history.ts";
+
+/** False when the entry was refused, and a notice has said why. */
+export function evaluate(session: Session, node: string, typed: string): Promise<boolean> {
+  // UTF-8, and so a link, cannot hold half a surrogate pair.
+  const text = typed.trimEnd().replace(/\p{Surrogate}/gu, "\uFFFD");
+  approveLines([text]);
+  addToHistory(text);
+  consoleStore.setState({ node });
+  return give(session, { kind: "console", target: node, text });
+}
+
+export function interrupt(session: Session, node: string): Promise<boolean> {
+  return give(session, { kind: "interrupt_console", target: node });
+}
+
+async function give(session: Session, action: Action): Promise<boolean> {
+  if (!(await session.act(action))) return false;
+  const mustPlay = await session.console.stepToAnswer(action.target);
+  if (mustPlay.ok && mustPlay.value) await playUntilAnswered(session, action.target);
+  return true;
+}
+
+/** If the user pauses or turns to something else first, playback is theirs again. */
+async function playUntilAnswered(session: Session, node: string): Promise<void> {
+  let hasPlayed = false;
+  const { opened } = runStore.getState();
+  const stop = runStore.subscribe((state) => {
+    const { run, console: shown } = state.assigns;
+    const isPlaying = run?.playing === true;
+    if (shown?.node !== node || state.opened !== opened || (hasPlayed && !isPlaying)) return stop();
+    hasPlayed = isPlaying;
+    if (!isPlaying || shown.isWaiting) return;
+    stop();
+    void session.transport({ kind: "pause" });
+  });
+  await session.transport({ kind: "play" });
+}

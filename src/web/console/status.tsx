@@ -1,0 +1,94 @@
+/** Says why no answer has come yet, and reads an answer aloud. */
+import { type ReactNode, type RefObject, useEffect, useMemo, useState } from "react";
+import type { ConsoleAssigns } from "../../host/assigns/console.ts";
+import { keepParts } from "../../host/keep-offline.ts";
+import { useSession } from "../shell/session-context.tsx";
+import { runStore, useRun, useRunState } from "../state/hooks.ts";
+import { Button } from "../widgets/button.tsx";
+import { interrupt } from "./give-input.ts";
+
+/** An entry that answers sooner does not make the status flash. */
+const WAITING_SHOWN_AFTER_MS = 200;
+const SPOKEN_LENGTH_MAX = 500;
+
+const LOADING = "Loading Elixir…";
+const NOT_LOADED =
+  "Elixir could not be loaded. It needs the network on first use; reload when you are online.";
+
+/** Has the worker of the open run fetch Elixir, which completing an empty entry does. */
+export function useElixir(node: string): { readonly note: string; readonly settled: Promise<unknown> } {
+  const session = useSession();
+  const opened = useRunState((state) => state.opened);
+  const [note, setNote] = useState(LOADING);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another run may have another worker.
+  const settled = useMemo(() => session.console.completeEntry(node, ""), [session, node, opened]);
+  useEffect(() => {
+    let isWanted = true;
+    void settled.then((reply) => {
+      if (reply.ok && runStore.getState().code === undefined) keepParts("elixir");
+      if (isWanted) setNote(reply.ok || !/Elixir|respond/.test(reply.error) ? "" : NOT_LOADED);
+    });
+    return () => {
+      isWanted = false;
+    };
+  }, [settled]);
+  return { note, settled };
+}
+
+interface StatusProps {
+  readonly assigns: ConsoleAssigns;
+  readonly elixirNote: string;
+  readonly field: RefObject<HTMLTextAreaElement | null>;
+}
+
+export function Status({ assigns: { node, nodes, isWaiting }, elixirNote, field }: StatusProps): ReactNode {
+  const session = useSession();
+  const isPaused = useRun((run) => !run.playing) ?? false;
+  const isSlow = useDelayed(isWaiting);
+  const status = nodes.find(({ name }) => name === node)?.status;
+  const stopped = `${node} is ${status}. ${status === "down" ? "Restart" : "Resume"} it, or choose another node.`;
+  const waiting = isPaused ? "The entry is waiting, and the run is paused." : "The entry is running…";
+  const text = status !== "up" ? stopped : isSlow ? waiting : elixirNote;
+  const hasButtons = text === waiting;
+  const pressing = (command: () => unknown) => (): void => {
+    field.current?.closest("aside")?.focus();
+    command();
+  };
+  return (
+    <div className="console-bar console-status" data-empty={text === ""}>
+      <p role="status" className={text === NOT_LOADED ? "console-problem" : undefined}>
+        {text}
+      </p>
+      {hasButtons && isPaused ? (
+        <Button onPress={pressing(() => session.transport({ kind: "play" }))}>Play on</Button>
+      ) : null}
+      {hasButtons ? (
+        <Button hint="Stop this entry (Ctrl+C)" onPress={pressing(() => interrupt(session, node))}>
+          Interrupt
+        </Button>
+      ) : null}
+    </div>
+  );
+}
+
+function useDelayed(isOn: boolean): boolean {
+  const [hasLasted, setHasLasted] = useState(false);
+  useEffect(() => {
+    if (!isOn) return setHasLasted(false);
+    const timer = setTimeout(() => setHasLasted(true), WAITING_SHOWN_AFTER_MS);
+    return () => clearTimeout(timer);
+  }, [isOn]);
+  return isOn && hasLasted;
+}
+
+/** The answer to the user's own entry. What a replay or a rewind shows is not spoken. `listen` is called before the entry is given. */
+export function useSpokenAnswer({ lines, isWaiting }: ConsoleAssigns) {
+  const at = lines.findLastIndex(({ kind }) => kind === "entry");
+  const entry = lines[at]?.id ?? "";
+  const [state, setState] = useState<{ readonly after?: string; readonly spoken: string }>({ spoken: "" });
+  if (state.after !== undefined && state.after !== entry && !isWaiting) {
+    const answer = lines.slice(at + 1).map(({ text }) => text);
+    setState({ spoken: answer.join("\n").slice(0, SPOKEN_LENGTH_MAX) || "Done" });
+  }
+  return { spoken: state.spoken, listen: () => setState({ after: entry, spoken: "" }) };
+}

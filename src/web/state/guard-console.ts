@@ -1,0 +1,39 @@
+/**
+ * Wraps the client so that a console line runs only once the user has approved it.
+ *
+ * Invariant: every input passes here, whatever brought it: a link, a journal, a plan, a slide, a sandbox or `window.mabeam`.
+ * Compare and Measure get only inputs that the run on the screen has, so they need no check of their own.
+ */
+
+import type { Client } from "../../host/client.ts";
+import type { Action, Reply } from "../../host/protocol.ts";
+import type { Page } from "./line-offer.ts";
+
+const isLine = ({ action }: { readonly action: Action }): boolean => action?.kind === "console";
+
+export function guardConsole(page: Page): Client {
+  const { client, uiStore } = page;
+  let opens = 0;
+  const guarded = <T>(
+    call: (offers: typeof import("./line-offer.ts")) => Promise<Reply<T>>,
+  ): Promise<Reply<T>> =>
+    import("./line-offer.ts").then(call, () => ({
+      ok: false,
+      error: "The console could not be loaded; reload the page.",
+    }));
+  return {
+    ...client,
+    open(request, views) {
+      const turn = ++opens;
+      uiStore.getState().lineOffer?.decide("withdrawn");
+      const hasLines = [request, ...(request.branches?.plans ?? [])].some(({ inputs }) =>
+        inputs.some(isLine),
+      );
+      if (!hasLines) return client.open(request, views);
+      return guarded(({ open }) => open(page, request, views, () => turn === opens));
+    },
+    plan: (coming) => (coming.some(isLine) ? guarded(({ plan }) => plan(page, coming)) : client.plan(coming)),
+    act: (action, forUs) =>
+      isLine({ action }) ? guarded(({ act }) => act(page, action)) : client.act(action, forUs),
+  };
+}
