@@ -5,6 +5,7 @@ import { keepParts } from "../../host/keep-offline.ts";
 import type { Action, InputRecord, MountRequest, OpenRequest, Reply } from "../../host/protocol.ts";
 import { codeIn } from "../../host/user-code.ts";
 import { approveLines, isLineApproved } from "./approved-lines.ts";
+import { partsOff } from "./display.ts";
 import type { RunStore } from "./run-store.ts";
 import { addNotice, type LineOffer, type UiStore } from "./ui-store.ts";
 
@@ -76,10 +77,13 @@ function ask(uiStore: UiStore, inputs: readonly Input[]): Promise<Decision> {
       ? []
       : { ...(atUs !== undefined && { atUs }), node: String(action.target), text };
   });
+  const { consoleOpen: wasOpen, display } = uiStore.getState();
+  // The results are shown, unless the link leaves the tools out.
+  const hasTools = !partsOff(display).some((part) => part.endsWith("tools"));
   return new Promise((resolve) => {
     const decide = (decision: Decision): void => {
       if (decision === "approved") approveLines(lines.map(({ text }) => text));
-      uiStore.setState({ lineOffer: null });
+      uiStore.setState({ lineOffer: null, consoleOpen: wasOpen || (hasTools && decision === "approved") });
       resolve(decision);
     };
     uiStore.setState({ consoleOpen: true, lineOffer: { lines, decide } });
