@@ -82,6 +82,7 @@ test("the gallery leads to a template, and a dropped project shows each unsuppor
   await run(page);
   await isRunning(page);
   await expect(page.getByRole("main")).toContainText("Shop.Cache");
+  await expect(editor(page).locator(".editor-output")).toContainText(/n2: .*the cache is empty/);
 
   const folder = info.outputPath("notes");
   const files = {

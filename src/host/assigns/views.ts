@@ -282,6 +282,7 @@ export interface AssignsByView {
   readonly density: DensityAssigns;
   readonly variables: VariablesAssigns;
   readonly telemetry: TelemetryAssigns;
+  readonly output: { readonly text: string };
   readonly events: EventsAssigns;
   readonly spacetime: SpacetimeAssigns;
   readonly inspector: InspectorAssigns;

@@ -193,6 +193,7 @@ const SHELL_VIEWS: ReadonlyMap<string, v.GenericSchema> = new Map<string, v.Gene
       customActions: v.optional(v.array(customAction)),
     }),
   ],
+  ["output", v.object({ text })],
   [
     "timeline",
     v.object({

@@ -19,6 +19,7 @@ const HOST_VIEWS: ViewLoaders = {
   density: async () => (await import("./density-view.ts")).createDensityView,
   variables: async () => (await import("./variables-view.ts")).createVariablesView,
   telemetry: async () => (await import("./telemetry-view.ts")).createTelemetryView,
+  output: async () => (await import("./output-view.ts")).createOutputView,
   events: async () => (await import("./events-view.ts")).createEventsView,
   spacetime: async () => (await import("./spacetime-view.ts")).createSpacetimeView,
   inspector: async () => (await import("./inspector-view.ts")).createInspectorView,

@@ -18,6 +18,7 @@ import { type ErrorLine, errorLinesOf } from "./error-places.ts";
 import { EXTENSIONS, type Language, languageOf, otherLanguageOf } from "./languages.ts";
 import { PYTHON_SUPPORT } from "./python-support.ts";
 import { type RunResult, runDraft } from "./run-draft.ts";
+import { RunOutput } from "./run-output.tsx";
 import { typescriptSupport } from "./typescript-support.ts";
 
 interface DraftProps extends UserCode {
@@ -53,7 +54,8 @@ function moveToItsLanguage(fileName: string, text: string): string | undefined {
 
 function Draft({ fileName, text, onStarted }: DraftProps): ReactNode {
   const { language, languageStatus } = useLanguage(fileName);
-  const { run, error, status } = useDraftRun({ fileName, text, onStarted });
+  const { run, error, status, isShown } = useDraftRun({ fileName, text, onStarted });
+  const isElixir = languageOf(fileName) === "Elixir";
   const isUnsaved = useStore(draftStore, ({ unsaved }) => unsaved.includes(fileName));
   const [place, setPlace] = useState<Place>();
   const goTo = (line: number): void => setPlace({ line });
@@ -64,7 +66,7 @@ function Draft({ fileName, text, onStarted }: DraftProps): ReactNode {
   const marks = useMemo(() => lines.flatMap((line) => line.place ?? []), [lines]);
   return (
     <>
-      {languageOf(fileName) === "Elixir" && <ElixirBar fileName={fileName} text={text} goTo={goTo} />}
+      {isElixir && <ElixirBar fileName={fileName} text={text} goTo={goTo} />}
       <CodeView
         text={text}
         label={`Code of ${fileName}`}
@@ -75,6 +77,7 @@ function Draft({ fileName, text, onStarted }: DraftProps): ReactNode {
         onPaste={(pasted) => moveToItsLanguage(fileName, pasted) !== undefined}
         onRun={() => void run()}
       />
+      {isElixir && isShown && <RunOutput />}
       {error === undefined ? null : <ErrorText lines={lines} goTo={goTo} />}
       <footer className="editor-bar">
         <Button variant="primary" hint="Ctrl+Enter" onPress={() => void run()}>
@@ -111,10 +114,11 @@ function useDraftRun({ fileName, text, onStarted }: DraftProps) {
     if (outcome.error === undefined) onStarted();
   };
   useRunRequest(fileName, run);
-  if (result === "starting") return { run, error: undefined, status: STARTING[languageOf(fileName)] };
+  if (result === "starting")
+    return { run, isShown: false, error: undefined, status: STARTING[languageOf(fileName)] };
   const failed = contentHashOf(result?.reference ?? "") === hash ? result?.error : undefined;
   const error = failed ?? (isShown ? trouble?.replace(/^Error: /, "") : undefined);
-  return { run, error, status: isShown ? "This is the code of the open run." : "Not run yet." };
+  return { run, isShown, error, status: isShown ? "This is the code of the open run." : "Not run yet." };
 }
 
 function ErrorText(props: {

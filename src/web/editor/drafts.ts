@@ -23,6 +23,7 @@ export const TEMPLATE_TITLES: Readonly<Record<string, string>> = {
   "supervised-app.ex": "Elixir: supervised application",
   "replicated-app.ex": "Elixir: replicated counter with a bug",
   "voting-policy.ex": "Elixir: voting policy",
+  "race_test.exs": "Elixir: ExUnit test with a race",
   "voting-policy.py": "Python: voting policy",
   "objective.py": "Python: objective",
   "failing-objective.py": "Python: objective that fails",

@@ -6,7 +6,7 @@ import { attach } from "../../host/attachments/attach.ts";
 import { approveCode } from "../../host/sandbox/approval.ts";
 import { prepareSandbox } from "../../host/sandbox/prepare.ts";
 import { CODE_PARAMETER, codeIn, type UserCode } from "../../host/user-code.ts";
-import { firstPageOf, lensesOf } from "../pages/index.ts";
+import { firstPageOf, type LensId, lensesOf } from "../pages/index.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { specOfHash } from "../state/run-spec.ts";
 import type { Session } from "../state/session.ts";
@@ -14,6 +14,12 @@ import { defaultAddress } from "../state/session-address.ts";
 import { isLocked } from "../state/ui-store.ts";
 
 export type RunResult = { readonly reference: string; readonly error?: string };
+
+/** The pages that name an application's processes and a test's results. */
+const FIRST_PAGES: ReadonlyMap<string, LensId> = new Map([
+  ["elixir-application", "supervision"],
+  ["elixir-tests", "events"],
+]);
 
 /** The seed stays, and so does the page while the scenario is the same. */
 export async function runDraft(session: Session, { fileName, text }: UserCode): Promise<RunResult> {
@@ -27,7 +33,8 @@ export async function runDraft(session: Session, { fileName, text }: UserCode): 
   const fresh = defaultAddress([scenario]);
   const { run } = runStore.getState().assigns;
   const shown = uiStore.getState().lens;
-  const lens = run?.scenario === scenario && lensesOf(run).includes(shown) ? shown : firstPageOf(scenario);
+  const first = FIRST_PAGES.get(scenario) ?? firstPageOf(scenario);
+  const lens = run?.scenario === scenario && lensesOf(run).includes(shown) ? shown : first;
   // An edit may have changed the parameters of the user's own scenario, but not those of a built-in one, such as its data.
   const isBuiltOn = run?.scenario === scenario && featureOf(scenario) !== undefined;
   const kept = (isBuiltOn && specOfHash(session.linkHash(), runStore)?.parameters) || {};

@@ -7,7 +7,7 @@ import { providedBy, SUMMARIES } from "../../catalog/summaries.ts";
 import type { ViewName } from "../../host/assigns/views.ts";
 
 /** The views that can be opened as a page; `run`, `timeline` and `inspector` are always mounted. */
-export type LensId = Exclude<ViewName, "run" | "timeline" | "inspector">;
+export type LensId = Exclude<ViewName, "run" | "timeline" | "inspector" | "output">;
 
 /** They apply to every scenario. */
 const GENERIC_PAGES: readonly PageEntry[] = [

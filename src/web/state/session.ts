@@ -76,6 +76,8 @@ export interface Session {
   /** The run as a file of a format of the catalogue; null when the worker refused (a notice says why). */
   exportRun(format: string): Promise<ExportFile | null>;
   importJournal(text: string): Promise<void>;
+  /** For a panel that mounts a view of its own. */
+  readonly views: Pick<Client, "mount" | "unmount">;
   /** Replaces the worker and replays to just before `untilUs`, or to the last known time. */
   reopen(untilUs?: number): Promise<void>;
   /** The page was hidden or shown again: a hidden run waits. */
@@ -118,6 +120,7 @@ export function createSession(options: SessionOptions): Session {
       await follower.catchUp(async () => uiStore.setState({ lens, selection }));
     },
     openLink: open,
+    views: client,
     async openRun(run) {
       const fresh = addressOfFreshRun(currentAddress(options), run);
       await open(run.scenario === undefined ? fresh : { ...fresh, lens: firstPageOf(run.scenario) });

@@ -1,0 +1,51 @@
+/** What a run's Elixir code has printed up to the moment shown. It needs no Elixir. */
+
+import type { Run } from "../../analysis/run/run.ts";
+import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import type { LiveView } from "../live-view.ts";
+
+/** As in elixir/runtime/output.ts, which cannot be imported without the runtime. */
+const OUTPUT_EVENT = "elixir.output";
+const CHARACTERS_MAX = 20_000;
+
+/** Its data is a device and a binary, which has a character for each byte. */
+function textOf({ data }: DomainEvent): string {
+  const [, { bytes }] = data as readonly [string, { readonly bytes: string }];
+  return new TextDecoder().decode(
+    Uint8Array.from(bytes.slice(-CHARACTERS_MAX), (byte) => byte.charCodeAt(0)),
+  );
+}
+
+/** In a cluster each line begins with its node. */
+function outputOf({ domain, world: { nodes } }: Run): string {
+  const events = domain.withArchive().filter(({ name }) => name === OUTPUT_EVENT);
+  const lines: { readonly node: number; text: string }[] = [];
+  let characters = 0;
+  for (const event of events.reverse()) {
+    if (characters > CHARACTERS_MAX) break;
+    const text = textOf(event);
+    characters += text.length;
+    const later = lines.at(-1);
+    // `IO.write` leaves its line open.
+    if (later?.node === event.node) later.text = text + later.text;
+    else lines.push({ node: event.node, text });
+  }
+  const shown = lines.reverse().map(({ node, text }) => {
+    const whole = text.replace(/\n$/, "");
+    return nodes.length === 1
+      ? whole
+      : whole.replace(/\n+/g, "\n").trim().replace(/^/gm, `${nodes[node]?.name}: `);
+  });
+  return (characters > CHARACTERS_MAX ? "…\n" : "") + shown.join("\n");
+}
+
+export function createOutputView(): LiveView<"output"> {
+  let last = { count: 0, text: "" };
+  return {
+    name: "output",
+    render(run) {
+      if (run.domain.count !== last.count) last = { count: run.domain.count, text: outputOf(run) };
+      return { text: last.text };
+    },
+  };
+}
