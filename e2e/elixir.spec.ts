@@ -1,6 +1,6 @@
 /** A user's Elixir in the page: a template, pasted code, errors at their lines, a dropped project, links, and Node's hash. */
 
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, type Page, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
@@ -38,8 +38,10 @@ async function drop(page: Page, path: string, at: { readonly x: number; readonly
 test("pasted Elixir has Node's hash, also from a link, and only it fetches Elixir", async ({
   page,
   context,
-}) => {
-  const { hash } = headless("run", VALUES, "--until", "1s");
+}, info) => {
+  // The file's name is in stack traces, and so in the hash.
+  copyFileSync(VALUES, info.outputPath("pasted.ex"));
+  const { hash } = headless("run", info.outputPath("pasted.ex"), "--until", "1s");
   const fetched: string[] = [];
   page.on("request", (request) => void (/sandbox.elixir/.test(request.url()) && fetched.push(request.url())));
   await openPage(page, START);
@@ -88,6 +90,8 @@ test("the gallery leads to a template, and a dropped project shows each unsuppor
   const files = {
     "lib/a.ex": 'defmodule A do\n  def a, do: File.read("a")\nend\n',
     "lib/b.ex": "defmodule B do\n  def b, do: 1\n  def c, do: :gen_tcp.close(1)\nend\n",
+    "lib/c.ex":
+      "defmodule C do\n  use Application\n  def start(_, _), do: Supervisor.start_link([Notes.Repo], strategy: :one_for_one)\nend\n",
     "deps/other/lib/other.ex": "never read",
   };
   for (const [path, text] of Object.entries(files)) {
@@ -105,4 +109,6 @@ test("the gallery leads to a template, and a dropped project shows each unsuppor
   await editor(page).getByRole("button", { name: "lib/b.ex:3" }).click();
   await expect(page.locator(".cm-activeLine")).toContainText(":gen_tcp.close");
   expect(await axeFindings(page, ".editor")).toEqual([]);
+  await editor(page).getByRole("button", { name: "Import only its supervision tree" }).click();
+  await expect(page.getByRole("main")).toContainText("Notes.Repo", PATIENT);
 });

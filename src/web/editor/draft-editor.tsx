@@ -11,8 +11,8 @@ import { addNotice } from "../state/ui-store.ts";
 import { Button } from "../widgets/button.tsx";
 import { CodeView, type Place } from "./code-view.tsx";
 import { DraftToolbar } from "./draft-toolbar.tsx";
-import { draftStore, importDraft, requestRun, saveDraft } from "./drafts.ts";
-import { ElixirBar } from "./elixir-bar.tsx";
+import { draftStore, importDraft, requestRun, saveDraft, templateOf } from "./drafts.ts";
+import { ElixirBar, TreeOnly } from "./elixir-bar.tsx";
 import { ELIXIR_LANGUAGE } from "./elixir-language.ts";
 import { type ErrorLine, errorLinesOf } from "./error-places.ts";
 import { EXTENSIONS, type Language, languageOf, otherLanguageOf } from "./languages.ts";
@@ -83,6 +83,7 @@ function Draft({ fileName, text, onStarted }: DraftProps): ReactNode {
         <Button variant="primary" hint="Ctrl+Enter" onPress={() => void run()}>
           Run
         </Button>
+        {isElixir && text !== templateOf(fileName) && <TreeOnly fileName={fileName} text={text} />}
         <span role="status">
           {error === undefined ? status : ""} {isUnsaved ? UNSAVED : languageStatus}
         </span>

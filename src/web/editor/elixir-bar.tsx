@@ -1,8 +1,12 @@
-/** Above Elixir code: how to bring in a project, or the files of the one that is open. */
+/** The controls of an Elixir draft: its files or how to bring some in, and the way to the tree import. */
 
 import { type ReactNode, useMemo } from "react";
 import { fileOffsetsOf } from "../../elixir/project/bundle.ts";
 import type { UserCode } from "../../host/user-code.ts";
+import { useSession } from "../shell/session-context.tsx";
+import { uiStore } from "../state/hooks.ts";
+import { itemOfEntry } from "../state/project-files.ts";
+import { importTree } from "../state/tree-import.ts";
 import { Button } from "../widgets/button.tsx";
 import { chooseFolder } from "./open-files.ts";
 
@@ -37,5 +41,19 @@ export function ElixirBar({ fileName, text, goTo }: ElixirBarProps): ReactNode {
       )}
       <Button onPress={chooseFolder}>Open a folder…</Button>
     </div>
+  );
+}
+
+/** The way out for code that cannot run here, such as a Phoenix application. */
+export function TreeOnly({ fileName, text }: UserCode): ReactNode {
+  const session = useSession();
+  const press = (): void => {
+    uiStore.setState({ editorOpen: false });
+    void importTree(session, [itemOfEntry(new File([text], fileName))]);
+  };
+  return (
+    <Button hint="With stub workers, so Hex packages do not matter" onPress={press}>
+      Import only its supervision tree
+    </Button>
   );
 }

@@ -5,7 +5,7 @@ import { isElixirFile, isErlangFile } from "../../elixir/project/files.ts";
 import { decodeBytes, err, INPUT_LIMITS, ok, type Result } from "../../engine/base/index.ts";
 import type { UserCode } from "../../host/user-code.ts";
 import { uiStore } from "../state/hooks.ts";
-import { type Item, itemOfEntry, itemsOfFiles, readProject } from "../state/project-files.ts";
+import { type Item, itemsOfFiles, readProject } from "../state/project-files.ts";
 import { addNotice } from "../state/ui-store.ts";
 import { draftStore, FIRST_ELIXIR_FILE, importDraft, openDraft } from "./drafts.ts";
 
@@ -38,7 +38,7 @@ async function readCode(items: readonly Item[]): Promise<Result<UserCode>> {
   return ok({ fileName: item.name, text: decodeBytes(new Uint8Array(bytes)) });
 }
 
-async function open(items: readonly Item[]): Promise<void> {
+export async function openItems(items: readonly Item[]): Promise<void> {
   const code = await readCode(items);
   if (!code.ok) {
     const what = items.length === 1 ? `${items[0]?.name} was` : "The files were";
@@ -48,14 +48,10 @@ async function open(items: readonly Item[]): Promise<void> {
   showEditor();
 }
 
-export function openDropped(dropped: readonly (FileSystemEntry | File)[]): Promise<void> {
-  return open(dropped.map(itemOfEntry));
-}
-
 export function openChosen(input: HTMLInputElement): void {
   const files = [...(input.files ?? [])];
   input.value = "";
-  if (files.length > 0) void open(itemsOfFiles(files));
+  if (files.length > 0) void openItems(itemsOfFiles(files));
 }
 
 export function chooseFolder(): void {

@@ -6,7 +6,11 @@ import { createTypeService } from "./type-service.ts";
 
 it("the editor offers every template, finds no type error in any, and knows the API", async () => {
   const service = createTypeService(await typeServiceFiles());
-  const names = readdirSync("examples").filter((name) => /\.(ts|py)$/.test(name));
+  // These are for `--tree` and `mabeam elixir`.
+  const others = ["application.ex", "counter.exs"];
+  const names = readdirSync("examples").filter(
+    (name) => /\.(ts|py|exs?)$/.test(name) && !others.includes(name),
+  );
   expect(Object.keys(TEMPLATE_TITLES).sort()).toEqual(names.sort());
   for (const name of names.filter((one) => one.endsWith(".ts")))
     expect(service.problems(readFileSync(`examples/${name}`, "utf8")), name).toEqual([]);

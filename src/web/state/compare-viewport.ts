@@ -41,7 +41,7 @@ interface Memory {
 
 /** What is to be seen. */
 interface Wanted extends LookRequest {
-  readonly view: Exclude<LookRequest["view"], "run" | "timeline" | "inspector">;
+  readonly view: Exclude<LookRequest["view"], "run" | "timeline" | "inspector" | "output">;
   readonly b: CompareState["b"];
 }
 

@@ -1,12 +1,14 @@
 /** Turns pasted code, files or a folder into the page's tree. Only the resulting JSON goes into links and journals, never the code. */
 
 import { useEffect, useRef, useState } from "react";
+import { useStore } from "zustand";
 import type { ProjectFile } from "../../../elixir/project/bundle.ts";
 import { isElixirFile } from "../../../elixir/project/files.ts";
 import { decodeBytes, err, ok, type Result } from "../../../engine/base/index.ts";
 import { evaluateInWorker, type Switches } from "../../../host/elixir/evaluate-in-worker.ts";
 import { TREE_LIMITS, treeSourceOf, withAdvice } from "../../../host/elixir/tree-source.ts";
 import { type Item, readProject } from "../../../web/state/project-files.ts";
+import { treeFiles } from "../../../web/state/tree-import.ts";
 import { readTreeText } from "../model/read-tree.ts";
 import type { Tree } from "../model/tree.ts";
 
@@ -82,6 +84,14 @@ export function useImport(take: (read: Result<Tree>, isFlip: boolean) => void): 
     setIsBusy(false);
     take(read, flips !== undefined);
   };
+  const open = (items: readonly Item[]): void =>
+    void start(filesOf(items).catch(() => err("the file could not be read")));
+  const handed = useStore(treeFiles, ({ items }) => items);
+  useEffect(() => {
+    if (handed === null) return;
+    treeFiles.setState({ items: null });
+    open(handed);
+  });
   const flip = (id: string): void => {
     const flipped = evaluated.switches
       .filter((one) => one.isFlipped !== (one.id === id))
@@ -93,7 +103,7 @@ export function useImport(take: (read: Result<Tree>, isFlip: boolean) => void): 
     isBusy,
     switches: [...evaluated.switches, ...earlierSwitches],
     paste: (text) => void start(ok([{ file: "", text }])),
-    open: (items) => void start(filesOf(items).catch(() => err("the file could not be read"))),
+    open,
     flip,
     cancel,
   };
