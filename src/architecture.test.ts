@@ -38,7 +38,7 @@ const architecture: Architecture = {
     world: layer("engine/world/", toOtp),
     "elixir loader": layer(
       "elixir/(load|load-tree|index)\\.ts$",
-      ["base", "elixir", "elixir files", "world"],
+      ["base", "kernel", "elixir", "elixir files", "world"],
       ["web-tree-sitter"],
     ),
     // The page reads and writes bundles without loading the compiler.

@@ -91,6 +91,7 @@ async function install(reference: string, origin: string): Promise<Result<Scenar
     note(`running ${origin} with your user's rights, without a sandbox`);
   try {
     const scenario = installScenario(await load(codeOf(reference), checkCode), reference);
+    for (const text of scenario.loadNotes ?? []) note(text);
     setEnvironmentData(INHERITED, reference);
     return ok(scenario);
   } catch (error) {

@@ -13,6 +13,7 @@ import {
 } from "../api/run-setup.ts";
 import { ALL_ACTIONS, allActionsFor } from "../catalog/actions.ts";
 import { findScenario } from "../catalog/scenarios.ts";
+import { isElixirFile } from "../elixir/project/files.ts";
 import {
   decodeBytes,
   decodeText,
@@ -23,7 +24,7 @@ import {
   ok,
   type Result,
 } from "../engine/base/index.ts";
-import { contentHashOf } from "../engine/world/attachments.ts";
+import { contentHashOf, fileNameOf } from "../engine/world/attachments.ts";
 import { describeAction, type InputRecord } from "../engine/world/input.ts";
 import {
   type Journal,
@@ -125,7 +126,7 @@ export async function planOf(
   if (!prepared.ok) return prepared;
   const same =
     recorded !== undefined &&
-    contentHashOf(codeIn(parameters) ?? "") === contentHashOf(codeIn(recorded.parameters) ?? "") &&
+    identityOf(codeIn(parameters)) === identityOf(codeIn(recorded.parameters)) &&
     featureIdsIn(parameters[WITH_PARAMETER]).join() ===
       featureIdsIn(recorded.parameters[WITH_PARAMETER]).join() &&
     faults.value.length === 0 &&
@@ -140,6 +141,11 @@ export async function planOf(
     events: same ? recorded.events : undefined,
     engineNote: recorded && otherEngineNote(recorded),
   });
+}
+
+/** The name of an Elixir file is in its stack traces, and so in the hash. */
+function identityOf(code = ""): string {
+  return isElixirFile(fileNameOf(code)) ? code : contentHashOf(code);
 }
 
 /** The run at its beginning. */

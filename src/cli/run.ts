@@ -4,6 +4,8 @@ import { outcomesOf } from "../analysis/run/input-outcomes.ts";
 import { readResources } from "../api/resources.ts";
 import { reportOf } from "../api/run-report.ts";
 import { err, ok, type Result } from "../engine/base/index.ts";
+import { ELIXIR_APPLICATION } from "../host/user-code.ts";
+import { printLog } from "./elixir-log.ts";
 import { withElapsedTime } from "./progress.ts";
 import {
   impossibleInputs,
@@ -29,7 +31,7 @@ ${PLAN_USAGE}
   --workers K       shard the cluster across K threads (default 1), or "auto" to choose from a short trial run.
                     The hash does not depend on it. Checks need one worker: with more, no invariant is checked
   --summary         add the scenario's own results, where it has any (platform: health, accuracy, variables, alerts …)
-  --verbose         list every invariant
+  --verbose         list every invariant, and all output of an Elixir application
   --json            print one JSON object
 
 Exit code 0 when every invariant held (and the hash equals the journal's, if this engine made it), 1 when not, 2 for a usage error.`;
@@ -77,18 +79,25 @@ function parseWorkers(text: string): Result<number | "auto"> {
   return err(`--workers takes a whole number from 1 to ${WORKERS_MAX}, or "auto"; got "${text}"`);
 }
 
-function execute(plan: Plan, flags: ReadonlySet<string>): number {
+async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> {
   const run = openPlan(plan, { checks: !flags.has("no-checks"), isLean: true });
+  const isElixir = plan.scenario.id === ELIXIR_APPLICATION;
+  const stream = flags.has("json") ? process.stderr : process.stdout;
+  const endLog = isElixir
+    ? await printLog(run, (line) => stream.write(line), flags.has("verbose"))
+    : undefined;
   const startedMs = performance.now();
   runPlan(run, plan);
+  endLog?.();
   const wallMs = performance.now() - startedMs;
   const result = reportOf(run, plan);
   const violation = run.checks.firstViolation;
   const hashMatches = plan.expectedHash === undefined ? undefined : plan.expectedHash === result.hash;
   const report = { ...result, ...(hashMatches === undefined ? {} : { hashMatchesJournal: hashMatches }) };
-  const summary = flags.has("summary")
-    ? run.world.scenario.summarize?.(run.world.nodes, run.world)
-    : undefined;
+  const summary =
+    flags.has("summary") || (isElixir && !flags.has("json"))
+      ? run.world.scenario.summarize?.(run.world.nodes, run.world)
+      : undefined;
   const outcomes = outcomesOf(run);
   const scripted = run.world.scenario.script?.length ?? 0;
   const text = {

@@ -12,6 +12,7 @@ import { findScenario } from "../catalog/scenarios.ts";
 import { createPrng } from "../engine/base/index.ts";
 import type { InputRecord } from "../engine/world/input.ts";
 import { SEED_MAX } from "../engine/world/journal.ts";
+import { isCodeFile, isProjectPath, scenarioOfFile } from "./code-file.ts";
 import { startProgress } from "./progress.ts";
 import { type Configured, configure, impliedScenario } from "./settings.ts";
 import {
@@ -44,6 +45,7 @@ const OPTIONS = {
   lists: ["with", "set"],
   flags: ["json", "every-kind"],
   takesScenario: true,
+  takesSeveral: isProjectPath,
 };
 /** As in the page: work between two checkpoints. */
 const CHECKPOINT_EVERY_MS = 40;
@@ -65,7 +67,8 @@ export const travelCommand: Subcommand = {
     const parsed = parseOptions(args, OPTIONS);
     if (!parsed.ok) return fail(parsed.error);
     const { values, flags, positional } = parsed.value;
-    const found = findScenario(positional[0] ?? impliedScenario(values) ?? "learning-cluster");
+    const [id = impliedScenario(values) ?? "learning-cluster", ...others] = positional;
+    const found = isCodeFile(id) ? await scenarioOfFile(id, ...others) : findScenario(id);
     const configured = found.ok ? await configure(found.value, values) : found;
     if (!configured.ok) return fail(configured.error);
     const { scenario } = configured.value;

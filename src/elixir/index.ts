@@ -4,10 +4,13 @@ export { DEADLOCK, type Filters, failureIn, TEST_NODE, TestSuite } from "./ex-un
 export { type Elixir, loadElixir } from "./load.ts";
 export { type ListedTest, TEST_EVENTS, type TestNews } from "./natives/ex-unit.ts";
 export { HALT_EVENT } from "./natives/processes.ts";
+export { TELEMETRY_EVENT } from "./natives/telemetry.ts";
 export { applicationOf, NODES_MAX } from "./project/application.ts";
 export type { CompiledProject } from "./project/compile-project.ts";
+export { hasStartedOn, telemetryOn } from "./project/node-facts.ts";
 export { type Policy, policyOf } from "./project/policy.ts";
-export { OUTPUT_EVENT, type Output } from "./runtime/output.ts";
+export { printValue } from "./project/print-values.ts";
+export { OUTPUT_EVENT, type Output, outputTextOf } from "./runtime/output.ts";
 export { type LoggedOperation, OPERATION_EVENT } from "./scheduling/operation-log.ts";
 export { runScript } from "./script.ts";
 export { CompileError } from "./syntax/compile-error.ts";

@@ -2,6 +2,7 @@
 
 import { Language, Parser, type TreeCursor } from "web-tree-sitter";
 import runtimeUrl from "web-tree-sitter/web-tree-sitter.wasm?url&inline";
+import { installElixirPrinter } from "../engine/kernel/index.ts";
 import type { ConsoleRuntime } from "../engine/world/console.ts";
 import { type Compiled, compileSource } from "./compiler/compile-source.ts";
 import { createLibrary } from "./compiler/library.ts";
@@ -10,6 +11,7 @@ import { type ConsoleExtension, createConsole } from "./console/runtime.ts";
 import { NATIVE_MODULES } from "./natives/all.ts";
 import grammarUrl from "./parser/tree-sitter-elixir.wasm?url&inline";
 import { type CompiledProject, compileProject, type ProjectOptions } from "./project/compile-project.ts";
+import { describeCrash, printValue, programOn } from "./project/print-values.ts";
 import { installLibrary, type Program } from "./runtime/modules.ts";
 import type { SourceFile } from "./syntax/read-source.ts";
 import { type Parse, type SyntaxNode, TREE_DEPTH_MAX } from "./syntax/syntax-node.ts";
@@ -77,6 +79,10 @@ async function load(): Promise<Elixir> {
   const sources = Object.entries(SOURCES).map(([path, text]) => ({ file: path.slice("./".length), text }));
   const library = createLibrary(sources, [...NATIVE_MODULES, consoleNatives(parse)], parse);
   installLibrary(library);
+  installElixirPrinter({
+    print: (term, limit, node) => printValue(term, limit, node && programOn(node)),
+    describeCrash,
+  });
   return {
     compile: (source, base) => compileSource(source, parse, base),
     compileProject: (files, options) => compileProject(files, parse, options),

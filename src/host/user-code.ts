@@ -27,3 +27,6 @@ export function codeIn(parameters: Parameters | undefined): string | undefined {
 export function sandboxKeyOf(parameters: Parameters | undefined): string {
   return codeIn(parameters) === undefined ? "" : referencesIn(parameters).toSorted().join();
 }
+
+/** The id of the scenario that runs a user's Elixir application. */
+export const ELIXIR_APPLICATION = "elixir-application";

@@ -7,6 +7,7 @@ import {
   type Term,
   type TraceRecord,
 } from "../../engine/kernel/index.ts";
+import { type Messages, valueText } from "../../engine/world/messages.ts";
 
 /** The name of a kind of event, as filters and columns show it. */
 export const KIND_NAMES: Readonly<Record<EventKind, string>> = {
@@ -34,9 +35,17 @@ export const KIND_NAMES: Readonly<Record<EventKind, string>> = {
   [EVENT_KIND.finished]: "work done",
 };
 
+/** Their payload is a message or an exit reason. */
+const WITH_VALUE: ReadonlySet<EventKind> = new Set(
+  (["message", "exited", "down", "dropped", "timer_fired", "net_sent", "net_lost"] as const).map(
+    (name) => EVENT_KIND[name],
+  ),
+);
+
 /** A sentence fragment without the actor: the actor stands in its own column. */
-export function describeRecord(record: TraceRecord): string {
-  const what = formatTerm(record.payload);
+export function describeRecord(record: TraceRecord, messages?: Messages): string {
+  const value = (term: Term): string => valueText(term, 160, messages);
+  const what = WITH_VALUE.has(record.kind) ? value(record.payload) : formatTerm(record.payload);
   switch (record.kind) {
     case EVENT_KIND.boot:
       return `node started for the ${ordinal(record.payload)} time`;
@@ -51,7 +60,7 @@ export function describeRecord(record: TraceRecord): string {
     case EVENT_KIND.exited:
       return `exited with reason ${what}`;
     case EVENT_KIND.exit_signal:
-      return `got an exit signal: ${formatTerm((record.payload as readonly Term[])[2])}`;
+      return `got an exit signal: ${value((record.payload as readonly Term[])[2])}`;
     case EVENT_KIND.down:
       return `got a DOWN message: ${what}`;
     case EVENT_KIND.dropped:

@@ -4,7 +4,7 @@
  * Fallbacks: novice to operator, German to English, and an event without any message to its raw form.
  */
 
-import { formatTerm, type Term } from "../../engine/kernel/index.ts";
+import { describeElixirCrash, formatTerm, type Term } from "../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import {
   type EventMessage,
@@ -65,7 +65,10 @@ export function tellEvent(event: DomainEvent, nameOf: NameOf, level: Level, mess
   if (level === "raw" || english === undefined)
     return `${eventIdText(event.node, event.seq)} ${event.name} ${formatTerm(event.data, 400)}`;
   const german = languageOf(level) === "de" ? germanOf(event.name, messages) : undefined;
-  const shown = withLabelledTitle(event, messages);
+  const shown = withLabelledTitle(
+    english.fields ? { ...event, data: english.fields(event) } : withValueReason(event, messages),
+    messages,
+  );
   if (german === undefined) return fillTemplate(templateAt(level, english), shown, nameOf);
   return germanFigures(fillTemplate(templateAt(level, german), withGermanReason(shown), nameOf));
 }
@@ -87,6 +90,14 @@ function entryOf<T>(table: Readonly<Record<string, T>> | undefined, name: string
 function templateAt(level: Level, message: string | Sentences): Template {
   if (typeof message === "string") return message;
   return isNovice(level) ? (message.novice ?? message.operator) : message.operator;
+}
+
+/** OTP's events carry an exit reason. An Elixir exception is named by its message and line. */
+function withValueReason(event: DomainEvent, messages: Messages | undefined): DomainEvent {
+  const reason = field(event, "reason");
+  if (typeof reason !== "object" || !event.name.startsWith("otp.")) return event;
+  const text = describeElixirCrash(reason) ?? messages?.formatValue?.(reason, 120);
+  return text === undefined ? event : { ...event, data: { ...(event.data as object), reason: text } };
 }
 
 function withLabelledTitle(event: DomainEvent, messages: Messages | undefined): DomainEvent {

@@ -24,7 +24,7 @@ export function tellRecord(record: TraceRecord, nameOf: NameOf, level: Level, me
   if (record.kind === EVENT_KIND.emitted) return tellEvent(domainEventOf(record), nameOf, level, messages);
   const german = languageOf(level) === "de" ? germanText() : undefined;
   if (german !== undefined) return german.tellRecord(record, isNovice(level));
-  return isNovice(level) ? NOVICE[record.kind](record) : describeRecord(record);
+  return isNovice(level) ? NOVICE[record.kind](record) : describeRecord(record, messages);
 }
 
 function domainEventOf(record: TraceRecord) {

@@ -14,7 +14,7 @@ import { employ } from "./thread-pool.ts";
 
 const USAGE = `usage: mabeam campaign [SCENARIO] [options]
 
-  --scenario ID   the same as SCENARIO: a built-in one, or your own FILE.ts or FILE.py, which runs with your rights
+  --scenario ID   the same as SCENARIO: a built-in one, an Elixir project, or FILE.ts or FILE.py, which runs with your rights
                   (default: every one; with --plant: the bug's)
   --seeds N       how many seeds of each (default 200)
   --first N       first seed (default 1)

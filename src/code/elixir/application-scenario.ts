@@ -1,20 +1,57 @@
 /** The scenario in which each node runs a user's Elixir application. */
 
 import { defineScenario } from "../../api/define-scenario.ts";
-import { applicationOf, type CompiledProject, NODES_MAX } from "../../elixir/index.ts";
+import { applicationOf, type CompiledProject, hasStartedOn, NODES_MAX } from "../../elixir/index.ts";
+import type { Node } from "../../engine/kernel/index.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
+import { ELIXIR_APPLICATION } from "../../host/user-code.ts";
+import { CodeError } from "../code-error.ts";
+import { messagesOf, summaryOf, TELEMETRY_CHARTS } from "./application-views.ts";
 
-/** Throws a `CompileError` if the project has nothing to run. */
+const NOTHING_TO_RUN =
+  "there is nothing to run: add a module with use Application, a Supervisor or GenServer with start_link/1, a module with use MABEAM.Simulation that defines children/0 or workload/0, or a voting policy with vote/2";
+
+function notRunning(nodes: readonly Node[]): string[] {
+  const names = (isMeant: (node: Node) => boolean): string[] => nodes.filter(isMeant).map(({ name }) => name);
+  const [down, starting] = [names(({ up }) => !up), names((node) => node.up && !hasStartedOn(node))];
+  return [
+    ...(down.length > 0 ? [`down at the end: ${down.join(", ")}`] : []),
+    ...(starting.length > 0 ? [`the application has not finished starting on ${starting.join(", ")}`] : []),
+  ];
+}
+
+/** Throws a `CompileError` or a `CodeError`. */
 export function applicationScenario(project: CompiledProject, fileName: string): Scenario {
-  const { code, boot, nodes, notes } = applicationOf(project, fileName);
-  const warnings = project.warnings.map(({ file, line, message }) => `${file}:${line}: ${message}`);
+  const application = applicationOf(project, fileName);
+  if (application === undefined) throw new CodeError(fileName, undefined, NOTHING_TO_RUN);
+  const { code, boot, nodes, names, checkers, notes } = application;
+  const { program } = project;
+  const title = project.applications.join(", ") || fileName;
+  const summary = [
+    names.length > 0
+      ? "Your Elixir application, started on each node."
+      : "Your Elixir code, run on each node.",
+    ...notes.map((note) => `Note: ${note}.`),
+  ].join(" ");
+  // A name is registered at any time, but it is written somewhere in the source.
+  const atoms = [...new Set([...program.modules.keys(), ...program.atoms])];
+  const aliases = new Map(
+    atoms.flatMap((atom) => (atom.startsWith("Elixir.") ? [[atom.slice(7), atom]] : [])),
+  );
   return {
-    ...defineScenario({ id: "elixir-application", title: fileName, nodes, children: [] }),
+    ...defineScenario({ id: ELIXIR_APPLICATION, title, summary, nodes, children: [] }),
     parameters: [{ name: "nodes", title: "Nodes", initial: nodes, min: 1, max: NODES_MAX, isWhole: true }],
     nodesParameter: "nodes",
-    checkers: [],
+    // Those of supervision would refuse a server without a supervisor, which a program is free to have.
+    checkers,
     code: () => code,
     boot: () => boot,
-    warnings: () => [...project.notes, ...notes, ...warnings],
+    laterProcesses: atoms,
+    aliases: () => aliases,
+    messages: messagesOf(program),
+    ...(program.atoms.has("telemetry") && { charts: TELEMETRY_CHARTS }),
+    summarize: summaryOf,
+    loadNotes: notes,
+    warnings: notRunning,
   };
 }

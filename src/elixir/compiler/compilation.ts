@@ -96,9 +96,10 @@ export class Compilation {
     };
   }
 
-  /** Runs a file now. Nothing is listed as unsupported: only a call that is made fails. */
+  /** Runs a file now. Its calls are not checked: only one that is made can fail. */
   evaluate(source: SourceFile, aliases: Scope["aliases"] = new Map()): void {
-    const scope = newScope(source.file, this.nextPrefix(), this.modules).child({ aliases });
+    const lists = { references: [], unsupported: this.unsupported };
+    const scope = newScope(source.file, this.nextPrefix(), this.modules, lists).child({ aliases });
     const statements = statementsOf(this.read(source, scope));
     for (const ast of statements.filter(isDefinition)) scope.child({ isTopLevel: true }).value(ast);
     const others = statements.filter((ast) => !isDefinition(ast));

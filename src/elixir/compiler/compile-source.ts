@@ -29,7 +29,7 @@ export interface Compiled {
   readonly warnings: readonly Problem[];
 }
 
-export const byLine = (problems: readonly Problem[]): Problem[] =>
+const byLine = (problems: readonly Problem[]): Problem[] =>
   [...new Map(problems.map((one) => [`${one.file}:${one.line} ${one.message}`, one])).values()].sort(
     (a, b) => (a.file === b.file ? a.line - b.line : a.file < b.file ? -1 : 1),
   );

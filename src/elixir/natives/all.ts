@@ -17,12 +17,14 @@ import { PROCESS_MODULES } from "./processes.ts";
 import { REGEX_MODULES } from "./regex.ts";
 import { STRING_MODULES } from "./strings.ts";
 import { TABLE_MODULES } from "./tables/all.ts";
+import { TELEMETRY_MODULE } from "./telemetry.ts";
 import { TIME_MODULES } from "./time.ts";
 
 export const NATIVE_MODULES: readonly NativeModule[] = [
   ATOM_MODULE,
   PHASH_MODULE,
   OBSERVER_MODULE,
+  TELEMETRY_MODULE,
   ...COMPILATION_MODULES,
   ...CONVERSION_MODULES,
   ...EX_UNIT_MODULES,

@@ -1,23 +1,23 @@
 /** A compiled project as the code and the first process of a scenario's nodes. */
 
-import type { Mfa, Module, Node } from "../../engine/kernel/index.ts";
+import type { Mfa, Module } from "../../engine/kernel/index.ts";
+import type { Checker } from "../../engine/world/checkers/checker.ts";
 import { externalFun } from "../runtime/closures.ts";
-import { NODE_STORE } from "../runtime/dictionary.ts";
 import { atCompileTime, CALLS_MAX } from "../runtime/execution.ts";
-import { activate, type Definition } from "../runtime/modules.ts";
+import { activate } from "../runtime/modules.ts";
 import { createElixirCode, spawnable } from "../runtime/processes.ts";
 import { CompileError } from "../syntax/compile-error.ts";
-import { textOf } from "../terms/binaries.ts";
-import { type Binary, isSmall, moduleText, type Tuple } from "../terms/kinds.ts";
+import { isSmall, moduleText, type Tuple } from "../terms/kinds.ts";
 import { itemsOf, listOf } from "../terms/lists.ts";
 import type { CompiledProject } from "./compile-project.ts";
+import { applicationRuns, checkerOf } from "./invariants.ts";
 import { callProject } from "./mix.ts";
-
-/** The library's part of this, in library/projects/simulation.ex. */
-export const APPLICATION = "elixir_application";
+import { APPLICATION } from "./observe.ts";
 
 export const NODES_MAX = 100;
 const NODES = 3;
+const HOW_TO_CHOOSE =
+  "to choose children and arguments, define children/0 in a module with use MABEAM.Simulation";
 
 export interface Application {
   readonly code: readonly Module[];
@@ -26,9 +26,8 @@ export interface Application {
   readonly nodes: number;
   /** The OTP applications that each node starts. */
   readonly names: readonly string[];
-  /** The functions `invariant_NAME` of the module with `use MABEAM.Simulation`. */
-  readonly invariants: readonly Definition[];
-  /** What was assumed, as sentences. */
+  readonly checkers: readonly Checker[];
+  /** What was left out, warned of or assumed, as sentences. */
   readonly notes: readonly string[];
 }
 
@@ -45,10 +44,11 @@ function planOf(project: CompiledProject, file: string): Tuple {
   }
 }
 
-/** Throws a `CompileError` in `file` if there is nothing to run. */
-export function applicationOf(project: CompiledProject, file: string): Application {
+/** Undefined if there is nothing to run. Throws a `CompileError`, in `file` if it has no better place. */
+export function applicationOf(project: CompiledProject, file: string): Application | undefined {
   const { program, main, hasExpressions } = project;
   const [plan, simulation, given, guessed] = planOf(project, file);
+  if (plan === null) return undefined;
   const refuse = (message: string): never => {
     const place = { file: project.files.get(simulation as string) ?? file, line: 1 };
     throw new CompileError("ArgumentError", [{ ...place, message }]);
@@ -70,18 +70,13 @@ export function applicationOf(project: CompiledProject, file: string): Applicati
     boot: spawnable(externalFun(APPLICATION, "boot", 2), [main, plan]),
     nodes,
     names,
-    invariants,
-    notes:
-      started === ""
+    checkers: [applicationRuns, ...invariants.map((one) => checkerOf(one, program))],
+    notes: [
+      ...project.notes,
+      ...project.warnings.map((one) => `${one.file}:${one.line}: ${one.message}`),
+      ...(started === ""
         ? []
-        : [
-            `there is no application, so each node starts ${started}, with [] for an argument; to choose, define children/0 in a module with use MABEAM.Simulation`,
-          ],
+        : [`there is no application, so each node starts ${started}; ${HOW_TO_CHOOSE}`]),
+    ],
   };
-}
-
-/** Why the node's application did not start or has ended, or why its workload has crashed. */
-export function failureOn(node: Node): string | undefined {
-  const row = node.up ? (node.tables.get(NODE_STORE)?.get("failure") as Tuple | undefined) : undefined;
-  return row && textOf(row[1] as Binary);
 }

@@ -2,7 +2,7 @@
 
 import type { Term } from "../../engine/kernel/index.ts";
 import { Compilation } from "../compiler/compilation.ts";
-import { byLine, type Compiled, check } from "../compiler/compile-source.ts";
+import { type Compiled, check } from "../compiler/compile-source.ts";
 import { isPartOfElixir } from "../compiler/elixir-modules.ts";
 import { CLOSURES } from "../runtime/closures.ts";
 import { atCompileTime } from "../runtime/execution.ts";
@@ -80,17 +80,20 @@ function notesOn(files: readonly ProjectFile[], missing: readonly string[]): str
   ];
 }
 
-/** Where a dependency is missing, a call of an unknown module is most likely a call of that. */
-function checkCalls(compilation: Compilation, hasMissing: boolean): Problem[] {
+/** Throws the list of what is unsupported, followed by the notes, if there is any. Returns the warnings. */
+function checkCalls(compilation: Compilation, hasMissing: boolean, notes: readonly string[]): Problem[] {
   const { references, program } = compilation;
+  // Where a dependency is missing, a call of an unknown module is most likely a call of that.
   const absent = references.filter(
     ({ module }) => hasMissing && !isPartOfElixir(module) && findModule(module) === undefined,
   );
-  return check({
-    references,
-    unsupported: [...compilation.unsupported, ...absent],
-    modules: program.modules,
-  });
+  const unsupported = [...compilation.unsupported, ...absent];
+  try {
+    return check({ references, unsupported, modules: program.modules });
+  } catch (error) {
+    if (error instanceof CompileError) error.message = [error.message, ...notes].join("\n");
+    throw error;
+  }
 }
 
 function specificationsOf(projects: readonly MixProject[], compilation: Compilation, missing: Term): Term {
@@ -118,14 +121,14 @@ function build(
     projects[0]?.configFile ??
     files.find(({ file }) => /(^|\/)config\/config\.exs$/.test(file))?.file ??
     "config/config.exs";
-  readConfig(compilation, files, configFile);
-  const settings = callProject(configFile, "end_config", []);
   try {
+    readConfig(compilation, files, configFile);
+    const settings = callProject(configFile, "end_config", []);
     const scripts = compilation.add(sourcesOf(files, projects, environment));
     const { hasExpressions, program } = compilation;
     const runtime = files.filter(({ file }) => file === `${folderOf(configFile)}runtime.exs`);
     const configure = compilation.add(runtime, CONFIG_ALIASES);
-    const warnings = checkCalls(compilation, missing.length > 0);
+    const warnings = checkCalls(compilation, missing.length > 0, notes);
     const specifications = specificationsOf(projects, compilation, listOf(missing));
     const main: Fun = { $: "fun", id: `${program.id} main`, arity: 0, env: [] };
     const args = [settings, listOf(configure), specifications, listOf(scripts)];
@@ -144,21 +147,10 @@ function build(
       notes,
     };
   } catch (thrown) {
-    if (!(thrown instanceof CompileError)) throw thrown;
-    throw explained(thrown, compilation, notes);
+    // Something unsupported is the likelier cause of another error.
+    if (thrown instanceof CompileError) checkCalls(compilation, missing.length > 0, notes);
+    throw thrown;
   }
-}
-
-/** Something unsupported is the likelier cause of another error. */
-function explained(
-  error: CompileError,
-  { unsupported }: Compilation,
-  notes: readonly string[],
-): CompileError {
-  const isConsequence = error.kind !== "unsupported" && unsupported.length > 0;
-  const cause = isConsequence ? new CompileError("unsupported", byLine(unsupported)) : error;
-  if (cause.kind === "unsupported") cause.message = [cause.message, ...notes].join("\n");
-  return cause;
 }
 
 /** Throws a `CompileError`. */

@@ -2,15 +2,42 @@
 
 import type { Term } from "../../engine/kernel/index.ts";
 import type { NativeModule } from "../natives/native-module.ts";
+import { externalFun } from "../runtime/closures.ts";
 import { raiseMessage } from "../runtime/errors.ts";
+import { atCompileTime, callNow } from "../runtime/execution.ts";
+import { activate, type Program } from "../runtime/modules.ts";
+import { COMPILE_TIME_OUTPUT } from "../runtime/output.ts";
+import type { Tuple } from "../terms/kinds.ts";
+
+/** The library's part of this folder's work at run time, in library/projects/simulation.ex. */
+export const APPLICATION = "elixir_application";
 
 /** Answers `MABEAM.Simulation.states/1` and its like. */
 export type Reader = (kind: string, key: Term) => Term;
 
+interface Observation {
+  readonly program: Program;
+  readonly callsMax: number;
+  readonly read?: Reader;
+}
+
 let reader: Reader | undefined;
 
+/** Calls a function of the library. It throws what that raises, also `{:endless_loop, stacktrace}`. What it prints is dropped. */
+export function observe(module: string, name: string, args: Tuple, how: Observation): Term {
+  const [before, outer, printed] = [activate(how.program), reader, COMPILE_TIME_OUTPUT.length];
+  reader = how.read;
+  try {
+    return atCompileTime(() => callNow(externalFun(module, name, args.length), args, how.callsMax));
+  } finally {
+    activate(before);
+    reader = outer;
+    COMPILE_TIME_OUTPUT.length = printed;
+  }
+}
+
 export const OBSERVER_MODULE: NativeModule = {
-  name: "elixir_application",
+  name: APPLICATION,
   functions: {
     "read/2": (kind, key) =>
       reader === undefined

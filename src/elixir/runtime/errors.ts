@@ -78,13 +78,9 @@ export function raiseMessage(exception: string, message: string): never {
   });
 }
 
+export const NO_PROCESS = "processes, tables and time are not supported at compile time in the simulator";
+
 /** The context of the running process. */
 export function context(): Context {
-  return (
-    MACHINE.context ??
-    raiseMessage(
-      "RuntimeError",
-      "processes, tables and time are not supported at compile time in the simulator",
-    )
-  );
+  return MACHINE.context ?? raiseMessage("RuntimeError", NO_PROCESS);
 }

@@ -218,7 +218,7 @@ export function withConsoleLimit<T>(compile: () => T): T {
 }
 
 /** Calls an Elixir function that does not block, from a native function or the compiler. It uses none of the caller's fuel. */
-export function callNow(fun: Term, args: Tuple): Term {
+export function callNow(fun: Term, args: Tuple, callsMax = immediateCallsMax): Term {
   const { fuel, at, scheduler } = MACHINE;
   MACHINE.scheduler = undefined;
   const execution = new Execution([["apply", fun, args]], null, at);
@@ -228,7 +228,7 @@ export function callNow(fun: Term, args: Tuple): Term {
         MACHINE.wait = undefined;
         raiseMessage("RuntimeError", "waiting for a message is not supported here in the simulator");
       }
-      execution.countQuantum(immediateCallsMax);
+      execution.countQuantum(callsMax);
     }
     return execution.value;
   } finally {

@@ -13,6 +13,8 @@ export type Output = readonly [device: "stdio" | "stderr", text: Binary];
 /** Its data is an `Output`. */
 export const OUTPUT_EVENT = "elixir.output";
 
+export const outputTextOf = (data: Term): string => textOf((data as Tuple)[1] as Binary);
+
 /** What the body of a module has printed. */
 export const COMPILE_TIME_OUTPUT: Tuple[] = [];
 

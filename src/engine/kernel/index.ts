@@ -80,6 +80,14 @@ export { snapshotBytes } from "./snapshot-size.ts";
 export { mixNode, mixSignal } from "./state-digest.ts";
 export type { TableKey } from "./table-key.ts";
 export type { Address, RemoteName, Term, TypedField } from "./term.ts";
-export { formatTerm, isTagged, Pid, Ref } from "./term.ts";
+export {
+  describeElixirCrash,
+  formatElixir,
+  formatTerm,
+  installElixirPrinter,
+  isTagged,
+  Pid,
+  Ref,
+} from "./term.ts";
 export type { EventId, EventKind, TraceRecord, TraceTail } from "./trace.ts";
 export { EVENT_KIND, INPUT_NODE, Trace } from "./trace.ts";

@@ -11,6 +11,8 @@
  * - A pid's serial is never reused within a run; its slot may be.
  */
 
+import type { Node } from "./node.ts";
+
 export class Pid {
   readonly node: number;
   readonly serial: number;
@@ -81,16 +83,46 @@ const TEXT_LIMIT = 160;
 
 /** A term as a person reads it: `{EXIT, <n1.4>, normal}`. Cut at `limit` characters. */
 export function formatTerm(term: Term, limit = TEXT_LIMIT): string {
+  hasMetElixir = false;
   const text = write(term, limit);
-  return text.length > limit ? `${text.slice(0, limit - 1)}…` : text;
+  // Without a limit the text is a key, which nobody reads.
+  const isElixir = hasMetElixir && Number.isFinite(limit);
+  return cut((isElixir ? elixirPrinter?.print(term, limit) : undefined) ?? text, limit);
 }
 
+/** As `inspect` prints it on this node. `formatTerm` does so only for a term that has a value which only Elixir makes. */
+export function formatElixir(term: Term, limit: number, node: Node): string {
+  return cut(elixirPrinter?.print(term, limit, node) ?? write(term, limit), limit);
+}
+
+/** The exception and the line in an Elixir process's exit reason. */
+export function describeElixirCrash(reason: Term): string | undefined {
+  return elixirPrinter?.describeCrash(reason);
+}
+
+interface ElixirPrinter {
+  readonly print: (term: Term, limit: number, node?: Node) => string | undefined;
+  readonly describeCrash: (reason: Term) => string | undefined;
+}
+
+/** A thread that has not loaded Elixir has none of its values. */
+let elixirPrinter: ElixirPrinter | undefined;
+let hasMetElixir = false;
+
+export function installElixirPrinter(printer: ElixirPrinter): void {
+  elixirPrinter = printer;
+}
+
+const cut = (text: string, limit: number): string =>
+  text.length > limit ? `${text.slice(0, limit - 1)}…` : text;
+
 function write(term: Term, room: number): string {
-  if (typeof term === "string") return term;
+  if (typeof term === "string") return term.startsWith("Elixir.") ? term.slice("Elixir.".length) : term;
   if (term === undefined) return "undefined";
   if (term === null || typeof term !== "object") return String(term);
   if (term instanceof Pid || term instanceof Ref) return term.toString();
   if (ArrayBuffer.isView(term)) return `${term.constructor.name}[${(term as Float64Array).length}]`;
+  hasMetElixir ||= "$" in term || "__struct__" in term;
   const parts: string[] = [];
   let used = 2;
   const entries: readonly (readonly [string, Term])[] = Array.isArray(term)

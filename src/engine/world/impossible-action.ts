@@ -61,8 +61,9 @@ export function resolveTarget(world: World, action: Action): Result<Action> {
   const named = namesFor(world, action);
   if (named === undefined || named.known.includes(named.name)) return ok(action);
   const prefix = action.target.slice(0, -named.name.length);
-  const aliased = parseRegistered(action.target) && world.aliases?.get(named.name);
-  if (aliased !== undefined) return ok({ ...action, target: prefix + aliased } as Action);
+  const aliased = world.aliases?.get(named.name);
+  if (aliased !== undefined && (parseRegistered(action.target) !== undefined || world.code.has(aliased)))
+    return ok({ ...action, target: prefix + aliased } as Action);
   const fold = (name: string): string => name.toUpperCase().toLowerCase().normalize();
   const wanted = fold(named.name);
   const matches = [...new Set(named.known)].flatMap((name) => (fold(name) === wanted ? prefix + name : []));

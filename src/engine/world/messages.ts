@@ -7,6 +7,7 @@
  * ```
  */
 
+import { formatTerm, type Term } from "../kernel/index.ts";
 import type { DomainEvent } from "./domain-log.ts";
 import type { InputRecord } from "./input.ts";
 import type { World } from "./world.ts";
@@ -36,6 +37,8 @@ export interface Sentences {
 export interface EventMessage extends Sentences {
   /** Without it, the event appears in the event log but not in the narration. */
   readonly importance?: Importance | ((event: DomainEvent) => Importance | undefined);
+  /** The fields of its templates, where the event's data does not have them as they are to be shown. */
+  readonly fields?: (event: DomainEvent) => Readonly<Record<string, Term>>;
   /** What Why? names as the cause of an event that a timer raises, where the trace ends. Undefined leaves it to the trace. */
   readonly cause?: (event: DomainEvent, past: CauseSearch) => DomainEvent | number | undefined;
 }
@@ -79,6 +82,8 @@ export type OutcomeTone = "neutral" | "pending" | "good" | "warning" | "bad";
 export interface Messages {
   readonly en?: EventMessages;
   readonly de?: Translation;
+  /** How its states, messages and exit reasons are written, if not by `formatTerm`. */
+  readonly formatValue?: (term: Term, limit: number) => string;
   /** Display text for chart lines, alert rules and metrics whose own name or title is hashed or exported. */
   readonly labels?: Readonly<Record<string, string>>;
   /**
@@ -97,4 +102,9 @@ export interface Messages {
 export function labelOf(name: string, messages: Messages | undefined): string {
   const labels = messages?.labels ?? {};
   return Object.hasOwn(labels, name) ? (labels[name] ?? name) : name;
+}
+
+/** A state, a message or an exit reason in the notation of the scenario's language. */
+export function valueText(term: Term, limit: number, messages: Messages | undefined): string {
+  return (messages?.formatValue ?? formatTerm)(term, limit);
 }

@@ -131,6 +131,8 @@ export interface Scenario extends ScenarioSummary {
   readonly summarize?: (nodes: readonly Node[], given: SummaryInput) => unknown;
   /** What makes its results less than they seem, as sentences; without nodes, what the parameters show. Must not touch the nodes. */
   readonly warnings?: (nodes: readonly Node[], parameters: Parameters) => readonly string[];
+  /** Of a user's code: what was left out or assumed when it was loaded, as sentences. */
+  readonly loadNotes?: readonly string[];
   /** What is wrong with the user's files or tables, as a sentence. Hosts ask before they call `code`. */
   readonly checkFiles?: (parameters: Parameters, resources: Resources) => string | undefined;
   /** How long its processes take to start, where the user sets that; campaigns allow restarts so much longer. */

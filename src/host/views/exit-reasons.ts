@@ -1,6 +1,6 @@
 /** Exit reasons in plain English: what OTP's term says about how a process ended. */
 
-import { formatTerm, type Term } from "../../engine/kernel/index.ts";
+import { describeElixirCrash, formatTerm, type Term } from "../../engine/kernel/index.ts";
 import { decideRestart } from "../../engine/otp/index.ts";
 
 /** Errors of the runtime by name (Erlang reference manual, "Exit Reasons"). */
@@ -34,6 +34,8 @@ export function explainReason(reason: Term): string {
   if (first === "shutdown" && reason.length === 2)
     return `An orderly shutdown with details: ${formatTerm(second, 60)}. Supervisors treat it as shutdown.`;
   if (second === "$stack") return raised(first);
+  const crash = describeElixirCrash(reason);
+  if (crash !== undefined) return `It crashed: ${crash}.`;
   if (first === "noproc") return "It called a process that does not exist.";
   if (first === "timeout") return "Its call to another process timed out.";
   if (first === "nodedown" || first === "noconnection") return "It called a process on a disconnected node.";

@@ -1,7 +1,8 @@
 /** The inspector's page of one event. */
 
 import { eventIdText } from "../../analysis/narration/why.ts";
-import { type EventId, formatTerm } from "../../engine/kernel/index.ts";
+import type { EventId } from "../../engine/kernel/index.ts";
+import { valueText } from "../../engine/world/messages.ts";
 import type { InspectorAssigns } from "../assigns/views.ts";
 import { formatAt } from "../format.ts";
 import { levelOf, namesOf } from "./names.ts";
@@ -52,7 +53,9 @@ export function inspectEvent(context: WhyContext, event: EventId): InspectorAssi
       { title: "Description", rows: [{ text: row.text, detail: null, target: null }], empty: "" },
       {
         title: "Payload",
-        rows: [{ text: formatTerm(record.payload, 2_000), detail: null, target: null }],
+        rows: [
+          { text: valueText(record.payload, 2_000, run.world.scenario.messages), detail: null, target: null },
+        ],
         empty: "Nothing.",
       },
     ],

@@ -2,7 +2,14 @@
 
 import type { Run } from "../../analysis/run/run.ts";
 import { successorOf } from "../../analysis/run/successor.ts";
-import { formatTerm, type Process, type Term, type TraceRecord } from "../../engine/kernel/index.ts";
+import {
+  formatElixir,
+  formatTerm,
+  type Node,
+  type Process,
+  type Term,
+  type TraceRecord,
+} from "../../engine/kernel/index.ts";
 import { readSupervisor, serverStateOf } from "../../engine/otp/index.ts";
 import { parsePid } from "../../engine/world/input.ts";
 import type { InspectorAction, InspectorAssigns, InspectorSection } from "../assigns/views.ts";
@@ -17,6 +24,7 @@ import { newsAbout } from "./why-subject.ts";
 const LAST_EVENTS = 12;
 const SEARCHED_EVENTS = 3_000;
 const STATE_TEXT = 600;
+const ELIXIR_STATE_TEXT = 2_000;
 const CHILDREN_SHOWN = 30;
 
 export function inspectProcess(context: WhyContext, target: string): InspectorAssigns {
@@ -39,7 +47,7 @@ export function inspectProcess(context: WhyContext, target: string): InspectorAs
       { name: "Node", value: node.name, target: node.name },
       { name: "Status", value: statusText(process), target: null },
       { name: "Behaviour", value: behaviourOf(process), target: null },
-      { name: "Registered as", value: process.name ?? "no name", target: null },
+      { name: "Registered as", value: formatTerm(process.name ?? "no name"), target: null },
       { name: "Mailbox", value: `${process.mailboxLength} waiting`, target: null },
       { name: "Handled", value: `${process.handled} messages`, target: null },
       { name: "Busy time", value: formatUs(process.busyUs), target: null },
@@ -50,7 +58,12 @@ export function inspectProcess(context: WhyContext, target: string): InspectorAs
         ? []
         : [{ name: "Spawned by", value: process.parent.toString(), target: process.parent.toString() }]),
     ],
-    sections: [...heldBy(process), mailboxOf(process), linksOf(process), eventsOf(context, recent)],
+    sections: [
+      ...heldBy(process, node),
+      mailboxOf(process, node),
+      linksOf(process),
+      eventsOf(context, recent),
+    ],
     actions: actionsOf(process, target),
     why,
   };
@@ -85,16 +98,33 @@ function statusText(process: Process): string {
   return process.isHandling ? "blocked inside a handler" : "blocked, waiting for a message";
 }
 
+function isElixir(process: Process): boolean {
+  return serverStateOf(process)?.module.startsWith("Elixir.") ?? process.initialCall[0] === "elixir";
+}
+
 function behaviourOf(process: Process): string {
   const server = serverStateOf(process);
-  if (server !== undefined) return `gen_server, module ${server.module}`;
+  if (server !== undefined) return `gen_server, module ${formatTerm(server.module)}`;
+  if (isElixir(process)) return "Elixir process";
   const [module, fn] = process.initialCall;
   return process.loop?.name ?? `${module}:${fn}`;
 }
 
 /** Of a supervisor its flags and children, without the tables that it keeps them in. */
-function heldBy(process: Process): InspectorSection[] {
+function heldBy(process: Process, node: Node): InspectorSection[] {
   const view = readSupervisor(process);
+  if (view === undefined && isElixir(process)) {
+    // One that is no server keeps its variables in the frames of its calls.
+    const server = serverStateOf(process);
+    const texts = server === undefined ? [] : [formatElixir(server.state, ELIXIR_STATE_TEXT, node)];
+    return [
+      {
+        title: "State",
+        rows: texts.map((text) => ({ text, detail: null, target: null })),
+        empty: "No state.",
+      },
+    ];
+  }
   if (view === undefined) return [stateOf((serverStateOf(process) ?? process).state)];
   const { module, strategy, intensity, period, autoShutdown, children } = view;
   const rows = children.slice(0, CHILDREN_SHOWN).map(({ id, pid, restart, type }) => ({
@@ -120,11 +150,11 @@ function stateOf(state: Term): InspectorSection {
   };
 }
 
-function mailboxOf(process: Process): InspectorSection {
+function mailboxOf(process: Process, node: Node): InspectorSection {
   return {
     title: "Mailbox",
     rows: process.mail().map(({ from, body, atUs }) => ({
-      text: formatTerm(body),
+      text: isElixir(process) ? formatElixir(body, STATE_TEXT, node) : formatTerm(body),
       detail: `${from === undefined ? "" : `from ${from.toString()}, `}arrived ${formatAt(atUs)}`,
       target: from?.toString() ?? null,
     })),

@@ -1,8 +1,9 @@
 /** Groups the supervisors' domain events into restarts: one exit with everything that followed from it. */
 
 import type { Run } from "../../analysis/run/run.ts";
-import { formatTerm, type Pid, type Term } from "../../engine/kernel/index.ts";
+import type { Pid, Term } from "../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import { type Messages, valueText } from "../../engine/world/messages.ts";
 import type { Restart, RestartStep } from "../assigns/supervision.ts";
 import { isOwnExit } from "./supervision-history.ts";
 
@@ -48,6 +49,7 @@ export class RestartLog {
   /** The latest kill, or a later restart that escalated. */
   #pinned: Group | undefined;
   #read: number | undefined;
+  #messages: Messages | undefined;
 
   /** The restart to show now. Steps whose process `rowOf` does not know are left out. */
   latest(
@@ -55,6 +57,7 @@ export class RestartLog {
     rowOf: (child: ChildRef, kind: RestartStep["kind"]) => string | undefined,
   ): Restart | null {
     const { domain, world } = run;
+    this.#messages = world.scenario.messages;
     for (const event of this.#read === undefined ? domain.withArchive() : domain.since(this.#read))
       if (event.name.startsWith("otp.")) this.#take(run, event);
     this.#read = domain.count;
@@ -149,7 +152,7 @@ export class RestartLog {
     const isDecision = kind === "restarted" || kind === "gave_up";
     group.steps.push({
       ...{ kind, supervisor, id, pid },
-      reason: isDecision ? null : formatTerm(reason, 80),
+      reason: isDecision ? null : valueText(reason, 80, this.#messages),
       budget:
         isDecision && data.intensity !== undefined
           ? { used: restartsInWindow, max: data.intensity, periodS: data.period }

@@ -2,6 +2,7 @@
 
 import type { Run } from "../../analysis/run/run.ts";
 import { formatTerm } from "../../engine/kernel/index.ts";
+import { valueText } from "../../engine/world/messages.ts";
 import type { GiveUp, Incarnation, SupervisionFocus, SupervisionRow } from "../assigns/supervision.ts";
 import { explainReason } from "./exit-reasons.ts";
 import type { SupervisionHistory } from "./supervision-history.ts";
@@ -18,23 +19,23 @@ export function focusOf(
 ): Omit<SupervisionFocus, "exit"> {
   return {
     row,
-    incarnations: incarnationsOf(history, row),
+    incarnations: incarnationsOf(run, history, row),
     last: lastStory(run, history, row),
     giveUps: giveUpsOf(history, kind === "supervisor" ? row : (parent ?? row)),
   };
 }
 
-function incarnationsOf(history: SupervisionHistory, row: string): Incarnation[] {
+function incarnationsOf(run: Run, history: SupervisionHistory, row: string): Incarnation[] {
   const lives = history.lives.of(row);
   if (lives === undefined) return [];
   const before = lives.count - lives.kept.length;
   return lives.kept
-    .map((life, i) => incarnationOf(life, before + i + 1))
+    .map((life, i) => incarnationOf(run, life, before + i + 1))
     .reverse()
     .slice(0, INCARNATIONS_MAX);
 }
 
-function incarnationOf(life: Life, number: number): Incarnation {
+function incarnationOf(run: Run, life: Life, number: number): Incarnation {
   const { pid, bornUs, diedUs, reason, ended, endEvent, bornEvent } = life;
   const isDead = diedUs !== undefined;
   return {
@@ -42,7 +43,7 @@ function incarnationOf(life: Life, number: number): Incarnation {
     pid: pid.toString(),
     bornUs,
     diedUs: diedUs ?? null,
-    reason: isDead && reason !== undefined ? formatTerm(reason, 80) : null,
+    reason: isDead && reason !== undefined ? valueText(reason, 80, run.world.scenario.messages) : null,
     explanation: isDead ? explainReason(reason) : null,
     ended: ended ?? null,
     event: (isDead ? endEvent : bornEvent) ?? null,

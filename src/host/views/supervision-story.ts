@@ -7,6 +7,7 @@ import { eventIdText } from "../../analysis/narration/why.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import { EVENT_KIND, formatTerm, type Pid, type Term, type TraceRecord } from "../../engine/kernel/index.ts";
 import { describeAction } from "../../engine/world/input.ts";
+import { valueText } from "../../engine/world/messages.ts";
 import type { StoryStep } from "../assigns/supervision.ts";
 import { formatUs } from "../format.ts";
 import { explainReason } from "./exit-reasons.ts";
@@ -46,7 +47,7 @@ function stepsOf(run: Run, history: SupervisionHistory, episode: Episode): Story
   const pid = child.pid?.toString() ?? "?";
   const exited = causes.find(({ kind, actor }) => kind === EVENT_KIND.exited && actor === child.pid?.serial);
   const heard = causes.find(({ kind, actor }) => kind === EVENT_KIND.message && actor === supervisor.serial);
-  const reason = formatTerm(child.reason, 80);
+  const reason = valueText(child.reason, 80, run.world.scenario.messages);
   return [
     step(exited?.timeUs ?? child.atUs, eventOf(exited) ?? child.event, {
       text: `${name} ${pid} exited with reason ${reason}`,

@@ -5,6 +5,7 @@
 
 import { type Run, SECOND_US } from "../../analysis/run/run.ts";
 import { formatTerm, type Node, type Pid } from "../../engine/kernel/index.ts";
+import { valueText } from "../../engine/world/messages.ts";
 import { readTree, type Tree, type TreeRow } from "../../engine/world/read-tree.ts";
 import {
   type ExitPreview,
@@ -225,7 +226,10 @@ function rowOf(
     lastExit:
       child?.lastExit === undefined
         ? null
-        : { atUs: child.lastExit.atUs, reason: formatTerm(child.lastExit.reason, 80) },
+        : {
+            atUs: child.lastExit.atUs,
+            reason: valueText(child.lastExit.reason, 80, run.world.scenario.messages),
+          },
     budget: supervisor === undefined ? null : budgetOf(run.world.nowUs, supervisor),
     childCount: children.length,
     hiddenCount: children.filter((one) => !ids.has(one)).length,

@@ -239,6 +239,7 @@ defmodule Application.Master do
   def handle_info({:EXIT, pid, reason}, %{pid: pid} = master) do
     terminate(reason, %{master | pid: nil})
     report_exit(master.app, reason)
+    :elixir_process.put_setting(:exited, master.app)
     Process.flag(:trap_exit, false)
     Process.exit(self(), reason)
   end

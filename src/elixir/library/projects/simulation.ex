@@ -21,9 +21,6 @@ end
 # Runs a project on a node of a scenario: `plan/3` at compile time, and `boot/2` as the node's first process.
 defmodule :elixir_application do
   @restart_ms 100
-  @nothing_to_run "there is nothing to run: add a module with use Application, a Supervisor or GenServer with " <>
-                    "start_link/1, a module with use MABEAM.Simulation that defines children/0 or workload/0, " <>
-                    "or a voting policy with vote/2"
 
   def plan(modules, apps, script?) do
     simulation = simulation_in(modules)
@@ -34,10 +31,10 @@ defmodule :elixir_application do
     guessed = if given? or callbacks != [], do: [], else: roots(modules)
     made = callbacks ++ own ++ if(guessed == [], do: [], else: [{:simulation, {Application.Root, guessed}}])
     workload = if exports?(simulation, :workload, 0), do: simulation
-    if not given? and made == [] and workload == nil, do: raise(@nothing_to_run)
     options = if simulation, do: Keyword.validate!(simulation.__simulation__(), [:nodes]), else: []
     apps = for({app, _} <- apps, do: app) ++ Keyword.keys(made)
-    {{apps, made, workload, script?}, simulation, options[:nodes], guessed}
+    plan = if given? or made != [] or workload != nil, do: {apps, made, workload, script?}
+    {plan, simulation, options[:nodes], guessed}
   end
 
   defp simulation_in(modules) do
@@ -72,72 +69,115 @@ defmodule :elixir_application do
     _, _ -> []
   end
 
-  def boot(main, {_apps, _made, workload, script?} = plan) do
-    Process.set_label(:init)
+  # The node stops when this returns, as it does when a release loses a permanent application.
+  def boot(main, {_apps, _made, simulation, script?} = plan) do
+    Process.set_label("init")
     Process.flag(:trap_exit, true)
-    :elixir_node.start_link()
+    :elixir_process.put_setting(:init, self())
+    {:ok, rex} = :elixir_node.start_link()
     init = self()
-    {pid, ref} = spawn_monitor(fn -> start_up(init, main, plan) end)
-
-    receive do
-      {^pid, :started} -> if workload, do: keep_running(workload)
-      {:DOWN, ^ref, _, _, {:failed, text}} -> fail(text)
-      {:DOWN, ^ref, _, _, reason} when script? and reason in [:normal, :shutdown] -> :ok
-      {:DOWN, ^ref, _, _, reason} -> fail("the start was ended: " <> Exception.format_exit(reason))
-    end
-
-    Process.sleep(:infinity)
+    # A script may never end, and invariants wait for the start.
+    if script?, do: :elixir_process.put_setting(:started, true)
+    {_pid, ref} = spawn_monitor(fn -> start_up(init, main, plan) end)
+    watch(%{ref => :start}, rex, simulation)
   end
 
-  defp start_up(init, main, {apps, made, _workload, script?}) do
-    Process.set_label(if script?, do: :script, else: :start)
+  defp watch(watched, rex, simulation) do
+    receive do
+      {:DOWN, ref, _, _, reason} when is_map_key(watched, ref) ->
+        with :ok <- ended(watched[ref], reason), do: watch(Map.delete(watched, ref), rex, simulation)
+
+      {:started, masters} ->
+        :elixir_process.put_setting(:started, true)
+        if simulation, do: send(self(), :work)
+        watch(Enum.into(masters, watched, fn {app, pid} -> {Process.monitor(pid), {app}} end), rex, simulation)
+
+      :work ->
+        {_pid, ref} = spawn_monitor(fn -> work(simulation) end)
+        watch(Map.put(watched, ref, :workload), rex, simulation)
+
+      {:halt, status} ->
+        if status != 0, do: stop_node(logged("the node was halted with status #{status}"))
+
+      {:EXIT, ^rex, _} ->
+        watch(watched, elem(:elixir_node.start_link(), 1), simulation)
+
+      _other ->
+        watch(watched, rex, simulation)
+    end
+  end
+
+  # Returns `:ok` if the node goes on.
+  defp ended(_what, :normal), do: :ok
+  defp ended(:start, {:failed, text}), do: stop_node(text)
+  defp ended(:start, {:crashed, text}), do: stop_node(logged(text))
+  defp ended(:start, :shutdown), do: :ok
+  defp ended(:start, reason), do: stop_node(logged("the starting process exited: " <> Exception.format_exit(reason)))
+
+  # A call that a fault interrupts ends the workload.
+  defp ended(:workload, _reason) do
+    Process.send_after(self(), :work, @restart_ms)
+    :ok
+  end
+
+  defp ended({app}, reason) do
+    if reason == :shutdown and :elixir_process.setting(:exited, nil) != app,
+      do: :ok,
+      else: stop_node("application #{app} exited: " <> Exception.format_exit(reason))
+  end
+
+  defp stop_node(text) do
+    fail(text)
+    # The checkers look between two events.
+    Process.sleep(1)
+    nil
+  end
+
+  defp start_up(init, main, {apps, made, _simulation, script?}) do
+    Process.set_label(if script?, do: "script", else: "start")
     main.()
     for {app, callback} <- made, do: :application.load({:application, app, [mod: callback]})
 
     with {:error, {app, reason}} <- Application.ensure_all_started(apps),
-         do: exit({:failed, "could not start application #{app}: " <> Exception.format_exit(reason)})
+         do: exit({:failed, "could not start application #{app}: " <> format_start(reason)})
 
-    send(init, {self(), :started})
+    masters = if apps == [], do: {}, else: GenServer.call(:application_controller, :which_applications)
+    send(init, {:started, Tuple.to_list(masters)})
     # A supervisor that the script has started would end with it.
     if script?, do: Process.sleep(:infinity)
   catch
-    kind, reason when kind != :exit -> exit({:failed, Exception.format(kind, reason, __STACKTRACE__)})
+    kind, reason when kind != :exit -> exit({:crashed, Exception.format(kind, reason, __STACKTRACE__)})
   end
 
-  # A call that a fault interrupts ends the workload, so it is started again unless it has returned.
-  defp keep_running(simulation) do
-    {_pid, ref} = spawn_monitor(fn -> work(simulation) end)
+  defp format_start({:bad_return, {_call, {:EXIT, reason}}}), do: Exception.format_exit(reason)
 
-    receive do
-      {:DOWN, ^ref, _, _, reason} when reason != :normal ->
-        Process.sleep(@restart_ms)
-        keep_running(simulation)
+  defp format_start({:bad_return, {{module, _, _}, other}}),
+    do: "#{inspect(module)}.start/2 returned a bad value: #{inspect(other)}"
 
-      {:DOWN, ^ref, _, _, :normal} ->
-        :ok
-    end
-  end
+  defp format_start({reason, {_module, :start, _arguments}}), do: Exception.format_exit(reason)
+  defp format_start(reason), do: inspect(reason)
 
   defp work(simulation) do
-    Process.register(self(), :workload)
+    Process.set_label("workload")
+    Process.whereis(:workload) || Process.register(self(), :workload)
     simulation.workload()
   catch
     :exit, reason ->
-      if reason != :normal, do: Logger.__report__("the workload exited: " <> Exception.format_exit(reason))
+      if reason != :normal, do: logged("the workload exited: " <> Exception.format_exit(reason))
       exit(reason)
 
     kind, reason ->
-      fail("the workload crashed: " <> Exception.format(kind, reason, __STACKTRACE__))
+      fail(logged("the workload crashed: " <> Exception.format(kind, reason, __STACKTRACE__)))
       exit({reason, __STACKTRACE__})
   end
 
-  defp fail(text) do
-    note_failure(text)
-    Logger.__report__(String.trim_trailing(text))
-  end
+  # The invariant `application_runs` reads the setting.
+  defp fail(text), do: :elixir_process.put_setting(:failure, String.trim_trailing(text))
 
-  # The invariant `application_runs` reads it.
-  def note_failure(text), do: :elixir_process.put_setting(:failure, String.trim_trailing(text))
+  defp logged(text) do
+    Logger.__report__(String.trim_trailing(text))
+    text
+  end
 
   # `{:ok, memory}`, or `{:error, text}`. `memory` is `{}` for an invariant that takes none.
   def check(simulation, name, memory) do
@@ -150,7 +190,7 @@ defmodule :elixir_application do
       other -> {:error, "#{name} must return :ok or {:error, message}, got: #{inspect(other)}"}
     end
   catch
-    kind, reason -> {:error, "#{name} failed: " <> Exception.format(kind, reason, __STACKTRACE__)}
+    kind, reason -> {:error, "#{name} failed: " <> :elixir_process.format_failure(kind, reason, __STACKTRACE__)}
   end
 end
 

@@ -30,8 +30,10 @@ defmodule :telemetry do
   def execute(event, measurements, metadata \\ %{})
   def execute(event, value, metadata) when is_number(value), do: execute(event, %{value: value}, metadata)
 
-  def execute([_ | _] = event, measurements, metadata) when is_map(measurements) and is_map(metadata),
-    do: Enum.each(Map.get(handlers(), event, []), &run(&1, measurements, metadata))
+  def execute([_ | _] = event, measurements, metadata) when is_map(measurements) and is_map(metadata) do
+    :elixir_process.record_telemetry(event, measurements, metadata)
+    Enum.each(Map.get(handlers(), event, []), &run(&1, measurements, metadata))
+  end
 
   def span(prefix, metadata, fun) do
     start = :erlang.monotonic_time()

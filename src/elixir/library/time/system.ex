@@ -42,7 +42,15 @@ defmodule System do
   def argv, do: :elixir_process.setting({System, :argv}, [])
   def argv(arguments), do: :elixir_process.put_setting({System, :argv}, arguments)
 
-  def halt(status \\ 0) when is_integer(status) and status >= 0, do: :erlang.halt(status)
+  # A node that runs an application stops with its first process.
+  def halt(status \\ 0) when is_integer(status) and status >= 0 do
+    :erlang.halt(status)
+
+    with init when is_pid(init) <- :elixir_process.setting(:init, :ok) do
+      send(init, {:halt, status})
+      Process.sleep(:infinity)
+    end
+  end
 
   # The caller goes on for a moment, as it does while the BEAM shuts down.
   def stop(status \\ 0) when is_integer(status) and status >= 0 do

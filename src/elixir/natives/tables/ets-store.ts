@@ -28,15 +28,15 @@ export type EtsOptions = {
   readonly fixedBy: readonly Pid[];
 };
 
-type Stored = readonly [options: EtsOptions, size: number, root: Treap];
+export type Stored = readonly [options: EtsOptions, size: number, root: Treap];
 
 export const END_OF_TABLE = "$end_of_table";
 export const STORE_PREFIX = "$ets.";
 /** From name to id. A row stays when its table has gone with its owner. */
-const NAMES = "$ets";
-const ROW = 0;
+export const NAMES = "$ets";
+export const ROW = 0;
 
-const storeOf = (id: Ref): string => STORE_PREFIX + id.serial;
+export const storeOf = (id: Ref): string => STORE_PREFIX + id.serial;
 
 /** One operation's view of a table. Changes take effect with `save`, so an operation that raises changes nothing. */
 export class EtsTable {

@@ -26,7 +26,7 @@ export function readTarget(cursor: Cursor, kind: Exclude<TargetKind, "world">): 
     case "link":
       return readLink(cursor);
     case "process":
-      return readProcess(cursor) ?? cursor.fail("a process (n3:consensus)");
+      return readProcess(cursor) ?? readElixirName(cursor) ?? cursor.fail("a process (n3:consensus)");
     case "module":
       return readProcess(cursor) ?? readModule(cursor) ?? cursor.fail("a process or a module");
   }
@@ -42,6 +42,12 @@ function readProcess(cursor: Cursor): string | undefined {
     return (prefix ?? "") + text;
   cursor.at = start;
   return cursor.take("process");
+}
+
+/** A name such as `MyApp.Cache` can be nothing but a process. Without a node it is the one on n1. */
+function readElixirName(cursor: Cursor): string | undefined {
+  const raw = cursor.peek()?.raw ?? "";
+  return /^[A-Z]\w*(\.[A-Z]\w*)+$/.test(raw) ? cursor.take("word") && `n1:${raw}` : undefined;
 }
 
 function readModule(cursor: Cursor): string | undefined {

@@ -1,0 +1,121 @@
+/** How an Elixir application shows in the event log, the charts and the summary. */
+
+import {
+  type CompiledProject,
+  OUTPUT_EVENT,
+  outputTextOf,
+  printValue,
+  TELEMETRY_EVENT,
+  telemetryOn,
+} from "../../elixir/index.ts";
+import { formatElixir, formatTerm, type Node, type Term } from "../../engine/kernel/index.ts";
+import { serverStateOf } from "../../engine/otp/index.ts";
+import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import type { Messages } from "../../engine/world/messages.ts";
+import { readTree, type TreeRow } from "../../engine/world/read-tree.ts";
+import type { ScenarioChart } from "../../engine/world/scenario.ts";
+
+const LINES_MAX = 8;
+const STATE_LENGTH_MAX = 200;
+
+type Fields = Readonly<Record<string, Term>>;
+
+/** Without the logger's time, which every view of events has already. */
+const lineOf = ({ data }: DomainEvent): string =>
+  outputTextOf(data)
+    .trim()
+    .replace(/^\d\d:\d\d:\d\d\.\d{3} /, "");
+
+const isTrouble = (event: DomainEvent): boolean =>
+  /\[(notice|warning|error|critical|alert|emergency)\] /.test(lineOf(event).slice(0, 200));
+
+export function messagesOf(program: CompiledProject["program"]): Messages {
+  const formatValue = (term: Term, limit: number): string =>
+    formatTerm(printValue(term, limit, program) ?? term, limit);
+  return {
+    formatValue,
+    en: {
+      [OUTPUT_EVENT]: {
+        operator: "{node}: {text}",
+        importance: (event) => (isTrouble(event) ? 2 : 1),
+        fields: (event) => ({ text: lineOf(event).replace(/\s*\n\s*/g, " ") }),
+      },
+      [TELEMETRY_EVENT]: {
+        operator: "{node}: telemetry event {event} with {measurements} and {metadata}",
+        fields: ({ data }) => {
+          const { event, measurements, metadata } = data as Fields;
+          return {
+            event,
+            measurements: formatValue(measurements, 120),
+            metadata: formatValue(metadata, 120),
+          };
+        },
+      },
+    },
+  };
+}
+
+function totalsOf(
+  lines: readonly (readonly [name: string, value: number])[],
+): Map<string, readonly number[]> {
+  const totals = new Map<string, readonly number[]>();
+  for (const [name, value] of lines) totals.set(name, [...(totals.get(name) ?? []), value]);
+  return totals;
+}
+
+const sumOf = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0);
+
+function countsOf(nodes: readonly Node[]): (readonly [string, number])[] {
+  const counts = nodes.flatMap(telemetryOn).map(([event, count]) => [event, count] as const);
+  return [...totalsOf(counts)].map(([event, values]) => [event, sumOf(values)]);
+}
+
+/** The clocks of `:telemetry.span/3` are too large to share an axis with anything. */
+function measurementsOf(nodes: readonly Node[]): (readonly [string, number])[] {
+  const latest = nodes
+    .flatMap(telemetryOn)
+    .flatMap(([event, , numbers]) =>
+      numbers.flatMap(([key, value]) =>
+        /^(monotonic|system)_time$/.test(key) ? [] : [[`${event}.${key}`, value] as const],
+      ),
+    );
+  return [...totalsOf(latest)].map(([name, values]) => [name, sumOf(values) / values.length]);
+}
+
+export const TELEMETRY_CHARTS: readonly ScenarioChart[] = [
+  {
+    id: "telemetry_events",
+    title: "Telemetry events, all nodes",
+    unit: "events",
+    kind: "count",
+    read: (nodes) => Object.fromEntries(countsOf(nodes).slice(0, LINES_MAX)),
+  },
+  {
+    id: "telemetry_measurements",
+    title: "Latest measurements, mean of the nodes",
+    unit: "",
+    kind: "level",
+    read: (nodes) => Object.fromEntries(measurementsOf(nodes).slice(0, LINES_MAX)),
+  },
+];
+
+function rowOf({ label, depth, process, child, supervisor }: TreeRow, node: Node): object {
+  const server = process && serverStateOf(process);
+  const state = server === undefined ? "" : formatElixir(server.state, STATE_LENGTH_MAX, node);
+  return {
+    process: "  ".repeat(depth - 1) + label,
+    pid: process?.pid.toString() ?? "not running",
+    restarts: child?.restarts ?? 0,
+    state: supervisor?.strategy ?? state,
+  };
+}
+
+/** Each node's supervision trees with the servers' states, and how often each telemetry event was executed. */
+export function summaryOf(nodes: readonly Node[]): object {
+  const trees = nodes.map((node) => [
+    node.name,
+    node.up ? readTree(node).rows.map((row) => rowOf(row, node)) : "down",
+  ]);
+  const telemetry = countsOf(nodes).map(([event, count]) => ({ event, count }));
+  return { ...Object.fromEntries(trees), ...(telemetry.length > 0 && { telemetry }) };
+}

@@ -1,0 +1,171 @@
+import { readFileSync } from "node:fs";
+import { expect, it } from "vitest";
+import { tellRecord } from "../../analysis/narration/tell-record.ts";
+import { Run } from "../../analysis/run/run.ts";
+import { runScenario } from "../../api/run-scenario.ts";
+import type { Context, Module } from "../../engine/kernel/index.ts";
+import * as otp from "../../engine/otp/index.ts";
+import type { Scenario } from "../../engine/world/scenario.ts";
+import { explainReason } from "../../host/views/exit-reasons.ts";
+import { inspectProcess } from "../../host/views/inspect-process.ts";
+import { scenarioOfElixir } from "./load-elixir.ts";
+
+const load = (text: string): Promise<Scenario> => scenarioOfElixir({ fileName: "app.ex", text });
+
+function open(scenario: Scenario, checks = true): Run {
+  const parameters = { nodes: scenario.nodes };
+  return new Run({ scenario, seed: 1, parameters, resources: {}, inputs: [], defects: [], checks });
+}
+
+async function violationsOf(scenario: Scenario, faults = ""): Promise<string[]> {
+  const { invariants } = await runScenario(scenario, { until: "6s", faults });
+  return invariants.flatMap(({ id, violation }) => (violation === null ? [] : `${id}: ${violation}`));
+}
+
+const COUNTER = `defmodule My.Counter do
+  use GenServer
+  defstruct count: 0, secret: "hidden"
+  def start_link(_), do: GenServer.start_link(__MODULE__, %__MODULE__{}, name: __MODULE__)
+  def init(state), do: {:ok, state}
+  def handle_call({:add, n}, _from, state), do: {:reply, :ok, %{state | count: state.count + n}}
+end
+`;
+
+const simulation = (body: string, step = "GenServer.call(My.Counter, {:add, 1})"): string => `${COUNTER}
+defmodule Sim do
+  use MABEAM.Simulation, nodes: 2
+  def workload, do: (${step}; Process.sleep(500); workload())
+  ${body}
+end`;
+
+const MONOTONIC = `def invariant_monotonic(highest) do
+    count = with %{n1: counter} <- states(My.Counter), do: counter.count, else: (_ -> highest)
+    if highest && count < highest, do: {:error, "fell from #{highest}"}, else: {:ok, count}
+  end`;
+
+it("the replicated example holds until a partition", async () => {
+  const scenario = await load(readFileSync("examples/replicated-app.ex", "utf8"));
+  expect(await violationsOf(scenario)).toEqual([]);
+  expect(await violationsOf(scenario, "at 1 s: cut off n1")).toEqual([
+    expect.stringMatching(/^no_ticket_is_sold_twice: ticket \d+ was sold by n1 and n2$/),
+  ]);
+});
+
+it.each([
+  ["crash My.Counter", ["monotonic: fell from 3"]],
+  ["fail handler of My.Counter 1 times", ["monotonic: fell from 3"]],
+  ["kill n2:My.Counter", []],
+  ["crash node n1 for 1 s", ["monotonic: fell from 3"]],
+])("a plan names Elixir processes, and an invariant has a memory: %s", async (fault, violations) => {
+  expect(await violationsOf(await load(simulation(MONOTONIC)), `at 1.2 s: ${fault}`)).toEqual(violations);
+});
+
+it("an invariant is evaluated only when what it read has changed, and leaves the run alone", async () => {
+  const scenario = await load(simulation(MONOTONIC.replace("count =", 'IO.puts("x"); count =')));
+  const [checked, bare] = [open(scenario), open(scenario, false)];
+  for (const run of [checked, bare]) run.advance(2_200_000, Number.POSITIVE_INFINITY);
+  expect(checked.world.hash()).toBe(bare.world.hash());
+  // Once at the start, and once for each of five calls on two nodes.
+  expect(checked.checks.states().find(({ id }) => id === "monotonic")?.checked).toBe(11);
+});
+
+it.each([
+  ["GenServer.call(My.Counter, {:add, 1})", /cannot use processes.*app.ex:12/s],
+  ["{:error, servers(My.Counter)}", /\[\{#PID<1\.\d+\.0>, %My.Counter\{count: 0/],
+  ["length(up_nodes()) == 2 and now_ms() < 900", /returned false/],
+  ["Stream.run(Stream.cycle([1]))", /did not end/],
+  [":yes", /must return :ok or \{:error, message\}, got: :yes/],
+])("an invariant that is %s fails", async (body, message) => {
+  const violations = await violationsOf(await load(simulation(`def invariant_x, do: ${body}`)));
+  expect(violations).toEqual([expect.stringMatching(message)]);
+});
+
+it("healthy_for? is false during a fault and for that long after it", async () => {
+  const scenario = await load(
+    simulation("def invariant_x, do: if(healthy_for?(1200), do: {:error, now_ms()})"),
+  );
+  expect(await violationsOf(scenario, "at 1 s: cut n1 from n2 for 2 s")).toEqual([
+    expect.stringMatching(/^x: 4[2-7]\d\d$/),
+  ]);
+});
+
+it("an invariant that finds nothing does not count as holding", async () => {
+  const run = open(await load(simulation("def invariant_x, do: tables(:none) == %{}")));
+  run.advance(100_000, Number.POSITIVE_INFINITY);
+  expect(run.checks.states()[1]?.whyIdle).toBe("tables(:none) found nothing on any node");
+});
+
+it.each([
+  [COUNTER.replace("{:ok, state}", "{:ok, state.none}"), /could not start.*KeyError.*app.ex:5/s],
+  [
+    simulation("", "GenServer.cast(My.Counter, :x); Process.sleep(1); GenServer.cast(My.Counter, :x)"),
+    /exited: shutdown/,
+  ],
+  [simulation("", "1 = node()"), /workload crashed.*MatchError.*app.ex:11/s],
+  ["IO.puts(1)\nSystem.halt(3)", /halted with status 3/],
+])("a failure without any fault breaks application_runs (%#)", async (text, message) => {
+  expect(await violationsOf(await load(text))).toEqual([expect.stringMatching(message)]);
+});
+
+it("a node stops with its application, and starts it again with its workload", async () => {
+  const body = "def invariant_x, do: now_ms() < 2000 or not match?(%{n1: %{count: 2}}, states(My.Counter))";
+  const scenario = await load(simulation(body));
+  expect(await violationsOf(scenario, "at 0.7 s: kill n1:root")).toEqual([]);
+  expect(await violationsOf(scenario, "at 0.7 s: kill n1:root\nat 3 s: restart node n1")).toHaveLength(1);
+});
+
+it("views print values as inspect does, within bounds, and leave the run alone", async () => {
+  const text = `${simulation("", "GenServer.call(My.Counter, {:add, if(node() == :n1, do: 1, else: :x)})")}
+    defimpl Inspect, for: My.Counter do
+      def inspect(%{count: 1}, _opts), do: Stream.run(Stream.cycle([1]))
+      def inspect(%{count: 2}, _opts), do: String.duplicate("x", 100_000)
+      def inspect(counter, _opts), do: "#Counter<#{counter.count}>"
+    end`;
+  const scenario = await load(text);
+  const [run, unseen] = [open(scenario, false), open(scenario, false)];
+  const stateAt = (us: number): string | undefined => {
+    run.advance(us, Number.POSITIVE_INFINITY);
+    const target = String(run.world.nodes[0]?.names.get("Elixir.My.Counter"));
+    return inspectProcess({ run, params: {}, timeline: undefined, driving: { playing: false } }, target)
+      .sections[0]?.rows[0]?.text;
+  };
+  expect(stateAt(100_000)).toBe('%{__struct__: My.Counter, count: 1, secret: "hidden"}');
+  const crash = run.domain.since(0).find(({ name }) => name === "otp.child_terminated");
+  expect(explainReason(crash?.data.reason)).toMatch(/ArithmeticError.* at app.ex:6\.$/);
+  const { trace } = run.world.nodes[0];
+  const told = Array.from({ length: trace.seq }, (_, seq) => trace.read(seq + 1)).map(
+    (record) => record && tellRecord(record, String, "operator", scenario.messages),
+  );
+  expect(told).toContainEqual(expect.stringMatching(/^handled \{:"\$gen_call", .*\{:add, 1\}\}$/));
+  expect(stateAt(600_000)).toHaveLength(2_000);
+  expect(stateAt(1_100_000)).toBe("#Counter<3>");
+  unseen.advance(1_100_000, Number.POSITIVE_INFINITY);
+  expect(run.world.hash()).toBe(unseen.world.hash());
+});
+
+it("Elixir and TypeScript processes supervise and call each other", async () => {
+  const relay = otp.defineServer<null>("relay", {
+    init: () => otp.started(null),
+    *handleCall(ctx, n: number) {
+      return otp.reply(yield* otp.call(ctx, "Elixir.My.Counter", ["add", 2 * n]), null);
+    },
+  });
+  const children = [
+    { id: "counter", start: ["Elixir.My.Counter", "start_link", [null]] },
+    { id: "relay", start: ["in_typescript", "start_relay", []] },
+  ];
+  const tree = otp.defineSupervisor("tree", () => ["ok", [{}, children]]);
+  const starts: Module = {
+    name: "in_typescript",
+    functions: {
+      start_link: (ctx: Context) => otp.supervisor.startLink(ctx, "tree", null, { name: "tree" }),
+      start_relay: (ctx: Context) => otp.startLink(ctx, "relay", null, { name: "relay" }),
+    },
+  };
+  const body =
+    "def children, do: [%{id: :tree, start: {:in_typescript, :start_link, []}, type: :supervisor}]";
+  const own = await load(simulation(`${body}\n${MONOTONIC}`, "GenServer.call(:relay, 5)"));
+  const scenario: Scenario = { ...own, code: (...given) => [...own.code(...given), relay, tree, starts] };
+  for (const name of ["My.Counter", "tree"])
+    expect(await violationsOf(scenario, `at 1.2 s: kill n1:${name}`)).toEqual(["monotonic: fell from 30"]);
+});

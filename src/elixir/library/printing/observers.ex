@@ -1,0 +1,13 @@
+# What project/print-values.ts calls.
+defmodule :elixir_printing do
+  def value(term, structs?, limit, printable_limit),
+    do: inspect(term, structs: structs?, limit: limit, printable_limit: printable_limit, width: :infinity)
+
+  def crash({error, [{_, _, _, place} | _] = stacktrace}) when is_list(place) do
+    banner = :error |> Exception.format_banner(error, stacktrace) |> String.split() |> Enum.join(" ")
+    places = for {_, _, _, place} <- stacktrace, place[:file], do: " at #{place[:file]}:#{place[:line]}"
+    String.slice(banner, 0, 300) <> List.first(places, "")
+  end
+
+  def crash(_reason), do: nil
+end

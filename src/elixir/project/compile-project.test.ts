@@ -1,0 +1,120 @@
+import { expect, it } from "vitest";
+import { loadElixir, runScript } from "../index.ts";
+import { bundleOf, filesOfBundle, type ProjectFile } from "./bundle.ts";
+import type { ProjectOptions } from "./compile-project.ts";
+
+const elixir = await loadElixir();
+
+const filesOf = (texts: Record<string, string>): ProjectFile[] =>
+  Object.entries(texts).map(([file, text]) => ({ file, text }));
+
+function outputOf(files: readonly ProjectFile[], options?: ProjectOptions): string {
+  let output = "";
+  runScript(elixir.compileProject(files, options), { write: (_device, bytes) => (output += bytes) });
+  return output;
+}
+
+const mixFile = (project: string, application = "[]"): string => `defmodule Demo.MixProject do
+  use Mix.Project
+  def project, do: [app: :demo, version: "0.1.0", aliases: [x: fn _ -> File.read!("x") end]] ++ ${project}
+  def application, do: ${application}
+end`;
+
+/** Each needs others at compile time, and `H` and `Y` call back into `A`. */
+const TANGLED = {
+  "a.ex": `alias Lib.{Z, Shape}
+    defmodule A do
+      use Z.Macros, n: 2
+      import H
+      @derive [Shape]
+      defstruct z: %Z{}, k: Y.const()
+      @text to_string(%Z{})
+      def all, do: {%A{}, twice(n()), Shape.area(%Z{}), Shape.area(%A{}), @text, Y.k()}
+    end`,
+  "h.ex": "defmodule H do\n defmacro twice(x), do: quote(do: unquote(x) * 2)\n def back, do: A.all()\n end",
+  "main.exs": "IO.inspect(H.back())",
+  "y.ex": `defmodule Y do\n def const, do: 7\n def k, do: struct(A).k\n end
+    defimpl String.Chars, for: Lib.Z do\n def to_string(_), do: "zed"\n end`,
+  "z.ex": `defmodule Lib.Z do
+      defstruct w: 2
+      defimpl Lib.Shape, do: def(area(z), do: z.w)
+      defmodule Macros do\n defmacro __using__(o), do: quote(do: def(n, do: unquote(o[:n])))\n end
+    end
+    defimpl Lib.Shape, for: Any, do: def(area(_), do: 0)
+    defprotocol Lib.Shape, do: def(area(shape))`,
+};
+
+it("compiles files and the modules of one file in any order", () => {
+  const files = filesOf(TANGLED);
+  const rotations = files.map((_, first) => [...files.slice(first), ...files.slice(0, first)]);
+  const joined = [{ file: "all.exs", text: Object.values(TANGLED).join("\n") }];
+  for (const order of [...rotations, files.toReversed(), joined])
+    expect(outputOf(order)).toBe('{%A{z: %Lib.Z{w: 2}, k: 7}, 4, 2, 0, "zed", 7}\n');
+});
+
+const CONFIGURED = filesOf({
+  "mix.exs": mixFile(
+    '[elixirc_paths: if(Mix.env() == :test, do: ["lib", "test/support"], else: ["lib"])]',
+    "[env: [a: :mix, size: 0]]",
+  ),
+  "config/config.exs":
+    'import Config\nconfig :demo, size: 1, deep: [a: [b: 1]]\nimport_config "#{config_env()}.exs"',
+  "config/dev.exs": "import Config\nconfig :demo, size: 2, deep: [a: [c: 2]]",
+  "config/test.exs": "import Config\nconfig :demo, size: 3",
+  "config/prod.exs": 'File.read!("unsupported")',
+  "config/runtime.exs": "import Config\nconfig :demo, deep: [d: Demo.size() * 10]",
+  "lib/demo.ex":
+    "defmodule Demo do\n @size Application.compile_env!(:demo, :size)\n def size, do: @size\n end",
+  "priv/seeds.exs": 'File.read!("unsupported")',
+  "sim.exs":
+    "defmodule Sim do\n use MABEAM.Simulation\n end\nIO.inspect(Enum.sort(Application.get_all_env(:demo)))",
+  "test/demo_test.exs": "IO.inspect({Support.f(), Demo.size()})",
+  "test/support/support.ex": "defmodule Support, do: def(f, do: Mix.env())",
+  "test/test_helper.exs": 'IO.puts("helper")',
+});
+
+it("reads mix.exs and the configuration of its environment, and only the files that Mix would", () => {
+  expect(outputOf(CONFIGURED)).toBe("[a: :mix, deep: [a: [b: 1, c: 2], d: 20], size: 2]\n");
+  expect(outputOf(CONFIGURED, { environment: "test" })).toBe("helper\n{:test, 3}\n");
+});
+
+it("reads an umbrella's applications", () => {
+  const child = (name: string, deps: string): string =>
+    `defmodule ${name.toUpperCase()} do\n use Mix.Project\n def project, do: [app: :${name}, deps: ${deps}]\n end`;
+  const { applications, notes, files } = elixir.compileProject(
+    filesOf({
+      "u/mix.exs": 'defmodule U do\n use Mix.Project\n def project, do: [apps_path: "apps"]\n end',
+      "u/apps/a/mix.exs": child("a", "[{:b, in_umbrella: true}]"),
+      "u/apps/b/mix.exs": child("b", "[]"),
+      "u/apps/b/lib/x.ex": "defmodule X do end",
+    }),
+  );
+  expect([applications, notes, [...files.values()]]).toEqual([["a", "b"], [], ["u/apps/b/lib/x.ex"]]);
+});
+
+it("lists what is unsupported in all files, with the missing dependencies and the Erlang files", () => {
+  const files = filesOf({
+    "mix.exs": mixFile('[deps: [{:jason, "1"}, {:telemetry, "1"}, {:mox, "1", only: :test}, {:ecto, "1"}]]'),
+    "lib/a.ex": "defmodule A do\n use Ecto.Schema\n schema(1)\n end",
+    "lib/b.ex": 'defmodule B do\n def f, do: File.read("x")\n def g, do: Jason.encode(1)\n end',
+    "src/c.erl": "",
+  });
+  expect(() => elixir.compileProject(files)).toThrow(
+    /lib\/a.ex:2: .*Ecto.Schema.*lib\/b.ex:2: File.read\/1\n +lib\/b.ex:3: Jason.encode\/1\n.*simulator: jason, ecto\n.*left out: src\/c.erl$/s,
+  );
+});
+
+it.each([
+  [{ "a.ex": "", "b.ex": "\n\nx = (" }, "b.ex:3"],
+  [{ "a.ex": "defmodule A do\n @x B.f()\n end", "b.ex": "\ndefmodule B do\n @x A.g()\n end" }, "b.ex:3"],
+  [{ "config/config.exs": 'import Config\nimport_config "none.exs"' }, "config/config.exs:2: import_config"],
+  [{ "mix.exs": "1" }, "mix.exs:1: no module has use Mix.Project"],
+])("names the file and line of an error in %j", (texts, place) => {
+  expect(() => elixir.compileProject(filesOf(texts))).toThrow(place);
+});
+
+it("a bundle keeps every file's lines, also those that look like its markers", () => {
+  const files = filesOf({ "a b.ex": "# ==> x <==\n## ==> y <==\n", "empty.ex": "", "lib/c.ex": "\n\n1\n" });
+  expect(filesOfBundle("p.ex", `\uFEFF${bundleOf(files).replaceAll("\n", "\r\n")}`)).toEqual(files);
+  expect(filesOfBundle("p.ex", "1\n# ==> b.ex <==\n2")).toEqual(filesOf({ "p.ex": "1\n", "b.ex": "2" }));
+});

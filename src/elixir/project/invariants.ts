@@ -1,0 +1,152 @@
+/**
+ * The checkers of an application. A user's invariant is a pure function of what it reads, so it is evaluated again only when
+ * one of those values has changed.
+ */
+
+import { type Node, Raise, type Term } from "../../engine/kernel/index.ts";
+import type { Checker, RunningChecker, WorldView } from "../../engine/world/checkers/checker.ts";
+import { Cell } from "../../engine/world/checkers/memory/memory.ts";
+import { watch } from "../../engine/world/checkers/watch.ts";
+import { NO_PROCESS, traced } from "../runtime/errors.ts";
+import type { Definition, Program } from "../runtime/modules.ts";
+import { textOf } from "../terms/binaries.ts";
+import { type Binary, moduleText, type Tuple } from "../terms/kinds.ts";
+import { listOf } from "../terms/lists.ts";
+import { failureOn, hasStartedOn, SOURCES } from "./node-facts.ts";
+import { APPLICATION, observe, type Reader } from "./observe.ts";
+import { describeCrash } from "./print-values.ts";
+
+const CALLS_MAX = 20_000_000;
+const SOURCE = "MABEAM.Simulation";
+const READ_ONLY =
+  "an invariant cannot use processes, tables or clocks; it reads states/1, servers/1, tables/1 and now_ms/0";
+
+/** `seen` has the values of each node, or for a question about time its one answer. */
+interface Read {
+  readonly kind: string;
+  readonly key: Term;
+  readonly seen: readonly (readonly Term[])[];
+}
+
+const lastInputUs = ({ inputs = [], nowUs }: WorldView): number | undefined =>
+  inputs.findLast(({ atUs }) => atUs <= nowUs)?.atUs;
+
+/** A fault may well end an application or its workload, so only what happens before the first one counts. */
+export const applicationRuns: Checker = {
+  id: "application_runs",
+  title: "Until the first fault, the application starts and keeps running, and the workload raises nothing.",
+  source: SOURCE,
+  create: (world) =>
+    watch({
+      memory: [],
+      look(node, compared) {
+        compared();
+        const failure = failureOn(node);
+        return failure === undefined || lastInputUs(world) !== undefined
+          ? undefined
+          : `on ${node.name}, ${failure}`;
+      },
+    }),
+};
+
+function isHealthy(node: Node, { nodes, network }: WorldView): boolean {
+  if (!node.up || node.paused || node.slowness !== 1 || node.connected.size < nodes.length - 1) return false;
+  const links = nodes.flatMap((other) =>
+    other === node ? [] : (network?.peek(node.index, other.index) ?? []),
+  );
+  return (
+    links.every(({ cut, clog, impairment }) => !cut && clog === undefined && impairment === undefined) &&
+    node.slots.every((process) => process === undefined || (process.suspensions === 0 && !process.isHung))
+  );
+}
+
+function timeAnswer(kind: string, ms: Term, world: WorldView): Term {
+  if (kind === "now") return Math.floor(world.nowUs / 1000);
+  const isLongAgo = world.nowUs - (lastInputUs(world) ?? 0) >= 1000 * Number(ms);
+  return isLongAgo && world.nodes.every((node) => isHealthy(node, world));
+}
+
+function hasChanged({ kind, key, seen }: Read, node: Node, world: WorldView): boolean {
+  const source = SOURCES[kind];
+  if (source === undefined) return timeAnswer(kind, key, world) !== seen[0]?.[0];
+  const [now, before = []] = [node.up ? source.peek(node, key) : [], seen[node.index]];
+  return now.length !== before.length || now.some((value, index) => value !== before[index]);
+}
+
+function readerOf(world: WorldView, reads: Read[]): Reader {
+  return (kind, key) => {
+    const source = SOURCES[kind];
+    const seen =
+      source === undefined
+        ? [[timeAnswer(kind, key, world)]]
+        : world.nodes.map((node) => (node.up ? source.peek(node, key) : []));
+    if (!reads.some((read) => read.kind === kind && read.key === key)) reads.push({ kind, key, seen });
+    if (source === undefined) return seen[0]?.[0];
+    const answers = world.nodes.flatMap(({ name, index }): Tuple[] => {
+      const values = seen[index] ?? [];
+      return values.length === 0 ? [] : [[name, source.answer(values)]];
+    });
+    return listOf(answers);
+  };
+}
+
+/** The next memory, or what is wrong. */
+function evaluate(
+  { module, name }: Definition,
+  memory: Tuple,
+  program: Program,
+  read: Reader,
+): Tuple | string {
+  try {
+    const how = { program, callsMax: CALLS_MAX, read };
+    const [tag, value] = observe(APPLICATION, "check", [module, name, memory], how) as Tuple;
+    return tag === "ok" ? (value as Tuple) : textOf(value as Binary).replace(NO_PROCESS, READ_ONLY);
+  } catch (thrown) {
+    if (!(thrown instanceof Raise)) throw thrown;
+    const place = / at .*$/.exec(describeCrash(traced(thrown).reason) ?? "")?.[0] ?? "";
+    return `${name} did not end within ${CALLS_MAX / 1e6} million calls${place}`;
+  }
+}
+
+function watchInvariant(world: WorldView, definition: Definition, program: Program): RunningChecker {
+  /** Undefined until the application has started on all nodes. */
+  const reads = new Cell<readonly Read[] | undefined>(undefined);
+  const memory = new Cell<Tuple>(definition.arity === 0 ? [] : [null]);
+  const hasFound = new Cell(false);
+  /** The last question that no node could answer. */
+  const absent = new Cell<Read | undefined>(undefined);
+  const isStarting = (node: Node): boolean => node.up && node.incarnation === 1 && !hasStartedOn(node);
+  return watch({
+    memory: [reads, memory, hasFound, absent],
+    whyIdle() {
+      if (reads.value === undefined) return "the application has not started on all nodes";
+      if (hasFound.value) return undefined;
+      const { kind, key } = absent.value ?? {};
+      if (kind !== undefined) return `${kind}(${moduleText(String(key))}) found nothing on any node`;
+      return reads.value.length > 0 ? undefined : "it read nothing of the cluster";
+    },
+    look(node, compared) {
+      const isDue =
+        reads.value?.some((read) => hasChanged(read, node, world)) ?? !world.nodes.some(isStarting);
+      if (!isDue) return undefined;
+      const made: Read[] = [];
+      const result = evaluate(definition, memory.value, program, readerOf(world, made));
+      reads.value = made;
+      for (const read of made.filter(({ kind }) => kind !== "nodes" && kind in SOURCES)) {
+        if (read.seen.some((values) => values.length > 0)) hasFound.value = true;
+        else absent.value = read;
+      }
+      compared();
+      if (typeof result === "string") return result;
+      memory.value = result;
+      return undefined;
+    },
+  });
+}
+
+export function checkerOf(definition: Definition, program: Program): Checker {
+  const id = definition.name.slice("invariant_".length);
+  const words = id.replaceAll("_", " ");
+  const title = `${words.charAt(0).toUpperCase()}${words.slice(1)}.`;
+  return { id, title, source: SOURCE, create: (world) => watchInvariant(world, definition, program) };
+}

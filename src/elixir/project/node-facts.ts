@@ -1,0 +1,65 @@
+/** What observers read of a node that runs an application. Nothing here touches the node. */
+
+import type { Node, Pid, Ref, Term } from "../../engine/kernel/index.ts";
+import { serverModuleOf, serverStateOf } from "../../engine/otp/index.ts";
+import { allObjects, EtsTable, NAMES, ROW, type Stored, storeOf } from "../natives/tables/ets-store.ts";
+import { TELEMETRY_TABLE, type TelemetryRow } from "../natives/telemetry.ts";
+import { NODE_STORE } from "../runtime/dictionary.ts";
+import { textOf } from "../terms/binaries.ts";
+import type { Binary, Tuple } from "../terms/kinds.ts";
+import { listOf } from "../terms/lists.ts";
+
+const settingOn = (node: Node, key: string): Term =>
+  node.up ? (node.tables.get(NODE_STORE)?.get(key) as Tuple | undefined)?.[1] : undefined;
+
+/** Why its application did not start or has ended, or why its workload has crashed. */
+export function failureOn(node: Node): string | undefined {
+  const text = settingOn(node, "failure");
+  return text === undefined ? undefined : textOf(text as Binary);
+}
+
+export const hasStartedOn = (node: Node): boolean => settingOn(node, "started") === true;
+
+export function telemetryOn(node: Node): readonly TelemetryRow[] {
+  return ((node.up ? node.tables.get(TELEMETRY_TABLE)?.get(0) : undefined) ?? []) as TelemetryRow[];
+}
+
+/** One of the things that an invariant can ask each running node for. */
+interface Source {
+  /** Stored values, which are identical for as long as the answer stays the same. Empty if the node has none. */
+  readonly peek: (node: Node, key: Term) => readonly Term[];
+  readonly answer: (seen: readonly Term[]) => Term;
+}
+
+function serversOn(node: Node, module: Term): Term[] {
+  const seen: Term[] = [];
+  for (const process of node.slots)
+    if (process !== undefined && serverModuleOf(process) === module)
+      seen.push(process.pid, serverStateOf(process)?.state);
+  return seen;
+}
+
+export const SOURCES: Readonly<Record<string, Source>> = {
+  nodes: { peek: () => [true], answer: () => true },
+  states: {
+    peek(node, name) {
+      const pid = node.names.get(name as string);
+      const process = pid && node.find(pid);
+      const server = process && serverStateOf(process);
+      return server === undefined ? [] : [server.state];
+    },
+    answer: ([state]) => state,
+  },
+  servers: {
+    peek: serversOn,
+    answer: (seen) => listOf(seen.flatMap((pid, index) => (index % 2 === 0 ? [[pid, seen[index + 1]]] : []))),
+  },
+  tables: {
+    peek(node, name) {
+      const id = node.tables.get(NAMES)?.get(name as string) as Ref | undefined;
+      const table = id && node.tables.get(storeOf(id));
+      return table === undefined ? [] : [table.get(ROW), table.owner];
+    },
+    answer: ([stored, owner]) => listOf(allObjects(new EtsTable(stored as Stored, owner as Pid))),
+  },
+};

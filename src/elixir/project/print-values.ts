@@ -1,0 +1,59 @@
+/** Prints values for the dashboard and the command line as `inspect` does, with the user's `Inspect` implementations. */
+
+import { type Node, Raise, type Term } from "../../engine/kernel/index.ts";
+import { CONSOLE_TABLE } from "../../engine/world/console.ts";
+import { CONSOLE_PROGRAMS, ROW } from "../runtime/console-state.ts";
+import { ELIXIR, type Settings } from "../runtime/execution.ts";
+import { activeProgram, type Program } from "../runtime/modules.ts";
+import { textOf } from "../terms/binaries.ts";
+import { type Binary, isBinary, isList, isTuple } from "../terms/kinds.ts";
+import { observe } from "./observe.ts";
+
+/** An `Inspect` implementation may loop for ever. */
+const CALLS_MAX = 1_000_000;
+/** An item takes at least this many characters, so more of them could not be shown. */
+const ITEM_LENGTH_MIN = 3;
+
+/** Views print the same state in every frame. */
+const printed = new WeakMap<object, readonly [program: Program, limit: number, text: string]>();
+
+function textFrom(program: Program, name: string, args: readonly Term[]): string | undefined {
+  try {
+    const text = observe("elixir_printing", name, args, { program, callsMax: CALLS_MAX });
+    return isBinary(text) ? textOf(text as Binary) : undefined;
+  } catch (thrown) {
+    if (thrown instanceof Raise) return undefined;
+    throw thrown;
+  }
+}
+
+/** On one line, and not much longer than `limit` characters. Undefined for what is no Elixir value. */
+export function printValue(
+  term: Term,
+  limit: number,
+  program: Program = activeProgram(),
+): string | undefined {
+  const isObject = typeof term === "object" && term !== null;
+  const known = isObject ? printed.get(term) : undefined;
+  if (known?.[0] === program && known[1] === limit) return known[2];
+  const limits = [Math.ceil(limit / ITEM_LENGTH_MIN), limit];
+  const text =
+    textFrom(program, "value", [term, true, ...limits]) ??
+    textFrom(program, "value", [term, false, ...limits]);
+  if (isObject && text !== undefined) printed.set(term, [program, limit, text]);
+  return text;
+}
+
+/** With the modules that the node's console has defined. */
+export function programOn(node: Node): Program | undefined {
+  const id = node.tables.get(CONSOLE_TABLE)?.get(ROW.program);
+  return (
+    CONSOLE_PROGRAMS.get(id as string) ?? (node.code.get(ELIXIR)?.callbacks as Settings | undefined)?.program
+  );
+}
+
+/** The exception and its line, for a reason `{error, stacktrace}`. */
+export function describeCrash(reason: Term): string | undefined {
+  const isCrash = isTuple(reason) && reason.length === 2 && isList(reason[1]);
+  return isCrash ? textFrom(activeProgram(), "crash", [reason]) : undefined;
+}
