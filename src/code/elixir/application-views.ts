@@ -26,8 +26,7 @@ const lineOf = ({ data }: DomainEvent): string =>
     .trim()
     .replace(/^\d\d:\d\d:\d\d\.\d{3} /, "");
 
-const isTrouble = (event: DomainEvent): boolean =>
-  /\[(notice|warning|error|critical|alert|emergency)\] /.test(lineOf(event).slice(0, 200));
+const isRoutine = (event: DomainEvent): boolean => lineOf(event).slice(0, 200).includes("[debug] ");
 
 export function messagesOf(program: CompiledProject["program"]): Messages {
   const formatValue = (term: Term, limit: number): string =>
@@ -37,7 +36,7 @@ export function messagesOf(program: CompiledProject["program"]): Messages {
     en: {
       [OUTPUT_EVENT]: {
         operator: "{node}: {text}",
-        importance: (event) => (isTrouble(event) ? 2 : 1),
+        importance: (event) => (isRoutine(event) ? 1 : 2),
         fields: (event) => ({ text: lineOf(event).replace(/\s*\n\s*/g, " ") }),
       },
       [TELEMETRY_EVENT]: {
@@ -85,14 +84,14 @@ function measurementsOf(nodes: readonly Node[]): (readonly [string, number])[] {
 export const TELEMETRY_CHARTS: readonly ScenarioChart[] = [
   {
     id: "telemetry_events",
-    title: "Telemetry events, all nodes",
-    unit: "events",
+    title: "Telemetry events",
+    unit: "per s",
     kind: "count",
     read: (nodes) => Object.fromEntries(countsOf(nodes).slice(0, LINES_MAX)),
   },
   {
     id: "telemetry_measurements",
-    title: "Latest measurements, mean of the nodes",
+    title: "Mean measurements",
     unit: "",
     kind: "level",
     read: (nodes) => Object.fromEntries(measurementsOf(nodes).slice(0, LINES_MAX)),

@@ -8,8 +8,8 @@ export interface ProjectFile {
 
 const MARKER = /^# ==> (.+) <==[ \t]*(?:\n|$)/m;
 
-/** Elixir ignores a byte order mark, and reads CRLF as a line end. */
-const cleaned = (text: string): string => text.replace(/^\uFEFF+/, "").replaceAll("\r\n", "\n");
+/** Line ends become those of the editor, so that a project has the same run on the page. */
+const cleaned = (text: string): string => text.replace(/^\uFEFF+/, "").replace(/\r\n?/g, "\n");
 
 /** A file's own line that looks like a marker gets one more `#`, which `filesOfBundle` removes. */
 export function bundleOf(files: readonly ProjectFile[]): string {

@@ -64,7 +64,7 @@ export function readTree(node: Node): Tree {
     child: SupervisedChild | undefined,
     parent: TreeRow | undefined,
   ): void => {
-    const label = child === undefined ? (process?.label ?? "?") : formatTerm(child.id, 40);
+    const label = child === undefined ? formatTerm(process?.label ?? "?") : formatTerm(child.id, 40);
     const supervisor = views.get(process);
     const supervises = process === undefined ? child?.type === "supervisor" : isSupervisor(process);
     const kind = supervises ? "supervisor" : "worker";

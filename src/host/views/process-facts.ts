@@ -3,7 +3,7 @@
  * a million, so per-frame reads must not allocate per process.
  */
 
-import type { Node, Process } from "../../engine/kernel/index.ts";
+import { formatTerm, type Node, type Process } from "../../engine/kernel/index.ts";
 import { isSupervisor, serverModuleOf } from "../../engine/otp/index.ts";
 import { readTree, type TreeRow } from "../../engine/world/read-tree.ts";
 import type { ProcessStatus } from "../assigns/views.ts";
@@ -75,7 +75,7 @@ function factsOfRow(node: Node, row: TreeRow, supervisor: Process | undefined): 
 export function factsOf(node: Node, process: Process): ProcessFacts {
   const inTree = factsInTree(node).get(process);
   if (inTree !== undefined) return inTree;
-  const { label } = process;
+  const label = formatTerm(process.label);
   return { process, node: node.name, label, kind: kindOf(process), restarts: 0, supervisor: undefined };
 }
 

@@ -75,6 +75,7 @@ defmodule :elixir_application do
     Process.flag(:trap_exit, true)
     :elixir_process.put_setting(:init, self())
     {:ok, rex} = :elixir_node.start_link()
+    GenServer.start_link(:application_controller, {}, name: :application_controller)
     init = self()
     # A script may never end, and invariants wait for the start.
     if script?, do: :elixir_process.put_setting(:started, true)
