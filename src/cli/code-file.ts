@@ -41,7 +41,7 @@ export async function scenarioOfFile(path: string, ...others: readonly string[])
 }
 
 /** A single file is attached as it is, as on the page. */
-export function attachProject(paths: readonly string[]): Result<string> {
+function attachProject(paths: readonly string[]): Result<string> {
   const project = readProject(paths);
   if (!project.ok) return project;
   const { name, files } = project.value;
