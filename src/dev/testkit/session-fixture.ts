@@ -45,7 +45,6 @@ export function recordingSession(): Recorded<Session> {
       return { fileName: `run.${format}`, mime: "text/plain", text: format };
     },
     importJournal: note("importJournal"),
-    views: recordingClient().subject,
     reopen: note("reopen"),
     setHidden: () => undefined,
     drawTimeUs: () => 0,

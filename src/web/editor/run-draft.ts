@@ -5,7 +5,13 @@ import { belongsToFile, type Parameters } from "../../engine/world/scenario.ts";
 import { attach } from "../../host/attachments/attach.ts";
 import { approveCode } from "../../host/sandbox/approval.ts";
 import { prepareSandbox } from "../../host/sandbox/prepare.ts";
-import { CODE_PARAMETER, codeIn, TESTS_SCENARIO, type UserCode } from "../../host/user-code.ts";
+import {
+  CODE_PARAMETER,
+  codeIn,
+  ELIXIR_APPLICATION,
+  TESTS_SCENARIO,
+  type UserCode,
+} from "../../host/user-code.ts";
 import { firstPageOf, type LensId, lensesOf } from "../pages/index.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { specOfHash } from "../state/run-spec.ts";
@@ -17,7 +23,7 @@ export type RunResult = { readonly reference: string; readonly error?: string };
 
 /** The pages that name an application's processes and a test's results. */
 const FIRST_PAGES: ReadonlyMap<string, LensId> = new Map([
-  ["elixir-application", "supervision"],
+  [ELIXIR_APPLICATION, "supervision"],
   [TESTS_SCENARIO, "events"],
 ]);
 

@@ -9,7 +9,7 @@ import { dropView } from "../state/run-store.ts";
 const NEAR_END_PX = 24;
 
 export function RunOutput(): ReactNode {
-  const { views: worker } = useSession();
+  const { console: worker } = useSession();
   const text = useRunState((state) => state.assigns.output?.text ?? "");
   const pane = useRef<HTMLPreElement>(null);
   const isAtEnd = useRef(true);

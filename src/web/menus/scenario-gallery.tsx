@@ -19,6 +19,10 @@ const START = "Start here";
 const MOMENTS = "Moments worth seeing";
 const TOPICS = [{ title: START, scenarios: RECOMMENDED }, ...byTopic(SUMMARIES)];
 
+function scenariosOf(topic: string): readonly ScenarioEntry[] {
+  return TOPICS.find(({ title }) => title === topic)?.scenarios ?? [];
+}
+
 export function ScenarioGallery({ close }: { readonly close: () => void }): ReactNode {
   const session = useSession();
   const current = useRun((run) => run.scenario);
@@ -27,9 +31,7 @@ export function ScenarioGallery({ close }: { readonly close: () => void }): Reac
     () => TOPICS.find(({ scenarios }) => scenarios.some(({ id }) => id === current))?.title ?? START,
   );
   const isFiltered = filter.trim() !== "";
-  const shown = isFiltered
-    ? findScenarios(filter)
-    : (TOPICS.find(({ title }) => title === chosen)?.scenarios ?? []);
+  const shown = isFiltered ? findScenarios(filter) : scenariosOf(chosen);
   const open = (scenario: string): void => {
     close();
     void session.openRun({ scenario });

@@ -76,14 +76,12 @@ export interface Session {
   /** The run as a file of a format of the catalogue; null when the worker refused (a notice says why). */
   exportRun(format: string): Promise<ExportFile | null>;
   importJournal(text: string): Promise<void>;
-  /** For a panel that mounts a view of its own. */
-  readonly views: Pick<Client, "mount" | "unmount">;
   /** Replaces the worker and replays to just before `untilUs`, or to the last known time. */
   reopen(untilUs?: number): Promise<void>;
   /** The page was hidden or shown again: a hidden run waits. */
   setHidden(hidden: boolean): void;
   drawTimeUs(): number;
-  /** For the console, which mounts its own view. */
+  /** For the console and the editor's output, which mount their own views. */
   readonly console: Pick<Client, "mount" | "unmount" | "completeEntry" | "stepToAnswer">;
   end(): void;
 }
@@ -120,7 +118,6 @@ export function createSession(options: SessionOptions): Session {
       await follower.catchUp(async () => uiStore.setState({ lens, selection }));
     },
     openLink: open,
-    views: client,
     async openRun(run) {
       const fresh = addressOfFreshRun(currentAddress(options), run);
       await open(run.scenario === undefined ? fresh : { ...fresh, lens: firstPageOf(run.scenario) });
