@@ -40,11 +40,16 @@ function outputOf({ domain, world: { nodes } }: Run): string {
 }
 
 export function createOutputView(): LiveView<"output"> {
-  let last = { count: 0, text: "" };
+  // The newest event itself is compared, because another branch may have as many events.
+  let last: { readonly newest: DomainEvent | undefined; readonly text: string } = {
+    newest: undefined,
+    text: "",
+  };
   return {
     name: "output",
     render(run) {
-      if (run.domain.count !== last.count) last = { count: run.domain.count, text: outputOf(run) };
+      const [newest] = run.domain.since(run.domain.count - 1);
+      if (newest !== last.newest) last = { newest, text: outputOf(run) };
       return { text: last.text };
     },
   };

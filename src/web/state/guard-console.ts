@@ -1,8 +1,9 @@
 /**
  * Wraps the client so that a console line runs only once the user has approved it.
  *
- * Invariant: every input passes here, whatever brought it: a link, a journal, a plan, a slide, a sandbox or `window.mabeam`.
- * Compare and Measure get only inputs that the run on the screen has, so they need no check of their own.
+ * Invariant: every new input passes here, whatever brought it: a link, a journal, a plan, a slide, a button or `window.mabeam`.
+ * Compare, Measure and `reopen` are not checked: they get only the inputs that the open run reports. A sandbox could misreport
+ * those, but the user has approved its code.
  */
 
 import type { Client } from "../../host/client.ts";
