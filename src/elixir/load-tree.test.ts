@@ -51,6 +51,7 @@ describe("what the code determines", () => {
       "A B",
     ],
     ["import Supervisor.Spec; [worker(A, []), supervisor(B, [], id: :b)]", "", "A b"],
+    ['[A, B] |> IO.inspect(label: "children") |> dbg()', "", "A B"],
     ['Tracer.span "boot" do [A] end', "", "A"],
   ])("%s", async (children, more, ids) => {
     expect(idsOf(await read(application(children, more)))).toBe(ids);
@@ -115,6 +116,7 @@ describe("what it does not determine", () => {
     ["[A] ++ Edition.paid(do: [B], else: [])", "Edition.paid", "A B", "A"],
     ["if(Mix.env() == :test, do: [B], else: [A])", "MIX_ENV=test", "A", "B"],
     ["[A | Enum.filter([B], &Flags.on?/1)]", "Flags.on.B", "A B", "A"],
+    ["n = Pool.size(); Enum.filter([n > 1 && A, n <= 1 && B], & &1)", "Pool.size.gt.1", "A", "B"],
     ["if(Application.get_env(:shop, :on), do: [A], else: [])", "shop.on", "A", ""],
   ])("%s can be flipped", async (children, id, initial, flipped) => {
     const tree = await read(application(children));
@@ -160,12 +162,27 @@ describe("what it does not determine", () => {
     ["[A, Cache.spec(1)]", "A Cache.spec", "stands for the child Cache.spec(1)"],
     ["[Supervisor.child_spec(A, restart: Policy.get())]", "A", "the restart of A is Policy.get()"],
     ["[{W, 1}, {W, 2}]", "W W", "lists W 2 times"],
+    [
+      'for n <- 2..String.to_integer(System.get_env("N", "2")), do: %{id: n, start: {W, :go, []}}',
+      "2",
+      "removes 2, and adds children that are known only at run time",
+    ],
     ["[A, nil]", "A", "nil is not a child specification, so it is left out"],
     ["[A | loop(1)]", "A", "loop/1 recurses too deeply"],
   ])("%s is reported", async (children, ids, sentence) => {
     const tree = await read(application(children, "defp loop(n), do: loop(n) ++ loop(n)"));
     expect(idsOf(tree)).toBe(ids);
     expect(tree.assumptions).toContainEqual(expect.stringContaining(sentence));
+  });
+
+  test.each([
+    "for tenant <- Tenants.all(), do: Supervisor.start_child(Top, {W, tenant})",
+    "Enum.each(Tenants.all(), &Supervisor.start_child(Top, {W, &1}))",
+  ])("children that a loop adds later are reported: %s", async (loop) => {
+    const tree = await read(application("[A]").replace("name: Top)", `name: Top)\n${loop}`));
+    expect(tree.assumptions).toContainEqual(
+      expect.stringContaining("app.ex:6: skipped a loop over Tenants.all()"),
+    );
   });
 
   test("configuration files decide, by environment", async () => {

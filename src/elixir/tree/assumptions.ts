@@ -19,9 +19,13 @@ export interface Question {
   readonly answer: boolean;
 }
 
+const OPERATOR_NAMES: Readonly<Record<string, string>> = { "<": "lt", "<=": "le", ">": "gt", ">=": "ge" };
+
 /** `Application.get_env(:shop, :mail)[:enabled]` gives `shop.mail.enabled`. */
 function slugOf(text: string): string {
-  const bare = text.replace(/\b(Application|System)\.(get|fetch|compile)_env!?/g, "");
+  const bare = text
+    .replace(/\b(Application|System)\.(get|fetch|compile)_env!?/g, "")
+    .replace(/(?<= )[<>]=?(?= )/g, (operator) => OPERATOR_NAMES[operator] ?? "");
   return (bare.match(/[\p{L}\p{N}_]+/gu) ?? ["empty"]).join(".");
 }
 
@@ -29,6 +33,8 @@ export class Assumptions {
   /** In the order of their last use. */
   readonly asked = new Map<string, Question>();
   private readonly values = new Map<string, Term>();
+  /** For the operands of a comparison, which of `<`, `=` and `>` may still hold between them. */
+  private readonly orders = new Map<string, readonly string[]>();
   private readonly flips: ReadonlySet<string>;
   private readonly here: () => Place;
 
@@ -81,8 +87,24 @@ export class Assumptions {
     const value = this.resolved(term);
     if (!isUnknown(value)) return isTruthy(value);
     if (value.isEmptyByDefault) return true;
+    if (value.comparison !== undefined) return this.compares(value.label, value.comparison, preferred);
     const [yes, no] = value.isSetting ? ["is set", "is not set"] : ["is truthy", "is nil or false"];
     return this.ask(value.label, undefined, preferred ?? value.isSetting !== true, [yes, no]);
+  }
+
+  /** Comparisons of the same operands agree: once `n > 1` is assumed, `n <= 1` is false. */
+  private compares(
+    label: string,
+    { operator, operands }: NonNullable<Unknown["comparison"]>,
+    preferred = true,
+  ): boolean {
+    const possible = this.orders.get(operands) ?? ["<", "=", ">"];
+    const ifTrue = possible.filter((order) => operator.includes(order));
+    const ifFalse = possible.filter((order) => !operator.includes(order));
+    if (ifTrue.length === 0 || ifFalse.length === 0) return ifTrue.length > 0;
+    const isTrue = this.ask(label, undefined, preferred, ["is true", "is false"]);
+    this.orders.set(operands, isTrue ? ifTrue : ifFalse);
+    return isTrue;
   }
 
   equals(term: Term, other: Term, preferred?: boolean): boolean {

@@ -96,7 +96,11 @@ function generate(
       []) {
       env.run.spend(1);
       const next = isSpread(item) ? undefined : bind(step, item, env);
-      if (isSpread(item)) skip(item);
+      if (isSpread(item)) {
+        locate(env, step.line);
+        env.run.skipLoop(item);
+        skip(item);
+      }
       if (next !== undefined) generate(rest, next, visit, skip);
     }
   } else if (holds(step, env, "line" in step ? step.line : 0)) generate(rest, env, visit, skip);

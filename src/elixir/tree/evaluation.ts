@@ -146,9 +146,20 @@ export class Evaluation {
     const name = callee === ":elixir.range" ? ".." : callee.replace(/^(Kernel|String\.Chars)\./, "");
     const texts = args.map(briefly);
     const isOperator = args.length === 2 && /^\W+$/.test(name);
-    return this.assumptions.resolved(
-      this.unknown(isOperator ? `(${texts.join(` ${name} `)})` : `${name}(${texts.join(", ")})`),
-    );
+    const result = this.unknown(isOperator ? `(${texts.join(` ${name} `)})` : `${name}(${texts.join(", ")})`);
+    const comparison = /^[<>]=?$/.test(name) && { operator: name, operands: texts.join(", ") };
+    return this.assumptions.resolved(comparison ? { ...result, comparison } : result);
+  }
+
+  /** The body of a loop over an unknown list is not evaluated, and may be what adds children to a started supervisor. */
+  skipLoop(list: Term): void {
+    const mayAdd =
+      [...this.processes.values()].some(({ flags }) => flags !== undefined) &&
+      this.stack.at(-1)?.clauses[0]?.env.module.source.text.includes("start_child");
+    if (mayAdd)
+      this.note(
+        `skipped a loop over ${describe(list)}, which is known only at run time, and any children that it starts.`,
+      );
   }
 
   /** The module whose function is running. */

@@ -167,6 +167,7 @@ const FORMS = new Map<string, Form>(
     in: ({ args }, env) => env.run.apply("Elixir.Enum", "member?", valuesOf(args, env).reverse()),
     "=": match,
     "^": (node, env) => evaluateExpression(argument(node, 0), env),
+    dbg: (node, env) => evaluateExpression(argument(node, 0), env),
     fn,
     "&": capture,
     super: superCall,

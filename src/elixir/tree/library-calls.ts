@@ -147,6 +147,7 @@ function onUnknown(run: Evaluation, callee: string, name: string, args: Tuple): 
     return assumptions.equals(second, EMPTY, true) ? first : run.resultOf(callee, args);
   if (callee === "Keyword.merge" && args.some(isPartial)) return changeKeywords(run, name, args);
   if (!isPartial(first)) return undefined;
+  if (/^Enum\.(each|map)$/.test(callee)) run.skipLoop(itemsOrSpread(first)?.find(isSpread));
   if (callee === "Enum.reduce" && args.length === 3) return reduce(run, args);
   if (/^(Kernel\.length|Enum\.(count|empty\?))$/.test(callee)) return run.resultOf(callee, args);
   if (/^Keyword\.(put(_new)?(_lazy)?|delete|drop|take|validate!)$/.test(callee))

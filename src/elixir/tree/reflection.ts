@@ -62,6 +62,7 @@ export const REFLECTION: Readonly<Record<string, StandIn>> = {
   // A struct of the user's may implement Access, and then nearly always reads its fields.
   "Access.get": (_run, [data, key, otherwise = null]) =>
     isMap(data) && mapGet(data, "__struct__") !== undefined ? (mapGet(data, key) ?? otherwise) : undefined,
+  "IO.inspect": (_run, args) => args[args.length === 3 ? 1 : 0],
   "Kernel.make_ref": (run) => run.unknown(`reference ${++run.serial}`),
   "Kernel.exit": raising("exit"),
   "Kernel.throw": raising("throw"),

@@ -100,13 +100,15 @@ export class Search {
     const [other, next] = this.repair(root, toggled(flips, id), [id], base.run.failures.length);
     if (base.tree === undefined || other.tree === undefined) return undefined;
     const difference = differenceOf(base.tree.root, other.tree.root);
+    const { notes } = base.tree;
+    const unknowns =
+      other.tree.notes.some((note) => note.includes("left out the children") && !notes.includes(note)) &&
+      "adds children that are known only at run time";
     if (difference !== undefined)
       return other.run.failures.length > base.run.failures.length && sizeOf(other) === sizeOf(base)
         ? undefined
-        : difference;
-    const { notes } = base.tree;
-    if (other.tree.notes.some((note) => note.includes("left out the children") && !notes.includes(note)))
-      return "adds children that are known only at run time";
+        : [difference, unknowns].filter(Boolean).join(", and ");
+    if (unknowns) return unknowns;
     const revealed = [...other.run.assumptions.asked.keys()].filter(
       (one) => !base.run.assumptions.asked.has(one),
     );

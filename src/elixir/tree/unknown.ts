@@ -20,6 +20,8 @@ export type Unknown = Fun & {
   readonly isSpread?: boolean;
   /** The known part of a name that was built from it. */
   readonly stem?: string;
+  /** Of the result of `<`, `<=`, `>` or `>=`. */
+  readonly comparison?: { readonly operator: string; readonly operands: string };
 };
 
 const LABEL_LENGTH_MAX = 160;
