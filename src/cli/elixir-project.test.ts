@@ -29,7 +29,9 @@ const project = folderOf("demo", {
     def start(_type, _args) do
       Logger.info("peers: #{inspect(Node.list())}")
       :telemetry.execute([:demo, :start], %{count: 1})
-      Supervisor.start_link([Demo.Cache], strategy: :one_for_one, name: Demo.Supervisor)
+      {:ok, pid} = Supervisor.start_link([Demo.Cache], strategy: :one_for_one, name: Demo.Supervisor)
+      {:error, {{:already_started, _}, _}} = Supervisor.start_child(pid, Supervisor.child_spec(Demo.Cache, id: 2))
+      {:ok, pid}
     end
   end`.replaceAll("\n", "\r\n"),
   "lib/deps/cache.ex": `defmodule Demo.Cache do
@@ -64,6 +66,7 @@ it("run FOLDER prints the log, the trees with their states and the telemetry eve
   expect(stdout).toContain("0.000 s n2  [info] peers: [:n1]\n");
   expect(stdout).toMatch(/1\.000 s n1 {2}.*restarted Demo.Cache/);
   expect(stdout).toMatch(/ {4}Demo.Cache +<n1\.\d+> +1 +%\{"a" => \[1\]\}\n/);
+  expect(stdout).not.toContain("could not be started");
   expect(stdout).toMatch(/demo\.start +2\n/);
 });
 

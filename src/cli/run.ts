@@ -4,7 +4,7 @@ import { outcomesOf } from "../analysis/run/input-outcomes.ts";
 import { readResources } from "../api/resources.ts";
 import { reportOf } from "../api/run-report.ts";
 import { err, ok, type Result } from "../engine/base/index.ts";
-import { ELIXIR_APPLICATION } from "../host/user-code.ts";
+import { ELIXIR_APPLICATION, TESTS_SCENARIO } from "../host/user-code.ts";
 import { printLog } from "./elixir-log.ts";
 import { withElapsedTime } from "./progress.ts";
 import {
@@ -164,6 +164,8 @@ async function executeSpread(plan: Plan, flags: ReadonlySet<string>): Promise<nu
     ...(hashMatches === undefined ? {} : { hashMatchesJournal: hashMatches }),
   };
   const notes = [...notesOf(plan, skipped)];
+  if (scenario.id === ELIXIR_APPLICATION || scenario.id === TESTS_SCENARIO)
+    notes.push("with --workers, Elixir's output and failures are not reported; use one worker to see them");
   if (inputs.length > 0)
     notes.push(
       "with --workers, only impossible actions are reported; use one worker to see how the others ended",

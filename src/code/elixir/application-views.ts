@@ -8,7 +8,7 @@ import {
   TELEMETRY_EVENT,
   telemetryOn,
 } from "../../elixir/index.ts";
-import { formatElixir, formatTerm, type Node, type Term } from "../../engine/kernel/index.ts";
+import { formatElixir, formatTerm, isTagged, type Node, type Term } from "../../engine/kernel/index.ts";
 import { serverStateOf } from "../../engine/otp/index.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import type { Messages } from "../../engine/world/messages.ts";
@@ -34,6 +34,11 @@ export function messagesOf(program: CompiledProject["program"]): Messages {
   return {
     formatValue,
     en: {
+      "otp.child_start_failed": {
+        operator: "On {node}, {id} could not be started: {reason}.",
+        // Programs look a child up by trying to start it.
+        importance: ({ data }) => (isTagged((data as Fields)["reason"], "already_started") ? 1 : 2),
+      },
       [OUTPUT_EVENT]: {
         operator: "{node}: {text}",
         importance: (event) => (isRoutine(event) ? 1 : 2),

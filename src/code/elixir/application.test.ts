@@ -96,6 +96,26 @@ it("an invariant that finds nothing does not count as holding", async () => {
 });
 
 it.each([
+  [
+    "the application has not started on all nodes",
+    COUNTER.replace("{:ok, state}", "Process.sleep(:infinity)"),
+  ],
+  [
+    "the tests have not finished",
+    `defmodule ATest do
+      use ExUnit.Case
+      test "a", do: :ok
+      test "b", do: Process.sleep(5000)
+      test "c", do: flunk()
+    end`,
+  ],
+])("nothing counts as holding while %s", async (whyIdle, text) => {
+  const run = open(await load(text));
+  run.advance(1_000_000, Number.POSITIVE_INFINITY);
+  expect(run.checks.states()).toMatchObject([{ whyIdle }]);
+});
+
+it.each([
   [COUNTER.replace("{:ok, state}", "{:ok, state.none}"), /could not start.*KeyError.*app.ex:5/s],
   [
     simulation("", "GenServer.cast(My.Counter, :x); Process.sleep(1); GenServer.cast(My.Counter, :x)"),

@@ -44,6 +44,7 @@ const TESTS_PASS: Checker = {
     const hasFinished = new Cell(false);
     return watch({
       memory: [seen, hasFinished],
+      whyIdle: () => (hasFinished.value ? undefined : "the tests have not finished"),
       look(node, compared) {
         const events = emitted?.since(seen.value) ?? [];
         seen.value += events.length;

@@ -18,6 +18,7 @@ import { describeCrash } from "./print-values.ts";
 
 const CALLS_MAX = 20_000_000;
 const SOURCE = "MABEAM.Simulation";
+const NOT_STARTED = "the application has not started on all nodes";
 const READ_ONLY =
   "an invariant cannot use processes, tables or clocks; it reads states/1, servers/1, tables/1 and now_ms/0";
 
@@ -31,6 +32,8 @@ interface Read {
 const lastInputUs = ({ inputs = [], nowUs }: WorldView): number | undefined =>
   inputs.findLast(({ atUs }) => atUs <= nowUs)?.atUs;
 
+const isStarting = (node: Node): boolean => node.up && node.incarnation === 1 && !hasStartedOn(node);
+
 /** A fault may well end an application or its workload, so only what happens before the first one counts. */
 export const applicationRuns: Checker = {
   id: "application_runs",
@@ -39,6 +42,7 @@ export const applicationRuns: Checker = {
   create: (world) =>
     watch({
       memory: [],
+      whyIdle: () => (world.nodes.some(isStarting) ? NOT_STARTED : undefined),
       look(node, compared) {
         compared();
         const failure = failureOn(node);
@@ -115,11 +119,10 @@ function watchInvariant(world: WorldView, definition: Definition, program: Progr
   const hasFound = new Cell(false);
   /** The last question that no node could answer. */
   const absent = new Cell<Read | undefined>(undefined);
-  const isStarting = (node: Node): boolean => node.up && node.incarnation === 1 && !hasStartedOn(node);
   return watch({
     memory: [reads, memory, hasFound, absent],
     whyIdle() {
-      if (reads.value === undefined) return "the application has not started on all nodes";
+      if (reads.value === undefined) return NOT_STARTED;
       if (hasFound.value) return undefined;
       const { kind, key } = absent.value ?? {};
       if (kind !== undefined) return `${kind}(${moduleText(String(key))}) found nothing on any node`;

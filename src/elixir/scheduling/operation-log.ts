@@ -51,9 +51,13 @@ const INSPECT_OPTIONS = listOf([
   ["printable_limit", 40],
 ]);
 
-/** It runs outside the process, so that a user's `Inspect` implementation cannot change the run. */
+/**
+ * It runs outside the process, so that a user's `Inspect` implementation cannot change the run. The pids of the only node are
+ * written as local ones, as in ExUnit's report.
+ */
 function brief(term: Term): string {
   const text = atCompileTime(() => elixirText("Elixir.Kernel", "inspect", [term, INSPECT_OPTIONS]))
+    .replaceAll("#PID<1.", "#PID<0.")
     .replace(/#(Function|Reference)<[^>]*>/g, "#$1<…>")
     .replace(/\s*\n\s*/g, " ");
   return text.length > TERM_LENGTH_MAX ? `${text.slice(0, TERM_LENGTH_MAX)}…` : text;
