@@ -57,6 +57,18 @@ describe("races", () => {
   );
 });
 
+it("limits the pauses of one process, so that it finishes during a sleep of 1 ms", () => {
+  const suite = suiteOf(
+    caseOf(`test "sleeps" do
+      table = :ets.new(:table, [:public])
+      spawn(fn -> for key <- 1..1000, do: :ets.insert(table, {key}) end)
+      Process.sleep(1)
+      assert :ets.info(table, :size) == 1000
+    end`),
+  );
+  expect(seedsTo(8).flatMap((seed) => suite.run(1, seed).failure ?? [])).toEqual([]);
+});
+
 it("fails a test that waits for ever, and says which tests depend on the seed", () => {
   const suite = suiteOf(
     caseOf(`test "waits", do: receive(do: (:never -> :ok))
