@@ -101,7 +101,7 @@ function evaluateOn(plan: RunPlan, evaluator: RuleEvaluator): void {
     progress.update(atUs / 1e6);
   }
   progress.clear();
-  for (const text of notesOf(plan, outcomesOf(run), run.world.nodes)) note(text);
+  for (const text of notesOf(plan, outcomesOf(run), run)) note(text);
 }
 
 function refusalOf({ group, name, reason }: RefusedRule): string {

@@ -64,7 +64,7 @@ async function openAndRun(
   const problem = whyUnavailable?.(run.world.scenario);
   if (problem !== undefined) return err(problem);
   runPlan(run, plan.value);
-  for (const text of notesOf(plan.value, outcomesOf(run), run.world.nodes)) note(text);
+  for (const text of notesOf(plan.value, outcomesOf(run), run)) note(text);
   return ok(run);
 }
 

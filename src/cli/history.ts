@@ -58,7 +58,7 @@ export const historyCommand: Subcommand = {
     run.onDomainEvent = ({ atUs }) => progress.update(atUs / 1e6);
     const history = recordHistory(run, plan.value.untilUs);
     progress.clear();
-    for (const text of notesOf(plan.value, outcomesOf(run), run.world.nodes)) note(text);
+    for (const text of notesOf(plan.value, outcomesOf(run), run)) note(text);
     if (!flags.has("check")) {
       noteUnused(parsed.value, ["lag", "browser"], "without --check");
       process.stdout.write(writeHistory(history));

@@ -25,6 +25,8 @@ import {
   type Result,
 } from "../engine/base/index.ts";
 import { contentHashOf, fileNameOf } from "../engine/world/attachments.ts";
+import { needsConsole } from "../engine/world/console.ts";
+import { tryReading } from "../engine/world/console-errors.ts";
 import { describeAction, type InputRecord } from "../engine/world/input.ts";
 import {
   type Journal,
@@ -83,7 +85,7 @@ export const PLAN_USAGE = `  --seed N          whole number from 0 to 4294967295
   --with A,B        add features to the platform, e.g. federated,serving (docs/features.md); may be repeated
   --set NAME=VALUE  a parameter of the scenario; repeat the option, or separate several with commas
   --defect NAME     enable a seeded bug (see docs/defects.md); may be repeated
-  --allow-code      run the code that a journal contains. Like FILE.ts, it runs with your rights, without a sandbox
+  --allow-code      run the code and console entries in a journal. Like FILE.ts, code runs with your rights, without a sandbox
   --no-limits       accept a plan or journal above ${INPUT_LIMITS.inputs} inputs or ${INPUT_LIMITS.bytes / 1e6} MB (see docs/limits.md)`;
 
 /** Virtual time between two progress updates. */
@@ -121,6 +123,10 @@ export async function planOf(
   // Only now is it known which actions the journal's code defines.
   const replayed = parseInputs(recorded?.inputs ?? [], allActionsFor(setup.scenario));
   if (!replayed.ok) return err(`${values.get("input")}: ${replayed.error}`);
+  if (needsConsole(replayed.value) && !flags.has("allow-code"))
+    return err(
+      'the journal contains console entries, which are Elixir code. Read them under "inputs", and add --allow-code to run them.',
+    );
   const inputs = [...replayed.value, ...faults.value].sort((a, b) => a.atUs - b.atUs);
   const prepared = await prepareInputs(inputs);
   if (!prepared.ok) return prepared;
@@ -193,7 +199,7 @@ export function impossibleInputs(plan: RunPlan): readonly Skipped[] {
 export function notesOf(
   { engineNote, inputs, untilUs, scenario, parameters }: RunPlan,
   outcomes: readonly (InputRecord & Outcome & { readonly number?: number })[],
-  nodes: Run["world"]["nodes"] = [],
+  run?: Run,
 ): readonly string[] {
   const notes = engineNote === undefined ? [] : [engineNote];
   const others = outcomes.filter(({ status }) => status !== "done");
@@ -214,7 +220,17 @@ export function notesOf(
       late.length === 1 ? "1 input was not applied" : `${late.length} inputs were not applied; the first`;
     notes.push(`the run ends at ${untilUs / 1e6} s (--until), so ${which}: ${inputText(late[0])}`);
   }
-  return [...notes, ...(scenario.warnings?.(nodes, parameters) ?? [])];
+  const [first, ...more] = run?.checks.states().filter(({ isIncomplete }) => isIncomplete) ?? [];
+  if (first !== undefined) {
+    const rest = more.length === 0 ? "" : `; nor were ${more.length} more, which count as not applicable too`;
+    notes.push(`the invariant ${first.id} was not fully checked: ${first.whyIdle}${rest}`);
+  }
+  const read = (): readonly string[] => scenario.warnings?.(run?.world.nodes ?? [], parameters) ?? [];
+  const warnings = run === undefined ? read() : tryReading(run.world, read);
+  return [
+    ...notes,
+    ...(warnings ?? ["a console entry has left a state that the scenario's warnings cannot read"]),
+  ];
 }
 
 function inputText({ atUs, action }: InputRecord): string {

@@ -4,6 +4,7 @@ import { outcomesOf } from "../analysis/run/input-outcomes.ts";
 import { readResources } from "../api/resources.ts";
 import { reportOf } from "../api/run-report.ts";
 import { err, ok, type Result } from "../engine/base/index.ts";
+import { tryReading } from "../engine/world/console-errors.ts";
 import { ELIXIR_APPLICATION, TESTS_SCENARIO } from "../host/user-code.ts";
 import { printLog } from "./elixir-log.ts";
 import { withElapsedTime } from "./progress.ts";
@@ -94,10 +95,10 @@ async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> 
   const violation = run.checks.firstViolation;
   const hashMatches = plan.expectedHash === undefined ? undefined : plan.expectedHash === result.hash;
   const report = { ...result, ...(hashMatches === undefined ? {} : { hashMatchesJournal: hashMatches }) };
-  const summary =
-    flags.has("summary") || (isElixir && !flags.has("json"))
-      ? run.world.scenario.summarize?.(run.world.nodes, run.world)
-      : undefined;
+  const { world } = run;
+  const hasSummary = flags.has("summary") || (isElixir && !flags.has("json"));
+  const read = hasSummary ? tryReading(world, () => [world.scenario.summarize?.(world.nodes, world)]) : [];
+  const summary = read?.[0];
   const outcomes = outcomesOf(run);
   const scripted = run.world.scenario.script?.length ?? 0;
   const text = {
@@ -111,7 +112,10 @@ async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> 
     },
     statuses: outcomes.filter(({ number }) => number > scripted).map(({ status }) => status),
   };
-  print(flags.has("json") ? { ...report, summary } : runText(text), notesOf(plan, outcomes, run.world.nodes));
+  const notes = [...notesOf(plan, outcomes, run)];
+  if (read === undefined)
+    notes.push("there is no summary: a console entry has left a state that it cannot read");
+  print(flags.has("json") ? { ...report, summary } : runText(text), notes);
   return violation === undefined && !text.isHashWrong ? 0 : 1;
 }
 

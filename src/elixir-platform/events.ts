@@ -8,6 +8,7 @@ import { isRecord, type RecordMap } from "../elixir/terms/kinds.ts";
 import { listOf } from "../elixir/terms/lists.ts";
 import { fromPlain, toPlain } from "../elixir/terms/plain-data.ts";
 import type { Context, Term } from "../engine/kernel/index.ts";
+import { CONSOLE_EVENT } from "../engine/world/console.ts";
 import * as store from "../platform/foundation/event-store/index.ts";
 import { keepOnNode, keptOnNode } from "../platform/foundation/service/index.ts";
 import { failure, nameOf, type Operation, onPlatform } from "./native.ts";
@@ -30,6 +31,8 @@ function emit(agent: Term, name: Term, term: Term): Operation {
   return (ctx) => {
     const misnamed = whyBadEventName(type);
     if (misnamed !== undefined) return failure("invalid_event", misnamed);
+    if (type === CONSOLE_EVENT || type.startsWith("elixir."))
+      return failure("invalid_event", `"${type}" is an event of the simulator; choose another name`);
     const event = { ...store.createEvent(ctx, { type, source, data }), term };
     const problem = plain === undefined ? "too_large" : store.problemWithEvent(event);
     if (problem === "invalid_event") return failure(problem, "the agent's name is empty");

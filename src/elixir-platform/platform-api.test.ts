@@ -49,6 +49,12 @@ describe("service discovery", () => {
 });
 
 describe("an agent's event", () => {
+  it("cannot pass for the console's own output", () => {
+    const session = started({ nodes: 1 });
+    for (const name of [":console", ':"elixir.halt"'])
+      expect(session.type(`MABEAM.Events.emit_agent_event(:me, ${name})`)).toContain(":invalid_event");
+  });
+
   it("reaches the store and telemetry, reads back unchanged, and does not move its agent", () => {
     const session = started();
     expect(session.type(`agent_id = "agent_02"; ${EMIT}`)).toBe(":ok");

@@ -76,3 +76,46 @@ it("goes on after strange messages to every server, and after unreadable states"
   }
   expect(crashes).toBeGreaterThan(3);
 });
+
+it("does not show an invariant as holding once it has met a state that it cannot read", () => {
+  const session = new Session("consensus-five").wait(1_000);
+  const { run } = session;
+  const incomplete = () => run.checks.states().filter(({ isIncomplete }) => isIncomplete);
+  session.type("1");
+  const before = run.capture();
+  expect(incomplete()).toEqual([]);
+  session.type(":sys.replace_state(:consensus, fn _ -> nil end); Process.sleep(300)");
+  expect(incomplete()).toContainEqual(
+    expect.objectContaining({
+      isApplicable: false,
+      whyIdle: expect.stringContaining("could not read a state on n1"),
+    }),
+  );
+  expect(incomplete().map(({ id }) => id)).not.toContain("no_orphan");
+  run.restore(before);
+  expect(incomplete()).toEqual([]);
+});
+
+it("does not take an inherited member for a module's function", () => {
+  const session = new Session("consensus-five").wait(100);
+  const spec = "%{id: :x, start: {:supervisor, :constructor, {}}}";
+  expect(session.type(`GenServer.call(:root, {:start_child, ${spec}})`)).toMatch(/^\{:error, .*:undef,/);
+});
+
+it.each([
+  [[], undefined],
+  [["supervisor_forgets_sibling"], "permanent_children_run"],
+  [["supervisor_spares_siblings"], "restart_group"],
+])("excuses only the children that were stopped or restarted on request, with %o", (defects, checker) => {
+  const session = new Session("supervision-basics", { poisonPerMille: 0 }, { defects }).wait(100);
+  session.type(`child = fn parent, id -> parent |> Supervisor.which_children() |> List.keyfind(id, 0) |> elem(1) end
+    {all, rest} = {child.(:root, :one_for_all), child.(:root, :rest_for_one)}
+    Supervisor.terminate_child(all, :c)
+    Supervisor.terminate_child(all, :a)
+    Supervisor.restart_child(all, :a)
+    Supervisor.start_child(all, %{id: :d, start: {:erlang, :apply, [fn -> :ignore end, []]}})
+    spawn(fn -> :ok end)`);
+  expect(session.wait(10).run.checks.firstViolation).toBeUndefined();
+  session.type("Process.exit(child.(rest, :a), :kill)");
+  expect(session.wait(100).run.checks.firstViolation?.checker).toBe(checker);
+});

@@ -17,6 +17,8 @@ const LINES = `defmodule Twice do
 end
 require Twice
 x = 21
+:sys.replace_state(:config_server, fn _ -> nil end)
+Foundation.Config.get()
 :erpc.call(List.last(Node.list()), fn -> Twice.of(x) end)
 `;
 
@@ -31,4 +33,13 @@ test.each(["platform", "examples/gen-server.ts"])("a session on %s replays to it
     const { stdout } = mabeam(["run", "--input", journal, "--allow-code", "--workers", workers, "--json"]);
     expect(JSON.parse(stdout).hashMatchesJournal).toBe(true);
   }
+});
+
+test("says what could not be checked or summarised after an entry", () => {
+  const journal = join(folder, "unreadable.json");
+  const entry = ":sys.replace_state(:consensus, fn _ -> nil end); :sys.suspend(:consensus)";
+  const small = ["--set", "nodes=3", "--set", "agentsPerNode=1"];
+  expect(mabeam(["iex", ...small, "--save", journal], entry).stderr).toContain("was not fully checked");
+  const { stdout } = mabeam(["run", "--input", journal, "--allow-code", "--summary"]);
+  expect(stdout).toMatch(/was not fully checked.*there is no summary/s);
 });

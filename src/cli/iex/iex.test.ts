@@ -51,7 +51,13 @@ test("saves a journal from which another session goes on", async () => {
   expect(JSON.parse(readFileSync(file, "utf8")).inputs).toEqual([
     { atUs: 500_001, action: { kind: "console", target: "n1", text: "x = 41" } },
   ]);
-  expect((await piped("x + 1", "--input", file, "--echo")).stdout).toBe("iex(n1)2> x + 1\n42\n");
+  expect(await piped("x + 1", "--input", file)).toEqual({
+    code: 2,
+    stdout: "",
+    stderr: expect.stringMatching(/console entries.*--allow-code/),
+  });
+  const { stdout } = await piped("x + 1", "--input", file, "--allow-code", "--echo");
+  expect(stdout).toBe("iex(n1)2> x + 1\n42\n");
 });
 
 test("says when its node goes down", async () => {

@@ -96,7 +96,7 @@ export async function runIex(args: readonly string[], { stdin, stdout, stderr }:
     stdout.write(`Elixir on ${node.name} of ${title}. Type h for help, Ctrl+D to leave.\n`);
     await readTerminal(session, stdin, stdout);
   } else refusal = await readPiped(session, stdin, flags.has("echo") ? write : undefined);
-  for (const text of notesOf({ ...plan.value, inputs: [] }, outcomesOf(run), world.nodes)) note(text);
+  for (const text of notesOf({ ...plan.value, inputs: [] }, outcomesOf(run), run)) note(text);
   if (path.value !== undefined) writeFileSync(path.value, `${JSON.stringify(journalOf(world), null, 2)}\n`);
   if (refusal !== undefined) return fail(`iex: ${refusal}`);
   return session.exitCode ?? (run.checks.firstViolation === undefined ? 0 : 1);

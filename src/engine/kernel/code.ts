@@ -271,6 +271,14 @@ export function withFallback(code: Code, find: (name: string) => Module | undefi
   return new OpenCode(code, code instanceof OpenCode ? (name) => code.get(name) ?? find(name) : find);
 }
 
+/** A name can come from a message, so those that every object inherits, such as `constructor`, are no functions. */
+export function findFunction(code: Code, module: string, name: string): ProcessFunction | undefined {
+  const functions = code.get(module)?.functions;
+  if (functions === undefined || (name in Object.prototype && !Object.hasOwn(functions, name)))
+    return undefined;
+  return functions[name];
+}
+
 /** Collects modules; two modules of one name are a mistake. */
 export function createCode(modules: readonly Module[]): Code {
   const find = modules.find((module) => module.findModule !== undefined)?.findModule;

@@ -1,7 +1,7 @@
 /** A per-node cache of function and loop lookups by name. */
 
 import { assert, mistake } from "../base/index.ts";
-import type { Code, Entry, Loop, Module } from "./code.ts";
+import { type Code, type Entry, findFunction, type Loop, type Module } from "./code.ts";
 
 export class Entries {
   private readonly code: Code;
@@ -40,7 +40,7 @@ export class Entries {
   }
 
   private add(module: string, fn: string): Entry {
-    const run = this.code.get(module)?.functions?.[fn];
+    const run = findFunction(this.code, module, fn);
     assert(
       run !== undefined,
       `cannot spawn ${module}:${fn}: no such function; list the module in the scenario's code`,

@@ -39,6 +39,9 @@ export function messageFromOutside(node: Node, pid: Pid, message: Term, inputSeq
   node.arrivals.push(SIGNAL.message, pid, undefined, message, node.currentSeq);
 }
 
+/** Every running node has this table once any console has been used. */
+export const CONSOLE_TABLE = "$console";
+
 /** Starts a process without a parent. The name, if there is one, must be free. */
 export function spawnFromOutside(
   node: Node,

@@ -19,6 +19,7 @@ export {
   become,
   createCode,
   enterLoop,
+  findFunction,
   isBlocking,
   receive,
   receiveTagged,
@@ -38,6 +39,7 @@ export { getDoubleWritten, putDoubleWritten } from "./double-written-record.ts";
 export type { FaultPoint } from "./fault-points.ts";
 export { FAULT_POINTS } from "./fault-points.ts";
 export {
+  CONSOLE_TABLE,
   disarmFromOutside,
   doubleFromOutside,
   failFromOutside,

@@ -107,6 +107,7 @@ export type {
 } from "./supervisor/child-spec.ts";
 export type { DynamicOptions } from "./supervisor/dynamic-supervisor.ts";
 export { dynamicSupervisor } from "./supervisor/dynamic-supervisor.ts";
+export { isRestartedManually, isStoppedOnPurpose } from "./supervisor/manual-changes.ts";
 export { namedServer, namedSupervisor } from "./supervisor/named-children.ts";
 export {
   decideAutoShutdown,

@@ -16,6 +16,8 @@ export interface CheckState {
   readonly isApplicable: boolean;
   /** Why a checker that must compare something, as a user's must, is not applicable. */
   readonly whyIdle?: string | undefined;
+  /** It has met a state that it could not read, after a console entry. From then on it may miss violations, so it does not hold. */
+  readonly isIncomplete?: true;
   readonly violation: Violation | undefined;
   /** A violation that the scenario is configured to show. It takes the place of `violation`, and stops nothing. */
   readonly expectedFailure?: ExpectedFailure;
@@ -39,6 +41,7 @@ export type FirstViolation = Violation & { readonly checker: string };
 export interface ChecksCapture {
   readonly firstViolation: FirstViolation | undefined;
   readonly expected: Reasons;
+  readonly incomplete: Reasons;
   readonly checkers: readonly Captured[];
 }
 
@@ -78,6 +81,7 @@ export function createChecks(
 class SideBySide implements Checks {
   firstViolation: FirstViolation | undefined = undefined;
   private expected: Reasons = {};
+  private incomplete: Reasons = {};
   private readonly whyExpected: (id: string) => string | undefined;
   private readonly world: WorldView;
   private readonly checkers: readonly Checker[];
@@ -96,16 +100,16 @@ class SideBySide implements Checks {
     this.subscriptions = new Subscriptions(
       this.running.map(({ subscriptions }) => subscriptions),
       world.nodes,
+      (error, node, failed) => {
+        for (const [place, { subscriptions }] of this.running.entries())
+          if (subscriptions?.some(({ detector }) => detector === failed)) this.contain(error, node, place);
+      },
     );
   }
 
   afterEvent(node: Node): void {
-    try {
-      const concerned = this.subscriptions.concernedBy(node);
-      for (let i = 0; i < concerned.length; i++) this.tell(concerned[i] as number, node);
-    } catch (error) {
-      if (node.containsErrors?.() !== true) throw error;
-    }
+    const concerned = this.subscriptions.concernedBy(node);
+    for (let i = 0; i < concerned.length; i++) this.tell(concerned[i] as number, node);
   }
 
   states(): readonly CheckState[] {
@@ -113,6 +117,8 @@ class SideBySide implements Checks {
       const { id, title, source } = this.checkers[i] as Checker;
       const because = Object.hasOwn(this.expected, id) ? this.expected[id] : undefined;
       const state = { id, title, source, checked, isApplicable };
+      if (violation === undefined && Object.hasOwn(this.incomplete, id))
+        return { ...state, isApplicable: false, isIncomplete: true, violation, whyIdle: this.incomplete[id] };
       if (!isApplicable && whyIdle !== undefined) return { ...state, violation, whyIdle: whyIdle() };
       if (violation === undefined || because === undefined) return { ...state, violation };
       return { ...state, violation: undefined, expectedFailure: { ...violation, because } };
@@ -123,6 +129,7 @@ class SideBySide implements Checks {
     return {
       firstViolation: this.firstViolation,
       expected: this.expected,
+      incomplete: this.incomplete,
       checkers: captureAll(this.running),
     };
   }
@@ -136,6 +143,7 @@ class SideBySide implements Checks {
     restoreAll(this.running, captured.checkers);
     this.firstViolation = captured.firstViolation;
     this.expected = captured.expected;
+    this.incomplete = captured.incomplete;
   }
 
   private tell(place: number, node: Node): void {
@@ -144,10 +152,18 @@ class SideBySide implements Checks {
     try {
       check.afterEvent(node, this.world.nowUs);
     } catch (error) {
-      // A state that a console line has made unreadable is compared again once its process has restarted.
-      if (node.containsErrors?.() !== true) throw error;
+      this.contain(error, node, place);
     }
     if (check.violation !== undefined) this.note(this.checkers[place] as Checker, check.violation);
+  }
+
+  /** The checker goes on, and can still find a violation. */
+  private contain(error: unknown, node: Node, place: number): void {
+    if (node.containsErrors?.() !== true) throw error;
+    const { id } = this.checkers[place] as Checker;
+    if (Object.hasOwn(this.incomplete, id)) return;
+    const reason = `it could not read a state on ${node.name} at ${this.world.nowUs / 1e6} s, after a console entry`;
+    this.incomplete = { ...this.incomplete, [id]: reason };
   }
 
   private note({ id }: Checker, violation: Violation): void {

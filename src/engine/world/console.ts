@@ -14,14 +14,14 @@ import {
 } from "../kernel/index.ts";
 import type { InputRecord } from "./faults/action.ts";
 
+export { CONSOLE_TABLE } from "../kernel/index.ts";
+
 /** In characters. */
 export const ENTRY_LENGTH_MAX = 20_000;
 
 /** The registered name of the process that takes a node's entries. */
 export const CONSOLE_SERVER = "Elixir.IEx.Server";
-/** Every running node has this table once any console has been used. */
-export const CONSOLE_TABLE = "$console";
-/** The row of that table which counts the node's entries. */
+/** The row of `CONSOLE_TABLE` which counts the node's entries. */
 export const ENTRY_COUNT_ROW = "entries";
 /** The label of the process that runs the entries. */
 export const EVALUATOR_LABEL = "iex";

@@ -1,6 +1,7 @@
 /** Which run this is and where it stands. */
 
 import type { Run } from "../../analysis/run/run.ts";
+import { tryReading } from "../../engine/world/console-errors.ts";
 import { readNamedLeader } from "../../platform/foundation/consensus/index.ts";
 import type { RunAssigns } from "../assigns/views.ts";
 import type { Driving } from "../live-view.ts";
@@ -9,7 +10,7 @@ type Told = "narration" | "invariants" | "inputs" | "invitation" | "outcome";
 
 export function runFacts(run: Run, driving: Driving): Omit<RunAssigns, Told> {
   const { world } = run;
-  const leader = readNamedLeader(world);
+  const leader = tryReading(world, () => readNamedLeader(world));
   const { features, presetFeatures = [] } = world.scenario;
   return {
     scenario: world.scenario.id,

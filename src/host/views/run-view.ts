@@ -9,6 +9,7 @@ import { statusOf } from "../../analysis/run/input-outcomes.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import type { Violation } from "../../engine/world/checkers/checker.ts";
 import { describeExpectedFailure } from "../../engine/world/checks.ts";
+import { tryReading } from "../../engine/world/console-errors.ts";
 import { describeAction } from "../../engine/world/input.ts";
 import type {
   FaultSpan,
@@ -36,13 +37,14 @@ export function createRunView(): LiveView<"run"> {
       if (marked.notes !== run.notes.length) marked = { notes: run.notes.length, faults: faultSpansOf(run) };
       const { faults } = marked;
       return {
-        ...render(run, driving, news(run, level), languageOf(level)),
+        ...render(run, driving, tryReading(run.world, () => news(run, level)) ?? [], languageOf(level)),
         ...(faults.length > 0 && { faults }),
       };
     },
   };
 }
 
+/** The clock and the invariants go on, even if a console entry has made a state unreadable. */
 function render(
   run: Run,
   driving: Driving,
@@ -58,8 +60,8 @@ function render(
     narration,
     invariants: lightsOf(run),
     inputs: inputsOf(run),
-    invitation: invitationOf(run, sayIn(language)),
-    outcome: outcomeNow(run, language),
+    invitation: tryReading(run.world, () => invitationOf(run, sayIn(language))) ?? null,
+    outcome: tryReading(run.world, () => outcomeNow(run, language)) ?? null,
   };
 }
 

@@ -9,6 +9,7 @@ import {
   type Blocking,
   type Context,
   error,
+  findFunction,
   isBlocking,
   type Mfa,
   type Module,
@@ -25,7 +26,7 @@ const AGENT = "agent";
 
 function* applyTo(ctx: Context, mfa: Term, state: readonly Term[]): Blocking<Term> {
   const [module, fn, args] = isMfa(mfa) ? mfa : error(["badfun", mfa]);
-  const change = ctx.code.get(module)?.functions?.[fn] ?? error(["undef", module, fn]);
+  const change = findFunction(ctx.code, module, fn) ?? error(["undef", module, fn]);
   const result = change(ctx, ...(state as never[]), ...(args as never[]));
   return (isBlocking(result) ? yield* result : result) as Term;
 }

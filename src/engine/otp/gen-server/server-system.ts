@@ -8,6 +8,7 @@
 import {
   type Blocking,
   type Context,
+  findFunction,
   isBlocking,
   isTagged,
   type Mfa,
@@ -91,7 +92,7 @@ function* answerSystem(ctx: Context, server: ServerState, request: Term, mode: M
 
 function* replaceState(ctx: Context, server: ServerState, [module, fn, args]: Mfa): Blocking<Answered> {
   try {
-    const change = ctx.code.get(module)?.functions?.[fn];
+    const change = findFunction(ctx.code, module, fn);
     if (change === undefined) throw new Raise("error", ["undef", module, fn]);
     const result = change(ctx, server.state as never, ...(args as never[]));
     const state = (isBlocking(result) ? yield* result : result) as Term;

@@ -7,6 +7,7 @@ import {
   type Context,
   error,
   exitReasonOf,
+  findFunction,
   isTagged,
   type Mfa,
   Pid,
@@ -14,6 +15,7 @@ import {
   type Term,
 } from "../../kernel/index.ts";
 import type { Child } from "./child-spec.ts";
+import { noteStopped } from "./manual-changes.ts";
 
 /** `["ok", undefined]` is a child that returned `ignore`. */
 export type Started = readonly ["ok", Pid | undefined, Term?] | readonly ["error", Term];
@@ -46,7 +48,7 @@ export function startChildAnd<T>(
 }
 
 function runStart(ctx: Context, mfa: Mfa): unknown {
-  return apply(ctx.code.get(mfa[0])?.functions?.[mfa[1]] ?? error("undef"), ctx, mfa[2]);
+  return apply(findFunction(ctx.code, mfa[0], mfa[1]) ?? error("undef"), ctx, mfa[2]);
 }
 
 function announced(ctx: Context, child: Child, outcome: Started): Started {
@@ -54,7 +56,7 @@ function announced(ctx: Context, child: Child, outcome: Started): Started {
     ctx.emit("otp.child_started", { supervisor: ctx.self, id: child.id, pid: outcome[1] });
   } else if (outcome[0] === "error") {
     ctx.emit("otp.child_start_failed", { supervisor: ctx.self, id: child.id, reason: outcome[1] });
-  }
+  } else if (child.restart === "permanent") noteStopped(ctx, child.id);
   return outcome;
 }
 

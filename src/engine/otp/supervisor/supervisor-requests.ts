@@ -18,6 +18,7 @@ import {
   replaceById,
 } from "./child-table.ts";
 import { isRunning, running } from "./children.ts";
+import { noteRestarted, noteStopped } from "./manual-changes.ts";
 import { tableDelete, tablePut, tableValues } from "./pid-table.ts";
 import { leaveWaits, withoutFailures } from "./restart-delay-wait.ts";
 import { findDynamic } from "./simple-one-for-one.ts";
@@ -91,6 +92,7 @@ function* terminateById(ctx: Context, state: SupervisorState, id: Term): Blockin
   const child = childById(state.children, id);
   if (child === undefined) return reply(["error", "not_found"], state);
   const gone = yield* stopChild(ctx, child);
+  if (child.restart === "permanent") noteStopped(ctx, child.id);
   const rest = leaveWaits(ctx, state, [id]);
   return reply("ok", { ...rest, children: letGo(rest.children, withoutFailures(gone)) });
 }
@@ -128,6 +130,7 @@ function* restartById(ctx: Context, state: SupervisorState, id: Term): Blocking<
   if (child.pid !== undefined) return reply(["error", "running"], state);
   const outcome = yield* startChild(ctx, child);
   if (outcome[0] === "error") return reply(outcome as Term, state);
+  if (outcome[1] !== undefined) noteRestarted(ctx, child.id, outcome[1]);
   return reply(outcome as Term, {
     ...state,
     children: replaceById(state.children, running(child, outcome[1])),

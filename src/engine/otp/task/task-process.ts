@@ -5,6 +5,7 @@ import {
   type Context,
   error,
   exit,
+  findFunction,
   isBlocking,
   isTagged,
   type Mfa,
@@ -21,7 +22,7 @@ import { TASK } from "./task.ts";
 const WORK_TIMEOUT_US = 5_000_000;
 
 function* applyWork(ctx: Context, [module, fn, args]: Mfa): Blocking<Term> {
-  const call = ctx.code.get(module)?.functions?.[fn] ?? error(["undef", module, fn]);
+  const call = findFunction(ctx.code, module, fn) ?? error(["undef", module, fn]);
   const result = call(ctx, ...(args as never[]));
   return (isBlocking(result) ? yield* result : result) as Term;
 }

@@ -50,6 +50,13 @@ interface Round {
 
 const BITS_MAX = 31;
 
+/** Is told what a detector has thrown. If it returns, the other detectors still run. */
+type OnError = (error: unknown, node: Node, detector: ChangeDetector) => void;
+
+const rethrow: OnError = (error) => {
+  throw error;
+};
+
 type OfCheckers = readonly (readonly Subscription[] | undefined)[];
 
 /** Sets of `Post`s are represented as bit masks. The detectors whose bits do not fit go into a second `Subscriptions`. */
@@ -69,14 +76,18 @@ export class Subscriptions {
   private readonly unfiltered: readonly number[];
   /** The detectors that currently hold a change. */
   private finders = 0;
+  private readonly onError: OnError;
 
-  constructor(all: OfCheckers, nodes: readonly Node[]) {
+  constructor(all: OfCheckers, nodes: readonly Node[], onError = rethrow) {
+    this.onError = onError;
     const posts = postsOf(all.flatMap((subscriptions) => subscriptions ?? []));
     const detectors = posts.map(({ detector }) => detector);
     const fits = ({ detector }: Subscription): boolean => detectors.includes(detector);
     const ofCheckers = all.map((subscriptions) => subscriptions?.filter(fits));
     const rest = all.map((subscriptions) => subscriptions?.filter((one) => !fits(one)) ?? []);
-    this.overflow = rest.some(({ length }) => length > 0) ? new Subscriptions(rest, nodes) : undefined;
+    this.overflow = rest.some(({ length }) => length > 0)
+      ? new Subscriptions(rest, nodes, onError)
+      : undefined;
     const bitsOf = ({ detector, changeBits }: Subscription): number =>
       changeBits << (posts[detectors.indexOf(detector)] as Post).shift;
     const those = (is: (after: Occasion) => unknown): number =>
@@ -117,7 +128,7 @@ export class Subscriptions {
       asked |= this.onDirty;
       if (round.count !== dirtyProcesses.count) round.waiting |= this.ofRest;
       round.count = dirtyProcesses.count;
-      if (this.timed.length > 0) round.dueUs = firstDueUs(this.timed, node);
+      if (this.timed.length > 0) round.dueUs = this.firstDueUs(node);
     }
     if (round.waiting !== 0 && isAtRest(node)) {
       asked |= round.waiting;
@@ -142,7 +153,12 @@ export class Subscriptions {
     let open = 0;
     for (let left = asked; left !== 0; left &= left - 1) {
       const post = this.firstOf(left);
-      const changeBits = post.detector.lookAt(node);
+      let changeBits = 0;
+      try {
+        changeBits = post.detector.lookAt(node);
+      } catch (error) {
+        this.onError(error, node, post.detector);
+      }
       if (changeBits === AGAIN) round.waiting |= left & -left;
       else if (changeBits !== 0) {
         this.finders |= left & -left;
@@ -150,6 +166,18 @@ export class Subscriptions {
       }
     }
     return open === 0 ? this.unfiltered : (this.known.get(open) ?? this.behind(open));
+  }
+
+  private firstDueUs(node: Node): number {
+    let us = Number.POSITIVE_INFINITY;
+    for (const detector of this.timed) {
+      try {
+        us = Math.min(us, detector.dueUs?.(node) ?? us);
+      } catch (error) {
+        this.onError(error, node, detector);
+      }
+    }
+    return us;
   }
 
   private firstOf(posts: number): Post {
@@ -170,10 +198,6 @@ export class Subscriptions {
 
 function serverOf(after: Occasion): string | undefined {
   return typeof after === "object" ? after.server : undefined;
-}
-
-function firstDueUs(timed: readonly ChangeDetector[], node: Node): number {
-  return timed.reduce((us, detector) => Math.min(us, detector.dueUs?.(node) ?? us), Number.POSITIVE_INFINITY);
 }
 
 /** Everything sent at this instant has arrived, and nobody waits for a scheduler. */

@@ -16,6 +16,7 @@ import { crashNode, mixNode, Node, type RemoteSignal } from "../../kernel/index.
 import { applyInput } from "../apply-input.ts";
 import { noticeConnect, noticeDisconnect, scheduleCrashNotices } from "../connections.ts";
 import { codeWithConsole } from "../console.ts";
+import { hasConsoleInput } from "../console-errors.ts";
 import { actionOf, type Control, Controls } from "../controls.ts";
 import type { ActionSpec } from "../faults/action-spec.ts";
 import { actionsOf } from "../faults/core-actions.ts";
@@ -84,10 +85,11 @@ export class Shard {
     const defects = new Set(options.defects ?? []);
     const { schedulers, handlerCostUs } = scenario;
     const acknowledge = (inputSeq: number) => this.answered.push({ inputSeq, atUs: this.nowUs });
+    const containsErrors = (): boolean => hasConsoleInput({ nowUs: this.nowUs, inputs: options.inputs });
     this.nodes = Array.from({ length: scenario.nodes }, (_, index) => {
       const transmit = (to: number, signal: RemoteSignal): void => this.#transmit(index, to, signal);
       const node = { index, seed, code, schedulers, handlerCostUs, defects, transmit, acknowledge };
-      return new Node({ ...node, traceCapacity: TRACE_CAPACITY });
+      return new Node({ ...node, containsErrors, traceCapacity: TRACE_CAPACITY });
     });
     for (const node of this.nodes) node.disk.syncUs = this.syncUs;
     this.#own = this.nodes.slice(this.range.first, this.range.end);

@@ -61,7 +61,7 @@ async function exportLog(args: readonly string[]): Promise<number> {
     return fail(`the scenario ${id} keeps no audit log; security does, and platform --with security`);
   const run = openPlan(plan.value, { checks: true, isLean: true });
   runPlan(run, plan.value);
-  for (const text of notesOf(plan.value, outcomesOf(run), run.world.nodes)) note(text);
+  for (const text of notesOf(plan.value, outcomesOf(run), run)) note(text);
   const log = readAuditLog(run.world.nodes);
   if (log === undefined)
     return fail("no Raft server is running at the end of the run, so the audit log cannot be read");

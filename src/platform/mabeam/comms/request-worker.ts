@@ -5,6 +5,7 @@ import {
   type Blocking,
   type Context,
   error,
+  findFunction,
   isBlocking,
   isTagged,
   type Mfa,
@@ -43,7 +44,7 @@ export function* startHelper(ctx: Context, isSupervised: boolean): Blocking<Pid 
 function* handleCast(ctx: Context, message: Term): Blocking<NoreplyResult<null>> {
   if (!isTagged(message, "work")) return message === "stop" ? stop("normal", null) : noreply(null);
   const [module, name, args] = message[2] as Mfa;
-  const work = ctx.code.get(module)?.functions?.[name] ?? error(["undef", module, name]);
+  const work = findFunction(ctx.code, module, name) ?? error(["undef", module, name]);
   const result =
     module === COMMS_HELPER && ctx.hasDefect(LOSES_REQUESTS)
       ? err("not_found")

@@ -1,14 +1,10 @@
 /** Entry point of the supervision checkers: OTP's guarantees about live processes, checked when a node is quiescent. */
 
-import { formatTerm, type Node, Pid } from "../../../kernel/index.ts";
-import type { SupervisedChild } from "../../../otp/index.ts";
-import { CONSOLE_TABLE } from "../../console.ts";
+import { formatTerm, Pid } from "../../../kernel/index.ts";
+import { isRestartedManually, isStoppedOnPurpose, type SupervisedChild } from "../../../otp/index.ts";
 import type { Checker } from "../checker.ts";
 import { noOrphan } from "./no-orphan.ts";
 import { treeChecker } from "./settled.ts";
-
-/** `terminate_child` and `restart_child` leave no mark in a supervisor's state, and a console may have called them. */
-const mayBeManagedByHand = (node: Node): boolean => node.tables.has(CONSOLE_TABLE);
 
 /** S2 and S3: after a restart is over, every child that must run does. */
 export const permanentChildrenRun = treeChecker({
@@ -16,10 +12,10 @@ export const permanentChildrenRun = treeChecker({
   title: "Permanent children: every permanent child of a live supervisor is running.",
   source: "OTP supervisor, restart strategies (S2, S3)",
   appliesTo: ({ children }) => children.some(({ restart }) => restart === "permanent"),
-  problem({ children }, node) {
+  problem({ children }, node, supervisor) {
     for (const { id, pid, restart } of children) {
       if (restart !== "permanent" || (pid instanceof Pid ? node.find(pid) : pid) !== undefined) continue;
-      if (pid === undefined && mayBeManagedByHand(node)) continue;
+      if (pid === undefined && supervisor !== undefined && isStoppedOnPurpose(node, supervisor, id)) continue;
       const was = pid === undefined ? "it has no process" : `its pid ${pid.toString()} is dead`;
       return `/${formatTerm(id, 40)} is permanent, but ${was} and no restart is pending on ${node.name}`;
     }
@@ -47,10 +43,9 @@ const groupsRestart = treeChecker({
   appliesTo: ({ strategy }) => strategy === "one_for_all" || strategy === "rest_for_one",
   problem({ strategy, children }, node) {
     if (strategy !== "one_for_all" && strategy !== "rest_for_one") return undefined;
-    if (mayBeManagedByHand(node)) return undefined;
     let youngest: SupervisedChild | undefined;
     for (const child of children) {
-      if (!(child.pid instanceof Pid)) continue;
+      if (!(child.pid instanceof Pid) || isRestartedManually(node, child.pid)) continue;
       if (youngest?.pid instanceof Pid && child.pid.serial < youngest.pid.serial) {
         const [left, right] = [youngest.id, child.id].map((id) => formatTerm(id, 40));
         return ` on ${node.name} is ${strategy}, but ${right} is older than ${left}, which comes before it`;

@@ -3,7 +3,7 @@
  * arrivals, no ready process and no supervisor mid-turn. The tree is read once for all of them.
  */
 
-import type { Node, Process } from "../../../kernel/index.ts";
+import type { Node, Pid, Process } from "../../../kernel/index.ts";
 import { isSupervisor, type SupervisorView } from "../../../otp/index.ts";
 import { readSupervision, readTree, type Supervision, supervisorsOf } from "../../read-tree.ts";
 import { ANOTHER, censusReaders, NOT_YET } from "../census-reader.ts";
@@ -17,8 +17,8 @@ export interface TreeRule {
   readonly source: string;
   /** Whether a supervisor has what the invariant is about; until then it is not applicable. */
   readonly appliesTo: (supervisor: SupervisorView) => boolean;
-  /** What is wrong with a supervisor, in words that go on after its path; or undefined. */
-  readonly problem: (supervisor: SupervisorView, node: Node) => string | undefined;
+  /** What is wrong with a supervisor, in words that go on after its path; or undefined. A quick first pass has no `pid`. */
+  readonly problem: (supervisor: SupervisorView, node: Node, pid?: Pid) => string | undefined;
 }
 
 /** The trees of a node that has come to rest with other processes than before. */
@@ -55,8 +55,8 @@ export function treeChecker({ id, title, source, appliesTo, problem }: TreeRule)
 }
 
 function firstIn(node: Node, problem: TreeRule["problem"]): string | undefined {
-  for (const { path, supervisor } of readTree(node).rows) {
-    const text = supervisor && problem(supervisor, node);
+  for (const { path, supervisor, process } of readTree(node).rows) {
+    const text = supervisor && problem(supervisor, node, process?.pid);
     if (text !== undefined) return path + text;
   }
   return undefined;
