@@ -117,7 +117,10 @@ test("a value that is accepted and not yet active is not suggested again", () =>
   const variables = [
     { spec: { name: "learning_rate", type: "float", min: 1e-6, max: 1, scale: "log" }, value: 0.01 },
   ];
-  const shown = { state: "accepted", changes: [{ variable: "learning_rate", baseValue: 0.01, value: 0.0001 }] };
+  const shown = {
+    state: "accepted",
+    changes: [{ variable: "learning_rate", baseValue: 0.01, value: 0.0001 }],
+  };
   expect(suggestionFor({ variables }, "worse").value).toBe(0.0001);
   expect(suggestionFor({ variables, shown }, "worse").value).toBe(0.000_001);
 });
