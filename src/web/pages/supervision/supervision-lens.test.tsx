@@ -1,12 +1,18 @@
 // @vitest-environment happy-dom
-import { cleanup, fireEvent, render, screen, within } from "@testing-library/react";
+import { act, cleanup, fireEvent, render, screen, within } from "@testing-library/react";
 import { afterEach, describe, expect, test, vi } from "vitest";
+import { runFixture } from "../../../dev/testkit/assigns/run.ts";
 import { supervisionFixture } from "../../../dev/testkit/assigns/supervision.ts";
 import type { SupervisionAssigns, SupervisionRow } from "../../../host/assigns/views.ts";
 import type { LensProps } from "../../lens.ts";
+import { runStore } from "../../state/hooks.ts";
+import { EMPTY_RUN } from "../../state/run-store.ts";
 import { Lens } from "./supervision-lens.tsx";
 
-afterEach(cleanup);
+afterEach(() => {
+  cleanup();
+  runStore.setState(EMPTY_RUN, true);
+});
 
 const fixture = supervisionFixture();
 
@@ -67,6 +73,11 @@ test("the page keeps its view while processes come and go", () => {
     expect(screen.getByRole("button", { name: button })).toBeTruthy();
     cleanup();
   }
+  runStore.setState({ assigns: { run: { ...runFixture(), seekPercent: 10 } } });
+  const { rerender } = render(withRows(5));
+  rerender(withRows(75));
+  act(() => runStore.setState({ assigns: { run: { ...runFixture(), seekPercent: null } } }));
+  expect(screen.getByRole("button", { name: "Whole tree" })).toBeTruthy();
 });
 
 describe("the diagram", () => {
