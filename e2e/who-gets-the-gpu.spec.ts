@@ -15,7 +15,7 @@ test("the rule is changed and an agent lies while the market goes on", async ({ 
   await market.getByRole("combobox", { name: "Rule" }).selectOption("Equal share");
   await market.getByRole("combobox", { name: "Bid strategy of agent_1" }).selectOption("20");
   await expect(page.getByRole("region", { name: "Narration" })).toContainText(
-    /agent_1 now shades its bids by 20\s%/,
+    /agent_1 now shades its bids by 20%/,
   );
   await runUntil(page, "8");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 8_000_000 && !playing);
