@@ -57,7 +57,7 @@ test("the snippets run on the landing page, rewind, and travel in a link and a j
   const link = await inPage<string>(page, "session.linkHash()");
   const journal = info.outputPath("console.json");
   writeFileSync(journal, JSON.stringify((await inPage<{ value: unknown }>(page, "client.journal()")).value));
-  expect(headless("run", "--input", journal)["hash"]).toBe(hash);
+  expect(headless("run", "--input", journal, "--allow-code")["hash"]).toBe(hash);
 
   await page.reload();
   expect((await waitForRun(page, isThere)).hash).toBe(hash);
