@@ -44,7 +44,7 @@ export function Lens(props: LensProps<"supervision">) {
 /** Processes come and go, so the first sight of the tree decides. Only a tree that was still starting can outgrow that. */
 function useFits(rows: number): boolean {
   const [fits, setFits] = useState<boolean | null>(null);
-  // The way to a link's time passes the start, where the tree is incomplete.
+  // Seeking to a link's time replays the start, where the tree is still incomplete.
   const isSeeking = useRun((run) => run.seekPercent !== null) ?? false;
   if (fits === null && rows > 0 && !isSeeking) setFits(rows <= WHOLE_ROWS_MAX);
   if (fits === true && rows > 2 * WHOLE_ROWS_MAX) setFits(false);
