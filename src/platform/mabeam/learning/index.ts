@@ -10,6 +10,16 @@ export { shard, takeRows } from "./dataset.ts";
 export { decodeDigits, PIXEL_MAX, splitDigits } from "./digits-format.ts";
 export { digitsOf } from "./digits-module.ts";
 export { emptyPredictions, evaluate } from "./evaluation.ts";
+export type {
+  ColumnRule,
+  DateOrder,
+  DatePart,
+  Frame,
+  FrameColumn,
+  FrameSchema,
+  FrameTask,
+} from "./frame.ts";
+export { frameOfDataset } from "./frame.ts";
 export { pushOf, withPushes } from "./gradient.ts";
 export { applyLayers, flopsOfLayers } from "./inference.ts";
 export type { DecisionTree, ForestLayer, Layer, NeighboursLayer } from "./layers.ts";

@@ -1,0 +1,109 @@
+/**
+ * A table as raw columns, for models that need no scaling or one-hot encoding. Frames are large and never change, so
+ * processes refer to them by name, as they do to datasets.
+ */
+
+import type { Result } from "../../../engine/base/index.ts";
+import type { Dataset, Target } from "./dataset.ts";
+import type { CategoryPattern, RawValue } from "./preprocessing.ts";
+
+export interface FrameColumn {
+  /** Such as `price`, or `day: weekday` for one of several that come from the same column of the file. */
+  readonly name: string;
+  /** The file's column. */
+  readonly source: string;
+  readonly kind: "number" | "category";
+  /** Unscaled and finite, or NaN for a missing value. A category is its index. */
+  readonly values: Float32Array;
+  /** At most 255, the most frequent first. */
+  readonly categories?: readonly string[];
+}
+
+export interface Frame {
+  readonly rows: number;
+  /** Sorted by source, so that the order of a file's columns changes nothing. */
+  readonly columns: readonly FrameColumn[];
+  readonly target: Target;
+  /** The index of the class, or the unscaled value. */
+  readonly y: Float64Array;
+}
+
+/** `weekday` is 0 on Monday. `day number` counts from 1970-01-01, with the time of day as its fraction. */
+export type DatePart = "year" | "month" | "day" | "weekday" | "hour" | "minute" | "day number";
+
+/** What `01/02/2024` means. It is `unknown` if the file had no such date. */
+export type DateOrder = "dmy" | "mdy" | "unknown";
+
+/** How a cell of the file becomes the value of a frame's column. */
+export type ColumnRule = {
+  readonly name: string;
+  readonly source: string;
+  /** What `1.234` and `1,234` mean. */
+  readonly decimal: "point" | "comma";
+} & (
+  | {
+      readonly kind: "number";
+      /** Present if the file wrote units: `m2` for `110.3 m2`, or empty for amounts such as `€95.5M`. */
+      readonly unit?: string;
+    }
+  | { readonly kind: "date"; readonly part: DatePart; readonly order: DateOrder }
+  | {
+      readonly kind: "category";
+      readonly categories: readonly (string | number)[];
+      /** Whether every other value has the index `categories.length`. If not, it is read as missing. */
+      readonly hasOther: boolean;
+    }
+);
+
+/** All that is needed to read a new file as the training file was read. It is plain JSON. */
+export interface FrameSchema {
+  /** One for each column of the frame. */
+  readonly columns: readonly ColumnRule[];
+  readonly target: string;
+  /** Every column of the training file in its order, by which a file without a header is read. */
+  readonly fileColumns: readonly string[];
+  readonly hasHeader: boolean;
+  readonly delimiter: string;
+}
+
+export interface FrameTask {
+  /** Every row that has a target. */
+  readonly frame: Frame;
+  /** Ascending row numbers, stratified. Together they hold each row once, and repeated rows are in the same one. */
+  readonly train: Uint32Array;
+  readonly validation: Uint32Array;
+  readonly test: Uint32Array;
+  readonly schema: FrameSchema;
+  /** The file's columns that are used, in its order. */
+  readonly columns: readonly string[];
+  /** What was skipped, left out, assumed or found suspicious, as sentences. */
+  readonly notes: readonly string[];
+  /** Takes one value for each of `columns`, and gives one for each column of the frame. */
+  readRow(
+    values: readonly (RawValue | boolean)[],
+  ): Result<{ readonly features: Float32Array; readonly warnings: readonly string[] }>;
+  /** The values of `columns` in a row of the frame, as `readRow` takes them. */
+  rawRow(row: number): readonly RawValue[];
+  /** For exports: one for each of the `categories` of `schema.columns[column]`. Undefined for a column without text. */
+  patternsOf(column: number): readonly CategoryPattern[] | undefined;
+}
+
+/** Encoded inputs as numeric columns. `y` of a regression is unscaled. */
+export function frameOfDataset({ rows, featureCount, classCount, features, ...given }: Dataset): Frame {
+  const target: Target = given.target ?? {
+    kind: "classification",
+    name: "digit",
+    classes: Array.from({ length: classCount }, (_, label) => String(label)),
+  };
+  const columns = Array.from({ length: featureCount }, (_, index): FrameColumn => {
+    const name = `${given.target === undefined ? "pixel" : "input"} ${index}`;
+    const values = new Float32Array(rows);
+    for (let row = 0; row < rows; row++) values[row] = features[row * featureCount + index] as number;
+    return { name, source: name, kind: "number", values };
+  });
+  const y =
+    target.kind === "regression"
+      ? Float64Array.from(given.targets ?? [], (score) => target.mean + score * target.deviation)
+      : Float64Array.from(given.labels);
+  return { rows, columns, target, y };
+}
