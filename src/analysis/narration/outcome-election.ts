@@ -2,8 +2,7 @@
 
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import type { World } from "../../engine/world/world.ts";
-import { readElectionOn } from "../../platform/foundation/checkers/index.ts";
-import type { ElectionView } from "../../platform/foundation/election/index.ts";
+import { type ElectionView, readElectionOn } from "../../platform/foundation/election/index.ts";
 import type { InputNote } from "../run/input-note.ts";
 import { nodeText, numberOf, spanText, textOf } from "./facts.ts";
 import { faultTone, majorityText } from "./outcome-majority.ts";

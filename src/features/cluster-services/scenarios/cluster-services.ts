@@ -13,7 +13,7 @@ import { SUPERVISION_CHECKERS } from "../../../engine/world/checkers/supervision
 import { scriptOf } from "../../../engine/world/fault-script.ts";
 import { ROOT } from "../../../engine/world/root.ts";
 import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
-import { readElectionOn, SERVICE_CHECKERS } from "../../../platform/foundation/checkers/index.ts";
+import { SERVICE_CHECKERS } from "../../../platform/foundation/checkers/index.ts";
 import {
   CONSENSUS,
   CONSENSUS_ACTIONS,
@@ -34,6 +34,7 @@ import {
   type ElectionOptions,
   electionChild,
   electionModule,
+  readElectionOn,
 } from "../../../platform/foundation/election/index.ts";
 import { membershipChild, membershipModule } from "../../../platform/foundation/membership/index.ts";
 import { ACTIONS } from "../actions.ts";

@@ -1,7 +1,7 @@
 /** Invariant checkers for the foundation's services. */
 
 export type { ServicesReading } from "./read-services.ts";
-export { readElectionOn, readServices } from "./read-services.ts";
+export { readServices } from "./read-services.ts";
 export { REGISTRY_CHECKERS, registryChanges, SHARED_NAME_CHECKERS } from "./registry/index.ts";
 export {
   FENCED_PLACEMENT_CHECKERS,

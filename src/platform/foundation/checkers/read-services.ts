@@ -7,7 +7,7 @@ import {
   readSupervision,
   type SupervisionView,
 } from "../distributed-supervision/index.ts";
-import { ELECTION, type ElectionView, readElection } from "../election/index.ts";
+import { type ElectionView, readElectionOn } from "../election/index.ts";
 import { MEMBERSHIP, type MembershipView, readMembership } from "../membership/index.ts";
 import { type Claim, LOCK, PRIMITIVES, readPrimitives } from "../primitives/index.ts";
 import { PROCESS_REGISTRY } from "../process-registry/index.ts";
@@ -28,9 +28,6 @@ export interface ServicesReading {
   readonly claims: readonly Claim[] | undefined;
   readonly counters: readonly { readonly name: string; readonly value: number }[] | undefined;
 }
-
-/** Undefined where the node is down or elects nobody. */
-export const readElectionOn = (node: Node): ElectionView | undefined => read(node, ELECTION, readElection);
 
 export function readServices(node: Node): ServicesReading {
   return {

@@ -84,3 +84,10 @@ export function readElection(process: Process): ElectionView | undefined {
     newestTerm: isBully ? core.of.newest : core.of.term,
   };
 }
+
+/** Undefined where the node is down or elects nobody. */
+export function readElectionOn(node: Node): ElectionView | undefined {
+  const pid = node.up ? node.names.get(ELECTION) : undefined;
+  const process = pid === undefined ? undefined : node.find(pid);
+  return process === undefined ? undefined : readElection(process);
+}

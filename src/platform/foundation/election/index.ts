@@ -1,7 +1,7 @@
 /** Leader election: one interface, two protocols, fencing, and their invariants. */
 
 export type { ElectionView } from "./election-client.ts";
-export { elected, readElection, resign, subscribeLeader } from "./election-client.ts";
+export { elected, readElection, readElectionOn, resign, subscribeLeader } from "./election-client.ts";
 export { ELECTION_DEFECTS } from "./election-protocol.ts";
 export type { ElectionOptions } from "./election-server.ts";
 export { electionChild, electionModule } from "./election-server.ts";
