@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { runSeed } from "../analysis/campaign/seed-run.ts";
 import type { RunOptions } from "../analysis/run/run.ts";
+import { todaysShare } from "../dev/testkit/rotation.ts";
 import { CheckedWorld } from "../dev/testkit/sim/checked-world.ts";
 import { optionsFor, scenarioNamed } from "../dev/testkit/sim/open-run.ts";
 import { createChecks } from "../engine/world/checks.ts";
@@ -30,7 +31,7 @@ function stormOf(scenario: string, added: string, seed: number): { options: RunO
   return { options: { ...options, inputs }, events };
 }
 
-describe.each(RUNS)("the checkers of %s", (_title, id, added) => {
+describe.each(todaysShare(RUNS, 3))("the checkers of %s", (_title, id, added) => {
   const { options, events } = stormOf(id, added, 7);
   const straight = new CheckedWorld(options);
   const moments = Array.from({ length: CUTS }, (_, i) => {

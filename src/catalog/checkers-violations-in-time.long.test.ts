@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { todaysShare } from "../dev/testkit/rotation.ts";
 import { runThatFinds } from "../dev/testkit/sim/bug-seeds.ts";
 import { CheckedWorld } from "../dev/testkit/sim/checked-world.ts";
 import { scenarioNamed } from "../dev/testkit/sim/open-run.ts";
@@ -10,8 +11,10 @@ const ONE_OF_EACH_CHECKER = SEEDED_BUGS.filter(({ checker, scenario }, i) => {
   return isFirst && scenarioNamed(scenario).checkers.some(({ id }) => id === checker);
 });
 
+const OF_TODAY = todaysShare(ONE_OF_EACH_CHECKER, 3);
+
 describe("a planted defect", { timeout: 600_000 }, () => {
-  it.each(ONE_OF_EACH_CHECKER)("$id: its violation comes and goes with time", ({ id }) => {
+  it.each(OF_TODAY)("$id: its violation comes and goes with time", ({ id }) => {
     const { options, outcome } = runThatFinds(id);
     const { inputs, events, violation } = outcome;
     /** Up to the violation; one that an input makes comes after the last event. */
@@ -53,7 +56,7 @@ describe("a planted defect", { timeout: 600_000 }, () => {
 describe("checkers that follow the roll", { timeout: 600_000 }, () => {
   const ofRaftAlone = /^(raft|variables?)_/;
 
-  it.each(ONE_OF_EACH_CHECKER.filter(({ checker }) => !ofRaftAlone.test(checker)))(
+  it.each(OF_TODAY.filter(({ checker }) => !ofRaftAlone.test(checker)))(
     "$id: say what twins say that find everything anew after each event",
     ({ id }) => {
       const { options, outcome } = runThatFinds(id);

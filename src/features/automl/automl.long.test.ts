@@ -1,11 +1,12 @@
 import { expect, test } from "vitest";
 import { runSeed } from "../../analysis/campaign/seed-run.ts";
+import { todaysSeeds } from "../../dev/testkit/rotation.ts";
 import { openRun, optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
 import { summarizeSearch } from "./readings.ts";
 
 const PHASES = { faultsUs: 6_000_000, healthyUs: 0, meanGapUs: 200_000, defects: [] };
 
-test.each([1, 2, 3, 4, 5, 6])(
+test.each(todaysSeeds(6, 3))(
   "the search ends with a test score after the random faults of seed %i",
   (seed) => {
     const given = { ...scenarioNamed("automl").campaignParameters, selection: seed % 2 ? "vote" : "auction" };

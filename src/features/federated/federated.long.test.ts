@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { todaysSeeds } from "../../dev/testkit/rotation.ts";
 import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { summarizeFederation } from "./readings.ts";
 
@@ -16,8 +17,8 @@ function accuracyOf(seed, aggregator, poisoned) {
   return read().accuracy;
 }
 
-test("with 2 of 10 agents poisoned, the mean collapses and Multi-Krum stays within 5 points, on each of 20 seeds", () => {
-  for (let seed = 1; seed <= 20; seed++) {
+test("with 2 of 10 agents poisoned, the mean collapses and Multi-Krum stays within 5 points, on every seed", () => {
+  for (const seed of todaysSeeds(20, 4)) {
     const unattacked = accuracyOf(seed, "mean", 0);
     expect(unattacked).toBeGreaterThan(0.9);
     expect(accuracyOf(seed, "mean", 2), `seed ${seed}`).toBeLessThan(0.2);

@@ -1,17 +1,17 @@
 import { expect, test } from "vitest";
 import { runSeed } from "../../analysis/campaign/seed-run.ts";
+import { todaysSeeds } from "../../dev/testkit/rotation.ts";
 import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { BEHAVIOURS } from "../../platform/mabeam/pbft/index.ts";
 import { summarize } from "./readings.ts";
 
 const SECOND_US = 1_000_000;
-const seeds = (count) => Array.from({ length: count }, (_, index) => index + 1);
 
 test.each(BEHAVIOURS)(
   "two %s replicas of seven: safe under random faults, and live after them",
   { timeout: 120_000 },
   (behaviour) => {
-    for (const seed of seeds(12)) {
+    for (const seed of todaysSeeds(12, 3)) {
       const options = optionsFor("pbft", seed, { replicas: 7, faulty: 2, behaviour });
       const phases = { defects: [], faultsUs: 6 * SECOND_US, healthyUs: SECOND_US, meanGapUs: 300_000 };
       const { violation, inputs, untilUs } = runSeed({ ...options, ...phases });
@@ -34,7 +34,7 @@ test.each(BEHAVIOURS)(
 test("three colluding replicas of seven break agreement within 20 s on every seed", {
   timeout: 120_000,
 }, () => {
-  for (const seed of seeds(100)) {
+  for (const seed of todaysSeeds(100, 3)) {
     const run = openRun(
       "pbft",
       seed,

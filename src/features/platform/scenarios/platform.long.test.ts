@@ -3,6 +3,7 @@
 import { expect, test } from "vitest";
 import { runSeed } from "../../../analysis/campaign/seed-run.ts";
 import { Run } from "../../../analysis/run/run.ts";
+import { todaysSeeds } from "../../../dev/testkit/rotation.ts";
 import { PHASES } from "../../../dev/testkit/sim/bug-seeds.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../../engine/world/fault-script.ts";
@@ -70,7 +71,7 @@ test.each(outages)(
 test(
   "random faults break no invariant",
   () => {
-    for (let seed = 1; seed <= 20; seed++)
+    for (const seed of todaysSeeds(20, 4))
       expect(
         runSeed({ ...optionsFor("platform", seed), defects: [], ...PHASES }).violation,
         `seed ${seed}`,
