@@ -49,7 +49,6 @@ export function Topic({ outcome, action, controls, children }: TopicProps): Reac
 /** It takes the place of the shell's headline. `controls` stand before the button. */
 export function TopicBar(props: Omit<TopicProps, "children">): ReactNode {
   const { outcome, action, controls } = props;
-  const sign = SIGNS[outcome.tone];
   const session = use(SessionContext);
   const press = (): void => {
     if (action.onPress === undefined) return;
@@ -60,11 +59,7 @@ export function TopicBar(props: Omit<TopicProps, "children">): ReactNode {
   };
   return (
     <div className="topic-bar" data-tone={outcome.tone}>
-      {sign === undefined ? null : (
-        <svg viewBox="-10 -10 20 20" aria-hidden="true">
-          <Badge at={{ x: 0, y: 0 }} sign={sign} />
-        </svg>
-      )}
+      <OutcomeSign tone={outcome.tone} />
       <p className="topic-outcome">{outcome.text}</p>
       {/* The sentence has live figures. A screen reader hears it only when the kind of outcome changes. */}
       <span className="visually-hidden" role="status">
@@ -80,6 +75,15 @@ export function TopicBar(props: Omit<TopicProps, "children">): ReactNode {
         {action.label}
       </button>
     </div>
+  );
+}
+
+export function OutcomeSign({ tone }: Pick<TopicOutcome, "tone">): ReactNode {
+  const sign = SIGNS[tone];
+  return sign === undefined ? null : (
+    <svg viewBox="-10 -10 20 20" aria-hidden="true">
+      <Badge at={{ x: 0, y: 0 }} sign={sign} />
+    </svg>
   );
 }
 

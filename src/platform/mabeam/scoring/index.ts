@@ -1,0 +1,22 @@
+/** Entry point of `scoring`: metrics with intervals, the dummy and linear baselines, and the report on a model. */
+
+export { fitLinear } from "./fit-linear.ts";
+export type { LinearModel, LinearTerm } from "./linear-model.ts";
+export { predictLinear } from "./linear-model.ts";
+export type { Baselines, Compared, Estimate, MetricName, ModelReport } from "./model-report.ts";
+export type { Predict } from "./predictions.ts";
+export { reportOf, scoreOf } from "./report.ts";
+export {
+  amountText,
+  importanceTitle,
+  intervalText,
+  listedClasses,
+  METRIC_TITLES,
+  metricsOf,
+  metricText,
+  mistakesOf,
+  reportLines,
+  scoreLines,
+  shortened,
+} from "./report-text.ts";
+export { isMissed } from "./verdict.ts";

@@ -1,0 +1,60 @@
+/** One sentence on what a report's scores mean. A lead counts only if its paired interval excludes 0. */
+
+import type { ClassReport, ModelReport, Verdict } from "./model-report.ts";
+
+/** With fewer rows a bootstrap interval says little. */
+const ROWS_MIN = 20;
+/** A class is missed if most of its rows are, and it has enough of them to tell. */
+const MISSED = { recallBelow: 0.5, rowsMin: 3 };
+
+type Scores = Omit<ModelReport, "verdict" | "notes">;
+
+export function verdictOf(scores: Scores): Verdict {
+  if (scores.rows < ROWS_MIN)
+    return {
+      tone: "warning",
+      text: `${scores.rows} ${scores.split} rows are too few to tell how good the model is.`,
+    };
+  const { tone, text } = standingOf(scores);
+  const missed = missedText(scores.classes);
+  if (missed === undefined) return { tone, text: `${text}.` };
+  const isTrouble = tone === "bad" || tone === "warning";
+  return { tone: isTrouble ? tone : "warning", text: `${text}, ${isTrouble ? "and" : "but"} it ${missed}.` };
+}
+
+function standingOf({ task, lead, classes, metrics }: Scores): Verdict {
+  const majority = classes.find(({ recall }) => recall?.dummy.value === 1);
+  const constant = task === "regression" ? "the mean" : majority ? `"${majority.name}"` : "one class";
+  const dummy = `always predicting ${constant}`;
+  if (lead.dummy.low <= 0) {
+    const relation = lead.dummy.high < 0 ? "worse than" : "not clearly better than";
+    // With a rare class, accuracy cannot show what a model has learned.
+    const balanced = metrics.balancedAccuracy;
+    return balanced !== undefined && balanced.model.low > balanced.dummy.high
+      ? {
+          tone: "warning",
+          text: `The model's accuracy is ${relation} ${dummy}, though its balanced accuracy is higher`,
+        }
+      : { tone: "bad", text: `The model is ${relation} ${dummy}` };
+  }
+  if (lead.linear.low > 0) return { tone: "good", text: `The model beats both a linear model and ${dummy}` };
+  return lead.linear.high < 0
+    ? { tone: "warning", text: `The model beats ${dummy} but is worse than a linear model` }
+    : { tone: "neutral", text: `The model beats ${dummy} and is about as good as a linear model` };
+}
+
+export function isMissed({ rows, recall }: ClassReport): boolean {
+  return rows >= MISSED.rowsMin && recall !== null && recall.model.value < MISSED.recallBelow;
+}
+
+function missedText(classes: readonly ClassReport[]): string | undefined {
+  const recallOf = ({ recall }: ClassReport): number => recall?.model.value ?? 0;
+  const [worst, ...others] = classes
+    .filter(isMissed)
+    .sort((a, b) => recallOf(a) - recallOf(b) || b.rows - a.rows);
+  if (worst === undefined) return undefined;
+  const hits = Math.round(recallOf(worst) * worst.rows);
+  const more = others.length === 1 ? "1 other class" : `${others.length} other classes`;
+  const found = `finds ${hits === 0 ? "none" : `only ${hits}`} of the ${worst.rows} rows of "${worst.name}"`;
+  return others.length === 0 ? found : `${found} (and under half of ${more})`;
+}

@@ -1,0 +1,169 @@
+/** The report on a model: its scores beside the baselines, where it errs, and which columns it depends on. */
+import type { ReactNode } from "react";
+import { percentText } from "../../engine/base/index.ts";
+import {
+  type Compared,
+  importanceTitle,
+  intervalText,
+  isMissed,
+  listedClasses,
+  METRIC_TITLES,
+  type MetricName,
+  type ModelReport,
+  metricsOf,
+  metricText,
+} from "../../platform/mabeam/scoring/index.ts";
+import { Card, Grid } from "../parts/page.tsx";
+import { OutcomeSign } from "../picture/topic.tsx";
+import { ConfusionMatrix } from "./confusion-matrix.tsx";
+import { IntervalLegend, IntervalRow, MODELS, rangeOf } from "./interval-row.tsx";
+import { ResidualPlot } from "./residual-plot.tsx";
+import "./model-report.css";
+
+const CLASSES_SHOWN = 6;
+const COLUMNS_SHOWN = 12;
+
+interface Props {
+  readonly report: ModelReport;
+}
+
+/** It belongs in a `Page`, below a heading of level 2. Leave the verdict out where the page's headline gives it. */
+export function ModelReportView(props: Props & { readonly hidesVerdict?: boolean }): ReactNode {
+  const { report, hidesVerdict = false } = props;
+  const { verdict, notes } = report;
+  return (
+    <div className="model-report">
+      {hidesVerdict ? null : (
+        <div className="topic-bar" data-tone={verdict.tone}>
+          <OutcomeSign tone={verdict.tone} />
+          <p className="topic-outcome">{verdict.text}</p>
+        </div>
+      )}
+      <Grid columnMinPx={330}>
+        <Scores report={report} />
+        {report.task === "regression" ? (
+          <Card title="Residuals" hint="actual minus predicted">
+            <ResidualPlot report={report} />
+          </Card>
+        ) : (
+          <>
+            <Recall report={report} />
+            <Card title="Confusion matrix" hint="shaded by share of the actual class">
+              <ConfusionMatrix report={report} />
+            </Card>
+          </>
+        )}
+        <Importance report={report} />
+        {notes.length === 0 ? null : (
+          <Card title="Warnings and notes">
+            <ul className="report-notes">
+              {[...new Set(notes)].map((note) => (
+                <li key={note}>{note}</li>
+              ))}
+            </ul>
+          </Card>
+        )}
+      </Grid>
+    </div>
+  );
+}
+
+function ComparedRow(props: {
+  readonly label: string;
+  readonly name: MetricName;
+  readonly compared: Compared;
+  readonly detail?: string;
+  readonly isTrouble?: boolean;
+}): ReactNode {
+  const { label, name, compared, detail, isTrouble = false } = props;
+  const baselines = `linear ${metricText(name, compared.linear.value)}, dummy ${metricText(name, compared.dummy.value)}`;
+  return (
+    <IntervalRow
+      {...{ label, isTrouble }}
+      value={metricText(name, compared.model.value)}
+      interval={intervalText(name, compared.model)}
+      range={rangeOf(name, compared)}
+      marks={compared}
+      detail={detail === undefined ? baselines : `${baselines} · ${detail}`}
+    />
+  );
+}
+
+function Scores({ report }: Props): ReactNode {
+  const { metric, rows, split, score, baselines } = report;
+  const compared = { model: score, ...baselines };
+  const labels = {
+    model: report.model.charAt(0).toUpperCase() + report.model.slice(1),
+    linear: "Linear baseline",
+    dummy: `Dummy baseline (${metric === "r2" ? "the mean" : "most frequent class"})`,
+  };
+  return (
+    <Card title={METRIC_TITLES[metric]} hint={`${rows.toLocaleString("en")} ${split} rows, 95% intervals`}>
+      <ul className="report-rows">
+        {MODELS.map((who) => (
+          <IntervalRow
+            key={who}
+            label={labels[who]}
+            value={metricText(metric, compared[who].value)}
+            interval={intervalText(metric, compared[who])}
+            range={rangeOf(metric, compared)}
+            marks={{ [who]: compared[who] }}
+          />
+        ))}
+      </ul>
+      <ul className="report-rows report-others">
+        {metricsOf(report)
+          .slice(1)
+          .map(([name, other]) => {
+            const isLoss = name === "logLoss" || name === "rmse" || name === "mae";
+            const label = `${METRIC_TITLES[name]}${isLoss ? " (lower is better)" : ""}`;
+            return <ComparedRow key={name} {...{ name, label }} compared={other} />;
+          })}
+      </ul>
+    </Card>
+  );
+}
+
+function Recall({ report }: Props): ReactNode {
+  const { title, listed } = listedClasses(report, CLASSES_SHOWN);
+  return (
+    <Card title={title}>
+      <ul className="report-rows">
+        {listed.map((one) => (
+          <ComparedRow
+            key={one.name}
+            label={`${one.name} (${one.rows.toLocaleString("en")} ${one.rows === 1 ? "row" : "rows"})`}
+            name="accuracy"
+            compared={one.recall}
+            detail={`precision ${percentText(one.precision)}, F1 ${one.f1.toFixed(2)}`}
+            isTrouble={isMissed(one)}
+          />
+        ))}
+      </ul>
+      <IntervalLegend />
+    </Card>
+  );
+}
+
+function Importance({ report }: Props): ReactNode {
+  const { importance } = report;
+  const largest = Math.max(importance[0]?.value ?? 0, 0.001);
+  const rest = importance.length - COLUMNS_SHOWN;
+  return (
+    <Card title="Feature importance">
+      <ul className="report-importance">
+        {importance.slice(0, COLUMNS_SHOWN).map(({ column, value }) => (
+          <li key={column}>
+            <span title={column}>{column}</span>
+            <span className="report-bar" style={{ width: `${(100 * Math.max(0, value)) / largest}%` }} />
+            <span>{metricText("r2", value)}</span>
+          </li>
+        ))}
+      </ul>
+      <p className="report-detail">
+        The {importanceTitle(report)}.
+        {rest > 0 ? ` These are the first ${COLUMNS_SHOWN} of ${importance.length}.` : ""}
+      </p>
+    </Card>
+  );
+}
