@@ -14,6 +14,7 @@ export const FILE_OPTIONS: Readonly<Record<string, string>> = {
   target: "platform",
   types: "platform",
   decimal: "platform",
+  header: "platform",
 };
 
 export function attachFile(path: string): Result<string> {

@@ -81,6 +81,7 @@ export const PLAN_USAGE = `  --seed N          whole number from 0 to 4294967295
   --target COLUMN   the column to predict, in any letter case
   --types LIST      corrected column types, e.g. "zip:category,price:number,notes:ignore"
   --decimal WORD    point or comma, for a file that leaves open what 1,234 means
+  --header          the first row names the columns; --no-header says that it is data (default: detected)
   --faults FILE     a fault plan, e.g. "at 5 s: cut n1 from n2 for 3 s", one fault per line
   --with A,B        add features to the platform, e.g. federated,serving (docs/features.md); may be repeated
   --set NAME=VALUE  a parameter of the scenario; repeat the option, or separate several with commas

@@ -32,11 +32,18 @@ export interface OptionSpec {
   readonly takesSeveral?: (word: string) => boolean;
 }
 
+/** Wherever one of these is among the `values`, `--name` sets it to `yes` and `--no-name` to `no`. */
+const SWITCHES: readonly string[] = ["header"];
+
 /** Reads `--name value`, `--name=value` and `--flag`. Every argument is either used or refused by name. */
 export function parseOptions(args: readonly string[], spec: OptionSpec): Result<ParsedOptions> {
   const { lists = [], takesScenario = false, takesSeveral } = spec;
-  const valued = [...spec.values, ...lists];
-  const known = [...valued, ...spec.flags];
+  const switches = SWITCHES.filter((name) => spec.values.includes(name)).flatMap((name) => [
+    name,
+    `no-${name}`,
+  ]);
+  const valued = [...spec.values, ...lists].filter((name) => !switches.includes(name));
+  const known = [...valued, ...spec.flags, ...switches];
   const options = Object.fromEntries(valued.map((name) => [name, { type: "string" as const }]));
   // Not strict: the tokens are checked below, with messages that name the nearest option.
   const { tokens } = parseArgs({ args: [...args], options, strict: false, tokens: true });
@@ -53,7 +60,7 @@ export function parseOptions(args: readonly string[], spec: OptionSpec): Result<
       continue;
     }
     const { name, value } = token;
-    if (spec.flags.includes(name)) {
+    if (spec.flags.includes(name) || switches.includes(name)) {
       if (value !== undefined) return err(`--${name} takes no value; got "${value}"`);
       flags.add(name);
       continue;
@@ -65,6 +72,11 @@ export function parseOptions(args: readonly string[], spec: OptionSpec): Result<
     if (earlier === undefined || earlier === value) values.set(name, value);
     else if (lists.includes(name)) values.set(name, `${earlier},${value}`);
     else return err(`--${name} is given twice, as "${earlier}" and "${value}"; it takes one value`);
+  }
+  for (const name of SWITCHES.filter((one) => switches.includes(one))) {
+    const [isOn, isOff] = [flags.delete(name), flags.delete(`no-${name}`)];
+    if (isOn && isOff) return err(`give either --${name} or --no-${name}`);
+    if (isOn || isOff) values.set(name, isOn ? "yes" : "no");
   }
   return ok({ positional, values, flags });
 }

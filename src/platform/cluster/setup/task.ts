@@ -29,6 +29,20 @@ export const DATA_PARAMETERS: readonly ParameterSpec[] = [
     describesFile: true,
   },
   {
+    name: "header",
+    title: "Header row",
+    initial: "auto",
+    choices: ["auto", "yes", "no"],
+    describesFile: true,
+  },
+  {
+    name: "preprocessing",
+    title: "Preprocessing",
+    initial: "basic",
+    choices: ["basic", "extended"],
+    group: "Your data",
+  },
+  {
     name: "splitSeed",
     title: "Seed of the validation split",
     initial: 1,

@@ -5,7 +5,7 @@
 
 import type { Result } from "../../../engine/base/index.ts";
 import type { Dataset, Target } from "./dataset.ts";
-import type { CategoryPattern, RawValue } from "./preprocessing.ts";
+import type { CategoryPattern, DateOrder, DatePart, RawValue } from "./preprocessing.ts";
 
 export interface FrameColumn {
   /** Such as `price`, or `day: weekday` for one of several that come from the same column of the file. */
@@ -27,12 +27,6 @@ export interface Frame {
   /** The index of the class, or the unscaled value. */
   readonly y: Float64Array;
 }
-
-/** `weekday` is 0 on Monday. `day number` counts from 1970-01-01, with the time of day as its fraction. */
-export type DatePart = "year" | "month" | "day" | "weekday" | "hour" | "minute" | "day number";
-
-/** What `01/02/2024` means. It is `unknown` if the file had no such date. */
-export type DateOrder = "dmy" | "mdy" | "unknown";
 
 /** How a cell of the file becomes the value of a frame's column. */
 export type ColumnRule = {

@@ -5,15 +5,13 @@ export { drawRows, startBatches } from "./batches.ts";
 export type { Comparison, ComparisonOptions } from "./comparison.ts";
 export { compareValues, SCORE_MAX, verdictOf } from "./comparison.ts";
 export { flopsOfForward, flopsOfStep, virtualDurationUs } from "./cost.ts";
-export type { Dataset } from "./dataset.ts";
+export type { Dataset, Target } from "./dataset.ts";
 export { shard, takeRows } from "./dataset.ts";
 export { decodeDigits, PIXEL_MAX, splitDigits } from "./digits-format.ts";
 export { digitsOf } from "./digits-module.ts";
 export { emptyPredictions, evaluate } from "./evaluation.ts";
 export type {
   ColumnRule,
-  DateOrder,
-  DatePart,
   Frame,
   FrameColumn,
   FrameSchema,
@@ -38,15 +36,17 @@ export type {
   CategoryColumn,
   CategoryPattern,
   ColumnFormat,
+  DateOrder,
+  DatePart,
   InputColumn,
   NumberColumn,
   Preprocessing,
   RawValue,
 } from "./preprocessing.ts";
-export { MAGNITUDE_MAX } from "./preprocessing.ts";
+export { compressTail, MAGNITUDE_MAX } from "./preprocessing.ts";
 export { sparseRowsOf } from "./sparse-rows.ts";
 export type { Metric, TableSettings, TableTask, TaskDescription } from "./table-reader.ts";
-export { describeTask, metricOf, provideTableReader, tableTaskOf } from "./table-reader.ts";
+export { describeTask, frameTaskOf, metricOf, provideTableReader, tableTaskOf } from "./table-reader.ts";
 export type { ClassScores, Predictor, ReadTrainedModel, TrainedModel } from "./trained-model.ts";
 export { layersOf, softmax } from "./trained-model.ts";
 export type { StepOptions, Training } from "./training.ts";

@@ -1,12 +1,19 @@
 /** How a table's raw columns become a model's inputs, as fitted on the training rows. Exports and model servers repeat it. */
 
 import type { Result } from "../../../engine/base/index.ts";
+import { ln } from "../../../engine/numeric/index.ts";
 
 /** A cell: a number, text as it would stand in the file, or null for a missing value. */
 export type RawValue = number | string | null;
 
 /** A larger number is not a value: its square would overflow in the variance. */
 export const MAGNITUDE_MAX = 1e100;
+
+/** `weekday` is 0 on Monday. `day number` counts from 1970-01-01, with the time of day as its fraction. */
+export type DatePart = "year" | "month" | "day" | "weekday" | "hour" | "minute" | "day number";
+
+/** What `01/02/2024` means. It is `unknown` if the file had no such date. */
+export type DateOrder = "dmy" | "mdy" | "unknown";
 
 /** How the training file writes a column. */
 export interface ColumnFormat {
@@ -17,6 +24,10 @@ export interface ColumnFormat {
   readonly textIsMissing: boolean;
   /** Whole numbers such as `1.234`, which other readers take for fractions. */
   readonly hasOnlyThousandsPoints: boolean;
+  /** Present if the file wrote units: `m2` for `110.3 m2`, or empty for amounts such as `€95.5M`. */
+  readonly unit?: string;
+  /** Present if this input is a part of the dates in the file's column `source`. */
+  readonly date?: { readonly source: string; readonly part: DatePart; readonly order: DateOrder };
 }
 
 /** One input, `(value − mean) / deviation`, which is 0 for a missing value. */
@@ -26,6 +37,14 @@ export interface NumberColumn extends ColumnFormat {
   readonly deviation: number;
   /** Whether a second input is set for a missing value. */
   readonly hasIndicator: boolean;
+  /** Present for a long tail. The value then goes through `compressTail` first, and the moments are those of the result. */
+  readonly logScale?: number;
+}
+
+/** `sign(value) · ln(1 + |value| / logScale)`, or the value itself without a scale. */
+export function compressTail(value: number, logScale: number | undefined): number {
+  if (logScale === undefined || Number.isNaN(value)) return value;
+  return Math.sign(value) * ln(1 + Math.abs(value) / logScale);
 }
 
 /** The cells that mean a category: those that match the RE2 pattern as a whole, and those that equal one of the texts. */

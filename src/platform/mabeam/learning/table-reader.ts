@@ -1,7 +1,8 @@
 /** The contract of the `tables` module. A host provides its reader, so that runs without a table do not load a CSV parser. */
 
-import { mistake, type Result } from "../../../engine/base/index.ts";
+import { mistake, ok, type Result } from "../../../engine/base/index.ts";
 import type { Dataset } from "./dataset.ts";
+import type { FrameTask } from "./frame.ts";
 import type { Preprocessing } from "./preprocessing.ts";
 
 export interface TableSettings {
@@ -12,6 +13,10 @@ export interface TableSettings {
   /** `auto`, `point` or `comma`. */
   readonly decimal: string;
   readonly splitSeed: number;
+  /** Whether the first row names the columns: `auto` (the default), `yes` or `no`. */
+  readonly header?: string;
+  /** `basic` (the default), or `extended` for dates, units, long tails and the splits of a frame. */
+  readonly preprocessing?: string;
 }
 
 export interface TableTask {
@@ -22,6 +27,8 @@ export interface TableTask {
   /** What was skipped, left out or assumed, as sentences. */
   readonly notes: readonly string[];
   readonly preprocessing: Preprocessing;
+  /** With extended preprocessing. The two datasets hold none of its test rows. */
+  readonly frameTask?: FrameTask;
 }
 
 export interface TaskDescription {
@@ -73,4 +80,10 @@ export function tableTaskOf(bytes: Uint8Array, settings: TableSettings): Result<
     bytes,
     settings,
   );
+}
+
+/** A frame always has extended preprocessing. */
+export function frameTaskOf(bytes: Uint8Array, settings: TableSettings): Result<FrameTask> {
+  const task = tableTaskOf(bytes, { ...settings, preprocessing: "extended" });
+  return task.ok ? ok(task.value.frameTask ?? mistake("extended preprocessing makes a frame")) : task;
 }

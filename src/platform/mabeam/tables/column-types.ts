@@ -1,14 +1,21 @@
 /** Detects each column's type, and applies the user's corrections and choice of target. */
 
 import { err, ok, type Result } from "../../../engine/base/index.ts";
-import type { TableSettings } from "../learning/index.ts";
+import type { DateOrder, TableSettings } from "../learning/index.ts";
 import { CELL, nameKey, quoted } from "./cells.ts";
 import type { Column } from "./column.ts";
+import { orderText } from "./dates.ts";
+import { roleOf } from "./identifiers.ts";
 import type { Table } from "./read-table.ts";
+import { type Dates, datesOf, partName, quantitiesOf } from "./text-columns.ts";
 import { type Decimal, decimalOf, numberReader } from "./values.ts";
 
 export type ColumnType = "number" | "category" | "ignore";
 
+/** A date is read as numbers, and its order may be given. */
+type Correction = ColumnType | "date" | "dmy" | "mdy";
+
+const DATE_WORDS: readonly Correction[] = ["date", "dmy", "mdy"];
 const TYPE_WORDS: ReadonlyMap<string, ColumnType> = new Map([
   ["number", "number"],
   ["numeric", "number"],
@@ -22,6 +29,7 @@ const NUMERIC_SHARE = 0.8;
 /** A target of whole numbers with at most this many values is taken for classes. */
 const NUMERIC_CLASSES_MAX = 10;
 const FREE_TEXT_WORDS_MIN = 8;
+const CATEGORY_ROWS_MIN = 5;
 const NAMES_LISTED = 30;
 const DATE =
   /^(\d{1,4}[-./]\d{1,2}[-./]\d{1,4}|\d{1,2}[- ][a-z]{3,9}[- ]\d{2,4}|[a-z]{3,9} \d{1,2}, \d{4})(\b|T)/i;
@@ -36,49 +44,146 @@ export interface TypedColumn {
   readonly decimal: Decimal;
   /** Why it cannot be read as its type. */
   readonly problem: string | undefined;
+  readonly notes: readonly string[];
+  /** Present if its numbers were written with units. `column` then holds them without. */
+  readonly unit?: string;
+  /** Present if it is read as the parts of dates. Its type is then `number`. */
+  readonly dates?: Dates;
 }
 
 /** An empty target is allowed, so that a preview can show the types before one is chosen. */
 export function typeColumns(table: Table, settings: TableSettings): Result<readonly TypedColumn[]> {
   const target = settings.target === "" ? ok(undefined) : findColumn(table, settings.target);
   if (!target.ok) return target;
-  const corrections = readCorrections(table, settings.types);
+  const isExtended = settings.preprocessing === "extended";
+  const corrections = readCorrections(table, settings.types, isExtended);
   if (!corrections.ok) return corrections;
   return ok(
-    table.columns.map((column): TypedColumn => {
-      const isTarget = column === target.value;
-      const separator = decimalOf(table, column, settings.decimal);
-      const decimal = separator.ok ? separator.value : "point";
-      const { type: detected, reason } = detect(column, decimal, isTarget);
-      const corrected = corrections.value.get(column);
-      const type = corrected ?? detected;
-      const unreadable = corrected === undefined ? strayText(column) : withoutNumbers(column);
-      const problem = type === "number" ? (separator.ok ? unreadable : separator.error) : undefined;
-      return { column, isTarget, detected, type, reason: corrected ? undefined : reason, decimal, problem };
+    table.columns.map((column) => {
+      const context = { table, isTarget: column === target.value, decimal: settings.decimal, isExtended };
+      const correction = corrections.value.get(column);
+      const isDate = correction === "date" || correction === "dmy" || correction === "mdy";
+      const typed = typeColumn(column, context, isDate ? "number" : correction);
+      if (!isExtended || correction === "category" || correction === "ignore") return typed;
+      if (isDate) return asDates(typed, correction === "date" ? undefined : correction) ?? notDates(typed);
+      const isPlain = correction === "number" && column.words.length === 0;
+      return (isPlain ? typed : (asDates(typed) ?? asQuantities(typed, context, correction))) ?? typed;
     }),
   );
 }
 
-export function listNames({ columns }: Table): string {
-  const names = columns.slice(0, NAMES_LISTED).map(({ name }) => quoted(name));
-  return (
-    names.join(", ") + (columns.length > NAMES_LISTED ? ` and ${columns.length - NAMES_LISTED} more` : "")
-  );
+interface Context {
+  readonly table: Table;
+  readonly isTarget: boolean;
+  readonly decimal: string;
+  readonly isExtended: boolean;
+}
+
+function typeColumn(column: Column, context: Context, corrected: ColumnType | undefined): TypedColumn {
+  const separator = decimalOf(context.table, column, context.decimal);
+  const decimal = separator.ok ? separator.value : "point";
+  const { type: detected, reason } = detect(column, decimal, context);
+  const type = corrected ?? detected;
+  const unreadable = corrected === undefined ? strayText(column) : withoutNumbers(column);
+  const problem = type === "number" ? (separator.ok ? unreadable : separator.error) : undefined;
+  const { isTarget } = context;
+  return {
+    column,
+    isTarget,
+    detected,
+    type,
+    reason: corrected ? undefined : reason,
+    decimal,
+    problem,
+    notes: [],
+  };
+}
+
+function asDates(typed: TypedColumn, order?: DateOrder): TypedColumn | undefined {
+  const dates =
+    typed.isTarget || (typed.reason === "identifier" && typed.type === "ignore")
+      ? undefined
+      : datesOf(typed.column, order);
+  if (dates === undefined) return undefined;
+  const { name } = typed.column;
+  const { parts, hasDays, doubtful, unreadable, stray } = dates;
+  const other = dates.order === "dmy" ? "mdy" : "dmy";
+  const notes = [
+    `${name} is read as ${hasDays ? "a date" : "a time"}: ${parts.map((part) => partName(part, hasDays)).join(", ")}.`,
+    doubtful !== undefined &&
+      `${name} does not show what ${quoted(doubtful)} means, and is read with ${orderText(dates.order)}; --types ${nameKey(name)}:${other} reads it with ${orderText(other)}.`,
+    stray !== undefined && strayNote(name, unreadable, "dates", stray),
+  ].filter((note) => note !== false);
+  return {
+    ...typed,
+    detected: "number",
+    type: "number",
+    reason: undefined,
+    problem: undefined,
+    dates,
+    notes,
+  };
+}
+
+function notDates(typed: TypedColumn): TypedColumn {
+  const why = typed.isTarget
+    ? "is the target, which cannot be a date"
+    : "has too few dates that can be read and differ";
+  return { ...typed, problem: `column ${quoted(typed.column.name)} ${why}; set another type` };
+}
+
+function asQuantities(
+  given: TypedColumn,
+  context: Context,
+  corrected: "number" | undefined,
+): TypedColumn | undefined {
+  const quantities = quantitiesOf(given.column, corrected !== undefined);
+  if (quantities === undefined) return undefined;
+  const { column, unit } = quantities;
+  const typed = typeColumn(column, context, "number");
+  // Classes such as "36 months" keep their names.
+  if (typed.detected !== "number" && corrected === undefined) return undefined;
+  const stray = column.examples[CELL.text]?.text;
+  const notes = [
+    `${column.name} is read as ${unit === "" ? "an amount, with K for thousands and M for millions" : `a number in ${unit}`}.`,
+    ...(stray === undefined ? [] : [strayNote(column.name, column.count(CELL.text), "numbers", stray)]),
+  ];
+  return { ...typed, unit, notes };
+}
+
+function strayNote(name: string, count: number, kind: string, example: string): string {
+  return `Cells of ${name} that are not ${kind} count as missing: ${count}${example && `, such as ${quoted(example)}`}.`;
+}
+
+export function listNames(names: readonly string[]): string {
+  const more = names.length > NAMES_LISTED ? ` and ${names.length - NAMES_LISTED} more` : "";
+  return names.slice(0, NAMES_LISTED).map(quoted).join(", ") + more;
 }
 
 function findColumn(table: Table, name: string): Result<Column> {
   const key = nameKey(name);
   const column = table.columns.find((one) => nameKey(one.name) === key);
-  return column ? ok(column) : err(`there is no column ${quoted(name)}; the columns are ${listNames(table)}`);
+  if (column !== undefined) return ok(column);
+  const hint = table.hasHeader
+    ? ""
+    : ". The first row was taken for data; if it names the columns, add --header";
+  return err(`there is no column ${quoted(name)}; the columns are ${listNames(table.names)}${hint}`);
 }
 
-function readCorrections(table: Table, text: string): Result<ReadonlyMap<Column, ColumnType>> {
-  const corrections = new Map<Column, ColumnType>();
+function readCorrections(
+  table: Table,
+  text: string,
+  takesDates: boolean,
+): Result<ReadonlyMap<Column, Correction>> {
+  const corrections = new Map<Column, Correction>();
   for (const entry of text.split(/[,;]/).filter((one) => one.trim() !== "")) {
     const [, name = "", word = ""] = /^(.*)[:=](.*)$/.exec(entry) ?? [];
-    const type = TYPE_WORDS.get(word.trim().toLowerCase());
+    const key = word.trim().toLowerCase();
+    const type = TYPE_WORDS.get(key) ?? DATE_WORDS.find((one) => takesDates && one === key);
     if (type === undefined)
-      return err(`write each type as COLUMN:number, COLUMN:category or COLUMN:ignore; got ${quoted(entry)}`);
+      return err(
+        `write each type as COLUMN:number, COLUMN:category${takesDates ? ", COLUMN:date (or :dmy, :mdy)" : ""} or COLUMN:ignore; got ${quoted(entry)}`,
+      );
     const column = findColumn(table, name);
     if (!column.ok) return column;
     corrections.set(column.value, type);
@@ -94,7 +199,11 @@ function numberCount(column: Column): number {
   return column.length - missingCount(column) - column.count(CELL.text);
 }
 
-function detect(column: Column, decimal: Decimal, isTarget: boolean): { type: ColumnType; reason?: string } {
+function detect(
+  column: Column,
+  decimal: Decimal,
+  { isTarget, isExtended }: Context,
+): { type: ColumnType; reason?: string } {
   const present = column.length - missingCount(column);
   const numbers = numberCount(column);
   const numberAt = numberReader(column, decimal);
@@ -107,11 +216,22 @@ function detect(column: Column, decimal: Decimal, isTarget: boolean): { type: Co
   const values = distinct.size + column.words.length;
   if (present === 0) return { type: "ignore", reason: "empty" };
   if (values === 1 && present === column.length) return { type: "ignore", reason: "constant" };
-  if (isNumeric)
-    return isIdentifier(column, numberAt) ? { type: "ignore", reason: "identifier" } : { type: "number" };
+  if (isNumeric) {
+    const role = isExtended ? roleOf(column, numberAt) : isIdentifier(column, numberAt) && "identifier";
+    if (role === "identifier") return { type: "ignore", reason: role };
+    return { type: role === "code" ? "category" : "number" };
+  }
   if (DATE.test(column.words[0] ?? "")) return { type: "ignore", reason: "dates" };
-  const isFreeText = column.hasTooManyWords || (values >= FREE_TEXT_WORDS_MIN && 2 * values > present);
+  const isEndless = column.hasTooManyWords && !(isExtended && areWordsFrequent(column));
+  const isFreeText = isEndless || (values >= FREE_TEXT_WORDS_MIN && 2 * values > present);
   return isFreeText ? { type: "ignore", reason: "identifier or free text" } : { type: "category" };
+}
+
+/** Whether the words that a full column has listed recur as categories do. */
+function areWordsFrequent({ kinds, values, words, length }: Column): boolean {
+  let listed = 0;
+  for (let row = 0; row < length; row++) if (kinds[row] === CELL.text && values[row] !== -1) listed++;
+  return listed >= CATEGORY_ROWS_MIN * words.length;
 }
 
 function distinctNumbers(column: Column, numberAt: (row: number) => number, sizeMax: number): Set<number> {
@@ -123,7 +243,7 @@ function distinctNumbers(column: Column, numberAt: (row: number) => number, size
   return distinct;
 }
 
-/** Row numbers, or distinct whole numbers under a name such as `id`. In a sorted file they would give the class away. */
+/** The rule of basic preprocessing: row numbers, or distinct whole numbers under a name such as `id`. In a sorted file they would give the class away. */
 function isIdentifier(column: Column, numberAt: (row: number) => number): boolean {
   let [countsUp, increases] = [numberAt(0) === 0 || numberAt(0) === 1, true];
   for (let row = 0; row < column.length; row++) {

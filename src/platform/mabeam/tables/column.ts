@@ -6,6 +6,9 @@ import { CELL, type Cell, categoryKey } from "./cells.ts";
 const WORDS_MAX = 10_000;
 /** Enough for a column of categories; a numeric column stops collecting early. */
 const OTHER_SPELLINGS_MAX = 256;
+/** Longer texts are neither dates nor quantities. */
+const UNLISTED_LENGTH_MAX = 48;
+const UNLISTED_PER_BLOCK = 4_096;
 
 export interface Example {
   readonly line: number;
@@ -28,6 +31,9 @@ export class Column {
   readonly #codeByKey = new Map<string, number>();
   /** Of numbers and missing values. */
   readonly #otherSpellings = new Set<string>();
+  /** The texts that have the code −1, joined into blocks, which take far less memory than single strings. */
+  readonly #unlistedBlocks: string[] = [];
+  #unlisted: string[] = [];
 
   constructor(name: string, capacity: number) {
     this.name = name;
@@ -58,6 +64,18 @@ export class Column {
     return [...this.#codeBySpelling.keys(), ...this.#otherSpellings];
   }
 
+  /** In the order of their rows. One that cannot be a date or a quantity is empty. */
+  *unlistedTexts(): Generator<string, undefined> {
+    for (const block of this.#unlistedBlocks) yield* block.split("\n");
+    yield* this.#unlisted;
+  }
+
+  /** Every text at least once. */
+  *texts(): Generator<string> {
+    yield* this.words;
+    yield* this.unlistedTexts();
+  }
+
   /** The first spelling of a text, if the column has it. */
   wordFor(text: string): string | undefined {
     return this.words[this.#codeByKey.get(categoryKey(text)) ?? -1];
@@ -67,11 +85,20 @@ export class Column {
     const known = this.#codeBySpelling.get(text);
     if (known !== undefined) return known;
     const key = categoryKey(text);
-    if (this.hasTooManyWords) return this.#codeByKey.get(key) ?? -1;
+    if (this.hasTooManyWords) return this.#codeByKey.get(key) ?? this.#addUnlisted(text);
     const code = this.#codeByKey.get(key) ?? this.words.push(text) - 1;
     this.#codeByKey.set(key, code);
     this.#codeBySpelling.set(text, code);
     return code;
+  }
+
+  #addUnlisted(text: string): number {
+    const isKept = text.length <= UNLISTED_LENGTH_MAX && /\d/.test(text) && !text.includes("\n");
+    if (this.#unlisted.push(isKept ? text : "") === UNLISTED_PER_BLOCK) {
+      this.#unlistedBlocks.push(this.#unlisted.join("\n"));
+      this.#unlisted = [];
+    }
+    return -1;
   }
 
   #grow(): void {

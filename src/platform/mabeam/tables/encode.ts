@@ -1,12 +1,12 @@
 /** Turns columns into the network's inputs. Invariant: everything is fitted on the training rows only. */
 
 import { ok } from "../../../engine/base/index.ts";
-import type { ColumnFormat, InputColumn, Preprocessing } from "../learning/index.ts";
+import { type ColumnFormat, compressTail, type InputColumn, type Preprocessing } from "../learning/index.ts";
 import { patternsOf } from "./category-patterns.ts";
-import { CELL, nameKey, quoted } from "./cells.ts";
-import type { TypedColumn } from "./column-types.ts";
+import { CELL, quoted } from "./cells.ts";
+import type { Input } from "./inputs.ts";
 import { readValue } from "./raw-values.ts";
-import { type Category, categoryReader, numberReader, UNLISTED_WORD } from "./values.ts";
+import { type Category, categoryReader, UNLISTED_WORD } from "./values.ts";
 
 /** Two inputs for each of the most columns a table may have. */
 const INPUTS_MAX = 1_000;
@@ -15,11 +15,14 @@ const ONE_HOT_MAX = 32;
 const CLIP = 6;
 /** With more columns the inputs are scaled down, so that the same learning rates are stable for any width. */
 const UNSCALED_COLUMNS = 16;
+/** A tail is long if the 99th percentile is this many medians; an exponential distribution has 6.6. */
+const LONG_TAIL_RATIO = 10;
+const TAIL_SAMPLE_ROWS = 10_000;
 
 interface Encoder {
   readonly width: number;
   readonly note?: string;
-  readonly typed: TypedColumn;
+  readonly typed: Input;
   readonly describe: () => InputColumn;
   readonly valueAt: (row: number) => Category;
   /** Writes a value's inputs from `at` on, where there are zeros. False for a category that has no input. */
@@ -33,17 +36,21 @@ export interface Encoding {
   readonly preprocessing: (validation: Uint32Array) => Preprocessing;
 }
 
-export function fitEncoding(columns: readonly TypedColumn[], train: Uint32Array): Encoding {
+export function fitEncoding(
+  columns: readonly Input[],
+  train: Uint32Array,
+  compressesTails: boolean,
+): Encoding {
   const categorical = columns.filter(({ type }) => type === "category").length;
-  const room = INPUTS_MAX - 2 * (columns.length - categorical);
+  // The parts of many dates can leave no room.
+  const room = Math.max(2 * categorical, INPUTS_MAX - 2 * (columns.length - categorical));
   const widthMax = Math.min(ONE_HOT_MAX, Math.floor(room / Math.max(1, categorical)));
   const scale = Math.min(1, Math.sqrt(UNSCALED_COLUMNS / columns.length));
-  // By name, so that the order of the file's columns does not change the run.
-  const encoders = columns
-    .toSorted((a, b) => (nameKey(a.column.name) < nameKey(b.column.name) ? -1 : 1))
-    .map((one) =>
-      one.type === "number" ? fitNumber(one, train, scale) : fitOneHot(one, train, scale, widthMax),
-    );
+  const encoders = columns.map((one) =>
+    one.type === "number"
+      ? fitNumber(one, train, scale, compressesTails ? logScaleOf(one, train) : undefined)
+      : fitOneHot(one, train, scale, widthMax),
+  );
   const width = encoders.reduce((sum, encoder) => sum + encoder.width, 0);
   const encode = (rows: Uint32Array): Float32Array => {
     const features = new Float32Array(rows.length * width);
@@ -96,12 +103,14 @@ export function momentsOf(numberAt: (row: number) => number, rows: Uint32Array) 
   return { count, mean, deviation: Math.sqrt(squares / count) || 1 };
 }
 
-function formatOf({ column, decimal, type }: TypedColumn): ColumnFormat {
+function formatOf({ column, decimal, type, name, unit, dates, part }: Input): ColumnFormat {
   const hasComma = column.count(CELL.decimalComma) + column.count(CELL.ambiguousComma) > 0;
   return {
-    name: column.name,
+    name,
     decimal,
-    textIsMissing: type === "number" && column.words.length > 0,
+    ...(unit !== undefined && { unit }),
+    ...(dates && part && { date: { source: column.name, part, order: dates.order } }),
+    textIsMissing: type === "number" && (dates === undefined ? column.words.length : dates.unreadable) > 0,
     hasOnlyThousandsPoints:
       decimal === "comma" &&
       column.count(CELL.ambiguousPoint) > 0 &&
@@ -110,23 +119,40 @@ function formatOf({ column, decimal, type }: TypedColumn): ColumnFormat {
   };
 }
 
+/** For a long tail, the magnitude from which values are compressed: nearly the smallest. `train` is in random order. */
+function logScaleOf({ numberAt, part }: Input, train: Uint32Array): number | undefined {
+  if (part !== undefined) return undefined;
+  const magnitudes = Float64Array.from(train.subarray(0, TAIL_SAMPLE_ROWS), (row) => Math.abs(numberAt(row)))
+    .filter((magnitude) => magnitude > 0)
+    .sort();
+  const quantile = (share: number): number => magnitudes[Math.floor(share * magnitudes.length)] ?? Number.NaN;
+  return quantile(0.99) >= LONG_TAIL_RATIO * quantile(0.5) ? quantile(0.05) : undefined;
+}
+
 /** Standardised. A missing value becomes the mean, and sets a second input if training saw any. */
-function fitNumber(typed: TypedColumn, train: Uint32Array, scale: number): Encoder {
-  const { column, decimal } = typed;
-  const numberAt = numberReader(column, decimal);
-  const { count, mean, deviation } = momentsOf(numberAt, train);
+function fitNumber(typed: Input, train: Uint32Array, scale: number, logScale: number | undefined): Encoder {
+  const { numberAt } = typed;
+  const { count, mean, deviation } = momentsOf((row) => compressTail(numberAt(row), logScale), train);
   const hasGaps = count < train.length;
   return {
     width: hasGaps ? 2 : 1,
     typed,
-    describe: () => ({ kind: "number", ...formatOf(typed), mean, deviation, hasIndicator: hasGaps }),
+    describe: () => ({
+      kind: "number",
+      ...formatOf(typed),
+      mean,
+      deviation,
+      hasIndicator: hasGaps,
+      ...(logScale !== undefined && { logScale }),
+    }),
     valueAt(row) {
       const value = numberAt(row);
       return Number.isNaN(value) ? null : value;
     },
     write(value, features, at) {
       if (typeof value === "number")
-        features[at] = scale * Math.max(-CLIP, Math.min(CLIP, (value - mean) / deviation));
+        features[at] =
+          scale * Math.max(-CLIP, Math.min(CLIP, (compressTail(value, logScale) - mean) / deviation));
       else if (hasGaps) features[at + 1] = scale;
       return true;
     },
@@ -134,7 +160,7 @@ function fitNumber(typed: TypedColumn, train: Uint32Array, scale: number): Encod
 }
 
 /** A missing value is a category. Rare categories share the last input; unseen ones do too, or set none. */
-function fitOneHot(typed: TypedColumn, train: Uint32Array, scale: number, widthMax: number): Encoder {
+function fitOneHot(typed: Input, train: Uint32Array, scale: number, widthMax: number): Encoder {
   const { column, decimal } = typed;
   const categoryAt = categoryReader(column, decimal);
   const counts = new Map<Category, number>();

@@ -1,5 +1,8 @@
 /** Users' CSV files as learning tasks. It brings papaparse, so the page loads it only when there is a file. */
 
+export type { CellFinding, Findings, RowBatch } from "./frame-reader.ts";
+export { FrameReader } from "./frame-reader.ts";
+export type { NewFileOptions } from "./new-layout.ts";
 export type { ColumnPreview, TablePreview } from "./preview.ts";
 export { previewOf } from "./preview.ts";
 export type { Table } from "./read-table.ts";

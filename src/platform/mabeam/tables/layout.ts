@@ -1,12 +1,13 @@
 /** Finds the delimiter and the header of a table from its first lines. */
 
 import Papa from "papaparse";
-import { CELL, cleanCell, isNumber, nameKey, readCell } from "./cells.ts";
+import { cleanCell, isNumber, nameKey, readCell } from "./cells.ts";
+import { filledCount, isData } from "./header.ts";
 
 /** On a tie the first wins: a file with semicolons may have as many decimal commas on every line. */
-const DELIMITERS = ["\t", ";", "|", ","];
-const SAMPLE_LINES = 200;
-const SAMPLE_LENGTH_MAX = 2_000_000;
+export const DELIMITERS = ["\t", ";", "|", ","];
+export const SAMPLE_LINES = 200;
+export const SAMPLE_LENGTH_MAX = 2_000_000;
 
 export interface Layout {
   readonly delimiter: string;
@@ -18,9 +19,13 @@ export interface Layout {
   readonly names: readonly string[];
 }
 
-/** Undefined when no line has two cells. */
-export function findLayout(text: string): Layout | undefined {
-  const sample = text.slice(0, SAMPLE_LENGTH_MAX).split("\n", SAMPLE_LINES).join("\n");
+export function sampleOf(text: string): string {
+  return text.slice(0, SAMPLE_LENGTH_MAX).split("\n", SAMPLE_LINES).join("\n");
+}
+
+/** Undefined when no line has two cells. `hasHeader` is `yes`, `no` or `auto`. */
+export function findLayout(text: string, hasHeader: string): Layout | undefined {
+  const sample = sampleOf(text);
   const { delimiter, records, width } = DELIMITERS.map((one) => splitSample(sample, one)).reduce(
     (best, next) => (next.agreeing > best.agreeing ? next : best),
   );
@@ -29,16 +34,18 @@ export function findLayout(text: string): Layout | undefined {
   const skipped = records.findIndex((cells) => {
     const filled = filledCount(cells);
     if (filled < 2 || (cells[0]?.startsWith("# ") && cells.length !== width)) return false;
+    if (hasHeader === "no" && cells.length === width && 2 * filled > usual) return true;
     return filled >= usual || (cells.length >= width && 2 * filled > usual && !cells.some(isNumeric));
   });
   const first = records[skipped];
   if (first === undefined) return undefined;
-  const header = isData(first) ? null : first;
+  const isRow = hasHeader === "auto" ? isData(first, records.slice(skipped + 1)) : hasHeader === "no";
+  const header = isRow ? null : first;
   return { delimiter, skipped, header, names: distinctNames(header ?? first.map(() => "")) };
 }
 
 /** `width` is the most common number of cells above one, and `agreeing` how many records have it. */
-function splitSample(sample: string, delimiter: string) {
+export function splitSample(sample: string, delimiter: string) {
   const records = Papa.parse<string[]>(sample, { delimiter, newline: "\n" }).data.map((cells) =>
     cells.map(cleanCell),
   );
@@ -48,24 +55,11 @@ function splitSample(sample: string, delimiter: string) {
   return { delimiter, records, width, agreeing };
 }
 
-function filledCount(cells: readonly string[]): number {
-  return cells.filter((cell) => cell !== "").length;
-}
-
 function isNumeric(cell: string): boolean {
   return isNumber(readCell(cell).kind);
 }
 
-/** Mostly numbers, unless they count up as years or column positions do. */
-function isData(cells: readonly string[]): boolean {
-  const numbers = cells.map(readCell).filter(({ kind }) => isNumber(kind));
-  const countsUp = numbers.every(
-    ({ kind, value }, i) => kind === CELL.plain && value - i === numbers[0]?.value,
-  );
-  return 2 * numbers.length >= filledCount(cells) && !(countsUp && numbers.length > 1);
-}
-
-function distinctNames(cells: readonly string[]): readonly string[] {
+export function distinctNames(cells: readonly string[]): readonly string[] {
   const taken = new Set<string>();
   return cells.map((cell, index) => {
     const base = nameKey(cell) === "" ? `column_${index + 1}` : cell.replace(/[\s\p{Cc}]+/gu, " ");

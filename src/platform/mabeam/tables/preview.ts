@@ -3,7 +3,7 @@
 import { ok, type Result } from "../../../engine/base/index.ts";
 import { describeTask, type TableSettings, type TaskDescription } from "../learning/index.ts";
 import { nameKey } from "./cells.ts";
-import { type ColumnType, missingCount, typeColumns } from "./column-types.ts";
+import { type ColumnType, missingCount, type TypedColumn, typeColumns } from "./column-types.ts";
 import type { Table } from "./read-table.ts";
 import { taskOf } from "./table-task.ts";
 
@@ -15,6 +15,10 @@ export interface ColumnPreview {
   readonly detected: ColumnType;
   readonly type: ColumnType;
   readonly reason: string | undefined;
+  /** For numbers that are read from text: `date`, `time`, `amount`, or a unit such as `m2`. */
+  readonly readAs: string | undefined;
+  /** How it is read, as sentences. They are among the task's notes too. */
+  readonly notes: readonly string[];
   /** It is taken for numbers but has text, and the user has not said what to do with that. */
   readonly hasStrayText: boolean;
   readonly missing: number;
@@ -25,18 +29,38 @@ export interface ColumnPreview {
 export interface TablePreview {
   readonly rows: number;
   readonly columns: readonly ColumnPreview[];
+  readonly hasHeader: boolean;
   readonly task: Result<TaskDescription>;
+  /** The rows in each split of the frame, with extended preprocessing. */
+  readonly splits: { readonly train: number; readonly validation: number; readonly test: number } | undefined;
 }
 
 export function previewOf(table: Table, settings: TableSettings): Result<TablePreview> {
   const typed = typeColumns(table, settings);
   if (!typed.ok) return typed;
-  const columns = typed.value.map(({ column, isTarget, detected, type, reason, problem }, index) => ({
-    ...{ name: column.name, key: nameKey(column.name), isTarget, detected, type, reason },
+  const columns = typed.value.map(({ column, isTarget, detected, type, reason, problem, notes }, index) => ({
+    ...{ name: column.name, key: nameKey(column.name), isTarget, detected, type, reason, notes },
+    readAs: readingOf(typed.value[index] as TypedColumn),
     hasStrayText: problem !== undefined && detected === "number" && column.words.length > 0,
     missing: missingCount(column),
     cells: table.preview.map((cells) => cells[index] ?? ""),
   }));
-  const task = taskOf(table, settings);
-  return ok({ rows: table.rows, columns, task: task.ok ? ok(describeTask(task.value)) : task });
+  const task = taskOf(table, typed.value, settings);
+  const frame = task.ok ? task.value.frameTask : undefined;
+  return ok({
+    rows: table.rows,
+    columns,
+    hasHeader: table.hasHeader,
+    task: task.ok ? ok(describeTask(task.value)) : task,
+    splits: frame && {
+      train: frame.train.length,
+      validation: frame.validation.length,
+      test: frame.test.length,
+    },
+  });
+}
+
+function readingOf({ dates, unit }: TypedColumn): string | undefined {
+  if (dates !== undefined) return dates.hasDays ? "date" : "time";
+  return unit === "" ? "amount" : unit;
 }

@@ -4,6 +4,9 @@ import { err, ok, type Result } from "../../../engine/base/index.ts";
 import { MAGNITUDE_MAX, type RawValue } from "../learning/index.ts";
 import { CELL, cleanCell, isNumber, quoted, readCell } from "./cells.ts";
 import type { TypedColumn } from "./column-types.ts";
+import { partOf, readMoment } from "./dates.ts";
+import type { Input } from "./inputs.ts";
+import { readQuantity } from "./quantities.ts";
 import { type Category, numberOfCell } from "./values.ts";
 
 /** Text that the file does not have stays as it is. */
@@ -16,10 +19,20 @@ export function categoryOf({ column, decimal }: TypedColumn, value: RawValue): C
 }
 
 /** The value as its column's type has it; text in a numeric column is an error. */
-export function readValue(typed: TypedColumn, value: RawValue | boolean): Result<Category> {
+export function readValue(typed: Input, value: RawValue | boolean): Result<Category> {
+  const converted = typeof value === "string" ? convert(typed, cleanCell(value)) : undefined;
+  if (converted !== undefined) return ok(Number.isNaN(converted) ? null : converted);
   const read = typeof value === "boolean" ? readBoolean(typed, value) : categoryOf(typed, value);
   if (typed.type !== "number" || typeof read !== "string") return ok(read);
-  return err(`${quoted(typed.column.name)} needs a number, or nothing if it is missing; got ${quoted(read)}`);
+  return err(`${quoted(typed.name)} needs a number, or nothing if it is missing; got ${quoted(read)}`);
+}
+
+/** A date as the input's part of it, or a quantity in the column's unit. */
+function convert({ dates, part, unit, decimal }: Input, text: string): number | undefined {
+  const moment = dates && readMoment(text, dates.order);
+  if (moment !== undefined && part !== undefined) return partOf(moment.days, moment.seconds, part);
+  const cell = unit === undefined ? undefined : readQuantity(text, unit);
+  return cell && numberOfCell(cell.kind, cell.value, decimal);
 }
 
 /** The pairs of values, false first, that a file may use for a boolean. */
@@ -29,7 +42,7 @@ const BOOLEAN_WORDS = [
 ] as const;
 
 /** As the column writes it: as a word, or as 0 and 1. In any other column it is the text "true" or "false". */
-function readBoolean({ column }: TypedColumn, value: boolean): Category {
+export function readBoolean({ column }: TypedColumn, value: boolean): Category {
   const words = BOOLEAN_WORDS.find((pair) => pair.some((word) => column.wordFor(word) !== undefined));
   const word = words?.[Number(value)];
   if (word !== undefined) return column.wordFor(word) ?? word;

@@ -10,24 +10,42 @@ const TABLE_LIMITS = { rows: 1_000_000, columns: 500, cells: 25_000_000 } as con
 
 const PREVIEW_ROWS = 8;
 const PREVIEW_LENGTH_MAX = 80;
-const TOTAL = /^(grand )?(totals?|sum|summe|gesamt):?$/i;
+export const TOTAL = /^(grand )?(totals?|sum|summe|gesamt):?$/i;
 
 export interface Table {
   readonly rows: number;
   readonly columns: readonly Column[];
   readonly delimiter: string;
+  readonly hasHeader: boolean;
+  /** By position in a line, so also of the empty columns that are not among `columns`. */
+  readonly names: readonly string[];
   /** The first rows as they were written. */
   readonly preview: readonly (readonly string[])[];
   /** What was skipped or assumed, as sentences. */
   readonly notes: readonly string[];
 }
 
-export function readTable(given: string): Result<Table> {
-  if (/^PK\p{Cc}|\0/u.test(given.slice(0, 1_000)))
-    return err("this is not a text file, or it has NUL characters; save the sheet as CSV and use that");
+export const UNCLOSED_QUOTE =
+  'a quoted cell is not closed properly; close it, and write a quote inside it as ""';
+
+export function binaryProblem(text: string): string | undefined {
+  if (!/^PK\p{Cc}|\0/u.test(text.slice(0, 1_000))) return undefined;
+  return "this is not a text file, or it has NUL characters; save the sheet as CSV and use that";
+}
+
+export function extraCellProblem(texts: readonly string[], width: number, line: number): string | undefined {
+  const extra = texts.length > width ? texts.slice(width).find((text) => text !== "") : undefined;
+  if (extra === undefined) return undefined;
+  return `line ${line} has more cells than the ${width} of the header, such as ${quoted(extra)}; put quotes around a value that contains the delimiter`;
+}
+
+/** `hasHeader` is `yes`, `no` or `auto`. */
+export function readTable(given: string, hasHeader = "auto"): Result<Table> {
+  const notText = binaryProblem(given);
+  if (notText !== undefined) return err(notText);
   const text = normaliseText(given);
   if (text.trim() === "") return err("the file is empty");
-  const layout = findLayout(text);
+  const layout = findLayout(text, hasHeader);
   if (layout === undefined)
     return err("found no header with two or more columns, separated by commas, semicolons, tabs or |");
   const rows = Math.max(0, countRecords(text, layout.delimiter) - layout.skipped - 1);
@@ -40,8 +58,7 @@ export function readTable(given: string): Result<Table> {
     delimiter: layout.delimiter,
     newline: "\n",
     step({ data, errors, meta }, parser) {
-      if (errors.length > 0)
-        problem = `line ${line}: a quoted cell is not closed properly; close it, and write a quote inside it as ""`;
+      if (errors.length > 0) problem = `line ${line}: ${UNCLOSED_QUOTE}`;
       else if (record++ >= layout.skipped) problem = builder.add(data.map(cleanCell), line);
       if (problem !== undefined) parser.abort();
       for (; lineEnd >= 0 && lineEnd < meta.cursor; line++) lineEnd = text.indexOf("\n", lineEnd + 1);
@@ -96,9 +113,8 @@ class TableBuilder {
     const first = texts.find((text) => text !== "");
     if (first === undefined || this.#isHeader(texts)) return undefined;
     const width = this.#columns.length;
-    const extra = texts.slice(width).find((text) => text !== "");
-    if (extra !== undefined)
-      return `line ${line} has more cells than the ${width} of the header, such as ${quoted(extra)}; put quotes around a value that contains the delimiter`;
+    const tooLong = extraCellProblem(texts, width, line);
+    if (tooLong !== undefined) return tooLong;
     const cells = texts.map(readCell);
     const isComment = first.startsWith("# ") && texts.length < width;
     if (isComment || cells.filter(({ kind }) => kind !== CELL.missing).length < 2)
@@ -130,6 +146,8 @@ class TableBuilder {
       rows: this.#rows,
       columns: kept(this.#columns),
       delimiter,
+      hasHeader: header !== null,
+      names: this.#layout.names.slice(0, isKept.lastIndexOf(true) + 1),
       preview: this.#preview.map(kept),
       notes,
     });

@@ -5,7 +5,7 @@ import { shuffledIndices } from "../../../engine/numeric/index.ts";
 
 const VALIDATION_SHARE = 0.25;
 /** Bounds the cost of a validation, up to rounding in each stratum. */
-const VALIDATION_ROWS_MAX = 1_000;
+export const VALIDATION_ROWS_MAX = 1_000;
 
 export interface Split {
   readonly train: Uint32Array;
@@ -29,7 +29,7 @@ export function splitRows(strata: readonly (readonly number[])[], seed: number):
 }
 
 /** Spreads each list evenly over the result, so that any range of it, such as a shard, has the same mix of classes. */
-function interleave(lists: readonly Uint32Array[]): Uint32Array {
+export function interleave(lists: readonly ArrayLike<number>[]): Uint32Array {
   const placed = lists.flatMap((rows) =>
     Array.from(rows, (row, i) => ({ row, at: (i + 0.5) / rows.length })),
   );

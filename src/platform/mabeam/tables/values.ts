@@ -67,3 +67,10 @@ export function compareCategories(a: Category, b: Category): number {
   if (typeof a !== typeof b) return typeof a === "number" ? -1 : 1;
   return categoryKey(String(a)) < categoryKey(String(b)) ? -1 : 1;
 }
+
+const SINGLE_MAX = 3.4e38;
+
+/** Stays finite in single precision. NaN stays NaN. */
+export function toSingle(value: number): number {
+  return Math.max(-SINGLE_MAX, Math.min(SINGLE_MAX, value));
+}

@@ -1,0 +1,228 @@
+/** Reads a new file by a frame's schema, piece by piece and in constant memory. */
+
+import Papa from "papaparse";
+import { err, ok, type Result } from "../../../engine/base/index.ts";
+import type { FrameSchema } from "../learning/index.ts";
+import { cleanCell, nameKey, quoted } from "./cells.ts";
+import { ChunkDecoder } from "./chunk-decoder.ts";
+import { filledCount } from "./header.ts";
+import { SAMPLE_LENGTH_MAX, SAMPLE_LINES } from "./layout.ts";
+import { findNewLayout, type NewFileOptions, type NewLayout, type Source } from "./new-layout.ts";
+import { binaryProblem, extraCellProblem, TOTAL, UNCLOSED_QUOTE } from "./read-table.ts";
+
+/** Without a bound, an unclosed quote would pull the rest of the file into one cell. */
+const RECORD_LENGTH_MAX = 10_000_000;
+const EXAMPLES_MAX = 5;
+
+export interface RowBatch {
+  /** As the file writes it; the training file's names if it has none. Empty until the first lines have been seen. */
+  readonly header: readonly string[];
+  /** The rows as they were written, each as wide as the header. */
+  readonly cells: readonly (readonly string[])[];
+  /** Row by row, one value for each column of the schema. */
+  readonly values: Float32Array;
+}
+
+export interface CellFinding {
+  readonly column: string;
+  /** Of cells. */
+  readonly count: number;
+  readonly firstLine: number;
+  /** The first few distinct ones. */
+  readonly examples: readonly string[];
+}
+
+export interface Findings {
+  readonly rows: number;
+  readonly missingColumns: readonly string[];
+  readonly unseenCategories: readonly CellFinding[];
+  readonly unreadableCells: readonly CellFinding[];
+  /** All of the above, and what was skipped or assumed, as sentences. */
+  readonly notes: readonly string[];
+}
+
+interface Row {
+  readonly cells: readonly string[];
+  readonly texts: readonly string[];
+  readonly line: number;
+}
+
+/** Call `push` for each chunk, then `end`, then `findings`. After an error, stop. */
+export class FrameReader {
+  readonly #schema: FrameSchema;
+  readonly #options: NewFileOptions;
+  readonly #decoder = new ChunkDecoder();
+  readonly #found = new Map<Source, { count: number; firstLine: number; examples: string[] }>();
+  #layout: NewLayout | undefined;
+  #header: readonly string[] = [];
+  #headerKeys: readonly string[] | undefined;
+  /** Text that is not yet a whole record. */
+  #pending = "";
+  #line = 1;
+  #records = 0;
+  #rows = 0;
+  /** A row that starts with "Total" is data only if more data follows it. */
+  #total: Row | undefined;
+  #skipped: { readonly firstLine: number; count: number } | undefined;
+
+  constructor(schema: FrameSchema, options: NewFileOptions = {}) {
+    this.#schema = schema;
+    this.#options = options;
+  }
+
+  /** The rows that this chunk completes. */
+  push(chunk: Uint8Array | string): Result<RowBatch> {
+    return this.#read(this.#decoder.decode(chunk, false), false);
+  }
+
+  /** The last rows. */
+  end(): Result<RowBatch> {
+    return this.#read(this.#decoder.decode(new Uint8Array(), true), true);
+  }
+
+  findings(): Findings {
+    const { sources = [], notes = [], skipped = 0 } = this.#layout ?? {};
+    const missingColumns = sources.filter(({ position }) => position < 0).map(({ name }) => name);
+    const found = sources.flatMap((source) => {
+      const finding = this.#found.get(source);
+      return finding === undefined ? [] : { source, finding: { column: source.name, ...finding } };
+    });
+    const findingsOf = (isCategory: boolean): readonly CellFinding[] =>
+      found
+        .filter(({ source }) => (source.expected === "category") === isCategory)
+        .map(({ finding }) => finding);
+    const { firstLine, count = 0 } = this.#skipped ?? {};
+    return {
+      rows: this.#rows,
+      missingColumns,
+      unseenCategories: findingsOf(true),
+      unreadableCells: findingsOf(false),
+      notes: [
+        missingColumns.length > 0 && `Missing columns, read as missing values: ${missingColumns.join(", ")}.`,
+        ...found.map(({ source, finding }) => findingNote(finding, source, this.#schema)),
+        skipped > 0 && `Skipped ${skipped === 1 ? "1 line" : `${skipped} lines`} above the table.`,
+        count > 0 &&
+          `Skipped as a comment or a footnote: line ${firstLine}${count > 1 ? ` and ${count - 1} more` : ""}.`,
+        this.#total !== undefined && `Skipped as a row of totals: line ${this.#total.line}.`,
+        ...notes,
+      ].filter((note) => note !== false),
+    };
+  }
+
+  #read(added: string, isLast: boolean): Result<RowBatch> {
+    this.#pending += added;
+    const text = this.#pending;
+    if (this.#layout === undefined) {
+      const isEnough =
+        isLast ||
+        text.length >= SAMPLE_LENGTH_MAX ||
+        text.split("\n", SAMPLE_LINES + 1).length > SAMPLE_LINES;
+      const problem = isEnough ? this.#settleLayout(text) : undefined;
+      if (problem !== undefined) return err(problem);
+    }
+    const layout = this.#layout;
+    if (layout === undefined) return ok({ header: [], cells: [], values: new Float32Array() });
+    const whole = isLast ? text : text.slice(0, text.lastIndexOf("\n") + 1);
+    const parser = new Papa.Parser({ delimiter: layout.delimiter, newline: "\n" });
+    const { data, errors, meta }: Papa.ParseResult<string[]> = parser.parse(whole, 0, !isLast);
+    this.#pending = text.slice(meta.cursor);
+    const hasQuotes = whole.includes('"');
+    const rows: Row[] = [];
+    for (const [index, cells] of data.entries()) {
+      if (errors[0]?.row === index) return err(`line ${this.#line}: ${UNCLOSED_QUOTE}`);
+      const problem = this.#add({ cells, texts: cells.map(cleanCell), line: this.#line }, layout, rows);
+      if (problem !== undefined) return err(problem);
+      this.#line += hasQuotes ? cells.join("").split("\n").length : 1;
+    }
+    if (this.#pending.length > RECORD_LENGTH_MAX)
+      return err(`line ${this.#line} has more than ${RECORD_LENGTH_MAX} characters, or ${UNCLOSED_QUOTE}`);
+    return ok(this.#batchOf(rows, layout));
+  }
+
+  #settleLayout(text: string): string | undefined {
+    const problem = binaryProblem(text) ?? (text.trim() === "" ? "the file is empty" : undefined);
+    const layout = problem === undefined ? findNewLayout(text, this.#schema, this.#options) : err(problem);
+    if (!layout.ok) return layout.error;
+    const { header, names } = layout.value;
+    this.#layout = layout.value;
+    this.#header = header?.slice(0, names.length) ?? names;
+    this.#headerKeys = header?.map(nameKey);
+    return undefined;
+  }
+
+  /** Returns what is wrong with the record. */
+  #add(row: Row, layout: NewLayout, rows: Row[]): string | undefined {
+    const { texts, line } = row;
+    const first = texts.find((text) => text !== "");
+    if (this.#records++ < layout.skipped || first === undefined) return undefined;
+    if (this.#headerKeys?.every((key, i) => nameKey(texts[i] ?? "") === key)) return undefined;
+    const problem = extraCellProblem(texts, layout.names.length, line);
+    if (problem !== undefined) return problem;
+    if (this.#isRemark(texts, first, layout)) {
+      this.#skipped ??= { firstLine: line, count: 0 };
+      this.#skipped.count++;
+      return undefined;
+    }
+    if (this.#total !== undefined) rows.push(this.#total);
+    this.#total = TOTAL.test(first) && !this.#isValue(first, texts.indexOf(first), layout) ? row : undefined;
+    if (this.#total === undefined) rows.push(row);
+    return undefined;
+  }
+
+  /** Unlike training, this keeps a row with a single value, unless it is text that its column cannot hold. */
+  #isRemark(texts: readonly string[], first: string, layout: NewLayout): boolean {
+    const isShort = texts.length < layout.names.length;
+    if (isShort && first.startsWith("# ")) return true;
+    if (layout.names.length === 1 || texts[1] || filledCount(texts) > 1) return false;
+    return (
+      (isShort || (texts[0] === first && /\p{L}.*[\s:]/u.test(first))) && !this.#isValue(first, 0, layout)
+    );
+  }
+
+  #isValue(text: string, at: number, { sources }: NewLayout): boolean {
+    const source = sources.find(({ position }) => position === at);
+    return source?.read(text, new Float32Array(this.#schema.columns.length), 0) === true;
+  }
+
+  #batchOf(rows: readonly Row[], { sources }: NewLayout): RowBatch {
+    const [header, width] = [this.#header, this.#schema.columns.length];
+    const values = new Float32Array(rows.length * width);
+    for (const [index, { texts, line }] of rows.entries())
+      for (const source of sources) {
+        const text = source.position < 0 ? "" : (texts[source.position] ?? "");
+        if (!source.read(text, values, index * width)) this.#record(source, text, line);
+      }
+    this.#rows += rows.length;
+    const cells = rows.map((row) =>
+      row.cells.length === header.length ? row.cells : header.map((_, i) => row.cells[i] ?? ""),
+    );
+    return { header, cells, values };
+  }
+
+  #record(source: Source, text: string, line: number): void {
+    const finding = this.#found.get(source) ?? { count: 0, firstLine: line, examples: [] };
+    this.#found.set(source, finding);
+    finding.count++;
+    if (finding.examples.length < EXAMPLES_MAX && !finding.examples.includes(text))
+      finding.examples.push(text);
+  }
+}
+
+function findingNote(
+  { column, count, firstLine, examples }: CellFinding,
+  { expected }: Source,
+  schema: FrameSchema,
+): string {
+  const hasOther = schema.columns.some(
+    (rule) => rule.source === column && rule.kind === "category" && rule.hasOther,
+  );
+  const what =
+    expected !== "category"
+      ? `Unreadable ${expected}s in ${column}, read as missing`
+      : hasOther
+        ? `Unseen or rare categories in ${column}, read as one`
+        : `Unseen categories in ${column}, read as missing`;
+  const cells =
+    count === 1 ? `1 cell, in line ${firstLine}` : `${count} cells, the first in line ${firstLine}`;
+  return `${what}: ${examples.map(quoted).join(", ")} (${cells}).`;
+}

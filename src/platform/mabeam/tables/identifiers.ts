@@ -1,0 +1,68 @@
+/** Tells identifiers from counts and prices, by a column's name and by how rarely its values repeat. */
+
+import type { Column } from "./column.ts";
+
+const ID_WORD = /^(ids?|uu?id|guid|identifier|pk|idx|rowid|rownames?|unnamed)$/;
+/** These also name measurements, as in `heat index`, so they count only at the end and with hardly any repeats. */
+const WEAK_WORD = /^(index|key|no|nr|num|number|code|row|serial|ref|sku)$|(number|nummer|id)$/;
+const ENDS_LIKE_ID =
+  /(paid|valid|acid|liquid|fluid|solid|humid|lipid|hybrid|rapid|oid)$|^(max|min|high|low|last)?(bid|aid|grid|mid|kid|lid)$|^covid$/;
+const MEASUREMENT =
+  /^(year|yr|month|week|day|hour|minute|second|time|age|price|cost|amount|count|total|quantity|qty|size|score|rank|weight|height|length|temperature|paid|x|y|t)s?$/;
+
+const DISTINCT_MIN = 8;
+/** Without a telling name, fewer rows can be all different by chance. */
+const UNNAMED_ROWS_MIN = 30;
+const FEW_REPEATS_SHARE = 0.9;
+
+/** `customerID2` is `customer`, `id`. */
+function wordsOf(name: string): readonly string[] {
+  return name
+    .replace(/(\p{Ll})(\p{Lu})|(\p{Lu})(\p{Lu}\p{Ll}{2})/gu, "$1$3 $2$4")
+    .toLowerCase()
+    .split(/\P{L}+/u)
+    .filter((word) => word !== "");
+}
+
+/** An `identifier` names a row; a `code`, such as a shop's id, names a group of rows and is a category. */
+export function roleOf(column: Column, numberAt: (row: number) => number): "identifier" | "code" | undefined {
+  const words = wordsOf(column.name);
+  const last = words.at(-1) ?? "";
+  const isMeasurement = words.some((word) => MEASUREMENT.test(word));
+  const isNamed = ID_WORD.test(last) || (ID_WORD.test(words[0] ?? "") && !isMeasurement);
+  const isWeaklyNamed = WEAK_WORD.test(last) && !ENDS_LIKE_ID.test(last) && !isMeasurement;
+  const range = wholeRangeOf(column.length, numberAt);
+  if (range === undefined) return undefined;
+  const { present, span } = range;
+  // Row numbers fill their range, also after shuffling or sampling. Counts that fill their range repeat.
+  const mayBeRowNumbers = !isMeasurement && span >= FEW_REPEATS_SHARE * present && span <= 2 * present;
+  if (!isNamed && !isWeaklyNamed && !mayBeRowNumbers) return undefined;
+  const distinct = distinctCount(column.length, numberAt);
+  if (isNamed) return distinct >= DISTINCT_MIN && 2 * distinct >= present ? "identifier" : "code";
+  if (distinct < DISTINCT_MIN || distinct < FEW_REPEATS_SHARE * present) return undefined;
+  if (isWeaklyNamed) return "identifier";
+  const isUnlikely = present >= UNNAMED_ROWS_MIN && distinct >= 0.97 * present;
+  return isUnlikely || (distinct === span && range.lowest <= 1) ? "identifier" : undefined;
+}
+
+/** Undefined if a value is not whole. */
+function wholeRangeOf(length: number, numberAt: (row: number) => number) {
+  let [present, lowest, highest] = [0, Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
+  for (let row = 0; row < length; row++) {
+    const value = numberAt(row);
+    if (Number.isNaN(value)) continue;
+    if (!Number.isInteger(value)) return undefined;
+    present++;
+    lowest = Math.min(lowest, value);
+    highest = Math.max(highest, value);
+  }
+  return { present, lowest, span: highest - lowest + 1 };
+}
+
+function distinctCount(length: number, numberAt: (row: number) => number): number {
+  const sorted = new Float64Array(length).map((_, row) => numberAt(row)).sort();
+  return sorted.reduce(
+    (count, value, i) => count + Number(!Number.isNaN(value) && value !== sorted[i - 1]),
+    0,
+  );
+}

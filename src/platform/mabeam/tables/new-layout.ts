@@ -1,0 +1,140 @@
+/** Finds a model's columns in the first lines of a new file, and how that file writes numbers and dates. */
+
+import { err, ok, type Result } from "../../../engine/base/index.ts";
+import type { FrameSchema } from "../learning/index.ts";
+import { CELL, nameKey, quoted, readCell } from "./cells.ts";
+import { listNames } from "./column-types.ts";
+import { orderOf, orderText } from "./dates.ts";
+import { filledCount } from "./header.ts";
+import { DELIMITERS, distinctNames, findLayout, type Layout, sampleOf, splitSample } from "./layout.ts";
+import { splitQuantity } from "./quantities.ts";
+import { type Conventions, type SourceReader, sourceReader } from "./source-reader.ts";
+import type { Decimal } from "./values.ts";
+
+type Records = readonly (readonly string[])[];
+
+/** A header stands within so many records. */
+const TITLES_MAX = 50;
+
+export interface NewFileOptions {
+  /** `auto`, `yes` or `no`. */
+  readonly header?: string;
+  /** `auto`, `point` or `comma`. */
+  readonly decimal?: string;
+}
+
+export interface Source extends SourceReader {
+  readonly name: string;
+  /** In a record; −1 if the file lacks it. */
+  readonly position: number;
+}
+
+export interface NewLayout extends Layout {
+  readonly sources: readonly Source[];
+  readonly notes: readonly string[];
+}
+
+interface Sampled extends Layout {
+  /** The first rows. */
+  readonly rows: Records;
+  readonly isByPosition: boolean;
+}
+
+export function findNewLayout(text: string, schema: FrameSchema, options: NewFileOptions): Result<NewLayout> {
+  const { header = "auto" } = options;
+  const sample = sampleOf(text);
+  const used = [...new Set(schema.columns.map(({ source }) => source))];
+  const named = header === "no" ? undefined : byName(sample, schema, used);
+  // A single match may be a category that is spelled like a column.
+  const isCertain = named !== undefined && (named.matches > 1 || header === "yes");
+  const layout = isCertain ? named : (byPosition(sample, schema, used, header) ?? named);
+  const keys = layout?.names.map(nameKey) ?? [];
+  if (layout === undefined || !used.some((name) => keys.includes(nameKey(name))))
+    return err(
+      `found none of the model's columns, which are ${listNames(used)}. Name them in a header, or give the ${schema.fileColumns.length} columns of the training file in its order, with or without the target (--no-header)`,
+    );
+  const notes = layout.isByPosition ? ["The columns are taken in the order of the training file."] : [];
+  const cellsOf = (name: string): readonly string[] =>
+    layout.rows.map((cells) => cells[keys.indexOf(nameKey(name))] ?? "");
+  const ruleOf = (name: string) => schema.columns.find(({ source }) => source === name);
+  const ofFile = decimalShownBy(used.filter((name) => ruleOf(name)?.kind === "number").flatMap(cellsOf));
+  const chosen = options.decimal === "point" || options.decimal === "comma" ? options.decimal : undefined;
+  const sources = used.map((name): Source => {
+    const [rule, cells] = [ruleOf(name), cellsOf(name)];
+    let shown: Conventions = { decimal: chosen ?? decimalShownBy(cells) ?? ofFile };
+    if (rule?.kind === "date") {
+      const { order, doubtful } = orderOf(cells);
+      shown = order !== "unknown" && (doubtful === undefined || rule.order === "unknown") ? { order } : {};
+      if (doubtful !== undefined && rule.order === "unknown")
+        notes.push(
+          `${name} does not show what ${quoted(doubtful)} means, and is read with ${orderText(order)}.`,
+        );
+    }
+    return { name, position: keys.indexOf(nameKey(name)), ...sourceReader(schema, name, shown) };
+  });
+  const { delimiter, skipped, names } = layout;
+  return ok({ delimiter, skipped, header: layout.header, names, sources, notes });
+}
+
+/** The record that names most of the training file's columns. A file of one column keeps that file's delimiter. */
+function byName(
+  sample: string,
+  schema: FrameSchema,
+  used: readonly string[],
+): (Sampled & { readonly matches: number }) | undefined {
+  const known = new Set([...schema.fileColumns, ...used].map(nameKey));
+  let best: ReturnType<typeof byName>;
+  for (const delimiter of new Set([schema.delimiter, ...DELIMITERS])) {
+    const { records } = splitSample(sample, delimiter);
+    for (const [skipped, header] of records.slice(0, TITLES_MAX).entries()) {
+      const matches = new Set(header.map(nameKey).filter((key) => known.has(key))).size;
+      if (matches <= (best?.matches ?? 0)) continue;
+      const [names, rows] = [distinctNames(header), records.slice(skipped + 1)];
+      best = { delimiter, skipped, header, names, rows, matches, isByPosition: false };
+    }
+  }
+  return best;
+}
+
+/** The training file's columns, or those without the target, or only those in use: whichever reads the first rows best. */
+function byPosition(
+  sample: string,
+  schema: FrameSchema,
+  used: readonly string[],
+  hasHeader: string,
+): Sampled | undefined {
+  const { fileColumns, target } = schema;
+  const { delimiter, skipped } = findLayout(sample, "no") ?? { delimiter: schema.delimiter, skipped: 0 };
+  const records = splitSample(sample, delimiter).records.slice(skipped);
+  const first = records[0] ?? [];
+  const filled = Math.max(...records.map((cells) => cells.findLastIndex((cell) => cell !== "") + 1));
+  const readers = new Map(used.map((name) => [name, sourceReader(schema, name)]));
+  const scratch = new Float32Array(schema.columns.length);
+  const fitOf = (names: readonly string[], rows: Records): number => {
+    const results = rows.flatMap((cells) =>
+      names.flatMap((name, i) => (cells[i] ? (readers.get(name)?.read(cells[i], scratch, 0) ?? []) : [])),
+    );
+    return results.filter((isRead) => isRead).length / Math.max(1, results.length);
+  };
+  const [names] =
+    [
+      fileColumns,
+      fileColumns.filter((name) => name !== target),
+      fileColumns.filter((name) => readers.has(name)),
+    ]
+      .filter(({ length }) => length >= filled && length <= first.length)
+      .map((one) => [one, fitOf(one, records)] as const)
+      .filter(([, fit]) => fit > 0.5 || hasHeader === "no")
+      .sort((a, b) => b[1] - a[1] || b[0].length - a[0].length)[0] ?? [];
+  if (names === undefined || filledCount(first) === 0) return undefined;
+  const isRow = hasHeader === "auto" ? fitOf(names, [first]) >= 0.5 : hasHeader === "no";
+  // Other names than those of training mean other columns, unless training had no names.
+  if (!isRow && schema.hasHeader) return undefined;
+  return { delimiter, skipped, header: isRow ? null : first, names, rows: records, isByPosition: true };
+}
+
+function decimalShownBy(cells: readonly string[]): Decimal | undefined {
+  const kinds = new Set(cells.map((cell) => (splitQuantity(cell)?.cell ?? readCell(cell)).kind));
+  if (kinds.has(CELL.decimalPoint) === kinds.has(CELL.decimalComma)) return undefined;
+  return kinds.has(CELL.decimalPoint) ? "point" : "comma";
+}

@@ -1,0 +1,88 @@
+/** Finds rows with equal inputs. A copy of a training row among the test rows would reward memorising. */
+
+import type { Frame, FrameColumn } from "../learning/index.ts";
+
+/** Fewer distinct rows cannot fill three splits. */
+const GROUPS_MIN = 10;
+/** So many equal rows are a common case and not copies, if their targets differ or they are this share of the file. */
+const COMMON_ROWS_MIN = 10;
+const COMMON_SHARE = 0.1;
+const SAMPLE_ROWS = 5_000;
+
+export interface Repeats {
+  /** Rows whose inputs equal those of an earlier row. */
+  readonly count: number;
+  /** Those of them that are taken for copies. The others are equal by chance. */
+  readonly copies: number;
+  /** For each row, the first of its copies, or itself. */
+  readonly firstOf: Uint32Array;
+}
+
+export function findRepeats({ rows, columns, y }: Frame): Repeats {
+  const firstOf = firstEqualRows(rows, columns);
+  const sizes = new Uint32Array(rows);
+  const isMixed = new Uint8Array(rows);
+  for (let row = 0; row < rows; row++) {
+    const first = firstOf[row] as number;
+    sizes[first] = (sizes[first] as number) + 1;
+    if (y[row] !== y[first]) isMixed[first] = 1;
+  }
+  const groups = sizes.reduce((sum, size) => sum + Math.sign(size), 0);
+  // With inputs such as hour and weekday, new rows repeat old ones too; holding out whole combinations would test something else.
+  const isChance = groups < rows && (groups < GROUPS_MIN || hasFewCombinations(rows, columns));
+  let copies = 0;
+  for (let row = 0; row < rows; row++) {
+    const first = firstOf[row] as number;
+    const size = sizes[first] as number;
+    const isCommon = size >= COMMON_ROWS_MIN && (isMixed[first] === 1 || size > COMMON_SHARE * rows);
+    if (isChance || isCommon) firstOf[row] = row;
+    else if (first !== row) copies++;
+  }
+  return { count: rows - groups, copies, firstOf };
+}
+
+/** By a hash table with open addressing, which takes 20 bytes a row at most. */
+function firstEqualRows(rows: number, columns: readonly FrameColumn[]): Uint32Array {
+  const hashes = new Int32Array(rows);
+  for (const { values } of columns) {
+    const bits = new Int32Array(values.buffer, values.byteOffset, rows);
+    for (let row = 0; row < rows; row++) {
+      // Engines differ in the bits of NaN, and −0 equals 0.
+      const mixed = Math.imul(
+        (hashes[row] as number) ^ (values[row] ? (bits[row] as number) : 0),
+        0x85ebca6b,
+      );
+      hashes[row] = Math.imul(mixed ^ (mixed >>> 15), 0xc2b2ae35) + Number(values[row] === 0);
+    }
+  }
+  const shift = Math.clz32(2 * rows);
+  const slots = new Int32Array(1 << (32 - shift)).fill(-1);
+  const areEqual = (a: number, b: number): boolean =>
+    hashes[a] === hashes[b] &&
+    columns.every(({ values }) => values[a] === values[b] || Object.is(values[a], values[b]));
+  return new Uint32Array(rows).map((_, row) => {
+    let slot = Math.imul(hashes[row] as number, 0x9e3779b1) >>> shift;
+    while (slots[slot] !== -1 && !areEqual(slots[slot] as number, row)) slot = (slot + 1) % slots.length;
+    if (slots[slot] === -1) slots[slot] = row;
+    return slots[slot] as number;
+  });
+}
+
+/** Whether independent columns with these frequencies would give a row an equal, on average. */
+function hasFewCombinations(rows: number, columns: readonly FrameColumn[]): boolean {
+  const size = Math.min(rows, SAMPLE_ROWS);
+  let equals = rows - 1;
+  for (const { values } of columns) {
+    const counts = new Map<number, number>();
+    let pairs = 0;
+    for (let i = 0; i < size; i++) {
+      const value = values[Math.floor((i * rows) / size)] as number;
+      const earlier = counts.get(value) ?? 0;
+      pairs += earlier;
+      counts.set(value, earlier + 1);
+    }
+    equals *= (2 * pairs) / (size * (size - 1));
+    if (equals < 1) return false;
+  }
+  return true;
+}

@@ -1,0 +1,79 @@
+/** Reads the cells of one column of a new file into a row of a frame, by the rules that training settled. */
+
+import type { ColumnRule, DateOrder, FrameSchema } from "../learning/index.ts";
+import { CELL, categoryKey, isNumber, readCell } from "./cells.ts";
+import { partOf, readMoment } from "./dates.ts";
+import { readQuantity } from "./quantities.ts";
+import { type Decimal, numberOfCell, toSingle } from "./values.ts";
+
+export interface SourceReader {
+  readonly expected: ColumnRule["kind"];
+  /** Writes a clean cell into the row that starts at `at`. False if it is unreadable, or a category that is not listed. */
+  readonly read: (cell: string | number, values: Float32Array, at: number) => boolean;
+}
+
+/** What a new file shows of its own conventions. */
+export interface Conventions {
+  readonly decimal?: Decimal | undefined;
+  readonly order?: DateOrder | undefined;
+}
+
+type Placed<Kind> = Extract<ColumnRule, { kind: Kind }> & { readonly index: number };
+
+export function sourceReader(schema: FrameSchema, source: string, shown: Conventions = {}): SourceReader {
+  const rules = schema.columns.flatMap((rule, index) => (rule.source === source ? { ...rule, index } : []));
+  const first = rules[0] as (typeof rules)[number];
+  const decimal = shown.decimal ?? first.decimal;
+  if (first.kind === "number") return { expected: "number", read: numberCells(first, decimal) };
+  if (first.kind === "date") {
+    const parts = rules.filter((rule) => rule.kind === "date");
+    return { expected: "date", read: dateCells(parts, shown.order ?? first.order) };
+  }
+  const lists = rules.filter((rule) => rule.kind === "category");
+  return { expected: "category", read: categoryCells(lists, decimal) };
+}
+
+function numberCells({ index, unit = "" }: Placed<"number">, decimal: Decimal): SourceReader["read"] {
+  return (given, values, at) => {
+    if (typeof given === "number") {
+      values[at + index] = Number.isFinite(given) ? toSingle(given) : Number.NaN;
+      return true;
+    }
+    const plain = readCell(given);
+    const { kind, value } = (plain.kind === CELL.text && readQuantity(given, unit)) || plain;
+    values[at + index] = toSingle(numberOfCell(kind, value, decimal));
+    return kind !== CELL.text;
+  };
+}
+
+function dateCells(rules: readonly Placed<"date">[], order: DateOrder): SourceReader["read"] {
+  return (given, values, at) => {
+    const moment = readMoment(String(given), order);
+    for (const { index, part } of rules)
+      values[at + index] = moment === undefined ? Number.NaN : partOf(moment.days, moment.seconds, part);
+    return moment !== undefined || readCell(String(given)).kind < CELL.text;
+  };
+}
+
+function categoryCells(rules: readonly Placed<"category">[], decimal: Decimal): SourceReader["read"] {
+  const places = new Map<string | number, { readonly index: number; readonly value: number }>();
+  for (const { index, categories } of rules)
+    for (const [value, category] of categories.entries()) {
+      places.set(category, { index, value });
+      if (typeof category === "string") places.set(categoryKey(category), { index, value });
+    }
+  const keyOf = (text: string): string | number | undefined => {
+    const { kind, value } = readCell(text);
+    if (isNumber(kind)) return numberOfCell(kind, value, decimal);
+    return kind === CELL.text ? categoryKey(text) : undefined;
+  };
+  return (given, values, at) => {
+    const key = typeof given === "number" || places.has(given) ? given : keyOf(given);
+    for (const { index, categories, hasOther } of rules)
+      values[at + index] = hasOther && key !== undefined ? categories.length : Number.NaN;
+    if (key === undefined) return true;
+    const place = places.get(key);
+    if (place !== undefined) values[at + place.index] = place.value;
+    return place !== undefined;
+  };
+}
