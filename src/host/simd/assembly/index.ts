@@ -13,6 +13,7 @@ import { forward } from "./forward";
 import { softmaxLoss } from "./loss";
 import { batch, DOUBLE, gradient, INTEGER, length, velocity, weights } from "./places";
 
+export { addRows, drainCells, placeBins, placeHistogram } from "./histogram";
 export { predicted } from "./loss";
 export { batch, length, reserve, velocity, weights } from "./places";
 
