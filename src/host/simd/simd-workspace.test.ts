@@ -11,7 +11,7 @@ let code: SimdCode;
 beforeAll(async () => {
   const simd = await instantiate();
   if (simd === undefined) throw new Error("this engine has no SIMD");
-  code = simd;
+  code = simd.instance.exports as unknown as SimdCode;
 });
 
 function simdTraceOf(problem: Problem): readonly string[] {
