@@ -3,6 +3,8 @@
  * probabilities in one data frame, and does not read cells as our CSV reader does.
  */
 
+import { FORMATS_MODULE } from "./mlflow-formats.ts";
+
 export const LOADER_MODULE = "mabeam_loader";
 export const CELLS_MODULE = "mabeam_cells";
 
@@ -64,6 +66,8 @@ import unicodedata
 import warnings
 from decimal import Decimal
 
+from ${FORMATS_MODULE} import order_of, read_date_part, split_quantity
+
 SPACES = "\t\n\v\f\r \xa0\u1680\u2028\u2029\u202f\u205f\u3000\ufeff" + "".join(map(chr, range(0x2000, 0x200B)))
 MISSING = re.compile(
     r"|none|n\.?/?a\.?|<na>|-?nan|nat|null|nil|missing|\\n|[?.]|[-–—]+|[+-]?inf(inity)?"
@@ -81,8 +85,9 @@ MAGNITUDE_MAX = 1e100
 
 def read_inputs(rules, names, columns):
     """Returns the values of each model input, and the positions of rows that are not data. A missing cell is None."""
-    by_key = _columns_by_key(rules, names, columns)
-    absent = [name for name in rules if _name_key(name) not in by_key]
+    sources = {name: rule.get("date", {}).get("source", name) for name, rule in rules.items()}
+    by_key = _columns_by_key(set(sources.values()), names, columns)
+    absent = list(dict.fromkeys(source for source in sources.values() if _name_key(source) not in by_key))
     if absent:
         raise ValueError(
             f"the data lacks the columns {absent}; it has {names[:20]}. "
@@ -90,20 +95,42 @@ def read_inputs(rules, names, columns):
         )
     inputs, not_data = {}, set()
     for name, rule in rules.items():
-        cells = by_key[_name_key(name)]
+        cells = by_key[_name_key(sources[name])]
         _check_thousands(name, rule, cells)
-        read = {cell: read_cell(cell, rule.get("decimal")) for cell in set(cells)}
-        if not rule["isText"] and "categories" not in rule and not rule.get("textIsMissing"):
-            for row, cell in enumerate(cells):
-                if isinstance(read[cell], str):
-                    if _is_data(names, [column[row] for column in columns]):
-                        raise ValueError(f"column {name!r} needs numbers; row {row} has {cell!r}")
-                    not_data.add(row)
+        read = _read_column(rule, cells)
+        if not rule["isText"] and "categories" not in rule:
+            not_data |= _check_text(sources[name], rule, [read[cell] for cell in cells], names, columns)
         inputs[name] = _category_input(name, rule, cells, read) if rule["isText"] else _number_input(name, rule, cells, read)
     return inputs, sorted(not_data)
 
 
-def read_cell(cell, decimal):
+def _read_column(rule, cells):
+    """What each distinct cell means. A cell that its column cannot hold stays a text."""
+    distinct = dict.fromkeys(cells)
+    if "date" not in rule:
+        return {cell: read_cell(cell, rule.get("decimal"), rule.get("unit")) for cell in distinct}
+    # pandas reads 20240131 as a number, and as a float in a column with gaps.
+    written = lambda cell: str(int(cell)) if isinstance(cell, float) and cell.is_integer() else _clean(str(cell))
+    texts = {cell: written(cell) for cell in distinct if read_cell(cell, None) is not None}
+    order = order_of(texts.values(), rule["date"]["order"])
+    parts = {cell: read_date_part(text, order, rule["date"]["part"]) for cell, text in texts.items()}
+    return {cell: texts.get(cell) if parts.get(cell) is None else parts[cell] for cell in distinct}
+
+
+def _check_text(name, rule, values, names, columns):
+    """Returns the rows that are not data. Other text is refused, unless training read it as missing."""
+    rows = [row for row, value in enumerate(values) if isinstance(value, str)]
+    unreadable = [row for row in rows if _is_data(names, [column[row] for column in columns])]
+    if unreadable:
+        first = unreadable[0]
+        problem = f"column {name!r} needs {'dates' if 'date' in rule else 'numbers'}; row {first} has {values[first]!r}"
+        if not rule.get("textIsMissing"):
+            raise ValueError(problem)
+        warnings.warn(f"{problem}, which is read as missing ({len(unreadable)} in all)")
+    return set(rows) - set(unreadable)
+
+
+def read_cell(cell, decimal, unit=None):
     """Returns a number, a text without its padding, or None for a missing value."""
     if cell is None:
         return None
@@ -114,7 +141,12 @@ def read_cell(cell, decimal):
         return text
     if MISSING.fullmatch(text):
         return None
-    number = _read_number(text, "," if decimal == "comma" else ".")
+    separator = "," if decimal == "comma" else "."
+    number = _read_number(text, separator)
+    if math.isnan(number) and unit is not None and (quantity := split_quantity(text, unit)):
+        number = _read_number(quantity[0], separator)
+        # 1.1 × 10⁶ is 1100000.0000000002 in binary.
+        number = number if quantity[1] == 1 else float(f"{number * quantity[1]:.15g}")
     return number if abs(number) <= MAGNITUDE_MAX else text
 
 
@@ -188,12 +220,12 @@ def _is_data(names, row):
     return not (is_header or is_footnote or texts[0].startswith("# ") or TOTAL.fullmatch(texts[0]))
 
 
-def _columns_by_key(rules, names, columns):
+def _columns_by_key(used, names, columns):
     """Names the columns as training did. pandas has its own names for those with no name or a repeated one."""
     by_key = {}
     for index, (given, cells) in enumerate(zip(names, columns)):
         name = _clean(str(given))
-        if name not in rules:
+        if name not in used:
             if re.sub(r"\.\d+$", "", str(given)) in names[:index]:
                 name = _clean(re.sub(r"\.\d+$", "", str(given)))
             if given == index or name == f"Unnamed: {index}" or not _name_key(name):

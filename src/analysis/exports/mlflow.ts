@@ -1,5 +1,6 @@
 /** An MLflow model folder around an ONNX file, with the `onnx` and `python_function` flavors. */
 
+import { FORMATS, FORMATS_MODULE } from "./mlflow-formats.ts";
 import { CELLS, CELLS_MODULE, LOADER, LOADER_MODULE } from "./mlflow-loader.ts";
 import { type Bytes, utf8 } from "./protobuf.ts";
 
@@ -37,6 +38,7 @@ export function mlflowFiles(
     "model.onnx": onnx,
     [`code/${LOADER_MODULE}.py`]: utf8(LOADER),
     [`code/${CELLS_MODULE}.py`]: utf8(CELLS),
+    [`code/${FORMATS_MODULE}.py`]: utf8(FORMATS),
     "requirements.txt": lines(...REQUIREMENTS),
     "python_env.yaml": lines(
       `python: "${PYTHON_VERSION}"`,

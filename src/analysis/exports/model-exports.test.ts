@@ -5,9 +5,11 @@ import fc from "fast-check";
 import { InferenceSession, Tensor } from "onnxruntime-web";
 import { loadPyodide } from "pyodide";
 import { beforeAll, describe, expect, test } from "vitest";
+import { extendedProbesOf, formattedTables } from "../../dev/testkit/formatted-tables.ts";
 import { type MessyTable, messyTables, type Probe, probeOf } from "../../dev/testkit/messy-tables.ts";
 import { runOnnx } from "../../dev/testkit/onnx-oracle.ts";
 import { type Frame, frameJson, readCsv, wholeFloat } from "../../dev/testkit/pandas-frame.ts";
+import { FORMATS, FORMATS_MODULE } from "./mlflow-formats.ts";
 import { CELLS } from "./mlflow-loader.ts";
 
 const CALL = `
@@ -23,7 +25,9 @@ call`;
 
 let callFunction: (text: string) => string;
 beforeAll(async () => {
-  callFunction = (await loadPyodide()).runPython(CELLS + CALL);
+  const python = await loadPyodide();
+  python.FS.writeFile(`${FORMATS_MODULE}.py`, FORMATS);
+  callFunction = python.runPython(CELLS + CALL);
 });
 
 interface Loaded {
@@ -84,6 +88,40 @@ test("generated tables are encoded as in training, by the loader and by the grap
   // Each run compiles the model three times, so it gets a share of the usual number.
   const numRuns = Math.ceil((fc.readConfigureGlobal().numRuns ?? 100) / 4);
   await fc.assert(property, { numRuns, maxSkipsPerRun: 1 });
+});
+
+test.each([
+  ["dates, units and long tails", formattedTables, ["network", "frame"], 8],
+  ["categories and numbers in any spelling", messyTables, ["frame"], 12],
+])("with extended preprocessing, %s are read as in training", async (_, tables, kinds, share) => {
+  const property = fc.asyncProperty(tables, async (table) => {
+    const probes = extendedProbesOf(table);
+    fc.pre(probes !== undefined);
+    for (const probe of kinds.map((kind) => probes[kind])) {
+      const { inputs } = await load(probe, readCsv(table.csv, table.delimiter));
+      expect(await encode(probe, inputs)).toEqual(probe.features);
+    }
+  });
+  await fc.assert(property, { numRuns: Math.ceil((fc.readConfigureGlobal().numRuns ?? 100) / share) });
+});
+
+test("the loader reads a frame's new rows as `predict` does, and warns of what it cannot read", async () => {
+  const lines = Array.from({ length: 40 }, (_, row) => `03/${10 + (row % 19)}/2024,${row % 7},${row}`);
+  const table = { csv: ["day,price,row", ...lines].join("\n"), delimiter: ",", types: "", decimal: "auto" };
+  const probe = extendedProbesOf(table).frame;
+  const { inputs, warnings } = await load(
+    probe,
+    readCsv("price,day\n1.5k,25/03/2024\nask,04/03/2024\n2,soon"),
+  );
+  expect(inputs).toMatchObject({
+    "day: day": [25, 4, null],
+    "day: weekday": [0, 0, null],
+    price: [1_500, null, 2],
+  });
+  expect([...new Set(warnings)]).toEqual([
+    "column 'day' needs dates; row 2 has 'soon', which is read as missing (1 in all)",
+    "column 'price' needs numbers; row 1 has 'ask', which is read as missing (1 in all)",
+  ]);
 });
 
 test("the stand-in for pandas gives the frame that pandas gave", () => {

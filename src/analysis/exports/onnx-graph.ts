@@ -1,23 +1,31 @@
 /** Builds an ONNX file node by node. The field numbers are those of `onnx.proto`. */
 
-import { type Bytes, bytesField, concat, integerField, textField } from "./protobuf.ts";
+import { type Bytes, bytesField, concat, integerField, packedField, textField } from "./protobuf.ts";
 
 export const TYPE = { float: 1, int64: 7, string: 8, double: 11 } as const;
 export type ElementType = (typeof TYPE)[keyof typeof TYPE];
 export type NumberType = Exclude<ElementType, typeof TYPE.string>;
 
-type Attribute = number | string;
+type Attribute =
+  | number
+  | string
+  | { readonly integers: readonly number[] }
+  | { readonly texts: readonly string[] }
+  | { readonly doubles: readonly number[] };
 type Attributes = Readonly<Record<string, Attribute>>;
 
 /** The older opset runs in more runtimes; `RegexFullMatch` needs the newer one. The other operators are the same in both. */
 const VERSIONS = { plain: { ir: 8, opset: 13 }, withRegex: { ir: 9, opset: 20 } } as const;
-const ATTRIBUTE_TYPE = { int: 2, string: 3 } as const;
+const ATTRIBUTE_TYPE = { int: 2, string: 3, tensor: 4, ints: 7, strings: 8 } as const;
+/** The first version whose trees have thresholds and leaves in double precision. */
+const ML = { domain: "ai.onnx.ml", opset: 3, operators: ["TreeEnsembleRegressor"] };
 
 /** Every method that adds a value returns its name. Inputs come first, so that they keep the names they ask for. */
 export class OnnxGraph {
   readonly #names = new Set<string>();
   readonly #fields: Bytes[] = [];
   #usesRegex = false;
+  #usesMl = false;
 
   /** `dimensions` follow the batch dimension. */
   input(name: string, type: ElementType, dimensions: readonly number[] = []): string {
@@ -65,6 +73,7 @@ export class OnnxGraph {
       textField(6, description),
       bytesField(7, textField(2, "model"), concat(this.#fields)),
       bytesField(8, textField(1, ""), integerField(2, opset)),
+      ...(this.#usesMl ? [bytesField(8, textField(1, ML.domain), integerField(2, ML.opset))] : []),
       ...Object.entries(metadata).map(([key, value]) =>
         bytesField(14, textField(1, key), textField(2, value)),
       ),
@@ -92,6 +101,8 @@ export class OnnxGraph {
     attributes: Attributes,
   ): void {
     this.#usesRegex ||= operator === "RegexFullMatch";
+    const isMl = ML.operators.includes(operator);
+    this.#usesMl ||= isMl;
     const node = [
       ...inputs.map((input) => textField(1, input)),
       ...outputs.map((output) => textField(2, output)),
@@ -99,15 +110,36 @@ export class OnnxGraph {
       ...Object.entries(attributes).map(([name, value]) =>
         bytesField(5, textField(1, name), attribute(value)),
       ),
+      ...(isMl ? [textField(7, ML.domain)] : []),
     ];
     this.#fields.push(bytesField(1, concat(node)));
   }
 }
 
+export function scalar(graph: OnnxGraph, value: number, type: NumberType = TYPE.double): string {
+  return graph.numbers(type, [value], []);
+}
+
+export function secondAxis(graph: OnnxGraph): string {
+  return graph.numbers(TYPE.int64, [1]);
+}
+
 function attribute(value: Attribute): Bytes {
-  if (typeof value === "number")
-    return concat([integerField(3, value), integerField(20, ATTRIBUTE_TYPE.int)]);
-  return concat([textField(4, value), integerField(20, ATTRIBUTE_TYPE.string)]);
+  const typed = (type: keyof typeof ATTRIBUTE_TYPE, field: Bytes): Bytes =>
+    concat([field, integerField(20, ATTRIBUTE_TYPE[type])]);
+  if (typeof value === "number") return typed("int", integerField(3, value));
+  if (typeof value === "string") return typed("string", textField(4, value));
+  if ("integers" in value) return typed("ints", packedField(8, value.integers));
+  if ("texts" in value) {
+    // A large ensemble repeats a few words a million times.
+    const fields = new Map([...new Set(value.texts)].map((text) => [text, textField(9, text)]));
+    return typed("strings", concat(value.texts.map((text) => fields.get(text) as Bytes)));
+  }
+  const data = bytesField(9, littleEndian(TYPE.double, value.doubles));
+  return typed(
+    "tensor",
+    bytesField(5, integerField(1, value.doubles.length), integerField(2, TYPE.double), data),
+  );
 }
 
 function valueInfo(name: string, type: ElementType, dimensions: readonly number[]): Bytes {

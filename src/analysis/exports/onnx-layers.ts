@@ -6,7 +6,8 @@ import type {
   Layer,
   NeighboursLayer,
 } from "../../platform/mabeam/learning/index.ts";
-import { type NumberType, type OnnxGraph, TYPE } from "./onnx-graph.ts";
+import { addAdditive, addBoosted } from "./onnx-boosting.ts";
+import { type NumberType, type OnnxGraph, scalar, secondAxis, TYPE } from "./onnx-graph.ts";
 
 /** Only dense layers may be in single precision. */
 export function addLayer(graph: OnnxGraph, values: string, layer: Layer, type: NumberType): string {
@@ -28,6 +29,10 @@ export function addLayer(graph: OnnxGraph, values: string, layer: Layer, type: N
       return graph.node("Cast", [graph.node("Cast", [values], { to: TYPE.float })], { to: type });
     case "forest":
       return addForest(graph, values, layer);
+    case "boosted":
+      return addBoosted(graph, values, layer);
+    case "additive":
+      return addAdditive(graph, values, layer);
     case "neighbours":
       return addNeighbours(graph, values, layer);
   }
@@ -124,12 +129,4 @@ function meanOfRows(graph: OnnxGraph, table: string, indices: string, count: num
     keepdims: 0,
   });
   return graph.node("Div", [sums, scalar(graph, count)]);
-}
-
-export function scalar(graph: OnnxGraph, value: number, type: NumberType = TYPE.double): string {
-  return graph.numbers(type, [value], []);
-}
-
-export function secondAxis(graph: OnnxGraph): string {
-  return graph.numbers(TYPE.int64, [1]);
 }

@@ -34,6 +34,16 @@ export function integerField(field: number, value: number): Bytes {
   return Uint8Array.from([...varint(8 * field + VARINT), ...varint(value)]);
 }
 
+/** A repeated field of integers that are not negative. */
+export function packedField(field: number, values: readonly number[]): Bytes {
+  const bytes: number[] = [];
+  for (let rest of values) {
+    for (; rest >= 0x80; rest = Math.floor(rest / 0x80)) bytes.push((rest % 0x80) | 0x80);
+    bytes.push(rest);
+  }
+  return bytesField(field, Uint8Array.from(bytes));
+}
+
 /** Also an embedded message, given as its fields. */
 export function bytesField(field: number, ...parts: readonly Uint8Array[]): Bytes {
   const body = concat(parts);

@@ -53,7 +53,7 @@ export const DATA_PARAMETERS: readonly ParameterSpec[] = [
   },
 ];
 
-export interface LearningTask {
+export interface LearningTask extends Pick<TableTask, "frameTask" | "heldOutFrameRows"> {
   /** The prefix of its datasets' names. */
   readonly name: string;
   readonly train: Dataset;

@@ -11,6 +11,7 @@ export type { Histograms } from "./histograms.ts";
 export { addHistograms, histogramRows } from "./histograms.ts";
 export type { Hyperparameters } from "./hyperparameters.ts";
 export { DEFAULT_HYPERPARAMETERS } from "./hyperparameters.ts";
+export { boostedLayerOf } from "./layer.ts";
 export type { LossSums } from "./loss.ts";
 export { addLosses, bestRounds, meanLoss, shouldStop } from "./loss.ts";
 export type { BoostedModel, Tree } from "./model.ts";

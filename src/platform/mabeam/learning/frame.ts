@@ -78,7 +78,7 @@ export interface FrameTask {
   ): Result<{ readonly features: Float32Array; readonly warnings: readonly string[] }>;
   /** The values of `columns` in a row of the frame, as `readRow` takes them. */
   rawRow(row: number): readonly RawValue[];
-  /** For exports: one for each of the `categories` of `schema.columns[column]`. Undefined for a column without text. */
+  /** For exports: one for each of the `categories` of `schema.columns[column]`, then one for a missing value. Undefined without text. */
   patternsOf(column: number): readonly CategoryPattern[] | undefined;
 }
 

@@ -20,7 +20,15 @@ export type {
 export { frameOfDataset } from "./frame.ts";
 export { pushOf, withPushes } from "./gradient.ts";
 export { applyLayers, flopsOfLayers } from "./inference.ts";
-export type { DecisionTree, ForestLayer, Layer, NeighboursLayer } from "./layers.ts";
+export type {
+  AdditiveLayer,
+  BoostedLayer,
+  DecisionTree,
+  ForestLayer,
+  IntervalTree,
+  Layer,
+  NeighboursLayer,
+} from "./layers.ts";
 export { linearLayer } from "./layers.ts";
 export type { Model, ModelShape, PackedModel } from "./model.ts";
 export {

@@ -1,6 +1,15 @@
 /** Runs the layers of a trained model on one row, and says what that costs. */
 
-import type { DecisionTree, DenseLayer, ForestLayer, Layer, NeighboursLayer } from "./layers.ts";
+import type {
+  AdditiveLayer,
+  BoostedLayer,
+  DecisionTree,
+  DenseLayer,
+  ForestLayer,
+  IntervalTree,
+  Layer,
+  NeighboursLayer,
+} from "./layers.ts";
 
 /** The last layer's outputs. */
 export function applyLayers(layers: readonly Layer[], features: ArrayLike<number>): number[] {
@@ -20,6 +29,10 @@ function applyLayer(values: number[], layer: Layer): number[] {
       return applyForest(layer, values);
     case "neighbours":
       return applyNeighbours(layer, values);
+    case "boosted":
+      return applyBoosted(layer, values);
+    case "additive":
+      return applyAdditive(layer, values);
     case "with_squares":
       return [...values, ...values.map((value) => value * value)];
     case "round":
@@ -46,6 +59,33 @@ function applyForest({ trees, outputs }: ForestLayer, values: readonly number[])
     for (let i = 0; i < outputs; i++) means[i] = (means[i] as number) + (tree[i] as number) / trees.length;
   }
   return means;
+}
+
+function applyBoosted({ biases, trees }: BoostedLayer, values: readonly number[]): number[] {
+  const sums = [...biases];
+  for (let { output, root: node } of trees) {
+    while (typeof node !== "number") {
+      const value = values[node.column] as number;
+      let interval = 0;
+      while (value > (node.bounds[interval] as number)) interval++;
+      node = node.sides[Number.isNaN(value) ? node.missingSide : interval % 2] as IntervalTree;
+    }
+    sums[output] = (sums[output] as number) + node;
+  }
+  return sums;
+}
+
+function applyAdditive({ biases, terms }: AdditiveLayer, values: readonly number[]): number[] {
+  return biases.map((bias, output) =>
+    terms.reduce((sum, term, column) => {
+      const value = values[column] as number;
+      const isMissing = Number.isNaN(value);
+      if (term.kind === "category")
+        return sum + ((isMissing ? term.missing : term.weights[value])?.[output] ?? 0);
+      const centred = isMissing ? 0 : Math.max(term.low, Math.min(term.high, value)) - term.mean;
+      return sum + centred * (term.weights[output] ?? 0);
+    }, bias),
+  );
 }
 
 /** Of equally distant rows the earlier counts. */
@@ -86,6 +126,10 @@ function flopsOfLayer(layer: Layer): number {
       return layer.trees.reduce((sum, tree) => sum + lowestPathLength(tree) + 2 * layer.outputs, 0);
     case "neighbours":
       return 3 * layer.features.length;
+    case "boosted":
+      return layer.trees.reduce((sum, { root }) => sum + firstPathLength(root) + 1, 0);
+    case "additive":
+      return 2 * layer.terms.length * layer.biases.length;
     case "with_squares":
     case "round":
       return 0;
@@ -95,4 +139,8 @@ function flopsOfLayer(layer: Layer): number {
 /** One path stands for all, so that the estimate costs no more than a prediction. */
 function lowestPathLength(tree: DecisionTree): number {
   return "column" in tree ? 1 + lowestPathLength(tree.low) : 0;
+}
+
+function firstPathLength(tree: IntervalTree): number {
+  return typeof tree === "number" ? 0 : 1 + firstPathLength(tree.sides[0]);
 }

@@ -42,11 +42,53 @@ export interface NeighboursLayer {
   readonly outputs: Float64Array;
 }
 
+/**
+ * A leaf's value, or a split. Its ascending `bounds` cut the column into intervals that go to the two sides in turn, and a
+ * value that equals a bound is in the lower interval. A threshold is one bound, and a set of category indices needs several.
+ */
+export type IntervalTree =
+  | number
+  | {
+      readonly column: number;
+      readonly bounds: readonly number[];
+      readonly sides: readonly [IntervalTree, IntervalTree];
+      readonly missingSide: 0 | 1;
+    };
+
+/** Each tree adds its leaf to one output. An input may be NaN. */
+export interface BoostedLayer {
+  readonly kind: "boosted";
+  readonly biases: readonly number[];
+  readonly trees: readonly { readonly output: number; readonly root: IntervalTree }[];
+}
+
+/** Each input adds a term to the outputs, as in `scoring`'s linear model. An input may be NaN, and absent weights are 0. */
+export interface AdditiveLayer {
+  readonly kind: "additive";
+  readonly biases: readonly number[];
+  readonly terms: readonly (
+    | {
+        readonly kind: "number";
+        readonly mean: number;
+        readonly low: number;
+        readonly high: number;
+        readonly weights: readonly number[];
+      }
+    | {
+        readonly kind: "category";
+        readonly weights: readonly (readonly number[])[];
+        readonly missing: readonly number[];
+      }
+  )[];
+}
+
 export type Layer =
   | DenseLayer
   | RescaleLayer
   | ForestLayer
   | NeighboursLayer
+  | BoostedLayer
+  | AdditiveLayer
   /** The inputs, followed by their squares. */
   | { readonly kind: "with_squares" }
   /** Rounds to single precision, as a dataset does. A tree's or a neighbour's decision can depend on it. */

@@ -29,6 +29,8 @@ export interface TableTask {
   readonly preprocessing: Preprocessing;
   /** With extended preprocessing. The two datasets hold none of its test rows. */
   readonly frameTask?: FrameTask;
+  /** With a frame: its row for each row of `heldOut`. */
+  readonly heldOutFrameRows?: Uint32Array;
 }
 
 export interface TaskDescription {

@@ -5,6 +5,7 @@ import type { Node } from "../../../engine/kernel/index.ts";
 import { exp } from "../../../engine/numeric/index.ts";
 import type { Parameters, Resources } from "../../../engine/world/scenario.ts";
 import type { Target } from "./dataset.ts";
+import type { FrameTask } from "./frame.ts";
 import type { DenseLayer, Layer } from "./layers.ts";
 import { layoutOf, type ModelShape } from "./model.ts";
 import type { Preprocessing } from "./preprocessing.ts";
@@ -29,6 +30,8 @@ export interface Predictor {
   /** The last gives a score for each class, or the standardised value of a regression. */
   readonly layers: readonly Layer[];
   readonly classScores: ClassScores;
+  /** Present if the layers take a row of this frame instead. */
+  readonly frameTask?: FrameTask;
 }
 
 export interface TrainedModel extends Predictor {

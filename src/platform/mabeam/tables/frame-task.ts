@@ -65,7 +65,7 @@ export function buildFrameTask(selection: Selection): Result<FrameTask> {
     patternsOf(index) {
       const { input, rule } = built[index] as BuiltColumn;
       const hasText = rule.kind === "category" && input.column.words.length > 0;
-      return hasText ? patternsOf(input, rule.categories) : undefined;
+      return hasText ? patternsOf(input, [...rule.categories, null]) : undefined;
     },
   });
 }

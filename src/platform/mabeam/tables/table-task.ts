@@ -75,15 +75,17 @@ function extendedTask(selection: Selection): Result<TableTask> {
   if (!built.ok) return built;
   const { rows, labels, strata, seed } = selection;
   const source = createPrng("table order", seed);
+  const inTable = (frameRow: number): number => rows[frameRow] as number;
   const mixed = (split: Uint32Array): Uint32Array => {
-    const shuffled = shuffledIndices(split.length, source).map((i) => rows[split[i] as number] as number);
-    return interleave(groupBy(shuffled, strata.length, (row) => labels[row] as number));
+    const shuffled = shuffledIndices(split.length, source).map((i) => split[i] as number);
+    return interleave(groupBy(shuffled, strata.length, (row) => labels[inTable(row)] as number));
   };
   const frameTask = built.value;
-  const validation = mixed(frameTask.validation).subarray(0, VALIDATION_ROWS_MAX);
-  const task = encodeTask(selection, { train: mixed(frameTask.train), validation }, true);
+  const heldOutFrameRows = mixed(frameTask.validation).subarray(0, VALIDATION_ROWS_MAX);
+  const split = { train: mixed(frameTask.train).map(inTable), validation: heldOutFrameRows.map(inTable) };
+  const task = encodeTask(selection, split, true);
   const own = task.notes.map((note) => `For the network: ${note}`);
-  return ok({ ...task, notes: [...frameTask.notes, ...own], frameTask });
+  return ok({ ...task, notes: [...frameTask.notes, ...own], frameTask, heldOutFrameRows });
 }
 
 /** Its notes are only those of the encoding. */
