@@ -5,8 +5,7 @@ import type { Checker, WorldView } from "../../engine/world/checkers/checker.ts"
 import { SmallMap } from "../../engine/world/checkers/memory/small-map.ts";
 import { turnsOf } from "../../engine/world/checkers/turns.ts";
 import { watch } from "../../engine/world/checkers/watch.ts";
-import { readServerState } from "../../platform/cluster/index.ts";
-import { applyLayers } from "../../platform/mabeam/learning/index.ts";
+import { readServerState, taskOf } from "../../platform/cluster/index.ts";
 import type { Balancer } from "./model/balancer.ts";
 import { errorRate, lateShare, TOLERANCE } from "./model/canary-analysis.ts";
 import type { Gateway } from "./model/gateway.ts";
@@ -14,6 +13,7 @@ import { BALANCER, GATEWAY, MODEL_REGISTRY } from "./model/names.ts";
 import { type ModelVersion, type Registry, versionIn } from "./model/registry.ts";
 import { REGISTRY_ROW } from "./model/registry-server.ts";
 import { HANDLER_DEADLINE_US } from "./model/request-handler.ts";
+import { predictRow } from "./model/served-rows.ts";
 import { loadModel } from "./model/stored-model.ts";
 
 /** Undefined where there is nothing to compare, true where all is well, and otherwise what is wrong. */
@@ -58,9 +58,9 @@ const predictionMatches: Checker = {
     const { version, outputs, batchSize } = lastAnswer.inference;
     const model = versionIn(registry, version);
     if (model === undefined) return undefined;
-    const { layers } = loadModel(node, model);
+    const predictor = loadModel(node, model);
     const isRight = lastAnswer.rows.every((row, i) =>
-      applyLayers(layers, row).every((value, k) => value === outputs[i]?.[k]),
+      predictRow(taskOf(node), predictor, row).every((value, k) => value === outputs[i]?.[k]),
     );
     return (
       isRight ||

@@ -22,6 +22,7 @@ import { type Asked, errorResponse, inferenceResponse, parseRequest, type Respon
 import { localRegistry, submitCommand } from "./registry-server.ts";
 import { type Inference, type Rows, VERSION_NOT_LOADED } from "./replica.ts";
 import { type Attempt, HANDLER_DEADLINE_US, REQUEST_HANDLER, type Route } from "./request-handler.ts";
+import { validationRow } from "./served-rows.ts";
 
 export const WINDOW_US = 1_000_000;
 
@@ -84,10 +85,9 @@ export function createGateway(config: GatewayConfig): Module {
 
 function handle(ctx: Context, message: Term, state: Gateway, config: GatewayConfig): Gateway {
   if (isTagged(message, "sample")) {
-    const { features, featureCount } = config.task.heldOut;
     const row = message[1] as number;
     const origin = message.length > 2 ? { row, balancer: message.slice(2) as [Pid, number] } : { row };
-    return dispatch(ctx, state, origin, [features.slice(row * featureCount, (row + 1) * featureCount)]);
+    return dispatch(ctx, state, origin, [validationRow(config.task, row)]);
   }
   if (isTagged(message, "infer")) {
     const [, client, exchange, body] = message as Term as readonly [string, Pid, number, string];

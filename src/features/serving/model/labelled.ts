@@ -27,6 +27,7 @@ import {
   trainOnRows,
 } from "../../../platform/mabeam/learning/index.ts";
 import { parseRequest, requestBody } from "./protocol.ts";
+import { networkInputs } from "./served-rows.ts";
 
 export type Labelled = {
   readonly features: Float32Array;
@@ -58,7 +59,7 @@ export function parseLabelled(ctx: Context, request: string, label: string): Res
   if (problem !== undefined) return err(problem);
   const parsed = parseRequest(requestBody(request, ""), task);
   if (!parsed.ok) return parsed;
-  const [features, ...others] = parsed.value.rows;
+  const [features, ...others] = parsed.value.rows.map((row) => networkInputs(task, row));
   if (features === undefined || others.length > 0) return err("a label belongs to exactly one row");
   const target = targetOf(task, label);
   return target.ok ? ok({ features, label, target: target.value }) : target;

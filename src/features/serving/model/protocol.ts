@@ -4,10 +4,11 @@ import * as v from "valibot";
 import { err, ok, type Result } from "../../../engine/base/index.ts";
 import { quoted } from "../../../engine/world/faults/tokens.ts";
 import type { LearningTask } from "../../../platform/cluster/index.ts";
-import { MAGNITUDE_MAX, PIXEL_MAX, type Preprocessing } from "../../../platform/mabeam/learning/index.ts";
+import { PIXEL_MAX, type Preprocessing } from "../../../platform/mabeam/learning/index.ts";
 import { type Element, isElement, isSupported, whyNotOfType } from "./datatypes.ts";
 import { largestOf, probabilitiesOf } from "./measurement.ts";
 import type { Inference, Rows } from "./replica.ts";
+import { encodeRow, requestColumns } from "./served-rows.ts";
 
 const PIXELS = "pixels";
 const ROWS_MAX = 16;
@@ -83,7 +84,7 @@ export function parseRequest(body: string, task: LearningTask): Result<Encoded &
     return err(
       'the request needs "inputs", an array of tensors, or a number, text, boolean or null for each column',
     );
-  const names = task.preprocessing?.columns.map(({ name }) => name) ?? [PIXELS];
+  const names = requestColumns(task) ?? [PIXELS];
   const tensors = new Map<string, Tensor>();
   for (const input of request.inputs) {
     const tensor = parseTensor(input, names);
@@ -98,7 +99,7 @@ export function parseRequest(body: string, task: LearningTask): Result<Encoded &
     );
   const ordered = names.map((name) => tensors.get(name) as Tensor);
   const encoded = task.preprocessing
-    ? encodeColumns(ordered, task.preprocessing)
+    ? encodeColumns(ordered, task.preprocessing, task)
     : encodePixels(ordered[0] as Tensor, task.heldOut.featureCount);
   if (!encoded.ok) return encoded;
   const outputs = parseOutputs(request["outputs"] ?? [], task);
@@ -158,7 +159,11 @@ function encodePixels({ shape, data }: Tensor, width: number): Result<Encoded> {
   return ok({ rows, warnings: [] });
 }
 
-function encodeColumns(tensors: readonly Tensor[], preprocessing: Preprocessing): Result<Encoded> {
+function encodeColumns(
+  tensors: readonly Tensor[],
+  preprocessing: Preprocessing,
+  task: LearningTask,
+): Result<Encoded> {
   const count = tensors[0]?.shape[0] ?? 0;
   if (count > ROWS_MAX) return tooManyRows(count);
   const uneven = tensors.find(({ shape, data }) => shape[0] !== count || data.length !== count);
@@ -167,23 +172,12 @@ function encodeColumns(tensors: readonly Tensor[], preprocessing: Preprocessing)
   const [rows, warnings]: [Float32Array[], string[]] = [[], []];
   for (let row = 0; row < count; row++) {
     const values = tensors.map(({ data }) => data[row] ?? null);
-    const encoded = preprocessing.encodeRow(values);
+    const encoded = encodeRow(preprocessing, task, values);
     if (!encoded.ok) return encoded;
     rows.push(encoded.value.features);
-    warnings.push(...encoded.value.warnings, ...outliersIn(values, preprocessing));
+    warnings.push(...encoded.value.warnings);
   }
   return ok({ rows, warnings: [...new Set(warnings)] });
-}
-
-/** Such a number is clipped, so the model answers with a confidence that it has no basis for. */
-function outliersIn(values: readonly unknown[], { columns, clip }: Preprocessing): string[] {
-  return columns.flatMap((column, index) => {
-    const value = values[index];
-    if (column.kind !== "number" || typeof value !== "number") return [];
-    if (Math.abs(value - column.mean) <= clip * column.deviation || Math.abs(value) > MAGNITUDE_MAX)
-      return [];
-    return `${quoted(column.name)} is far outside the training data, over ${clip} standard deviations from its mean`;
-  });
 }
 
 export function errorResponse(status: number, error: string): Response {

@@ -5,8 +5,8 @@
 
 import { type Context, isTagged, type Module, type Term } from "../../../engine/kernel/index.ts";
 import { defineServer, type From, noreply, reply, replyTo, started } from "../../../engine/otp/index.ts";
+import { taskOf } from "../../../platform/cluster/index.ts";
 import {
-  applyLayers,
   type ClassScores,
   flopsOfLayers,
   virtualDurationUs,
@@ -14,6 +14,7 @@ import {
 import { MIXES_UP_BATCH } from "./names.ts";
 import { versionIn } from "./registry.ts";
 import { localRegistry } from "./registry-server.ts";
+import { predictRow } from "./served-rows.ts";
 import { loadModel } from "./stored-model.ts";
 
 /** Stands for what a real server spends on a batch of any size: dispatch, and copying to an accelerator. */
@@ -104,8 +105,9 @@ function startBatch(ctx: Context, state: Replica, version: number, config: Repli
     for (const { from } of batch) replyTo(ctx, from as From, ["error", VERSION_NOT_LOADED]);
     return schedule(ctx, { ...state, queue, timer: null }, config);
   }
-  const { layers, classScores } = loadModel(ctx, model);
-  const results = batch.map(({ rows }) => rows.map((row) => applyLayers(layers, row)));
+  const predictor = loadModel(ctx, model);
+  const { layers, classScores } = predictor;
+  const results = batch.map(({ rows }) => rows.map((row) => predictRow(taskOf(ctx), predictor, row)));
   if (ctx.hasDefect(MIXES_UP_BATCH)) results.reverse();
   const shared = {
     version,

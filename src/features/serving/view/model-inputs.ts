@@ -3,6 +3,7 @@
 import type { LearningTask } from "../../../platform/cluster/index.ts";
 import { PIXEL_MAX, type RawValue } from "../../../platform/mabeam/learning/index.ts";
 import { classesOf } from "../model/labelled.ts";
+import { requestColumns, validationValues } from "../model/served-rows.ts";
 
 const EXAMPLES = 20;
 
@@ -27,21 +28,24 @@ export function describeInputs(task: LearningTask): ModelInputs {
   const { name, heldOut, preprocessing } = task;
   const { target, rows, features, featureCount, labels, targets } = heldOut;
   const classes = classesOf(task);
-  const fields = preprocessing?.columns.map((column) => ({
-    name: column.name,
-    isNumber: column.kind === "number" || column.patterns === undefined,
-    choices:
-      column.kind === "number" || column.hasOther
-        ? null
-        : column.categories.flatMap((one) => (one === null ? [] : String(one))),
-  }));
+  const fields = requestColumns(task)?.map((source): InputField => {
+    // Only a date has no input of its own name.
+    const column = preprocessing?.columns.find((one) => one.name === source && one.date === undefined);
+    if (column?.kind !== "category") return { name: source, isNumber: column !== undefined, choices: null };
+    const choices = column.categories.flatMap((one) => (one === null ? [] : String(one)));
+    return {
+      name: source,
+      isNumber: column.patterns === undefined,
+      choices: column.hasOther ? null : choices,
+    };
+  });
   const count = Math.min(EXAMPLES, rows);
   const examples = Array.from({ length: count }, (_, index) => {
     const row = Math.floor((index * rows) / count);
     const pixels = features.subarray(row * featureCount, (row + 1) * featureCount);
     const value = target?.kind === "regression" ? target.mean + (targets?.[row] ?? 0) * target.deviation : 0;
     return {
-      values: preprocessing?.validationRow(row) ?? Array.from(pixels, (pixel) => pixel * PIXEL_MAX),
+      values: validationValues(task, row) ?? Array.from(pixels, (pixel) => pixel * PIXEL_MAX),
       actual: classes[labels[row] ?? 0] ?? String(Number(value.toPrecision(6))),
     };
   });
