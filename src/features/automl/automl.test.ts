@@ -6,9 +6,15 @@ import { openOnTable } from "../../dev/testkit/sim/run-on-table.ts";
 import { ok } from "../../engine/base/index.ts";
 import { scriptOf } from "../../engine/world/fault-script.ts";
 import { giveInput } from "../../engine/world/give-input.ts";
+import { taskOf } from "../../platform/cluster/index.ts";
+import { readRounds } from "../../platform/mabeam/rounds/index.ts";
 import { readTableTask } from "../../platform/mabeam/tables/index.ts";
 import { platformPreset } from "../platform/index.ts";
 import { FEATURE } from "./feature.ts";
+import { AUTOML } from "./model/names.ts";
+import { fitPipeline, fullSplitOf, measure } from "./model/pipeline.ts";
+import { resultsOf } from "./model/search.ts";
+import { getSplit } from "./model/splits.ts";
 import { summarizeSearch } from "./readings.ts";
 import { SEEDED_BUGS } from "./seeded-bugs.ts";
 
@@ -46,6 +52,30 @@ test.each([
   const search = at(openOnTable("automl", { ...QUICK, target }), 4);
   expect(search.metric).toBe(metric);
   expect(search.testScore).toBeGreaterThan(least);
+});
+
+test("gradient boosting is a family only on request, learns from every training row, and is served", () => {
+  const lines = Array.from({ length: 3_000 }, (_, row) => {
+    const [hour, load] = [row % 24, (37 * row) % 101];
+    return `${hour},${load},${(hour % 8 === 1 ? 300 : 0) + 2 * load + (row % 7)}`;
+  });
+  const csv = ["hour,load,riders", ...lines].join("\n");
+  const given = { ...QUICK, target: "riders", types: "hour:number", rounds: 2, trialEveryTasks: 0 };
+  const proposals = ({ rounds }) => JSON.stringify(rounds);
+  expect(proposals(at(openOnTable("automl", given, { csv }), 3))).not.toContain("boosting");
+  const run = openOnTable("automl", { ...given, boostingFamily: true, with: "serving" }, { csv });
+  const { best, testScore } = at(run, 8);
+  expect(best.pipeline).toContain("gradient boosting");
+  expect(testScore).toBeGreaterThan(0.95);
+  const { nodes, scenario } = run.world;
+  const task = taskOf(nodes[0]);
+  const [{ pipeline }] = resultsOf(readRounds(nodes, AUTOML).agreed.value);
+  const rows = getSplit(nodes[0], fullSplitOf(pipeline));
+  expect([rows.rows, getSplit(nodes[0], "train").rows]).toEqual([task.train.rows, 2_000]);
+  expect(measure(pipeline, rows, task.heldOut).score).toBe(best.validationScore);
+  const served = scenario.trainedModel(nodes, run.world).value;
+  expect(served.source).toContain(best.pipeline);
+  expect(served.layers).toEqual(fitPipeline(pipeline, rows, task.heldOut).layers());
 });
 
 test("other test rows change the test score and nothing before it", () => {

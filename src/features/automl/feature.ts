@@ -17,14 +17,22 @@ import { manifest } from "./manifest.ts";
 import { searchProtocol } from "./model/coordinator.ts";
 import { AUTOML, ROUNDS_MAX, SELECTIONS, type Selection, STRATEGIES, type Strategy } from "./model/names.ts";
 import { searchRole } from "./model/role.ts";
-import { HELD_OUT_ROWS_MIN, reserveTestRows, splitName, splitsIn } from "./model/splits.ts";
+import {
+  BOOSTING_ROWS,
+  boostingRowsOf,
+  HELD_OUT_ROWS_MIN,
+  reserveTestRows,
+  splitName,
+  splitsIn,
+} from "./model/splits.ts";
 import { readBestScore, summarizeSearch } from "./readings.ts";
 import { en } from "./text/en.ts";
 import { bestPipelineSource, readBestPipeline } from "./trained-model.ts";
 
 function cluster({ parameters, task }: PlatformSetup): ClusterExtension {
-  const { selection, rounds, phaseMs, searchStrategy, randomBaseline, holdTest } = parameters;
-  const splits = splitsIn(task);
+  const { selection, rounds, phaseMs, searchStrategy, randomBaseline, holdTest, boostingFamily } = parameters;
+  const hasBoosting = boostingFamily === true;
+  const splits = { ...splitsIn(task), ...(hasBoosting && { [BOOSTING_ROWS]: boostingRowsOf(task.train) }) };
   const protocol = searchProtocol(
     { selection: selection as Selection, rounds: Number(rounds), ...(holdTest === true && { test: "held" }) },
     Number(phaseMs),
@@ -37,7 +45,11 @@ function cluster({ parameters, task }: PlatformSetup): ClusterExtension {
     children: () => [coordinatorChild(AUTOML)],
     services: [{ name: AUTOML, dependsOn: [CONSENSUS] }],
     machines: [roundMachine(protocol)],
-    role: searchRole({ strategy: searchStrategy as Strategy, hasBaseline: randomBaseline === true }),
+    role: searchRole({
+      strategy: searchStrategy as Strategy,
+      hasBaseline: randomBaseline === true,
+      hasBoosting,
+    }),
   };
 }
 
@@ -57,11 +69,13 @@ export const FEATURE: PlatformFeature = {
     { name: "searchStrategy", title: "Search strategy", initial: "mixed", choices: STRATEGIES },
     { name: "randomBaseline", title: "Also run random search, for comparison", initial: false },
     { name: "holdTest", title: "Use the test rows only on request", initial: false },
+    { name: "boostingFamily", title: "Also try gradient boosting", initial: false },
   ],
+  unhashedParameters: ["boostingFamily"],
   campaignParameters: { rounds: 3, phaseMs: 700 },
   check: whyTooSmall,
   reserveRows: reserveTestRows,
-  hooks: ({ task }) => [MODEL_SOURCES.add(bestPipelineSource(splitsIn(task).train))],
+  hooks: ({ task }) => [MODEL_SOURCES.add(bestPipelineSource(task))],
   cluster,
   checkers: CHECKERS,
   actions: ACTIONS,

@@ -18,7 +18,14 @@ export const manifest = {
       defaultSpeed: 2,
       opensWith: "pipelines",
       provides: ["platform"],
-      preset: { searchStrategy: "evolution", randomBaseline: true, holdTest: true, rounds: 1, phaseMs: 400 },
+      preset: {
+        searchStrategy: "evolution",
+        randomBaseline: true,
+        holdTest: true,
+        boostingFamily: true,
+        rounds: 1,
+        phaseMs: 400,
+      },
     },
   ],
   pages: [

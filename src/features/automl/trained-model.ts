@@ -2,7 +2,7 @@
 
 import { err, ok } from "../../engine/base/index.ts";
 import type { Node } from "../../engine/kernel/index.ts";
-import { type ModelSource, taskOf } from "../../platform/cluster/index.ts";
+import { type LearningTask, type ModelSource, taskOf } from "../../platform/cluster/index.ts";
 import {
   type Dataset,
   metricOf,
@@ -13,9 +13,9 @@ import {
 import { type Agreed, readRounds } from "../../platform/mabeam/rounds/index.ts";
 import { manifest } from "./manifest.ts";
 import { AUTOML } from "./model/names.ts";
-import { describePipeline, FAMILIES, fitPipeline, type Pipeline } from "./model/pipeline.ts";
+import { describePipeline, FAMILIES, fitPipeline, fullSplitOf, type Pipeline } from "./model/pipeline.ts";
 import { type Result, resultsOf, type Search } from "./model/search.ts";
-import { getSplit } from "./model/splits.ts";
+import { boostingRowsOf, getSplit, splitsIn } from "./model/splits.ts";
 
 function labelOf({ round, pipeline }: Result): string {
   return `round ${round}: ${describePipeline(pipeline)}`;
@@ -32,7 +32,7 @@ export const readBestPipeline: ReadTrainedModel = (nodes) => {
   const best = search && resultsOf(search)[0];
   if (search === undefined || best === undefined)
     return err("the search has not trained a pipeline yet; export at a later time");
-  const train = getSplit(nodes[0] as Node, "train");
+  const train = getSplit(nodes[0] as Node, fullSplitOf(best.pipeline));
   const metric = metricOf(train);
   return ok({
     source: labelOf(best),
@@ -47,9 +47,11 @@ export const readBestPipeline: ReadTrainedModel = (nodes) => {
 };
 
 /** The artifact is the pipeline, which each server fits again: a fitted forest or k-NN model is too large for the Raft log. */
-export function bestPipelineSource(train: Dataset): ModelSource<Agreed<Search>, Pipeline> {
+export function bestPipelineSource(task: LearningTask): ModelSource<Agreed<Search>, Pipeline> {
   // `fitted` is pure, so remembering its results changes no run.
   const loaded = new WeakMap<Pipeline, Predictor>();
+  const rowsFor = (pipeline: Pipeline): Dataset =>
+    fullSplitOf(pipeline) === "train" ? splitsIn(task).train : boostingRowsOf(task.train);
   return {
     id: manifest.id,
     machine: AUTOML,
@@ -58,7 +60,7 @@ export function bestPipelineSource(train: Dataset): ModelSource<Agreed<Search>, 
       return best && { label: labelOf(best), score: best.score, artifact: best.pipeline };
     },
     load(pipeline) {
-      const predictor = loaded.get(pipeline) ?? fitted(pipeline, train);
+      const predictor = loaded.get(pipeline) ?? fitted(pipeline, rowsFor(pipeline));
       loaded.set(pipeline, predictor);
       return predictor;
     },

@@ -7,7 +7,7 @@
 import type { Context } from "../../../engine/kernel/index.ts";
 import type { Answer, RoundProtocol } from "../../../platform/mabeam/rounds/index.ts";
 import { AUTOML, SELECTS_FIRST } from "./names.ts";
-import { describePipeline, measure, type Pipeline } from "./pipeline.ts";
+import { describePipeline, fullSplitOf, measure, type Pipeline } from "./pipeline.ts";
 import { JOB_SECONDS_MAX } from "./role.ts";
 import {
   bestRandomOf,
@@ -201,7 +201,7 @@ function tested(ctx: Context, search: Search): Search | undefined {
   const [best] = resultsOf(search);
   const random = bestRandomOf(search);
   const scoreOf = (pipeline: Pipeline): number =>
-    measure(pipeline, getSplit(ctx, "train"), getSplit(ctx, "test")).score;
+    measure(pipeline, getSplit(ctx, fullSplitOf(pipeline)), getSplit(ctx, "test")).score;
   const compared = random && { randomTestScore: scoreOf(random.pipeline) };
   return best && { ...search, phase: "done", testScore: scoreOf(best.pipeline), ...compared };
 }

@@ -16,6 +16,7 @@ const SETTINGS = {
   neural_network: { hidden: 16, rate: 0.03, epochs: 12 },
   knn: { k: 3 },
   naive_bayes: { smoothing: 0.1 },
+  boosting: { trees: 100, depth: 4, rate: 0.2 },
 };
 
 function pipelineOf(family, more = {}) {
@@ -74,7 +75,7 @@ test("ridge fits a line exactly, and only the other families fit a curve", () =>
   expect(scoreOn(([a, b]) => 2 * a - b + 1, "ridge")).toBeGreaterThan(0.999);
   const curve = ([a]) => 3 * a * a;
   expect(scoreOn(curve, "ridge")).toBeLessThan(0.1);
-  for (const family of ["knn", "extra_trees", "neural_network"])
+  for (const family of ["knn", "extra_trees", "neural_network", "boosting"])
     expect(scoreOn(curve, family), family).toBeGreaterThan(0.85);
 });
 

@@ -4,6 +4,7 @@ import { createPrng } from "../../../engine/base/index.ts";
 import type { Dataset, Layer } from "../../../platform/mabeam/learning/index.ts";
 import { extraTrees } from "./families/extra-trees.ts";
 import type { Family, Prediction } from "./families/family.ts";
+import { gradientBoosting } from "./families/gradient-boosting.ts";
 import { naiveBayes } from "./families/naive-bayes.ts";
 import { nearestNeighbours } from "./families/nearest-neighbours.ts";
 import { neuralNetwork } from "./families/neural-network.ts";
@@ -15,7 +16,7 @@ import {
   fitStandardScaler,
   type Transform,
 } from "./preprocessing.ts";
-import { countTestRows, type Rows } from "./splits.ts";
+import { BOOSTING_ROWS, countTestRows, type Rows } from "./splits.ts";
 
 const BY_NAME = {
   ridge,
@@ -23,6 +24,7 @@ const BY_NAME = {
   neural_network: neuralNetwork,
   knn: nearestNeighbours,
   naive_bayes: naiveBayes,
+  boosting: gradientBoosting,
 };
 export type FamilyName = keyof typeof BY_NAME;
 export const FAMILIES: Readonly<Record<FamilyName, Family>> = BY_NAME;
@@ -65,6 +67,11 @@ export function describePipeline({
     ...(reduction === "none" ? [] : [`${reduction} ${keepPercent}%`]),
     `${FAMILIES[family].title} (${settings.join(", ")})`,
   ].join(" → ");
+}
+
+/** The split that a full fit of the pipeline learns from. */
+export function fullSplitOf({ family }: Pipeline): "train" | typeof BOOSTING_ROWS {
+  return family === "boosting" ? BOOSTING_ROWS : "train";
 }
 
 /** A pure function of its arguments, so the final test refits exactly the model that was validated. */

@@ -28,20 +28,20 @@ const WEAK_PIPELINE: Pipeline = {
 
 interface Proposer {
   readonly index: number;
-  readonly isRegression: boolean;
+  readonly families: readonly FamilyName[];
   readonly strategy: Strategy;
   /** The round whose pipeline a user wants varied. */
   readonly parentRound?: number | undefined;
 }
 
-function familiesFor(isRegression: boolean): readonly FamilyName[] {
+export function familiesFor(isRegression: boolean, hasBoosting: boolean): readonly FamilyName[] {
   return (Object.keys(FAMILIES) as FamilyName[]).filter(
-    (name) => !(isRegression && FAMILIES[name].isClassifierOnly),
+    (name) => !(isRegression && FAMILIES[name].isClassifierOnly) && (hasBoosting || name !== "boosting"),
   );
 }
 
-export function randomPipeline(isRegression: boolean, source: UniformSource): Pipeline {
-  return drawn(anyOf(familiesFor(isRegression), source), source);
+export function randomPipeline(families: readonly FamilyName[], source: UniformSource): Pipeline {
+  return drawn(anyOf(families, source), source);
 }
 
 /** Never a pipeline that has been trained, unless it finds no other. */
@@ -50,7 +50,7 @@ export function choosePipeline(
   agent: Proposer,
   source: UniformSource,
 ): Pick<Proposal, "pipeline" | "parentRound"> {
-  const families = familiesFor(agent.isRegression);
+  const { families } = agent;
   // Agents take turns, so that the first round already covers the families.
   const family = families[(agent.index + search.rounds.length) % families.length] as FamilyName;
   const results = resultsOf(search);

@@ -11,8 +11,8 @@ import {
 } from "../../../platform/cluster/index.ts";
 import { type Agreed, heldAnswer, requestIn, sendIfAnswer } from "../../../platform/mabeam/rounds/index.ts";
 import { AUTOML, SCALER_SEES_TEST, type Strategy, VALIDATES_ON_TEST } from "./names.ts";
-import { type Measurement, measure, type Pipeline } from "./pipeline.ts";
-import { choosePipeline, randomPipeline } from "./proposer.ts";
+import { fullSplitOf, type Measurement, measure, type Pipeline } from "./pipeline.ts";
+import { choosePipeline, familiesFor, randomPipeline } from "./proposer.ts";
 import {
   INITIAL_CREDITS,
   type Reply,
@@ -36,6 +36,7 @@ const LAST_REQUEST = roleState<string>("automlRequest");
 interface RoleOptions {
   readonly strategy: Strategy;
   readonly hasBaseline: boolean;
+  readonly hasBoosting: boolean;
 }
 
 export const searchRole = (options: RoleOptions): AgentRole => ({
@@ -72,7 +73,7 @@ function work(
   ctx: Context,
   { spec }: AgentState,
   { value: search, settings }: Agreed<Search, Settings>,
-  { strategy, hasBaseline }: RoleOptions,
+  { strategy, hasBaseline, hasBoosting }: RoleOptions,
 ): { reply: Reply; flops: number } {
   const seed = ctx.draw(`agent:${spec.id}`);
   const source = createPrng("automl", seed);
@@ -83,15 +84,17 @@ function work(
       source,
     );
   const [train, validation] = [rowsOf("train"), rowsOf("validation")];
-  const statistics = ctx.hasDefect(SCALER_SEES_TEST) ? joined(train, getSplit(ctx, "test")) : train;
-  const tryOut = ({ pipeline }: { readonly pipeline: Pipeline }): Measurement =>
-    measure(pipeline, train, validation, statistics);
-  const isRegression = train.targets !== undefined;
+  const tryOut = ({ pipeline }: { readonly pipeline: Pipeline }): Measurement => {
+    const rows = search.phase === "train" ? getSplit(ctx, fullSplitOf(pipeline)) : train;
+    const statistics = ctx.hasDefect(SCALER_SEES_TEST) ? joined(rows, getSplit(ctx, "test")) : rows;
+    return measure(pipeline, rows, validation, statistics);
+  };
+  const families = familiesFor(train.targets !== undefined, hasBoosting);
   // The baseline has its own random numbers and costs no virtual time, so it leaves the search as it is.
   const baseline = (count: number) => {
     if (!hasBaseline) return undefined;
     const own = createPrng("random search", seed);
-    const pipelines = Array.from({ length: count }, () => randomPipeline(isRegression, own));
+    const pipelines = Array.from({ length: count }, () => randomPipeline(families, own));
     return { draws: pipelines.map((pipeline) => ({ pipeline, estimate: tryOut({ pipeline }).score })) };
   };
   const round = search.rounds.at(-1);
@@ -112,7 +115,7 @@ function work(
   }
   const parentRound = requestedParent(search, settings);
   const served = parentRound !== undefined && { varyRequestUs: settings.varyRequestUs as number };
-  const chosen = choosePipeline(search, { index: spec.index, isRegression, strategy, parentRound }, source);
+  const chosen = choosePipeline(search, { index: spec.index, families, strategy, parentRound }, source);
   const { score: estimate, flops, testRowsRead } = tryOut(chosen);
   // The price is the second-highest bid, so an agent bids its estimate, as far as its credits go.
   const bid = Math.min(Math.round(100 * estimate), search.credits[spec.id] ?? INITIAL_CREDITS);

@@ -19,6 +19,10 @@ export type Split = "train" | "validation" | "test";
 
 /** Bounds the cost of a full fit. */
 const TRAIN_ROWS_MAX = 2_000;
+/** The same for gradient boosting, whose cost is linear in rows × inputs. */
+const BOOSTING_VALUES_MAX = 5_000_000;
+/** The name of the training rows of gradient boosting. Only a run with that family has them. */
+export const BOOSTING_ROWS = "boosting";
 /** Two for each half. */
 export const HELD_OUT_ROWS_MIN = 4;
 
@@ -49,16 +53,22 @@ export function splitsIn({ train, heldOut, reserved }: LearningTask): Readonly<R
   };
 }
 
-function trainingRowsOf(train: Dataset): Rows {
+function trainingRowsOf(train: Dataset, rowsMax = TRAIN_ROWS_MAX): Rows {
   const unmarked = { ...train, isTest: new Uint8Array(train.rows) };
-  return sampleOf(unmarked, TRAIN_ROWS_MAX, createPrng("automl training rows"));
+  return sampleOf(unmarked, rowsMax, createPrng("automl training rows"));
+}
+
+/** They include the rows of the other families, because both samples begin the same shuffle. */
+export function boostingRowsOf(train: Dataset): Rows {
+  const affordable = Math.floor(BOOSTING_VALUES_MAX / train.featureCount);
+  return trainingRowsOf(train, Math.max(TRAIN_ROWS_MAX, affordable));
 }
 
 export function splitName(split: string): string {
   return `automl/${split}`;
 }
 
-export function getSplit(ctx: Pick<Context, "code">, split: Split): Rows {
+export function getSplit(ctx: Pick<Context, "code">, split: Split | typeof BOOSTING_ROWS): Rows {
   return getDataset(ctx, splitName(split)) as Rows;
 }
 

@@ -79,6 +79,8 @@ export interface PlatformFeature extends FeatureSummary {
   /** Parts that several features share. Each runs once if any feature needs it, and is no feature that a user can choose. */
   readonly needs?: readonly PlatformFeature[];
   readonly parameters?: readonly ParameterSpec[];
+  /** Those of them that only its modules read. They stay out of the boot arguments, so adding one changes no hash. */
+  readonly unhashedParameters?: readonly string[];
   /** Initial values of the platform's parameters that it needs in order to work. What only suits a demonstration belongs in a preset. */
   readonly defaults?: Parameters;
   /** Other limits or titles for the platform's parameters, by name. */

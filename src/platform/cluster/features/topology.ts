@@ -16,9 +16,10 @@ export function composeTopology(
   presetScript: readonly InputRecord[],
 ): Topology {
   const extras = withExtraNode(features);
-  const files = features.flatMap(({ parameters = [] }) =>
-    parameters.filter(({ file }) => file !== undefined),
-  );
+  const unhashed = features.flatMap(({ parameters = [], unhashedParameters = [] }) => [
+    ...parameters.flatMap(({ name, file }) => (file === undefined ? [] : name)),
+    ...unhashedParameters,
+  ]);
   const each = <T>(
     parameters: Parameters,
     read: (feature: PlatformFeature, layout: FeatureLayout) => T | undefined,
@@ -35,7 +36,7 @@ export function composeTopology(
       const owner = extras[node - Number(parameters["nodes"])];
       if (owner?.extraNode) return owner.extraNode(layoutOf(owner, features, parameters));
       // Boot arguments are hashed, and a run must not depend on a file's name.
-      const hashed = Object.entries(parameters).filter(([name]) => files.every((spec) => spec.name !== name));
+      const hashed = Object.entries(parameters).filter(([name]) => !unhashed.includes(name));
       return features.reduce(
         (root, feature) => feature.boot?.(root, layoutOf(feature, features, parameters)) ?? root,
         base.boot(node, Object.fromEntries(hashed)),
