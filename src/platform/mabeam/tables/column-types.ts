@@ -1,19 +1,19 @@
 /** Detects each column's type, and applies the user's corrections and choice of target. */
 
 import { err, ok, type Result } from "../../../engine/base/index.ts";
-import type { DateOrder, TableSettings } from "../learning/index.ts";
+import type { TableSettings } from "../learning/index.ts";
 import { CELL, nameKey, quoted } from "./cells.ts";
 import type { Column } from "./column.ts";
-import { orderText } from "./dates.ts";
+import { extendType } from "./extended-types.ts";
 import { roleOf } from "./identifiers.ts";
 import type { Table } from "./read-table.ts";
-import { type Dates, datesOf, partName, quantitiesOf } from "./text-columns.ts";
-import { type Decimal, decimalOf, numberReader } from "./values.ts";
+import type { Dates } from "./text-columns.ts";
+import { type Decimal, decimalOf, distinctNumbers, numberReader } from "./values.ts";
 
 export type ColumnType = "number" | "category" | "ignore";
 
 /** A date is read as numbers, and its order may be given. */
-type Correction = ColumnType | "date" | "dmy" | "mdy";
+export type Correction = ColumnType | "date" | "dmy" | "mdy";
 
 const DATE_WORDS: readonly Correction[] = ["date", "dmy", "mdy"];
 const TYPE_WORDS: ReadonlyMap<string, ColumnType> = new Map([
@@ -64,10 +64,7 @@ export function typeColumns(table: Table, settings: TableSettings): Result<reado
       const correction = corrections.value.get(column);
       const isDate = correction === "date" || correction === "dmy" || correction === "mdy";
       const typed = typeColumn(column, context, isDate ? "number" : correction);
-      if (!isExtended || correction === "category" || correction === "ignore") return typed;
-      if (isDate) return asDates(typed, correction === "date" ? undefined : correction) ?? notDates(typed);
-      const isPlain = correction === "number" && column.words.length === 0;
-      return (isPlain ? typed : (asDates(typed) ?? asQuantities(typed, context, correction))) ?? typed;
+      return isExtended ? extendType(typed, correction, (one) => typeColumn(one, context, "number")) : typed;
     }),
   );
 }
@@ -97,62 +94,6 @@ function typeColumn(column: Column, context: Context, corrected: ColumnType | un
     problem,
     notes: [],
   };
-}
-
-function asDates(typed: TypedColumn, order?: DateOrder): TypedColumn | undefined {
-  const dates =
-    typed.isTarget || (typed.reason === "identifier" && typed.type === "ignore")
-      ? undefined
-      : datesOf(typed.column, order);
-  if (dates === undefined) return undefined;
-  const { name } = typed.column;
-  const { parts, hasDays, doubtful, unreadable, stray } = dates;
-  const other = dates.order === "dmy" ? "mdy" : "dmy";
-  const notes = [
-    `${name} is read as ${hasDays ? "a date" : "a time"}: ${parts.map((part) => partName(part, hasDays)).join(", ")}.`,
-    doubtful !== undefined &&
-      `${name} does not show what ${quoted(doubtful)} means, and is read with ${orderText(dates.order)}; --types ${nameKey(name)}:${other} reads it with ${orderText(other)}.`,
-    stray !== undefined && strayNote(name, unreadable, "dates", stray),
-  ].filter((note) => note !== false);
-  return {
-    ...typed,
-    detected: "number",
-    type: "number",
-    reason: undefined,
-    problem: undefined,
-    dates,
-    notes,
-  };
-}
-
-function notDates(typed: TypedColumn): TypedColumn {
-  const why = typed.isTarget
-    ? "is the target, which cannot be a date"
-    : "has too few dates that can be read and differ";
-  return { ...typed, problem: `column ${quoted(typed.column.name)} ${why}; set another type` };
-}
-
-function asQuantities(
-  given: TypedColumn,
-  context: Context,
-  corrected: "number" | undefined,
-): TypedColumn | undefined {
-  const quantities = quantitiesOf(given.column, corrected !== undefined);
-  if (quantities === undefined) return undefined;
-  const { column, unit } = quantities;
-  const typed = typeColumn(column, context, "number");
-  // Classes such as "36 months" keep their names.
-  if (typed.detected !== "number" && corrected === undefined) return undefined;
-  const stray = column.examples[CELL.text]?.text;
-  const notes = [
-    `${column.name} is read as ${unit === "" ? "an amount, with K for thousands and M for millions" : `a number in ${unit}`}.`,
-    ...(stray === undefined ? [] : [strayNote(column.name, column.count(CELL.text), "numbers", stray)]),
-  ];
-  return { ...typed, unit, notes };
-}
-
-function strayNote(name: string, count: number, kind: string, example: string): string {
-  return `Cells of ${name} that are not ${kind} count as missing: ${count}${example && `, such as ${quoted(example)}`}.`;
 }
 
 export function listNames(names: readonly string[]): string {
@@ -202,7 +143,7 @@ function numberCount(column: Column): number {
 function detect(
   column: Column,
   decimal: Decimal,
-  { isTarget, isExtended }: Context,
+  { table, isTarget, isExtended }: Context,
 ): { type: ColumnType; reason?: string } {
   const present = column.length - missingCount(column);
   const numbers = numberCount(column);
@@ -217,7 +158,9 @@ function detect(
   if (present === 0) return { type: "ignore", reason: "empty" };
   if (values === 1 && present === column.length) return { type: "ignore", reason: "constant" };
   if (isNumeric) {
-    const role = isExtended ? roleOf(column, numberAt) : isIdentifier(column, numberAt) && "identifier";
+    const role = isExtended
+      ? roleOf(column, numberAt, table.hasHeader)
+      : isIdentifier(column, numberAt) && "identifier";
     if (role === "identifier") return { type: "ignore", reason: role };
     return { type: role === "code" ? "category" : "number" };
   }
@@ -232,15 +175,6 @@ function areWordsFrequent({ kinds, values, words, length }: Column): boolean {
   let listed = 0;
   for (let row = 0; row < length; row++) if (kinds[row] === CELL.text && values[row] !== -1) listed++;
   return listed >= CATEGORY_ROWS_MIN * words.length;
-}
-
-function distinctNumbers(column: Column, numberAt: (row: number) => number, sizeMax: number): Set<number> {
-  const distinct = new Set<number>();
-  for (let row = 0; row < column.length && distinct.size < sizeMax; row++) {
-    const value = numberAt(row);
-    if (!Number.isNaN(value)) distinct.add(value);
-  }
-  return distinct;
 }
 
 /** The rule of basic preprocessing: row numbers, or distinct whole numbers under a name such as `id`. In a sorted file they would give the class away. */

@@ -102,7 +102,7 @@ export class FrameReader {
         ...found.map(({ source, finding }) => findingNote(finding, source, this.#schema)),
         skipped > 0 && `Skipped ${skipped === 1 ? "1 line" : `${skipped} lines`} above the table.`,
         count > 0 &&
-          `Skipped as a comment or a footnote: line ${firstLine}${count > 1 ? ` and ${count - 1} more` : ""}.`,
+          `Skipped as empty, a comment or a footnote: line ${firstLine}${count > 1 ? ` and ${count - 1} more` : ""}.`,
         this.#total !== undefined && `Skipped as a row of totals: line ${this.#total.line}.`,
         ...notes,
       ].filter((note) => note !== false),
@@ -154,11 +154,11 @@ export class FrameReader {
   #add(row: Row, layout: NewLayout, rows: Row[]): string | undefined {
     const { texts, line } = row;
     const first = texts.find((text) => text !== "");
-    if (this.#records++ < layout.skipped || first === undefined) return undefined;
+    if (this.#records++ < layout.skipped || (first === undefined && texts.length === 1)) return undefined;
     if (this.#headerKeys?.every((key, i) => nameKey(texts[i] ?? "") === key)) return undefined;
     const problem = extraCellProblem(texts, layout.names.length, line);
     if (problem !== undefined) return problem;
-    if (this.#isRemark(texts, first, layout)) {
+    if (first === undefined || this.#isRemark(texts, first, layout)) {
       this.#skipped ??= { firstLine: line, count: 0 };
       this.#skipped.count++;
       return undefined;

@@ -25,15 +25,21 @@ function wordsOf(name: string): readonly string[] {
 }
 
 /** An `identifier` names a row; a `code`, such as a shop's id, names a group of rows and is a category. */
-export function roleOf(column: Column, numberAt: (row: number) => number): "identifier" | "code" | undefined {
+export function roleOf(
+  column: Column,
+  numberAt: (row: number) => number,
+  hasHeader: boolean,
+): "identifier" | "code" | undefined {
   const words = wordsOf(column.name);
   const last = words.at(-1) ?? "";
   const isMeasurement = words.some((word) => MEASUREMENT.test(word));
   const isNamed = ID_WORD.test(last) || (ID_WORD.test(words[0] ?? "") && !isMeasurement);
-  const isWeaklyNamed = WEAK_WORD.test(last) && !ENDS_LIKE_ID.test(last) && !isMeasurement;
   const range = wholeRangeOf(column.length, numberAt);
   if (range === undefined) return undefined;
-  const { present, span } = range;
+  const { present, span, increases } = range;
+  // pandas writes its index first, and without a name.
+  const isIndex = column.name === "column_1" && (hasHeader || increases);
+  const isWeaklyNamed = isIndex || (WEAK_WORD.test(last) && !ENDS_LIKE_ID.test(last) && !isMeasurement);
   // Row numbers fill their range, also after shuffling or sampling. Counts that fill their range repeat.
   const mayBeRowNumbers = !isMeasurement && span >= FEW_REPEATS_SHARE * present && span <= 2 * present;
   if (!isNamed && !isWeaklyNamed && !mayBeRowNumbers) return undefined;
@@ -48,15 +54,17 @@ export function roleOf(column: Column, numberAt: (row: number) => number): "iden
 /** Undefined if a value is not whole. */
 function wholeRangeOf(length: number, numberAt: (row: number) => number) {
   let [present, lowest, highest] = [0, Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
+  let increases = true;
   for (let row = 0; row < length; row++) {
     const value = numberAt(row);
     if (Number.isNaN(value)) continue;
     if (!Number.isInteger(value)) return undefined;
     present++;
+    increases &&= value > highest;
     lowest = Math.min(lowest, value);
     highest = Math.max(highest, value);
   }
-  return { present, lowest, span: highest - lowest + 1 };
+  return { present, lowest, increases, span: highest - lowest + 1 };
 }
 
 function distinctCount(length: number, numberAt: (row: number) => number): number {

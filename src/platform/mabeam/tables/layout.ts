@@ -31,11 +31,14 @@ export function findLayout(text: string, hasHeader: string): Layout | undefined 
   );
   const counts = records.map(filledCount).filter((count) => count >= 2);
   const usual = counts.toSorted((a, b) => a - b)[counts.length >> 1] ?? 2;
-  const skipped = records.findIndex((cells) => {
+  const skipped = records.findIndex((cells, index) => {
     const filled = filledCount(cells);
     if (filled < 2 || (cells[0]?.startsWith("# ") && cells.length !== width)) return false;
-    if (hasHeader === "no" && cells.length === width && 2 * filled > usual) return true;
-    return filled >= usual || (cells.length >= width && 2 * filled > usual && !cells.some(isNumeric));
+    if (filled >= usual) return true;
+    if (cells.length < width || 2 * filled <= usual) return false;
+    if (hasHeader !== "auto" || !cells.some(isNumeric)) return true;
+    // A first row with gaps is not a title, unless a header follows.
+    return [index, index + 1].every((at) => isData(records[at] ?? [], records.slice(at + 1)));
   });
   const first = records[skipped];
   if (first === undefined) return undefined;

@@ -10,6 +10,9 @@ import { isKnownUnit, readQuantity, unitOf } from "./quantities.ts";
 const READABLE_SHARE = 0.9;
 /** So many distinct texts decide whether a whole column is worth reading again. */
 const SAMPLE_WORDS = 200;
+/** So few words among so many distinct figures, such as `unknown`, stand for missing values. */
+export const MARKERS_MAX = 3;
+export const MARKED_VALUES_MIN = 20;
 const PARTS: readonly DatePart[] = ["year", "month", "day", "weekday", "hour", "minute", "day number"];
 
 export interface Dates {
@@ -121,7 +124,8 @@ export function quantitiesOf(given: Column, isForced: boolean): Quantities | und
     column.push(cell ?? { kind, value: values[row] as number }, text, line);
   }
   const isReadable = column.count(CELL.text) <= (1 - READABLE_SHARE) * (texts + numbers);
-  return isReadable || isForced ? { column, unit } : undefined;
+  const hasMarkers = column.words.length <= MARKERS_MAX && words.length >= MARKED_VALUES_MIN;
+  return isReadable || hasMarkers || isForced ? { column, unit } : undefined;
 }
 
 export function partName(part: DatePart, hasDays: boolean): string {

@@ -74,3 +74,16 @@ const SINGLE_MAX = 3.4e38;
 export function toSingle(value: number): number {
   return Math.max(-SINGLE_MAX, Math.min(SINGLE_MAX, value));
 }
+
+export function distinctNumbers(
+  column: Column,
+  numberAt: (row: number) => number,
+  sizeMax: number,
+): Set<number> {
+  const distinct = new Set<number>();
+  for (let row = 0; row < column.length && distinct.size < sizeMax; row++) {
+    const value = numberAt(row);
+    if (!Number.isNaN(value)) distinct.add(value);
+  }
+  return distinct;
+}

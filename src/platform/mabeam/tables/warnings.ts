@@ -66,10 +66,13 @@ function repeatNotes(
 }
 
 /** For the identifiers that basic preprocessing takes for numbers. */
-export function identifierNotes({ features }: Selection): readonly string[] {
+export function identifierNotes({ features, table }: Selection): readonly string[] {
   return features
     .filter(({ type, detected }) => type === "number" && detected === "number")
-    .filter(({ column, decimal }) => roleOf(column, numberReader(column, decimal)) === "identifier")
+    .filter(
+      ({ column, decimal }) =>
+        roleOf(column, numberReader(column, decimal), table.hasHeader) === "identifier",
+    )
     .map(
       ({ column }) =>
         `${column.name} looks like an identifier but is used as a number; ignore it, or set preprocessing=extended.`,
