@@ -34,6 +34,8 @@ const SIGNED = /^([+-]?)[$€£¥]?\s?([+-]?)([\d.,][\d.,\s'’]*?)(e[+-]?\d+)?\
 const AMBIGUOUS = /^[1-9]\d{0,2}[.,]\d{3}$/;
 const WITH_POINT = /^(\d*|[1-9]\d{0,2}([,\s'’]\d{2,3})*[,\s'’]\d{3})(\.\d*)?$/;
 const WITH_COMMA = /^(\d*|[1-9]\d{0,2}([.\s'’]\d{3})+)(,\d*)?$/;
+/** ASCII without a space or a final period, which needs no normalising. */
+const SIMPLE_WORD = /^[!-~]*\w$/;
 const NUMBER_LENGTH_MAX = 64;
 
 /** Without padding, and without the quotes that follow a space or keep a spreadsheet from converting a value. */
@@ -111,6 +113,7 @@ export function isNumber(kind: number): boolean {
 
 /** Categories are equal whatever their letter case, spacing, Unicode form and final period. */
 export function categoryKey(text: string): string {
+  if (SIMPLE_WORD.test(text)) return text.toLowerCase();
   return text
     .normalize("NFKC")
     .toLowerCase()

@@ -95,7 +95,9 @@ function encodeTask(
   isExtended: boolean,
 ): TableTask {
   const { column, type, decimal } = target;
-  const encoding = fitEncoding(inputsOf(features), all, isExtended);
+  // Reading a million rows in random order is slow, and the sample is all that the network sees.
+  const fitted = isExtended ? all.subarray(0, TRAIN_ROWS_MAX) : all;
+  const encoding = fitEncoding(inputsOf(features), fitted, isExtended);
   const train = all.subarray(0, Math.min(TRAIN_ROWS_MAX, Math.floor(TRAIN_VALUES_MAX / encoding.width)));
   const numberAt = numberReader(column, decimal);
   const { mean, deviation } = momentsOf(numberAt, train);
@@ -114,7 +116,7 @@ function encodeTask(
           target: { kind: "classification", name: column.name, classes: strata.map(([one]) => String(one)) },
         }),
   });
-  const sampled = `Training uses a random sample of ${train.length} of ${all.length} rows.`;
+  const sampled = `${isExtended ? "training" : "Training"} uses a random sample of ${train.length} of ${all.length} rows.`;
   return {
     train: datasetOf(train),
     heldOut: datasetOf(validation),
