@@ -13,6 +13,8 @@ export interface RunText {
   /** The journal is of this engine version and has another hash. */
   readonly isHashWrong: boolean;
   readonly summary?: unknown;
+  /** Results in place of a summary. */
+  readonly results?: readonly string[] | undefined;
   /** Lists the invariants that hold or do not apply. */
   readonly isVerbose?: boolean;
   /** How each of the user's inputs ended; absent when that is not known. */
@@ -24,10 +26,11 @@ export interface RunText {
 export function runText(text: RunText): string {
   const { report, summary, statuses = [], details = [] } = text;
   const { seed, invariants, events, virtualUs, hash } = report;
+  const results = summary === undefined ? text.results : summaryLines(summary);
   const lines = [
     `${text.name}, seed ${seed}: ${verdictOf(text)}`,
     ...invariants.filter(isFinding).map(invariantLine),
-    ...(summary === undefined ? [] : ["", ...summaryLines(summary), ""]),
+    ...(results === undefined ? [] : ["", ...results, ""]),
     ...(statuses.length === 0
       ? []
       : [`actions: ${counted(statuses, ["done", "refused", "skipped", "pending"])}`]),

@@ -21,6 +21,7 @@ import {
 import { runText } from "./run-text.ts";
 import { runName } from "./settings.ts";
 import { fail, note, type ParsedOptions, parseOptions, type Subcommand } from "./subcommand.ts";
+import { tableResultLines } from "./summary-text.ts";
 import { chooseByPrefix, runSpread } from "./workers/run-spread.ts";
 
 const USAGE = `usage: mabeam run SCENARIO [options]
@@ -97,8 +98,11 @@ async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> 
   const report = { ...result, ...(hashMatches === undefined ? {} : { hashMatchesJournal: hashMatches }) };
   const { world } = run;
   const hasSummary = flags.has("summary") || (isElixir && !flags.has("json"));
-  const read = hasSummary ? tryReading(world, () => [world.scenario.summarize?.(world.nodes, world)]) : [];
-  const summary = read?.[0];
+  const hasScore =
+    !flags.has("json") && world.scenario.trainedModel !== undefined && Boolean(plan.parameters["data"]);
+  const read =
+    hasSummary || hasScore ? tryReading(world, () => [world.scenario.summarize?.(world.nodes, world)]) : [];
+  const summary = hasSummary ? read?.[0] : undefined;
   const outcomes = outcomesOf(run);
   const scripted = run.world.scenario.script?.length ?? 0;
   const text = {
@@ -107,6 +111,7 @@ async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> 
       name: runName(plan.scenario.id, plan.parameters),
       wallMs,
       summary,
+      results: hasScore && read !== undefined ? tableResultLines(read[0]) : undefined,
       isHashWrong: isHashWrong(plan, hashMatches),
       isVerbose: flags.has("verbose"),
     },

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
-import { summaryLines } from "./summary-text.ts";
+import { openOnTable } from "../dev/testkit/sim/run-on-table.ts";
+import { summaryLines, tableResultLines } from "./summary-text.ts";
 
 it("writes facts, times, lists and tables", () => {
   const summary = {
@@ -43,4 +44,18 @@ it("keeps control characters out of the terminal", () => {
 
 it("keeps the unit of times that it cannot convert", () => {
   expect(summaryLines({ latencyUs: { median: 1_500 } })).toEqual(["latency (µs):", "  median: 1500"]);
+});
+
+it("opens a table's summary with the report, and calls R² by its name", () => {
+  const run = openOnTable("platform", { nodes: 1, target: "body_mass_g" });
+  const summarize = () => run.world.scenario.summarize(run.world.nodes, run.world);
+  expect(tableResultLines(summarize())).toContain("Note: Rows left out for having no target: 2.");
+  run.advance(2_000_000, Number.POSITIVE_INFINITY);
+  const text = summaryLines(summarize()).join("\n");
+  expect(text).toMatch(/^Scores of agent_01 .*\n +model +linear +dummy\n +R² /);
+  expect(text).toMatch(/\nR²: [\d.]+\nbaseline R²: /);
+  expect(text).not.toMatch(/accuracy|verdict/i);
+  expect(tableResultLines(summarize()).join("\n")).toMatch(
+    /^R² .*\nBaselines: dummy .*, linear .*\nThe model .*\nNote: /,
+  );
 });

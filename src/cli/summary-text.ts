@@ -1,5 +1,7 @@
 /** Writes a scenario's summary for people: one fact a line, lists of records as tables, times in seconds. */
 
+import { type ModelReport, reportLines, scoreLines } from "../platform/mabeam/scoring/index.ts";
+
 const ROWS_MAX = 20;
 const INDENT = "  ";
 
@@ -8,7 +10,37 @@ type Fields = Readonly<Record<string, unknown>>;
 export function summaryLines(summary: unknown): string[] {
   // What JSON leaves out or converts is left out or converted here too.
   const plain: unknown = JSON.parse(JSON.stringify(summary) ?? "null");
-  return isRecord(plain) ? recordLines(plain) : entryLines("summary", plain);
+  if (!isRecord(plain)) return entryLines("summary", plain);
+  const { data, report } = plain as TableSummary;
+  if (data?.metric === undefined && report?.verdict === undefined) return recordLines(plain);
+  const rest = recordLines(forText(plain, data?.metric === "r2") as Fields);
+  return report ? [...reportLines(report), "", ...rest] : rest;
+}
+
+/** The fields that a run on a user's table has. */
+interface TableSummary {
+  readonly data?: { readonly metric?: string; readonly notes: readonly string[] };
+  readonly report?: ModelReport | null;
+}
+
+/** The score and the notes, for a run on a table whose summary was not asked for. */
+export function tableResultLines(summary: unknown): string[] {
+  const { data, report } = (summary ?? {}) as TableSummary;
+  if (report) return scoreLines(report);
+  return [
+    "There is no model to report on yet.",
+    ...(data?.notes ?? []).map((note) => `Note: ${printable(note)}`),
+  ];
+}
+
+/** Leaves out reports, which have a text of their own. Released fields hold R² under the name of accuracy. */
+function forText(value: unknown, isRegression: boolean): unknown {
+  if (Array.isArray(value)) return value.map((item) => forText(item, isRegression));
+  if (!isRecord(value)) return value;
+  const nameOf = (key: string): string =>
+    isRegression && /accuracy/i.test(key) ? labelOf(key).replace(/\baccuracy\b/, "R²") : key;
+  const kept = Object.entries(value).filter(([key]) => key !== "report");
+  return Object.fromEntries(kept.map(([key, field]) => [nameOf(key), forText(field, isRegression)]));
 }
 
 function recordLines(record: Fields): string[] {

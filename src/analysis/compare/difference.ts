@@ -69,10 +69,14 @@ function figuresOf(run: Run): readonly Figure[] {
   });
   const percent = (share: number | undefined): number | null =>
     share === undefined ? null : share * PERCENT;
+  const baselines = world.scenario.baselines?.(world.nodes);
+  const score = `Validation ${baselines?.metric === "r2" ? "R²" : "accuracy"}`;
   return [
-    figure("agents.accuracy", "Validation accuracy, mean of the agents", percent(accuracy?.mean), "%"),
-    figure("agents.accuracy.low", "Validation accuracy, lowest agent", percent(accuracy?.low), "%"),
-    figure("agents.accuracy.high", "Validation accuracy, highest agent", percent(accuracy?.high), "%"),
+    figure("agents.accuracy", `${score}, mean of the agents`, percent(accuracy?.mean), "%"),
+    figure("agents.accuracy.low", `${score}, lowest agent`, percent(accuracy?.low), "%"),
+    figure("agents.accuracy.high", `${score}, highest agent`, percent(accuracy?.high), "%"),
+    figure("baselines.linear", `${score}, linear baseline`, percent(baselines?.linear.value), "%"),
+    figure("baselines.dummy", `${score}, dummy baseline`, percent(baselines?.dummy.value), "%"),
     figure("log.committed", "Log entries committed", sample.committed),
     figure("variables.versions", "Versions activated", scoreboard.activations.at(-1)?.number ?? 0),
     figure("network.sent", "Messages sent between nodes", sample.messagesSent),

@@ -14,7 +14,7 @@ export const METRICS = [
     id: "accuracy",
     title: "Validation accuracy",
     unit: "%",
-    hint: "Mean over the agents, on digits excluded from training. No value until the first evaluation.",
+    hint: "Mean over the agents, on rows excluded from training. No value until the first evaluation.",
   },
   {
     id: "committed",

@@ -107,8 +107,9 @@ function momentsOf(run: Run): Moment[] {
 function curvesOf({ samples, world }: Run): ReplayCurve[] {
   const values = (read: (sample: (typeof samples)[number]) => number | undefined): (number | null)[] =>
     samples.map((sample) => read(sample) ?? null);
+  const score = world.scenario.baselines?.(world.nodes)?.metric === "r2" ? "R²" : "accuracy";
   const all: ReplayCurve[] = [
-    { title: "Validation accuracy", unit: "%", values: values(({ accuracy }) => percentOf(accuracy?.mean)) },
+    { title: `Validation ${score}`, unit: "%", values: values(({ accuracy }) => percentOf(accuracy?.mean)) },
     { title: "Commit index", unit: "entries", values: values(({ committed }) => committed) },
     { title: "Queued messages", unit: "messages", values: values(({ mailboxTotal }) => mailboxTotal) },
     { title: "Processes", unit: "processes", values: values(({ processes }) => processes) },

@@ -129,7 +129,7 @@ test("German figures with a unit have a comma, values of variables stay as they 
   const event = (name: string, data: Readonly<Record<string, number | string>>) =>
     tellEvent({ atUs: 0, node: 0, seq: 1, name, data }, String, "operator_de");
   expect(event("agent.evaluated", { agent: "agent_01", accuracy: 0.602 })).toBe(
-    "agent_01 erreicht 60,2 % Genauigkeit auf den Validierungsdaten.",
+    "agent_01 erreicht 60,2 % auf den Validierungsdaten.",
   );
   const proposal = {
     number: 2,

@@ -26,8 +26,9 @@ import {
   splitsIn,
 } from "./model/splits.ts";
 import { readBestScore, summarizeSearch } from "./readings.ts";
+import { readPipelineReport, readReportedPipeline, withReportedScore } from "./report.ts";
 import { en } from "./text/en.ts";
-import { bestPipelineSource, readBestPipeline } from "./trained-model.ts";
+import { bestPipelineSource } from "./trained-model.ts";
 
 function cluster({ parameters, task }: PlatformSetup): ClusterExtension {
   const { selection, rounds, phaseMs, searchStrategy, randomBaseline, holdTest, boostingFamily } = parameters;
@@ -80,7 +81,10 @@ export const FEATURE: PlatformFeature = {
   checkers: CHECKERS,
   actions: ACTIONS,
   messages: en,
-  trainedModel: readBestPipeline,
+  trainedModel: readReportedPipeline,
   sample: readBestScore,
-  summarize: (nodes) => ({ automl: summarizeSearch(nodes) }),
+  summarize(nodes, given) {
+    const search = summarizeSearch(nodes);
+    return { automl: search && withReportedScore(search, readPipelineReport(nodes, given)) };
+  },
 };

@@ -1,10 +1,11 @@
 /** The search as the page, the samples and `--summary` show it. Reading never changes a run. */
 
 import type { Node } from "../../engine/kernel/index.ts";
+import { taskOf } from "../../platform/cluster/index.ts";
 import { type Metric, metricOf } from "../../platform/mabeam/learning/index.ts";
 import { readRounds } from "../../platform/mabeam/rounds/index.ts";
 import { AUTOML, type Selection } from "./model/names.ts";
-import { describePipeline } from "./model/pipeline.ts";
+import { describePipeline, fullSplitOf } from "./model/pipeline.ts";
 import { bestRandomOf, type Phase, phaseOf, resultsOf, type Search, type Settings } from "./model/search.ts";
 import { getSplit, type Split } from "./model/splits.ts";
 
@@ -30,6 +31,16 @@ export interface RoundReading {
 
 /** The field names are a public format. Scores are accuracies or R², from 0 to 1. */
 export interface SearchSummary {
+  /** The model that an export writes now, with its test score once there is one. Null before the first pipeline. */
+  readonly exported: {
+    readonly pipeline: string;
+    readonly split: "validation" | "test";
+    /** Unlike the other scores, its R² may be negative. */
+    readonly score: number;
+    /** It is fitted on a random sample, if `trainingRows` is below `availableRows`. */
+    readonly trainingRows: number;
+    readonly availableRows: number;
+  } | null;
   readonly phase: Phase;
   readonly metric: Metric;
   readonly best: {
@@ -79,6 +90,15 @@ export function summarizeSearch(nodes: readonly Node[]): SearchSummary | null {
   const [best] = resultsOf(search);
   const split = (name: Split) => getSplit(nodes[0] as Node, name);
   return {
+    exported: best
+      ? {
+          pipeline: describePipeline(best.pipeline),
+          split: search.testScore === null ? "validation" : "test",
+          score: search.testScore ?? best.score,
+          trainingRows: getSplit(nodes[0] as Node, fullSplitOf(best.pipeline)).rows,
+          availableRows: taskOf(nodes[0]).train.rows,
+        }
+      : null,
     phase: phaseOf(search, settings),
     metric: metricOf(split("train")),
     best: best

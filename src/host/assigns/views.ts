@@ -12,6 +12,7 @@
 import type { OutcomeTone } from "../../engine/world/messages.ts";
 import type { ParameterSpec, Parameters } from "../../engine/world/scenario.ts";
 import type { FeatureSummary } from "../../platform/cluster/index.ts";
+import type { TableBaselines } from "../../platform/mabeam/scoring/index.ts";
 import type { InputFacts } from "../input-facts.ts";
 import type { ConsoleAssigns } from "./console.ts";
 import type { DensityAssigns } from "./density.ts";
@@ -79,6 +80,8 @@ export interface RunAssigns extends InputFacts {
   readonly headline: string;
   /** Whether the scenario trains a model that can be exported. */
   readonly trainsModel?: boolean;
+  /** Present in a run on a user's table. */
+  readonly baselines?: TableBaselines;
   /** Its platform features; absent unless it is built on the platform. */
   readonly features?: readonly ActiveFeature[];
   readonly parameterSpecs: readonly ParameterSpec[];

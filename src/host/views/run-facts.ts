@@ -11,12 +11,14 @@ type Told = "narration" | "invariants" | "inputs" | "invitation" | "outcome";
 export function runFacts(run: Run, driving: Driving): Omit<RunAssigns, Told> {
   const { world } = run;
   const leader = tryReading(world, () => readNamedLeader(world));
+  const baselines = world.scenario.baselines?.(world.nodes);
   const { features, presetFeatures = [] } = world.scenario;
   return {
     scenario: world.scenario.id,
     scenarioTitle: world.scenario.title,
     headline: world.scenario.summary,
     ...(world.scenario.trainedModel && { trainsModel: true }),
+    ...(baselines && { baselines }),
     ...(features && {
       features: features.map(({ id, title, summary, exclusive = [] }) => {
         return { id, title, summary, exclusive, isFixed: presetFeatures.some((one) => one.id === id) };

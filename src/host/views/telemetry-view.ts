@@ -159,6 +159,10 @@ function trendOf(
   });
 }
 
+function isRegression({ world }: Run): boolean {
+  return world.scenario.baselines?.(world.nodes)?.metric === "r2";
+}
+
 function curvesOf(run: Run, defined: ReadonlySet<string>): Curves {
   const shown = shownSamples(run.samples);
   const rate = (pick: (sample: Sample) => number) => perSecond(shown, pick);
@@ -179,7 +183,12 @@ function curvesOf(run: Run, defined: ReadonlySet<string>): Curves {
         .map(accuracyIn)
         .map((accuracy) => (accuracy === undefined ? null : Math.round(accuracy[pick] * 1_000) / 10));
     const lines = { mean: percent("mean"), lowest: percent("low"), highest: percent("high") };
-    add("agents", { id: "accuracy", title: "Validation accuracy", unit: "%", lines });
+    add("agents", {
+      id: "accuracy",
+      title: isRegression(run) ? "Validation R²" : "Validation accuracy",
+      unit: "%",
+      lines,
+    });
   }
   if (defined.has(COMMITS)) {
     const lines = { committed: rate((sample) => sample.committed) };

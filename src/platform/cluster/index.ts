@@ -98,6 +98,7 @@ export { type ClusterStatus, readStatus } from "./readings/status.ts";
 export type { StoredAgent, StoredHistory, StoredVariable } from "./readings/stored-history.ts";
 export { readStoredHistory } from "./readings/stored-history.ts";
 export { summarizePlatform } from "./readings/summary.ts";
+export { provideTableScorer, readBaselines, readReport } from "./readings/table-scores.ts";
 export { readAgentStates, readServerState, readTeam } from "./readings/team.ts";
 export { readBestModel, trainedModelOf } from "./readings/trained-model.ts";
 export type { BenchState } from "./registry/bench.ts";

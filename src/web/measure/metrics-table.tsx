@@ -1,11 +1,15 @@
 /** Metrics across seeds: median, its 95 % confidence interval, the number of seeds, and a dot plot. */
+
 import { useStore } from "zustand";
 import type { MetricFacts } from "../../analysis/experiments/metric-list.ts";
 import type { TrialOutcome } from "../../analysis/experiments/order.ts";
 import type { MetricSummary } from "../../analysis/experiments/summary.ts";
+import { baselinesText } from "../picture/score.ts";
+import { useBaselines } from "../report/use-baselines.ts";
 import { experimentStore } from "../state/experiment-store.ts";
 import { DotStrip } from "./dot-strip.tsx";
 import { writeValue } from "./messages.ts";
+import { useFigures } from "./use-figures.ts";
 
 export interface OutcomesProps {
   readonly outcomes: readonly TrialOutcome[];
@@ -16,8 +20,10 @@ export interface OutcomesProps {
 
 export function MetricsTable({ outcomes, figure, onOpen }: OutcomesProps) {
   const facade = useStore(experimentStore, (state) => state.facade);
+  const figures = useFigures();
+  const baselines = useBaselines();
   if (facade === null) return null;
-  const rows = facade.figures
+  const rows = figures
     .filter(({ id }) => figure === null || id === figure)
     .map((facts) => ({ facts, summary: facade.summarise(facts.id, outcomes) }));
   const shown = rows.filter(({ summary }) => summary.interval !== null);
@@ -47,6 +53,9 @@ export function MetricsTable({ outcomes, figure, onOpen }: OutcomesProps) {
           ))}
         </tbody>
       </table>
+      {baselines === undefined ? null : (
+        <p className="measure-hint">Baselines of the validation score: {baselinesText(baselines)}.</p>
+      )}
       {without.length === 0 ? null : (
         <p className="measure-hint">No data for: {without.map(({ facts }) => facts.title).join(", ")}.</p>
       )}

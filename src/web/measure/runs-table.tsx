@@ -1,16 +1,15 @@
 /** Every single run of a measurement, each with the button that opens it: the keyboard's way to the dots. */
 
-import { useStore } from "zustand";
 import type { MetricFacts } from "../../analysis/experiments/metric-list.ts";
 import type { TrialOutcome } from "../../analysis/experiments/order.ts";
 import { PlainTable } from "../parts/plain-table.tsx";
-import { experimentStore } from "../state/experiment-store.ts";
 import { formatNumber, formatTime } from "../widgets/format.ts";
 import { writeValue } from "./messages.ts";
 import type { OutcomesProps } from "./metrics-table.tsx";
+import { useFigures } from "./use-figures.ts";
 
 export function RunsTable({ outcomes, figure, onOpen }: OutcomesProps) {
-  const facts = useStore(experimentStore, (state) => state.facade?.figures.find(({ id }) => id === figure));
+  const facts = useFigures().find(({ id }) => id === figure);
   return (
     <details className="measure-runs">
       <summary>All runs ({outcomes.length})</summary>

@@ -1,4 +1,5 @@
 /** × N seeds: the open run with its parameters and interventions, over many seeds, to the same moment. */
+
 import { type FormEvent, useId, useState } from "react";
 import { useStore } from "zustand";
 import { experimentStore, type MeasureRun } from "../state/experiment-store.ts";
@@ -11,6 +12,7 @@ import { closeOnPhone, writeInputs } from "./messages.ts";
 import { MetricsTable } from "./metrics-table.tsx";
 import { ProgressRow } from "./progress-row.tsx";
 import { RunsTable } from "./runs-table.tsx";
+import { useFigures } from "./use-figures.ts";
 
 const COUNTS = [10, 30, 100] as const;
 const EVERY = "every";
@@ -36,6 +38,7 @@ interface SeedsFormProps {
 function SeedsForm({ figure, setFigure }: SeedsFormProps) {
   const id = useId();
   const facade = useStore(experimentStore, (state) => state.facade);
+  const figures = useFigures();
   const isRunning = useStore(experimentStore, (state) => state.measure?.status === "running");
   const title = useRun((open) => open.scenarioTitle);
   const inputs = useRunState((state) => state.assigns.timeline?.inputs.length ?? 0);
@@ -81,7 +84,7 @@ function SeedsForm({ figure, setFigure }: SeedsFormProps) {
       <label htmlFor={`${id}-figure`}>Metric</label>
       <select id={`${id}-figure`} value={figure} onChange={(event) => setFigure(event.currentTarget.value)}>
         <option value={EVERY}>All metrics</option>
-        {facade?.figures.map((entry) => (
+        {figures.map((entry) => (
           <option key={entry.id} value={entry.id}>
             {entry.title}
           </option>

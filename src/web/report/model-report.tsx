@@ -147,6 +147,7 @@ function Recall({ report }: Props): ReactNode {
 
 function Importance({ report }: Props): ReactNode {
   const { importance } = report;
+  if (importance.length === 0) return null;
   const largest = Math.max(importance[0]?.value ?? 0, 0.001);
   const rest = importance.length - COLUMNS_SHOWN;
   return (

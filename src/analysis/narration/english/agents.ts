@@ -33,7 +33,7 @@ export const AGENTS_MESSAGES: EventMessages = {
   "agent.evaluated": {
     importance: 1,
     novice: "{agent} scored {accuracy:percent} on unseen examples.",
-    operator: "{agent} has a validation accuracy of {accuracy:percent}.",
+    operator: "{agent} has a validation score of {accuracy:percent}.",
   },
   "agent.tried": {
     novice: "{agent} has tested whether another learning rate works better.",

@@ -32,7 +32,7 @@ export const AGENTS_MESSAGES: Translation["events"] = {
   },
   "agent.evaluated": {
     novice: "{agent} hat {accuracy:percent} der unbekannten Ziffern richtig erkannt.",
-    operator: "{agent} erreicht {accuracy:percent} Genauigkeit auf den Validierungsdaten.",
+    operator: "{agent} erreicht {accuracy:percent} auf den Validierungsdaten.",
   },
   "agent.tried": {
     novice: "{agent} hat getestet, ob eine andere Lernrate besser funktioniert.",

@@ -3,7 +3,9 @@
 import { readFileSync } from "node:fs";
 import { Run } from "../../../analysis/run/run.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
+import { provideTableScorer } from "../../../platform/cluster/index.ts";
 import { provideTableReader } from "../../../platform/mabeam/learning/index.ts";
+import { TABLE_SCORER } from "../../../platform/mabeam/scoring/index.ts";
 import { readTableTask } from "../../../platform/mabeam/tables/index.ts";
 import { optionsFor, scenarioNamed } from "./open-run.ts";
 
@@ -17,6 +19,7 @@ export interface TableOptions {
 /** On top of the campaign parameters. Throws the scenario's complaint about the file, if it has one. */
 export function openOnTable(id: string, given: Parameters, { csv, reader }: TableOptions = {}): Run {
   provideTableReader(reader ?? readTableTask);
+  provideTableScorer(TABLE_SCORER);
   try {
     const { campaignParameters } = scenarioNamed(id);
     const options = optionsFor(id, 1, { ...campaignParameters, data: "table.csv", ...given });

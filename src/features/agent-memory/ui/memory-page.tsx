@@ -9,6 +9,7 @@ import { Card, Grid, Page } from "../../../web/parts/page.tsx";
 import { TimeSeries } from "../../../web/parts/time-series.tsx";
 import { type Rerun, useRerun } from "../../../web/parts/use-rerun.ts";
 import { Details, Topic, type TopicAction } from "../../../web/picture/topic.tsx";
+import { ScoreSeries } from "../../../web/report/score-series.tsx";
 import { saveFile } from "../../../web/shell/save-file.ts";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
@@ -85,7 +86,7 @@ function Memory({
             lines={{ [line]: trials }}
             baselines={baseline("trials")}
           />
-          <TimeSeries
+          <ScoreSeries
             title={isRegression ? "Validation R²" : "Validation accuracy"}
             unit={isRegression ? "" : "%"}
             height={120}

@@ -1,7 +1,9 @@
 /** What the search has achieved, and how that compares with random search, in one sentence. */
 
-import { scoreText } from "../../../web/picture/score.ts";
+import type { TableBaselines } from "../../../platform/mabeam/scoring/index.ts";
+import { baselinesText, scoreText } from "../../../web/picture/score.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
+import { formatCount } from "../../../web/widgets/format.ts";
 import type { SearchSummary } from "../readings.ts";
 import type { PipelinesData } from "../view/pipelines-view.ts";
 import { pathToBest } from "./family-tree.ts";
@@ -14,7 +16,32 @@ function leadOf({ metric }: SearchSummary, own: number, other: number, rows: num
 
 const VERDICTS = { [-1]: "does better", 0: "does about as well", 1: "does worse" } as const;
 
+/** A search that has found nothing better than a baseline is no success, however it compares with random search. */
 export function outcomeOf(data: PipelinesData): TopicOutcome {
+  const outcome = searchOutcomeOf(data);
+  const verdict = data.report?.verdict;
+  const isTrouble = verdict?.tone === "bad" || verdict?.tone === "warning";
+  return isTrouble && outcome.tone !== "bad"
+    ? { tone: "warning", text: `${outcome.text} ${verdict.text}` }
+    : outcome;
+}
+
+/** The model that an export writes, beside the baselines on the same rows. */
+export function exportedText(
+  { search, report }: PipelinesData,
+  onValidation: TableBaselines | undefined,
+): string | undefined {
+  if (search.exported === null || onValidation === undefined) return undefined;
+  const { pipeline, score, split, trainingRows, availableRows } = search.exported;
+  const baselines = report === null ? onValidation : { metric: report.metric, ...report.baselines };
+  const sample =
+    trainingRows < availableRows
+      ? ` It is fitted on a random sample of ${formatCount(trainingRows)} of the ${formatCount(availableRows)} training rows.`
+      : "";
+  return `An export writes ${pipeline}: ${scoreText(score, search.metric === "r2")} on the ${split} rows (${baselinesText(baselines)}).${sample}`;
+}
+
+function searchOutcomeOf(data: PipelinesData): TopicOutcome {
   const { search } = data;
   const { best, testScore, randomSearch: random, phase, rows } = search;
   const score = (value: number): string => scoreText(value, search.metric === "r2");
@@ -34,7 +61,7 @@ export function outcomeOf(data: PipelinesData): TopicOutcome {
       text: `The first pipeline scores ${own}. The agents can improve it by changing one step at a time.`,
     };
   const found = isTested
-    ? `The best pipeline scores ${score(testScore)} on ${rows.test} test rows that the search never saw.`
+    ? `The best pipeline scores ${score(search.exported?.score ?? testScore)} on ${rows.test} test rows that the search never saw.`
     : changes === 0
       ? `The best pipeline so far is that of round ${best.round}, with ${own}.`
       : `${changes === 1 ? "One change" : `${changes} changes, one step at a time,`} raised the pipeline from ${score(path[0]?.score ?? 0)} to ${own}.`;

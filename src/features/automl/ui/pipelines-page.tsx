@@ -1,6 +1,6 @@
 /** The Pipelines page: the family tree of the search, what each round proposed, and the test score. */
 
-import { type ReactNode, useMemo, useState } from "react";
+import { lazy, type ReactNode, Suspense, useMemo, useState } from "react";
 import { percentText } from "../../../engine/base/index.ts";
 import type { Action } from "../../../host/protocol.ts";
 import type { Metric } from "../../../platform/mabeam/learning/index.ts";
@@ -11,15 +11,20 @@ import { type Column, Table } from "../../../web/parts/table.tsx";
 import { TimeSeries } from "../../../web/parts/time-series.tsx";
 import { type Rerun, useRerun } from "../../../web/parts/use-rerun.ts";
 import { Details, Topic, type TopicAction } from "../../../web/picture/topic.tsx";
+import { useBaselines } from "../../../web/report/use-baselines.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import { manifest } from "../manifest.ts";
 import { ROUNDS_MAX, SELECTIONS } from "../model/names.ts";
 import type { CandidateReading, RoundReading, SearchSummary } from "../readings.ts";
 import type { PipelinesData } from "../view/pipelines-view.ts";
-import { outcomeOf } from "./outcome.ts";
+import { exportedText, outcomeOf } from "./outcome.ts";
 import { TreePicture } from "./tree-picture.tsx";
 import "../../../web/parts/form.css";
+
+const Report = lazy(async () => ({
+  default: (await import("../../../web/report/model-report.tsx")).ModelReportView,
+}));
 
 function formatScore(score: number | null | undefined, metric: Metric): string {
   if (score == null) return "–";
@@ -136,11 +141,23 @@ function Pipelines({
     settings.test !== "requested" &&
     search.rounds.length < ROUNDS_MAX;
   const vary = (round: number): void => act({ kind: "vary_pipeline", target: "network", round });
+  const exported = exportedText(data, useBaselines());
   return (
     <Page label="Pipelines">
-      <Topic outcome={outcomeOf(data)} action={primaryActionOf(data, act, rerun)}>
+      <Topic
+        outcome={outcomeOf(data)}
+        action={primaryActionOf(data, act, rerun)}
+        controls={exported && <p className="part-hint">{exported}</p>}
+      >
         <TreePicture {...{ data, playing, drawTimeUs }} onVary={isOpen ? vary : undefined} />
       </Topic>
+      {data.report === null ? null : (
+        <Details title="Report on the exported pipeline">
+          <Suspense>
+            <Report report={data.report} />
+          </Suspense>
+        </Details>
+      )}
       <Details title="Rounds and their proposals">
         <Rounds search={search} />
       </Details>

@@ -4,11 +4,13 @@ import type { LiveView } from "../../../host/live-view.ts";
 import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
 import { featureSample } from "../../../platform/cluster/index.ts";
 import { readRounds } from "../../../platform/mabeam/rounds/index.ts";
+import type { ModelReport } from "../../../platform/mabeam/scoring/index.ts";
 import { manifest } from "../manifest.ts";
 import { AUTOML } from "../model/names.ts";
 import { FAMILIES, type Pipeline } from "../model/pipeline.ts";
 import { type Search, winnerOf } from "../model/search.ts";
 import { type SearchSummary, summarizeSearch } from "../readings.ts";
+import { readPipelineReport, withReportedScore } from "../report.ts";
 
 /** The pipeline that a round selected. */
 export interface Selected {
@@ -23,6 +25,8 @@ export interface Selected {
 export interface PipelinesData {
   readonly selected: readonly Selected[];
   readonly search: SearchSummary;
+  /** On a table, once the search rests. */
+  readonly report: ModelReport | null;
   readonly timeS: readonly number[];
   /** In percent, or 1 − R². */
   readonly error: readonly (number | null)[];
@@ -58,7 +62,17 @@ export function createPipelinesView(): LiveView<"pipelines"> {
           : Math.round(1_000 * (1 - score)) / (search.metric === "r2" ? 1_000 : 10);
       });
       const selected = selectedIn(readRounds<Search>(world.nodes, AUTOML).agreed?.value);
-      return { data: { search, selected, timeS: timeOf(shown), error } };
+      const isResting = search.phase === "wait" || search.phase === "done";
+      const report = isResting ? readPipelineReport(world.nodes, world) : undefined;
+      return {
+        data: {
+          search: withReportedScore(search, report),
+          report: report ?? null,
+          selected,
+          timeS: timeOf(shown),
+          error,
+        },
+      };
     },
   };
 }

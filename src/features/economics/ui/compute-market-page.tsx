@@ -10,6 +10,7 @@ import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { TimeSeries } from "../../../web/parts/time-series.tsx";
 import { Details, Topic } from "../../../web/picture/topic.tsx";
+import { ScoreSeries } from "../../../web/report/score-series.tsx";
 import { formatCount } from "../../../web/widgets/format.ts";
 import { BID_PERCENT_MAX, RULES } from "../names.ts";
 import type { TraderReading } from "../readings/economy.ts";
@@ -180,7 +181,7 @@ function MarketDetails(props: LensProps<"compute-market"> & { readonly data: Com
         <Card title="Strategy and rules" hint="select an agent above to change its bids">
           {trader === undefined ? null : <RulesForm {...{ rules, trader, act }} />}
         </Card>
-        <TimeSeries
+        <ScoreSeries
           title={isRegression ? "Validation R²" : "Validation accuracy"}
           unit={isRegression ? "" : "%"}
           timeS={timeS}

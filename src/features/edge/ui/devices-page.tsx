@@ -10,6 +10,7 @@ import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { TimeSeries } from "../../../web/parts/time-series.tsx";
 import { Details, Topic, type TopicAction } from "../../../web/picture/topic.tsx";
+import { ScoreSeries } from "../../../web/report/score-series.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { useRun } from "../../../web/state/hooks.ts";
 import { reopenWith } from "../../../web/state/reopen-with.ts";
@@ -183,7 +184,7 @@ function Devices({ data: live, selection, select, act, playing, drawTimeUs }: De
           />
         </Card>
         <Grid>
-          <TimeSeries title={title} unit={unit} timeS={timeS} lines={accuracy} baselines={team} />
+          <ScoreSeries title={title} unit={unit} timeS={timeS} lines={accuracy} baselines={team} />
           <TimeSeries title="Battery" unit="%" timeS={timeS} lines={battery} />
         </Grid>
       </Details>

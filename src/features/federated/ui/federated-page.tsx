@@ -9,9 +9,9 @@ import { Form } from "../../../web/parts/form.tsx";
 import type { Field, FieldValue } from "../../../web/parts/form-fields.ts";
 import { Card, Grid, Page } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
-import { TimeSeries } from "../../../web/parts/time-series.tsx";
 import { type Rerun, useRerun } from "../../../web/parts/use-rerun.ts";
 import { Details, Topic, type TopicAction } from "../../../web/picture/topic.tsx";
+import { ScoreSeries } from "../../../web/report/score-series.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import { counted } from "../../../web/widgets/words.ts";
@@ -118,7 +118,7 @@ function Federation({
               </Button>
             </Form>
           </Card>
-          <TimeSeries
+          <ScoreSeries
             title={isRegression ? "Validation R²" : "Validation accuracy"}
             unit={isRegression ? "" : "%"}
             timeS={timeS}

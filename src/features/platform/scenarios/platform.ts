@@ -24,6 +24,7 @@ import {
   MEMBERS_MAX,
   PARAMETERS,
   type Preset,
+  readBaselines,
   readBestModel,
   readSessions,
   requestsInOrder,
@@ -66,8 +67,9 @@ const WITHOUT_FEATURES: Scenario = {
   summarize(nodes, { parameters, resources }) {
     const data = describeData(nodes, { parameters, resources });
     const costs = parameters["protocol"] !== "majority" && { coordination: costsOf(readSessions(nodes)) };
-    return { ...summarizePlatform(nodes), ...costs, ...(data && { data }) };
+    return { ...summarizePlatform(nodes), ...costs, ...(data && { data, baselines: readBaselines(nodes) }) };
   },
+  baselines: readBaselines,
   trainedModel: readBestModel,
   messages: { en: PLATFORM_MESSAGES },
   actions: [...VARIABLE_ACTIONS, ...CONSENSUS_ACTIONS, ...ALERT_ACTIONS, ...CLUSTER_ACTIONS],

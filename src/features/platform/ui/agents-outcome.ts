@@ -1,10 +1,12 @@
 /** The Agents page's sentence: how well the chosen agent predicts, and its most frequent mistake. */
 
+import type { TableBaselines } from "../../../platform/mabeam/scoring/index.ts";
+import { baselinesText } from "../../../web/picture/score.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import type { AgentsData } from "../view/assigns.ts";
 import { METRICS } from "../view/messages.ts";
 
-export function agentsOutcome({ detail, metric }: AgentsData): TopicOutcome {
+export function agentsOutcome({ detail, metric }: AgentsData, baselines?: TableBaselines): TopicOutcome {
   if (detail === null) return { tone: "pending", text: "No agent has started yet." };
   const { agent, status, accuracy } = detail.agent;
   if (detail.predictions === null || accuracy === null)
@@ -13,10 +15,11 @@ export function agentsOutcome({ detail, metric }: AgentsData): TopicOutcome {
       : { tone: "pending", text: `${agent} has not validated its model yet.` };
   const { confusion, classes, target } = detail.predictions;
   const score = METRICS[metric].text(accuracy);
+  const beside = baselines === undefined ? "" : ` (${baselinesText(baselines)})`;
   if (metric === "r2")
     return {
       tone: "neutral",
-      text: `${agent} predicts ${target} with an R² of ${score}; 1 would be perfect.`,
+      text: `${agent} predicts ${target} with an R² of ${score}${beside}; 1 would be perfect.`,
     };
   const [worst] = confusion
     .flatMap((counts, label) => counts.map((count, predicted) => ({ count, label, predicted })))
@@ -24,5 +27,8 @@ export function agentsOutcome({ detail, metric }: AgentsData): TopicOutcome {
     .sort((a, b) => b.count - a.count);
   const mistake = worst && ` Most often it takes ${classes[worst.label]} for ${classes[worst.predicted]}.`;
   const what = target === null ? "digits" : "rows";
-  return { tone: "neutral", text: `${agent} gets ${score} of the validation ${what} right.${mistake ?? ""}` };
+  return {
+    tone: "neutral",
+    text: `${agent} gets ${score} of the validation ${what} right${beside}.${mistake ?? ""}`,
+  };
 }

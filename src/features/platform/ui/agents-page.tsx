@@ -8,6 +8,7 @@ import type { LensProps } from "../../../web/lens.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { Details, TopicBar } from "../../../web/picture/topic.tsx";
+import { useBaselines } from "../../../web/report/use-baselines.ts";
 import { useRun } from "../../../web/state/hooks.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { counted } from "../../../web/widgets/words.ts";
@@ -122,6 +123,7 @@ export function Lens({ assigns, act, selection, select, params, setParams }: Len
 
 function Predictions({ data }: { readonly data: AgentsData }): ReactNode {
   const file = fileNameOf(String(useRun((run) => run.parameters?.["data"]) ?? ""));
+  const baselines = useBaselines();
   const predictions = data.detail?.predictions;
   const action = {
     label: file === "" ? "Use your own data" : "Change the data",
@@ -130,7 +132,7 @@ function Predictions({ data }: { readonly data: AgentsData }): ReactNode {
   };
   return (
     <div className="agents-top">
-      <TopicBar outcome={agentsOutcome(data)} action={action} />
+      <TopicBar outcome={agentsOutcome(data, baselines)} action={action} />
       {predictions ? (
         <section aria-label="Predictions">
           <p className="part-hint">

@@ -1,8 +1,10 @@
 /** The overview: four tiles, the cluster, and what it is learning. */
+
 import type { ReactNode } from "react";
 import type { LensProps } from "../../../web/lens.ts";
 import { Page } from "../../../web/parts/page.tsx";
 import { StatCards } from "../../../web/parts/stat-cards.tsx";
+import { useBaselines } from "../../../web/report/use-baselines.ts";
 import { ClusterCard } from "./cluster-card.tsx";
 import { LearningColumn } from "./learning-column.tsx";
 import { tilesOf } from "./overview-tiles.ts";
@@ -11,6 +13,7 @@ import "./overview.css";
 
 export function Lens(props: LensProps<"overview">): ReactNode {
   const { data, requests } = props.assigns;
+  const baselines = useBaselines();
   if (data === null) return <NoPlatform />;
   const { debt, figures } = data;
   const lead =
@@ -19,7 +22,7 @@ export function Lens(props: LensProps<"overview">): ReactNode {
   return (
     <Page label="Overview" {...(lead !== null && { lead })}>
       <div className="overview">
-        <StatCards label="Summary" stats={tilesOf(figures, requests)} />
+        <StatCards label="Summary" stats={tilesOf(figures, requests, baselines)} />
         <ClusterCard {...props} data={data} />
         <LearningColumn {...props} data={data} />
       </div>

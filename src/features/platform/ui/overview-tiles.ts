@@ -1,14 +1,20 @@
 /** The overview's four tiles. Each is neutral while all is well. */
 
 import type { PictureRequests } from "../../../analysis/cluster/picture-data.ts";
+import type { TableBaselines } from "../../../platform/mabeam/scoring/index.ts";
 import type { Stat } from "../../../web/parts/stat-cards.tsx";
+import { baselinesText } from "../../../web/picture/score.ts";
 import { formatCount } from "../../../web/widgets/format.ts";
 import { counted } from "../../../web/widgets/words.ts";
 import type { Figures } from "../view/assigns.ts";
 import { METRICS } from "../view/messages.ts";
 import { healthStat } from "./page-elements.tsx";
 
-export function tilesOf(figures: Figures, requests: PictureRequests | undefined): readonly Stat[] {
+export function tilesOf(
+  figures: Figures,
+  requests: PictureRequests | undefined,
+  baselines?: TableBaselines,
+): readonly Stat[] {
   const { health, alertsFiring } = figures;
   return [
     leaderTile(figures),
@@ -18,7 +24,7 @@ export function tilesOf(figures: Figures, requests: PictureRequests | undefined)
       ...(health.word === "Healthy" && alertsFiring > 0 && { tone: "warning" }),
     },
     agentsTile(figures),
-    requests === undefined ? scoreTile(figures) : requestsTile(requests),
+    requests === undefined ? scoreTile(figures, baselines) : requestsTile(requests),
   ];
 }
 
@@ -56,11 +62,17 @@ function agentsTile({ health, quorum, running, agents, failed, stale, restarts }
   return { ...tile, detail: `${stale} stale, fenced`, tone: "warning", hint };
 }
 
-function scoreTile({ metric, accuracy, baseline }: Figures): Stat {
+function scoreTile({ metric, accuracy, baseline }: Figures, baselines: TableBaselines | undefined): Stat {
   const { name, text } = METRICS[metric];
+  const tile = { label: `Validation ${name}`, value: text(accuracy) };
+  if (baselines !== undefined)
+    return {
+      ...tile,
+      detail: baselinesText(baselines),
+      hint: `Mean of the running agents. On the same rows, with 95% intervals: ${baselinesText(baselines, true)}. The dummy always predicts the training rows' ${metric === "r2" ? "mean" : "most frequent class"}. The control scores ${text(baseline)}.`,
+    };
   return {
-    label: `Validation ${name}`,
-    value: text(accuracy),
+    ...tile,
     detail: `control ${text(baseline)}`,
     hint: "Mean of the running agents. The control keeps the initial hyperparameters and is otherwise equal.",
   };

@@ -2,6 +2,7 @@
 
 import type { ReactNode } from "react";
 import { percentText } from "../../../engine/base/index.ts";
+import type { TableBaselines } from "../../../platform/mabeam/scoring/index.ts";
 import type { LensProps } from "../../../web/lens.ts";
 import { Form } from "../../../web/parts/form.tsx";
 import type { Field, FieldValue } from "../../../web/parts/form-fields.ts";
@@ -9,7 +10,9 @@ import { Card, Grid, Page } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { TimeSeries } from "../../../web/parts/time-series.tsx";
+import { baselinesText } from "../../../web/picture/score.ts";
 import { Details } from "../../../web/picture/topic.tsx";
+import { useBaselines } from "../../../web/report/use-baselines.ts";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import { CANARY_PERCENT, REQUESTS_PER_SECOND_MAX } from "../model/names.ts";
 import type { ReplicaRow, ServingAssigns } from "../view/serving-view.ts";
@@ -43,16 +46,19 @@ const TRAFFIC_FIELDS: readonly Field[] = [
   { name: "canaryPercent", label: "Canary's share (%)", type: "integer", ...CANARY_PERCENT },
 ];
 
-function statsOf({
-  versions,
-  lastSecond,
-  history,
-  settings,
-  rules,
-  rollbacks,
-  prediction: { inputs },
-  offers,
-}: ServingAssigns): readonly Stat[] {
+function statsOf(
+  {
+    versions,
+    lastSecond,
+    history,
+    settings,
+    rules,
+    rollbacks,
+    prediction: { inputs },
+    offers,
+  }: ServingAssigns,
+  baselines: TableBaselines | undefined,
+): readonly Stat[] {
   const [stable, canary] = ["stable", "canary"].map((wanted) =>
     versions.find(({ status }) => status === wanted),
   );
@@ -68,7 +74,10 @@ function statsOf({
     {
       label: "Stable version",
       value: stable ? `v${stable.version}${origin ? `, ${origin}` : ""}` : "none",
-      detail: score === null ? "not validated" : `validation ${scoreText}`,
+      detail:
+        score === null
+          ? "not validated"
+          : `validation ${scoreText}${baselines ? ` (${baselinesText(baselines)})` : ""}`,
     },
     {
       label: "Canary",
@@ -133,7 +142,7 @@ function Traffic({ assigns, act, selection, select }: ServingProps): ReactNode {
       : "Share of wrong predictions";
   return (
     <>
-      <StatCards label="Summary" stats={statsOf(assigns)} />
+      <Summary assigns={assigns} />
       {history.requests === null ? null : (
         <TimeSeries
           title="Requests"
@@ -190,4 +199,8 @@ function TrafficCard({ assigns: { settings }, act }: Pick<ServingProps, "assigns
       />
     </Card>
   );
+}
+
+function Summary({ assigns }: { readonly assigns: ServingAssigns }): ReactNode {
+  return <StatCards label="Summary" stats={statsOf(assigns, useBaselines())} />;
 }

@@ -4,6 +4,7 @@ import { assert, err, mistake, ok, type Result } from "../../../engine/base/inde
 import type { InputRecord } from "../../../engine/world/input.ts";
 import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
 import type { ScenarioSummary } from "../../../engine/world/scenario-summary.ts";
+import { withReport } from "../readings/table-scores.ts";
 import { clusterCode } from "../setup/cluster.ts";
 import { variablesOfFeatures } from "../tuning/feature-variable.ts";
 import { targetOf } from "../tuning/targets.ts";
@@ -64,7 +65,7 @@ function compose(base: Scenario, preset: Preset, given: readonly PlatformFeature
   const defaults = { ...layered("defaults"), ...(added.length === 0 && preset.defaultsAlone) };
   const parameters = composeParameters(base.parameters, { own, added }, defaults, platformGroup);
   const initial = Object.fromEntries(parameters.map((spec) => [spec.name, spec.initial]));
-  return ok({
+  const composed: Scenario = {
     ...named(base, preset.summary),
     ...composeTopology(base, features, initial, preset.script ?? []),
     ...(features.length > 0 && {
@@ -85,7 +86,8 @@ function compose(base: Scenario, preset: Preset, given: readonly PlatformFeature
     features: chosen,
     presetFeatures: own,
     withFeatures: (others) => compose(base, preset, others),
-  });
+  };
+  return ok(withReport(composed));
 }
 
 function named(base: Scenario, summary: ScenarioSummary | undefined): Scenario {

@@ -60,6 +60,7 @@ export interface LearningTask extends Pick<TableTask, "frameTask" | "heldOutFram
   readonly heldOut: Dataset;
   /** Absent for the digits. */
   readonly preprocessing?: Preprocessing;
+  readonly notes?: readonly string[];
   /** Rows that features have taken out of the other two sets, under names of their choice. */
   readonly reserved?: Readonly<Record<string, Dataset>>;
 }

@@ -14,7 +14,7 @@ export interface Design {
   readonly stride: number;
   /** The number of inputs. The intercept is the last. */
   readonly width: number;
-  readonly inputs: Uint32Array;
+  readonly inputs: Int32Array;
   readonly values: Float32Array;
   /** The model's terms, given each input's weights. */
   readonly termsOf: (weightsOf: (input: number) => number[]) => LinearTerm[];
@@ -30,7 +30,7 @@ interface Encoder {
 
 export function designOf({ columns }: Frame, rows: Uint32Array, outputs: number): Design {
   const stride = columns.length + 1;
-  const [inputs, values] = [new Uint32Array(rows.length * stride), new Float32Array(rows.length * stride)];
+  const [inputs, values] = [new Int32Array(rows.length * stride), new Float32Array(rows.length * stride)];
   const categorical = columns.filter(({ kind }) => kind === "category").length;
   const levelsMax = Math.max(2, Math.floor(WEIGHTS_MAX / outputs / Math.max(1, categorical)));
   const cells = new Float32Array(rows.length);
@@ -108,4 +108,45 @@ function oneHot(cells: Float32Array, categories: number, levelsMax: number): Enc
       return { kind: "category", weights: lists.slice(0, categories), missing: lists[categories] ?? [] };
     },
   };
+}
+
+/** Writes the row times each output's weights. Four outputs at a time share the reads of the row. */
+export function multiplyRow(design: Design, row: number, weights: Float64Array, sums: Float64Array): void {
+  const { stride, width, inputs, values } = design;
+  const from = row * stride;
+  let k = 0;
+  for (; k + 4 <= sums.length; k += 4) {
+    let a = 0;
+    let b = 0;
+    let c = 0;
+    let d = 0;
+    for (let at = from; at < from + stride; at++) {
+      const value = values[at] as number;
+      const i = k * width + (inputs[at] as number);
+      a += value * (weights[i] as number);
+      b += value * (weights[i + width] as number);
+      c += value * (weights[i + 2 * width] as number);
+      d += value * (weights[i + 3 * width] as number);
+    }
+    sums[k] = a;
+    sums[k + 1] = b;
+    sums[k + 2] = c;
+    sums[k + 3] = d;
+  }
+  for (; k < sums.length; k++) {
+    let sum = 0;
+    for (let at = from; at < from + stride; at++)
+      sum += (values[at] as number) * (weights[k * width + (inputs[at] as number)] as number);
+    sums[k] = sum;
+  }
+}
+
+/** Adds the row times each output's slope to that output's part of the gradient. */
+export function addRow(design: Design, row: number, slopes: Float64Array, gradient: Float64Array): void {
+  const { stride, width, inputs, values } = design;
+  for (let at = row * stride, end = at + stride; at < end; at++) {
+    const value = values[at] as number;
+    for (let k = 0, i = inputs[at] as number; k < slopes.length; k++, i += width)
+      gradient[i] = (gradient[i] as number) + value * (slopes[k] as number);
+  }
 }

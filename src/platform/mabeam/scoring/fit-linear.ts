@@ -10,16 +10,16 @@ import {
   solveUpperInPlace,
 } from "../../../engine/numeric/index.ts";
 import type { Frame } from "../learning/index.ts";
-import { type Design, designOf } from "./design.ts";
+import { addRow, type Design, designOf, multiplyRow } from "./design.ts";
 import { minimise, type Problem } from "./lbfgs.ts";
 import type { LinearModel } from "./linear-model.ts";
 import { sampleOf, widthOf } from "./predictions.ts";
 
 /** Work is counted in products of a cell and a weight. A pass over more rows than this allows uses a sample. */
-const PASS_WORK_MAX = 25_000_000;
-const FIT_WORK_MAX = 1_000_000_000;
-const SAMPLE_ROWS = { min: 5_000, max: 200_000 };
-const PASSES = { min: 12, max: 300 };
+const PASS_WORK_MAX = 15_000_000;
+const FIT_WORK_MAX = 600_000_000;
+const SAMPLE_ROWS = { min: 2_000, max: 200_000 };
+const PASSES = { min: 10, max: 300 };
 /** The work that the full preconditioner may take to build. */
 const GRAM_WORK_MAX = 300_000_000;
 
@@ -82,7 +82,7 @@ const LOSSES: Readonly<Record<LinearModel["link"], Loss>> = {
 
 /** The sum of the losses, plus half of every squared weight but the intercepts. Weights are stored output by output. */
 function objectiveOf(design: Design, y: Float64Array, outputs: number, loss: Loss): Problem["evaluate"] {
-  const { rows, stride, width, inputs, values } = design;
+  const { rows, width } = design;
   const sums = new Float64Array(outputs);
   return (weights, gradient) => {
     let total = 0;
@@ -91,21 +91,10 @@ function objectiveOf(design: Design, y: Float64Array, outputs: number, loss: Los
       gradient[i] = penalised;
       total += (penalised * penalised) / 2;
     }
-    for (let row = 0, from = 0; row < rows; row++, from += stride) {
-      for (let k = 0, first = 0; k < outputs; k++, first += width) {
-        let sum = 0;
-        for (let at = from; at < from + stride; at++)
-          sum += (values[at] as number) * (weights[first + (inputs[at] as number)] as number);
-        sums[k] = sum;
-      }
+    for (let row = 0; row < rows; row++) {
+      multiplyRow(design, row, weights, sums);
       total += loss(sums, y[row] as number);
-      for (let k = 0, first = 0; k < outputs; k++, first += width) {
-        const slope = sums[k] as number;
-        for (let at = from; at < from + stride; at++) {
-          const i = first + (inputs[at] as number);
-          gradient[i] = (gradient[i] as number) + slope * (values[at] as number);
-        }
-      }
+      addRow(design, row, sums, gradient);
     }
     return total;
   };

@@ -9,8 +9,10 @@ import { largestOf, type Predict, readRow, sampleOf, widthOf } from "./predictio
 /** Operations for all columns together, about a second. */
 const WORK_MAX = 200_000_000;
 /** For each column. A table with fewer rows is shuffled several times. */
-const PREDICTIONS = { min: 30, max: 2_000 };
+const PREDICTIONS = { min: 20, max: 2_000 };
 const SHUFFLES_MAX = 5;
+/** If the budget allows fewer predictions than this, even the minimum would take too long. */
+const AFFORDABLE_MIN = 2;
 
 export interface ScoredModel {
   readonly predict: Predict;
@@ -20,12 +22,13 @@ export interface ScoredModel {
   readonly hasProbabilities?: boolean;
 }
 
-/** The parts of one column, such as a date's, are shuffled together. */
+/** The parts of one column, such as a date's, are shuffled together. Empty if it would take too long. */
 export function permutationImportance(frame: Frame, heldOut: Uint32Array, model: ScoredModel): Importance[] {
   const sources = new Map<string, number[]>();
   for (const [c, { source }] of frame.columns.entries())
     sources.set(source, [...(sources.get(source) ?? []), c]);
   const affordable = Math.floor(WORK_MAX / sources.size / (model.operationsPerRow + frame.columns.length));
+  if (affordable < AFFORDABLE_MIN) return [];
   const count = Math.max(PREDICTIONS.min, Math.min(PREDICTIONS.max, affordable));
   const rows = sampleOf(heldOut, count);
   const random = createPrng("permutation importance");

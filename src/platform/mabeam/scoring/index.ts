@@ -1,7 +1,7 @@
 /** Entry point of `scoring`: metrics with intervals, the dummy and linear baselines, and the report on a model. */
 
 export { fitLinear } from "./fit-linear.ts";
-export type { LinearModel, LinearTerm } from "./linear-model.ts";
+export type { LinearModel } from "./linear-model.ts";
 export { predictLinear } from "./linear-model.ts";
 export type { Baselines, Compared, Estimate, MetricName, ModelReport } from "./model-report.ts";
 export type { Predict } from "./predictions.ts";
@@ -19,4 +19,6 @@ export {
   scoreLines,
   shortened,
 } from "./report-text.ts";
+export type { ReportSubject, TableBaselines } from "./table-scores.ts";
+export { TABLE_SCORER } from "./table-scores.ts";
 export { isMissed } from "./verdict.ts";

@@ -5,7 +5,7 @@ import { dot } from "../../../engine/numeric/index.ts";
 const MEMORY = 10;
 const ARMIJO = 1e-4;
 /** It stops when a full step promises to lower the value by less than this share. */
-const TOLERANCE = 1e-7;
+const TOLERANCE = 4e-6;
 
 export interface Problem {
   /** Returns the value, and writes the gradient. */

@@ -166,6 +166,7 @@ function residualLines({ residuals }: ModelReport): string[] {
 
 function importanceLines(report: ModelReport): string[] {
   const { importance } = report;
+  if (importance.length === 0) return [];
   const largest = Math.max(importance[0]?.value ?? 0, 0.001);
   const rows = importance.slice(0, COLUMNS_LISTED).map(({ column, value }) => {
     const bar = "#".repeat(Math.max(0, Math.round((BAR_LENGTH * value) / largest)));

@@ -67,8 +67,13 @@ export function reportOf(request: ReportRequest): ModelReport {
     residuals: isRegression ? residualsOf(predictions) : [],
     importance: permutationImportance(frame, heldOut, request),
   };
-  const sampled = `The linear baseline is fitted on a random sample of ${linear.rows} of ${train.length} rows.`;
-  const notes = linear.rows < train.length ? [...request.notes, sampled] : request.notes;
+  const notes = [
+    ...request.notes,
+    linear.rows < train.length &&
+      `The linear baseline is fitted on a random sample of ${linear.rows} of ${train.length} rows.`,
+    scores.importance.length === 0 &&
+      "Feature importance is left out: the model is too slow for so many columns.",
+  ].filter((note) => note !== false);
   return { ...scores, verdict: verdictOf(scores), notes };
 }
 

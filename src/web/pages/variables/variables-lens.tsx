@@ -2,6 +2,7 @@
  * Universal variables: what the agents have agreed on, how they came to agree, and what it did to their accuracy.
  * Proposing a value here is a vote among processes, not a setting: it can be refused.
  */
+
 import { useCallback, useMemo } from "react";
 import type { VariableRow, VariablesAssigns } from "../../../host/assigns/views.ts";
 import type { RunCurves } from "../../../host/compare-protocol.ts";
@@ -10,6 +11,8 @@ import { ChartGroup } from "../../charts/chart-group.tsx";
 import { useGhost } from "../../charts/ghost.ts";
 import { CHART_INTERVAL_MS, useThrottled } from "../../charts/use-throttled.ts";
 import type { LensProps } from "../../lens.ts";
+import { baselinesText } from "../../picture/score.ts";
+import { useBaselines } from "../../report/use-baselines.ts";
 import { EmptyState } from "../../widgets/empty-state.tsx";
 import { formatNumber } from "../../widgets/format.ts";
 import { ProposalList } from "./proposal-list.tsx";
@@ -109,14 +112,16 @@ function VariableCharts({ assigns, variable }: ChartsProps) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: of the assigns the charts read these parts only.
   const accuracyChart = useMemo(() => accuracyData(assigns, variable), [accuracy, history, endUs, name]);
   const ghost = useGhost(accuracyGhost);
+  const baselines = useBaselines();
+  const beside = baselines === undefined ? "" : ` · ${baselinesText(baselines)}`;
   return (
     <ChartGroup>
       <div className="variables-charts">
         <Chart
           ghost={ghost}
-          title="Validation accuracy"
+          title={baselines?.metric === "r2" ? "Validation R²" : "Validation accuracy"}
           unit="%"
-          hint={`mean, lowest to highest agent${name === null ? "" : ` · marks: versions of ${name}`}`}
+          hint={`mean, lowest to highest agent${beside}${name === null ? "" : ` · marks: versions of ${name}`}`}
           data={accuracyChart}
           height={180}
           empty={{
