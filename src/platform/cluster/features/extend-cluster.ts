@@ -31,7 +31,10 @@ export function extendCluster(
     resources,
     task,
   });
-  const defined = variablesOfFeatures(features, parameters);
+  const owners = features.map((feature) =>
+    feature.variablesIn ? { ...feature, variables: feature.variablesIn(setupOf(feature)) } : feature,
+  );
+  const defined = variablesOfFeatures(owners, parameters);
   const variables = defined.ok ? defined.value : mistake(defined.error);
   const hooks = [
     ...(parameters["resilience"] === "on" ? [RESILIENCE.add(true)] : []),

@@ -92,6 +92,8 @@ export interface PlatformFeature extends FeatureSummary {
 
   /** Variables on the platform's Raft log. Agents search and vote on those that have a `measure`. */
   readonly variables?: readonly VariableDefinition[];
+  /** The same variables in one run, where their initial values or measures depend on its parameters or data. */
+  readonly variablesIn?: (setup: PlatformSetup) => readonly VariableDefinition[];
   /** Takes rows away from the platform and the other features, such as a test split. It can keep them in `reserved`. */
   readonly reserveRows?: (task: LearningTask) => LearningTask;
   /** Its values for the hooks of the platform. */
