@@ -4,6 +4,7 @@ import type { PlatformFeature } from "../../platform/cluster/index.ts";
 export const FEATURE_LOADERS: Readonly<Record<string, () => Promise<PlatformFeature>>> = {
   "agent-memory": async () => (await import("../../features/agent-memory/feature.ts")).FEATURE,
   "automl": async () => (await import("../../features/automl/feature.ts")).FEATURE,
+  "boosting": async () => (await import("../../features/boosting/feature.ts")).FEATURE,
   "economics": async () => (await import("../../features/economics/feature.ts")).FEATURE,
   "edge": async () => (await import("../../features/edge/feature.ts")).FEATURE,
   "federated": async () => (await import("../../features/federated/feature.ts")).FEATURE,

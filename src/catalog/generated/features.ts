@@ -2,6 +2,7 @@
 import type { PlatformFeature } from "../../platform/cluster/index.ts";
 import { FEATURE as of_agent_memory } from "../../features/agent-memory/feature.ts";
 import { FEATURE as of_automl } from "../../features/automl/feature.ts";
+import { FEATURE as of_boosting } from "../../features/boosting/feature.ts";
 import { FEATURE as of_economics } from "../../features/economics/feature.ts";
 import { FEATURE as of_edge } from "../../features/edge/feature.ts";
 import { FEATURE as of_federated } from "../../features/federated/feature.ts";
@@ -16,6 +17,7 @@ import { FEATURE as of_workload } from "../../features/workload/feature.ts";
 export const PLATFORM_FEATURES: ReadonlyArray<PlatformFeature> = [
   of_agent_memory,
   of_automl,
+  of_boosting,
   of_economics,
   of_edge,
   of_federated,

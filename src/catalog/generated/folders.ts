@@ -7,6 +7,7 @@ export const SCENARIO_FOLDERS: ReadonlyMap<string, string> = new Map([
   ["on-call", "alerts"],
   ["automl", "automl"],
   ["objective", "black-box"],
+  ["boosting", "boosting"],
   ["fail-fast", "circuit-breaker"],
   ["cluster-services", "cluster-services"],
   ["bully-election", "cluster-services"],
@@ -70,6 +71,7 @@ export const SCENARIO_FOLDERS: ReadonlyMap<string, string> = new Map([
 export const PLATFORM_FEATURE_FOLDERS: ReadonlyMap<string, string> = new Map([
   ["agent-memory", "agent-memory"],
   ["automl", "automl"],
+  ["boosting", "boosting"],
   ["compute-market", "economics"],
   ["edge", "edge"],
   ["federated", "federated"],

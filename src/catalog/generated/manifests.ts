@@ -5,6 +5,7 @@ import { manifest as of_agreement } from "../../features/agreement/manifest.ts";
 import { manifest as of_alerts } from "../../features/alerts/manifest.ts";
 import { manifest as of_automl } from "../../features/automl/manifest.ts";
 import { manifest as of_black_box } from "../../features/black-box/manifest.ts";
+import { manifest as of_boosting } from "../../features/boosting/manifest.ts";
 import { manifest as of_circuit_breaker } from "../../features/circuit-breaker/manifest.ts";
 import { manifest as of_cluster_services } from "../../features/cluster-services/manifest.ts";
 import { manifest as of_data_parallel } from "../../features/data-parallel/manifest.ts";
@@ -43,6 +44,7 @@ export const MANIFESTS: ReadonlyArray<FeatureManifest> = [
   of_alerts,
   of_automl,
   of_black_box,
+  of_boosting,
   of_circuit_breaker,
   of_cluster_services,
   of_data_parallel,

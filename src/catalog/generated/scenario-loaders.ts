@@ -7,6 +7,7 @@ export const SCENARIO_LOADERS: Readonly<Record<string, () => Promise<readonly Sc
   "alerts": async () => (await import("../../features/alerts/scenarios/index.ts")).SCENARIOS,
   "automl": async () => (await import("../../features/automl/scenarios/index.ts")).SCENARIOS,
   "black-box": async () => (await import("../../features/black-box/scenarios/index.ts")).SCENARIOS,
+  "boosting": async () => (await import("../../features/boosting/scenarios/index.ts")).SCENARIOS,
   "circuit-breaker": async () => (await import("../../features/circuit-breaker/scenarios/index.ts")).SCENARIOS,
   "cluster-services": async () => (await import("../../features/cluster-services/scenarios/index.ts")).SCENARIOS,
   "data-parallel": async () => (await import("../../features/data-parallel/scenarios/index.ts")).SCENARIOS,

@@ -5,6 +5,7 @@ import { SCENARIOS as of_agreement } from "../../features/agreement/scenarios/in
 import { SCENARIOS as of_alerts } from "../../features/alerts/scenarios/index.ts";
 import { SCENARIOS as of_automl } from "../../features/automl/scenarios/index.ts";
 import { SCENARIOS as of_black_box } from "../../features/black-box/scenarios/index.ts";
+import { SCENARIOS as of_boosting } from "../../features/boosting/scenarios/index.ts";
 import { SCENARIOS as of_circuit_breaker } from "../../features/circuit-breaker/scenarios/index.ts";
 import { SCENARIOS as of_cluster_services } from "../../features/cluster-services/scenarios/index.ts";
 import { SCENARIOS as of_data_parallel } from "../../features/data-parallel/scenarios/index.ts";
@@ -42,6 +43,7 @@ export const SCENARIO_LISTS: ReadonlyArray<readonly Scenario[]> = [
   of_alerts,
   of_automl,
   of_black_box,
+  of_boosting,
   of_circuit_breaker,
   of_cluster_services,
   of_data_parallel,

@@ -1,0 +1,64 @@
+/** Gradient boosting as a feature of the platform: each agent holds a shard, and the trees are committed through Raft. */
+
+import { mistake } from "../../engine/base/index.ts";
+import { namedServer } from "../../engine/otp/index.ts";
+import type { ClusterExtension, PlatformFeature, PlatformSetup } from "../../platform/cluster/index.ts";
+import { CONSENSUS } from "../../platform/foundation/consensus/index.ts";
+import { ACTIONS } from "./actions.ts";
+import { liveness } from "./checkers/liveness.ts";
+import { matchesOneLearner } from "./checkers/one-learner.ts";
+import { manifest } from "./manifest.ts";
+import { COORDINATOR } from "./model/coordinator.ts";
+import { MACHINE } from "./model/machine.ts";
+import { BOOSTING } from "./model/names.ts";
+import { INITIAL, initialValues, PARAMETERS, typed } from "./model/parameters.ts";
+import { ROLE } from "./model/role.ts";
+import { readTask } from "./model/task.ts";
+import { dataModule, TrainingData } from "./model/training-data.ts";
+import { votingLoss } from "./model/trials.ts";
+import { variablesWith } from "./model/variables.ts";
+import { summarizeTraining } from "./readings.ts";
+import { en } from "./text/en.ts";
+
+function dataFor({ parameters, resources }: PlatformSetup): TrainingData {
+  const task = readTask(parameters, resources);
+  return new TrainingData(task.ok ? task.value : mistake(task.error), typed(parameters));
+}
+
+function cluster(setup: PlatformSetup): ClusterExtension {
+  return {
+    modules: [COORDINATOR, dataModule(dataFor(setup))],
+    children: () => [namedServer(BOOSTING)],
+    services: [{ name: BOOSTING, dependsOn: [CONSENSUS] }],
+    machines: [MACHINE],
+    role: ROLE,
+  };
+}
+
+export const FEATURE: PlatformFeature = {
+  ...manifest.platformFeature,
+  parameters: PARAMETERS,
+  // Many cheap rounds, so that faults meet a training that is under way.
+  campaignParameters: {
+    treeDepth: 2,
+    tuningTrials: 1,
+    tuningRows: 50,
+    boostingRounds: 60,
+    patience: 0,
+    levelMs: 60,
+  },
+  check(parameters, resources) {
+    const task = readTask(parameters, resources);
+    return task.ok ? undefined : task.error;
+  },
+  variables: variablesWith(INITIAL, () => mistake("only a run has rows to measure a value on")),
+  variablesIn(setup) {
+    const data = dataFor(setup);
+    return variablesWith(initialValues(data.parameters), (values, agent) => votingLoss(data, values, agent));
+  },
+  cluster,
+  checkers: [matchesOneLearner, liveness],
+  actions: ACTIONS,
+  messages: en,
+  summarize: (nodes) => ({ boosting: summarizeTraining(nodes) }),
+};

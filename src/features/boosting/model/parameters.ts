@@ -1,0 +1,85 @@
+/** The feature's parameters, and the learner's hyperparameters that follow from them. */
+
+import type { ParameterSpec, Parameters } from "../../../engine/world/scenario.ts";
+import { DEFAULT_HYPERPARAMETERS, type Hyperparameters } from "../../../platform/mabeam/boosting/index.ts";
+
+/** The hyperparameters that the agents vote on. */
+export type Tuned = Pick<Hyperparameters, "depth" | "learningRate" | "l2">;
+
+export const RANGES = {
+  depth: { min: 1, max: 12 },
+  learningRate: { min: 0.01, max: 1 },
+  l2: { min: 0, max: 1_000 },
+} as const;
+
+export const INITIAL: Tuned = { depth: 3, learningRate: 0.2, l2: 1 };
+
+const { minLeafRows, columnShare, rowShare, minGain } = DEFAULT_HYPERPARAMETERS;
+
+function whole(name: string, title: string, [min, initial, max]: readonly [number, number, number]) {
+  return { name, title, initial, min, max, isWhole: true };
+}
+
+export const PARAMETERS: readonly ParameterSpec[] = [
+  { name: "treeDepth", title: "Initial tree depth", initial: INITIAL.depth, ...RANGES.depth, isWhole: true },
+  {
+    name: "treeLearningRate",
+    title: "Initial learning rate of the trees",
+    initial: INITIAL.learningRate,
+    ...RANGES.learningRate,
+  },
+  { name: "treeL2", title: "Initial L2 regularisation", initial: INITIAL.l2, ...RANGES.l2 },
+  whole("tuningTrials", "Tuning trials (0: no tuning)", [0, 2, 50]),
+  whole("tuningRows", "Most training rows in a trial", [50, 300, 1_000_000]),
+  whole("boostingRounds", "Most boosting rounds", [1, 30, 5_000]),
+  whole("patience", "Early stopping patience (0: off)", [0, 10, 1_000]),
+  whole("minLeafRows", "Fewest rows in a leaf", [1, minLeafRows, 100_000]),
+  { name: "minGain", title: "Least gain, in gains of a random split", initial: minGain, min: 0, max: 1_000 },
+  { name: "columnShare", title: "Share of the columns for a split", initial: columnShare, min: 0.01, max: 1 },
+  { name: "rowShare", title: "Share of the rows for a round", initial: rowShare, min: 0.01, max: 1 },
+  { name: "classWeights", title: "Class weights", initial: "none", choices: ["none", "balanced"] },
+  { name: "refit", title: "Refit on all rows after the test", initial: true },
+  whole("levelMs", "Shortest time for a tree level (ms)", [0, 150, 2_000]),
+];
+
+export interface BoostingParameters
+  extends Pick<Hyperparameters, "patience" | "minLeafRows" | "minGain" | "columnShare" | "rowShare"> {
+  readonly treeDepth: number;
+  readonly treeLearningRate: number;
+  readonly treeL2: number;
+  readonly tuningTrials: number;
+  readonly tuningRows: number;
+  readonly boostingRounds: number;
+  readonly classWeights: "none" | "balanced";
+  readonly refit: boolean;
+  readonly levelMs: number;
+  readonly nodes: number;
+  readonly agentsPerNode: number;
+}
+
+/** `resolveParameters` has checked them against `PARAMETERS` and the platform's. */
+export function typed(parameters: Parameters): BoostingParameters {
+  return parameters as unknown as BoostingParameters;
+}
+
+export function initialValues({ treeDepth, treeLearningRate, treeL2 }: BoostingParameters): Tuned {
+  return { depth: treeDepth, learningRate: treeLearningRate, l2: treeL2 };
+}
+
+export function hyperparametersOf(parameters: BoostingParameters, values: Tuned): Hyperparameters {
+  const { boostingRounds, patience, minLeafRows, minGain, columnShare, rowShare, classWeights } = parameters;
+  const fixed = {
+    rounds: boostingRounds,
+    patience,
+    minLeafRows,
+    minGain,
+    columnShare,
+    rowShare,
+    classWeights,
+  };
+  return { ...DEFAULT_HYPERPARAMETERS, ...fixed, ...values };
+}
+
+export function isSameValues(a: Tuned, b: Tuned): boolean {
+  return a.depth === b.depth && a.learningRate === b.learningRate && a.l2 === b.l2;
+}
