@@ -48,7 +48,7 @@ function layOut(code: HistogramCode, binned: BinnedFrame): Accumulator {
   const binsAt = startsAt + starts.byteLength;
   code.memory.grow(Math.ceil((binsAt + rows * features.length - pairsAt) / PAGE_BYTES));
   const { buffer } = code.memory;
-  new Int32Array(buffer, startsAt, starts.length).set(starts);
+  new Int32Array(buffer, startsAt, starts.length).set(starts.map((cell) => cellsAt + cell * PAIR_BYTES));
   transpose(binned, new Uint8Array(buffer, binsAt));
   code.placeHistogram(rowsAt, pairsAt, cellsAt);
   code.placeBins(binsAt, features.length, startsAt);

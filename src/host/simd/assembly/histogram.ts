@@ -3,7 +3,9 @@
  * lanes of one vector. The host lays out the memory and passes byte addresses.
  */
 
+/** Bytes of a cell, as a shift. */
 const CELL: usize = 4;
+const BLOCK_COLUMNS: usize = 64;
 
 let rows: usize = 0;
 let pairs: usize = 0;
@@ -11,7 +13,7 @@ let cells: usize = 0;
 /** Row after row, one byte for each column. */
 let bins: usize = 0;
 let columns: usize = 0;
-/** The first cell of each column. */
+/** The address of each column's first cell. */
 let starts: usize = 0;
 
 export function placeHistogram(rowsAt: usize, pairsAt: usize, cellsAt: usize): void {
@@ -26,30 +28,27 @@ export function placeBins(binsAt: usize, columnCount: usize, startsAt: usize): v
   starts = startsAt;
 }
 
-/** Adds the first `count` rows, four columns at a time, whose cells fit the first-level cache. It overwrites the row numbers. */
+/** Adds the first `count` rows, in passes over as many columns as have their cells in the processor's cache. */
 export function addRows(count: usize): void {
   const end = rows + (count << 2);
-  for (let at = rows; at < end; at += 4) store<u32>(at, <u32>(bins + <usize>load<u32>(at) * columns));
-  let column: usize = 0;
-  for (; column + 4 <= columns; column += 4) {
-    const first = cellsOf(column);
-    const second = cellsOf(column + 1);
-    const third = cellsOf(column + 2);
-    const fourth = cellsOf(column + 3);
-    for (let at = rows, from = pairs; at < end; at += 4, from += 16) {
-      const four = <usize>load<u32>(<usize>load<u32>(at) + column);
-      const pair = v128.load(from);
-      addTo(first + ((four & 255) << CELL), pair);
-      addTo(second + (((four >> 8) & 255) << CELL), pair);
-      addTo(third + (((four >> 16) & 255) << CELL), pair);
-      addTo(fourth + ((four >> 24) << CELL), pair);
-    }
-  }
-  for (; column < columns; column++) {
-    const first = cellsOf(column);
+  for (let first: usize = 0; first < columns; first += BLOCK_COLUMNS) {
+    const width = min(BLOCK_COLUMNS, columns - first);
     for (let at = rows, from = pairs; at < end; at += 4, from += 16)
-      addTo(first + ((<usize>load<u8>(<usize>load<u32>(at) + column)) << CELL), v128.load(from));
+      addRow(bins + <usize>load<u32>(at) * columns + first, width, starts + (first << 2), v128.load(from));
   }
+}
+
+function addRow(row: usize, width: usize, firstStart: usize, pair: v128): void {
+  const end = row + width;
+  let at = row;
+  let start = firstStart;
+  for (; at + 4 <= end; at += 4, start += 16) {
+    addTo(<usize>load<u32>(start), load<u8>(at), pair);
+    addTo(<usize>load<u32>(start, 4), load<u8>(at, 1), pair);
+    addTo(<usize>load<u32>(start, 8), load<u8>(at, 2), pair);
+    addTo(<usize>load<u32>(start, 12), load<u8>(at, 3), pair);
+  }
+  for (; at < end; at++, start += 4) addTo(<usize>load<u32>(start), load<u8>(at), pair);
 }
 
 /** Moves the cells that hold rows to `sums`, marks them in the `words` words of `mask`, and returns their number. */
@@ -71,10 +70,7 @@ export function drainCells(mask: usize, words: usize, sums: usize): usize {
   return (to - sums) >> CELL;
 }
 
-function cellsOf(column: usize): usize {
-  return cells + ((<usize>load<u32>(starts + (column << 2))) << CELL);
-}
-
-function addTo(cell: usize, pair: v128): void {
+function addTo(first: usize, bin: u8, pair: v128): void {
+  const cell = first + ((<usize>bin) << CELL);
   v128.store(cell, f64x2.add(v128.load(cell), pair));
 }

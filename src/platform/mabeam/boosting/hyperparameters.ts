@@ -35,7 +35,7 @@ export const DEFAULT_HYPERPARAMETERS: Hyperparameters = {
   minGain: 0,
   bins: 255,
   columnShare: 0.5,
-  rowShare: 1,
+  rowShare: 0.8,
   classWeights: "none",
   seed: 0,
 };
