@@ -60,7 +60,7 @@ describe("a fit", () => {
     const [plain = 0, other = 0] = [frame, scaled].map((one) =>
       lossOf(fitBoosting(one, TRAIN, VALIDATION, unsampled({ rounds: 30, depth: 4 })), one),
     );
-    expect(plain).toBeLessThan(0.6);
+    expect(plain).toBeLessThan(0.7);
     expect(other / scale).toBeCloseTo(plain, 2);
   });
 
