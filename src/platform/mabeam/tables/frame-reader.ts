@@ -23,7 +23,7 @@ export interface RowBatch {
   readonly values: Float32Array;
 }
 
-export interface CellFinding {
+interface CellFinding {
   readonly column: string;
   /** Of cells. */
   readonly count: number;
@@ -32,7 +32,7 @@ export interface CellFinding {
   readonly examples: readonly string[];
 }
 
-export interface Findings {
+interface Findings {
   readonly rows: number;
   readonly missingColumns: readonly string[];
   readonly unseenCategories: readonly CellFinding[];

@@ -1,6 +1,6 @@
 /** Users' CSV files as learning tasks. It brings papaparse, so the page loads it only when there is a file. */
 
-export type { CellFinding, Findings, RowBatch } from "./frame-reader.ts";
+export type { RowBatch } from "./frame-reader.ts";
 export { FrameReader } from "./frame-reader.ts";
 export type { NewFileOptions } from "./new-layout.ts";
 export type { ColumnPreview, TablePreview } from "./preview.ts";
