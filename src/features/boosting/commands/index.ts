@@ -1,0 +1,7 @@
+/** The subcommands that train a model on a CSV file and apply it to another. */
+
+import type { Subcommand } from "../../../cli/subcommand.ts";
+import { predictCommand } from "./predict.ts";
+import { trainCommand } from "./train.ts";
+
+export const COMMANDS: readonly Subcommand[] = [trainCommand, predictCommand];

@@ -1,0 +1,87 @@
+/** `predict MODEL FILE`: the rows of a CSV file with a model's predictions. */
+
+import { fail, note, parseOptions, type Subcommand } from "../../../cli/subcommand.ts";
+import type { Result } from "../../../engine/base/index.ts";
+import { MODEL_BYTES_MAX } from "../model-file/model-file.ts";
+import { type CsvPrediction, type PredictionSummary, predictCsv } from "../model-file/predict-csv.ts";
+import { readModelFile } from "../model-file/read-model.ts";
+import {
+  checkedOutput,
+  InputError,
+  inputName,
+  readChunks,
+  readWhole,
+  writeAtomically,
+  writeToStandardOutput,
+} from "./streams.ts";
+
+const USAGE = `usage: mabeam predict MODEL FILE [options]
+
+Prints the rows of FILE as CSV, each with the prediction of a model that "mabeam train" wrote, and with a probability for
+each class. FILE may be of any length, may be compressed with gzip, and may be - for standard input.
+
+Columns are found by name, in any order. Missing columns, unseen categories and unreadable cells count as missing values and
+are reported on standard error. So is the score, if FILE has the target.
+
+  --out FILE        write to this file instead of standard output
+
+Exit code 0 when every row was written, 1 when writing failed, 2 for a usage error or a file that cannot be read.`;
+
+export const predictCommand: Subcommand = {
+  name: "predict",
+  summary: "add a trained model's predictions to the rows of a CSV file",
+  listedAfter: "train",
+  usage: USAGE,
+  async run(args) {
+    const spec = { values: ["out"], flags: [], takesScenario: true, takesSeveral: () => true };
+    const parsed = parseOptions(args, spec);
+    if (!parsed.ok) return fail(parsed.error);
+    const [modelPath, file, stray] = parsed.value.positional;
+    if (stray !== undefined) return fail(`unexpected argument "${stray}"; predict takes MODEL and one FILE`);
+    if (modelPath === undefined || file === undefined)
+      return fail("predict needs a model and a CSV file, as in: mabeam predict model.json new.csv");
+    const out = checkedOutput(parsed.value.values.get("out"), [modelPath, file]);
+    if (!out.ok) return fail(out.error);
+    const bytes = await readWhole(modelPath, MODEL_BYTES_MAX);
+    if (!bytes.ok) return fail(bytes.error);
+    const model = readModelFile(bytes.value);
+    if (!model.ok) return fail(`${inputName(modelPath)}: ${model.error}`);
+    return predictFile(predictCsv(model.value), file, out.value);
+  },
+};
+
+async function predictFile(prediction: CsvPrediction, file: string, out: string | undefined): Promise<number> {
+  let summary: PredictionSummary | undefined;
+  async function* texts(): AsyncGenerator<string> {
+    for await (const chunk of readChunks(file)) yield orThrow(prediction.push(chunk));
+    const last = orThrow(prediction.end());
+    summary = last.summary;
+    yield last.text;
+  }
+  try {
+    await (out === undefined ? writeToStandardOutput(texts()) : writeAtomically(out, texts()));
+  } catch (error) {
+    if (error instanceof InputError) return fail(`${inputName(file)}: ${error.message}`);
+    throw error;
+  }
+  if (summary !== undefined) printSummary(summary, out);
+  return 0;
+}
+
+function orThrow<T>(result: Result<T>): T {
+  if (!result.ok) throw new InputError(result.error);
+  return result.value;
+}
+
+function printSummary({ rows, notes, score }: PredictionSummary, out: string | undefined): void {
+  for (const text of notes) note(text);
+  if (score !== undefined) {
+    const label = score.metric === "r2" ? "R²" : "accuracy";
+    process.stderr.write(`${label} ${score.value.toFixed(4)} on ${rowsText(score.rows)} with a target\n`);
+  }
+  if (out !== undefined) process.stderr.write(`wrote ${rowsText(rows)} to ${out}\n`);
+}
+
+function rowsText(rows: number): string {
+  return rows === 1 ? "1 row" : `${rows} rows`;
+}

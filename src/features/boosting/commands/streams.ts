@@ -1,0 +1,122 @@
+/** The files of `train` and `predict` as streams: input that may be compressed, and output that appears only when it is whole. */
+
+import {
+  createReadStream,
+  createWriteStream,
+  existsSync,
+  fstatSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  statSync,
+} from "node:fs";
+import { dirname, join } from "node:path";
+import { Readable } from "node:stream";
+import { pipeline } from "node:stream/promises";
+import { createGunzip } from "node:zlib";
+import { hasResource, readResource } from "../../../api/resources.ts";
+import { outputPath, userPath } from "../../../cli/files.ts";
+import { messageOf } from "../../../cli/subcommand.ts";
+import { err, ok, type Result } from "../../../engine/base/index.ts";
+
+const STANDARD_INPUT = "-";
+
+/** What is wrong with an input file, as opposed to a failure to write. */
+export class InputError extends Error {}
+
+export function inputName(file: string): string {
+  return file === STANDARD_INPUT ? "standard input" : file;
+}
+
+/** The content of a file, a shipped sample or standard input, decompressed if it is gzip. Throws `InputError`. */
+export async function* readChunks(file: string): AsyncGenerator<Uint8Array> {
+  try {
+    yield* decompressed(sourceOf(file));
+  } catch (error) {
+    const isGzip = String((error as NodeJS.ErrnoException).code).startsWith("Z_");
+    throw new InputError(`${isGzip ? "the gzip data is damaged" : "cannot read the file"}: ${messageOf(error)}`);
+  }
+}
+
+function sourceOf(file: string): AsyncIterable<Uint8Array> {
+  if (file === STANDARD_INPUT) return process.stdin;
+  const path = userPath(file);
+  return !existsSync(path) && hasResource(file) ? Readable.from([readResource(file)]) : createReadStream(path);
+}
+
+async function* decompressed(source: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  const chunks = source[Symbol.asyncIterator]();
+  let head = Buffer.alloc(0);
+  while (head.length < 2) {
+    const next = await chunks.next();
+    if (next.done) break;
+    head = Buffer.concat([head, next.value]);
+  }
+  async function* all(): AsyncGenerator<Uint8Array> {
+    try {
+      yield head;
+      yield* { [Symbol.asyncIterator]: () => chunks };
+    } finally {
+      await chunks.return?.();
+    }
+  }
+  if (head[0] !== 0x1f || head[1] !== 0x8b) return yield* all();
+  const gunzip = createGunzip({ chunkSize: 65_536 });
+  // A failure on either side destroys `gunzip`, and so reaches its reader.
+  pipeline(all(), gunzip).catch(() => undefined);
+  yield* gunzip;
+}
+
+/** Stops reading as soon as the content passes the limit. */
+export async function readWhole(file: string, bytesMax: number): Promise<Result<Uint8Array>> {
+  const chunks: Uint8Array[] = [];
+  let total = 0;
+  try {
+    for await (const chunk of readChunks(file)) {
+      total += chunk.length;
+      if (total > bytesMax) return err(`${inputName(file)}: the file is larger than the limit of ${bytesMax / 1e6} MB`);
+      chunks.push(chunk);
+    }
+  } catch (error) {
+    return err(`${inputName(file)}: ${messageOf(error)}`);
+  }
+  return ok(Buffer.concat(chunks));
+}
+
+/** The path of `--out`, which must be writable and must not be one of the inputs under any name. */
+export function checkedOutput(out: string | undefined, inputs: readonly string[]): Result<string | undefined> {
+  const path = outputPath("out", out);
+  if (!path.ok || path.value === undefined || !existsSync(path.value)) return path;
+  const target = statSync(path.value);
+  const clash = inputs.find((file) => {
+    if (file !== STANDARD_INPUT && !existsSync(userPath(file))) return false;
+    const input = file === STANDARD_INPUT ? fstatSync(0) : statSync(userPath(file));
+    return input.isFile() && input.dev === target.dev && input.ino === target.ino;
+  });
+  return clash === undefined ? path : err(`--out ${out} would overwrite ${inputName(clash)}; choose another name`);
+}
+
+/** Writes beside the file and renames, so that a failure leaves an earlier file as it was. Devices and pipes are written directly. */
+export async function writeAtomically(
+  path: string,
+  chunks: Iterable<string | Uint8Array> | AsyncIterable<string>,
+): Promise<void> {
+  const earlier = statSync(path, { throwIfNoEntry: false });
+  if (earlier?.isFile() === false) return pipeline(Readable.from(chunks), createWriteStream(path));
+  const target = earlier === undefined ? path : realpathSync(path);
+  const draft = join(dirname(target), `.mabeam-${process.pid}.tmp`);
+  try {
+    await pipeline(Readable.from(chunks), createWriteStream(draft, { mode: earlier?.mode ?? 0o666 }));
+    renameSync(draft, target);
+  } finally {
+    rmSync(draft, { force: true });
+  }
+}
+
+/** Takes the next chunk only when the reader has taken this one. A closed pipe throws EPIPE, on which `main` ends quietly. */
+export async function writeToStandardOutput(chunks: AsyncIterable<string>): Promise<void> {
+  for await (const text of chunks)
+    await new Promise<void>((resolve, reject) =>
+      process.stdout.write(text, (error) => (error ? reject(error) : resolve())),
+    );
+}

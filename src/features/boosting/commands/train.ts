@@ -1,0 +1,124 @@
+/** `train FILE --target COLUMN`: runs the `boosting` scenario on a CSV file until it is done, and writes the model. */
+
+import { basename } from "node:path";
+import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
+import { type Run, SECOND_US } from "../../../analysis/run/run.ts";
+import { attachText } from "../../../api/resources.ts";
+import { notesOf, openPlan, planOf, type RunPlan } from "../../../cli/run-plan.ts";
+import { parseSettings } from "../../../cli/settings.ts";
+import { fail, note, type ParsedOptions, parseOptions, type Subcommand } from "../../../cli/subcommand.ts";
+import { ATTACHMENT_BYTES_MAX, decodeBytes, err, mistake, type Result } from "../../../engine/base/index.ts";
+import { METRIC_TITLES, metricText, reportLines } from "../../../platform/mabeam/scoring/index.ts";
+import { modelFileText } from "../model-file/model-file.ts";
+import { modelFileOf, type TrainingResult, trainingResult } from "../model-file/of-run.ts";
+import { type BoostingReading, readBoosting } from "../readings.ts";
+import { TRAIN_SETTINGS } from "../train-settings.ts";
+import { checkedOutput, readWhole, writeAtomically } from "./streams.ts";
+import { runTraining } from "./train-run.ts";
+
+const USAGE = `usage: mabeam train FILE --target COLUMN --out MODEL [options]
+
+The agents of a simulated cluster tune and grow gradient-boosted trees on a CSV file. The model, or a linear one if that is as
+good, is scored on test rows that no vote has seen, refitted on all rows, and written for "mabeam predict". See docs/train.md.
+FILE may be compressed with gzip, or be - for standard input; penguins.csv is built in.
+
+  --target COLUMN   the column to predict, in any letter case
+  --out MODEL       the model file to write, as JSON; without it, only the report is printed
+  --types LIST      corrected column types, e.g. "zip:category,price:number,notes:ignore"
+  --decimal WORD    point or comma, for a file that leaves open what 1,234 means
+  --header          the first row holds the names of the columns
+  --no-header       it is data, and the columns are named column_1, column_2 and so on
+  --seed N          seed of the simulation, from 0 to 4294967295 (default 42); --set splitSeed=N gives another split
+  --faults FILE     a fault plan, e.g. "at 1 s: crash n2 for 3 s", one fault per line
+  --set NAME=VALUE  a parameter of the boosting scenario; may be repeated. For example:
+                      nodes=5,agentsPerNode=4             20 agents
+                      tuningTrials=0,treeDepth=4          fixed hyperparameters
+                      classWeights=balanced               every class counts the same
+                      linearFallback=false                always the trees
+  --defect NAME     enable a seeded bug (see docs/defects.md); may be repeated
+  --json            print one JSON object
+
+Exit code 0 when trained, 1 when an invariant was violated, the training cannot finish or writing failed, 2 for a usage error
+or a file that cannot be read. Only with 0 is a model written.`;
+
+const OPTIONS = {
+  values: ["target", "out", "types", "decimal", "seed", "faults"],
+  lists: ["set", "defect"],
+  flags: ["header", "no-header", "json"],
+  takesScenario: true,
+};
+
+export const trainCommand: Subcommand = {
+  name: "train",
+  summary: "train a model on a CSV file, report its scores and write it",
+  listedAfter: "run",
+  usage: USAGE,
+  async run(args) {
+    const parsed = parseOptions(args, OPTIONS);
+    if (!parsed.ok) return fail(parsed.error);
+    const { positional, values, flags } = parsed.value;
+    const [file] = positional;
+    if (file === undefined)
+      return fail("train needs a CSV file, as in: mabeam train penguins.csv --target species --out model.json");
+    const out = checkedOutput(values.get("out"), [file, values.get("faults") ?? file]);
+    if (!out.ok) return fail(out.error);
+    const plan = await trainingPlan(file, parsed.value);
+    if (!plan.ok) return fail(plan.error);
+    if (out.value === undefined) note("without --out the model is not saved");
+    const run = openPlan(plan.value, { checks: true, isLean: true });
+    const problem = runTraining(run);
+    noteFaults(plan.value, run);
+    if (problem === undefined) return deliver(run, out.value, flags.has("json"));
+    process.stderr.write(`${problem}. No model was written.\n`);
+    return 1;
+  },
+};
+
+async function trainingPlan(file: string, { values, flags }: ParsedOptions): Promise<Result<RunPlan>> {
+  const given = parseSettings(values.get("set"));
+  if (!given.ok) return given;
+  if ("data" in given.value) return err("give the data as FILE, not with --set");
+  const bytes = await readWhole(file, ATTACHMENT_BYTES_MAX);
+  if (!bytes.ok) return bytes;
+  const defaults = Object.entries(TRAIN_SETTINGS).filter(([name]) => !(name in given.value));
+  const set = [...defaults.map((pair) => pair.join("=")), values.get("set") ?? []].flat().join();
+  const data = attachText(basename(file), decodeBytes(bytes.value));
+  return planOf({ positional: ["boosting"], values: new Map([...values, ["set", set], ["data", data]]), flags });
+}
+
+function noteFaults(plan: RunPlan, run: Run): void {
+  const { nowUs } = run.world;
+  const inputs = plan.inputs.filter(({ atUs }) => atUs <= nowUs);
+  for (const text of notesOf({ ...plan, inputs, untilUs: nowUs }, outcomesOf(run), run)) note(text);
+  const late = plan.inputs.length - inputs.length;
+  if (late > 0)
+    note(
+      `the training ended at ${nowUs / SECOND_US} s of virtual time, before ${late} of the plan's ${plan.inputs.length} actions; --set levelMs=100 slows it down`,
+    );
+}
+
+async function deliver({ world }: Run, out: string | undefined, isJson: boolean): Promise<number> {
+  const result = trainingResult(world.nodes) ?? mistake("a finished training has been tested");
+  const reading = readBoosting(world.nodes) as BoostingReading;
+  const lines = isJson ? [JSON.stringify(result)] : [...headLines(result, reading), "", ...reportLines(result.report)];
+  // The file comes first: a reader of the report may close the pipe.
+  if (out !== undefined) {
+    const file = modelFileOf(world.nodes);
+    await writeAtomically(out, [modelFileText(file.ok ? file.value : mistake(file.error))]);
+  }
+  process.stdout.write(`${lines.join("\n")}\n`);
+  if (out !== undefined) process.stderr.write(`wrote ${out}\n`);
+  return 0;
+}
+
+function headLines(result: TrainingResult, reading: BoostingReading): readonly string[] {
+  const { task, hyperparameters, shards, takeovers, bestRounds } = reading;
+  const { depth, learningRate, l2 } = hyperparameters;
+  const [validation, test] = [result.validation, result.test].map((score) => metricText(result.metric, score));
+  return [
+    `${METRIC_TITLES[result.metric]} ${test} on the test rows, ${validation} on the validation rows`,
+    `Rows: ${task.train.length} training, ${task.validation.length} validation, ${task.test.length} test; columns: ${task.columns.length}`,
+    `Trees: rounds ${bestRounds}, depth ${depth}, learning rate ${learningRate}, L2 ${l2}; agents ${shards.length}, shard takeovers ${takeovers}`,
+    `Model: ${result.model === "linear" ? "linear" : "boosted trees"}${reading.refitted === null ? "" : `, refitted on all ${task.frame.rows} rows after the test`}`,
+  ];
+}

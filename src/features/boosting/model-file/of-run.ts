@@ -1,0 +1,146 @@
+/** What a run has trained: the chosen model, its report and its file. Reading never changes a run. */
+
+import { err, ok, type Result } from "../../../engine/base/index.ts";
+import type { Node } from "../../../engine/kernel/index.ts";
+import type { BoostedModel } from "../../../platform/mabeam/boosting/index.ts";
+import type { Frame, FrameTask, Metric } from "../../../platform/mabeam/learning/index.ts";
+import {
+  type Baselines,
+  fitLinear,
+  type LinearModel,
+  METRIC_TITLES,
+  type ModelReport,
+  metricText,
+  type Predict,
+  reportOf,
+  scoreOf,
+} from "../../../platform/mabeam/scoring/index.ts";
+import { dataOf } from "../model/training-data.ts";
+import { type BoostingReading, readBoosting } from "../readings.ts";
+import { prefersTrees } from "./choose-model.ts";
+import { MODEL_FORMAT, MODEL_VERSION, type ModelFile, type Output, type StoredModel } from "./model-file.ts";
+import { type Predictor, predictBatch } from "./predictor.ts";
+
+/** What `train --json` prints. The field names are a public format. */
+export interface TrainingResult {
+  readonly task: ModelReport["task"];
+  readonly metric: Metric;
+  /** Both are of the model as it was fitted on the training rows. */
+  readonly validation: number;
+  readonly test: number;
+  /** On the test rows. */
+  readonly baselines: Baselines<number>;
+  readonly columns: readonly string[];
+  readonly notes: readonly string[];
+  readonly model: StoredModel["kind"];
+  readonly report: ModelReport;
+}
+
+interface Tested {
+  readonly predictor: Predictor;
+  readonly result: TrainingResult;
+}
+
+/** A report takes many predictions, and pages ask for it with every frame. */
+const testedByModel = new WeakMap<BoostedModel, Tested>();
+const linearByRows = new WeakMap<Uint32Array, LinearModel>();
+
+/** Null until the test rows have been scored. */
+export function trainingResult(nodes: readonly Node[]): TrainingResult | null {
+  return testedIn(nodes, readBoosting(nodes))?.result ?? null;
+}
+
+export function modelFileOf(nodes: readonly Node[]): Result<ModelFile> {
+  const reading = readBoosting(nodes);
+  if (reading === null) return err("no Raft server is running, so the model cannot be read");
+  const tested = reading.phase === "done" ? testedIn(nodes, reading) : undefined;
+  if (tested === undefined)
+    return err(`the training is still in its ${reading.phase} phase; let the run go on until it is done`);
+  const { task, refitted } = reading;
+  const { metric, validation, test } = tested.result;
+  const rows = refitted === null ? task.train : dataOf(nodes[0] as Node).rowsOf({ isRefit: true });
+  const isLinear = tested.predictor.model.kind === "linear";
+  const { model, output } = isLinear
+    ? linearPredictor(task.frame, rows)
+    : refitted === null
+      ? tested.predictor
+      : treePredictor(task.frame, rows, refitted.model);
+  const training = { rows: rows.length, metric, validation, test };
+  return ok({ format: MODEL_FORMAT, version: MODEL_VERSION, training, output, schema: task.schema, model });
+}
+
+function testedIn(nodes: readonly Node[], reading: BoostingReading | null): Tested | undefined {
+  if (reading?.tested == null) return undefined;
+  const { model } = reading.tested;
+  const { linearFallback, classWeights } = dataOf(nodes[0] as Node).parameters;
+  // The linear model knows no class weights.
+  const isWeighted = classWeights !== "none" && reading.task.frame.target.kind === "classification";
+  const tested = testedByModel.get(model) ?? test(reading, model, linearFallback && !isWeighted);
+  testedByModel.set(model, tested);
+  return tested;
+}
+
+function test({ task, hyperparameters }: BoostingReading, boosted: BoostedModel, mayBeLinear: boolean): Tested {
+  const { frame, train, columns } = task;
+  const [trees, linear] = [treePredictor(frame, train, boosted), linearPredictor(frame, train)];
+  const isLinear = mayBeLinear && !prefersTrees(task, trees, linear);
+  const predictor = isLinear ? linear : trees;
+  const validation = validationScoreOf(task, predictor);
+  const report = reportOf({
+    frame,
+    train,
+    heldOut: task.test,
+    linear: linearOn(frame, train),
+    predict: predictOf(predictor),
+    operationsPerRow: isLinear ? frame.columns.length : boosted.trees.length * hyperparameters.depth,
+    model: isLinear ? "the linear model" : "boosted trees",
+    split: "test",
+    notes: isLinear ? [fallbackNote(task, trees, validation), ...task.notes] : task.notes,
+  });
+  const result: TrainingResult = {
+    task: report.task,
+    metric: report.metric,
+    validation,
+    test: report.score.value,
+    baselines: { dummy: report.baselines.dummy.value, linear: report.baselines.linear.value },
+    columns,
+    notes: report.notes,
+    model: predictor.model.kind,
+    report,
+  };
+  return { predictor, result };
+}
+
+function fallbackNote(task: FrameTask, trees: Predictor, ofLinear: number): string {
+  const metric = task.frame.target.kind === "regression" ? "r2" : "accuracy";
+  const [own, other] = [ofLinear, validationScoreOf(task, trees)].map((score) => metricText(metric, score));
+  return `The linear model is kept, because the trees' squared error on the validation rows is not clearly lower. ${METRIC_TITLES[metric]} there is ${own}, and ${other} for the trees.`;
+}
+
+function validationScoreOf({ frame, validation }: FrameTask, predictor: Predictor): number {
+  return scoreOf(frame, validation, predictOf(predictor));
+}
+
+function predictOf(predictor: Predictor): Predict {
+  return (row, out) => predictBatch(predictor, row, 1, out);
+}
+
+function treePredictor(frame: Frame, rows: Uint32Array, model: BoostedModel): Predictor {
+  return { model: { kind: "boosted-trees", ...model }, output: outputOf(frame, rows) };
+}
+
+function linearPredictor(frame: Frame, rows: Uint32Array): Predictor {
+  return { model: { kind: "linear", ...linearOn(frame, rows) }, output: outputOf(frame, rows) };
+}
+
+function linearOn(frame: Frame, rows: Uint32Array): LinearModel {
+  const model = linearByRows.get(rows) ?? fitLinear(frame, rows);
+  linearByRows.set(rows, model);
+  return model;
+}
+
+function outputOf({ target, y }: Frame, rows: Uint32Array): Output {
+  return target.kind === "classification"
+    ? { task: target.kind, classes: target.classes }
+    : { task: target.kind, isNonNegative: rows.every((row) => (y[row] as number) >= 0) };
+}

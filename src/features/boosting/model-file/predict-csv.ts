@@ -1,0 +1,116 @@
+/** Scores a CSV file chunk by chunk, in memory that does not grow with the file. */
+
+import { csvField } from "../../../analysis/exports/csv.ts";
+import { ok, type Result } from "../../../engine/base/index.ts";
+import { FrameReader, type NewFileOptions, type RowBatch } from "../../../platform/mabeam/tables/index.ts";
+import type { ModelFile } from "./model-file.ts";
+import { predictBatch, widthOf } from "./predictor.ts";
+import { RunningScore, type Score } from "./running-score.ts";
+
+const PREVIEW_ROWS = 8;
+/** A signed number, or a sign alone, is no formula, and stays as it is. */
+const SIGNED_NUMBER = /^ *[+-](?:[$€£¥]?[\d.,]+(?:e[+-]?\d+)? ?[%$€£¥]?)? *$/i;
+
+export interface PredictionSummary {
+  readonly rows: number;
+  /** Missing columns, unseen categories, unreadable cells and skipped lines, as sentences. */
+  readonly notes: readonly string[];
+  /** Over the rows that have the target, if any do. */
+  readonly score: Score | undefined;
+  /** The first rows of the output. Its first `inputColumns` columns are the file's own. */
+  readonly preview: {
+    readonly header: readonly string[];
+    readonly rows: readonly (readonly string[])[];
+    readonly inputColumns: number;
+  };
+}
+
+/** The caller pushes the chunks, so it decides how to wait for them and for its output. An error is final. */
+export interface CsvPrediction {
+  /** The CSV text of the rows that the chunk completes, which may be none. */
+  push(chunk: Uint8Array): Result<string>;
+  end(): Result<{ readonly text: string; readonly summary: PredictionSummary }>;
+}
+
+export function predictCsv(file: ModelFile, options: NewFileOptions = {}): CsvPrediction {
+  const { output } = file;
+  const classes = output.task === "classification" ? output.classes : undefined;
+  const reader = new FrameReader(file.schema, { ...options, classes });
+  const score = new RunningScore(classes === undefined ? "r2" : "accuracy");
+  const added = ["prediction", ...(classes ?? []).map((name) => `probability_${name}`)];
+  const preview: (readonly string[])[] = [];
+  let header: Header | undefined;
+
+  function textOf(batch: RowBatch): string {
+    if (batch.header.length === 0) return "";
+    const isFirst = header === undefined;
+    header ??= headerOf(batch.header, added);
+    let text = isFirst ? `${lineOf(header.names)}\n` : "";
+    const width = widthOf(output);
+    const out = new Float64Array(batch.cells.length * width);
+    predictBatch(file, batch.values, batch.cells.length, out);
+    for (const [row, cells] of batch.cells.entries()) {
+      const numbers = out.subarray(row * width, (row + 1) * width);
+      const predicted = classes === undefined ? (numbers[0] as number) : numbers.indexOf(Math.max(...numbers));
+      score.add(batch.targets[row] as number, predicted);
+      const texts = classes === undefined ? cells : [...cells, classes[predicted] ?? ""];
+      if (preview.length < PREVIEW_ROWS) preview.push([...texts, ...Array.from(numbers, String)]);
+      text += `${lineOf(texts)},${numbers.join()}\n`;
+    }
+    return text;
+  }
+
+  return {
+    push(chunk) {
+      const batch = reader.push(chunk);
+      return batch.ok ? ok(textOf(batch.value)) : batch;
+    },
+    end() {
+      const batch = reader.end();
+      if (!batch.ok) return batch;
+      const text = textOf(batch.value);
+      const { rows, notes } = reader.findings();
+      const { names = [], notes: renamed = [] } = header ?? {};
+      const summary = {
+        rows,
+        notes: [...notes, ...renamed, ...score.notes(file.schema.target)],
+        score: score.result(),
+        preview: { header: names, rows: preview, inputColumns: batch.value.header.length },
+      };
+      return ok({ text, summary });
+    },
+  };
+}
+
+interface Header {
+  readonly names: readonly string[];
+  readonly notes: readonly string[];
+}
+
+/** The added columns keep their names, so that a script never mistakes earlier predictions for the new ones. */
+function headerOf(given: readonly string[], added: readonly string[]): Header {
+  const taken = new Set([...given, ...added]);
+  const clashes: string[] = [];
+  const own = given.map((name) => {
+    if (!added.includes(name.trim())) return name;
+    let free = `input_${name.trim()}`;
+    while (taken.has(free)) free = `input_${free}`;
+    taken.add(free);
+    clashes.push(`${name.trim()} to ${free}`);
+    return free;
+  });
+  const notes = clashes.length === 0 ? [] : [`Renamed, because the output has such a column: ${clashes.join(", ")}.`];
+  return { names: [...own, ...added], notes };
+}
+
+function lineOf(cells: readonly string[]): string {
+  let line = "";
+  for (let at = 0; at < cells.length; at++) line += (at === 0 ? "" : ",") + fieldOf(cells[at] as string);
+  return line;
+}
+
+function fieldOf(cell: string): string {
+  if (/^[\w.]*$/.test(cell)) return cell;
+  if (!SIGNED_NUMBER.test(cell)) return csvField(cell);
+  return cell.includes(",") ? `"${cell}"` : cell;
+}
