@@ -34,7 +34,8 @@ export async function withElapsedTime<T>(work: Promise<T>): Promise<T> {
   }
 }
 
-function startLine(): { readonly draw: (text: () => string) => void; readonly clear: () => void } {
+/** For work whose progress is more than a count. */
+export function startLine(): { readonly draw: (text: () => string) => void; readonly clear: () => void } {
   const startedMs = performance.now();
   let dueMs = startedMs + FIRST_AFTER_MS;
   let isDrawn = false;

@@ -14,7 +14,7 @@ export function csvTable(header: readonly string[], rows: readonly (readonly Csv
   return `${[header, ...rows].map((row) => row.map(csvField).join(",")).join("\r\n")}\r\n`;
 }
 
-function csvField(field: CsvField): string {
+export function csvField(field: CsvField): string {
   if (field === undefined) return "";
   const text = typeof field === "number" ? String(field) : field.replace(FORMULA_START, "$1'");
   return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;

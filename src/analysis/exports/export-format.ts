@@ -6,12 +6,14 @@
  * - The same run at the same moment gives the same bytes: no clock, no chance, no order that could differ.
  */
 
+import type { Result } from "../../engine/base/index.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
 import type { Run } from "../run/run.ts";
 import type { FormatFacts } from "./formats.ts";
 
 interface FormatWriter {
-  readonly write: (run: Run) => string;
+  /** The text, or why this run has none at present. */
+  readonly write: (run: Run) => string | Result<never>;
   /** Why no run of this scenario can be written in the format. */
   readonly whyUnavailable?: (scenario: Scenario) => string | undefined;
 }

@@ -39,7 +39,6 @@ export function exportRun(run: Run, wanted: string | ExportFormat): Result<Expor
   if (format === undefined) return err(`there is no format "${wanted}"`);
   const { ending, mime, write, whyUnavailable } = format;
   const problem = whyUnavailable?.(run.world.scenario);
-  return problem === undefined
-    ? ok({ fileName: fileNameOf(run, ending), mime, text: write(run) })
-    : err(problem);
+  const text = problem === undefined ? write(run) : err(problem);
+  return typeof text === "string" ? ok({ fileName: fileNameOf(run, ending), mime, text }) : text;
 }

@@ -67,6 +67,8 @@ export interface FrameTask {
   readonly train: Uint32Array;
   readonly validation: Uint32Array;
   readonly test: Uint32Array;
+  /** The training rows that are repeated. */
+  readonly copied?: Uint32Array;
   readonly schema: FrameSchema;
   /** The file's columns that are used, in its order. */
   readonly columns: readonly string[];

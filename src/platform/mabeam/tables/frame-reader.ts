@@ -21,6 +21,8 @@ export interface RowBatch {
   readonly cells: readonly (readonly string[])[];
   /** Row by row, one value for each column of the schema. */
   readonly values: Float32Array;
+  /** For each row, the target's value or class: −1 for a class that is not listed, and NaN if there is none. */
+  readonly targets: readonly number[];
 }
 
 interface CellFinding {
@@ -121,7 +123,7 @@ export class FrameReader {
       if (problem !== undefined) return err(problem);
     }
     const layout = this.#layout;
-    if (layout === undefined) return ok({ header: [], cells: [], values: new Float32Array() });
+    if (layout === undefined) return ok({ header: [], cells: [], values: new Float32Array(), targets: [] });
     const whole = isLast ? text : text.slice(0, text.lastIndexOf("\n") + 1);
     const parser = new Papa.Parser({ delimiter: layout.delimiter, newline: "\n" });
     const { data, errors, meta }: Papa.ParseResult<string[]> = parser.parse(whole, 0, !isLast);
@@ -184,7 +186,7 @@ export class FrameReader {
     return source?.read(text, new Float32Array(this.#schema.columns.length), 0) === true;
   }
 
-  #batchOf(rows: readonly Row[], { sources }: NewLayout): RowBatch {
+  #batchOf(rows: readonly Row[], { sources, targetOf }: NewLayout): RowBatch {
     const [header, width] = [this.#header, this.#schema.columns.length];
     const values = new Float32Array(rows.length * width);
     for (const [index, { texts, line }] of rows.entries())
@@ -196,7 +198,7 @@ export class FrameReader {
     const cells = rows.map((row) =>
       row.cells.length === header.length ? row.cells : header.map((_, i) => row.cells[i] ?? ""),
     );
-    return { header, cells, values };
+    return { header, cells, values, targets: rows.map(({ texts }) => targetOf(texts)) };
   }
 
   #record(source: Source, text: string, line: number): void {

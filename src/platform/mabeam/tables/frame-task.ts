@@ -11,7 +11,7 @@ import { type BuiltColumn, buildColumns } from "./frame-columns.ts";
 import { splitFrame } from "./frame-split.ts";
 import { inputsOf } from "./inputs.ts";
 import { readBoolean } from "./raw-values.ts";
-import { findRepeats } from "./repeats.ts";
+import { copiedAmong, findRepeats } from "./repeats.ts";
 import type { Selection } from "./selection.ts";
 import { type SourceReader, sourceReader } from "./source-reader.ts";
 import { categoryReader, numberReader } from "./values.ts";
@@ -53,6 +53,7 @@ export function buildFrameTask(selection: Selection): Result<FrameTask> {
   return ok({
     frame,
     ...splits,
+    copied: copiedAmong(splits.train, repeats),
     schema,
     columns: features.map(({ column }) => column.name),
     notes: [

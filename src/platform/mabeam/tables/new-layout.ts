@@ -9,6 +9,7 @@ import { filledCount } from "./header.ts";
 import { DELIMITERS, distinctNames, findLayout, type Layout, sampleOf, splitSample } from "./layout.ts";
 import { splitQuantity } from "./quantities.ts";
 import { type Conventions, type SourceReader, sourceReader } from "./source-reader.ts";
+import { targetReader } from "./target-reader.ts";
 import type { Decimal } from "./values.ts";
 
 type Records = readonly (readonly string[])[];
@@ -21,6 +22,8 @@ export interface NewFileOptions {
   readonly header?: string;
   /** `auto`, `point` or `comma`. */
   readonly decimal?: string;
+  /** Of the target. Without them it is read as a number. */
+  readonly classes?: readonly string[] | undefined;
 }
 
 export interface Source extends SourceReader {
@@ -31,6 +34,8 @@ export interface Source extends SourceReader {
 
 export interface NewLayout extends Layout {
   readonly sources: readonly Source[];
+  /** Takes a record's clean cells. */
+  readonly targetOf: (texts: readonly string[]) => number;
   readonly notes: readonly string[];
 }
 
@@ -73,7 +78,12 @@ export function findNewLayout(text: string, schema: FrameSchema, options: NewFil
     return { name, position: keys.indexOf(nameKey(name)), ...sourceReader(schema, name, shown) };
   });
   const { delimiter, skipped, names } = layout;
-  return ok({ delimiter, skipped, header: layout.header, names, sources, notes });
+  const [targetAt, targets] = [keys.indexOf(nameKey(schema.target)), cellsOf(schema.target)];
+  const decimal = chosen ?? decimalShownBy(targets) ?? ofFile ?? schema.columns[0]?.decimal ?? "point";
+  const readTarget = targetReader(targets, decimal, options.classes);
+  const targetOf = (texts: readonly string[]): number =>
+    targetAt < 0 ? Number.NaN : readTarget(texts[targetAt] ?? "");
+  return ok({ delimiter, skipped, header: layout.header, names, sources, targetOf, notes });
 }
 
 /** The record that names most of the training file's columns. A file of one column keeps that file's delimiter. */

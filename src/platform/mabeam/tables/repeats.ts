@@ -41,6 +41,13 @@ export function findRepeats({ rows, columns, y }: Frame): Repeats {
   return { count: rows - groups, copies, firstOf };
 }
 
+/** Those of the rows that are a copy or have one. */
+export function copiedAmong(rows: Uint32Array, { firstOf }: Repeats): Uint32Array {
+  const isCopied = new Uint8Array(firstOf.length);
+  for (const row of rows) if (firstOf[row] !== row) isCopied[firstOf[row] as number] = 1;
+  return rows.filter((row) => isCopied[firstOf[row] as number] === 1);
+}
+
 /** By a hash table with open addressing, which takes 20 bytes a row at most. */
 function firstEqualRows(rows: number, columns: readonly FrameColumn[]): Uint32Array {
   const hashes = new Int32Array(rows);
