@@ -1,7 +1,8 @@
 /** `predict MODEL FILE`: the rows of a CSV file with a model's predictions. */
 
-import { fail, note, parseOptions, type Subcommand } from "../../../cli/subcommand.ts";
-import type { Result } from "../../../engine/base/index.ts";
+import { fail, note, type ParsedOptions, parseOptions, type Subcommand } from "../../../cli/subcommand.ts";
+import { err, ok, type Result } from "../../../engine/base/index.ts";
+import type { NewFileOptions } from "../../../platform/mabeam/tables/index.ts";
 import { MODEL_BYTES_MAX } from "../model-file/model-file.ts";
 import { type CsvPrediction, type PredictionSummary, predictCsv } from "../model-file/predict-csv.ts";
 import { readModelFile } from "../model-file/read-model.ts";
@@ -24,6 +25,9 @@ Columns are found by name, in any order. Missing columns, unseen categories and 
 are reported on standard error. So is the score, if FILE has the target.
 
   --out FILE        write to this file instead of standard output
+  --decimal WORD    point or comma, if FILE leaves open what 1,234 means and differs in that from the training file
+  --header          the first row holds names
+  --no-header       it is data, in the column order of the training file
 
 Exit code 0 when every row was written, 1 when writing failed, 2 for a usage error or a file that cannot be read.`;
 
@@ -33,22 +37,31 @@ export const predictCommand: Subcommand = {
   listedAfter: "train",
   usage: USAGE,
   async run(args) {
-    const spec = { values: ["out"], flags: [], takesScenario: true, takesSeveral: () => true };
+    const spec = { values: ["out", "decimal"], flags: ["header", "no-header"], takesScenario: true, takesSeveral: () => true };
     const parsed = parseOptions(args, spec);
     if (!parsed.ok) return fail(parsed.error);
     const [modelPath, file, stray] = parsed.value.positional;
     if (stray !== undefined) return fail(`unexpected argument "${stray}"; predict takes MODEL and one FILE`);
     if (modelPath === undefined || file === undefined)
       return fail("predict needs a model and a CSV file, as in: mabeam predict model.json new.csv");
+    const options = readingOptions(parsed.value);
+    if (!options.ok) return fail(options.error);
     const out = checkedOutput(parsed.value.values.get("out"), [modelPath, file]);
     if (!out.ok) return fail(out.error);
     const bytes = await readWhole(modelPath, MODEL_BYTES_MAX);
     if (!bytes.ok) return fail(bytes.error);
     const model = readModelFile(bytes.value);
     if (!model.ok) return fail(`${inputName(modelPath)}: ${model.error}`);
-    return predictFile(predictCsv(model.value), file, out.value);
+    return predictFile(predictCsv(model.value, options.value), file, out.value);
   },
 };
+
+function readingOptions({ values, flags }: ParsedOptions): Result<NewFileOptions> {
+  const decimal = values.get("decimal") ?? "auto";
+  if (!["auto", "point", "comma"].includes(decimal)) return err(`--decimal takes point or comma; got "${decimal}"`);
+  if (flags.size > 1) return err("--header and --no-header contradict each other; give one");
+  return ok({ decimal, header: flags.has("header") ? "yes" : flags.has("no-header") ? "no" : "auto" });
+}
 
 async function predictFile(prediction: CsvPrediction, file: string, out: string | undefined): Promise<number> {
   let summary: PredictionSummary | undefined;
