@@ -16,14 +16,20 @@ const [given = ".", ...names] = words.slice(0, cut);
 const folder = resolve(process.env["INIT_CWD"] ?? ".", given);
 const listing = join(folder, "baselines.json");
 if (!existsSync(listing)) {
-  console.error(`there is no ${listing}; usage: npm run bench:tables -- FOLDER [NAME…] [-- options of train]`);
+  console.error(
+    `there is no ${listing}; usage: npm run bench:tables -- FOLDER [NAME…] [-- options of train]`,
+  );
   process.exit(2);
 }
 
 /** @param {readonly string[]} args */
 function mabeam(...args) {
   const options = { encoding: /** @type {const} */ ("utf8"), maxBuffer: 2 ** 30 };
-  const { status, stdout, stderr } = spawnSync(process.execPath, [join(root, "tools/cli.mjs"), ...args], options);
+  const { status, stdout, stderr } = spawnSync(
+    process.execPath,
+    [join(root, "tools/cli.mjs"), ...args],
+    options,
+  );
   if (status !== 0) throw new Error(`mabeam ${args.join(" ")} failed:\n${stderr}`);
   return stdout;
 }
@@ -41,9 +47,12 @@ function tableFile(name) {
  * @param {Baseline} baseline
  */
 function scoreOf(csv, { target, metric }) {
-  const rows = /** @type {Record<string, string>[]} */ (Papa.parse(csv, { header: true, skipEmptyLines: true }).data);
+  const rows = /** @type {Record<string, string>[]} */ (
+    Papa.parse(csv, { header: true, skipEmptyLines: true }).data
+  );
   const pairs = rows.map((row) => ({ actual: row[target]?.trim(), predicted: row["prediction"] }));
-  if (metric === "accuracy") return meanOf(pairs.map(({ actual, predicted }) => Number(actual === predicted)));
+  if (metric === "accuracy")
+    return meanOf(pairs.map(({ actual, predicted }) => Number(actual === predicted)));
   const mean = meanOf(pairs.map(({ actual }) => Number(actual)));
   const error = meanOf(pairs.map(({ actual, predicted }) => (Number(actual) - Number(predicted)) ** 2));
   return 1 - error / meanOf(pairs.map(({ actual }) => (Number(actual) - mean) ** 2));
@@ -74,17 +83,34 @@ try {
   const results = (names.length > 0 ? names : Object.keys(baselines)).map((name) => {
     const baseline = baselines[name];
     if (baseline === undefined) throw new Error(`${listing} has no table ${name}`);
-    const types = baseline.ignore.length === 0 ? [] : ["--types", baseline.ignore.map((one) => `${one}:ignore`).join()];
-    const options = ["--target", baseline.target, ...types, "--out", model, "--json", ...words.slice(cut + 1)];
+    const types =
+      baseline.ignore.length === 0 ? [] : ["--types", baseline.ignore.map((one) => `${one}:ignore`).join()];
+    const options = [
+      "--target",
+      baseline.target,
+      ...types,
+      "--out",
+      model,
+      "--json",
+      ...words.slice(cut + 1),
+    ];
     const startedMs = performance.now();
     const trained = JSON.parse(mabeam("train", tableFile(`${name}.train`), ...options));
     const seconds = (performance.now() - startedMs) / 1_000;
-    const result = { ...baseline, score: scoreOf(mabeam("predict", model, tableFile(`${name}.test`)), baseline) };
+    const result = {
+      ...baseline,
+      score: scoreOf(mabeam("predict", model, tableFile(`${name}.test`)), baseline),
+    };
     printRow(name, result, [baseline.metric, trained.model, seconds.toFixed(0)]);
     return result;
   });
-  const mean = (/** @type {"score" | "linear" | "boosting"} */ field) => meanOf(results.map((one) => one[field]));
-  printRow("mean", { score: mean("score"), linear: mean("linear"), boosting: mean("boosting") }, ["", "", ""]);
+  const mean = (/** @type {"score" | "linear" | "boosting"} */ field) =>
+    meanOf(results.map((one) => one[field]));
+  printRow("mean", { score: mean("score"), linear: mean("linear"), boosting: mean("boosting") }, [
+    "",
+    "",
+    "",
+  ]);
 } finally {
   rmSync(scratch, { recursive: true });
 }

@@ -17,6 +17,7 @@ import { readTask } from "./model/task.ts";
 import { dataModule, TrainingData } from "./model/training-data.ts";
 import { votingLoss } from "./model/trials.ts";
 import { variablesWith } from "./model/variables.ts";
+import { trainingResult } from "./model-file/of-run.ts";
 import { summarizeTraining } from "./readings.ts";
 import { en } from "./text/en.ts";
 
@@ -60,5 +61,8 @@ export const FEATURE: PlatformFeature = {
   checkers: [matchesOneLearner, liveness],
   actions: ACTIONS,
   messages: en,
-  summarize: (nodes) => ({ boosting: summarizeTraining(nodes) }),
+  summarize: (nodes) => {
+    const training = summarizeTraining(nodes);
+    return { boosting: training && { ...training, ...trainingResult(nodes) } };
+  },
 };

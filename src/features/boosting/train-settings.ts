@@ -3,7 +3,6 @@
 import type { Parameters } from "../../engine/world/scenario.ts";
 
 export const TRAIN_SETTINGS: Parameters = {
-  preprocessing: "extended",
   agentsPerNode: 1,
   treeDepth: 7,
   treeLearningRate: 0.1,
@@ -13,5 +12,6 @@ export const TRAIN_SETTINGS: Parameters = {
   boostingTrees: 1_600,
   patience: 20,
   tuningTrials: 6,
+  tuningRows: 20_000,
   linearFallback: true,
 };

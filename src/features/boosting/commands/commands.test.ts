@@ -1,6 +1,14 @@
 /** `train` and `predict` through `main`, on generated tables. */
 
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
@@ -34,9 +42,13 @@ const load = (name: string): string => readFileSync(join(folder, name), "utf8");
 const refusal = (words: string) => ({ code: 2, stdout: "", stderr: expect.stringContaining(words) });
 
 /** Inputs are uniform from 0 to 1. Each row is written `copies` times. */
-function table(rows: number, targetOf: (a: number, b: number, noise: number) => string | number, copies = 1): string {
+function table(
+  rows: number,
+  targetOf: (a: number, b: number, noise: number) => string | number,
+  copies = 1,
+): string {
   const source = createPrng("train test", rows);
-  const draw = (): number => Number(source.nextFloat().toFixed(4));
+  const draw = (): number => Number(source.nextUnit().toFixed(4));
   const lines = Array.from({ length: rows }, () => {
     const [a, b] = [draw(), draw()];
     return `${a},${b},${targetOf(a, b, draw())}\n`.repeat(copies);
@@ -49,10 +61,14 @@ save("band.csv", table(200, band));
 
 describe("train", { timeout: 60_000 }, () => {
   it("tunes, reports, refits on all rows and writes a model that predicts new rows", async () => {
-    const { code, stdout, stderr } = await cli("train band.csv --target Y --out band.json --set boostingRounds=20 --json");
+    const { code, stdout, stderr } = await cli(
+      "train band.csv --target Y --out band.json --set boostingRounds=20 --json",
+    );
     expect([code, stderr]).toEqual([0, expect.stringMatching(/tuning.*fitting.*refitting.*wrote/s)]);
     const result = JSON.parse(stdout);
-    expect(Object.keys(result).slice(0, 7).join()).toBe("task,metric,validation,test,baselines,columns,notes");
+    expect(Object.keys(result).slice(0, 7).join()).toBe(
+      "task,metric,validation,test,baselines,columns,notes",
+    );
     expect(result).toMatchObject({ task: "classification", model: "boosted-trees", columns: ["a", "b"] });
     expect(result.test - Math.max(result.baselines.linear, result.baselines.dummy)).toBeGreaterThan(0.2);
     const { training, model } = JSON.parse(load("band.json"));
@@ -60,12 +76,17 @@ describe("train", { timeout: 60_000 }, () => {
     save("new.csv.gz", gzipSync("b,a\n0.5,0.1\n0.5,0.5\n0.5,0.9\n"));
     const predicted = await cli("predict band.json new.csv.gz");
     expect(predicted.stdout.match(/,(in|out),/g)).toEqual([",out,", ",in,", ",out,"]);
-    expect((await cli("predict band.json band.csv --out all.csv")).stderr).toMatch(/accuracy (1|0\.9).*200 rows/);
+    expect((await cli("predict band.json band.csv --out all.csv")).stderr).toMatch(
+      /accuracy (1|0\.9).*200 rows/,
+    );
     expect(load("all.csv").split("\n")).toHaveLength(202);
   });
 
   it("keeps the linear model on a linear table, unless told otherwise", async () => {
-    save("line.csv", table(100, (a, b, noise) => 3 * a - b + noise / 5));
+    save(
+      "line.csv",
+      table(100, (a, b, noise) => 3 * a - b + noise / 5),
+    );
     const { stdout } = await cli(`train line.csv --target y --out line.json ${FIXED}`);
     expect(stdout).toMatch(/^R² 0\.9.*The linear model is kept/s);
     expect(JSON.parse(load("line.json")).model).toMatchObject({ kind: "linear", rows: 100 });
@@ -74,19 +95,28 @@ describe("train", { timeout: 60_000 }, () => {
   });
 
   it("keeps the trees where rows recur, although they do not help on unseen rows", async () => {
-    save("copies.csv", table(60, (_a, _b, noise) => (noise < 0.5 ? "no" : "yes"), 4));
+    save(
+      "copies.csv",
+      table(60, (_a, _b, noise) => (noise < 0.5 ? "no" : "yes"), 4),
+    );
     const { stdout } = await cli(`train copies.csv --target y ${FIXED},treeDepth=3,patience=0 --json`);
-    expect(JSON.parse(stdout)).toMatchObject({ model: "boosted-trees", test: expect.toSatisfy((one) => one < 0.9) });
+    expect(JSON.parse(stdout)).toMatchObject({
+      model: "boosted-trees",
+      test: expect.toSatisfy((one) => one < 0.9),
+    });
   });
 
   it("writes the same bytes with other agents and under faults that heal, as export does", async () => {
     save("heals.txt", "at 600 ms: crash n1 for 1 s\nat 2 s: cut off n2 for 1 s\nat 1 h: crash n3\n");
     await cli(`train band.csv --target y --out one.json ${FIXED},nodes=1`);
-    const faulty = await cli(`train band.csv --target y --out six.json ${FIXED},agentsPerNode=2,levelMs=50 --faults heals.txt`);
+    const faulty = await cli(
+      `train band.csv --target y --out six.json ${FIXED},agentsPerNode=2,levelMs=50 --faults heals.txt`,
+    );
     expect(faulty.stdout).toMatch(/shard takeovers [1-9]/);
     expect(faulty.stderr).toContain("before 1 of the plan's");
     expect(load("six.json")).toBe(load("one.json"));
-    const exporting = "export boosting --data band.csv --target y --format model --set nodes=1,boostingRounds=3";
+    const exporting =
+      "export boosting --data band.csv --target y --format model --set nodes=1,boostingRounds=3";
     expect(await cli(`${exporting} --until 1ms`)).toMatchObject({ code: 2, stdout: "" });
     await cli(`${exporting} --until 5s --out exported.json`);
     expect((await cli("predict exported.json band.csv")).code).toBe(0);
@@ -94,7 +124,7 @@ describe("train", { timeout: 60_000 }, () => {
 
   it.each([
     ["--faults fatal.txt", "cannot finish"],
-    ["--defect SEEDED", "the invariant boosting_matches_one_learner was violated"],
+    ["--defect boosting_stops_on_test_rows", "the invariant boosting_matches_one_learner was violated"],
   ])("fails with %s, and leaves an earlier model alone", async (options, words) => {
     save("fatal.txt", "at 100 ms: crash n1\nat 100 ms: crash n2\n");
     save("kept.json", "earlier");
@@ -105,7 +135,9 @@ describe("train", { timeout: 60_000 }, () => {
 
   it("refuses before it starts", async () => {
     symlinkSync("band.csv", join(folder, "link.csv"));
-    expect(await cli("train band.csv --target y --out link.csv")).toEqual(refusal("would overwrite band.csv"));
+    expect(await cli("train band.csv --target y --out link.csv")).toEqual(
+      refusal("would overwrite band.csv"),
+    );
     expect(await cli("train band.csv --target nope")).toEqual(refusal("nope"));
     expect(await cli("train absent.csv --target y")).toEqual(refusal("absent.csv: cannot read"));
     expect(await cli("train band.csv --target y --set treeDepth=99")).toEqual(refusal("treeDepth"));
@@ -122,7 +154,9 @@ describe("predict", () => {
     expect(await cli("predict linear.json broken.csv --out partial.csv")).toEqual(refusal("line 30002"));
     expect([readdirSync(folder), existsSync(join(folder, "partial.csv"))]).toEqual([before, false]);
     save("cut.csv.gz", gzipSync(rows).subarray(0, 100));
-    expect(await cli("predict linear.json cut.csv.gz --out partial.csv")).toEqual(refusal("gzip data is damaged"));
+    expect(await cli("predict linear.json cut.csv.gz --out partial.csv")).toEqual(
+      refusal("gzip data is damaged"),
+    );
   });
 
   it("waits for its reader, and stops quietly when the pipe closes", async () => {

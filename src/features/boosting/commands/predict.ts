@@ -37,7 +37,12 @@ export const predictCommand: Subcommand = {
   listedAfter: "train",
   usage: USAGE,
   async run(args) {
-    const spec = { values: ["out", "decimal"], flags: ["header", "no-header"], takesScenario: true, takesSeveral: () => true };
+    const spec = {
+      values: ["out", "decimal", "header"],
+      flags: [],
+      takesScenario: true,
+      takesSeveral: () => true,
+    };
     const parsed = parseOptions(args, spec);
     if (!parsed.ok) return fail(parsed.error);
     const [modelPath, file, stray] = parsed.value.positional;
@@ -56,14 +61,18 @@ export const predictCommand: Subcommand = {
   },
 };
 
-function readingOptions({ values, flags }: ParsedOptions): Result<NewFileOptions> {
+function readingOptions({ values }: ParsedOptions): Result<NewFileOptions> {
   const decimal = values.get("decimal") ?? "auto";
-  if (!["auto", "point", "comma"].includes(decimal)) return err(`--decimal takes point or comma; got "${decimal}"`);
-  if (flags.size > 1) return err("--header and --no-header contradict each other; give one");
-  return ok({ decimal, header: flags.has("header") ? "yes" : flags.has("no-header") ? "no" : "auto" });
+  if (!["auto", "point", "comma"].includes(decimal))
+    return err(`--decimal takes point or comma; got "${decimal}"`);
+  return ok({ decimal, header: values.get("header") ?? "auto" });
 }
 
-async function predictFile(prediction: CsvPrediction, file: string, out: string | undefined): Promise<number> {
+async function predictFile(
+  prediction: CsvPrediction,
+  file: string,
+  out: string | undefined,
+): Promise<number> {
   let summary: PredictionSummary | undefined;
   async function* texts(): AsyncGenerator<string> {
     for await (const chunk of readChunks(file)) yield orThrow(prediction.push(chunk));

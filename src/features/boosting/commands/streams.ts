@@ -34,14 +34,18 @@ export async function* readChunks(file: string): AsyncGenerator<Uint8Array> {
     yield* decompressed(sourceOf(file));
   } catch (error) {
     const isGzip = String((error as NodeJS.ErrnoException).code).startsWith("Z_");
-    throw new InputError(`${isGzip ? "the gzip data is damaged" : "cannot read the file"}: ${messageOf(error)}`);
+    throw new InputError(
+      `${isGzip ? "the gzip data is damaged" : "cannot read the file"}: ${messageOf(error)}`,
+    );
   }
 }
 
 function sourceOf(file: string): AsyncIterable<Uint8Array> {
   if (file === STANDARD_INPUT) return process.stdin;
   const path = userPath(file);
-  return !existsSync(path) && hasResource(file) ? Readable.from([readResource(file)]) : createReadStream(path);
+  return !existsSync(path) && hasResource(file)
+    ? Readable.from([readResource(file)])
+    : createReadStream(path);
 }
 
 async function* decompressed(source: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
@@ -74,7 +78,8 @@ export async function readWhole(file: string, bytesMax: number): Promise<Result<
   try {
     for await (const chunk of readChunks(file)) {
       total += chunk.length;
-      if (total > bytesMax) return err(`${inputName(file)}: the file is larger than the limit of ${bytesMax / 1e6} MB`);
+      if (total > bytesMax)
+        return err(`${inputName(file)}: the file is larger than the limit of ${bytesMax / 1e6} MB`);
       chunks.push(chunk);
     }
   } catch (error) {
@@ -84,7 +89,10 @@ export async function readWhole(file: string, bytesMax: number): Promise<Result<
 }
 
 /** The path of `--out`, which must be writable and must not be one of the inputs under any name. */
-export function checkedOutput(out: string | undefined, inputs: readonly string[]): Result<string | undefined> {
+export function checkedOutput(
+  out: string | undefined,
+  inputs: readonly string[],
+): Result<string | undefined> {
   const path = outputPath("out", out);
   if (!path.ok || path.value === undefined || !existsSync(path.value)) return path;
   const target = statSync(path.value);
@@ -93,7 +101,9 @@ export function checkedOutput(out: string | undefined, inputs: readonly string[]
     const input = file === STANDARD_INPUT ? fstatSync(0) : statSync(userPath(file));
     return input.isFile() && input.dev === target.dev && input.ino === target.ino;
   });
-  return clash === undefined ? path : err(`--out ${out} would overwrite ${inputName(clash)}; choose another name`);
+  return clash === undefined
+    ? path
+    : err(`--out ${out} would overwrite ${inputName(clash)}; choose another name`);
 }
 
 /** Writes beside the file and renames, so that a failure leaves an earlier file as it was. Devices and pipes are written directly. */

@@ -43,7 +43,9 @@ export function runTraining(run: Run): string | undefined {
 }
 
 function areFaultsPending({ world }: Run): boolean {
-  return world.controls.snapshot().some(({ control }) => control.kind === "input" || control.kind === "effect");
+  return world.controls
+    .snapshot()
+    .some(({ control }) => control.kind === "input" || control.kind === "effect");
 }
 
 function stallText({ world }: Run): string {

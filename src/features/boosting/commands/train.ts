@@ -42,9 +42,9 @@ Exit code 0 when trained, 1 when an invariant was violated, the training cannot 
 or a file that cannot be read. Only with 0 is a model written.`;
 
 const OPTIONS = {
-  values: ["target", "out", "types", "decimal", "seed", "faults"],
+  values: ["target", "out", "types", "decimal", "header", "seed", "faults"],
   lists: ["set", "defect"],
-  flags: ["header", "no-header", "json"],
+  flags: ["json"],
   takesScenario: true,
 };
 
@@ -59,7 +59,9 @@ export const trainCommand: Subcommand = {
     const { positional, values, flags } = parsed.value;
     const [file] = positional;
     if (file === undefined)
-      return fail("train needs a CSV file, as in: mabeam train penguins.csv --target species --out model.json");
+      return fail(
+        "train needs a CSV file, as in: mabeam train penguins.csv --target species --out model.json",
+      );
     const out = checkedOutput(values.get("out"), [file, values.get("faults") ?? file]);
     if (!out.ok) return fail(out.error);
     const plan = await trainingPlan(file, parsed.value);
@@ -83,7 +85,11 @@ async function trainingPlan(file: string, { values, flags }: ParsedOptions): Pro
   const defaults = Object.entries(TRAIN_SETTINGS).filter(([name]) => !(name in given.value));
   const set = [...defaults.map((pair) => pair.join("=")), values.get("set") ?? []].flat().join();
   const data = attachText(basename(file), decodeBytes(bytes.value));
-  return planOf({ positional: ["boosting"], values: new Map([...values, ["set", set], ["data", data]]), flags });
+  return planOf({
+    positional: ["boosting"],
+    values: new Map([...values, ["set", set], ["data", data]]),
+    flags,
+  });
 }
 
 function noteFaults(plan: RunPlan, run: Run): void {
@@ -100,7 +106,9 @@ function noteFaults(plan: RunPlan, run: Run): void {
 async function deliver({ world }: Run, out: string | undefined, isJson: boolean): Promise<number> {
   const result = trainingResult(world.nodes) ?? mistake("a finished training has been tested");
   const reading = readBoosting(world.nodes) as BoostingReading;
-  const lines = isJson ? [JSON.stringify(result)] : [...headLines(result, reading), "", ...reportLines(result.report)];
+  const lines = isJson
+    ? [JSON.stringify(result)]
+    : [...headLines(result, reading), "", ...reportLines(result.report)];
   // The file comes first: a reader of the report may close the pipe.
   if (out !== undefined) {
     const file = modelFileOf(world.nodes);
@@ -114,7 +122,9 @@ async function deliver({ world }: Run, out: string | undefined, isJson: boolean)
 function headLines(result: TrainingResult, reading: BoostingReading): readonly string[] {
   const { task, hyperparameters, shards, takeovers, bestRounds } = reading;
   const { depth, learningRate, l2 } = hyperparameters;
-  const [validation, test] = [result.validation, result.test].map((score) => metricText(result.metric, score));
+  const [validation, test] = [result.validation, result.test].map((score) =>
+    metricText(result.metric, score),
+  );
   return [
     `${METRIC_TITLES[result.metric]} ${test} on the test rows, ${validation} on the validation rows`,
     `Rows: ${task.train.length} training, ${task.validation.length} validation, ${task.test.length} test; columns: ${task.columns.length}`,

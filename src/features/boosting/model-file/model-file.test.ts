@@ -41,12 +41,17 @@ describe("files of version 1", () => {
   it("predict with a linear model, clipped and never negative", () => {
     const { lines } = predict(LINEAR, "area,plan\n25,gold\n500,basic\n-3,gold\n,\n30,\n");
     expect(lines.slice(1)).toEqual(["25,gold,23", "500,basic,169", "-3,gold,0", "30,,30.5"]);
-    expect(predict(LINEAR.replace('Negative": true', 'Negative": false'), "area\n-3\n").lines[1]).toBe("-3,-35.5");
+    expect(predict(LINEAR.replace('Negative": true', 'Negative": false'), "area\n-3\n").lines[1]).toBe(
+      "-3,-35.5",
+    );
   });
 
   it("survive being written again, a byte-order mark and further fields", () => {
     const file = orThrow(read(TREES));
-    expect(read(`\uFEFF${modelFileText(file).replace("{", '{"comment": 1,')}`)).toEqual({ ok: true, value: file });
+    expect(read(`\uFEFF${modelFileText(file).replace("{", '{"comment": 1,')}`)).toEqual({
+      ok: true,
+      value: file,
+    });
   });
 });
 
@@ -90,7 +95,12 @@ describe("predictCsv", () => {
 
   it("keeps formulas from running, and numbers as they are", () => {
     const { lines } = predict(LINEAR, 'area,plan,=a\n20,gold,-1+1\n+20,gold,"-1,5"\n-,gold,@x\n');
-    expect(lines).toEqual(["area,plan,'=a,prediction", "20,gold,'-1+1,13", '+20,gold,"-1,5",13', "-,gold,'@x,13"]);
+    expect(lines).toEqual([
+      "area,plan,'=a,prediction",
+      "20,gold,'-1+1,13",
+      '+20,gold,"-1,5",13',
+      "-,gold,'@x,13",
+    ]);
   });
 
   it("renames a column of the file that the output has too", () => {
@@ -112,6 +122,8 @@ describe("predictCsv", () => {
   });
 
   it("refuses a file without any of the model's columns", () => {
-    expect(() => predict(LINEAR, "name,price,city,zip\nAda,3,Bonn,1\n")).toThrow("none of the model's columns");
+    expect(() => predict(LINEAR, "name,price,city,zip\nAda,3,Bonn,1\n")).toThrow(
+      "none of the model's columns",
+    );
   });
 });

@@ -71,7 +71,12 @@ const LINEAR = v.object({
 export const MODEL_FILE: v.GenericSchema<unknown, ModelFile> = v.object({
   format: v.literal(MODEL_FORMAT),
   version: v.literal(MODEL_VERSION),
-  training: v.object({ rows: index, metric: v.picklist(["accuracy", "r2"]), validation: number, test: number }),
+  training: v.object({
+    rows: index,
+    metric: v.picklist(["accuracy", "r2"]),
+    validation: number,
+    test: number,
+  }),
   output: v.variant("task", [
     v.object({ task: v.literal("classification"), classes: v.pipe(v.array(v.string()), v.minLength(2)) }),
     v.object({ task: v.literal("regression"), isNonNegative: v.boolean() }),

@@ -80,7 +80,11 @@ function testedIn(nodes: readonly Node[], reading: BoostingReading | null): Test
   return tested;
 }
 
-function test({ task, hyperparameters }: BoostingReading, boosted: BoostedModel, mayBeLinear: boolean): Tested {
+function test(
+  { task, hyperparameters }: BoostingReading,
+  boosted: BoostedModel,
+  mayBeLinear: boolean,
+): Tested {
   const { frame, train, columns } = task;
   const [trees, linear] = [treePredictor(frame, train, boosted), linearPredictor(frame, train)];
   const isLinear = mayBeLinear && !prefersTrees(task, trees, linear);

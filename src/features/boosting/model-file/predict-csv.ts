@@ -51,7 +51,8 @@ export function predictCsv(file: ModelFile, options: NewFileOptions = {}): CsvPr
     predictBatch(file, batch.values, batch.cells.length, out);
     for (const [row, cells] of batch.cells.entries()) {
       const numbers = out.subarray(row * width, (row + 1) * width);
-      const predicted = classes === undefined ? (numbers[0] as number) : numbers.indexOf(Math.max(...numbers));
+      const predicted =
+        classes === undefined ? (numbers[0] as number) : numbers.indexOf(Math.max(...numbers));
       score.add(batch.targets[row] as number, predicted);
       const texts = classes === undefined ? cells : [...cells, classes[predicted] ?? ""];
       if (preview.length < PREVIEW_ROWS) preview.push([...texts, ...Array.from(numbers, String)]);
@@ -99,7 +100,8 @@ function headerOf(given: readonly string[], added: readonly string[]): Header {
     clashes.push(`${name.trim()} to ${free}`);
     return free;
   });
-  const notes = clashes.length === 0 ? [] : [`Renamed, because the output has such a column: ${clashes.join(", ")}.`];
+  const notes =
+    clashes.length === 0 ? [] : [`Renamed, because the output has such a column: ${clashes.join(", ")}.`];
   return { names: [...own, ...added], notes };
 }
 

@@ -72,24 +72,34 @@ function problemInTrees({ trees, base }: BoostedModel, rules: readonly ColumnRul
 }
 
 function problemInNode(tree: Tree, node: number, rules: readonly ColumnRule[]): string | undefined {
-  const [column, left, categories] = [tree.column[node] as number, tree.left[node] as number, tree.categories[node]];
+  const [column, left, categories] = [
+    tree.column[node] as number,
+    tree.left[node] as number,
+    tree.categories[node],
+  ];
   if (column === LEAF) return categories ? "is a leaf with categories" : undefined;
   const rule = rules[column];
   if (rule === undefined) return `tests column ${column}, which schema does not have`;
   // Children follow their parent, so no path has a cycle.
-  if (left <= node || left + 1 >= tree.column.length) return "has children that are not among the nodes after it";
+  if (left <= node || left + 1 >= tree.column.length)
+    return "has children that are not among the nodes after it";
   if (!categories) return undefined;
   const last = rule.kind === "category" ? rule.categories.length : -1;
   const isListed = categories.every((one, at) => one <= last && one > (categories[at - 1] ?? -1));
   return isListed ? undefined : `has categories that do not ascend, or that column ${column} does not have`;
 }
 
-function problemInTerms({ terms, intercepts }: LinearModel, rules: readonly ColumnRule[]): string | undefined {
+function problemInTerms(
+  { terms, intercepts }: LinearModel,
+  rules: readonly ColumnRule[],
+): string | undefined {
   const isWhole = ({ length }: readonly number[]): boolean => length === 0 || length === intercepts.length;
   const wrong = terms.findIndex((term, column) =>
     term.kind === "number"
       ? rules[column]?.kind === "category" || !isWhole(term.weights)
       : !isWhole(term.missing) || !term.weights.every(isWhole),
   );
-  return wrong < 0 ? undefined : `model.terms.${wrong} does not fit its column, or lacks a weight for each intercept`;
+  return wrong < 0
+    ? undefined
+    : `model.terms.${wrong} does not fit its column, or lacks a weight for each intercept`;
 }

@@ -46,6 +46,8 @@ export class RunningScore {
 
   notes(target: string): readonly string[] {
     const rows = this.#unseen === 1 ? "1 row has" : `${this.#unseen} rows have`;
-    return this.#unseen === 0 ? [] : [`${rows} a class of ${target} that training never saw, which counts as wrong.`];
+    return this.#unseen === 0
+      ? []
+      : [`${rows} a class of ${target} that training never saw, which counts as wrong.`];
   }
 }

@@ -2,6 +2,7 @@
 
 import type { ParameterSpec, Parameters } from "../../../engine/world/scenario.ts";
 import { DEFAULT_HYPERPARAMETERS, type Hyperparameters } from "../../../platform/mabeam/boosting/index.ts";
+import type { Target } from "../../../platform/mabeam/learning/index.ts";
 
 /** The hyperparameters that the agents vote on. */
 export type Tuned = Pick<Hyperparameters, "depth" | "learningRate" | "l2">;
@@ -32,6 +33,7 @@ export const PARAMETERS: readonly ParameterSpec[] = [
   whole("tuningTrials", "Tuning trials (0: no tuning)", [0, 2, 50]),
   whole("tuningRows", "Most training rows in a trial", [50, 300, 1_000_000]),
   whole("boostingRounds", "Most boosting rounds", [1, 30, 5_000]),
+  whole("boostingTrees", "Most trees, with many classes", [1, 500_000, 500_000]),
   whole("patience", "Early stopping patience (0: off)", [0, 10, 1_000]),
   whole("minLeafRows", "Fewest rows in a leaf", [1, minLeafRows, 100_000]),
   { name: "minGain", title: "Least gain, in gains of a random split", initial: minGain, min: 0, max: 1_000 },
@@ -39,6 +41,7 @@ export const PARAMETERS: readonly ParameterSpec[] = [
   { name: "rowShare", title: "Share of the rows for a round", initial: rowShare, min: 0.01, max: 1 },
   { name: "classWeights", title: "Class weights", initial: "none", choices: ["none", "balanced"] },
   { name: "refit", title: "Refit on all rows after the test", initial: true },
+  { name: "linearFallback", title: "Keep the linear model if it is as good", initial: false },
   whole("levelMs", "Shortest time for a tree level (ms)", [0, 150, 2_000]),
 ];
 
@@ -50,8 +53,10 @@ export interface BoostingParameters
   readonly tuningTrials: number;
   readonly tuningRows: number;
   readonly boostingRounds: number;
+  readonly boostingTrees: number;
   readonly classWeights: "none" | "balanced";
   readonly refit: boolean;
+  readonly linearFallback: boolean;
   readonly levelMs: number;
   readonly nodes: number;
   readonly agentsPerNode: number;
@@ -60,6 +65,13 @@ export interface BoostingParameters
 /** `resolveParameters` has checked them against `PARAMETERS` and the platform's. */
 export function typed(parameters: Parameters): BoostingParameters {
   return parameters as unknown as BoostingParameters;
+}
+
+/** With more than two classes a round has a tree for each, so `boostingTrees` may leave fewer rounds. */
+export function limitedFor(parameters: BoostingParameters, target: Target): BoostingParameters {
+  const classes = target.kind === "classification" ? target.classes.length : 1;
+  const affordable = classes > 2 ? Math.ceil(parameters.boostingTrees / classes) : parameters.boostingRounds;
+  return { ...parameters, boostingRounds: Math.min(parameters.boostingRounds, affordable) };
 }
 
 export function initialValues({ treeDepth, treeLearningRate, treeL2 }: BoostingParameters): Tuned {

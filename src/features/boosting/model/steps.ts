@@ -111,9 +111,14 @@ export function nextAfter(
   }
   const sums = addLosses(resultsOf(job.kind));
   const test = { loss: meanLoss(training, sums), rows: sums.rows, correct: sums.correct };
-  const hyperparameters = { ...fit.hyperparameters, rounds: job.rounds, patience: 0 };
+  const hyperparameters = { ...fit.hyperparameters, rounds: refitRounds(data, job.rounds), patience: 0 };
   const refit = data.parameters.refit ? newFit(data, { hyperparameters, isRefit: true }, agreed, 0) : null;
   return { change: { kind: "test", test, refit } };
+}
+
+/** More rows bear more trees before they overfit, so the count grows with them. */
+function refitRounds({ task, parameters }: TrainingData, best: number): number {
+  return Math.min(parameters.boostingRounds, Math.round((best * task.frame.rows) / task.train.length));
 }
 
 /** Equal only for jobs that have equal results. */

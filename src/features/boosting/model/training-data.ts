@@ -12,7 +12,7 @@ import {
   type Training,
 } from "../../../platform/mabeam/boosting/index.ts";
 import type { FrameTask } from "../../../platform/mabeam/learning/index.ts";
-import type { BoostingParameters } from "./parameters.ts";
+import { type BoostingParameters, limitedFor } from "./parameters.ts";
 import { Recent } from "./recent.ts";
 import { rowsBetween } from "./task.ts";
 
@@ -44,7 +44,7 @@ export class TrainingData {
 
   constructor(task: FrameTask, parameters: BoostingParameters) {
     this.task = task;
-    this.parameters = parameters;
+    this.parameters = limitedFor(parameters, task.frame.target);
   }
 
   rowsOf({ isRefit }: Pick<FitSpec, "isRefit">): Uint32Array {
