@@ -11,8 +11,8 @@ export function summaryLines(summary: unknown): string[] {
   // What JSON leaves out or converts is left out or converted here too.
   const plain: unknown = JSON.parse(JSON.stringify(summary) ?? "null");
   if (!isRecord(plain)) return entryLines("summary", plain);
-  const { data, report } = plain as TableSummary;
-  if (data?.metric === undefined && report?.verdict === undefined) return recordLines(plain);
+  const { data, report } = resultsIn(plain);
+  if (data?.metric === undefined && !report) return recordLines(plain);
   const rest = recordLines(forText(plain, data?.metric === "r2") as Fields);
   return report ? [...reportLines(report), "", ...rest] : rest;
 }
@@ -23,9 +23,21 @@ interface TableSummary {
   readonly report?: ModelReport | null;
 }
 
+/** A feature's section may hold the report on a model of its own. */
+function resultsIn(summary: Fields): TableSummary {
+  const report = [...Object.values(summary), summary]
+    .map((section) => (isRecord(section) ? section["report"] : undefined))
+    .find(isReport);
+  return { ...summary, report: report ?? null };
+}
+
+function isReport(value: unknown): value is ModelReport {
+  return isRecord(value) && "verdict" in value && "confusion" in value;
+}
+
 /** The score and the notes, for a run on a table whose summary was not asked for. */
 export function tableResultLines(summary: unknown): string[] {
-  const { data, report } = (summary ?? {}) as TableSummary;
+  const { data, report } = resultsIn(isRecord(summary) ? summary : {});
   if (report) return scoreLines(report);
   return [
     "There is no model to report on yet.",
@@ -39,7 +51,9 @@ function forText(value: unknown, isRegression: boolean): unknown {
   if (!isRecord(value)) return value;
   const nameOf = (key: string): string =>
     isRegression && /accuracy/i.test(key) ? labelOf(key).replace(/\baccuracy\b/, "R²") : key;
-  const kept = Object.entries(value).filter(([key]) => key !== "report");
+  const kept = Object.entries(value).filter(
+    ([key, field]) => key !== "report" || !(field === null || isReport(field)),
+  );
   return Object.fromEntries(kept.map(([key, field]) => [nameOf(key), forText(field, isRegression)]));
 }
 

@@ -40,6 +40,7 @@ test("AutoML headlines its pipeline, and reads the test rows only after the sear
     score: automl.testScore,
   });
   expect(report.split).toBe("test");
+  expect(report.importance[0].value).toBeGreaterThan(0.05);
   expect(report.score.value).toBeCloseTo(automl.testScore, 3);
 });
 

@@ -31,8 +31,10 @@ export function IntervalRow(props: IntervalRowProps): ReactNode {
   return (
     <li data-trouble={isTrouble}>
       <div className="report-figures">
-        <span title={label}>{label}</span>
-        {isTrouble ? <em>mostly missed</em> : null}
+        <span>
+          {label}
+          {isTrouble ? <em> mostly missed</em> : null}
+        </span>
         <b>{value}</b>
         <small>{interval}</small>
       </div>

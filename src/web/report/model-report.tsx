@@ -1,5 +1,5 @@
 /** The report on a model: its scores beside the baselines, where it errs, and which columns it depends on. */
-import type { ReactNode } from "react";
+import { type ReactNode, useState } from "react";
 import { percentText } from "../../engine/base/index.ts";
 import {
   type Compared,
@@ -12,9 +12,12 @@ import {
   type ModelReport,
   metricsOf,
   metricText,
+  shortened,
 } from "../../platform/mabeam/scoring/index.ts";
 import { Card, Grid } from "../parts/page.tsx";
 import { OutcomeSign } from "../picture/topic.tsx";
+import { Button } from "../widgets/button.tsx";
+import { counted } from "../widgets/words.ts";
 import { ConfusionMatrix } from "./confusion-matrix.tsx";
 import { IntervalLegend, IntervalRow, MODELS, rangeOf } from "./interval-row.tsx";
 import { ResidualPlot } from "./residual-plot.tsx";
@@ -39,6 +42,15 @@ export function ModelReportView(props: Props & { readonly hidesVerdict?: boolean
           <p className="topic-outcome">{verdict.text}</p>
         </div>
       )}
+      {notes.length === 0 ? null : (
+        <Card title="Warnings and notes">
+          <ul className="report-notes">
+            {[...new Set(notes)].map((note) => (
+              <li key={note}>{note}</li>
+            ))}
+          </ul>
+        </Card>
+      )}
       <Grid columnMinPx={330}>
         <Scores report={report} />
         {report.task === "regression" ? (
@@ -54,15 +66,6 @@ export function ModelReportView(props: Props & { readonly hidesVerdict?: boolean
           </>
         )}
         <Importance report={report} />
-        {notes.length === 0 ? null : (
-          <Card title="Warnings and notes">
-            <ul className="report-notes">
-              {[...new Set(notes)].map((note) => (
-                <li key={note}>{note}</li>
-              ))}
-            </ul>
-          </Card>
-        )}
       </Grid>
     </div>
   );
@@ -95,7 +98,7 @@ function Scores({ report }: Props): ReactNode {
   const labels = {
     model: report.model.charAt(0).toUpperCase() + report.model.slice(1),
     linear: "Linear baseline",
-    dummy: `Dummy baseline (${metric === "r2" ? "the mean" : "most frequent class"})`,
+    dummy: `Dummy (${metric === "r2" ? "mean" : "majority"})`,
   };
   return (
     <Card title={METRIC_TITLES[metric]} hint={`${rows.toLocaleString("en")} ${split} rows, 95% intervals`}>
@@ -125,14 +128,19 @@ function Scores({ report }: Props): ReactNode {
 }
 
 function Recall({ report }: Props): ReactNode {
-  const { title, listed } = listedClasses(report, CLASSES_SHOWN);
+  const [showsAll, setShowsAll] = useState(false);
+  const { title, listed } = listedClasses(report, showsAll ? report.classes.length : CLASSES_SHOWN);
+  const hasMore = report.classes.filter(({ rows }) => rows > 0).length > CLASSES_SHOWN;
+  const toggle = (
+    <Button onPress={() => setShowsAll(!showsAll)}>{showsAll ? "Show the lowest" : "Show all"}</Button>
+  );
   return (
-    <Card title={title}>
+    <Card title={title} action={hasMore && toggle}>
       <ul className="report-rows">
         {listed.map((one) => (
           <ComparedRow
             key={one.name}
-            label={`${one.name} (${one.rows.toLocaleString("en")} ${one.rows === 1 ? "row" : "rows"})`}
+            label={`${shortened(one.name)} (${counted(one.rows, "row")})`}
             name="accuracy"
             compared={one.recall}
             detail={`precision ${percentText(one.precision)}, F1 ${one.f1.toFixed(2)}`}
@@ -155,7 +163,7 @@ function Importance({ report }: Props): ReactNode {
       <ul className="report-importance">
         {importance.slice(0, COLUMNS_SHOWN).map(({ column, value }) => (
           <li key={column}>
-            <span title={column}>{column}</span>
+            <span title={column}>{shortened(column)}</span>
             <span className="report-bar" style={{ width: `${(100 * Math.max(0, value)) / largest}%` }} />
             <span>{metricText("r2", value)}</span>
           </li>

@@ -165,7 +165,9 @@ function PipelineBlock({ data, block, hasArrow, at, width, height }: BlockProps)
   const isBest = round === data.search.best?.round && data.selected.length > 1;
   const rowHeight = (height - 6) / 5;
   const size = height < 90 ? 10.5 : 12;
-  const text = score === null ? "training" : scoreText(score, data.search.metric === "r2");
+  const full = score === null ? "training" : scoreText(score, data.search.metric === "r2");
+  // A narrow block has no room for the metric's name beside the round.
+  const text = width > 130 ? full : full.replace("R² ", "");
   return (
     <Box
       {...{ at, width, height }}

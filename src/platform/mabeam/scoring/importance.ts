@@ -68,7 +68,8 @@ function squaredErrorOf(frame: Frame, model: ScoredModel): (values: Float32Array
   return (values, row) => {
     model.predict(values, out);
     const y = frame.y[row] as number;
-    if (model.hasProbabilities === false) return largestOf(out, 0, out.length) === y ? 0 : 2;
+    if (out.length > 1 && model.hasProbabilities === false)
+      return largestOf(out, 0, out.length) === y ? 0 : 2;
     let sum = 0;
     for (let k = 0; k < out.length; k++) {
       const error = (out[k] as number) - (out.length === 1 ? y : Number(k === y));

@@ -180,9 +180,12 @@ function importanceLines(report: ModelReport): string[] {
   ];
 }
 
+/** Keeps the end too, where similar names often differ. */
 export function shortened(name: string, lengthMax = NAME_LENGTH_MAX): string {
   const letters = [...name];
-  return letters.length <= lengthMax ? name : `${letters.slice(0, lengthMax - 1).join("")}…`;
+  if (letters.length <= lengthMax) return name;
+  const tail = Math.floor(lengthMax / 3);
+  return `${letters.slice(0, lengthMax - 1 - tail).join("")}…${letters.slice(-tail).join("")}`;
 }
 
 /** Names come from the user's file, and may hold line breaks or a terminal's escape codes. */

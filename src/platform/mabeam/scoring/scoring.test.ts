@@ -143,6 +143,15 @@ describe("the verdict", () => {
     ]);
   });
 
+  it("suspects a leak when one column gives a perfect score", () => {
+    const { frame } = table(1);
+    const leaky = frameOf({ b: frame.columns[1].values, copy: frame.y }, frame.y, 1);
+    expect(report(splitOf(leaky, 400), ([, copy], out) => out.fill(copy)).verdict).toEqual({
+      tone: "warning",
+      text: expect.stringContaining('nearly perfect from "copy" alone'),
+    });
+  });
+
   it("admits that a few rows say nothing", () => {
     expect(report(splitOf(table(5).frame, 598)).verdict.text).toMatch(/^2 test rows are too few/);
   });
@@ -150,7 +159,7 @@ describe("the verdict", () => {
 
 describe("feature importance", () => {
   it("shuffles the parts of a column together, and finds noise useless", () => {
-    const { importance } = report(table(1));
+    const { importance } = report(table(1), undefined, { hasProbabilities: false });
     expect(importance.map(({ column }) => column)).toEqual([
       "a",
       expect.any(String),

@@ -7,6 +7,9 @@ const ROWS_MIN = 20;
 /** A class is missed if most of its rows are, and it has enough of them to tell. */
 const MISSED = { recallBelow: 0.5, rowsMin: 3 };
 
+/** A nearly perfect score, with nearly all of the importance in one of several columns, is the mark of a leak. */
+const LEAK = { scoreMin: 0.99, shareMin: 0.98 };
+
 type Scores = Omit<ModelReport, "verdict" | "notes">;
 
 export function verdictOf(scores: Scores): Verdict {
@@ -16,10 +19,10 @@ export function verdictOf(scores: Scores): Verdict {
       text: `${scores.rows} ${scores.split} rows are too few to tell how good the model is.`,
     };
   const { tone, text } = standingOf(scores);
-  const missed = missedText(scores.classes);
-  if (missed === undefined) return { tone, text: `${text}.` };
+  const doubt = missedText(scores.classes) ?? leakText(scores);
+  if (doubt === undefined) return { tone, text: `${text}.` };
   const isTrouble = tone === "bad" || tone === "warning";
-  return { tone: isTrouble ? tone : "warning", text: `${text}, ${isTrouble ? "and" : "but"} it ${missed}.` };
+  return { tone: isTrouble ? tone : "warning", text: `${text}, ${isTrouble ? "and" : "but"} it ${doubt}.` };
 }
 
 function standingOf({ task, lead, classes, metrics }: Scores): Verdict {
@@ -57,4 +60,14 @@ function missedText(classes: readonly ClassReport[]): string | undefined {
   const more = others.length === 1 ? "1 other class" : `${others.length} other classes`;
   const found = `finds ${hits === 0 ? "none" : `only ${hits}`} of the ${worst.rows} rows of "${worst.name}"`;
   return others.length === 0 ? found : `${found} (and under half of ${more})`;
+}
+
+function leakText({ score, lead, importance }: Scores): string | undefined {
+  const [top, second] = importance;
+  if (top === undefined || second === undefined || score.value < LEAK.scoreMin || lead.dummy.low <= 0)
+    return undefined;
+  const total = importance.reduce((sum, { value }) => sum + Math.max(0, value), 0);
+  return top.value > LEAK.shareMin * total
+    ? `is nearly perfect from "${top.column}" alone, which may give the target away`
+    : undefined;
 }
