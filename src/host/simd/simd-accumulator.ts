@@ -14,7 +14,7 @@ import {
 /** What `assembly/histogram.ts` exports. Addresses are in bytes. */
 interface HistogramCode {
   readonly memory: WebAssembly.Memory;
-  placeHistogram(rows: number, pairs: number, cells: number): void;
+  placeHistogram(rows: number, pairs: number, cells: number, strip: number): void;
   placeBins(bins: number, columns: number, starts: number): void;
   addRows(count: number): void;
   drainCells(mask: number, words: number, sums: number): number;
@@ -22,6 +22,7 @@ interface HistogramCode {
 
 const PAGE_BYTES = 65_536;
 const PAIR_BYTES = 16;
+const STRIP_BYTES = 16;
 /** Rows are transposed in blocks that stay in the processor's cache. */
 const BLOCK_ROWS = 512;
 
@@ -40,17 +41,18 @@ function layOut(code: HistogramCode, binned: BinnedFrame): Accumulator {
   const words = maskWordsOf(binned);
   // The module's own data lies in the pages that it starts with.
   const pairsAt = code.memory.buffer.byteLength;
-  const cellsAt = pairsAt + CHUNK_ROWS * PAIR_BYTES;
+  const stripAt = pairsAt + CHUNK_ROWS * PAIR_BYTES;
+  const cellsAt = stripAt + CHUNK_ROWS * STRIP_BYTES;
   const sumsAt = cellsAt + 32 * words * PAIR_BYTES;
   const rowsAt = sumsAt + 32 * words * PAIR_BYTES;
   const maskAt = rowsAt + 4 * CHUNK_ROWS;
   const startsAt = maskAt + 4 * words;
   const binsAt = startsAt + starts.byteLength;
-  code.memory.grow(Math.ceil((binsAt + rows * features.length - pairsAt) / PAGE_BYTES));
+  code.memory.grow(Math.ceil((binsAt + rows * features.length + STRIP_BYTES - pairsAt) / PAGE_BYTES));
   const { buffer } = code.memory;
   new Int32Array(buffer, startsAt, starts.length).set(starts.map((cell) => cellsAt + cell * PAIR_BYTES));
   transpose(binned, new Uint8Array(buffer, binsAt));
-  code.placeHistogram(rowsAt, pairsAt, cellsAt);
+  code.placeHistogram(rowsAt, pairsAt, cellsAt, stripAt);
   code.placeBins(binsAt, features.length, startsAt);
   return {
     rows: new Int32Array(buffer, rowsAt, CHUNK_ROWS),

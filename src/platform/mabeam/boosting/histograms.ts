@@ -79,13 +79,13 @@ function addInto(mask: Int32Array, sums: Float64Array, { mask: own, sums: added 
   for (let word = 0; word < mask.length; word++) {
     const all = mask[word] as number;
     const end = to + 2 * bitCount(all);
-    if (own[word] === all) for (let at = to; at < end; at++) (sums[at] as number) += added[from++] as number;
-    else
-      for (let bits = own[word] as number; bits !== 0; bits &= bits - 1) {
-        const at = to + 2 * bitCount(all & (((bits & -bits) - 1) | 0));
-        (sums[at] as number) += added[from++] as number;
-        (sums[at + 1] as number) += added[from++] as number;
-      }
+    // A cell's place is the number of bits below its own, which in a full word needs no counting.
+    for (let bits = own[word] as number; bits !== 0; bits &= bits - 1, from += 2) {
+      const lowest = bits & -bits;
+      const at = to + 2 * (all === -1 ? 31 - Math.clz32(lowest) : bitCount(all & ((lowest - 1) | 0)));
+      (sums[at] as number) += added[from] as number;
+      (sums[at + 1] as number) += added[from + 1] as number;
+    }
     to = end;
   }
 }
