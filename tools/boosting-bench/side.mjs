@@ -53,7 +53,8 @@ const { frame, train, test } = task;
 
 /** @returns {BoostedModel} */
 function fitOnCluster() {
-  const run = openPlan(plan, { checks: false, isLean: true });
+  // The invariants are checked, as in `mabeam train`.
+  const run = openPlan(plan, { checks: true, isLean: true });
   for (let atUs = SLICE_US; readPhase(run.world.nodes) !== "done"; atUs += SLICE_US) {
     if (run.stopped || atUs > 3_600e6) throw new Error("the cluster did not finish its training");
     run.advance(atUs, Number.POSITIVE_INFINITY);
