@@ -11,6 +11,7 @@ import { Cell } from "../../../engine/world/checkers/memory/memory.ts";
 import type { ChangeDetector } from "../../../engine/world/checkers/subscriptions.ts";
 import { watch } from "../../../engine/world/checkers/watch.ts";
 import { processAt } from "../../../engine/world/process-at.ts";
+import { type AgentState, readServerState } from "../../../platform/cluster/index.ts";
 import { CONSENSUS, readLeader } from "../../../platform/foundation/consensus/index.ts";
 import { VARIABLES } from "../../../platform/mabeam/coordination/index.ts";
 import { agentsUp, isUndecidedOrPending, readVariables } from "../../../platform/mabeam/variables/index.ts";
@@ -62,6 +63,9 @@ function markOf(world: WorldView): string | undefined {
   const serves = (node: Node): boolean => [CONSENSUS, VARIABLES, BOOSTING].every((name) => runs(node, name));
   const works = ({ agent, node: index }: { readonly agent: string; readonly node: number }): boolean => {
     const node = nodes[index] as Node;
+    const jobs = readServerState<AgentState>(node, agent)?.jobs ?? [];
+    // Another feature's long computation, or an empty battery, holds up an agent's answers.
+    if (jobs.some(({ leftUs, held }) => leftUs > SAMPLE_EVERY_US || held !== undefined)) return false;
     return (
       serves(node) && runs(node, agent) && isTimely(world, node, leader) && isTimely(world, leader, node)
     );

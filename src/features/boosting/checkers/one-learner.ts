@@ -28,7 +28,7 @@ import { dataOf, NO_ROWS, type TrainingData } from "../model/training-data.ts";
 import { coordinatorOn } from "../readings.ts";
 
 /** Rows × columns × trees that are compared without a gap. */
-const CELLS_MAX = 50_000_000;
+const CELLS_MAX = 25_000_000;
 const LATER_EVERY_ROUNDS = 32;
 
 /** A workspace is a cache that follows any trees, so it need not be part of the checker's memory. */

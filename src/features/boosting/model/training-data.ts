@@ -35,6 +35,9 @@ interface Prepared {
   readonly workspaces: Map<string, ShardWorkspace>;
 }
 
+/** Hyperparameters as cache keys. Making one for every request would cost more than a small shard's histograms. */
+const texts = new WeakMap<Hyperparameters, string>();
+
 export class TrainingData {
   readonly task: FrameTask;
   readonly parameters: BoostingParameters;
@@ -78,8 +81,10 @@ export class TrainingData {
   }
 
   #preparedFor(spec: FitSpec): Prepared {
-    const key = `${spec.isRefit}/${Object.entries(spec.hyperparameters).sort()}`;
-    return this.#prepared.get(key, () => ({
+    const { hyperparameters } = spec;
+    const text = texts.get(hyperparameters) ?? String(Object.entries(hyperparameters).sort());
+    texts.set(hyperparameters, text);
+    return this.#prepared.get(spec.isRefit ? `refit ${text}` : text, () => ({
       training: prepareTraining(this.task.frame, this.rowsOf(spec), spec.hyperparameters),
       shards: 0,
       workspaces: new Map(),

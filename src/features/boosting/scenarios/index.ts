@@ -2,18 +2,22 @@
 
 import { summaryIn } from "../../../analysis/catalog.ts";
 import type { Scenario } from "../../../engine/world/scenario.ts";
+import { adaptScenario } from "../../../platform/cluster/index.ts";
 import { platformPreset } from "../../platform/index.ts";
 import { FEATURE } from "../feature.ts";
 import { manifest } from "../manifest.ts";
 
+const preset = platformPreset({
+  summary: summaryIn(manifest, "boosting"),
+  features: [FEATURE],
+  // With extended preprocessing the platform and the trees share one reading of the table.
+  defaults: { nodes: 3, learningRate: 0.1, trialEveryTasks: 0, preprocessing: "extended", levelMs: 0 },
+  // The agents' neural network goes on learning, but is not the topic.
+  defaultsAlone: { taskEveryMs: 5_000 },
+  campaignParameters: { trialEveryTasks: 0 },
+});
+
+// A campaign's healthy phase must be long enough for the liveness invariant to judge it.
 export const SCENARIOS: readonly Scenario[] = [
-  platformPreset({
-    summary: summaryIn(manifest, "boosting"),
-    features: [FEATURE],
-    // With extended preprocessing the platform and the trees share one reading of the table.
-    defaults: { nodes: 3, learningRate: 0.1, trialEveryTasks: 0, preprocessing: "extended", levelMs: 0 },
-    // The agents' neural network goes on learning, but is not the topic.
-    defaultsAlone: { taskEveryMs: 5_000 },
-    campaignParameters: { trialEveryTasks: 0 },
-  }),
+  adaptScenario(preset, (scenario) => ({ ...scenario, extraHealthyUs: 4_000_000 })),
 ];

@@ -1,0 +1,26 @@
+import { expect, test } from "vitest";
+import { runSeed } from "../../analysis/campaign/seed-run.ts";
+import { todaysSeeds } from "../../dev/testkit/rotation.ts";
+import { openRun, optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
+import { fitBoosting } from "../../platform/mabeam/boosting/index.ts";
+import { readBoosting, readPhase } from "./readings.ts";
+
+const PHASES = { faultsUs: 6_000_000, healthyUs: 0, meanGapUs: 200_000, defects: [] };
+
+test.each(todaysSeeds(6, 3))(
+  "training ends with the model of one learner after the random faults of seed %i",
+  (seed) => {
+    const given = { ...scenarioNamed("boosting").campaignParameters, boostingRounds: 12 };
+    const options = optionsFor("boosting", seed, given);
+    const { inputs } = runSeed({ ...options, ...PHASES });
+    const run = openRun("boosting", seed, { ...options, inputs, isLean: true });
+    const { nodes } = run.world;
+    for (let seconds = 8; seconds <= 40 && readPhase(nodes) !== "done"; seconds++)
+      run.advance(seconds * 1_000_000, Number.POSITIVE_INFINITY);
+    expect(run.checks.firstViolation).toBeUndefined();
+    const { phase, task, hyperparameters, tested } = readBoosting(nodes);
+    expect(phase).toBe("done");
+    expect(tested.model).toEqual(fitBoosting(task.frame, task.train, task.validation, hyperparameters));
+  },
+  60_000,
+);
