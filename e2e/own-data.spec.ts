@@ -39,7 +39,7 @@ test("a dropped table is corrected, learnt, compared and asked for by its link",
   );
   expect(await axeFindings(page)).toEqual([]);
 
-  await page.getByRole("button", { name: "Train on this data" }).click();
+  await page.getByRole("button", { name: "Use in the open run" }).click();
   await expect(page.getByRole("region", { name: "Predictions" })).toContainText("<b>Gentoo</b>");
   await waitForRun(page, (run) => run.nowUs > 2_000_000);
   await expect(page.getByText(/majority\s44\.\d%, linear\s\d+/).first()).toBeVisible();

@@ -114,7 +114,7 @@ test.describe("offline", () => {
     await open(/^Agents/);
     await page.getByRole("button", { name: "Use your own data" }).click();
     await page.getByRole("button", { name: "Load the penguins sample" }).click();
-    await page.getByRole("button", { name: "Train on this data" }).click();
+    await page.getByRole("button", { name: "Use in the open run" }).click();
     await expect.poll(() => inPage(page, "session.linkHash()"), PATIENT).toContain("penguins");
     await open(/^Python/);
     await expect(page.getByRole("main")).toContainText(/to voting-policy.py.*chance of a gain/, PATIENT);

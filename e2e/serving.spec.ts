@@ -58,7 +58,7 @@ test("a row of a table is predicted, and a wrong cell is named and kept", async 
   test.slow();
   await openPage(page, "#/run/serving?speed=2&lens=data");
   await page.getByRole("button", { name: "Load the penguins sample" }).click();
-  await page.getByRole("button", { name: "Train on this data" }).click();
+  await page.getByRole("button", { name: "Use in the open run" }).click();
   await openDetails(page, "Try the model");
   const card = page.getByRole("region", { name: "Predict species" });
   await expect(card).toContainText("penguins.csv");

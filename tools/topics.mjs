@@ -4,7 +4,7 @@
 export const TOPICS = [
   ...["serving", "own-tree", "pbft", "federated", "kubernetes", "security", "edge", "agent-pools"],
   ...["hierarchical-consensus", "weighted-voting", "compute-market", "ml-sessions", "automl", "agent-memory"],
-  ...["multi-region", "primitives"],
+  ...["multi-region", "primitives", "boosting"],
 ];
 
 /**

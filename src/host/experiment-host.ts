@@ -19,8 +19,16 @@ export interface ExperimentCall {
   readonly order: ExperimentOrder;
 }
 
+export interface Progress {
+  /** How much of the order is done, 0 to 1. */
+  readonly share: number;
+  readonly events: number;
+  /** What a feature's job is doing. */
+  readonly text?: string;
+}
+
 export type ExperimentAnswer =
-  | { readonly kind: "progress"; readonly id: number; readonly share: number; readonly events: number }
+  | ({ readonly kind: "progress"; readonly id: number } & Progress)
   | { readonly kind: "done"; readonly id: number; readonly outcome: ExperimentOutcome }
   /** There is no such run, or it ran into a programmer error. The worker goes on. */
   | { readonly kind: "failed"; readonly id: number; readonly error: string };
@@ -86,7 +94,7 @@ async function compute(
   if (!scenario.ok) return scenario;
   if (order.kind === "job") {
     const resources = await resourcesOf(resourceNamesOf(scenario.value, order.parameters ?? {}));
-    return runFeatureJob(order, scenario.value, resources, options);
+    return runFeatureJob({ id, ...order }, scenario.value, resources, options);
   }
   const unknown = defectProblem(order.defects);
   if (unknown !== undefined) return { ok: false, error: unknown };
@@ -99,15 +107,21 @@ async function compute(
 }
 
 async function runFeatureJob(
-  { feature, job }: JobOrder,
+  { id, feature, job }: JobOrder & Pick<ExperimentCall, "id">,
   scenario: Scenario,
   resources: Resources,
-  { nowMs }: ExperimentHostOptions,
+  { post, nowMs }: ExperimentHostOptions,
 ): Promise<Computed> {
   const runner = await JOB_RUNNER_LOADERS[feature]?.();
   if (runner === undefined) return { ok: false, error: `the feature "${feature}" has no jobs` };
   const startedMs = nowMs();
-  const result = runner.run(job, { scenario, resources });
+  let saidAtMs = Number.NEGATIVE_INFINITY;
+  const report = (share: number, text: string): void => {
+    if (nowMs() - saidAtMs < PROGRESS_EVERY_MS) return;
+    saidAtMs = nowMs();
+    post({ kind: "progress", id, share, events: 0, text });
+  };
+  const result = runner.run(job, { scenario, resources, report });
   return { ok: true, value: { kind: "job", result, ms: nowMs() - startedMs } };
 }
 

@@ -9,7 +9,7 @@
  */
 
 import type { ExperimentOrder, ExperimentOutcome } from "../analysis/experiments/order.ts";
-import type { ExperimentAnswer, ExperimentCall } from "./experiment-host.ts";
+import type { ExperimentAnswer, ExperimentCall, Progress } from "./experiment-host.ts";
 import type { Reply } from "./protocol.ts";
 
 /** A `Worker`, or in tests anything that answers like one. */
@@ -18,12 +18,6 @@ export interface ExperimentWorker {
   listen(hear: (answer: ExperimentAnswer) => void): void;
   onDeath(hear: (cause: string) => void): void;
   end(): void;
-}
-
-export interface Progress {
-  /** How much of the order is done, 0 to 1. */
-  readonly share: number;
-  readonly events: number;
 }
 
 export interface ExperimentPool {
@@ -85,7 +79,7 @@ export function createExperimentPool(start: () => ExperimentWorker, size: number
     const { job } = seat;
     if (!seats.has(seat) || job?.id !== answer.id) return;
     if (answer.kind === "progress") {
-      job.onProgress?.({ share: answer.share, events: answer.events });
+      job.onProgress?.(answer);
       return;
     }
     seat.job = undefined;

@@ -7,6 +7,8 @@ export interface JobHost {
   /** The scenario that the order names. */
   readonly scenario?: Scenario;
   readonly resources: Resources;
+  /** Tells the page how far a long job is, from 0 to 1. It may be called often; the host passes on a few calls a second. */
+  readonly report?: (share: number, text: string) => void;
 }
 
 /** The job and the result are plain data, in a format of the feature's own. */

@@ -3,6 +3,7 @@ import type { JobRunner } from "../../analysis/experiments/feature-job.ts";
 
 export const JOB_RUNNER_LOADERS: Readonly<Record<string, () => Promise<JobRunner>>> = {
   "agent-memory": async () => (await import("../../features/agent-memory/jobs.ts")).JOB_RUNNER,
+  "boosting": async () => (await import("../../features/boosting/jobs.ts")).JOB_RUNNER,
   "multi-region": async () => (await import("../../features/multi-region/jobs.ts")).JOB_RUNNER,
   "protocols": async () => (await import("../../features/protocols/jobs.ts")).JOB_RUNNER,
   "roadmap": async () => (await import("../../features/roadmap/jobs.ts")).JOB_RUNNER,

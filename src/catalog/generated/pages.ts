@@ -5,6 +5,7 @@ import { PAGES as of_agreement } from "../../features/agreement/ui/index.ts";
 import { PAGES as of_alerts } from "../../features/alerts/ui/index.ts";
 import { PAGES as of_automl } from "../../features/automl/ui/index.ts";
 import { PAGES as of_black_box } from "../../features/black-box/ui/index.ts";
+import { PAGES as of_boosting } from "../../features/boosting/ui/index.ts";
 import { PAGES as of_cluster_services } from "../../features/cluster-services/ui/index.ts";
 import { PAGES as of_economics } from "../../features/economics/ui/index.ts";
 import { PAGES as of_edge } from "../../features/edge/ui/index.ts";
@@ -35,6 +36,7 @@ export const FEATURE_PAGES: Readonly<Record<string, FeaturePages>> = {
   "alerts": of_alerts,
   "automl": of_automl,
   "black-box": of_black_box,
+  "boosting": of_boosting,
   "cluster-services": of_cluster_services,
   "economics": of_economics,
   "edge": of_edge,

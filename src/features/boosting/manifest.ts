@@ -16,8 +16,12 @@ export const manifest = {
       keywords: ["XGBoost", "LightGBM"],
       position: 23.5,
       defaultSpeed: 1,
+      opensWith: "boosting",
       provides: ["platform"],
-      preset: { levelMs: 250 },
+      preset: { levelMs: 400 },
     },
+  ],
+  pages: [
+    { id: "boosting", title: "Boosting", hint: "Trees grown from shards", icon: "M4 17l6-14 6 14M7 10l3 7" },
   ],
 } as const satisfies FeatureManifest;

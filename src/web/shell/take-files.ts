@@ -1,4 +1,4 @@
-/** Sends dropped files where they belong: code to the editor or to the tree import, and a table to the data dialog. */
+/** Sends dropped files where they belong: code to the editor or to the tree import, and a table or a model to the data dialog. */
 
 import { lensesOf } from "../pages/index.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
@@ -13,6 +13,11 @@ export type Dropped = FileSystemEntry | File;
 const CODE = /\.(exs?|erl|m?[tj]s|py)$/i;
 
 const TREE = /\.(exs?|erl|json)$/i;
+
+const TABLE = /\.(csv|tsv|tab|txt|data?)$/i;
+
+const MODEL_FORMAT = /"format"\s*:\s*"mabeam-model"/;
+const MODEL_HEAD_BYTES = 1_000;
 
 /** Returns false unless it is code, a folder or a tree. */
 function takeCode(session: Session, dropped: readonly Dropped[]): boolean {
@@ -39,21 +44,35 @@ function takeCode(session: Session, dropped: readonly Dropped[]): boolean {
   return true;
 }
 
-/** Returns the table, if that is what was dropped and its page is open now. */
+/** Trees and journals are JSON too. A damaged model is known by its name, so that the dialog can say what is wrong with it. */
+async function isModel(file: File): Promise<boolean> {
+  if (!/\.json$/i.test(file.name)) return false;
+  if (/^model\b/i.test(file.name)) return true;
+  return MODEL_FORMAT.test(
+    await file
+      .slice(0, MODEL_HEAD_BYTES)
+      .text()
+      .catch(() => ""),
+  );
+}
+
+/** Returns the files for the data dialog, which is then open: a table, or a model with a table to predict for. */
 export async function takeFiles(
   session: Session,
   dropped: readonly Dropped[],
-  first: File,
-): Promise<File | null> {
-  if (takeCode(session, dropped)) return null;
-  if (!/\.(csv|tsv|tab|txt|data?)$/i.test(first.name)) {
-    const advice = "Drop a table as CSV, or Elixir, TypeScript or Python code.";
-    addNotice(uiStore, "problem", `${first.name} is not a CSV file. ${advice}`);
-    return null;
+  files: readonly File[],
+): Promise<readonly File[]> {
+  const hasModel = files.length <= 2 && (await Promise.all(files.map(isModel))).includes(true);
+  if (!hasModel && takeCode(session, dropped)) return [];
+  const name = files[0]?.name ?? "";
+  if (!hasModel && !TABLE.test(name)) {
+    const advice = "Drop a table as CSV, a model.json, or Elixir, TypeScript or Python code.";
+    addNotice(uiStore, "problem", `${name} is not a CSV file. ${advice}`);
+    return [];
   }
   // Without the scenario's preset, whose hyperparameters are chosen for the digits.
   if (!lensesOf(runStore.getState().assigns.run).includes("data"))
     await session.openRun({ scenario: "platform", parameters: {} });
   setLens(uiStore, "data");
-  return first;
+  return hasModel ? files : files.slice(0, 1);
 }

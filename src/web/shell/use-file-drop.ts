@@ -6,21 +6,21 @@ import type { Session } from "../state/session.ts";
 import { isLocked } from "../state/ui-store.ts";
 import { useSession } from "./session-context.tsx";
 
-/** Holds a table until the data dialog has loaded and takes it. */
-export const droppedFile = createStore<{ readonly file: File | null }>(() => ({ file: null }));
+/** Holds tables and models until the data dialog has loaded and takes them. */
+export const droppedFiles = createStore<{ readonly files: readonly File[] }>(() => ({ files: [] }));
 
 export function onFileDrag(session: Session, event: DragEvent): void {
   if (event.defaultPrevented || !event.dataTransfer?.types.includes("Files")) return;
   // Or the browser would leave the run to show the file.
   event.preventDefault();
-  const [first] = event.dataTransfer.files;
-  if (event.type !== "drop" || first === undefined || isLocked(uiStore, "tools")) return;
+  const files = [...event.dataTransfer.files];
+  if (event.type !== "drop" || files.length === 0 || isLocked(uiStore, "tools")) return;
   // The items can be read only during the event.
   const dropped = [...event.dataTransfer.items].flatMap(
     (item) => item.webkitGetAsEntry() ?? item.getAsFile() ?? [],
   );
   void import("./take-files.ts").then(async ({ takeFiles }) =>
-    droppedFile.setState({ file: await takeFiles(session, dropped, first) }),
+    droppedFiles.setState({ files: await takeFiles(session, dropped, files) }),
   );
 }
 

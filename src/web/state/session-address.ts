@@ -25,7 +25,7 @@ import { type Address, type ParsedAddress, parseAddress, writeAddress } from "./
 export const CATALOG_IDS: readonly string[] = SUMMARIES.map(({ id }) => id);
 /** What a link with fields but no scenario (`#/?seed=7`) means. Such links are out there, so it never changes. */
 const IMPLIED_SCENARIO = "learning-cluster";
-const DEFAULT_SEED = 42;
+export const DEFAULT_SEED = 42;
 /** Safari refuses more than a hundred address changes in thirty seconds. */
 const ADDRESS_DELAY_MS = 250;
 const NOT_IN_ADDRESS = `${TOO_MANY_INPUTS} The URL no longer tracks this run; download the journal to keep it.`;

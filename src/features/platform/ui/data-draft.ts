@@ -1,4 +1,8 @@
-/** The table that the user is preparing. It outlives the dialog, so that a look at another page loses nothing. */
+/**
+ * The table that the user is preparing. It outlives the dialog, so that a look at another page loses nothing.
+ *
+ * Invariant: a file replaces the draft only once it has been read.
+ */
 
 import { create } from "zustand";
 import { fileNameOf } from "../../../engine/world/attachments.ts";
@@ -8,72 +12,100 @@ import { loadResource } from "../../../host/resources.ts";
 import type { TableSettings } from "../../../platform/mabeam/learning/index.ts";
 import type { TablePreview } from "../../../platform/mabeam/tables/index.ts";
 
+export type DataTab = "data" | "model" | "predict";
+
+type Settings = Required<TableSettings>;
+
 interface Draft {
+  readonly tab: DataTab;
+  /** The name of a file that is being read. */
+  readonly opening: string | null;
+  /** Why the last file could not be read. */
+  readonly refusal: string | null;
   /** Empty while there is no file. */
   readonly name: string;
-  /** The value for the parameter `data`, once the file is read. */
+  /** The value for the parameter `data`. */
   readonly data: string;
-  readonly settings: TableSettings;
+  readonly settings: Settings;
   readonly preview: TablePreview | null;
   readonly isBusy: boolean;
+  /** What is wrong with the settings. */
   readonly problem: string | null;
 }
 
-export const DEFAULT_SETTINGS: TableSettings = { target: "", types: "", decimal: "auto", splitSeed: 1 };
+export const DEFAULT_SETTINGS: Settings = {
+  target: "",
+  types: "",
+  decimal: "auto",
+  splitSeed: 1,
+  header: "auto",
+  preprocessing: "extended",
+};
 
-const EMPTY: Draft = {
+export const useDraft = create<Draft>(() => ({
+  tab: "data",
+  opening: null,
+  refusal: null,
   name: "",
   data: "",
   settings: DEFAULT_SETTINGS,
   preview: null,
   isBusy: false,
   problem: null,
-};
-
-export const useDraft = create<Draft>(() => EMPTY);
+}));
 
 let table: OpenTable | undefined;
+let candidate: OpenTable | undefined;
 /** Counts the files that were opened, so that a slow one cannot replace a later one. */
 let opened = 0;
 
+export function openTab(tab: DataTab): void {
+  useDraft.setState({ tab });
+}
+
 function begin(name: string): number {
-  table?.close();
-  useDraft.setState({ ...EMPTY, name, isBusy: true });
+  candidate?.close();
+  useDraft.setState({ opening: name, refusal: null });
   return ++opened;
 }
 
-function fail(problem: string): void {
-  useDraft.setState({ problem, isBusy: false });
+function refuse(name: string, cause: string): void {
+  candidate?.close();
+  useDraft.setState({ opening: null, refusal: `${name}: ${cause}` });
 }
 
 /** `known` is the file's name as a resource, if it has one already. */
-async function read(file: Blob, settings: TableSettings, known?: string): Promise<void> {
-  table = openTable(useDraft.getState().name, file);
-  const attachment = await table.attachment;
-  if (!attachment.ok) return fail(attachment.error);
-  useDraft.setState({ data: known ?? storeAttachment(attachment.value) });
+async function read(name: string, file: Blob, settings: Settings, known?: string): Promise<void> {
+  candidate = openTable(name, file);
+  const attachment = await candidate.attachment;
+  if (!attachment.ok) return refuse(name, attachment.error);
+  table?.close();
+  [table, candidate] = [candidate, undefined];
+  const data = known ?? storeAttachment(attachment.value);
+  useDraft.setState({ opening: null, name, data, preview: null, problem: null });
   await changeSettings(settings);
 }
 
 export function openFile(file: File): Promise<void> {
   begin(file.name);
-  return read(file, DEFAULT_SETTINGS);
+  return read(file.name, file, DEFAULT_SETTINGS);
 }
 
 /** A shipped file, or one that this tab holds. */
-export async function openResource(data: string, settings: TableSettings): Promise<void> {
-  const mine = begin(fileNameOf(data));
+export async function openResource(data: string, settings: Settings): Promise<void> {
+  const name = fileNameOf(data);
+  const mine = begin(name);
   const bytes = await loadResource(data).catch(() => undefined);
   if (mine !== opened) return;
-  if (bytes === undefined) return fail("it could not be loaded; check the connection");
-  await read(new Blob([bytes as Uint8Array<ArrayBuffer>]), settings, data);
+  if (bytes === undefined) return refuse(name, "it could not be loaded; check the connection");
+  await read(name, new Blob([bytes as Uint8Array<ArrayBuffer>]), settings, data);
 }
 
-export async function changeSettings(change: Partial<TableSettings>): Promise<void> {
+export async function changeSettings(change: Partial<Settings>): Promise<void> {
   const settings = { ...useDraft.getState().settings, ...change };
   useDraft.setState({ settings, isBusy: true });
   const preview = await table?.preview(settings);
   if (preview === undefined || useDraft.getState().settings !== settings) return;
   if (preview.ok) useDraft.setState({ preview: preview.value, problem: null, isBusy: false });
-  else fail(preview.error);
+  else useDraft.setState({ problem: preview.error, isBusy: false });
 }

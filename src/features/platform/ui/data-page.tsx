@@ -1,77 +1,142 @@
-/** The data dialog, over the Agents page: choose a CSV file, check how it is read, and train the agents on it. */
+/** The data dialog, over the Agents page: check how a CSV file is read, train a model on it, and predict for new rows. */
 
-import { type ReactNode, useEffect, useRef } from "react";
+import { type DragEvent, type ReactNode, Suspense, useEffect, useRef } from "react";
 import { useStore } from "zustand";
 import { fileNameOf } from "../../../engine/world/attachments.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
-import type { TableSettings } from "../../../platform/mabeam/learning/index.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import { TabList, TabPanel, Tabs } from "../../../web/aria/tabs.tsx";
+import type { LensProps, ModelTools } from "../../../web/lens.ts";
 import { firstPageOf } from "../../../web/pages/index.ts";
+import { withModelTools } from "../../../web/pages/model-tools.ts";
+import { DropZone } from "../../../web/parts/drop-zone.tsx";
 import { Card } from "../../../web/parts/page.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
-import { droppedFile } from "../../../web/shell/use-file-drop.ts";
+import { droppedFiles } from "../../../web/shell/use-file-drop.ts";
 import { runStore, useRun } from "../../../web/state/hooks.ts";
 import { reopenWith } from "../../../web/state/reopen-with.ts";
 import { Button, IconButton } from "../../../web/widgets/button.tsx";
 import { Icon } from "../../../web/widgets/icon.tsx";
 import { Lens as Agents } from "./agents-page.tsx";
-import { DEFAULT_SETTINGS, openFile, openResource, useDraft } from "./data-draft.ts";
-import { DataPreview, taskSentence } from "./data-preview.tsx";
+import { DEFAULT_SETTINGS, openFile, openResource, openTab, useDraft } from "./data-draft.ts";
+import { DataPreview, Refusal, taskSentence } from "./data-preview.tsx";
 import { Digit } from "./digit.tsx";
 import { openPage } from "./page-elements.tsx";
 import "./data-page.css";
 
-const NO_DATA: Parameters = { data: "", ...DEFAULT_SETTINGS };
+const NO_DATA: Parameters = { data: "", ...DEFAULT_SETTINGS, preprocessing: "basic" };
 
 const DIGITS_SHOWN = 10;
 
+const TABS = [
+  ["data", "1. Data"],
+  ["model", "2. Model"],
+  ["predict", "3. Predict"],
+] as const;
+
+type DialogProps = LensProps<"data">["assigns"] & { readonly tools: ModelTools };
+
+const DialogWithTools = withModelTools<LensProps<"data">["assigns"]>(Dialog);
+
 export function Lens(props: LensProps<"data">): ReactNode {
-  const dialog = useRef<HTMLDialogElement>(null);
-  useEffect(() => dialog.current?.showModal(), []);
-  const onClose = (): void => {
-    openPage("agents");
-    document.getElementById("page")?.focus();
-  };
   return (
     <>
       <Agents {...props} />
-      {/* Keys stay in it, or the shell would take Escape. */}
-      <dialog
-        ref={dialog}
-        className="data-dialog"
-        aria-labelledby="data-title"
-        onClose={onClose}
-        onKeyDown={(event) => event.stopPropagation()}
-      >
-        <header>
-          <h2 id="data-title">Use your own data</h2>
-          <IconButton
-            label="Close"
-            shortcut="Esc"
-            icon={<Icon name="close" />}
-            onPress={() => dialog.current?.close()}
-          />
-        </header>
-        <DataChoice {...props.assigns} />
-      </dialog>
+      <Suspense fallback={null}>
+        <DialogWithTools {...props.assigns} />
+      </Suspense>
     </>
   );
 }
 
-function DataChoice({ task, data: agents }: LensProps<"data">["assigns"]): ReactNode {
+function Dialog(props: DialogProps): ReactNode {
+  const { tools } = props;
+  const dialog = useRef<HTMLDialogElement>(null);
+  const tab = useDraft((draft) => draft.tab);
+  useEffect(() => dialog.current?.showModal(), []);
+  useInitialDraft(tools);
+  const onClose = (): void => {
+    openPage("agents");
+    document.getElementById("page")?.focus();
+  };
+  // The page's handler would take the file for training data, unless the default is prevented.
+  const onDrop = (event: DragEvent): void => {
+    if (tab !== "predict") return;
+    event.preventDefault();
+    tools.takeFiles([...event.dataTransfer.files]);
+  };
+  return (
+    // Keys stay in it, or the shell would take Escape.
+    <dialog
+      ref={dialog}
+      className="data-dialog"
+      aria-labelledby="data-title"
+      onClose={onClose}
+      onDrop={onDrop}
+      onKeyDown={(event) => event.stopPropagation()}
+    >
+      <header>
+        <h2 id="data-title">Use your own data</h2>
+        <IconButton
+          label="Close"
+          shortcut="Esc"
+          icon={<Icon name="close" />}
+          onPress={() => dialog.current?.close()}
+        />
+      </header>
+      <Tabs tab={tab} onChoose={openTab}>
+        <TabList label="Steps" tabs={TABS} />
+        <TabPanel key={tab} id={tab} className="data-panel">
+          {tab === "data" ? <DataChoice {...props} /> : null}
+          {tab === "model" ? <tools.ModelTab openTab={showTab} /> : null}
+          {tab === "predict" ? <tools.PredictTab /> : null}
+        </TabPanel>
+      </Tabs>
+    </dialog>
+  );
+}
+
+/** For a button that disappears with its tab, and would take the focus with it. */
+function showTab(tab: (typeof TABS)[number][0]): void {
+  openTab(tab);
+  document.querySelector<HTMLElement>(`.data-dialog [role="tab"][data-key="${tab}"]`)?.focus();
+}
+
+function DataChoice({ task, data: agents, tools }: DialogProps): ReactNode {
   const samples = task === null ? (agents?.detail?.predictions?.samples ?? []) : [];
   const session = useSession();
   const data = String(useRun((run) => run.parameters?.["data"]) ?? "");
-  const input = useRef<HTMLInputElement>(null);
-  useInitialDraft(data);
-  const train = async (chosen: Parameters): Promise<void> => {
+  const { opening, refusal } = useDraft();
+  const restart = async (chosen: Parameters): Promise<void> => {
     await reopenWith(session, chosen);
     openPage(firstPageOf(runStore.getState().assigns.run?.scenario ?? ""));
   };
+  const train = (table: Parameters): void => {
+    tools.train(table);
+    showTab("model");
+  };
   return (
     <>
-      <p>Drop a CSV file here or on any page to train the agents on it. It stays in this tab.</p>
-      <Card title="Training data">
+      <DropZone
+        text={
+          opening === null
+            ? "Drop a CSV file here or on any page to train a model on it. It stays in this tab."
+            : `Reading ${opening}…`
+        }
+        label="CSV file"
+        button="Choose a CSV file…"
+        accept=".csv,.tsv,.txt"
+        onChoose={(file) => void openFile(file)}
+      >
+        <Button onPress={() => void openResource("penguins.csv", { ...DEFAULT_SETTINGS, target: "species" })}>
+          Load the penguins sample
+        </Button>
+      </DropZone>
+      <Refusal text={refusal} />
+      <DataPreview onTrain={train} onRestart={(table) => void restart(table)} />
+      <Card
+        title="The open run"
+        action={task && <Button onPress={() => void restart(NO_DATA)}>Train on the digits</Button>}
+      >
         <p className="data-text">
           {task === null
             ? "This run classifies 1,797 handwritten digits."
@@ -82,51 +147,41 @@ function DataChoice({ task, data: agents }: LensProps<"data">["assigns"]): React
             <Digit key={pixels} {...{ pixels, label }} />
           ))}
         </div>
-        <div className="platform-controls">
-          <Button onPress={() => input.current?.click()}>Choose a CSV file…</Button>
-          <Button
-            onPress={() => void openResource("penguins.csv", { ...DEFAULT_SETTINGS, target: "species" })}
-          >
-            Load the penguins sample
-          </Button>
-          {task === null ? null : <Button onPress={() => void train(NO_DATA)}>Train on the digits</Button>}
-        </div>
-        <p className="platform-quiet">
-          Up to 200 MB, 1 million rows, 500 columns and 25 million cells. Penguins: Palmer Station Antarctica
-          LTER and K. Gorman, CC0.
-        </p>
-        <input
-          ref={input}
-          type="file"
-          accept=".csv,.tsv,.txt"
-          hidden
-          aria-label="CSV file"
-          onChange={({ currentTarget }) => {
-            const file = currentTarget.files?.[0];
-            if (file !== undefined) void openFile(file);
-            currentTarget.value = "";
-          }}
-        />
       </Card>
-      <DataPreview onTrain={(chosen) => void train(chosen)} />
+      <p className="platform-quiet">
+        Up to 200 MB, 1 million rows, 500 columns and 25 million cells. Penguins: Palmer Station Antarctica
+        LTER and K. Gorman, CC0.
+      </p>
     </>
   );
 }
 
-/** A dropped file; or else, while nothing has been chosen, the file of the open run. */
-function useInitialDraft(data: string): void {
-  const file = useStore(droppedFile, (dropped) => dropped.file);
+/** Dropped files; or else, while nothing has been chosen, the file of the open run. */
+function useInitialDraft(tools: ModelTools): void {
+  const files = useStore(droppedFiles, (dropped) => dropped.files);
+  const data = String(useRun((run) => run.parameters?.["data"]) ?? "");
   useEffect(() => {
-    if (file !== null) {
-      droppedFile.setState({ file: null });
-      void openFile(file);
-    } else if (data !== "" && useDraft.getState().name === "") {
-      const { target, types, decimal, splitSeed } = {
+    const [first] = files;
+    const { name, opening, refusal } = useDraft.getState();
+    if (first !== undefined) {
+      droppedFiles.setState({ files: [] });
+      const hasModel = files.some((file) => /\.json$/i.test(file.name));
+      openTab(hasModel ? "predict" : "data");
+      if (hasModel) tools.takeFiles(files);
+      else void openFile(first);
+    } else if (data !== "" && name === "" && opening === null && refusal === null) {
+      const { target, types, decimal, splitSeed, header } = {
         ...DEFAULT_SETTINGS,
         ...runStore.getState().assigns.run?.parameters,
       };
-      const settings: TableSettings = { target: String(target), types, decimal, splitSeed };
-      void openResource(data, settings);
+      void openResource(data, {
+        ...DEFAULT_SETTINGS,
+        target: String(target),
+        types,
+        decimal,
+        splitSeed,
+        header,
+      });
     }
-  }, [file, data]);
+  }, [files, data, tools]);
 }

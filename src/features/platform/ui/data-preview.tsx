@@ -13,76 +13,119 @@ import { changeSettings, useDraft } from "./data-draft.ts";
 
 const FEATURE_TYPES = { number: "Number", category: "Category", ignore: "Ignore" };
 const TARGET_TYPES = { number: "Regression", category: "Classification" };
+const HEADERS = { yes: "Column names", no: "Data" };
+const READINGS: ReadonlyMap<string, string> = new Map([
+  ["date", "date, read as parts"],
+  ["time", "time, read as parts"],
+  ["amount", "amounts"],
+]);
 const DECIMALS = { auto: "Detect", point: "Point (1,234.5)", comma: "Comma (1.234,5)" };
 
-export function taskSentence({
-  task,
-  target,
-  classes,
-  columns,
-  trainingRows,
-  validationRows,
-  reservedRows,
-}: TaskDescription): string {
+function goalOf({ task, target, classes, columns }: TaskDescription): string {
   const goal =
     task === "regression"
       ? `Regression of ${target}, scored by R²,`
       : `Classification of ${target} (${classes.length} classes)`;
-  const reserved =
-    reservedRows === undefined ? "" : ` Of those, ${formatCount(reservedRows)} are kept for testing.`;
-  return `${goal} from ${counted(columns.length, "column")}: ${formatCount(trainingRows)} training and ${formatCount(validationRows)} validation rows.${reserved}`;
+  return `${goal} from ${counted(columns.length, "column")}`;
 }
 
-export function DataPreview({ onTrain }: { readonly onTrain: (chosen: Parameters) => void }): ReactNode {
+export function taskSentence(task: TaskDescription): string {
+  const { trainingRows, validationRows, reservedRows } = task;
+  const reserved =
+    reservedRows === undefined ? "" : ` Of those, ${formatCount(reservedRows)} are kept for testing.`;
+  return `${goalOf(task)}: ${formatCount(trainingRows)} training and ${formatCount(validationRows)} validation rows.${reserved}`;
+}
+
+function splitsSentence({ task, splits }: TablePreview): string {
+  if (!task.ok || splits === undefined) return "";
+  const [train, validation, test] = [splits.train, splits.validation, splits.test].map(formatCount);
+  return `${goalOf(task.value)}: ${train} training, ${validation} validation and ${test} test rows.`;
+}
+
+interface DataPreviewProps {
+  readonly onTrain: (table: Parameters) => void;
+  /** Starts the open run again, on this table. */
+  readonly onRestart: (table: Parameters) => void;
+}
+
+export function DataPreview({ onTrain, onRestart }: DataPreviewProps): ReactNode {
   const { name, data, settings, preview, isBusy, problem } = useDraft();
   if (name === "") return null;
-  const task = preview?.task.ok ? preview.task.value : undefined;
+  const task = problem === null && preview?.task.ok ? preview.task.value : undefined;
   const refusal =
     problem ?? (preview?.task.ok === false && settings.target !== "" ? preview.task.error : null);
   const size = preview && `, ${formatCount(preview.rows)} rows, ${preview.columns.length} columns`;
-  const status = task
-    ? [taskSentence(task), ...task.notes].join(" ")
-    : refusal === null && "Choose the column to predict.";
+  const status =
+    task && preview ? splitsSentence(preview) : refusal === null && "Choose the column to predict.";
+  const disabled = isBusy || task === undefined;
   return (
     <Card title="Preview" hint={name + (size ?? "")}>
-      {preview === null ? null : (
-        <div className="platform-controls data-settings">
-          <Choice
-            label="Target"
-            value={settings.target && (preview.columns.find(({ isTarget }) => isTarget)?.name ?? "")}
-            options={[
-              ["", "Choose…"],
-              ...preview.columns.map((column) => [column.name, column.name] as const),
-            ]}
-            onChange={(target) =>
-              void changeSettings({ target, types: withType(settings.types, preview, target, "") })
-            }
-          />
-          <Choice
-            label="Decimal separator"
-            value={settings.decimal}
-            options={Object.entries(DECIMALS)}
-            onChange={(decimal) => void changeSettings({ decimal })}
-          />
-          <Button
-            variant="primary"
-            disabled={isBusy || task === undefined}
-            onPress={() => onTrain({ data, ...settings })}
-          >
-            Train on this data
-          </Button>
-        </div>
-      )}
+      {preview === null ? null : <Settings preview={preview} />}
       <p className="data-text" role="status">
         {isBusy ? "Reading…" : status}
       </p>
-      {refusal === null || isBusy ? null : (
-        <p className="data-text data-problem" role="alert">
-          {capitalised(refusal.replace(/ \(--[^()]*\)/, ""))}.
-        </p>
+      <Refusal text={isBusy || refusal === null ? null : capitalised(refusal)} />
+      <div className="platform-controls data-buttons">
+        <Button variant="primary" disabled={disabled} onPress={() => onTrain({ data, ...settings })}>
+          Train a model
+        </Button>
+        <Button disabled={disabled} onPress={() => onRestart({ data, ...settings })}>
+          Use in the open run
+        </Button>
+        <span className="platform-quiet">
+          Training gives a report and a model to download. The open run would restart, and its agents would
+          learn from this file while you watch.
+        </span>
+      </div>
+      {task === undefined || task.notes.length === 0 ? null : (
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard.
+        <ul className="data-text data-notes" aria-label="Warnings and notes" tabIndex={0}>
+          {[...new Set(task.notes)].map((note) => (
+            <li key={note}>{note}</li>
+          ))}
+        </ul>
       )}
       {preview === null ? null : <Columns preview={preview} types={settings.types} />}
     </Card>
+  );
+}
+
+/** The reader's advice names flags of the command line, which are left out here. */
+export function Refusal({ text }: { readonly text: string | null }): ReactNode {
+  return text === null ? null : (
+    <p className="data-text data-problem" role="alert">
+      {text.replace(/ \(--[^()]*\)/, "")}.
+    </p>
+  );
+}
+
+function Settings({ preview }: { readonly preview: TablePreview }): ReactNode {
+  const { target, types, header, decimal } = useDraft((draft) => draft.settings);
+  const { columns, hasHeader } = preview;
+  return (
+    <div className="platform-controls data-settings">
+      <Choice
+        label="Target"
+        value={target && (columns.find(({ isTarget }) => isTarget)?.name ?? "")}
+        options={[["", "Choose…"], ...columns.map(({ name }) => [name, name] as const)]}
+        onChange={(chosen) =>
+          void changeSettings({ target: chosen, types: withType(types, preview, chosen, "") })
+        }
+      />
+      <Choice
+        label="First row"
+        value={header === "auto" ? (hasHeader ? "yes" : "no") : header}
+        options={Object.entries(HEADERS)}
+        // The columns get other names, to which the target and the corrections do not apply.
+        onChange={(chosen) => void changeSettings({ header: chosen, target: "", types: "" })}
+      />
+      <Choice
+        label="Decimal separator"
+        value={decimal}
+        options={Object.entries(DECIMALS)}
+        onChange={(chosen) => void changeSettings({ decimal: chosen })}
+      />
+    </div>
   );
 }
 
@@ -159,10 +202,11 @@ function Columns({ preview, types }: { readonly preview: TablePreview; readonly 
   );
 }
 
-function remarkOn({ isTarget, reason, type, detected, missing }: ColumnPreview): string {
+function remarkOn({ isTarget, reason, readAs, type, detected, missing }: ColumnPreview): string {
   const remarks = [
     isTarget && "target",
     reason,
+    readAs !== undefined && type === "number" && (READINGS.get(readAs) ?? `in ${readAs}`),
     type !== detected && "corrected",
     missing > 0 && `${formatCount(missing)} missing`,
   ];

@@ -1,0 +1,63 @@
+// The data dialog from the first screen: train on the penguins, download the model, and predict for a new file.
+
+import { readFileSync } from "node:fs";
+import { expect, type Locator, type Page, test } from "playwright/test";
+import { axeFindings } from "./axe.ts";
+import { openPage } from "./page.ts";
+
+test.use({ viewport: { width: 1280, height: 720 } });
+
+const NEW_ROWS = [
+  "sex,flipper_length_mm,island,bill_depth_mm,bill_length_mm,body_mass_g",
+  "male,222,Biscoe,15.5,50.1,5600",
+  "female,186,Atlantis,18.1,37.2,3400",
+].join("\n");
+
+async function drop(page: Page, target: Locator, name: string, text: string): Promise<void> {
+  const dataTransfer = await page.evaluateHandle(
+    (file) => {
+      const transfer = new DataTransfer();
+      transfer.items.add(new File([file.text], file.name));
+      return transfer;
+    },
+    { name, text },
+  );
+  await target.dispatchEvent("drop", { dataTransfer });
+}
+
+async function download(page: Page, button: string): Promise<string> {
+  const saved = page.waitForEvent("download");
+  await page.getByRole("button", { name: button }).click({ timeout: 90_000 });
+  return readFileSync(await (await saved).path(), "utf8");
+}
+
+test("a model is trained and downloaded, and predicts for a new file after a reload", async ({ page }) => {
+  test.slow();
+  await openPage(page, "#/run/platform?t=0.5");
+  await page.getByRole("button", { name: "Use your own data" }).click();
+  const dialog = page.getByRole("dialog");
+  await page.getByRole("button", { name: "Load the penguins sample" }).click();
+  await expect(dialog.getByRole("status")).toContainText("Classification of species");
+  await drop(page, dialog, "empty.csv", "");
+  await expect(dialog.getByRole("alert")).toContainText("empty.csv");
+  await page.getByRole("button", { name: "Train a model" }).click();
+  await expect(dialog.getByRole("region", { name: "Confusion matrix" })).toBeVisible({ timeout: 90_000 });
+  const model = await download(page, "Download model.json");
+  expect(await axeFindings(page)).toEqual([]);
+
+  await page.goto("about:blank");
+  await openPage(page, "#/run/platform?t=0.5");
+  await drop(page, page.locator("body"), "birds.json", model);
+  await expect(dialog).toContainText(/birds\.json.*for species/);
+  await drop(page, dialog.getByText("New rows:"), "new.csv", NEW_ROWS);
+  await expect(dialog.getByRole("status")).toContainText("Predicted 2 rows");
+  await expect(dialog.getByRole("list", { name: "Warnings" })).toContainText(/year.*Atlantis/);
+  await drop(page, dialog, "model.json", model.slice(0, 500));
+  await expect(dialog.getByRole("alert")).toContainText("model.json");
+  const [header, ...rows] = (await download(page, "Download the predictions"))
+    .trim()
+    .split(/\r?\n/)
+    .map((line) => line.split(","));
+  expect(rows.map((row) => row[header?.indexOf("prediction") ?? -1])).toEqual(["Gentoo", "Adelie"]);
+  expect(await axeFindings(page)).toEqual([]);
+});

@@ -1,0 +1,148 @@
+/** The mechanism in four steps: the shards' histograms, their sum, the tree that grows from it, and the Raft log. */
+
+import type { ReactNode } from "react";
+import type { LensProps } from "../../../web/lens.ts";
+import { Flow, Link } from "../../../web/picture/links.tsx";
+import { type Canvas, type LegendEntry, Picture } from "../../../web/picture/picture.tsx";
+import { Label } from "../../../web/picture/shapes.tsx";
+import { counted } from "../../../web/widgets/words.ts";
+import type { BoostingData, ShardRow } from "../view/boosting-view.ts";
+import type { Area } from "./histogram.tsx";
+import type { Comparison } from "./outcome.ts";
+import { LogPanel, ScorePanel, SumPanel, TrialsPanel } from "./panels.tsx";
+import { isTakenOver, ShardCards } from "./shard-cards.tsx";
+import { TreeDrawing } from "./tree-drawing.tsx";
+import { conditionOf, fitted } from "./wording.ts";
+
+interface Props extends Pick<LensProps<"boosting">, "playing" | "drawTimeUs"> {
+  readonly data: BoostingData;
+  readonly comparison: Comparison;
+  readonly onKill: (shard: ShardRow) => void;
+}
+
+const area = (x: number, y: number, width: number, height: number): Area => ({ at: { x, y }, width, height });
+
+const WIDE = {
+  shards: area(1, 26, 306, 372),
+  sum: area(350, 26, 196, 270),
+  tree: area(580, 26, 378, 270),
+  trials: area(350, 26, 608, 372),
+  log: area(350, 336, 608, 62),
+};
+
+const NARROW = {
+  shards: area(1, 20, 358, 114),
+  sum: area(1, 162, 104, 200),
+  tree: area(112, 162, 247, 200),
+  trials: area(1, 162, 358, 276),
+  log: area(1, 390, 358, 48),
+};
+
+const swatch = (tone: string): ReactNode => (
+  <rect className="picture-dot" data-tone={tone} x={-5} y={-8} width={10} height={16} />
+);
+
+const LEGEND: readonly LegendEntry[] = [
+  { mark: swatch("quiet"), text: "sum of residuals in a bin" },
+  { mark: swatch("accent"), text: "goes left" },
+  { mark: swatch("second"), text: "goes right" },
+];
+
+export function BoostingPicture({ playing, drawTimeUs, ...props }: Props): ReactNode {
+  return (
+    <Picture
+      label="Gradient boosting"
+      description={describe(props.data)}
+      legend={LEGEND}
+      {...{ playing, drawTimeUs }}
+    >
+      {(canvas) => <Scene {...props} {...canvas} />}
+    </Picture>
+  );
+}
+
+function Heading({ over, children }: { readonly over: Area; readonly children: string }): ReactNode {
+  return (
+    <Label at={{ x: over.at.x, y: over.at.y - 13 }} anchor="start" isBold>
+      {fitted(children, over.width + 12, 13)}
+    </Label>
+  );
+}
+
+function Scene({
+  data,
+  comparison,
+  onKill,
+  isNarrow,
+}: Omit<Props, "playing" | "drawTimeUs"> & Canvas): ReactNode {
+  const areas = isNarrow ? NARROW : WIDE;
+  const { phase, tree, report, hyperparameters, growing } = data;
+  const shards = (
+    <>
+      <Heading over={areas.shards}>
+        {tree?.histograms
+          ? `1. Shards: histograms of ${tree.histograms.column}`
+          : "1. Each agent holds a shard"}
+      </Heading>
+      <ShardCards {...areas.shards} {...{ data, onKill }} />
+    </>
+  );
+  if (phase === "tune")
+    return (
+      <>
+        {shards}
+        <Heading over={areas.trials}>Trials, and votes on the better ones</Heading>
+        <TrialsPanel {...areas.trials} data={data} />
+      </>
+    );
+  const scores = phase === "done" ? report : null;
+  const toSum = { from: { x: 312, y: 161 }, to: { x: 346, y: 161 } };
+  return (
+    <>
+      {shards}
+      <Heading over={areas.sum}>
+        {scores ? "Test score" : isNarrow ? "2. Their sum" : "2. Their sum picks a split"}
+      </Heading>
+      {scores ? <ScorePanel {...areas.sum} report={scores} /> : <SumPanel {...areas.sum} data={data} />}
+      <Heading over={areas.tree}>{treeTitle(data)}</Heading>
+      {tree === null ? null : <TreeDrawing {...areas.tree} tree={tree} depth={hyperparameters.depth} />}
+      <Heading
+        over={areas.log}
+      >{`4. Raft log${data.coordinator === null ? ": no leader" : `, led by ${data.coordinator}`}`}</Heading>
+      <LogPanel {...areas.log} {...{ data, comparison, isNarrow }} />
+      {isNarrow || growing === null ? null : (
+        <>
+          <Link {...toSum} hasArrow />
+          <Flow {...toSum} count={data.shards.some(({ hasAnswered }) => hasAnswered) ? 1 : 0} />
+          <Link from={{ x: 550, y: 161 }} to={{ x: 576, y: 161 }} hasArrow />
+        </>
+      )}
+    </>
+  );
+}
+
+function treeTitle({ tree, growing, classes, progress }: BoostingData): string {
+  const name = classes.length > 2 && tree !== null ? `, class ${classes[tree.output]}` : "";
+  return `3. Tree of round ${growing?.round ?? Math.max(1, progress.done)}${name}`;
+}
+
+function describe(data: BoostingData): string {
+  const { shards, tree, log } = data;
+  const rule = tree?.histograms && tree.rules[tree.focus];
+  const splits = tree?.rules.filter((one) => one !== null).length ?? 0;
+  return [
+    `The rows are in ${counted(shards.length, "shard")}.`,
+    ...shards.flatMap((one) =>
+      one.isLost
+        ? `Shard ${one.shard + 1} has lost ${one.holder}.`
+        : isTakenOver(one)
+          ? `${one.holder} holds shard ${one.shard + 1} in place of ${one.owner}.`
+          : [],
+    ),
+    tree === null
+      ? `${counted(data.trials.length, "trial")} so far.`
+      : `The tree has ${counted(splits, "split")}.`,
+    rule ? `The sum of the histograms chose “${rule.column} ${conditionOf(rule)}”.` : "",
+    `${counted(log.at(-1)?.round ?? 0, "round")} in the Raft log.`,
+  ].join(" ");
+}

@@ -1,0 +1,66 @@
+/** The Model tab of the data dialog: the training's progress, and then its report and the model file. */
+
+import type { ComponentProps, ReactNode } from "react";
+import { METRIC_TITLES, metricText } from "../../../../platform/mabeam/scoring/index.ts";
+import type { ModelTools } from "../../../../web/lens.ts";
+import { ModelReportView } from "../../../../web/report/model-report.tsx";
+import { saveFile } from "../../../../web/shell/save-file.ts";
+import { useSession } from "../../../../web/shell/session-context.tsx";
+import { uiStore } from "../../../../web/state/hooks.ts";
+import { setLens } from "../../../../web/state/ui-store.ts";
+import { Button } from "../../../../web/widgets/button.tsx";
+import { EmptyState } from "../../../../web/widgets/empty-state.tsx";
+import { manifest } from "../../manifest.ts";
+import { Problem, Progress } from "./progress.tsx";
+import { cancelTraining, type TrainedModel, useTraining } from "./training-store.ts";
+
+type Props = ComponentProps<ModelTools["ModelTab"]>;
+
+export function ModelTab({ openTab }: Props): ReactNode {
+  const { progress, trained, problem } = useTraining();
+  if (progress !== null) return <Progress label="Training" {...progress} onCancel={cancelTraining} />;
+  return (
+    <>
+      <Problem text={problem} />
+      {trained === null ? (
+        <EmptyState
+          title="No model has been trained yet"
+          reason="Choose a CSV file and its target, and press “Train a model”."
+          action={{ label: "Choose the data", onPress: () => openTab("data") }}
+        />
+      ) : (
+        <Result {...{ trained, openTab }} />
+      )}
+    </>
+  );
+}
+
+function Result({ trained, openTab }: Props & { readonly trained: TrainedModel }): ReactNode {
+  const { name, order, result, json } = trained;
+  const { metric, test, validation, report } = result;
+  const session = useSession();
+  const watch = async (): Promise<void> => {
+    const { levelMs } = manifest.scenarios[0].preset;
+    await session.openRun({ ...order, parameters: { ...order.parameters, levelMs } });
+    setLens(uiStore, "boosting");
+  };
+  return (
+    <>
+      <div className="model-actions">
+        <p role="status">
+          Trained {report.model} on {name} to predict <b>{report.target}</b>. {METRIC_TITLES[metric]}:{" "}
+          <b>{metricText(metric, test)}</b> on the test rows, {metricText(metric, validation)} on the
+          validation rows. The file holds the model as refitted on all rows.
+        </p>
+        <Button variant="primary" onPress={() => saveFile("model.json", json)}>
+          Download model.json
+        </Button>
+        <Button onPress={() => openTab("predict")}>Predict new rows</Button>
+        <Button hint="Replaces the open run with this training, slowed down" onPress={() => void watch()}>
+          Watch the training
+        </Button>
+      </div>
+      <ModelReportView report={report} />
+    </>
+  );
+}

@@ -1,0 +1,55 @@
+/** The page's side of reading a model file and of predicting. Each request has a worker of its own, so that it can be cancelled. */
+
+import { err, type Result } from "../../../../engine/base/index.ts";
+import type { ModelFile } from "../../model-file/model-file.ts";
+import type { PredictionSummary } from "../../model-file/predict-csv.ts";
+
+export interface ModelFacts {
+  readonly kind: ModelFile["model"]["kind"];
+  readonly target: string;
+  readonly training: ModelFile["training"];
+}
+
+export interface Predictions extends PredictionSummary {
+  readonly csv: Blob;
+}
+
+export interface WorkerRequest {
+  readonly model: Blob;
+  /** Without it, the model is only checked. */
+  readonly table?: Blob;
+}
+
+export type WorkerAnswer = { readonly share: number } | { readonly result: Result<unknown> };
+
+/** It never rejects. After an abort it never settles. */
+function ask<T>(
+  request: WorkerRequest,
+  signal: AbortSignal,
+  onProgress?: (share: number) => void,
+): Promise<Result<T>> {
+  const worker = new Worker(new URL("./predict.worker.ts", import.meta.url), { type: "module" });
+  signal.addEventListener("abort", () => worker.terminate());
+  worker.postMessage(request);
+  return new Promise<Result<T>>((resolve) => {
+    worker.onerror = () => resolve(err("the reader could not be loaded; check the connection and try again"));
+    worker.onmessage = ({ data }: MessageEvent<WorkerAnswer>) => {
+      if (signal.aborted) return;
+      if ("share" in data) onProgress?.(data.share);
+      else resolve(data.result as Result<T>);
+    };
+  }).finally(() => worker.terminate());
+}
+
+export function checkModel(model: Blob, signal: AbortSignal): Promise<Result<ModelFacts>> {
+  return ask({ model }, signal);
+}
+
+export function predictTable(
+  model: Blob,
+  table: Blob,
+  signal: AbortSignal,
+  onProgress: (share: number) => void,
+): Promise<Result<Predictions>> {
+  return ask({ model, table }, signal, onProgress);
+}

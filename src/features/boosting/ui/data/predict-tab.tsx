@@ -1,0 +1,106 @@
+/** The Predict tab of the data dialog: a model, a new table, and its rows with the predictions. */
+
+import type { ReactNode } from "react";
+import { DropZone } from "../../../../web/parts/drop-zone.tsx";
+import { Card } from "../../../../web/parts/page.tsx";
+import { PlainTable } from "../../../../web/parts/plain-table.tsx";
+import { scoreText } from "../../../../web/picture/score.ts";
+import { saveFile } from "../../../../web/shell/save-file.ts";
+import { Button } from "../../../../web/widgets/button.tsx";
+import { counted } from "../../../../web/widgets/words.ts";
+import type { Predictions } from "./predict-in-worker.ts";
+import { cancelPrediction, type Model, openModel, openTable, usePrediction } from "./prediction-store.ts";
+import { Problem, Progress } from "./progress.tsx";
+
+function modelText({ origin, facts: { kind, target, training } }: Model): string {
+  const score = scoreText(training.test, training.metric === "r2");
+  const family = kind === "linear" ? "A linear model" : "Boosted trees";
+  return `${origin}. ${family} for ${target}, test ${training.metric === "r2" ? "" : "accuracy "}${score}.`;
+}
+
+export function PredictTab(): ReactNode {
+  const { model, table, predictions, progress, problem } = usePrediction();
+  const waiting = table !== null && model === null ? `${table.name} is waiting for a model.` : null;
+  return (
+    <>
+      <DropZone
+        text={
+          <>
+            <b>Model: </b>
+            {model === null ? "train one, or drop a model.json from earlier." : modelText(model)}
+          </>
+        }
+        label="Model file"
+        button="Choose a model.json…"
+        accept=".json"
+        onChoose={(file) => void openModel(file, file.name)}
+      />
+      <DropZone
+        text={
+          <>
+            <b>New rows: </b>
+            {waiting ??
+              "drop a CSV file here. Its columns may be in any order, and the target may be absent."}
+          </>
+        }
+        label="CSV file with new rows"
+        button="Choose a CSV file…"
+        accept=".csv,.tsv,.txt"
+        onChoose={(file) => void openTable(file)}
+      />
+      {progress === null ? null : <Progress label="Prediction" {...progress} onCancel={cancelPrediction} />}
+      <Problem text={problem} />
+      {predictions === null || table === null ? null : <Rows name={table.name} predictions={predictions} />}
+    </>
+  );
+}
+
+function Rows({
+  name,
+  predictions,
+}: {
+  readonly name: string;
+  readonly predictions: Predictions;
+}): ReactNode {
+  const { rows, notes, score, preview, csv } = predictions;
+  const download = (): void => saveFile(`${name.replace(/\.\w+$/, "")}.predictions.csv`, csv);
+  const columns = preview.header.map((title, index) => ({
+    title: title === "" ? `column ${index + 1}` : title,
+    cell: (row: readonly string[]) => row[index],
+    className: index < preview.inputColumns ? "" : "model-output",
+  }));
+  const scored =
+    score &&
+    ` ${score.metric === "r2" ? "" : "Accuracy "}${scoreText(score.value, score.metric === "r2")} on ${counted(score.rows, "row")} with a target.`;
+  return (
+    <Card
+      title="Predicted rows"
+      hint={name}
+      action={
+        <Button variant="primary" onPress={download}>
+          Download the predictions
+        </Button>
+      }
+    >
+      <p role="status">
+        Predicted {counted(rows, "row")}.{scored}
+      </p>
+      {notes.length === 0 ? null : (
+        <ul className="model-notes" aria-label="Warnings">
+          {notes.map((note) => (
+            <li key={note}>{note}</li>
+          ))}
+        </ul>
+      )}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard. */}
+      <section className="model-rows" aria-label="First rows" tabIndex={0}>
+        <PlainTable
+          // The predictions come first here, or a wide table would hide them.
+          columns={[...columns.slice(preview.inputColumns), ...columns.slice(0, preview.inputColumns)]}
+          rows={preview.rows}
+          rowId={(_row, index) => index}
+        />
+      </section>
+    </Card>
+  );
+}

@@ -1,0 +1,40 @@
+/** Reads a model file and scores a table with it, off the main thread. The table is streamed, so it may be of any size. */
+
+import { err, ok, type Result } from "../../../../engine/base/index.ts";
+import { MODEL_BYTES_MAX, type ModelFile } from "../../model-file/model-file.ts";
+import { predictCsv } from "../../model-file/predict-csv.ts";
+import { readModelFile } from "../../model-file/read-model.ts";
+import type { ModelFacts, Predictions, WorkerAnswer, WorkerRequest } from "./predict-in-worker.ts";
+
+const CHUNK_BYTES = 1 << 20;
+
+const say = (answer: WorkerAnswer): void => self.postMessage(answer);
+
+function factsOf({ schema, model, training }: ModelFile): ModelFacts {
+  return { kind: model.kind, target: schema.target, training };
+}
+
+async function predict(model: ModelFile, table: Blob): Promise<Result<Predictions>> {
+  const prediction = predictCsv(model);
+  // The browser may keep blobs on disk, which it cannot do with strings.
+  const parts: Blob[] = [];
+  for (let start = 0; start < table.size; start += CHUNK_BYTES) {
+    const text = prediction.push(new Uint8Array(await table.slice(start, start + CHUNK_BYTES).arrayBuffer()));
+    if (!text.ok) return text;
+    parts.push(new Blob([text.value]));
+    say({ share: Math.min(1, (start + CHUNK_BYTES) / table.size) });
+  }
+  const last = prediction.end();
+  if (!last.ok) return last;
+  return ok({ ...last.value.summary, csv: new Blob([...parts, last.value.text], { type: "text/csv" }) });
+}
+
+async function answer({ model, table }: WorkerRequest): Promise<Result<ModelFacts | Predictions>> {
+  if (model.size > MODEL_BYTES_MAX) return err(`a model file may have at most ${MODEL_BYTES_MAX / 1e6} MB`);
+  const file = readModelFile(new Uint8Array(await model.arrayBuffer()));
+  if (!file.ok) return file;
+  return table === undefined ? ok(factsOf(file.value)) : predict(file.value, table);
+}
+
+self.onmessage = async ({ data }: MessageEvent<WorkerRequest>) =>
+  say({ result: await answer(data).catch((error: Error) => err(`it could not be read (${error.message})`)) });

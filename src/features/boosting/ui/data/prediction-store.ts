@@ -1,0 +1,90 @@
+/**
+ * The model and the table of the Predict tab. They outlive the dialog.
+ *
+ * Invariants
+ * - A file that cannot be read replaces nothing.
+ * - `predictions` are those of `model` for `table`.
+ */
+
+import { create } from "zustand";
+import { checkModel, type ModelFacts, type Predictions, predictTable } from "./predict-in-worker.ts";
+
+export interface Model {
+  /** The model file's name, or which table it was trained on. */
+  readonly origin: string;
+  readonly json: Blob;
+  readonly facts: ModelFacts;
+}
+
+interface PredictionState {
+  readonly model: Model | null;
+  /** It may come before the model. */
+  readonly table: File | null;
+  readonly predictions: Predictions | null;
+  readonly progress: { readonly text: string; readonly share: number | undefined } | null;
+  readonly problem: string | null;
+}
+
+export const usePrediction = create<PredictionState>(() => ({
+  model: null,
+  table: null,
+  predictions: null,
+  progress: null,
+  problem: null,
+}));
+
+/** A table that is dropped while the model is being read waits for it, so the two are cancelled separately. */
+let reading = new AbortController();
+let predicting = new AbortController();
+let pending: { readonly table: File | null } | null = null;
+
+export function cancelPrediction(): void {
+  reading.abort();
+  predicting.abort();
+  pending = null;
+  usePrediction.setState({ progress: null });
+}
+
+export async function openModel(json: Blob, origin: string): Promise<void> {
+  reading.abort();
+  predicting.abort();
+  reading = new AbortController();
+  pending ??= { table: null };
+  usePrediction.setState({ progress: { text: "Reading the model…", share: undefined }, problem: null });
+  const facts = await checkModel(json, reading.signal);
+  const { model: before, table: shown } = usePrediction.getState();
+  const table = pending?.table ?? shown;
+  pending = null;
+  if (!facts.ok) {
+    const problem = `${origin}: ${facts.error}`;
+    return usePrediction.setState({ problem, progress: null, table: before === null ? table : shown });
+  }
+  usePrediction.setState({ model: { origin, json, facts: facts.value }, predictions: null, progress: null });
+  if (table !== null) await openTable(table);
+}
+
+export async function openTable(table: File): Promise<void> {
+  const { model } = usePrediction.getState();
+  if (pending !== null) {
+    pending = { table };
+    return;
+  }
+  if (model === null) return usePrediction.setState({ table, problem: null });
+  predicting.abort();
+  predicting = new AbortController();
+  const onProgress = (share: number): void =>
+    usePrediction.setState({ progress: { text: `Predicting for ${table.name}…`, share }, problem: null });
+  onProgress(0);
+  const result = await predictTable(model.json, table, predicting.signal, onProgress);
+  const outcome = result.ok
+    ? { table, predictions: result.value }
+    : { problem: `${table.name}: ${result.error}` };
+  usePrediction.setState({ ...outcome, progress: null });
+}
+
+export function takeFiles(files: readonly File[]): void {
+  const isModel = ({ name }: File): boolean => /\.json$/i.test(name);
+  const [model, table] = [files.find(isModel), files.find((file) => !isModel(file))];
+  if (model !== undefined) void openModel(model, model.name);
+  if (table !== undefined) void openTable(table);
+}

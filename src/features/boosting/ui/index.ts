@@ -1,0 +1,8 @@
+/** This feature's page and its part of the data dialog, loaded on demand. */
+
+import type { FeaturePages } from "../../../web/lens.ts";
+
+export const PAGES: FeaturePages = {
+  pages: { boosting: () => import("./boosting-page.tsx") },
+  models: () => import("./data/model-tools.ts"),
+};

@@ -1,0 +1,81 @@
+import { expect, test } from "vitest";
+import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { giveInput } from "../../../engine/world/give-input.ts";
+import { dataOf } from "../model/training-data.ts";
+import { createBoostingView } from "../view/boosting-view.ts";
+import { nextStepOf, outcomeOf } from "./outcome.ts";
+import { conditionOf, leafText } from "./wording.ts";
+
+function open(changes = {}) {
+  const parameters = { levelMs: 100, tuningTrials: 0, treeDepth: 2, ...changes };
+  const run = openRun("boosting", 1, { ...optionsFor("boosting", 1, parameters), checks: false });
+  const view = createBoostingView();
+  const until = (isReached, params = {}) => {
+    for (let step = 0; step < 400; step++) {
+      run.advance(run.world.nowUs + 25_000, Number.POSITIVE_INFINITY);
+      const { data } = view.render(run, {}, params);
+      if (data !== null && isReached(data)) return data;
+    }
+    throw new Error("the page never showed it");
+  };
+  return { run, until };
+}
+
+test("each shard's bars are the residuals of its own rows, on both sides of the chosen threshold", () => {
+  const { run, until } = open();
+  const { tree, shards, growing } = until((data) => data.tree?.histograms?.leftBars != null, { class: 3 });
+  expect([growing.round, tree.output, tree.focus]).toEqual([1, 3, 0]);
+  const { frame, train } = dataOf(run.world.nodes[0]).task;
+  const { column, threshold } = tree.rules[0];
+  const { values } = frame.columns.find(({ name }) => name === column);
+  const prior = train.filter((row) => frame.y[row] === 3).length / train.length;
+  const total = (numbers) => numbers.reduce((sum, one) => sum + one, 0);
+  let start = 0;
+  const expected = shards.flatMap(({ rows }) => {
+    const own = [...train.subarray(start, start + rows)];
+    start += rows;
+    return [true, false].map((isLeft) =>
+      total(
+        own
+          .filter((row) => values[row] <= threshold === isLeft)
+          .map((row) => Number(frame.y[row] === 3) - prior),
+      ),
+    );
+  });
+  const { shards: bars, leftBars, sum } = tree.histograms;
+  const drawn = bars.flatMap((one) => [total(one.slice(0, leftBars)), total(one.slice(leftBars))]);
+  for (const [at, value] of drawn.entries())
+    expect(value / drawn[0]).toBeCloseTo(expected[at] / expected[0], 2);
+  expect(Math.sign(drawn[0])).toBe(Math.sign(expected[0]));
+  expect(total(sum)).toBe(total(drawn));
+});
+
+test.each([
+  [{}, /^Crash n\d/],
+  [{ nodes: 1, agentsPerNode: 3 }, /^Kill agent_03/],
+])("with %o the button causes a takeover, and the log's rounds stay the same", (team, label) => {
+  const { run, until } = open(team);
+  const before = until(({ log }) => log.length === 1);
+  const next = nextStepOf(before);
+  expect(next.label).toMatch(label);
+  expect(giveInput(run.world, next.action).ok).toBe(true);
+  const moved = until(({ takeover }) => takeover !== null);
+  expect(moved.shards.some(({ owner, holder }) => owner !== holder)).toBe(true);
+  const after = until(({ takeover }) => takeover.rounds > 0);
+  expect(outcomeOf(after, "same")).toEqual({
+    tone: "good",
+    text: expect.stringMatching(/took over .* unchanged/),
+  });
+  expect(outcomeOf(after, "none").text).not.toContain("unchanged");
+  expect(outcomeOf(after, "different").tone).toBe("bad");
+  const undisturbed = open(team).until(({ log }) => log.at(-1)?.round === after.log.at(-1).round);
+  expect(after.log).toEqual(undisturbed.log);
+});
+
+test("conditions and leaf values are short and keep what matters", () => {
+  const rule = (threshold, categories = null) => conditionOf({ column: "x", threshold, categories });
+  expect([rule(2007.5), rule(Math.fround(-0.123456)), rule(0, { first: ["a", "b", "c"], count: 5 })]).toEqual(
+    ["≤ 2007.5", "≤ −0.1235", "in a, b, c +2"],
+  );
+  expect([0.126, -0.999, 12_345].map(leafText)).toEqual(["+.13", "−1", "+12k"]);
+});
