@@ -2,7 +2,8 @@
  * Users' files in a run. A file parameter holds a reference, `name@hash`, so the file's identity goes wherever
  * parameters go; its text reaches the scenario as the resource of that name, in UTF-8.
  *
- * Invariant: the hash alone identifies the text. A scenario must not let the name change its run.
+ * Invariant: the hash alone identifies the text. A scenario must not let the name of a data file change its run. The name
+ * of a code file counts: its extension gives the language, and Elixir's stack traces and `__ENV__` contain it.
  */
 
 import { decodeBytes } from "../base/index.ts";
