@@ -52,7 +52,11 @@ export const CONSOLE_ACTIONS: readonly ActionSpec[] = [
       const node = nodeNamed(world, target);
       if (whyStopped(node) === undefined) consoleRuntime().evaluate(world.nodes, node, text, inputSeq);
     },
-    describe: ({ target, text }) => `evaluate ${excerpt(text)} on ${target}`,
+    // A short entry is described by its phrase, so that the description can be pasted into a plan.
+    describe: ({ target, text }) =>
+      text.length > EXCERPT_LENGTH_MAX || /[\p{Cc}\p{Cf}]/u.test(text)
+        ? `evaluate ${excerpt(text)} on ${target}`
+        : undefined,
     narration: {
       en: ({ text }, who, target) => `${who} evaluated ${excerpt(text)} on ${target}`,
       de: ({ text }, who, target) => `${who} auf ${target} ${excerpt(text)} ausgewertet`,
