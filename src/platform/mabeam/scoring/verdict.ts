@@ -36,7 +36,7 @@ function standingOf({ task, lead, classes, metrics }: Scores): Verdict {
     return balanced !== undefined && balanced.model.low > balanced.dummy.high
       ? {
           tone: "warning",
-          text: `The model's accuracy is ${relation} ${dummy}, though its balanced accuracy is higher`,
+          text: `The model has a higher balanced accuracy than the dummy, but its accuracy is ${relation} ${dummy}`,
         }
       : { tone: "bad", text: `The model is ${relation} ${dummy}` };
   }
