@@ -39,6 +39,7 @@ describe("a workspace in SIMD", () => {
       steps: fc.integer({ min: 0, max: 6 }),
       learningRate: fc.constantFrom(0, 0.01, 0.5, 30, 1e6),
       weightDecay: fc.constantFrom(0, 0.01),
+      optimiser: fc.constantFrom("sgd", "adam"),
       seed: fc.nat(),
     });
     fc.assert(
@@ -51,8 +52,10 @@ describe("a workspace in SIMD", () => {
   it.each([0.05, 3, 1e5, 1e300])(
     "does so for the digits' network at a learning rate of %d",
     (learningRate) => {
-      const problem = { ...training, learningRate };
-      expect(simdTraceOf(problem)).toEqual(plainTraceOf(problem));
+      for (const optimiser of ["sgd", "adam"] as const) {
+        const problem = { ...training, learningRate, optimiser };
+        expect(simdTraceOf(problem)).toEqual(plainTraceOf(problem));
+      }
     },
   );
 

@@ -6,8 +6,11 @@
  */
 
 import {
+  ADAM_BETA_2,
+  type AdamStep,
   type Dataset,
   type ModelShape,
+  SQUARE_MAX,
   sparseRowsOf,
   WEIGHT_MAX,
   type Workspace,
@@ -18,6 +21,7 @@ export interface SimdCode {
   readonly memory: WebAssembly.Memory;
   readonly weights: WebAssembly.Global;
   readonly velocity: WebAssembly.Global;
+  readonly squares: WebAssembly.Global;
   /** Weights and biases together. */
   readonly length: WebAssembly.Global;
   readonly batch: WebAssembly.Global;
@@ -26,6 +30,7 @@ export interface SimdCode {
   lossOf(dataset: number, row: number): number;
   sumGradient(dataset: number, count: number): number;
   applyGradient(momentum: number, rate: number, decay: number, max: number): number;
+  applyAdam(...factorsAndBounds: number[]): number;
 }
 
 const PAGE_BYTES = 65_536;
@@ -39,6 +44,7 @@ export class SimdWorkspace implements Workspace {
   readonly capacity: number;
   weights = new Float64Array();
   velocity = new Float64Array();
+  squares = new Float64Array();
   #batch = new Uint32Array();
   readonly #code: SimdCode;
   readonly #datasetsAt: number;
@@ -67,6 +73,11 @@ export class SimdWorkspace implements Workspace {
 
   applyGradient(momentum: number, rate: number, decay: number): boolean {
     return this.#code.applyGradient(momentum, rate, decay, WEIGHT_MAX) !== 0;
+  }
+
+  applyAdam({ gradientScale, beta1, rate, epsilon, decay }: AdamStep): boolean {
+    const code = this.#code;
+    return code.applyAdam(gradientScale, beta1, ADAM_BETA_2, rate, epsilon, decay, WEIGHT_MAX, SQUARE_MAX) !== 0;
   }
 
   lossOf(dataset: Dataset, row: number): number {
@@ -102,13 +113,14 @@ export class SimdWorkspace implements Workspace {
 
   /** Makes the memory at least so large. That takes all views of it away, so they are made anew. */
   #growTo(bytes: number): void {
-    const { memory, weights, velocity, batch } = this.#code;
+    const { memory, weights, velocity, squares, batch } = this.#code;
     const missing = Math.ceil(bytes / PAGE_BYTES) - memory.buffer.byteLength / PAGE_BYTES;
     if (missing > 0) memory.grow(missing);
     else if (this.weights.length > 0) return;
     const length = this.#code.length.value;
     this.weights = new Float64Array(memory.buffer, weights.value, length);
     this.velocity = new Float64Array(memory.buffer, velocity.value, length);
+    this.squares = new Float64Array(memory.buffer, squares.value, length);
     this.#batch = new Uint32Array(memory.buffer, batch.value, this.capacity);
   }
 }

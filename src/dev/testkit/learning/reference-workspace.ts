@@ -4,10 +4,12 @@
  */
 
 import { createPrng } from "../../../engine/base/index.ts";
+import { adamStepOf } from "../../../platform/mabeam/learning/adam.ts";
 import {
   type Dataset,
   initModel,
   type ModelShape,
+  type Optimiser,
   type Workspace,
 } from "../../../platform/mabeam/learning/index.ts";
 import { PlainWorkspace } from "../../../platform/mabeam/learning/plain-workspace.ts";
@@ -20,6 +22,7 @@ export interface Problem {
   readonly steps: number;
   readonly learningRate: number;
   readonly weightDecay: number;
+  readonly optimiser?: Optimiser;
   readonly seed: number;
 }
 
@@ -31,14 +34,19 @@ export function traceOf(work: Workspace, problem: Problem): readonly string[] {
   const model = initModel(shape, prng);
   work.weights.set(model.weights);
   work.velocity.set(model.velocity);
+  work.squares.fill(0);
   const said: (number | boolean)[] = [];
   for (let step = 0; step < steps; step++) {
     const batch = Uint32Array.from({ length: batchSize }, () => prng.nextUint32() % rows);
     said.push(work.sumGradient(dataset, batch));
-    said.push(work.applyGradient(0.9, learningRate / batchSize, learningRate * weightDecay));
+    said.push(
+      problem.optimiser === "adam"
+        ? work.applyAdam(adamStepOf({ ...problem, momentum: 0.9 }, step + 1))
+        : work.applyGradient(0.9, learningRate / batchSize, learningRate * weightDecay),
+    );
   }
   for (let row = 0; row < rows; row++) said.push(work.lossOf(dataset, row), work.predicted);
-  return [...said, ...work.weights, ...work.velocity].map((value) =>
+  return [...said, ...work.weights, ...work.velocity, ...work.squares].map((value) =>
     Object.is(value, -0) ? "-0" : `${value}`,
   );
 }

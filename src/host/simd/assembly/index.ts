@@ -11,11 +11,11 @@
 import { backward, beginBatch, fileInputs, sumInputGradient } from "./backward";
 import { forward } from "./forward";
 import { softmaxLoss } from "./loss";
-import { batch, DOUBLE, gradient, INTEGER, length, velocity, weights } from "./places";
+import { batch, DOUBLE, gradient, INTEGER, length, squares, velocity, weights } from "./places";
 
 export { addRows, drainCells, placeBins, placeHistogram } from "./histogram";
 export { predicted } from "./loss";
-export { batch, length, reserve, velocity, weights } from "./places";
+export { batch, length, reserve, squares, velocity, weights } from "./places";
 
 /** The cross-entropy of one row under the model, in nats. */
 export function lossOf(dataset: usize, row: i32): f64 {
@@ -62,6 +62,46 @@ export function applyGradient(momentum: f64, rate: f64, decay: f64, max: f64): b
     bounded = v128.and(bounded, f64x2.le(f64x2.abs(next), maxima));
   }
   return i64x2.all_true(bounded);
+}
+
+/** One step of Adam, as `learning/adam.ts` describes it; whether every weight and second moment is still within its bound. */
+// biome-ignore lint/complexity/useMaxParams: only numbers cross into WebAssembly
+export function applyAdam(
+  gradientScale: f64,
+  beta1: f64,
+  beta2: f64,
+  rate: f64,
+  epsilon: f64,
+  decay: f64,
+  max: f64,
+  squareMax: f64,
+): bool {
+  if ((length & 1) === 1) {
+    store<f64>(velocity - 8, 0);
+    store<f64>(gradient - 8, 0);
+    store<f64>(squares + (squares - gradient) - 8, 0);
+    store<f64>(squares - 8, 0);
+  }
+  const apart = velocity - weights;
+  let bounded = i64x2.splat(-1);
+  for (let at = weights, end = velocity; at < end; at += 16) {
+    const w = v128.load(at);
+    const g = times(gradientScale, v128.load(at + 2 * apart));
+    const m = f64x2.add(times(beta1, v128.load(at + apart)), times(1 - beta1, g));
+    const s = f64x2.add(times(beta2, v128.load(at + 3 * apart)), times(1 - beta2, f64x2.mul(g, g)));
+    const step = f64x2.div(times(rate, m), f64x2.add(f64x2.sqrt(s), f64x2.splat(epsilon)));
+    const next = f64x2.sub(f64x2.sub(w, step), times(decay, w));
+    v128.store(at + apart, m);
+    v128.store(at + 3 * apart, s);
+    v128.store(at, next);
+    const isWeight = f64x2.le(f64x2.abs(next), f64x2.splat(max));
+    bounded = v128.and(bounded, v128.and(isWeight, f64x2.le(s, f64x2.splat(squareMax))));
+  }
+  return i64x2.all_true(bounded);
+}
+
+function times(factor: f64, pair: v128): v128 {
+  return f64x2.mul(f64x2.splat(factor), pair);
 }
 
 function startOf(dataset: usize, row: i32): i32 {

@@ -21,6 +21,7 @@ export let outputWeights: usize = 0;
 export let outputBias: usize = 0;
 export let velocity: usize = 0;
 export let gradient: usize = 0;
+export let squares: usize = 0;
 /** Of the row at hand: hidden units before the rectifier; outputs, then probabilities, then errors. */
 export let hidden: usize = 0;
 export let output: usize = 0;
@@ -52,7 +53,8 @@ export function reserve(inputCount: i32, unitCount: i32, outputCount: i32, rows:
   outputBias = outputWeights + doubles(units * outputs);
   velocity = weights + pairs(length);
   gradient = velocity + pairs(length);
-  hidden = gradient + pairs(length);
+  squares = gradient + pairs(length);
+  hidden = squares + pairs(length);
   lit = hidden + doubles(units);
   output = lit + doubles(units);
   delta = output + pairs(outputs);

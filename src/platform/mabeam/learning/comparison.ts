@@ -29,8 +29,7 @@ import type { Dataset } from "./dataset.ts";
 import { lossesOfRows } from "./evaluation.ts";
 import type { Model, PackedModel } from "./model.ts";
 import type { Outcome, StepOptions } from "./training.ts";
-import { checkFit, trainInPlace } from "./training.ts";
-import { borrowWorkspace } from "./workspace.ts";
+import { checkFit, trainCopy } from "./training.ts";
 
 /** Scores are clamped to ± this: a thousand nats, far beyond any loss of a usable model. */
 export const SCORE_MAX = 1_000_000_000;
@@ -78,7 +77,7 @@ export function compareValues(options: ComparisonOptions, source: UniformSource)
   const sampled = shuffledIndices(heldOut.rows, source).subarray(0, sampleRows);
   const before = tryOut(options, current, rows, sampled);
   const after = tryOut(options, proposed, rows, sampled);
-  const flops = before.flops + after.flops + 2 * flopsOfForward(options.model.shape, sampled.length);
+  const flops = before.flops + after.flops;
   if (before.diverged && after.diverged) return { kind: "abstained", reason: "both_diverged", flops };
   if (after.diverged) return { kind: "scored", score: -SCORE_MAX, margin: 0, flops };
   if (before.diverged) return { kind: "scored", score: SCORE_MAX, margin: 0, flops };
@@ -108,9 +107,9 @@ function tryOut(
   rows: Uint32Array,
   sampled: Uint32Array,
 ): Outcome & { readonly losses: Float64Array } {
-  const work = borrowWorkspace(model, dataset, settings.batchSize);
-  const outcome = trainInPlace(work, dataset, wholeBatches(rows, settings), settings);
-  return { ...outcome, losses: outcome.diverged ? NONE : lossesOfRows(work, heldOut, sampled) };
+  const { work, outcome } = trainCopy(model, dataset, wholeBatches(rows, settings), settings);
+  const flops = outcome.flops + flopsOfForward(work.shape, sampled.length);
+  return { ...outcome, flops, losses: outcome.diverged ? NONE : lossesOfRows(work, heldOut, sampled) };
 }
 
 function wholeBatches(rows: Uint32Array, options: StepOptions): Uint32Array {

@@ -5,6 +5,7 @@
  */
 
 import { assert } from "../../../engine/base/index.ts";
+import type { Optimiser } from "./adam.ts";
 import type { ModelShape } from "./model.ts";
 import { weightCount } from "./model.ts";
 
@@ -12,8 +13,8 @@ import { weightCount } from "./model.ts";
 const FLOPS_PER_CONNECTION = 2;
 /** Backwards, each connection is used twice: for its own gradient and for the layer before. */
 const BACKWARD_PASSES = 2;
-/** Scale, decay by momentum, subtract, add. */
-const FLOPS_PER_UPDATE = 4;
+/** SGD scales, decays by momentum, subtracts and adds. Adam keeps two means, and divides by a root. */
+const FLOPS_PER_UPDATE = { sgd: 4, adam: 14 };
 
 /** Operations to run `rows` examples forwards. */
 export function flopsOfForward(shape: ModelShape, rows: number): number {
@@ -21,8 +22,9 @@ export function flopsOfForward(shape: ModelShape, rows: number): number {
 }
 
 /** Operations of one training step: forwards, backwards and the update of every weight. */
-export function flopsOfStep(shape: ModelShape, batchSize: number): number {
-  return (1 + BACKWARD_PASSES) * flopsOfForward(shape, batchSize) + FLOPS_PER_UPDATE * weightCount(shape);
+export function flopsOfStep(shape: ModelShape, batchSize: number, optimiser: Optimiser = "sgd"): number {
+  const update = FLOPS_PER_UPDATE[optimiser] * weightCount(shape);
+  return (1 + BACKWARD_PASSES) * flopsOfForward(shape, batchSize) + update;
 }
 
 /** Virtual microseconds for that many operations on a node of that speed: a whole number, at least 1. */

@@ -1,5 +1,7 @@
 /** A small neural network: its dataset, training, and the evaluation of proposed hyperparameters. */
 
+export type { AdamStep, Optimiser } from "./adam.ts";
+export { ADAM_BETA_2, OPTIMISERS, SQUARE_MAX } from "./adam.ts";
 export type { BatchCursor } from "./batches.ts";
 export { drawRows, startBatches } from "./batches.ts";
 export type { Comparison, ComparisonOptions } from "./comparison.ts";
@@ -59,5 +61,6 @@ export type { ClassScores, Predictor, ReadTrainedModel, TrainedModel } from "./t
 export { layersOf, softmax } from "./trained-model.ts";
 export type { StepOptions, Training } from "./training.ts";
 export { trainOnRows, trainSteps } from "./training.ts";
+export { averageWithPeer, shapeOfWeights, weightsAtWidth, withWeights } from "./width.ts";
 export type { Workspace } from "./workspace.ts";
 export { computeIn } from "./workspace.ts";

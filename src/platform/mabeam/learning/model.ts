@@ -27,11 +27,20 @@ export type ModelShape = {
   readonly outputs: number;
 };
 
+/** What Adam keeps besides `velocity`, which is its mean of the gradients. */
+export type AdamState<V> = {
+  /** The mean of each weight's squared gradients. */
+  readonly squares: V;
+  readonly steps: number;
+};
+
 /** A network at work. Both arrays have `weightCount(shape)` elements. */
 export interface Model {
   readonly shape: ModelShape;
   readonly weights: Float64Array;
   readonly velocity: Float64Array;
+  /** Present if Adam took the last step. */
+  readonly adam?: AdamState<Float64Array>;
 }
 
 /** A network at rest: the same in single precision. */
@@ -39,6 +48,7 @@ export type PackedModel = {
   readonly shape: ModelShape;
   readonly weights: Float32Array;
   readonly velocity: Float32Array;
+  readonly adam?: AdamState<Float32Array>;
 };
 
 /** The network of the reference figure for the digits: 2,410 weights, packed 9.6 kB and as much momentum. */
@@ -80,8 +90,9 @@ export function initModel(shape: ModelShape, source: UniformSource): Model {
 }
 
 /** The model in single precision, each number rounded to nearest. */
-export function packModel({ shape, weights, velocity }: Model): PackedModel {
-  return { shape, weights: new Float32Array(weights), velocity: new Float32Array(velocity) };
+export function packModel({ shape, weights, velocity, adam }: Model): PackedModel {
+  const packed = { shape, weights: new Float32Array(weights), velocity: new Float32Array(velocity) };
+  return adam ? { ...packed, adam: { ...adam, squares: new Float32Array(adam.squares) } } : packed;
 }
 
 /**

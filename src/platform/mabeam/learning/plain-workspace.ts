@@ -1,5 +1,6 @@
 /** The reference workspace: the network's arithmetic in plain TypeScript. */
 
+import { ADAM_BETA_2, type AdamStep, SQUARE_MAX } from "./adam.ts";
 import type { Dataset } from "./dataset.ts";
 import { type ModelShape, WEIGHT_MAX } from "./model.ts";
 import { backward, forward, predictedClass, softmaxLoss } from "./network.ts";
@@ -12,6 +13,7 @@ export class PlainWorkspace implements Workspace {
   readonly capacity: number;
   readonly weights: Float64Array;
   readonly velocity: Float64Array;
+  readonly squares: Float64Array;
   predicted = 0;
   protected readonly scratch: Scratch;
 
@@ -21,6 +23,7 @@ export class PlainWorkspace implements Workspace {
     this.scratch = createScratch(shape);
     this.weights = this.scratch.weights;
     this.velocity = this.scratch.velocity;
+    this.squares = this.scratch.squares;
   }
 
   sumGradient(dataset: Dataset, batch: Uint32Array): number {
@@ -47,6 +50,23 @@ export class PlainWorkspace implements Workspace {
       velocity[i] = v;
       weights[i] = next;
       if (!(Math.abs(next) <= WEIGHT_MAX)) isBounded = false;
+    }
+    return isBounded;
+  }
+
+  applyAdam({ gradientScale, beta1, rate, epsilon, decay }: AdamStep): boolean {
+    const { weights, velocity, squares, gradient } = this.scratch;
+    let isBounded = true;
+    for (let i = 0; i < weights.length; i++) {
+      const w = weights[i] as number;
+      const g = gradientScale * (gradient[i] as number);
+      const m = beta1 * (velocity[i] as number) + (1 - beta1) * g;
+      const s = ADAM_BETA_2 * (squares[i] as number) + (1 - ADAM_BETA_2) * (g * g);
+      const next = w - (rate * m) / (Math.sqrt(s) + epsilon) - decay * w;
+      velocity[i] = m;
+      squares[i] = s;
+      weights[i] = next;
+      if (!(Math.abs(next) <= WEIGHT_MAX && s <= SQUARE_MAX)) isBounded = false;
     }
     return isBounded;
   }

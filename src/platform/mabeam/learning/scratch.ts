@@ -4,9 +4,10 @@ import { layoutOf, type ModelShape } from "./model.ts";
 
 export interface Scratch {
   readonly layout: ReturnType<typeof layoutOf>;
-  /** The model at work; training writes both in place. */
+  /** The model at work; training writes all three in place. */
   readonly weights: Float64Array;
   readonly velocity: Float64Array;
+  readonly squares: Float64Array;
   /** Of the row at hand: hidden units after the rectifier; outputs, then probabilities, then errors. */
   readonly hidden: Float64Array;
   readonly output: Float64Array;
@@ -22,6 +23,7 @@ export function createScratch(shape: ModelShape): Scratch {
     layout,
     weights: new Float64Array(layout.length),
     velocity: new Float64Array(layout.length),
+    squares: new Float64Array(layout.length),
     hidden: new Float64Array(shape.hidden),
     output: new Float64Array(shape.outputs),
     gradient: new Float64Array(layout.length),

@@ -1,5 +1,5 @@
 /**
- * Training by stochastic gradient descent with momentum (Polyak's heavy ball): v ← μ·v − η·∇, w ← w + v.
+ * Training by stochastic gradient descent with momentum (Polyak's heavy ball): v ← μ·v − η·∇, w ← w + v; or by Adam.
  *
  * A diverging learning rate is an everyday event in this world (agents propose values), so it is an answer: the model is
  * returned as it was given and no NaN can reach a state, a message or a vote.
@@ -7,11 +7,13 @@
 
 import { assert } from "../../../engine/base/index.ts";
 import type { UniformSource } from "../../../engine/numeric/index.ts";
+import { adamStepOf, type Optimiser } from "./adam.ts";
 import type { BatchCursor } from "./batches.ts";
 import { drawRows } from "./batches.ts";
 import { flopsOfStep } from "./cost.ts";
 import type { Dataset } from "./dataset.ts";
 import type { Model, PackedModel } from "./model.ts";
+import { resized } from "./width.ts";
 import { borrowWorkspace, type Workspace } from "./workspace.ts";
 
 /** What one training step does. `weightDecay` (L2, default 0) is added to the gradient as weightDecay · w. */
@@ -21,6 +23,10 @@ export interface StepOptions {
   readonly momentum: number;
   readonly batchSize: number;
   readonly weightDecay?: number;
+  /** Default `sgd`. */
+  readonly optimiser?: Optimiser;
+  /** The model is first brought to this width; see `width.ts`. Default: its own. */
+  readonly hiddenUnits?: number;
 }
 
 /** A number of steps from a place in the dataset. */
@@ -65,41 +71,64 @@ export function trainOnRows<M extends Model | PackedModel>(
   rows: Uint32Array,
   options: StepOptions,
 ): Outcome & { readonly model: M } {
-  const work = borrowWorkspace(model, dataset, options.batchSize);
-  const outcome = trainInPlace(work, dataset, rows, options);
-  return { ...outcome, model: outcome.diverged ? model : modelLike(model, work) };
+  const { work, outcome, adamSteps } = trainCopy(model, dataset, rows, options);
+  return { ...outcome, model: outcome.diverged ? model : modelLike(model, work, adamSteps) };
 }
 
-/** Trains the model in the workspace, whose capacity is at least `batchSize`. After a divergence that model is of no use. */
-export function trainInPlace(
-  work: Workspace,
+/** A workspace whose model has been trained. After a divergence that model is of no use. */
+interface Trained {
+  readonly work: Workspace;
+  readonly outcome: Outcome;
+  /** All that Adam has taken with this model; 0 under SGD. */
+  readonly adamSteps: number;
+}
+
+/** Trains a copy of the model, at the width and with the optimiser of the options, and leaves it in the workspace. */
+export function trainCopy(
+  given: Model | PackedModel,
   dataset: Dataset,
   rows: Uint32Array,
   options: StepOptions,
-): Outcome {
-  checkFit(work, dataset);
+): Trained {
+  checkFit(given, dataset);
   checkOptions(options);
-  const { batchSize } = options;
+  const { batchSize, momentum, learningRate, weightDecay = 0, optimiser } = options;
   const steps = rows.length / batchSize;
   assert(Number.isInteger(steps) && steps >= 1, "rows to train on make at least one step of whole batches");
-  const { momentum, learningRate, weightDecay = 0 } = options;
-  const flopsEach = flopsOfStep(work.shape, batchSize);
+  const { model, flops } = resized(given, options.hiddenUnits ?? given.shape.hidden, dataset);
+  const work = borrowWorkspace(model, dataset, batchSize);
+  const isAdam = optimiser === "adam";
+  // One optimiser's momentum means nothing to the other.
+  if (isAdam !== (model.adam !== undefined)) work.velocity.fill(0);
+  if (isAdam && model.adam !== undefined) work.squares.set(model.adam.squares);
+  else if (isAdam) work.squares.fill(0);
+  let adamSteps = isAdam ? (model.adam?.steps ?? 0) : 0;
+  const flopsAfter = (taken: number): number => flops + taken * flopsOfStep(work.shape, batchSize, optimiser);
   let lossSum = 0;
   for (let step = 0; step < steps; step++) {
     const batch = rows.subarray(step * batchSize, (step + 1) * batchSize);
     const loss = work.sumGradient(dataset, batch);
-    const isBounded = work.applyGradient(momentum, learningRate / batchSize, learningRate * weightDecay);
+    const isBounded = isAdam
+      ? work.applyAdam(adamStepOf(options, ++adamSteps))
+      : work.applyGradient(momentum, learningRate / batchSize, learningRate * weightDecay);
     lossSum += loss;
-    if (!Number.isFinite(loss) || !isBounded) return { diverged: true, step, flops: (step + 1) * flopsEach };
+    if (!Number.isFinite(loss) || !isBounded)
+      return { work, adamSteps, outcome: { diverged: true, step, flops: flopsAfter(step + 1) } };
   }
-  return { diverged: false, lossMean: lossSum / steps, flops: steps * flopsEach };
+  return { work, adamSteps, outcome: { diverged: false, lossMean: lossSum / steps, flops: flopsAfter(steps) } };
 }
 
 /** A copy of the model in the workspace, in the precision of `model`. */
-function modelLike<M extends Model | PackedModel>(model: M, { weights, velocity }: Workspace): M {
+function modelLike<M extends Model | PackedModel>(model: M, work: Workspace, adamSteps: number): M {
   const isPacked = model.weights instanceof Float32Array;
   const copy = (field: Float64Array) => (isPacked ? new Float32Array(field) : field.slice());
-  return { ...model, weights: copy(weights), velocity: copy(velocity) };
+  const { shape } = model;
+  return {
+    shape: shape.hidden === work.shape.hidden ? shape : { ...shape, hidden: work.shape.hidden },
+    weights: copy(work.weights),
+    velocity: copy(work.velocity),
+    ...(adamSteps > 0 && { adam: { squares: copy(work.squares), steps: adamSteps } }),
+  } as M;
 }
 
 /** A model can be used on a dataset when inputs and classes agree. */
@@ -118,6 +147,8 @@ function checkOptions(options: StepOptions): void {
     Number.isInteger(options.batchSize) && options.batchSize >= 1,
     "batch size is an integer, 1 or more",
   );
+  const { hiddenUnits = 1 } = options;
+  assert(Number.isInteger(hiddenUnits) && hiddenUnits >= 1, "the hidden layer has at least one unit");
   const decay = options.weightDecay ?? 0;
   assert(Number.isFinite(decay) && decay >= 0, "weight decay is finite, 0 or more");
 }

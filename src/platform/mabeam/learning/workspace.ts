@@ -2,13 +2,14 @@
  * A workspace: a double-precision model and the arithmetic on it, borrowed for one training, evaluation or comparison call and
  * never part of a state.
  *
- * One instance is reused, because allocating its arrays took a tenth of a task's time. Nothing leaks between tasks:
+ * One instance is reused while the shape stays, because allocating its arrays took a tenth of a task's time. Nothing leaks between tasks:
  * `borrowWorkspace` overwrites the model, everything else is written before it is read, and tasks are never interrupted.
  *
  * `PlainWorkspace` is the reference. A host may swap in a faster one at any time, even mid-run, since all are bit-identical.
  */
 
 import { assert } from "../../../engine/base/index.ts";
+import type { AdamStep } from "./adam.ts";
 import type { Dataset } from "./dataset.ts";
 import type { Model, ModelShape, PackedModel } from "./model.ts";
 import { isSameShape } from "./model.ts";
@@ -22,10 +23,14 @@ export interface Workspace {
   /** The model at work; training writes both in place. */
   readonly weights: Float64Array;
   readonly velocity: Float64Array;
+  /** Adam's second moments. Only training with Adam fills and reads them. */
+  readonly squares: Float64Array;
   /** Sums the gradients of these rows for the next update; returns their mean loss in nats. */
   sumGradient(dataset: Dataset, batch: Uint32Array): number;
   /** v ← momentum · v − rate · ∇ − decay · w, then w ← w + v; says whether every weight is still one of magnitude ≤ WEIGHT_MAX. */
   applyGradient(momentum: number, rate: number, decay: number): boolean;
+  /** The same for a step of Adam, whose first moments are in `velocity`. */
+  applyAdam(step: AdamStep): boolean;
   /** The cross-entropy of one row under the model, in nats. */
   lossOf(dataset: Dataset, row: number): number;
   /** The class that the row last measured was taken for (the first one on a tie), or its predicted value. */
