@@ -5,6 +5,7 @@ import type { Run } from "../analysis/run/run.ts";
 import type { ActionSpec } from "../engine/world/faults/action-spec.ts";
 import { actionsOf } from "../engine/world/faults/core-actions.ts";
 import { describeAction } from "../engine/world/input.ts";
+import { variablesIn } from "../engine/world/scenario.ts";
 
 /** The page lists this many past inputs, so it needs no more of any kind. */
 const ROWS_MAX = 100;
@@ -74,6 +75,6 @@ export function inputFacts(run: Run): InputFacts {
     pending: rowsOf(pending),
     actionKinds: actionsOf(scenario).kinds,
     ...(customActions.length > 0 && { customActions }),
-    variables: (scenario.variables ?? []).map(({ name, example }) => ({ name, example })),
+    variables: variablesIn(run.world).map(({ name, example }) => ({ name, example })),
   };
 }

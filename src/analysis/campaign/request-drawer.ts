@@ -12,6 +12,7 @@ import { checkAction } from "../../engine/world/check-action.ts";
 import type { Action } from "../../engine/world/faults/action.ts";
 import type { ActionSpec, FieldSpec } from "../../engine/world/faults/action-spec.ts";
 import { parseAction } from "../../engine/world/faults/parse-action.ts";
+import { variablesIn } from "../../engine/world/scenario.ts";
 import type { World } from "../../engine/world/world.ts";
 import { featureIdsIn, WITH_PARAMETER } from "../../platform/cluster/index.ts";
 import { readDirectory } from "../../platform/mabeam/agents/index.ts";
@@ -102,14 +103,15 @@ export class RequestDrawer {
     return [action];
   }
 
-  #targetsOf({ target }: ActionSpec, { nodes, scenario }: World): readonly string[] {
+  #targetsOf({ target }: ActionSpec, world: World): readonly string[] {
+    const { nodes } = world;
     switch (target) {
       case "world":
         return ["network"];
       case "agent":
         return [...this.#agents];
       case "variable":
-        return (scenario.variables ?? []).map(({ name }) => name);
+        return variablesIn(world).map(({ name }) => name);
       case "node":
         return nodes.map(({ name }) => name);
       default:

@@ -12,6 +12,7 @@ import { parseModule, parseRegistered } from "./faults/targets.ts";
 import { unknownName } from "./faults/unknown-name.ts";
 import { findProcess } from "./find-process.ts";
 import { whyInvalid } from "./invalid-action.ts";
+import { variablesIn } from "./scenario.ts";
 import { World } from "./world.ts";
 
 /** Every supervision tree has started by then. */
@@ -77,8 +78,7 @@ function namesFor(
   { kind, target }: Action,
 ): { name: string; known: readonly string[] } | undefined {
   const targetKind = world.actions.find(kind)?.target;
-  if (targetKind === "variable")
-    return { name: target, known: world.scenario.variables?.map(({ name }) => name) ?? [] };
+  if (targetKind === "variable") return { name: target, known: variablesIn(world).map(({ name }) => name) };
   if (targetKind !== "process" && targetKind !== "module") return undefined;
   const module = parseModule(target)?.module;
   if (module !== undefined) return { name: module, known: [...world.code.keys()] };

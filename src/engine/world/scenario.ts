@@ -64,6 +64,14 @@ export interface VariableAction {
   readonly value?: ProposalValue;
 }
 
+/** The variables of a run. */
+export function variablesIn(run: {
+  readonly scenario: Scenario;
+  readonly parameters: Parameters;
+}): readonly ScenarioVariable[] {
+  return (run.scenario.variables ?? []).filter(({ existsWith }) => existsWith?.(run.parameters) !== false);
+}
+
 /** A variable that actions may name. */
 export interface ScenarioVariable {
   readonly name: string;
@@ -71,6 +79,8 @@ export interface ScenarioVariable {
   readonly example: ProposalValue;
   /** Valid values for campaigns, which propose such a variable in place of any other. */
   readonly values?: readonly ProposalValue[];
+  /** For a variable that only some runs have. */
+  readonly existsWith?: (parameters: Parameters) => boolean;
   /** True where the receiver ignores the name, so that every name means this variable. */
   readonly takesAnyName?: boolean;
   /** True where it cannot be frozen, released or rolled back. */

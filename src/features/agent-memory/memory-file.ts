@@ -2,6 +2,7 @@
 
 import * as v from "valibot";
 import { decodeBytes, err, ok, parseJson, type Result } from "../../engine/base/index.ts";
+import { OPTIMISERS } from "../../platform/mabeam/learning/index.ts";
 import { CAPACITY, type Entry, embed, GAIN_MAX } from "./model/vector-store.ts";
 
 const FORMAT = "mabeam-agent-memory";
@@ -19,7 +20,8 @@ function number(min: number, max: number): v.GenericSchema<number> {
 function fields<Entries extends v.ObjectEntries>(
   entries: Entries,
 ): v.GenericSchema<unknown, v.InferOutput<v.ObjectSchema<Entries, undefined>>> {
-  const absent = Object.fromEntries(Object.keys(entries).map((key) => [key, undefined]));
+  const required = Object.keys(entries).filter((key) => entries[key]?.type !== "optional");
+  const absent = Object.fromEntries(required.map((key) => [key, undefined]));
   return v.pipe(
     v.unknown(),
     v.transform((given) => ({ ...absent, ...(typeof given === "object" && given) })),
@@ -31,6 +33,8 @@ const SETTING = fields({
   learningRate: number(0.000_01, 1),
   momentum: number(0, 0.99),
   batchSize: number(4, 256),
+  optimiser: v.optional(v.picklist(OPTIMISERS, '"sgd" or "adam"')),
+  hiddenUnits: v.optional(number(4, 256)),
 });
 const ENTRY = fields({
   from: SETTING,

@@ -6,8 +6,7 @@ import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../engine/world/fault-script.ts";
 import { computeThen, readProposals, readServerState, readTeam } from "../../platform/cluster/index.ts";
 import { PROTOCOLS } from "../../platform/mabeam/protocols/index.ts";
-import { energyMjOf } from "./model/budgets.ts";
-import { meterOf } from "./model/device.ts";
+import { energyMjOf, meterOf } from "./model/device.ts";
 import { readDevices } from "./readings.ts";
 
 const ONE_DEVICE = { nodes: 4, outages: 0, trialEveryTasks: 0, memoryKilobytes: 1_000, chargeMilliwatts: 0 };

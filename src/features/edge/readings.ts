@@ -3,7 +3,7 @@
 import type { Node } from "../../engine/kernel/index.ts";
 import { type AgentState, readServerState, readTeam } from "../../platform/cluster/index.ts";
 import { variablesOf } from "../../platform/mabeam/variables/index.ts";
-import { batchSizeOf, memoryBytesOf } from "./model/budgets.ts";
+import { memoryBytesOf } from "./model/budgets.ts";
 import { type Device, deviceOf, type Meter, meterOf, shortageOf, taskShortageOf } from "./model/device.ts";
 
 export interface DeviceReading
@@ -45,7 +45,7 @@ export function readDevices(nodes: readonly Node[]): readonly DeviceReading[] {
         trainingLacks: agent.training === null ? (taskShortageOf(agent, budget) ?? null) : null,
         votingLacks: shortageOf(agent, budget, "comparison") ?? null,
         battery: batteryMj / budget.batteryMj,
-        trainingBytes: memoryBytesOf(agent, "task", batchSizeOf(agent)),
+        trainingBytes: memoryBytesOf(agent, "task"),
         memoryBytes: budget.memoryBytes,
         versionsBehind: behind.reduce((sum, count) => sum + Math.max(0, count), 0),
         ...{ tasks, accuracy: lastAccuracy, ...counts },

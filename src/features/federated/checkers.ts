@@ -39,7 +39,8 @@ const aggregateIsBounded = coordinatorChecker<GlobalModel, Update, GlobalModel>(
     server: FEDERATION,
     pick: ({ open }) => open?.outcome?.value,
     problem({ weights, aggregator, trimmed }, { open }) {
-      const updates = open?.answers.map(({ payload }) => payload) ?? [];
+      const received = open?.answers.map(({ payload }) => payload) ?? [];
+      const updates = received.filter((update) => update.weights.length === weights.length);
       const honest = updates.filter(({ isPoisoned }) => !isPoisoned);
       const bounds = updates.length - honest.length <= trimmed ? honest : updates;
       const outside = weights.findIndex(

@@ -77,7 +77,9 @@ export class SimdWorkspace implements Workspace {
 
   applyAdam({ gradientScale, beta1, rate, epsilon, decay }: AdamStep): boolean {
     const code = this.#code;
-    return code.applyAdam(gradientScale, beta1, ADAM_BETA_2, rate, epsilon, decay, WEIGHT_MAX, SQUARE_MAX) !== 0;
+    return (
+      code.applyAdam(gradientScale, beta1, ADAM_BETA_2, rate, epsilon, decay, WEIGHT_MAX, SQUARE_MAX) !== 0
+    );
   }
 
   lossOf(dataset: Dataset, row: number): number {

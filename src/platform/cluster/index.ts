@@ -73,6 +73,7 @@ export {
 } from "./model/role.ts";
 export { agentName, MEMBERS_MAX, memberOf, statusOf, type TeamState } from "./model/roster.ts";
 export type { ManagerState } from "./model/roster-server.ts";
+export { SEARCHED_UNITS_MAX } from "./model/search.ts";
 export { agentSettingsIn, changedSettings } from "./model/settings.ts";
 export { settingsReachAgents } from "./model/settings-checker.ts";
 export { MACHINE_GUARDS } from "./model/team-machine.ts";
@@ -131,6 +132,7 @@ export {
   shapeFor,
   taskOf,
 } from "./setup/task.ts";
+export { networkOf } from "./setup/training-parameters.ts";
 export { HOT_CALLS } from "./stages/call-flags.ts";
 export { type Flag, LAST_STAGE } from "./stages/flag.ts";
 export { FLAGS, flagsAtStage } from "./stages/flags.ts";

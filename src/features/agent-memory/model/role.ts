@@ -142,8 +142,8 @@ function isTrainingOption(agent: AgentState, { variable, value }: Change): boole
   return options !== undefined && optionsWith(options, variable, value) !== undefined;
 }
 
-function settingOf({ learningRate, momentum, batchSize }: StepOptions): Setting {
-  return { learningRate, momentum, batchSize };
+function settingOf({ learningRate, momentum, batchSize, optimiser, hiddenUnits }: StepOptions): Setting {
+  return { learningRate, momentum, batchSize, ...(optimiser && { optimiser, hiddenUnits }) };
 }
 
 function bounded(gain: number, margin: number): Outcome {

@@ -1,11 +1,15 @@
 /** Trials as vectors, and exact nearest-neighbour search over them. */
 
 import { ln } from "../../../engine/numeric/index.ts";
+import { DIGITS_SHAPE, type Optimiser } from "../../../platform/mabeam/learning/index.ts";
 
 export type Setting = {
   readonly learningRate: number;
   readonly momentum: number;
   readonly batchSize: number;
+  /** Both are present where they are variables. */
+  readonly optimiser?: Optimiser | undefined;
+  readonly hiddenUnits?: number | undefined;
 };
 
 /** A change of hyperparameters, at the stage of training given by the validation loss. */
@@ -39,17 +43,32 @@ function coordinatesOf({ learningRate, momentum, batchSize }: Setting): readonly
   return [learningRate, 1 / (1 - momentum), batchSize].map(log2);
 }
 
-/** Seven numbers, in doublings: the step of each hyperparameter, its starting value, and the loss. */
-export function embed({ from, to, loss }: Situation): readonly number[] {
-  const start = coordinatesOf(from);
-  const step = coordinatesOf(to).map((value, i) => STEP_WEIGHT * (value - (start[i] as number)));
-  return [...step, ...start, log2(Math.max(LOSS_MIN, loss))];
+/** Zero for the default network. Another optimiser is as far away as a doubling. */
+function networkCoordinatesOf({ optimiser, hiddenUnits = DIGITS_SHAPE.hidden }: Setting): readonly number[] {
+  return [optimiser === "adam" ? 1 : 0, log2(hiddenUnits / DIGITS_SHAPE.hidden)];
 }
 
+function stepAndStart(start: readonly number[], end: readonly number[]): readonly number[] {
+  return [...end.map((value, i) => STEP_WEIGHT * (value - (start[i] as number))), ...start];
+}
+
+/**
+ * Seven numbers, in doublings: the step of each hyperparameter, its starting value, and the loss. Where the optimiser and the
+ * width are variables, their steps and starting values follow.
+ */
+export function embed({ from, to, loss }: Situation): readonly number[] {
+  const hasNetwork = [from, to].some((one) => (one.optimiser ?? one.hiddenUnits) !== undefined);
+  return [
+    ...stepAndStart(coordinatesOf(from), coordinatesOf(to)),
+    log2(Math.max(LOSS_MIN, loss)),
+    ...(hasNetwork ? stepAndStart(networkCoordinatesOf(from), networkCoordinatesOf(to)) : []),
+  ];
+}
+
+/** The numbers that the shorter vector lacks count as zero. */
 export function distanceBetween(a: readonly number[], b: readonly number[]): number {
-  return Math.sqrt(
-    a.reduce((sum, value, i) => sum + (value - (b[i] as number)) * (value - (b[i] as number)), 0),
-  );
+  if (a.length < b.length) return distanceBetween(b, a);
+  return Math.sqrt(a.reduce((sum, value, i) => sum + (value - (b[i] ?? 0)) * (value - (b[i] ?? 0)), 0));
 }
 
 /** The `NEIGHBOURS` nearest entries, nearest first; ties by id. */

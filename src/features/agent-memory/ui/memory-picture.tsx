@@ -35,7 +35,7 @@ const LEGEND: readonly LegendEntry[] = [
   { mark: <Dot at={ORIGIN} hasGained radius={6} />, text: "trial that helped" },
   { mark: <Dot at={ORIGIN} hasGained={false} radius={6} />, text: "no gain" },
   { mark: QUERY, text: "query" },
-  { mark: null, text: "2 of 7 dimensions. Click a row to follow its queries." },
+  { mark: null, text: "Two of the dimensions. Click a row to follow its queries." },
 ];
 
 export function MemoryPicture({ data, lookup, comparison, chosen, onChoose, ...clock }: Props): ReactNode {

@@ -7,7 +7,13 @@ import { counted } from "../../../web/widgets/words.ts";
 import { type Neighbour, type Outcome, RADIUS, type Situation } from "../model/vector-store.ts";
 import type { RetrievalRow } from "../view/memory-view.ts";
 
-const NAMES = { learningRate: "rate", momentum: "momentum", batchSize: "batch size" } as const;
+const NAMES = {
+  learningRate: "rate",
+  momentum: "momentum",
+  batchSize: "batch size",
+  optimiser: "optimiser",
+  hiddenUnits: "hidden units",
+} as const;
 
 export function changeOf({ from, to }: Situation): string {
   const keys = (Object.keys(NAMES) as (keyof typeof NAMES)[]).filter((key) => from[key] !== to[key]);

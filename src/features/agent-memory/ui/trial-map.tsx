@@ -11,6 +11,8 @@ import { hasGained, pointOf, type TrialPoint } from "../view/trial-points.ts";
 import type { Lookup } from "./outcome.ts";
 
 const CHANGES = ["learning rate", "momentum", "batch size"].flatMap((name) => [`${name} ↑`, `${name} ↓`]);
+/** Rows that are drawn once such a change has been tried. */
+const NETWORK_CHANGES = ["to Adam", "to SGD", "width ↑", "width ↓"];
 
 export const QUERY = <path className="picture-dot" data-tone="accent" d="M0-10l10 10-10 10-10-10z" />;
 
@@ -54,8 +56,10 @@ interface Props {
 export function TrialMap({ points, lookup, chosen, onChoose, width, height, card }: Props): ReactNode {
   const isNarrow = width < 400;
   const [left, top, size] = isNarrow ? [92, 20, 10.5] : [126, 24, 13];
-  const rowHeight = (height - top - 22) / CHANGES.length;
   const query = lookup && pointOf(lookup.situation);
+  const hasNetwork = [...points, query].some((point) => (point?.change ?? 0) >= CHANGES.length);
+  const names = hasNetwork ? [...CHANGES, ...NETWORK_CHANGES] : CHANGES;
+  const rowHeight = (height - top - 22) / names.length;
   const doublingsOf = ({ loss }: TrialPoint): number => Math.log2(Math.max(0.000_1, loss));
   const all = [...points, ...(query ? [query] : [])].map(doublingsOf);
   // Rounded, so that the axis seldom changes.
@@ -76,7 +80,7 @@ export function TrialMap({ points, lookup, chosen, onChoose, width, height, card
       <Label at={{ x: 2, y: 9 }} anchor="start" size={Math.max(12, size)}>
         <tspan fontWeight={700}>Memory:</tspan> each point is a past trial of a training setting
       </Label>
-      <Rows {...{ chosen, onChoose, width, top, rowHeight, size }} queried={query?.change} />
+      <Rows {...{ names, chosen, onChoose, width, top, rowHeight, size }} queried={query?.change} />
       <Label at={{ x: (left + width) / 2, y: height - 10 }} size={isNarrow ? 11 : 12} tone="neutral">
         early in training → later ({isNarrow ? "" : "validation "}loss {Number((2 ** high).toPrecision(2))} →{" "}
         {Number((2 ** low).toPrecision(2))})
@@ -120,16 +124,17 @@ export function TrialMap({ points, lookup, chosen, onChoose, width, height, card
 }
 
 interface RowsProps extends Pick<Props, "chosen" | "onChoose" | "width"> {
+  readonly names: readonly string[];
   readonly queried: number | null | undefined;
   readonly top: number;
   readonly rowHeight: number;
   readonly size: number;
 }
 
-function Rows({ chosen, onChoose, queried, width, top, rowHeight, size }: RowsProps): ReactNode {
+function Rows({ names, chosen, onChoose, queried, width, top, rowHeight, size }: RowsProps): ReactNode {
   return (
     <>
-      {CHANGES.map((name, change) => (
+      {names.map((name, change) => (
         <Control
           key={name}
           label={

@@ -9,7 +9,7 @@ export interface TrialPoint {
 }
 
 export function pointOf(situation: Situation, vector: readonly number[] = embed(situation)): TrialPoint {
-  const steps = vector.slice(0, 3);
+  const steps = [...vector.slice(0, 3), ...vector.slice(7, 9)];
   const largest = steps.reduce((most, step) => (Math.abs(step) > Math.abs(most) ? step : most));
   return {
     change: largest === 0 ? null : 2 * steps.indexOf(largest) + Number(largest < 0),

@@ -3,7 +3,7 @@
 import type { Context, Pid, Term } from "../../../engine/kernel/index.ts";
 import { type AgentState, computeNow, mergeModels } from "../../../platform/cluster/index.ts";
 import { localView } from "../../../platform/mabeam/coordination/index.ts";
-import { type Dataset, flopsOfForward } from "../../../platform/mabeam/learning/index.ts";
+import { type Dataset, flopsOfForward, withWeights } from "../../../platform/mabeam/learning/index.ts";
 import { agentOf } from "../../../platform/mabeam/variables/index.ts";
 import { ECONOMY } from "../names.ts";
 import type { Statement } from "./market-data.ts";
@@ -62,10 +62,10 @@ export function testDelivery(
   const contract = contracts.find((one) => one.id === id);
   if (contract === undefined || reports.some((report) => report.contract === id)) return agent;
   if (models === null) return withTrading(agent, { reports: [...reports, { contract: id, loss: null }] });
-  const { model } = agent.learnt;
+  const model = withWeights(agent.learnt.model, models[2] as Float32Array);
   const computed = computeNow(ctx, agent, flopsOfForward(model.shape, sample.rows));
   if (computed === undefined) return agent;
-  const loss = lossOf({ ...model, weights: models[2] as Float32Array }, sample);
+  const loss = lossOf(model, sample);
   const tested = withTrading(computed, { reports: [...reports, { contract: id, loss }] });
   const isKept = contract.kind === "purchase" && !contract.isWashTrade && loss <= contract.listing.loss;
   return isKept ? mergePurchase(ctx, withTrading(tested, { purchased: models })) : tested;

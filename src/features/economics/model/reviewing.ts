@@ -3,7 +3,12 @@
 import type { Context } from "../../../engine/kernel/index.ts";
 import { type AgentState, computeNow } from "../../../platform/cluster/index.ts";
 import { getDataset } from "../../../platform/mabeam/agents/index.ts";
-import { type Dataset, flopsOfForward, takeRows } from "../../../platform/mabeam/learning/index.ts";
+import {
+  type Dataset,
+  flopsOfForward,
+  takeRows,
+  withWeights,
+} from "../../../platform/mabeam/learning/index.ts";
 import { SHARD_ROWS } from "../incentives/reviews.ts";
 import type { Review, ReviewReport } from "../incentives/state.ts";
 import { tradingOf, withTrading } from "./trading-state.ts";
@@ -41,7 +46,7 @@ export function reviewModel(
   // Only the owner knows whom it checks.
   const checked = isOwner ? review.panel.slice(1).filter(() => ctx.draw(`spot_check:${self}`) % 2 === 0) : [];
   const shards = isOwner ? checked.length : Number(!habits.shirks);
-  const model = { ...agent.learnt.model, weights };
+  const model = withWeights(agent.learnt.model, weights);
   const computed = computeNow(ctx, agent, flopsOfForward(model.shape, sample.rows + shards * SHARD_ROWS));
   if (computed === undefined) return agent;
   const measured = lossOf(model, sample);

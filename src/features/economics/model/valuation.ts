@@ -75,7 +75,7 @@ export function valueTraining(
   const afterTwo = creditsFor(loss, lossOf(second.model, sample));
   const values = demandOf(afterOne, afterTwo - afterOne);
   const testFlops = flopsOfForward(learnt.model.shape, sample.rows);
-  const taskFlops = steps * flopsOfStep(learnt.model.shape, options.batchSize);
+  const taskFlops = steps * flopsOfStep(first.model.shape, options.batchSize, options.optimiser);
   const auditCost = 1 + Math.floor(((values[0] ?? 0) * testFlops) / taskFlops);
   if (!withBundles) return { valuation: { values, loss, auditCost }, flops: 2 * taskFlops + 3 * testFlops };
   const echoed = trainSteps(first.model, dataset, { ...options, steps, cursor: learnt.cursor }, source);

@@ -1,7 +1,7 @@
 /** An agent on a device stays within its three budgets. */
 
 import type { Checker } from "../../../engine/world/checkers/checker.ts";
-import { batchSizeOf, memoryBytesOf, SYNC_SHARE, syncBytesOf } from "../model/budgets.ts";
+import { memoryBytesOf, SYNC_SHARE, syncBytesOf } from "../model/budgets.ts";
 import { meterOf } from "../model/device.ts";
 import { deviceChecker } from "./device-checker.ts";
 
@@ -22,12 +22,7 @@ const memory = deviceChecker(
       if (!isNew(result) || held !== undefined || kind === "validation" || kind === "turn") continue;
       const changes =
         result.kind === "vote" ? result.proposal.changes : result.kind === "trial" ? [result.candidate] : [];
-      const tried = Number(changes.find(({ variable }) => variable === "batch_size")?.value ?? 0);
-      const bytes = memoryBytesOf(
-        agent,
-        kind === "task" || kind === "role" ? "task" : "comparison",
-        Math.max(tried, batchSizeOf(agent)),
-      );
+      const bytes = memoryBytesOf(agent, kind === "task" || kind === "role" ? "task" : "comparison", changes);
       if (bytes > budget.memoryBytes)
         return {
           problem: `began a ${kind === "role" ? "job" : kind} that needs ${bytes} of its ${budget.memoryBytes} bytes`,
@@ -54,9 +49,11 @@ const bandwidth = deviceChecker(
     title: "A device's model syncs use at most a quarter of its bandwidth.",
     source,
   },
-  ({ agent, device: { budget, syncBytes, sentUs, startedUs } }) => {
+  ({ agent, device: { budget, syncBytes, lastSyncBytes, sentUs, startedUs } }) => {
     const seconds = Math.max(0, sentUs - startedUs) / 1_000_000;
-    const allowed = Math.ceil(syncBytesOf(agent) + SYNC_SHARE * budget.bytesPerSecond * seconds);
+    const allowed = Math.ceil(
+      (lastSyncBytes ?? syncBytesOf(agent)) + SYNC_SHARE * budget.bytesPerSecond * seconds,
+    );
     return syncBytes <= allowed
       ? {}
       : { problem: `synced ${syncBytes} bytes in ${seconds} s; its share is ${allowed}` };

@@ -4,8 +4,8 @@ import type { Term } from "../../../engine/kernel/index.ts";
 import { wireBytes } from "../../../engine/world/link-bandwidth.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
 import type { AgentState, RoleWork } from "../../../platform/cluster/index.ts";
-import { optionsOf } from "../../../platform/mabeam/agents/index.ts";
-import { flopsOfForward, weightCount } from "../../../platform/mabeam/learning/index.ts";
+import { optionsOf, optionsWith } from "../../../platform/mabeam/agents/index.ts";
+import { flopsOfForward, type StepOptions, weightCount } from "../../../platform/mabeam/learning/index.ts";
 
 /** Devices take these classes in turn, and get this share of every budget. */
 const CLASSES = [
@@ -52,30 +52,48 @@ export function budgetOf(parameters: Parameters, node: number): Budget | undefin
 /** `comparison` is a vote or a trial. */
 export type Work = "task" | "comparison" | "sync";
 
-export function batchSizeOf(agent: AgentState): number {
-  return optionsOf(agent)?.batchSize ?? agent.spec.initial.batchSize;
+/** What a vote or a trial would change. */
+export type Changes = readonly { readonly variable: string; readonly value: Term }[];
+
+/** The width of the agent's next task, or of its model while that is still wider. */
+export function widthOf(agent: AgentState): number {
+  return Math.max(agent.learnt.model.shape.hidden, optionsOf(agent)?.hiddenUnits ?? 0);
 }
 
-/** Weights, momentum and gradient, and a batch's activations with their gradients. A comparison holds two more models. */
-export function memoryBytesOf({ learnt }: AgentState, work: Work, batchSize: number): number {
-  const { shape } = learnt.model;
+/**
+ * Weights, momentum and gradient, and a batch's activations with their gradients. A comparison holds two more models, and
+ * needs room for the larger of the settings. Adam keeps one more number for each weight of each model.
+ */
+export function memoryBytesOf(agent: AgentState, work: Work, changes: Changes = []): number {
+  const current: StepOptions = optionsOf(agent) ?? agent.spec.initial;
+  const tried = changes.reduce(
+    (all, { variable, value }) => optionsWith(all, variable, value) ?? all,
+    current,
+  );
+  const shape = { ...agent.learnt.model.shape, hidden: Math.max(widthOf(agent), tried.hiddenUnits ?? 0) };
+  const batchSize = Math.max(current.batchSize, tried.batchSize);
   const activations = work === "sync" ? 0 : 2 * batchSize * (shape.inputs + shape.hidden + shape.outputs);
-  return FLOAT_BYTES * ((work === "comparison" ? 7 : 3) * weightCount(shape) + activations);
+  const perModel = current.optimiser === "adam" || tried.optimiser === "adam" ? 3 : 2;
+  const arrays = 1 + perModel * (work === "comparison" ? 3 : 1);
+  return FLOAT_BYTES * (arrays * weightCount(shape) + activations);
 }
 
 /** The weights of the model and of its control, up and down. */
 export function syncBytesOf({ learnt }: AgentState): number {
-  return 4 * FLOAT_BYTES * weightCount(learnt.model.shape);
+  return 2 * FLOAT_BYTES * (weightCount(learnt.model.shape) + weightCount(learnt.control.model.shape));
 }
 
 export function syncUsOf(agent: AgentState, { bytesPerSecond }: Budget): number {
   return Math.ceil((syncBytesOf(agent) * 1_000_000) / bytesPerSecond);
 }
 
-export function energyMjOf(agent: AgentState, work: Work): number {
-  if (work === "sync") return Math.ceil(syncBytesOf(agent) * MJ_PER_BYTE);
+export function computingMjOf(agent: AgentState, work: Exclude<Work, "sync">, hidden: number): number {
   const passes = work === "task" ? agent.spec.examplesPerTask * PASSES_PER_EXAMPLE : COMPARISON_PASSES;
-  return Math.ceil(flopsOfForward(agent.learnt.model.shape, passes) * MJ_PER_FLOP);
+  return Math.ceil(flopsOfForward({ ...agent.learnt.model.shape, hidden }, passes) * MJ_PER_FLOP);
+}
+
+export function syncMjOf(agent: AgentState): number {
+  return Math.ceil(syncBytesOf(agent) * MJ_PER_BYTE);
 }
 
 export function sendingMjOf(message: Term): number {

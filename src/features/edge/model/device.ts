@@ -3,7 +3,15 @@
 import type { Context, Ref } from "../../../engine/kernel/index.ts";
 import { type AgentState, roleState } from "../../../platform/cluster/index.ts";
 import { saveAgent } from "../../../platform/mabeam/agents/index.ts";
-import { type Budget, batchSizeOf, energyMjOf, memoryBytesOf, type Work } from "./budgets.ts";
+import {
+  type Budget,
+  type Changes,
+  computingMjOf,
+  memoryBytesOf,
+  syncMjOf,
+  type Work,
+  widthOf,
+} from "./budgets.ts";
 
 export type CatchUp = {
   readonly sinceUs: number;
@@ -27,6 +35,9 @@ export type Device = {
   readonly answeredUs: number;
   readonly syncedTasks: number;
   readonly syncBytes: number;
+  /** Where the width is a variable: the size of the newest sync, and the width at which tasks and votes are billed. */
+  readonly lastSyncBytes?: number;
+  readonly billedUnits?: number;
   /** What has been paid towards the first held job. */
   readonly prepaidMj: number;
   /** Spent on other features' jobs, and on sending votes and messages of protocol sessions. */
@@ -76,6 +87,18 @@ export function setBattery(ctx: Context, agent: AgentState, batteryMj: number): 
   return next;
 }
 
+export function energyMjOf(agent: AgentState, work: Work): number {
+  if (work === "sync") return syncMjOf(agent);
+  return computingMjOf(agent, work, deviceOf(agent)?.billedUnits ?? agent.learnt.model.shape.hidden);
+}
+
+/** A new width is billed as soon as the battery covers it for the work under way, which was admitted at the old price. */
+export function billCurrentWidth(agent: AgentState): AgentState {
+  if (agent.spec.config.network === undefined) return agent;
+  const next = withDevice(agent, { billedUnits: widthOf(agent) });
+  return freeMj(next) >= 0 ? next : agent;
+}
+
 export function spend(ctx: Context, agent: AgentState, work: Work): AgentState {
   return setBattery(ctx, agent, meterOf(agent).batteryMj - energyMjOf(agent, work));
 }
@@ -94,7 +117,7 @@ export function freeMj(agent: AgentState): number {
 
 /** What optional work leaves in the battery, so that training cannot starve syncs and votes. */
 export function reserveMj(agent: AgentState, budget: Budget): number {
-  const canVote = memoryBytesOf(agent, "comparison", batchSizeOf(agent)) <= budget.memoryBytes;
+  const canVote = memoryBytesOf(agent, "comparison") <= budget.memoryBytes;
   const wanted = energyMjOf(agent, "sync") + (canVote ? energyMjOf(agent, "comparison") : 0);
   return Math.min(wanted, budget.batteryMj / 2);
 }
@@ -104,9 +127,9 @@ export function shortageOf(
   agent: AgentState,
   budget: Budget,
   work: Work,
-  { batchSize = batchSizeOf(agent), keepMj = 0 } = {},
+  { changes, keepMj = 0 }: { readonly changes?: Changes; readonly keepMj?: number } = {},
 ): "memory" | "battery" | undefined {
-  if (memoryBytesOf(agent, work, batchSize) > budget.memoryBytes) return "memory";
+  if (memoryBytesOf(agent, work, changes) > budget.memoryBytes) return "memory";
   return freeMj(agent) - keepMj < energyMjOf(agent, work) ? "battery" : undefined;
 }
 

@@ -2,13 +2,13 @@
 
 import type { Context } from "../../../engine/kernel/index.ts";
 import type { AgentRole, AgentState } from "../../../platform/cluster/index.ts";
-import { type Budget, batchSizeOf, jobMjOf, memoryBytesOf } from "./budgets.ts";
+import { type Budget, jobMjOf, memoryBytesOf } from "./budgets.ts";
 import { deviceOf, freeMj, meterOf, reserveMj, setBattery, withDevice } from "./device.ts";
 import { IGNORES_BATTERY, IGNORES_MEMORY } from "./names.ts";
 
 /** Undefined if no job fits into the memory. */
 function spareMj(ctx: Context, agent: AgentState, budget: Budget): number | undefined {
-  const fits = memoryBytesOf(agent, "task", batchSizeOf(agent)) <= budget.memoryBytes;
+  const fits = memoryBytesOf(agent, "task") <= budget.memoryBytes;
   if (!fits && !ctx.hasDefect(IGNORES_MEMORY)) return undefined;
   if (ctx.hasDefect(IGNORES_BATTERY)) return Number.POSITIVE_INFINITY;
   return Math.max(0, freeMj(agent) - reserveMj(agent, budget));

@@ -5,9 +5,9 @@ import { reportDone } from "../../../engine/world/outcomes.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
 import { type AgentRole, type AgentState, admitHeldJobs, roleOf } from "../../../platform/cluster/index.ts";
 import { CONSENSUS } from "../../../platform/foundation/consensus/index.ts";
-import { changeOf } from "../../../platform/mabeam/variables/index.ts";
-import { type Budget, batchSizeOf, budgetOf } from "./budgets.ts";
+import { type Budget, budgetOf, type Changes } from "./budgets.ts";
 import {
+  billCurrentWidth,
   claimedMj,
   type Device,
   deviceOf,
@@ -46,10 +46,8 @@ function start(ctx: Context, agent: AgentState, budget: Budget, cloudNodes: numb
     // So that a restart does not skip a catch-up.
     isOnline: saved.unsyncedTasks === 0,
   };
-  return withMeter(EDGE_STATE.withLive(agent, device), {
-    ...saved,
-    batteryMj: Math.min(saved.batteryMj, budget.batteryMj),
-  });
+  const batteryMj = Math.min(saved.batteryMj, budget.batteryMj);
+  return billCurrentWidth(withMeter(EDGE_STATE.withLive(agent, device), { ...saved, batteryMj }));
 }
 
 function tick(ctx: Context, before: AgentState, device: Device): AgentState {
@@ -59,7 +57,7 @@ function tick(ctx: Context, before: AgentState, device: Device): AgentState {
   const fed = withMeter(withDevice(before, { timer, chargedUs: ctx.now() }), {
     batteryMj: Math.min(budget.batteryMj, charged),
   });
-  const agent = followLink(ctx, fed, device);
+  const agent = followLink(ctx, billCurrentWidth(fed), device);
   return admitHeldJobs(ctx, syncIfDue(ctx, agent, deviceOf(agent) as Device));
 }
 
@@ -67,13 +65,12 @@ function comparisonShortage(
   ctx: Context,
   agent: AgentState,
   budget: Budget,
-  { batchSize, keepMj = 0 }: { readonly batchSize: unknown; readonly keepMj?: number },
+  { changes, keepMj = 0 }: { readonly changes: Changes; readonly keepMj?: number },
 ) {
-  const largest = Math.max(batchSizeOf(agent), Number(batchSize ?? 0));
   const allowed = ctx.hasDefect(IGNORES_MEMORY)
     ? { ...budget, memoryBytes: Number.POSITIVE_INFINITY }
     : budget;
-  return shortageOf(agent, allowed, "comparison", { batchSize: largest, keepMj });
+  return shortageOf(agent, allowed, "comparison", { changes, keepMj });
 }
 
 function declined(agent: AgentState): AgentState {
@@ -82,8 +79,7 @@ function declined(agent: AgentState): AgentState {
 
 const declineVote: NonNullable<AgentRole["declineVote"]> = (ctx, agent, proposal) => {
   const device = deviceOf(agent);
-  const batchSize = changeOf(proposal, "batch_size")?.value;
-  const shortage = device && comparisonShortage(ctx, agent, device.budget, { batchSize });
+  const shortage = device && comparisonShortage(ctx, agent, device.budget, { changes: proposal.changes });
   if (shortage === undefined) return undefined;
   ctx.emit("edge.vote_declined", { agent: agent.spec.id, number: proposal.number, shortage });
   return { agent: declined(agent), reason: `not enough ${shortage}` };
@@ -137,9 +133,8 @@ export function edgeRole(parameters: Parameters): AgentRole {
       if (device === undefined) return { agent, candidate };
       // Offline, a good result could not be proposed.
       if (!device.isOnline) return { agent, candidate: undefined };
-      const batchSize = candidate.variable === "batch_size" ? candidate.value : undefined;
       const shortage = comparisonShortage(ctx, agent, device.budget, {
-        batchSize,
+        changes: [candidate],
         keepMj: reserveMj(agent, device.budget),
       });
       return shortage === undefined

@@ -10,10 +10,10 @@ import { type Context, isTagged, type Pid, type Term } from "../../../engine/ker
 import { type AgentState, mayShareModel } from "../../../platform/cluster/index.ts";
 import { type CurrentRead, readCurrentAsync } from "../../../platform/foundation/consensus/index.ts";
 import { localView } from "../../../platform/mabeam/coordination/index.ts";
-import { averageWeights } from "../../../platform/mabeam/learning/index.ts";
+import { averageWithPeer } from "../../../platform/mabeam/learning/index.ts";
 import { agentsUp, type VariablesState, variablesOf } from "../../../platform/mabeam/variables/index.ts";
 import { type Budget, SYNC_SHARE, syncBytesOf, syncUsOf } from "./budgets.ts";
-import { type Device, meterOf, shortageOf, spend, withDevice, withMeter } from "./device.ts";
+import { type Device, deviceOf, meterOf, shortageOf, spend, withDevice, withMeter } from "./device.ts";
 import { COUNTS_OLD_SYNC, SYNC_NEVER_RETRIED, SYNCS_EVERY_TICK } from "./names.ts";
 
 /** `[SYNC, weights, sentUs, pid]` is answered with `[SYNCED, weights, sentUs]`. */
@@ -38,7 +38,7 @@ function merge(agent: AgentState, received: Weights | null): AgentState {
   const { learnt, training, pending } = agent;
   const mean = <T extends Pick<AgentState["learnt"], "model">>(holder: T, weights: Float32Array): T => ({
     ...holder,
-    model: averageWeights(holder.model, weights),
+    model: averageWithPeer(holder.model, weights),
   });
   return {
     ...agent,
@@ -82,7 +82,9 @@ export function takeVersions(
 
 /** The least time between syncs, which keeps them within their share of the link. */
 export function syncPauseUs(agent: AgentState, budget: Budget): number {
-  return syncUsOf(agent, budget) / SYNC_SHARE;
+  // After the network has shrunk, the last sync still has to be made up for.
+  const lastUs = Math.ceil(((deviceOf(agent)?.lastSyncBytes ?? 0) * 1_000_000) / budget.bytesPerSecond);
+  return Math.max(lastUs, syncUsOf(agent, budget)) / SYNC_SHARE;
 }
 
 export function syncTimeoutUs(agent: AgentState, budget: Budget): number {
@@ -113,7 +115,12 @@ export function syncIfDue(ctx: Context, agent: AgentState, device: Device): Agen
   ctx.send({ name: peer.agent, node: peer.node }, [SYNC, weights, sentUs, ctx.self]);
   if (weights === null) return withDevice(agent, { sentUs });
   const syncBytes = device.syncBytes + syncBytesOf(agent);
-  return withDevice(spend(ctx, agent, "sync"), { sentUs, syncBytes, syncedTasks: agent.learnt.tasks });
+  return withDevice(spend(ctx, agent, "sync"), {
+    sentUs,
+    syncBytes,
+    syncedTasks: agent.learnt.tasks,
+    ...(agent.spec.config.network && { lastSyncBytes: syncBytesOf(agent) }),
+  });
 }
 
 function appliedSum({ learnt }: AgentState): number {

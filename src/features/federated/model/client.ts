@@ -22,6 +22,8 @@ import {
   startBatches,
   trainSteps,
   WEIGHT_MAX,
+  weightsAtWidth,
+  withWeights,
 } from "../../../platform/mabeam/learning/index.ts";
 import { heldAnswer, type Request, requestIn, sendIfAnswer } from "../../../platform/mabeam/rounds/index.ts";
 import {
@@ -86,7 +88,7 @@ export function clientRole(parameters: FederatedParameters, shardCount: number):
 function adopt(ctx: Context, agent: AgentState, { id, step, value }: RoundRequest): AgentState {
   const { learnt, spec } = agent;
   const { weights, accuracy, loss, controlAccuracy, predictions } = value;
-  const model = { ...learnt.model, weights };
+  const model = withWeights(learnt.model, weights);
   record(ctx, "agent.evaluated", {
     agent: spec.id,
     accuracy,
@@ -100,7 +102,7 @@ function adopt(ctx: Context, agent: AgentState, { id, step, value }: RoundReques
     learnt: {
       ...learnt,
       model,
-      control: { ...learnt.control, model: { ...model, weights: value.control ?? weights } },
+      control: { ...learnt.control, model: withWeights(model, value.control ?? weights) },
       lastAccuracy: accuracy,
       validationLoss: loss,
       controlAccuracy,
@@ -125,7 +127,7 @@ function takePart(
   const isPoisoned = behaviour.includes("poisoned");
   const shard = getDataset(ctx, spec.config.dataset);
   const seed = ctx.draw(`agent:${spec.id}`);
-  // The held model has no velocity, so momentum starts afresh in each round.
+  // The held model has no velocity, so the optimiser starts afresh in each round.
   const train = (model: typeof learnt.model, settings: StepOptions) => {
     const local = trainSteps(
       model,
@@ -133,15 +135,16 @@ function takePart(
       { ...settings, steps, cursor: learnt.cursor },
       createPrng("task", seed),
     );
-    const { weights } = local.model;
-    return { ...local, sent: isPoisoned ? flipped(model.weights, weights, poisonFactor) : weights };
+    const { shape, weights } = local.model;
+    const start = (): Float32Array => weightsAtWidth(shape, model.weights, shape.hidden);
+    return { ...local, sent: isPoisoned ? flipped(start(), weights, poisonFactor) : weights };
   };
   const own = train(learnt.model, options);
   const isControlEqual = request.value.control === null && isSameTraining(options, spec.initial);
   const control = isControlEqual ? undefined : train(learnt.control.model, spec.initial);
   const { baseline } = request.value;
   // The baseline costs no virtual time, so the run takes the same course with and without it.
-  const compared = baseline && { baseline: train({ ...learnt.model, weights: baseline }, options).sent };
+  const compared = baseline && { baseline: train(withWeights(learnt.model, baseline), options).sent };
   const update: Update = {
     weights: own.sent,
     control: control?.sent ?? null,
@@ -173,6 +176,8 @@ function isSameTraining(a: StepOptions, b: StepOptions): boolean {
     a.learningRate === b.learningRate &&
     a.momentum === b.momentum &&
     a.batchSize === b.batchSize &&
+    a.optimiser === b.optimiser &&
+    a.hiddenUnits === b.hiddenUnits &&
     !a.weightDecay
   );
 }

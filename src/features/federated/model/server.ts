@@ -7,6 +7,9 @@ import {
   emptyPredictions,
   evaluate,
   type PackedModel,
+  shapeOfWeights,
+  weightsAtWidth,
+  withWeights,
 } from "../../../platform/mabeam/learning/index.ts";
 import type { RoundProtocol } from "../../../platform/mabeam/rounds/index.ts";
 import { aggregate, trimmedCount, updatesNeeded } from "./aggregators.ts";
@@ -31,13 +34,19 @@ export const FEDERATED_EVENTS = {
 } as const;
 
 function validate({ weights, control, baseline }: Weights, first: PackedModel, heldOut: Dataset) {
-  const accuracyOf = (other: Float32Array): number =>
-    evaluate({ ...first, weights: other }, heldOut).accuracy;
+  const accuracyOf = (other: Float32Array): number => evaluate(withWeights(first, other), heldOut).accuracy;
   const predictions = emptyPredictions(heldOut);
-  const { accuracy, loss } = evaluate({ ...first, weights }, heldOut, predictions);
+  const { accuracy, loss } = evaluate(withWeights(first, weights), heldOut, predictions);
   const controlAccuracy = control ? accuracyOf(control) : accuracy;
   const compared = baseline && { baseline, baselineAccuracy: accuracyOf(baseline) };
   return { weights, control, accuracy, controlAccuracy, loss, predictions, ...compared };
+}
+
+/** While agents apply a new width their updates differ in length, and only those of one width can be aggregated. */
+function ofCommonestWidth<A extends { readonly payload: Update }>(answers: readonly A[]): readonly A[] {
+  return answers
+    .map((one) => answers.filter(({ payload }) => payload.weights.length === one.payload.weights.length))
+    .reduce((most, group) => (group.length > most.length ? group : most), []);
 }
 
 export function federatedProtocol(
@@ -63,7 +72,8 @@ export function federatedProtocol(
     configure,
     minUs: Math.round(parameters.roundMs * 1_000),
     deadlineUs: Math.round(parameters.roundDeadlineMs * 1_000),
-    conclude(ctx, { step: committed, value, settings }, answers) {
+    conclude(ctx, { step: committed, value, settings }, received) {
+      const answers = ofCommonestWidth(received);
       if (answers.length === 0) return undefined;
       const updates = answers.map(({ payload }) => payload);
       const combine = (pick: (update: Update) => Float32Array, rule = settings.aggregator) =>
@@ -78,7 +88,8 @@ export function federatedProtocol(
       const control = hasControl ? combine((update) => update.control ?? update.weights).weights : null;
       const baseline =
         value.baseline && combine((update) => update.baseline ?? update.weights, "mean").weights;
-      const arrowTo = projectionOf(value.weights, updates);
+      const { hidden } = shapeOfWeights(first.shape, weights);
+      const arrowTo = projectionOf(weightsAtWidth(first.shape, value.weights, hidden), updates);
       const contributions = answers.map(({ agent, step, payload }, i) => ({
         agent,
         baseRound: step,

@@ -6,7 +6,7 @@ import { scrape } from "../../../analysis/exports/scrape.ts";
 import { inviteToKillLeader } from "../../../analysis/run/invitations.ts";
 import { NETWORK_CHECKERS } from "../../../engine/world/checkers/network/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../engine/world/checkers/supervision/index.ts";
-import type { Scenario } from "../../../engine/world/scenario.ts";
+import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
 import {
   agentName,
   CALL_CHECKERS,
@@ -22,6 +22,7 @@ import {
   FOUNDATION_CHECKERS,
   MAX_LEARNING_RATE,
   MEMBERS_MAX,
+  networkOf,
   PARAMETERS,
   type Preset,
   readBaselines,
@@ -47,6 +48,8 @@ import {
 import { VARIABLE_ACTIONS } from "../../../platform/mabeam/variables/index.ts";
 import { manifest } from "../manifest.ts";
 import { PLATFORM_MESSAGES } from "../text/messages.ts";
+
+const hasNetworkVariables = (parameters: Parameters): boolean => networkOf(parameters) !== undefined;
 
 const WITHOUT_FEATURES: Scenario = {
   ...summaryIn(manifest, "platform"),
@@ -79,6 +82,8 @@ const WITHOUT_FEATURES: Scenario = {
     { name: "batch_size", example: 128 },
     { name: "weight_decay", example: 0.000_1 },
     { name: MAX_LEARNING_RATE, example: 0.1 },
+    { name: "optimiser", example: "adam", existsWith: hasNetworkVariables },
+    { name: "hidden_units", example: 64, existsWith: hasNetworkVariables },
   ],
   // A checkpoint holds about 2 MB of models that no other one shares.
   checkpointBudgetBytes: 256 * 1024 * 1024,

@@ -15,7 +15,11 @@ import type { History } from "./assigns.ts";
 import { METRICS } from "./messages.ts";
 import { referenceScores } from "./reference-learner.ts";
 
-const SHORT_NAMES: Readonly<Record<string, string>> = { learning_rate: "lr", batch_size: "batch" };
+const SHORT_NAMES: Readonly<Record<string, string>> = {
+  learning_rate: "lr",
+  batch_size: "batch",
+  hidden_units: "width",
+};
 
 function platformOf({ custom }: Sample): PlatformSample {
   return custom as PlatformSample;
@@ -54,7 +58,7 @@ function examplesSeen(points: readonly Point[]): readonly number[] {
 
 export function readHistory(run: Run, variables: readonly string[]): History {
   const samples = pointsOf(run);
-  const reference = referenceScores(taskOf(run.world.nodes[0]), examplesSeen(samples));
+  const reference = referenceScores(taskOf(run.world.nodes[0]), examplesSeen(samples), run.world.parameters);
   const metric = readMetric(run.world.nodes);
   const score = (share: number | undefined): number | null =>
     share === undefined ? null : Math.round(share * 1_000) / (1_000 / METRICS[metric].scale);
@@ -80,6 +84,7 @@ function changeMarkers(run: Run, shown: readonly string[]): History["markers"] {
   return run.scoreboard.activations.flatMap(({ variable, version, atUs }) => {
     const value = variables[variable]?.history.find((one) => one.version === version)?.value;
     if (version === 1 || value === undefined || !shown.includes(variable)) return [];
-    return { atS: atUs / 1_000_000, label: `${SHORT_NAMES[variable] ?? variable} ${value}` };
+    const label = variable === "optimiser" ? String(value) : `${SHORT_NAMES[variable] ?? variable} ${value}`;
+    return { atS: atUs / 1_000_000, label };
   });
 }

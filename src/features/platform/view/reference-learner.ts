@@ -2,25 +2,34 @@
  * The accuracy chart's strongest simple baseline: one learner with the agents' network and initial weights, and all of the
  * training rows. It is trained beside the run and takes no part in it.
  *
- * Its learning rate is the one of `RATES` with the lowest validation loss after `TUNING_EXAMPLES`, and halves whenever the
- * number of examples has doubled from `DECAY_FROM` on. As with the agents' trials, the discarded rates' examples do not count.
+ * It takes the candidate with the lowest validation loss after `TUNING_EXAMPLES`, and halves its learning rate whenever the
+ * number of examples has doubled from `DECAY_FROM` on. As with the agents' trials, the discarded candidates' examples do not count.
+ * Where the agents may choose the optimiser and the width, it has Adam and the widest network that they try.
  *
- * Invariant: its score is a function of the task and the number of examples alone, whatever was asked before.
+ * Invariant: its score is a function of the task, the widest network and the number of examples alone, whatever was asked before.
  */
 
 import { createPrng } from "../../../engine/base/index.ts";
-import { type LearningTask, MODEL_NAME, shapeFor } from "../../../platform/cluster/index.ts";
+import type { Parameters } from "../../../engine/world/scenario.ts";
+import {
+  type LearningTask,
+  MODEL_NAME,
+  networkOf,
+  SEARCHED_UNITS_MAX,
+  shapeFor,
+} from "../../../platform/cluster/index.ts";
 import { initialModelOf } from "../../../platform/mabeam/agents/index.ts";
 import {
   type BatchCursor,
   evaluate,
   flopsOfForward,
   type PackedModel,
+  type StepOptions,
   startBatches,
   trainSteps,
 } from "../../../platform/mabeam/learning/index.ts";
 
-const RATES = [0.01, 0.03, 0.1];
+const RATES = { sgd: [0.01, 0.03, 0.1], adam: [0.06, 0.2, 0.6] };
 const SETTINGS = { momentum: 0.9, batchSize: 16 };
 const TUNING_EXAMPLES = 1_920;
 const DECAY_FROM = 8_000;
@@ -32,8 +41,17 @@ const STRIDE_MIN = 192;
 /** For one reading, so that catching up on a wide table does not block the worker. */
 const FLOPS_PER_READING = 4e9;
 
+type Candidate = Pick<StepOptions, "learningRate" | "optimiser" | "hiddenUnits">;
+
+function candidatesOf(hiddenUnits: number | undefined): readonly Candidate[] {
+  if (hiddenUnits === undefined) return RATES.sgd.map((learningRate) => ({ learningRate }));
+  // SGD is left out: it can lead after the short tuning, and then ends about a point lower on the digits.
+  return RATES.adam.map((learningRate) => ({ learningRate, optimiser: "adam", hiddenUnits }));
+}
+
 interface Learner {
-  readonly rate: number;
+  /** Absent before the tuning. */
+  readonly chosen?: Candidate;
   readonly model: PackedModel;
   readonly cursor: BatchCursor;
   readonly loss: number;
@@ -53,10 +71,10 @@ function nextStop(examples: number): number {
 function trainedUpTo(start: Learner, { train, heldOut }: LearningTask, examplesMax: number): Learner {
   let learner = start;
   for (let seen = examplesOf(start); nextStop(seen) <= examplesMax; seen = nextStop(seen)) {
-    let learningRate = learner.rate;
+    let learningRate = learner.chosen?.learningRate ?? 0;
     for (let from = DECAY_FROM; from <= seen; from *= 2) learningRate /= 2;
     const steps = (nextStop(seen) - seen) / SETTINGS.batchSize;
-    const options = { ...SETTINGS, learningRate, steps, cursor: learner.cursor };
+    const options = { ...SETTINGS, ...learner.chosen, learningRate, steps, cursor: learner.cursor };
     const { model, cursor } = trainSteps(
       learner.model,
       train,
@@ -79,25 +97,34 @@ function untrained({ train, heldOut }: LearningTask): Learner {
   const model = initialModelOf({ shape: shapeFor(train), modelName: MODEL_NAME });
   const { accuracy: score, loss } = evaluate(model, heldOut);
   const cursor = startBatches(train.rows, createPrng("reference learner"));
-  return { rate: 0, model, cursor, loss, curve: [{ examples: 0, score }] };
+  return { model, cursor, loss, curve: [{ examples: 0, score }] };
 }
 
 /** Views are created anew at every rewind, and the task outlives them. */
-const learners = new WeakMap<LearningTask, Learner>();
+const learners = new WeakMap<LearningTask, Map<number | undefined, Learner>>();
 
 /** Its validation score after each number of examples; null where it has not got that far yet. */
-export function referenceScores(task: LearningTask, examples: readonly number[]): readonly (number | null)[] {
+export function referenceScores(
+  task: LearningTask,
+  examples: readonly number[],
+  parameters: Parameters = {},
+): readonly (number | null)[] {
+  const network = networkOf(parameters);
+  const width = network && Math.max(network.hiddenUnits, SEARCHED_UNITS_MAX);
+  const byWidth = learners.get(task) ?? new Map<number | undefined, Learner>();
   const wanted = Math.min(EXAMPLES_MAX, Math.max(0, ...examples));
-  let learner = learners.get(task) ?? untrained(task);
-  if (learner.rate === 0 && wanted >= STRIDE_MIN) {
+  let learner = byWidth.get(width) ?? untrained(task);
+  if (learner.chosen === undefined && wanted >= STRIDE_MIN) {
     const start = learner;
-    const tuned = RATES.map((rate) => trainedUpTo({ ...start, rate }, task, TUNING_EXAMPLES));
+    const tuned = candidatesOf(width).map((chosen) =>
+      trainedUpTo({ ...start, chosen }, task, TUNING_EXAMPLES),
+    );
     learner = tuned.reduce((best, one) => (one.loss < best.loss ? one : best));
   }
   // A training step costs about three forward passes.
   const affordable = examplesOf(learner) + FLOPS_PER_READING / (3 * flopsOfForward(learner.model.shape, 1));
   learner = trainedUpTo(learner, task, Math.min(wanted, Math.max(affordable, nextStop(examplesOf(learner)))));
-  learners.set(task, learner);
+  learners.set(task, byWidth.set(width, learner));
   const { curve } = learner;
   const dueAt = nextStop(examplesOf(learner));
   return examples.map((count) =>

@@ -27,7 +27,7 @@ export interface Tuning {
   readonly suggestion: { readonly request: string; readonly forecast: Forecast | null } | null;
 }
 
-export const NETWORK_VARIABLES = ["learning_rate", "momentum", "batch_size"];
+export const NETWORK_VARIABLES = ["learning_rate", "momentum", "batch_size", "optimiser", "hidden_units"];
 
 /** So long the agents' own proposals do not push the user's away. */
 const USERS_SHOWN_US = 15_000_000;
@@ -45,7 +45,9 @@ export function createTuningReading(): (run: Run, params: ViewParams) => Tuning 
     const { nodes, nowUs, scenario } = world;
     const values = readVariableValues(nodes);
     const own = scenario.features?.flatMap(({ variables = [] }) => variables.map(({ name }) => name)) ?? [];
-    const names = [...own, ...NETWORK_VARIABLES];
+    const names = [...new Set([...own, ...NETWORK_VARIABLES])].filter(
+      (name) => own.includes(name) || values.some((one) => one.name === name),
+    );
     const subject = values.some(({ spec }) => spec.metric !== undefined) ? own : names;
     const request = textParam(params, "suggest");
     const versions = values.flatMap(({ name, version }) => (subject.includes(name) ? version : [])).join();

@@ -11,7 +11,12 @@ import {
 } from "../../../platform/cluster/index.ts";
 import { countOf, mergeClocks, NO_CLOCK, tick } from "../../../platform/foundation/shared-data/index.ts";
 import { recorder } from "../../../platform/foundation/telemetry/index.ts";
-import { areWeightsOf, type PackedModel } from "../../../platform/mabeam/learning/index.ts";
+import {
+  areWeightsOf,
+  type PackedModel,
+  shapeOfWeights,
+  weightsAtWidth,
+} from "../../../platform/mabeam/learning/index.ts";
 import { requestPermit } from "./budget-server.ts";
 import { type ModelEvent, RECEIVED, SHARED } from "./causality.ts";
 import { SYNC_EVENTS } from "./events.ts";
@@ -110,7 +115,8 @@ function onAverage(ctx: Context, agent: AgentState, { round, inputs, clock, weig
   const { members, switches } = invitation;
   const { id, config } = agent.spec;
   if (members[round % members.length] === id) {
-    const { shape, heldOut } = config;
+    const { heldOut } = config;
+    const shape = shapeOfWeights(config.shape, weights.model);
     const publication: Publication = { agent: id, round, weights: weights.model, shape, heldOut };
     startTask(ctx, agent, "publish", publication);
   }
@@ -142,8 +148,11 @@ function stored(ctx: Context, agent: AgentState, event: ModelEvent): AgentState 
 /** Takes the average, and keeps what the agent has learnt since it shared its weights, also in a running task. */
 function adopt(agent: AgentState, shared: Weights, average: Weights): AgentState {
   const moved = <T extends { readonly model: PackedModel }>(holder: T, which: keyof Weights): T => {
-    const [from, to] = [shared[which], average[which]];
     const { shape, weights: own } = holder.model;
+    // Cutting a wider average would damage it. The next round's has the agent's width, or the agent has its.
+    if (average[which].length > own.length) return holder;
+    const from = weightsAtWidth(shape, shared[which], shape.hidden);
+    const to = weightsAtWidth(shape, average[which], shape.hidden);
     const weights = to.map((weight, at) => weight + ((own[at] as number) - (from[at] as number)));
     return { ...holder, model: { ...holder.model, weights: areWeightsOf(shape, weights) ? weights : to } };
   };

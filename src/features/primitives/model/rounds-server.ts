@@ -7,6 +7,7 @@
 
 import { type Context, isTagged, type Module, type Term } from "../../../engine/kernel/index.ts";
 import { type CallResult, defineServer, noreply, reply, started } from "../../../engine/otp/index.ts";
+import { shapeFor, taskOf } from "../../../platform/cluster/index.ts";
 import {
   handleLogMessage,
   type LogClient,
@@ -19,6 +20,7 @@ import { asService, HEALTHY } from "../../../platform/foundation/service/index.t
 import { mergeClocks, NO_CLOCK } from "../../../platform/foundation/shared-data/index.ts";
 import { recorder } from "../../../platform/foundation/telemetry/index.ts";
 import { localView } from "../../../platform/mabeam/coordination/index.ts";
+import { shapeOfWeights, weightsAtWidth } from "../../../platform/mabeam/learning/index.ts";
 import { agentsUp } from "../../../platform/mabeam/variables/index.ts";
 import { SYNC_EVENTS } from "./events.ts";
 import { note } from "./facts.ts";
@@ -173,7 +175,12 @@ function averageSlots(ctx: Context, host: Host): Host {
     inputs,
     clock: taken.reduce((merged, { clock }) => mergeClocks(merged, clock), NO_CLOCK),
     weights: {
-      model: meanOf(taken.map(({ weights }) => weights.model)),
+      model: meanOf(
+        atWidest(
+          ctx,
+          taken.map(({ weights }) => weights.model),
+        ),
+      ),
       control: meanOf(taken.map(({ weights }) => weights.control)),
     },
   };
@@ -182,6 +189,13 @@ function averageSlots(ctx: Context, host: Host): Host {
   else record(ctx, "sync.round_averaged", { round, agents: members.length });
   note(ctx, round, { kind: "averaged", inputs });
   return { ...close(ctx, host, late > 0 ? "mixed" : "averaged"), average };
+}
+
+/** While agents apply a new width, the narrower networks are grown, which keeps their outputs. */
+function atWidest(ctx: Context, all: readonly Float32Array[]): readonly Float32Array[] {
+  const shape = shapeFor(taskOf(ctx).heldOut);
+  const hidden = Math.max(...all.map((weights) => shapeOfWeights(shape, weights).hidden));
+  return all.map((weights) => weightsAtWidth(shape, weights, hidden));
 }
 
 function meanOf(all: readonly Float32Array[]): Float32Array {

@@ -109,7 +109,10 @@ export function totalLossOn(examples: readonly Labelled[], model: PackedModel, l
 export function trainOnLabelled(ctx: Context, before: AgentState, examples: readonly Labelled[]): AgentState {
   const { spec, learnt } = before;
   const options = optionsOf(before);
-  const agent = options && computeNow(ctx, before, 2 * flopsOfStep(learnt.model.shape, BATCH_SIZE));
+  const flops =
+    flopsOfStep(learnt.model.shape, BATCH_SIZE, options?.optimiser) +
+    flopsOfStep(learnt.control.model.shape, BATCH_SIZE, spec.initial.optimiser);
+  const agent = options && computeNow(ctx, before, flops);
   if (options === undefined || agent === undefined) return before;
   // The newest example has half of the places, because the user is waiting for its effect.
   const chosen = Array.from({ length: LABELLED_PER_BATCH }, (_, i) =>

@@ -10,6 +10,7 @@ import {
   evaluate,
   flopsOfForward,
   type PackedModel,
+  withWeights,
 } from "../../../platform/mabeam/learning/index.ts";
 import { totalLossOn, trainOnLabelled } from "./labelled.ts";
 import { MODEL_REGISTRY } from "./names.ts";
@@ -29,7 +30,7 @@ function versionBeatenOnLabels(
 ): number | undefined {
   if (labelled === undefined || canary !== null || stable === null || !("weights" in stable))
     return undefined;
-  const loss = totalLossOn(labelled, { ...model, weights: stable.weights }, like);
+  const loss = totalLossOn(labelled, withWeights(model, stable.weights), like);
   const gain = loss - totalLossOn(labelled, model, like);
   return gain >= Math.max(LABELLED_GAIN_MIN.nats, LABELLED_GAIN_MIN.share * loss)
     ? stable.version

@@ -10,6 +10,7 @@ import {
   linearLayer,
   type ModelShape,
   type Predictor,
+  shapeOfWeights,
   weightCount,
 } from "../../../platform/mabeam/learning/index.ts";
 
@@ -37,9 +38,10 @@ function wrongOutputs({ outputs }: ModelShape): Layer {
   );
 }
 
-export function whyUnusable(model: StoredModel, shape: ModelShape): string | undefined {
+export function whyUnusable(model: StoredModel, like: ModelShape): string | undefined {
   if (!("weights" in model)) return model.artifact == null ? "the model's artifact is missing" : undefined;
   const { weights } = model;
+  const shape = shapeOfWeights(like, weights);
   if (weights.length !== weightCount(shape))
     return `the model has ${weights.length} weights, but this network needs ${weightCount(shape)}`;
   return areWeightsOf(shape, weights) ? undefined : "the model has weights that are too large or not numbers";

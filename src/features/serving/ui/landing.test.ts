@@ -25,7 +25,8 @@ const request = JSON.stringify(
     ],
   ]),
 );
-const SMALL = { nodes: 3, agentsPerNode: 1, trialEveryTasks: 0 };
+/** Without votes, the team has to start with the optimiser that they would choose. */
+const SMALL = { nodes: 3, agentsPerNode: 1, trialEveryTasks: 0, initialOptimiser: "adam" };
 
 function landing(seed: number, more = {}) {
   return new Run(optionsFor(DEFAULT_SCENARIO.id, seed, { ...DEFAULT_SCENARIO.preset, ...more }));

@@ -14,7 +14,7 @@ import type { VariablesState } from "../../mabeam/variables/index.ts";
 import type { AgentState } from "../model/agent-state.ts";
 import { backupsOf, checkpointKey } from "../model/replicas.ts";
 import { mayShareModel, roleOf } from "../model/role.ts";
-import { MODELS, mergeModels, startTask } from "../model/training.ts";
+import { afterAveraging, MODELS, mergeModels, startTask } from "../model/training.ts";
 import { DIRECT_LOAD, LOAD_TIMEOUT_US } from "./data-service.ts";
 import { CALL_BUGS } from "./defects.ts";
 import { arriveAtBarrier, hasGossipBarrier, takeRelease } from "./gossip-barrier.ts";
@@ -79,13 +79,14 @@ export function* shareTask(ctx: Context, state: AgentState): Blocking<AgentState
     if (backups.length > 0) traceBegin(ctx, NOTIFY.id, checkpointKey(learnt));
     yield* hotCall(ctx, NOTIFY, [backups, ["put", learnt]]);
   }
-  if (!mayGossip(ctx, state)) return state;
+  if (!mayGossip(ctx, state)) return afterAveraging(ctx, state);
   const view = yield* hotCall(ctx, READ_VARIABLES, null);
   const peer = view.ok ? choosePeer(ctx, state, view.value) : undefined;
-  if (peer === undefined) return state;
+  if (peer === undefined) return afterAveraging(ctx, state);
   if (!hasGossipBarrier(ctx)) return askPeer(ctx, state, peer);
   yield* arriveAtBarrier(ctx, { agent: state.spec.id, peer });
-  return state;
+  // The barrier may never release, so the validation does not wait for it.
+  return afterAveraging(ctx, state);
 }
 
 /** Undefined for a message that is not the barrier's release event. */
@@ -112,10 +113,9 @@ export function onResult(ctx: Context, before: AgentState, result: AsyncResult):
   if (tag === GOSSIP) {
     recordHotCall(ctx, "concurrent_requests", isFlagOff(ctx, "concurrent_requests"), durationUs);
     traceCall(ctx, "concurrent_requests", { startUs: ctx.now() - durationUs, isFailed: !outcome.ok });
+    return afterAveraging(ctx, outcome.ok ? mergeModels(state, outcome.value as readonly Term[]) : state);
   }
-  if (!outcome.ok) return state;
-  if (tag === GOSSIP) return mergeModels(state, outcome.value as readonly Term[]);
-  return withLoaded(state, outcome.value);
+  return outcome.ok ? withLoaded(state, outcome.value) : state;
 }
 
 export function withLoaded(state: AgentState, tasks: Term): AgentState {

@@ -2,7 +2,7 @@
 
 import { assert, err, mistake, ok, type Result } from "../../../engine/base/index.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
-import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
+import { type Parameters, type Scenario, variablesIn } from "../../../engine/world/scenario.ts";
 import type { ScenarioSummary } from "../../../engine/world/scenario-summary.ts";
 import { withReport } from "../readings/table-scores.ts";
 import { clusterCode } from "../setup/cluster.ts";
@@ -109,13 +109,30 @@ function composeChecks(base: Scenario, features: readonly PlatformFeature[]): Pa
       en: Object.assign({}, base.messages?.en, ...features.map(({ messages }) => messages)),
       outcome: (...given) => first(({ outcome }) => outcome?.(...given)),
     },
-    checkFiles: (...given) => base.checkFiles?.(...given) ?? first(({ check }) => check?.(...given)),
+    checkFiles: (...given) =>
+      base.checkFiles?.(...given) ??
+      whyVariablesClash(base, features, given[0]) ??
+      first(({ check }) => check?.(...given)),
     whyExpected: (...given) =>
       first(({ whyExpected }) => whyExpected?.(...given)) ?? base.whyExpected?.(...given),
     ...(startUps.length > 0 && {
       startUpUs: (parameters) => Math.max(...startUps.map((startUpUs) => startUpUs(parameters))),
     }),
   };
+}
+
+/** A feature may take the name of a variable that the platform has only with some parameters, but not run with those. */
+function whyVariablesClash(
+  scenario: Scenario,
+  features: readonly PlatformFeature[],
+  parameters: Parameters,
+): string | undefined {
+  for (const { name } of variablesIn({ scenario, parameters })) {
+    const owner = features.find(({ variables }) => variables?.some((one) => one.name === name));
+    if (owner !== undefined)
+      return `with networkVariables, the platform and the feature ${owner.id} both have the variable "${name}"; rename the feature's`;
+  }
+  return undefined;
 }
 
 /** Names are global in a run, so that plans and links need no prefixes. */
@@ -126,7 +143,7 @@ function whyNamesClash(base: Scenario, features: readonly PlatformFeature[]): st
     const names = [
       ...(index === 0 ? [] : [`id "${part.id}"`]),
       ...(part.parameters ?? []).map(({ name }) => `parameter "${name}"`),
-      ...(part.variables ?? []).map(({ name }) => `variable "${name}"`),
+      ...(part.variables ?? []).flatMap((one) => ("existsWith" in one ? [] : `variable "${one.name}"`)),
       ...(part.actions ?? []).map(({ kind }) => `action "${kind}"`),
       ...(part.checkers ?? []).map(({ id }) => `invariant "${id}"`),
     ];

@@ -30,6 +30,8 @@ export type PlatformAgentSpec = AgentSpec & {
   readonly settings: AgentSettings;
   /** Present if the config server is to push changes to the agent. */
   readonly isSubscribed?: true;
+  /** Present if a validation waits for the averaging that follows a task. */
+  readonly validatesAveraged?: true;
 };
 
 /** A model, and where it stands in its training data. */

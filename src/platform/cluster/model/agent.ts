@@ -1,5 +1,5 @@
 /**
- * The platform's agent: the learner of `platform/mabeam/agents`, extended by a control model, a search over three
+ * The platform's agent: the learner of `platform/mabeam/agents`, extended by a control model, a search over its
  * hyperparameters, replicated checkpoints and the Foundation services.
  *
  * It has the learner's module name and a superset of its state, so every checker and view of learners applies to it.
@@ -63,7 +63,7 @@ import { EVENT_BUFFER_CAPACITY, publishAsAgent } from "./publish.ts";
 import { isNewer, newestCheckpoint, replicateFinal } from "./replicas.ts";
 import { MAY_START_AGENT, roleOf } from "./role.ts";
 import { desiredStatus, rosterTopic } from "./roster-server.ts";
-import { finishTrial, retryLater, SEARCH_STEPS, startTrial } from "./search.ts";
+import { finishTrial, firstStepOf, retryLater, startTrial } from "./search.ts";
 import { followSettings, onPushedSettings, refreshSettings, scheduleTask } from "./settings.ts";
 import { finishTask, MODELS, modelsOf, validate } from "./training.ts";
 import { finishVote, onEvaluate, onSessionMessage } from "./votes.ts";
@@ -89,7 +89,7 @@ function* init(ctx: Context, spec: PlatformAgentSpec): Blocking<InitResult<Agent
     ...learner,
     spec,
     learnt,
-    trials: { ...learner.trials, factor: spec.index % SEARCH_STEPS.length },
+    trials: { ...learner.trials, factor: firstStepOf(spec) },
     origin: found === undefined ? null : { incarnation: found.incarnation, tasks: found.tasks },
     pending: null,
     jobs: [],

@@ -1,5 +1,6 @@
 /** The universal variables of the platform: their bounds, who may change them, and how conflicts are resolved. */
 
+import { OPTIMISERS, type Optimiser } from "../../mabeam/learning/index.ts";
 import type { VariableSpec } from "../../mabeam/variables/index.ts";
 
 /** The values that the team starts with and the control keeps. */
@@ -7,6 +8,9 @@ export type Hyperparameters = {
   readonly learningRate: number;
   readonly momentum: number;
   readonly batchSize: number;
+  /** Both are present where they are variables. */
+  readonly optimiser?: Optimiser;
+  readonly hiddenUnits?: number;
 };
 
 export const MAX_LEARNING_RATE = "max_learning_rate";
@@ -16,16 +20,24 @@ export const MOMENTUM_RANGE = { min: 0, max: 0.99 } as const;
 /** A vote trains on 256 examples, which must make at least one batch. */
 export const BATCH_SIZE_RANGE = { min: 4, max: 256 } as const;
 
-export function variableSpecs({
-  learningRate,
-  momentum,
-  batchSize,
-}: Hyperparameters): readonly VariableSpec[] {
+export const HIDDEN_UNITS_RANGE = { min: 4, max: 256 } as const;
+
+function networkSpecs({ optimiser, hiddenUnits }: Hyperparameters): readonly VariableSpec[] {
+  if (optimiser === undefined || hiddenUnits === undefined) return [];
+  return [
+    { name: "optimiser", type: "categorical", choices: OPTIMISERS, initial: optimiser, skippable: true },
+    { name: "hidden_units", type: "integer", ...HIDDEN_UNITS_RANGE, initial: hiddenUnits, skippable: true },
+  ];
+}
+
+export function variableSpecs(initial: Hyperparameters): readonly VariableSpec[] {
+  const { learningRate, momentum, batchSize } = initial;
   const rate = { type: "float", scale: "log", ...LEARNING_RATE_RANGE, skippable: true } as const;
   return [
     { name: "learning_rate", ...rate, initial: learningRate },
     { name: "momentum", type: "float", ...MOMENTUM_RANGE, initial: momentum, skippable: true },
     { name: "batch_size", type: "integer", ...BATCH_SIZE_RANGE, initial: batchSize, skippable: true },
+    ...networkSpecs(initial),
     // Its effect is too slow for a vote to measure, so it is the user's to set.
     {
       name: "weight_decay",

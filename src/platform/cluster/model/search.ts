@@ -15,16 +15,17 @@ import {
   roundTo2Digits,
 } from "../../mabeam/agents/index.ts";
 import { localView, proposeAsync } from "../../mabeam/coordination/index.ts";
-import { type Comparison, verdictOf } from "../../mabeam/learning/index.ts";
+import { type Comparison, type Optimiser, verdictOf } from "../../mabeam/learning/index.ts";
 import {
   changeOf,
   checkValue,
   isUndecidedOrPending,
   type VariablesState,
+  type VariableValue,
   variableOf,
   variablesOf,
 } from "../../mabeam/variables/index.ts";
-import type { AgentState, Candidate, TrialResult } from "./agent-state.ts";
+import type { AgentState, Candidate, PlatformAgentSpec, TrialResult } from "./agent-state.ts";
 import { MAX_LEARNING_RATE } from "./hyperparameters.ts";
 import { queueJob } from "./jobs.ts";
 import { publishAsAgent } from "./publish.ts";
@@ -35,7 +36,12 @@ export function scaleHorizon(momentum: number, factor: number): number {
   return Math.max(0, Math.round(100 * (1 - (1 - momentum) / factor)) / 100);
 }
 
-export const SEARCH_STEPS: readonly (readonly [variable: string, step: (value: number) => number])[] = [
+type SearchStep = readonly [variable: string, step: (value: never) => VariableValue];
+
+/** Agents widen the network up to here. A vote sees the loss, but not what a wider network costs. */
+export const SEARCHED_UNITS_MAX = 64;
+
+const TRAINING_STEPS: readonly (readonly [variable: string, step: (value: number) => number])[] = [
   ["learning_rate", (rate) => roundTo2Digits(rate * 3)],
   ["momentum", (momentum) => scaleHorizon(momentum, 2.5)],
   ["batch_size", (size) => Math.round(size / 2)],
@@ -43,6 +49,24 @@ export const SEARCH_STEPS: readonly (readonly [variable: string, step: (value: n
   ["momentum", (momentum) => scaleHorizon(momentum, 1 / 2.5)],
   ["batch_size", (size) => size * 2],
 ];
+
+const OTHER_OPTIMISER: SearchStep = ["optimiser", (name: Optimiser) => (name === "sgd" ? "adam" : "sgd")];
+const WIDER: SearchStep = [
+  "hidden_units",
+  (units: number) => Math.max(units, Math.min(SEARCHED_UNITS_MAX, 2 * units)),
+];
+
+/** The optimiser decides which other values are good, so it is tried before each other step. */
+const ALL_STEPS = [...TRAINING_STEPS, WIDER].flatMap((step) => [OTHER_OPTIMISER, step]);
+
+function searchStepsOf({ config }: PlatformAgentSpec): readonly SearchStep[] {
+  return config.network === undefined ? TRAINING_STEPS : ALL_STEPS;
+}
+
+/** Agents begin at different places in the list. */
+export function firstStepOf(spec: PlatformAgentSpec): number {
+  return (spec.config.network === undefined ? spec.index : 2 * spec.index) % searchStepsOf(spec).length;
+}
 
 /** A trial that raises the loss by this many millionths of a nat is unstable. */
 const UNSTABLE_SCORE = -500_000;
@@ -58,7 +82,7 @@ export function startTrial(ctx: Context, before: AgentState): AgentState {
   const view = localView(ctx);
   const options = optionsOf(before);
   if (before.isSuspended || options === undefined || !isQuiet(view, before)) return retryLater(ctx, before);
-  const next = candidateOf(view, before.trials.factor);
+  const next = candidateOf(view, before);
   const chosen = next && roleOf(ctx).beforeTrial?.(ctx, before, next);
   const { agent: state, candidate } = chosen ?? { agent: before, candidate: next };
   const proposed = candidate && optionsWith(options, candidate.variable, candidate.value);
@@ -115,12 +139,13 @@ function isQuiet(view: VariablesState, { learnt, jobs }: AgentState): boolean {
   return variablesOf(view).every(({ spec, version }) => learnt.applied[spec.name]?.version === version);
 }
 
-function candidateOf(view: VariablesState, stepIndex: number): Candidate | undefined {
-  const [name = "", step] = SEARCH_STEPS[stepIndex] ?? [];
+function candidateOf(view: VariablesState, { spec, trials }: AgentState): Candidate | undefined {
+  const [name = "", step] = searchStepsOf(spec)[trials.factor] ?? [];
   const variable = variableOf(view, name);
   if (variable === undefined || step === undefined || variable.isFrozen) return undefined;
   const limit = name === "learning_rate" ? variableOf(view, MAX_LEARNING_RATE)?.value : undefined;
-  const value = Math.min(step(Number(variable.value)), Number(limit ?? Number.POSITIVE_INFINITY));
+  const stepped = step(variable.value as never);
+  const value = limit === undefined ? stepped : Math.min(Number(stepped), Number(limit));
   if (value === variable.value || !checkValue(variable.spec, value).ok) return undefined;
   const last = view.proposals.at(-1);
   const rejected = last?.state === "rejected" ? changeOf(last, name) : undefined;
@@ -130,6 +155,7 @@ function candidateOf(view: VariablesState, stepIndex: number): Candidate | undef
 
 function failed(ctx: Context, state: AgentState): AgentState {
   const { factor, failures } = state.trials;
-  const trials = { ...state.trials, factor: (factor + 1) % SEARCH_STEPS.length, failures: failures + 1 };
+  const next = (factor + 1) % searchStepsOf(state.spec).length;
+  const trials = { ...state.trials, factor: next, failures: failures + 1 };
   return postponed(ctx, state, trials);
 }

@@ -10,7 +10,7 @@ import type { Context, Term } from "../../../engine/kernel/index.ts";
 import { record } from "../../foundation/telemetry/index.ts";
 import { endTask, getDataset, optionsOf, takeModel } from "../../mabeam/agents/index.ts";
 import {
-  averageWeights,
+  averageWithPeer,
   emptyPredictions,
   evaluate,
   flopsOfForward,
@@ -72,9 +72,18 @@ export function finishTask(ctx: Context, state: AgentState): AgentState {
   const trained = { ...state, learnt: { ...state.learnt, ...state.pending }, pending: null };
   // Sharing may have to wait, so it follows in `shareTask`.
   const next = endTask<AgentState>(ctx, trained, (_ctx, ended) => ended);
-  if (ctx.now() - next.validatedUs >= validationPauseUs(next.settings, next.spec.teamSize))
-    ctx.send(ctx.self, "validate");
+  if (!next.spec.validatesAveraged) validateIfDue(ctx, next);
   return roleOf(ctx).afterTask?.(ctx, next) ?? next;
+}
+
+function validateIfDue(ctx: Context, { validatedUs, settings, spec }: AgentState): void {
+  if (ctx.now() - validatedUs >= validationPauseUs(settings, spec.teamSize)) ctx.send(ctx.self, "validate");
+}
+
+/** A task's averaging is over, has failed, or will not take place. The model is now the one that the agent goes on with. */
+export function afterAveraging(ctx: Context, state: AgentState): AgentState {
+  if (state.spec.validatesAveraged && !roleOf(ctx).ownsModel) validateIfDue(ctx, state);
+  return state;
 }
 
 /** The request that a peer answers with `modelsOf`. */
@@ -89,7 +98,7 @@ export function mergeModels(state: AgentState, answer: readonly Term[]): AgentSt
   const next = takeModel(state, [answer[1], state.gossip?.round, answer[2]]);
   if (next.learnt === state.learnt) return next;
   const { control } = next.learnt;
-  const model = averageWeights(control.model, answer[3] as Float32Array);
+  const model = averageWithPeer(control.model, answer[3] as Float32Array);
   return { ...next, learnt: { ...next.learnt, control: { ...control, model } } };
 }
 
@@ -109,5 +118,6 @@ export function validate(ctx: Context, state: AgentState): AgentState {
     validatedUs: ctx.now(),
   };
   const report = { accuracy, loss, controlAccuracy, tasks, ...(heldOut.targets && { metric: "r2" }) };
-  return queueJob(ctx, next, 2 * flopsOfForward(learnt.model.shape, rows), { kind: "validation", report });
+  const flops = flopsOfForward(learnt.model.shape, rows) + flopsOfForward(learnt.control.model.shape, rows);
+  return queueJob(ctx, next, flops, { kind: "validation", report });
 }

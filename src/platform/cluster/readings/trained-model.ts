@@ -6,6 +6,7 @@ import {
   layersOf,
   metricOf,
   type ReadTrainedModel,
+  shapeOfWeights,
   type TrainedModel,
 } from "../../mabeam/learning/index.ts";
 import { type LearningTask, shapeFor, taskOf } from "../setup/task.ts";
@@ -14,7 +15,7 @@ import { readAgentStates } from "./team.ts";
 /** The platform's network with these weights, and its score on the validation rows. */
 export function trainedModelOf(task: LearningTask, weights: Float32Array, source: string): TrainedModel {
   const { heldOut, preprocessing } = task;
-  const shape = shapeFor(heldOut);
+  const shape = shapeOfWeights(shapeFor(heldOut), weights);
   const { accuracy, loss } = evaluate(
     { shape, weights, velocity: new Float32Array(weights.length) },
     heldOut,

@@ -76,8 +76,9 @@ import { TEST_MODULES } from "../test-suites/runner.ts";
 import { FEATURE_VARIABLES } from "../tuning/feature-variable.ts";
 import { CLUSTER_EVENTS } from "./events.ts";
 import { MAX_VOTERS, SUPERVISION_SETTINGS } from "./hooks.ts";
-import { type PlatformParameters, typed } from "./parameters.ts";
+import { initialValuesOf, type PlatformParameters, typed } from "./parameters.ts";
 import { type LearningTask, shapeFor, taskModule, withoutData } from "./task.ts";
+import { networkOf, trainingOf, withoutTrainingDefaults } from "./training-parameters.ts";
 
 /** The name under which readers find the validation rows, whatever the task. */
 export const VALIDATION_SET = "validation";
@@ -86,12 +87,9 @@ export const MODEL_NAME = "digits";
 
 /** Further nodes get the log as Raft learners, so that a commit costs no more round trips in a large cluster. */
 const VOTERS_MAX = 5;
-/** In a larger team agents share shards: a vote on a handful of rows would measure only noise. */
-const SHARDS_MAX = 10;
 const SHARD_ROWS_MIN = 24;
 /** Beyond this, a log entry for each vote would be most of what the cluster does. */
 const UNBATCHED_AGENTS_MAX = 20;
-const EXAMPLES_PER_TASK = 96;
 /** Shared by a node's agents, so that a crowded node is no busier than the default one. */
 const NODE_FLOPS_PER_SECOND = 25_000_000;
 
@@ -144,7 +142,10 @@ function rootChildren(
   const [consensus, agentLayer] = agentNodeChildren({
     consensus: { members: nodes.slice(0, voters), learners: nodes.slice(voters), ...RAFT_TIMES },
     variables: {
-      specs: [...variableSpecs(parameters), ...FEATURE_VARIABLES.valuesIn(ctx).map(({ spec }) => spec)],
+      specs: [
+        ...variableSpecs(initialValuesOf(parameters)),
+        ...FEATURE_VARIABLES.valuesIn(ctx).map(({ spec }) => spec),
+      ],
       ...(parameters.protocol !== "majority" && { protocol: parameters.protocol }),
       deadlineTicks: Math.ceil((parameters.deadlineMs * 1_000) / TICK_US),
       isBatching: parameters.nodes * parameters.agentsPerNode > UNBATCHED_AGENTS_MAX,
@@ -183,7 +184,8 @@ function agentChild(
   task: LearningTask,
   { agent, index, home }: Member,
 ): ClusterChild {
-  const { nodes, agentsPerNode, learningRate, momentum, batchSize } = parameters;
+  const { nodes, agentsPerNode, momentum, batchSize } = parameters;
+  const network = networkOf(parameters);
   const teamSize = nodes * agentsPerNode;
   const settings = initialSettings(parameters.taskEveryMs, parameters.trialEveryTasks);
   const shape = shapeFor(task.train);
@@ -197,10 +199,11 @@ function agentChild(
     restart: "permanent",
     index,
     teamSize,
-    examplesPerTask: EXAMPLES_PER_TASK,
-    initial: { learningRate, momentum, batchSize },
+    examplesPerTask: trainingOf(parameters).examplesPerTask,
+    initial: initialValuesOf(parameters),
     settings,
     ...(parameters.configPush === "on" && { isSubscribed: true }),
+    ...(trainingOf(parameters).validateAveraged === "on" && { validatesAveraged: true }),
     config: {
       dataset: `${task.name}/${index % shardCount(parameters, task)}`,
       heldOut: `${task.name}_held_out`,
@@ -208,6 +211,7 @@ function agentChild(
       modelName: MODEL_NAME,
       momentum,
       batchSize,
+      ...(network && { network }),
       // The agent derives the steps of each task from its budget, and schedules its validations itself.
       stepsPerTask: 0,
       evaluateEveryTasks: Number.MAX_SAFE_INTEGER,
@@ -221,8 +225,9 @@ function agentChild(
   return { id: agent, start, shutdown, home, intensity: 6, period: 10 };
 }
 
-function shardCount({ nodes, agentsPerNode }: PlatformParameters, { train }: LearningTask): number {
-  return Math.min(SHARDS_MAX, nodes * agentsPerNode, Math.ceil(train.rows / SHARD_ROWS_MIN));
+function shardCount(parameters: PlatformParameters, { train }: LearningTask): number {
+  const agents = parameters.nodes * parameters.agentsPerNode;
+  return Math.min(trainingOf(parameters).trainingShards, agents, Math.ceil(train.rows / SHARD_ROWS_MIN));
 }
 
 export function clusterCode(
@@ -283,5 +288,5 @@ export function clusterCode(
 export function clusterBoot(_node: number, given: Parameters): Mfa {
   // Boot arguments are hashed, and a run must not depend on how its features are listed.
   const { [WITH_PARAMETER]: _features, ...parameters } = given;
-  return ["root", "start", [PLATFORM_ROOT, withoutData(parameters) as Term]];
+  return ["root", "start", [PLATFORM_ROOT, withoutTrainingDefaults(withoutData(parameters)) as Term]];
 }

@@ -13,6 +13,7 @@ import { TASK_INTERVAL_MS, TRIAL_EVERY_TASKS } from "../model/settings.ts";
 import { PROTOCOL_PARAMETERS } from "../protocols/parameters.ts";
 import { STAGE_PARAMETERS } from "../stages/parameters.ts";
 import { DATA_PARAMETERS } from "./task.ts";
+import { networkOf, TRAINING_PARAMETERS } from "./training-parameters.ts";
 
 export const DEFAULT_NODES = 5;
 
@@ -46,13 +47,14 @@ export const PARAMETERS: readonly ParameterSpec[] = [
   },
   { name: "gossipBarrier", title: "A node's agents gossip together", initial: "off", choices: ["off", "on"] },
   { name: "configPush", title: "Push settings to agents", initial: "off", choices: ["off", "on"] },
+  ...TRAINING_PARAMETERS,
   ...PROTOCOL_PARAMETERS,
   ...STAGE_PARAMETERS,
   ...DATA_PARAMETERS,
   { name: WITH_PARAMETER, title: "Features", initial: "", isSet: true },
 ];
 
-export interface PlatformParameters extends Hyperparameters {
+export interface PlatformParameters extends Omit<Hyperparameters, "optimiser" | "hiddenUnits"> {
   readonly nodes: number;
   readonly agentsPerNode: number;
   readonly taskEveryMs: number;
@@ -62,6 +64,11 @@ export interface PlatformParameters extends Hyperparameters {
   readonly thoroughTests: "off" | "on";
   readonly configPush: "off" | "on";
   readonly protocol: ProtocolName;
+}
+
+export function initialValuesOf(parameters: PlatformParameters): Hyperparameters {
+  const { learningRate, momentum, batchSize } = parameters;
+  return { learningRate, momentum, batchSize, ...networkOf(parameters) };
 }
 
 /** `resolveParameters` has checked them against `PARAMETERS`. */

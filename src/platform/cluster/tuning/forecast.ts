@@ -44,6 +44,7 @@ const NETWORK_STEPS: Readonly<Record<string, (value: number) => readonly number[
   learning_rate: (rate) => [3, 2, 1 / 2, 1 / 5].map((factor) => roundTo2Digits(rate * factor)),
   momentum: (momentum) => [2.5, 1 / 2.5].map((factor) => scaleHorizon(momentum, factor)),
   batch_size: (size) => [1 / 2, 2, 4].map((factor) => Math.round(size * factor)),
+  hidden_units: (units) => [2 * units],
 };
 
 function candidatesOf({ spec, value }: Variable): readonly VariableValue[] {

@@ -9,7 +9,7 @@
 
 import type { Context, Pid, RemoteName, Term } from "../../../engine/kernel/index.ts";
 import { localView } from "../coordination/index.ts";
-import { areWeightsOf, averageWeights } from "../learning/index.ts";
+import { areWeightsOf, averageWithPeer, shapeOfWeights } from "../learning/index.ts";
 import { agentsUp, type VariablesState } from "../variables/index.ts";
 import type { LearnerState } from "./learner-state.ts";
 import { isEnrolled } from "./presence.ts";
@@ -44,8 +44,9 @@ export function answerPeer(ctx: Context, state: LearnerState, asker: Pid, round:
 export function takeModel<S extends LearnerState>(state: S, [peer, round, weights]: readonly Term[]): S {
   const { gossip, learnt, training } = state;
   if (gossip === null || gossip.peer !== peer || gossip.round !== round || training !== null) return state;
-  const isFit = weights instanceof Float32Array && areWeightsOf(learnt.model.shape, weights);
+  const isFit =
+    weights instanceof Float32Array && areWeightsOf(shapeOfWeights(learnt.model.shape, weights), weights);
   if (!isFit) return { ...state, gossip: null };
-  const model = averageWeights(learnt.model, weights);
+  const model = averageWithPeer(learnt.model, weights);
   return { ...state, gossip: null, learnt: { ...learnt, model } };
 }

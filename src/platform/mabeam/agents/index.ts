@@ -11,7 +11,7 @@ export { AGENT_EVENTS } from "./events.ts";
 export { askForTurn, endTurn, FALLBACK_TURNS } from "./experiment-turn.ts";
 export { choosePeer, takeModel } from "./gossip.ts";
 export { applyVersions, enter, joinCluster, LEARNER } from "./learner.ts";
-export type { LearnerConfig } from "./learner-config.ts";
+export type { LearnerConfig, NetworkSettings } from "./learner-config.ts";
 export { LEARNER_PACE } from "./learner-config.ts";
 export type { LearnerState } from "./learner-state.ts";
 export { initialModelOf, newLearnt, optionsOf, optionsWith, VOTES_KEPT } from "./learner-state.ts";

@@ -1,7 +1,9 @@
 /** How a learning agent works: its data, its model, its pace. Plain data, part of the agent's specification. */
 
-import type { ModelShape } from "../learning/index.ts";
+import type { ModelShape, Optimiser } from "../learning/index.ts";
 import type { Plain } from "./plain.ts";
+
+export type NetworkSettings = { readonly optimiser: Optimiser; readonly hiddenUnits: number };
 
 export type LearnerConfig = {
   /** Names of resources: the agent's own training rows, and rows nobody trains on. */
@@ -13,6 +15,8 @@ export type LearnerConfig = {
   /** Used as long as no variable of that name has been agreed on. */
   readonly momentum: number;
   readonly batchSize: number;
+  /** Present where `optimiser` and `hidden_units` are variables of the training: their initial values. */
+  readonly network?: NetworkSettings;
   /** One task: this many training steps. */
   readonly stepsPerTask: number;
   readonly taskEveryUs: number;

@@ -5,6 +5,7 @@ import type { Context, Term } from "../../../engine/kernel/index.ts";
 import type { AgentVote, AppliedValue } from "../coordination/index.ts";
 import {
   initModel,
+  OPTIMISERS,
   type PackedModel,
   packModel,
   type StepOptions,
@@ -91,6 +92,8 @@ const OPTION_OF = {
   learning_rate: "learningRate",
   momentum: "momentum",
   batch_size: "batchSize",
+  optimiser: "optimiser",
+  hidden_units: "hiddenUnits",
 } as const satisfies Readonly<Record<string, keyof StepOptions>>;
 
 /** The options the agent trains with, as far as agreed; undefined before there is a learning rate. */
@@ -98,8 +101,12 @@ export function optionsOf(state: LearnerState): StepOptions | undefined {
   const { applied } = state.learnt;
   const learningRate = applied["learning_rate"]?.value;
   if (typeof learningRate !== "number") return undefined;
-  const { momentum, batchSize } = state.spec.config;
+  const { momentum, batchSize, network } = state.spec.config;
   return {
+    ...(network && {
+      optimiser: OPTIMISERS.find((one) => one === applied["optimiser"]?.value) ?? network.optimiser,
+      hiddenUnits: numberOr(applied["hidden_units"], network.hiddenUnits),
+    }),
     learningRate,
     weightDecay: numberOr(applied["weight_decay"], 0),
     momentum: numberOr(applied["momentum"], momentum),
@@ -109,8 +116,11 @@ export function optionsOf(state: LearnerState): StepOptions | undefined {
 
 /** The options with one variable at another value; undefined when the variable is none of the training's. */
 export function optionsWith(options: StepOptions, variable: string, value: Term): StepOptions | undefined {
-  if (!Object.hasOwn(OPTION_OF, variable) || typeof value !== "number") return undefined;
-  return { ...options, [OPTION_OF[variable as keyof typeof OPTION_OF]]: value };
+  if (!Object.hasOwn(OPTION_OF, variable)) return undefined;
+  const option = OPTION_OF[variable as keyof typeof OPTION_OF];
+  return value !== undefined && typeof value === typeof options[option]
+    ? { ...options, [option]: value }
+    : undefined;
 }
 
 function numberOr(applied: AppliedValue | undefined, otherwise: number): number {

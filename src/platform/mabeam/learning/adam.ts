@@ -11,7 +11,7 @@ export const OPTIMISERS = ["sgd", "adam"] as const;
 
 export type Optimiser = (typeof OPTIMISERS)[number];
 
-const STEP_SIZE_PER_LEARNING_RATE = 0.1;
+const STEP_SIZE_PER_LEARNING_RATE = 0.05;
 
 /** Lower than the usual 0.999, because an agent takes only hundreds of steps. */
 export const ADAM_BETA_2 = 0.99;

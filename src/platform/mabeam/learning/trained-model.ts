@@ -9,6 +9,7 @@ import type { FrameTask } from "./frame.ts";
 import type { DenseLayer, Layer } from "./layers.ts";
 import { layoutOf, type ModelShape } from "./model.ts";
 import type { Preprocessing } from "./preprocessing.ts";
+import { shapeOfWeights } from "./width.ts";
 
 declare module "../../../engine/world/scenario.ts" {
   interface Scenario {
@@ -44,9 +45,9 @@ export interface TrainedModel extends Predictor {
   readonly metrics: Readonly<Record<string, number>>;
 }
 
-/** The layers share the memory of `weights`. */
+/** The layers share the memory of `weights`, whose length gives the width. */
 export function layersOf(shape: ModelShape, weights: Float32Array | Float64Array): readonly DenseLayer[] {
-  const { hiddenBias, output, outputBias } = layoutOf(shape);
+  const { hiddenBias, output, outputBias } = layoutOf(shapeOfWeights(shape, weights));
   return [
     {
       kind: "dense",

@@ -115,7 +115,11 @@ export function trainCopy(
     if (!Number.isFinite(loss) || !isBounded)
       return { work, adamSteps, outcome: { diverged: true, step, flops: flopsAfter(step + 1) } };
   }
-  return { work, adamSteps, outcome: { diverged: false, lossMean: lossSum / steps, flops: flopsAfter(steps) } };
+  return {
+    work,
+    adamSteps,
+    outcome: { diverged: false, lossMean: lossSum / steps, flops: flopsAfter(steps) },
+  };
 }
 
 /** A copy of the model in the workspace, in the precision of `model`. */

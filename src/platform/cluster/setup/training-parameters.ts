@@ -1,0 +1,55 @@
+/** The parameters that choose the network, its optimiser, and how agents train and validate it. */
+
+import type { ParameterSpec, Parameters } from "../../../engine/world/scenario.ts";
+import type { NetworkSettings } from "../../mabeam/agents/index.ts";
+import { DIGITS_SHAPE, OPTIMISERS } from "../../mabeam/learning/index.ts";
+import { HIDDEN_UNITS_RANGE } from "../model/hyperparameters.ts";
+
+const DEFAULTS = {
+  networkVariables: "off" as "off" | "on",
+  initialOptimiser: "sgd" as NetworkSettings["optimiser"],
+  initialHiddenUnits: DIGITS_SHAPE.hidden,
+  /** In a larger team agents share shards: a vote on a handful of rows would measure only noise. */
+  trainingShards: 10,
+  examplesPerTask: 96,
+  validateAveraged: "off" as "off" | "on",
+};
+
+type Training = Readonly<typeof DEFAULTS>;
+
+const SPECS = [
+  { name: "networkVariables", title: "Optimiser and width are variables", choices: ["off", "on"] },
+  { name: "initialOptimiser", title: "Initial optimiser", choices: OPTIMISERS },
+  { name: "initialHiddenUnits", title: "Initial hidden units", ...HIDDEN_UNITS_RANGE, isWhole: true },
+  { name: "trainingShards", title: "Shards (1: every agent has all rows)", min: 1, max: 10, isWhole: true },
+  { name: "examplesPerTask", title: "Examples per task", min: 16, max: 1_024, isWhole: true },
+  { name: "validateAveraged", title: "Validate after averaging with a peer", choices: ["off", "on"] },
+] as const;
+
+export const TRAINING_PARAMETERS: readonly ParameterSpec[] = SPECS.map((spec) => ({
+  ...spec,
+  initial: DEFAULTS[spec.name],
+  group: "Network and training",
+}));
+
+/** Also of boot arguments, which lack the defaults. */
+export function trainingOf(parameters: object): Training {
+  return { ...DEFAULTS, ...parameters };
+}
+
+/** The initial optimiser and width, if they are variables. Choosing another initial value makes them so. */
+export function networkOf(parameters: object): NetworkSettings | undefined {
+  const {
+    networkVariables,
+    initialOptimiser: optimiser,
+    initialHiddenUnits: hiddenUnits,
+  } = trainingOf(parameters);
+  const isDefault = optimiser === DEFAULTS.initialOptimiser && hiddenUnits === DEFAULTS.initialHiddenUnits;
+  return networkVariables === "off" && isDefault ? undefined : { optimiser, hiddenUnits };
+}
+
+/** Boot arguments are hashed, so these parameters enter them only with another value than the default. */
+export function withoutTrainingDefaults(parameters: Parameters): Parameters {
+  const defaults: Parameters = DEFAULTS;
+  return Object.fromEntries(Object.entries(parameters).filter(([name, value]) => defaults[name] !== value));
+}
