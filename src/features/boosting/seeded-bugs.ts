@@ -11,7 +11,12 @@ const SAME_MODEL = {
 };
 
 export const SEEDED_BUGS: readonly SeededBug[] = [
-  { id: COUNTS_SHARD_TWICE, description: "A repeated answer of a shard is added again.", ...SAME_MODEL },
+  {
+    id: COUNTS_SHARD_TWICE,
+    description: "A repeated answer of a shard is added again.",
+    ...SAME_MODEL,
+    plan: ["at 1 s: disturb n1-n2, copies 50%", "at 1 s: disturb n2-n3, copies 50%"],
+  },
   {
     id: SKIPS_LOST_SHARD,
     description: "At a takeover, the open level is split without the lost shard.",
