@@ -22,7 +22,7 @@ import { votedIn } from "./model/variables.ts";
 
 export type { Phase };
 
-export type TrialReading = Omit<Trial, "move" | "opened">;
+type TrialReading = Omit<Trial, "move" | "opened">;
 
 export interface ShardReading {
   /** From 0; users count from 1. */
@@ -36,7 +36,7 @@ export interface ShardReading {
   readonly hasAnswered: boolean;
 }
 
-export interface GrowingReading {
+interface GrowingReading {
   /** From 1. */
   readonly round: number;
   /** `histograms` of the open level, then the `loss` of the finished trees, then their `commit`. */
@@ -47,7 +47,7 @@ export interface GrowingReading {
   readonly trees: readonly Tree[];
 }
 
-export interface ModelReading {
+interface ModelReading {
   readonly model: BoostedModel;
   readonly fingerprint: string;
 }
@@ -146,7 +146,7 @@ function modelReadingOf(fit: Fit): ModelReading {
   return { model, fingerprint: fingerprintOf(model) };
 }
 
-export function growingIn({ agreed, open, outcome }: CoordinatorState): GrowingReading | null {
+function growingIn({ agreed, open, outcome }: CoordinatorState): GrowingReading | null {
   const fit = agreed && openFit(agreed);
   if (fit === null) return null;
   const [round, level] = [roundsOf(fit) + 1, fit.hyperparameters.depth];
@@ -187,7 +187,7 @@ function shardsOf(
 }
 
 /** The field names are a public format. */
-export interface TrainingSummary
+interface TrainingSummary
   extends Pick<
     BoostingReading,
     "phase" | "hyperparameters" | "trials" | "takeovers" | "coordinator" | "isStalled"

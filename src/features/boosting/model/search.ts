@@ -22,7 +22,7 @@ export type Trial = {
 
 export type Candidate = Pick<Trial, "values" | "move">;
 
-export interface Limits {
+interface Limits {
   readonly trials: number;
   readonly rounds: number;
   /** Whether a trial sees less than half of the training rows. */

@@ -11,7 +11,7 @@ import type { AgentRecord } from "../../../platform/mabeam/variables/index.ts";
 export type Holders = readonly (string | null)[];
 
 /** What the coordinator has seen of an agent. */
-export type Standing = {
+type Standing = {
   readonly incarnation: number;
   /** Crashes, refusals and missed deadlines since its last answer. */
   readonly failures: number;

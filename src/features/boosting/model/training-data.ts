@@ -20,7 +20,7 @@ import { rowsBetween } from "./task.ts";
 export type FitSpec = { readonly hyperparameters: Hyperparameters; readonly isRefit: boolean };
 
 /** `learn` has the training and validation rows, `sample` the training rows of the loss curve, and `test` the test rows. */
-export type Purpose = "learn" | "sample" | "test";
+type Purpose = "learn" | "sample" | "test";
 
 export type ShardId = { readonly shard: number; readonly shards: number };
 
