@@ -184,6 +184,11 @@ export function errorResponse(status: number, error: string): Response {
   return { status, body: JSON.stringify({ error }), result: error };
 }
 
+/** A prediction of exactly 0 must not come out as the rounding error of its standardisation. */
+function unscaled(value: number, mean: number, deviation: number): number {
+  return value === -mean / deviation ? 0 : mean + value * deviation;
+}
+
 export function inferenceResponse(
   { name, heldOut: { target, classCount } }: LearningTask,
   { version, outputs: rows, classScores }: Inference,
@@ -199,7 +204,7 @@ export function inferenceResponse(
             name: "value",
             shape,
             datatype: "FP64",
-            data: rows.map(([value = 0]) => rounded(target.mean + value * target.deviation)),
+            data: rows.map(([value = 0]) => rounded(unscaled(value, target.mean, target.deviation))),
           },
         ]
       : [
