@@ -35,7 +35,7 @@ SIGNS = "".join(one for one in map(chr, range(0x10000)) if unicodedata.category(
 CURRENCY = rf"(?:[A-Z]{{0,2}}[{SIGNS}]|USD|EUR|GBP|CHF|JPY|CNY|INR|CAD|AUD|BRL|SEK|NOK|DKK|PLN|Rs\.?)"
 QUANTITY = re.compile(
     rf"([+\-−]?){CURRENCY}?\s?([+\-−]?[.,]?\d(?:[\d.,'’\s]*\d)?)\s?"
-    rf"((?:(?:{LETTER}|[°℃℉%‰/\x22])(?:{LETTER}|[°²³/.\s]){{0,15}}?[23]?)?)\s?{CURRENCY}?"
+    rf"((?:(?:{LETTER}|[°℃℉%‰/\x22])(?:{LETTER}|[°²³^/.\s]){{0,15}}?[23]?)?)\s?{CURRENCY}?"
 )
 UNITS = [
     {name: float(size) for name, size in (entry.split("=") for entry in group.split())}
@@ -59,7 +59,7 @@ def split_quantity(text, unit):
     found = len(text) <= LENGTH_MAX and QUANTITY.fullmatch(text)
     if not found:
         return None
-    suffix = re.sub(r"[\s.]", "", unicodedata.normalize("NFKC", found[3]).lower())
+    suffix = re.sub(r"[\s.^]", "", unicodedata.normalize("NFKC", found[3]).lower())
     suffix = re.sub(rf"(?<={LETTER}{{3}})s$", "", suffix)
     if suffix in (unit, ""):
         return found[1] + found[2], 1

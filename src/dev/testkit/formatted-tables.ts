@@ -20,10 +20,11 @@ const MONTH_NAMES = "Jan février März Apr mayo June Jul août Sept Oktober Nov
 /** X is the number. */
 const UNIT_FORMATS = [
   ["€XM", "€XK", "€X", "-$X bn", "X million USD"],
-  ["X m2", "X m²", "X sq. ft", "X acres"],
+  ["X m2", "X m²", "X sq. ft", "X ft^2", "X acres"],
   ["Xkg", "X g", "X lbs", "X"],
   ["X min", "X hours", "X s"],
   ["X °C"],
+  ["Xst", "Xnd", "Xth"],
   ["X GB", "X MiB"],
 ];
 
