@@ -47,6 +47,7 @@ UNITS = [
         "ml=1e-3 cl=1e-2 l=1 m3=1e3",
         "ms=1e-3 s=1 sec=1 second=1 min=60 minute=60 h=3600 hr=3600 hrs=3600 hour=3600 d=86400 day=86400 week=604800 month=2629800 yr=31557600 yrs=31557600 year=31557600",
         "b=1 byte=1 kb=1e3 mb=1e6 gb=1e9 tb=1e12 kib=1024 mib=1048576 gib=1073741824",
+        "st=1 nd=1 rd=1 th=1",
         "w=1 kw=1e3",
         "wh=1 kwh=1e3 mwh=1e6",
         "hz=1 khz=1e3 mhz=1e6 ghz=1e9",

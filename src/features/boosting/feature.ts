@@ -2,7 +2,12 @@
 
 import { mistake } from "../../engine/base/index.ts";
 import { namedServer } from "../../engine/otp/index.ts";
-import type { ClusterExtension, PlatformFeature, PlatformSetup } from "../../platform/cluster/index.ts";
+import {
+  type ClusterExtension,
+  MODEL_SOURCES,
+  type PlatformFeature,
+  type PlatformSetup,
+} from "../../platform/cluster/index.ts";
 import { CONSENSUS } from "../../platform/foundation/consensus/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { liveness } from "./checkers/liveness.ts";
@@ -20,6 +25,7 @@ import { variablesWith } from "./model/variables.ts";
 import { trainingResult } from "./model-file/of-run.ts";
 import { summarizeTraining } from "./readings.ts";
 import { en } from "./text/en.ts";
+import { boostedTreesSource, readFinalModel } from "./trained-model.ts";
 
 function dataFor({ parameters, resources }: PlatformSetup): TrainingData {
   const task = readTask(parameters, resources);
@@ -48,7 +54,10 @@ export const FEATURE: PlatformFeature = {
     patience: 0,
     levelMs: 60,
   },
+  defaults: { preprocessing: "extended" },
   check(parameters, resources) {
+    if (parameters["data"] && parameters["preprocessing"] !== "extended")
+      return "gradient boosting needs preprocessing=extended, so that the platform has the same columns and leaves the test rows alone";
     const task = readTask(parameters, resources);
     return task.ok ? undefined : task.error;
   },
@@ -57,10 +66,12 @@ export const FEATURE: PlatformFeature = {
     const data = dataFor(setup);
     return variablesWith(initialValues(data.parameters), (values, agent) => votingLoss(data, values, agent));
   },
+  hooks: (setup) => [MODEL_SOURCES.add(boostedTreesSource(setup.task, dataFor(setup).task))],
   cluster,
   checkers: [matchesOneLearner, liveness],
   actions: ACTIONS,
   messages: en,
+  trainedModel: readFinalModel,
   summarize: (nodes) => {
     const training = summarizeTraining(nodes);
     return { boosting: training && { ...training, ...trainingResult(nodes) } };

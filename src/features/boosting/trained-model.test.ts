@@ -16,7 +16,16 @@ import { modelFileOf } from "./model-file/of-run.ts";
 import { predictCsv } from "./model-file/predict-csv.ts";
 import { readBoosting, readPhase } from "./readings.ts";
 
-const QUICK = { nodes: 1, agentsPerNode: 1, tuningTrials: 0, levelMs: 0, patience: 0, boostingRounds: 12, treeDepth: 4, minLeafRows: 3 };
+const QUICK = {
+  nodes: 1,
+  agentsPerNode: 1,
+  tuningTrials: 0,
+  levelMs: 0,
+  patience: 0,
+  boostingRounds: 12,
+  treeDepth: 4,
+  minLeafRows: 3,
+};
 const HEADER = ["size", "city", "floor", "code"];
 
 /** `code` has more categories than one column of a frame lists. */
@@ -33,9 +42,12 @@ function rowsOf(count: number, codes: number): string[][] {
 }
 
 function csvOf(rows, targetOf): string {
-  const valueOf = ([size, city, floor, code]: string[]) =>
-    40 * Number(size || 7) + 90 * ((city.charCodeAt(4) || 1) % 3) - 70 * (Number(floor) % 2) + 60 * (Number(code.slice(1, -1)) % 2);
-  return Papa.unparse([[...HEADER, "y"], ...rows.map((row) => [...row, targetOf(valueOf(row))])]);
+  const signalOf = ([size, city, floor, code]: string[]) =>
+    40 * Number(size || 7) +
+    90 * ((city.charCodeAt(4) || 1) % 3) -
+    70 * (Number(floor) % 2) +
+    60 * (Number(code.slice(1, -1)) % 2);
+  return Papa.unparse([[...HEADER, "y"], ...rows.map((row) => [...row, targetOf(signalOf(row))])]);
 }
 
 const TARGETS = {
@@ -64,16 +76,23 @@ function predicted(file, header, rows): Record<string, string>[] {
 /** Each threshold of `size` and its neighbours, and cells in other spellings or that training never saw. */
 function hardRows({ model, schema }, rows): string[][] {
   const size = schema.columns.findIndex(({ name }) => name === "size");
-  const thresholds = (model.trees ?? []).flatMap((tree) => tree.threshold.filter((_, node) => tree.column[node] === size));
+  const thresholds = (model.trees ?? []).flatMap((tree) =>
+    tree.threshold.filter((_, node) => tree.column[node] === size),
+  );
   const sizes = [...new Set<number>(thresholds)].flatMap((one) => [one, one * (1 + 1e-9), one * (1 + 2e-7)]);
   return [
     ...[...sizes, -1e60, 1e60].map((one, i) => rows[i].with(0, one.toPrecision(17))),
-    ...rows.slice(0, 40).map(([own, city, floor, code]) => [own, `  ${city.toUpperCase()} `, floor, ` ${code.toUpperCase()}`]),
+    ...rows
+      .slice(0, 40)
+      .map(([own, city, floor, code]) => [own, `  ${city.toUpperCase()} `, floor, ` ${code.toUpperCase()}`]),
     ...rows.slice(0, 40).map(([own], i) => [own, "Atlantis", "99", ["new", "n/a"][i % 2]]),
   ];
 }
 
-const CASES = Object.keys(TARGETS).flatMap((target) => [["boosted-trees", target], ["linear", target]]);
+const CASES = Object.keys(TARGETS).flatMap((target) => [
+  ["boosted-trees", target],
+  ["linear", target],
+]);
 
 test.each(CASES)("ONNX predicts as `predict` does with %s for %s", async (kind, target) => {
   const isLinear = kind === "linear";
@@ -90,7 +109,10 @@ test.each(CASES)("ONNX predicts as `predict` does with %s for %s", async (kind, 
     const isText = name === "city" || name === "code";
     return [name, isText ? new Tensor("string", cells) : new Tensor("float64", cells.map(Number.parseFloat))];
   });
-  const { label, probabilities, value } = await runOnnx(exportOf(run, "onnx").value.bytes, Object.fromEntries(feeds));
+  const { label, probabilities, value } = await runOnnx(
+    exportOf(run, "onnx").value.bytes,
+    Object.fromEntries(feeds),
+  );
   const expected = predicted(file, HEADER, asked);
   const { classes } = file.output;
   if (classes) expect(label).toEqual(expected.map(({ prediction }) => prediction));
@@ -119,7 +141,11 @@ test("a table's typed row gets the trees' answer, and a bad copy of them is roll
     giveInput(run.world, { target: "network", kind: "infer", request });
     return advance(run, 0.2).serving.responses.at(-1).body;
   };
-  const asked = [["2024-08-03", "2.5 m2", "old atown"], ["5 Aug 2024", null, "Atlantis"], [20240806, 1.5, null]];
+  const asked = [
+    ["2024-08-03", "2.5 m2", "old atown"],
+    ["5 Aug 2024", null, "Atlantis"],
+    [20240806, 1.5, null],
+  ];
   const expected = predicted(modelFileOf(run.world.nodes).value, header, asked);
   const answers = asked.map(ask);
   for (const [i, { outputs }] of answers.entries())
@@ -131,7 +157,14 @@ test("a table's typed row gets the trees' answer, and a bad copy of them is roll
 });
 
 test("the trees of the digits are served and exported", async () => {
-  const given = { ...QUICK, with: "serving", boostingRounds: 2, treeDepth: 3, refit: false, canaryRequests: 10 };
+  const given = {
+    ...QUICK,
+    with: "serving",
+    boostingRounds: 2,
+    treeDepth: 3,
+    refit: false,
+    canaryRequests: 10,
+  };
   const run = finished(openRun("boosting", 1, optionsFor("boosting", 1, given)));
   expect(advance(run, 3).serving.source).toMatch(/^boosting \(20 trees/);
   const { heldOut } = taskOf(run.world.nodes[0]);
@@ -149,5 +182,7 @@ test("the trees of the digits are served and exported", async () => {
 });
 
 test("with basic preprocessing the platform would have other rows and columns than the trees, so it is refused", () => {
-  expect(() => openOnTable("boosting", { target: "species", preprocessing: "basic" })).toThrow("preprocessing=extended");
+  expect(() => openOnTable("boosting", { target: "species", preprocessing: "basic" })).toThrow(
+    "preprocessing=extended",
+  );
 });

@@ -1,14 +1,24 @@
 /** The run's model for the ONNX and MLflow exports, and its trees for serving. */
 
 import { ok } from "../../engine/base/index.ts";
-import { type LearningTask, type ModelOffer, type ModelSource, taskOf } from "../../platform/cluster/index.ts";
-import { type BoostedModel, boostedLayerOf, bestRounds, type Tree } from "../../platform/mabeam/boosting/index.ts";
+import {
+  type LearningTask,
+  type ModelOffer,
+  type ModelSource,
+  taskOf,
+} from "../../platform/cluster/index.ts";
+import {
+  type BoostedModel,
+  bestRounds,
+  boostedLayerOf,
+  type Tree,
+} from "../../platform/mabeam/boosting/index.ts";
 import {
   type FrameTask,
+  frameOfDataset,
   type Layer,
   type Predictor,
   type ReadTrainedModel,
-  frameOfDataset,
 } from "../../platform/mabeam/learning/index.ts";
 import { type LinearModel, scoreOf } from "../../platform/mabeam/scoring/index.ts";
 import { manifest } from "./manifest.ts";
@@ -33,7 +43,8 @@ function layersOf({ model, output }: StoredPredictor): readonly Layer[] {
 
 function additiveLayerOf({ link, intercepts, terms }: LinearModel): Layer {
   // The sum of a logistic model is the logit of the second class.
-  const placed = (weights: readonly number[]): readonly number[] => (link === "logistic" ? [0, ...weights] : weights);
+  const placed = (weights: readonly number[]): readonly number[] =>
+    link === "logistic" ? [0, ...weights] : weights;
   return {
     kind: "additive",
     biases: placed(intercepts),
@@ -74,7 +85,10 @@ export const readFinalModel: ReadTrainedModel = (nodes) => {
  * Offers the fit after 1, 2, 4 … rounds and at its end. The refit is not offered: it has learnt the validation rows, so no canary
  * could judge it.
  */
-export function boostedTreesSource(task: LearningTask, { frame, train }: FrameTask): ModelSource<Agreed, BoostedModel> {
+export function boostedTreesSource(
+  task: LearningTask,
+  { frame, train }: FrameTask,
+): ModelSource<Agreed, BoostedModel> {
   // Both results are pure, so remembering them changes no run. A tree belongs to one model that ends with it.
   const offers = new WeakMap<Tree, ModelOffer<BoostedModel>>();
   const loaded = new WeakMap<BoostedModel, Predictor>();
@@ -100,7 +114,8 @@ export function boostedTreesSource(task: LearningTask, { frame, train }: FrameTa
     },
     load(model) {
       const predictor =
-        loaded.get(model) ?? predictorOf(task, [...layersOf(treePredictor(frame, train, model)), ...standardising(task)]);
+        loaded.get(model) ??
+        predictorOf(task, [...layersOf(treePredictor(frame, train, model)), ...standardising(task)]);
       loaded.set(model, predictor);
       return predictor;
     },
@@ -115,8 +130,14 @@ function standardising({ heldOut: { target } }: LearningTask): readonly Layer[] 
 }
 
 /** On the platform's validation rows and with R² at least 0, as other sources score their models. */
-function validationScoreOf({ heldOut, frameTask, heldOutFrameRows }: LearningTask, predictor: StoredPredictor): number {
+function validationScoreOf(
+  { heldOut, frameTask, heldOutFrameRows }: LearningTask,
+  predictor: StoredPredictor,
+): number {
   const rows = heldOutFrameRows?.subarray(0, heldOut.rows) ?? Uint32Array.from(heldOut.labels.keys());
   const frame = frameTask?.frame ?? frameOfDataset(heldOut);
-  return Math.max(0, scoreOf(frame, rows, (row, out) => predictBatch(predictor, row, 1, out)));
+  return Math.max(
+    0,
+    scoreOf(frame, rows, (row, out) => predictBatch(predictor, row, 1, out)),
+  );
 }

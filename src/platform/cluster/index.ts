@@ -25,7 +25,7 @@ export type {
   PlatformFeature,
   PlatformSetup,
 } from "./features/feature.ts";
-export { MODEL_SOURCES, type ModelSource } from "./features/model-source.ts";
+export { MODEL_SOURCES, type ModelOffer, type ModelSource } from "./features/model-source.ts";
 export { featureMeasure, featureSample } from "./features/readers.ts";
 export { type FeatureSummary, featureIdsIn, WITH_PARAMETER, whyInConflict } from "./features/summary.ts";
 export {

@@ -129,7 +129,7 @@ function predictOf(predictor: Predictor): Predict {
   return (row, out) => predictBatch(predictor, row, 1, out);
 }
 
-function treePredictor(frame: Frame, rows: Uint32Array, model: BoostedModel): Predictor {
+export function treePredictor(frame: Frame, rows: Uint32Array, model: BoostedModel): Predictor {
   return { model: { kind: "boosted-trees", ...model }, output: outputOf(frame, rows) };
 }
 

@@ -10,8 +10,7 @@ import { manifest } from "../manifest.ts";
 const preset = platformPreset({
   summary: summaryIn(manifest, "boosting"),
   features: [FEATURE],
-  // With extended preprocessing the platform and the trees share one reading of the table.
-  defaults: { nodes: 3, learningRate: 0.1, trialEveryTasks: 0, preprocessing: "extended", levelMs: 0 },
+  defaults: { nodes: 3, learningRate: 0.1, trialEveryTasks: 0, levelMs: 0 },
   // The agents' neural network goes on learning, but is not the topic.
   defaultsAlone: { taskEveryMs: 5_000 },
   campaignParameters: { trialEveryTasks: 0 },
