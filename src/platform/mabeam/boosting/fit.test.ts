@@ -15,7 +15,7 @@ import { binEdges } from "./bin-edges.ts";
 import { fitBoosting } from "./fit.ts";
 import { DEFAULT_HYPERPARAMETERS } from "./hyperparameters.ts";
 import { meanLoss } from "./loss.ts";
-import { type BoostedModel, importanceOf } from "./model.ts";
+import type { BoostedModel } from "./model.ts";
 import { outputsOf, predictBoostedRows } from "./predict.ts";
 import { ShardWorkspace } from "./shard.ts";
 import { prepareTraining } from "./training.ts";
@@ -74,13 +74,6 @@ describe("a fit", () => {
     });
     expect(none).toBeCloseTo(0.2, 1);
     expect(balanced).toBeCloseTo((40 * 49) / (40 * 49 + 160), 1);
-  });
-
-  it("gives importance to the columns that matter", () => {
-    const model = fitBoosting(mixedFrame(5, 700, 0), TRAIN, NO_ROWS, unsampled({ rounds: 20, depth: 4 }));
-    const shares = importanceOf(model);
-    expect(shares.map((share) => share > 0.03)).toEqual([true, true, true, true, false, false, false]);
-    expect(shares.reduce((sum, share) => sum + share)).toBeCloseTo(1, 12);
   });
 
   it.each([

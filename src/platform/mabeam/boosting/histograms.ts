@@ -1,8 +1,6 @@
 /** The histograms of a list of nodes, as a message: only cells that hold a row are stored. They add exactly, in any order. */
 
 import { assert } from "../../../engine/base/index.ts";
-import { rowsIn } from "./fixed-point.ts";
-import type { Training } from "./training.ts";
 
 export type Histograms = {
   /** Node after node, one bit for each cell. */
@@ -88,13 +86,6 @@ function addInto(mask: Int32Array, sums: Float64Array, { mask: own, sums: added 
     }
     to = end;
   }
-}
-
-/** How many rows the histograms hold, over all their nodes. */
-export function histogramRows({ binned, rowLimit }: Training, { sums }: Histograms): number {
-  let rows = 0;
-  for (let at = 1; at < sums.length; at += 2) rows += rowsIn(sums[at] as number, rowLimit);
-  return rows / Math.max(1, binned.features.length);
 }
 
 function bitCount(word: number): number {

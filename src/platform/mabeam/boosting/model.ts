@@ -36,17 +36,6 @@ export type BoostedModel = {
   readonly trees: readonly Tree[];
 };
 
-/** Each column's share of the total gain. All zeros for a model without a split. */
-export function importanceOf({ columns, trees }: BoostedModel): number[] {
-  const gains = new Array<number>(columns).fill(0);
-  for (const tree of trees)
-    tree.column.forEach((column, node) => {
-      if (column !== LEAF) gains[column] = (gains[column] as number) + (tree.gain[node] as number);
-    });
-  const total = gains.reduce((sum, gain) => sum + gain, 0);
-  return total > 0 ? gains.map((gain) => gain / total) : gains;
-}
-
 /** Whether a node sends every row the same way in both trees. */
 export function isSameSplit(a: Tree, b: Tree, node: number): boolean {
   const ofA = a.categories[node];

@@ -14,7 +14,7 @@ import { createPrng } from "../../../engine/base/index.ts";
 import type { Frame } from "../learning/index.ts";
 import { fitBoosting } from "./fit.ts";
 import type { Hyperparameters } from "./hyperparameters.ts";
-import { type BoostedModel, importanceOf, LEAF, type Tree } from "./model.ts";
+import { type BoostedModel, LEAF, type Tree } from "./model.ts";
 import { outputsOf, predictBoosted, predictBoostedRows } from "./predict.ts";
 
 interface Example {
@@ -145,6 +145,10 @@ describe("splits on categories", () => {
     const y = x.map((value) => value + random.nextUnit() * 2);
     const frame = frameOf([numberColumn(x), categoryColumn(ids, 200)], y);
     const model = fitBoosting(frame, rowsFrom(0, 2_000), NO_ROWS, unsampled({ rounds: 10, depth: 2 }));
-    expect(importanceOf(model)[0]).toBeGreaterThan(0.75);
+    const gainOn = (column: number): number =>
+      model.trees
+        .flatMap((tree) => tree.gain.filter((_, node) => tree.column[node] === column))
+        .reduce((sum, gain) => sum + gain, 0);
+    expect(gainOn(0)).toBeGreaterThan(3 * gainOn(1));
   });
 });
