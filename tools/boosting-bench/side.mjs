@@ -1,7 +1,7 @@
 // One measurement of `npm run bench:boosting`, in a process of its own: the bare learner or the simulated cluster.
 // It is bundled with the sources, takes its job as JSON, and prints one line of JSON.
 import { createHash } from "node:crypto";
-import { writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { readResources } from "../../src/api/resources.ts";
 import { openPlan, planOf } from "../../src/cli/run-plan.ts";
 import { readTask } from "../../src/features/boosting/model/task.ts";
@@ -41,6 +41,12 @@ function orThrow(result) {
 function processorSeconds() {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1e6;
+}
+
+/** On Linux `maxRSS` starts at the parent's peak, so the process's own is read instead. */
+function peakKilobytes() {
+  const status = existsSync("/proc/self/status") ? readFileSync("/proc/self/status", "utf8") : "";
+  return Number(/VmHWM:\s*(\d+)/.exec(status)?.[1] ?? process.resourceUsage().maxRSS);
 }
 
 await loadSimd();
@@ -99,7 +105,7 @@ const model =
 const result = {
   seconds: processorSeconds() - start,
   readSeconds: start - beforeReading,
-  peakMegabytes: process.resourceUsage().maxRSS / 1_000,
+  peakMegabytes: peakKilobytes() / 1_000,
   trainingRows: train.length,
   leaves: model.trees.flatMap((tree) => tree.column).filter((column) => column === LEAF).length,
   score: scoreOf(model),
