@@ -60,7 +60,7 @@ export const manifest = {
     {
       id: "data",
       title: "Data",
-      hint: "Train the agents on your own CSV file",
+      hint: "Train a model on your CSV file, and predict",
       keywords: ["CSV", "upload", "import", "dataset", "own data", "penguins", "regression"],
       page: "Agents",
       position: 2,

@@ -80,7 +80,13 @@ export function ShardCards({
             onPress={() => onKill(shard)}
           >
             <Card at={placeOf(index)} {...size} shard={shard}>
-              {bars && !shard.isLost ? <Histogram {...plot} {...{ bars, leftBars, range }} /> : null}
+              {bars ? (
+                <Histogram {...plot} {...{ bars, leftBars, range }} />
+              ) : (
+                <Label at={{ x: size.width / 2, y: plot.at.y + plot.height / 2 }} size={12} tone="quiet">
+                  shard {shard.shard + 1}
+                </Label>
+              )}
             </Card>
           </Control>
         );
@@ -126,8 +132,9 @@ function Card(props: Area & { readonly shard: ShardRow; readonly children: React
         <Label at={{ x: width / 2, y: (height + CARD.header - 4) / 2 }} isBold tone="bad">
           lost
         </Label>
-      ) : null}
-      {children}
+      ) : (
+        children
+      )}
     </Box>
   );
 }

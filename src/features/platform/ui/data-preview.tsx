@@ -73,8 +73,8 @@ export function DataPreview({ onTrain, onRestart }: DataPreviewProps): ReactNode
           Use in the open run
         </Button>
         <span className="platform-quiet">
-          Training gives a report and a model to download. The open run would restart, and its agents would
-          learn from this file while you watch.
+          The first gives a report and a model to download. The second restarts the simulation, whose agents
+          then train their network on this file.
         </span>
       </div>
       {task === undefined || task.notes.length === 0 ? null : (

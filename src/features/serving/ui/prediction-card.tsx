@@ -91,7 +91,9 @@ function DigitCard({ prediction, act, playing }: PredictionCardProps): ReactNode
       </div>
       <StatusLine {...{ watched, playing }}>
         {request === null ? (
-          <LinkButton onPress={() => setLens(uiStore, "data")}>Use your own data</LinkButton>
+          <LinkButton onPress={() => setLens(uiStore, "data")}>
+            Use your own data: train a model and predict
+          </LinkButton>
         ) : (
           <>
             {playing ? "" : "Paused. "}

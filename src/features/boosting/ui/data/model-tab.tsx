@@ -18,7 +18,11 @@ type Props = ComponentProps<ModelTools["ModelTab"]>;
 
 export function ModelTab({ openTab }: Props): ReactNode {
   const { progress, trained, problem } = useTraining();
-  if (progress !== null) return <Progress label="Training" {...progress} onCancel={cancelTraining} />;
+  const cancel = (): void => {
+    cancelTraining();
+    openTab(trained === null ? "data" : "model");
+  };
+  if (progress !== null) return <Progress label="Training" {...progress} onCancel={cancel} />;
   return (
     <>
       <Problem text={problem} />

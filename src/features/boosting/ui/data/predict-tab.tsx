@@ -64,9 +64,11 @@ function Rows({
 }): ReactNode {
   const { rows, notes, score, preview, csv } = predictions;
   const download = (): void => saveFile(`${name.replace(/\.\w+$/, "")}.predictions.csv`, csv);
+  // The columns after the prediction are probabilities. The download has all their digits.
   const columns = preview.header.map((title, index) => ({
     title: title === "" ? `column ${index + 1}` : title,
-    cell: (row: readonly string[]) => row[index],
+    cell: (row: readonly string[]) =>
+      index > preview.inputColumns ? Number(row[index]).toFixed(3) : row[index],
     className: index < preview.inputColumns ? "" : "model-output",
   }));
   const scored =
