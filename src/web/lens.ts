@@ -10,7 +10,7 @@
 
 import type { ComponentType } from "react";
 import type { AssignsByView, ViewName } from "../host/assigns/views.ts";
-import type { Action, Parameters } from "../host/protocol.ts";
+import type { Action } from "../host/protocol.ts";
 
 export interface LensProps<V extends ViewName> {
   readonly assigns: AssignsByView[V];
@@ -35,24 +35,14 @@ export type PageLoaders = {
   readonly [V in ViewName]?: () => Promise<{ readonly Lens: ComponentType<LensProps<V>> }>;
 };
 
-/** The part of the data dialog that trains a model in the background and predicts with it. */
-export interface ModelTools {
-  /** `table` holds the parameters `data`, `target` and the others that say how the file is read. */
-  readonly train: (table: Parameters) => void;
-  /** Takes a model file, a table to predict for, or both. */
-  readonly takeFiles: (files: readonly File[]) => void;
-  readonly ModelTab: ComponentType<{ readonly openTab: (tab: "data" | "predict") => void }>;
-  readonly PredictTab: ComponentType;
-}
-
 /** What a feature's `ui/index.ts` exports. It is part of the first load, so it holds only loaders. */
 export interface FeaturePages {
   /** The pages that its manifest declares. */
   readonly pages?: PageLoaders;
   /** What the top bar's “3-minute demo” shows. One feature provides it. */
   readonly demo?: () => Promise<{ readonly Demo: ComponentType }>;
-  /** One feature provides them. */
-  readonly models?: () => Promise<{ readonly MODEL_TOOLS: ModelTools }>;
+  /** Its extensions apply also to runs without the feature. */
+  readonly extendsEveryRun?: boolean;
   /** Wraps another's page in the feature's own scenarios and wherever its platform feature is on. */
   readonly extensions?: {
     readonly [V in ViewName]?: () => Promise<{ readonly Extension: ComponentType<ExtensionProps<V>> }>;

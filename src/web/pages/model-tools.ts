@@ -1,16 +1,16 @@
 /** Lets the data dialog use the feature that trains and predicts, without either importing the other. */
-import { type ComponentType, createElement, lazy } from "react";
-import { FEATURE_PAGES } from "../../catalog/generated/pages.ts";
-import type { ModelTools } from "../lens.ts";
+import { type ComponentType, createContext } from "react";
+import type { Parameters } from "../../engine/world/scenario.ts";
 
-/** Fetches the tools, and suspends until it can give them to the component. */
-export function withModelTools<Props extends object>(
-  Component: ComponentType<Props & { readonly tools: ModelTools }>,
-): ComponentType<Props> {
-  return lazy(async () => {
-    const load = Object.values(FEATURE_PAGES).find(({ models }) => models)?.models;
-    if (load === undefined) throw new Error("No feature trains models.");
-    const { MODEL_TOOLS: tools } = await load();
-    return { default: (props: Props) => createElement(Component, { ...props, tools }) };
-  });
+/** The part of the data dialog that trains a model in the background and predicts with it. */
+export interface ModelTools {
+  /** `table` holds the parameters `data`, `target` and the others that say how the file is read. */
+  readonly train: (table: Parameters) => void;
+  /** Takes a model file, a table to predict for, or both. */
+  readonly takeFiles: (files: readonly File[]) => void;
+  readonly ModelTab: ComponentType<{ readonly openTab: (tab: "data" | "model" | "predict") => void }>;
+  readonly PredictTab: ComponentType;
 }
+
+/** Provided by the feature's extension of the page. */
+export const ModelToolsSlot = createContext<ModelTools | null>(null);

@@ -34,7 +34,8 @@ const fetched = new Map<string, AnyLens>();
 
 /** The features that extend this page in this run, innermost first. It is one string, so that hooks can compare it. */
 function extendersOf(id: LensId, run: RunOutline): string {
-  return foldersOf(run)
+  const always = Object.keys(FEATURE_PAGES).filter((folder) => FEATURE_PAGES[folder]?.extendsEveryRun);
+  return [...new Set([...foldersOf(run), ...always])]
     .filter((folder) => FEATURE_PAGES[folder]?.extensions?.[id] !== undefined)
     .join();
 }

@@ -4,5 +4,6 @@ import type { FeaturePages } from "../../../web/lens.ts";
 
 export const PAGES: FeaturePages = {
   pages: { boosting: () => import("./boosting-page.tsx") },
-  models: () => import("./data/model-tools.ts"),
+  extensions: { data: () => import("./data/data-extension.tsx") },
+  extendsEveryRun: true,
 };

@@ -7,7 +7,7 @@ import { nextStepOf, outcomeOf } from "./outcome.ts";
 import { conditionOf, leafText } from "./wording.ts";
 
 function open(changes = {}) {
-  const parameters = { levelMs: 100, tuningTrials: 0, treeDepth: 2, ...changes };
+  const parameters = { levelMs: 100, tuningTrials: 0, treeDepth: 2, rowShare: 1, ...changes };
   const run = openRun("boosting", 1, { ...optionsFor("boosting", 1, parameters), checks: false });
   const view = createBoostingView();
   const until = (isReached, params = {}) => {

@@ -30,7 +30,7 @@ interface TreeShape {
   readonly depth: number;
 }
 
-const LABEL = { widthMin: 84, widthMax: 168, leafWidth: 46, height: 34, gap: 4 };
+const LABEL = { widthMin: 84, widthMax: 168, leafWidth: 42, height: 34, gap: 4 };
 const DOT_SLOT = 9;
 
 /** From the root. */

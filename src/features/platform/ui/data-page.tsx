@@ -1,13 +1,13 @@
 /** The data dialog, over the Agents page: check how a CSV file is read, train a model on it, and predict for new rows. */
 
-import { type DragEvent, type ReactNode, Suspense, useEffect, useRef } from "react";
+import { type DragEvent, type ReactNode, use, useEffect, useRef } from "react";
 import { useStore } from "zustand";
 import { fileNameOf } from "../../../engine/world/attachments.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
 import { TabList, TabPanel, Tabs } from "../../../web/aria/tabs.tsx";
-import type { LensProps, ModelTools } from "../../../web/lens.ts";
+import type { LensProps } from "../../../web/lens.ts";
 import { firstPageOf } from "../../../web/pages/index.ts";
-import { withModelTools } from "../../../web/pages/model-tools.ts";
+import { type ModelTools, ModelToolsSlot } from "../../../web/pages/model-tools.ts";
 import { DropZone } from "../../../web/parts/drop-zone.tsx";
 import { Card } from "../../../web/parts/page.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
@@ -35,15 +35,12 @@ const TABS = [
 
 type DialogProps = LensProps<"data">["assigns"] & { readonly tools: ModelTools };
 
-const DialogWithTools = withModelTools<LensProps<"data">["assigns"]>(Dialog);
-
 export function Lens(props: LensProps<"data">): ReactNode {
+  const tools = use(ModelToolsSlot);
   return (
     <>
       <Agents {...props} />
-      <Suspense fallback={null}>
-        <DialogWithTools {...props.assigns} />
-      </Suspense>
+      {tools && <Dialog {...props.assigns} tools={tools} />}
     </>
   );
 }

@@ -2,7 +2,7 @@
 
 import type { ComponentProps, ReactNode } from "react";
 import { METRIC_TITLES, metricText } from "../../../../platform/mabeam/scoring/index.ts";
-import type { ModelTools } from "../../../../web/lens.ts";
+import type { ModelTools } from "../../../../web/pages/model-tools.ts";
 import { ModelReportView } from "../../../../web/report/model-report.tsx";
 import { saveFile } from "../../../../web/shell/save-file.ts";
 import { useSession } from "../../../../web/shell/session-context.tsx";

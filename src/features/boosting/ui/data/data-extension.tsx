@@ -1,0 +1,20 @@
+/** Gives the data dialog its Model and Predict tabs. */
+
+import type { ReactNode } from "react";
+import type { ExtensionProps } from "../../../../web/lens.ts";
+import { type ModelTools, ModelToolsSlot } from "../../../../web/pages/model-tools.ts";
+import { ModelTab } from "./model-tab.tsx";
+import { PredictTab } from "./predict-tab.tsx";
+import { takeFiles } from "./prediction-store.ts";
+import { train } from "./training-store.ts";
+import "./model-tools.css";
+
+const TOOLS: ModelTools = { train, takeFiles, ModelTab, PredictTab };
+
+export function Extension({ Base, ...props }: ExtensionProps<"data">): ReactNode {
+  return (
+    <ModelToolsSlot value={TOOLS}>
+      <Base {...props} />
+    </ModelToolsSlot>
+  );
+}
