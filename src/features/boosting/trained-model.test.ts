@@ -11,7 +11,7 @@ import { nextIndex } from "../../engine/numeric/index.ts";
 import { giveInput } from "../../engine/world/give-input.ts";
 import { exportOf } from "../../host/run-export.ts";
 import { taskOf } from "../../platform/cluster/index.ts";
-import { predictBoosted } from "../../platform/mabeam/boosting/index.ts";
+import { predictBoostedBatch } from "../../platform/mabeam/boosting/index.ts";
 import { modelFileOf } from "./model-file/of-run.ts";
 import { predictCsv } from "./model-file/predict-csv.ts";
 import { readBoosting, readPhase } from "./readings.ts";
@@ -171,7 +171,7 @@ test("the trees of the digits are served and exported", async () => {
   const { model } = readBoosting(run.world.nodes).tested;
   const out = new Float64Array(10);
   const digits = Array.from(heldOut.labels, (_, row) => {
-    predictBoosted(model, heldOut.features.subarray(64 * row, 64 * (row + 1)), out);
+    predictBoostedBatch(model, heldOut.features.subarray(64 * row, 64 * (row + 1)), 1, out);
     return out.indexOf(Math.max(...out));
   });
   const { label } = await runOnnx(exportOf(run, "onnx").value.bytes, pixelFeeds(heldOut));

@@ -16,7 +16,7 @@ export type { LossSums } from "./loss.ts";
 export { addLosses, bestRounds, meanLoss, shouldStop } from "./loss.ts";
 export type { BoostedModel, Tree } from "./model.ts";
 export { LEAF } from "./model.ts";
-export { outputsOf, predictBoosted, predictBoostedBatch, predictBoostedRows } from "./predict.ts";
+export { outputsOf, predictBoostedBatch, predictBoostedRows } from "./predict.ts";
 export { ShardWorkspace } from "./shard.ts";
 export type { Training } from "./training.ts";
 export { modelOf, prepareTraining } from "./training.ts";

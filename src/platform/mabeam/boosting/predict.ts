@@ -30,12 +30,10 @@ export function outputsOf({ objective, base }: BoostedModel): number {
   return objective === "binary" ? 2 : base.length;
 }
 
-/** Writes `outputsOf(model)` numbers. A row has one value for each column: NaN if missing, and for a category its index. */
-export function predictBoosted(model: BoostedModel, row: ArrayLike<number>, out: Float64Array): void {
-  predictBoostedBatch(model, row instanceof Float32Array ? row : Float32Array.from(row), 1, out);
-}
-
-/** The same for `count` rows that follow each other in `values`; so do their predictions in `out`. */
+/**
+ * Writes `outputsOf(model)` numbers for each of `count` rows that follow each other in `values`. A row has one value for each column:
+ * NaN if missing, and for a category its index.
+ */
 export function predictBoostedBatch(
   model: BoostedModel,
   values: Float32Array,

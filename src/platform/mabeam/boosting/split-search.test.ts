@@ -15,7 +15,7 @@ import type { Frame } from "../learning/index.ts";
 import { fitBoosting } from "./fit.ts";
 import type { Hyperparameters } from "./hyperparameters.ts";
 import { type BoostedModel, LEAF, type Tree } from "./model.ts";
-import { outputsOf, predictBoosted, predictBoostedRows } from "./predict.ts";
+import { outputsOf, predictBoostedBatch, predictBoostedRows } from "./predict.ts";
 
 interface Example {
   readonly values: readonly number[];
@@ -109,7 +109,7 @@ describe("splits on numbers", () => {
 
 function predictOne(model: BoostedModel, row: readonly number[]): number {
   const out = new Float64Array(1);
-  predictBoosted(model, row, out);
+  predictBoostedBatch(model, Float32Array.from(row), 1, out);
   return Math.round((out[0] as number) * 1e6) / 1e6 + 0;
 }
 
