@@ -51,6 +51,8 @@ test("the snippets run on the landing page, rewind, and travel in a link and a j
   await page.keyboard.type('(\n"größe %20")\n');
   await expect(results(page).nth(3)).toHaveText('"GRÖSSE %20"');
   expect(await axeFindings(page)).toEqual([]);
+  await page.keyboard.press("Escape");
+  await expect(page.getByRole("button", { name: "Console", exact: true })).toBeFocused();
 
   const { hash, nowUs } = await waitForRun(page, (run) => !run.playing && run.hashAtUs === run.nowUs);
   const isThere = (run: { readonly hashAtUs: number }): boolean => run.hashAtUs === nowUs;

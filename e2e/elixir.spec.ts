@@ -61,7 +61,7 @@ test("pasted Elixir has Node's hash, also from a link, and only it fetches Elixi
       readFileSync(VALUES, "utf8"),
     );
   await expect(editor(page).getByRole("textbox", { name: "Code of pasted.ex" })).toBeFocused();
-  await expect(editor(page).getByRole("combobox")).not.toContainText("edited");
+  await expect(editor(page).getByRole("combobox")).not.toContainText("Edited");
   await run(page);
   await isRunning(page);
   expect(fetched).not.toEqual([]);

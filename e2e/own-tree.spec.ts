@@ -23,8 +23,10 @@ test("pasted code becomes a tree that can be edited, crashed and shared", async 
     Supervisor.init([Db] ++ jobs ++ extra(), strategy: :rest_for_one)`);
   await page.getByRole("button", { name: "Import", exact: true }).click();
   await expect(page.getByText(/left out the children from extra\(\)/)).toBeVisible({ timeout: 30_000 });
-  await page.getByRole("switch", { name: /"JOBS"\) is not set/ }).click();
-  await expect(page.getByRole("switch", { name: /"JOBS"\) is set/ })).toBeChecked({ timeout: 30_000 });
+  await expect(page.getByRole("radio", { name: "Application" })).toBeInViewport();
+  const jobs = page.getByRole("group", { name: /"JOBS"/ });
+  await jobs.getByRole("radio", { name: "is set (adds Jobs)" }).click();
+  await expect(jobs.getByRole("radio", { name: "is set (assumed now)" })).toBeChecked({ timeout: 30_000 });
 
   await openDetails(page, "Edit the selected process");
   await page.getByRole("radio", { name: "Application" }).check();
@@ -33,6 +35,7 @@ test("pasted code becomes a tree that can be edited, crashed and shared", async 
   await page.getByRole("radio", { name: "Db" }).check();
   const sentence = "A crash of Db restarts Db, Jobs. 2 crashes in a row bring the application down.";
   await expect(page.locator(".topic-outcome")).toHaveText(sentence);
+  await expect(page.locator(".topic-bar [role=status]")).toHaveText(sentence);
   expect(await axeFindings(page)).toEqual([]);
 
   await page.getByRole("button", { name: "Crash Db", exact: true }).click();
@@ -45,7 +48,7 @@ test("pasted code becomes a tree that can be edited, crashed and shared", async 
   await expect(other.getByLabel("max_restarts")).toHaveValue("1");
   // The link holds the tree and its assumptions, but no code that could be evaluated again.
   await expect(other.getByText(/"JOBS"\) is set/)).toBeVisible();
-  await expect(other.getByRole("switch", { name: /JOBS/ })).toHaveCount(0);
+  await expect(other.getByRole("group", { name: /JOBS/ })).toHaveCount(0);
 
   const download = page.waitForEvent("download");
   await chooseFromMenu(page, "Share", /^Journal/);

@@ -70,6 +70,25 @@ function factsFor(nodes: readonly Node[], own: Node): Placed[] {
     });
 }
 
+const keyOf = ({ writer, number }: ConsoleFact): string => `${writer} ${number}`;
+const isAnswer = ({ kind }: ConsoleFact): boolean => kind === "result" || kind === "error";
+
+/** Moves an entry that had to wait below the answer to the one before it, where its own output begins. */
+function inTurn(placed: readonly Placed[], isLost: (entry: ConsoleFact) => boolean): Placed[] {
+  const [ordered, waiting]: [Placed[], Placed[]] = [[], []];
+  let running: string | undefined;
+  for (const one of placed) {
+    (one.fact.kind === "entry" ? waiting : ordered).push(one);
+    if (isAnswer(one.fact) && keyOf(one.fact) === running) running = undefined;
+    while (running === undefined && waiting.length > 0) {
+      const next = waiting.shift() as Placed;
+      ordered.push(next);
+      if (!isLost(next.fact)) running = keyOf(next.fact);
+    }
+  }
+  return [...ordered, ...waiting];
+}
+
 /** For a prompt. */
 export function nextEntryNumber(node: Node): number {
   const count = node.up ? node.tables.get(CONSOLE_TABLE)?.get(ENTRY_COUNT_ROW) : 0;
@@ -78,18 +97,16 @@ export function nextEntryNumber(node: Node): number {
 
 export function readTranscript(nodes: readonly Node[], own: Node): Transcript {
   const placed = factsFor(nodes, own);
-  const keyOf = ({ writer, number }: ConsoleFact): string => `${writer} ${number}`;
-  const ended = new Set(
-    placed.flatMap(({ fact }) => (fact.kind === "result" || fact.kind === "error" ? keyOf(fact) : [])),
-  );
+  const ended = new Set(placed.flatMap(({ fact }) => (isAnswer(fact) ? keyOf(fact) : [])));
   const server = own.names.get(CONSOLE_SERVER)?.serial;
+  const isLost = (fact: ConsoleFact): boolean => !ended.has(keyOf(fact)) && fact.writer !== server;
   let unfinished = 0;
   const statusOf = (fact: ConsoleFact): NonNullable<TranscriptLine["status"]> => {
     if (ended.has(keyOf(fact))) return "done";
-    if (fact.writer !== server) return "lost";
+    if (isLost(fact)) return "lost";
     return unfinished++ === 0 ? "running" : "queued";
   };
-  const lines = placed
+  const lines = inTurn(placed, isLost)
     .filter(({ fact }) => fact.kind !== "result" || fact.text !== "")
     .map(({ atUs, node, fact }): TranscriptLine => {
       const { kind, number, text, order } = fact;

@@ -31,7 +31,7 @@ export function applicationScenario(project: CompiledProject, fileName: string):
     names.length > 0
       ? "Your Elixir application, started on each node."
       : "Your Elixir code, run on each node.",
-    ...notes.map((note) => `Note: ${note}.`),
+    ...notes.map((note) => `Note: ${note}${note.endsWith("?") ? "" : "."}`),
   ].join(" ");
   // A name is registered at any time, but it is written somewhere in the source.
   const atoms = [...new Set([...program.modules.keys(), ...program.atoms])];

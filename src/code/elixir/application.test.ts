@@ -122,6 +122,13 @@ it.each([
     /exited: shutdown/,
   ],
   [simulation("", "1 = node()"), /workload crashed.*MatchError.*app.ex:11/s],
+  [
+    `${COUNTER}defmodule App do
+      use Application
+      def start(_, _), do: Supervisor.start_link([A.Repo, My.Counter, {PubSub, name: A.Bus}], strategy: :one_for_one)
+    end`,
+    /on n1, the code of these children is missing: A.Repo, PubSub$/,
+  ],
   ["IO.puts(1)\nSystem.halt(3)", /halted with status 3/],
 ])("a failure without any fault breaks application_runs (%#)", async (text, message) => {
   expect(await violationsOf(await load(text))).toEqual([expect.stringMatching(message)]);

@@ -45,6 +45,27 @@ describe("before the run", () => {
     ]);
   });
 
+  it("suggests a close name or another arity, and nothing for a function that is only missing", () => {
+    const calls = ["Enum.mpa([], 1)", "Supervisor.which_childen(1)", "Map.put(1, 2)", "Code.eval_string(1)"];
+    expect(refusal(...calls)).toEqual([
+      "unsupported",
+      "1: Enum.mpa/2 is undefined. Did you mean Enum.map/2?",
+      "2: Supervisor.which_childen/1 is undefined. Did you mean Supervisor.which_children/1?",
+      "3: Map.put/2 is undefined. Did you mean Map.put/3?",
+      "4: Code.eval_string/1",
+    ]);
+    expect(() => compile(calls[0])).toThrow("uses a wrong name or arity, or what");
+    const { warnings } = compile(
+      "defmodule A do def inc, do: hid(); defp hid, do: 1 end",
+      "A.icn()",
+      "A.hdi()",
+    );
+    expect(warnings.map(({ message }) => message)).toEqual([
+      "A.icn/0 is undefined or private. Did you mean A.inc/0?",
+      "A.hdi/0 is undefined or private",
+    ]);
+  });
+
   it("refuses a macro whose effect would come too late", () => {
     const macro = "defmacro note, do: Module.put_attribute(__CALLER__.module, :notes, 1)";
     expect(

@@ -20,6 +20,7 @@ import { type Fun, moduleText } from "../terms/kinds.ts";
 import { isPartOfElixir } from "./elixir-modules.ts";
 import { newScope } from "./library.ts";
 import type { Reference, Scope, Unit } from "./scope.ts";
+import { suggestionFor } from "./suggestion.ts";
 
 export interface Compiled {
   readonly program: Program;
@@ -56,6 +57,13 @@ function isUndefined({ module, key }: Reference): boolean {
   return findExported(module, key.slice(0, slash), Number(key.slice(slash + 1))) === undefined;
 }
 
+/** `claim` is what is said of the call before the suggestion. */
+function withSuggestion(call: Reference, claim: string): Problem | undefined {
+  const meant = suggestionFor(call.module, call.key);
+  if (meant === undefined) return undefined;
+  return { ...call, message: `${call.message} ${claim}. Did you mean ${meant}?`, isLikelyTypo: true };
+}
+
 /** Throws the list of what is unsupported, if there is any, and returns the warnings. */
 export function check(unit: Pick<Unit, "references" | "unsupported"> & Pick<Program, "modules">): Problem[] {
   const missing = unit.references.filter(isUndefined);
@@ -66,13 +74,16 @@ export function check(unit: Pick<Unit, "references" | "unsupported"> & Pick<Prog
     (!unit.modules.has(one.module) &&
       !needsRequire(one) &&
       (isLibraryModule(one.module) || isPartOfElixir(one.module)));
-  const unsupported = [...unit.unsupported, ...missing.filter(isUnsupported)];
+  const refused = missing.filter(isUnsupported).map((one) => withSuggestion(one, "is undefined") ?? one);
+  const unsupported = [...unit.unsupported, ...refused];
   if (unsupported.length > 0) throw new CompileError("unsupported", byLine(unsupported));
-  const warningFor = (one: Reference): string =>
-    needsRequire(one)
-      ? `you must require ${moduleText(one.module)} before invoking the macro ${one.message}`
-      : `${one.message} is undefined or private`;
-  return byLine(missing.map((one) => ({ ...one, message: warningFor(one) })));
+  const warningFor = (one: Reference): Problem => {
+    const message = `you must require ${moduleText(one.module)} before invoking the macro ${one.message}`;
+    if (needsRequire(one)) return { ...one, message };
+    const claim = "is undefined or private";
+    return withSuggestion(one, claim) ?? { ...one, message: `${one.message} ${claim}` };
+  };
+  return byLine(missing.map(warningFor));
 }
 
 /** Throws a `CompileError`. The program has the modules of `base` as well. `build` compiles the body of `main`. */

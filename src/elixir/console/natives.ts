@@ -48,13 +48,13 @@ function createTable(ctx: Context): Term {
   return true;
 }
 
-/** A call at the prompt raises at once, so only a module gets a warning about a missing function. */
+/** A call at the prompt raises at once, so only a module gets a warning about a missing function, unless it suggests another. */
 function warningsOf({ replaced, modules, warnings }: Entry): Term {
   const texts = [
     ...replaced.map((name) => `redefining module ${moduleText(name)} (current version defined in memory)`),
-    ...(modules.length === 0 ? [] : warnings).map(
-      ({ file, line, message }) => `${message}\n  ${file}:${line}`,
-    ),
+    ...warnings
+      .filter(({ isLikelyTypo }) => modules.length > 0 || isLikelyTypo)
+      .map(({ file, line, message }) => `${message}\n  ${file}:${line}`),
   ];
   return listOf(texts.map(stringOf));
 }

@@ -4,6 +4,8 @@ export interface Problem {
   readonly file: string;
   readonly line: number;
   readonly message: string;
+  /** Its message suggests another function. */
+  readonly isLikelyTypo?: boolean;
 }
 
 /** It is no `Raise`, so Elixir code that runs at compile time cannot rescue it. */
@@ -14,9 +16,11 @@ export class CompileError extends Error {
 
   constructor(kind: string, problems: readonly Problem[]) {
     const lines = problems.map(({ file, line, message }) => `${file}:${line}: ${message}`);
+    // The real Elixir may have the function, so a close name is no proof of a typo.
+    const typo = problems.some(({ isLikelyTypo }) => isLikelyTypo) ? "a wrong name or arity, or " : "";
     super(
       kind === "unsupported"
-        ? `** (CompileError) this program uses what the simulator's Elixir does not support:\n    ${lines.join("\n    ")}`
+        ? `** (CompileError) this program uses ${typo}what the simulator's Elixir does not support:\n    ${lines.join("\n    ")}`
         : `** (${kind}) ${lines.join("\n")}`,
     );
     this.kind = kind;

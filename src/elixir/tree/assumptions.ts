@@ -16,6 +16,7 @@ export interface Question {
   readonly subject: string;
   /** What was assumed of the subject: "is not set". */
   readonly claim: string;
+  readonly opposite: string;
   readonly answer: boolean;
 }
 
@@ -57,6 +58,7 @@ export class Assumptions {
       place: this.here(),
       subject,
       claim: answer ? yes : no,
+      opposite: answer ? no : yes,
       answer,
     };
     this.asked.delete(id);

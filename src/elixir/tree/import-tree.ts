@@ -18,6 +18,10 @@ export interface Switch {
   /** It is also among the tree's `assumptions`. */
   readonly text: string;
   readonly isFlipped: boolean;
+  /** The same in parts, for a control: what it is about, what is assumed now, and the opposite with its effect. */
+  readonly subject: string;
+  readonly claim: string;
+  readonly opposite: string;
 }
 
 export interface ImportedTree {
@@ -59,7 +63,10 @@ function otherRoots(candidates: readonly Candidate[], chosen: Candidate): Switch
       one === chosen
         ? `${placeText(first.place)}: the tree begins at ${name}. Flipped, it begins at ${largest?.outcome.tree?.root.id}.`
         : `${placeText(first.place)}: ${name} has a tree of its own, which is left out. Flipped, the tree begins there.`;
-    return { id: rootId(one), text, isFlipped: one === chosen };
+    const isFlipped = one === chosen;
+    const [claim, opposite] = isFlipped ? ["is the root", "is left out"] : ["is left out", "is the root"];
+    const subject = `${placeText(first.place)}: ${name}, which has a tree of its own,`;
+    return { id: rootId(one), text, isFlipped, subject, claim, opposite };
   });
 }
 
@@ -94,7 +101,7 @@ function switchesOf(
   const switches: Switch[] = [];
   const immaterial: Question[] = [];
   for (const question of questions) {
-    const { id, place, subject, claim } = question;
+    const { id, place, subject, claim, opposite } = question;
     const isFlipped = own.includes(id);
     const effect = search.effectOf(root, attempt, id) ?? (isFlipped ? "changes nothing" : undefined);
     if (effect === undefined) immaterial.push(question);
@@ -102,6 +109,9 @@ function switchesOf(
       switches.push({
         id,
         isFlipped,
+        subject: `${placeText(place)}: ${subject}`,
+        claim,
+        opposite: `${opposite} (${effect})`,
         text: `${placeText(place)}: assumed that ${subject} ${claim}. The opposite ${effect}.`,
       });
   }

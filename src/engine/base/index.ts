@@ -13,7 +13,7 @@ export {
 export { KeyHeap } from "./key-heap.ts";
 export type { Lanes } from "./lanes.ts";
 export { createLanes, lanesToHex, mix, mixNumber, mixString } from "./lanes.ts";
-export { nearestName } from "./nearest-name.ts";
+export { editDistance, nearestName } from "./nearest-name.ts";
 export { parseJson } from "./parse-json.ts";
 export { percentText } from "./percent.ts";
 export type { Prng } from "./prng.ts";

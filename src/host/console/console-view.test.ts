@@ -56,3 +56,20 @@ test.each([
     expect(view().lines.at(-1), text).toMatchObject({ kind: "result" });
   }
 });
+
+test("the platform's examples read a short state and kill an agent", () => {
+  const { view, enter } = pausedAt("platform", 1_000_000);
+  const textOf = (start: string): string => view().examples.find(({ title }) => title.startsWith(start)).text;
+  expect(textOf("Kill")).toMatch(/whereis\(:agent_\d+\)/);
+  enter(textOf("Read"));
+  expect(view().lines.at(-1).text).toMatch(/^%\{saves: %\{agent_01: .{1,60}$/);
+});
+
+test("an entry that had to wait stands below the result of the one before it", () => {
+  const { world, seek, view, enter } = pausedAt("supervision-basics", 500_000);
+  const entries = ['Process.sleep(1000); IO.write("a")', "1 + 1", "2 + 2"];
+  for (const text of entries) enter(text);
+  expect(view().lines.map(({ status }) => status)).toEqual(["running", "queued", "queued"]);
+  seek(world.nowUs + 1_000_000);
+  expect(view().lines.map(({ text }) => text)).toEqual([entries[0], "a", ":ok", "1 + 1", "2", "2 + 2", "4"]);
+});

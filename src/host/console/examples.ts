@@ -1,8 +1,10 @@
 /** Entries that an empty console offers, with the names of processes that run on its node. */
 
-import type { Node, Process } from "../../engine/kernel/index.ts";
+import { formatTerm, type Node, type Process } from "../../engine/kernel/index.ts";
+import { serverStateOf } from "../../engine/otp/index.ts";
 import { readTree, type TreeRow } from "../../engine/world/read-tree.ts";
 import { PLATFORM_ROOT } from "../../platform/cluster/index.ts";
+import { AGENT_STATES } from "../../platform/mabeam/agents/index.ts";
 import type { ConsoleExample } from "../assigns/console.ts";
 
 const PLATFORM: readonly ConsoleExample[] = [
@@ -40,6 +42,13 @@ end
 GenServer.call(tally, :next)`,
 };
 
+const SHORT_STATE_LENGTH = 200;
+
+function hasShortState({ process }: TreeRow): boolean {
+  const state = process && serverStateOf(process)?.state;
+  return (state ?? null) !== null && formatTerm(state, SHORT_STATE_LENGTH + 1).length <= SHORT_STATE_LENGTH;
+}
+
 export function examplesFor(node: Node): readonly ConsoleExample[] {
   return [...(node.code.has(PLATFORM_ROOT) ? PLATFORM : []), ...aboutProcesses(node), OWN_SERVER];
 }
@@ -57,8 +66,14 @@ function aboutProcesses(node: Node): readonly ConsoleExample[] {
       ? []
       : { title, text: write(names.get(process.pid) ?? `pid(0, ${process.pid.serial}, 0)`) };
   const supervisor = choose(({ kind }) => kind === "supervisor");
-  const server = choose(({ kind, process }) => kind === "worker" && process?.loop !== undefined);
-  const victim = server ?? choose(({ kind }) => kind === "worker");
+  const anyServer = choose(({ kind, process }) => kind === "worker" && process?.loop !== undefined);
+  const server =
+    choose(({ label }) => label === AGENT_STATES) ??
+    choose((row) => row.kind === "worker" && hasShortState(row)) ??
+    anyServer;
+  // The cluster diagram draws the agents, so the death of one shows.
+  const agent = choose(({ label }) => /^agent_\d+$/.test(label));
+  const victim = agent ?? anyServer ?? choose(({ kind }) => kind === "worker");
   const pidOf = (text: string): string => (text.startsWith("pid(") ? text : `Process.whereis(${text})`);
   return [
     about(supervisor, "List a supervisor's children", (name) => `Supervisor.which_children(${name})`),

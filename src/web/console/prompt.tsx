@@ -16,6 +16,8 @@ import { promptText } from "./transcript.tsx";
 import { commonRest, useCompletion } from "./use-completion.ts";
 
 const CHOICES_SHOWN_MAX = 200;
+/** So few always fit without scrolling. */
+const CHOICES_UNCOUNTED_MAX = 3;
 const KEYS_HINT =
   "Enter runs a complete entry, and Shift+Enter adds a line. The up and down arrows recall entries. Tab completes, and a second Tab moves on.";
 
@@ -143,16 +145,22 @@ interface ChoicesProps {
 }
 
 function Choices({ completions: { prefix, choices }, onChoose }: ChoicesProps): ReactNode {
-  const others = choices.filter((choice) => choice !== prefix).slice(0, CHOICES_SHOWN_MAX);
+  const others = choices.filter((choice) => choice !== prefix);
   if (others.length === 0) return null;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, and is one stop for the keyboard instead of hundreds
     <section className="console-choices" tabIndex={0} aria-label="Completions">
-      {others.map((choice) => (
+      {others.length > CHOICES_UNCOUNTED_MAX ? (
+        <span className="console-hint">{others.length} names:</span>
+      ) : null}
+      {others.slice(0, CHOICES_SHOWN_MAX).map((choice) => (
         <button key={choice} type="button" tabIndex={-1} onClick={() => onChoose(choice)}>
           {choice}
         </button>
       ))}
+      {others.length > CHOICES_SHOWN_MAX ? (
+        <span className="console-hint">and {others.length - CHOICES_SHOWN_MAX} more</span>
+      ) : null}
     </section>
   );
 }

@@ -14,7 +14,7 @@ import { DraftToolbar } from "./draft-toolbar.tsx";
 import { draftStore, importDraft, requestRun, saveDraft, templateOf } from "./drafts.ts";
 import { ElixirBar, TreeOnly } from "./elixir-bar.tsx";
 import { ELIXIR_LANGUAGE } from "./elixir-language.ts";
-import { type ErrorLine, errorLinesOf } from "./error-places.ts";
+import { type ErrorLine, errorLinesOf, whyOnlyTreeRuns } from "./error-places.ts";
 import { EXTENSIONS, type Language, languageOf, otherLanguageOf } from "./languages.ts";
 import { PYTHON_SUPPORT } from "./python-support.ts";
 import { type RunResult, runDraft } from "./run-draft.ts";
@@ -64,6 +64,10 @@ function Draft({ fileName, text, onStarted }: DraftProps): ReactNode {
     [fileName, text, error],
   );
   const marks = useMemo(() => lines.flatMap((line) => line.place ?? []), [lines]);
+  const violation = useRunState(
+    ({ assigns }) => assigns.run?.invariants["application_runs"]?.violation?.text,
+  );
+  const lack = whyOnlyTreeRuns(error ?? (isShown ? violation : undefined) ?? "");
   return (
     <>
       {isElixir && <ElixirBar fileName={fileName} text={text} goTo={goTo} />}
@@ -77,13 +81,24 @@ function Draft({ fileName, text, onStarted }: DraftProps): ReactNode {
         onPaste={(pasted) => moveToItsLanguage(fileName, pasted) !== undefined}
         onRun={() => void run()}
       />
-      {isElixir && isShown && <RunOutput />}
+      {isElixir && isShown && <RunOutput isOpen={lack === undefined} />}
       {error === undefined ? null : <ErrorText lines={lines} goTo={goTo} />}
+      {lack === undefined ? null : (
+        <p className="editor-note editor-remedy" role={error === undefined ? "alert" : undefined}>
+          {lack} To try it with stub workers, choose <b>Import only its supervision tree</b>.
+        </p>
+      )}
       <footer className="editor-bar">
-        <Button variant="primary" hint="Ctrl+Enter" onPress={() => void run()}>
+        <Button
+          variant={lack === undefined ? "primary" : "plain"}
+          hint="Ctrl+Enter"
+          onPress={() => void run()}
+        >
           Run
         </Button>
-        {isElixir && text !== templateOf(fileName) && <TreeOnly fileName={fileName} text={text} />}
+        {isElixir && text !== templateOf(fileName) && (
+          <TreeOnly fileName={fileName} text={text} isRemedy={lack !== undefined} />
+        )}
         <span role="status">
           {error === undefined ? status : ""} {isUnsaved ? UNSAVED : languageStatus}
         </span>

@@ -6,11 +6,32 @@ import { saveFile } from "../shell/save-file.ts";
 import { uiStore } from "../state/hooks.ts";
 import { addNotice } from "../state/ui-store.ts";
 import { Button } from "../widgets/button.tsx";
-import { deleteDraft, draftStore, openDraft, saveDraft, TEMPLATE_TITLES, templateOf } from "./drafts.ts";
-import { EXTENSIONS, languageOf } from "./languages.ts";
+import {
+  deleteDraft,
+  draftStore,
+  openDraft,
+  openLanguage,
+  saveDraft,
+  TEMPLATE_TITLES,
+  templateOf,
+} from "./drafts.ts";
+import { EXTENSIONS, type Language, languageOf } from "./languages.ts";
 import { openChosen } from "./open-files.ts";
 
 const OWN = "Your files";
+
+export function LanguageChoice(): ReactNode {
+  const shown = useStore(draftStore, ({ open }) => languageOf(open));
+  return (
+    <fieldset className="editor-languages" aria-label="Language">
+      {(Object.keys(EXTENSIONS) as Language[]).map((language) => (
+        <Button key={language} pressed={language === shown} onPress={() => openLanguage(language)}>
+          {language}
+        </Button>
+      ))}
+    </fieldset>
+  );
+}
 
 function DraftChoice(): ReactNode {
   const { open, files } = useStore(draftStore);
@@ -18,7 +39,7 @@ function DraftChoice(): ReactNode {
   const titleOf = (name: string): string =>
     groupOf(name) === OWN
       ? name
-      : `${TEMPLATE_TITLES[name]}${files[name] === templateOf(name) ? "" : " (edited)"}`;
+      : `${files[name] === templateOf(name) ? "" : "Edited: "}${TEMPLATE_TITLES[name]}`;
   return (
     <select
       aria-label="Template or draft"

@@ -2,7 +2,7 @@
 
 import { createStore } from "zustand/vanilla";
 import { readKept, writeKept } from "../state/kept-text.ts";
-import { EXTENSIONS, languageOf } from "./languages.ts";
+import { EXTENSIONS, type Language, languageOf } from "./languages.ts";
 
 const SOURCES = import.meta.glob<string>("../../../examples/*.{ts,py,ex,exs}", {
   query: "?raw",
@@ -20,17 +20,16 @@ export const TEMPLATE_TITLES: Readonly<Record<string, string>> = {
   "objective.ts": "Objective with a search space",
   "invariant.ts": "Invariant",
   "protocol-bug.ts": "Protocol with a bug",
-  "supervised-app.ex": "Elixir: supervised application",
-  "replicated-app.ex": "Elixir: replicated counter with a bug",
-  "voting-policy.ex": "Elixir: voting policy",
-  "race_test.exs": "Elixir: ExUnit test with a race",
-  "voting-policy.py": "Python: voting policy",
-  "objective.py": "Python: objective",
-  "failing-objective.py": "Python: objective that fails",
+  "supervised-app.ex": "Supervised application",
+  "replicated-app.ex": "Replicated counter with a bug",
+  "voting-policy.ex": "Voting policy in Elixir",
+  "race_test.exs": "ExUnit test with a race",
+  "voting-policy.py": "Voting policy in Python",
+  "objective.py": "Objective in Python",
+  "failing-objective.py": "Objective that fails",
 };
 
 const FIRST_FILE = "gen-server.ts";
-export const FIRST_ELIXIR_FILE = "supervised-app.ex";
 /** With a number and an extension, a name fits into a reference. */
 const STEM_LENGTH_MAX = 70;
 /** One key for each file, so that two tabs overwrite each other only in the same file. */
@@ -71,7 +70,19 @@ function readDrafts(): Drafts {
 
 export const draftStore = createStore<Drafts>(readDrafts);
 
+/** The draft that was open when the user left each language. */
+const leftAt = new Map<Language, string>();
+
+/** Opens the draft of that language which was open last, or else its first template. */
+export function openLanguage(language: Language): void {
+  const { open, files } = draftStore.getState();
+  const names = [open, leftAt.get(language) ?? open, ...Object.keys(files)];
+  openDraft(names.find((name) => Object.hasOwn(files, name) && languageOf(name) === language) ?? open);
+}
+
 export function openDraft(fileName: string): void {
+  const { open } = draftStore.getState();
+  leftAt.set(languageOf(open), open);
   writeKept(OPEN_KEY, fileName);
   draftStore.setState({ open: fileName });
 }

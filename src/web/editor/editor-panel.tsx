@@ -15,6 +15,7 @@ import { Icon } from "../widgets/icon.tsx";
 import { usePanelFocus } from "../widgets/panel-focus.ts";
 import { CodeView } from "./code-view.tsx";
 import { DraftEditor } from "./draft-editor.tsx";
+import { LanguageChoice } from "./draft-toolbar.tsx";
 import { importDraft } from "./drafts.ts";
 import { ELIXIR_LANGUAGE } from "./elixir-language.ts";
 import { languageOf } from "./languages.ts";
@@ -56,6 +57,7 @@ export function EditorPanel(): ReactNode {
     >
       <header className="editor-bar">
         <h2>{offer === null ? "Edit code" : "Run this code?"}</h2>
+        {offer === null ? <LanguageChoice /> : null}
         <IconButton label="Close the editor" shortcut="Esc" icon={<Icon name="close" />} onPress={close} />
       </header>
       {offer === null ? (

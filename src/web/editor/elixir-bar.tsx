@@ -45,14 +45,18 @@ export function ElixirBar({ fileName, text, goTo }: ElixirBarProps): ReactNode {
 }
 
 /** The way out for code that cannot run here, such as a Phoenix application. */
-export function TreeOnly({ fileName, text }: UserCode): ReactNode {
+export function TreeOnly({ fileName, text, isRemedy }: UserCode & { readonly isRemedy: boolean }): ReactNode {
   const session = useSession();
   const press = (): void => {
     uiStore.setState({ editorOpen: false });
     void importTree(session, [itemOfEntry(new File([text], fileName))]);
   };
   return (
-    <Button hint="With stub workers, so Hex packages do not matter" onPress={press}>
+    <Button
+      variant={isRemedy ? "primary" : "plain"}
+      hint="With stub workers, so Hex packages do not matter"
+      onPress={press}
+    >
       Import only its supervision tree
     </Button>
   );

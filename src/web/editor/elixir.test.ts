@@ -3,9 +3,9 @@ import { ensureSyntaxTree, indentRange } from "@codemirror/language";
 import { EditorState } from "@codemirror/state";
 import { describe, expect, it } from "vitest";
 import { bundleOf } from "../../elixir/project/bundle.ts";
-import { TEMPLATE_TITLES, templateOf } from "./drafts.ts";
+import { draftStore, openDraft, openLanguage, TEMPLATE_TITLES, templateOf } from "./drafts.ts";
 import { ELIXIR_LANGUAGE } from "./elixir-language.ts";
-import { errorLinesOf } from "./error-places.ts";
+import { errorLinesOf, whyOnlyTreeRuns } from "./error-places.ts";
 import { languageOf, otherLanguageOf } from "./languages.ts";
 
 function stateOf(doc: string) {
@@ -75,4 +75,29 @@ describe("an error's places", () => {
     expect(placesOf("a.exs", "1\n2", "a.exs:2: ** (SyntaxError) no")[0]?.line).toBe(2);
     expect(placesOf("a.ts", "", "Error: a.ts:12: no\nmore")).toEqual([{ label: "a.ts:12", line: 12 }]);
   });
+});
+
+it("the tree import is recommended only where code is missing", () => {
+  expect(whyOnlyTreeRuns("on n1, the code of these children is missing: A.Repo, B")).toContain(
+    "of A.Repo, B.",
+  );
+  expect(whyOnlyTreeRuns("a.ex:1: …\nthese dependencies are not available in the simulator: ecto")).toContain(
+    "ecto",
+  );
+  expect(whyOnlyTreeRuns("on n1, application a exited: shutdown")).toBeUndefined();
+});
+
+it("a language opens on its first template, and later where it was left", () => {
+  const openedBy = (language) => {
+    openLanguage(language);
+    return draftStore.getState().open;
+  };
+  expect(openedBy("Elixir")).toBe("supervised-app.ex");
+  openDraft("race_test.exs");
+  expect(["Python", "Elixir", "Elixir", "TypeScript"].map(openedBy)).toEqual([
+    "voting-policy.py",
+    "race_test.exs",
+    "race_test.exs",
+    "gen-server.ts",
+  ]);
 });

@@ -41,9 +41,19 @@ export function errorLinesOf({ fileName, text }: UserCode, error: string): reado
     const offsets = fileOffsetsOf(fileName, text);
     const isList = UNSUPPORTED.test(error);
     const lines = error.replace(UNSUPPORTED, "$1").split("\n");
-    return lines.map((line) => elixirLine(line, offsets, isList ? "Not supported: " : ""));
+    const prefixOf = (line: string): string =>
+      isList && !line.includes("Did you mean") ? "Not supported: " : "";
+    return lines.map((line) => elixirLine(line, offsets, prefixOf(line)));
   }
   const [, before, label, line, after = ""] = /^(.*?)([\w.-]+\.\w+:(\d+))(: .*)$/s.exec(error) ?? [];
   if (before === undefined || label === undefined) return [{ before: error, after: "" }];
   return [{ before, place: { label, line: Number(line) }, after }];
+}
+
+/** Explains a compile error or a failed start that comes from code which the draft lacks. Undefined for any other. */
+export function whyOnlyTreeRuns(failure: string): string | undefined {
+  const [, children] = /the code of these children is missing: (.*)/.exec(failure) ?? [];
+  if (children !== undefined) return `The application cannot start without the code of ${children}.`;
+  const [, packages] = /these dependencies are not available in the simulator: (.*)/.exec(failure) ?? [];
+  return packages && `The application cannot run without ${packages}.`;
 }

@@ -7,7 +7,7 @@ import type { UserCode } from "../../host/user-code.ts";
 import { uiStore } from "../state/hooks.ts";
 import { type Item, itemsOfFiles, readProject } from "../state/project-files.ts";
 import { addNotice } from "../state/ui-store.ts";
-import { draftStore, FIRST_ELIXIR_FILE, importDraft, openDraft } from "./drafts.ts";
+import { importDraft, openLanguage } from "./drafts.ts";
 
 function showEditor(): void {
   uiStore.getState().codeOffer?.decide(false);
@@ -61,6 +61,6 @@ export function chooseFolder(): void {
 }
 
 export function openElixir(): void {
-  if (!isElixirFile(draftStore.getState().open)) openDraft(FIRST_ELIXIR_FILE);
+  openLanguage("Elixir");
   showEditor();
 }

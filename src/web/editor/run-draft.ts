@@ -1,6 +1,7 @@
 /** Runs a draft in place of the open run. */
 
 import { featureOf } from "../../catalog/folders.ts";
+import { isElixirFile } from "../../elixir/project/files.ts";
 import { belongsToFile, type Parameters } from "../../engine/world/scenario.ts";
 import { attach } from "../../host/attachments/attach.ts";
 import { approveCode } from "../../host/sandbox/approval.ts";
@@ -39,8 +40,10 @@ export async function runDraft(session: Session, { fileName, text }: UserCode): 
   const fresh = defaultAddress([scenario]);
   const { run } = runStore.getState().assigns;
   const shown = uiStore.getState().lens;
-  const first = FIRST_PAGES.get(scenario) ?? firstPageOf(scenario);
-  const lens = run?.scenario === scenario && lensesOf(run).includes(shown) ? shown : first;
+  // Any other Elixir is a voting policy. Its scenario is the platform, which lacks that page without one.
+  const first = FIRST_PAGES.get(scenario) ?? (isElixirFile(fileName) ? "policy" : firstPageOf(scenario));
+  const pages = run?.scenario === scenario ? lensesOf(run) : [];
+  const lens = pages.includes(shown) && pages.includes(first) ? shown : first;
   // An edit may have changed the parameters of the user's own scenario, but not those of a built-in one, such as its data.
   const isBuiltOn = run?.scenario === scenario && featureOf(scenario) !== undefined;
   const kept = (isBuiltOn && specOfHash(session.linkHash(), runStore)?.parameters) || {};

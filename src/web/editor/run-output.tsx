@@ -8,7 +8,7 @@ import { dropView } from "../state/run-store.ts";
 /** Closer than this to the end, the pane follows new lines. */
 const NEAR_END_PX = 24;
 
-export function RunOutput(): ReactNode {
+export function RunOutput({ isOpen }: { readonly isOpen: boolean }): ReactNode {
   const { console: worker } = useSession();
   const text = useRunState((state) => state.assigns.output?.text ?? "");
   const pane = useRef<HTMLPreElement>(null);
@@ -24,7 +24,7 @@ export function RunOutput(): ReactNode {
     if (text !== "" && isAtEnd.current) pane.current?.scrollTo(0, pane.current.scrollHeight);
   }, [text]);
   return text === "" ? null : (
-    <details className="editor-output" open={true}>
+    <details className="editor-output" open={isOpen}>
       <summary>Output</summary>
       <pre
         ref={pane}

@@ -10,6 +10,8 @@ export interface TopicOutcome {
   /** `good` is a good outcome that the run has produced. Before anything has happened it is `neutral`. */
   readonly tone: "neutral" | "pending" | "good" | "warning" | "bad";
   readonly text: string;
+  /** Set it if the sentence has no live figures, so that a screen reader hears each change. */
+  readonly isSteady?: boolean;
 }
 
 export interface TopicAction {
@@ -63,7 +65,7 @@ export function TopicBar(props: Omit<TopicProps, "children">): ReactNode {
       <p className="topic-outcome">{outcome.text}</p>
       {/* The sentence has live figures. A screen reader hears it only when the kind of outcome changes. */}
       <span className="visually-hidden" role="status">
-        <Announcement key={outcome.tone} text={outcome.text} />
+        <Announcement key={outcome.isSteady ? outcome.text : outcome.tone} text={outcome.text} />
       </span>
       {controls}
       <button

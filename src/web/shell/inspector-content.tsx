@@ -12,6 +12,10 @@ export function InspectorContent({ inspector }: { readonly inspector: InspectorA
   const isPhone = useMedia(PHONE);
   const isEventsLens = useUi((state) => state.lens === "events");
   const isToldBesides = isEventsLens && !isPhone && inspector.kind === "event";
+  // A state that is one term, as an Elixir server's is, is short enough to stand before the facts.
+  const first = inspector.sections.filter(
+    ({ title, rows }) => title === "State" && rows.length === 1 && rows[0]?.detail === null,
+  );
   return (
     <div className="inspector-body">
       <header>
@@ -20,9 +24,10 @@ export function InspectorContent({ inspector }: { readonly inspector: InspectorA
       </header>
       {inspector.gone === null ? null : <p className="inspector-gone">{inspector.gone}</p>}
       <Actions inspector={inspector} />
+      <Sections sections={first} />
       <Facts facts={inspector.facts} />
       {isToldBesides ? null : <WhyChain rows={inspector.why} />}
-      <Sections sections={inspector.sections} />
+      <Sections sections={inspector.sections.filter((section) => !first.includes(section))} />
     </div>
   );
 }

@@ -4,8 +4,11 @@
  */
 import { type RefObject, useEffect, useRef } from "react";
 
-/** The panel's element takes the reference and a `tabIndex` of -1. `close` must be the same function each time. */
-export function usePanelFocus(close: () => void): RefObject<HTMLElement | null> {
+/**
+ * The panel's element takes the reference and a `tabIndex` of -1. `close` must be the same function each time.
+ * `fallback` selects what gets the focus back if nothing had it, as after a shortcut.
+ */
+export function usePanelFocus(close: () => void, fallback?: string): RefObject<HTMLElement | null> {
   const panel = useRef<HTMLElement>(null);
   useEffect(() => {
     const opener = document.activeElement;
@@ -20,7 +23,9 @@ export function usePanelFocus(close: () => void): RefObject<HTMLElement | null> 
     return () => {
       element?.removeEventListener("keydown", onKeyDown);
       if (opener instanceof HTMLElement) opener.focus();
+      if (fallback !== undefined && document.activeElement === document.body)
+        document.querySelector<HTMLElement>(fallback)?.focus();
     };
-  }, [close]);
+  }, [close, fallback]);
   return panel;
 }

@@ -39,6 +39,7 @@ defmodule Supervisor do
       auto_shutdown: Keyword.get(options, :auto_shutdown, :never)
     }
 
+    :elixir_supervisor.note_missing(children)
     {:ok, {flags, Enum.map(children, &:elixir_supervisor.expand/1)}}
   end
 
@@ -291,6 +292,18 @@ defmodule :elixir_supervisor do
       :infinity -> settings
       count -> Map.put(settings, :maxChildren, count)
     end
+  end
+
+  # The exception names only the first, and an application that fails to start reports them all.
+  def note_missing(children) do
+    missing =
+      for child <- children,
+          module = with({module, _argument} <- child, do: module),
+          is_atom(module) and not :elixir.module?(module),
+          uniq: true,
+          do: module
+
+    if missing != [], do: :elixir_process.put_setting(:missing_children, missing)
   end
 
   def expand(module) when is_atom(module), do: expand({module, []})

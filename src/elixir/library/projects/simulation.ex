@@ -173,7 +173,16 @@ defmodule :elixir_application do
   end
 
   # The invariant `application_runs` reads the setting.
-  defp fail(text), do: :elixir_process.put_setting(:failure, String.trim_trailing(text))
+  defp fail(text), do: :elixir_process.put_setting(:failure, text |> String.trim_trailing() |> plainly())
+
+  # The editor recognises this sentence, and offers the tree import.
+  defp plainly(text) do
+    missing = :elixir_process.setting(:missing_children, [])
+
+    if missing != [] and text =~ "The module #{inspect(hd(missing))} was given as a child",
+      do: "the code of these children is missing: " <> Enum.map_join(missing, ", ", &inspect/1),
+      else: text
+  end
 
   defp logged(text) do
     Logger.__report__(String.trim_trailing(text))

@@ -2,6 +2,7 @@
 
 import { type ChangeEvent, type ReactNode, useRef, useState } from "react";
 import type { Result } from "../../../engine/base/index.ts";
+import type { Switches } from "../../../host/elixir/evaluate-in-worker.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { saveFile } from "../../../web/shell/save-file.ts";
 import { itemsOfFiles } from "../../../web/state/project-files.ts";
@@ -21,26 +22,33 @@ Supervisor.start_link(children, strategy: :one_for_one, name: MyApp.Supervisor)`
 /** Outlives the page, so that pasted code is still there after a look at another page. */
 const draft = { text: "" };
 
+/** Files from the editor or a drop arrive while the card is out of sight. */
+const reveal = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: "nearest" });
+
 export function ImportCard({ tree, apply }: { readonly tree: Tree; readonly apply: ApplyTree }): ReactNode {
   const [isPasting, setIsPasting] = useState(false);
   const [refusal, setRefusal] = useState<string | undefined>();
   const buttons = useRef<HTMLDivElement>(null);
-  const focusButtons = (): void => buttons.current?.querySelector("button")?.focus();
   const take = (read: Result<Tree>, isFlip = false): void => {
     setRefusal(apply(read));
     if (!read.ok || isFlip) return;
-    focusButtons();
+    // The new tree is at the top of the page.
+    const page = buttons.current?.closest<HTMLElement>(".part-page");
+    page?.focus();
+    page?.scrollTo(0, 0);
     setIsPasting(false);
   };
   const importer = useImport(take);
   const cancel = (): void => {
     importer.cancel();
-    focusButtons();
+    buttons.current?.querySelector("button")?.focus();
   };
   const download = (): void =>
     saveFile("tree.json", new Blob([`${JSON.stringify(tree, null, 2)}\n`], { type: "application/json" }));
+  const lines = [...new Set(tree.assumptions)];
+  const hint = `Check the ${lines.length === 1 ? "assumption" : `${lines.length} assumptions`} below`;
   return (
-    <Card title="Bring your tree">
+    <Card title="Bring your tree" hint={lines.length === 0 ? "" : hint}>
       <div className="own-tree-buttons" ref={buttons}>
         <Button pressed={isPasting} onPress={() => setIsPasting(!isPasting)}>
           Paste Elixir code
@@ -64,11 +72,11 @@ export function ImportCard({ tree, apply }: { readonly tree: Tree; readonly appl
         </div>
       ) : null}
       {refusal === undefined || importer.isBusy ? null : (
-        <p className="part-form-error" role="alert">
+        <p className="part-form-error" role="alert" ref={reveal}>
           Not imported: {refusal}
         </p>
       )}
-      <Assumptions lines={[...new Set(tree.assumptions)]} importer={importer} />
+      <Assumptions lines={lines} importer={importer} />
     </Card>
   );
 }
@@ -120,32 +128,32 @@ function Assumptions({
     <details open className="own-tree-assumptions">
       <summary>Assumed on import ({lines.length})</summary>
       {rows.some(({ found }) => found !== undefined) ? (
-        <p>
-          Tick an assumption to take its opposite. The code is then imported again, which undoes edits to the
-          tree.
-        </p>
+        <p>Choosing another value imports the code again, which undoes edits to the tree.</p>
       ) : null}
       <ul>
         {rows.map(({ line, found }) => (
           <li key={found?.id ?? line}>
-            {found === undefined ? (
-              line
-            ) : (
-              <label>
-                <input
-                  type="checkbox"
-                  role="switch"
-                  checked={found.isFlipped}
-                  aria-checked={found.isFlipped}
-                  onChange={() => importer.flip(found.id)}
-                />
-                {line}
-              </label>
-            )}
+            {found === undefined ? line : <Choice of={found} onFlip={() => importer.flip(found.id)} />}
           </li>
         ))}
       </ul>
     </details>
+  );
+}
+
+/** The first import's value stays in the first place, so that a choice moves the mark and not the words. */
+function Choice({ of, onFlip }: { readonly of: Switches[number]; readonly onFlip: () => void }): ReactNode {
+  return (
+    <fieldset>
+      <legend>{of.subject}</legend>
+      {[!of.isFlipped, of.isFlipped].map((isAssumed, place) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: the two places are fixed, and each keeps the focus
+        <label key={place}>
+          <input type="radio" name={`assumption ${of.id}`} checked={isAssumed} onChange={onFlip} />
+          {isAssumed ? `${of.claim} (assumed now)` : of.opposite}
+        </label>
+      ))}
+    </fieldset>
   );
 }
 

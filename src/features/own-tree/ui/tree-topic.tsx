@@ -50,8 +50,9 @@ export function TreeTopic({ assigns, act, chosen: { spec, parent }, choose }: Tr
     repeat(0);
     choose(id);
   };
+  const outcome = treeOutcome(data, restart, spec.id);
   return (
-    <Topic outcome={treeOutcome(data, restart, spec.id)} action={actionNow()}>
+    <Topic outcome={{ ...outcome, isSteady: restart === null }} action={actionNow()}>
       <RestartPicture
         lanes={treeLanes(data, restart)}
         restart={restart}

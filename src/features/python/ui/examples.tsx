@@ -13,7 +13,7 @@ const EXAMPLES = [
   { fileName: "failing-objective.py", defines: null, label: "Run an objective that fails" },
 ] as const;
 
-function run(fileName: string): void {
+export function runTemplate(fileName: string): void {
   import("../../../web/editor/drafts.ts").then(
     ({ requestRun }) => {
       requestRun(fileName);
@@ -32,7 +32,7 @@ export function Examples({ first }: { readonly first: UserFunction["name"] }): R
           <Button
             key={fileName}
             {...(defines === first && { variant: "primary" })}
-            onPress={() => run(fileName)}
+            onPress={() => runTemplate(fileName)}
           >
             {label}
           </Button>

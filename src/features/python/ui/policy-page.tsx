@@ -3,15 +3,26 @@
 import type { ReactNode } from "react";
 import type { LensProps } from "../../../web/lens.ts";
 import { Page } from "../../../web/parts/page.tsx";
+import { Button } from "../../../web/widgets/button.tsx";
 import { Calls } from "./calls.tsx";
+import { runTemplate } from "./examples.tsx";
 
 const LEAD = "Each agent measures a proposal, and then calls your vote(ballot, state) for its decision.";
-const NONE = "This run has no voting policy in Elixir. Edit code has a template for one.";
+const NONE =
+  "This run has no voting policy in Elixir. The template opens in the editor, where you can change it.";
 
 export function Lens({ assigns: { calls } }: LensProps<"policy">): ReactNode {
   return (
     <Page label="Voting policy" lead={calls === null ? NONE : LEAD}>
-      {calls === null ? null : <Calls calls={calls} isPython={false} />}
+      {calls === null ? (
+        <div>
+          <Button variant="primary" onPress={() => runTemplate("voting-policy.ex")}>
+            Run the template
+          </Button>
+        </div>
+      ) : (
+        <Calls calls={calls} isPython={false} />
+      )}
     </Page>
   );
 }
