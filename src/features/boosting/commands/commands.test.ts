@@ -62,7 +62,7 @@ save("band.csv", table(200, band));
 describe("train", { timeout: 60_000 }, () => {
   it("tunes, reports, refits on all rows and writes a model that predicts new rows", async () => {
     const { code, stdout, stderr } = await cli(
-      "train band.csv --target Y --out band.json --set boostingRounds=20 --json",
+      "train band.csv --target Y --out band.json --set boostingRounds=12,treeDepth=3,tuningTrials=1 --json",
     );
     expect([code, stderr]).toEqual([0, expect.stringMatching(/tuning.*fitting.*refitting.*wrote/s)]);
     const result = JSON.parse(stdout);

@@ -4,7 +4,7 @@ import type { Frame, FrameTask } from "../../../platform/mabeam/learning/index.t
 import { type Predictor, predictBatch, widthOf } from "./predictor.ts";
 
 /** In standard errors. Tuning and early stopping have fitted the trees to the validation rows, so a tie goes to the linear model. */
-const LEAD_MIN = 0.5;
+const LEAD_MIN = 1;
 const ROWS_MAX = 10_000;
 
 /**

@@ -35,6 +35,8 @@ export const PARAMETERS: readonly ParameterSpec[] = [
   whole("boostingRounds", "Most boosting rounds", [1, 30, 5_000]),
   whole("boostingTrees", "Most trees, with many classes", [1, 500_000, 500_000]),
   whole("patience", "Early stopping patience (0: off)", [0, 10, 1_000]),
+  whole("minRounds", "Fewest rounds that early stopping keeps", [1, 1, 5_000]),
+  { name: "tolerance", title: "Early stopping tolerance", initial: 0, min: 0, max: 1 },
   whole("minLeafRows", "Fewest rows in a leaf", [1, minLeafRows, 100_000]),
   { name: "minGain", title: "Least gain, in gains of a random split", initial: minGain, min: 0, max: 1_000 },
   { name: "columnShare", title: "Share of the columns for a split", initial: columnShare, min: 0.01, max: 1 },
@@ -46,7 +48,10 @@ export const PARAMETERS: readonly ParameterSpec[] = [
 ];
 
 export interface BoostingParameters
-  extends Pick<Hyperparameters, "patience" | "minLeafRows" | "minGain" | "columnShare" | "rowShare"> {
+  extends Pick<
+    Hyperparameters,
+    "patience" | "minRounds" | "tolerance" | "minLeafRows" | "minGain" | "columnShare" | "rowShare"
+  > {
   readonly treeDepth: number;
   readonly treeLearningRate: number;
   readonly treeL2: number;
@@ -83,6 +88,8 @@ export function hyperparametersOf(parameters: BoostingParameters, values: Tuned)
   const fixed = {
     rounds: boostingRounds,
     patience,
+    minRounds: parameters.minRounds,
+    tolerance: parameters.tolerance,
     minLeafRows,
     minGain,
     columnShare,

@@ -31,6 +31,8 @@ interface Limits {
 
 /** Of the loss. A smaller gain is not worth a change, and often not real. */
 const GAIN_MIN = 0.003;
+/** Two similar models differ on a row by about this share of the mean loss, so their losses on n rows differ by 1/√n of it by chance. */
+const ROW_NOISE = 0.3;
 
 const MOVES: readonly Move[] = [
   { field: "learningRate", isUp: true },
@@ -59,8 +61,14 @@ export function nextCandidate(
     .find(({ values }) => trialOf(trials, values) === undefined);
 }
 
-export function isWorthProposing(trials: readonly Trial[], current: Tuned, loss: number): boolean {
-  return loss < (1 - GAIN_MIN) * (trialOf(trials, current)?.validationLoss ?? 0);
+export function isWorthProposing(
+  trials: readonly Trial[],
+  current: Tuned,
+  loss: number,
+  validationRows: number,
+): boolean {
+  const gainMin = Math.max(GAIN_MIN, ROW_NOISE / Math.sqrt(validationRows));
+  return loss < (1 - gainMin) * (trialOf(trials, current)?.validationLoss ?? 0);
 }
 
 function trialOf(trials: readonly Trial[], values: Tuned): Trial | undefined {

@@ -86,7 +86,9 @@ export function nextAfter(
   const resultsOf = <K extends Job["kind"]>(_kind: K) => answers.map(({ result }) => result as Results[K]);
   if (job.kind === "trial") {
     const { loss, rounds } = resultsOf(job.kind)[0] as Results["trial"];
-    const verdict = isWorthProposing(agreed.trials, job.current, loss) ? "voting" : "no_gain";
+    const verdict = isWorthProposing(agreed.trials, job.current, loss, data.task.validation.length)
+      ? "voting"
+      : "no_gain";
     const outcome = job.candidate.move === null ? "baseline" : verdict;
     const measured = { agent: (answers[0] as Answer).agent, validationLoss: loss, rounds };
     return {

@@ -5,6 +5,10 @@ export type Hyperparameters = {
   readonly rounds: number;
   /** Stop after this many rounds without a lower validation loss, and keep the best round. 0 turns early stopping off. */
   readonly patience: number;
+  /** Early stopping keeps at least so many rounds. On few validation rows, an early minimum is mostly noise. */
+  readonly minRounds: number;
+  /** Also stop when the last `patience` rounds have lowered the loss by less than this share of the first round's. */
+  readonly tolerance: number;
   /** Levels of splits, 1 to 12. */
   readonly depth: number;
   readonly learningRate: number;
@@ -28,6 +32,8 @@ export type Hyperparameters = {
 export const DEFAULT_HYPERPARAMETERS: Hyperparameters = {
   rounds: 300,
   patience: 20,
+  minRounds: 1,
+  tolerance: 0,
   depth: 7,
   learningRate: 0.1,
   l2: 1,
@@ -51,6 +57,8 @@ export function problemOf(settings: Hyperparameters): string | undefined {
   const rules: readonly (readonly [boolean, string])[] = [
     [isWhole(settings.rounds, 0), "rounds is a whole number of at least 0"],
     [isWhole(settings.patience, 0), "patience is a whole number of at least 0"],
+    [isWhole(settings.minRounds, 1), "minRounds is a whole number of at least 1"],
+    [isAmount(settings.tolerance), "tolerance is at least 0"],
     [isWhole(settings.depth, 1, 12), "depth is a whole number from 1 to 12"],
     [isShare(settings.learningRate), "learningRate is above 0 and at most 1"],
     [isAmount(settings.l2), "l2 is at least 0"],

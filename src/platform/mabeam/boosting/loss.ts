@@ -84,14 +84,18 @@ export function meanLoss({ objective, gradientLimit }: Training, { weight, high,
 }
 
 /** How many rounds to keep, where `losses[i]` is the validation loss after i + 1 rounds: all of them without early stopping. */
-export function bestRounds({ patience }: Hyperparameters, losses: readonly number[]): number {
-  if (patience === 0 || losses.length === 0) return losses.length;
-  return 1 + losses.reduce((best, loss, at) => (loss < (losses[best] as number) ? at : best), 0);
+export function bestRounds({ patience, minRounds }: Hyperparameters, losses: readonly number[]): number {
+  if (patience === 0 || losses.length <= minRounds) return losses.length;
+  const isLower = (at: number, best: number): boolean =>
+    at > best && (losses[at] as number) < (losses[best] as number);
+  return 1 + losses.reduce((best, _, at) => (isLower(at, best) ? at : best), minRounds - 1);
 }
 
 /** Whether the fit ends after the rounds that have these validation losses. */
 export function shouldStop(hyperparameters: Hyperparameters, losses: readonly number[]): boolean {
-  const { rounds, patience } = hyperparameters;
-  const sinceBest = losses.length - bestRounds(hyperparameters, losses);
-  return losses.length >= rounds || (patience > 0 && sinceBest >= patience);
+  const { rounds, patience, minRounds, tolerance } = hyperparameters;
+  if (losses.length >= rounds) return true;
+  if (patience === 0 || losses.length < minRounds + patience) return false;
+  const before = Math.min(...losses.slice(minRounds - 1, -patience));
+  return before - Math.min(...losses.slice(-patience)) <= tolerance * (losses[0] as number);
 }
