@@ -18,6 +18,8 @@ export interface FormatFacts {
 export interface FeatureFormat extends FormatFacts {
   /** Lists are sorted by it, across all features. */
   readonly position: number;
+  /** Then the Share menu lists it too, beside the other model formats, in a run with the feature. */
+  readonly isModel?: boolean;
 }
 
 const JSON_TYPE = "application/json";

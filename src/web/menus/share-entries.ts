@@ -1,5 +1,6 @@
 /** The entries of the Share menu: links, exports, and opening a journal. Each reports its result in a notice. */
 import { EXPORT_FORMATS, type FormatFacts, MODEL_FORMATS } from "../../analysis/exports/formats.ts";
+import { OF_FEATURES } from "../../catalog/export-formats.ts";
 import type { MenuEntry, MenuGroup } from "../aria/menu.tsx";
 import { chooseJournalFile } from "../shell/journal-input.tsx";
 import { saveFile } from "../shell/save-file.ts";
@@ -16,6 +17,11 @@ export function useShareGroups(): readonly MenuGroup[] {
   const session = useSession();
   const isDisabled = useRun(() => false) ?? true;
   const trainsModel = useRun((run) => run.trainsModel) === true;
+  const features = useRun((run) => run.features);
+  const modelFormats = [
+    ...OF_FEATURES.filter(({ isModel, feature }) => isModel === true && features?.some(({ id }) => id === feature)),
+    ...MODEL_FORMATS,
+  ];
   const saving = (title: string, description: string, save: Save): MenuEntry => ({
     title,
     description,
@@ -53,7 +59,7 @@ export function useShareGroups(): readonly MenuGroup[] {
         ),
       ],
     },
-    ...(trainsModel ? [{ title: "Export the trained model", entries: MODEL_FORMATS.map(exporting) }] : []),
+    ...(trainsModel ? [{ title: "Export the trained model", entries: modelFormats.map(exporting) }] : []),
     { title: "Export the run so far", entries: EXPORT_FORMATS.map(exporting) },
   ];
 }

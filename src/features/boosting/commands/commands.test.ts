@@ -87,7 +87,8 @@ describe("train", { timeout: 60_000 }, () => {
       "line.csv",
       table(100, (a, b, noise) => 3 * a - b + noise / 5),
     );
-    const { stdout } = await cli(`train line.csv --target y --out line.json ${FIXED}`);
+    const { stdout } = await cli(`train line.csv --target y --out line.json --onnx line.onnx ${FIXED}`);
+    expect(load("line.onnx")).toContain("the linear model, fitted on 100 rows");
     expect(stdout).toMatch(/^R² 0\.9.*The linear model is kept/s);
     expect(JSON.parse(load("line.json")).model).toMatchObject({ kind: "linear", rows: 100 });
     const forced = await cli(`train line.csv --target y ${FIXED},linearFallback=false --json`);

@@ -51,7 +51,7 @@ export const predictCommand: Subcommand = {
       return fail("predict needs a model and a CSV file, as in: mabeam predict model.json new.csv");
     const options = readingOptions(parsed.value);
     if (!options.ok) return fail(options.error);
-    const out = checkedOutput(parsed.value.values.get("out"), [modelPath, file]);
+    const out = checkedOutput("out", parsed.value.values.get("out"), [modelPath, file]);
     if (!out.ok) return fail(out.error);
     const bytes = await readWhole(modelPath, MODEL_BYTES_MAX);
     if (!bytes.ok) return fail(bytes.error);

@@ -88,12 +88,13 @@ export async function readWhole(file: string, bytesMax: number): Promise<Result<
   return ok(Buffer.concat(chunks));
 }
 
-/** The path of `--out`, which must be writable and must not be one of the inputs under any name. */
+/** The path of an output option, which must be writable and must not be one of the inputs under any name. */
 export function checkedOutput(
+  option: string,
   out: string | undefined,
   inputs: readonly string[],
 ): Result<string | undefined> {
-  const path = outputPath("out", out);
+  const path = outputPath(option, out);
   if (!path.ok || path.value === undefined || !existsSync(path.value)) return path;
   const target = statSync(path.value);
   const clash = inputs.find((file) => {
@@ -103,7 +104,7 @@ export function checkedOutput(
   });
   return clash === undefined
     ? path
-    : err(`--out ${out} would overwrite ${inputName(clash)}; choose another name`);
+    : err(`--${option} ${out} would overwrite ${inputName(clash)}; choose another name`);
 }
 
 /** Writes beside the file and renames, so that a failure leaves an earlier file as it was. Devices and pipes are written directly. */

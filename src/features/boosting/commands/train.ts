@@ -7,10 +7,11 @@ import { attachText } from "../../../api/resources.ts";
 import { notesOf, openPlan, planOf, type RunPlan } from "../../../cli/run-plan.ts";
 import { parseSettings } from "../../../cli/settings.ts";
 import { fail, note, type ParsedOptions, parseOptions, type Subcommand } from "../../../cli/subcommand.ts";
-import { ATTACHMENT_BYTES_MAX, decodeBytes, err, mistake, type Result } from "../../../engine/base/index.ts";
+import { ATTACHMENT_BYTES_MAX, decodeBytes, err, mistake, ok, type Result } from "../../../engine/base/index.ts";
 import { METRIC_TITLES, metricText, reportLines } from "../../../platform/mabeam/scoring/index.ts";
-import { modelFileText } from "../model-file/model-file.ts";
-import { modelFileOf, type TrainingResult, trainingResult } from "../model-file/of-run.ts";
+import { loadFeatureFormat } from "../../../catalog/load-format.ts";
+import { exportOf } from "../../../host/run-export.ts";
+import { type TrainingResult, trainingResult } from "../model-file/of-run.ts";
 import { type BoostingReading, readBoosting } from "../readings.ts";
 import { TRAIN_SETTINGS } from "../train-settings.ts";
 import { checkedOutput, readWhole, writeAtomically } from "./streams.ts";
@@ -24,6 +25,8 @@ FILE may be compressed with gzip, or be - for standard input; penguins.csv is bu
 
   --target COLUMN   the column to predict, in any letter case
   --out MODEL       the model file to write, as JSON; without it, only the report is printed
+  --onnx FILE       also write the model as ONNX
+  --mlflow FILE     also write it as an MLflow model folder, in a zip
   --types LIST      corrected column types, e.g. "zip:category,price:number,notes:ignore"
   --decimal WORD    point or comma, for a file that leaves open what 1,234 means
   --header          the first row holds the names of the columns
@@ -42,7 +45,7 @@ Exit code 0 when trained, 1 when an invariant was violated, the training cannot 
 or a file that cannot be read. Only with 0 is a model written.`;
 
 const OPTIONS = {
-  values: ["target", "out", "types", "decimal", "header", "seed", "faults"],
+  values: ["target", "out", "onnx", "mlflow", "types", "decimal", "header", "seed", "faults"],
   lists: ["set", "defect"],
   flags: ["json"],
   takesScenario: true,
@@ -62,19 +65,35 @@ export const trainCommand: Subcommand = {
       return fail(
         "train needs a CSV file, as in: mabeam train penguins.csv --target species --out model.json",
       );
-    const out = checkedOutput(values.get("out"), [file, values.get("faults") ?? file]);
-    if (!out.ok) return fail(out.error);
+    const outputs = outputsOf(values, [file, values.get("faults") ?? file]);
+    if (!outputs.ok) return fail(outputs.error);
     const plan = await trainingPlan(file, parsed.value);
     if (!plan.ok) return fail(plan.error);
-    if (out.value === undefined) note("without --out the model is not saved");
+    if (outputs.value.size === 0) note("without --out the model is not saved");
     const run = openPlan(plan.value, { checks: true, isLean: true });
     const problem = runTraining(run);
     noteFaults(plan.value, run);
-    if (problem === undefined) return deliver(run, out.value, flags.has("json"));
+    if (problem === undefined) return deliver(run, outputs.value, flags.has("json"));
     process.stderr.write(`${problem}. No model was written.\n`);
     return 1;
   },
 };
+
+/** Export formats by path. */
+type Outputs = ReadonlyMap<string, string>;
+
+function outputsOf(values: ParsedOptions["values"], inputs: readonly string[]): Result<Outputs> {
+  const outputs = new Map<string, string>();
+  for (const [option, format] of Object.entries({ out: "model", onnx: "onnx", mlflow: "mlflow" })) {
+    const path = checkedOutput(option, values.get(option), inputs);
+    if (!path.ok) return path;
+    if (path.value === undefined) continue;
+    if (outputs.has(path.value)) return err(`--${option} names the same file as another option`);
+    if (format === "mlflow" && !/\.zip$/i.test(path.value)) return err("--mlflow writes a zip; give a name that ends in .zip");
+    outputs.set(path.value, format);
+  }
+  return ok(outputs);
+}
 
 async function trainingPlan(file: string, { values, flags }: ParsedOptions): Promise<Result<RunPlan>> {
   const given = parseSettings(values.get("set"));
@@ -103,19 +122,19 @@ function noteFaults(plan: RunPlan, run: Run): void {
     );
 }
 
-async function deliver({ world }: Run, out: string | undefined, isJson: boolean): Promise<number> {
-  const result = trainingResult(world.nodes) ?? mistake("a finished training has been tested");
-  const reading = readBoosting(world.nodes) as BoostingReading;
-  const lines = isJson
-    ? [JSON.stringify(result)]
-    : [...headLines(result, reading), "", ...reportLines(result.report)];
-  // The file comes first: a reader of the report may close the pipe.
-  if (out !== undefined) {
-    const file = modelFileOf(world.nodes);
-    await writeAtomically(out, [modelFileText(file.ok ? file.value : mistake(file.error))]);
+async function deliver(run: Run, outputs: Outputs, isJson: boolean): Promise<number> {
+  const { nodes } = run.world;
+  const result = trainingResult(nodes) ?? mistake("a finished training has been tested");
+  const reading = readBoosting(nodes) as BoostingReading;
+  // The files come first: a reader of the report may close the pipe.
+  for (const [path, format] of outputs) {
+    const file = exportOf(run, (await loadFeatureFormat(format)) ?? format);
+    if (!file.ok) throw new Error(file.error);
+    await writeAtomically(path, [file.value.bytes ?? file.value.text]);
   }
+  const lines = isJson ? [JSON.stringify(result)] : [...headLines(result, reading), "", ...reportLines(result.report)];
   process.stdout.write(`${lines.join("\n")}\n`);
-  if (out !== undefined) process.stderr.write(`wrote ${out}\n`);
+  for (const path of outputs.keys()) process.stderr.write(`wrote ${path}\n`);
   return 0;
 }
 

@@ -10,5 +10,6 @@ export const FORMATS: readonly FeatureFormat[] = [
     ending: "-model.json",
     mime: "application/json",
     position: 30,
+    isModel: true,
   },
 ];
