@@ -19,7 +19,9 @@ export function useShareGroups(): readonly MenuGroup[] {
   const trainsModel = useRun((run) => run.trainsModel) === true;
   const features = useRun((run) => run.features);
   const modelFormats = [
-    ...OF_FEATURES.filter(({ isModel, feature }) => isModel === true && features?.some(({ id }) => id === feature)),
+    ...OF_FEATURES.filter(
+      ({ isModel, feature }) => isModel === true && features?.some(({ id }) => id === feature),
+    ),
     ...MODEL_FORMATS,
   ];
   const saving = (title: string, description: string, save: Save): MenuEntry => ({

@@ -4,13 +4,20 @@ import { basename } from "node:path";
 import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
 import { type Run, SECOND_US } from "../../../analysis/run/run.ts";
 import { attachText } from "../../../api/resources.ts";
+import { loadFeatureFormat } from "../../../catalog/load-format.ts";
 import { notesOf, openPlan, planOf, type RunPlan } from "../../../cli/run-plan.ts";
 import { parseSettings } from "../../../cli/settings.ts";
 import { fail, note, type ParsedOptions, parseOptions, type Subcommand } from "../../../cli/subcommand.ts";
-import { ATTACHMENT_BYTES_MAX, decodeBytes, err, mistake, ok, type Result } from "../../../engine/base/index.ts";
-import { METRIC_TITLES, metricText, reportLines } from "../../../platform/mabeam/scoring/index.ts";
-import { loadFeatureFormat } from "../../../catalog/load-format.ts";
+import {
+  ATTACHMENT_BYTES_MAX,
+  decodeBytes,
+  err,
+  mistake,
+  ok,
+  type Result,
+} from "../../../engine/base/index.ts";
 import { exportOf } from "../../../host/run-export.ts";
+import { METRIC_TITLES, metricText, reportLines } from "../../../platform/mabeam/scoring/index.ts";
 import { type TrainingResult, trainingResult } from "../model-file/of-run.ts";
 import { type BoostingReading, readBoosting } from "../readings.ts";
 import { TRAIN_SETTINGS } from "../train-settings.ts";
@@ -89,7 +96,8 @@ function outputsOf(values: ParsedOptions["values"], inputs: readonly string[]): 
     if (!path.ok) return path;
     if (path.value === undefined) continue;
     if (outputs.has(path.value)) return err(`--${option} names the same file as another option`);
-    if (format === "mlflow" && !/\.zip$/i.test(path.value)) return err("--mlflow writes a zip; give a name that ends in .zip");
+    if (format === "mlflow" && !/\.zip$/i.test(path.value))
+      return err("--mlflow writes a zip; give a name that ends in .zip");
     outputs.set(path.value, format);
   }
   return ok(outputs);
@@ -132,7 +140,9 @@ async function deliver(run: Run, outputs: Outputs, isJson: boolean): Promise<num
     if (!file.ok) throw new Error(file.error);
     await writeAtomically(path, [file.value.bytes ?? file.value.text]);
   }
-  const lines = isJson ? [JSON.stringify(result)] : [...headLines(result, reading), "", ...reportLines(result.report)];
+  const lines = isJson
+    ? [JSON.stringify(result)]
+    : [...headLines(result, reading), "", ...reportLines(result.report)];
   process.stdout.write(`${lines.join("\n")}\n`);
   for (const path of outputs.keys()) process.stderr.write(`wrote ${path}\n`);
   return 0;
