@@ -42,7 +42,7 @@ test("a dropped table is corrected, learnt, compared and asked for by its link",
   await page.getByRole("button", { name: "Use in the open run" }).click();
   await expect(page.getByRole("region", { name: "Predictions" })).toContainText("<b>Gentoo</b>");
   await waitForRun(page, (run) => run.nowUs > 2_000_000);
-  await expect(page.getByText(/majority\s44\.\d%, linear\s\d+/).first()).toBeVisible();
+  await expect(page.getByText(/majority\s43\.5%, linear\s\d+/).first()).toBeVisible();
   await page.keyboard.press("b");
   const compare = page.getByRole("main", { name: "Compare" });
   await compare.getByLabel("Change in B").selectOption({ label: "Initial learning rate" });
