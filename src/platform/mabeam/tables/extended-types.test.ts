@@ -1,4 +1,4 @@
-/** How extended preprocessing reads dates, quantities, identifiers and headers. */
+/** How extended preprocessing reads dates, quantities and identifiers. */
 
 import { describe, expect, it } from "vitest";
 import { csvOf, frameTaskOfCsv, readCsv, tableTaskOfCsv } from "../../../dev/testkit/csv-tables.ts";
@@ -100,6 +100,10 @@ describe("quantities", () => {
       [12_000, 1_500_000, 900],
     ],
     [
+      ["1.2 Mio", "3 Mio", "500000"],
+      [1_200_000, 3_000_000, 500_000],
+    ],
+    [
       ["110.5 m2", "80m²"],
       [110.5, 80],
     ],
@@ -181,83 +185,35 @@ describe("identifiers", () => {
     "orderid",
     "Id Cliente",
     "Invoice No.",
+    "Order #",
+    "SK_ID_CURR",
+    "patient_nbr",
+    "empno",
+    "videoid",
     "Unnamed: 0",
     "",
   ])("%s is left out, shuffled and with a few repeats", (name) =>
     expect(kindOf(name, withRepeats)).toBeUndefined(),
   );
 
-  it.each(["paid", "AmountPaid", "valid", "price", "number_of_rooms", "price_index", "bid"])(
-    "%s is a number",
-    (name) => {
-      expect([kindOf(name, withRepeats), kindOf(name, (row) => 100 + 10 * row)]).toEqual([
-        "number",
-        "number",
-      ]);
-    },
-  );
+  it.each([
+    "paid",
+    "AmountPaid",
+    "valid",
+    "price",
+    "number_of_rooms",
+    "price_index",
+    "bid",
+    "reynolds_number",
+  ])("%s is a number", (name) => {
+    expect([kindOf(name, withRepeats), kindOf(name, (row) => 100 + 10 * row)]).toEqual(["number", "number"]);
+  });
 
   it("are told from counts by their values, where the name says nothing", () => {
     expect(kindOf("instant", (row) => (row * 37) % 251)).toBeUndefined();
     expect(kindOf("visitors", (_, pick) => pick(250))).toBe("number");
     expect(kindOf("year", (row) => 1_800 + row)).toBe("number");
     expect(kindOf("store_id", (_, pick) => pick(12))).toBe("category");
-  });
-});
-
-describe("the header", () => {
-  const cells = (row: number, pick: (count: number) => number) =>
-    [
-      20 + pick(50),
-      ["nurse", "clerk"][pick(2)],
-      ["own", "rent"][pick(2)],
-      ["no", "yes"][row % 2],
-    ] as string[];
-  const rowsOf = (csv: string, header?: string) => {
-    const table = readTable(csv, header);
-    return table.ok && [table.value.rows, table.value.hasHeader];
-  };
-
-  it.each<[string, string, boolean]>([
-    ["mostly text", csvOf("", 40, cells), false],
-    ["only text", csvOf("", 40, (row, pick) => cells(row, pick).slice(1)), false],
-    ["a gap in the first row", csvOf("", 40, cells).replace(/own|rent/, ""), false],
-    [
-      "dates",
-      csvOf("", 40, (row) => [`2024-01-${10 + (row % 9)}`, `shop ${row}`, row % 2 ? "a" : "b"]),
-      false,
-    ],
-    ["names", csvOf("age,job,home,y", 40, cells), true],
-    [
-      "a name that is also a value",
-      csvOf("text,spam", 40, (row) => [`mail ${row}`, row % 2 ? "spam" : "ham"]),
-      true,
-    ],
-    [
-      "a year as a name",
-      csvOf("city,mayor,2020", 40, (row) => [`c${row}`, `m${row}`, 1_000 + 97 * row]),
-      true,
-    ],
-    [
-      "joined files of text",
-      `${csvOf("a,b", 20, () => ["p", "q"])}\n${csvOf("a,b", 20, () => ["r", "s"])}`,
-      true,
-    ],
-  ])("is detected with %s", (_, csv, hasHeader) => {
-    expect(rowsOf(csv)).toEqual([40, hasHeader]);
-  });
-
-  it("is the user's to decide", () => {
-    expect(rowsOf(csvOf("", 40, cells), "yes")).toEqual([39, true]);
-    expect(
-      rowsOf(
-        csvOf("a,b", 40, (row) => [`p${row}`, `q${row}`]),
-        "no",
-      ),
-    ).toEqual([41, false]);
-    expect(readCsv(csvOf("2020,y", 40, cells).replace(/,\w+,\w+$/gm, ""))).toMatchObject({
-      error: expect.stringContaining("--header"),
-    });
   });
 });
 

@@ -8,6 +8,8 @@ const [TRAIN, VALIDATION, TEST] = [0, 1, 2];
 const SMALL_ROWS = 1_000;
 /** More rows would hardly narrow a score's interval. */
 const HELD_OUT_ROWS = 10_000;
+/** A row with this share of the file as copies would decide a score alone, so it is held out only if no other can be. */
+const DOMINANT_SHARE = 0.1;
 /** A numeric target is stratified by its quantiles. */
 const QUANTILES_MAX = 10;
 const QUANTILE_ROWS_MIN = 10;
@@ -30,11 +32,15 @@ export function splitFrame(
   const source = createPrng("frame split", seed);
   const share = heldOutShare(frame.rows);
   const distinct = all.filter((row) => firstOf[row] === row);
+  const isDominant = (row: number): boolean =>
+    (sizes[row] as number) > Math.max(1, DOMINANT_SHARE * frame.rows);
   for (const stratum of strataOf(frame, distinct)) {
-    const shuffled = shuffledIndices(stratum.length, source).map((i) => stratum[i] as number);
+    const drawn = shuffledIndices(stratum.length, source).map((i) => stratum[i] as number);
+    const usual = drawn.filter((row) => !isDominant(row));
+    const shuffled = [...usual, ...drawn.filter(isDominant)];
     const wanted = Math.max(
       1,
-      Math.round(share * shuffled.reduce((sum, row) => sum + (sizes[row] as number), 0)),
+      Math.round(share * usual.reduce((sum, row) => sum + (sizes[row] as number), 0)),
     );
     let next = 0;
     for (const split of [TEST, VALIDATION]) {

@@ -40,8 +40,24 @@ describe("the splits", () => {
     ]);
   });
 
-  it("do not hold out whole combinations of a few values", () => {
-    const task = frameTaskOfCsv(csvOf("hour,open,y", 1_000, (_, pick) => [pick(24), pick(2), pick(500)]));
+  it.each<[string, number, number, (row: number) => number]>([
+    ["a few rows with many copies", 8, 999, (row) => (row < 4 ? 30 : 1)],
+    ["two columns and a long tail of copies", 2, 999, (row) => Math.ceil(60 / (row + 1))],
+    ["columns of few values", 3, 5, () => 4],
+  ])("keep copies together with %s", (_, width, values, copiesOf) => {
+    const names = [..."abcdefgh".slice(0, width)];
+    const lines = csvOf("", 44, (_, pick) => [...names.map(() => pick(values) + 0.5), pick(2)]).split("\n");
+    const copied = lines.flatMap((line, row) => new Array<string>(copiesOf(row)).fill(line));
+    const task = frameTaskOfCsv([`${names},y`, ...copied].join("\n"));
+    const originals = splitsOf(task).flatMap((rows) => [...new Set(rows.map((row) => copied[row]))]);
+    expect(originals).toHaveLength(new Set(lines).size);
+    expect(task.train.length).toBeGreaterThan(0.45 * copied.length);
+  });
+
+  it.each([0, 500])("do not hold out whole combinations of a few values, with noise of %d", (noise) => {
+    const task = frameTaskOfCsv(
+      csvOf("hour,open,y", 1_000, (row, pick) => [row % 24, pick(2), (row % 24) + pick(noise + 1)]),
+    );
     const [hour, open] = task.frame.columns.map(({ values }) => values);
     expect(new Set([...task.train].map((row) => `${hour?.[row]} ${open?.[row]}`)).size).toBe(48);
   });

@@ -6,6 +6,8 @@ import { splitQuantity } from "./quantities.ts";
 
 /** With this share of figures, a column holds figures. */
 const FIGURES_SHARE = 0.8;
+/** So many numbers hardly count up by chance. */
+const POSITIONS_MIN = 3;
 
 export function filledCount(cells: readonly string[]): number {
   return cells.filter((cell) => cell !== "").length;
@@ -20,6 +22,7 @@ export function isData(first: readonly string[], below: readonly (readonly strin
   );
   const isMostlyNumbers = 2 * numbers.length >= filledCount(first);
   if (isMostlyNumbers && !(countsUp && numbers.length > 1)) return true;
+  if (countsUp && numbers.length >= POSITIONS_MIN) return false;
   // Files that were joined repeat their header.
   const isRepeat = (cells: readonly string[]): boolean => cells.every((cell, i) => cell === first[i]);
   const rows = below.filter((cells) => filledCount(cells) >= 2 && !isRepeat(cells));
@@ -43,9 +46,9 @@ function evidenceOf(cell: string, column: readonly string[]): Evidence {
   if (!isPresent(cell) || column.length === 0) return undefined;
   if (column.filter(isFigure).length >= FIGURES_SHARE * column.length)
     return !isFigure(cell) ? "name" : isWrittenAlike(cell, column) ? "figure" : "stranger";
-  const keys = new Set(column.map(categoryKey));
-  if (keys.has(categoryKey(cell))) return "category";
-  return 2 * keys.size <= column.length ? "stranger" : undefined;
+  // Letter case tells the name `smoker` from the value `Smoker`.
+  if (column.includes(cell)) return "category";
+  return 2 * new Set(column.map(categoryKey)).size <= column.length ? "stranger" : undefined;
 }
 
 function isPresent(cell: string): boolean {

@@ -4,20 +4,22 @@ import type { Column } from "./column.ts";
 
 const ID_WORD = /^(ids?|uu?id|guid|identifier|pk|idx|rowid|rownames?|unnamed)$/;
 /** These also name measurements, as in `heat index`, so they count only at the end and with hardly any repeats. */
-const WEAK_WORD = /^(index|key|no|nr|num|number|code|row|serial|ref|sku)$|(number|nummer|id)$/;
+const WEAK_WORD =
+  /^(cust|customer|client|user|emp|employee|acct|account|order|invoice|product|item|serial|row)?(index|key|no|nr|nbr|num|code|ref)$|^(row|serial|sku)$|(number|nummer|id)$/;
 const ENDS_LIKE_ID =
-  /(paid|valid|acid|liquid|fluid|solid|humid|lipid|hybrid|rapid|oid)$|^(max|min|high|low|last)?(bid|aid|grid|mid|kid|lid)$|^covid$/;
+  /(paid|valid|acid|liquid|fluid|solid|humid|lipid|hybrid|rapid|(?<!phot|vide|prom|rep)oid)$|^(max|min|high|low|last|best|opening|winning)?(bid|aid|grid|mid|kid|lid)$|^covid$/;
 const MEASUREMENT =
-  /^(year|yr|month|week|day|hour|minute|second|time|age|price|cost|amount|count|total|quantity|qty|size|score|rank|weight|height|length|temperature|paid|x|y|t)s?$/;
+  /^(year|yr|month|week|day|hour|minute|second|time|age|price|cost|amount|count|total|quantity|qty|size|score|rank|weight|height|length|temperature|heat|uv|mass|reynolds|paid|x|y|t)s?$/;
 
 const DISTINCT_MIN = 8;
 /** Without a telling name, fewer rows can be all different by chance. */
 const UNNAMED_ROWS_MIN = 30;
 const FEW_REPEATS_SHARE = 0.9;
 
-/** `customerID2` is `customer`, `id`. */
+/** `customerID2` is `customer`, `id`, and `Order #` is `order`, `no`. */
 function wordsOf(name: string): readonly string[] {
   return name
+    .replace(/#$/, " no")
     .replace(/(\p{Ll})(\p{Lu})|(\p{Lu})(\p{Lu}\p{Ll}{2})/gu, "$1$3 $2$4")
     .toLowerCase()
     .split(/\P{L}+/u)
@@ -33,7 +35,8 @@ export function roleOf(
   const words = wordsOf(column.name);
   const last = words.at(-1) ?? "";
   const isMeasurement = words.some((word) => MEASUREMENT.test(word));
-  const isNamed = ID_WORD.test(last) || (ID_WORD.test(words[0] ?? "") && !isMeasurement);
+  const isNamed =
+    ID_WORD.test(last) || ((ID_WORD.test(words[0] ?? "") || words.includes("id")) && !isMeasurement);
   const range = wholeRangeOf(column.length, numberAt);
   if (range === undefined) return undefined;
   const { present, span, increases } = range;

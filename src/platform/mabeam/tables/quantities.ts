@@ -8,6 +8,8 @@ const QUANTITY = new RegExp(
   "u",
 );
 const LENGTH_MAX = 48;
+/** Multipliers that are no unit as well. */
+const MULTIPLIER_WORD = /illion$|^(thousand|tsd|lakh|mio|mln|crore|bn|mrd)$/;
 
 /** Each group holds units that convert to each other, with their sizes. The first holds the multipliers of a bare number. */
 const UNITS: readonly ReadonlyMap<string, number>[] = [
@@ -47,7 +49,10 @@ export function splitQuantity(text: string): Quantity | undefined {
     .replace(/[\s.^]/g, "")
     .replace(/(?<=\p{L}{3})s$/u, "");
   const isAmount =
-    before !== "" || after !== "" || (space === "" && /^[kKMB]$/.test(written)) || /illion$/.test(suffix);
+    before !== "" ||
+    after !== "" ||
+    (space === "" ? /^[kKMB]$/.test(written) : written === "k") ||
+    MULTIPLIER_WORD.test(suffix);
   return { cell, suffix, isAmount };
 }
 

@@ -4,9 +4,12 @@ import type { Frame, FrameColumn } from "../learning/index.ts";
 
 /** Fewer distinct rows cannot fill three splits. */
 const GROUPS_MIN = 10;
-/** So many equal rows are a common case and not copies, if their targets differ or they are this share of the file. */
+/** So many equal rows are a common case and not copies, if their targets differ. */
 const COMMON_ROWS_MIN = 10;
-const COMMON_SHARE = 0.1;
+/** Repeats are no copies if this share of them has another target than the first of its equals. */
+const DISAGREEING_SHARE = 0.2;
+/** Rows that repeat by chance use at least this share of the combinations. */
+const USED_SHARE = 0.5;
 const SAMPLE_ROWS = 5_000;
 
 export interface Repeats {
@@ -18,7 +21,8 @@ export interface Repeats {
   readonly firstOf: Uint32Array;
 }
 
-export function findRepeats({ rows, columns, y }: Frame): Repeats {
+export function findRepeats(frame: Frame): Repeats {
+  const { rows, columns, y } = frame;
   const firstOf = firstEqualRows(rows, columns);
   const sizes = new Uint32Array(rows);
   const isMixed = new Uint8Array(rows);
@@ -27,14 +31,15 @@ export function findRepeats({ rows, columns, y }: Frame): Repeats {
     sizes[first] = (sizes[first] as number) + 1;
     if (y[row] !== y[first]) isMixed[first] = 1;
   }
-  const groups = sizes.reduce((sum, size) => sum + Math.sign(size), 0);
+  const distinct = firstOf.filter((first, row) => first === row);
+  const groups = distinct.length;
   // With inputs such as hour and weekday, new rows repeat old ones too; holding out whole combinations would test something else.
-  const isChance = groups < rows && (groups < GROUPS_MIN || hasFewCombinations(rows, columns));
+  const isChance = groups < rows && (groups < GROUPS_MIN || areEqualByChance(frame, firstOf, distinct));
   let copies = 0;
   for (let row = 0; row < rows; row++) {
     const first = firstOf[row] as number;
     const size = sizes[first] as number;
-    const isCommon = size >= COMMON_ROWS_MIN && (isMixed[first] === 1 || size > COMMON_SHARE * rows);
+    const isCommon = size >= COMMON_ROWS_MIN && isMixed[first] === 1;
     if (isChance || isCommon) firstOf[row] = row;
     else if (first !== row) copies++;
   }
@@ -75,21 +80,33 @@ function firstEqualRows(rows: number, columns: readonly FrameColumn[]): Uint32Ar
   });
 }
 
-/** Whether independent columns with these frequencies would give a row an equal, on average. */
-function hasFewCombinations(rows: number, columns: readonly FrameColumn[]): boolean {
-  const size = Math.min(rows, SAMPLE_ROWS);
-  let equals = rows - 1;
+/**
+ * Whether the inputs have so few combinations that rows would repeat without being copied. Copies also agree in their
+ * targets, and leave most combinations unused.
+ */
+function areEqualByChance({ rows, columns, y }: Frame, firstOf: Uint32Array, distinct: Uint32Array): boolean {
+  const all = firstOf.map((_, row) => row);
+  if ((rows - 1) * chanceOfEqual(all, columns, false) < 1) return false;
+  const disagreeing = firstOf.reduce((sum, first, row) => sum + Number(y[row] !== y[first]), 0);
+  if (disagreeing >= DISAGREEING_SHARE * (rows - distinct.length)) return true;
+  return distinct.length * chanceOfEqual(distinct, columns, true) >= USED_SHARE;
+}
+
+/** That two draws from these rows are equal, if the columns were independent. */
+function chanceOfEqual(rows: Uint32Array, columns: readonly FrameColumn[], withReplacement: boolean): number {
+  const size = Math.min(rows.length, SAMPLE_ROWS);
+  const selfPairs = withReplacement ? size : 0;
+  let chance = 1;
   for (const { values } of columns) {
     const counts = new Map<number, number>();
     let pairs = 0;
     for (let i = 0; i < size; i++) {
-      const value = values[Math.floor((i * rows) / size)] as number;
+      const value = values[rows[Math.floor((i * rows.length) / size)] as number] as number;
       const earlier = counts.get(value) ?? 0;
       pairs += earlier;
       counts.set(value, earlier + 1);
     }
-    equals *= (2 * pairs) / (size * (size - 1));
-    if (equals < 1) return false;
+    chance *= (2 * pairs + selfPairs) / (size * (size - 1) + selfPairs);
   }
-  return true;
+  return chance;
 }

@@ -3,7 +3,7 @@
 import { createPrng, decodeBytes, err, ok, type Result } from "../../../engine/base/index.ts";
 import { shuffledIndices } from "../../../engine/numeric/index.ts";
 import type { Dataset, TableSettings, TableTask } from "../learning/index.ts";
-import { quoted } from "./cells.ts";
+import { CELL, nameKey, quoted } from "./cells.ts";
 import { type TypedColumn, typeColumns } from "./column-types.ts";
 import { fitEncoding, momentsOf } from "./encode.ts";
 import { groupBy } from "./frame-split.ts";
@@ -35,14 +35,29 @@ export function readTableTask(bytes: Uint8Array, settings: TableSettings): Resul
   if (!table.ok) return table;
   const key = JSON.stringify([target, types, decimal, splitSeed]);
   const kept = new Map(tasks.get(preprocessing));
-  const task = kept.get(key) ?? taskOfTable(table.value, settings);
+  const reread = (): Result<Table> =>
+    header === "auto" && firstRowNames(table.value, target) ? readTable(decodeBytes(bytes), "yes") : table;
+  const task = kept.get(key) ?? taskOfTable(reread(), settings);
   tasks.set(preprocessing, new Map([...kept.set(key, task)].slice(-TASKS_KEPT)));
   return task;
 }
 
-function taskOfTable(table: Table, settings: TableSettings): Result<TableTask> {
-  const typed = typeColumns(table, settings);
-  return typed.ok ? taskOf(table, typed.value, settings) : typed;
+/** A first row that looks like data is a header after all if it has the target's name, and no row below repeats that. */
+function firstRowNames({ hasHeader, columns, rows }: Table, target: string): boolean {
+  const key = nameKey(target);
+  if (hasHeader || key === "" || columns.some(({ name }) => nameKey(name) === key)) return false;
+  return columns.some(
+    ({ kinds, values, words }) =>
+      kinds[0] === CELL.text &&
+      nameKey(words[0] ?? "") === key &&
+      !values.subarray(0, rows).some((code, row) => row > 0 && code === 0 && kinds[row] === CELL.text),
+  );
+}
+
+function taskOfTable(table: Result<Table>, settings: TableSettings): Result<TableTask> {
+  if (!table.ok) return table;
+  const typed = typeColumns(table.value, settings);
+  return typed.ok ? taskOf(table.value, typed.value, settings) : typed;
 }
 
 export function taskOf(

@@ -61,7 +61,7 @@ function repeatNotes(
   return [
     copies > 0 && `${repeat(copies)}; ${consequence}.`,
     count > copies &&
-      `${copies > 0 ? "Another " : ""}${repeat(count - copies)}, as is usual with few distinct values; they are split like any others.`,
+      `${copies > 0 ? "Another " : ""}${repeat(count - copies)}, as is usual with few distinct values; they are split like any others, so scores are too high if they are copies.`,
   ].filter((note) => note !== false);
 }
 
