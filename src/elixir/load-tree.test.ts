@@ -138,6 +138,27 @@ describe("what it does not determine", () => {
     expect(await read(source, "C")).toContain("there is no assumption C");
   });
 
+  describe("a last clause that is taken because no other is left", () => {
+    const byRole = "case role() do :jobs -> [Jobs]; :web -> [Web] end";
+    const metrics = "if(role() == :web, do: [Metrics], else: [])";
+    const helpers =
+      "defp role, do: Application.get_env(:shop, :role)\ndefp of(:jobs), do: [Jobs]\ndefp of(:web), do: [Web]";
+
+    test.each([byRole, "of(role())"])("is stated, and holds for later tests: %s", async (choice) => {
+      const source = application(`${choice} ++ ${metrics}`, helpers);
+      const tree = await read(source);
+      expect(idsOf(tree)).toBe("Web Metrics");
+      expect(tree.switches[0].text).toContain("Application.get_env(:shop, :role) is :web, not :jobs.");
+      expect(idsOf(await read(source, "shop.role=jobs"))).toBe("Jobs");
+    });
+
+    test("does not contradict an earlier test", async () => {
+      const source = application(`${metrics} ++ ${byRole}`, helpers);
+      expect(idsOf(await read(source))).toBe("Jobs");
+      expect(idsOf(await read(source, "shop.role=web"))).toBe("Metrics Web");
+    });
+  });
+
   test("an assumption under which the code raises is not made", async () => {
     const source = application(
       'mode(System.get_env("MODE"))',
@@ -160,6 +181,13 @@ describe("what it does not determine", () => {
     ],
     ["Enum.reduce(Tenants.all(), [A], &[{W, &1} | &2])", "A", "left out the children from Tenants.all()"],
     ["[A, Cache.spec(1)]", "A Cache.spec", "stands for the child Cache.spec(1)"],
+    ["[A, Cache.child_spec()]", "A Cache", "Cache stands for the child Cache.child_spec()"],
+    ["[{W, 1} | if(Flags.on?(), do: [{W, 2}], else: [])]", "W W", "The opposite removes W (1 of 2)."],
+    [
+      "Registry.start_link(keys: :unique, name: Names); [A]",
+      "A",
+      "app.ex:4: left out a process that is started outside the tree",
+    ],
     ["[Supervisor.child_spec(A, restart: Policy.get())]", "A", "the restart of A is Policy.get()"],
     ["[{W, 1}, {W, 2}]", "W W", "lists W 2 times"],
     [

@@ -125,6 +125,29 @@ export class Assumptions {
     return isEqual;
   }
 
+  /**
+   * Takes an unknown to equal the constant of the only clause that is left, unless an earlier answer excludes that. It is no question,
+   * because the opposite raises, so the questions that ruled out the other clauses state it.
+   */
+  mustEqual(term: Term, known: Term): boolean {
+    const value = this.resolved(term);
+    if (isUnknown(known) || known === null) return true;
+    if (!isUnknown(value)) return same(value, known);
+    const [slug, text] = [slugOf(value.label), describe(known)];
+    const isExcluded =
+      this.asked.get(slug)?.answer === !isTruthy(known) ||
+      this.asked.get(`${slug}=${slugOf(text)}`)?.claim === `is not ${text}`;
+    if (isExcluded) return false;
+    this.values.set(value.label, known);
+    for (const [id, question] of this.asked)
+      if (id.startsWith(`${slug}=`) && !question.answer)
+        this.asked.set(id, {
+          ...question,
+          claim: question.claim.replace(/^(is not|does not match) /, () => `is ${text}, not `),
+        });
+    return true;
+  }
+
   /** The value of a setting that the source does not give, read with a default. */
   setting(label: string, otherwise: Term = null): Term {
     if (otherwise === null) return this.resolved(unknown(label, this.here(), { isSetting: true }));

@@ -30,6 +30,8 @@ interface Match {
   readonly bound: Map<string, Term>;
   /** What the match also needs to be true. They are asked only if all that is known matches. */
   readonly doubts: ((preferred: boolean | undefined) => boolean)[];
+  /** The doubts that compare an unknown with a constant, as the value and the constant. */
+  readonly equalities: (readonly [Term, Term])[];
 }
 
 function variablesIn(ast: Ast): Variable[] {
@@ -66,9 +68,10 @@ function doubt(pattern: Ast, value: Unknown, { env, bound, doubts }: Match): tru
   return true;
 }
 
-function matchValue(expected: Term, value: Term, { env, doubts }: Match): boolean {
+function matchValue(expected: Term, value: Term, { env, doubts, equalities }: Match): boolean {
   if (!isUnknown(value) && !isUnknown(expected)) return same(expected, value);
   doubts.push((preferred) => env.run.assumptions.equals(value, expected, preferred));
+  equalities.push([value, expected]);
   return true;
 }
 
@@ -164,21 +167,29 @@ function matchAll(patterns: readonly Ast[], values: Tuple, state: Match): boolea
   return patterns.every((pattern, index) => matchOne(pattern, values[index], state));
 }
 
+interface MatchOptions {
+  readonly isRequired?: boolean;
+  /** The required match is one of several clauses, so its constants are an assumption that the rest of the code must share. */
+  readonly isChoice?: boolean;
+  readonly preferred?: boolean | undefined;
+}
+
 /** Binds the variables in `env`. Where a mismatch could only raise, `isRequired` takes every doubt as settled. */
 export function matches(
   patterns: readonly Ast[],
   values: Tuple,
   env: Env,
-  {
-    isRequired = true,
-    preferred,
-  }: { readonly isRequired?: boolean; readonly preferred?: boolean | undefined } = {},
+  { isRequired = true, isChoice = false, preferred }: MatchOptions = {},
 ): boolean {
-  const state: Match = { env, bound: new Map(), doubts: [] };
-  const { place } = env.run;
+  const state: Match = { env, bound: new Map(), doubts: [], equalities: [] };
+  const { place, assumptions } = env.run;
   const isPossible = matchAll(patterns, values, state);
   env.run.place = place;
-  if (!isPossible || !(isRequired || state.doubts.every((settle) => settle(preferred)))) return false;
+  if (!isPossible) return false;
+  const isSettled = isRequired
+    ? !isChoice || state.equalities.every((pair) => assumptions.mustEqual(...pair))
+    : state.doubts.every((settle) => settle(preferred));
+  if (!isSettled) return false;
   for (const [key, value] of state.bound) env.variables.set(key, value);
   return true;
 }
@@ -226,8 +237,8 @@ export function choose<One extends Clause>(
     const isLast = isTotal && index >= lastUseful;
     const preferred = alwaysRaises(clause.body) ? false : undefined;
     locate(env, clause.line ?? 0);
-    if (matches(clause.patterns, args, env, { isRequired: isLast, preferred }) && passes(clause.guard, env))
-      return [clause.body, env];
+    const options = { isRequired: isLast, isChoice: clauses.length > 1, preferred };
+    if (matches(clause.patterns, args, env, options) && passes(clause.guard, env)) return [clause.body, env];
   }
   return undefined;
 }

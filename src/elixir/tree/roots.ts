@@ -209,9 +209,7 @@ export function evaluateRoot(sources: Sources, root: Root, flips: ReadonlySet<st
     const process = rootProcess(run, root, root.key === undefined ? last : callRoot(run, root), top);
     if (process === undefined) return { run };
     const tree = writeTree(process);
-    for (const other of run.processes.values())
-      if (other.flags !== undefined && !tree.supervisors.has(other) && !isChild(other, run))
-        run.notes.add(`${placeText(other.place)}: left out a supervisor that is started outside the tree.`);
+    noteUnsupervised(run, process);
     return { run, tree };
   } catch (thrown) {
     if (thrown instanceof RangeError)
@@ -223,6 +221,11 @@ export function evaluateRoot(sources: Sources, root: Root, flips: ReadonlySet<st
   }
 }
 
-function isChild(process: Process, { processes }: Evaluation): boolean {
-  return [...processes.values()].some(({ children }) => children.some((child) => child.process === process));
+function noteUnsupervised({ processes, notes }: Evaluation, root: Process): void {
+  const all = [...processes.values()];
+  const supervised = new Set(all.flatMap(({ children }) => children.map(({ process }) => process)));
+  for (const { place, flags } of all.filter((one) => one !== root && !supervised.has(one))) {
+    const kind = flags === undefined ? "process" : "supervisor";
+    notes.add(`${placeText(place)}: left out a ${kind} that is started outside the tree.`);
+  }
 }

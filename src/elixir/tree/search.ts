@@ -29,18 +29,25 @@ export function listed(names: readonly string[]): string {
   return names.slice(0, NAMES_SHOWN).join(", ") + (more > 0 ? ` and ${more} more` : "");
 }
 
+/** The ids that are more frequent in `ids` than in `others`. */
+function surplusOf(ids: readonly string[], others: readonly string[]): string[] {
+  return [...new Set(ids)].flatMap((id) => {
+    const [count = 0, shared = 0] = [ids, others].map((all) => all.filter((one) => one === id).length);
+    if (count <= shared) return [];
+    if (shared > 0) return `${id} (${count - shared} of ${count})`;
+    return count === 1 ? id : `${id} (${count} times)`;
+  });
+}
+
 function differenceOf(before: TreeNode, after: TreeNode): string | undefined {
   if (JSON.stringify(before) === JSON.stringify(after)) return undefined;
   const [old = [], now = []] = [before, after].map((root) => nodesOf(root).map(({ id }) => id));
-  const [added, removed] = [now.filter((id) => !old.includes(id)), old.filter((id) => !now.includes(id))];
+  const [added, removed] = [surplusOf(now, old), surplusOf(old, now)];
   const parts = [
     added.length > 0 && `adds ${listed(added)}`,
     removed.length > 0 && `removes ${listed(removed)}`,
   ];
-  return (
-    parts.filter(Boolean).join(" and ") ||
-    (old.length === now.length ? "changes options or order" : "changes the number of children")
-  );
+  return parts.filter(Boolean).join(" and ") || "changes options or order";
 }
 
 export class Search {

@@ -73,7 +73,9 @@ function idOf(spec: ElixirMap, process: Process | undefined, isShared: boolean):
   const label = describe(module ?? id);
   return (
     written ??
-    (isUnknown(module) ? label.replace(/\(.*\)/, "").replace(/ of .*/, "") : label.replace(/^:/, ""))
+    (isUnknown(module)
+      ? label.replace(/(\.child_spec)?\(.*\)/, "").replace(/ of .*/, "")
+      : label.replace(/^:/, ""))
   );
 }
 
