@@ -95,6 +95,8 @@ describe("the frame", () => {
       const features = Float32Array.from(columns, ({ values }) => values[row] as number);
       expect(task.readRow(task.rawRow(row))).toEqual({ ok: true, value: { features, warnings: [] } });
     }
+    const inGrams = task.readRow(["500 g", null, "red"]);
+    expect(inGrams.ok && inGrams.value.features.at(-1)).toBe(0.5);
     expect(task.readRow([1, null, "pink"])).toMatchObject({
       value: { warnings: [expect.stringContaining("pink")] },
     });
