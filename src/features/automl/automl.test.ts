@@ -17,6 +17,7 @@ import { resultsOf } from "./model/search.ts";
 import { getSplit } from "./model/splits.ts";
 import { summarizeSearch } from "./readings.ts";
 import { SEEDED_BUGS } from "./seeded-bugs.ts";
+import { readBestPipeline } from "./trained-model.ts";
 
 const QUICK = { nodes: 1, agentsPerNode: 5, phaseMs: 200 };
 
@@ -54,7 +55,7 @@ test.each([
   expect(search.testScore).toBeGreaterThan(least);
 });
 
-test("gradient boosting is a family only on request, learns from every training row, and is served", () => {
+test("gradient boosting is a family only on request, learns from every training row, and is served and exported", () => {
   const lines = Array.from({ length: 3_000 }, (_, row) => {
     const [hour, load] = [row % 24, (37 * row) % 101];
     return `${hour},${load},${(hour % 8 === 1 ? 300 : 0) + 2 * load + (row % 7)}`;
@@ -75,7 +76,9 @@ test("gradient boosting is a family only on request, learns from every training 
   expect(measure(pipeline, rows, task.heldOut).score).toBe(best.validationScore);
   const served = scenario.trainedModel(nodes, run.world).value;
   expect(served.source).toContain(best.pipeline);
-  expect(served.layers).toEqual(fitPipeline(pipeline, rows, task.heldOut).layers());
+  const layers = fitPipeline(pipeline, rows, task.heldOut).layers();
+  expect(served.layers).toEqual(layers);
+  expect(readBestPipeline(nodes, run.world).value.layers).toEqual(layers);
 });
 
 test("other test rows change the test score and nothing before it", () => {

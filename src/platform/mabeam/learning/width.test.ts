@@ -5,6 +5,7 @@ import { startBatches } from "./batches.ts";
 import { digitsOf } from "./digits-module.ts";
 import { evaluate } from "./evaluation.ts";
 import { DIGITS_SHAPE, initModel, packModel } from "./model.ts";
+import { layersOf } from "./trained-model.ts";
 import { trainSteps } from "./training.ts";
 import { averageWithPeer, resized, weightsAtWidth, withWeights } from "./width.ts";
 
@@ -20,6 +21,11 @@ test("growing keeps the outputs, and gives the same units whether in one step or
   const wide = resized(model, 64, train).model;
   expect(evaluate(wide, heldOut)).toEqual(score);
   expect(resized(resized(model, 41, train).model, 64, train).model).toEqual(wide);
+});
+
+test("serving and exports, which know only the initial shape, get the layers of the weights' width", () => {
+  const wide = resized(model, 64, train).model;
+  expect(layersOf(DIGITS_SHAPE, wide.weights).map(({ biases }) => biases.length)).toEqual([64, 10]);
 });
 
 test("the new units learn", () => {
