@@ -52,7 +52,9 @@ export const FEATURE: PlatformFeature = {
     tuningRows: 50,
     boostingRounds: 60,
     patience: 0,
-    levelMs: 60,
+    rowShare: 0.1,
+    minLeafRows: 2,
+    levelMs: 80,
   },
   defaults: { preprocessing: "extended" },
   check(parameters, resources) {

@@ -13,7 +13,7 @@ const preset = platformPreset({
   defaults: { nodes: 3, learningRate: 0.1, trialEveryTasks: 0, levelMs: 0 },
   // The agents' neural network goes on learning, but is not the topic.
   defaultsAlone: { taskEveryMs: 5_000 },
-  campaignParameters: { trialEveryTasks: 0 },
+  campaignParameters: { trialEveryTasks: 0, taskEveryMs: 5_000 },
 });
 
 // A campaign's healthy phase must be long enough for the liveness invariant to judge it.
