@@ -107,6 +107,22 @@ test("the model outlasts the leader, a partition, and lost, late and repeated me
   expectModelsOfOneLearner(finish(run));
 });
 
+test("the model outlasts a crash of all nodes in the fit, the test and the refit", () => {
+  const run = new Run(optionsOf({ target: "amount", boostingRounds: 4, levelMs: 40 }));
+  const { world } = run;
+  for (const phase of ["fit", "test", "refit"]) {
+    while (readPhase(world.nodes) !== phase && world.nowUs < 30_000_000)
+      run.advance(world.nowUs + 10_000, Number.POSITIVE_INFINITY);
+    expect(readPhase(world.nodes)).toBe(phase);
+    for (const kind of ["crash_node", "restart_node"]) {
+      for (const { name } of world.nodes) giveInput(world, { kind, target: name });
+      run.advance(world.nowUs + 10_000, Number.POSITIVE_INFINITY);
+      expect(world.nodes.some(({ up }) => up)).toBe(kind === "restart_node");
+    }
+  }
+  expectModelsOfOneLearner(finish(run));
+});
+
 test("a training without agents is reported as stalled, and goes on when one returns", () => {
   const run = new Run(
     optionsOf({ target: "big", nodes: 1, levelMs: 100 }, "at 1.5 s: stop agent_01 for 8 s"),

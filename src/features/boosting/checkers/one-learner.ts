@@ -15,11 +15,11 @@ import {
   type Histograms,
   isGrown,
   meanLoss,
+  prepareTraining,
   ShardWorkspace,
   type Training,
   type Tree,
 } from "../../../platform/mabeam/boosting/index.ts";
-
 import { variablesChecker } from "../../../platform/mabeam/checkers/index.ts";
 import { fingerprintOf } from "../model/events.ts";
 import { type Agreed, type Fit, openFit, roundsOf } from "../model/machine.ts";
@@ -31,8 +31,13 @@ import { coordinatorOn } from "../readings.ts";
 const CELLS_MAX = 25_000_000;
 const LATER_EVERY_ROUNDS = 32;
 
-/** A workspace is a cache that follows any trees, so it need not be part of the checker's memory. */
-const references = new WeakMap<Training, ShardWorkspace>();
+/** It is prepared apart from the agents' caches, so that a wrong entry in them cannot be on both sides of the comparison. */
+interface Reference {
+  readonly data: TrainingData;
+  readonly hyperparameters: Fit["hyperparameters"];
+  readonly training: Training;
+  readonly learner: ShardWorkspace;
+}
 
 export const matchesOneLearner: Checker = variablesChecker(
   {
@@ -42,6 +47,8 @@ export const matchesOneLearner: Checker = variablesChecker(
   },
   () => {
     const newest = new Cell<Agreed | undefined>(undefined);
+    // A workspace is a cache that follows any trees, so it need not be part of the checker's memory.
+    let reference: Reference | undefined;
     const look = (node: Node, compared: () => void): string | undefined => {
       const [before, after] = [newest.value, coordinatorOn(node)?.agreed];
       if (after == null || after.step <= (before?.step ?? -1)) return undefined;
@@ -55,7 +62,9 @@ export const matchesOneLearner: Checker = variablesChecker(
       for (let round = earlier?.id === fit.id ? roundsOf(earlier) : 0; round < roundsOf(fit); round++) {
         if (!hasMoved && !isSampled(data, fit, round)) continue;
         compared();
-        const problem = problemIn(data, fit, round);
+        if (reference?.data !== data || reference.hyperparameters !== fit.hyperparameters)
+          reference = referenceFor(data, fit);
+        const problem = problemIn(reference, fit, round);
         if (problem !== undefined)
           return `round ${round + 1} of the ${fit.isRefit ? "refit" : "fit"}: ${problem}`;
       }
@@ -70,13 +79,18 @@ function isSampled(data: TrainingData, fit: Fit, round: number): boolean {
   return round * cells < CELLS_MAX || round % LATER_EVERY_ROUNDS === 0;
 }
 
-function problemIn(data: TrainingData, fit: Fit, round: number): string | undefined {
+function referenceFor(data: TrainingData, fit: Fit): Reference {
+  const { hyperparameters, isRefit } = fit;
+  const { frame, train, validation } = data.task;
+  const rows = isRefit ? data.rowsOf(fit) : train;
+  const training = prepareTraining(frame, rows, hyperparameters);
+  const learner = new ShardWorkspace(training, rows, isRefit ? NO_ROWS : validation);
+  return { data, hyperparameters, training, learner };
+}
+
+function problemIn({ training, learner }: Reference, fit: Fit, round: number): string | undefined {
   const { model, isRefit } = fit;
-  const training = data.trainingOf(fit);
-  const learner =
-    references.get(training) ??
-    new ShardWorkspace(training, data.rowsOf(fit), isRefit ? NO_ROWS : data.task.validation);
-  references.set(training, learner);
+  if (String(model.base) !== String(training.base)) return "the starting scores are not those of all rows";
   const before = model.trees.slice(0, round * model.base.length);
   let level = { growth: beginRound(training, before), parents: null as Histograms | null };
   while (!isGrown(level.growth))
