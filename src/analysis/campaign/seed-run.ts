@@ -1,5 +1,6 @@
 /** Runs one seed of a campaign: a fault phase that checks safety, then a healthy phase that checks liveness. */
 
+import type { Node } from "../../engine/kernel/index.ts";
 import type { FirstViolation } from "../../engine/world/checks.ts";
 import { giveInput } from "../../engine/world/give-input.ts";
 import type { InputRecord } from "../../engine/world/input.ts";
@@ -82,14 +83,26 @@ function finish(run: Run, options: SeedOptions): SeedOutcome {
   const calmUs = Math.max(options.faultsUs, endOfScriptUs(world.scenario.script ?? []));
   let isPassing = passTime(run, calmUs);
   const faults = world.givenInputs();
+  // A root supervisor that gives up between the two heals may still be waiting for a child at the second.
+  const shuttingDown = new Set<Node>();
+  run.onDomainEvent = ({ name, atUs, node: index, data }) => {
+    if (name !== "otp.supervisor_gave_up" || atUs < calmUs) return;
+    const node = world.nodes[index] as Node;
+    if ((data as { readonly supervisor?: unknown }).supervisor === node.names.get("root"))
+      shuttingDown.add(node);
+  };
   for (const afterUs of [0, SECOND_HEAL_US]) {
     isPassing &&= passTime(run, calmUs + afterUs);
+    for (const node of shuttingDown) if (!node.up) shuttingDown.delete(node);
     if (isPassing && !run.stopped) for (const action of healingActions(world)) giveInput(world, action);
   }
+  run.onDomainEvent = undefined;
   const quietUs = calmUs + longestReplayUs(faults);
   isPassing &&= passTime(run, quietUs);
   const convergence = new Convergence();
-  const stuck = isPassing ? watchHealth(run, convergence, quietUs + healthyUs) : standstillOf(run);
+  const stuck = isPassing
+    ? watchHealth(run, convergence, quietUs + healthyUs, shuttingDown)
+    : standstillOf(run);
   const violation = run.checks.firstViolation ?? stuck;
   const { events, nowUs: untilUs } = world;
   const outcome = {
@@ -124,12 +137,20 @@ function longestReplayUs(faults: readonly InputRecord[]): number {
   return Math.ceil(1_000 * Math.max(0, ...replays));
 }
 
-/** Runs the healthy phase; what has not become true in time. */
-function watchHealth(run: Run, convergence: Convergence, untilUs: number): FirstViolation | undefined {
+/** Runs the healthy phase; what has not become true in time. A node that was shutting down at its start is restarted once. */
+function watchHealth(
+  run: Run,
+  convergence: Convergence,
+  untilUs: number,
+  shuttingDown: Set<Node>,
+): FirstViolation | undefined {
   const { world } = run;
   while (world.nowUs < untilUs && !run.stopped) {
     if (!passTime(run, Math.min(untilUs, world.nowUs + LOOK_EVERY_US))) return standstillOf(run);
     if (run.stopped) break;
+    for (const node of shuttingDown)
+      if (!node.up && shuttingDown.delete(node))
+        giveInput(world, { kind: "restart_node", target: node.name });
     const stuck = convergence.look(world, unansweredIn(run));
     if (stuck === undefined) continue;
     return { atUs: world.nowUs, text: stuck.text, event: undefined, checker: stuck.checker };
