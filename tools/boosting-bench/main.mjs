@@ -14,7 +14,8 @@ import { root } from "../project.mjs";
  */
 
 const SETTINGS = { rounds: 100, depth: 6, learningRate: 0.1, l2: 1, minLeafRows: 20 };
-const CLUSTER = { nodes: 3, agentsPerNode: 2 };
+/** As in `mabeam train`. */
+const CLUSTER = { nodes: 3, agentsPerNode: 1 };
 /** The reader holds out 10,000 of these for validation and 10,000 for the test, which leaves 100,000 to train on. */
 const SPEED_ROWS = 120_000;
 const SCALING_ROWS = [250_000, 500_000, 1_000_000];
