@@ -51,7 +51,7 @@ function stallText({ world }: Run): string {
 
 export function progressText({ phase, progress: { done, total }, losses }: BoostingReading): string {
   const title = PHASE_TITLES[phase];
-  if (phase === "tune") return `${title}, ${done} of at most ${total} trials`;
+  if (phase === "tune") return total === 0 ? "starting" : `${title}, ${done} of at most ${total} trials`;
   if (phase === "refit") return `${title}, ${done} of ${total} rounds`;
   const loss = losses.validation.at(-1);
   const ofLoss = loss === undefined ? "" : `, validation loss ${Number(loss.toPrecision(4))}`;

@@ -20,6 +20,7 @@ import { messageOf } from "../../../cli/subcommand.ts";
 import { err, ok, type Result } from "../../../engine/base/index.ts";
 
 const STANDARD_INPUT = "-";
+const STOP_SIGNALS = ["SIGINT", "SIGTERM"] as const;
 
 /** What is wrong with an input file, as opposed to a failure to write. */
 export class InputError extends Error {}
@@ -116,10 +117,17 @@ export async function writeAtomically(
   if (earlier?.isFile() === false) return pipeline(Readable.from(chunks), createWriteStream(path));
   const target = earlier === undefined ? path : realpathSync(path);
   const draft = join(dirname(target), `.mabeam-${process.pid}.tmp`);
+  // A signal skips `finally`. Sent again without the listener, it ends the process as usual.
+  const interrupt = (signal: NodeJS.Signals): void => {
+    rmSync(draft, { force: true });
+    process.kill(process.pid, signal);
+  };
+  for (const signal of STOP_SIGNALS) process.once(signal, interrupt);
   try {
     await pipeline(Readable.from(chunks), createWriteStream(draft, { mode: earlier?.mode ?? 0o666 }));
     renameSync(draft, target);
   } finally {
+    for (const signal of STOP_SIGNALS) process.off(signal, interrupt);
     rmSync(draft, { force: true });
   }
 }

@@ -49,7 +49,7 @@ FILE may be compressed with gzip, or be - for standard input; penguins.csv is bu
   --json            print one JSON object
 
 Exit code 0 when trained, 1 when an invariant was violated, the training cannot finish or writing failed, 2 for a usage error
-or a file that cannot be read. Only with 0 is a model written.`;
+or a file that cannot be read. A training that fails writes no file.`;
 
 const OPTIONS = {
   values: ["target", "out", "onnx", "mlflow", "types", "decimal", "header", "seed", "faults"],

@@ -3,7 +3,7 @@ import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
 import { dataOf } from "../model/training-data.ts";
 import { createBoostingView } from "../view/boosting-view.ts";
-import { nextStepOf, outcomeOf } from "./outcome.ts";
+import { comparisonOf, nextStepOf, outcomeOf } from "./outcome.ts";
 import { conditionOf, leafText } from "./wording.ts";
 
 function open(changes = {}) {
@@ -70,6 +70,14 @@ test.each([
   expect(outcomeOf(after, "different").tone).toBe("bad");
   const undisturbed = open(team).until(({ log }) => log.at(-1)?.round === after.log.at(-1).round);
   expect(after.log).toEqual(undisturbed.log);
+});
+
+test("the model counts as the same only once the invariant has compared a round, and holds", () => {
+  const light = { title: "", checked: 1, violation: null };
+  const violation = { atUs: 1, text: "", event: null };
+  expect(
+    [undefined, { ...light, applicable: false }, light, { ...light, violation }].map(comparisonOf),
+  ).toEqual(["none", "none", "same", "different"]);
 });
 
 test("conditions and leaf values are short and keep what matters", () => {

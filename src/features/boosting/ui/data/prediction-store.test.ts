@@ -1,0 +1,34 @@
+import { afterEach, expect, test, vi } from "vitest";
+import { err, ok } from "../../../../engine/base/index.ts";
+import type { WorkerRequest } from "./predict-in-worker.ts";
+import { openModel, openTable, usePrediction } from "./prediction-store.ts";
+
+afterEach(() => {
+  vi.unstubAllGlobals();
+  usePrediction.setState(usePrediction.getInitialState());
+});
+
+/** Refuses an empty file, and answers any other with its size. */
+class FakeWorker {
+  onmessage: ((event: unknown) => void) | undefined;
+  postMessage({ model, table = model }: WorkerRequest): void {
+    const result = table.size === 0 ? err("it is empty") : ok({ rows: table.size });
+    queueMicrotask(() => this.onmessage?.({ data: { result } }));
+  }
+  terminate(): void {
+    this.onmessage = undefined;
+  }
+}
+
+test("a table waits for its model, and a bad file replaces neither", async () => {
+  vi.stubGlobal("Worker", FakeWorker);
+  await openTable(new File(["abc"], "new.csv"));
+  await openModel(new Blob(["{}"]), "good.json");
+  const before = usePrediction.getState();
+  expect(before).toMatchObject({ model: { origin: "good.json" }, predictions: { rows: 3 } });
+  await openModel(new Blob([]), "bad.json");
+  expect(usePrediction.getState()).toEqual({ ...before, problem: "bad.json: it is empty" });
+  await openTable(new File([], "bad.csv"));
+  expect(usePrediction.getState()).toEqual({ ...before, problem: "bad.csv: it is empty" });
+  expect(usePrediction.getState().table?.name).toBe("new.csv");
+});
