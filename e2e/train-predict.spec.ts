@@ -50,10 +50,11 @@ test("a model is trained and downloaded, and predicts for a new file after a rel
   await drop(page, page.locator("body"), "birds.json", model);
   await expect(dialog).toContainText(/birds\.json.*for species/);
   await drop(page, dialog.getByText("New rows:"), "new.csv", NEW_ROWS);
-  await expect(dialog.getByRole("status")).toContainText("Predicted 2 rows");
+  await expect(dialog.getByRole("status")).toContainText("Predicted 2 rows of new.csv");
   await expect(dialog.getByRole("list", { name: "Warnings" })).toContainText(/year.*Atlantis/);
   await drop(page, dialog, "model.json", model.slice(0, 500));
   await expect(dialog.getByRole("alert")).toContainText("model.json");
+  await expect(dialog.getByRole("status")).toContainText("Earlier result");
   const [header, ...rows] = (await download(page, "Download the predictions"))
     .trim()
     .split(/\r?\n/)

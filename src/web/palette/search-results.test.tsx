@@ -52,6 +52,9 @@ test.each([
   ["coordinator", "lying coordinator"],
   ["lying coordinator", "lying coordinator"],
   ["reset config", "page services"],
+  ["train", "page data"],
+  ["predict", "page data"],
+  ["CSV", "page data"],
   ["batch_size", "page overview"],
 ])("%s", (query, id) => {
   expect(matching(all, query)[0]?.id).toBe(id);

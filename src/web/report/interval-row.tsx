@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import type { Compared, MetricName } from "../../platform/mabeam/scoring/index.ts";
 import { clampShare } from "../picture/geometry.ts";
 
-export const MODELS = ["model", "linear", "dummy"] as const;
+const MODELS = ["model", "linear", "dummy"] as const;
 
 type Range = readonly [from: number, to: number];
 
@@ -56,10 +56,10 @@ export function IntervalRow(props: IntervalRowProps): ReactNode {
   );
 }
 
-export function IntervalLegend(): ReactNode {
+export function IntervalLegend({ shown }: { readonly shown: readonly (keyof Compared)[] }): ReactNode {
   return (
     <ul className="report-legend" aria-label="Legend">
-      {MODELS.map((who) => (
+      {shown.map((who) => (
         <li key={who} data-model={who}>
           <span className="report-mark" />
           {who}

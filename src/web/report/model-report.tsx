@@ -2,6 +2,7 @@
 import { type ReactNode, useState } from "react";
 import { percentText } from "../../engine/base/index.ts";
 import {
+  baselinesOf,
   type Compared,
   importanceTitle,
   intervalText,
@@ -19,7 +20,7 @@ import { OutcomeSign } from "../picture/topic.tsx";
 import { Button } from "../widgets/button.tsx";
 import { counted } from "../widgets/words.ts";
 import { ConfusionMatrix } from "./confusion-matrix.tsx";
-import { IntervalLegend, IntervalRow, MODELS, rangeOf } from "./interval-row.tsx";
+import { IntervalLegend, IntervalRow, rangeOf } from "./interval-row.tsx";
 import { ResidualPlot } from "./residual-plot.tsx";
 import "./model-report.css";
 
@@ -71,22 +72,29 @@ export function ModelReportView(props: Props & { readonly hidesVerdict?: boolean
   );
 }
 
+function shownIn(report: ModelReport): readonly (keyof Compared)[] {
+  return ["model", ...baselinesOf(report)];
+}
+
 function ComparedRow(props: {
+  readonly report: ModelReport;
   readonly label: string;
   readonly name: MetricName;
   readonly compared: Compared;
   readonly detail?: string;
   readonly isTrouble?: boolean;
 }): ReactNode {
-  const { label, name, compared, detail, isTrouble = false } = props;
-  const baselines = `linear ${metricText(name, compared.linear.value)}, dummy ${metricText(name, compared.dummy.value)}`;
+  const { report, label, name, compared, detail, isTrouble = false } = props;
+  const baselines = baselinesOf(report)
+    .map((who) => `${who} ${metricText(name, compared[who].value)}`)
+    .join(", ");
   return (
     <IntervalRow
       {...{ label, isTrouble }}
       value={metricText(name, compared.model.value)}
       interval={intervalText(name, compared.model)}
       range={rangeOf(name, compared)}
-      marks={compared}
+      marks={Object.fromEntries(shownIn(report).map((who) => [who, compared[who]]))}
       detail={detail === undefined ? baselines : `${baselines} · ${detail}`}
     />
   );
@@ -103,7 +111,7 @@ function Scores({ report }: Props): ReactNode {
   return (
     <Card title={METRIC_TITLES[metric]} hint={`${rows.toLocaleString("en")} ${split} rows, 95% intervals`}>
       <ul className="report-rows">
-        {MODELS.map((who) => (
+        {shownIn(report).map((who) => (
           <IntervalRow
             key={who}
             label={labels[who]}
@@ -120,7 +128,7 @@ function Scores({ report }: Props): ReactNode {
           .map(([name, other]) => {
             const isLoss = name === "logLoss" || name === "rmse" || name === "mae";
             const label = `${METRIC_TITLES[name]}${isLoss ? " (lower is better)" : ""}`;
-            return <ComparedRow key={name} {...{ name, label }} compared={other} />;
+            return <ComparedRow key={name} {...{ report, name, label }} compared={other} />;
           })}
       </ul>
     </Card>
@@ -140,6 +148,7 @@ function Recall({ report }: Props): ReactNode {
         {listed.map((one) => (
           <ComparedRow
             key={one.name}
+            report={report}
             label={`${shortened(one.name)} (${counted(one.rows, "row")})`}
             name="accuracy"
             compared={one.recall}
@@ -148,7 +157,7 @@ function Recall({ report }: Props): ReactNode {
           />
         ))}
       </ul>
-      <IntervalLegend />
+      <IntervalLegend shown={shownIn(report)} />
     </Card>
   );
 }

@@ -59,6 +59,8 @@ export interface LineOffer {
 
 export interface UiState {
   readonly lens: LensId;
+  /** The page that the user came from, to which a dialog returns. */
+  readonly lensBefore?: LensId;
   readonly selection: string | null;
   readonly params: Readonly<Partial<Record<ViewName, Params>>>;
   /** False hides the inspector until the next selection. Without a selection it is closed either way. */
@@ -147,7 +149,8 @@ export function select(store: UiStore, target: string | null): void {
 }
 
 export function setLens(store: UiStore, lens: LensId): void {
-  if (lens !== store.getState().lens && !isLocked(store, "lens")) store.setState({ lens });
+  const lensBefore = store.getState().lens;
+  if (lens !== lensBefore && !isLocked(store, "lens")) store.setState({ lens, lensBefore });
 }
 
 export function setParams(store: UiStore, view: ViewName, params: Params): void {

@@ -89,7 +89,10 @@ describe("train", { timeout: 60_000 }, () => {
     );
     const { stdout } = await cli(`train line.csv --target y --out line.json --onnx line.onnx ${FIXED}`);
     expect(load("line.onnx")).toContain("the linear model, fitted on 100 rows");
-    expect(stdout).toMatch(/^R² 0\.9.*The linear model is kept/s);
+    expect(stdout).toMatch(
+      /^R² 0\.9.*is the linear baseline, beats.*simpler model is kept.*linearFallback=false/s,
+    );
+    expect(stdout).toMatch(/^ +model +dummy$/m);
     expect(JSON.parse(load("line.json")).model).toMatchObject({ kind: "linear", rows: 100 });
     const forced = await cli(`train line.csv --target y ${FIXED},linearFallback=false --json`);
     expect(JSON.parse(forced.stdout).model).toBe("boosted-trees");

@@ -158,6 +158,6 @@ function headLines(result: TrainingResult, reading: BoostingReading): readonly s
     `${METRIC_TITLES[result.metric]} ${test} on the test rows, ${validation} on the validation rows`,
     `Rows: ${task.train.length} training, ${task.validation.length} validation, ${task.test.length} test; columns: ${task.columns.length}`,
     `Trees: rounds ${bestRounds}, depth ${depth}, learning rate ${learningRate}, L2 ${l2}; agents ${shards.length}, shard takeovers ${takeovers}`,
-    `Model: ${result.model === "linear" ? "linear" : "boosted trees"}${reading.refitted === null ? "" : `, refitted on all ${task.frame.rows} rows after the test`}`,
+    `Model: ${result.report.model}${reading.refitted === null ? "" : `, refitted on all ${task.frame.rows} rows after the test`}`,
   ];
 }

@@ -7,8 +7,8 @@ import type { Frame, FrameTask, Metric } from "../../../platform/mabeam/learning
 import {
   type Baselines,
   fitLinear,
+  LINEAR_BASELINE,
   type LinearModel,
-  METRIC_TITLES,
   type ModelReport,
   metricText,
   type Predict,
@@ -97,7 +97,7 @@ function test(
     linear: linearOn(frame, train),
     predict: predictOf(predictor),
     operationsPerRow: isLinear ? frame.columns.length : boosted.trees.length * hyperparameters.depth,
-    model: isLinear ? "the linear model" : "boosted trees",
+    model: isLinear ? LINEAR_BASELINE : "boosted trees",
     split: "test",
     notes: isLinear ? [fallbackNote(task, trees, validation), ...task.notes] : task.notes,
   });
@@ -118,7 +118,7 @@ function test(
 function fallbackNote(task: FrameTask, trees: Predictor, ofLinear: number): string {
   const metric = task.frame.target.kind === "regression" ? "r2" : "accuracy";
   const [own, other] = [ofLinear, validationScoreOf(task, trees)].map((score) => metricText(metric, score));
-  return `The linear model is kept, because the trees' squared error on the validation rows is not clearly lower. ${METRIC_TITLES[metric]} there is ${own}, and ${other} for the trees.`;
+  return `The trees were not clearly better on the validation rows: ${metric === "r2" ? "R²" : metric} ${other} against the linear baseline's ${own}, and row by row any lead is within noise. So the simpler model is kept. To keep the trees, use --set linearFallback=false, or "Keep the trees" in the data dialog.`;
 }
 
 function validationScoreOf({ frame, validation }: FrameTask, predictor: Predictor): number {

@@ -9,7 +9,7 @@ import { MODEL_FORMAT, MODEL_VERSION, type ModelFile } from "./model-file.ts";
 import { MODEL_FILE } from "./model-schema.ts";
 import { widthOf } from "./predictor.ts";
 
-const NOT_A_MODEL = 'this is not a model file, such as "mabeam train" writes';
+const NOT_A_MODEL = "this is not a model file from a training";
 const MESSAGE_LENGTH_MAX = 120;
 
 export function readModelFile(bytes: Uint8Array): Result<ModelFile> {

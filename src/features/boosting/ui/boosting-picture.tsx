@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import type { LensProps } from "../../../web/lens.ts";
 import { Flow, Link } from "../../../web/picture/links.tsx";
 import { type Canvas, type LegendEntry, Picture } from "../../../web/picture/picture.tsx";
-import { Label } from "../../../web/picture/shapes.tsx";
+import { Box, Label } from "../../../web/picture/shapes.tsx";
 import { counted } from "../../../web/widgets/words.ts";
 import type { BoostingData, ShardRow } from "../view/boosting-view.ts";
 import type { Area } from "./histogram.tsx";
@@ -46,6 +46,11 @@ const LEGEND: readonly LegendEntry[] = [
   { mark: swatch("quiet"), text: "sum of residuals in a bin" },
   { mark: swatch("accent"), text: "goes left" },
   { mark: swatch("second"), text: "goes right" },
+  {
+    mark: <Box at={{ x: -8, y: -8 }} width={16} height={16} radius={3} tone="warning" fill="tint" />,
+    text: "first round after a takeover",
+  },
+  { mark: null, text: "Click a shard to kill its agent." },
 ];
 
 export function BoostingPicture({ playing, drawTimeUs, ...props }: Props): ReactNode {
@@ -101,14 +106,14 @@ function Scene({
     <>
       {shards}
       <Heading over={areas.sum}>
-        {scores ? "Test score" : isNarrow ? "2. Their sum" : "2. Their sum picks a split"}
+        {scores ? "2. Test score" : isNarrow ? "2. Their sum" : "2. Their sum picks a split"}
       </Heading>
       {scores ? <ScorePanel {...areas.sum} report={scores} /> : <SumPanel {...areas.sum} data={data} />}
       <Heading over={areas.tree}>{treeTitle(data)}</Heading>
       {tree === null ? null : <TreeDrawing {...areas.tree} tree={tree} depth={hyperparameters.depth} />}
       <Heading
         over={areas.log}
-      >{`4. Raft log${data.coordinator === null ? ": no leader" : `, led by ${data.coordinator}`}`}</Heading>
+      >{`4. Raft log, ${data.coordinator === null ? "no leader" : `led by ${data.coordinator}`}: rounds and their hashes`}</Heading>
       <LogPanel {...areas.log} {...{ data, comparison, isNarrow }} />
       {isNarrow || growing === null ? null : (
         <>

@@ -20,7 +20,8 @@ function curvesOf(data: BoostingData): XyData {
   const label = `${phase === "fit" ? "best" : "kept"}: ${bestRounds}`;
   return {
     x: { title: "round", domain: [0, ROUNDS_MIN * Math.ceil((losses.validation.length + 1) / ROUNDS_MIN)] },
-    y: { title: lossName(data), domain: [0, 1.05 * top] },
+    // The hint names the loss, because the rule's label would overprint an axis title.
+    y: { domain: [0, 1.05 * top] },
     series: [
       {
         id: "train",
@@ -63,7 +64,7 @@ export function LossChart({ data }: { readonly data: BoostingData }): ReactNode 
   return (
     <ChartFigure
       title={TITLE}
-      hint={`Solid: validation rows. Dashed: training rows. ${stoppingText(data)}`}
+      hint={`${lossName(data)} on the validation rows (solid) and the training rows (dashed). ${stoppingText(data)}`}
       table={
         <ValueTable title={TITLE} height={HEIGHT} columns={["Round", "Training", "Validation"]} rows={rows} />
       }

@@ -61,6 +61,7 @@ test.each([
   expect(giveInput(run.world, next.action).ok).toBe(true);
   const moved = until(({ takeover }) => takeover !== null);
   expect(moved.shards.some(({ owner, holder }) => owner !== holder)).toBe(true);
+  expect(outcomeOf(moved, "same").text).not.toContain("back");
   const after = until(({ takeover }) => takeover.rounds > 0);
   expect(outcomeOf(after, "same")).toEqual({
     tone: "good",
@@ -70,6 +71,8 @@ test.each([
   expect(outcomeOf(after, "different").tone).toBe("bad");
   const undisturbed = open(team).until(({ log }) => log.at(-1)?.round === after.log.at(-1).round);
   expect(after.log).toEqual(undisturbed.log);
+  const returned = until(({ shards }) => shards.every(({ owner, holder }) => owner === holder));
+  expect(outcomeOf(returned, "same").text).toMatch(/took over .* and gave (it|them) back/);
 });
 
 test("the model counts as the same only once the invariant has compared a round, and holds", () => {
@@ -85,5 +88,5 @@ test("conditions and leaf values are short and keep what matters", () => {
   expect([rule(2007.5), rule(Math.fround(-0.123456)), rule(0, { first: ["a", "b", "c"], count: 5 })]).toEqual(
     ["≤ 2007.5", "≤ −0.1235", "in a, b, c +2"],
   );
-  expect([0.126, -0.999, 12_345].map(leafText)).toEqual(["+.13", "−1", "+12k"]);
+  expect([0.126, -0.999, 12_345, -0.004, 0].map(leafText)).toEqual(["+.13", "−1", "+12k", "≈0", "≈0"]);
 });

@@ -22,10 +22,17 @@ function named(agents: readonly string[]): string {
   return distinct.length > NAMES_MAX ? counted(distinct.length, "agent") : listed(distinct);
 }
 
-function takeoverOutcome({ moves, rounds }: Takeover, comparison: Comparison): TopicOutcome {
+function takeoverOutcome(
+  { moves, rounds }: Takeover,
+  shards: BoostingData["shards"],
+  comparison: Comparison,
+): TopicOutcome {
   const [first] = moves;
   const what = moves.length === 1 ? `the shard of ${first?.from}` : counted(moves.length, "shard");
-  const cause = `${named(moves.map(({ to }) => to))} took over ${what}`;
+  // Events count shards from 1.
+  const isBack = moves.every(({ shard }) => shards[shard - 1]?.holder === shards[shard - 1]?.owner);
+  const back = isBack ? ` and gave ${moves.length === 1 ? "it" : "them"} back` : "";
+  const cause = `${named(moves.map(({ to }) => to))} took over ${what}${back}`;
   return rounds === 0 || comparison === "none"
     ? { tone: "warning", text: `${cause}, and training goes on.` }
     : { tone: "good", text: `${cause}, and the model is unchanged: bit for bit that of one learner.` };
@@ -57,7 +64,7 @@ export function outcomeOf(data: BoostingData, comparison: Comparison): TopicOutc
       text: `Lost ${who}: training waits until ${counted(lost.length, "shard is", "shards are")} taken over.`,
     };
   }
-  return takeover === null ? phaseOutcome(data) : takeoverOutcome(takeover, comparison);
+  return takeover === null ? phaseOutcome(data) : takeoverOutcome(takeover, shards, comparison);
 }
 
 function phaseOutcome({ phase, progress, shards, target, bestRounds }: BoostingData): TopicOutcome {

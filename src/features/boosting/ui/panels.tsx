@@ -1,7 +1,12 @@
 /** The smaller parts of the picture: the summed histogram, the test score, the trials and the Raft log. */
 
 import type { ReactNode } from "react";
-import { METRIC_TITLES, type ModelReport, metricText } from "../../../platform/mabeam/scoring/index.ts";
+import {
+  LINEAR_BASELINE,
+  METRIC_TITLES,
+  type ModelReport,
+  metricText,
+} from "../../../platform/mabeam/scoring/index.ts";
 import { Bars } from "../../../web/picture/bars.tsx";
 import { translate } from "../../../web/picture/geometry.ts";
 import { Badge, Box, Label } from "../../../web/picture/shapes.tsx";
@@ -58,8 +63,9 @@ export function ScorePanel({ report, at, width }: Area & { readonly report: Mode
     tone,
   });
   const bars = [
-    bar("Model", score.value, "accent"),
-    bar("Linear", baselines.linear.value, "quiet"),
+    ...(report.model === LINEAR_BASELINE
+      ? [bar("Linear", score.value, "accent")]
+      : [bar("Model", score.value, "accent"), bar("Linear", baselines.linear.value, "quiet")]),
     bar("Dummy", baselines.dummy.value, "quiet"),
   ];
   return <Bars at={at} width={width - 6} title={METRIC_TITLES[metric]} bars={bars} rowHeight={44} />;
@@ -131,7 +137,7 @@ export function LogPanel(
       tone={round === firstAfterTakeover ? "warning" : "neutral"}
       fill={isCommitted ? "tint" : "dashed"}
     >
-      <Label at={{ x: ENTRY.width / 2, y: height / 2 - 9 }} size={12} isBold>
+      <Label at={{ x: ENTRY.width / 2, y: height / 2 - 9 }} size={11} isBold>
         {round < 100 ? `round ${round}` : round}
       </Label>
       <Label at={{ x: ENTRY.width / 2, y: height / 2 + 9 }} size={12}>

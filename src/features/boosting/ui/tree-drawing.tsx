@@ -6,7 +6,7 @@ import { Box, Label } from "../../../web/picture/shapes.tsx";
 import { counted } from "../../../web/widgets/words.ts";
 import type { ShownTree } from "../view/growing-tree.ts";
 import type { Area } from "./histogram.tsx";
-import { layOutTree, type PlacedNode } from "./tree-layout.ts";
+import { edgeTo, layOutTree, type PlacedNode } from "./tree-layout.ts";
 import { conditionOf, fitted, leafText } from "./wording.ts";
 
 const TWO_LINES_HEIGHT = 30;
@@ -17,14 +17,12 @@ export function TreeDrawing(props: Area & { readonly tree: ShownTree; readonly d
   const isFocused = tree.histograms !== null;
   const edgeTone = ({ node, parent }: PlacedNode): string =>
     isFocused && parent?.node === tree.focus ? (node % 2 === 1 ? "accent" : "second") : "quiet";
-  const rim = ({ width }: PlacedNode): number => (width > 0 ? height / 2 : 0);
   const edges = (tone: string): string =>
     nodes
-      .map((one) => {
-        const { parent, x, y } = one;
-        if (parent === undefined || edgeTone(one) !== tone) return "";
-        return `M${parent.x.toFixed(1)} ${(parent.y + rim(parent)).toFixed(1)}L${x.toFixed(1)} ${(y - rim(one)).toFixed(1)}`;
-      })
+      .filter((one) => edgeTone(one) === tone)
+      .flatMap((one) =>
+        edgeTo(one).map(({ x, y }, at) => `${at === 0 ? "M" : "L"}${x.toFixed(1)} ${y.toFixed(1)}`),
+      )
       .join("");
   const dots = nodes.map(({ x, y, width }) => (width > 0 ? "" : `M${x.toFixed(1)} ${y.toFixed(1)}v0`));
   return (

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { createPrng } from "../../../engine/base/index.ts";
 import { gridOf } from "./shard-cards.tsx";
-import { layOutTree, pathTo } from "./tree-layout.ts";
+import { edgeTo, layOutTree, pathTo } from "./tree-layout.ts";
 
 /** Breadth first; below the root a node is split with this chance. */
 function randomTree(depth: number, chance: number): readonly number[] {
@@ -43,6 +43,24 @@ test.each(CASES)(
     expect(path.filter((node) => nodes[node]?.width === 0)).toEqual([]);
   },
 );
+
+test("no edge passes behind a label", () => {
+  const left = randomTree(4, 1);
+  const { nodes, height } = layOutTree({ left, focus: 3, depth: 4 }, 247, 200);
+  const points = nodes.map(edgeTo).flatMap((edge) =>
+    edge.slice(1).flatMap((to, at) => {
+      const from = edge[at] ?? to;
+      return [0.1, 0.3, 0.5, 0.7, 0.9].map((t) => ({
+        x: from.x + t * (to.x - from.x),
+        y: from.y + t * (to.y - from.y),
+      }));
+    }),
+  );
+  const hidden = points.filter(({ x, y }) =>
+    nodes.some((node) => Math.abs(x - node.x) < node.width / 2 && Math.abs(y - node.y) < height / 2),
+  );
+  expect([points.length > 0, hidden]).toEqual([true, []]);
+});
 
 test("twenty shards have a card each, and more than fit are counted", () => {
   expect(gridOf(1, 306, 372)).toEqual({ columns: 1, rows: 1, cells: 1 });

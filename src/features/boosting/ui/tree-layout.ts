@@ -14,6 +14,8 @@ export interface PlacedNode extends Point {
   /** Of its label; 0 for a dot. */
   readonly width: number;
   readonly isOnPath: boolean;
+  /** Half the height of its level; 0 if that has only dots. */
+  readonly rim: number;
 }
 
 export interface TreeLayout {
@@ -60,8 +62,17 @@ export function layOutTree({ left, focus, depth }: TreeShape, width: number, hei
       width,
     );
     const y = labelHeight / 2 + index * step;
+    const rim = widths.some((one) => one > 0) ? labelHeight / 2 : 0;
     const placed = level.map(({ node, parent }, i): PlacedNode => {
-      return { node, parent, x: xs[i] as number, y, width: widths[i] as number, isOnPath: path.has(node) };
+      return {
+        node,
+        parent,
+        x: xs[i] as number,
+        y,
+        rim,
+        width: widths[i] as number,
+        isOnPath: path.has(node),
+      };
     });
     nodes.push(...placed);
     const offset = width / 2 ** (index + 2);
@@ -73,6 +84,17 @@ export function layOutTree({ left, focus, depth }: TreeShape, width: number, hei
     });
   }
   return { nodes, height: labelHeight };
+}
+
+/** The line from a node's parent. It slants only between levels, so that it passes no label of a dot's neighbour. */
+export function edgeTo({ parent, x, y, width, rim }: PlacedNode): readonly Point[] {
+  if (parent === undefined) return [];
+  return [
+    ...(parent.width === 0 ? [parent] : []),
+    { x: parent.x, y: parent.y + parent.rim },
+    { x, y: y - rim },
+    ...(width === 0 ? [{ x, y }] : []),
+  ];
 }
 
 function labelWidths(

@@ -36,6 +36,7 @@ export function conditionOf({ threshold, categories }: SplitRule): string {
 
 export function leafText(value: number): string {
   const size = Math.abs(value);
+  if (size < 0.005) return "≈0";
   const digits = size < 0.995 ? size.toFixed(2).slice(1) : COMPACT.format(size).replace("K", "k");
   return `${value < 0 ? "−" : "+"}${digits}`;
 }

@@ -6,13 +6,13 @@ import { fileNameOf } from "../../../engine/world/attachments.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
 import { TabList, TabPanel, Tabs } from "../../../web/aria/tabs.tsx";
 import type { LensProps } from "../../../web/lens.ts";
-import { firstPageOf } from "../../../web/pages/index.ts";
+import { firstPageOf, lensesOf } from "../../../web/pages/index.ts";
 import { type ModelTools, ModelToolsSlot } from "../../../web/pages/model-tools.ts";
 import { DropZone } from "../../../web/parts/drop-zone.tsx";
 import { Card } from "../../../web/parts/page.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { droppedFiles } from "../../../web/shell/use-file-drop.ts";
-import { runStore, useRun } from "../../../web/state/hooks.ts";
+import { runStore, uiStore, useRun } from "../../../web/state/hooks.ts";
 import { reopenWith } from "../../../web/state/reopen-with.ts";
 import { Button, IconButton } from "../../../web/widgets/button.tsx";
 import { Icon } from "../../../web/widgets/icon.tsx";
@@ -52,7 +52,9 @@ function Dialog(props: DialogProps): ReactNode {
   useEffect(() => dialog.current?.showModal(), []);
   useInitialDraft(tools);
   const onClose = (): void => {
-    openPage("agents");
+    const { lensBefore } = uiStore.getState();
+    const pages = lensesOf(runStore.getState().assigns.run);
+    openPage(pages.find((page) => page === lensBefore && page !== "data") ?? "agents");
     document.getElementById("page")?.focus();
   };
   // The page's handler would take the file for training data, unless the default is prevented.

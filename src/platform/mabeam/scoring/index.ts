@@ -8,6 +8,7 @@ export type { Predict } from "./predictions.ts";
 export { reportOf, scoreOf } from "./report.ts";
 export {
   amountText,
+  baselinesOf,
   importanceTitle,
   intervalText,
   listedClasses,
@@ -21,4 +22,4 @@ export {
 } from "./report-text.ts";
 export type { ReportSubject, TableBaselines } from "./table-scores.ts";
 export { TABLE_SCORER } from "./table-scores.ts";
-export { isMissed } from "./verdict.ts";
+export { isMissed, LINEAR_BASELINE } from "./verdict.ts";

@@ -1,7 +1,8 @@
 /** A report in words and columns, for terminals. The page uses the same names and number formats. */
 
 import { percentText } from "../../../engine/base/index.ts";
-import type { Compared, Estimate, MetricName, ModelReport } from "./model-report.ts";
+import type { Baselines, Compared, Estimate, MetricName, ModelReport } from "./model-report.ts";
+import { LINEAR_BASELINE } from "./verdict.ts";
 
 const CLASSES_LISTED = 12;
 const COLUMNS_LISTED = 10;
@@ -42,6 +43,11 @@ export function metricsOf(report: ModelReport): (readonly [MetricName, Compared]
   return [[report.metric, { model: report.score, ...report.baselines }], ...others];
 }
 
+/** The baselines to show beside the model. */
+export function baselinesOf({ model }: ModelReport): readonly (keyof Baselines)[] {
+  return model === LINEAR_BASELINE ? ["dummy"] : ["linear", "dummy"];
+}
+
 export function importanceTitle({ task }: ModelReport): string {
   return `${task === "regression" ? "fall in R²" : "rise in the Brier score"} when a column is shuffled`;
 }
@@ -49,25 +55,23 @@ export function importanceTitle({ task }: ModelReport): string {
 /** The score beside its baselines, what that means, and the notes. */
 export function scoreLines(report: ModelReport): string[] {
   const { metric, score, baselines } = report;
-  const [dummy, linear] = [baselines.dummy, baselines.linear].map((one) => estimateText(metric, one));
+  const others = baselinesOf(report).map((who) => `${who} ${estimateText(metric, baselines[who])}`);
   return [
     `${METRIC_TITLES[metric]} ${estimateText(metric, score)} for ${subjectOf(report)}`,
-    `Baselines: dummy ${dummy}, linear ${linear}`,
+    `Baselines: ${others.reverse().join(", ")}`,
     report.verdict.text,
     ...noteLines(report),
   ].map(printable);
 }
 
 export function reportLines(report: ModelReport): string[] {
-  const metrics = metricsOf(report).map(([name, { model, linear, dummy }]) => [
+  const shown = ["model" as const, ...baselinesOf(report)];
+  const metrics = metricsOf(report).map(([name, compared]) => [
     METRIC_TITLES[name],
-    ...[model, linear, dummy].map((one) => estimateText(name, one)),
+    ...shown.map((who) => estimateText(name, compared[who])),
   ]);
   const sections = [
-    [
-      `Scores of ${subjectOf(report)}, with 95% intervals`,
-      ...aligned([["", "model", "linear", "dummy"], ...metrics]),
-    ],
+    [`Scores of ${subjectOf(report)}, with 95% intervals`, ...aligned([["", ...shown], ...metrics])],
     [report.verdict.text],
     report.task === "regression" ? residualLines(report) : classLines(report),
     confusionLines(report),
@@ -106,16 +110,16 @@ export function listedClasses({ classes }: ModelReport, count: number) {
 
 function classLines(report: ModelReport): string[] {
   const { title, listed } = listedClasses(report, CLASSES_LISTED);
+  const baselines = baselinesOf(report);
   const rows = listed.map(({ name, rows, recall, precision, f1 }) => [
     shortened(name),
     `${rows}`,
     estimateText("accuracy", recall.model),
-    percentText(recall.linear.value, 1),
-    percentText(recall.dummy.value),
+    ...baselines.map((who) => percentText(recall[who].value, who === "linear" ? 1 : 0)),
     percentText(precision, 1),
     f1.toFixed(3),
   ]);
-  return [title, ...aligned([["", "rows", "recall", "linear", "dummy", "precision", "F1"], ...rows])];
+  return [title, ...aligned([["", "rows", "recall", ...baselines, "precision", "F1"], ...rows])];
 }
 
 /** The cells off the diagonal that have rows, largest first. */

@@ -12,6 +12,9 @@ const LEAK = { scoreMin: 0.99, shareMin: 0.98 };
 
 type Scores = Omit<ModelReport, "verdict" | "notes">;
 
+/** A report's `model` when the baseline itself was chosen. It is then not compared with itself. */
+export const LINEAR_BASELINE = "the linear baseline";
+
 export function verdictOf(scores: Scores): Verdict {
   if (scores.rows < ROWS_MIN)
     return {
@@ -25,10 +28,11 @@ export function verdictOf(scores: Scores): Verdict {
   return { tone: isTrouble ? tone : "warning", text: `${text}, ${isTrouble ? "and" : "but"} it ${doubt}.` };
 }
 
-function standingOf({ task, lead, classes, metrics }: Scores): Verdict {
+function standingOf({ model, task, lead, classes, metrics }: Scores): Verdict {
   const majority = classes.find(({ recall }) => recall?.dummy.value === 1);
   const constant = task === "regression" ? "the mean" : majority ? `"${majority.name}"` : "one class";
   const dummy = `always predicting ${constant}`;
+  const subject = model === LINEAR_BASELINE ? `The model, which is ${model},` : "The model";
   if (lead.dummy.low <= 0) {
     const relation = lead.dummy.high < 0 ? "worse than" : "not clearly better than";
     // With a rare class, accuracy cannot show what a model has learned.
@@ -36,10 +40,11 @@ function standingOf({ task, lead, classes, metrics }: Scores): Verdict {
     return balanced !== undefined && balanced.model.low > balanced.dummy.high
       ? {
           tone: "warning",
-          text: `The model has a higher balanced accuracy than the dummy, but its accuracy is ${relation} ${dummy}`,
+          text: `${subject} has a higher balanced accuracy than the dummy, but its accuracy is ${relation} ${dummy}`,
         }
-      : { tone: "bad", text: `The model is ${relation} ${dummy}` };
+      : { tone: "bad", text: `${subject} is ${relation} ${dummy}` };
   }
+  if (model === LINEAR_BASELINE) return { tone: "neutral", text: `${subject} beats ${dummy}` };
   if (lead.linear.low > 0) return { tone: "good", text: `The model beats both a linear model and ${dummy}` };
   return lead.linear.high < 0
     ? { tone: "warning", text: `The model beats ${dummy} but is worse than a linear model` }

@@ -12,7 +12,7 @@ import { Button } from "../../../../web/widgets/button.tsx";
 import { EmptyState } from "../../../../web/widgets/empty-state.tsx";
 import { manifest } from "../../manifest.ts";
 import { Problem, Progress } from "./progress.tsx";
-import { cancelTraining, type TrainedModel, useTraining } from "./training-store.ts";
+import { cancelTraining, type TrainedModel, train, useTraining } from "./training-store.ts";
 
 type Props = ComponentProps<ModelTools["ModelTab"]>;
 
@@ -48,6 +48,11 @@ function Result({ trained, openTab }: Props & { readonly trained: TrainedModel }
     await session.openRun({ ...order, parameters: { ...order.parameters, levelMs } });
     setLens(uiStore, "boosting");
   };
+  const keepTrees = (): void => {
+    void train({ ...order.parameters, linearFallback: false });
+    // The button disappears, so its tab takes the focus.
+    openTab("model");
+  };
   return (
     <>
       <div className="model-actions">
@@ -60,6 +65,11 @@ function Result({ trained, openTab }: Props & { readonly trained: TrainedModel }
           Download model.json
         </Button>
         <Button onPress={() => openTab("predict")}>Predict new rows</Button>
+        {result.model === "linear" ? (
+          <Button hint="Trains again, without the choice of the linear baseline" onPress={keepTrees}>
+            Keep the trees
+          </Button>
+        ) : null}
         <Button hint="Replaces the open run with this training, slowed down" onPress={() => void watch()}>
           Watch the training
         </Button>

@@ -50,7 +50,9 @@ export function PredictTab(): ReactNode {
       />
       {progress === null ? null : <Progress label="Prediction" {...progress} onCancel={cancelPrediction} />}
       <Problem text={problem} />
-      {predictions === null || table === null ? null : <Rows name={table.name} predictions={predictions} />}
+      {predictions === null || table === null ? null : (
+        <Rows name={table.name} predictions={predictions} isEarlier={problem !== null} />
+      )}
     </>
   );
 }
@@ -58,9 +60,12 @@ export function PredictTab(): ReactNode {
 function Rows({
   name,
   predictions,
+  isEarlier,
 }: {
   readonly name: string;
   readonly predictions: Predictions;
+  /** A later file was refused. */
+  readonly isEarlier: boolean;
 }): ReactNode {
   const { rows, notes, score, preview, csv } = predictions;
   const download = (): void => saveFile(`${name.replace(/\.\w+$/, "")}.predictions.csv`, csv);
@@ -85,7 +90,7 @@ function Rows({
       }
     >
       <p role="status">
-        Predicted {counted(rows, "row")}.{scored}
+        {isEarlier ? "Earlier result: predicted" : "Predicted"} {counted(rows, "row")} of {name}.{scored}
       </p>
       {notes.length === 0 ? null : (
         <ul className="model-notes" aria-label="Warnings">
