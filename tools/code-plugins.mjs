@@ -94,7 +94,9 @@ const staticImports = {
         imports.push(`import * as ${name} from ${path};`);
         return `Promise.resolve(${name})`;
       });
-      return [code, ...imports].join("\n");
+      // The bundler would turn the import of a computed address, which starts Python, into a `require`.
+      const linked = code.replace(/\bimport\(\s*\/\* @vite-ignore \*\//g, "linker.importUrl(");
+      return [linked, ...imports].join("\n");
     },
   },
 };
@@ -143,6 +145,7 @@ const load = (name) => {
 };
 let adding;
 const linker = {
+  importUrl: (url) => import(url),
   addElixir: () => (adding ??= linker.fetchElixir().then(
     (script) => Object.assign(factories, (0, eval)(script)(linker)),
     (error) => { adding = undefined; throw error; },
