@@ -3,6 +3,7 @@
 import type { Run } from "../../../analysis/run/run.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { type LiveView, numberParam } from "../../../host/live-view.ts";
+import { memberNodes } from "../../../platform/cluster/index.ts";
 import type { ModelReport } from "../../../platform/mabeam/scoring/index.ts";
 import { fingerprintOf } from "../model/events.ts";
 import { type Fit, openFit, roundsOf } from "../model/machine.ts";
@@ -88,7 +89,7 @@ export function createBoostingView(): LiveView<"boosting"> {
       growing: growing && { round: growing.round, stage: growing.stage, level: growing.level },
       tree: shownTree(dataOf(nodes[0] as Node), reading, readActive(nodes), output),
       shards: reading.shards.map((shard) => ({ ...shard, isLost: isLost(nodes, shard) })),
-      nodes: nodes.map(({ name, up }) => ({ name, isUp: up })),
+      nodes: memberNodes(nodes).map(({ name, up }) => ({ name, isUp: up })),
       log: known.log,
       takeover: takeoverIn(run),
       fingerprint: phase === "done" ? ((reading.refitted ?? reading.tested)?.fingerprint ?? null) : null,
