@@ -101,7 +101,8 @@ describe("options", { timeout: 60_000 }, () => {
   const names = SUBCOMMANDS.map(({ name }) => name);
 
   it.each(names.filter((name) => name !== "list"))("%s refuses stray words", async (name) => {
-    expect(await cli(`${name} one two`)).toEqual(refusal("unexpected argument"));
+    const words = name === "predict" ? "model file stray" : "one two";
+    expect(await cli(`${name} ${words}`)).toEqual(refusal("unexpected argument"));
   });
 
   it("list searches for all its words, so it ignores none", async () => {
