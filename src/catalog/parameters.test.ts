@@ -4,7 +4,8 @@ import { expect, test } from "vitest";
 import { resolveParameters } from "../engine/world/scenario.ts";
 import { SCENARIOS } from "./scenarios.ts";
 
-const CONTINUOUS = /(Ms|S|PerSecond|Percent|PerMille|Rate|Factor|^lie|^momentum|^alpha)$/;
+const CONTINUOUS =
+  /(Ms|S|PerSecond|Percent|PerMille|Rate|Factor|Share|Gain|L2|^tolerance|^lie|^momentum|^alpha)$/;
 
 test.each(SCENARIOS.map((scenario) => [scenario.id, scenario] as const))("%s", (_id, scenario) => {
   expect(resolveParameters(scenario, {}).ok).toBe(true);

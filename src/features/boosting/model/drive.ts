@@ -107,7 +107,7 @@ function proceed(ctx: Context, state: Active, view: VariablesState, next: Next):
   const key = keyOf(state.agreed, next.job, parts);
   const open = { ...next, key, openedUs: ctx.now(), asked: Array(parts).fill(null), answers: [] };
   const { levelMs } = dataOf(ctx).parameters;
-  if (levelMs > 0) ctx.sendAfter(levelMs * 1_000, ctx.self, "wake");
+  if (levelMs > 0) ctx.sendAfter(Math.ceil(levelMs * 1_000), ctx.self, "wake");
   return gather(ctx, { ...state, open }, view);
 }
 

@@ -44,7 +44,7 @@ export const PARAMETERS: readonly ParameterSpec[] = [
   { name: "classWeights", title: "Class weights", initial: "none", choices: ["none", "balanced"] },
   { name: "refit", title: "Refit on all rows after the test", initial: true },
   { name: "linearFallback", title: "Keep the linear model if it is as good", initial: false },
-  whole("levelMs", "Shortest time for a tree level (ms)", [0, 150, 2_000]),
+  { name: "levelMs", title: "Shortest time for a tree level (ms)", initial: 150, min: 0, max: 2_000 },
 ];
 
 export interface BoostingParameters
