@@ -44,14 +44,14 @@ describe.each(LESSONS.map((lesson) => [lesson.id, lesson] as const))("%s", (_id,
     expect(missing).toEqual([]);
   });
 
-  it("speaks every language, and of figures by their names only", () => {
+  it("has every text in the languages of its title, and speaks of figures by their names only", () => {
     const texts = textsIn(lesson, lesson.id);
     const missing = texts.flatMap(([place, text]) =>
-      LANGUAGES.filter((one) => !text[one]).map((one) => `${place}.${one}`),
+      LANGUAGES.filter((one) => one in lesson.title && !text[one]).map((one) => `${place}.${one}`),
     );
     expect(missing).toEqual([]);
     const named = texts.flatMap(([, text]) =>
-      LANGUAGES.flatMap((one) => text[one].match(/(?<=\{)\w+(?=\})/g) ?? []),
+      LANGUAGES.flatMap((one) => text[one]?.match(/(?<=\{)\w+(?=\})/g) ?? []),
     );
     expect(named.filter((name) => !(name in lesson.figures))).toEqual([]);
     for (const gate of lesson.gates) expect(Object.keys(lesson.figures)).toContain(gate.figure);
@@ -63,6 +63,11 @@ it("has one lesson for each id and each place in the curriculum", () => {
   expect(LESSONS.map(({ number }) => number)).toEqual(
     [...new Set(LESSONS.map(({ number }) => number))].sort((a, b) => a - b),
   );
+});
+
+it("keeps the German of the lessons that were released with it", () => {
+  const untranslated = LESSONS.filter(({ number, title }) => number <= 20 && title.de === undefined);
+  expect(untranslated.map(({ id }) => id)).toEqual([]);
 });
 
 it("calls things in German as the story of a run does", () => {

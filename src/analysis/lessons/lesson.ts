@@ -6,7 +6,7 @@
  *
  * Invariants
  * - Every number shown is measured or follows from a formula: texts hold `{figure}`, never the value.
- * - Every text exists in every language.
+ * - Every text exists in English. A lesson has German for all of its texts or for none.
  */
 
 import type { Action, InputRecord } from "../../engine/world/input.ts";
@@ -17,8 +17,8 @@ import type { Run } from "../run/run.ts";
 export const LANGUAGES = ["en", "de"] as const;
 export type Language = (typeof LANGUAGES)[number];
 
-/** A text in every language. `{wait}` stands for the figure `wait` with its unit. */
-export type Text = Readonly<Record<Language, string>>;
+/** `{wait}` stands for the figure `wait` with its unit. */
+export type Text = { readonly en: string; readonly de?: string };
 
 /** A run that can be opened: what a link holds. */
 export interface LessonRun {
@@ -169,7 +169,7 @@ export interface Lesson {
   readonly number: number;
   readonly paths?: readonly LessonPath[];
   readonly minutes: number;
-  /** Interventions after which it is offered first. */
+  /** Interventions after which it is offered first, as it is in every run of its scenario. */
   readonly after: readonly Action["kind"][];
   /** Names the topic in the field's terms. */
   readonly title: Text;

@@ -5,6 +5,7 @@ import type { LessonPlace } from "../state/lesson-place.ts";
 import { unbroken } from "../widgets/format.ts";
 import type { Messages } from "./messages.ts";
 import { type Quantity, quantityIn } from "./quantity.ts";
+import { textIn } from "./text.ts";
 
 export interface LessonContextValue {
   readonly lesson: Lesson;
@@ -25,7 +26,7 @@ export function useLesson(): LessonContextValue {
 /** A text of the lesson in the chosen language. */
 export function useText(): (text: Text) => string {
   const { language } = useLesson();
-  return (text) => unbroken(text[language]);
+  return (text) => unbroken(textIn(text, language));
 }
 
 /** How quantities are written in the chosen language. */

@@ -6,12 +6,14 @@ import { pathsOf } from "../../analysis/lessons/paths.ts";
 import { decodeText } from "../../engine/base/index.ts";
 import type { LessonFacade } from "../../host/lesson-facade.ts";
 import { saveFile } from "../shell/save-file.ts";
-import { uiStore, useAssigns } from "../state/hooks.ts";
+import { uiStore, useAssigns, useRun } from "../state/hooks.ts";
 import type { LessonPlace } from "../state/lesson-place.ts";
 import { addNotice } from "../state/ui-store.ts";
 import { Button } from "../widgets/button.tsx";
 import { MESSAGES } from "./messages.ts";
 import { emptyProgress, mergeProgress, parseProgress, progressStore } from "./progress.ts";
+import { relatedLessons } from "./related.ts";
+import { languageOfLesson, textIn } from "./text.ts";
 
 interface ListProps {
   readonly facade: LessonFacade;
@@ -25,14 +27,15 @@ export function LessonList({ facade: { lessons }, language }: ListProps) {
   const left = useStore(progressStore, (state) => state.open);
   const leftLesson = lessons.find(({ id }) => id === left?.id);
   const last = useAssigns("timeline", ({ inputs }) => inputs.at(-1)?.action.kind);
-  const fitting = lessons.filter(({ after }) => last != null && after.includes(last));
+  const scenario = useRun((run) => run.scenario);
+  const fitting = relatedLessons(lessons, scenario, last);
   const rest = lessons.filter((lesson) => !fitting.includes(lesson));
   return (
     <>
       <p>{messages.intro}</p>
       {left === null || leftLesson === undefined ? null : (
         <Button variant="primary" onPress={() => open(left)}>
-          {`${messages.goOn}: ${leftLesson.title[language]}`}
+          {`${messages.goOn}: ${textIn(leftLesson.title, language)}`}
         </Button>
       )}
       <PathMap lessons={lessons} language={language} />
@@ -55,18 +58,19 @@ function Cards({ lessons, language }: CardsProps) {
   const taken = useStore(progressStore, (state) => state.taken);
   return (
     <ul className="lesson-cards">
-      {lessons.map(({ id, number, minutes, title, question }) => {
+      {lessons.map((lesson) => {
+        const { id, number, minutes, title, question } = lesson;
         const score = taken[id];
         return (
-          <li key={id}>
+          <li key={id} lang={languageOfLesson(lesson, language)}>
             <button type="button" onClick={() => open({ id, step: null, guesses: {} })}>
               <span className="lesson-card-number">{number}</span>
-              <span className="lesson-card-title">{title[language]}</span>
+              <span className="lesson-card-title">{textIn(title, language)}</span>
               <span className="lesson-card-facts">
                 {`${minutes} ${messages.minutes}`}
                 {score === undefined ? "" : ` · ✓ ${score.right}/${score.of}`}
               </span>
-              <span className="lesson-hint">{question[language]}</span>
+              <span className="lesson-hint">{textIn(question, language)}</span>
             </button>
           </li>
         );
@@ -84,7 +88,7 @@ function PathMap({ lessons, language }: CardsProps) {
       {pathsOf(lessons).map((path) => (
         <details key={path.title.en} className="lesson-path">
           <summary>
-            {path.title[language]}
+            {textIn(path.title, language)}
             <span className="lesson-hint">{` · ${path.lessons.filter(({ id }) => id in taken).length}/${path.lessons.length} ${MESSAGES[language].taken}`}</span>
           </summary>
           <Cards lessons={path.lessons} language={language} />

@@ -18,6 +18,7 @@ import { LessonList } from "./lesson-list.tsx";
 import { LessonPlayer } from "./lesson-player.tsx";
 import { LANGUAGE_NAMES, MESSAGES } from "./messages.ts";
 import { progressStore } from "./progress.ts";
+import { languageOfLesson, textIn } from "./text.ts";
 import { type FacadeState, useFacade } from "./use-measured.ts";
 import "./lessons.css";
 import "./verdict.css";
@@ -61,9 +62,10 @@ function Content({ facade, place, language }: ContentProps): ReactNode {
   return <OpenLesson facade={facade} place={place} language={language} />;
 }
 
-function OpenLesson({ facade, place, language }: ContentProps & { readonly facade: LessonFacade }) {
-  const messages = MESSAGES[language];
+function OpenLesson({ facade, place, language: wanted }: ContentProps & { readonly facade: LessonFacade }) {
   const lesson = facade.lessons.find(({ id }) => id === place.id);
+  const language = lesson === undefined ? wanted : languageOfLesson(lesson, wanted);
+  const messages = MESSAGES[language];
   const go = useCallback((change: Partial<LessonPlace>) => {
     const open = { ...(uiStore.getState().lesson ?? CATALOGUE), ...change };
     uiStore.setState({ lesson: open });
@@ -76,8 +78,11 @@ function OpenLesson({ facade, place, language }: ContentProps & { readonly facad
   if (context === null) return <p role="status">{messages.unknown}</p>;
   return (
     <LessonContext value={context}>
-      <p className="lesson-title">{`${messages.lesson} ${context.lesson.number} · ${context.lesson.title[language]}`}</p>
-      <LessonPlayer key={context.lesson.id} facade={facade} />
+      {language === wanted ? null : <p className="lesson-hint">{MESSAGES[wanted].onlyEnglish}</p>}
+      <div className="lesson-content" lang={language}>
+        <p className="lesson-title">{`${messages.lesson} ${context.lesson.number} · ${textIn(context.lesson.title, language)}`}</p>
+        <LessonPlayer key={context.lesson.id} facade={facade} />
+      </div>
     </LessonContext>
   );
 }

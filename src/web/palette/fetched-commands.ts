@@ -44,7 +44,7 @@ function lessonCommand({
     id: `lesson ${id}`,
     group: "Lesson",
     text: title.en,
-    keywords: [...keywords, subtitle?.en ?? "", title.de],
+    keywords: [...keywords, subtitle?.en ?? "", title.de ?? ""],
     description: question.en,
     bias: -5,
     run: ({ uiStore }) =>

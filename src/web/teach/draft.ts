@@ -2,6 +2,7 @@
 
 import type { Stated } from "../../analysis/lessons/figures.ts";
 import type { Lesson } from "../../analysis/lessons/lesson.ts";
+import { textIn } from "../lessons/text.ts";
 import { isRange, OPTIONS_MAX, type Question, type Sheet } from "../state/teach/sheet.ts";
 import type { Bench, DraftQuestion } from "./bench-store.ts";
 
@@ -105,13 +106,13 @@ export function homeworkOf(
     const head = {
       ...NEW_QUESTION,
       atUs: lesson.predict?.fromUs ?? lesson.run.fromUs,
-      text: gate.question[language],
+      text: textIn(gate.question, language),
     };
     const measured = figures[gate.figure]?.value ?? [];
     if (gate.kind !== "number") {
       const right = [measured].flat();
       const options = gate.options.map(
-        ({ id, text }) => `${right.includes(id) ? "* " : ""}${text[language]}`,
+        ({ id, text }) => `${right.includes(id) ? "* " : ""}${textIn(text, language)}`,
       );
       return [{ ...head, kind: gate.kind === "pick" ? "some" : "one", options: options.join("\n") }];
     }
@@ -121,9 +122,9 @@ export function homeworkOf(
     return [{ ...head, kind: "number", min, max, step, unit, right, tolerance: String(gate.tolerance) }];
   });
   return {
-    title: lesson.title[language],
-    intro: `${lesson.question[language]} ${lesson.setting[language]}`,
+    title: textIn(lesson.title, language),
+    intro: `${textIn(lesson.question, language)} ${textIn(lesson.setting, language)}`,
     questions,
-    leftOut: lesson.gates.flatMap((gate) => (gate.kind === "curve" ? gate.question[language] : [])),
+    leftOut: lesson.gates.flatMap((gate) => (gate.kind === "curve" ? textIn(gate.question, language) : [])),
   };
 }

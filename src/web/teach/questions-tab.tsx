@@ -4,6 +4,7 @@ import { useStore } from "zustand";
 import type { LessonMeasurement } from "../../host/lesson-facade.ts";
 import { openLessonRun, runToPredict } from "../lessons/lesson-run.tsx";
 import { progressStore } from "../lessons/progress.ts";
+import { textIn } from "../lessons/text.ts";
 import { useFacade } from "../lessons/use-measured.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { runStore, uiStore, useRun } from "../state/hooks.ts";
@@ -115,7 +116,7 @@ function FromLesson() {
           <option value="">Choose…</option>
           {facade.lessons.map(({ id, number, title }) => (
             <option key={id} value={id}>
-              {`${number} ${title[language]}`}
+              {`${number} ${textIn(title, language)}`}
             </option>
           ))}
         </select>
