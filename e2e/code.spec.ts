@@ -83,6 +83,9 @@ test("a policy and an objective run on their pages, and a built-in scenario leav
       await expect(page.locator(".lens-waiting")).toHaveCount(0);
     }
   }
+  // The alerts view is a script of its own, which the sandbox asks for.
+  await inPage(page, 'uiStore.setState({ lens: "alerts" })');
+  await expect(page.getByText("Your own Prometheus rules")).toBeVisible();
   expect(await inPage(page, "runStore.getState().connection.kind")).toBe("live");
   await inPage(page, 'session.openRun({ scenario: "platform" })');
   await expect(sandboxes(page)).toHaveCount(0);

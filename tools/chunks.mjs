@@ -59,6 +59,7 @@ export const optionalParts = [
   // The worker that evaluates a supervision tree is built apart, with its own copy of Elixir.
   { id: "tree", test: /\/src\/elixir\/tree\//, bytesMax: 800_000 },
   { id: "sandbox_elixir", test: /virtual:sandbox-elixir/, bytesMax: 800_000 },
+  { id: "sandbox_alerts", test: /virtual:sandbox-alerts/, bytesMax: 100_000 },
   // For ordinary workers. The few modules of src/elixir/ that the page and the views import must stay precached.
   {
     id: "elixir",

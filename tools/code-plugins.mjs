@@ -74,9 +74,17 @@ const withoutUnusedSucrase = {
 };
 
 /**
+ * The script that has the code behind a dynamic import, unless it is the first.
+ *
+ * @param {string} path
+ */
+const extraScriptOf = (path) =>
+  path.includes("elixir") ? "elixir" : path.includes("alerts-view") ? "alerts" : undefined;
+
+/**
  * In a single script a dynamic import saves no download, but makes the bundler wrap every module behind it in a lazy
- * initialiser. Static imports are 3% smaller. The exception is a path with "elixir" in it: what only such imports reach
- * goes into the second script, which is linked first.
+ * initialiser. Static imports are 3% smaller. The exception is an import of an extra script's code, which links
+ * that script first.
  *
  * @type {import("vite").Plugin}
  */
@@ -89,7 +97,8 @@ const staticImports = {
       /** @type {string[]} */
       const imports = [];
       const code = source.replace(/\bimport\(\s*("\.[^"]+")\s*\)/g, (call, path) => {
-        if (path.includes("elixir")) return `linker.addElixir().then(() => ${call})`;
+        const extra = extraScriptOf(path);
+        if (extra !== undefined) return `linker.add("${extra}").then(() => ${call})`;
         const name = `__imported${imports.length}`;
         imports.push(`import * as ${name} from ${path};`);
         return `Promise.resolve(${name})`;
@@ -143,12 +152,12 @@ const load = (name) => {
   if (modules[name] === undefined) factories[name]((modules[name] = {}), load);
   return modules[name];
 };
-let adding;
+const adding = {};
 const linker = {
   importUrl: (url) => import(url),
-  addElixir: () => (adding ??= linker.fetchElixir().then(
+  add: (name) => (adding[name] ??= linker.fetch(name).then(
     (script) => Object.assign(factories, (0, eval)(script)(linker)),
-    (error) => { adding = undefined; throw error; },
+    (error) => { delete adding[name]; throw error; },
   )),
 };
 const factories = ${factoriesOf(chunks)};
@@ -199,16 +208,21 @@ async function buildSandbox(rolldownOptions, minify) {
     for (const chunk of chunks) if (imports.includes(chunk.fileName)) first.add(chunk);
   if ([...first].some(({ moduleIds }) => moduleIds.some((id) => id.endsWith("/src/elixir/load.ts"))))
     throw new Error('The sandbox may reach Elixir only through import() of a path with "elixir" in it.');
+  const later = chunks.filter((chunk) => !first.has(chunk));
+  const alerts = later.filter(({ facadeModuleId }) => facadeModuleId?.endsWith("/alerts-view.ts"));
+  if (alerts.length !== 1 || later.some(({ fileName }) => alerts[0]?.imports.includes(fileName)))
+    throw new Error("The sandbox's alerts view must be one chunk, which imports only from the first script.");
   return {
     script: programOf([...first]),
-    elixir: `(linker) => ${factoriesOf(chunks.filter((chunk) => !first.has(chunk)))}`,
+    alerts: `(linker) => ${factoriesOf(alerts)}`,
+    elixir: `(linker) => ${factoriesOf(later.filter((chunk) => !alerts.includes(chunk)))}`,
     files: chunks.flatMap(({ moduleIds }) => moduleIds.filter((id) => /\.ts$|\?raw$/.test(id))),
   };
 }
 
 /**
- * A sandbox can fetch nothing, so the page posts it its program as strings: the engine and the loader, and later Elixir
- * if it asks for that.
+ * A sandbox can fetch nothing, so the page posts it its program as strings: the engine and the loader, and later the extra
+ * scripts that it asks for.
  *
  * @param {import("vite").Rolldown.InputOptions} rolldownOptions those of the page
  * @returns {import("vite").Plugin[]}
@@ -216,7 +230,7 @@ async function buildSandbox(rolldownOptions, minify) {
 export function sandboxScripts(rolldownOptions, minify = true) {
   /** @type {ReturnType<typeof buildSandbox> | undefined} */
   let building;
-  /** @param {"script" | "elixir"} part */
+  /** @param {"script" | "elixir" | "alerts"} part */
   const moduleOf = (part) =>
     virtualModule(`virtual:sandbox-${part}`, async (watch) => {
       building ??= buildSandbox(rolldownOptions, minify);
@@ -227,7 +241,7 @@ export function sandboxScripts(rolldownOptions, minify = true) {
   const watchChange = () => {
     building = undefined;
   };
-  return [moduleOf("script"), { ...moduleOf("elixir"), watchChange }];
+  return [moduleOf("script"), moduleOf("alerts"), { ...moduleOf("elixir"), watchChange }];
 }
 
 /** The lib/ folder of the TypeScript that the editor uses. */

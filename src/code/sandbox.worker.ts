@@ -1,6 +1,6 @@
 /**
  * The program of a sandbox (host/sandbox/README.md): loads the user's file, then serves one role as an ordinary worker
- * would. A sandbox can fetch nothing, so this is built as one script, and Elixir as a second one that the page hands over.
+ * would. A sandbox can fetch nothing, so this is built as one script, and the page hands over two more on first use.
  */
 
 import { expose } from "comlink";
@@ -13,7 +13,7 @@ import { serveExperiments } from "../host/experiment-host.ts";
 import { loadSimd } from "../host/load-simd.ts";
 import type { Reply } from "../host/protocol.ts";
 import { RunHost } from "../host/run-host.ts";
-import type { SandboxSignal, SandboxStart, SandboxStatus } from "../host/sandbox/protocol.ts";
+import type { ExtraScript, SandboxSignal, SandboxStart, SandboxStatus } from "../host/sandbox/protocol.ts";
 import { serveShard, type Wire } from "../host/shard-server.ts";
 import { checkCode } from "./check.ts";
 import { installScenario } from "./install.ts";
@@ -21,8 +21,8 @@ import { loadCode } from "./load.ts";
 import { startInSandbox } from "./python/in-sandbox.ts";
 import { loadPython } from "./python/load-python.ts";
 
-/** Joins the two scripts (tools/code-plugins.mjs). It calls `fetchElixir` before the first `import()` of Elixir. */
-declare const linker: { fetchElixir: () => Promise<string> };
+/** Joins the scripts (tools/code-plugins.mjs). It calls `fetch` before the first `import()` of an extra script's code. */
+declare const linker: { fetch: (name: ExtraScript) => Promise<string> };
 
 const clock = (): number => performance.now();
 
@@ -72,16 +72,16 @@ self.onmessage = async ({ data: start, ports }: MessageEvent<SandboxStart>) => {
   const report = (status: SandboxStatus): void => statusPort.postMessage(status);
   self.addEventListener("error", ({ message }) => report({ kind: "failed", message }));
   let isLoaded = false;
-  let onElixir = (_script: Reply<string>): void => undefined;
+  const awaited = new Map<ExtraScript, (script: Reply<string>) => void>();
   statusPort.onmessage = ({ data: signal }: MessageEvent<SandboxSignal>) => {
-    if (signal !== "ping") onElixir(signal);
+    if (signal !== "ping") awaited.get(signal.name)?.(signal.script);
     // A boot which waits for ever counts as silence.
     else if (isLoaded) report({ kind: "alive" });
   };
-  linker.fetchElixir = () =>
+  linker.fetch = (name) =>
     new Promise((resolve, reject) => {
-      onElixir = (script) => (script.ok ? resolve(script.value) : reject(new Error(script.error)));
-      report({ kind: "needs-elixir" });
+      awaited.set(name, (script) => (script.ok ? resolve(script.value) : reject(new Error(script.error))));
+      report({ kind: "needs", name });
     });
   try {
     const { id } = installScenario(await scenarioOf(start, () => report({ kind: "booted" })));

@@ -17,15 +17,17 @@ export interface SandboxStart {
   readonly python: Resources | undefined;
 }
 
+/** The scripts that a sandbox asks for on first use (tools/code-plugins.mjs). */
+export type ExtraScript = "elixir" | "alerts";
+
 export type SandboxStatus =
   /** Python has started, and the user's code is about to run. */
   | { readonly kind: "booted" }
   | { readonly kind: "loaded"; readonly scenario: string }
   | { readonly kind: "failed"; readonly message: string }
-  /** Asks for the script that has Elixir. */
-  | { readonly kind: "needs-elixir" }
+  | { readonly kind: "needs"; readonly name: ExtraScript }
   /** The answer to a ping. */
   | { readonly kind: "alive" };
 
-/** What the page sends on the status port: a ping, or the answer to `needs-elixir`. */
-export type SandboxSignal = "ping" | Reply<string>;
+/** What the page sends on the status port: a ping, or the answer to `needs`. */
+export type SandboxSignal = "ping" | { readonly name: ExtraScript; readonly script: Reply<string> };

@@ -9,7 +9,7 @@ import type { Reply } from "../protocol.ts";
 import { loadEveryResource } from "../resources.ts";
 import { codeIn, isPython } from "../user-code.ts";
 import { isApproved } from "./approval.ts";
-import { loadElixirScript } from "./elixir-script.ts";
+import { loadExtraScript } from "./extra-scripts.ts";
 import type { SandboxRole, SandboxSignal, SandboxStart } from "./protocol.ts";
 import { loadPythonFiles } from "./python-files.ts";
 import { createFrameCheck, isAnswer, isStatus } from "./validate.ts";
@@ -60,7 +60,8 @@ export class Sandbox extends EventTarget {
     });
     this.#listen(this.#status.port1, (data) => {
       if (!isStatus(data)) return false;
-      if (data.kind === "needs-elixir") void loadElixirScript().then((script) => this.#signal(script));
+      if (data.kind === "needs")
+        void loadExtraScript(data.name).then((script) => this.#signal({ name: data.name, script }));
       if (data.kind === "booted" || data.kind === "loaded") this.#booting = undefined;
       if (data.kind === "loaded") this.#settle({ ok: true, value: data.scenario });
       if (data.kind === "failed") this.#fail(data.message);
@@ -101,12 +102,12 @@ export class Sandbox extends EventTarget {
       loadEveryResource(parameters),
       this.#booting === "Python" ? loadPythonFiles() : undefined,
       // The sandbox will ask for it, and a slow download must not count as its silence.
-      this.#booting === "Elixir" ? loadElixirScript() : undefined,
+      this.#booting === "Elixir" ? loadExtraScript("elixir") : undefined,
     ]);
     if (!isApproved(this.#code))
       return this.#fail("This code has not been approved. Open it in the editor and run it there.");
     if (this.#isEnded) return;
-    keepParts("sandbox");
+    keepParts("sandbox", "sandbox_alerts");
     const start: SandboxStart = { script, role: this.#role, code: this.#code, resources, python };
     const ports = [this.#channel.port2, this.#status.port2];
     const frame = Object.assign(this.#frame, { src: "./sandbox.html", hidden: true, title: "Sandbox" });

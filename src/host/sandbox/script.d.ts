@@ -13,3 +13,7 @@ declare module "virtual:python-files" {
   export const folder: string;
   export const names: readonly string[];
 }
+
+declare module "virtual:sandbox-alerts" {
+  export const script: string;
+}

@@ -46,7 +46,7 @@ const STATUS = v.variant("kind", [
   v.object({ kind: v.literal("booted") }),
   v.object({ kind: v.literal("loaded"), scenario: scenarioId }),
   v.object({ kind: v.literal("failed"), message: text }),
-  v.object({ kind: v.literal("needs-elixir") }),
+  v.object({ kind: v.literal("needs"), name: v.picklist(["elixir", "alerts"]) }),
   v.object({ kind: v.literal("alive") }),
 ]);
 

@@ -1,0 +1,21 @@
+/** Fetches the scripts that a sandbox asks for on first use: Elixir, and the evaluator of Prometheus rules. */
+
+import { keepParts } from "../keep-offline.ts";
+import type { Reply } from "../protocol.ts";
+import type { ExtraScript } from "./protocol.ts";
+
+const SCRIPTS = {
+  elixir: { title: "Elixir", load: () => import("virtual:sandbox-elixir") },
+  alerts: { title: "The Alerts page", load: () => import("virtual:sandbox-alerts") },
+};
+
+export async function loadExtraScript(name: ExtraScript): Promise<Reply<string>> {
+  const { title, load } = SCRIPTS[name];
+  try {
+    const { script } = await load();
+    keepParts(`sandbox_${name}`);
+    return { ok: true, value: script };
+  } catch {
+    return { ok: false, error: `${title} needs the network on first use. Reload when you are online.` };
+  }
+}
