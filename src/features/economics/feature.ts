@@ -56,6 +56,7 @@ function cluster({ parameters, task }: PlatformSetup): ClusterExtension {
     machines: [createEconomyMachine(settingsOf(parameters))],
     operations: [READ_MARKET, SCAN_REPUTATIONS],
     role: traderRole({
+      slotValue: parameters["slotValue"] as RoleSetup["slotValue"],
       sample: sampleOf(task.heldOut),
       sharing: parameters["sharing"] as RoleSetup["sharing"],
     }),
@@ -65,6 +66,7 @@ function cluster({ parameters, task }: PlatformSetup): ClusterExtension {
 export const FEATURE: PlatformFeature = {
   ...manifest.platformFeature,
   parameters: PARAMETERS,
+  unhashedParameters: ["slotValue"],
   campaignParameters: { nodes: 3, taskEveryMs: 500, slots: 2 },
   cluster,
   checkers: CHECKERS,

@@ -2,7 +2,7 @@
 
 import type { ParameterSpec, Parameters } from "../../engine/world/scenario.ts";
 import { agentName } from "../../platform/cluster/index.ts";
-import { SHARING } from "./model/role.ts";
+import { SHARING, SLOT_VALUES } from "./model/role.ts";
 import { BID_PERCENT_MAX, CONDUCTS, MECHANISM_IDS, RULES } from "./names.ts";
 import { SLOTS_PER_BID } from "./rules/slot-auction.ts";
 import type { Settings } from "./rules/state.ts";
@@ -43,6 +43,7 @@ export const PARAMETERS: readonly ParameterSpec[] = [
   },
   { name: "conduct", title: "Conduct of agent_02", initial: "overstate", choices: Object.keys(CONDUCTS) },
   { name: "incentives", title: "Incentive mechanisms", initial: "basic", choices: ["basic", "on", "off"] },
+  { name: "slotValue", title: "Value of a slot", initial: "learning", choices: SLOT_VALUES },
 ];
 
 /** `basic` runs only the two that the auction and the marketplace always have. */

@@ -47,12 +47,12 @@ function measure(open: OpenRun): Measured {
   return {
     accuracyChange: compare(over.accuracy, truthful.accuracy),
     surplusChange: compare(over.surplus, truthful.surplus),
+    shadingChange: compare(shaded.surplus, truthful.surplus),
     truthfulAccuracy: truthful.accuracy,
     overAccuracy: over.accuracy,
     truthfulSurplus: truthful.surplus,
     overSurplus: over.surplus,
     shadedSurplus: shaded.surplus,
-    shadedAccuracy: shaded.accuracy,
     betterRounds: roundGains.filter((gain) => gain > 0).length,
     worseRounds: roundGains.filter((gain) => gain < 0).length,
   };
@@ -63,7 +63,7 @@ export const truthfulBiddingMeasure: LessonMeasure = {
   measure,
   counterExamples: {
     "bids-change-nothing": (run) => standingIn(run).accuracy > standingIn(run).othersAccuracy + 10,
-    "winning-is-gaining": (run) => standingIn(run).surplus < 0,
+    "winning-is-gaining": (run) => standingIn(run).misreportGain < 0,
     "shading-lowers-the-price": (run) => standingIn(run).misreportGain < 0,
   },
 };

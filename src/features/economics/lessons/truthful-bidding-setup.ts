@@ -8,6 +8,6 @@ export const OVERBID_PERCENT = 200;
 export const SHADE_PERCENT = 60;
 
 /** Without resale, model sharing and search, the auction alone decides how well an agent learns. */
-export function biddingAt(bidPercent: number): Parameters {
-  return { bidPercent, grants: 0, sharing: "off", trialEveryTasks: 0, learningRate: 0.05 };
+export function biddingAt(bidPercent: number, slotValue = "orders"): Parameters {
+  return { bidPercent, slotValue, grants: 0, sharing: "off", trialEveryTasks: 0, learningRate: 0.05 };
 }

@@ -26,15 +26,15 @@ export const truthfulBiddingLesson: Lesson = {
   paths: [LEARNING_AGENTS_PATH],
   minutes: 8,
   after: ["set_bid", "set_auction"],
-  title: { en: "Does overbidding pay?", de: "Lohnt sich Überbieten?" },
+  title: { en: "Why truthful bidding pays", de: "Warum sich ehrliches Bieten lohnt" },
   keywords: ["truthful bidding", "overbidding", "dominant strategy", "strategy-proof", "compute market"],
   question: {
     en: "Six learning agents bid for training time. One bids twice what the time is worth to it. Does it get a better model, and is it better off?",
     de: "Sechs lernende Agenten bieten um Trainingszeit. Einer bietet doppelt so viel, wie ihm die Zeit wert ist. Bekommt er ein besseres Modell, und steht er besser da?",
   },
   setting: {
-    en: "Every second, a VCG auction sells four training slots: a winner pays the bids that it displaces, not its own. Each agent measures on a copy of its model how far a slot would lower its loss, and that is the slot's value in credits. Its surplus is the value that it wins, less what it pays.",
-    de: "Jede Sekunde verkauft eine VCG-Auktion vier Trainingsslots: Wer gewinnt, zahlt die Gebote, die er verdrängt, nicht sein eigenes. Jeder Agent misst an einer Kopie seines Modells, wie weit ein Slot seinen Loss senken würde; das ist der Wert des Slots in Credits. Sein Überschuss ist der gewonnene Wert abzüglich der Zahlungen.",
+    en: "Every second, a VCG auction sells four training slots: a winner pays the bids that it displaces, not its own. In each round, customers offer an agent credits for tasks, and that is what a slot is worth to it. Every task also trains its model. Its surplus is the value that it wins, less what it pays.",
+    de: "Jede Sekunde verkauft eine VCG-Auktion vier Trainingsslots: Wer gewinnt, zahlt die Gebote, die er verdrängt, nicht sein eigenes. In jeder Runde bieten Kunden einem Agenten Credits für Aufgaben; so viel ist ihm ein Slot wert. Jede Aufgabe trainiert auch sein Modell. Sein Überschuss ist der gewonnene Wert abzüglich der Zahlungen.",
   },
   run,
   captions: [
@@ -121,42 +121,42 @@ export const truthfulBiddingLesson: Lesson = {
     overAccuracy: {
       title: { en: "Accuracy at 200%", de: "Genauigkeit bei 200 %" },
       unit: "%",
-      band: [60, 85],
+      band: [45, 75],
     },
-    shadedAccuracy: {
-      title: { en: "Accuracy at 60%", de: "Genauigkeit bei 60 %" },
-      unit: "%",
-      band: [15, 40],
+    shadingChange: {
+      title: { en: "Surplus when underbidding", de: "Überschuss beim Unterbieten" },
+      unit: "",
+      band: { is: "lower" },
     },
     truthfulSurplus: {
       title: { en: "Surplus at 100%", de: "Überschuss bei 100 %" },
       unit: "credits",
-      band: [100, 1_200],
+      band: [200, 600],
     },
     overSurplus: {
       title: { en: "Surplus at 200%", de: "Überschuss bei 200 %" },
       unit: "credits",
-      band: [-1_200, 0],
+      band: [-100, 200],
     },
     shadedSurplus: {
       title: { en: "Surplus at 60%", de: "Überschuss bei 60 %" },
       unit: "credits",
-      band: [500, 1_500],
+      band: [0, 200],
     },
   },
   seeds: [1, 2, 3],
   explanation: [
     {
-      en: "Overbidding does buy a better model: {overAccuracy} accuracy instead of {truthfulAccuracy}. But the extra slots are exactly those that cost more than they are worth, so the surplus falls from {truthfulSurplus} to {overSurplus}.",
-      de: "Überbieten kauft tatsächlich ein besseres Modell: {overAccuracy} Genauigkeit statt {truthfulAccuracy}. Aber die zusätzlichen Slots sind genau die, die mehr kosten, als sie wert sind. So fällt der Überschuss von {truthfulSurplus} auf {overSurplus}.",
+      en: "Overbidding does buy a better model: {overAccuracy} accuracy instead of {truthfulAccuracy}. But the extra slots are exactly those that cost more than they are worth. Truthful bids earn a surplus of {truthfulSurplus}, bids of 200% earn {overSurplus}, and bids of 60% earn {shadedSurplus}.",
+      de: "Überbieten kauft tatsächlich ein besseres Modell: {overAccuracy} Genauigkeit statt {truthfulAccuracy}. Aber die zusätzlichen Slots sind genau die, die mehr kosten, als sie wert sind. Ehrliche Gebote bringen einen Überschuss von {truthfulSurplus}, Gebote von 200 % bringen {overSurplus} und Gebote von 60 % bringen {shadedSurplus}.",
     },
     {
       en: "A bid decides whether the agent wins, and the other bids decide the price. A higher bid can only add bad deals, and a lower one can only miss good ones. The false bids gained in {betterRounds} auctions and lost in {worseRounds}.",
       de: "Das eigene Gebot entscheidet, ob der Agent gewinnt; den Preis bestimmen die anderen Gebote. Ein höheres Gebot kann nur schlechte Geschäfte hinzufügen, ein niedrigeres nur gute verpassen. Die falschen Gebote gewannen in {betterRounds} Auktionen und verloren in {worseRounds}.",
     },
     {
-      en: "The guarantee covers one auction at a time. An agent that loses keeps its untrained model and its high value, and can buy later, when its rivals value slots less. Bidding 60% therefore ends with a surplus of {shadedSurplus}, but with only {shadedAccuracy} accuracy. Values that depend on earlier wins call for a dynamic mechanism.",
-      de: "Die Garantie gilt für jede Auktion einzeln. Wer verliert, behält sein untrainiertes Modell und seinen hohen Wert und kann später kaufen, wenn den anderen ein Slot weniger wert ist. Gebote von 60 % enden deshalb mit einem Überschuss von {shadedSurplus}, aber nur {shadedAccuracy} Genauigkeit. Hängen Werte von früheren Zuschlägen ab, braucht es einen dynamischen Mechanismus.",
+      en: "The guarantee covers one auction at a time. Here it adds up over the run, because an order expires with its round. If a lost slot keeps its value for later, waiting can pay, and that calls for a dynamic mechanism.",
+      de: "Die Garantie gilt für jede Auktion einzeln. Hier summiert sie sich über den Lauf, weil ein Auftrag mit seiner Runde verfällt. Behält ein verpasster Slot seinen Wert für später, kann sich Warten lohnen; dann braucht es einen dynamischen Mechanismus.",
     },
   ],
   misconceptions: [
@@ -185,8 +185,8 @@ export const truthfulBiddingLesson: Lesson = {
       counterExample: {
         ...run,
         look: {
-          en: "agent_01 often pays more than its values, and its surplus turns negative.",
-          de: "agent_01 zahlt oft mehr als seine Werte, und sein Überschuss wird negativ.",
+          en: "agent_01 often pays more than its values, and its surplus falls behind that with truthful bids.",
+          de: "agent_01 zahlt oft mehr als seine Werte, und sein Überschuss fällt hinter den mit wahren Geboten zurück.",
         },
       },
     },
@@ -221,6 +221,13 @@ export const truthfulBiddingLesson: Lesson = {
         de: "Lass die Agenten ihre Modelle kostenlos teilen: Was bleibt vom Vorsprung des Überbietenden?",
       },
       run: { ...run, parameters: { ...biddingAt(OVERBID_PERCENT), sharing: "free" } },
+    },
+    {
+      text: {
+        en: "Value a slot by the loss that it removes, and let agent_01 bid 60%: what happens to prices while it waits?",
+        de: "Bewerte einen Slot nach dem Loss, den er abbaut, und lass agent_01 60 % bieten: Was geschieht mit den Preisen, während er wartet?",
+      },
+      run: { ...run, parameters: biddingAt(SHADE_PERCENT, "learning") },
     },
   ],
   elixir: {

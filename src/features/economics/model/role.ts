@@ -34,12 +34,16 @@ import {
 } from "./deliveries.ts";
 import { type Statement, UPDATED } from "./market-data.ts";
 import { tradingOf, withTrading } from "./trading-state.ts";
-import { type Valuation, valueTraining } from "./valuation.ts";
+import { type Valuation, valueOrders, valueTraining } from "./valuation.ts";
 
 /** How agents get each other's models: they buy them, average them for free after each task, or not at all. */
 export const SHARING = ["market", "free", "off"] as const;
 
+/** What makes a slot valuable: the loss that it removes, or customers' orders that expire with the round. */
+export const SLOT_VALUES = ["learning", "orders"] as const;
+
 export interface RoleSetup {
+  readonly slotValue: (typeof SLOT_VALUES)[number];
   readonly sample: Dataset;
   readonly sharing: (typeof SHARING)[number];
 }
@@ -56,9 +60,8 @@ type Measured = Valuation & Pick<Intent, "model"> & { readonly snapshot: number 
 function measure(ctx: Context, agent: AgentState, announcement: Announcement, setup: RoleSetup): AgentState {
   const trading = tradingOf(agent);
   if (trading.announcement !== null) return withTrading(agent, { announcement });
-  const valued = agent.isSuspended
-    ? undefined
-    : valueTraining(ctx, agent, setup.sample, announcement.sellsBundles);
+  const value = setup.slotValue === "orders" ? valueOrders : valueTraining;
+  const valued = agent.isSuspended ? undefined : value(ctx, agent, setup.sample, announcement.sellsBundles);
   // On a low battery, valuations would otherwise leave nothing for the training that they bid for.
   if (valued === undefined || !canComputeNow(ctx, agent, valued.flops)) return agent;
   // A buyer could not use a model where another role decides the weights.

@@ -1,4 +1,4 @@
-/** What training is worth to an agent, measured on a copy of its model that is then discarded. */
+/** What training is worth to an agent: measured on a copy of its model that is then discarded, or paid by customers. */
 
 import { createPrng } from "../../../engine/base/index.ts";
 import type { Context } from "../../../engine/kernel/index.ts";
@@ -27,7 +27,11 @@ export type Valuation = {
   readonly auditCost: number;
 };
 
+/** The caller spends the time of `flops`. */
+type Valued = { readonly valuation: Valuation; readonly flops: number };
+
 const MILLIONTHS = 1_000_000;
+const ORDER_CREDITS_MAX = 200;
 
 /** All agents measure on the same validation rows, so a claim about a model can be checked exactly. */
 export function sampleOf(heldOut: Dataset): Dataset {
@@ -50,13 +54,13 @@ function demandOf(first: number, second: number): Demand {
   return values.filter((value) => value >= 1);
 }
 
-/** Undefined while the agent has no learning rate. The caller spends the time of `flops`. */
+/** Undefined while the agent has no learning rate. */
 export function valueTraining(
   ctx: Context,
   agent: AgentState,
   sample: Dataset,
   withBundles: boolean,
-): { readonly valuation: Valuation; readonly flops: number } | undefined {
+): Valued | undefined {
   const options = optionsOf(agent);
   if (options === undefined) return undefined;
   const { spec, learnt } = agent;
@@ -85,4 +89,23 @@ export function valueTraining(
     { slots: 2, data: 2, value: afterTwo },
   ].filter(({ value }) => value >= 1);
   return { valuation: { values, bundles, loss, auditCost }, flops: 3 * taskFlops + 4 * testFlops };
+}
+
+/**
+ * Two customers each offer a random price for a task in this round. The values do not depend on what the agent has won before,
+ * so truthful bids are best for a whole run and not only for each auction.
+ */
+export function valueOrders(ctx: Context, agent: AgentState, sample: Dataset, withBundles: boolean): Valued {
+  const offer = (): number => ctx.drawBetween(`orders:${agent.spec.id}`, 1, ORDER_CREDITS_MAX);
+  const [one, other] = [offer(), offer()];
+  const values = [Math.max(one, other), Math.min(one, other)];
+  const bundles = [
+    { slots: 1, data: 1, value: Math.max(one, other) },
+    { slots: 2, data: 2, value: one + other },
+  ];
+  const { model } = agent.learnt;
+  return {
+    valuation: { values, ...(withBundles && { bundles }), loss: lossOf(model, sample), auditCost: 1 },
+    flops: flopsOfForward(model.shape, sample.rows),
+  };
 }

@@ -164,7 +164,7 @@ function MarketDetails(props: LensProps<"compute-market"> & { readonly data: Com
       <StatCards label="Summary" stats={statsOf(data)} />
       <Card
         title="Bidders"
-        hint="1 credit is 0.01% less loss; surplus is value won less credits paid; the gain compares it with truthful bids against the same rivals; the balance includes all other trade"
+        hint="values come from the loss that a slot removes (1 credit is 0.01%) or from orders; surplus is value won less credits paid; the gain compares it with truthful bids against the same rivals; the balance includes all other trade"
       >
         <Table
           label="Bidders"
