@@ -107,3 +107,34 @@ test("a link that was cut off says which question is damaged and shows the other
   await expect(panel.getByRole("alert")).toHaveText(/^Question 2 of 2 is damaged/);
   await expect(panel.getByText("Who may write now?")).toBeVisible();
 });
+
+test("with an explanation, a student predicts, watches the run, and then reads why", async ({
+  page,
+  browser,
+}) => {
+  await openPage(page, "#/run/partition-3-2?seed=42&t=1");
+  await waitForRun(page, (run) => !run.playing && run.nowUs === 1_000_000);
+  await page.keyboard.press("e");
+  const panel = bench(page);
+  await panel.getByRole("button", { name: "Ask at t 1.000 s" }).click();
+  await panel.getByRole("textbox", { name: "Question 1" }).fill("How many nodes make a quorum?");
+  await panel.getByRole("textbox", { name: /^Answers/ }).fill("two\n* three");
+  await panel.getByRole("textbox", { name: /^Explanation/ }).fill("Any two <b>majorities</b> overlap.");
+  await expect(panel.getByText("Shown at t 4.000 s")).toBeVisible();
+  await panel.getByRole("tab", { name: "Link" }).click();
+  const link = await panel.getByRole("link", { name: "Try it as a student" }).getAttribute("href");
+  await page.close();
+
+  const student = await anotherPerson(browser);
+  await openPage(student, link ?? "");
+  const asked = questions(student);
+  await asked.getByRole("radio", { name: "two" }).check({ timeout: 60_000 });
+  await expect(asked).not.toContainText("majorities");
+  await asked.getByRole("button", { name: "Answer" }).click();
+  await expect(asked.getByText("Any two <b>majorities</b> overlap.")).toBeVisible({ timeout: 60_000 });
+  await waitForRun(student, (run) => !run.playing && run.nowUs === 4_000_000);
+  await expect(asked.getByText("Right answer: three")).toBeVisible();
+  expect(await axeFindings(student)).toEqual([]);
+  await asked.getByRole("button", { name: "Continue" }).click();
+  await expect(asked.getByText("All done.")).toBeVisible();
+});

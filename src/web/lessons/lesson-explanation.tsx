@@ -8,10 +8,11 @@ import { useSession } from "../shell/session-context.tsx";
 import { Button } from "../widgets/button.tsx";
 import { IncidentLink } from "../widgets/incident-link.tsx";
 import { readGuess, readGuesses } from "./guess.ts";
-import { useLesson, useQuantity, useText } from "./lesson-context.ts";
+import { useLesson, useText } from "./lesson-context.ts";
 import { copyLessonLink, openLessonRun, WayBack } from "./lesson-run.tsx";
 import { LessonSeedSearches } from "./lesson-seed-searches.tsx";
 import { progressStore } from "./progress.ts";
+import { withFigures } from "./quantity.ts";
 import type { Measurement } from "./use-measured.ts";
 import { Verdict } from "./verdict.tsx";
 
@@ -141,11 +142,7 @@ function Filled({
   readonly figures: Readonly<Record<string, Stated>>;
 }) {
   const { lesson, language } = useLesson();
-  const { write } = useQuantity();
-  const filled = useText()(text).replace(/\{(\w+)\}/g, (_, id: string) => {
-    const value = figures[id]?.value;
-    return typeof value === "number" ? write(value, lesson.figures[id]?.unit) : String(value);
-  });
+  const filled = withFigures(useText()(text), lesson, figures, language);
   return (
     <p>
       <Terms text={filled} language={language} />

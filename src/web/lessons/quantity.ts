@@ -1,5 +1,6 @@
 /** Measured quantities as the texts of a lesson write theirs: "1.5 s" in English, "1,5 s" in German, where 1.500 are many. */
-import type { Language } from "../../analysis/lessons/lesson.ts";
+import type { Stated } from "../../analysis/lessons/figures.ts";
+import type { Language, Lesson } from "../../analysis/lessons/lesson.ts";
 import { formatNumber } from "../widgets/format.ts";
 
 export interface Quantity {
@@ -23,4 +24,18 @@ const GERMAN: Quantity = {
 
 export function quantityIn(language: Language): Quantity {
   return language === "de" ? GERMAN : ENGLISH;
+}
+
+/** Replaces each `{figure}` in a lesson's text with its measured value. */
+export function withFigures(
+  text: string,
+  lesson: Lesson,
+  figures: Readonly<Record<string, Stated>>,
+  language: Language,
+): string {
+  const { write } = quantityIn(language);
+  return text.replace(/\{(\w+)\}/g, (_, id: string) => {
+    const value = figures[id]?.value;
+    return typeof value === "number" ? write(value, lesson.figures[id]?.unit) : String(value);
+  });
 }

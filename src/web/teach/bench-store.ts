@@ -27,6 +27,9 @@ export interface DraftQuestion {
   /** Empty where no right answer is given. */
   readonly right: string;
   readonly tolerance: string;
+  readonly explanation?: string;
+  /** Absent until the teacher chooses a moment. */
+  readonly explainAtUs?: number;
 }
 
 export type Draft = Pick<Bench, "title" | "intro" | "questions" | "lock" | "hide">;

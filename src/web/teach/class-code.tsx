@@ -2,13 +2,13 @@
 import { useEffect, useRef } from "react";
 import type { Gate } from "../../analysis/lessons/lesson.ts";
 import { uiStore } from "../state/hooks.ts";
-import { isRightAnswer } from "../state/teach/class-list.ts";
-import { type Answer, writeCode } from "../state/teach/result-code.ts";
-import type { Question, Sheet } from "../state/teach/sheet.ts";
+import { writeCode } from "../state/teach/result-code.ts";
+import type { Sheet } from "../state/teach/sheet.ts";
 import { addNotice } from "../state/ui-store.ts";
 import { Button } from "../widgets/button.tsx";
 import type { ClassWords } from "./class-messages.ts";
 import { changeWork, NO_WORK, type Work } from "./class-work.ts";
+import { GivenAnswer } from "./given-answer.tsx";
 import { answerOf } from "./question-lesson.ts";
 
 interface Props {
@@ -62,42 +62,11 @@ export function ClassCode({ id, sheet, gates, work, words }: Props) {
         <dl>
           {sheet.questions.map((question, i) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: questions have no other name than their place.
-            <Given key={i} question={question} answer={answers[i] ?? null} words={words} />
+            <GivenAnswer key={i} question={question} answer={answers[i] ?? null} words={words} />
           ))}
         </dl>
       </section>
       <p className="lesson-hint">{words.stored}</p>
     </>
   );
-}
-
-interface GivenProps {
-  readonly question: Question;
-  readonly answer: Answer;
-  readonly words: ClassWords;
-}
-
-function Given({ question, answer, words }: GivenProps) {
-  const isRight = isRightAnswer(question, answer);
-  return (
-    <div>
-      <dt>{question.text}</dt>
-      <dd>
-        {answerText(question, answer) ?? words.none}
-        {isRight === null ? null : (
-          <span className="class-verdict" data-right={isRight}>
-            {isRight ? ` ✓ ${words.right}` : ` ✗ ${words.wrong}`}
-          </span>
-        )}
-      </dd>
-    </div>
-  );
-}
-
-/** An answer as a person says it; null where there is none. */
-export function answerText(question: Question, answer: Answer): string | null {
-  if (answer === null) return null;
-  if (question.kind === "number") return `${answer} ${question.unit}`.trim();
-  const places = typeof answer === "number" ? [answer] : answer;
-  return places.length === 0 ? "–" : places.map((place) => question.options[place]).join(", ");
 }

@@ -1,4 +1,4 @@
-/** One question after the other, each at its moment of the run; then the code. */
+/** One question or explanation after the other, each at its moment of the run; then the code. */
 import { useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
 import type { Gate, Language } from "../../analysis/lessons/lesson.ts";
@@ -13,9 +13,11 @@ import { type Sheet, sheetSeal } from "../state/teach/sheet.ts";
 import { Button } from "../widgets/button.tsx";
 import { formatTime } from "../widgets/format.ts";
 import { ClassCode } from "./class-code.tsx";
-import { CLASS_WORDS } from "./class-messages.ts";
-import { changeWork, NO_WORK, workStore } from "./class-work.ts";
-import { answerOf, figureOf, lessonOf } from "./question-lesson.ts";
+import { CLASS_WORDS, type ClassWords } from "./class-messages.ts";
+import { type ClassStep, nextStep } from "./class-steps.ts";
+import { changeWork, NO_WORK, type Work, workStore } from "./class-work.ts";
+import { GivenAnswer } from "./given-answer.tsx";
+import { answerOf, lessonOf } from "./question-lesson.ts";
 
 interface Props {
   readonly sheet: Sheet;
@@ -28,23 +30,18 @@ export function ClassQuestions({ sheet, language }: Props) {
   const work = useStore(workStore, (works) => works[id]) ?? NO_WORK;
   const session = useSession();
   const words = CLASS_WORDS[language];
-  const total = sheet.questions.length;
-  const gate = lesson.gates[work.done];
+  const step = nextStep(sheet, work);
+  const [question, gate] = step === undefined ? [] : [sheet.questions[step.place], lesson.gates[step.place]];
   const context = useMemo(() => {
     const place: LessonPlace = { id: lesson.id, step: "predict", guesses: work.guesses };
     const go = ({ guesses }: Partial<LessonPlace>): void => changeWork(id, guesses ? { guesses } : {});
     return { lesson, language, messages: MESSAGES[language], place, go };
   }, [lesson, language, work.guesses, id]);
-  const next = (guesses: typeof work.guesses): void => {
-    const done = work.done + 1;
-    changeWork(id, { guesses, done });
-    const coming = sheet.questions[done];
-    if (coming === undefined) void session.transport({ kind: "play" });
-    else void session.goOn(coming.atUs, false);
-  };
-  const skip = (): void => {
-    const { [figureOf(work.done)]: _passed, ...guesses } = work.guesses;
-    next(guesses);
+  const finishStep = (change: Partial<Work>): void => {
+    changeWork(id, change);
+    const coming = nextStep(sheet, { ...work, ...change });
+    if (coming !== undefined) void session.goOn(coming.atUs, false);
+    else if (step?.kind === "question") void session.transport({ kind: "play" });
   };
   return (
     <LessonContext value={context}>
@@ -52,24 +49,38 @@ export function ClassQuestions({ sheet, language }: Props) {
         <PlayControls />
         <VirtualTime />
       </div>
-      {gate === undefined ? (
+      {step === undefined || question === undefined || gate === undefined ? (
         <ClassCode id={id} sheet={sheet} gates={lesson.gates} work={work} words={words} />
       ) : (
         <>
-          {sheet.intro === undefined ? null : <p className="class-intro">{sheet.intro}</p>}
-          <p className="lesson-title">{`${words.question} ${work.done + 1} ${words.of} ${total}`}</p>
-          <AtItsMoment key={work.done} atUs={sheet.questions[work.done]?.atUs ?? 0} language={language}>
-            <GateField gate={gate} />
-            <div className="lesson-verbs">
-              <Button
-                variant="primary"
-                disabled={!isAnswered(gate, work.guesses[gate.figure])}
-                onPress={() => next(work.guesses)}
-              >
-                {words.answer}
-              </Button>
-              <Button onPress={skip}>{words.skip}</Button>
-            </div>
+          {sheet.intro === undefined || step.kind === "explanation" ? null : (
+            <p className="class-intro">{sheet.intro}</p>
+          )}
+          <p className="lesson-title">{`${words.question} ${step.place + 1} ${words.of} ${sheet.questions.length}`}</p>
+          <AtItsMoment key={`${step.kind} ${step.place}`} step={step} words={words}>
+            {step.kind === "question" ? (
+              <Prediction {...{ gate, work, words, finishStep }} />
+            ) : (
+              <>
+                <div className="class-review">
+                  <dl>
+                    <GivenAnswer
+                      question={question}
+                      answer={answerOf(gate, work.guesses[gate.figure]) ?? null}
+                      words={words}
+                    />
+                  </dl>
+                </div>
+                <div className="lesson-verbs">
+                  <Button
+                    variant="primary"
+                    onPress={() => finishStep({ explained: [...(work.explained ?? []), step.place] })}
+                  >
+                    {words.goOn}
+                  </Button>
+                </div>
+              </>
+            )}
           </AtItsMoment>
         </>
       )}
@@ -77,22 +88,49 @@ export function ClassQuestions({ sheet, language }: Props) {
   );
 }
 
-function isAnswered(gate: Gate, guess: string | undefined): boolean {
-  return answerOf(gate, guess) !== undefined;
+interface PredictionProps {
+  readonly gate: Gate;
+  readonly work: Work;
+  readonly words: ClassWords;
+  readonly finishStep: (change: Partial<Work>) => void;
+}
+
+function Prediction({ gate, work, words, finishStep }: PredictionProps) {
+  const done = work.done + 1;
+  const { [gate.figure]: guess, ...others } = work.guesses;
+  return (
+    <>
+      <GateField gate={gate} />
+      <div className="lesson-verbs">
+        <Button
+          variant="primary"
+          disabled={answerOf(gate, guess) === undefined}
+          onPress={() => finishStep({ done })}
+        >
+          {words.answer}
+        </Button>
+        <Button onPress={() => finishStep({ done, guesses: others })}>{words.skip}</Button>
+      </div>
+    </>
+  );
 }
 
 interface MomentProps {
-  readonly atUs: number;
-  readonly language: Language;
+  readonly step: ClassStep;
+  readonly words: ClassWords;
   readonly children: React.ReactNode;
 }
 
-/** Shows the question once its moment was reached, and holds the run there until it is answered. */
-function AtItsMoment({ atUs, language, children }: MomentProps) {
+/** Shows a step once its moment was reached, or a violation has ended the run before it, and holds the run there. */
+function AtItsMoment({ step: { kind, atUs }, words, children }: MomentProps) {
   const session = useSession();
-  const words = CLASS_WORDS[language];
   const block = useRef<HTMLDivElement>(null);
-  const isThere = useRun((run) => run.seekPercent === null && run.nowUs >= atUs) ?? false;
+  const isThere =
+    useRun(
+      (run) =>
+        run.seekPercent === null &&
+        (run.nowUs >= atUs || Object.values(run.invariants).some(({ violation }) => violation)),
+    ) ?? false;
   const isBeyond = useRun((run) => run.playing && run.seekPercent === null && run.nowUs >= atUs) ?? false;
   const [wasThere, setWasThere] = useState(false);
   useEffect(() => {
@@ -109,12 +147,16 @@ function AtItsMoment({ atUs, language, children }: MomentProps) {
         {children}
       </div>
     );
+  const [waiting, playThere, goThere] =
+    kind === "question"
+      ? [words.waiting, words.playThere, words.goThere]
+      : [words.watching, words.playToExplanation, words.goToExplanation];
   return (
     <div className="class-waiting">
-      <p role="status">{words.waiting.replace("{time}", formatTime(atUs))}</p>
+      <p role="status">{waiting.replace("{time}", formatTime(atUs))}</p>
       <div className="lesson-verbs">
-        <Button onPress={() => void session.goOn(atUs, false)}>{words.playThere}</Button>
-        <Button onPress={() => void session.goOn(atUs, true)}>{words.goThere}</Button>
+        <Button onPress={() => void session.goOn(atUs, false)}>{playThere}</Button>
+        <Button onPress={() => void session.goOn(atUs, true)}>{goThere}</Button>
       </div>
     </div>
   );

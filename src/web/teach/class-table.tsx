@@ -7,7 +7,7 @@ import type { Student } from "../state/teach/class-list.ts";
 import type { Sheet } from "../state/teach/sheet.ts";
 import { addNotice } from "../state/ui-store.ts";
 import { Button } from "../widgets/button.tsx";
-import { answerText } from "./class-code.tsx";
+import { answerText } from "./given-answer.tsx";
 
 interface Props {
   readonly sheet: Sheet;

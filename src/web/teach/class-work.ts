@@ -12,11 +12,13 @@ export interface Work {
   readonly guesses: Readonly<Record<string, string>>;
   /** Questions that are answered or passed over. */
   readonly done: number;
+  /** Places of the questions whose explanation has been read. */
+  readonly explained?: readonly number[];
 }
 
 type Works = Readonly<Record<string, Work>>;
 
-export const NO_WORK: Work = { name: "", guesses: {}, done: 0 };
+export const NO_WORK: Work = { name: "", guesses: {}, done: 0, explained: [] };
 
 const STORAGE_KEY = "mabeam.class";
 /** The oldest go first. */
@@ -35,7 +37,10 @@ function parseWorks(text: string | null): Works {
   try {
     const works = Object.entries(JSON.parse(text ?? "{}") as Record<string, Partial<Work> | null>);
     const isWork = ([, work]: (typeof works)[number]): boolean =>
-      typeof work?.name === "string" && typeof work.guesses === "object" && Number.isInteger(work.done);
+      typeof work?.name === "string" &&
+      typeof work.guesses === "object" &&
+      Number.isInteger(work.done) &&
+      Array.isArray(work.explained ?? []);
     return Object.fromEntries(works.filter(isWork)) as Works;
   } catch {
     return {};

@@ -2,6 +2,7 @@
 
 import type { Stated } from "../../analysis/lessons/figures.ts";
 import type { Lesson } from "../../analysis/lessons/lesson.ts";
+import { withFigures } from "../lessons/quantity.ts";
 import { textIn } from "../lessons/text.ts";
 import { isRange, OPTIONS_MAX, type Question, type Sheet } from "../state/teach/sheet.ts";
 import type { Bench, DraftQuestion } from "./bench-store.ts";
@@ -40,7 +41,21 @@ export function sheetOf({
   };
 }
 
+/** How long students watch between a question and its explanation, unless the teacher chooses a moment. */
+const WATCH_US = 3_000_000;
+
+export function explainAtUsOf({ atUs, explainAtUs }: DraftQuestion): number {
+  return explainAtUs === undefined || explainAtUs < atUs ? atUs + WATCH_US : explainAtUs;
+}
+
 export function questionOf(draft: DraftQuestion): Made<Question> {
+  const asked = askedOf(draft);
+  const explanation = draft.explanation?.trim();
+  if (!asked.ok || !explanation) return asked;
+  return { ok: true, value: { ...asked.value, explanation, explainAtUs: explainAtUsOf(draft) } };
+}
+
+function askedOf(draft: DraftQuestion): Made<Question> {
   const { kind, atUs } = draft;
   const text = draft.text.trim();
   if (text === "") return { ok: false, error: "enter the question text." };
@@ -75,10 +90,11 @@ function toNumber(text: string): number | undefined {
 
 /** A question as it can be edited again. */
 export function draftOf(question: Question): DraftQuestion {
-  const { kind, atUs, text } = question;
+  const { kind, atUs, text, explanation, explainAtUs = atUs } = question;
+  const head = { ...NEW_QUESTION, kind, atUs, text, ...(explanation && { explanation, explainAtUs }) };
   if (kind !== "number") {
     const options = question.options.map((option, i) => `${question.right.includes(i) ? "* " : ""}${option}`);
-    return { ...NEW_QUESTION, kind, atUs, text, options: options.join("\n") };
+    return { ...head, options: options.join("\n") };
   }
   const [min, max, step] = [question.min, question.max, question.step].map(String) as [
     string,
@@ -87,7 +103,7 @@ export function draftOf(question: Question): DraftQuestion {
   ];
   const { unit, right } = question;
   const solution = right === null ? {} : { right: String(right.value), tolerance: String(right.tolerance) };
-  return { ...NEW_QUESTION, kind, atUs, text, min, max, step, unit, ...solution };
+  return { ...head, min, max, step, unit, ...solution };
 }
 
 export interface Homework extends Pick<Bench, "title" | "intro" | "questions"> {
@@ -95,7 +111,7 @@ export interface Homework extends Pick<Bench, "title" | "intro" | "questions"> {
   readonly leftOut: readonly string[];
 }
 
-/** A lesson as questions of one's own. The right answers are the measured `figures`. */
+/** A lesson as questions of one's own. The right answers are the measured `figures`, and the last question gets its explanation. */
 export function homeworkOf(
   lesson: Lesson,
   figures: Readonly<Record<string, Stated>>,
@@ -121,10 +137,14 @@ export function homeworkOf(
     const unit = lesson.figures[gate.figure]?.unit ?? "";
     return [{ ...head, kind: "number", min, max, step, unit, right, tolerance: String(gate.tolerance) }];
   });
+  const paragraphs = lesson.explanation.map((text) =>
+    withFigures(textIn(text, language), lesson, figures, language),
+  );
+  const explained = { explanation: paragraphs.join("\n\n"), explainAtUs: lesson.run.untilUs };
   return {
     title: textIn(lesson.title, language),
     intro: `${textIn(lesson.question, language)} ${textIn(lesson.setting, language)}`,
-    questions,
+    questions: questions.map((one) => (one === questions.at(-1) ? { ...one, ...explained } : one)),
     leftOut: lesson.gates.flatMap((gate) => (gate.kind === "curve" ? textIn(gate.question, language) : [])),
   };
 }

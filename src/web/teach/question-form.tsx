@@ -4,7 +4,7 @@ import { Button, IconButton } from "../widgets/button.tsx";
 import { formatTime } from "../widgets/format.ts";
 import { Icon } from "../widgets/icon.tsx";
 import { benchStore, changeQuestion, type DraftQuestion } from "./bench-store.ts";
-import { questionOf } from "./draft.ts";
+import { explainAtUsOf, questionOf } from "./draft.ts";
 
 interface Props {
   readonly place: number;
@@ -68,8 +68,39 @@ export function QuestionForm({ place, draft, nowUs }: Props) {
           />
         </label>
       )}
+      <ExplanationFields place={place} draft={draft} nowUs={nowUs} />
       {question.ok ? null : <p className="lesson-hint" id={id}>{`Incomplete: ${question.error}`}</p>}
     </li>
+  );
+}
+
+function ExplanationFields({ place, draft, nowUs }: Props) {
+  const { atUs, explanation = "" } = draft;
+  const explainAtUs = explainAtUsOf(draft);
+  return (
+    <>
+      <label className="bench-field">
+        Explanation (optional), shown after the run has played on
+        <textarea
+          rows={explanation === "" ? 1 : 4}
+          maxLength={2_000}
+          value={explanation}
+          onChange={(event) => changeQuestion(place, { explanation: event.currentTarget.value })}
+        />
+      </label>
+      {explanation === "" ? null : (
+        <div className="bench-row">
+          <span className="bench-place">{`Shown at ${formatTime(explainAtUs)}`}</span>
+          <Button
+            disabled={nowUs < atUs || nowUs === explainAtUs}
+            hint="Go to where the run shows the answer, and press this"
+            onPress={() => changeQuestion(place, { explainAtUs: nowUs })}
+          >
+            Explain now
+          </Button>
+        </div>
+      )}
+    </>
   );
 }
 

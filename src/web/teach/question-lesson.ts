@@ -32,7 +32,7 @@ export function lessonOf({ title, questions }: Sheet): Lesson {
   };
 }
 
-export function figureOf(place: number): string {
+function figureOf(place: number): string {
   return `question ${place + 1}`;
 }
 

@@ -32,6 +32,7 @@ export function QuestionsTab() {
     <>
       <p className="lesson-hint">
         Go to a point in the run and add a question. For students, the run pauses there until they answer.
+        With an explanation, it becomes a lesson: predict, run, explain.
       </p>
       <label className="bench-field">
         Title

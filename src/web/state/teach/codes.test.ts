@@ -27,9 +27,12 @@ const number = fc
     right: fc.option(fc.record({ value: fc.integer(), tolerance: fc.nat(9) })),
   })
   .map(({ steps, ...rest }): Question => ({ ...rest, max: rest.min + steps * rest.step }));
+const explained = fc
+  .tuple(fc.oneof(choice, number), text, fc.nat(9_000_000))
+  .map(([one, words, laterUs]) => ({ ...one, explanation: `${words}.`, explainAtUs: one.atUs + laterUs }));
 const sheet: fc.Arbitrary<Sheet> = fc.record({
   title: text,
-  questions: fc.array(fc.oneof(choice, number), { minLength: 1, maxLength: 8 }),
+  questions: fc.array(fc.oneof(choice, number, explained), { minLength: 1, maxLength: 8 }),
 });
 
 function anAnswer(question: Question): fc.Arbitrary<Answer> {

@@ -13,7 +13,7 @@ const COMBINATIONS_MAX = 5_000;
 const LITERALS_MAX = 4;
 const ENCODED_AGAIN = /%25[0-9A-F]{2}|%3F|%2C|^[\d.]+%3A(?:one|some|number)%3A/;
 const QUESTION = /^[\d.]+(?::|%3A)(?:one|some|number)(?::|%3A)/;
-const WHOLE_QUESTION = /^[\d.]+:[a-z]+:[^:/*]*:[^:]*$/;
+const WHOLE_QUESTION = /^[\d.]+:[a-z]+:[^:/*]*:[^:]*(?::[\d.]+:[^:/*]*)?$/;
 
 /** The most likely reading first: for a text that shows no sign of escaping, the text itself. */
 export function* readingsOf(text: string): Generator<string> {

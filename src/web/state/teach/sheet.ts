@@ -5,7 +5,8 @@
  *
  * One question is `seconds:kind:text:answers`, where the answers of `one` (of several) and `some` (of them) are options
  * with a star before the right ones, `n1/*n2/n3`, and those of `number` a range, `0/100/1/ms`, with the right value and
- * how far off still counts after it: `0/500/10/ms*180/20`.
+ * how far off still counts after it: `0/500/10/ms*180/20`. An explanation follows as `:seconds:text`; only a sheet that has one is
+ * written as version 3.
  *
  * Invariants
  * - read(write(sheet)) equals the sheet.
@@ -16,7 +17,15 @@ import type { Parsed } from "../input-codec.ts";
 import { parseSeconds, writeSeconds } from "../virtual-time.ts";
 import { readParts, readWords, seal, writeParts, writeWords } from "./checked-parts.ts";
 
-export interface ChoiceQuestion {
+/** Both or neither. */
+export interface Explained {
+  /** Shown with the right answer, after the run has played on from the question. */
+  readonly explanation?: string;
+  /** The run rests here for it. Never before the question. */
+  readonly explainAtUs?: number;
+}
+
+export interface ChoiceQuestion extends Explained {
   /** `one`: a single option is chosen. `some`: any number of them. */
   readonly kind: "one" | "some";
   /** The run rests here until the question is answered. */
@@ -27,7 +36,7 @@ export interface ChoiceQuestion {
   readonly right: readonly number[];
 }
 
-export interface NumberQuestion {
+export interface NumberQuestion extends Explained {
   readonly kind: "number";
   readonly atUs: number;
   readonly text: string;
@@ -47,7 +56,7 @@ export interface Sheet {
   readonly questions: readonly Question[];
 }
 
-const SHEET_VERSION = 2;
+const SHEET_VERSION = 3;
 export const QUESTIONS_MAX = 12;
 export const OPTIONS_MAX = 10;
 /** Values a number question can have; more make the codes long and the histogram empty. */
@@ -55,7 +64,9 @@ const STEPS_MAX = 10_000;
 
 export function writeSheet({ title, intro, questions }: Sheet): string {
   const head = intro ? `${writeWords(title)}:${writeWords(intro)}` : writeWords(title);
-  return writeParts(intro ? SHEET_VERSION : 1, [head, ...questions.map(writeQuestion)]);
+  const plainVersion = intro ? 2 : 1;
+  const version = questions.some(({ explanation }) => explanation) ? SHEET_VERSION : plainVersion;
+  return writeParts(version, [head, ...questions.map(writeQuestion)]);
 }
 
 /** Null stands for a question that is damaged. */
@@ -93,9 +104,15 @@ export function wholeSheet({ title, intro, questions }: ReadSheet): Parsed<Sheet
   return { ok: false, error: `${which} damaged: part of the link was altered or cut off.` };
 }
 
-/** Two sheets with the same letters are the same, but for one in 32 to the power of `length`. */
+/**
+ * Two sheets with the same letters are the same, but for one in 32 to the power of `length`. Explanations do not count, so a teacher
+ * can add them to questions that the class has already answered.
+ */
 export function sheetSeal(sheet: Sheet, length: number, more = ""): string {
-  return seal(`${writeSheet(sheet)} ${more}`, length);
+  const questions = sheet.questions.map(
+    ({ explanation: _text, explainAtUs: _atUs, ...question }) => question,
+  );
+  return seal(`${writeSheet({ ...sheet, questions })} ${more}`, length);
 }
 
 /** How many different values an answer to a number question can have. */
@@ -104,9 +121,10 @@ export function valuesOf({ min, max, step }: NumberQuestion): number {
 }
 
 function writeQuestion(question: Question): string {
-  const { kind, atUs, text } = question;
+  const { kind, atUs, text, explanation, explainAtUs = atUs } = question;
   const answers = kind === "number" ? writeRange(question) : writeOptions(question);
-  return `${writeSeconds(atUs)}:${kind}:${writeWords(text)}:${answers}`;
+  const explained = explanation ? `:${writeSeconds(explainAtUs)}:${writeWords(explanation)}` : "";
+  return `${writeSeconds(atUs)}:${kind}:${writeWords(text)}:${answers}${explained}`;
 }
 
 function writeOptions({ options, right }: ChoiceQuestion): string {
@@ -119,7 +137,15 @@ function writeRange({ min, max, step, unit, right }: NumberQuestion): string {
 }
 
 function readQuestion(part: string): Question | null {
-  const [seconds = "", kind, words = "", answers = ""] = part.split(":");
+  const fields = part.split(":");
+  const question = readAsked(fields);
+  const [seconds = "", words] = fields.slice(4);
+  if (question === null || !words) return question;
+  const explainAtUs = Math.max(question.atUs, parseSeconds(seconds) ?? 0);
+  return { ...question, explanation: readWords(words), explainAtUs };
+}
+
+function readAsked([seconds = "", kind, words = "", answers = ""]: readonly string[]): Question | null {
   const atUs = parseSeconds(seconds);
   if (atUs === null) return null;
   const text = readWords(words);
