@@ -6,6 +6,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { installed, run } from "./project.mjs";
+import { installCommand, installPackages } from "./system-packages.mjs";
 
 /** Options for every start: no graphics card needed, and nothing fetched in the background. */
 const quietArguments = [
@@ -20,8 +21,8 @@ const quietArguments = [
 /** Time limit of Playwright's own download; without a network it would retry for many minutes. */
 const downloadTimeoutMs = 240_000;
 
-/** Time limit of each call of the package manager. */
-const packageManagerTimeoutMs = 900_000;
+/** Without a font, the page is laid out around empty boxes. */
+const debianPackages = ["chromium", "fonts-liberation"];
 
 /** Time limit of `chromium --version`. */
 const versionTimeoutMs = 30_000;
@@ -53,7 +54,7 @@ const firefoxFiles = [
 
 const installAdvice = [
   "No Chromium was found and none could be installed. Any one of these helps:",
-  "  - install Chromium, Google Chrome or Microsoft Edge with your system's package manager;",
+  `  - install Chromium, Google Chrome or Microsoft Edge; on Debian: ${installCommand(debianPackages)}`,
   "  - run `npx playwright install --with-deps chromium`;",
   "  - set CHROMIUM_PATH to the program file of a browser you have.",
 ].join("\n");
@@ -166,7 +167,7 @@ export async function findBrowser(overrides = {}) {
     const fresh = await machine.downloadedPath();
     if (fresh !== undefined && (await usable(machine, fresh))) return fresh;
   }
-  machine.say("The download did not give a working browser; asking the system's package manager.");
+  machine.say("The download did not give a working browser. As root or in CI, apt-get is tried next.");
   if (await machine.installPackage()) {
     const packaged = await firstInstalled(machine);
     if (packaged !== undefined) return packaged;
@@ -195,25 +196,6 @@ async function usable(machine, path) {
   return machine.exists(path) && (await machine.works(path));
 }
 
-/**
- * Debian, Ubuntu and relatives; as root, or where sudo asks no password. Fonts come along, since without any the
- * page is laid out around empty boxes.
- *
- * @param {(command: [string, string[]]) => Promise<boolean>} succeeds
- * @param {number | undefined} userId
- * @returns {Promise<boolean>}
- */
-export async function installWithApt(succeeds, userId) {
-  if (!(await succeeds(["apt-get", ["--version"]]))) return false;
-  const isRoot = userId === 0;
-  if (!isRoot && !(await succeeds(["sudo", ["-n", "true"]]))) return false;
-  /** @type {(args: string[]) => [string, string[]]} */
-  const asRoot = (args) => (isRoot ? ["apt-get", args] : ["sudo", ["-n", "apt-get", ...args]]);
-  // An update that fails for one source may still have refreshed the one we need.
-  await succeeds(asRoot(["update"]));
-  return succeeds(asRoot(["install", "-y", "--no-install-recommends", "chromium", "fonts-liberation"]));
-}
-
 /** @type {Machine} */
 const realMachine = {
   surroundings: { platform: process.platform, env: process.env },
@@ -233,15 +215,6 @@ const realMachine = {
       timeoutMs: downloadTimeoutMs,
       env: { PLAYWRIGHT_DOWNLOAD_CONNECTION_TIMEOUT: "15000" },
     })) === 0,
-  installPackage: () =>
-    installWithApt(
-      async (command) =>
-        (await run(command, {
-          output: command[1].includes("-y") ? "inherit" : "ignore",
-          timeoutMs: packageManagerTimeoutMs,
-          env: { DEBIAN_FRONTEND: "noninteractive" },
-        })) === 0,
-      process.getuid?.(),
-    ),
+  installPackage: () => installPackages(debianPackages),
   say: (line) => process.stdout.write(`${line}\n`),
 };

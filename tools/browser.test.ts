@@ -2,13 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import {
-  findBrowser,
-  findProgram,
-  installedBrowserPaths,
-  installWithApt,
-  launchArguments,
-} from "./browser.mjs";
+import { findBrowser, findProgram, installedBrowserPaths, launchArguments } from "./browser.mjs";
 
 /** A machine that has exactly these files, and a log of what was asked of it. */
 function machineWith(files: readonly string[], env: Record<string, string> = { PATH: "/usr/bin:/opt/bin" }) {
@@ -92,7 +86,7 @@ describe("findBrowser", () => {
 
   it("says what to install when every road is closed", async () => {
     const machine = machineWith([]);
-    await expect(findBrowser(machine)).rejects.toThrow("set CHROMIUM_PATH");
+    await expect(findBrowser(machine)).rejects.toThrow(/sudo apt-get install chromium.*set CHROMIUM_PATH/s);
     expect(machine.asked).toEqual(["download", "package"]);
   });
 });
@@ -120,47 +114,6 @@ describe("installedBrowserPaths", () => {
 
   it("finds nothing where PATH is empty", () => {
     expect(installedBrowserPaths({ platform: "linux", env: {} })).toEqual([]);
-  });
-});
-
-describe("installWithApt", () => {
-  /** Runs it against a machine on which only commands that start like one of these succeed. */
-  async function attempt(allowed: readonly string[], userId: number) {
-    const lines: string[] = [];
-    const succeeds = async ([program, args]: [string, string[]]) => {
-      const line = [program, ...args].join(" ");
-      lines.push(line);
-      return allowed.some((start) => line.startsWith(start));
-    };
-    return { done: await installWithApt(succeeds, userId), lines };
-  }
-
-  it("updates the lists and installs, as root", async () => {
-    const { done, lines } = await attempt(["apt-get"], 0);
-    expect(done).toBe(true);
-    expect(lines).toEqual([
-      "apt-get --version",
-      "apt-get update",
-      "apt-get install -y --no-install-recommends chromium fonts-liberation",
-    ]);
-  });
-
-  it("goes through sudo where that asks no password", async () => {
-    const { done, lines } = await attempt(["apt-get --version", "sudo -n"], 1000);
-    expect(done).toBe(true);
-    expect(lines.at(-1)).toBe("sudo -n apt-get install -y --no-install-recommends chromium fonts-liberation");
-  });
-
-  it("still installs when the lists could not be refreshed", async () => {
-    expect((await attempt(["apt-get --version", "apt-get install"], 0)).done).toBe(true);
-  });
-
-  it("gives up without a password, and without apt-get", async () => {
-    expect(await attempt(["apt-get"], 1000)).toEqual({
-      done: false,
-      lines: ["apt-get --version", "sudo -n true"],
-    });
-    expect((await attempt([], 0)).lines).toEqual(["apt-get --version"]);
   });
 });
 

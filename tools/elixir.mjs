@@ -3,21 +3,15 @@ import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { root } from "./project.mjs";
+import { installCommand, installPackages } from "./system-packages.mjs";
 
 /** @type {(command: string, ...args: string[]) => boolean} */
 const succeeds = (command, ...args) => spawnSync(command, args, { stdio: "ignore" }).status === 0;
 
-/** @type {(...args: string[]) => boolean} */
-const aptGet = (...args) => succeeds("apt-get", ...args) || succeeds("sudo", "-n", "apt-get", ...args);
-
-/** Installs Debian's package when `elixir` is not on PATH. Throws when that fails. */
-export function ensureElixir() {
-  if (succeeds("elixir", "--version")) return;
-  aptGet("update");
-  if (aptGet("install", "-y", "--no-install-recommends", "elixir")) return;
-  throw new Error(
-    "Elixir was not found and could not be installed with apt-get. Install it and put elixir on PATH.",
-  );
+/** Installs Debian's package when `elixir` is not on PATH. Rejects with the command to run when that is not possible. */
+export async function ensureElixir() {
+  if (succeeds("elixir", "--version") || (await installPackages(["elixir"]))) return;
+  throw new Error(`Elixir is not on PATH. On Debian: ${installCommand(["elixir"])}`);
 }
 
 /** The version that the simulator's Elixir follows. */

@@ -5,6 +5,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readdirSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { root } from "./project.mjs";
+import { aptGet, installCommand } from "./system-packages.mjs";
 
 /** Each with the Debian packages that may hold it. */
 const programs = {
@@ -24,21 +25,21 @@ const isThere = (name) =>
   unpacked.some((path) => existsSync(join(path, name))) || succeeds(name, "--version");
 
 /**
- * A value for PATH on which the programs are found. Throws when one is not to be had.
+ * A value for PATH on which the programs are found. Rejects when one cannot be fetched.
  *
- * @returns {string}
+ * @returns {Promise<string>}
  */
-export function pathWithTestPrograms() {
+export async function pathWithTestPrograms() {
   mkdirSync(folder, { recursive: true });
   const missing = Object.entries(programs).filter(([name]) => !isThere(name));
-  if (missing.length > 0 && !succeeds("apt-get", "update")) succeeds("sudo", "-n", "apt-get", "update");
+  if (missing.length > 0) await aptGet(["update"]);
   for (const [name, packages] of missing) {
     packages.some((one) => succeeds("apt-get", "download", one));
     for (const file of readdirSync(folder).filter((one) => one.endsWith(".deb")))
       succeeds("dpkg-deb", "--extract", file, ".");
     if (!isThere(name))
       throw new Error(
-        `${name} was not found and could not be fetched with apt-get. Install it and put it on PATH.`,
+        `${name} is not on PATH and could not be downloaded. On Debian: ${installCommand(packages.slice(-1))}`,
       );
   }
   return [process.env["PATH"] ?? "", ...unpacked].join(delimiter);

@@ -52,9 +52,9 @@ export const longStages = [
   [
     "sweeps and outside programs",
     async (file) => {
-      ensureElixir();
+      await ensureElixir();
       return vitest(file, [".long.test."], {
-        PATH: pathWithTestPrograms(),
+        PATH: await pathWithTestPrograms(),
         REFERENCE_ELIXIR: referenceElixirFolder(),
       });
     },
