@@ -1,4 +1,4 @@
-# Builds the page and publishes it with GitHub Pages at every push to main. Copy to .github/workflows/.
+# Builds the page and publishes it with GitHub Pages at every push to main.
 name: Publish the page
 on:
   push:
