@@ -10,6 +10,7 @@ import { firstPageOf } from "./src/web/pages/index.ts";
 import { assembled } from "./tools/assembly-plugin.mjs";
 import { chunkFileName, pageChunks, workerChunks } from "./tools/chunks.mjs";
 import { parserWithoutFiles, sandboxScripts, typeService, typescriptLicence } from "./tools/code-plugins.mjs";
+import { joinPage } from "./tools/join-plugin.mjs";
 import { contentSecurityPolicy, offline, styleInPage, workerAtOnce } from "./tools/page-plugins.mjs";
 import { pythonFiles } from "./tools/python-plugin.mjs";
 
@@ -32,6 +33,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     typeService(),
     typescriptLicence(),
     pythonFiles(),
+    joinPage(),
     styleInPage(),
     workerAtOnce(firstPageOf(DEFAULT_SCENARIO.id)),
     contentSecurityPolicy(),

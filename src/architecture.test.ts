@@ -83,7 +83,9 @@ const architecture: Architecture = {
       [...analysis, "catalog", "platform console", "elixir loader", "elixir files"],
       ["comlink", "fflate", "@noble/hashes", "valibot", "virtual:*"],
     ),
-    web: layer("web/", [...analysis, "catalog", "host", "elixir files"], [...screen, ...editor]),
+    class: layer("class/", [], []),
+    join: layer("join/", ["class"], []),
+    web: layer("web/", [...analysis, "catalog", "host", "class", "elixir files"], [...screen, ...editor]),
     dev: layer("dev/", [...analysis, "feature"]),
     api: layer(
       "(api/|index\\.ts$)",
@@ -105,10 +107,11 @@ const architecture: Architecture = {
         "dev",
         "api",
         "code",
+        "class",
         "elixir loader",
         "elixir files",
       ],
-      ["node:*", "@nats-io/*"],
+      ["node:*", "@nats-io/*", "ws"],
     ),
   },
   modules:
@@ -117,6 +120,7 @@ const architecture: Architecture = {
   packages: Object.fromEntries(MANIFESTS.map(({ id, npm = [] }) => [`src/features/${id}/`, npm])),
   entryPoints: [
     "src/web/app/main.tsx",
+    "src/join/main.ts",
     "src/host/sim.worker.ts",
     "src/code/sandbox.worker.ts",
     "src/cli/main.ts",

@@ -3,9 +3,10 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { budgetReport, weigh } from "./bundle-budget.mjs";
+import { budgetReport, joinPageReport, weigh } from "./bundle-budget.mjs";
 import { fingerprint } from "./fingerprint.mjs";
 import { ensureInstalled } from "./install.mjs";
+import { joinPageFile } from "./join-plugin.mjs";
 import { installed, root, run } from "./project.mjs";
 
 /** Absolute path of the built page. */
@@ -19,6 +20,7 @@ const sources = [
   ...["index.html", "src", "public", "vite.config.ts", "package.json", "package-lock.json"],
   ...["tools/assembly-plugin.mjs", "tools/chunks.mjs", "tools/page-plugins.mjs", "tools/service-worker.js"],
   ...["examples", "tools/code-plugins.mjs", "tools/declarations.mjs", "tools/python-plugin.mjs"],
+  "tools/join-plugin.mjs",
 ];
 
 /** Whether dist/ is there and was built from these very sources. */
@@ -58,9 +60,9 @@ export async function ensureBuilt() {
  * @returns {number} the exit code: 1 when the first load is over its budget
  */
 export function checkBudget() {
-  const { text, withinBudget } = budgetReport(weigh(dist));
-  process.stdout.write(`${text}\n`);
-  return withinBudget ? 0 : 1;
+  const reports = [budgetReport(weigh(dist)), joinPageReport(readFileSync(join(dist, joinPageFile)))];
+  for (const { text } of reports) process.stdout.write(`${text}\n`);
+  return reports.every(({ withinBudget }) => withinBudget) ? 0 : 1;
 }
 
 if (process.argv[1] !== undefined && import.meta.url === pathToFileURL(process.argv[1]).href) {

@@ -19,6 +19,9 @@ export const vendorBytesMax = 200_000;
 /** The lazy code of one feature, in page and workers together, gzipped. */
 export const featureBytesMax = 100_000;
 
+/** The join page of a live class, with its script and style, gzipped. */
+const joinPageBytesMax = 20_000;
+
 /**
  * @typedef {{ file: string, isEntry?: boolean, isDynamicEntry?: boolean, imports?: string[] }} ManifestChunk
  * @typedef {{ file: string, bytes: number, gzipBytes: number, first: boolean, feature?: string | undefined }} Weight
@@ -172,14 +175,26 @@ export function budgetReport(weights, features, parts) {
       (weight) =>
         `  first load  ${kilobytes(weight.gzipBytes)} gzip  ${kilobytes(weight.bytes)} raw  ${weight.file}`,
     );
-  const verdicts = limits.map(
-    ({ title, bytes, bytesMax }) =>
-      `${title}: ${kilobytes(bytes).trim()} gzip of at most ${kilobytes(bytesMax).trim()}: ${bytes <= bytesMax ? "within" : "OVER"} the budget.`,
-  );
+  const verdicts = limits.map(verdictOf);
   return {
     text: [...rows, ...verdicts].join("\n"),
     withinBudget: limits.every(({ bytes, bytesMax }) => bytes <= bytesMax),
   };
+}
+
+/**
+ * @param {Uint8Array} html
+ * @returns {{ text: string, withinBudget: boolean }}
+ */
+export function joinPageReport(html) {
+  const bytes = gzipSync(html, { level: 9 }).length;
+  const text = verdictOf({ title: "Join page", bytes, bytesMax: joinPageBytesMax });
+  return { text, withinBudget: bytes <= joinPageBytesMax };
+}
+
+/** @param {{ title: string, bytes: number, bytesMax: number }} budget */
+function verdictOf({ title, bytes, bytesMax }) {
+  return `${title}: ${kilobytes(bytes).trim()} gzip of at most ${kilobytes(bytesMax).trim()}: ${bytes <= bytesMax ? "within" : "OVER"} the budget.`;
 }
 
 /** @param {number} bytes */

@@ -18,22 +18,41 @@ const policy = [
   // Pictures that are exported carry their style with them.
   "style-src 'self' 'unsafe-inline'",
   "img-src 'self' data: blob:",
-  "connect-src 'self'",
+  "connect-src 'self' RELAY",
   "manifest-src 'self'",
   "base-uri 'none'",
   "form-action 'none'",
 ].join("; ");
 
 /**
+ * The relay that the site's owner names for live classes, as in `MABEAM_RELAY=wss://relay.example.org npm run build`.
+ *
+ * @param {string} [given]
+ * @returns {URL | undefined}
+ */
+export function relayOfBuild(given = process.env["MABEAM_RELAY"] ?? "") {
+  if (given === "") return undefined;
+  const url =
+    /^wss?:\/\/[\w.:[\]-]+(\/[\w./-]*)?$/.test(given) && URL.canParse(given) ? new URL(given) : undefined;
+  if (url === undefined)
+    throw new Error(`MABEAM_RELAY must be an address like wss://relay.example.org; got "${given}"`);
+  url.pathname = url.pathname.replace(/(\/relay)?\/?$/, "/relay");
+  return url;
+}
+
+/**
  * The page with its policy in a meta element, so that a host without settings of its own keeps it too.
  *
  * @param {string} html
+ * @param {URL} [relay] the one other origin that it may connect to
  * @returns {string}
  */
-export function withPolicy(html) {
+export function withPolicy(html, relay) {
   const inline = [...html.matchAll(/<script>([\s\S]*?)<\/script>/g)].map(([, code]) => code ?? "");
   const hashes = inline.map((code) => `'sha256-${createHash("sha256").update(code).digest("base64")}'`);
-  const content = policy.replace(" SCRIPTS", hashes.map((hash) => ` ${hash}`).join(""));
+  const content = policy
+    .replace(" SCRIPTS", hashes.map((hash) => ` ${hash}`).join(""))
+    .replace(" RELAY", relay === undefined ? "" : ` ${relay.origin}`);
   const charset = '<meta charset="utf-8" />';
   if (!html.includes(charset)) throw new Error(`index.html must hold ${charset}: the policy follows it`);
   return html.replace(
@@ -47,7 +66,7 @@ export function contentSecurityPolicy() {
   return {
     name: "content-security-policy",
     apply: "build",
-    transformIndexHtml: { order: "post", handler: withPolicy },
+    transformIndexHtml: { order: "post", handler: (html) => withPolicy(html, relayOfBuild()) },
   };
 }
 
@@ -182,7 +201,9 @@ export function workerAtOnce(firstPage) {
  * @returns {string} its code
  */
 export function serviceWorkerFor(folder) {
-  const files = filesOf(folder).filter((file) => file !== "sw.js" && file !== "index.html");
+  // A live class needs the network anyway, and the same address may have a relay one day and none the next.
+  const uncached = ["sw.js", "index.html", "relay.json", "join/index.html"];
+  const files = filesOf(folder).filter((file) => !uncached.includes(file));
   const hash = createHash("sha256");
   for (const file of [...files, "index.html"]) hash.update(file).update(readFileSync(join(folder, file)));
   const version = hash.digest("hex").slice(0, 16);

@@ -105,22 +105,42 @@ function refuse(response, status, reason) {
 }
 
 /**
+ * What `mabeam serve --class` adds to the server.
+ *
+ * @typedef {object} Extension
+ * @property {(address: import("node:net").AddressInfo) => string} listening returns lines to print
+ * @property {(request: import("node:http").IncomingMessage, response: import("node:http").ServerResponse) => boolean} answer false leaves the request to the files
+ * @property {(request: import("node:http").IncomingMessage, stream: import("node:stream").Duplex, head: Buffer) => void} upgrade
+ * @property {() => void} close
+ */
+
+/** @typedef {{ port?: number | undefined, host?: string | undefined, extension?: Extension | undefined }} Options */
+
+/**
  * Starts serving. Without a port: the first free one from 4173 on. Without a host: this machine only.
  *
  * @param {string} folder absolute
- * @param {{ port?: number | undefined, host?: string | undefined }} [options] port 0 takes any free one
- * @returns {Promise<{ url: string, close: () => Promise<void> }>}
+ * @param {Options} [options] port 0 takes any free one
+ * @returns {Promise<{ url: string, notes: string, close: () => Promise<void> }>}
  */
-export async function serve(folder, { port, host } = {}) {
+export async function serve(folder, { port, host, extension } = {}) {
   const first = port ?? 4173;
   const last = port === undefined ? first + portsTriedMax - 1 : first;
   for (let candidate = first; ; candidate += 1) {
-    const server = createServer((request, response) => void answer(folder, request, response));
+    const server = createServer((request, response) => {
+      if (extension?.answer(request, response) !== true) void answer(folder, request, response);
+    });
+    if (extension !== undefined) server.on("upgrade", extension.upgrade);
     try {
       const bound = await listen(server, candidate, host ?? "127.0.0.1");
       const shown = host === undefined || host === "0.0.0.0" || host === "::" ? "localhost" : host;
-      const url = `http://${shown.includes(":") ? `[${shown}]` : shown}:${bound}/`;
-      return { url, close: () => closeServer(server) };
+      const url = `http://${shown.includes(":") ? `[${shown}]` : shown}:${bound.port}/`;
+      const close = () => {
+        const closed = closeServer(server);
+        extension?.close();
+        return closed;
+      };
+      return { url, notes: extension?.listening(bound) ?? "", close };
     } catch (error) {
       const inUse = error instanceof Error && "code" in error && error.code === "EADDRINUSE";
       if (!inUse || candidate >= last) throw error;
@@ -132,13 +152,13 @@ export async function serve(folder, { port, host } = {}) {
  * Serves the page, prints its address, and resolves after Ctrl-C or SIGTERM.
  *
  * @param {string} folder absolute
- * @param {{ port: number | undefined, host: string | undefined }} options as for `serve`
+ * @param {Options} options
  * @returns {Promise<void>}
  */
 export async function serveUntilStopped(folder, options) {
   const server = await serve(folder, options);
   const stopped = new Promise((resolve) => process.once("SIGINT", resolve).once("SIGTERM", resolve));
-  process.stdout.write(`MABEAM Live is running at ${server.url}\nPress Ctrl-C to stop.\n`);
+  process.stdout.write(`MABEAM Live is running at ${server.url}\n${server.notes}Press Ctrl-C to stop.\n`);
   await stopped;
   await server.close();
 }
@@ -147,14 +167,13 @@ export async function serveUntilStopped(folder, options) {
  * @param {import("node:http").Server} server
  * @param {number} port
  * @param {string} host
- * @returns {Promise<number>} the port that was taken
+ * @returns {Promise<import("node:net").AddressInfo>}
  */
 function listen(server, port, host) {
   return new Promise((resolve, reject) => {
     server.once("error", reject);
     server.listen({ port, host, exclusive: true }, () => {
-      const address = server.address();
-      resolve(typeof address === "object" && address !== null ? address.port : port);
+      resolve(/** @type {import("node:net").AddressInfo} */ (server.address()));
     });
   });
 }

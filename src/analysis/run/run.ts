@@ -241,6 +241,7 @@ export class Run {
   }
 
   #noteInput(record: InputRecord, number: number): void {
+    if (this.world.actions.find(record.action.kind)?.isAnnotation) return;
     const reason = whySkipped(this.world, record.action);
     if (reason !== undefined) {
       this.#skipped.add({ ...record, number, reason });

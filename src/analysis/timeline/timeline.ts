@@ -150,8 +150,9 @@ export class Timeline {
     const action = aimedAtLiving(this.run, wanted);
     const problem = checkAction(world, action);
     if (problem !== undefined) return err(problem);
-    if (this.isPast)
-      this.fork(`${describeAction(action, this.run.world.actions)} at ${secondsText(world.nowUs)}`);
+    const given = world.givenInputs();
+    if (this.isPast) this.fork(`${describeAction(action, world.actions)} at ${secondsText(world.nowUs)}`);
+    if (world.actions.get(action.kind).isAnnotation) world.replaceGiven(given);
     const record = world.take(action);
     this.#branch.given = world.givenInputs();
     this.#undone = [];

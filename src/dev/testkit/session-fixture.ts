@@ -49,6 +49,7 @@ export function recordingSession(): Recorded<Session> {
     setHidden: () => undefined,
     drawTimeUs: () => 0,
     console: recordingClient().subject,
+    client: recordingClient().subject,
     end: () => undefined,
   };
   return { subject, calls };

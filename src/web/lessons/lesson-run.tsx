@@ -29,7 +29,11 @@ export function useIsAway(): boolean {
   const { scenario, seed, inputs = [] } = lesson.run;
   const isOther = useRun((run) => run.scenario !== scenario || run.seed !== seed) ?? false;
   // What a person has done: the script of the scenario belongs to the lesson's run.
-  const given = useAssigns("timeline", (timeline) => timeline.inputs.length) ?? 0;
+  const given =
+    useAssigns(
+      "timeline",
+      (timeline) => timeline.inputs.filter(({ action }) => action.kind !== "class_tally").length,
+    ) ?? 0;
   return isOther || given > inputs.length;
 }
 

@@ -7,6 +7,7 @@ import { BreakSlot } from "../break/break-slot.tsx";
 import { CompareSlot } from "../compare/compare-slot.tsx";
 import { GlossarySheet } from "../glossary/glossary-sheet.tsx";
 import { LessonSlot } from "../lessons/lesson-slot.tsx";
+import { LiveSlot } from "../live/live-slot.tsx";
 import { MeasureSlot } from "../measure/measure-slot.tsx";
 import { partsOff } from "../state/display.ts";
 import { useUi } from "../state/hooks.ts";
@@ -67,6 +68,7 @@ function Frame() {
       <TeachSlot />
       <EditorSlot />
       <MeasureSlot />
+      <LiveSlot />
       <NarrationLine />
       <TransportBar />
       {display.frame === "page" ? null : (

@@ -83,6 +83,8 @@ export interface Session {
   drawTimeUs(): number;
   /** For the console and the editor's output, which mount their own views. */
   readonly console: Pick<Client, "mount" | "unmount" | "completeEntry" | "stepToAnswer">;
+  /** For a live class, which reports refusals to the student whose input it was. */
+  readonly client: Pick<Client, "act" | "inputs" | "mount" | "unmount" | "transport">;
   end(): void;
 }
 
@@ -147,6 +149,7 @@ export function createSession(options: SessionOptions): Session {
     setHidden: waitWhileHidden(options),
     drawTimeUs: options.drawTimeUs,
     console: client,
+    client,
     end() {
       stopViews();
       follower.stop();

@@ -84,6 +84,8 @@ export interface UiState {
   readonly lesson: LessonPlace | null;
   /** The bench of a teacher: questions, answers, talks. */
   readonly teachOpen: boolean;
+  /** This tab presents a live class. */
+  readonly isClassLive: boolean;
   readonly editorOpen: boolean;
   readonly demoOpen: boolean;
   readonly codeOffer: CodeOffer | null;
@@ -120,6 +122,7 @@ export const INITIAL_UI: UiState = {
   display: WHOLE_PAGE,
   lesson: null,
   teachOpen: false,
+  isClassLive: false,
   editorOpen: false,
   demoOpen: false,
   codeOffer: null,

@@ -5,6 +5,7 @@
  */
 import { useStore } from "zustand";
 import { TabList, TabPanel, Tabs } from "../aria/tabs.tsx";
+import { LiveTab } from "../live/live-tab.tsx";
 import { uiStore } from "../state/hooks.ts";
 import { IconButton } from "../widgets/button.tsx";
 import { Icon } from "../widgets/icon.tsx";
@@ -21,6 +22,7 @@ const TABS: readonly (readonly [BenchTab, string])[] = [
   ["questions", "Questions"],
   ["link", "Link"],
   ["answers", "Answers"],
+  ["live", "Live"],
   ["talk", "Talk"],
 ];
 
@@ -41,6 +43,7 @@ export function BenchPanel() {
           {tab === "questions" ? <QuestionsTab /> : null}
           {tab === "link" ? <LinkTab /> : null}
           {tab === "answers" ? <AnswersTab /> : null}
+          {tab === "live" ? <LiveTab /> : null}
           {tab === "talk" ? <TalkTab /> : null}
         </TabPanel>
       </Tabs>

@@ -11,7 +11,7 @@ import type { Lock, Part } from "../state/display.ts";
 import { readKept, writeKept } from "../state/kept-text.ts";
 import type { Slide } from "../state/teach/deck.ts";
 
-export type BenchTab = "questions" | "link" | "answers" | "talk";
+export type BenchTab = "questions" | "link" | "answers" | "live" | "talk";
 
 /** A question in the words of its form; draft.ts makes a question of it. */
 export interface DraftQuestion {

@@ -3,7 +3,7 @@
 import { useId, useState } from "react";
 import { percentText } from "../../engine/base/index.ts";
 import { PlainTable } from "../parts/plain-table.tsx";
-import { barsOf, isRightAnswer } from "../state/teach/class-list.ts";
+import { type Bar, barsOf, isRightAnswer } from "../state/teach/class-list.ts";
 import type { Answer } from "../state/teach/result-code.ts";
 import type { Question } from "../state/teach/sheet.ts";
 import { Button } from "../widgets/button.tsx";
@@ -18,7 +18,6 @@ export function Histogram({ place, question, answers }: Props) {
   const [isTable, setIsTable] = useState(false);
   const id = useId();
   const bars = barsOf(question, answers);
-  const most = Math.max(1, ...bars.map(({ count }) => count));
   const given = answers.filter((answer) => answer !== null).length;
   const verdicts = answers.map((answer) => isRightAnswer(question, answer));
   const right = verdicts.includes(true) || verdicts.includes(false) ? verdicts.filter(Boolean).length : null;
@@ -55,22 +54,30 @@ export function Histogram({ place, question, answers }: Props) {
           ]}
         />
       ) : (
-        <div
-          role="img"
-          className="histogram-bars"
-          aria-label={bars.map(({ label, count }) => `${label}${unit}: ${count}`).join(", ")}
-        >
-          {bars.map(({ label, count, isRight }) => (
-            <div key={label} className="histogram-bar" data-right={isRight}>
-              <span className="histogram-label">{`${isRight === true ? "✓ " : ""}${label}${unit}`}</span>
-              <span className="histogram-track">
-                <span className="histogram-fill" style={{ width: `${(100 * count) / most}%` }} />
-              </span>
-              <span className="number">{count}</span>
-            </div>
-          ))}
-        </div>
+        <HistogramBars bars={bars.map((bar) => ({ ...bar, label: bar.label + unit }))} />
       )}
     </section>
+  );
+}
+
+export function HistogramBars({ bars }: { readonly bars: readonly Bar[] }) {
+  const most = Math.max(1, ...bars.map(({ count }) => count));
+  return (
+    <div
+      role="img"
+      className="histogram-bars"
+      aria-label={bars.map(({ label, count }) => `${label}: ${count}`).join(", ")}
+    >
+      {bars.map(({ label, count, isRight }, i) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: two options may have the same label.
+        <div key={i} className="histogram-bar" data-right={isRight}>
+          <span className="histogram-label">{`${isRight === true ? "✓ " : ""}${label}`}</span>
+          <span className="histogram-track">
+            <span className="histogram-fill" style={{ width: `${(100 * count) / most}%` }} />
+          </span>
+          <span className="number">{count}</span>
+        </div>
+      ))}
+    </div>
   );
 }

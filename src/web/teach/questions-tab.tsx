@@ -80,7 +80,7 @@ function startFrom(next: Partial<Draft>, hashBefore: string): void {
 }
 
 /** Opens the run of a lesson and takes its questions over. */
-function FromLesson() {
+export function FromLesson() {
   const session = useSession();
   const facade = useFacade();
   const language = useStore(progressStore, (state) => state.language);

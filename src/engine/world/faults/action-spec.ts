@@ -80,6 +80,8 @@ export interface ActionSpec<A = Action> {
    * An empty list keeps the action out of campaigns.
    */
   readonly samples?: readonly Partial<A>[];
+  /** It only records something in the journal: it is not narrated, and when given in the past it keeps the inputs to come. */
+  readonly isAnnotation?: boolean;
   /** The action that ends it; absent when it does not last. */
   readonly end?: (action: A) => Action;
   /** For a feature's fault: the events that may follow it, by name, as steps of the Overview's story line. It waits for the first. */

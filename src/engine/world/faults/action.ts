@@ -59,6 +59,14 @@ export interface ActionsByKind {
   /** `text` is Elixir source. */
   console: { readonly text: string };
   interrupt_console: NoFields;
+
+  /** `counts` has a line for each answer, such as `12 n1`. */
+  class_tally: {
+    readonly round: number;
+    readonly question: string;
+    readonly students: number;
+    readonly counts: string;
+  };
 }
 
 export interface Quality {

@@ -2,6 +2,7 @@
 
 import type { Scenario } from "../scenario.ts";
 import { ActionSet } from "./action-set.ts";
+import { CLASS_TALLY } from "./class-actions.ts";
 import { CONSOLE_ACTIONS } from "./console-actions.ts";
 import { IMPAIRMENT_ACTIONS } from "./impairment-actions.ts";
 import { NODE_ACTIONS } from "./node-actions.ts";
@@ -14,6 +15,7 @@ export const CORE_ACTIONS: ActionSet = new ActionSet([
   ...PARTITION_ACTIONS,
   ...IMPAIRMENT_ACTIONS,
   ...CONSOLE_ACTIONS,
+  CLASS_TALLY,
 ]);
 
 const SETS = new WeakMap<object, ActionSet>();

@@ -1,0 +1,9 @@
+/** Chooses the address that the QR code gives to phones. */
+
+const isLoopback = (url: string): boolean =>
+  /^((.+\.)?localhost|127\..+|0\.0\.0\.0|\[::1?\])$/.test(new URL(url).hostname);
+
+/** The likeliest first; none if only this machine can reach the page. The presenter's own address is known to work. */
+export function joinAddresses(pageUrl: string, offered: readonly string[]): readonly string[] {
+  return [...new Set([new URL("join/", pageUrl).href, ...offered])].filter((url) => !isLoopback(url));
+}

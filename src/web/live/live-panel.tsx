@@ -1,0 +1,92 @@
+/** The presenter's panel beside the running simulation: the class code, the activities and the roster. */
+import { useEffect, useState } from "react";
+import { useStore } from "zustand";
+import { spacedCode } from "../../class/protocol.ts";
+import { TabList, TabPanel, Tabs } from "../aria/tabs.tsx";
+import { useSession } from "../shell/session-context.tsx";
+import { Button } from "../widgets/button.tsx";
+import { ACTIVITIES } from "./activities/index.ts";
+import type { AnyActivity } from "./activity.ts";
+import { JoinDialog } from "./join-dialog.tsx";
+import { forgetClass, type LiveClass, openClass } from "./live-class.ts";
+import { Roster } from "./roster.tsx";
+import "../lessons/lessons.css";
+import "../teach/bench.css";
+import "./live.css";
+
+const TABS = [...ACTIVITIES.map(({ id, title }) => [id, title] as const), ["roster", "Class"] as const];
+
+const TROUBLE = {
+  connecting: "Connecting to the relay… Phones keep their answers meanwhile.",
+  replaced: "This class continues in another tab.",
+  full: "The relay takes no more classes. Try again later.",
+} as const;
+
+export function LivePanel() {
+  const session = useSession();
+  const [live, setLive] = useState<LiveClass | undefined>(undefined);
+  useEffect(() => {
+    const unmounted = new AbortController();
+    const opening = openClass(session, unmounted.signal);
+    void opening.then(setLive);
+    return () => {
+      unmounted.abort();
+      void opening.then((opened) => opened?.close());
+    };
+  }, [session]);
+  return live === undefined ? null : <Panel live={live} />;
+}
+
+function Panel({ live }: { readonly live: LiveClass }) {
+  const { store } = live;
+  const status = useStore(store, (view) => view.status);
+  const code = useStore(store, (view) => view.code);
+  const isLocked = useStore(store, (view) => view.isLocked);
+  const online = useStore(store, ({ students }) => students.filter(({ isOnline }) => isOnline).length);
+  const [tab, setTab] = useState(TABS[0]?.[0] ?? "roster");
+  const [isCompact, setIsCompact] = useState(false);
+  const [showsCode, setShowsCode] = useState(code === null);
+  const activity = ACTIVITIES.find(({ id }) => id === tab);
+  const isOver = status === "replaced" || status === "full";
+  return (
+    <aside className="live bench" data-compact={isCompact} aria-label="Live class">
+      <header className="live-header">
+        <h2>
+          <span className="live-code">{code === null ? "Live class" : spacedCode(code)}</span>
+          <span className="lesson-hint">{`${online} online${isLocked ? ", locked" : ""}`}</span>
+        </h2>
+        <Button disabled={code === null || isOver} onPress={() => setShowsCode(true)}>
+          QR code
+        </Button>
+        <Button onPress={() => setIsCompact(!isCompact)}>{isCompact ? "Expand" : "Collapse"}</Button>
+      </header>
+      <p className="live-trouble" role="status">
+        {status === "live" ? "" : TROUBLE[status]}
+        {isOver ? <Button onPress={forgetClass}>Close</Button> : null}
+      </p>
+      {isCompact || isOver ? null : (
+        <Tabs tab={tab} onChoose={setTab}>
+          <TabList label="Live class" tabs={TABS} />
+          <TabPanel key={tab} id={tab} className="lesson-body">
+            {activity === undefined ? (
+              <Roster live={live} />
+            ) : (
+              <ActivityPanel live={live} activity={activity} />
+            )}
+          </TabPanel>
+        </Tabs>
+      )}
+      {showsCode && code !== null ? (
+        <JoinDialog relay={live.relay} code={code} online={online} onClose={() => setShowsCode(false)} />
+      ) : null}
+    </aside>
+  );
+}
+
+function ActivityPanel({ live, activity }: { readonly live: LiveClass; readonly activity: AnyActivity }) {
+  const state = useStore(live.store, (view) => view.states[activity.id]);
+  // A panel may read the roster from its context.
+  useStore(live.store, (view) => view.students);
+  const context = live.contexts.get(activity.id);
+  return context === undefined ? null : <activity.Panel state={state} context={context} />;
+}
