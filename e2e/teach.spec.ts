@@ -121,6 +121,12 @@ test("with an explanation, a student predicts, watches the run, and then reads w
   await panel.getByRole("textbox", { name: /^Answers/ }).fill("two\n* three");
   await panel.getByRole("textbox", { name: /^Explanation/ }).fill("Any two <b>majorities</b> overlap.");
   await expect(panel.getByText("Shown at t 4.000 s")).toBeVisible();
+  await panel.getByRole("button", { name: "Ask at t 1.000 s" }).click();
+  await panel.getByRole("textbox", { name: "Question 2" }).fill("Are you sure?");
+  await panel
+    .getByRole("textbox", { name: /^Answers/ })
+    .last()
+    .fill("yes\nno");
   await panel.getByRole("tab", { name: "Link" }).click();
   const link = await panel.getByRole("link", { name: "Try it as a student" }).getAttribute("href");
   await page.close();
@@ -129,11 +135,14 @@ test("with an explanation, a student predicts, watches the run, and then reads w
   await openPage(student, link ?? "");
   const asked = questions(student);
   await asked.getByRole("radio", { name: "two" }).check({ timeout: 60_000 });
-  await expect(asked).not.toContainText("majorities");
   await asked.getByRole("button", { name: "Answer" }).click();
+  await expect(asked.getByText("Are you sure?").first()).toBeVisible();
+  await expect(asked).not.toContainText("majorities");
+  await asked.getByRole("button", { name: "I do not know" }).click();
   await expect(asked.getByText("Any two <b>majorities</b> overlap.")).toBeVisible({ timeout: 60_000 });
   await waitForRun(student, (run) => !run.playing && run.nowUs === 4_000_000);
   await expect(asked.getByText("Right answer: three")).toBeVisible();
+  await expect(student.getByText("the stop time must be later")).toHaveCount(0);
   expect(await axeFindings(student)).toEqual([]);
   await asked.getByRole("button", { name: "Continue" }).click();
   await expect(asked.getByText("All done.")).toBeVisible();

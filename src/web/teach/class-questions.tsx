@@ -7,7 +7,7 @@ import { LessonContext } from "../lessons/lesson-context.ts";
 import { MESSAGES } from "../lessons/messages.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { PlayControls, VirtualTime } from "../shell/transport-bar.tsx";
-import { useRun } from "../state/hooks.ts";
+import { runStore, useRun } from "../state/hooks.ts";
 import type { LessonPlace } from "../state/lesson-place.ts";
 import { type Sheet, sheetSeal } from "../state/teach/sheet.ts";
 import { Button } from "../widgets/button.tsx";
@@ -40,8 +40,9 @@ export function ClassQuestions({ sheet, language }: Props) {
   const finishStep = (change: Partial<Work>): void => {
     changeWork(id, change);
     const coming = nextStep(sheet, { ...work, ...change });
-    if (coming !== undefined) void session.goOn(coming.atUs, false);
-    else if (step?.kind === "question") void session.transport({ kind: "play" });
+    const nowUs = runStore.getState().assigns.run?.nowUs ?? 0;
+    if (coming === undefined && step?.kind === "question") void session.transport({ kind: "play" });
+    else if (coming !== undefined && coming.atUs > nowUs) void session.goOn(coming.atUs, false);
   };
   return (
     <LessonContext value={context}>

@@ -80,7 +80,7 @@ function ExplanationFields({ place, draft, nowUs }: Props) {
   return (
     <>
       <label className="bench-field">
-        Explanation (optional), shown after the run has played on
+        Explanation (optional)
         <textarea
           rows={explanation === "" ? 1 : 4}
           maxLength={2_000}

@@ -26,7 +26,7 @@ export const truthfulBiddingLesson: Lesson = {
   paths: [LEARNING_AGENTS_PATH],
   minutes: 8,
   after: ["set_bid", "set_auction"],
-  title: { en: "Why truthful bidding pays", de: "Warum sich ehrliches Bieten lohnt" },
+  title: { en: "Does truthful bidding pay?", de: "Lohnt sich ehrliches Bieten?" },
   keywords: ["truthful bidding", "overbidding", "dominant strategy", "strategy-proof", "compute market"],
   question: {
     en: "Six learning agents bid for training time. One bids twice what the time is worth to it. Does it get a better model, and is it better off?",

@@ -64,13 +64,6 @@ export const byzantineFaultsLesson: Lesson = {
         de: "Jetzt läuft n6 zu den Lügnern über. Beim nächsten Request bilden drei Lügner und zwei korrekte Replikate auf jeder Seite ein Quorum.",
       },
     },
-    {
-      atUs: AGREEMENT_BREAKS_US,
-      text: {
-        en: "Agreement is broken: two correct replicas have executed different requests at the same sequence number.",
-        de: "Die Einigkeit ist gebrochen: Zwei korrekte Replikate haben unter derselben Sequenznummer Verschiedenes ausgeführt.",
-      },
-    },
   ],
   gates: [
     {
