@@ -74,10 +74,18 @@ const architecture: Architecture = {
       [...analysis, "feature", "catalog", "host", "api", "cli"],
       ["node:*"],
     ),
+    // Nothing but tests may import a solution, so none reaches the page or the package.
+    "lab solution": layer("features/[^/]+/labs/[^/]+/solutions/", [], ["mabeam-live"]),
+    // These are read as text, and the loader of users' code keeps them deterministic.
+    lab: layer("features/[^/]+/labs/", [], ["mabeam-live"]),
     feature: layer("features/", analysis),
     // The page must not reach the command line through the catalog.
     "command catalog": layer("catalog/generated/commands\\.ts", ["feature commands", "cli"], []),
-    catalog: layer("catalog/", [...analysis, "feature", "feature view", "feature ui", "host", "web"], []),
+    catalog: layer(
+      "catalog/",
+      [...analysis, "feature", "feature view", "feature ui", "lab", "host", "web"],
+      [],
+    ),
     host: layer(
       "host/",
       [...analysis, "catalog", "platform console", "elixir loader", "elixir files"],

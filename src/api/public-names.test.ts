@@ -12,12 +12,12 @@ import { examplesIn, programOf, withAssertions } from "./testkit/examples.ts";
 const words = (text: string): string[] => text.trim().split(/\s+/).sort();
 const read = (path: string): string => readFileSync(path, "utf8");
 
-const ROOT =
-  words(`call cast defineChecker defineFeature defineObjective defineScenario defineServer defineSupervisor exit findFailingSeed
+const ROOT = words(`address defineLab defineSolution
+  call cast defineChecker defineFeature defineObjective defineScenario defineServer defineSupervisor exit findFailingSeed
   isTagged listScenarios measureScenario noreply reply replyTo runScenario serverChild started stop supervisorChild tryCall`);
 const TYPES =
   words(`AgentBehaviour Blocking Checker ChildSpec Cluster Context FailingSeed Feature From Measurement Module Pid Result
-  RunOptions RunReport Scenario Service Term`);
+  RunOptions RunReport Scenario Service Term Lab LabClient LabConfig LabEpisode LabHistory Solution`);
 const OTP = words(`TIMEOUT defineStatem dynamicSupervisor keepState lookupKey nextState receive receiveWithin
   registerKey startLink startRegistry startedIn statemChild stopServer supervisor taskAsync taskAwait work`);
 const PLATFORM =

@@ -8,3 +8,7 @@ export class CodeError extends Error {
 
 /** After this, no later call of the file's functions can be trusted, so a search must not go on with its next trial. */
 export class FatalCodeError extends CodeError {}
+
+export function needsItsLab(id: string): string {
+  return `this is a solution of the lab "${id}", and runs only together with that lab's file`;
+}

@@ -2,11 +2,12 @@
 
 import { provideScenario } from "../catalog/load-scenario.ts";
 import type { Parameters, Scenario } from "../engine/world/scenario.ts";
+import { LAB_PARAMETER } from "../host/lab-files.ts";
 import { CODE_PARAMETER } from "../host/user-code.ts";
 import { adaptScenario } from "../platform/cluster/index.ts";
 
-/** `initial` is the default of the `code` parameter, through which links and journals take the file along. */
-export function installScenario(given: Scenario, initial = ""): Scenario {
+/** `initial` is the default of the `code` parameter, through which links and journals take the file along. `lab` is the same for a solution's lab. */
+export function installScenario(given: Scenario, initial = "", lab?: string): Scenario {
   // The file's name must not reach process state, which is hashed.
   const own = ({ [CODE_PARAMETER]: _reference, ...parameters }: Parameters): Parameters => parameters;
   const installed = adaptScenario(given, (scenario) => ({
@@ -14,9 +15,12 @@ export function installScenario(given: Scenario, initial = ""): Scenario {
     parameters: [
       ...scenario.parameters,
       { name: CODE_PARAMETER, title: "Code", initial, file: { accept: ".ts,.py,.ex,.exs" } },
+      ...(lab === undefined
+        ? []
+        : [{ name: LAB_PARAMETER, title: "Lab", initial: lab, file: { accept: ".ts" } }]),
     ],
     code: (parameters, resources) => scenario.code(own(parameters), resources),
-    boot: (node, parameters) => scenario.boot(node, own(parameters)),
+    boot: (node, parameters, seed) => scenario.boot(node, own(parameters), seed),
   }));
   provideScenario(installed);
   return installed;

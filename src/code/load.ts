@@ -7,7 +7,7 @@
 import { featureOf } from "../catalog/folders.ts";
 import type { Scenario } from "../engine/world/scenario.ts";
 import { CODE_PARAMETER, type UserCode } from "../host/user-code.ts";
-import { CodeError } from "./code-error.ts";
+import { CodeError, needsItsLab } from "./code-error.ts";
 import { freezeConstant } from "./freeze.ts";
 import { globalsFor } from "./globals.ts";
 import { Guard, SCRIPT_NAME } from "./guard.ts";
@@ -17,11 +17,11 @@ import { requireFor } from "./modules.ts";
 const NO_SCENARIO =
   "the file must end with export default defineScenario(…), defineObjective(…) or definePlatform(…)";
 
-/** Throws a `CodeError`. So do the scenario's callbacks, later. */
-export function loadCode({ fileName, text }: UserCode): Scenario {
+/** The file's default export. Throws a `CodeError`. */
+export function evaluateCode({ fileName, text }: UserCode): unknown {
   const { script, variables } = instrument(fileName, text);
   const guard = new Guard(fileName);
-  const exports: { default?: Scenario } = {};
+  const exports: { default?: unknown } = {};
   const scope = { ...globalsFor(guard), require: requireFor(guard), exports };
   // The inner function lets the file declare names such as `process`. No line break may come before the script.
   const wrapped = `(function(${Object.keys(scope)}){return function(){"use strict";${script}
@@ -32,11 +32,25 @@ export function loadCode({ fileName, text }: UserCode): Scenario {
   const read = guard.run(() => evaluate(wrapped)(...Object.values(scope))());
   for (const value of [...read(), exports]) freezeConstant(value);
   guard.watch(variables, read);
-  const scenario = exports.default;
-  if (typeof scenario?.boot !== "function") throw new CodeError(fileName, undefined, NO_SCENARIO);
+  return exports.default;
+}
+
+/** Throws a `CodeError`. So do the scenario's callbacks, later. */
+export function loadCode(code: UserCode): Scenario {
+  const { fileName } = code;
+  const scenario = evaluateCode(code) as Scenario | undefined;
+  if (typeof scenario?.boot !== "function")
+    throw new CodeError(fileName, undefined, whyNoScenario(scenario as object | undefined));
   const problem = namingProblem(scenario);
   if (problem !== undefined) throw new CodeError(fileName, undefined, problem);
   return scenario;
+}
+
+function whyNoScenario(exported: { readonly lab?: unknown; readonly stages?: unknown } | undefined): string {
+  if (exported?.stages !== undefined)
+    return "this file defines a lab, which runs only together with a solution";
+  if (typeof exported?.lab !== "string") return NO_SCENARIO;
+  return needsItsLab(exported.lab);
 }
 
 /** The id goes into links and file names, and a built-in one selects that scenario's pages. */

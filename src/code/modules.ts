@@ -2,6 +2,7 @@
 
 import { defineChecker } from "../api/define-checker.ts";
 import { defineFeature } from "../api/define-feature.ts";
+import { address, defineLab, defineSolution } from "../api/define-lab.ts";
 import { defineObjective } from "../api/define-objective.ts";
 import { defineScenario } from "../api/define-scenario.ts";
 import * as otp from "../api/otp.ts";
@@ -14,6 +15,7 @@ import type { Module } from "../engine/kernel/index.ts";
 import type { Guard } from "./guard.ts";
 import { guardProcesses } from "./guard-feature.ts";
 import { guardVariable } from "./guard-variable.ts";
+import { guardLab } from "./labs/guard-lab.ts";
 
 /** An objective may be a real computation, such as training a small model. */
 const OBJECTIVE_ITERATIONS_MAX = 200_000_000;
@@ -60,6 +62,14 @@ function rootFor(guard: Guard): Exports {
     defineSupervisor,
     serverChild,
     supervisorChild,
+    address,
+    defineLab: (definition: Parameters<typeof defineLab>[0]) =>
+      Object.freeze(defineLab(guardLab(guard, definition))),
+    defineSolution: (...args: Parameters<typeof defineSolution>) => {
+      const { lab, modules, start } = defineSolution(...args);
+      const guarded = [...new Set(modules)].map((module) => guardModule(guard, module));
+      return Object.freeze({ lab, modules: guarded, start: guard.wrap(start) });
+    },
     defineChecker: (definition: Parameters<typeof defineChecker>[0]) =>
       Object.freeze(defineChecker({ ...definition, check: guard.wrap(definition?.check) })),
     defineFeature: (definition: Parameters<typeof defineFeature>[0]) => {
@@ -97,11 +107,20 @@ function guardModule(guard: Guard, module: Module): Module {
     throw new Error(
       `modules must hold results of defineServer, defineSupervisor and the like; got ${module}`,
     );
+  return mapCallbacks(module, (callback) => guard.wrap(callback));
+}
+
+/** A copy of a user's module in which every function is replaced. */
+export function mapCallbacks(
+  module: Module,
+  wrap: (callback: (...args: unknown[]) => unknown) => unknown,
+): Module {
   if (BUILT_IN_MODULES.includes(module)) return module;
-  const wrapAll = (value: unknown): unknown =>
-    typeof value === "object" && value !== null && !Array.isArray(value)
-      ? Object.fromEntries(Object.entries(value).map(([name, part]) => [name, wrapAll(part)]))
-      : guard.wrap(value);
+  const wrapAll = (value: unknown): unknown => {
+    if (typeof value === "function") return wrap(value as never);
+    if (typeof value !== "object" || value === null || Array.isArray(value)) return value;
+    return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, wrapAll(part)]));
+  };
   return wrapAll(module) as Module;
 }
 

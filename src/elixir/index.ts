@@ -10,6 +10,7 @@ export type { CompiledProject } from "./project/compile-project.ts";
 export { hasStartedOn, telemetryOn } from "./project/node-facts.ts";
 export { type Policy, policyOf } from "./project/policy.ts";
 export { printValue } from "./project/print-values.ts";
+export { solutionOf } from "./project/solution.ts";
 export { OUTPUT_EVENT, type Output, outputTextOf } from "./runtime/output.ts";
 export { type LoggedOperation, OPERATION_EVENT } from "./scheduling/operation-log.ts";
 export { runScript } from "./script.ts";

@@ -20,6 +20,15 @@ function notRunning(nodes: readonly Node[]): string[] {
   ];
 }
 
+/** A name is registered at any time, but it is written somewhere in the source. */
+export function processNamesOf({ program }: CompiledProject): Pick<Scenario, "laterProcesses" | "aliases"> {
+  const atoms = [...new Set([...program.modules.keys(), ...program.atoms])];
+  const aliases = new Map(
+    atoms.flatMap((atom) => (atom.startsWith("Elixir.") ? [[atom.slice(7), atom]] : [])),
+  );
+  return { laterProcesses: atoms, aliases: () => aliases };
+}
+
 /** Throws a `CompileError` or a `CodeError`. */
 export function applicationScenario(project: CompiledProject, fileName: string): Scenario {
   const application = applicationOf(project, fileName);
@@ -33,11 +42,6 @@ export function applicationScenario(project: CompiledProject, fileName: string):
       : "Your Elixir code, run on each node.",
     ...notes.map((note) => `Note: ${note}${note.endsWith("?") ? "" : "."}`),
   ].join(" ");
-  // A name is registered at any time, but it is written somewhere in the source.
-  const atoms = [...new Set([...program.modules.keys(), ...program.atoms])];
-  const aliases = new Map(
-    atoms.flatMap((atom) => (atom.startsWith("Elixir.") ? [[atom.slice(7), atom]] : [])),
-  );
   return {
     ...defineScenario({ id: ELIXIR_APPLICATION, title, summary, nodes, children: [] }),
     parameters: [{ name: "nodes", title: "Nodes", initial: nodes, min: 1, max: NODES_MAX, isWhole: true }],
@@ -46,8 +50,7 @@ export function applicationScenario(project: CompiledProject, fileName: string):
     checkers,
     code: () => code,
     boot: () => boot,
-    laterProcesses: atoms,
-    aliases: () => aliases,
+    ...processNamesOf(project),
     messages: messagesOf(program),
     ...(program.atoms.has("telemetry") && { charts: TELEMETRY_CHARTS }),
     summarize: summaryOf,

@@ -4,6 +4,7 @@ import { OBSERVER_MODULE } from "../project/observe.ts";
 import { ATOM_MODULE } from "./atoms.ts";
 import { COMPILATION_MODULES } from "./compilation.ts";
 import { CONVERSION_MODULES } from "./conversions.ts";
+import { DISK_MODULE } from "./disk.ts";
 import { EX_UNIT_MODULES } from "./ex-unit.ts";
 import { GUARD_MODULES } from "./guards.ts";
 import { INSPECT_MODULES } from "./inspect.ts";
@@ -22,6 +23,7 @@ import { TIME_MODULES } from "./time.ts";
 
 export const NATIVE_MODULES: readonly NativeModule[] = [
   ATOM_MODULE,
+  DISK_MODULE,
   PHASH_MODULE,
   OBSERVER_MODULE,
   TELEMETRY_MODULE,

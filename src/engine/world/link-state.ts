@@ -24,6 +24,7 @@ export interface LinkState {
   readonly model: LinkModel;
   readonly cut: boolean;
   readonly lastArrivalUs: number;
+  readonly sent: number;
   readonly lost: number;
   readonly bytes: number;
   /** With a bandwidth: when the last queued byte has left. */
@@ -47,6 +48,7 @@ export function unusedLink(model: LinkModel): LinkState {
     model,
     cut: false,
     lastArrivalUs: 0,
+    sent: 0,
     lost: 0,
     bytes: 0,
     busyUntilUs: 0,

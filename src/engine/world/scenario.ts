@@ -117,8 +117,8 @@ export interface Scenario extends ScenarioSummary {
   /** Why the system as it is configured now is meant to break this checker, if it is. Must not touch the nodes. */
   readonly whyExpected?: (checker: string, nodes: readonly Node[]) => string | undefined;
   readonly code: (parameters: Parameters, resources: Resources) => readonly Module[];
-  /** What a node starts as its first process. */
-  readonly boot: (node: number, parameters: Parameters) => Mfa;
+  /** What a node starts as its first process. The run's seed is for data that several nodes must agree on without messages. */
+  readonly boot: (node: number, parameters: Parameters, seed?: number) => Mfa;
   /** The actions it supports beyond those on processes, nodes, links and disks. */
   readonly actions?: readonly ActionSpec[];
   readonly variables?: readonly ScenarioVariable[];

@@ -125,7 +125,7 @@ export class World {
 
   bootNode(node: Node, inputSeq: number): void {
     node.idleUntil(this.nowUs);
-    node.boot(this.scenario.boot(node.index, this.parameters), inputSeq);
+    node.boot(this.scenario.boot(node.index, this.parameters, this.seed), inputSeq);
     this.refresh(node);
   }
 

@@ -66,9 +66,11 @@ export function checkUnused(architecture: Architecture, files: readonly SourceFi
     }));
 }
 
-/** Declarations of names, and entries of worker threads, which the bundler finds by their ending. */
+/** Declarations of names, entries of worker threads, which the bundler finds by their ending, and labs, which are read as text. */
 function isStartedByName(path: string): boolean {
-  return path.endsWith(".d.ts") || path.endsWith(".node-worker.ts");
+  return (
+    path.endsWith(".d.ts") || path.endsWith(".node-worker.ts") || /^src\/features\/[^/]+\/labs\//.test(path)
+  );
 }
 
 function targetsOf(file: SourceFile): string[] {

@@ -198,7 +198,8 @@ export class Shard {
       return;
     }
     node.idleUntil(this.nowUs);
-    node.boot(this.#options.scenario.boot(node.index, this.#options.parameters), inputSeq);
+    const { scenario, parameters, seed } = this.#options;
+    node.boot(scenario.boot(node.index, parameters, seed), inputSeq);
     this.#refresh(node);
   }
 

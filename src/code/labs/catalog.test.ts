@@ -1,0 +1,65 @@
+/** Every built-in lab passes its references and fails everything else. `LAB=<id>` chooses one lab. */
+
+import { describe, expect, it } from "vitest";
+import { checkSolution, runSeed } from "../../analysis/labs/check.ts";
+import type { LabSession } from "../../analysis/labs/lab.ts";
+import { labIdIn } from "../../host/lab-files.ts";
+import { loadLab, loadSolution } from "./load-lab.ts";
+import {
+  idleSolutionsOf,
+  labFileOf,
+  mistakesOf,
+  referencesOf,
+  startersOf,
+  TESTED_LABS,
+} from "./testkit/solutions.ts";
+
+/** The check that fails first in each stage, the last stage first. It runs a check's seeds, but shrinks nothing. */
+function* failedChecks(session: LabSession): Generator<string | undefined> {
+  for (const { id, seeds } of session.lab.stages.toReversed()) {
+    let check: string | undefined;
+    for (let seed = 1; seed <= seeds && check === undefined; seed++)
+      check = runSeed(session, id, seed).violation?.check;
+    yield check;
+  }
+}
+
+function failsWith(session: LabSession, isWanted: (check: string) => boolean): boolean {
+  for (const check of failedChecks(session)) if (check !== undefined && isWanted(check)) return true;
+  return false;
+}
+
+describe.each(TESTED_LABS)("$id", (entry) => {
+  const lab = loadLab(labFileOf(entry));
+  const mistakes = mistakesOf(entry);
+
+  it("is listed as it describes itself, with hints and a mistake for each check", async () => {
+    const { id, order, title, summary } = entry;
+    expect(lab.info).toMatchObject({ id, order, title, summary });
+    expect(await entry.lab()).toBe(labFileOf(entry).text);
+    expect(lab.info.hints.length).toBeGreaterThanOrEqual(2);
+    expect(new Set(lab.checks.map(({ kind }) => kind))).toEqual(new Set(["safety", "progress", "budget"]));
+    expect(mistakes.length).toBeGreaterThanOrEqual(3);
+    expect(mistakes.map(({ language }) => language)).toContain("elixir");
+    expect(lab.checks.filter((check) => !mistakes.some((one) => one.check === check.id))).toEqual([]);
+  });
+
+  it.each(referencesOf(entry))("$title gets full marks", async (solution) => {
+    const { score, stages } = checkSolution(await loadSolution(lab, solution), { seed: 1, seeds: 1 });
+    expect(stages.flatMap(({ failure }) => failure?.cause ?? [])).toEqual([]);
+    expect(score).toBe(100);
+  });
+
+  it.each(startersOf(entry))("$title loads, names the lab and fails", async (solution) => {
+    expect(labIdIn(solution.text)).toBe(entry.id);
+    expect(failsWith(await loadSolution(lab, solution), () => true)).toBe(true);
+  });
+
+  it.each(idleSolutionsOf(lab))("$title fails every stage", async (solution) => {
+    expect([...failedChecks(await loadSolution(lab, solution))]).not.toContain(undefined);
+  });
+
+  it.each(mistakes)("a solution that $title fails $check", async (mistake) => {
+    expect(failsWith(await loadSolution(lab, mistake), (check) => check === mistake.check)).toBe(true);
+  });
+});

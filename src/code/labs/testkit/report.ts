@@ -1,0 +1,34 @@
+/** For authors of built-in labs: how often each solution fails each stage, why, and what a run costs. */
+
+import { runSeed } from "../../../analysis/labs/check.ts";
+import type { LabSession } from "../../../analysis/labs/lab.ts";
+import { LABS } from "../../../catalog/labs.ts";
+import { loadLab, loadSolution } from "../load-lab.ts";
+import { labFileOf, mistakesOf, referencesOf, startersOf } from "./solutions.ts";
+
+function reportOfStage(session: LabSession, stage: string, seeds: number): string {
+  const start = process.cpuUsage().user;
+  const runs = Array.from({ length: seeds }, (_, index) => ({
+    seed: index + 1,
+    ...runSeed(session, stage, index + 1),
+  }));
+  const ms = (process.cpuUsage().user - start) / 1_000 / seeds;
+  const events = Math.round(runs.reduce((sum, run) => sum + run.events, 0) / seeds);
+  const lines = [...new Set(runs.flatMap(({ violation }) => violation?.check ?? []))].map((check) => {
+    const failing = runs.filter(({ violation }) => violation?.check === check);
+    return `\n      ${failing.length}/${seeds} ${check}; seed ${failing[0]?.seed}: ${failing[0]?.violation?.cause}`;
+  });
+  return `  ${stage}: ${ms.toFixed(0)} ms, ${events} events${lines.join("")}`;
+}
+
+export async function report(id = "", seeds = "20", filter = ""): Promise<void> {
+  const entry = LABS.find((one) => one.id === id);
+  if (entry === undefined) throw new Error(`give one of: ${LABS.map((one) => one.id).join(", ")}`);
+  const lab = loadLab(labFileOf(entry));
+  const solutions = [...referencesOf(entry), ...startersOf(entry), ...mistakesOf(entry)];
+  for (const solution of solutions.filter(({ title }) => title.includes(filter))) {
+    console.log(solution.title);
+    const session = await loadSolution(lab, solution);
+    for (const stage of lab.stages) console.log(reportOfStage(session, stage.id, Number(seeds)));
+  }
+}

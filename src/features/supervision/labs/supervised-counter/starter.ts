@@ -1,0 +1,17 @@
+/** Supervised counter. This counter works until it crashes. */
+
+import { defineServer, defineSolution, reply, serverChild, started } from "mabeam-live";
+
+const counter = defineServer<number>("counter", {
+  init: (_ctx) => started(0),
+  handleCall(_ctx, request: "increment" | "get", _from, count) {
+    const next = request === "increment" ? count + 1 : count;
+    return reply(next, next);
+  },
+});
+
+// Your task: put the counter under a supervisor (defineSupervisor, supervisorChild), and keep its count on the disk.
+export default defineSolution("supervised-counter", {
+  modules: [counter],
+  start: () => serverChild(counter),
+});

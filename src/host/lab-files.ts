@@ -1,0 +1,40 @@
+/** The two files of a lab's run: the solution is the file parameter `code`, and the lab the file parameter `lab`. */
+
+import type { LabFailure } from "../analysis/labs/results.ts";
+import type { Journal } from "../engine/world/journal.ts";
+import { attachmentOf } from "./attachments/reference.ts";
+import { CODE_PARAMETER, type UserCode } from "./user-code.ts";
+
+export const LAB_PARAMETER = "lab";
+
+const NAMES_ITS_LAB = [
+  /^[^\n/*#]*\bdefineSolution\s*(?:<[^(]{0,200}>)?\(\s*["'`]([\w-]{1,50})["'`]/m,
+  /^[ \t]*use\s+MABEAM\.Lab,\s*id:\s*"([\w-]{1,50})"/m,
+];
+
+export function labFileName(id: string): string {
+  return `${id}.lab.ts`;
+}
+
+export function isLabFile(fileName: string): boolean {
+  return fileName.endsWith(".lab.ts");
+}
+
+/** The lab that a solution in either language names, found without running it. */
+export function labIdIn(solution: string): string | undefined {
+  return NAMES_ITS_LAB.map((pattern) => pattern.exec(solution)?.[1]).find(Boolean);
+}
+
+/** It replays to the violation. The solution must have the name under which it was checked, since errors contain it. */
+export function journalOfFailure(
+  { run }: Pick<LabFailure, "run">,
+  files: { readonly lab: UserCode; readonly solution: UserCode },
+): Journal {
+  const code = attachmentOf(files.solution.fileName, files.solution.text).reference;
+  const lab = attachmentOf(labFileName(run.scenario.replace(/^lab-/, "")), files.lab.text).reference;
+  return {
+    ...run,
+    parameters: { ...run.parameters, [CODE_PARAMETER]: code, [LAB_PARAMETER]: lab },
+    attachments: { [code]: files.solution.text, [lab]: files.lab.text },
+  };
+}

@@ -1,0 +1,18 @@
+// `node tools/lab-report.mjs LAB [SEEDS] [TITLE]`: for each solution of a built-in lab whose title contains TITLE, how many
+// seeds fail each stage and why, and the CPU time of a run.
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { build } from "vite";
+import { root } from "./project.mjs";
+
+const outDir = join(root, "node_modules/.cache/lab-report", root.replace(/\W+/g, "-"));
+await build({
+  root,
+  configFile: false,
+  logLevel: "error",
+  ssr: { noExternal: true, target: "node" },
+  build: { ssr: "src/code/labs/testkit/report.ts", outDir, emptyOutDir: true, copyPublicDir: false },
+});
+process.chdir(root);
+const { report } = await import(pathToFileURL(join(outDir, "report.js")).href);
+await report(...process.argv.slice(2));
