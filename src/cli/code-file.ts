@@ -2,10 +2,12 @@
 
 import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
 import { attachText, hasResource, readResource } from "../api/resources.ts";
+import { LABS } from "../catalog/labs.ts";
 import { findScenario } from "../catalog/scenarios.ts";
 import { checkCode } from "../code/check.ts";
 import { CodeError } from "../code/code-error.ts";
 import { installScenario } from "../code/install.ts";
+import { loadLab, loadSolution } from "../code/labs/load-lab.ts";
 import { loadCode } from "../code/load.ts";
 import { loadPython } from "../code/python/load-python.ts";
 import { bundleOf } from "../elixir/project/bundle.ts";
@@ -14,12 +16,14 @@ import { decodeBytes, err, ok, type Result } from "../engine/base/index.ts";
 import { fileNameOf } from "../engine/world/attachments.ts";
 import type { Journal } from "../engine/world/journal.ts";
 import type { Scenario } from "../engine/world/scenario.ts";
+import { LAB_PARAMETER, labFileName, labIdIn, labIn } from "../host/lab-files.ts";
 import { codeIn, isPython, type UserCode } from "../host/user-code.ts";
 import { readProject } from "./elixir-project.ts";
 import { attachEmbedded, attachFile } from "./file-parameters.ts";
 import { namesFolder } from "./files.ts";
 import { pythonThread } from "./python/python-thread.ts";
-import { note } from "./subcommand.ts";
+import { parseSettings } from "./settings.ts";
+import { note, type ParsedOptions } from "./subcommand.ts";
 
 const INHERITED = "mabeam:code";
 
@@ -34,10 +38,20 @@ export function isProjectPath(name: string): boolean {
   );
 }
 
-/** Only an Elixir project can have several paths. */
-export async function scenarioOfFile(path: string, ...others: readonly string[]): Promise<Result<Scenario>> {
+/** Only an Elixir project can have several paths. A solution runs with the lab that `--set lab=FILE` names, if any. */
+export async function scenarioOfFile(
+  [path = "", ...others]: readonly string[],
+  values?: ParsedOptions["values"],
+): Promise<Result<Scenario>> {
   const reference = isProjectPath(path) ? attachProject([path, ...others]) : attachFile(path);
-  return reference.ok ? install(reference.value, path) : reference;
+  if (!reference.ok) return reference;
+  const settings = parseSettings(values?.get("set"));
+  const labPath = settings.ok ? settings.value[LAB_PARAMETER] : undefined;
+  // Any other file may have a parameter of its own with this name.
+  if (labPath === undefined || labIdIn(codeOf(reference.value).text) === undefined)
+    return install(reference.value, path);
+  const lab = attachFile(String(labPath));
+  return lab.ok ? install(reference.value, `${path} and ${labPath}`, lab.value) : lab;
 }
 
 /** A single file is attached as it is, as on the page. */
@@ -63,9 +77,13 @@ export async function scenarioOfJournal(
     return err(
       `the run needs the file ${name}, which the journal does not hold unchanged; give it in place of SCENARIO`,
     );
-  if (isAllowed) return install(reference, `${name} from the journal`);
+  const lab = labIn(journal.parameters);
+  if (lab !== undefined && !hasResource(lab))
+    return err(`the run needs the file ${fileNameOf(lab)}, which the journal does not hold unchanged`);
+  const names = lab === undefined ? name : `${name} and ${fileNameOf(lab)}`;
+  if (isAllowed) return install(reference, `${names} from the journal`, lab);
   return err(
-    `the journal contains code (${name}), which would run with your rights. Read it under "attachments", and add --allow-code if you trust it. The dashboard opens it in a sandbox.`,
+    `the journal contains code (${names}), which would run with your rights. Read it under "attachments", and add --allow-code if you trust it. The dashboard opens it in a sandbox.`,
   );
 }
 
@@ -75,24 +93,38 @@ export async function inheritCode(): Promise<void> {
   if (typeof reference === "string") await adoptCode(reference);
 }
 
-/** The reference of the file that the command has loaded, if any. */
+/** The reference of the file that the command has loaded, if any. A solution's is followed by "+" and its lab's. */
 export function loadedCode(): string | undefined {
   return getEnvironmentData(INHERITED) as string | undefined;
 }
 
 /** In a thread of `worker`: loads the file that a command on another machine has loaded. It must be attached. */
-export async function adoptCode(reference: string): Promise<Scenario> {
-  return installScenario(await load(codeOf(reference), loadCode), reference);
+export async function adoptCode(loaded: string): Promise<Scenario> {
+  const [reference = "", lab] = loaded.split("+");
+  return installScenario(await load(codeOf(reference), lab, loadCode), reference, lab);
 }
 
-async function install(reference: string, origin: string): Promise<Result<Scenario>> {
+/** The reference of the built-in lab that a solution names; undefined for a file that is no solution. */
+async function builtInLabOf({ fileName, text }: UserCode): Promise<string | undefined> {
+  const id = labIdIn(text);
+  if (id === undefined) return undefined;
+  const entry = LABS.find((one) => one.id === id);
+  if (entry !== undefined) return attachText(labFileName(id), await entry.lab());
+  const ids = LABS.map((one) => one.id).join(", ");
+  const problem = `"${id}" is none of the built-in labs (${ids}); to run it, give the lab's file with --set lab=FILE`;
+  throw new CodeError(fileName, undefined, problem);
+}
+
+async function install(reference: string, origin: string, givenLab?: string): Promise<Result<Scenario>> {
   // Elixir code reaches nothing but the simulated cluster.
-  if (!isElixirFile(fileNameOf(reference)))
+  if (!isElixirFile(fileNameOf(reference)) || givenLab !== undefined)
     note(`running ${origin} with your user's rights, without a sandbox`);
   try {
-    const scenario = installScenario(await load(codeOf(reference), checkCode), reference);
+    const code = codeOf(reference);
+    const lab = givenLab ?? (await builtInLabOf(code));
+    const scenario = installScenario(await load(code, lab, checkCode), reference, lab);
     for (const text of scenario.loadNotes ?? []) note(text);
-    setEnvironmentData(INHERITED, reference);
+    setEnvironmentData(INHERITED, lab === undefined ? reference : `${reference}+${lab}`);
     return ok(scenario);
   } catch (error) {
     if (error instanceof CodeError) return err(error.message);
@@ -100,7 +132,12 @@ async function install(reference: string, origin: string): Promise<Result<Scenar
   }
 }
 
-async function load(code: UserCode, loadTypeScript: (code: UserCode) => Scenario): Promise<Scenario> {
+async function load(
+  code: UserCode,
+  lab: string | undefined,
+  loadTypeScript: (code: UserCode) => Scenario,
+): Promise<Scenario> {
+  if (lab !== undefined) return (await loadSolution(loadLab(codeOf(lab)), code)).scenario;
   if (isElixirFile(code.fileName))
     return (await import("../code/elixir/load-elixir.ts")).scenarioOfElixir(code);
   return isPython(code.fileName) ? loadPython(code, pythonThread) : loadTypeScript(code);

@@ -37,7 +37,7 @@ interface Outcome {
 }
 
 export async function ownObjective(path: string): Promise<Result<OwnObjective>> {
-  const scenario = await scenarioOfFile(path);
+  const scenario = await scenarioOfFile([path]);
   if (!scenario.ok) return scenario;
   const objective = objectiveOfScenario(scenario.value);
   const needed = isPython(path)

@@ -35,7 +35,8 @@ import {
   parseJournal,
   parseSeed,
 } from "../engine/world/journal.ts";
-import type { Scenario } from "../engine/world/scenario.ts";
+import type { Parameters, Scenario } from "../engine/world/scenario.ts";
+import { labIn } from "../host/lab-files.ts";
 import { prepareInputs } from "../host/load-console.ts";
 import { codeIn } from "../host/user-code.ts";
 import { featureIdsIn, WITH_PARAMETER } from "../platform/cluster/index.ts";
@@ -106,7 +107,7 @@ export async function planOf(
   const id = positional[0] ?? recorded?.scenario ?? impliedScenario(values);
   if (id === undefined) return err("no scenario given; name one, or pass --input FILE; see --help");
   const found = isCodeFile(positional[0])
-    ? await scenarioOfFile(id, ...positional.slice(1))
+    ? await scenarioOfFile(positional, values)
     : ((recorded && (await scenarioOfJournal(recorded, flags.has("allow-code")))) ?? find(id));
   if (!found.ok) return found;
   const seed = parseSeed(values.get("seed") ?? String(recorded?.seed ?? DEFAULT_SEED));
@@ -133,7 +134,7 @@ export async function planOf(
   if (!prepared.ok) return prepared;
   const same =
     recorded !== undefined &&
-    identityOf(codeIn(parameters)) === identityOf(codeIn(recorded.parameters)) &&
+    identityOf(parameters) === identityOf(recorded.parameters) &&
     featureIdsIn(parameters[WITH_PARAMETER]).join() ===
       featureIdsIn(recorded.parameters[WITH_PARAMETER]).join() &&
     faults.value.length === 0 &&
@@ -151,8 +152,11 @@ export async function planOf(
 }
 
 /** The name of an Elixir file is in its stack traces, and so in the hash. */
-function identityOf(code = ""): string {
-  return isElixirFile(fileNameOf(code)) ? code : contentHashOf(code);
+function identityOf(parameters: Parameters): string {
+  const code = codeIn(parameters) ?? "";
+  return (
+    (isElixirFile(fileNameOf(code)) ? code : contentHashOf(code)) + contentHashOf(labIn(parameters) ?? "")
+  );
 }
 
 /** The run at its beginning. */

@@ -5,6 +5,7 @@ import { withFeaturesOf } from "../catalog/scenarios.ts";
 import { err, ok, type Result } from "../engine/base/index.ts";
 import type { Journal } from "../engine/world/journal.ts";
 import { type Parameters, resolveParameters, type Scenario } from "../engine/world/scenario.ts";
+import { LAB_PARAMETER, labIn } from "../host/lab-files.ts";
 import { CODE_PARAMETER } from "../host/user-code.ts";
 import { featureIdsIn, WITH_PARAMETER } from "../platform/cluster/index.ts";
 import { attachEmbedded, attachSettings, FILE_OPTIONS, fileProblem } from "./file-parameters.ts";
@@ -80,7 +81,12 @@ export function checkParameters(scenario: Scenario, given: Parameters): Result<P
 
 /** A journal lists every parameter. With other features, only those that its user changed still apply. */
 function inheritedFrom(recorded: Journal | undefined, found: Scenario, scenario: Scenario): Parameters {
-  const { [CODE_PARAMETER]: _code, ...parameters } = recorded?.parameters ?? {};
+  // The code and its lab are already chosen.
+  const chosen =
+    labIn(recorded?.parameters) === undefined ? [CODE_PARAMETER] : [CODE_PARAMETER, LAB_PARAMETER];
+  const parameters = Object.fromEntries(
+    Object.entries(recorded?.parameters ?? {}).filter(([name]) => !chosen.includes(name)),
+  );
   const before = withFeaturesOf(found, parameters);
   if (!before.ok || before.value === scenario) return parameters;
   const changed = before.value.parameters.filter(

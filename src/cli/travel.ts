@@ -68,7 +68,7 @@ export const travelCommand: Subcommand = {
     if (!parsed.ok) return fail(parsed.error);
     const { values, flags, positional } = parsed.value;
     const [id = impliedScenario(values) ?? "learning-cluster", ...others] = positional;
-    const found = isCodeFile(id) ? await scenarioOfFile(id, ...others) : findScenario(id);
+    const found = isCodeFile(id) ? await scenarioOfFile([id, ...others], values) : findScenario(id);
     const configured = found.ok ? await configure(found.value, values) : found;
     if (!configured.ok) return fail(configured.error);
     const { scenario } = configured.value;

@@ -10,13 +10,16 @@ import { fileNameOf } from "../engine/world/attachments.ts";
 import type { Scenario } from "../engine/world/scenario.ts";
 import { CompareHost } from "../host/compare-host.ts";
 import { serveExperiments } from "../host/experiment-host.ts";
+import { isLabFile } from "../host/lab-files.ts";
 import { loadSimd } from "../host/load-simd.ts";
 import type { Reply } from "../host/protocol.ts";
 import { RunHost } from "../host/run-host.ts";
 import type { ExtraScript, SandboxSignal, SandboxStart, SandboxStatus } from "../host/sandbox/protocol.ts";
 import { serveShard, type Wire } from "../host/shard-server.ts";
+import type { UserCode } from "../host/user-code.ts";
 import { checkCode } from "./check.ts";
 import { installScenario } from "./install.ts";
+import { loadLab, loadSolution } from "./labs/load-lab.ts";
 import { loadCode } from "./load.ts";
 import { startInSandbox } from "./python/in-sandbox.ts";
 import { loadPython } from "./python/load-python.ts";
@@ -55,9 +58,19 @@ function serve({ role, resources }: SandboxStart, port: MessagePort): void {
   }
 }
 
+/** The reference of the lab, if the code is a solution. */
+function labOf({ code, resources }: SandboxStart): string | undefined {
+  return Object.keys(resources).find((name) => name !== code && isLabFile(fileNameOf(name)));
+}
+
 async function scenarioOf(start: SandboxStart, onBooted: () => void): Promise<Scenario> {
-  const text = decodeBytes(ensure(start.resources[start.code], "the code is among the resources"));
-  const code = { fileName: fileNameOf(start.code), text };
+  const fileOf = (reference: string): UserCode => ({
+    fileName: fileNameOf(reference),
+    text: decodeBytes(ensure(start.resources[reference], "the code is among the resources")),
+  });
+  const code = fileOf(start.code);
+  const lab = labOf(start);
+  if (lab !== undefined) return (await loadSolution(loadLab(fileOf(lab)), code)).scenario;
   if (isElixirFile(code.fileName)) return (await import("./elixir/load-elixir.ts")).scenarioOfElixir(code);
   // The other roles start only for a run on the screen, whose file has been checked.
   if (start.python === undefined) return start.role === "simulation" ? checkCode(code) : loadCode(code);
@@ -84,7 +97,8 @@ self.onmessage = async ({ data: start, ports }: MessageEvent<SandboxStart>) => {
       report({ kind: "needs", name });
     });
   try {
-    const { id } = installScenario(await scenarioOf(start, () => report({ kind: "booted" })));
+    const scenario = await scenarioOf(start, () => report({ kind: "booted" }));
+    const { id } = installScenario(scenario, "", labOf(start));
     isLoaded = true;
     void loadSimd();
     serve(start, port);

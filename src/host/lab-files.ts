@@ -1,7 +1,9 @@
 /** The two files of a lab's run: the solution is the file parameter `code`, and the lab the file parameter `lab`. */
 
 import type { LabFailure } from "../analysis/labs/results.ts";
+import { isReference } from "../engine/world/attachments.ts";
 import type { Journal } from "../engine/world/journal.ts";
+import type { Parameters } from "../engine/world/scenario.ts";
 import { attachmentOf } from "./attachments/reference.ts";
 import { CODE_PARAMETER, type UserCode } from "./user-code.ts";
 
@@ -18,6 +20,12 @@ export function labFileName(id: string): string {
 
 export function isLabFile(fileName: string): boolean {
   return fileName.endsWith(".lab.ts");
+}
+
+/** The reference of a run's lab, if it has one. */
+export function labIn(parameters: Parameters | undefined): string | undefined {
+  const value = parameters?.[LAB_PARAMETER];
+  return isReference(value) ? value : undefined;
 }
 
 /** The lab that a solution in either language names, found without running it. */

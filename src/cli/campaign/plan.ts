@@ -77,7 +77,7 @@ export async function planOf(options: ParsedOptions): Promise<Result<Plan>> {
   // With a seeded bug, --with adds to the bug's own scenario.
   const implied = plant !== undefined && values.has("with") ? undefined : impliedScenario(values);
   const chosen = positional[0] ?? values.get("scenario") ?? implied;
-  const scenarios = await scenariosOf(chosen ?? plant?.value.scenario, positional.slice(1));
+  const scenarios = await scenariosOf(chosen ?? plant?.value.scenario, positional.slice(1), values);
   if (!scenarios.ok) return scenarios;
   const parameters = await parametersOf(
     values,
@@ -155,8 +155,9 @@ async function parametersOf(
 async function scenariosOf(
   id: string | undefined,
   others: readonly string[],
+  values: ParsedOptions["values"],
 ): Promise<Result<readonly string[]>> {
   if (id === undefined) return ok(SCENARIOS.map((scenario) => scenario.id));
-  const found = isCodeFile(id) ? await scenarioOfFile(id, ...others) : findScenario(id);
+  const found = isCodeFile(id) ? await scenarioOfFile([id, ...others], values) : findScenario(id);
   return found.ok ? ok([found.value.id]) : found;
 }

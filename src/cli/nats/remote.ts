@@ -15,7 +15,7 @@ export async function runOnWorkers<J, R>(
   parameters: Parameters = {},
 ): Promise<void> {
   const code = loadedCode();
-  const references = [...referencesIn(parameters), ...(code === undefined ? [] : [code])];
+  const references = [...referencesIn(parameters), ...(code?.split("+") ?? [])];
   const attachments = Object.fromEntries(references.map((name) => [name, decodeBytes(readResource(name))]));
   const { handOut } = await import("./hand-out.ts");
   await handOut(server, { ...work, files: { attachments, ...(code !== undefined && { code }) } });

@@ -25,7 +25,7 @@ export const learningCluster: Scenario = {
   campaignParameters: { taskEveryMs: 2_000, agentsPerNode: 1, trialEveryTasks: 1, deadlineMs: 1_000 },
   resources: ["digits"],
   code: clusterCode,
-  boot: clusterBoot,
+  boot: (node, parameters) => clusterBoot(node, parameters),
   invitation: inviteToKillLeader,
   variables: [{ name: "learning_rate", example: 0.01 }],
   actions: [...VARIABLE_ACTIONS, ...CONSENSUS_ACTIONS],
