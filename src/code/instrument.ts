@@ -83,7 +83,8 @@ function editsOfCalls(script: string, tree: Tree): { before(call: SyntaxNode): s
       const kind = isWhole ? sites.kindOf(call) : "unchecked";
       const callee = script.slice(call.from, call.firstChild?.to).slice(-CALLEE_LENGTH_MAX);
       // Sucrase calls an import `f` as `_module.f.call(void 0, …)`.
-      const name = /([\w$]+)(\.call)?$/.exec(callee)?.[1] ?? "this call";
+      const isImport = script.startsWith("(void 0", call.firstChild?.to);
+      const name = (isImport ? /([\w$]+)\.call$/ : /([\w$]+)$/).exec(callee)?.[1] ?? "this call";
       endings.push({ immediate: `,${line},"${name}")`, stored: ")", unchecked: "" }[kind]);
       return { immediate: ` ${WATCH}(`, stored: ` ${RELEASE}(`, unchecked: "" }[kind];
     },

@@ -9,9 +9,10 @@ import { CODE_PARAMETER, type UserCode } from "./user-code.ts";
 
 export const LAB_PARAMETER = "lab";
 
+const COMMENT_LINE = /^[ \t]*(?:\/\/|\*|#).*/gm;
 const NAMES_ITS_LAB = [
-  /^[^\n/*#]*\bdefineSolution\s*(?:<[^(]{0,200}>)?\(\s*["'`]([\w-]{1,50})["'`]/m,
-  /^[ \t]*use\s+MABEAM\.Lab,\s*id:\s*"([\w-]{1,50})"/m,
+  /\bdefineSolution\s*(?:<[^(]{0,200}>)?\(\s*["'`]([\w-]{1,50})["'`]/,
+  /\buse[ (]+MABEAM\.Lab,[\s[]*id:\s*"([\w-]{1,50})"/,
 ];
 
 export function labFileName(id: string): string {
@@ -30,7 +31,10 @@ export function labIn(parameters: Parameters | undefined): string | undefined {
 
 /** The lab that a solution in either language names, found without running it. */
 export function labIdIn(solution: string): string | undefined {
-  return NAMES_ITS_LAB.map((pattern) => pattern.exec(solution)?.[1]).find(Boolean);
+  const code = solution.replace(COMMENT_LINE, "");
+  // A lab's file holds its starters as text.
+  if (/\bdefineLab\(/.test(code)) return undefined;
+  return NAMES_ITS_LAB.map((pattern) => pattern.exec(code)?.[1]).find(Boolean);
 }
 
 /** It replays to the violation. The solution must have the name under which it was checked, since errors contain it. */

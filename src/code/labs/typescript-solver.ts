@@ -6,7 +6,6 @@ import type { Solution } from "../../api/define-lab.ts";
 import {
   type Blocking,
   type Context,
-  formatTerm,
   isBlocking,
   type Module,
   Pid,
@@ -37,6 +36,20 @@ function plainCopy(term: Term): Term {
   };
   const plain = copy(term, 0);
   return parts > PARTS_MAX ? undefined : plain;
+}
+
+function sourceOf(plain: Term): string {
+  if (typeof plain === "string") return JSON.stringify(plain);
+  if (Array.isArray(plain)) return `[${plain.map(sourceOf).join(", ")}]`;
+  if (typeof plain !== "object" || plain === null || plain instanceof Pid || plain instanceof Ref) return String(plain);
+  const fields = Object.entries(plain).map(([key, value]) => `${key}: ${sourceOf(value)}`);
+  return fields.length === 0 ? "{}" : `{ ${fields.join(", ")} }`;
+}
+
+function format(term: Term): string {
+  const plain = plainCopy(term);
+  const text = plain === undefined ? "a very large value" : sourceOf(plain);
+  return text.length > TEXT_LENGTH_MAX ? `${text.slice(0, TEXT_LENGTH_MAX)}…` : text;
 }
 
 function failOnError(ctx: Context, thrown: unknown): never {
@@ -77,7 +90,7 @@ export function typescriptSolver({ modules, start }: Solution): Solver {
     },
     fromLab: (term) => term,
     toLab: plainCopy,
-    format: (term) => formatTerm(term, TEXT_LENGTH_MAX),
+    format,
     scenario: { laterProcesses: modules.map(({ name }) => name) },
   };
 }
