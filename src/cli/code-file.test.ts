@@ -3,7 +3,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, afterEach, expect, it, vi } from "vitest";
 import { provideScenario } from "../catalog/load-scenario.ts";
+import { check, echoLab, elixirEcho } from "../code/labs/testkit/small-lab.ts";
 import { loadCode } from "../code/load.ts";
+import { journalOfFailure } from "../host/lab-files.ts";
 import { runScenario } from "../index.ts";
 import { main } from "./main.ts";
 
@@ -155,4 +157,36 @@ it("optimise calls the objective once for each trial, and five more times to che
   const log = vi.spyOn(console, "warn").mockImplementation(() => undefined);
   await optimise('({ x }) => { console.log("evaluated"); return x; }');
   expect(log).toHaveBeenCalledTimes(25);
+});
+
+it("run SOLUTION finds its built-in lab, and takes a stage and faults", async () => {
+  const starter = "src/features/supervision/labs/supervised-counter/starter.ts";
+  const args = ["run", starter, "--until", "3s", "--set", "stage=node-crash"];
+  expect((await cli(...args)).code).toBe(0);
+  expect(await cli(...args, "--faults", fileOf("crash.txt", "at 1 s: crash n1 for 100 ms"))).toMatchObject({
+    code: 1,
+    out: expect.stringContaining("no_lost_increment"),
+  });
+});
+
+it("a lab's failure replays from its journal, but only with --allow-code, and on a corrected solution", async () => {
+  const lab = echoLab('stages: stage({ faults: () => [{ atMs: 50, forMs: 10, fault: "crash n1" }] })');
+  const solution = elixirEcho("{:reply, request + MABEAM.Disk.get(:offset, 1), state}");
+  const { failure } = (await check(lab, solution)).stages[0];
+  const journal = fileOf("failure.json", JSON.stringify(journalOfFailure(failure, { lab, solution })));
+  expect(await cli("run", "--input", journal)).toMatchObject({
+    code: 2,
+    notes: expect.stringContaining("contains code (echo.ex and echo.lab.ts)"),
+  });
+  const { code, out, notes } = await cli("run", "--input", journal, "--allow-code", "--json");
+  expect([code, JSON.parse(out).hash]).toEqual([1, failure.run.hash]);
+  expect(out).toContain(failure.cause);
+  expect(notes).toContain("with your user's rights");
+
+  const corrected = ["run", fileOf("echo.ex", elixirEcho().text), "--input", journal, "--until", "1s"];
+  expect(await cli(...corrected)).toMatchObject({
+    code: 2,
+    notes: expect.stringContaining("--set lab=FILE"),
+  });
+  expect((await cli(...corrected, "--set", `lab=${fileOf("mine.ts", lab.text)}`)).code).toBe(0);
 });

@@ -42,7 +42,8 @@ export function planOfFault({ id, layout }: Stage, fault: Fault, atUs: number, f
     const refuse = (problem: string): never => {
       throw new Error(`stage ${id}: the fault "${phrase}": ${problem.replace(/^line 1: /, "")}`);
     };
-    if (typeof phrase !== "string") return refuse('a fault is a phrase such as "crash n1", or a list of them');
+    if (typeof phrase !== "string")
+      return refuse('a fault is a phrase such as "crash n1", or a list of them');
     const plan = readPlan(`at ${atUs} µs: ${phrase}${lasting}`, CORE_ACTIONS);
     if (!plan.ok) return refuse(plan.error);
     if (plan.value.some(({ action }) => action.target.split(":")[0] === layout.labNode))

@@ -43,7 +43,10 @@ describe("a mistake in a lab", () => {
     ['*client(lab) { lab.call("n1", 1, 5); }', /echo.lab.ts:17: call\(…\) does nothing without yield\*/],
     ['*client(lab) { yield* lab.call("n1", 1); }', /echo.lab.ts:17: a timeout must be a number/],
     ['*client(lab) { yield* lab.call("n3", 1, 5); }', /the solution runs on n1, n2, not on n3/],
-    ["checks: [{ ...answers, check: (h) => h.records[9].data }]", /^answers: .*could not be evaluated: echo.lab.ts:17/],
+    [
+      "checks: [{ ...answers, check: (h) => h.records[9].data }]",
+      /^answers: .*could not be evaluated: echo.lab.ts:17/,
+    ],
     ["checks: [{ ...answers, check: () => true }]", /must return a sentence or undefined; got true/],
   ])("%s fails the stage with its cause", async (more, cause) => {
     expect(await verdictOf(echoLab(more), ts)).toMatch(cause);
@@ -52,13 +55,22 @@ describe("a mistake in a lab", () => {
 
 describe("a mistake in a solution", () => {
   it.each([
-    [edited(ts, 'Solution("echo"', 'Solution("other"'), 'echo.ts: this is a solution of the lab "other", not of "echo"'],
-    [edited(ex, 'id: "echo"', 'id: "other"'), 'echo.ex: this is a solution of the lab "other", not of "echo"'],
+    [
+      edited(ts, 'Solution("echo"', 'Solution("other"'),
+      'echo.ts: this is a solution of the lab "other", not of "echo"',
+    ],
+    [
+      edited(ex, 'id: "echo"', 'id: "other"'),
+      'echo.ex: this is a solution of the lab "other", not of "echo"',
+    ],
     [edited(ts, "export default", ""), 'must end with export default defineSolution("echo"'],
     [edited(ts, "modules: [echo],", ""), "echo.ts:9: defineSolution needs modules"],
     [edited(ex, 'use MABEAM.Lab, id: "echo"', ""), 'must have use MABEAM.Lab, id: "echo"'],
     [edited(ex, 'id: "echo"', "id: :echo"), 'write use MABEAM.Lab, id: "the-lab"'],
-    [edited(ex, "start_link(config)", "start(config)"), "Echo has use MABEAM.Lab, so it must define start_link(config)"],
+    [
+      edited(ex, "start_link(config)", "start(config)"),
+      "Echo has use MABEAM.Lab, so it must define start_link(config)",
+    ],
     [elixirEcho("missing"), /^echo.ex:7: .*missing/],
     [{ fileName: "echo.py", text: "" }, "a solution is a TypeScript (.ts) or an Elixir (.ex) file"],
     [lab, "must end with export default defineSolution"],
@@ -69,10 +81,19 @@ describe("a mistake in a solution", () => {
   it.each([
     [edited(ts, "modules: [echo]", "modules: []"), /^runs: .* start on n1: add "echo" to the modules/],
     [edited(ts, "serverChild(echo, config)", "echo"), /^runs: .*start must return serverChild/],
-    [edited(ts, "(echo, config)", '(echo, config, { name: "x" })'), /^interface: .*no process is registered as "echo"/],
+    [
+      edited(ts, "(echo, config)", '(echo, config, { name: "x" })'),
+      /^interface: .*no process is registered as "echo"/,
+    ],
     [edited(ex, ", name: :echo", ""), /^interface: .*no process is registered as :echo/],
-    [edited(ex, "{:ok, config}", "{:ok, config.none}"), /^runs: The solution could not start on n1: .*KeyError.*echo.ex:5/],
-    [edited(ex, "GenServer.start_link(__MODULE__, config, name: :echo)", "config.node"), /start function returned :n1/],
+    [
+      edited(ex, "{:ok, config}", "{:ok, config.none}"),
+      /^runs: The solution could not start on n1: .*KeyError.*echo.ex:5/,
+    ],
+    [
+      edited(ex, "GenServer.start_link(__MODULE__, config, name: :echo)", "config.node"),
+      /start function returned :n1/,
+    ],
     [typescriptEcho('return reply(["ok", request], state);'), /^interface: The reply was \["ok", 1\]/],
     [elixirEcho("{:reply, {:ok, [request]}, state}"), /^interface: The reply was \{:ok, \[1\]\}/],
     [typescriptEcho("return reply(Array(30000).fill(1), state);"), /^interface: .*too large/],

@@ -24,14 +24,22 @@ describe.each(TESTED_LABS)("$id", (entry) => {
     expect(failures).toEqual([]);
   });
 
-  it.each(todaysShare(mistakesOf(entry), 3))("a solution that $title fails, and its journal replays", async (solution) => {
-    const session = await loadSolution(lab, solution);
-    const options = { seed: 1_000 * (SEEDS[0] ?? 1) };
-    let failure = null;
-    for (const { id } of lab.stages.toReversed())
-      failure ??= checkSolution(session, { ...options, stages: [id] }).stages[0]?.failure;
-    expect(failure).not.toBeNull();
-    const { check, cause, atUs, run } = failure;
-    expect(await replayOf(failure, { lab: labFile, solution })).toEqual({ check, cause, atUs, hash: run.hash });
-  });
+  it.each(todaysShare(mistakesOf(entry), 3))(
+    "a solution that $title fails, and its journal replays",
+    async (solution) => {
+      const session = await loadSolution(lab, solution);
+      const options = { seed: 1_000 * (SEEDS[0] ?? 1) };
+      let failure = null;
+      for (const { id } of lab.stages.toReversed())
+        failure ??= checkSolution(session, { ...options, stages: [id] }).stages[0]?.failure;
+      expect(failure).not.toBeNull();
+      const { check, cause, atUs, run } = failure;
+      expect(await replayOf(failure, { lab: labFile, solution })).toEqual({
+        check,
+        cause,
+        atUs,
+        hash: run.hash,
+      });
+    },
+  );
 });

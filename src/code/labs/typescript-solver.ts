@@ -41,7 +41,8 @@ function plainCopy(term: Term): Term {
 function sourceOf(plain: Term): string {
   if (typeof plain === "string") return JSON.stringify(plain);
   if (Array.isArray(plain)) return `[${plain.map(sourceOf).join(", ")}]`;
-  if (typeof plain !== "object" || plain === null || plain instanceof Pid || plain instanceof Ref) return String(plain);
+  if (typeof plain !== "object" || plain === null || plain instanceof Pid || plain instanceof Ref)
+    return String(plain);
   const fields = Object.entries(plain).map(([key, value]) => `${key}: ${sourceOf(value)}`);
   return fields.length === 0 ? "{}" : `{ ${fields.join(", ")} }`;
 }

@@ -8,7 +8,10 @@ import { parseJournal } from "../../../engine/world/journal.ts";
 import { journalOfFailure } from "../../../host/lab-files.ts";
 import { loadLab, loadSolution } from "../load-lab.ts";
 
-export async function openFailure(failure: LabFailure, files: Parameters<typeof journalOfFailure>[1]): Promise<Run> {
+export async function openFailure(
+  failure: LabFailure,
+  files: Parameters<typeof journalOfFailure>[1],
+): Promise<Run> {
   const journal = parseJournal(JSON.stringify(journalOfFailure(failure, files)), CORE_ACTIONS);
   if (!journal.ok) throw new Error(journal.error);
   const { seed, parameters, inputs, attachments = {} } = journal.value;
