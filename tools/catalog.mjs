@@ -75,7 +75,7 @@ async function renderLabs(features) {
   },
 `;
     });
-  const type = 'import type { LabEntry } from "../../analysis/labs/results.ts";';
+  const type = 'import type { LabEntry } from "../lab-entry.ts";';
   return `${HEADER}\n${type}\n\nexport const LABS: readonly LabEntry[] = [\n${entries.join("")}];\n`;
 }
 

@@ -11,8 +11,8 @@ await build({
   configFile: false,
   logLevel: "error",
   ssr: { noExternal: true, target: "node" },
-  build: { ssr: "src/code/labs/testkit/report.ts", outDir, emptyOutDir: true, copyPublicDir: false },
+  build: { ssr: "tools/lab-statistics.ts", outDir, emptyOutDir: true, copyPublicDir: false },
 });
 process.chdir(root);
-const { report } = await import(pathToFileURL(join(outDir, "report.js")).href);
+const { report } = await import(pathToFileURL(join(outDir, "lab-statistics.js")).href);
 await report(...process.argv.slice(2));

@@ -37,15 +37,6 @@ export interface LabInfo {
   readonly stages: readonly StageInfo[];
 }
 
-/** A built-in lab in the catalog. */
-export interface LabEntry extends Pick<LabInfo, "id" | "title" | "summary"> {
-  readonly order: number;
-  /** From the top of the repository. */
-  readonly folder: string;
-  readonly lab: () => Promise<string>;
-  readonly starters: Readonly<Record<LabLanguage, () => Promise<string>>>;
-}
-
 /** A failing run, after shrinking. */
 export interface LabFailure {
   readonly check: string;

@@ -2,7 +2,8 @@
 
 import { readFileSync } from "node:fs";
 import type { Lab } from "../../../analysis/labs/lab.ts";
-import type { LabEntry, LabLanguage } from "../../../analysis/labs/results.ts";
+import type { LabLanguage } from "../../../analysis/labs/results.ts";
+import type { LabEntry } from "../../../catalog/lab-entry.ts";
 import { LABS } from "../../../catalog/labs.ts";
 import { labFileName } from "../../../host/lab-files.ts";
 import type { UserCode } from "../../../host/user-code.ts";

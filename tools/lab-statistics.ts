@@ -1,10 +1,10 @@
-/** For authors of built-in labs: how often each solution fails each stage, why, and what a run costs. */
+/** The part of lab-report.mjs that is bundled: how often each solution fails each stage, why, and what a run costs. */
 
-import { runSeed } from "../../../analysis/labs/check.ts";
-import type { LabSession } from "../../../analysis/labs/lab.ts";
-import { LABS } from "../../../catalog/labs.ts";
-import { loadLab, loadSolution } from "../load-lab.ts";
-import { labFileOf, mistakesOf, referencesOf, startersOf } from "./solutions.ts";
+import { runSeed } from "../src/analysis/labs/check.ts";
+import type { LabSession } from "../src/analysis/labs/lab.ts";
+import { LABS } from "../src/catalog/labs.ts";
+import { loadLab, loadSolution } from "../src/code/labs/load-lab.ts";
+import { labFileOf, mistakesOf, referencesOf, startersOf } from "../src/code/labs/testkit/solutions.ts";
 
 function reportOfStage(session: LabSession, stage: string, seeds: number): string {
   const start = process.cpuUsage().user;
