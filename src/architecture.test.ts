@@ -15,7 +15,7 @@ function layer(folder: string, imports: readonly string[], npm?: readonly string
 
 const toOtp = ["base", "numeric", "kernel", "otp"];
 const engine = [...toOtp, "world"];
-const platform = [...engine, "foundation", "mabeam", "tables", "security", "cluster"];
+const platform = [...engine, "foundation", "mabeam", "tables", "security", "cluster", "drawing"];
 const analysis = [...platform, "analysis", "promql"];
 const screen = ["qr", "react", "react-aria-components", "react-dom", "recharts", "zustand"];
 
@@ -44,6 +44,8 @@ const architecture: Architecture = {
     // The page reads and writes bundles without loading the compiler.
     "elixir files": layer("elixir/project/(bundle|files)\\.ts$", []),
     elixir: layer("elixir/", [...engine, "elixir files"]),
+    // The phones of a live class load it too, without the rest of the platform.
+    drawing: layer("platform/drawing\\.ts$", []),
     foundation: layer("platform/foundation/", engine),
     tables: { ...layer("platform/mabeam/tables/", [...engine, "mabeam"]), npm: ["papaparse"] },
     security: {
@@ -92,7 +94,7 @@ const architecture: Architecture = {
       ["comlink", "fflate", "@noble/hashes", "valibot", "virtual:*"],
     ),
     class: layer("class/", [], []),
-    join: layer("join/", ["class"], []),
+    join: layer("join/", ["class", "drawing"], []),
     web: layer("web/", [...analysis, "catalog", "host", "class", "elixir files"], [...screen, ...editor]),
     dev: layer("dev/", [...analysis, "feature"]),
     api: layer(

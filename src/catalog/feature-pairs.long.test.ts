@@ -16,6 +16,7 @@ const HAS_WORKED = {
   "agent-pools": ({ pools }) => pools.jobs.completed >= 20,
   automl: ({ automl }) => automl?.best?.validationScore > 0.5,
   boosting: ({ boosting }) => boosting?.rounds.committed >= 2 && boosting.validationLoss > 0,
+  classroom: ({ classroom }) => classroom.lastMeasuredProposal >= 1,
   "compute-market": ({ economy }) => economy?.agents.some(({ surplus }) => surplus > 0) === true,
   edge: ({ devices }) => devices.some(({ syncs, battery }) => syncs > 0 && battery < 1),
   federated: ({ federated }) => federated?.round >= 3 && federated.updates > 0 && federated.accuracy > 0.5,

@@ -12,6 +12,7 @@ import { installGerman } from "../analysis/narration/translations.ts";
 import type { DomainEvent } from "../engine/world/domain-log.ts";
 import type { Messages } from "../engine/world/messages.ts";
 import type { Catalogue } from "../platform/foundation/telemetry/index.ts";
+import { PLATFORM_FEATURES } from "./generated/features.ts";
 import { MANIFESTS } from "./generated/manifests.ts";
 import { SCENARIO_LOADERS } from "./generated/scenario-loaders.ts";
 import { findScenario } from "./scenarios.ts";
@@ -29,12 +30,21 @@ async function declaredIn(folder: string): Promise<Catalogue> {
   return declared;
 }
 
+/** A platform feature need not have a scenario. */
+function messagesOfFeature(id: string | undefined): Messages["en"] {
+  return PLATFORM_FEATURES.find((feature) => feature.id === id)?.messages;
+}
+
 const platform = { ...(await declaredIn("src/engine/otp")), ...(await declaredIn("src/platform")) };
 const features = await Promise.all(
-  MANIFESTS.map(async ({ id }) => {
+  MANIFESTS.map(async ({ id, platformFeature }) => {
     const scenarios = (await SCENARIO_LOADERS[id]?.()) ?? [];
     const messages: Messages = {
-      en: Object.assign({}, ...scenarios.map((one) => one.messages?.en)),
+      en: Object.assign(
+        {},
+        messagesOfFeature(platformFeature?.id),
+        ...scenarios.map((one) => one.messages?.en),
+      ),
       de: {
         events: Object.assign({}, ...scenarios.map((one) => one.messages?.de?.events)),
         headlines: Object.assign({}, ...scenarios.map((one) => one.messages?.de?.headlines)),

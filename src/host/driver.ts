@@ -14,6 +14,7 @@ import type { Target } from "../analysis/timeline/target.ts";
 import { Timeline } from "../analysis/timeline/timeline.ts";
 import { compilePlan } from "../engine/world/faults/plan.ts";
 import type { Action, InputRecord } from "../engine/world/input.ts";
+import { limitsOfPlay } from "./holds.ts";
 import type { Driving } from "./live-view.ts";
 import { createMeter, createRate, type Meter, type Rate } from "./meter.ts";
 import { createPacer, EVENTS_PER_SLICE, FRAME_BUDGET_MS, type Pacer } from "./pacing.ts";
@@ -55,6 +56,7 @@ export class Driver {
   /** Branches are being made again: what is still to do. */
   #legs: Iterator<Seek> | undefined;
   #wantsToPlay: boolean;
+  #holds = false;
 
   constructor(options: DriverOptions) {
     this.#clock = options.clock;
@@ -86,9 +88,10 @@ export class Driver {
       if (!this.#pacer.playing) return false;
       const { run } = this;
       const { world } = run;
-      const goalUs = Math.min(this.#pacer.goalUs(this.#clock(), world.nowUs), this.#untilUs);
+      const { stopUs, knownUs } = limitsOfPlay(this.timeline, this.#untilUs, this.#holds);
+      const goalUs = Math.min(this.#pacer.goalUs(this.#clock(), world.nowUs), stopUs, knownUs);
       this.#rate.add(this.#slice(FRAME_BUDGET_MS, (events) => this.timeline.advance(goalUs, events)));
-      if (world.nowUs >= this.#untilUs || run.stopped || !Number.isFinite(world.nextTimeUs())) this.#pause();
+      if (world.nowUs >= stopUs || run.stopped || !Number.isFinite(world.nextTimeUs())) this.#pause();
       return this.#pacer.playing;
     });
   }
@@ -101,9 +104,7 @@ export class Driver {
 
   /** Gives an input at the moment shown, for a time or until something ends it; on a past moment it opens a branch. A paused run goes on until it has taken effect. */
   act(action: Action, forUs?: number): Reply<InputRecord> {
-    if (this.#going !== undefined) {
-      return { ok: false, error: ON_THE_WAY };
-    }
+    if (this.#going !== undefined) return { ok: false, error: ON_THE_WAY };
     const applied = this.timeline.act(action);
     if (applied.ok && forUs !== undefined) this.#endAfter(applied.value, forUs);
     if (applied.ok && !this.#pacer.playing) {
@@ -126,6 +127,7 @@ export class Driver {
       playing: playing || (this.#going !== undefined && this.#wantsToPlay),
       speed,
       ...(slowMotion !== undefined && { slowMotion }),
+      ...(this.#holds && { holds: true }),
       untilUs: Number.isFinite(this.#untilUs) ? this.#untilUs : null,
       seekPercent: this.#going === undefined ? null : this.#percent(this.#going),
       eventsPerSecond: playing ? this.#rate.perSecond() : 0,
@@ -151,6 +153,9 @@ export class Driver {
         return undefined;
       case "pause":
         this.#pause();
+        return undefined;
+      case "holds":
+        this.#holds = transport.isOn;
         return undefined;
       case "speed":
       case "slow_motion":

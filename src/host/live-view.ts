@@ -21,6 +21,8 @@ export interface Driving extends InputFacts {
   readonly playing: boolean;
   readonly speed: number;
   readonly slowMotion?: number;
+  /** Present while the transport command `holds` is on. */
+  readonly holds?: true;
   readonly untilUs: number | null;
   readonly seekPercent: number | null;
   readonly eventsPerSecond: number;

@@ -96,6 +96,8 @@ export type Transport =
   /** Makes the inputs after `fromUs` one intervention for `undo`, up to `untilUs` or else now. It pauses the run. */
   | { readonly kind: "join_inputs"; readonly fromUs: number; readonly untilUs?: number }
   | { readonly kind: "run_until"; readonly us: number }
+  /** While on, a playing run pauses at each `nextHoldUs` of its scenario. Opening a run switches it off. */
+  | { readonly kind: "holds"; readonly isOn: boolean }
   /** It also ends slow motion. */
   | { readonly kind: "speed"; readonly speed: number }
   /** Plays no faster than this, without changing the chosen speed; null ends it. */

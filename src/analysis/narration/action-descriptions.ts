@@ -5,8 +5,8 @@ import { type Action, describeAction } from "../../engine/world/input.ts";
 import type { Language } from "../lessons/lesson.ts";
 
 const WORDS = {
-  en: { you: "You", script: "The script", did: "did this" },
-  de: { you: "Du hast", script: "Das Skript hat", did: "dies getan" },
+  en: { you: "You", script: "The script", student: "Student #", did: "did this" },
+  de: { you: "Du hast", script: "Das Skript hat", student: "Teilnehmer # hat", did: "dies getan" },
 } as const;
 
 export interface InputAuthor {
@@ -23,8 +23,14 @@ export function describeInput(
 ): string {
   const spec = actions.find(action.kind);
   const words = WORDS[language];
-  if (spec?.narration === undefined) return `${words[who]} ${words.did}: ${describeAction(action, actions)}`;
+  const { student, ...unsigned } = action;
+  const subject = (spoken: Language): string =>
+    student === undefined ? WORDS[spoken][who] : WORDS[spoken].student.replace("#", String(student));
+  if (spec?.narration === undefined)
+    return `${subject(language)} ${words.did}: ${describeAction(unsigned, actions)}`;
   const { narration, family } = spec;
   const target = family === "process" ? processName(action.target) : action.target;
-  return narration[language]?.(action, words[who], target) ?? narration.en(action, WORDS.en[who], target);
+  return (
+    narration[language]?.(action, subject(language), target) ?? narration.en(action, subject("en"), target)
+  );
 }

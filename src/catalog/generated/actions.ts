@@ -3,6 +3,7 @@ import type { ActionSpec } from "../../engine/world/faults/action-spec.ts";
 import { ACTIONS as of_agent_memory } from "../../features/agent-memory/actions.ts";
 import { ACTIONS as of_automl } from "../../features/automl/actions.ts";
 import { ACTIONS as of_boosting } from "../../features/boosting/actions.ts";
+import { ACTIONS as of_classroom } from "../../features/classroom/actions.ts";
 import { ACTIONS as of_cluster_services } from "../../features/cluster-services/actions.ts";
 import { ACTIONS as of_economics } from "../../features/economics/actions.ts";
 import { ACTIONS as of_edge } from "../../features/edge/actions.ts";
@@ -23,6 +24,7 @@ export const ACTION_LISTS: ReadonlyArray<readonly ActionSpec[]> = [
   of_agent_memory,
   of_automl,
   of_boosting,
+  of_classroom,
   of_cluster_services,
   of_economics,
   of_edge,

@@ -5,6 +5,7 @@ export const FEATURE_LOADERS: Readonly<Record<string, () => Promise<PlatformFeat
   "agent-memory": async () => (await import("../../features/agent-memory/feature.ts")).FEATURE,
   "automl": async () => (await import("../../features/automl/feature.ts")).FEATURE,
   "boosting": async () => (await import("../../features/boosting/feature.ts")).FEATURE,
+  "classroom": async () => (await import("../../features/classroom/feature.ts")).FEATURE,
   "economics": async () => (await import("../../features/economics/feature.ts")).FEATURE,
   "edge": async () => (await import("../../features/edge/feature.ts")).FEATURE,
   "federated": async () => (await import("../../features/federated/feature.ts")).FEATURE,

@@ -3,6 +3,7 @@ import type { PlatformFeature } from "../../platform/cluster/index.ts";
 import { FEATURE as of_agent_memory } from "../../features/agent-memory/feature.ts";
 import { FEATURE as of_automl } from "../../features/automl/feature.ts";
 import { FEATURE as of_boosting } from "../../features/boosting/feature.ts";
+import { FEATURE as of_classroom } from "../../features/classroom/feature.ts";
 import { FEATURE as of_economics } from "../../features/economics/feature.ts";
 import { FEATURE as of_edge } from "../../features/edge/feature.ts";
 import { FEATURE as of_federated } from "../../features/federated/feature.ts";
@@ -18,6 +19,7 @@ export const PLATFORM_FEATURES: ReadonlyArray<PlatformFeature> = [
   of_agent_memory,
   of_automl,
   of_boosting,
+  of_classroom,
   of_economics,
   of_edge,
   of_federated,

@@ -72,6 +72,7 @@ export const PLATFORM_FEATURE_FOLDERS: ReadonlyMap<string, string> = new Map([
   ["agent-memory", "agent-memory"],
   ["automl", "automl"],
   ["boosting", "boosting"],
+  ["classroom", "classroom"],
   ["compute-market", "economics"],
   ["edge", "edge"],
   ["federated", "federated"],

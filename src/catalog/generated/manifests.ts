@@ -7,6 +7,7 @@ import { manifest as of_automl } from "../../features/automl/manifest.ts";
 import { manifest as of_black_box } from "../../features/black-box/manifest.ts";
 import { manifest as of_boosting } from "../../features/boosting/manifest.ts";
 import { manifest as of_circuit_breaker } from "../../features/circuit-breaker/manifest.ts";
+import { manifest as of_classroom } from "../../features/classroom/manifest.ts";
 import { manifest as of_cluster_services } from "../../features/cluster-services/manifest.ts";
 import { manifest as of_data_parallel } from "../../features/data-parallel/manifest.ts";
 import { manifest as of_economics } from "../../features/economics/manifest.ts";
@@ -46,6 +47,7 @@ export const MANIFESTS: ReadonlyArray<FeatureManifest> = [
   of_black_box,
   of_boosting,
   of_circuit_breaker,
+  of_classroom,
   of_cluster_services,
   of_data_parallel,
   of_economics,

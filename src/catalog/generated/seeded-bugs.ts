@@ -5,6 +5,7 @@ import { SEEDED_BUGS as of_agreement } from "../../features/agreement/seeded-bug
 import { SEEDED_BUGS as of_alerts } from "../../features/alerts/seeded-bugs.ts";
 import { SEEDED_BUGS as of_automl } from "../../features/automl/seeded-bugs.ts";
 import { SEEDED_BUGS as of_boosting } from "../../features/boosting/seeded-bugs.ts";
+import { SEEDED_BUGS as of_classroom } from "../../features/classroom/seeded-bugs.ts";
 import { SEEDED_BUGS as of_cluster_services } from "../../features/cluster-services/seeded-bugs.ts";
 import { SEEDED_BUGS as of_economics } from "../../features/economics/seeded-bugs.ts";
 import { SEEDED_BUGS as of_edge } from "../../features/edge/seeded-bugs.ts";
@@ -34,6 +35,7 @@ export const SEEDED_BUG_LISTS: ReadonlyArray<readonly SeededBug[]> = [
   of_alerts,
   of_automl,
   of_boosting,
+  of_classroom,
   of_cluster_services,
   of_economics,
   of_edge,

@@ -6,6 +6,7 @@ import { VIEWS as of_alerts } from "../../features/alerts/view/index.ts";
 import { VIEWS as of_automl } from "../../features/automl/view/index.ts";
 import { VIEWS as of_black_box } from "../../features/black-box/view/index.ts";
 import { VIEWS as of_boosting } from "../../features/boosting/view/index.ts";
+import { VIEWS as of_classroom } from "../../features/classroom/view/index.ts";
 import { VIEWS as of_cluster_services } from "../../features/cluster-services/view/index.ts";
 import { VIEWS as of_economics } from "../../features/economics/view/index.ts";
 import { VIEWS as of_edge } from "../../features/edge/view/index.ts";
@@ -37,6 +38,7 @@ export const FEATURE_VIEWS: Readonly<Record<string, FeatureViews>> = {
   "automl": of_automl,
   "black-box": of_black_box,
   "boosting": of_boosting,
+  "classroom": of_classroom,
   "cluster-services": of_cluster_services,
   "economics": of_economics,
   "edge": of_edge,

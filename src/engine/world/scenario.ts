@@ -116,6 +116,11 @@ export interface Scenario extends ScenarioSummary {
   readonly checkers: readonly Checker[];
   /** Why the system as it is configured now is meant to break this checker, if it is. Must not touch the nodes. */
   readonly whyExpected?: (checker: string, nodes: readonly Node[]) => string | undefined;
+  /**
+   * The next moment after `nowUs` at which people may want to give inputs, or Infinity. A host can hold the run there. It must be
+   * known 100 ms ahead. Must not touch the nodes.
+   */
+  readonly nextHoldUs?: (nodes: readonly Node[], nowUs: number) => number;
   readonly code: (parameters: Parameters, resources: Resources) => readonly Module[];
   /** What a node starts as its first process. The run's seed is for data that several nodes must agree on without messages. */
   readonly boot: (node: number, parameters: Parameters, seed?: number) => Mfa;

@@ -2,8 +2,8 @@
 
 import { expect, test } from "vitest";
 import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { pixelsOf } from "../../platform/drawing.ts";
 import { applyLayers } from "../../platform/mabeam/learning/index.ts";
-import { pixelsOf } from "./drawing.ts";
 import { largestOf } from "./model/measurement.ts";
 
 /** Strokes are separated by "|", points by spaces. */

@@ -51,7 +51,7 @@ export {
 export { PROMETHEUS_RULES, RULES_FILE_NAME } from "./foundation/prometheus-rules.ts";
 export { stateOn } from "./foundation/read-health.ts";
 export { FOUNDATION_SERVICES } from "./foundation/supervisor.ts";
-export type { AgentState, RoleWork } from "./model/agent-state.ts";
+export type { AgentState, Evaluation, RoleWork } from "./model/agent-state.ts";
 export { resumesFromReplica } from "./model/checkers.ts";
 export { PLATFORM_EVENTS } from "./model/events.ts";
 export { MAX_LEARNING_RATE } from "./model/hyperparameters.ts";
@@ -79,6 +79,7 @@ export { settingsReachAgents } from "./model/settings-checker.ts";
 export { MACHINE_GUARDS } from "./model/team-machine.ts";
 export { mergeModels, modelsOf } from "./model/training.ts";
 export { CAST_VOTES, type CastVote } from "./model/vote-record.ts";
+export { castDeferredVotes } from "./model/votes.ts";
 export { votingPolicyModule } from "./model/voting-policy.ts";
 export { costsOf, readSessions, type SessionCosts, type SessionReading } from "./protocols/read-sessions.ts";
 export { type AgentReading, readAgents } from "./readings/agents.ts";

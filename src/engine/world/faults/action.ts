@@ -88,7 +88,12 @@ export type ActionKind = keyof ActionsByKind;
 
 /** The actions of the given kinds, as a discriminated union. */
 export type ActionOf<K extends ActionKind> = {
-  [Kind in K]: { readonly kind: Kind; readonly target: string } & ActionsByKind[Kind];
+  [Kind in K]: {
+    readonly kind: Kind;
+    readonly target: string;
+    /** The number of the student in a live class who gave it. It changes only how the action is told. */
+    readonly student?: number;
+  } & ActionsByKind[Kind];
 }[K];
 
 export type Action = ActionOf<ActionKind>;

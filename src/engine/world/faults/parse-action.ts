@@ -13,7 +13,7 @@ type Fields = Readonly<Record<string, unknown>>;
 export function parseAction(value: unknown, actions: ActionSet): Result<Action> {
   if (typeof value !== "object" || value === null)
     return err("an action must be an object with kind and target");
-  const { kind, target } = value as { kind?: unknown; target?: unknown };
+  const { kind, target, student } = value as Fields;
   const spec = actions.find(kind);
   if (spec === undefined) return err(`unknown action "${String(kind)}"; known: ${actions.kinds.join(", ")}`);
   if (typeof target !== "string" || target === "")
@@ -25,6 +25,11 @@ export function parseAction(value: unknown, actions: ActionSet): Result<Action> 
     const problem = problemWith(given, field, spec);
     if (problem !== undefined) return err(problem);
     fields[field.name] = given;
+  }
+  if (student !== undefined) {
+    if (!Number.isSafeInteger(student) || Number(student) < 1)
+      return err("student must be a whole number from 1");
+    fields["student"] = student;
   }
   const problem = problemOf(spec, fields);
   return problem === undefined ? ok(fields as unknown as Action) : err(problem);

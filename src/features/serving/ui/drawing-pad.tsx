@@ -8,7 +8,7 @@ import {
   useRef,
   useState,
 } from "react";
-import { type Point, SIDE, type Stroke } from "../drawing.ts";
+import { type Point, SIDE, type Stroke } from "../../../platform/drawing.ts";
 
 const PAD = 100;
 const KEY_STEP = 10;

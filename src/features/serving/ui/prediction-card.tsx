@@ -6,10 +6,10 @@ import { type CSSProperties, memo, type ReactNode, useCallback, useState } from 
 import { create } from "zustand";
 import { percentText } from "../../../engine/base/index.ts";
 import type { Action } from "../../../host/protocol.ts";
+import { pixelsOf, SIDE, type Stroke } from "../../../platform/drawing.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { uiStore } from "../../../web/state/hooks.ts";
 import { setLens } from "../../../web/state/ui-store.ts";
-import { pixelsOf, SIDE, type Stroke } from "../drawing.ts";
 import type { PredictionAssigns, WatchedPrediction } from "../view/prediction.ts";
 import { DrawingPad } from "./drawing-pad.tsx";
 import { firstAnswerText, resultText, statusOf } from "./prediction-status.ts";

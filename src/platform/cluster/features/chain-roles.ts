@@ -32,6 +32,11 @@ export function chainRoles(given: readonly AgentRole[]): AgentRole | undefined {
         (declined, role) => declined ?? role.declineVote?.(ctx, agent, proposal),
         undefined,
       ),
+    deferVote: (ctx, agent, ballot) =>
+      roles.reduce<AgentState | undefined>(
+        (deferred, role) => deferred ?? role.deferVote?.(ctx, agent, ballot),
+        undefined,
+      ),
     mayCompute: (ctx, agent, work) => roles.every((role) => role.mayCompute?.(ctx, agent, work) !== false),
     admitJob: (ctx, agent, work) =>
       roles.reduce<{ agent: AgentState; isAdmitted: boolean }>(

@@ -100,7 +100,9 @@ function composeChecks(base: Scenario, features: readonly PlatformFeature[]): Pa
   const first = <T>(read: (feature: PlatformFeature) => T | undefined): T | undefined =>
     features.reduce<T | undefined>((found, feature) => found ?? read(feature), undefined);
   const startUps = features.flatMap(({ startUpUs }) => startUpUs ?? []);
+  const holds = features.flatMap(({ nextHoldUs }) => nextHoldUs ?? []);
   return {
+    ...(holds.length > 0 && { nextHoldUs: (...given) => Math.min(...holds.map((next) => next(...given))) }),
     checkers: [...features.flatMap(({ checkers = [] }) => checkers), ...base.checkers],
     actions: [...features.flatMap(({ actions = [] }) => actions), ...(base.actions ?? [])],
     charts: [...features.flatMap(({ charts = [] }) => charts), ...(base.charts ?? [])],

@@ -120,6 +120,7 @@ export interface PlatformFeature extends FeatureSummary {
 
   readonly checkers?: readonly Checker[];
   readonly whyExpected?: Scenario["whyExpected"];
+  readonly nextHoldUs?: Scenario["nextHoldUs"];
   readonly warnings?: Scenario["warnings"];
   readonly actions?: readonly ActionSpec[];
   readonly messages?: EventMessages;

@@ -134,6 +134,8 @@ export type AgentState = LearnerState & {
   readonly predictions: Uint8Array | Float32Array | null;
   /** Newest last. */
   readonly evaluations: readonly Evaluation[];
+  /** Measurements whose votes a role holds back; absent until one has. */
+  readonly deferredVotes?: readonly (JobResult & { readonly kind: "vote" })[];
   /** By variable; absent until the agent has searched on a feature's variable. */
   readonly searches?: { readonly [variable: string]: SearchProgress };
   /** As last read. */

@@ -16,6 +16,12 @@ const AGENT_ROLE = "agent_role";
 /** Asked before an agent's process does anything. If one says no, its start returns `ignore`, and its supervisor gives it up. */
 export const MAY_START_AGENT = defineHook<(ctx: Context, spec: AgentSpec) => boolean>("may_start_agent");
 
+type MeasuredBallot = {
+  readonly proposal: Proposal;
+  readonly decision: Decision;
+  readonly evaluation?: Evaluation;
+};
+
 /**
  * Every callback runs in the agent's process and never waits. A role keeps its data in a `roleState`. With several roles, each
  * gets the agent, candidate and decision that the one before it returned; the first that takes a message or says no ends the chain.
@@ -61,11 +67,13 @@ export interface AgentRole {
     agent: AgentState,
     work: RoleWork,
   ): { readonly agent: AgentState; readonly isAdmitted: boolean };
+  /** After a measurement, and before `beforeVote`. A role that returns an agent holds the vote back, and must call `castDeferredVotes`. It is asked again then. */
+  deferVote?(ctx: Context, agent: AgentState, ballot: MeasuredBallot): AgentState | undefined;
   /** After the agent has measured a proposal. Undefined keeps its decision. A protocol that amends proposals calls it for each value it tries. */
   beforeVote?(
     ctx: Context,
     agent: AgentState,
-    ballot: { readonly proposal: Proposal; readonly decision: Decision; readonly evaluation?: Evaluation },
+    ballot: MeasuredBallot,
   ): { readonly agent: AgentState; readonly decision: Decision; readonly reason?: string } | undefined;
 }
 

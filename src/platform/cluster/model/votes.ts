@@ -76,6 +76,7 @@ function startMeasuring(ctx: Context, state: AgentState, proposal: Proposal): Ag
   const isSame = (other: Proposal): boolean =>
     other.id === proposal.id && keyOfValues(valuesOf(other)) === keyOfValues(valuesOf(proposal));
   if (state.jobs.some(({ result }) => result.kind === "vote" && isSame(result.proposal))) return state;
+  if (state.deferredVotes?.some((vote) => isSame(vote.proposal))) return state;
   const declined = roleOf(ctx).declineVote?.(ctx, state, proposal);
   if (declined !== undefined)
     return submitVote(
@@ -89,17 +90,30 @@ function startMeasuring(ctx: Context, state: AgentState, proposal: Proposal): Ag
   return queueJob(ctx, state, flops, { kind: "vote", proposal, comparison });
 }
 
+/** Goes on with the votes on this proposal that `deferVote` has held back. */
+export function castDeferredVotes(ctx: Context, state: AgentState, proposalNumber: number): AgentState {
+  const { deferredVotes = [] } = state;
+  const due = deferredVotes.filter(({ proposal }) => proposal.number === proposalNumber);
+  return due.reduce<AgentState>((next, vote) => finishVote(ctx, next, vote), {
+    ...state,
+    deferredVotes: deferredVotes.filter((vote) => !due.includes(vote)),
+  });
+}
+
 export function finishVote(
   ctx: Context,
   state: AgentState,
-  { proposal, comparison }: JobResult & { kind: "vote" },
+  result: JobResult & { kind: "vote" },
 ): AgentState {
   if (state.isSuspended) return state;
+  const { proposal, comparison } = result;
   const { id, number, changes } = proposal;
   const measured = evaluationOf(proposal, comparison);
   const voter = { agent: state.spec.id, proposal, evaluation: measured[0] };
   const own = withPolicy(ctx, judgementOf(comparison), voter);
   const ballot = { proposal, decision: own.decision, ...(measured[0] && { evaluation: measured[0] }) };
+  const deferred = roleOf(ctx).deferVote?.(ctx, state, ballot);
+  if (deferred !== undefined) return { ...deferred, deferredVotes: [...(state.deferredVotes ?? []), result] };
   const { agent = state, ...revised } = roleOf(ctx).beforeVote?.(ctx, state, ballot) ?? {};
   const judgement = reportedJudgement(behaviourOf(ctx, state.spec.id), { ...own, ...revised });
   const voted = submitVote(ctx, agent, { proposal, comparison }, judgement);

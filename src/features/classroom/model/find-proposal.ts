@@ -1,0 +1,8 @@
+/** Looks a proposal up for observers. */
+
+import type { Node } from "../../../engine/kernel/index.ts";
+import { type Proposal, readVariables } from "../../../platform/mabeam/variables/index.ts";
+
+export function findProposalNumbered(nodes: readonly Node[], number: number): Proposal | undefined {
+  return readVariables(nodes).proposals.findLast((one) => one.number === number);
+}

@@ -1,0 +1,88 @@
+/** The view behind a live class's activities: the ballot, the answers to drawings, and the outcome of a student's fault. */
+
+import { outcomeOf } from "../../../analysis/narration/outcome.ts";
+import type { Run } from "../../../analysis/run/run.ts";
+import { type Node, readObservations } from "../../../engine/kernel/index.ts";
+import type { ClassroomAssigns, DrawingResult } from "../../../host/assigns/classroom.ts";
+import { type Driving, type LiveView, numberParam } from "../../../host/live-view.ts";
+import { readTeam } from "../../../platform/cluster/index.ts";
+import { roundTo2Digits } from "../../../platform/mabeam/agents/index.ts";
+import { variableOf } from "../../../platform/mabeam/variables/index.ts";
+import { manifest } from "../manifest.ts";
+import { CLASSIFICATIONS, type Classification } from "../model/classifier.ts";
+import { HOLD_MARGIN_US, readBallots } from "../readings.ts";
+import { ballotAssigns } from "./ballot.ts";
+
+const NOTES_READ = 200;
+/** By then the classifier has answered, unless it has crashed or is paused. */
+const ANSWERED_WITHIN_US = 1_000_000;
+const UNANSWERED: DrawingResult = { digit: null, probability: 0, agreed: 0, answered: 0 };
+const RETOLD_EVERY_US = 200_000;
+
+/** Its parameter `faultUs` says how long a student's fault lasts. */
+export function createClassroomView(): LiveView<"classroom"> {
+  const readFault = createFaultReader();
+  return {
+    name: "classroom",
+    render(run, driving, params, timeline) {
+      const { nodes, scenario, nowUs } = run.world;
+      const motion = motionOf(driving, timeline?.isPast === true);
+      const isOn = scenario.features?.some(({ id }) => id === manifest.id) === true;
+      const reached = readBallots(nodes).filter(({ holdUs }) => holdUs <= nowUs);
+      const newest = ballotAssigns(nodes, reached.at(-1));
+      const isHeld =
+        motion === "paused" && newest?.outcome === "open" && nowUs < newest.holdUs + HOLD_MARGIN_US;
+      return {
+        motion,
+        holds: driving.holds === true,
+        nodes: nodes.map(({ name }) => name),
+        agents: isOn ? readTeam(nodes).placement.children.map(({ id }) => id) : [],
+        held: isHeld ? newest : null,
+        last: isHeld ? ballotAssigns(nodes, reached.at(-2)) : newest,
+        suggestion: isOn ? suggestionOf(nodes) : null,
+        drawings: drawingsOf(run),
+        fault: readFault(run, numberParam(params, "faultUs", 0)),
+      };
+    },
+  };
+}
+
+function motionOf({ playing, seekPercent }: Driving, isPast: boolean): ClassroomAssigns["motion"] {
+  if (seekPercent !== null) return "seeking";
+  return isPast ? "past" : playing ? "playing" : "paused";
+}
+
+function suggestionOf(nodes: readonly Node[]): ClassroomAssigns["suggestion"] {
+  const rate = variableOf(readTeam(nodes), "learning_rate")?.value;
+  if (typeof rate !== "number") return null;
+  return { kind: "propose", target: "learning_rate", value: roundTo2Digits(rate * (rate > 0.1 ? 0.5 : 2)) };
+}
+
+function drawingsOf({ notes, world }: Run): ClassroomAssigns["drawings"] {
+  const entries = notes.slice(-NOTES_READ).flatMap(({ number, record: { atUs, action } }) => {
+    if (action.kind !== "classify_digit") return [];
+    const [result] = readObservations<Classification>(world.nodes, CLASSIFICATIONS, number);
+    return result === undefined && world.nowUs < atUs + ANSWERED_WITHIN_US
+      ? []
+      : [[atUs, result ?? UNANSWERED]];
+  });
+  return Object.fromEntries(entries);
+}
+
+/** The run's own outcome is that of the last input, which may be another student's drawing by now. */
+function createFaultReader(): (run: Run, faultUs: number) => ClassroomAssigns["fault"] {
+  let told = { atUs: -1, toldUs: 0, text: "" };
+  return ({ notes, world, domain }, faultUs) => {
+    const note = notes
+      .slice(-NOTES_READ)
+      .findLast(
+        ({ record: { action } }) => action.student && world.actions.find(action.kind)?.role === "fault",
+      );
+    if (note === undefined) return null;
+    const { atUs } = note.record;
+    if (world.nowUs >= atUs + faultUs) return { atUs, text: null };
+    if (told.atUs !== atUs || world.nowUs >= told.toldUs + RETOLD_EVERY_US)
+      told = { atUs, toldUs: world.nowUs, text: outcomeOf(world, note, domain.since(note.domainFrom)).text };
+    return { atUs, text: told.text };
+  };
+}

@@ -1,0 +1,7 @@
+/** The worker's side of a live class's activities, loaded on demand. */
+
+import type { FeatureViews } from "../../../host/live-view.ts";
+
+export const VIEWS: FeatureViews = {
+  views: { classroom: async () => (await import("./classroom-view.ts")).createClassroomView },
+};
