@@ -44,7 +44,7 @@ function* shrink(job: Job, failing: Outcome): Generator<undefined, Outcome> {
 }
 
 function failureOf({ session, stage, seed }: Job, shrunk: Outcome, before: Outcome): LabFailure {
-  const { world, episodes, isBroken } = shrunk;
+  const { world, episodes, hash } = shrunk;
   const { check, cause } = ensure(shrunk.violation, "only a failing run is shrunk");
   const { kind, title } = ensure(
     session.lab.info.checks.find(({ id }) => id === check),
@@ -70,8 +70,8 @@ function failureOf({ session, stage, seed }: Job, shrunk: Outcome, before: Outco
       inputs: inputsOf(episodes),
       untilUs: world.nowUs,
       // The event that threw has not been counted.
-      events: world.events + Number(isBroken),
-      hash: isBroken ? "" : world.hash(),
+      events: world.events + Number(hash === ""),
+      hash,
     },
   };
 }
@@ -111,12 +111,4 @@ export function* checkSteps(session: LabSession, options: CheckOptions): Generat
   }
   const score = stages.reduce((sum, { earned }) => sum + earned, 0);
   return { lab: lab.info.id, seed: options.seed, score, stages };
-}
-
-export function checkSolution(session: LabSession, options: CheckOptions): LabResult {
-  const steps = checkSteps(session, options);
-  for (;;) {
-    const step = steps.next();
-    if (step.done === true) return step.value;
-  }
 }

@@ -27,8 +27,8 @@ export interface Outcome {
   readonly history: LabHistory;
   /** Null unless the run has reached its end. */
   readonly budget: Budget | null;
-  /** An exception has left the world in the middle of an event, where it has no hash. */
-  readonly isBroken: boolean;
+  /** Empty if an exception has ended the run. */
+  readonly hash: string;
 }
 
 const CAUSE_LENGTH_MAX = 600;
@@ -102,7 +102,7 @@ function play(
   };
   const log = new LabLog(view, session.lab, session.solver);
   const aimer = new Aimer(stage, world, log, aimed);
-  const ended = (violation: Outcome["violation"], isBroken = false): Outcome => ({
+  const ended = (violation: Outcome["violation"], hash = ""): Outcome => ({
     world,
     episodes: [...fixed, ...aimer.struck],
     violation: violation && {
@@ -111,23 +111,24 @@ function play(
     },
     history: log.history(stage.layout),
     budget: log.status.isFinished === true ? budgetOf(session.lab, log.history(stage.layout)) : null,
-    isBroken,
+    hash,
   });
   const limitUs = inUs(stage.layout.durationMs) + OVERTIME_US;
   try {
     while (!run.stopped && log.status.isFinished !== true) {
       aimer.aim();
       if (world.nextTimeUs() > limitUs)
-        return ended({ check: RUNS.id, cause: "The stage did not reach its end." });
+        return ended({ check: RUNS.id, cause: "The stage did not reach its end." }, world.hash());
       world.step();
       log.update();
     }
+    const first = run.checks.firstViolation;
+    // Hashing refuses state that is not plain data, as it would in any other run of the solution.
+    return ended(first && { check: first.checker, cause: first.text }, world.hash());
   } catch (thrown) {
-    const message = thrown instanceof Error ? thrown.message : String(thrown);
-    return ended({ check: RUNS.id, cause: `The run stopped with an error: ${message}` }, true);
+    const message = thrown instanceof Error ? thrown.message : "the code threw something that is no Error";
+    return ended({ check: RUNS.id, cause: `The run stopped with an error: ${message}` });
   }
-  const first = run.checks.firstViolation;
-  return ended(first && { check: first.checker, cause: first.text });
 }
 
 /**
@@ -150,7 +151,7 @@ function judge(job: Job, fixed: readonly FaultPlan[], aimed: readonly LabEpisode
   if (failed.length === 0) return outcome;
   const replayed = play(job, exact, outcome.episodes, []);
   if (replayed.violation !== undefined) return replayed;
-  if (outcome.isBroken) return outcome;
+  if (outcome.hash === "") return outcome;
   const cause = `The check ${failed[0]} failed in only one of two runs with the same seed, so some code keeps state outside a process.`;
   return { ...outcome, violation: { check: RUNS.id, cause } };
 }

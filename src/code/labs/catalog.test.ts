@@ -1,10 +1,11 @@
 /** Every built-in lab passes its references and fails everything else. `LAB=<id>` chooses one lab. */
 
 import { describe, expect, it } from "vitest";
-import { checkSolution, runSeed } from "../../analysis/labs/check.ts";
+import { runSeed } from "../../analysis/labs/check.ts";
 import type { LabSession } from "../../analysis/labs/lab.ts";
 import { labIdIn } from "../../host/lab-files.ts";
 import { loadLab, loadSolution } from "./load-lab.ts";
+import { checkSolution } from "./testkit/check-solution.ts";
 import {
   idleSolutionsOf,
   labFileOf,

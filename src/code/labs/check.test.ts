@@ -107,6 +107,21 @@ describe("a solution that misbehaves", () => {
       });
   });
 
+  it.each([
+    ["throw { odd: true };", /^runs: The run stopped with an error/],
+    ['ctx.spawn(["absent", "run", []], { link: true }); return noreply(state);', /^runs: .*(absent|undef)/],
+    ["return reply(request, { ...state, callback: () => 1 });", /^runs: .*keep state plain data/],
+    ["return reply(request, { ...state, seen: new Set([1]) });", /^runs: .*plain/],
+  ])("costs only its own stage with %s", async (body, cause) => {
+    expect(await verdictOf(echoLab(), typescriptEcho(body))).toMatch(cause);
+    expect(await verdictOf(echoLab(), typescriptEcho())).toBe("passed");
+  });
+
+  it("cannot read other nodes as an invariant does", async () => {
+    const spy = elixirEcho("{:reply, MABEAM.Simulation.states(:echo), state}");
+    expect(await verdictOf(echoLab(), spy)).toMatch(/^runs: .*invariant/);
+  });
+
   it("fails when it keeps state in a closure", async () => {
     const counting = edited(
       typescriptEcho("return reply(next() === 1 ? 0 : request, state);"),

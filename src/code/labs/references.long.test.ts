@@ -1,9 +1,10 @@
 /** Each built-in lab over many seeds: its references pass 200, and a check on new seeds catches each of its mistakes. */
 
 import { describe, expect, it } from "vitest";
-import { checkSolution, runSeed } from "../../analysis/labs/check.ts";
+import { runSeed } from "../../analysis/labs/check.ts";
 import { todaysSeeds, todaysShare } from "../../dev/testkit/rotation.ts";
 import { loadLab, loadSolution } from "./load-lab.ts";
+import { checkSolution } from "./testkit/check-solution.ts";
 import { replayOf } from "./testkit/replay.ts";
 import { labFileOf, mistakesOf, referencesOf, TESTED_LABS } from "./testkit/solutions.ts";
 

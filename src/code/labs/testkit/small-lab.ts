@@ -1,8 +1,8 @@
 /** A small lab and its solutions as text, with parts that a test replaces. */
 
-import { checkSolution } from "../../../analysis/labs/check.ts";
 import type { UserCode } from "../../../host/user-code.ts";
 import { loadLab, loadSolution } from "../load-lab.ts";
+import { checkSolution } from "./check-solution.ts";
 
 /** Its client sends 1, 2 and 3 to `echo` on n1. `more` overrides options. */
 export const echoLab = (more = ""): UserCode => ({
