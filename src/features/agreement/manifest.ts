@@ -27,4 +27,20 @@ export const manifest = {
       opensWith: "consensus",
     },
   ],
+  pages: [
+    {
+      id: "two-phase-commit",
+      title: "2PC locks",
+      hint: "The coordinator, and the participants that are locked",
+      page: "Raft log",
+      position: 3,
+    },
+    {
+      id: "counters",
+      title: "CRDT counters",
+      hint: "Each replica's count against the tickets sold",
+      page: "Raft log",
+      position: 4,
+    },
+  ],
 } as const satisfies FeatureManifest;

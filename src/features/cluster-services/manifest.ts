@@ -46,6 +46,7 @@ export const manifest = {
         "Five printers meet at a barrier and share one press through a lock. At 3 s n3 pauses for five seconds, possibly while holding the lock.",
       keywords: ["distributed lock", "fencing token", "barrier", "lease", "mutual exclusion", "mutex"],
       position: 350,
+      provides: ["press"],
       defaultSpeed: 0.5,
       opensWith: "cluster",
     },
@@ -60,6 +61,14 @@ export const manifest = {
       key: "w",
       page: "Cluster",
       position: 1,
+    },
+    {
+      id: "fencing",
+      title: "Fencing",
+      needs: ["press"],
+      hint: "Lock holders, their leases and their writes",
+      page: "Cluster",
+      position: 2,
     },
   ],
 } as const satisfies FeatureManifest;

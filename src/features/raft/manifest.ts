@@ -14,6 +14,7 @@ export const manifest = {
         "Ten clients read, write and compare-and-set registers on five Raft nodes. Inject faults and check the history for linearizability.",
       keywords: ["linearizability", "Jepsen", "compare-and-set", "stale read", "consistency"],
       position: 220,
+      provides: ["registers"],
       defaultSpeed: 0.5,
     },
     {
@@ -120,6 +121,14 @@ export const manifest = {
       key: "9",
       page: "Raft log",
       position: 1,
+    },
+    {
+      id: "client-history",
+      title: "Client history",
+      needs: ["registers"],
+      hint: "Each call of the clients: answered, unanswered or stale",
+      page: "Raft log",
+      position: 2,
     },
   ],
 } as const satisfies FeatureManifest;

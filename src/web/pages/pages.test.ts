@@ -61,10 +61,17 @@ const RELEASED: Readonly<Record<string, string>> = {
   "seven-trainers": "consensus",
 };
 
-test.each(SCENARIOS)("$id keeps its pages, and gains only those of the platform", ({ id, features }) => {
+/** The tabs that released scenarios have gained for their lessons. */
+const GAINED: Readonly<Record<string, readonly string[]>> = {
+  registers: ["client-history"],
+  "last-seats": ["two-phase-commit", "counters"],
+  "shared-press": ["fencing"],
+};
+
+test.each(SCENARIOS)("$id keeps its pages, and gains only the listed ones", ({ id, features }) => {
   const listed = lensesOf({ scenario: id, features });
   const inherited = features === undefined ? [] : (RELEASED["platform"]?.split(" ") ?? []);
-  const expected = [...GENERIC, ...inherited, ...(RELEASED[id]?.split(" ") ?? [])];
+  const expected = [...GENERIC, ...inherited, ...(GAINED[id] ?? []), ...(RELEASED[id]?.split(" ") ?? [])];
   if (id in RELEASED) expect(new Set(listed)).toEqual(new Set(expected));
   else expect(listed).toEqual(expect.arrayContaining(expected));
   // The search offers pages before the scenario's code is loaded.

@@ -34,12 +34,18 @@ export function readSales(nodes: readonly Node[]): readonly SaleReading[] {
   });
 }
 
+/** The tickets that customers hold, also those that came after they had left. */
+export function soldBy(sales: readonly SaleReading[], protocol: ProtocolName): number {
+  const { sold = 0, late = 0 } = sales.find((sale) => sale.protocol === protocol) ?? {};
+  return sold + late;
+}
+
 function stubsAt({ disk }: Node): StubsByProtocol | undefined {
   const stored = disk.files.get(STUBS);
   return isDamaged(stored) ? undefined : (stored as StubsByProtocol | undefined);
 }
 
-function officeAt(node: Node, protocol: ProtocolName) {
+export function officeAt(node: Node, protocol: ProtocolName) {
   const pid = node.up ? node.names.get(protocol) : undefined;
   const process = pid === undefined ? undefined : node.find(pid);
   return process === undefined ? undefined : readReplica(process, protocol);

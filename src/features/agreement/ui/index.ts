@@ -1,5 +1,11 @@
-/** What this feature adds to the consensus page, loaded on demand. */
+/** The pages of this feature, and what it adds to the consensus page, loaded on demand. */
 
 import type { FeaturePages } from "../../../web/lens.ts";
 
-export const PAGES: FeaturePages = { extensions: { consensus: () => import("./sales-extension.tsx") } };
+export const PAGES: FeaturePages = {
+  pages: {
+    "two-phase-commit": () => import("./commit-page.tsx"),
+    counters: () => import("./counters-page.tsx"),
+  },
+  extensions: { consensus: () => import("./sales-extension.tsx") },
+};

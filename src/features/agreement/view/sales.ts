@@ -33,7 +33,7 @@ export function createSales(): (run: Run) => SalesAssigns | null {
   };
 }
 
-function rowOf(sale: ReturnType<typeof readSales>[number]): SaleRow {
+export function rowOf(sale: ReturnType<typeof readSales>[number]): SaleRow {
   const { protocol, stock, left, medianWaitUs, sent, known } = sale;
   const sold = sale.sold + sale.late;
   return {

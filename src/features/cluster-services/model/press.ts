@@ -39,7 +39,7 @@ import { recorder } from "../../../platform/foundation/telemetry/index.ts";
 
 export const PRESS = "press";
 /** The node the press stands on. */
-const PRESS_NODE = 0;
+export const PRESS_NODE = 0;
 const DISK_KEY = "press/token";
 
 /** Seeded bug: the press prints for any token. */
@@ -59,22 +59,25 @@ export const PRESS_EVENTS = {
 
 const record = recorder(PRESS_EVENTS);
 
-export type PressState = { readonly token: number; readonly sheets: number };
+/** Null for a press that checks tokens. */
+type PressOptions = { readonly isUnfenced: true } | null;
+
+export type PressState = { readonly token: number; readonly sheets: number; readonly isUnfenced?: true };
 
 const press = defineServer<PressState>(PRESS, {
-  init(ctx) {
+  init(ctx, options: PressOptions) {
     const token = ctx.hasDefect(PRESS_FORGETS_FENCE) ? undefined : getDoubleWritten(ctx, DISK_KEY);
-    return started({ token: typeof token === "number" ? token : OPEN_FENCE.token, sheets: 0 });
+    return started({ token: typeof token === "number" ? token : OPEN_FENCE.token, sheets: 0, ...options });
   },
   handleCall(ctx: Context, request: Term, [printer], state) {
     const token = (request as readonly Term[])[1] as number;
     const passed = pass(state, token);
-    if (!passed.ok && !ctx.hasDefect(PRESS_TAKES_ANY_TOKEN)) {
+    if (!passed.ok && !state.isUnfenced && !ctx.hasDefect(PRESS_TAKES_ANY_TOKEN)) {
       record(ctx, "press.refused", { token, newest: state.token, printer });
       return reply(["error", ...passed.error], state);
     }
     putDoubleWritten(ctx, DISK_KEY, token);
-    return reply(["ok", state.sheets + 1], { token, sheets: state.sheets + 1 });
+    return reply(["ok", state.sheets + 1], { ...state, token, sheets: state.sheets + 1 });
   },
 });
 
@@ -149,8 +152,9 @@ const printer: Module = {
   },
 };
 
-export function pressChildren(node: number, config: PrinterConfig): readonly ChildSpec[] {
-  const start = ["gen_server", "start_link", [PRESS, null, { name: PRESS }]] as const;
+export function pressChildren(node: number, config: PrinterConfig, isFenced: boolean): readonly ChildSpec[] {
+  const options: PressOptions = isFenced ? null : { isUnfenced: true };
+  const start = ["gen_server", "start_link", [PRESS, options, { name: PRESS }]] as const;
   const own: ChildSpec = { id: "printer", start: ["printer", "start_link", [config]] };
   return node === PRESS_NODE ? [{ id: PRESS, start }, own] : [own];
 }

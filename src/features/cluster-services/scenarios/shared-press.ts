@@ -39,6 +39,7 @@ import { manifest } from "../manifest.ts";
 import { CLUSTER_JOB_MODULES, JOBS, jobDescriberChild } from "../model/cluster-jobs.ts";
 import { PRESS_MODULES, pressChildren } from "../model/press.ts";
 import { pressIsFenced } from "../model/press-checker.ts";
+import { pressIn, recordPress } from "../model/press-record.ts";
 
 const NODES = [0, 1, 2, 3, 4];
 
@@ -73,7 +74,7 @@ const pressRoot = defineSupervisor("press_root", (ctx, parameters: Parameters) =
         sharedDataChild({ nodes: NODES, gossipUs: 200_000 }),
         distributedSupervisionChild({ statePath: [PLACEMENT] }),
         jobDescriberChild(),
-        ...pressChildren(ctx.node, printers),
+        ...pressChildren(ctx.node, printers, parameters["fencing"] !== false),
       ],
     ],
   ];
@@ -89,6 +90,7 @@ export const sharedPress: Scenario = {
   parameters: [
     { name: "thinkMs", title: "Pause between sheets (ms)", initial: 200, min: 1, max: 60_000 },
     { name: "printMs", title: "Time to print a sheet (ms)", initial: 100, min: 1, max: 60_000 },
+    { name: "fencing", title: "The press checks fencing tokens", initial: true },
   ],
   // Long turns, so that faults occur in the middle of one.
   campaignParameters: { thinkMs: 50, printMs: 1_500 },
@@ -115,7 +117,17 @@ export const sharedPress: Scenario = {
     ...CLUSTER_JOB_MODULES,
     ...PRESS_MODULES,
   ],
-  boot: (_node, parameters) => ["root", "start", ["press_root", parameters]],
+  whyExpected: (checker, nodes) =>
+    checker === pressIsFenced.id && pressIn(nodes)?.isUnfenced
+      ? "the press does not check tokens"
+      : undefined,
+  measure: recordPress,
+  // Boot arguments are hashed, so the default is left out of them.
+  boot: (_node, { fencing, ...rest }) => [
+    "root",
+    "start",
+    ["press_root", fencing === false ? { ...rest, fencing } : rest],
+  ],
   script: scriptOf(`
     at 3 s: pause n3 for 5 s
   `),

@@ -2,4 +2,6 @@
 
 import type { FeaturePages } from "../../../web/lens.ts";
 
-export const PAGES: FeaturePages = { pages: { cluster: () => import("./cluster-lens.tsx") } };
+export const PAGES: FeaturePages = {
+  pages: { cluster: () => import("./cluster-lens.tsx"), fencing: () => import("./fencing-page.tsx") },
+};

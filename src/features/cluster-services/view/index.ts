@@ -3,5 +3,8 @@
 import type { FeatureViews } from "../../../host/live-view.ts";
 
 export const VIEWS: FeatureViews = {
-  views: { cluster: async () => (await import("./cluster-view.ts")).createClusterView },
+  views: {
+    cluster: async () => (await import("./cluster-view.ts")).createClusterView,
+    fencing: async () => (await import("./fencing-view.ts")).createFencingView,
+  },
 };

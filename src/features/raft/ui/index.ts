@@ -2,4 +2,9 @@
 
 import type { FeaturePages } from "../../../web/lens.ts";
 
-export const PAGES: FeaturePages = { pages: { consensus: () => import("./consensus-lens.tsx") } };
+export const PAGES: FeaturePages = {
+  pages: {
+    consensus: () => import("./consensus-lens.tsx"),
+    "client-history": () => import("./client-history-page.tsx"),
+  },
+};

@@ -3,5 +3,8 @@
 import type { FeatureViews } from "../../../host/live-view.ts";
 
 export const VIEWS: FeatureViews = {
-  views: { consensus: async () => (await import("./consensus-view.ts")).createConsensusView },
+  views: {
+    consensus: async () => (await import("./consensus-view.ts")).createConsensusView,
+    "client-history": async () => (await import("./client-history-view.ts")).createClientHistoryView,
+  },
 };

@@ -96,14 +96,16 @@ function Releases({
   plot,
   isNarrow,
 }: ReleasesProps): ReactNode {
-  return flawed.map(({ version, flaw, deployedS, endedS, promotedS, percent, status }) => {
+  return flawed.map(({ version, flaw, deployedS, endedS, promotedS, percent, status }, index) => {
     if (deployedS === null) return null;
     const [left, right] = [x(deployedS), x(endedS ?? nowS)];
-    const end = status === "rolled_back" ? ", rolled back" : "";
+    const room = x(flawed[index + 1]?.deployedS ?? Number.POSITIVE_INFINITY) - left;
+    const end = status === "rolled_back" && room > 250 ? ", rolled back" : "";
     const text = promotedS === null ? `${flaw} model on ${percent}%${end}` : `${flaw} model on 100%`;
     const isLeft = left > 0.55 * width;
     // Only one label fits where two releases are close together.
-    const isLabelled = version === subject?.version || (!isNarrow && x(subject?.deployedS ?? 0) - left > 350);
+    const isLabelled =
+      version === subject?.version || (!isNarrow && room > 150 && x(subject?.deployedS ?? 0) - left > 350);
     return (
       <g key={version}>
         <Box at={{ x: left, y: TOP }} width={right - left} height={plot} radius={0} tone="bad" fill="tint" />
