@@ -88,3 +88,41 @@ test("the prediction screen shows no answer, and the run shows each node's batch
   await panel(page).getByRole("button", { name: "Show the result now" }).click();
   await expect(sizes).toHaveText(["128", "128", "128", "128"], { timeout: 120_000 });
 });
+
+test("a scenario offers its lesson, which falls back to English and refutes a wrong prediction", async ({
+  page,
+}) => {
+  await openPage(page, "#/run/shared-press?lesson=all");
+  await page.getByRole("combobox", { name: "Language" }).selectOption("de");
+  const lessons = page.getByRole("complementary", { name: "Lektionen" });
+  await lessons
+    .locator("h3:text('Passt zu diesem Lauf') + ul")
+    .getByRole("button", { name: /fencing tokens/ })
+    .click();
+  await expect(lessons).toContainText("nur auf Englisch");
+  await lessons.getByRole("radio", { name: /^It is accepted/ }).check();
+  await lessons.getByRole("radio", { name: /^No: it cannot/ }).check();
+  await lessons.getByRole("button", { name: "Skip prediction" }).click();
+  await lessons.getByRole("button", { name: "Show the result now" }).click();
+  await expect(page.getByRole("main")).toContainText(/stale token \d+ accepted/, { timeout: 120_000 });
+  await lessons.locator(".lesson-misconception").getByRole("button").last().click();
+  await expect(page.getByRole("main")).toContainText(/stale token \d+ refused/, { timeout: 120_000 });
+  expect(await axeFindings(page)).toEqual([]);
+});
+
+test("Teach starts from a lesson with its run, its measured answers and its explanation", async ({
+  page,
+}) => {
+  await openPage(page, "#/run/two-halves?t=1");
+  await page.keyboard.press("e");
+  const teach = page.getByRole("complementary", { name: "Teach" });
+  await teach.getByLabel(/^Start from a lesson/).selectOption("two-phase-commit");
+  await expect(teach.getByLabel("Title")).toHaveValue("Two-phase commit", { timeout: 120_000 });
+  const texts = await teach
+    .getByRole("textbox")
+    .evaluateAll((boxes) => boxes.map((box) => (box as HTMLInputElement).value).join("\n"));
+  expect(texts).toContain("* Wait, and keep their locks");
+  expect(texts).toMatch(/The locks were held for 6\.\d+\ss/);
+  await expect(page.getByRole("main")).toContainText("awaits the votes");
+  expect(await axeFindings(page)).toEqual([]);
+});

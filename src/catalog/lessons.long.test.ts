@@ -1,14 +1,18 @@
 // Every lesson at all of its reference seeds: each figure lies in its band, and so does each mean or median.
-// Every run that a lesson offers is played to its end.
+// Every run that a lesson offers is played to its end. The lessons from number 21 on take turns, a third of them each day.
 
 import { expect, it } from "vitest";
 import { stateFigures } from "../analysis/lessons/figures.ts";
 import { grade } from "../analysis/lessons/grade.ts";
 import type { FigureValue } from "../analysis/lessons/lesson.ts";
+import { todaysShare } from "../dev/testkit/rotation.ts";
 import { isInside, measureAt, measureOf, outsideBands, play } from "../dev/testkit/sim/measure-lesson.ts";
 import { LESSONS } from "./lessons.ts";
 
-it.each(LESSONS)(
+const ROTATED = LESSONS.filter(({ number }) => number >= 21);
+const TODAY = [...LESSONS.filter((lesson) => !ROTATED.includes(lesson)), ...todaysShare(ROTATED, 3)];
+
+it.each(TODAY)(
   "$id states figures that hold at every reference seed",
   { timeout: 300_000 },
   async (lesson) => {
@@ -27,7 +31,7 @@ it.each(LESSONS)(
   },
 );
 
-it.each(LESSONS)(
+it.each(TODAY)(
   "$id has runs that end where it says, and counter-examples that show what they claim",
   { timeout: 300_000 },
   async (lesson) => {

@@ -75,15 +75,15 @@ it("calls things in German as the story of a run does", () => {
 });
 
 it("lists the lessons of a topic path in curriculum order", () => {
-  const numbers = pathsOf(LESSONS.filter(({ number }) => number <= 17)).map(({ title, lessons }) => [
+  const numbers = pathsOf(LESSONS).map(({ title, lessons }) => [
     title.en,
     lessons.map(({ number }) => number),
   ]);
   expect(numbers).toEqual([
     ["OTP", [1, 2, 3, 4, 5, 6, 13, 15]],
-    ["Distributed systems", [7, 8, 9, 16]],
-    ["Learning agents", [9, 10, 11, 12, 17]],
-    ["Operations", [3, 5, 13, 14]],
+    ["Distributed systems", [7, 8, 9, 16, 18, 19, 21, 22, 23, 24, 27]],
+    ["Learning agents", [9, 10, 11, 12, 17, 20, 25, 26]],
+    ["Operations", [3, 5, 13, 14, 26, 27]],
     ["A 90-minute class", [1, 3, 7, 10, 14]],
   ]);
 });

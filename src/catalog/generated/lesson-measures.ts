@@ -2,11 +2,15 @@
 import type { LessonMeasure } from "../../analysis/lessons/lesson.ts";
 
 export const MEASURE_LOADERS: Readonly<Record<string, () => Promise<readonly LessonMeasure[]>>> = {
+  "agreement": async () => (await import("../../features/agreement/lessons/measures.ts")).MEASURES,
   "alerts": async () => (await import("../../features/alerts/lessons/measures.ts")).MEASURES,
   "circuit-breaker": async () => (await import("../../features/circuit-breaker/lessons/measures.ts")).MEASURES,
+  "cluster-services": async () => (await import("../../features/cluster-services/lessons/measures.ts")).MEASURES,
   "data-parallel": async () => (await import("../../features/data-parallel/lessons/measures.ts")).MEASURES,
   "economics": async () => (await import("../../features/economics/lessons/measures.ts")).MEASURES,
+  "federated": async () => (await import("../../features/federated/lessons/measures.ts")).MEASURES,
   "flaky-tests": async () => (await import("../../features/flaky-tests/lessons/measures.ts")).MEASURES,
+  "kubernetes": async () => (await import("../../features/kubernetes/lessons/measures.ts")).MEASURES,
   "load": async () => (await import("../../features/load/lessons/measures.ts")).MEASURES,
   "logical-clocks": async () => (await import("../../features/logical-clocks/lessons/measures.ts")).MEASURES,
   "market": async () => (await import("../../features/market/lessons/measures.ts")).MEASURES,
@@ -15,6 +19,7 @@ export const MEASURE_LOADERS: Readonly<Record<string, () => Promise<readonly Les
   "protocols": async () => (await import("../../features/protocols/lessons/measures.ts")).MEASURES,
   "raft": async () => (await import("../../features/raft/lessons/measures.ts")).MEASURES,
   "registry": async () => (await import("../../features/registry/lessons/measures.ts")).MEASURES,
+  "serving": async () => (await import("../../features/serving/lessons/measures.ts")).MEASURES,
   "studies": async () => (await import("../../features/studies/lessons/measures.ts")).MEASURES,
   "supervision": async () => (await import("../../features/supervision/lessons/measures.ts")).MEASURES,
 };

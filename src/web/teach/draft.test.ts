@@ -73,3 +73,10 @@ test("a replaced draft is kept with its run, once, and an empty one is not", () 
     earlier: [{ draft: mine, hash: "#/mine" }],
   });
 });
+
+test("a lesson without German is taken over in English, numbers included", () => {
+  const lesson = LESSONS.find(({ id }) => id === "two-phase-commit");
+  if (lesson === undefined) throw new Error("no such lesson");
+  const figures = { lockedFor: { value: 6.03, interval: null } };
+  expect(homeworkOf(lesson, figures, "de")).toEqual(homeworkOf(lesson, figures, "en"));
+});

@@ -3,7 +3,7 @@
 import type { Stated } from "../../analysis/lessons/figures.ts";
 import type { Lesson } from "../../analysis/lessons/lesson.ts";
 import { withFigures } from "../lessons/quantity.ts";
-import { textIn } from "../lessons/text.ts";
+import { languageOfLesson, textIn } from "../lessons/text.ts";
 import { isRange, OPTIONS_MAX, type Question, type Sheet } from "../state/teach/sheet.ts";
 import type { Bench, DraftQuestion } from "./bench-store.ts";
 
@@ -115,8 +115,9 @@ export interface Homework extends Pick<Bench, "title" | "intro" | "questions"> {
 export function homeworkOf(
   lesson: Lesson,
   figures: Readonly<Record<string, Stated>>,
-  language: "en" | "de",
+  wanted: "en" | "de",
 ): Homework {
+  const language = languageOfLesson(lesson, wanted);
   const questions = lesson.gates.flatMap((gate): DraftQuestion[] => {
     if (gate.kind === "curve") return [];
     const head = {

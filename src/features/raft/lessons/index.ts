@@ -1,8 +1,14 @@
 /** The lessons of this feature, for the page: text and data, without simulation code. */
 
 import type { Lesson } from "../../../analysis/lessons/lesson.ts";
+import { capTheoremLesson } from "./cap-theorem.ts";
 import { greenForYearsLesson } from "./green-for-years.ts";
 import { sevenTrainersLesson } from "./seven-trainers.ts";
 import { twoHalvesLesson } from "./two-halves.ts";
 
-export const LESSONS: readonly Lesson[] = [twoHalvesLesson, sevenTrainersLesson, greenForYearsLesson];
+export const LESSONS: readonly Lesson[] = [
+  twoHalvesLesson,
+  sevenTrainersLesson,
+  greenForYearsLesson,
+  capTheoremLesson,
+];

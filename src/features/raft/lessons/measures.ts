@@ -1,6 +1,7 @@
 /** How the lessons of this feature are measured, for pool workers. */
 
 import type { LessonMeasure } from "../../../analysis/lessons/lesson.ts";
+import { capTheoremMeasure } from "./cap-theorem-measure.ts";
 import { greenForYearsMeasure } from "./green-for-years-measure.ts";
 import { sevenTrainersMeasure } from "./seven-trainers-measure.ts";
 import { twoHalvesMeasure } from "./two-halves-measure.ts";
@@ -9,4 +10,5 @@ export const MEASURES: readonly LessonMeasure[] = [
   twoHalvesMeasure,
   sevenTrainersMeasure,
   greenForYearsMeasure,
+  capTheoremMeasure,
 ];
