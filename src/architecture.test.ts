@@ -121,7 +121,7 @@ const architecture: Architecture = {
         "elixir loader",
         "elixir files",
       ],
-      ["node:*", "@nats-io/*", "ws"],
+      ["node:*", "@nats-io/*", "valibot", "ws"],
     ),
   },
   modules:

@@ -53,6 +53,10 @@ beforeAll(() => {
   writeFileSync(join(folder, "plan.txt"), "at 1 s: crash n2 for 500 ms\n");
   writeFileSync(join(folder, "rules.yml"), mabeam("alerts", "--export").stdout);
   cpSync("examples", folder, { recursive: true });
+  const [typescript, elixir] = JSON.parse(mabeam("lab", "list", "--json").stdout).labs[0].starters;
+  cpSync(typescript, join(folder, "counter.ts"));
+  cpSync(elixir, join(folder, "counter.ex"));
+  cpSync(typescript, join(folder, "hand-ins/counter.ts"));
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
@@ -76,8 +80,8 @@ test.each(commands)("%s: %s", (_page, command) => {
       args.find((arg) => arg.endsWith(".ts")),
     );
   const { status, stderr } = mabeam(name, ...args);
-  // A campaign, tests and a run with a seeded bug report with 1 what they found or did not find.
-  const mayFindFailures = name === "campaign" || name === "test" || args.includes("--defect");
+  // A campaign, tests, a lab's check and a run with a seeded bug report with 1 what they found or did not find.
+  const mayFindFailures = ["campaign", "test", "lab"].includes(name) || args.includes("--defect");
   expect(stderr).not.toMatch(/MABEAM_DEBUG/);
   expect(mayFindFailures ? [0, 1] : [0], stderr).toContain(status);
 });

@@ -21,13 +21,16 @@ import { root } from "./project.mjs";
 /** Bundles kept; an older one may still be running in another terminal. */
 const bundlesKeptMax = 8;
 
+/** The starters and the lab itself, as a model for a teacher's own. The solutions beside them stay out. */
+const labFile = /^features[\\/][^\\/]+[\\/]labs[\\/][^\\/]+[\\/](lab\.ts|starter\.(ts|ex))$/;
+
 const src = join(root, "src");
 const cache = join(root, "node_modules", ".cache", "mabeam-cli");
 const sources = ["src", "vite.config.ts", "package.json", "package-lock.json", "tools/node-bundle.mjs"];
 
 /**
  * Writes `main.js`, and for each `x.node-worker.ts` an `x.node-worker.js` beside it, so that
- * `new Worker(new URL("./x.node-worker.js", import.meta.url))` finds it. Data files and their licences go to `files/`.
+ * `new Worker(new URL("./x.node-worker.js", import.meta.url))` finds it. Data files, their licences and labs go to `files/`.
  *
  * @param {string} folder absolute
  * @param {{ entries?: Record<string, string>, sourcemap: boolean }} options further entries by name, as absolute paths
@@ -70,6 +73,8 @@ export async function bundleForNode(folder, { entries = {}, sourcemap }) {
   for (const data of files.filter((file) => /[\\/]data[\\/].*\.csv$|\.bin$/.test(relative(src, file))))
     for (const file of [data, join(dirname(data), "LICENSE.md")].filter(existsSync))
       cpSync(file, join(folder, "files", relative(src, file)));
+  for (const file of files.filter((path) => labFile.test(relative(src, path))))
+    cpSync(file, join(folder, "files", relative(src, file)));
 }
 
 /**

@@ -19,6 +19,7 @@ import { experimentsCommand } from "./experiments/experiments.ts";
 import { exportCommand } from "./export.ts";
 import { historyCommand } from "./history.ts";
 import { iexCommand } from "./iex/iex.ts";
+import { labCommand } from "./lab/lab-command.ts";
 import { listCommand } from "./list.ts";
 import { VERSION } from "./nats/job.ts";
 import { workerCommand } from "./nats/worker-command.ts";
@@ -44,6 +45,7 @@ const FOR_USERS: readonly Subcommand[] = [
   iexCommand,
   elixirCommand,
   testCommand,
+  labCommand,
   serveCommand,
   exportCommand,
   campaignCommand,

@@ -1,0 +1,77 @@
+/** The limits and the rights of a confined process, with programs that have all of Node's modules. */
+
+import { once } from "node:events";
+import { existsSync, mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";
+import { type AddressInfo, createServer } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, expect, it, onTestFinished } from "vitest";
+import { hasNetworkNamespace, type Limits } from "./command.ts";
+import { runConfined } from "./run-confined.ts";
+
+const outside = realpathSync(mkdtempSync(join(tmpdir(), "mabeam-confined-")));
+const entry = join(outside, "a program, confined", "main.mjs");
+mkdirSync(join(entry, ".."));
+afterAll(() => rmSync(outside, { recursive: true }));
+
+async function run(script: string, limits: Partial<Limits> = {}) {
+  writeFileSync(entry, `import fs from "node:fs";\n${script}`);
+  const lines: string[] = [];
+  const ending = await runConfined({
+    entry,
+    input: "the input",
+    limits: { timeoutS: 60, memoryMb: 128, ...limits },
+    onLine: (line) => lines.push(line),
+  });
+  return { ...ending, lines };
+}
+
+it("passes the input, and no environment", async () => {
+  const script = `console.log(fs.readFileSync(0, "utf8")); console.log(process.env.PATH, process.env.PWD)`;
+  expect(await run(script)).toMatchObject({ kind: "finished", lines: ["the input", "undefined undefined"] });
+});
+
+it("denies files, processes and threads", async () => {
+  const [secret, made] = [join(outside, "secret.txt"), join(entry, "../made.txt")];
+  writeFileSync(secret, "secret");
+  const { lines } = await run(`import { execFileSync } from "node:child_process";
+    import { Worker } from "node:worker_threads";
+    for (const attempt of [
+      () => fs.readFileSync(${JSON.stringify(secret)}),
+      () => fs.writeFileSync(${JSON.stringify(made)}, ""),
+      () => execFileSync(process.execPath, ["--version"]),
+      () => new Worker("", { eval: true }),
+    ]) try { attempt(); console.log("allowed"); } catch (error) { console.log(error.code); }`);
+  expect(lines).toEqual(Array(4).fill("ERR_ACCESS_DENIED"));
+  expect(existsSync(made)).toBe(false);
+});
+
+it.runIf(hasNetworkNamespace())("cannot reach a server on loopback from its network namespace", async () => {
+  const server = createServer((socket) => socket.end()).listen(0, "127.0.0.1");
+  onTestFinished(() => void server.close());
+  await once(server, "listening");
+  const { lines } = await run(`import { connect } from "node:net";
+    connect(${(server.address() as AddressInfo).port}, "127.0.0.1")
+      .on("connect", () => console.log("connected")).on("error", () => console.log("refused"));`);
+  expect(lines).toEqual(["refused"]);
+});
+
+it.each([
+  ["timeout", "a loop", "for (;;);"],
+  ["timeout", "a wait", "setInterval(() => {}, 1000);"],
+  ["memory", "objects", "for (const all = []; ; ) all.push(new Array(1e5).fill(0.5));"],
+  ["memory", "ArrayBuffers", "for (const all = []; ; ) all.push(new Uint8Array(1e7).fill(1));"],
+  [
+    "memory",
+    "WebAssembly",
+    "globalThis.kept = new Uint8Array(new WebAssembly.Memory({ initial: 4000 }).buffer).fill(1); for (;;);",
+  ],
+  ["output", "one endless line", `for (;;) fs.writeSync(1, "x".repeat(1e5));`],
+  ["output", "standard error", `for (;;) fs.writeSync(2, "x".repeat(1e5));`],
+  ["crashed", "an exit", "process.exit(3);"],
+  ["crashed", "an abort", "process.abort();"],
+])("ends with %s after %s", async (kind, _what, script) => {
+  const ending = await run(script, kind === "timeout" ? { timeoutS: 1 } : {});
+  expect(ending.kind).toBe(kind);
+  expect(ending.detail.length).toBeLessThan(10_000);
+});
