@@ -1,10 +1,19 @@
 /** The limits and the rights of a confined process, with programs that have all of Node's modules. */
 
 import { once } from "node:events";
-import { existsSync, mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { transform } from "sucrase";
 import { afterAll, expect, it, onTestFinished } from "vitest";
 import { hasNetworkNamespace, type Limits } from "./command.ts";
 import { runConfined } from "./run-confined.ts";
@@ -54,6 +63,29 @@ it.runIf(hasNetworkNamespace())("cannot reach a server on loopback from its netw
     connect(${(server.address() as AddressInfo).port}, "127.0.0.1")
       .on("connect", () => console.log("connected")).on("error", () => console.log("refused"));`);
   expect(lines).toEqual(["refused"]);
+});
+
+it("leaves later code no way to Node's modules once it is locked down", async () => {
+  const source = readFileSync("src/cli/confine/lock-down.ts", "utf8");
+  const attempts = [
+    "process",
+    "fetch",
+    "Function('return this')().process.pid",
+    "import('node:net')",
+    "Function('return import(`node:net`)')()",
+    "eval('import(`node:net`)')",
+    "(() => {}).constructor('return 1')",
+    "(async function* () {}).constructor('return 1')",
+    "console.log.constructor('return 1')",
+    "'use strict'; Error.prepareStackTrace = () => 1",
+    "'use strict'; Array.prototype.every = () => true",
+    "'use strict'; globalThis.Map = 1",
+  ];
+  const { lines } = await run(`${transform(source, { transforms: ["typescript"] }).code}
+    lockDown();
+    for (const attempt of ${JSON.stringify(["Function('a', 'return a')(1)", ...attempts])})
+      try { await globalThis.eval(attempt); fs.writeSync(1, attempt + "\\n"); } catch {}`);
+  expect(lines).toEqual(["Function('a', 'return a')(1)"]);
 });
 
 it.each([
