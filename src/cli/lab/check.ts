@@ -53,9 +53,11 @@ function textOf({ lab, seeds }: Checking, report: Report, journal: string | unde
   return [...lines, next].join("\n");
 }
 
-function stageLines({ title, points, earned, seeds, failure }: StageResult): readonly string[] {
+function stageLines({ title, points, earned, seeds, budget, failure }: StageResult): readonly string[] {
   const marks = `${earned}/${points}`.padStart(7);
-  if (failure === null) return [`  passed ${marks}  ${title} (${seeds} ${seeds === 1 ? "seed" : "seeds"})`];
+  const usage = budget === null ? "" : `, ${budget.used} of ${budget.allowed} messages`;
+  if (failure === null)
+    return [`  passed ${marks}  ${title} (${seeds} ${seeds === 1 ? "seed" : "seeds"}${usage})`];
   const { check: id, kind, seed, atUs, cause, faults } = failure;
   const details = [cause, `${kind} check ${id}, seed ${seed}, at ${atUs / 1e6} s`, ...faults];
   return [`  FAILED ${marks}  ${title}`, ...details.map((detail) => `      ${detail}`)];

@@ -45,7 +45,14 @@ const failure = v.object({
   }),
 });
 
-const stage = v.object({ id: v.string(), seedsPassed: count, failure: v.nullable(failure) });
+const budget = v.object({ used: v.number(), allowed: v.number() });
+
+const stage = v.object({
+  id: v.string(),
+  seedsPassed: count,
+  budget: v.nullable(budget),
+  failure: v.nullable(failure),
+});
 
 const message = v.variant("type", [
   v.object({ type: v.literal("progress"), done: count, total: count, stage: text, phase: text }),

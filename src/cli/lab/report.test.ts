@@ -25,8 +25,8 @@ const failure = {
   episodesBeforeShrinking: 0,
   run,
 };
-const calm = { id: "calm", seedsPassed: 2, failure: null };
-const storm = { id: "storm", seedsPassed: 1, failure };
+const calm = { id: "calm", seedsPassed: 2, budget: null, failure: null };
+const storm = { id: "storm", seedsPassed: 1, budget: null, failure };
 
 function report(stages: readonly unknown[]) {
   const message = parseMessage(JSON.stringify({ type: "result", score: 100, stages }));

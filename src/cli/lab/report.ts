@@ -20,7 +20,7 @@ export interface Report {
 export const FULL_MARKS = 100;
 
 export function reportOfProblem(lab: LabInfo, { seeds }: Seeds, error: Problem): Report {
-  const nothing = { earned: 0, passed: false, seedsPassed: 0, failure: null };
+  const nothing = { earned: 0, passed: false, seedsPassed: 0, budget: null, failure: null };
   const stages = lab.stages.map((stage) => ({ ...stage, seeds: seeds ?? stage.seeds, ...nothing }));
   return { score: 0, stages, error };
 }
@@ -31,12 +31,12 @@ export function reportOf(lab: LabInfo, plan: Seeds, reported: readonly ReportedS
   for (const [index, stage] of lab.stages.entries()) {
     const claim = reported[index];
     if (claim?.id !== stage.id) return undefined;
-    const { seedsPassed } = claim;
+    const { seedsPassed, budget } = claim;
     const seeds = plan.seeds ?? stage.seeds;
     const failure = failureOf(lab, claim);
     const passed = failure === null;
     if (failure === undefined || (passed ? seedsPassed !== seeds : seedsPassed >= seeds)) return undefined;
-    stages.push({ ...stage, seeds, earned: passed ? stage.points : 0, passed, seedsPassed, failure });
+    stages.push({ ...stage, seeds, earned: passed ? stage.points : 0, passed, seedsPassed, budget, failure });
   }
   const earned = stages.reduce((sum, stage) => sum + stage.earned, 0);
   return { score: stages.every(({ passed }) => passed) ? FULL_MARKS : earned, stages, error: null };
