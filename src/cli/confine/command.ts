@@ -6,6 +6,8 @@ import { dirname } from "node:path";
 
 export interface Limits {
   readonly timeoutS: number;
+  /** The longest time without a line of output. It finds a hang long before a slow program is out of time. */
+  readonly stallS: number;
   readonly memoryMb: number;
 }
 

@@ -29,7 +29,7 @@ async function run(script: string, limits: Partial<Limits> = {}) {
   const ending = await runConfined({
     entry,
     input: "the input",
-    limits: { timeoutS: 60, memoryMb: 128, ...limits },
+    limits: { timeoutS: 60, stallS: 60, memoryMb: 128, ...limits },
     onLine: (line) => lines.push(line),
   });
   return { ...ending, lines };
@@ -90,7 +90,7 @@ it("leaves later code no way to Node's modules once it is locked down", async ()
 
 it.each([
   ["timeout", "a loop", "for (;;);"],
-  ["timeout", "a wait", "setInterval(() => {}, 1000);"],
+  ["stalled", "a wait", "setInterval(() => {}, 1000);"],
   ["memory", "objects", "for (const all = []; ; ) all.push(new Array(1e5).fill(0.5));"],
   ["memory", "ArrayBuffers", "for (const all = []; ; ) all.push(new Uint8Array(1e7).fill(1));"],
   [
@@ -103,7 +103,7 @@ it.each([
   ["crashed", "an exit", "process.exit(3);"],
   ["crashed", "an abort", "process.abort();"],
 ])("ends with %s after %s", async (kind, _what, script) => {
-  const ending = await run(script, kind === "timeout" ? { timeoutS: 1 } : {});
+  const ending = await run(script, { timeout: { timeoutS: 1 }, stalled: { stallS: 1 } }[kind]);
   expect(ending.kind).toBe(kind);
   expect(ending.detail.length).toBeLessThan(10_000);
 });

@@ -17,7 +17,7 @@ export interface ConfinedProgram {
 }
 
 export interface Ending {
-  readonly kind: "finished" | "timeout" | "memory" | "output" | "crashed";
+  readonly kind: "finished" | "timeout" | "stalled" | "memory" | "output" | "crashed";
   /** The exit code or signal, and the start of its standard error, which is untrusted. */
   readonly detail: string;
 }
@@ -48,7 +48,11 @@ export function runConfined({ entry, input, limits, onLine }: ConfinedProgram): 
   child.stderr.on("data", count).on("data", (bytes: Buffer) => {
     if (stderr.length < STDERR_KEPT) stderr += bytes.toString("utf8", 0, STDERR_KEPT);
   });
-  createInterface({ input: child.stdout }).on("line", onLine);
+  const stall = setTimeout(() => stop("stalled"), limits.stallS * 1_000);
+  createInterface({ input: child.stdout }).on("line", (line) => {
+    stall.refresh();
+    onLine(line);
+  });
   // A process that ends early closes the pipe, and its ending says why.
   child.stdin.on("error", () => undefined).end(input);
 
@@ -65,6 +69,7 @@ export function runConfined({ entry, input, limits, onLine }: ConfinedProgram): 
     });
   }).finally(() => {
     clearTimeout(deadline);
+    clearTimeout(stall);
     clearInterval(sampler);
   });
 }

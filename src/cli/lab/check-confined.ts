@@ -39,7 +39,7 @@ export async function checkConfined(
     },
   });
   if (ending.kind !== "finished") {
-    const where = last?.type === "progress" ? `, in or after stage ${last.stage}` : "";
+    const where = last?.type === "progress" ? `, in stage ${last.stage}` : "";
     return refuse(problemOf(ending, limits, where));
   }
   if (last?.type === "error") return refuse({ kind: "invalid", message: last.message });
@@ -47,8 +47,10 @@ export async function checkConfined(
   return report ?? refuse({ kind: "crashed", message: "the process ended without a valid result" });
 }
 
-function problemOf({ kind, detail }: Ending, { timeoutS, memoryMb }: Limits, where: string): Problem {
+function problemOf({ kind, detail }: Ending, { timeoutS, stallS, memoryMb }: Limits, where: string): Problem {
   if (kind === "timeout") return { kind, message: `stopped at the time limit of ${timeoutS} s${where}` };
+  if (kind === "stalled")
+    return { kind: "timeout", message: `stopped after ${stallS} s without finishing a run${where}` };
   if (kind === "memory") return { kind, message: `stopped at the memory limit of ${memoryMb} MB${where}` };
   const cause = kind === "output" ? `more than ${OUTPUT_MB_MAX} MB of output` : printable(detail);
   return { kind: "crashed", message: `the process ended early${where}: ${cause}` };

@@ -11,7 +11,8 @@ import { grade } from "./grade.ts";
 import { openLab } from "./open-lab.ts";
 import { FULL_MARKS } from "./report.ts";
 
-const TIMEOUT_S = 60;
+const TIMEOUT_S = 300;
+const STALL_MIN_S = 30;
 const MEMORY_MB = 512;
 const SEEDS_MAX = 10_000;
 const FRESH_SEED_MAX = 1_000_000_000;
@@ -31,7 +32,8 @@ ID is a lab of "mabeam lab list", or the path of your own lab file (.ts).
 
   --seed N          the first seed of each stage (default: fresh, and printed)
   --seeds N         seeds for each stage (default: the lab's)
-  --timeout S       seconds of wall time for one solution (default ${TIMEOUT_S})
+  --timeout S       seconds of wall time for one solution (default ${TIMEOUT_S}); a single
+                    run gets a tenth of that, but at least ${STALL_MIN_S}
   --memory MB       memory for one solution (default ${MEMORY_MB})
   --json            print the result as JSON
   --save JOURNAL    check: write the first failure, shrunk, as a journal
@@ -97,6 +99,6 @@ function settingsOf({ values }: ParsedOptions): Result<Omit<Checking, "lab">> {
   const { seed, seeds, timeout, memory } = numbers.value;
   return ok({
     seeds: values.has("seeds") ? { seed, seeds } : { seed },
-    limits: { timeoutS: timeout, memoryMb: memory },
+    limits: { timeoutS: timeout, stallS: Math.max(STALL_MIN_S, Math.ceil(timeout / 10)), memoryMb: memory },
   });
 }
