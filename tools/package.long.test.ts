@@ -105,50 +105,52 @@ describe.each([
     expect(await once(server, "exit")).toEqual([0, null]);
   });
 
-  it("lists, checks and grades labs", async () => {
-    const { labs } = JSON.parse(await mabeam("lab", "list", "--json"));
-    expect(labs.map(({ starters }) => starters.map((path: string) => readFileSync(path, "utf8")))).toEqual(
-      LABS.map(({ folder }) =>
-        ["starter.ts", "starter.ex"].map((file) => readFileSync(join(folder, file), "utf8")),
-      ),
-    );
-    const [{ id, folder }] = LABS;
-    cpSync(join(folder, "solutions/reference.ex"), join(app, "class/a.ex"));
-    cpSync(labs[0].starters[0], join(app, "class/b.ts"));
-    const reference = join(root, folder, "solutions/reference.ts");
-    expect(await mabeam("lab", "check", id, reference, "--seeds", "1")).toContain("100 of 100");
-    expect(await mabeam("lab", "grade", id, "class", "--seeds", "2")).toContain("1 passed, 1 failed");
-  });
-
   // Both hold the same files, so the remaining checks run once.
-  if (name !== "git") return;
+  if (name === "tarball") {
+    it("lists, checks and grades labs", async () => {
+      const { labs } = JSON.parse(await mabeam("lab", "list", "--json"));
+      expect(labs.map(({ starters }) => starters.map((path: string) => readFileSync(path, "utf8")))).toEqual(
+        LABS.map(({ folder }) =>
+          ["starter.ts", "starter.ex"].map((file) => readFileSync(join(folder, file), "utf8")),
+        ),
+      );
+      const [{ id, folder }] = LABS;
+      cpSync(join(folder, "solutions/reference.ex"), join(app, "class/a.ex"));
+      cpSync(labs[0].starters[0], join(app, "class/b.ts"));
+      const reference = join(root, folder, "solutions/reference.ts");
+      expect(await mabeam("lab", "check", id, reference, "--seeds", "1")).toContain("100 of 100");
+      expect(await mabeam("lab", "grade", id, "class", "--seeds", "2")).toContain("1 passed, 1 failed");
+    });
 
-  it("has the labs' starters in the page and the command, and their solutions nowhere", () => {
-    const files = readdirSync(home, { recursive: true, encoding: "utf8" });
-    expect(files.filter((file) => /solutions|reference\.(ts|ex)|wrong\.ts/.test(file))).toEqual([]);
-    const texts = files
-      .filter((file) => /\.(m?[jt]s|exs?|map|md|json|html|txt)$/.test(file))
-      .map((file) => ({ top: file.split(sep)[0], text: readFileSync(join(home, file), "utf8") }));
-    /** The top folders with a copy of the file. A bundle escapes quotes and line breaks, so the search avoids those. */
-    const foldersWith = (path: string, ...published: string[]) => {
-      const known = published.map((other) => readFileSync(other, "utf8")).join();
-      const parts = readFileSync(path, "utf8")
-        .split(/[^ -~]|["'`$\\<]/)
-        .map((part) => part.trim());
-      const longest = parts
-        .filter((part) => !known.includes(part))
-        .sort((a, b) => b.length - a.length)
-        .slice(0, 5);
-      const copies = texts.filter(({ text }) => longest.filter((part) => text.includes(part)).length >= 3);
-      return [...new Set(copies.map(({ top }) => top))].sort();
-    };
-    for (const { folder } of LABS)
-      for (const extension of ["ts", "ex"]) {
-        const [starter, lab] = [`${folder}/starter.${extension}`, `${folder}/lab.ts`];
-        expect(foldersWith(starter), starter).toEqual(expect.arrayContaining(["dist", "lib"]));
-        expect(foldersWith(`${folder}/solutions/reference.${extension}`, starter, lab), folder).toEqual([]);
-      }
-  });
+    it("has the labs' starters in the page and the command, and their solutions nowhere", () => {
+      const files = readdirSync(home, { recursive: true, encoding: "utf8" });
+      expect(files.filter((file) => /solutions|reference\.(ts|ex)|wrong\.ts/.test(file))).toEqual([]);
+      const texts = files
+        .filter((file) => /\.(m?[jt]s|exs?|map|md|json|html|txt)$/.test(file))
+        .map((file) => ({ top: file.split(sep)[0], text: readFileSync(join(home, file), "utf8") }));
+      /** The top folders with a copy of the file. A bundle escapes quotes and line breaks, so the search avoids those. */
+      const foldersWith = (path: string, ...published: string[]) => {
+        const known = published.map((other) => readFileSync(other, "utf8")).join();
+        const parts = readFileSync(path, "utf8")
+          .split(/[^ -~]|["'`$\\<]/)
+          .map((part) => part.trim());
+        const longest = parts
+          .filter((part) => !known.includes(part))
+          .sort((a, b) => b.length - a.length)
+          .slice(0, 5);
+        const copies = texts.filter(({ text }) => longest.filter((part) => text.includes(part)).length >= 3);
+        return [...new Set(copies.map(({ top }) => top))].sort();
+      };
+      for (const { folder } of LABS)
+        for (const extension of ["ts", "ex"]) {
+          const [starter, lab] = [`${folder}/starter.${extension}`, `${folder}/lab.ts`];
+          expect(foldersWith(starter), starter).toEqual(expect.arrayContaining(["dist", "lib"]));
+          expect(foldersWith(`${folder}/solutions/reference.${extension}`, starter, lab), folder).toEqual([]);
+        }
+    });
+
+    return;
+  }
 
   it.each(["engines --runs 1", "bench --quick --engine chromium", "experiments --browser"])(
     "says that %s needs a checkout",
