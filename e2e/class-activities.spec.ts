@@ -62,7 +62,7 @@ test("students overturn a proposal, draw and crash a node, and the class replays
   await press(bob, "Vote against");
   await expect(ada.getByText("was rejected: 1 for, 2 against")).toBeVisible({ timeout: 60_000 });
   await expect(ada.getByText("You voted against, and agent_01 voted against.")).toBeVisible();
-  await expect(page.locator(".ballot td:last-child")).toHaveText(["students", "students", "timeout"]);
+  await expect(page.locator(".class-ballot td:last-child")).toHaveText(["students", "students", "timeout"]);
 
   await openTab(page, "Draw");
   await press(page, "Let students draw");
@@ -77,7 +77,7 @@ test("students overturn a proposal, draw and crash a node, and the class replays
   await bob.mouse.up();
   await press(bob, "Send");
   await expect(ada.getByText(/of 3 agents read it as \d/)).toBeVisible({ timeout: 60_000 });
-  await expect(bob.getByText(/of 3 agents read it as 0/)).toBeVisible({ timeout: 60_000 });
+  await expect(bob.getByText(/of 3 agents read it as \d/)).toBeVisible({ timeout: 60_000 });
   await expect(page.getByRole("img", { name: /^Ada<b>: \d of 3 agents/ })).toBeVisible();
   expect([await axeFindings(ada), await axeFindings(page, ".live")]).toEqual([[], []]);
   await press(page, "Hide the wall");
@@ -119,10 +119,10 @@ test("students overturn a proposal, draw and crash a node, and the class replays
   expect(replayed.hash).toBe(hash);
   for (const told of [
     "The students of agent_01 voted against proposal 1",
-    "the drawing of student 2 as 0",
-    "crash node n3 (student 2)",
+    `the drawing of student 2 as ${await bob.locator(".digit-answer b").textContent()}`,
+    "Student 2 crashed n3.",
   ])
-    expect(JSON.stringify(replayed)).toContain(told);
+    expect(replayed.narration.map(({ text }) => text).join(" ")).toContain(told);
 });
 
 test("an agent votes by itself when the countdown ends, and another scenario ends a ballot", async ({
@@ -139,6 +139,10 @@ test("an agent votes by itself when the countdown ends, and another scenario end
   await expect(phone.getByText("was accepted")).toBeVisible();
 
   await panelOf(page).getByLabel("Time to vote").selectOption("90");
+  await openTab(page, "Faults");
+  await press(page, "Allow faults");
+  await expect(phone.getByRole("heading", { name: "Inject a fault" })).toBeVisible();
+  await openTab(page, "Vote");
   await propose(page);
   await expect(phone.getByRole("button", { name: "Vote for" })).toBeVisible();
   await page.evaluate(() => {

@@ -10,6 +10,7 @@ export interface RunFacts {
   readonly leader: string | null;
   readonly term: number;
   readonly events: number;
+  readonly narration: readonly { readonly text: string }[];
   readonly outcome: { readonly text: string; readonly pending: boolean } | null;
 }
 

@@ -11,6 +11,7 @@ interface Mounted {
   readonly update: ReturnType<AnyPhoneActivity["mount"]>;
   /** The view that it shows, as JSON. */
   shown?: string;
+  urgent?: number | undefined;
 }
 
 export interface ActivityTabs {
@@ -60,6 +61,9 @@ export function activityTabs(send: (activity: string, message: unknown) => void)
       if (text === one.shown) continue;
       one.shown = text;
       one.update(view);
+      const urgent = activity.urgent?.(view.shared);
+      if (urgent !== undefined && urgent !== one.urgent) choose(id);
+      one.urgent = urgent;
     }
     tabs.hidden = mounted.size < 2;
     waiting.hidden = mounted.size > 0;

@@ -12,6 +12,8 @@ export interface PhoneActivity<Shared, Own, Message> {
   readonly id: string;
   /** The name of its tab, while several activities are open. */
   readonly title: string;
+  /** Names what the student has to answer now, if anything. When that changes, the activity comes to the front. */
+  urgent?(shared: Shared): number | undefined;
   /** Builds the screen in `root` when the activity opens, and returns how to update it. That is called at once and after each change. */
   mount(root: HTMLElement, send: (message: Message) => void): (view: PhoneView<Shared, Own, Message>) => void;
 }

@@ -23,11 +23,11 @@ export function describeInput(
 ): string {
   const spec = actions.find(action.kind);
   const words = WORDS[language];
-  const { student, ...unsigned } = action;
+  const { student } = action;
   const subject = (spoken: Language): string =>
     student === undefined ? WORDS[spoken][who] : WORDS[spoken].student.replace("#", String(student));
   if (spec?.narration === undefined)
-    return `${subject(language)} ${words.did}: ${describeAction(unsigned, actions)}`;
+    return `${subject(language)} ${words.did}: ${describeAction(action, actions)}`;
   const { narration, family } = spec;
   const target = family === "process" ? processName(action.target) : action.target;
   return (

@@ -46,5 +46,5 @@ export const VOTE_WORDS: Readonly<Record<Decision, string>> = {
 };
 
 export function changesText({ changes }: Motion): string {
-  return changes.map(({ variable, from, to }) => `${variable} ${from} → ${to}`).join(", ");
+  return changes.map(({ variable, from, to }) => `${variable} ${from}\u00a0→\u00a0${to}`).join(", ");
 }

@@ -1,6 +1,7 @@
 /** What students do to the platform. Parsers load this file for every scenario, so it imports only names of the model. */
 
 import { sendFromOutside } from "../../engine/kernel/index.ts";
+import type { ActionOf } from "../../engine/world/faults/action.ts";
 import {
   type ActionSpec,
   choiceField,
@@ -29,6 +30,12 @@ const STUDENTS_MAX = 1_000;
 
 function valueField(name: string, title: string, initial: FieldSpec["initial"]): FieldSpec {
   return { name, title, unit: "", type: { is: "value" }, isOptional: false, initial };
+}
+
+export function votesText({ students, decision, proposal, target }: ActionOf<"students_vote">): string {
+  const numbers = studentsIn(students);
+  const who = numbers.length === 1 ? `Student ${numbers[0]}` : `${numbers.length} students`;
+  return `${who} voted ${decision === "accept" ? "for" : "against"} proposal ${proposal} as ${target}`;
 }
 
 const hasClassifier = runsServer(DIGIT_CLASSIFIER);
@@ -66,13 +73,7 @@ export const ACTIONS: readonly ActionSpec[] = [
       const message = [STUDENTS_VOTE, [proposal, decision, studentsIn(students)], inputSeq];
       for (const node of nodes) if (node.up) sendFromOutside(node, target, message, inputSeq);
     },
-    narration: {
-      en({ students, decision, proposal }, _who, target) {
-        const numbers = studentsIn(students);
-        const who = numbers.length === 1 ? `Student ${numbers[0]}` : `${numbers.length} students`;
-        return `${who} voted ${decision === "accept" ? "for" : "against"} proposal ${proposal} as ${target}`;
-      },
-    },
+    narration: { en: votesText },
   }),
   defineAction({
     kind: "classify_digit",
@@ -84,7 +85,6 @@ export const ACTIONS: readonly ActionSpec[] = [
     fields: [valueField("pixels", "Pixels (64 characters, 0 to g)", SEVEN)],
     phrases: [{ words: "classify the drawing {pixels}" }],
     samples: [],
-    describe: () => "classify a drawing",
     whyInvalid: (_scenario, { pixels }) =>
       typeof pixels === "string" && /^[0-9a-g]{64}$/.test(pixels)
         ? undefined

@@ -10,6 +10,7 @@ import { DIGIT_CLASSIFIER } from "./model/names.ts";
 import { deferVote, onBallotMessage, voteAsStudents } from "./model/student-votes.ts";
 import { nextHoldUs, summarizeClassroom } from "./readings.ts";
 import { en } from "./text/en.ts";
+import { outcome } from "./text/outcome.ts";
 
 export const FEATURE: PlatformFeature = {
   ...manifest.platformFeature,
@@ -31,5 +32,6 @@ export const FEATURE: PlatformFeature = {
   checkers: [studentsDecide],
   actions: ACTIONS,
   messages: en,
+  outcome,
   summarize: (nodes) => ({ classroom: summarizeClassroom(nodes) }),
 };

@@ -1,6 +1,7 @@
 /** What observers read of a class's ballots and drawings. */
 
 import type { Node, ObservationLog } from "../../engine/kernel/index.ts";
+import type { Proposal } from "../../platform/mabeam/variables/index.ts";
 import { CLASSIFICATIONS, type Classification } from "./model/classifier.ts";
 import { findProposalNumbered } from "./model/find-proposal.ts";
 import { majorityOf } from "./model/names.ts";
@@ -45,6 +46,12 @@ export function nextHoldUs(nodes: readonly Node[], nowUs: number): number {
     ({ proposal, holdUs }) => holdUs > nowUs && findProposalNumbered(nodes, proposal)?.state === "open",
   );
   return next?.holdUs ?? Number.POSITIVE_INFINITY;
+}
+
+/** `expired` also stands for a proposal that was withdrawn or overtaken. */
+export function verdictOn({ state, transitions }: Proposal): "open" | "accepted" | "rejected" | "expired" {
+  if (state === "open" || state === "rejected") return state;
+  return transitions.some((one) => one.state === "accepted") ? "accepted" : "expired";
 }
 
 export function summarizeClassroom(nodes: readonly Node[]): object {

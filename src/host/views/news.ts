@@ -3,7 +3,8 @@
  * or a decision, however long the run goes and whether it was played or sought.
  */
 
-import type { Level } from "../../analysis/narration/language.ts";
+import { describeInput } from "../../analysis/narration/action-descriptions.ts";
+import { type Level, languageOf } from "../../analysis/narration/language.ts";
 import { narrate } from "../../analysis/narration/narrate.ts";
 import { eventIdText } from "../../analysis/narration/why.ts";
 import type { Run } from "../../analysis/run/run.ts";
@@ -21,13 +22,18 @@ interface Entry {
 /** A reader that keeps up with one run; the list is the same object while nothing is new. */
 export function createNews(): (run: Run, level: Level) => readonly NarrationLine[] {
   let read = 0;
+  let notesRead = 0;
   let told: Level | undefined;
   let entries: readonly Entry[] = [];
   let lines: readonly NarrationLine[] = [];
   return (run, level) => {
     const unread = run.domain.since(read);
     const isContinued = level === told && read + unread.length === run.domain.count;
-    const fresh = entriesOf(run, isContinued ? unread : run.domain.withArchive(), level);
+    const fresh = [
+      ...studentFaultsIn(run, isContinued ? notesRead : 0, level),
+      ...entriesOf(run, isContinued ? unread : run.domain.withArchive(), level),
+    ].sort((a, b) => a.line.atUs - b.line.atUs);
+    notesRead = run.notes.length;
     read = run.domain.count;
     told = level;
     if (isContinued && fresh.length === 0) return lines;
@@ -35,6 +41,18 @@ export function createNews(): (run: Run, level: Level) => readonly NarrationLine
     lines = entries.map(({ line }) => line);
     return lines;
   };
+}
+
+/** No event says who caused a fault. */
+function studentFaultsIn({ notes, world }: Run, from: number, level: Level): Entry[] {
+  return notes.slice(from).flatMap(({ number, record: { atUs, action } }) => {
+    if (action.student === undefined || world.actions.find(action.kind)?.role !== "fault") return [];
+    const author = { who: "you", processName: String, language: languageOf(level) } as const;
+    const text = `${describeInput(action, world.actions, author)}.`;
+    return [
+      { name: "student's fault", line: { id: `input ${number}`, atUs, text, importance: 3, event: null } },
+    ];
+  });
 }
 
 function entriesOf(run: Run, events: readonly DomainEvent[], level: Level): Entry[] {

@@ -17,6 +17,7 @@ const CHOICES: readonly Choice[] = ["accept", "reject"];
 export const agentScreen = definePhoneActivity<AgentShared, AgentOwn, AgentMessage>({
   id: "agent",
   title: "Vote",
+  urgent: ({ open }) => open?.round,
   mount(root, send) {
     let round = 0;
     let drawn = "";

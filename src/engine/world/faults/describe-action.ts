@@ -7,8 +7,7 @@ import { writePhrase } from "./phrases.ts";
 /** An action that is not in `actions` is described by its kind, target and fields. */
 export function describeAction(action: Action, actions: ActionSet): string {
   const spec = actions.find(action.kind);
-  const by = action.student === undefined ? "" : ` (student ${action.student})`;
-  if (spec !== undefined) return (spec.describe?.(action) ?? writePhrase(action, spec)) + by;
+  if (spec !== undefined) return spec.describe?.(action) ?? writePhrase(action, spec);
   const { kind, target, ...fields } = action;
   return [kind, target, ...Object.entries(fields).flat()].join(" ");
 }

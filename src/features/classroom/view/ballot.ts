@@ -9,14 +9,9 @@ import {
   readAgentStates,
   readTeam,
 } from "../../../platform/cluster/index.ts";
-import { metricOf, type Proposal } from "../../../platform/mabeam/variables/index.ts";
+import { metricOf } from "../../../platform/mabeam/variables/index.ts";
 import { STUDENT_BALLOTS, type StudentBallot } from "../model/student-votes.ts";
-import type { BallotReading } from "../readings.ts";
-
-function outcomeOf({ state, transitions }: Proposal): BallotAssigns["outcome"] {
-  if (state === "open" || state === "rejected") return state;
-  return transitions.some((one) => one.state === "accepted") ? "accepted" : "expired";
-}
+import { type BallotReading, verdictOn } from "../readings.ts";
 
 export function ballotAssigns(
   nodes: readonly Node[],
@@ -59,7 +54,7 @@ export function ballotAssigns(
     }),
     metric: name,
     isMaximized,
-    outcome: outcomeOf(proposal),
+    outcome: verdictOn(proposal),
     seats,
   };
 }

@@ -5,7 +5,7 @@ import type { Run } from "../../../analysis/run/run.ts";
 import { type Node, readObservations } from "../../../engine/kernel/index.ts";
 import type { ClassroomAssigns, DrawingResult } from "../../../host/assigns/classroom.ts";
 import { type Driving, type LiveView, numberParam } from "../../../host/live-view.ts";
-import { readTeam } from "../../../platform/cluster/index.ts";
+import { memberNodes, readTeam } from "../../../platform/cluster/index.ts";
 import { roundTo2Digits } from "../../../platform/mabeam/agents/index.ts";
 import { variableOf } from "../../../platform/mabeam/variables/index.ts";
 import { manifest } from "../manifest.ts";
@@ -35,7 +35,7 @@ export function createClassroomView(): LiveView<"classroom"> {
       return {
         motion,
         holds: driving.holds === true,
-        nodes: nodes.map(({ name }) => name),
+        nodes: (scenario.features === undefined ? nodes : memberNodes(nodes)).map(({ name }) => name),
         agents: isOn ? readTeam(nodes).placement.children.map(({ id }) => id) : [],
         held: isHeld ? newest : null,
         last: isHeld ? ballotAssigns(nodes, reached.at(-2)) : newest,

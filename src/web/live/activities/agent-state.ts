@@ -91,6 +91,9 @@ export function ownOfAgents(state: AgentsState, student: number): AgentOwn {
   };
 }
 
+const CERTAIN = "The outcome was certain before that vote arrived.";
+const LATE = { accepted: CERTAIN, rejected: CERTAIN, expired: "That vote did not arrive in time." };
+
 function reportOf({ seats, outcome }: BallotAssigns, agent: string, student: number): string {
   const hasVoted = ({ accept, reject }: SeatAssigns): boolean =>
     accept.includes(student) || reject.includes(student);
@@ -98,13 +101,13 @@ function reportOf({ seats, outcome }: BallotAssigns, agent: string, student: num
   if (seat === undefined || seat.isDown) return `${agent} was down, and did not vote.`;
   if (seat.cast === null) return `${agent} has not voted.`;
   const voted = `${seat.agent} voted ${VOTE_WORDS[seat.cast]}`;
-  const late = seat.isCounted || outcome === "open" ? "" : " The ballot closed before that vote arrived.";
+  const late = seat.isCounted || outcome === "open" ? "" : ` ${LATE[outcome]}`;
   const [ayes, noes] = [seat.accept.length, seat.reject.length];
   if (ayes + noes === 0) return `No vote of yours arrived in time, so ${voted} by itself.${late}`;
   const yours = hasVoted(seat)
     ? `You voted ${seat.accept.includes(student) ? "for" : "against"}`
     : "No vote of yours arrived in time";
-  if (ayes === noes) return `${yours}. Its students tied, so ${voted} by itself.${late}`;
+  if (ayes === noes) return `${yours}. Your group tied, so ${voted} by itself.${late}`;
   if (ayes + noes === 1 && hasVoted(seat)) return `${yours}, and ${voted}.${late}`;
-  return `${yours}. Its students were ${ayes} for and ${noes} against, and ${voted}.${late}`;
+  return `${yours}. Your group was ${ayes} for and ${noes} against, and ${voted}.${late}`;
 }

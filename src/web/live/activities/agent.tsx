@@ -104,7 +104,7 @@ function OpenRound({ state, context, round }: PanelProps & { readonly round: Rou
           <b role="timer">{`${leftSeconds} s`}</b> {`· ${voted} of ${students.length} voted`}
         </span>
         <Button variant="primary" onPress={() => context.update(endCountdown)}>
-          Close the ballot
+          Close now
         </Button>
       </div>
       <progress aria-label="Time left" max={state.seconds} value={leftSeconds} />

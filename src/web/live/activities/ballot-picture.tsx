@@ -42,7 +42,7 @@ export function BallotPicture({ ballot, voters }: BallotPictureProps): ReactNode
     rowOf(seat, voters === undefined ? votersIn(seat) : (voters.get(seat.agent) ?? []), voters !== undefined),
   );
   return (
-    <table className="ballot" aria-label={`Votes on proposal ${ballot.proposal}`}>
+    <table className="class-ballot" aria-label={`Votes on proposal ${ballot.proposal}`}>
       <thead>
         <tr>
           <th scope="col">Agent</th>
@@ -59,7 +59,7 @@ export function BallotPicture({ ballot, voters }: BallotPictureProps): ReactNode
               <Marks voters={own} />
             </td>
             <td>
-              <span className="ballot-vote" data-vote={decision ?? "none"}>
+              <span className="class-ballot-vote" data-vote={decision ?? "none"}>
                 {decision === null ? "" : DECISIONS[decision]}
               </span>
             </td>
@@ -75,7 +75,7 @@ function Marks({ voters }: { readonly voters: readonly Voter[] }): ReactNode {
   const count = (wanted: Choice | null): number => voters.filter(({ choice }) => choice === wanted).length;
   const label = `${count("accept")} for, ${count("reject")} against, ${count(null)} not voted`;
   return (
-    <span className="ballot-marks" role="img" aria-label={label} data-is-crowded={voters.length > 6}>
+    <span className="class-ballot-marks" role="img" aria-label={label} data-is-crowded={voters.length > 6}>
       {voters.map(({ student, choice }) => (
         <i key={student} data-student={student} data-vote={choice ?? "none"}>
           {choice === null ? "" : MARKS[choice]}

@@ -58,9 +58,9 @@ describe("votes", () => {
   it.each([
     [{ cast: "reject", reject: [1] }, "You voted against, and agent_01 voted against."],
     [{ cast: "accept" }, "No vote of yours arrived in time, so agent_01 voted for by itself."],
-    [{ cast: "accept", accept: [3], reject: [1] }, "Its students tied, so agent_01 voted for by itself."],
-    [{ cast: "reject", accept: [1], reject: [3, 5] }, "You voted for. Its students were 1 for and 2 against"],
-    [{ cast: "reject", reject: [1], isCounted: false }, "The ballot closed before that vote arrived."],
+    [{ cast: "accept", accept: [3], reject: [1] }, "Your group tied, so agent_01 voted for by itself."],
+    [{ cast: "reject", accept: [1], reject: [3, 5] }, "You voted for. Your group was 1 for and 2 against"],
+    [{ cast: "reject", reject: [1], isCounted: false }, "The outcome was certain before that vote arrived."],
     [{ isDown: true }, "agent_01 was down"],
   ])("are reported as the run has them: %j", (fields, text) => {
     const last = { outcome: "rejected", seats: [{ ...seat, agent: "agent_01", ...fields }] };

@@ -81,25 +81,29 @@ export function runDrawings(context: Context): () => void {
       waitedSeconds.set(id, seconds);
       if (answer !== undefined) change(context, id, { answer });
     }
-    const next = open.find(
+    const due = open.filter(
       ({ atUs, student }) =>
         atUs === null && performance.now() >= (givenMs.get(student) ?? -COOLDOWN_MS) + COOLDOWN_MS,
     );
-    if (next === undefined || waitsFor !== null || underWay.length >= UNDER_WAY_MAX) return;
-    givenMs.set(next.student, performance.now());
-    change(context, next.id, await give(context, next));
+    const batch = waitsFor === null ? due.slice(0, Math.max(0, UNDER_WAY_MAX - underWay.length)) : [];
+    for (const { student } of batch) givenMs.set(student, performance.now());
+    await Promise.all(
+      batch.map(async (drawing) => change(context, drawing.id, await give(context, drawing))),
+    );
   });
 }
 
 async function give(context: Context, { student, pixels }: Drawing): Promise<Partial<Drawing>> {
   const { client } = context.session;
   // A reload may have come between the input and the note of it.
-  const given = client.inputs().findLast(({ action }) => action.kind === "classify_digit");
-  const isSame =
-    given?.action.kind === "classify_digit" &&
-    given.action.student === student &&
-    given.action.pixels === pixels;
-  if (isSame && context.state().drawings.every(({ atUs }) => atUs !== given.atUs))
+  const given = client
+    .inputs()
+    .slice(-UNDER_WAY_MAX)
+    .findLast(
+      ({ action }) =>
+        action.kind === "classify_digit" && action.student === student && action.pixels === pixels,
+    );
+  if (given !== undefined && context.state().drawings.every(({ atUs }) => atUs !== given.atUs))
     return { atUs: given.atUs };
   const reply = await client.act({ kind: "classify_digit", target: "network", pixels, student });
   return reply.ok ? { atUs: reply.value.atUs } : { answer: UNANSWERED };
