@@ -1,0 +1,47 @@
+/** Typical mistakes, as replacements in a reference solution. */
+
+export default [
+  {
+    title: "counts all votes equally",
+    language: "elixir",
+    check: "few_mistakes",
+    replace: [["do: weights[voter])", "do: 1)"]],
+  },
+  {
+    title: "follows the agent with the best record",
+    language: "typescript",
+    check: "few_mistakes",
+    replace: [
+      [
+        "return support.accept > support.reject ?",
+        'const [best = ""] = Object.keys(votes).sort((a, b) => weights[b] - weights[a]);\n  return votes[best] === "accept" ?',
+      ],
+    ],
+  },
+  {
+    title: "never forgives",
+    language: "typescript",
+    check: "few_mistakes",
+    replace: [["FLOOR = 0.1", "FLOOR = 0"]],
+  },
+  {
+    title: "keeps the weights in memory only",
+    language: "typescript",
+    check: "few_mistakes",
+    replace: [['ctx.diskPut("weights", weights);', ""]],
+  },
+  {
+    title: "waits 5 s for a silent agent",
+    language: "typescript",
+    check: "decides_in_time",
+    replace: [[", TIMEOUT_US);", ");"]],
+  },
+  {
+    title: "asks each agent four times, as if the votes were noisy",
+    language: "typescript",
+    check: "message_budget",
+    replace: [
+      ["of Object.keys(weights))", "of Object.keys(weights).flatMap((name) => [name, name, name, name]))"],
+    ],
+  },
+];
