@@ -1,0 +1,56 @@
+/** Typical mistakes, as replacements in a reference solution. */
+
+export default [
+  {
+    title: "answers reads without asking the backup",
+    language: "typescript",
+    check: "linearizable",
+    replace: [
+      [
+        "const state = yield* synchronize(ctx, before);",
+        'if (request[0] === "get") return reply(["ok", before.data.lists[request[1]] ?? []], before);\nconst state = yield* synchronize(ctx, before);',
+      ],
+    ],
+  },
+  {
+    title: "answers although the backup did not",
+    language: "typescript",
+    check: "linearizable",
+    replace: [["if (!isForwarded)", "if (false)"]],
+  },
+  {
+    title: "gives a new backup no data",
+    language: "elixir",
+    check: "linearizable",
+    replace: [["{:transfer, state.data}", "{:transfer, %Store.Data{}}"]],
+  },
+  {
+    title: "acknowledges a view before the backup has the data",
+    language: "typescript",
+    check: "linearizable",
+    replace: [
+      [
+        "{ ...state, view, isInSync: false }",
+        "{ ...state, view, isInSync: false, acknowledged: view.number }",
+      ],
+    ],
+  },
+  {
+    title: "applies a repeated append again",
+    language: "typescript",
+    check: "appended_once",
+    replace: [["if (seq <= (data.lastSeq[client] ?? 0)) return data;", ""]],
+  },
+  {
+    title: "never acknowledges a view, so the primary is fixed",
+    language: "typescript",
+    check: "operations_finish",
+    replace: [["acknowledged: state.view.number", "acknowledged: 0"]],
+  },
+  {
+    title: "pings every 5 ms",
+    language: "typescript",
+    check: "message_budget",
+    replace: [["PING_US = 50_000", "PING_US = 5_000"]],
+  },
+];

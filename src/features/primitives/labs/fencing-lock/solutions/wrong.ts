@@ -1,0 +1,66 @@
+/** Typical mistakes, as replacements in a reference solution. */
+
+export default [
+  {
+    title: "counts tokens from 1 again after a crash",
+    language: "elixir",
+    check: "tokens_increase",
+    replace: [["MABEAM.Disk.put(:token, token)", ""]],
+  },
+  {
+    title: "lets a late release end the next holder's lease",
+    language: "typescript",
+    check: "one_holder",
+    replace: [["request[1] === state.token", "true"]],
+  },
+  {
+    title: "grants the lock at once after a restart",
+    language: "typescript",
+    check: "one_holder",
+    replace: [["freeAtUs: ctx.now() + leaseUs", "freeAtUs: ctx.now()"]],
+  },
+  {
+    title: "accepts writes with any token",
+    language: "typescript",
+    check: "writes_fenced",
+    replace: [["stored.token < state.stored.token", "false"]],
+  },
+  {
+    title: "writes the storage's value to disk, but not its token",
+    language: "typescript",
+    check: "writes_fenced",
+    replace: [['diskPut("stored", stored)', 'diskPut("stored", { ...stored, token: 0 })']],
+  },
+  {
+    title: "keeps the value of a refused write",
+    language: "typescript",
+    check: "reads_latest",
+    replace: [
+      [
+        'reply("stale", state)',
+        'reply("stale", { ...state, stored: { ...state.stored, value: stored.value } })',
+      ],
+    ],
+  },
+  {
+    title: "never lets a lease end",
+    language: "typescript",
+    check: "holders_write",
+    replace: [["ctx.now() + state.leaseUs", "Number.MAX_SAFE_INTEGER"]],
+  },
+  {
+    title: "tells the storage of every token",
+    language: "elixir",
+    check: "message_budget",
+    replace: [
+      [
+        "MABEAM.Disk.put(:token, token)",
+        "MABEAM.Disk.put(:token, token)\nsend({:fencing, :n2}, {:granted, token})",
+      ],
+      [
+        "defp now,",
+        "def handle_info({:granted, token}, state), do: {:noreply, %{state | token: token}}\ndefp now,",
+      ],
+    ],
+  },
+];

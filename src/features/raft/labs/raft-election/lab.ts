@@ -1,0 +1,299 @@
+/** Lab: Raft's leader election, observed by a client that asks every server for its role and term. */
+
+import { defineLab, type LabClient, type LabEpisode, type LabHistory } from "mabeam-live";
+
+const TASK = `Write the leader election of Raft (section 5.2 of the paper). There is no log: the servers only have to
+agree on a leader, keep it while it works, and replace it when it does not.
+
+## Interface
+
+Your server runs on 3 or 5 nodes under the name \`raft\`. \`config.peers\` lists the other nodes. The messages between
+your servers are up to you. The lab asks each server for its role and its current term about every 50 ms, and waits
+20 ms for the answer, so a server should not block.
+
+\`\`\`elixir
+GenServer.call({:raft, node}, :status)
+#=> {:follower, term} | {:candidate, term} | {:leader, term}
+\`\`\`
+
+\`\`\`ts
+call(ctx, address("raft", node), "status");
+// => ["follower", term] | ["candidate", term] | ["leader", term]
+\`\`\`
+
+## Guarantees
+
+- No term has two leaders.
+- A server's term never decreases, even across a crash.
+- A server that cannot reach a majority does not become leader. One that was leader may go on thinking so.
+- If a majority can all reach each other and nothing changes for 2 s, one of them is leader and all of them have its term.
+- Until the first fault, no election takes place after the first 2 s.
+
+## Faults
+
+A message takes 1 to 3 ms. Links are cut, and they lose, duplicate and reorder messages. Nodes crash and restart, at
+times within a few milliseconds. Only the disk survives a crash.
+
+## Budget
+
+Your servers may exchange 150 messages a second for each follower: 300 with three nodes.`;
+
+const HINTS = [
+  "A server needs two timers: an election timeout while it is not the leader, and a heartbeat while it is. Use casts for requests and replies, so that a dead peer blocks nobody.",
+  "Draw a new election timeout each time you set it, for example between 150 and 300 ms, and send heartbeats every 50 ms. A cancelled timer may have fired already, so put a token in its message and ignore old ones.",
+  "Put the sender's term in every message. Before anything else, a server that sees a higher term adopts it, clears its vote and becomes a follower. Keep the votes as a set of nodes, and count only those of the current term.",
+  "On a timeout, increment the term, vote for yourself and ask the others. Grant a vote if the term is yours and you have not voted for another node in it. Write the term and the vote to disk before you send anything that depends on them, and read both at the start.",
+];
+
+const ELECTION_LIMIT_MS = 2000;
+const MESSAGES_PER_FOLLOWER_PER_S = 150;
+
+/** A change in a server's answer. It happened after `afterMs`, when the previous answer was asked for. */
+type Status = { server: string; role: string; term: number; afterMs: number };
+
+/** A span of time without a fault or repair, and the nodes and links that are out of order in it. */
+type Period = { fromMs: number; toMs: number; broken: ReadonlySet<string>; isLossy: boolean };
+
+function* watchServers(lab: LabClient) {
+  const previous = new Map<string, { text: string; askedMs: number }>();
+  while (true) {
+    for (const server of lab.servers) {
+      const askedMs = Math.floor(lab.nowMs());
+      const answer = yield* lab.call(server, "status", 20);
+      if (!answer.ok) continue;
+      const [role, term] = Array.isArray(answer.value) ? answer.value : [];
+      if (!["follower", "candidate", "leader"].includes(role) || !Number.isInteger(term)) {
+        lab.reject(
+          `${server} answered ${lab.show(answer.value)} instead of its role and term, such as ${lab.show(["follower", 0])}.`,
+        );
+      }
+      const text = `${role} ${term}`;
+      const before = previous.get(server);
+      if (text !== before?.text) lab.record("status", { server, role, term, afterMs: before?.askedMs ?? 0 });
+      previous.set(server, { text, askedMs });
+    }
+    yield* lab.sleep(40);
+  }
+}
+
+function statuses(history: LabHistory): (Status & { atMs: number })[] {
+  return history.named<Status>("status").map(({ data, atMs }) => ({ ...data, atMs: Math.round(atMs) }));
+}
+
+function periods(history: LabHistory): Period[] {
+  const found: Period[] = [];
+  const broken = new Set<string>();
+  const lossy = new Set<string>();
+  let fromMs = 0;
+  for (const { atMs, kind, target } of [
+    ...history.faults,
+    { atMs: history.nowMs, kind: "end", target: "" },
+  ]) {
+    if (atMs > fromMs) found.push({ fromMs, toMs: atMs, broken: new Set(broken), isLossy: lossy.size > 0 });
+    fromMs = atMs;
+    if (kind === "crash_node" || kind === "cut_link") broken.add(target);
+    if (kind === "restart_node" || kind === "heal_link") broken.delete(target);
+    if (kind === "link_quality") lossy.add(target);
+    if (kind === "calm_link") lossy.delete(target);
+  }
+  return found;
+}
+
+/** The running servers that `server` has a link to, itself included. */
+function reachable(history: LabHistory, { broken }: Period, server: string): string[] {
+  const isLinked = (other: string) => !broken.has(`${server}-${other}`) && !broken.has(`${other}-${server}`);
+  return broken.has(server) ? [] : history.servers.filter((other) => !broken.has(other) && isLinked(other));
+}
+
+function twoLeaders(history: LabHistory): string | undefined {
+  const leaders = new Map<number, string>();
+  for (const { server, term } of statuses(history).filter(({ role }) => role === "leader")) {
+    const first = leaders.get(term) ?? server;
+    if (first !== server) return `${first} and ${server} both became leader of term ${term}.`;
+    leaders.set(term, server);
+  }
+}
+
+function decreasedTerm(history: LabHistory): string | undefined {
+  const terms = new Map<string, number>();
+  for (const { server, term, atMs } of statuses(history)) {
+    const before = terms.get(server) ?? term;
+    if (term < before) return `The term of ${server} went back from ${before} to ${term} at ${atMs} ms.`;
+    terms.set(server, term);
+  }
+}
+
+function minorityLeader(history: LabHistory): string | undefined {
+  const all = statuses(history);
+  const spans = periods(history);
+  for (const { server, term, atMs } of all.filter(({ role }) => role === "leader")) {
+    // The server asked for votes after it entered the term, so a majority was in reach at some time since.
+    const enteredMs = all.find((status) => status.server === server && status.term === term)?.afterMs ?? 0;
+    const during = spans.filter(({ fromMs, toMs }) => toMs >= enteredMs && fromMs <= atMs);
+    const voters = new Set(during.flatMap((period) => reachable(history, period, server)));
+    if (voters.size * 2 <= history.servers.length) {
+      return `${server} became leader of term ${term} by ${atMs} ms, although it could reach only ${voters.size} of the ${history.servers.length} servers, itself included.`;
+    }
+  }
+}
+
+/** The majority whose members reach each other and nobody else, if there is one. */
+function connectedMajority(history: LabHistory, period: Period): string[] | undefined {
+  const groups = history.servers.map((server) => reachable(history, period, server));
+  const isClosed = (group: string[]) =>
+    groups.filter((other) => `${other}` === `${group}`).length === group.length;
+  return groups.find((group) => group.length * 2 > history.servers.length && isClosed(group));
+}
+
+function missingLeader(history: LabHistory): string | undefined {
+  const all = statuses(history);
+  for (const period of periods(history)) {
+    const group = connectedMajority(history, period);
+    const dueMs = Math.round(period.fromMs + ELECTION_LIMIT_MS);
+    if (group === undefined || period.isLossy || period.toMs < dueMs) continue;
+    const latest = group.map((server) =>
+      all.findLast((status) => status.server === server && status.atMs <= dueMs),
+    );
+    const leader = latest.find((status) => status?.role === "leader");
+    if (leader !== undefined && latest.every((status) => status?.term === leader.term)) continue;
+    const roles = latest.map((status, i) =>
+      status === undefined
+        ? `${group[i]} never answered`
+        : `${status.server} was ${status.role} in term ${status.term}`,
+    );
+    return `After 2 s in which they could reach each other, the servers had no common leader at ${dueMs} ms: ${roles.join(", ")}.`;
+  }
+}
+
+function needlessElection(history: LabHistory): string | undefined {
+  const calm = statuses(history).filter(({ atMs }) => atMs < (history.faults[0]?.atMs ?? history.nowMs));
+  const settled = Math.max(
+    0,
+    ...calm.filter(({ atMs }) => atMs <= ELECTION_LIMIT_MS).map(({ term }) => term),
+  );
+  const late = calm.find(({ term }) => term > settled);
+  return late && `${late.server} entered term ${late.term} at ${late.atMs} ms, although nothing had failed.`;
+}
+
+function latestLeader(history: LabHistory): string {
+  return statuses(history).findLast(({ role }) => role === "leader")?.server ?? "n1";
+}
+
+/** Cuts two servers off from the others. The client still reaches all. */
+function isolate(history: LabHistory, side: "with leader" | "without leader"): string[] {
+  const leader = latestLeader(history);
+  const others = history.servers.filter((server) => server !== leader);
+  const order = side === "with leader" ? [leader, ...others] : [...others, leader];
+  return order
+    .slice(0, 2)
+    .flatMap((inside) => order.slice(2).map((outside) => `cut ${[inside, outside].sort().join("-")}`));
+}
+
+/** Two rivals that cannot reach each other ask for a vote in one term, and the voter keeps restarting. */
+function forgetfulVoter(atMs: number, [voter, ...rivals]: readonly string[]): LabEpisode[] {
+  return [
+    { atMs, forMs: 700, fault: `cut ${[...rivals].sort().join("-")}` },
+    { atMs, forMs: 20, fault: rivals.map((server) => `crash node ${server}`) },
+    ...Array.from({ length: 12 }, (_, i) => ({
+      atMs: atMs + i * 45,
+      forMs: 3,
+      fault: `crash node ${voter}`,
+    })),
+  ];
+}
+
+export default defineLab({
+  id: "raft-election",
+  order: 7,
+  title: "Raft leader election",
+  summary: "Elect at most one leader in each term, and elect another when it fails.",
+  task: TASK,
+  hints: HINTS,
+  server: "raft",
+  servers: 3,
+  clients: 1,
+  durationMs: 5500,
+  client: watchServers,
+  checks: [
+    { id: "one_leader_per_term", kind: "safety", title: "No term has two leaders.", check: twoLeaders },
+    {
+      id: "terms_never_decrease",
+      kind: "safety",
+      title: "Terms never decrease.",
+      check: decreasedTerm,
+    },
+    {
+      id: "majority_elects",
+      kind: "safety",
+      title: "Only a majority elects a leader.",
+      check: minorityLeader,
+    },
+    {
+      id: "leader_elected",
+      kind: "progress",
+      title: "A majority elects within 2 s.",
+      check: missingLeader,
+    },
+    {
+      id: "leader_stays",
+      kind: "progress",
+      title: "Without faults, the leader stays.",
+      check: needlessElection,
+    },
+    {
+      id: "message_budget",
+      kind: "budget",
+      title: "The servers keep to the message budget.",
+      usage: ({ peerMessages, servers, nowMs }) => ({
+        used: peerMessages,
+        allowed: Math.round((MESSAGES_PER_FOLLOWER_PER_S * (servers.length - 1) * nowMs) / 1000),
+      }),
+    },
+  ],
+  stages: [
+    { id: "no-faults", title: "No faults", points: 20, seeds: 5, durationMs: 3500 },
+    {
+      id: "leader-crash",
+      title: "The leader crashes",
+      points: 20,
+      seeds: 3,
+      faults: ({ random }) => [
+        {
+          atMs: random.between(800, 1200),
+          forMs: 2100,
+          fault: (history) => `crash node ${latestLeader(history)}`,
+        },
+      ],
+    },
+    {
+      id: "partitions",
+      title: "Partitions and an unreliable network",
+      points: 30,
+      seeds: 5,
+      servers: 5,
+      durationMs: 6500,
+      faults: ({ random, links, servers }) => [
+        {
+          atMs: 0,
+          forMs: 1000,
+          fault: links(servers).map((link) => `disturb ${link}, loss 20%, reordering 30 ms`),
+        },
+        {
+          atMs: random.between(1050, 1200),
+          forMs: 2100,
+          fault: (history) => isolate(history, "with leader"),
+        },
+        { atMs: 3400, forMs: 1000, fault: (history) => isolate(history, "without leader") },
+        { atMs: 3400, forMs: 1000, fault: links(servers).map((link) => `disturb ${link}, copies 60%`) },
+      ],
+    },
+    {
+      id: "restarts",
+      title: "Restarts during elections",
+      points: 30,
+      seeds: 6,
+      faults: ({ random, servers }) =>
+        [700, 1700, 2700].flatMap((atMs) => forgetfulVoter(atMs, random.shuffle(servers))),
+    },
+  ],
+});

@@ -1,0 +1,56 @@
+/** Typical mistakes, as replacements in a reference solution. */
+
+export default [
+  {
+    title: "answers reads from the leader's memory",
+    language: "typescript",
+    check: "linearizable",
+    replace: [
+      [
+        "const log = [...state.log, { term",
+        'if (request[0] === "get") return reply(["ok", state.lists[request[1]] ?? []], state);\nconst log = [...state.log, { term',
+      ],
+    ],
+  },
+  {
+    title: "writes the term and the vote to disk, but not the log",
+    language: "elixir",
+    check: "linearizable",
+    replace: [["{state.term, state.voted_for, state.log}", "{state.term, state.voted_for, %{}}"]],
+  },
+  {
+    title: "acknowledges an append before it is committed",
+    language: "typescript",
+    check: "linearizable",
+    replace: [
+      [
+        "const waiting = { ...state.waiting,",
+        'if (request[0] === "append") replyTo(ctx, from, "ok");\nconst waiting = { ...state.waiting,',
+      ],
+    ],
+  },
+  {
+    title: "votes for a candidate whose log is behind",
+    language: "typescript",
+    check: "linearizable",
+    replace: [["if (!isUpToDate(state, message.lastIndex, message.lastTerm)) return state;", ""]],
+  },
+  {
+    title: "applies a repeated append again",
+    language: "typescript",
+    check: "appended_once",
+    replace: [["if (seq <= (state.lastSeq[client] ?? 0)) return next;", ""]],
+  },
+  {
+    title: "lets only n1 stand for election",
+    language: "typescript",
+    check: "operations_finish",
+    replace: [["if (timer !== state.timer)", 'if (timer !== state.timer || state.node !== "n1")']],
+  },
+  {
+    title: "sends a heartbeat every 4 ms",
+    language: "typescript",
+    check: "message_budget",
+    replace: [["HEARTBEAT_US = 50_000", "HEARTBEAT_US = 4_000"]],
+  },
+];
