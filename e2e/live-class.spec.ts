@@ -24,7 +24,7 @@ import {
 import { openPage, readRun, waitForRun } from "./page.ts";
 import { DIST, StaticHost } from "./static-host.ts";
 
-const RUN = "#/run/consensus?seed=42";
+const RUN = "#/run/two-halves?seed=42";
 const QUESTION = "Who leads next?";
 
 let relay: RunningRelay;
@@ -211,6 +211,9 @@ test("on a plain-http address the dashboard presents, and the QR code fits the w
     const code = await startClass(page, url, RUN);
     expect(await page.evaluate(() => isSecureContext)).toBe(false);
     await joinClass(other, url, code);
+    await page.evaluate(() => navigator.clipboard.writeText("copied"));
+    await page.getByLabel("Question", { exact: true }).press("ControlOrMeta+v");
+    await expect(page.getByLabel("Question", { exact: true })).toHaveValue("copied");
     await button(page, "QR code").click();
     await expect(page.getByRole("dialog").getByRole("link")).toHaveAttribute("href", `${url}join/#${code}`);
     const qrCode = page.getByRole("img", { name: /QR code/ });

@@ -16,6 +16,7 @@ import { join, sep } from "node:path";
 import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { WebSocket } from "ws";
 import { examplesIn, programOf } from "../src/api/testkit/examples.ts";
 import { LABS } from "../src/catalog/labs.ts";
 import { runScenario } from "../src/index.ts";

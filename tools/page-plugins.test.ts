@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { filesOfPage, serviceWorkerFor, withPolicy, withStyle, withWorker } from "./page-plugins.mjs";
+import { filesOfPage, relayOfBuild, serviceWorkerFor, withPolicy, withStyle, withWorker } from "./page-plugins.mjs";
 
 describe("content security policy", () => {
   const page = (script: string) =>
@@ -15,6 +15,14 @@ describe("content security policy", () => {
     expect(html).toContain("connect-src 'self'");
     expect(html).not.toMatch(/https?:/);
     expect(html).not.toMatch(/script-src[^;]*unsafe/);
+  });
+
+  test("allows the relay that the site's owner names, and takes nothing else for one", () => {
+    const relay = relayOfBuild("wss://relay.example.org");
+    expect(relay?.href).toBe("wss://relay.example.org/relay");
+    expect(withPolicy(page("1"), relay)).toContain("connect-src 'self' wss://relay.example.org;");
+    for (const given of ["relay.example.org", "wss://*", "wss://a; script-src *"])
+      expect(() => relayOfBuild(given)).toThrow("MABEAM_RELAY");
   });
 
   test("names each inline script by its hash", () => {

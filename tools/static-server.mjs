@@ -86,8 +86,9 @@ async function answer(folder, request, response) {
       ? "max-age=31536000, immutable"
       : "no-cache",
     "x-content-type-options": "nosniff",
-    // An isolated page may measure its memory; everything it loads comes from here.
-    "cross-origin-opener-policy": "same-origin",
+    // An isolated page may measure its memory; everything it loads comes from here. Beyond loopback, browsers ignore this
+    // header on plain http, and log an error.
+    ...(/^(localhost|127\.[\d.]+|\[::1\])(:\d+)?$/.test(request.headers.host ?? "") && { "cross-origin-opener-policy": "same-origin" }),
     "cross-origin-embedder-policy": "require-corp",
   });
   if (request.method === "HEAD") return void response.end();

@@ -1,6 +1,5 @@
 /** What the relay accepts. A whole class may share one IP address, so the limits per address are those of a class. */
 
-import { HEARTBEAT_MS } from "../../class/protocol.ts";
 import type { Rate } from "./token-bucket.ts";
 
 export interface RelayLimits {
@@ -17,7 +16,6 @@ export interface RelayLimits {
   /** Unsent bytes at which a slow reader is disconnected. It gets the current state when it reconnects. */
   readonly phoneBacklogBytes: number;
   readonly presenterBacklogBytes: number;
-  readonly heartbeatMs: number;
 }
 
 export const RELAY_LIMITS: RelayLimits = {
@@ -32,5 +30,4 @@ export const RELAY_LIMITS: RelayLimits = {
   presenterMessages: { burst: 600, perSecond: 200 },
   phoneBacklogBytes: 256_000,
   presenterBacklogBytes: 4_000_000,
-  heartbeatMs: HEARTBEAT_MS,
 };

@@ -1,6 +1,6 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { CLASS_LIMITS, CLOSE_CODES, newSecret } from "../../class/protocol.ts";
-import { connectTo, host, idOf, join, startRelay, until } from "./testkit/loopback.ts";
+import { connectTo, host, idOf, join, startRelay } from "./testkit/loopback.ts";
 
 const INVALID = 1008;
 const TOO_LARGE = 1009;
@@ -190,17 +190,26 @@ describe("the relay's limits", () => {
   });
 
   it("drops connections that stay silent, and later the room of a presenter who is gone", async () => {
-    const relay = await startRelay({ heartbeatMs: 250 });
+    const timers = vi.spyOn(globalThis, "setInterval");
+    const relay = await startRelay();
+    const beat = timers.mock.calls[0]?.[0] as () => void;
+    timers.mockRestore();
     const presenter = await host(relay);
     const alive = await join(relay, { code: presenter.code });
     const dead = await join(relay, { code: presenter.code }, { autoPong: false });
     const mute = await connectTo(`${relay.url}/phone`);
-    expect([await dead.closed, await mute.closed]).toEqual([DROPPED, DROPPED]);
-    await alive.next("heartbeat");
+    await dead.next("room");
+    await alive.next("room");
     presenter.socket.close();
-    await until(() =>
-      expect(alive.received).toContainEqual(expect.objectContaining({ hasPresenter: false })),
-    );
+    expect(await alive.next("room")).toMatchObject({ hasPresenter: false });
+    for (let beats = 0; beats < 6; beats++) {
+      beat();
+      // The relay answers this ping only after it has read the phone's pong.
+      await alive.next("heartbeat");
+      await new Promise((resolve) => alive.socket.once("pong", resolve).ping());
+    }
+    expect([await dead.closed, await mute.closed]).toEqual([DROPPED, DROPPED]);
+    beat();
     expect(await alive.closed).toBe(LATER);
     expect(await (await join(relay, { code: presenter.code })).closed).toBe(CLOSE_CODES.unknown);
   });

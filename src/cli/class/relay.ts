@@ -3,7 +3,7 @@
 import type { IncomingMessage } from "node:http";
 import type { Duplex } from "node:stream";
 import { type WebSocket, WebSocketServer } from "ws";
-import { CLASS_LIMITS, CLOSE_CODES, parseFields } from "../../class/protocol.ts";
+import { CLASS_LIMITS, CLOSE_CODES, HEARTBEAT_MS, parseFields } from "../../class/protocol.ts";
 import { RELAY_LIMITS, type RelayLimits } from "./limits.ts";
 import { type Membership, type Peer, Rooms } from "./rooms.ts";
 import { TokenBucket } from "./token-bucket.ts";
@@ -39,7 +39,7 @@ export class Relay {
     this.#origins = origins;
     this.#limits = limits;
     this.#rooms = new Rooms(limits);
-    this.#heartbeat = setInterval(() => this.#beat(), limits.heartbeatMs).unref();
+    this.#heartbeat = setInterval(() => this.#beat(), HEARTBEAT_MS).unref();
   }
 
   /** Handles an HTTP server's `upgrade` event for `/relay/presenter` and `/relay/phone`. */

@@ -1,5 +1,5 @@
 /** The presenter's panel beside the running simulation: the class code, the activities and the roster. */
-import { useEffect, useState } from "react";
+import { useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { spacedCode } from "../../class/protocol.ts";
 import { TabList, TabPanel, Tabs } from "../aria/tabs.tsx";
@@ -47,9 +47,14 @@ function Panel({ live }: { readonly live: LiveClass }) {
   const [isCompact, setIsCompact] = useState(false);
   const [showsCode, setShowsCode] = useState(code === null);
   const activity = ACTIVITIES.find(({ id }) => id === tab);
+  const panel = useRef<HTMLElement>(null);
+  const hideCode = (): void => {
+    setShowsCode(false);
+    panel.current?.focus();
+  };
   const isOver = status === "replaced" || status === "full";
   return (
-    <aside className="live bench" data-compact={isCompact} aria-label="Live class">
+    <aside ref={panel} tabIndex={-1} className="live bench" data-compact={isCompact} aria-label="Live class">
       <header className="live-header">
         <h2>
           <span className="live-code">{code === null ? "Live class" : spacedCode(code)}</span>
@@ -77,7 +82,7 @@ function Panel({ live }: { readonly live: LiveClass }) {
         </Tabs>
       )}
       {showsCode && code !== null ? (
-        <JoinDialog relay={live.relay} code={code} online={online} onClose={() => setShowsCode(false)} />
+        <JoinDialog relay={live.relay} code={code} online={online} onClose={hideCode} />
       ) : null}
     </aside>
   );
