@@ -108,6 +108,21 @@ describe.each([
 
   // Both hold the same files, so the remaining checks run once.
   if (name === "tarball") {
+    it("serves a live class with the join page and the relay", async () => {
+      const args = ["serve", "--class", "--port", "0"];
+      const server = spawn(join(app, "node_modules/.bin/mabeam"), args, { cwd: app, env });
+      onTestFinished(() => void server.kill("SIGKILL"));
+      const [line] = await once(server.stdout, "data");
+      const host = `127.0.0.1:${/localhost:(\d+)/.exec(String(line))?.[1]}`;
+      expect(await (await fetch(`http://${host}/join`)).text()).toContain("Join a class");
+      const socket = new WebSocket(`ws://${host}/relay/presenter`);
+      await once(socket, "open");
+      socket.send(JSON.stringify({ type: "host", secret: "0".repeat(32) }));
+      expect(String(await once(socket, "message"))).toContain('"type":"hosting"');
+      server.kill("SIGINT");
+      expect(await once(server, "exit")).toEqual([0, null]);
+    });
+
     it("lists, checks and grades labs", async () => {
       const { labs } = JSON.parse(await mabeam("lab", "list", "--json"));
       expect(labs.map(({ starters }) => starters.map((path: string) => readFileSync(path, "utf8")))).toEqual(

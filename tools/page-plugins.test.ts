@@ -2,7 +2,14 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { filesOfPage, relayOfBuild, serviceWorkerFor, withPolicy, withStyle, withWorker } from "./page-plugins.mjs";
+import {
+  filesOfPage,
+  relayOfBuild,
+  serviceWorkerFor,
+  withPolicy,
+  withStyle,
+  withWorker,
+} from "./page-plugins.mjs";
 
 describe("content security policy", () => {
   const page = (script: string) =>

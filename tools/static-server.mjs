@@ -88,7 +88,9 @@ async function answer(folder, request, response) {
     "x-content-type-options": "nosniff",
     // An isolated page may measure its memory; everything it loads comes from here. Beyond loopback, browsers ignore this
     // header on plain http, and log an error.
-    ...(/^(localhost|127\.[\d.]+|\[::1\])(:\d+)?$/.test(request.headers.host ?? "") && { "cross-origin-opener-policy": "same-origin" }),
+    ...(/^(localhost|127\.[\d.]+|\[::1\])(:\d+)?$/.test(request.headers.host ?? "") && {
+      "cross-origin-opener-policy": "same-origin",
+    }),
     "cross-origin-embedder-policy": "require-corp",
   });
   if (request.method === "HEAD") return void response.end();

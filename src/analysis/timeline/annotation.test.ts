@@ -20,7 +20,14 @@ test("a class's tally, even one given in the past, leaves the run's events and l
   const target = { kind: "time", us: S } as const;
   timeline.seek(target);
   timeline.goTowards(target, ALL);
-  timeline.act({ kind: "class_tally", target: "network", round: 1, question: "?", students: 1, counts: "1 n1" });
+  timeline.act({
+    kind: "class_tally",
+    target: "network",
+    round: 1,
+    question: "?",
+    students: 1,
+    counts: "1 n1",
+  });
   timeline.advance(3 * S, ALL);
   expect(run.world.givenInputs().map(({ action }) => action.kind)).toEqual(["class_tally", "crash_node"]);
   expect(outcome()).toEqual(before);

@@ -17,6 +17,7 @@ type Answer = (guess: Guess) => void;
 export const predictionScreen = definePhoneActivity<PredictionShared, PredictionOwn, PredictionMessage>({
   id: "prediction",
   title: "Predict",
+  urgent: ({ round }) => round,
   mount(root, send) {
     const heading = element("h2", { ariaLive: "polite" });
     const status = element("p", { className: "hint", role: "status" });

@@ -55,7 +55,8 @@ export async function startPage(element: HTMLElement | null): Promise<void> {
   const { client, session } = createRun(bar);
   window.mabeam = { client, session, runStore, uiStore };
   followPreferences(uiStore);
-  if (!("clipboard" in navigator)) void import("./clipboard-fallback.ts").then(({ addClipboard }) => addClipboard());
+  if (!("clipboard" in navigator))
+    void import("./clipboard-fallback.ts").then(({ addClipboard }) => addClipboard());
   markFirstLiveEvent(runStore, () => {
     runStore.setState({ hasBeenLive: true });
     if (import.meta.env.PROD) setTimeout(startOffline, OFFLINE_AFTER_MS);
