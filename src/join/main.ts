@@ -7,7 +7,6 @@ import { type Exit, showClass } from "./class-screen.ts";
 import { element } from "./element.ts";
 import { joinForm } from "./join-form.ts";
 import { readSaved } from "./storage.ts";
-import "../web/theme/tokens.css";
 import "./join.css";
 
 const NO_RELAY = "This site has no relay, so it cannot hold a live class.";

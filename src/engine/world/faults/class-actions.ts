@@ -23,5 +23,6 @@ export const CLASS_TALLY: ActionSpec = defineAction({
   ],
   phrases: [{ words: "record question {round} {question} with {students} answers {counts}" }],
   apply: () => undefined,
-  describe: ({ round }) => `class question ${round}`,
+  // A description is one line.
+  describe: ({ round, counts }) => (String(counts).includes("\n") ? `class question ${round}` : undefined),
 });
