@@ -15,6 +15,8 @@ const HAS_CONTENT: { readonly [V in LensId]?: (assigns: AssignsByView[V]) => boo
   consensus: ({ hasConsensus }) => hasConsensus,
   queues: ({ order }) => order.length > 0,
   cluster: ({ hasServices }) => hasServices,
+  fencing: ({ hasPress }) => hasPress,
+  counters: ({ stock }) => stock > 0,
 };
 
 test.each(SUMMARIES)("$id", async ({ id, opensWith = "stage" }) => {

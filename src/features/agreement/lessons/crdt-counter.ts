@@ -44,7 +44,7 @@ export const crdtCounterLesson: Lesson = {
     {
       atUs: 18_000_000,
       text: {
-        en: "The hall is about to be full, but no replica has counted 200 yet. Watch the tickets sold.",
+        en: "The hall fills up before any replica has counted 200. Watch the tickets sold.",
       },
     },
     { atUs: HEAL_US, text: { en: "The partition heals, and the copies merge." } },

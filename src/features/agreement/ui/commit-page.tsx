@@ -11,6 +11,7 @@ import { Badge, Box, Label } from "../../../web/picture/shapes.tsx";
 import { Topic, type TopicOutcome } from "../../../web/picture/topic.tsx";
 import { listed } from "../../../web/widgets/words.ts";
 import type { CommitAssigns } from "../view/replica-views.ts";
+import { NoSales } from "./no-sales.tsx";
 
 const LOOKS = {
   down: { tone: "bad", fill: "down", lines: ["crashed", ""] },
@@ -28,6 +29,7 @@ const COMPARED = [
 
 export function Lens({ assigns, act, playing, drawTimeUs }: LensProps<"two-phase-commit">): ReactNode {
   const data = useThrottled(assigns, 100);
+  if (Object.keys(data.protocols).length === 0) return <NoSales />;
   const { names, replicas } = data;
   const outcome = outcomeOf(data);
   const down = names.find((_, node) => replicas[node]?.phase === "down");

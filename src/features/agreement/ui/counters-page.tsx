@@ -9,6 +9,7 @@ import { type Canvas, Picture } from "../../../web/picture/picture.tsx";
 import { Box, Label } from "../../../web/picture/shapes.tsx";
 import { Topic, type TopicOutcome } from "../../../web/picture/topic.tsx";
 import type { CounterAssigns } from "../view/replica-views.ts";
+import { NoSales } from "./no-sales.tsx";
 
 const target = "network";
 const PITCH = 29;
@@ -32,6 +33,7 @@ const LEGEND = [
 
 export function Lens({ assigns, act, playing, drawTimeUs }: LensProps<"counters">): ReactNode {
   const data = useThrottled(assigns, 100);
+  if (Object.keys(data.protocols).length === 0) return <NoSales />;
   const outcome = outcomeOf(data);
   const group = data.names.slice(-2);
   const action = data.cuts.some((cut) => cut.length > 0)
@@ -63,7 +65,7 @@ function outcomeOf({ protocols, stock }: CounterAssigns): TopicOutcome {
     low === high
       ? `Every G-Counter replica counts ${low}.`
       : `The G-Counter replicas count from ${low} to ${high}.`;
-  const sale = `${sold} tickets are sold for ${stock} seats${tooMany > 0 ? `, ${tooMany} too many` : ""}.`;
+  const sale = `Tickets sold: ${sold} for ${stock} seats${tooMany > 0 ? `, ${tooMany} too many` : ""}.`;
   return { tone: tooMany > 0 ? "bad" : "neutral", text: `${sale} ${counted}` };
 }
 

@@ -35,8 +35,9 @@ export function pressIn(nodes: readonly Node[]): PressState | undefined {
   return process === undefined ? undefined : readPress(process);
 }
 
-export function pressRecordIn({ measured }: Pick<World, "measured">): PressRecord {
-  return (measured as PressRecord | undefined) ?? EMPTY;
+/** Empty in other scenarios, whose measurement is something else. */
+export function pressRecordIn({ scenario, measured }: World): PressRecord {
+  return scenario.measure === recordPress && measured !== undefined ? (measured as PressRecord) : EMPTY;
 }
 
 /** The scenario's `measure`. */

@@ -9,6 +9,7 @@ import { Link } from "../../../web/picture/links.tsx";
 import { type Canvas, Picture } from "../../../web/picture/picture.tsx";
 import { Badge, Box, Label, NodeShape } from "../../../web/picture/shapes.tsx";
 import { Topic, type TopicOutcome } from "../../../web/picture/topic.tsx";
+import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import type { FencingAssigns, Holding } from "../view/fencing-view.ts";
 
 const WINDOW_US = 10_000_000;
@@ -24,6 +25,13 @@ const LEGEND = [
 
 export function Lens({ assigns, act, playing, drawTimeUs }: LensProps<"fencing">): ReactNode {
   const data = useThrottled(assigns, 100);
+  if (!data.hasPress)
+    return (
+      <EmptyState
+        title="No press is running"
+        reason="This page shows the lock of the scenario shared-press."
+      />
+    );
   const { names, pauses, holdings } = data;
   const outcome = outcomeOf(data);
   const paused = names[pauses.find(({ untilUs }) => untilUs === null)?.node ?? -1];

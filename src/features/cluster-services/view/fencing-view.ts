@@ -15,6 +15,7 @@ export interface Holding {
 }
 
 export interface FencingAssigns {
+  readonly hasPress: boolean;
   readonly nowUs: number;
   readonly names: readonly string[];
   readonly holdings: readonly Holding[];
@@ -49,9 +50,17 @@ export function createFencingView(): LiveView<"fencing"> {
   return {
     name: "fencing",
     render({ world, domain }) {
-      const { writes, pauses } = pressRecordIn(world);
+      const { state, writes, pauses } = pressRecordIn(world);
+      const hasPress = state !== undefined;
       const names = world.nodes.map(({ name }) => name);
-      return { nowUs: world.nowUs, names, writes, pauses, ...locksIn(domain.since(0)) };
+      return {
+        hasPress,
+        nowUs: world.nowUs,
+        names,
+        writes,
+        pauses,
+        ...locksIn(hasPress ? domain.since(0) : []),
+      };
     },
   };
 }
