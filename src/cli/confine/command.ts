@@ -6,7 +6,7 @@ import { dirname } from "node:path";
 
 export interface Limits {
   readonly timeoutS: number;
-  /** The longest time without a line of output. It finds a hang long before a slow program is out of time. */
+  /** The longest time from one line of output to the next. It finds a hang long before a slow program is out of time. */
   readonly stallS: number;
   readonly memoryMb: number;
 }

@@ -90,7 +90,7 @@ it("leaves later code no way to Node's modules once it is locked down", async ()
 
 it.each([
   ["timeout", "a loop", "for (;;);"],
-  ["stalled", "a wait", "setInterval(() => {}, 1000);"],
+  ["stalled", "a wait", "console.log(1); setInterval(() => {}, 1000);"],
   ["memory", "objects", "for (const all = []; ; ) all.push(new Array(1e5).fill(0.5));"],
   ["memory", "ArrayBuffers", "for (const all = []; ; ) all.push(new Uint8Array(1e7).fill(1));"],
   [

@@ -48,9 +48,9 @@ export function runConfined({ entry, input, limits, onLine }: ConfinedProgram): 
   child.stderr.on("data", count).on("data", (bytes: Buffer) => {
     if (stderr.length < STDERR_KEPT) stderr += bytes.toString("utf8", 0, STDERR_KEPT);
   });
-  const stall = setTimeout(() => stop("stalled"), limits.stallS * 1_000);
+  let stall: NodeJS.Timeout | undefined;
   createInterface({ input: child.stdout }).on("line", (line) => {
-    stall.refresh();
+    stall = stall?.refresh() ?? setTimeout(() => stop("stalled"), limits.stallS * 1_000);
     onLine(line);
   });
   // A process that ends early closes the pipe, and its ending says why.

@@ -28,6 +28,8 @@ const request: CheckRequest = JSON.parse(readFileSync(0, "utf8"));
 // The parser needs Node's globals to start.
 if (isElixirFile(request.solution.fileName)) await (await import("../../elixir/load.ts")).loadElixir();
 lockDown();
+// The limit on a single run starts here, so that a slow start of Node is not held against the hand-in.
+send({ type: "started" });
 // A hand-in's stray promise must not end the process while it is still loading.
 process.on("unhandledRejection", () => undefined);
 try {

@@ -92,7 +92,9 @@ it("grades a class, in which each bad hand-in costs only its own marks", async (
     "class/connects.ts": escaping(`import("node:net").then((net) => net.connect(${port}, "127.0.0.1"))`),
     "class/fetches.ts": escaping(`fetch("http://127.0.0.1:${port}/")`),
   });
-  const { code, stdout, stderr } = await mabeam(`lab grade ${ID} class --seed 7 --seeds 2 --jobs 2`);
+  const { code, stdout, stderr } = await mabeam(
+    `lab grade ${ID} class --seed 7 --seeds 2 --jobs 2 --timeout 3000`,
+  );
   const rows = rowsOf(`${ID}-grades/grades.csv`);
   expect(Object.fromEntries(Object.entries(rows).map(([name, row]) => [name, row["status"]]))).toEqual({
     ...{ "'=1+1.ts": "passed", Zoë_1_assignsubmission_file: "passed", "starter.ts": "failed" },

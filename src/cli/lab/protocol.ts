@@ -55,6 +55,7 @@ const stage = v.object({
 });
 
 const message = v.variant("type", [
+  v.object({ type: v.literal("started") }),
   v.object({ type: v.literal("progress"), done: count, total: count, stage: text, phase: text }),
   v.object({ type: v.literal("result"), stages: v.array(stage) }),
   v.object({ type: v.literal("error"), message: text }),
