@@ -66,6 +66,8 @@ export const optionalParts = [
     test: /\/src\/elixir\/(compiler|natives|library)\/|\/src\/elixir-platform\/|\/web-tree-sitter\//,
     bytesMax: 800_000,
   },
+  // The screens, and the texts of the built-in labs.
+  { id: "labs", test: /\/src\/web\/labs\/|\/labs\/[^/]+\/(lab|starter)\.\w+\?raw/, bytesMax: 100_000 },
   { id: "console", test: /\/src\/web\/console\//, bytesMax: 15_000 },
   // Not chunks, but a folder of files (tools/python-plugin.mjs).
   { id: "python", bytesMax: 6_600_000 },

@@ -1,7 +1,8 @@
 /** A user's TypeScript, Python or Elixir file in a run: the file parameter `code`. A run that has it takes its scenario from that file. */
 
-import { CODE_PARAMETER, isReference, referencesIn } from "../engine/world/attachments.ts";
+import { CODE_PARAMETER, fileNameOf, isReference, referencesIn } from "../engine/world/attachments.ts";
 import type { Parameters } from "../engine/world/scenario.ts";
+import { isLabFile } from "./lab-files.ts";
 
 export { CODE_PARAMETER };
 
@@ -21,6 +22,14 @@ export function isPython(fileName: string): boolean {
 export function codeIn(parameters: Parameters | undefined): string | undefined {
   const value = parameters?.[CODE_PARAMETER];
   return isReference(value) ? value : undefined;
+}
+
+/** All files that a run executes, and that therefore need approval: a lab file, if it has one, and then its code. */
+export function programsIn(parameters: Parameters | undefined): readonly string[] {
+  const code = codeIn(parameters);
+  return code === undefined
+    ? []
+    : [...referencesIn(parameters).filter((file) => isLabFile(fileNameOf(file))), code];
 }
 
 /** Runs with the same key can share a worker. It is empty for those that need no sandbox. */

@@ -1,14 +1,18 @@
-/** The code that the user has agreed to run, by content. The latest is remembered for this tab, so a reload does not ask again. */
+/** The code that the user has agreed to run, by content. The latest files are remembered for this tab, so a reload does not ask again. */
 
 import { contentHashOf } from "../../engine/world/attachments.ts";
 
 const KEY = "mabeam.code.approved";
+/** A lab's run has two files, and a Check in between adds its own. */
+const REMEMBERED = 8;
 const approved = new Set<string>();
 
 export function approveCode(reference: string): void {
+  // Moved to the end, where the latest are.
+  if (isApproved(reference)) approved.delete(contentHashOf(reference));
   approved.add(contentHashOf(reference));
   try {
-    sessionStorage.setItem(KEY, contentHashOf(reference));
+    sessionStorage.setItem(KEY, [...approved].slice(-REMEMBERED).join());
   } catch {
     // Without storage, a reload asks again.
   }
@@ -16,7 +20,7 @@ export function approveCode(reference: string): void {
 
 export function isApproved(reference: string): boolean {
   try {
-    approved.add(sessionStorage.getItem(KEY) ?? "");
+    for (const hash of sessionStorage.getItem(KEY)?.split(",") ?? []) approved.add(hash);
   } catch {
     // As above.
   }

@@ -7,7 +7,7 @@ import type { Parameters } from "../../engine/world/scenario.ts";
 import { keepParts } from "../keep-offline.ts";
 import type { Reply } from "../protocol.ts";
 import { loadEveryResource } from "../resources.ts";
-import { codeIn, isPython } from "../user-code.ts";
+import { codeIn, isPython, programsIn } from "../user-code.ts";
 import { isApproved } from "./approval.ts";
 import { loadExtraScript } from "./extra-scripts.ts";
 import type { SandboxRole, SandboxSignal, SandboxStart } from "./protocol.ts";
@@ -21,6 +21,7 @@ const SILENCE_MAX: Readonly<Record<SandboxRole, number>> = {
   compare: 25,
   experiment: 90,
   shard: 90,
+  lab: 15,
 };
 
 /** Starting Python, or compiling an Elixir project, blocks for some seconds, and much longer on a slow device. */
@@ -104,7 +105,7 @@ export class Sandbox extends EventTarget {
       // The sandbox will ask for it, and a slow download must not count as its silence.
       this.#booting === "Elixir" ? loadExtraScript("elixir") : undefined,
     ]);
-    if (!isApproved(this.#code))
+    if (!programsIn(parameters).every(isApproved))
       return this.#fail("This code has not been approved. Open it in the editor and run it there.");
     if (this.#isEnded) return;
     keepParts("sandbox", "sandbox_alerts");

@@ -7,6 +7,7 @@ import * as v from "valibot";
 import { ALL_FORMATS } from "../../catalog/export-formats.ts";
 import { applyPatch, type Patch } from "../diff.ts";
 import type { PortMessage } from "../protocol.ts";
+import { LAB_ANSWER } from "./lab-protocol.ts";
 import type { SandboxRole, SandboxStatus } from "./protocol.ts";
 
 const DEPTH_MAX = 100;
@@ -227,6 +228,7 @@ export function isStatus(data: unknown): data is SandboxStatus {
 export function isAnswer(role: SandboxRole, method: string | undefined, data: unknown): boolean {
   if (!isPlainData(data)) return false;
   if (role === "experiment") return v.is(EXPERIMENT_ANSWER, data);
+  if (role === "lab") return v.is(LAB_ANSWER, data);
   if (role === "shard") return v.is(SHARD_ANSWER, data);
   return method !== undefined && v.is(comlinkAnswer(RESULTS[method] ?? v.null()), data);
 }

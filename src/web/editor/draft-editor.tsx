@@ -1,6 +1,6 @@
 /** The open draft: a toolbar, the code, and the result of the type check and of the last run. */
 
-import { Fragment, type ReactNode, useEffect, useMemo, useState } from "react";
+import { type ReactNode, useEffect, useMemo, useState } from "react";
 import { useStore } from "zustand";
 import { contentHashOf } from "../../engine/world/attachments.ts";
 import { attachmentOf } from "../../host/attachments/reference.ts";
@@ -13,13 +13,12 @@ import { CodeView, type Place } from "./code-view.tsx";
 import { DraftToolbar } from "./draft-toolbar.tsx";
 import { draftStore, importDraft, requestRun, saveDraft, templateOf } from "./drafts.ts";
 import { ElixirBar, TreeOnly } from "./elixir-bar.tsx";
-import { ELIXIR_LANGUAGE } from "./elixir-language.ts";
-import { type ErrorLine, errorLinesOf, whyOnlyTreeRuns } from "./error-places.ts";
+import { errorLinesOf, whyOnlyTreeRuns } from "./error-places.ts";
+import { ErrorText } from "./error-text.tsx";
 import { EXTENSIONS, type Language, languageOf, otherLanguageOf } from "./languages.ts";
-import { PYTHON_SUPPORT } from "./python-support.ts";
 import { type RunResult, runDraft } from "./run-draft.ts";
 import { RunOutput } from "./run-output.tsx";
-import { typescriptSupport } from "./typescript-support.ts";
+import { useLanguage } from "./use-language.ts";
 
 interface DraftProps extends UserCode {
   readonly onStarted: () => void;
@@ -137,39 +136,6 @@ function useDraftRun({ fileName, text, onStarted }: DraftProps) {
   return { run, isShown, error, status: isShown ? "This is the code of the open run." : "Not run yet." };
 }
 
-function ErrorText(props: {
-  readonly lines: readonly ErrorLine[];
-  readonly goTo: (line: number) => void;
-}): ReactNode {
-  return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a long error scrolls, also by keys
-    <p className="editor-error data" role="alert" tabIndex={0}>
-      {props.lines.map(({ before, place, after }, index) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: the lines of one text have no other identity
-        <Fragment key={index}>
-          {before}
-          {place && (
-            <button type="button" onClick={() => props.goTo(place.line)}>
-              {place.label}
-            </button>
-          )}
-          {`${after}\n`}
-        </Fragment>
-      ))}
-    </p>
-  );
-}
-
-function useLanguage(fileName: string) {
-  const [types, setTypes] = useState("Loading the type checker…");
-  const typescript = useMemo(() => typescriptSupport((errors) => setTypes(typeStatus(errors))), []);
-  return {
-    TypeScript: { language: typescript, languageStatus: types },
-    Elixir: { language: ELIXIR_LANGUAGE, languageStatus: "No Hex packages, NIFs, files or sockets." },
-    Python: { language: PYTHON_SUPPORT, languageStatus: "Standard library only: no NumPy, no pip." },
-  }[languageOf(fileName)];
-}
-
 function useRunRequest(fileName: string, run: () => Promise<void>): void {
   const isRequested = useStore(
     draftStore,
@@ -180,9 +146,4 @@ function useRunRequest(fileName: string, run: () => Promise<void>): void {
     draftStore.setState({ isRunRequested: false });
     void run();
   });
-}
-
-function typeStatus(errors: number | undefined): string {
-  if (errors === undefined) return "The type checker could not be loaded.";
-  return errors === 0 ? "No type errors." : `${errors} type error${errors === 1 ? "" : "s"} (F8).`;
 }

@@ -1,11 +1,11 @@
 /** The code editor beside the dashboard. While code from a link or journal waits for approval, it shows that instead. */
 
-import { javascript } from "@codemirror/lang-javascript";
 import { type ReactNode, useEffect } from "react";
 import { decodeBytes } from "../../engine/base/index.ts";
 import { fileNameOf } from "../../engine/world/attachments.ts";
 import { storedBytes } from "../../host/attachments/store.ts";
 import { keepParts } from "../../host/keep-offline.ts";
+import { isLabFile } from "../../host/lab-files.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { onFileDrag } from "../shell/use-file-drop.ts";
 import { uiStore, useUi } from "../state/hooks.ts";
@@ -17,16 +17,9 @@ import { CodeView } from "./code-view.tsx";
 import { DraftEditor } from "./draft-editor.tsx";
 import { LanguageChoice } from "./draft-toolbar.tsx";
 import { importDraft } from "./drafts.ts";
-import { ELIXIR_LANGUAGE } from "./elixir-language.ts";
 import { languageOf } from "./languages.ts";
-import { PYTHON_SUPPORT } from "./python-support.ts";
+import { HIGHLIGHTING } from "./use-language.ts";
 import "./editor.css";
-
-const HIGHLIGHTING = {
-  TypeScript: javascript({ typescript: true }),
-  Elixir: ELIXIR_LANGUAGE,
-  Python: PYTHON_SUPPORT,
-};
 
 function close(): void {
   uiStore.getState().codeOffer?.decide(false);
@@ -79,9 +72,11 @@ function Review({
   const fileName = fileNameOf(offer.reference);
   const text = decodeBytes(storedBytes(offer.reference) ?? new Uint8Array());
   const decide = (isApproved: boolean): void => {
-    importDraft(fileName, text);
+    // An approved lab file is followed by the offer of its solution.
+    const isLab = isLabFile(fileName);
+    if (!isLab || !isApproved) importDraft(fileName, text);
     offer.decide(isApproved);
-    if (isApproved) onStarted();
+    if (isApproved && !isLab) onStarted();
   };
   return (
     <>

@@ -2,9 +2,13 @@
 
 import { featureOf } from "../../catalog/folders.ts";
 import { isElixirFile } from "../../elixir/project/files.ts";
+import { err, ok, type Result } from "../../engine/base/index.ts";
+import { fileNameOf } from "../../engine/world/attachments.ts";
 import { belongsToFile, type Parameters } from "../../engine/world/scenario.ts";
 import { attach } from "../../host/attachments/attach.ts";
+import { LAB_PARAMETER, labFileName, labIdIn } from "../../host/lab-files.ts";
 import { approveCode } from "../../host/sandbox/approval.ts";
+import { approvedParameters } from "../../host/sandbox/lab-client.ts";
 import { prepareSandbox } from "../../host/sandbox/prepare.ts";
 import {
   CODE_PARAMETER,
@@ -14,7 +18,9 @@ import {
   type UserCode,
 } from "../../host/user-code.ts";
 import { firstPageOf, type LensId, lensesOf } from "../pages/index.ts";
+import { openLabs } from "../shell/labs-slot.tsx";
 import { runStore, uiStore } from "../state/hooks.ts";
+import { definesLab, placeOfLabFile } from "../state/lab-file.ts";
 import { specOfHash } from "../state/run-spec.ts";
 import type { Session } from "../state/session.ts";
 import { defaultAddress } from "../state/session-address.ts";
@@ -28,27 +34,47 @@ const FIRST_PAGES: ReadonlyMap<string, LensId> = new Map([
   [TESTS_SCENARIO, "events"],
 ]);
 
+/** The further parameters that a lab's solution needs: the lab file of the open run, or else the one in the list of labs. */
+async function labOf(solution: UserCode): Promise<Result<Parameters>> {
+  const id = labIdIn(solution.text);
+  if (id === undefined) return ok({});
+  const open = runStore.getState().assigns.run?.parameters ?? {};
+  if (fileNameOf(String(open[LAB_PARAMETER])) === labFileName(id)) return ok(open);
+  const library = await import("../labs/lab-library.ts").catch(() => undefined);
+  const lab = (await library?.labFileOf(id)) ?? err("The labs need the network on first use.");
+  return lab.ok ? ok(approvedParameters({ lab: lab.value, solution })) : lab;
+}
+
 /** The seed stays, and so does the page while the scenario is the same. */
 export async function runDraft(session: Session, { fileName, text }: UserCode): Promise<RunResult> {
   const reference = attach(fileName, text);
   if (isLocked(uiStore, "scenario"))
     return { reference, error: "This link does not allow another scenario." };
   approveCode(reference);
-  const loaded = await prepareSandbox({ [CODE_PARAMETER]: reference });
+  if (definesLab(text)) {
+    openLabs(placeOfLabFile(text));
+    return { reference };
+  }
+  const lab = await labOf({ fileName, text });
+  if (!lab.ok) return { reference, error: lab.error };
+  const loaded = await prepareSandbox({ ...lab.value, [CODE_PARAMETER]: reference });
   if (!loaded.ok) return { reference, error: loaded.error };
   const scenario = loaded.value;
   const fresh = defaultAddress([scenario]);
   const { run } = runStore.getState().assigns;
   const shown = uiStore.getState().lens;
   // Any other Elixir is a voting policy. Its scenario is the platform, which lacks that page without one.
-  const first = FIRST_PAGES.get(scenario) ?? (isElixirFile(fileName) ? "policy" : firstPageOf(scenario));
+  const first =
+    LAB_PARAMETER in lab.value
+      ? "spacetime"
+      : (FIRST_PAGES.get(scenario) ?? (isElixirFile(fileName) ? "policy" : firstPageOf(scenario)));
   const pages = run?.scenario === scenario ? lensesOf(run) : [];
   const lens = pages.includes(shown) && pages.includes(first) ? shown : first;
   // An edit may have changed the parameters of the user's own scenario, but not those of a built-in one, such as its data.
   const isBuiltOn = run?.scenario === scenario && featureOf(scenario) !== undefined;
   const kept = (isBuiltOn && specOfHash(session.linkHash(), runStore)?.parameters) || {};
   const open = (given: Parameters): Promise<boolean> => {
-    const parameters = { ...given, [CODE_PARAMETER]: reference };
+    const parameters = { ...given, ...lab.value, [CODE_PARAMETER]: reference };
     return session.openLink({ ...fresh, seed: run?.seed ?? fresh.seed, lens, parameters }, true);
   };
   // It may have removed a feature, though, whose parameters are then refused. Only the files stay in that case.

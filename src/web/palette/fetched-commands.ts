@@ -1,11 +1,33 @@
-/** Commands whose names are fetched with the first opening of the palette: faults, lessons and words. */
+/** Commands whose names are fetched with the first opening of the palette: faults, lessons, labs and words. */
 import { useEffect, useMemo, useState } from "react";
+import { LABS } from "../../catalog/labs.ts";
 import type { FaultFacade } from "../../host/fault-facade.ts";
 import type { LessonFacade } from "../../host/lesson-facade.ts";
 import { loadFaults } from "../../host/load-faults.ts";
 import { loadLessons } from "../../host/load-lessons.ts";
 import { useGlossary } from "../glossary/use-glossary.ts";
+import { openLabs } from "../shell/labs-slot.tsx";
 import { type Command, wordCommands } from "./command.ts";
+
+const LAB_COMMANDS: readonly Command[] = [
+  {
+    id: "labs",
+    group: "Page",
+    text: "Labs",
+    keywords: ["exercise", "assignment", "homework", "autograder"],
+    description: "Write a protocol and have it checked under faults",
+    bias: 3,
+    run: () => openLabs(),
+  },
+  ...LABS.map(({ id, title, summary }) => ({
+    id: `lab ${id}`,
+    group: "Lab",
+    text: title,
+    description: summary,
+    bias: -8,
+    run: () => openLabs({ id }),
+  })),
+];
 
 export function useFetchedCommands(): readonly Command[] {
   const faults = useFetched(loadFaults);
@@ -15,6 +37,7 @@ export function useFetchedCommands(): readonly Command[] {
     () => [
       ...(faults?.faults ?? []).map(faultCommand),
       ...(lessons?.lessons ?? []).map(lessonCommand),
+      ...LAB_COMMANDS,
       ...wordCommands(glossary?.terms ?? []),
     ],
     [faults, lessons, glossary],

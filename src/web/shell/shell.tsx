@@ -19,6 +19,7 @@ import { EditorSlot } from "./editor-slot.tsx";
 import { Headline } from "./headline.tsx";
 import { HelpSheet } from "./help-sheet.tsx";
 import { Inspector } from "./inspector.tsx";
+import { LabsSlot } from "./labs-slot.tsx";
 import { LensArea } from "./lens-area.tsx";
 import { NarrationLine } from "./narration-line.tsx";
 import { Navigation } from "./navigation.tsx";
@@ -58,6 +59,7 @@ function Frame() {
       <TopBar />
       <Navigation />
       <Headline />
+      <LabsSlot />
       <DemoSlot />
       <LensArea />
       <CompareSlot />

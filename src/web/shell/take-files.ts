@@ -1,11 +1,15 @@
 /** Sends dropped files where they belong: code to the editor or to the tree import, and a table or a model to the data dialog. */
 
+import { decodeBytes } from "../../engine/base/index.ts";
 import { lensesOf } from "../pages/index.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
+import { definesLab, placeOfLabFile } from "../state/lab-file.ts";
+import { FILE_BYTES_MAX } from "../state/link-files.ts";
 import { itemOfEntry } from "../state/project-files.ts";
 import type { Session } from "../state/session.ts";
 import { importTree, TREE_PAGE } from "../state/tree-import.ts";
 import { addNotice, setLens } from "../state/ui-store.ts";
+import { openLabs } from "./labs-slot.tsx";
 import { withEditor } from "./open-editor.ts";
 
 export type Dropped = FileSystemEntry | File;
@@ -44,6 +48,15 @@ function takeCode(session: Session, dropped: readonly Dropped[]): boolean {
   return true;
 }
 
+/** A teacher's lab goes to its approval in the labs. Returns false for any other file. */
+async function takeLab([file, ...others]: readonly File[]): Promise<boolean> {
+  if (!file || others.length > 0 || !/\.m?[tj]s$/i.test(file.name) || file.size > FILE_BYTES_MAX)
+    return false;
+  const text = decodeBytes(new Uint8Array(await file.arrayBuffer().catch(() => new ArrayBuffer(0))));
+  if (definesLab(text)) openLabs(placeOfLabFile(text));
+  return definesLab(text);
+}
+
 /** Trees and journals are JSON too. A damaged model is known by its name, so that the dialog can say what is wrong with it. */
 async function isModel(file: File): Promise<boolean> {
   if (!/\.json$/i.test(file.name)) return false;
@@ -62,6 +75,7 @@ export async function takeFiles(
   dropped: readonly Dropped[],
   files: readonly File[],
 ): Promise<readonly File[]> {
+  if (await takeLab(files)) return [];
   const hasModel = files.length <= 2 && (await Promise.all(files.map(isModel))).includes(true);
   if (!hasModel && takeCode(session, dropped)) return [];
   const name = files[0]?.name ?? "";

@@ -49,8 +49,8 @@ const actsInPopover = ({ group }: Shortcut, target: Element): boolean =>
 
 /** Whether a shortcut may act while `target` has the focus. */
 export function mayRun(shortcut: Shortcut, target: EventTarget | null): boolean {
-  const { helpOpen, paletteOpen, consoleOpen, explained, keyboardEnabled } = uiStore.getState();
-  if (paletteOpen || explained !== null) return false;
+  const { helpOpen, paletteOpen, consoleOpen, explained, labs, keyboardEnabled } = uiStore.getState();
+  if (paletteOpen || explained !== null || labs !== null) return false;
   if (target instanceof Element && target.closest(".popover") !== null && !actsInPopover(shortcut, target))
     return false;
   if (shortcut.key === "Escape") return !(target instanceof Element && target.matches(TYPING));

@@ -7,7 +7,7 @@ import { fromBase64Url, toBase64Url } from "./base64url.ts";
 
 /** A data set may be private, so it never leaves the tab in a link. */
 const PRIVATE_PARAMETER = "data";
-const FILE_BYTES_MAX = 200_000;
+export const FILE_BYTES_MAX = 200_000;
 
 export function writeLinkFiles(parameters: Parameters = {}): readonly string[] {
   return Object.entries(parameters).flatMap(([name, value]) => {

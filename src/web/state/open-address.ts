@@ -5,7 +5,7 @@ import { referencesIn } from "../../engine/world/attachments.ts";
 import { storedBytes } from "../../host/attachments/store.ts";
 import type { MountRequest, OpenRequest, Reply } from "../../host/protocol.ts";
 import { approveCode, isApproved } from "../../host/sandbox/approval.ts";
-import { codeIn } from "../../host/user-code.ts";
+import { codeIn, programsIn } from "../../host/user-code.ts";
 import { firstPageOf } from "../pages/index.ts";
 import type { SessionOptions } from "./session.ts";
 import type { UiState, UiStore } from "./ui-store.ts";
@@ -38,9 +38,10 @@ export async function openAddress(
     const shown = runStore.getState().assigns.run;
     if (!obtainFiles(address, uiStore, retry, shown === undefined)) return showAnother();
   }
-  if (code !== undefined && !isApproved(code)) {
+  for (const reference of programsIn(address.parameters)) {
+    if (isApproved(reference) || (reference !== code && (await approveIfKnown(reference)))) continue;
     await showAnother();
-    if (!(await askToRun(uiStore, code))) return false;
+    if (!(await askToRun(uiStore, reference))) return false;
   }
   const speed = address.speed ?? SUMMARIES.find((entry) => entry.id === address.scenario)?.defaultSpeed;
   const request: OpenRequest = {
@@ -74,6 +75,13 @@ function withoutQuestion(params: UiState["params"], selection: string | null): U
   const asked = params.events?.["select"] ?? null;
   if (asked === null || asked === selection) return params;
   return { ...params, events: { ...params.events, select: null, unfold: [] } };
+}
+
+/** A built-in lab, or one in the user's list, needs no approval. */
+async function approveIfKnown(lab: string): Promise<boolean> {
+  const known = await import("../labs/known-labs.ts").catch(() => undefined);
+  if (await known?.isKnownLab(lab)) approveCode(lab);
+  return isApproved(lab);
 }
 
 /** Shows the code in the editor, and waits for the user's decision. */

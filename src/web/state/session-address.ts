@@ -101,14 +101,21 @@ export function followAddress(options: SessionOptions): AddressFollower {
   const stopUi = options.uiStore.subscribe((state, before) => {
     const { lens, selection, lesson, carried } = before;
     const isSame = state.lens === lens && state.selection === selection && state.lesson === lesson;
-    if (!isSame || state.carried !== carried || offerOf(state) !== offerOf(before)) schedule();
+    if (
+      !isSame ||
+      state.carried !== carried ||
+      state.labs !== before.labs ||
+      offerOf(state) !== offerOf(before)
+    )
+      schedule();
   });
   const stopRun = options.runStore.subscribe((state, before) => {
     if (state.opened !== before.opened || addressChanged(state, before) || branchChanged(state, before))
       schedule();
   });
   return {
-    resumePoint: () => (isSettled() ? resumePointOf(options) : undefined),
+    resumePoint: () =>
+      isSettled() && options.uiStore.getState().labs === null ? resumePointOf(options) : undefined,
     async catchUp(go) {
       catchingUp++;
       try {
@@ -158,6 +165,8 @@ export function withoutDefaults(address: Address, { runStore }: SessionOptions):
 
 /** Another place to look at: what the browser's Back undoes. Time and interventions are undone by other keys. */
 function isElsewhere(one: Address, other: Address): boolean {
+  // A lab file that waited for approval is not a place to return to.
+  if (one.labs || other.labs) return other.labs?.file === undefined && one.labs?.id !== other.labs?.id;
   return one.lens !== other.lens || !isSameRun(one, other);
 }
 
@@ -221,7 +230,7 @@ export function linkToNow(options: SessionOptions): string {
 export function currentAddress(options: SessionOptions): Address {
   const { client, runStore, uiStore } = options;
   const { assigns, scenarios } = runStore.getState();
-  const { lens, selection, display, lesson, carried } = uiStore.getState();
+  const { lens, selection, display, lesson, labs, carried } = uiStore.getState();
   const ids = scenarios.map((scenario) => scenario.id);
   const { run } = assigns;
   if (run === undefined) return readAddress(options, ids).address;
@@ -229,6 +238,7 @@ export function currentAddress(options: SessionOptions): Address {
     ...client.settings(),
     ...(display !== WHOLE_PAGE && { display }),
     ...(lesson !== null && { lesson }),
+    ...(labs !== null && { labs }),
     ...(carried !== NOTHING_CARRIED && { carried }),
     scenario: run.scenario,
     seed: run.seed,

@@ -100,7 +100,8 @@ export function createSession(options: SessionOptions): Session {
 
   const openRunOfBar = async (): Promise<void> => {
     const link = readBar(options);
-    const opening = open(link.address);
+    // The labs cover the run that is open, and do not replace it.
+    const opening = link.address.labs && runStore.getState().assigns.run ? undefined : open(link.address);
     tellAboutLink(link);
     await opening;
   };
@@ -115,9 +116,10 @@ export function createSession(options: SessionOptions): Session {
     async navigate() {
       const { address } = readBar(options);
       // The run on the screen says nothing while another is being opened.
-      if (follower.isCatchingUp() || !isOpen(address, options)) return session.openAddressBar();
+      if (follower.isCatchingUp() || address.labs || !isOpen(address, options))
+        return session.openAddressBar();
       const { lens, selection } = address;
-      await follower.catchUp(async () => uiStore.setState({ lens, selection }));
+      await follower.catchUp(async () => uiStore.setState({ lens, selection, labs: null }));
     },
     openLink: open,
     async openRun(run) {
@@ -244,9 +246,9 @@ function addressOfFreshRun({ parameters, defects, ...now }: Address, run: RunCha
  * What of the page belongs to no run. It holds from the moment on in which somebody asks for it: a run takes a while to open, and
  * whoever answers the question of a lesson meanwhile has answered it.
  */
-function standing(address: Address): Pick<UiState, "display" | "lesson" | "carried"> {
-  const { display = WHOLE_PAGE, lesson = null, carried = NOTHING_CARRIED } = address;
-  return { display, lesson, carried };
+function standing(address: Address): Pick<UiState, "display" | "lesson" | "labs" | "carried"> {
+  const { display = WHOLE_PAGE, lesson = null, labs = null, carried = NOTHING_CARRIED } = address;
+  return { display, lesson, labs, carried };
 }
 
 /** The features of a user's code are not known before it has run, so its page stays. */

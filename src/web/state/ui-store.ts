@@ -11,6 +11,7 @@ import type { Language } from "../../analysis/lessons/lesson.ts";
 import type { Level, ViewName } from "../../host/assigns/views.ts";
 import { type Carried, NOTHING_CARRIED } from "./carried.ts";
 import { type Display, type Lock, lockSentence, WHOLE_PAGE } from "./display.ts";
+import type { LabPlace } from "./lab-place.ts";
 import { CATALOGUE, type LessonPlace } from "./lesson-place.ts";
 
 export type ThemeChoice = "light" | "dark" | "system";
@@ -82,6 +83,8 @@ export interface UiState {
   readonly display: Display;
   /** The lesson that is open, or the catalogue; null when neither is. */
   readonly lesson: LessonPlace | null;
+  /** The Labs screen, which covers the run; null while it is closed. */
+  readonly labs: LabPlace | null;
   /** The bench of a teacher: questions, answers, talks. */
   readonly teachOpen: boolean;
   /** This tab presents a live class. */
@@ -121,6 +124,7 @@ export const INITIAL_UI: UiState = {
   level: "operator",
   display: WHOLE_PAGE,
   lesson: null,
+  labs: null,
   teachOpen: false,
   isClassLive: false,
   editorOpen: false,

@@ -29,6 +29,7 @@ import {
   writeDisplay,
 } from "./display.ts";
 import { parseInputs, type TimedAction, writeInputs } from "./input-codec.ts";
+import { BEHIND_LABS, type LabPlace, parseLabPlace, writeLabPlace } from "./lab-place.ts";
 import { LESSON_KEYS, LESSON_STEPS, type LessonPlace, parseLesson, writeLesson } from "./lesson-place.ts";
 import { readLinkFields } from "./link-fields.ts";
 import { writeLinkFiles } from "./link-files.ts";
@@ -58,6 +59,8 @@ export interface Address {
   readonly display?: Display;
   /** Left out where no lesson is open. */
   readonly lesson?: LessonPlace;
+  /** The Labs screen. Its link says nothing of the run behind it. */
+  readonly labs?: LabPlace;
   /** Left out where there is nothing of the kind. */
   readonly carried?: Carried;
 }
@@ -88,6 +91,7 @@ const READABLE_MAX = 6;
 
 /** `engineVersion`: of the engine that runs it; left out while it is not known. */
 export function writeAddress(address: Address, engineVersion?: string): string {
+  if (address.labs !== undefined) return guardEnd(writeLabPlace(address.labs));
   const parts = [`seed=${address.seed}`, `lens=${address.lens}`];
   if (engineVersion !== undefined) parts.unshift(`v=${encodeURIComponent(engineVersion)}`);
   if (address.selection !== null) parts.push(`sel=${writeTarget(address.selection)}`);
@@ -125,6 +129,8 @@ export function parseAddress(
 ): ParsedAddress {
   const { path, fields, lastKey, problems: ofLink } = readLinkFields(hash, KEYS);
   const problems = [...ofLink];
+  const labs = parseLabPlace(path, fields.get("file"));
+  if (labs !== undefined) return { address: { ...fallback, ...BEHIND_LABS, labs }, problems };
   // A user's code defines its own scenario.
   const own = /(?:^|;)code:/.test(fields.get("set") ?? "") ? [path.slice("/run/".length)] : [];
   const scenario = parseScenario(path, [...scenarios, ...own], fallback.scenario, problems);

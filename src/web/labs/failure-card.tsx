@@ -1,0 +1,58 @@
+/** Why a stage failed, and the way into its shrunk run. */
+
+import { type ReactNode, useState } from "react";
+import type { LabFailure } from "../../analysis/labs/results.ts";
+import { approvedParameters, type LabFiles } from "../../host/sandbox/lab-client.ts";
+import { useSession } from "../shell/session-context.tsx";
+import { uiStore } from "../state/hooks.ts";
+import type { Session } from "../state/session.ts";
+import { defaultAddress } from "../state/session-address.ts";
+import { Button } from "../widgets/button.tsx";
+
+async function openFailure(session: Session, { run }: LabFailure, files: LabFiles): Promise<void> {
+  const { scenario, seed, inputs, untilUs: atUs } = run;
+  const parameters = { ...run.parameters, ...approvedParameters(files) };
+  const address = {
+    ...defaultAddress([scenario]),
+    seed,
+    inputs,
+    parameters,
+    atUs,
+    lens: "spacetime",
+  } as const;
+  if (!(await session.openLink(address, false))) return;
+  uiStore.setState({ labs: null, lesson: null, editorOpen: false, teachOpen: false, breakOpen: false });
+}
+
+function faultsOf({ episodes, episodesBeforeShrinking: before, seed }: LabFailure): string {
+  if (episodes === 0) return `Seed ${seed} fails without any fault.`;
+  const faults = episodes === 1 ? "1 fault" : `${episodes} faults`;
+  return `Seed ${seed} fails with ${faults}${before > episodes ? `, shrunk from ${before}` : ""}:`;
+}
+
+interface FailureProps {
+  readonly stage: string;
+  readonly failure: LabFailure;
+  readonly files: LabFiles;
+}
+
+export function FailureCard({ stage, failure, files }: FailureProps): ReactNode {
+  const session = useSession();
+  const [isOpening, setIsOpening] = useState(false);
+  const open = (): void => {
+    if (isOpening) return;
+    setIsOpening(true);
+    void openFailure(session, failure, files).finally(() => setIsOpening(false));
+  };
+  return (
+    <section className="lab-failure" aria-label={`Failure in ${stage}`}>
+      <p className="lab-aside">
+        {stage} violates: {failure.title}
+      </p>
+      <p className="lab-cause">{failure.cause}</p>
+      <Button onPress={open}>{isOpening ? "Opening…" : "Open the failing run"}</Button>
+      <p className="lab-aside">{faultsOf(failure)}</p>
+      {failure.faults.length > 0 && <p className="lab-faults data">{failure.faults.join("\n")}</p>}
+    </section>
+  );
+}

@@ -1,0 +1,37 @@
+/** Shows the Labs screen in front of the run, or else the bar above a lab's run. Both are fetched on first use. */
+import { lazy, type ReactNode, Suspense } from "react";
+import { uiStore, useRun, useUi } from "../state/hooks.ts";
+import { LAB_LIST, type LabPlace } from "../state/lab-place.ts";
+import { addNotice, isLocked } from "../state/ui-store.ts";
+
+function load(): Promise<{ default: () => ReactNode }> {
+  return import("../labs/labs-screen.tsx").then(
+    ({ LabsScreen: Screen }) => ({ default: Screen }),
+    () => {
+      uiStore.setState({ labs: null });
+      addNotice(uiStore, "problem", "The labs need the network on first use. Reload when you are online.");
+      LabsScreen = lazy(load);
+      return { default: () => null };
+    },
+  );
+}
+
+let LabsScreen = lazy(load);
+
+const LabRunBar = lazy(() =>
+  import("../labs/lab-run-bar.tsx").then(
+    ({ LabRunBar: Bar }) => ({ default: Bar }),
+    // The ordinary headline stays.
+    () => ({ default: (): ReactNode => null }),
+  ),
+);
+
+export function openLabs(labs: LabPlace = LAB_LIST): void {
+  if (!isLocked(uiStore, "tools")) uiStore.setState({ labs });
+}
+
+export function LabsSlot(): ReactNode {
+  const isOpen = useUi((state) => state.labs !== null);
+  const isLabRun = useRun((run) => run.parameters["lab"] !== undefined);
+  return <Suspense fallback={null}>{isOpen ? <LabsScreen /> : isLabRun && <LabRunBar />}</Suspense>;
+}
