@@ -18,7 +18,7 @@ import {
   type UserCode,
 } from "../../host/user-code.ts";
 import { firstPageOf, type LensId, lensesOf } from "../pages/index.ts";
-import { openLabs } from "../shell/labs-slot.tsx";
+import { openLabs } from "../state/open-labs.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { definesLab, placeOfLabFile } from "../state/lab-file.ts";
 import { specOfHash } from "../state/run-spec.ts";

@@ -4,7 +4,7 @@ import type { MouseEvent, ReactNode } from "react";
 import { useStore } from "zustand";
 import { LABS } from "../../catalog/labs.ts";
 import { labFileName } from "../../host/lab-files.ts";
-import { openLabs } from "../shell/labs-slot.tsx";
+import { openLabs } from "../state/open-labs.ts";
 import { saveFile } from "../shell/save-file.ts";
 import { uiStore } from "../state/hooks.ts";
 import { writeLabPlace } from "../state/lab-place.ts";

@@ -8,7 +8,7 @@ import { CodeView, type Place } from "../editor/code-view.tsx";
 import { errorLinesOf } from "../editor/error-places.ts";
 import { ErrorText } from "../editor/error-text.tsx";
 import { HIGHLIGHTING } from "../editor/use-language.ts";
-import { openLabs } from "../shell/labs-slot.tsx";
+import { openLabs } from "../state/open-labs.ts";
 import { readLinkFile } from "../state/link-files.ts";
 import { Button } from "../widgets/button.tsx";
 import { addLab } from "./lab-library.ts";

@@ -7,7 +7,7 @@ import { fileNameOf } from "../../engine/world/attachments.ts";
 import type { RunAssigns } from "../../host/assigns/views.ts";
 import { storedBytes } from "../../host/attachments/store.ts";
 import { LAB_PARAMETER } from "../../host/lab-files.ts";
-import { openLabs } from "../shell/labs-slot.tsx";
+import { openLabs } from "../state/open-labs.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { useRunState } from "../state/hooks.ts";
 import { placeOfLabFile } from "../state/lab-file.ts";

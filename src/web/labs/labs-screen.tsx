@@ -4,7 +4,7 @@ import { type DragEvent, type ReactNode, useEffect, useRef } from "react";
 import { useStore } from "zustand";
 import { LABS } from "../../catalog/labs.ts";
 import { keepParts } from "../../host/keep-offline.ts";
-import { openLabs } from "../shell/labs-slot.tsx";
+import { openLabs } from "../state/open-labs.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { uiStore, useRun, useUi } from "../state/hooks.ts";
 import { placeOfLabFile } from "../state/lab-file.ts";

@@ -5,7 +5,7 @@ import type { LabInfo, LabLanguage } from "../../analysis/labs/results.ts";
 import { isElixirFile } from "../../elixir/project/files.ts";
 import { decodeBytes } from "../../engine/base/index.ts";
 import { labIdIn } from "../../host/lab-files.ts";
-import { openLabs } from "../shell/labs-slot.tsx";
+import { openLabs } from "../state/open-labs.ts";
 import { uiStore } from "../state/hooks.ts";
 import { definesLab, placeOfLabFile } from "../state/lab-file.ts";
 import { FILE_BYTES_MAX } from "../state/link-files.ts";

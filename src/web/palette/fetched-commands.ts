@@ -6,7 +6,7 @@ import type { LessonFacade } from "../../host/lesson-facade.ts";
 import { loadFaults } from "../../host/load-faults.ts";
 import { loadLessons } from "../../host/load-lessons.ts";
 import { useGlossary } from "../glossary/use-glossary.ts";
-import { openLabs } from "../shell/labs-slot.tsx";
+import { openLabs } from "../state/open-labs.ts";
 import { type Command, wordCommands } from "./command.ts";
 
 const LAB_COMMANDS: readonly Command[] = [

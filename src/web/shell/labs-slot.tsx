@@ -1,8 +1,7 @@
 /** Shows the Labs screen in front of the run, or else the bar above a lab's run. Both are fetched on first use. */
 import { lazy, type ReactNode, Suspense } from "react";
 import { uiStore, useRun, useUi } from "../state/hooks.ts";
-import { LAB_LIST, type LabPlace } from "../state/lab-place.ts";
-import { addNotice, isLocked } from "../state/ui-store.ts";
+import { addNotice } from "../state/ui-store.ts";
 
 function load(): Promise<{ default: () => ReactNode }> {
   return import("../labs/labs-screen.tsx").then(
@@ -25,10 +24,6 @@ const LabRunBar = lazy(() =>
     () => ({ default: (): ReactNode => null }),
   ),
 );
-
-export function openLabs(labs: LabPlace = LAB_LIST): void {
-  if (!isLocked(uiStore, "tools")) uiStore.setState({ labs });
-}
 
 export function LabsSlot(): ReactNode {
   const isOpen = useUi((state) => state.labs !== null);

@@ -9,7 +9,7 @@ import { itemOfEntry } from "../state/project-files.ts";
 import type { Session } from "../state/session.ts";
 import { importTree, TREE_PAGE } from "../state/tree-import.ts";
 import { addNotice, setLens } from "../state/ui-store.ts";
-import { openLabs } from "./labs-slot.tsx";
+import { openLabs } from "../state/open-labs.ts";
 import { withEditor } from "./open-editor.ts";
 
 export type Dropped = FileSystemEntry | File;
