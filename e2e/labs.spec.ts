@@ -1,0 +1,233 @@
+/** The labs as a student and a teacher use them: Check, the shrunk run, what is saved, and a teacher's own lab. */
+
+import { readFileSync } from "node:fs";
+import { expect, type Page, test } from "playwright/test";
+import { journalOfFailure } from "../src/host/lab-files.ts";
+import { axeFindings } from "./axe.ts";
+import { chooseFromMenu } from "./frame.ts";
+import { openPage, readRun, waitForRun } from "./page.ts";
+import { StaticHost } from "./static-host.ts";
+
+const PATIENT = { timeout: 90_000 };
+test.setTimeout(300_000);
+
+const LAB = "#/labs/supervised-counter";
+const source = (name: string): string =>
+  readFileSync(`src/features/supervision/labs/supervised-counter/${name}`, "utf8");
+const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true });
+const code = (page: Page) => page.getByRole("textbox", { name: /^Code of supervised|^Code of my/ });
+const status = (page: Page) => page.locator(".lab-footer").getByRole("status");
+const runBar = (page: Page) => page.getByRole("region", { name: "Lab run" });
+
+async function openLabs(page: Page, address: string, language?: string): Promise<void> {
+  await page.goto(address.startsWith("http") ? address : `./${address}`);
+  await expect(page.getByRole("main", { name: "Labs" })).toBeVisible(PATIENT);
+  if (language !== undefined) await button(page, language).click(PATIENT);
+}
+
+async function check(page: Page, text?: string): Promise<void> {
+  if (text !== undefined) {
+    await code(page).press("ControlOrMeta+a");
+    await page.keyboard.insertText(text);
+  }
+  await button(page, "Check").click(PATIENT);
+  await expect(status(page)).toHaveText(/^(Score|Not scored)/, PATIENT);
+}
+
+function upload(page: Page, name: string, buffer: Buffer): Promise<void> {
+  return page.locator(".labs input[type=file]").setInputFiles({ name, mimeType: "text/plain", buffer });
+}
+
+for (const [language, extension] of [["Elixir", "ex"], ["TypeScript", "ts"]] as const) {
+  test(`${language}: the starter fails, its shrunk run opens, and the reference gets full marks`, async ({ page }) => {
+    await openLabs(page, LAB, language);
+    expect(await readRun(page)).toMatchObject({ playing: false, nowUs: 0 });
+    await check(page);
+    await expect(status(page)).toHaveText("Score 10 of 100. 1 of 4 stages passed.");
+    await expect(page.getByRole("row", { name: /^No faults/ })).toContainText(/passed \d+ \/ \d+/);
+    await button(page, "The counter is killed 8 times in a second").click();
+    const failure = page.getByRole("region", { name: /^Failure in/ });
+    await expect(failure).toContainText("fails with 1 fault, shrunk from 8");
+    const cause = await failure.locator(".lab-cause").innerText();
+    expect(await axeFindings(page)).toEqual([]);
+
+    await button(page, "Open the failing run").click();
+    await expect(runBar(page)).toContainText(cause, PATIENT);
+    const faults = runBar(page).getByRole("listitem");
+    await expect(faults).toHaveCount(1);
+    await expect(page).toHaveURL(/lens=spacetime/);
+    expect(await axeFindings(page, ".lab-run")).toEqual([]);
+    const atViolation = await waitForRun(page, (run) => !run.playing && run.nowUs > 0);
+    await page.evaluate('mabeam.session.transport({ kind: "seek", us: 100_000 })');
+    await waitForRun(page, (run) => run.nowUs === 100_000);
+    await runBar(page).getByRole("status").getByRole("button").click();
+    await waitForRun(page, (run) => run.nowUs === atViolation.nowUs);
+
+    await button(page, "Back to the code").click();
+    await expect(failure).toBeVisible();
+    await check(page, source(`solutions/reference.${extension}`));
+    await expect(status(page)).toHaveText("Score 100 of 100. Full marks.");
+    await page.reload();
+    await expect(status(page)).toHaveText("Score 100 of 100. Full marks.", PATIENT);
+    await button(page, "All labs").click();
+    await expect(page.getByRole("link", { name: /Supervised counter/ })).toContainText("100 / 100");
+    expect(await axeFindings(page)).toEqual([]);
+  });
+}
+
+test("a failing run's link and journal open for someone else, after approval", async ({ page, browser }) => {
+  await openLabs(page, LAB, "TypeScript");
+  await check(page, source("solutions/reference.ts").replace('ctx.diskPut("count", count + 1);', ""));
+  const cause = await page.locator(".lab-cause").innerText();
+  await button(page, "Open the failing run").click();
+  await expect(page).toHaveURL(/lens=spacetime/, PATIENT);
+  const download = page.waitForEvent("download");
+  await chooseFromMenu(page, "Share", /Download.*journal|^Journal/i);
+  const journal = readFileSync(await (await download).path(), "utf8");
+
+  const other = await (await browser.newContext()).newPage();
+  await other.goto(page.url());
+  await expect(other.getByText("This run contains code, supervised-counter.ts")).toBeVisible(PATIENT);
+  await button(other, "Run this code").click();
+  await expect(runBar(other)).toContainText(cause, PATIENT);
+  await other.evaluate(`mabeam.session.importJournal(${JSON.stringify(journal)})`);
+  await expect(other.getByText(/the same state, hash/)).toBeVisible(PATIENT);
+
+  // The solution is approved by now, but a changed lab file is code too.
+  const lab = source("lab.ts").replace("Supervised counter", "Changed");
+  const changed = journalOfFailure({ run: JSON.parse(journal) }, { lab: { fileName: "", text: lab }, solution: solutionIn(journal) });
+  await other.evaluate(`void mabeam.session.importJournal(${JSON.stringify(JSON.stringify(changed))})`);
+  await expect(other.getByText("This run contains code, supervised-counter.lab.ts")).toBeVisible(PATIENT);
+  await other.context().close();
+});
+
+function solutionIn(journal: string) {
+  const { attachments, parameters } = JSON.parse(journal);
+  return { fileName: "supervised-counter.ts", text: attachments[parameters.code] };
+}
+
+test("mistakes are marked at their line, and code that blocks can be cancelled or is stopped", async ({ page }) => {
+  await page.clock.install();
+  await openLabs(page, LAB, "TypeScript");
+  const marked = page.locator(".editor-error-line");
+  const withLine = (line: string): string => source("starter.ts").replace("const next", `${line}\nconst next`);
+  await check(page, withLine("const x = (;"));
+  await expect(marked).toContainText("const x = (;");
+  await check(page, withLine("(count as any).no.such;"));
+  await expect(marked).toContainText("no.such");
+  await button(page, "Open the failing run").click();
+  await expect(page.getByRole("main")).toContainText(/supervised-counter.ts:\d+: TypeError/, PATIENT);
+  await button(page, "Back to the code").click();
+  await check(page, withLine("while (count >= 0) {}"));
+  await expect(page.locator(".lab-cause")).toContainText("endless loop");
+
+  // The loader cannot count the steps of a regular expression.
+  await code(page).press("ControlOrMeta+a");
+  await page.keyboard.insertText(withLine('/(a+)+$/.test("a".repeat(60) + "b");'));
+  await code(page).press("ControlOrMeta+Enter");
+  await expect(status(page)).toHaveText("Checking: No faults…", PATIENT);
+  await button(page, "Cancel").click();
+  await expect(status(page)).toHaveText("Check cancelled.");
+  await button(page, "Check").click();
+  await expect(async () => {
+    await page.clock.runFor(4_000);
+    await expect(page.getByRole("alert")).toContainText("stopped after 15 s", { timeout: 200 });
+  }).toPass();
+
+  await button(page, "Elixir").click();
+  await check(page, source("starter.ex").replace("{:ok, 0}", "{:ok, zero}"));
+  await expect(marked).toContainText("{:ok, zero}");
+});
+
+test("drafts and hints survive a reload, Reset can be undone, and the history has the labs", async ({ page }) => {
+  await openPage(page, "#/run/rate-limiting?t=1");
+  await chooseFromMenu(page, "Learn", "Labs");
+  await expect(page).toHaveURL(/#\/labs$/);
+  await page.goBack();
+  await expect(page.getByRole("main", { name: "Labs" })).toHaveCount(0);
+  await page.keyboard.press("ControlOrMeta+k");
+  await page.getByRole("combobox").fill("supervised counter");
+  await page.getByRole("option", { name: /Keep a count/ }).click();
+  await button(page, "Show hint 1 of 4").click(PATIENT);
+  await upload(page, "mine.ex", Buffer.from("\uFEFF# größer\r\n", "utf16le"));
+  await expect(code(page)).toHaveText("# größer");
+  await expect(page).toHaveURL(new RegExp(`${LAB}$`));
+  await page.evaluate('localStorage.setItem("mabeam.labs.progress.other", "{")');
+  await page.reload();
+  await expect(code(page)).toHaveText("# größer", PATIENT);
+  await expect(page.getByRole("list", { name: "Hints" }).getByRole("listitem")).toHaveCount(1);
+  await expect(page.getByRole("alert")).toContainText("One saved record is damaged");
+  await button(page, "Reset").click();
+  await expect(code(page)).toContainText("defmodule Counter");
+  await page.evaluate('void (Storage.prototype.setItem = () => { throw new Error("full"); })');
+  await button(page, "Undo").click();
+  await expect(code(page)).toHaveText("# größer");
+  await expect(page.getByText("The browser’s storage is full")).toBeVisible();
+});
+
+test("a teacher's lab is approved, stays in the list, and reaches a student by link", async ({ page, browser }) => {
+  const starter = JSON.stringify(source("starter.ts").replace("supervised-counter", "my-counter"));
+  const lab = source("lab.ts")
+    .replace('id: "supervised-counter",', `id: "my-counter", starters: { typescript: ${starter} },`)
+    .replace('title: "Supervised counter"', 'title: "<i>Mine</i>"');
+  await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+  await openLabs(page, "#/labs");
+  await upload(page, "same-id.ts", Buffer.from(source("lab.ts")));
+  await button(page, "Add this lab").click();
+  await expect(page.getByRole("alert")).toContainText("is the id of a built-in lab", PATIENT);
+  await button(page, "Close the labs").click();
+  const dataTransfer = await page.evaluateHandle((text) => {
+    const transfer = new DataTransfer();
+    transfer.items.add(new File([text], "mine.ts"));
+    return transfer;
+  }, lab);
+  await page.locator("#page").dispatchEvent("drop", { dataTransfer });
+  await expect(page.getByRole("heading", { name: "Add this lab?" })).toBeVisible();
+  await expect(page.locator("iframe[title=Sandbox]")).toHaveCount(0);
+  await button(page, "Add this lab").click();
+  await expect(page.getByRole("heading", { name: "<i>Mine</i>" })).toBeVisible(PATIENT);
+  await button(page, "Copy link").click();
+  await expect(page.getByText("Link copied")).toBeVisible();
+  const link = await page.evaluate<string>("navigator.clipboard.readText()");
+
+  const student = await (await browser.newContext()).newPage();
+  await openLabs(student, link);
+  await button(student, "Add this lab").click();
+  await check(student);
+  await expect(button(student, "Elixir")).toHaveCount(0);
+  await button(student, "All labs").click();
+  await expect(student).toHaveURL(/#\/labs$/);
+  await student.reload();
+  await expect(student.getByRole("link", { name: "<i>Mine</i>" })).toContainText("10 / 100", PATIENT);
+  await student.context().close();
+});
+
+test.describe("offline", () => {
+  test.use({ serviceWorkers: "allow" });
+
+  test("the labs are not precached, and work without network after their first use", async ({ page, context }) => {
+    const host = new StaticHost();
+    const address = await host.start();
+    const cachedParts = (): Promise<string[]> =>
+      page.evaluate(async () => {
+        const cache = await caches.open((await caches.keys())[0] ?? "");
+        return (await cache.keys()).flatMap(({ url }) => /optional\.[^/]+$/.exec(url) ?? []);
+      });
+    try {
+      await openPage(page, `${address}#/run/supervision-basics?t=0.1`);
+      await page.evaluate(async () => void (await navigator.serviceWorker.ready));
+      expect(await cachedParts()).toEqual([]);
+      await chooseFromMenu(page, "Learn", "Labs");
+      const parts = /optional\.(labs|editor|sandbox|sandbox_elixir)\.[^"/]+\.js/g;
+      const built = readFileSync("dist/sw.js", "utf8").match(parts) ?? [];
+      await expect.poll(cachedParts, PATIENT).toEqual(expect.arrayContaining([...built]));
+    } finally {
+      host.stop();
+    }
+    await context.setOffline(true);
+    await page.reload();
+    await button(page, "Start lab 1").click(PATIENT);
+    await check(page);
+    await expect(status(page)).toContainText("Score 10 of 100");
+  });
+});
