@@ -38,8 +38,13 @@ function upload(page: Page, name: string, buffer: Buffer): Promise<void> {
   return page.locator(".labs input[type=file]").setInputFiles({ name, mimeType: "text/plain", buffer });
 }
 
-for (const [language, extension] of [["Elixir", "ex"], ["TypeScript", "ts"]] as const) {
-  test(`${language}: the starter fails, its shrunk run opens, and the reference gets full marks`, async ({ page }) => {
+for (const [language, extension] of [
+  ["Elixir", "ex"],
+  ["TypeScript", "ts"],
+] as const) {
+  test(`${language}: the starter fails, its shrunk run opens, and the reference gets full marks`, async ({
+    page,
+  }) => {
     await openLabs(page, LAB, language);
     expect(await readRun(page)).toMatchObject({ playing: false, nowUs: 0 });
     await check(page);
@@ -82,7 +87,7 @@ test("a failing run's link and journal open for someone else, after approval", a
   await button(page, "Open the failing run").click();
   await expect(page).toHaveURL(/lens=spacetime/, PATIENT);
   const download = page.waitForEvent("download");
-  await chooseFromMenu(page, "Share", /Download.*journal|^Journal/i);
+  await chooseFromMenu(page, "Share", /^Journal/);
   const journal = readFileSync(await (await download).path(), "utf8");
 
   const other = await (await browser.newContext()).newPage();
@@ -95,7 +100,10 @@ test("a failing run's link and journal open for someone else, after approval", a
 
   // The solution is approved by now, but a changed lab file is code too.
   const lab = source("lab.ts").replace("Supervised counter", "Changed");
-  const changed = journalOfFailure({ run: JSON.parse(journal) }, { lab: { fileName: "", text: lab }, solution: solutionIn(journal) });
+  const changed = journalOfFailure(
+    { run: JSON.parse(journal) },
+    { lab: { fileName: "", text: lab }, solution: solutionIn(journal) },
+  );
   await other.evaluate(`void mabeam.session.importJournal(${JSON.stringify(JSON.stringify(changed))})`);
   await expect(other.getByText("This run contains code, supervised-counter.lab.ts")).toBeVisible(PATIENT);
   await other.context().close();
@@ -106,11 +114,14 @@ function solutionIn(journal: string) {
   return { fileName: "supervised-counter.ts", text: attachments[parameters.code] };
 }
 
-test("mistakes are marked at their line, and code that blocks can be cancelled or is stopped", async ({ page }) => {
+test("mistakes are marked at their line, and code that blocks can be cancelled or is stopped", async ({
+  page,
+}) => {
   await page.clock.install();
   await openLabs(page, LAB, "TypeScript");
   const marked = page.locator(".editor-error-line");
-  const withLine = (line: string): string => source("starter.ts").replace("const next", `${line}\nconst next`);
+  const withLine = (line: string): string =>
+    source("starter.ts").replace("const next", `${line}\nconst next`);
   await check(page, withLine("const x = (;"));
   await expect(marked).toContainText("const x = (;");
   await check(page, withLine("(count as any).no.such;"));
@@ -139,7 +150,9 @@ test("mistakes are marked at their line, and code that blocks can be cancelled o
   await expect(marked).toContainText("{:ok, zero}");
 });
 
-test("drafts and hints survive a reload, Reset can be undone, and the history has the labs", async ({ page }) => {
+test("drafts and hints survive a reload, Reset can be undone, and the history has the labs", async ({
+  page,
+}) => {
   await openPage(page, "#/run/rate-limiting?t=1");
   await chooseFromMenu(page, "Learn", "Labs");
   await expect(page).toHaveURL(/#\/labs$/);
@@ -165,7 +178,10 @@ test("drafts and hints survive a reload, Reset can be undone, and the history ha
   await expect(page.getByText("The browser’s storage is full")).toBeVisible();
 });
 
-test("a teacher's lab is approved, stays in the list, and reaches a student by link", async ({ page, browser }) => {
+test("a teacher's lab is approved, stays in the list, and reaches a student by link", async ({
+  page,
+  browser,
+}) => {
   const starter = JSON.stringify(source("starter.ts").replace("supervised-counter", "my-counter"));
   const lab = source("lab.ts")
     .replace('id: "supervised-counter",', `id: "my-counter", starters: { typescript: ${starter} },`)
@@ -205,7 +221,10 @@ test("a teacher's lab is approved, stays in the list, and reaches a student by l
 test.describe("offline", () => {
   test.use({ serviceWorkers: "allow" });
 
-  test("the labs are not precached, and work without network after their first use", async ({ page, context }) => {
+  test("the labs are not precached, and work without network after their first use", async ({
+    page,
+    context,
+  }) => {
     const host = new StaticHost();
     const address = await host.start();
     const cachedParts = (): Promise<string[]> =>

@@ -10,19 +10,20 @@ import { fileNameOf } from "../engine/world/attachments.ts";
 import type { Scenario } from "../engine/world/scenario.ts";
 import { CompareHost } from "../host/compare-host.ts";
 import { serveExperiments } from "../host/experiment-host.ts";
-import { isLabFile } from "../host/lab-files.ts";
 import { loadSimd } from "../host/load-simd.ts";
 import type { Reply } from "../host/protocol.ts";
 import { RunHost } from "../host/run-host.ts";
 import type { ExtraScript, SandboxSignal, SandboxStart, SandboxStatus } from "../host/sandbox/protocol.ts";
 import { serveShard, type Wire } from "../host/shard-server.ts";
 import type { UserCode } from "../host/user-code.ts";
+import { isLabFile } from "../host/user-code.ts";
 import { checkCode } from "./check.ts";
 import { installScenario } from "./install.ts";
 import { loadLab, loadSolution } from "./labs/load-lab.ts";
 import { loadCode } from "./load.ts";
 import { startInSandbox } from "./python/in-sandbox.ts";
 import { loadPython } from "./python/load-python.ts";
+import { serveLab } from "./serve-lab.ts";
 
 /** Joins the scripts (tools/code-plugins.mjs). It calls `fetch` before the first `import()` of an extra script's code. */
 declare const linker: { fetch: (name: ExtraScript) => Promise<string> };
@@ -63,20 +64,32 @@ function labOf({ code, resources }: SandboxStart): string | undefined {
   return Object.keys(resources).find((name) => name !== code && isLabFile(fileNameOf(name)));
 }
 
+function fileOf({ resources }: SandboxStart, reference: string): UserCode {
+  const text = decodeBytes(ensure(resources[reference], "the code is among the resources"));
+  return { fileName: fileNameOf(reference), text };
+}
+
 async function scenarioOf(start: SandboxStart, onBooted: () => void): Promise<Scenario> {
-  const fileOf = (reference: string): UserCode => ({
-    fileName: fileNameOf(reference),
-    text: decodeBytes(ensure(start.resources[reference], "the code is among the resources")),
-  });
-  const code = fileOf(start.code);
+  const code = fileOf(start, start.code);
   const lab = labOf(start);
-  if (lab !== undefined) return (await loadSolution(loadLab(fileOf(lab)), code)).scenario;
+  if (lab !== undefined) return (await loadSolution(loadLab(fileOf(start, lab)), code)).scenario;
   if (isElixirFile(code.fileName)) return (await import("./elixir/load-elixir.ts")).scenarioOfElixir(code);
   // The other roles start only for a run on the screen, whose file has been checked.
   if (start.python === undefined) return start.role === "simulation" ? checkCode(code) : loadCode(code);
   const interpreter = await startInSandbox(start.python);
   onBooted();
   return loadPython(code, interpreter);
+}
+
+/** Returns the id of what was loaded. */
+async function loadAndServe(start: SandboxStart, port: MessagePort, onBooted: () => void): Promise<string> {
+  const lab = labOf(start);
+  if (start.role === "lab")
+    return serveLab(fileOf(start, lab ?? start.code), fileOf(start, start.code), port);
+  const { id } = installScenario(await scenarioOf(start, onBooted), "", lab);
+  void loadSimd();
+  serve(start, port);
+  return id;
 }
 
 self.onmessage = async ({ data: start, ports }: MessageEvent<SandboxStart>) => {
@@ -97,11 +110,8 @@ self.onmessage = async ({ data: start, ports }: MessageEvent<SandboxStart>) => {
       report({ kind: "needs", name });
     });
   try {
-    const scenario = await scenarioOf(start, () => report({ kind: "booted" }));
-    const { id } = installScenario(scenario, "", labOf(start));
+    const id = await loadAndServe(start, port, () => report({ kind: "booted" }));
     isLoaded = true;
-    void loadSimd();
-    serve(start, port);
     report({ kind: "loaded", scenario: id });
   } catch (error) {
     report({ kind: "failed", message: error instanceof Error ? error.message : String(error) });

@@ -2,9 +2,9 @@
 
 import { checkSteps } from "../analysis/labs/check.ts";
 import { ensure } from "../engine/base/index.ts";
-import { isLabFile } from "../host/lab-files.ts";
 import type { LabAnswer, LabRequest } from "../host/sandbox/lab-protocol.ts";
 import type { UserCode } from "../host/user-code.ts";
+import { isLabFile } from "../host/user-code.ts";
 import { loadLab, loadSolution } from "./labs/load-lab.ts";
 
 /** `code` is the solution, or the lab file itself if there is none. Returns the lab's id once the files have loaded. */

@@ -19,10 +19,6 @@ export function labFileName(id: string): string {
   return `${id}.lab.ts`;
 }
 
-export function isLabFile(fileName: string): boolean {
-  return fileName.endsWith(".lab.ts");
-}
-
 /** The reference of a run's lab, if it has one. */
 export function labIn(parameters: Parameters | undefined): string | undefined {
   const value = parameters?.[LAB_PARAMETER];

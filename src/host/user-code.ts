@@ -2,7 +2,6 @@
 
 import { CODE_PARAMETER, fileNameOf, isReference, referencesIn } from "../engine/world/attachments.ts";
 import type { Parameters } from "../engine/world/scenario.ts";
-import { isLabFile } from "./lab-files.ts";
 
 export { CODE_PARAMETER };
 
@@ -16,6 +15,10 @@ export const TESTS_SCENARIO = "elixir-tests";
 
 export function isPython(fileName: string): boolean {
   return /\.py$/i.test(fileName);
+}
+
+export function isLabFile(fileName: string): boolean {
+  return fileName.endsWith(".lab.ts");
 }
 
 /** The reference of a run's code, if it has any. */

@@ -5,7 +5,7 @@ import { decodeBytes } from "../../engine/base/index.ts";
 import { fileNameOf } from "../../engine/world/attachments.ts";
 import { storedBytes } from "../../host/attachments/store.ts";
 import { keepParts } from "../../host/keep-offline.ts";
-import { isLabFile } from "../../host/lab-files.ts";
+import { isLabFile } from "../../host/user-code.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { onFileDrag } from "../shell/use-file-drop.ts";
 import { uiStore, useUi } from "../state/hooks.ts";

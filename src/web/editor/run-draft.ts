@@ -18,9 +18,9 @@ import {
   type UserCode,
 } from "../../host/user-code.ts";
 import { firstPageOf, type LensId, lensesOf } from "../pages/index.ts";
-import { openLabs } from "../state/open-labs.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { definesLab, placeOfLabFile } from "../state/lab-file.ts";
+import { openLabs } from "../state/open-labs.ts";
 import { specOfHash } from "../state/run-spec.ts";
 import type { Session } from "../state/session.ts";
 import { defaultAddress } from "../state/session-address.ts";

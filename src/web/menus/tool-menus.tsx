@@ -5,9 +5,9 @@ import type { OverlayProps } from "../aria/popover.tsx";
 import { toggleMeasure } from "../measure/measure-slot.tsx";
 import { startDemo } from "../shell/demo-slot.tsx";
 import { toggleEditor } from "../shell/editor-slot.tsx";
-import { openLabs } from "../state/open-labs.ts";
 import { compareStore, toggleCompare } from "../state/compare-store.ts";
 import { uiStore } from "../state/hooks.ts";
+import { openLabs } from "../state/open-labs.ts";
 import { toggleBreak, toggleConsole, toggleLessons, toggleTeach } from "../state/ui-store.ts";
 import { useShareGroups } from "./share-entries.ts";
 

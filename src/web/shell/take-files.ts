@@ -5,11 +5,11 @@ import { lensesOf } from "../pages/index.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { definesLab, placeOfLabFile } from "../state/lab-file.ts";
 import { FILE_BYTES_MAX } from "../state/link-files.ts";
+import { openLabs } from "../state/open-labs.ts";
 import { itemOfEntry } from "../state/project-files.ts";
 import type { Session } from "../state/session.ts";
 import { importTree, TREE_PAGE } from "../state/tree-import.ts";
 import { addNotice, setLens } from "../state/ui-store.ts";
-import { openLabs } from "../state/open-labs.ts";
 import { withEditor } from "./open-editor.ts";
 
 export type Dropped = FileSystemEntry | File;
