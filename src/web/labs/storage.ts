@@ -143,7 +143,7 @@ function setAside(key: string): boolean {
 
 export function keep<K extends Kind>(kind: K, name: string, record: Records[K]): void {
   const key = `${kind}.${name}`;
-  const fields = { version: VERSION, ...record };
+  const fields: Fields = Object.fromEntries([["version", VERSION], ...Object.entries(record)]);
   const isSaved = setAside(key) && write(key, JSON.stringify(fields));
   keptStore.setState(({ records, unsaved }) => ({
     records: { ...records, [key]: fields },
