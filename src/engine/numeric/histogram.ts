@@ -22,7 +22,7 @@ type Octave = {
   readonly counts: readonly number[];
 };
 
-/** Summary of a set of values ≥ 0. `min` and `max` are 0 while `count` is 0. A type, so that a process can hold it as a term. */
+/** Summary of a set of values ≥ 0. `min` and `max` are 0 while `count` is 0. A type alias, so that it is assignable to `Term`. */
 export type Histogram = {
   readonly count: number;
   readonly sum: number;

@@ -14,7 +14,7 @@ import { EXPONENT_BIAS, highWordOf, powerOfTwo } from "./float-bits.ts";
 export const LN2_HIGH = 0.6931471803691238;
 export const LN2_LOW = 1.9082149292705877e-10;
 
-/** By the exponent field of a normal double: what brings it into [1, 2). Halving is exact in every engine. */
+/** Indexed by the exponent field of a normal double: the factor that scales it into [1, 2). Halving is exact in every engine. */
 const SCALE = new Float64Array(2 * EXPONENT_BIAS + 1);
 SCALE[1] = powerOfTwo(EXPONENT_BIAS - 1);
 for (let field = 2; field < SCALE.length; field++) SCALE[field] = (SCALE[field - 1] as number) / 2;

@@ -12,7 +12,7 @@ export function utilisation(ratePerSecond: number, serviceUs: number): number {
   return (ratePerSecond * serviceUs) / SECOND_US;
 }
 
-/** Most a server gets done in a second. */
+/** Maximum throughput of a server, in calls per second. */
 export function ceilingPerSecond(serviceUs: number): number {
   return SECOND_US / serviceUs;
 }

@@ -7,8 +7,8 @@ import { assert } from "../base/index.ts";
 import { normalCdf } from "./normal.ts";
 
 /**
- * Two-sided probability that samples of one origin differ as much as these, by the normal approximation with a correction for
- * ties and for continuity: good from about 8 values each on.
+ * Two-sided p-value, by the normal approximation with tie and continuity corrections. Accurate from about 8 values per
+ * sample.
  */
 export function rankTestP(a: readonly number[], b: readonly number[]): number {
   assert(a.length > 0 && b.length > 0, "a rank test needs two samples");

@@ -7,16 +7,16 @@
 
 import { ln } from "./ln.ts";
 
-/** How far the result is at most from the logarithm of any number within 2⁻³² of the argument. */
+/** Upper bound on the distance of the result from the logarithm of any number within 2⁻³² of the argument. */
 export const ROUGH_LN_ERROR = 1e-7;
 
-/** For each centre its logarithm, and one by it in units of 2⁻³². */
+/** Two entries per centre: its logarithm, and its reciprocal times 2⁻³². */
 const TABLE = Float64Array.from({ length: 512 }, (_, i) => {
   const centre = (256.5 + (i >> 1)) / 512;
   return i % 2 === 0 ? ln(centre) : 1 / 0x1_0000_0000 / centre;
 });
 
-/** ln(word / 2³²) of 32 bits without a sign; NaN below 2⁻⁸, where they say too little. */
+/** ln(word / 2³²) for an unsigned 32-bit word. NaN if that ratio is below 2⁻⁸, where too few significant bits remain. */
 export function roughLn(word: number): number {
   const zeros = Math.clz32(word);
   const leading = (word << zeros) >>> 0;

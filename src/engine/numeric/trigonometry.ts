@@ -7,7 +7,7 @@
 
 import { assert } from "../base/index.ts";
 
-/** Beyond this argument the reduction would lose digits, so it is refused rather than answered badly. */
+/** Larger arguments are rejected, because the range reduction would lose digits. */
 const ARGUMENT_MAX = 1e6;
 
 const TWO_OVER_PI = 0.6366197723675814;

@@ -25,7 +25,7 @@ export function nextOpenUnit(source: UniformSource): number {
   return openUnitOf(source.nextUint32(), source.nextUint32());
 }
 
-/** What `nextOpenUnit` makes of its two words. */
+/** The value that `nextOpenUnit` returns for these two words. */
 export function openUnitOf(high: number, low: number): number {
   return (high * 0x10_0000 + (low >>> 12) + 0.5) / (TWO_32 * 0x10_0000);
 }

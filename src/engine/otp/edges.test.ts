@@ -1,4 +1,4 @@
-// What the corpus leaves out: bad times, processes of other nodes, failures of `sys`. All observed on OTP 25 and Elixir 1.14.
+// Cases that the corpus omits: invalid times, remote processes, failures of `sys`. All observed on OTP 25 and Elixir 1.14.
 
 import { describe, expect, test } from "vitest";
 import { actor } from "../../dev/testkit/manual/actor.ts";
@@ -43,7 +43,7 @@ const machine = defineStatem("machine", {
 
 type Effect = (ctx: Context) => unknown;
 
-/** Class and reason of what a deed raises in a process that traps exits, beside a server named `s`. */
+/** The class and reason that `effect` raises in a process that traps exits, with a server named `s` running. */
 function raised(effect: Effect): Term {
   function* main(ctx: Context): Blocking<void> {
     ctx.trapExit(true);

@@ -61,7 +61,7 @@ function compareText(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-/** A text that is the same for equal terms only: a key for tables, whose keys are scalar. */
+/** A string that is equal only for equal terms, for use in tables, whose keys must be scalars. */
 export function termKey(term: Term): string {
   if (typeof term === "string") return `a${term.length}:${term}`;
   if (typeof term !== "object" || term === null) return `${typeof term}:${term}`;

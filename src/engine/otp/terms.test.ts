@@ -29,7 +29,7 @@ describe("terms", () => {
     );
     fc.assert(
       fc.property(term, term, term, (a, b, c) => {
-        // In boxes: a sort of the language itself would put `undefined` last.
+        // The terms are boxed because `Array.prototype.sort` would put `undefined` last without calling the comparator.
         const boxes = [[a], [b], [c]].sort(([left], [right]) => compareTerms(left, right));
         const [x, y, z] = boxes.flat() as [Term, Term, Term];
         return compareTerms(x, y) <= 0 && compareTerms(y, z) <= 0 && compareTerms(x, z) <= 0;

@@ -1,6 +1,6 @@
 /** The domain events by which a scenario's clients record a history for the linearizability checker. */
 
-/** What JSON can say, and terms too. */
+/** A JSON value. Every such value is also a term. */
 export type Json = string | number | boolean | null | readonly Json[] | { readonly [key: string]: Json };
 
 /** How an operation ended, as its client knows it. */

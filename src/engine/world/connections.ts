@@ -11,14 +11,14 @@ import type { World } from "./world.ts";
 /** A world, or one shard of it. */
 type Connected = Pick<World, "nodes" | "network" | "controls" | "nowUs"> & Partial<Pick<World, "outages">>;
 
-/** A node has gone down or a link was cut, or that has ended. */
+/** The start or end of a node's downtime or of a link cut. */
 export interface Outage {
   readonly atUs: number;
   readonly node: number;
   /** The other end of the link, which has the higher index; null for the node itself. */
   readonly peer: number | null;
   readonly isOver: boolean;
-  /** The input that did it; 0 for a node that stopped by itself. */
+  /** The input that caused it; 0 if the node stopped by itself. */
   readonly inputSeq: number;
 }
 
@@ -26,7 +26,7 @@ const NET_TICK_US = 1_000_000;
 export const CRASH_NOTICE_US = 50_000;
 const CONNECT_US = 20_000;
 
-/** Seeded bugs: nobody hears of a crash; of two ends of a connection only one hears that it is lost. */
+/** Seeded bugs: no peer notices a crash; only one end of a connection notices that it is lost. */
 const CRASH_UNHEARD = "crash_unheard";
 const UNHEARD = "disconnect_heard_by_one";
 
@@ -37,7 +37,7 @@ export function takeDown(world: Connected, node: Node, inputSeq: number): void {
   scheduleCrashNotices(world, node, { downUs: world.nowUs, inputSeq });
 }
 
-/** The peers of a node that went down at `downUs` will notice. */
+/** Schedules the disconnects by which peers notice that a node went down at `downUs`. */
 export function scheduleCrashNotices(
   world: Connected,
   node: Node,
@@ -73,7 +73,7 @@ export function noticeConnect(world: Connected, a: number, b: number, inputSeq: 
   peerUp(right, a, INPUT_NODE, inputSeq);
 }
 
-/** A node has started again: the others connect to it. */
+/** Schedules the other nodes' reconnection to a restarted node. */
 export function scheduleConnects(world: Connected, node: Node, inputSeq: number): void {
   world.outages?.add({ atUs: world.nowUs, node: node.index, peer: null, isOver: true, inputSeq });
   everyOther(world, node, (b) =>
@@ -81,7 +81,7 @@ export function scheduleConnects(world: Connected, node: Node, inputSeq: number)
   );
 }
 
-/** The way from one node to another is cut or healed; what the ends make of it comes later. */
+/** Cuts or heals one direction of a link. The two ends notice it later. */
 export function setCut(
   world: Connected,
   [from, to]: readonly [from: number, to: number],

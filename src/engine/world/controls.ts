@@ -9,9 +9,9 @@ import type { Action, InputRecord } from "./input.ts";
 
 export type Control =
   | { readonly kind: "input"; readonly record: InputRecord; readonly inputSeq: number }
-  /** A later part of an input that takes its time: a flap, a burst. With `sender`, a power command of that node. */
+  /** A later step of an input that extends over time, such as a flap or a burst. With `sender`, a power command from that node. */
   | { readonly kind: "effect"; readonly action: Action; readonly inputSeq: number; readonly sender?: number }
-  /** A check of a request that may still be open. */
+  /** Retries a request if it is still open. */
   | { readonly kind: "retry"; readonly inputSeq: number }
   /** Both ends notice that the link between `a` and `b` has been silent too long. */
   | { readonly kind: "disconnect"; readonly a: number; readonly b: number; readonly inputSeq: number }
@@ -23,21 +23,20 @@ export interface ScheduledControl {
   readonly control: Control;
 }
 
-/** A sorted list. Mostly there are a few; a cut through a large cluster is noticed by each pair of nodes. */
+/** A sorted list. It is usually short, but partitioning a large cluster adds an entry for each pair of nodes. */
 export class Controls {
-  /** When the next one is due; Infinity when there is none. Asked before every event. */
+  /** When the next control is due; Infinity if there is none. Read before every event. */
   nextUs = Number.POSITIVE_INFINITY;
-  /** Those before `first` are over: they leave together, not one by one. */
+  /** Entries before `first` have been consumed. They are removed in batches. */
   private pending: ScheduledControl[] = [];
   private first = 0;
   private seq = 0;
 
-  /** What comes next. */
   get next(): Control | undefined {
     return this.pending[this.first]?.control;
   }
 
-  /** Whether the check of a request comes next, at this time. It is no event, so a count of events does not cover it. */
+  /** Whether the next control is a retry at this time. A retry is not an event, so event counts do not include it. */
   isRetryAt(atUs: number): boolean {
     return this.nextUs === atUs && this.next?.kind === "retry";
   }
@@ -92,7 +91,7 @@ export class Controls {
   }
 }
 
-/** Whether `entry`, which was scheduled later than `other`, comes first all the same. */
+/** Whether `entry` runs before `other`, although it was scheduled later. */
 function isBefore(entry: ScheduledControl, other: ScheduledControl): boolean {
   if (entry.atUs !== other.atUs) return entry.atUs < other.atUs;
   return rankOf(entry.control) < rankOf(other.control);
@@ -103,7 +102,7 @@ function rankOf(control: Control): number {
   return control.kind === "effect" ? (control.sender ?? -1) : -1;
 }
 
-/** What a control does to the world, when that is an action. */
+/** The action that a control applies, if it has one. */
 export function actionOf(control: Control | undefined): Action | undefined {
   if (control?.kind === "input") return control.record.action;
   return control?.kind === "effect" ? control.action : undefined;

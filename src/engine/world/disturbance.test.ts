@@ -35,7 +35,7 @@ function counted(world: World, from: number, to: number, forUs: number) {
   };
 }
 
-/** The node that leads and one that does not. */
+/** The leader and one follower. */
 function pairOf(world: World): readonly [leader: number, other: number] {
   const leader = readLeader(world.nodes)?.node ?? 0;
   return [leader, (leader + 1) % 5];
@@ -45,7 +45,7 @@ describe("a link", () => {
   it("cut one way carries what goes the other way", () => {
     const world = worldAt(2 * SECOND);
     const [a, b] = pairOf(world);
-    // It goes on hearing its leader, and nobody hears its answers.
+    // The follower still receives from the leader, but its replies are lost.
     act(world, { kind: "cut_link", target: `n${b + 1}>n${a + 1}` });
     const back = world.network.link(b, a);
     const arrivedBefore = back.sent - back.lost;
@@ -145,7 +145,7 @@ describe("groups", () => {
   });
 });
 
-/** One of everything that can happen to a network and its nodes. */
+/** One of each kind of network and node fault. */
 const STORM: readonly InputRecord[] = [
   {
     atUs: 1_000_000,

@@ -10,7 +10,7 @@ import type { Term } from "../kernel/index.ts";
 const ATOM = /^[a-z][a-z0-9_@]{0,39}$/;
 const TUPLE_MAX = 4;
 
-/** The term, or a sentence that says how a reason is written. `kill` is refused: it is a signal, not a way to end. */
+/** Returns the term, or an error that explains the syntax. `kill` is rejected, because it is a signal, not an exit reason. */
 export function parseExitReason(text: unknown): Result<Term> {
   if (typeof text !== "string") return err("exit_process needs a reason, e.g. normal or {shutdown, done}");
   const trimmed = text.trim();

@@ -15,20 +15,20 @@ import { findById, running } from "../supervisor/children.ts";
 
 export type Application = {
   readonly name: string;
-  /** Starts its top supervisor, linked. */
+  /** Starts and links the application's top supervisor. */
   readonly start: Mfa;
   /** Applications that have to run before it. */
   readonly applications?: readonly string[];
-  /** What its end means for the others; temporary unless said, as in OTP. */
+  /** Decides whether its exit stops the other applications. Default: temporary, as in OTP. */
   readonly type?: RestartType;
 };
 
-/** What a controller holds; of those that are started the oldest comes first. */
+/** The state of an application controller. `started` is in start order. */
 export type Applications = { readonly loaded: readonly Application[]; readonly started: readonly Child[] };
 
 type Failure = readonly [name: Term, reason: Term];
 
-/** Starts one application whose needs are met. */
+/** Starts one application whose dependencies are already running. */
 export function* startOne(ctx: Context, apps: Applications, name: Term): Blocking<Result<Child, Term>> {
   const app = findLoaded(apps, name);
   if (app === undefined) return err(["not_loaded", name]);
@@ -42,7 +42,7 @@ export function* startOne(ctx: Context, apps: Applications, name: Term): Blockin
   return ok(running(child, outcome[1]));
 }
 
-/** Starts these and all they need, as far as they are not started: the new ones in their order, or none. */
+/** Starts these applications and their dependencies, skipping those that run. All or nothing; returns the new ones in order. */
 export function* startAll(
   ctx: Context,
   apps: Applications,
@@ -64,7 +64,7 @@ export function withStarted(apps: Applications, fresh: readonly Child[]): Applic
   return { ...apps, started: [...apps.started, ...fresh] };
 }
 
-/** In a circle one comes before another that it needs, and fails with `not_started`. */
+/** In a dependency cycle, one application precedes its dependency and fails with `not_started`. */
 function startOrder(apps: Applications, names: readonly Term[], seen = new Set<Term>()): readonly Term[] {
   return names.flatMap((name) => {
     if (seen.has(name) || isStarted(apps, name)) return [];

@@ -97,16 +97,16 @@ export const applicationModule: Module = {
 };
 
 export const application = {
-  /** Starts a controller and all applications; none runs when one of them cannot, and the reason is `[name, reason]`. */
+  /** Starts a controller and all applications. If one fails, none is left running and the reason is `[name, reason]`. */
   startLink: (ctx: Context, apps: readonly Application[], options?: StartOptions): Blocking<StartResult> =>
     startLink(ctx, CONTROLLER, apps as Term, options),
-  /** `"ok"`, or `["error", reason]`: `already_started`, `not_started` of one it needs, `not_loaded`, or why its start failed. */
+  /** `"ok"` or `["error", reason]`: `already_started`, `not_started` (a dependency), `not_loaded`, or the start's own error. */
   start: (ctx: Context, controller: ServerName, name: string) =>
     call(ctx, controller, ["start", name], Number.POSITIVE_INFINITY),
-  /** Starts it and what it needs: `["ok", names]` of those it started, or `["error", [name, reason]]` and none of them runs. */
+  /** Also starts dependencies. Returns `["ok", names]` of those started, or rolls back and returns `["error", [name, reason]]`. */
   ensureAllStarted: (ctx: Context, controller: ServerName, name: string) =>
     call(ctx, controller, ["ensure_all_started", name], Number.POSITIVE_INFINITY),
-  /** Stops one application; those that need it run on. */
+  /** Stops one application; those that depend on it keep running. */
   stop: (ctx: Context, controller: ServerName, name: string) =>
     call(ctx, controller, ["stop", name], Number.POSITIVE_INFINITY),
   /** Running applications as `[name, pid]`, newest first. */

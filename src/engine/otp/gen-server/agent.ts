@@ -63,18 +63,18 @@ function ask(ctx: Context, server: ServerName, request: Term, timeoutUs: number)
 }
 
 export const agent = {
-  /** The state is what `initial` answers. */
+  /** `initial` returns the initial state. */
   startLink: (ctx: Context, initial: Mfa, options?: StartOptions): Blocking<StartResult> =>
     startLink(ctx, AGENT, initial, options),
   start: (ctx: Context, initial: Mfa, options?: StartOptions): Blocking<StartResult> =>
     start(ctx, AGENT, initial, options),
-  /** What `fn` makes of the state, which stays. */
+  /** Returns `fn(state)` and leaves the state unchanged. */
   get: (ctx: Context, server: ServerName, fn: Mfa, timeoutUs: number = CALL_TIMEOUT_US) =>
     ask(ctx, server, ["get", fn], timeoutUs),
-  /** The state becomes what `fn` makes of it. */
+  /** Replaces the state with `fn(state)`. */
   update: (ctx: Context, server: ServerName, fn: Mfa, timeoutUs: number = CALL_TIMEOUT_US) =>
     ask(ctx, server, ["update", fn], timeoutUs),
-  /** `fn` answers `[value, state]`. */
+  /** `fn` returns `[value, newState]`. */
   getAndUpdate: (ctx: Context, server: ServerName, fn: Mfa, timeoutUs: number = CALL_TIMEOUT_US) =>
     ask(ctx, server, ["get_and_update", fn], timeoutUs),
   cast: (ctx: Context, server: ServerName, fn: Mfa): void => cast(ctx, server, ["cast", fn]),

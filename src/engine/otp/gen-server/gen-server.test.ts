@@ -37,7 +37,7 @@ import {
 } from "../index.ts";
 import { serverLoop } from "./server-loop.ts";
 
-/** Does what its messages say; its state is a counter. */
+/** A test server whose behaviour is scripted by its messages. Its state is a counter. */
 const server = defineServer<number>("server", {
   *init(ctx: Context, how: Term) {
     ctx.emit("init", how);
@@ -101,7 +101,7 @@ function begin(how: Term = null) {
   return { ...world, result };
 }
 
-/** Calls from a fresh process and answers the value or the failure. */
+/** Calls the server from a new process and returns the reply or the failure. */
 function ask(world: ReturnType<typeof begin>, request: readonly Term[], timeoutUs?: number): Term {
   const answer = world.perform((ctx) => tryCall(ctx, "s", request, timeoutUs) as never) as never as {
     ok: boolean;

@@ -19,7 +19,7 @@ export interface ServerCallbacks<S extends Term> {
   terminate?(ctx: Context, reason: Term, state: S): void | Blocking<void>;
 }
 
-/** The callbacks as the behaviour's own code calls them: it knows nothing of their state. */
+/** The callbacks with the state type erased, as the behaviour itself calls them. */
 export interface AnyCallbacks {
   init(ctx: Context, args: Term): unknown;
   /** A supervisor calls it in place of `init`, for a module that may serve either behaviour. */
@@ -36,14 +36,14 @@ export function defineServer<S extends Term>(name: string, callbacks: ServerCall
   return { name, callbacks };
 }
 
-/** The callbacks asked for last: a busy server asks for the same ones with every message. */
+/** Caches the last lookup, because a busy server needs the same callbacks for every message. */
 const found: { code: Code | undefined; module: string; callbacks: AnyCallbacks } = {
   code: undefined,
   module: "",
   callbacks: { init: () => "ignore" },
 };
 
-/** The callbacks of a module of this node. A name without callbacks is a mistake in the scenario's code list. */
+/** Looks up a module's callbacks in a node's code. A missing module is an error in the scenario's code list. */
 export function callbacksOf(code: Code, module: string): AnyCallbacks {
   return module === found.module && code === found.code ? found.callbacks : findCallbacks(code, module);
 }

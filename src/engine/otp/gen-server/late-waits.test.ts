@@ -1,4 +1,4 @@
-/** Callbacks that are plain, act, and lead to a wait only afterwards: a restore in the middle of it repeats nothing. */
+/** Plain callbacks whose side effects are followed by a wait: restoring a checkpoint during that wait repeats no effect. */
 
 import { expect, it } from "vitest";
 import { nodeLanes } from "../../../dev/testkit/node-lanes.ts";

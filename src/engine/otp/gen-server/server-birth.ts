@@ -31,9 +31,9 @@ import type { StartResult } from "./server-results.ts";
 export type StartOptions = {
   /** Name to register under before `init` runs: a local one, or `["via", registry, key]`. */
   readonly name?: OwnName;
-  /** How long `init` may take. Infinite unless said. */
+  /** How long `init` may take. Default: no limit. */
   readonly timeoutUs?: number;
-  /** Text that names the process in views; the name or the module otherwise. */
+  /** The process's label in views. Defaults to its name, or else its module. */
   readonly label?: string;
   /** Virtual time each handled message takes. */
   readonly costUs?: number;
@@ -42,7 +42,7 @@ export type StartOptions = {
 
 export type What = { readonly module: string; readonly args: Term; readonly options: StartOptions };
 
-/** A start that links, or one that only watches. */
+/** A start in progress. The caller either links to the new process or only monitors it. */
 export class Start extends Steps<StartResult> {
   readonly ctx: Context;
   readonly behaviour: string;
@@ -98,11 +98,11 @@ function begin(start: Start): Receive {
   );
 }
 
-/** The linked process has failed, ended before it answered, or took too long and is ended. */
+/** Handles a failed linked start: the process reported an error, exited before acknowledging, or timed out and is killed. */
 function* notLinked(ctx: Context, pid: Pid, news: News): Blocking<StartResult> {
   if (news !== TIMEOUT) {
     if (news[0] !== "ack") return ["error", news[2]];
-    // The exit signal of a failed start is on its way: a starter that does not trap exits dies of it here.
+    // A failed start also sends an exit signal, which kills the caller here unless it traps exits.
     yield* receiveWithin(0, () => false);
     return news[2] as StartResult;
   }
@@ -112,7 +112,7 @@ function* notLinked(ctx: Context, pid: Pid, news: News): Blocking<StartResult> {
   return ["error", "timeout"];
 }
 
-/** What a starter hears of a process it has spawned: `["ack", pid, result]`, its end, or nothing in time. */
+/** The outcome of waiting for a spawned process: `["ack", pid, result]`, its EXIT or DOWN message, or a timeout. */
 export type News = readonly Term[] | typeof TIMEOUT;
 
 export function isAck(news: News): news is readonly Term[] {
@@ -128,7 +128,7 @@ export function untilBorn(pid: Pid, ref: Ref, { timeoutUs }: StartOptions): Rece
   );
 }
 
-/** The watched process ended before it answered, or took too long and is ended. */
+/** Handles a failed monitored start: the process exited before acknowledging, or timed out and is killed. */
 export function* notBorn(
   ctx: Context,
   [pid, ref]: readonly [Pid, Ref],
@@ -148,7 +148,7 @@ export function takenBy(ctx: Context, { name }: StartOptions): readonly ["error"
   return holder === undefined ? undefined : ["error", ["already_started", holder]];
 }
 
-/** The first call of a server's process. A linked or monitored server has its starter as parent; others have none. */
+/** The initial call of a server process. Its parent is the caller if it is linked or monitored; otherwise it has none. */
 export function birthOf(
   ctx: Context,
   behaviour: string,

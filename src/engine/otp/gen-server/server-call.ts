@@ -31,7 +31,7 @@ import { sameTerm } from "../same-term.ts";
 import { nameTerm, resolveServer, type ServerName } from "./server-name.ts";
 import type { From } from "./server-results.ts";
 
-/** How long a call waits unless told otherwise: OTP's 5 seconds. */
+/** The default call timeout: 5 seconds, as in OTP. */
 export const CALL_TIMEOUT_US = 5_000_000;
 
 function isTimeout(timeoutUs: number): boolean {
@@ -43,12 +43,12 @@ export function checkTimeout(timeoutUs: number): void {
   if (!isTimeout(timeoutUs)) error("function_clause");
 }
 
-/** gen_server:call. Exits with `[reason, mfa]` when the server is not there, ends, or does not answer in time. */
+/** gen_server:call. Exits with `[reason, mfa]` if the server does not exist, exits, or does not reply in time. */
 export function call(ctx: Context, server: ServerName, request: Term, timeoutUs?: number): Blocking<Term> {
   return new Call(ctx, server, request, timeoutUs) as unknown as Blocking<Term>;
 }
 
-/** Steps instead of a generator, since nothing else waits as often. */
+/** Written as `Steps`, not as a generator, for speed: calls are the most frequent kind of wait. */
 class Call extends Steps<Term> {
   readonly ctx: Context;
   readonly server: ServerName;
@@ -81,7 +81,7 @@ class Call extends Steps<Term> {
 
 retainShape(new Call(undefined as never, "", undefined, undefined));
 
-/** Looking a name up in a registry may raise: for a call that is one more way to fail. */
+/** A registry lookup may raise; the call then fails with that reason. */
 function resolve(asked: Call): Pid | RemoteName {
   let problem: Term = "noproc";
   try {
@@ -109,7 +109,7 @@ export function* tryCall(
   return yield* tryAsk(ctx, server, ["$gen_call", request], timeoutUs);
 }
 
-/** A question of any kind, sent as `[kind, from, request]` (gen:call). */
+/** A synchronous request of any kind, sent as `[kind, from, request]` (gen:call). */
 export function* tryAsk(
   ctx: Context,
   server: ServerName,
@@ -125,33 +125,33 @@ export function* tryAsk(
   return isReply(answer, tag) ? ok(answer[1]) : err(whyNot(ctx, tag, answer));
 }
 
-/** What a call waits for: `[tag, value]`, DOWN, or the end of its patience. */
+/** What a call waits for: the reply `[tag, value]`, a DOWN message, or a timeout. */
 type Answer = readonly Term[] | typeof TIMEOUT;
 
 function isReply(answer: Answer, tag: Ref): answer is readonly Term[] {
   return answer !== TIMEOUT && answer[0] === tag;
 }
 
-/** Why there is no reply. The reply itself ends the monitor; a timeout has to. */
+/** The reason why a call got no reply. After a timeout the monitor is still active, so it is removed here. */
 function whyNot(ctx: Context, tag: Ref, answer: Answer): Term {
   if (answer !== TIMEOUT) return downReason(answer);
   ctx.demonitor(tag, { flush: true });
   return "timeout";
 }
 
-/** A timeout as exit reasons name it. */
+/** A timeout as it appears in exit reasons. */
 export function timeoutTerm(timeoutUs: number): Term {
   return timeoutUs === Number.POSITIVE_INFINITY ? "infinity" : timeoutUs;
 }
 
-/** Why the watched process is gone, as a call or a task's owner says it. */
+/** The reason in a DOWN message, as a call or a task's owner reports it. */
 export function downReason(down: Term): Term {
   const [, , , object, reason] = down as readonly Term[];
   if (reason !== "noconnection") return reason;
   return ["nodedown", Array.isArray(object) ? object[1] : `n${(object as Pid).node + 1}`];
 }
 
-/** gen_server:cast: always succeeds, also to nobody. */
+/** gen_server:cast: always succeeds, even if the server does not exist. */
 export function cast(ctx: Context, server: ServerName, request: Term): void {
   if (server instanceof Pid) ctx.cast(server, request);
   else castToName(ctx, server, request);
@@ -177,14 +177,14 @@ export function replyTo(ctx: Context, from: From, value: Term): void {
   else if (from[0] instanceof Pid) ctx.send(from[0], [tag, value]);
 }
 
-/** For functions that have clauses only for pairs. */
+/** Raises `function_clause` unless the term is a pair, like an Erlang function that matches only pairs. */
 export function asPair(term: Term): readonly Term[] {
   return Array.isArray(term) && term.length === 2 ? term : error("function_clause");
 }
 
 /**
- * gen_server:stop: asks a server to end with `reason` and waits for it. Exits when it ends of another reason, and, with
- * `[reason, mfa]`, when it ended before it had heard of the request.
+ * gen_server:stop: asks a server to stop with `reason` and waits for it. The caller exits if the server stops for another
+ * reason, and exits with `[reason, mfa]` if the server was gone before it received the request.
  */
 export function* stopServer(
   ctx: Context,

@@ -9,13 +9,13 @@ import { replyTo } from "./server-call.ts";
 import type { From } from "./server-results.ts";
 import type { Server } from "./server-state.ts";
 
-/** An ordinary end with this reason. */
+/** A plain exit with this reason, as opposed to an error or a throw. */
 export function exiting(reason: Term): Raise {
   return new Raise("exit", reason);
 }
 
 /** Ends the server; never returns. */
-// biome-ignore lint/complexity/useMaxParams: a server and its state have no object around them
+// biome-ignore lint/complexity/useMaxParams: the server and its state are not wrapped in an object
 export function endServer(
   ctx: Context,
   server: Server,

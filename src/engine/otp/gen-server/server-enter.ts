@@ -15,15 +15,15 @@ import { holderOf, type OwnName } from "./server-name.ts";
 import type { Then } from "./server-results.ts";
 
 export type EnterOptions = {
-  /** The name the process has taken before: it exits when it has not. */
+  /** The name that the process has already registered. The process exits if it does not hold this name. */
   readonly name?: OwnName;
-  /** What follows, as in the result of `init`. */
+  /** The timeout, continue or hibernate, as in the result of `init`. */
   readonly next?: Then;
 };
 
 /**
- * What a process function returns to go on as a server of `module`: `return yield* enterServer(ctx, "m", state)`. Its
- * parent is the process that spawned it.
+ * Makes the calling process a server of `module`: `return yield* enterServer(ctx, "m", state)`. Its parent is the process
+ * that spawned it.
  */
 export function* enterServer(
   ctx: Context,

@@ -6,7 +6,7 @@
  * - A thrown term counts as the callback's return value, as in OTP.
  * - When a callback fails, `terminate` sees the state that the callback was given.
  */
-// biome-ignore-all lint/complexity/useMaxParams: a server and its state have no object around them
+// biome-ignore-all lint/complexity/useMaxParams: the server and its state are not wrapped in an object
 
 import { andThen, type Blocking, type Context, isBlocking, Raise, type Term } from "../../kernel/index.ts";
 import { replyTo } from "./server-call.ts";
@@ -14,10 +14,10 @@ import { endServer, exiting } from "./server-end.ts";
 import { type From, isThen, type Then } from "./server-results.ts";
 import { IDLE, type Idling, type Server } from "./server-state.ts";
 
-/** What the process holds next, now or after waiting. */
+/** The next process state, or a blocking computation that returns it. */
 export type Turn = Term | Blocking<Term>;
 
-/** Does what the result of a callback says, which was given `state`. */
+/** Acts on a callback's result. `state` is the state that the callback was given. */
 export function follow(ctx: Context, server: Server, state: Term, result: unknown, from?: From): Turn {
   if (Array.isArray(result)) {
     const kind = result[0];
@@ -45,7 +45,7 @@ function followLater(ctx: Context, server: Server, state: Term, code: Blocking<u
   );
 }
 
-/** A callback has raised. */
+/** Handles an exception from a callback. */
 export function rescue(ctx: Context, server: Server, state: Term, raised: unknown, from?: From): Turn {
   if (!(raised instanceof Raise)) throw raised;
   return raised.class === "throw"
@@ -53,7 +53,7 @@ export function rescue(ctx: Context, server: Server, state: Term, raised: unknow
     : endServer(ctx, server, state, raised);
 }
 
-/** On to the next message, by way of what the callback asked for. */
+/** Applies `then` (a continue or an idle timeout) before the server takes its next message. */
 export function proceed(ctx: Context, server: Server, state: Term, then: Then | undefined): Turn {
   if (then === undefined || then === "hibernate") return state;
   if ("continue" in then) return runOther(ctx, server, state, "handleContinue", then.continue);
@@ -88,7 +88,7 @@ export function armed(ctx: Context, state: Term, us: number): Idling {
   return [IDLE, state, { timer: ctx.startTimer(us, ctx.self, IDLE), us }];
 }
 
-/** A message the server has no callback for ends it, as an undefined function would. */
+/** Raises `undef` for a message that the server has no callback for. */
 export function missing({ module }: Server, callback: string): never {
   throw new Raise("error", ["undef", module, callback]);
 }

@@ -24,7 +24,7 @@ import { giveUpName, holderOf, type OwnName, takeName } from "./server-name.ts";
 import { DECLINED, isThen, type StartResult, type Then } from "./server-results.ts";
 import type { Server } from "./server-state.ts";
 
-/** How the process of a behaviour comes to life. */
+/** The parameters for initialising a behaviour's process. */
 export interface Birth {
   readonly starter: Pid;
   readonly name: OwnName | undefined;
@@ -32,25 +32,25 @@ export interface Birth {
   readonly args: Term;
   /** Runs the module's `init`. */
   readonly init: (ctx: Context, module: string, args: Term) => unknown;
-  /** What the starter is told of a crash in it. */
+  /** Maps a crash in `init` to the reason that the starter receives. */
   readonly reasonOf: (raised: Raise) => Term;
 }
 
-/** Instead of a result: the process ends without a crash, and its starter knows. */
+/** Returned in place of an `init` result: the starter has been answered, and the process exits normally. */
 export const IGNORED = Symbol("ignored");
 
-/** Tells the starter how it went. */
+/** Sends the result of the start to the starter. */
 export function ack(ctx: Context, { starter }: Birth, result: StartResult): void {
   ctx.send(starter, ["ack", ctx.self, result]);
 }
 
-/** As `ack`, of a start that has failed: the name is free before the starter hears of it. */
+/** Acknowledges a failed start, releasing the name first. */
 export function fail(ctx: Context, birth: Birth, result: StartResult): void {
   if (birth.name !== undefined) giveUpName(ctx, birth.name);
   ack(ctx, birth, result);
 }
 
-/** Takes the name and runs `init`: what it returned or threw, or `IGNORED`. A generator only when that waits. */
+/** Registers the name and runs `init`. Returns what it returned or threw, or `IGNORED`; a generator only if `init` blocks. */
 export function runInit(ctx: Context, birth: Birth): unknown {
   const { name, module, args, init } = birth;
   if (name !== undefined) {
@@ -79,7 +79,7 @@ function waitForInit(ctx: Context, birth: Birth, init: Blocking<unknown>): Block
   );
 }
 
-/** A thrown term counts as the result of `init`; other crashes are told to the starter and go on. */
+/** A thrown term counts as the result of `init`. Other exceptions are reported to the starter and rethrown. */
 function thrown(ctx: Context, birth: Birth, raised: unknown): Term {
   if (!(raised instanceof Raise)) throw raised;
   if (raised.class === "throw") return raised.reason;
@@ -124,7 +124,7 @@ function enterWhenBorn(
   );
 }
 
-/** Into the loop, when `init` said so. */
+/** Enters the loop if `init` succeeded. */
 function enter(
   ctx: Context,
   parent: Pid | undefined,

@@ -18,7 +18,7 @@ import { hearStop, isSystem, serveSystem, stopReason } from "./server-system.ts"
 
 const loops = new Map<string, readonly [orphan: Server, child: Server]>();
 
-/** The loop of the servers of a module. */
+/** The loop shared by all servers of a module. */
 export function serverLoop(module: string, hasParent: boolean): Server {
   let both = loops.get(module);
   if (both === undefined) {
@@ -32,7 +32,7 @@ class ServerLoop implements Server {
   readonly name = GEN_SERVER;
   readonly module: string;
   readonly hasParent: boolean;
-  /** Where its callbacks were found last. */
+  /** The code from which `callbacks` was cached. */
   private code: Code | undefined = undefined;
   private callbacks: AnyCallbacks | undefined = undefined;
 
@@ -62,7 +62,7 @@ class ServerLoop implements Server {
     } catch (raised) {
       return rescue(ctx, this, state, raised, from);
     }
-    // The two usual results, as `follow` would carry them out.
+    // Fast path for the two most common results; equivalent to `follow`.
     if (Array.isArray(result)) {
       if (result.length === 2 && result[0] === "noreply") return result[1];
       if (result.length === 3 && result[0] === "reply" && from !== undefined) {
@@ -102,7 +102,7 @@ function handleTuple(ctx: Context, server: Server, held: Term, message: readonly
   return runOther(ctx, server, disarmed(ctx, held), "handleInfo", message);
 }
 
-/** A system message: the server may be suspended and end before it goes on. */
+/** Handles a system message, which may suspend or stop the server. */
 function* handleSystem(ctx: Context, server: Server, held: Term, message: Term): Blocking<Term> {
   const before = {
     behaviour: GEN_SERVER,
@@ -119,7 +119,7 @@ function parentOf(ctx: Context, server: Server): Pid | undefined {
   return server.hasParent ? ctx.parent() : undefined;
 }
 
-/** The state of the callbacks; an idle timeout is over. */
+/** Cancels the idle timeout, if one is running, and returns the callback state. */
 function disarmed(ctx: Context, held: Term): Term {
   if (!isIdling(held)) return held;
   ctx.cancelTimer(held[2].timer);

@@ -9,16 +9,16 @@ import type { Blocking, Context, RemoteName, Term } from "../../kernel/index.ts"
 import { cast } from "./server-call.ts";
 import { receiveResponse, sendRequest } from "./server-request.ts";
 
-/** Servers of one name; on this node and all connected ones unless nodes (by index) are named. */
+/** The servers registered as `name` on `nodes` (indexes). Default: this node and all connected ones. */
 export type Everywhere = { readonly name: string; readonly nodes?: readonly number[] };
 
-/** Who replied what, and the nodes without the server or without a reply in time; both in the order asked. */
+/** The replies by node, and the nodes that have no such server or did not reply in time. Both are in request order. */
 export type ManyReplies = readonly [
   replies: readonly (readonly [node: number, reply: Term])[],
   badNodes: readonly number[],
 ];
 
-/** gen_server:multi_call. Waits for ever unless told otherwise. */
+/** gen_server:multi_call. The default timeout is infinity. */
 export function* multiCall(
   ctx: Context,
   servers: Everywhere,

@@ -4,10 +4,10 @@ import type { Context, Pid, RemoteName, Term } from "../../kernel/index.ts";
 import { isVia, registerName, unregisterName, type Via, whereisName } from "../registry/registry-names.ts";
 
 export type ServerName = Pid | string | RemoteName | Via;
-/** A name a server of this node can take. */
+/** A name that a local server can register. */
 export type OwnName = string | Via;
 
-/** Where to send to now; undefined when nobody has the name. */
+/** Resolves a server name to its current address; undefined if the name is not registered. */
 export function resolveServer(ctx: Context, server: ServerName): Pid | RemoteName | undefined {
   if (typeof server === "string") return ctx.whereis(server);
   return isVia(server) ? whereisName(ctx, server) : server;
@@ -17,7 +17,7 @@ export function holderOf(ctx: Context, name: OwnName): Pid | undefined {
   return typeof name === "string" ? ctx.whereis(name) : whereisName(ctx, name);
 }
 
-/** The calling process takes the name. False when somebody else has it. */
+/** Registers the calling process under the name. Returns false if the name is taken. */
 export function takeName(ctx: Context, name: OwnName): boolean {
   if (holderOf(ctx, name) !== undefined) return false;
   if (typeof name !== "string") return registerName(ctx, name) === "yes";
@@ -31,12 +31,12 @@ export function giveUpName(ctx: Context, name: OwnName): void {
   else unregisterName(ctx, name);
 }
 
-/** A server's address as a term of an exit reason. */
+/** A server's address as it appears in exit reasons. */
 export function nameTerm(server: ServerName): Term {
   return typeof server === "object" && "name" in server ? [server.name, `n${server.node + 1}`] : server;
 }
 
-/** A name as a person reads it. */
+/** The name as display text. */
 export function nameText(name: OwnName | undefined): string | undefined {
   return isVia(name) ? String(name[2]) : name;
 }

@@ -23,7 +23,7 @@ export type Response = readonly ["reply", Term] | readonly ["error", readonly [T
 /** How long to wait, in virtual µs; `{ atUs }` is a point in time, the same for all requests of a deadline. */
 export type ResponseTimeout = number | { readonly atUs: number };
 
-/** gen_server:send_request. A name nobody has is found out with the response. */
+/** gen_server:send_request. An unregistered name is reported in the response, not here. */
 export function sendRequest(ctx: Context, server: ServerName, request: Term): Ref {
   const target = resolveServer(ctx, server);
   if (target === undefined) {
@@ -36,7 +36,7 @@ export function sendRequest(ctx: Context, server: ServerName, request: Term): Re
   return tag;
 }
 
-/** gen_server:wait_response: a request that is not answered in time can still be asked about. */
+/** gen_server:wait_response: after a timeout, the request stays open and can be awaited again. */
 export function* waitResponse(
   ctx: Context,
   request: Ref,
@@ -46,7 +46,7 @@ export function* waitResponse(
   return news === TIMEOUT ? "timeout" : readResponse(ctx, request, news);
 }
 
-/** gen_server:receive_response: gives the request up when it is not answered in time. */
+/** gen_server:receive_response: a timeout abandons the request. */
 export function* receiveResponse(
   ctx: Context,
   request: Ref,
@@ -57,12 +57,12 @@ export function* receiveResponse(
   return response;
 }
 
-/** gen_server:check_response: what a message that has been received already says about the request. */
+/** gen_server:check_response: tests whether an already received message is the response to the request. */
 export function checkResponse(ctx: Context, message: Term, request: Ref): Response | "no_reply" {
   return answerTo(request)(message) ? readResponse(ctx, request, message) : "no_reply";
 }
 
-/** The response in a message that `answerTo` has matched; the request is over. */
+/** Extracts the response from a message that `answerTo` has matched, which ends the request. */
 export function readResponse(ctx: Context, request: Ref, message: Term): Response {
   const [first, value, , object, reason] = message as readonly Term[];
   if (first === "DOWN") return ["error", [reason, object]];

@@ -7,13 +7,13 @@
 
 import type { Pid, Ref, Term } from "../../kernel/index.ts";
 
-/** Who waits for the answer of a call. The tag is an alias of the caller: a late answer vanishes. */
+/** Identifies the caller of a call. The tag is a process alias, so a late reply is dropped. */
 export type From = readonly [pid: Pid, tag: Ref];
 
 /** `timeoutUs` in virtual µs; Infinity is no timeout. */
 export type Then = { readonly timeoutUs: number } | { readonly continue: Term } | "hibernate";
 
-/** Whether a term says what follows a callback: anything else there is a bad return value. */
+/** Whether a term is a valid `Then`. Anything else in that position is a bad return value. */
 export function isThen(then: unknown): then is Then {
   if (then === undefined || then === "hibernate") return true;
   if (typeof then !== "object" || then === null) return false;
@@ -39,7 +39,7 @@ export type CallResult<S extends Term> =
   | readonly ["reply", Term, S, Then]
   | readonly ["stop", Term, Term, S];
 
-/** What starting a process answers, as OTP's start functions do. */
+/** The result of starting a process, as OTP's start functions return it. */
 export type StartResult =
   | readonly ["ok", Pid]
   | readonly ["ok", Pid, Term]

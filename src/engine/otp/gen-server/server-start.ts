@@ -62,7 +62,7 @@ export function startAs(ctx: Context, behaviour: string, what: What): Blocking<S
   return new Start(ctx, behaviour, what, false) as unknown as Blocking<StartResult>;
 }
 
-/** What start_monitor answers. */
+/** The result of start_monitor. */
 export type Monitored = readonly ["ok", readonly [Pid, Ref]] | "ignore" | readonly ["error", Term];
 
 /** gen_server:start_monitor: `["ok", [pid, ref]]` on success. */

@@ -14,15 +14,15 @@ export const GEN_SERVER = "gen_server";
 /** The loop of one kind of server. */
 export interface Server extends Loop {
   readonly module: string;
-  /** Whether the exit signal of who spawned it stops it; not after a start without link. */
+  /** Whether an exit signal from the spawning process stops the server. False after an unlinked start. */
   readonly hasParent: boolean;
   callbacksIn(code: Code): AnyCallbacks;
 }
 
-/** Reserved: no state of a callback begins with it. */
+/** A reserved tag: a callback state must not be a tuple that begins with it. */
 export const IDLE = "$gen_idle";
 
-/** A state while an idle timeout of `us` runs. */
+/** The process state while an idle timeout of `us` is running. */
 export type Idling = readonly [
   tag: typeof IDLE,
   state: Term,
@@ -33,7 +33,7 @@ export function isIdling(held: Term): held is Idling {
   return isTagged(held, IDLE);
 }
 
-/** The state of the callbacks in what a process holds. */
+/** Unwraps the callback state from the process state. */
 export function stateIn(held: Term): Term {
   return isIdling(held) ? held[1] : held;
 }

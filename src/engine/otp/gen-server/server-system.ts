@@ -20,7 +20,7 @@ import {
 import { replyTo } from "./server-call.ts";
 import type { From } from "./server-results.ts";
 
-/** What system messages can learn of a server. */
+/** The part of a server that system messages can read. */
 type ServerState = {
   readonly behaviour: string;
   readonly module: string;
@@ -33,8 +33,8 @@ type Mode = "running" | "suspended";
 type Answered = readonly [server: ServerState, answer: Term];
 
 /**
- * Answers a system message, and the following ones while the server is suspended. With a reason when a message came
- * meanwhile that ends the server.
+ * Answers a system message, and further ones while the server is suspended. Also returns a stop reason if a message that
+ * stops the server arrived meanwhile.
  */
 export function* serveSystem(
   ctx: Context,
@@ -66,19 +66,19 @@ export function isSystem(message: Term): boolean {
   return isTagged(message, "system") && message.length === 3;
 }
 
-/** Of the messages that end every server: the exit of its parent (without one, it is its own), and the request of `stopServer`. */
+/** The stop reason if the message is the parent's exit or a `stopServer` request. A server without a parent is its own. */
 export function stopReason(parent: Pid, message: Term): StopReason {
   if (!Array.isArray(message) || message.length !== 3) return undefined;
   if (message[0] === "EXIT") return message[1] === parent ? [message[2]] : undefined;
   return message[0] === "system" && isTagged(message[2], "terminate") ? [message[2][1]] : undefined;
 }
 
-/** Tells who asked for the end that it was heard; an end of another kind is nobody's request. */
+/** Acknowledges a stop request. A parent's exit needs no reply. */
 export function hearStop(ctx: Context, end: readonly Term[]): void {
   if (end[0] === "system") replyTo(ctx, end[1] as From, "ok");
 }
 
-/** Carries a request out. The answer is what the client gets. */
+/** Executes a system request and returns the new server state and the reply. */
 function* answerSystem(ctx: Context, server: ServerState, request: Term, mode: Mode): Blocking<Answered> {
   if (request === "suspend" || request === "resume") return [server, "ok"];
   if (request === "get_state") return [server, ["ok", server.state]];

@@ -14,14 +14,14 @@ import {
 } from "../../kernel/index.ts";
 import { serverStateOf } from "../index.ts";
 
-/** The node when the monkey has played, and nobody has waited for anything yet. */
+/** The node after the monkey process has run its script, before any virtual time has passed. */
 function after(played: Pranks) {
   const node = withMonkey(played);
   while (node.nextTimeUs() === 0) node.step();
   return node;
 }
 
-/** The reason of the last process that has ended by then. */
+/** The exit reason of the last process that has exited by then. */
 function lastReason(played: Pranks): Term {
   const { trace } = after(played);
   const records = Array.from({ length: trace.seq }, (_, i) => trace.read(i + 1));

@@ -37,7 +37,7 @@ export const sys = {
   /** The state of the callback module. */
   getState: (ctx: Context, server: ServerName, timeoutUs?: number) =>
     ask(ctx, server, "get_state", timeoutUs),
-  /** The state becomes what the named function makes of it; the new state. A crash in it changes nothing. */
+  /** Replaces the state with `change(state)` and returns the new state. If `change` crashes, the state is kept. */
   replaceState: (ctx: Context, server: ServerName, change: Mfa, timeoutUs?: number) =>
     ask(ctx, server, ["replace_state", change], timeoutUs),
   getStatus: (ctx: Context, server: ServerName, timeoutUs?: number) =>

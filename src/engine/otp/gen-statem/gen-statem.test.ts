@@ -60,7 +60,7 @@ const door = defineStatem<string, Entered>("door", {
   },
 });
 
-/** Does what it is asked for, in one function. */
+/** A machine with a single event handler, scripted by its messages. */
 const desk = defineStatem<readonly [string, number], number>("desk", {
   callbackMode: "handle_event_function",
   init(ctx, args: Term) {
@@ -138,7 +138,7 @@ describe("starting", () => {
       return yield* genStatem.startLink(ctx, "desk", args, { name: "desk" });
     });
 
-  /** Observed on OTP 25: a failed start is told the bare reason, other than a gen_server's. */
+  /** Observed on OTP 25: unlike with a gen_server, a failed start returns the bare reason. */
   test.each([
     [
       ["stop", "why"],
@@ -201,7 +201,7 @@ describe("starting", () => {
 });
 
 describe("asking", () => {
-  /** What a call of the desk leads to: an answer, or what it exits with. */
+  /** Calls the desk and returns the reply or the exit reason. */
   const asked = (request: Term, timeoutUs?: number, name = "desk") => {
     const { perform, run, told, node } = world();
     perform((ctx) => genStatem.start(ctx, "desk", null, { name: "desk" }));

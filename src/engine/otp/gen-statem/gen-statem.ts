@@ -64,7 +64,7 @@ export function defineStatem<S extends Term, D extends Term>(
   return { name, callbacks };
 }
 
-/** The callbacks of a module of this node. A name without callbacks is a mistake in the scenario's code list. */
+/** Looks up a module's callbacks in a node's code. A missing module is an error in the scenario's code list. */
 export function statemCallbacksOf(code: Code, module: string): AnyStatem {
   const { callbacks } =
     code.get(module) ?? mistake(`no module named "${module}": list it in the scenario's code`);
@@ -72,7 +72,7 @@ export function statemCallbacksOf(code: Code, module: string): AnyStatem {
     mistake(`module "${module}" has no callbacks: make it with defineStatem`)) as AnyStatem;
 }
 
-/** Whether states want to be told that they are entered. */
+/** Whether state enter calls are enabled. */
 export function hasEnterCalls({ callbackMode }: AnyStatem): boolean {
   return Array.isArray(callbackMode) && callbackMode.includes("state_enter");
 }

@@ -54,11 +54,11 @@ function* call(
 
 export const genStatem = {
   startLink,
-  /** Without link and parent. */
+  /** Starts a machine with no link and no parent. */
   start,
   /** `["ok", [pid, ref]]` on success. */
   startMonitor,
-  /** Exits with `[reason, mfa]` when the machine is not there, ends, or does not answer in time. */
+  /** Exits with `[reason, mfa]` if the machine does not exist, exits, or does not reply in time. */
   call,
   /** As `call`, with the failure as a value. */
   tryCall: (
@@ -67,7 +67,7 @@ export const genStatem = {
     request: Term,
     timeoutUs: number = FOR_EVER,
   ): Blocking<Result<Term, Term>> => tryCall(ctx, server, request, timeoutUs),
-  /** Always succeeds, also to nobody. */
+  /** Always succeeds, even if the machine does not exist. */
   cast,
   /** Answers a call; any process may do it. */
   reply: replyTo,

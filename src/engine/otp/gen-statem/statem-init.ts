@@ -36,7 +36,7 @@ export function* initStatem(
   name: OwnName | undefined,
 ): Blocking<FunctionResult> {
   const callbacks = statemCallbacksOf(ctx.code, module);
-  // Unlike a gen_server's, a failed start is told the bare reason of an error.
+  // Unlike with a gen_server, a failed start returns the bare reason of an error.
   const birth: Birth = {
     starter,
     name,

@@ -64,7 +64,7 @@ function handleTimeout(ctx: Context, server: StatemState, timer: Ref): Next {
   return handleEvent(ctx, { ...server, timeouts }, [type, content]);
 }
 
-/** System messages see and replace `[state, data]`, as in OTP. Timeouts go on meanwhile. */
+/** System messages see and replace `[state, data]`, as in OTP. Timeouts keep running meanwhile. */
 function* handleSystem(ctx: Context, server: StatemState, message: Term): Blocking<StatemState> {
   const { module, parent, state, data } = server;
   const asServer = { behaviour: GEN_STATEM, module, parent, state: [state, data] };
@@ -86,7 +86,7 @@ export function runTurn(ctx: Context, turn: Turn): Next {
   return isBlocking(stopped) ? runBlocking(ctx, turn, stopped) : endStatem(ctx, turn.module, stopped);
 }
 
-/** As far as it goes without waiting: to the end of the turn, to a callback that waits, or to the machine's end. */
+/** Runs callbacks until the turn is over, a callback blocks, or the machine stops. */
 function runPlain(ctx: Context, turn: Turn): Blocking<unknown> | Ending | undefined {
   const withEnterCalls = hasEnterCalls(statemCallbacksOf(ctx.code, turn.module));
   while (turn.isEntering || takeEvent(turn)) {
@@ -144,8 +144,8 @@ function crash({ state, data }: Turn, cause: Raise): Ending {
 }
 
 /**
- * The end of a machine (gen_statem.erl: terminate): `terminate` is told the bare reason, and a crash in it replaces
- * that reason. Never returns.
+ * Terminates a machine (gen_statem.erl: terminate). `terminate` receives the bare reason, and a crash in it replaces that
+ * reason. Never returns.
  */
 export function* endStatem(ctx: Context, module: string, ending: Ending): Blocking<never> {
   const { cause, state, data } = ending;

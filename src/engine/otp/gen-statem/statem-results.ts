@@ -9,7 +9,6 @@ import type { From } from "../gen-server/server-results.ts";
 
 /** `"timeout"` (until any event), `"state_timeout"` (until the state changes), or `["timeout", name]`. */
 export type TimeoutType = "timeout" | "state_timeout" | readonly ["timeout", Term];
-/** What an event is. */
 export type EventType = readonly ["call", From] | "cast" | "info" | "internal" | TimeoutType;
 export type StatemEvent = readonly [type: EventType, content: Term];
 
@@ -20,7 +19,7 @@ export type TimeoutAction =
   | readonly [type: TimeoutType, "update", content: Term]
   | readonly [type: TimeoutType, "cancel"];
 export type ReplyAction = readonly ["reply", From, Term];
-/** What an enter call may ask for. A bare number is an event timeout of so many µs with itself as content. */
+/** The actions allowed in a state enter call. A bare number is an event timeout in µs, with that number as its content. */
 export type EnterAction =
   | "hibernate"
   | readonly ["hibernate", boolean]

@@ -6,7 +6,7 @@ import type { StatemEvent, TimeoutType } from "./statem-results.ts";
 /** Name of the behaviour's module and of the loop all gen_statems run. */
 export const GEN_STATEM = "gen_statem";
 
-/** A timeout that is set. Without a timer it is due as soon as no event is left to be handled. */
+/** A running timeout. One without a timer is due as soon as the event queue is empty. */
 export type SetTimeout = {
   readonly type: TimeoutType;
   readonly timer: Ref | undefined;
@@ -16,7 +16,7 @@ export type SetTimeout = {
 /** State of the loop process: plain data. */
 export type StatemState = {
   readonly module: string;
-  /** Whose exit signal stops the machine; undefined after a start without link. */
+  /** The process whose exit signal stops the machine; undefined after an unlinked start. */
   readonly parent: Pid | undefined;
   readonly state: Term;
   readonly data: Term;

@@ -18,7 +18,7 @@ export const STATEM_TIMEOUT = "$gen_statem";
 
 type Timeouts = readonly SetTimeout[];
 
-/** The action when it is one about a timeout that makes sense; a bare number is an event timeout. */
+/** Returns the action if it is a valid timeout action. A bare number is an event timeout. */
 export function asTimeoutAction(action: Term): TimeoutAction | undefined {
   if (typeof action === "number") return isTime(action) ? ["timeout", action, action] : undefined;
   if (!Array.isArray(action) || !isTimeoutType(action[0])) return undefined;
@@ -45,7 +45,7 @@ function isMoment(time: Term, options: Term): boolean {
   return abs === false && isTime(time);
 }
 
-/** Does what the actions of one transition say. */
+/** Applies the timeout actions of one transition. */
 export function applyTimeouts(ctx: Context, timeouts: Timeouts, actions: readonly TimeoutAction[]): Timeouts {
   const seen: TimeoutType[] = [];
   const due: SetTimeout[] = [];
@@ -80,7 +80,7 @@ function findTimeout(timeouts: Timeouts, type: TimeoutType): SetTimeout | undefi
   return timeouts.find((one) => sameTerm(one.type, type));
 }
 
-/** Without the timeout of this type. */
+/** Cancels and removes the timeout of this type. */
 export function dropTimeout(ctx: Context, timeouts: Timeouts, type: TimeoutType): Timeouts {
   const found = findTimeout(timeouts, type);
   if (found === undefined) return timeouts;
@@ -88,12 +88,12 @@ export function dropTimeout(ctx: Context, timeouts: Timeouts, type: TimeoutType)
   return timeouts.filter((one) => one !== found);
 }
 
-/** Takes the timeout whose timer has fired; undefined when it was overtaken. */
+/** Removes and returns the timeout whose timer has fired; undefined if it has been cancelled or replaced. */
 export function takeFired(timeouts: Timeouts, timer: Ref): readonly [SetTimeout, Timeouts] | undefined {
   return take(timeouts, (one) => one.timer === timer);
 }
 
-/** Takes the first of those that are due without a timer. */
+/** Removes and returns the first zero timeout. */
 export function takeDue(timeouts: Timeouts): readonly [SetTimeout, Timeouts] | undefined {
   return take(timeouts, (one) => one.timer === undefined);
 }

@@ -11,14 +11,14 @@ import { isEventType, isFrom } from "./statem-results.ts";
 import { asTimeoutAction } from "./statem-timeouts.ts";
 import { closeTransition, type Turn } from "./statem-turn.ts";
 
-/** The end of a machine: why, and what `terminate` is told. */
+/** Why a machine stops, and the arguments for `terminate`. */
 export interface Ending {
   readonly cause: Raise;
   readonly state: Term;
   readonly data: Term;
 }
 
-/** Does what a result says; the machine's end, if it is one. */
+/** Applies a callback's result. Returns an `Ending` if the machine stops. */
 export function followResult(
   ctx: Context,
   turn: Turn,
@@ -60,7 +60,7 @@ export function followResult(
   }
 }
 
-/** Does the actions, then what follows them: an enter call, or the end of the transition. */
+/** Runs the actions, then schedules a state enter call or completes the transition. */
 export function followActions(
   ctx: Context,
   turn: Turn,
@@ -120,7 +120,7 @@ function stopAfterReplies(ctx: Context, turn: Turn, tuple: readonly Term[]): End
   return ending;
 }
 
-/** An end with this reason, and with new data when there is some. */
+/** An `Ending` with this reason, and with the new data if the result has any. */
 function stopping(turn: Turn, reason: Term, newData: readonly Term[]): Ending {
   const data = newData.length === 0 ? turn.nextData : newData[0];
   return { cause: new Raise("exit", reason), state: turn.nextState, data };

@@ -20,7 +20,7 @@ import { applyTimeouts, dropTimeout, takeDue } from "./statem-timeouts.ts";
 export interface Turn {
   readonly module: string;
   readonly parent: Pid | undefined;
-  /** As before the running transition; what an enter call is told, and what a crash leaves to `terminate`. */
+  /** The state before the current transition. An enter call receives it, and so does `terminate` after a crash. */
   state: Term;
   data: Term;
   postponed: readonly StatemEvent[];
@@ -76,7 +76,7 @@ export function takeEvent(turn: Turn): boolean {
   return true;
 }
 
-/** The transition is complete: its state, data, timeouts and events hold from now on. */
+/** Commits the transition's state, data, timeouts and events. */
 export function closeTransition(ctx: Context, turn: Turn): void {
   if (turn.isPostponed) turn.postponed = [...turn.postponed, turn.event];
   if (!sameTerm(turn.state, turn.nextState)) {
@@ -98,7 +98,7 @@ export function closeTransition(ctx: Context, turn: Turn): void {
   turn.isPostponed = false;
 }
 
-/** What the process keeps until its next message. */
+/** The process state at the end of the turn. */
 export function settled(turn: Turn): StatemState {
   const { module, parent, state, data, postponed, timeouts } = turn;
   return { module, parent, state, data, postponed, timeouts };

@@ -194,7 +194,7 @@ describe("gen_server 2.5: asynchronous requests", () => {
 });
 
 describe("gen_server 2.6: stopping", () => {
-  /** What the worker and the supervisor tell when the supervisor stops a worker. */
+  /** The events that the worker and the supervisor emit when the supervisor stops a worker. */
   const supervised = (how: Term, shutdown: number | "brutal_kill") => {
     const spec = {
       id: "a",

@@ -4,7 +4,7 @@ import { pause, play, tell } from "../../../dev/testkit/manual/play.ts";
 import { exit, receive, type Term } from "../../kernel/index.ts";
 import { call, defineServer, replyTo, started, startLink, tryCall } from "../index.ts";
 
-/** What start_link answers for an `init` that does this, and the exit message its caller then has. */
+/** The result of start_link when `init` behaves as `how` says, and the exit message that the caller then receives. */
 const initOf = (how: Term) => {
   const { told } = play(
     {
@@ -24,7 +24,7 @@ const initOf = (how: Term) => {
   return told.slice(1);
 };
 
-/** What is told after a call that makes the server return this result, and how it ended. */
+/** The reply, the reported events and the exit reason after `handleCall` returns `result`. */
 const callOf = (result: Term): readonly [answer: Term, told: readonly Term[], end: Term] => {
   const { told, ends } = withActor(["trap"], function* (ctx) {
     const answer = (yield* tryCall(ctx, "s", ["ret", result], 500)) as never;

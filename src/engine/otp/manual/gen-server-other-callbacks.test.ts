@@ -8,7 +8,7 @@ import { call, cast, defineServer, noreply, reply, start, started, startLink } f
 const beforeEnd = (told: readonly Term[]) =>
   told.filter((one) => (one as readonly Term[])[0] !== "terminate");
 
-/** What is told and how the server ends after a cast that makes it return this result. */
+/** The reported events and the server's exit reason after `handleCast` returns `result`. */
 const castOf = (result: Term): readonly [told: readonly Term[], end: Term] => {
   const { told, ends } = withActor(["trap"], function* (ctx) {
     cast(ctx, "s", ["ret", result]);
@@ -175,7 +175,7 @@ describe("gen_server(3): Module:terminate", () => {
     expect(end(played)).toEqual(["late", "$stack"]);
   });
 
-  /** A parent that ends with a reason, and its server that traps exits or not. */
+  /** A parent exits with `reason`; `how` decides whether its server traps exits. */
   const parentEnds = (reason: Term, how: Term) =>
     play(
       {

@@ -19,7 +19,7 @@ import {
 
 const echo = (request: Term) => ["reply", ["echo", request, "s0"]];
 
-/** What the script tells beside a running actor. */
+/** Runs the script against the test server and returns what was reported, apart from `init`. */
 const told = (script: (ctx: Context, server: Pid) => Generator) =>
   withActor(null, script).told.filter((one) => !(Array.isArray(one) && one[0] === "init"));
 

@@ -146,7 +146,7 @@ describe("Processes 14.8: sending exit signals", () => {
 });
 
 describe("Processes 14.8: receiving exit signals", () => {
-  /** What a process does when a linked process ends, or when somebody calls exit on it. */
+  /** How a process reacts when a linked process exits, or when another process calls exit on it. */
   const receiver = (how: "link" | "exit", reason: Term, traps: boolean) => {
     const { told, ends } = play({
       *main(ctx) {

@@ -141,7 +141,7 @@ describe("Processes 14.3: registered processes", () => {
 });
 
 describe("Processes 14.4: process aliases", () => {
-  /** Runs `script` in a process with a mailbox, and tells what is left in it. */
+  /** Runs `script` in a process and returns the messages left in its mailbox. */
   const left = (script: (ctx: Context, peer: Pid) => Iterable<never> | undefined | Generator<never>) =>
     play({
       *main(ctx) {

@@ -13,7 +13,7 @@ const dies = function* (_ctx: Context, us: number, reason: Term) {
 };
 
 describe("Processes 14.7: links", () => {
-  /** Two processes linked as `tie` says; the peer ends with `boom`; does the first live on? */
+  /** Whether a process survives when its peer exits with `boom`. `tie` sets up the link between them. */
   const survives = (tie: (ctx: Context, peer: Pid) => void): boolean =>
     !play({
       *main(ctx) {

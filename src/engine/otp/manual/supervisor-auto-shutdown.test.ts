@@ -7,7 +7,7 @@ import { type AutoShutdown, application, type ChildSpec, defineSupervisor, super
 const significant = (id: string, restart: "transient" | "temporary" = "transient"): ChildSpec =>
   workerSpec({ id, trap: true }, { restart, significant: true });
 
-/** What becomes of the supervisor when the significant child of a restart type ends with a reason. */
+/** What happens to the supervisor when a significant child with this restart type exits with `reason`. */
 const afterEnd = (autoShutdown: AutoShutdown, restart: "transient" | "temporary", reason: Term) => {
   const group = family({ autoShutdown }, [...workers("a"), significant("s", restart)]);
   group.crash("s", reason);

@@ -28,7 +28,7 @@ describe("Supervisor 5.7: child specification", () => {
           { id: "a", start },
         ]).result,
       ).toEqual(["error", ["start_spec", ["duplicate_child_name", "a"]]]);
-      // Tuples and maps are equal by what is in them.
+      // Tuples and maps are compared structurally.
       const resultOf = (...ids: Term[]) =>
         family(
           {},
@@ -67,7 +67,7 @@ describe("Supervisor 5.7: child specification", () => {
       expect(isLinked(labelled(group.node, "child"), group.pid("sup"))).toBe(true);
     });
 
-    /** What becomes of a child whose start function does this. */
+    /** The outcome for a child whose start function runs `act`. */
     const outcome = (act: (ctx: Context) => unknown, more: Partial<ChildSpec> = {}) => {
       const module: Module = {
         name: "own",
@@ -115,7 +115,7 @@ describe("Supervisor 5.7: child specification", () => {
   });
 
   describe("restart", () => {
-    /** Whether a child of this restart type is there again after it ended with a reason. */
+    /** Whether a child with this restart type is restarted after it exits with `reason`. */
     const again = (restart: "permanent" | "transient" | "temporary" | undefined, reason: Term) => {
       const group = family({}, [workerSpec({ id: "a" }, restart === undefined ? {} : { restart })]);
       group.crash("a", reason);
@@ -173,7 +173,7 @@ describe("Supervisor 5.7: child specification", () => {
   });
 
   describe("shutdown", () => {
-    /** How a child ends that needs this long for its terminate, and when. */
+    /** How and when a child exits whose `terminate` takes `slowUs`. */
     const stopping = (shutdown: ChildSpec["shutdown"], slowUs: number, trap = true) => {
       const more = shutdown === undefined ? {} : { shutdown };
       const group = family({}, [workerSpec({ id: "a", trap, slowUs }, more)]);

@@ -10,7 +10,7 @@ import { defineSupervisor, startRegistry, supervisor } from "../index.ts";
 describe("supervisor(3): restart_child", () => {
   const again = (group: Family, id: string): Term =>
     group.ask((ctx) => supervisor.restartChild(ctx, "sup", id));
-  /** A supervisor with a stopped child whose next start goes as said. */
+  /** A supervisor with a stopped child whose next start behaves as `how` says. */
   const stoppedThen = (how: Term) => {
     const flip: Module = {
       name: "odd",
@@ -178,7 +178,7 @@ describe("supervisor(3): start_link", () => {
     expect(again).toEqual(["error", ["already_started", group.pid("sup")]]);
   });
 
-  /** What a starter that traps exits gets: the answer, and the exit reason of the supervisor. */
+  /** The start result and the supervisor's exit reason, as seen by a caller that traps exits. */
   const startOf = (init: () => unknown) => {
     const group = family({}, [], { modules: [defineSupervisor("mine", init as never), odd] });
     return group.ask(function* (ctx) {

@@ -114,7 +114,7 @@ describe("Supervisor 5.4: restart strategy", () => {
   });
 });
 
-/** Lets the worker be killed every so often until the supervisor gives up: how many kills it stood, at most `most`. */
+/** Kills the worker every `everyUs` until the supervisor gives up. Returns the number of kills survived, at most `most`. */
 function stands(flags: { intensity: number; period: number }, everyUs: number, most: number): number {
   const group = family(flags, [workerSpec({ id: "a" })]);
   for (let kills = 0; kills < most; kills++) {

@@ -14,7 +14,7 @@ import type { MatchScope } from "./match-functions.ts";
 
 export type MatchClause = readonly [pattern: Term, guards: readonly Term[], body: readonly Term[]];
 
-/** Matches `term`, adding what variables stand for to `bindings`. */
+/** Matches `term` against the pattern and adds the bound variables to `bindings`. */
 export function matchPattern(pattern: Term, term: Term, bindings: Bindings): boolean {
   if (pattern === "_") return true;
   if (isVariable(pattern)) {
@@ -55,14 +55,14 @@ export function isVariable(pattern: Term): pattern is string {
   );
 }
 
-/** Digits, written as a number is: `$1` is a variable, `$01` a word. */
+/** True for digits without a leading zero: `$1` is a variable, but `$01` is an atom. */
 function isNumber(text: string): boolean {
   if (text.length > 1 && text[0] === "0") return false;
   for (const letter of text) if (letter < "0" || letter > "9") return false;
   return true;
 }
 
-/** The answers for the terms that match, clause by clause. `$_` stands for what `whole` makes of a term. */
+/** The results for the terms that match, trying the clauses in order. `$_` is bound to `whole(term)`. */
 export function selectTerms(
   terms: readonly Term[],
   clauses: readonly MatchClause[],

@@ -13,7 +13,7 @@ export function isVia(name: unknown): name is Via {
   return Array.isArray(name) && name[0] === "via";
 }
 
-/** The calling process takes the name: `"yes"` or `"no"`. */
+/** Registers the calling process under the name. Returns `"yes"` or `"no"`. */
 export function registerName(ctx: Context, [, registry, key]: Via): "yes" | "no" {
   return isTagged(registerKey(ctx, registry, key, null), "ok") ? "yes" : "no";
 }
@@ -22,12 +22,12 @@ export function unregisterName(ctx: Context, [, registry, key]: Via): "ok" {
   return unregisterKey(ctx, registry, key);
 }
 
-/** Who has the name. Only unique keys are names. */
+/** The process registered under the name. Only unique keys can serve as names. */
 export function whereisName(ctx: Context, via: Via): Pid | undefined {
   return holderOfKey(ctx, via[1], via[2]);
 }
 
-/** Sends to the holder of a key, whatever its kind; fails when there is none, or more than one. */
+/** Sends to the holder of a key, in a unique or a duplicate registry. Raises unless there is exactly one holder. */
 export function sendVia(ctx: Context, [, registry, key]: Via, message: Term): void {
   const [holder, ...others] = lookupKey(ctx, registry, key);
   if (others.length > 0) error(["case_clause", lookupKey(ctx, registry, key) as Term]);

@@ -26,7 +26,7 @@ const PARTITION = "registry_partition";
 export type RegistryStart = {
   readonly name: string;
   readonly keys: RegistryKind;
-  /** Registered names of processes that are told of entries made and unmade. */
+  /** Registered names of the processes to notify when entries are added or removed. */
   readonly listeners?: readonly string[];
   /** Checked as in Elixir; there is always one partition. */
   readonly partitions?: number;

@@ -17,7 +17,7 @@ export type Entry = readonly [pid: Pid, value: Term];
 export type RegistryOptions = {
   readonly keys: RegistryKind;
   readonly listeners: readonly string[];
-  /** Who owns the tables of entries and keys; registered processes are linked to it. */
+  /** The process that owns the entry and key tables. Registered processes are linked to it. */
   readonly partition: Pid;
 };
 
@@ -29,7 +29,7 @@ interface Names {
   readonly keys: string;
 }
 
-/** Names made once: every lookup asks for them. */
+/** Table names are cached, because every lookup needs them. */
 const known = new Map<string, Names>();
 let last = makeNames("");
 
@@ -70,7 +70,7 @@ export function optionsOf(ctx: Context, registry: string): RegistryOptions {
   return readFrom(ctx, registry, keysTable(registry), OPTIONS_ROW) as RegistryOptions;
 }
 
-/** A row of a table of the registry; without the table there is no such registry. */
+/** Reads a row from one of the registry's tables. A missing table means that the registry does not exist. */
 function readFrom(ctx: Context, registry: string, table: string, key: TableKey): Term {
   try {
     return ctx.tableGet(table, key);
@@ -113,7 +113,7 @@ export function holderOfKey(ctx: Context, registry: string, key: Term): Pid | un
   return pid !== undefined && ctx.isAlive(pid) ? pid : undefined;
 }
 
-/** Gives a unique key this entry, unless it has a living holder: then that is the answer. */
+/** Stores the entry under a unique key, unless a live process holds the key; in that case it returns that process. */
 export function claimKey(ctx: Context, registry: string, key: Term, entry: Entry): Pid | undefined {
   const table = entriesTable(registry);
   const at = rowKey(key);
@@ -124,7 +124,7 @@ export function claimKey(ctx: Context, registry: string, key: Term, entry: Entry
   return holder;
 }
 
-/** A duplicate key has one more entry, at the same cost however many it has. */
+/** Adds an entry under a duplicate key. The cost does not depend on the number of existing entries. */
 export function addEntry(ctx: Context, registry: string, key: Term, entry: Entry): void {
   const table = entriesTable(registry);
   const at = rowKey(key);
@@ -142,12 +142,11 @@ export function keysOf(ctx: Context, registry: string, pid: Pid): readonly Term[
   return keys?.toReversed() ?? [];
 }
 
-/** The process has one more key. */
 export function addKey(ctx: Context, registry: string, pid: Pid, key: Term): void {
   ctx.tableAppend(keysTable(registry), pid, key);
 }
 
-/** The process has these keys and no others, the newest first. */
+/** Replaces the keys of a process. `keys` is newest first. */
 export function putKeys(ctx: Context, registry: string, pid: Pid, keys: readonly Term[]): void {
   if (keys.length === 0) ctx.tableDelete(keysTable(registry), pid);
   else ctx.tablePut(keysTable(registry), pid, keys.toReversed());
@@ -162,7 +161,7 @@ export function allEntries(ctx: Context, registry: string): readonly (readonly [
   });
 }
 
-/** Takes all entries of a process out. */
+/** Removes all entries of a process. */
 export function dropProcess(ctx: Context, registry: string, pid: Pid): void {
   const table = entriesTable(registry);
   for (const key of keysOf(ctx, registry, pid)) {

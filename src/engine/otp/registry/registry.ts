@@ -31,7 +31,7 @@ import {
 
 type Registered = readonly ["ok", Pid] | readonly ["error", readonly ["already_registered", Pid]];
 
-/** Makes an entry for the calling process. Answers the process it is linked to, or who has the key. */
+/** Registers the calling process. Returns the partition, to which it is now linked, or an error with the key's holder. */
 export function registerKey(ctx: Context, registry: string, key: Term, value: Term): Registered {
   const options = optionsOf(ctx, registry);
   const entry: Entry = [ctx.self, value];
@@ -45,7 +45,7 @@ export function registerKey(ctx: Context, registry: string, key: Term, value: Te
   return ["ok", options.partition];
 }
 
-/** Takes the caller's entries under this key out; it does not matter whether there are any. */
+/** Removes the caller's entries under this key, if it has any. */
 export function unregisterKey(ctx: Context, registry: string, key: Term): "ok" {
   return unregisterWhere(ctx, registry, key, () => true);
 }
@@ -81,7 +81,7 @@ function tell(ctx: Context, options: RegistryOptions, news: Term): void {
   for (const listener of options.listeners) ctx.send(listener, news);
 }
 
-/** Who is registered under a key, as `[pid, value]`. */
+/** The entries under a key, as `[pid, value]`. */
 export function lookupKey(ctx: Context, registry: string, key: Term): readonly Entry[] {
   const entries = entriesOf(ctx, registry, key);
   if (entries.length === 1 && ctx.isAlive((entries[0] as Entry)[0])) return entries;
@@ -114,7 +114,7 @@ export function matchEntries(ctx: Context, registry: string, key: Term, match: V
   return entriesOf(ctx, registry, key).filter(([pid, value]) => fits([key, pid, value]));
 }
 
-/** Answers of a match specification over all entries as `[key, pid, value]`. */
+/** Runs a match specification over all entries, each given as `[key, pid, value]`. */
 export function selectEntries(
   ctx: Context,
   registry: string,
@@ -175,13 +175,13 @@ function scopeOf(ctx: Context, { hasBoxedTerms = false }: MatchOptions): MatchSc
   return { self: ctx.self, nodeName: ctx.nodeName, hasBoxedTerms };
 }
 
-/** An entry as the table has it, which is what `$_` shows. */
+/** An entry in its stored form, to which `$_` is bound. */
 function asStored(entry: Term): Term {
   const [key, pid, value] = entry as readonly Term[];
   return [key, [pid, value]];
 }
 
-/** Checks the arguments of a match and returns its test of entries. */
+/** Validates the arguments of a match and returns a predicate on entries. */
 function matcher(
   ctx: Context,
   registry: string,

@@ -64,7 +64,7 @@ export function checkChildSpec(given: Term, autoShutdown: AutoShutdown | undefin
   return { ok: true, value: child };
 }
 
-/** The last list made by `onlyModule`: very many children in a row are of one module. */
+/** Caches the last result of `onlyModule`, because long runs of children share one module. */
 let lastModules: readonly [string] = [""];
 
 function onlyModule(module: string): readonly [string] {
@@ -72,14 +72,14 @@ function onlyModule(module: string): readonly [string] {
   return lastModules;
 }
 
-/** The old form of a specification, a tuple of all six, as the map that has taken its place. */
+/** Converts a legacy six-element tuple specification to the map form. */
 function asFields(spec: Term): Term {
   if (!Array.isArray(spec) || spec.length !== 6) return spec;
   const [id, start, restart, shutdown, type, modules] = spec as readonly Term[];
   return { id, start, restart, shutdown, type, modules };
 }
 
-/** All children of a list of specifications, in order; two of one id are refused. */
+/** Validates a list of specifications and returns the children in order. Duplicate ids are rejected. */
 export function checkChildSpecs(specs: Term, autoShutdown: AutoShutdown | undefined): Checked<Child[]> {
   if (!Array.isArray(specs)) return refused(["invalid_child_spec", specs]);
   const children: Child[] = [];
@@ -94,13 +94,13 @@ export function checkChildSpecs(specs: Term, autoShutdown: AutoShutdown | undefi
   return { ok: true, value: children };
 }
 
-/** Says of each id whether it comes for the first time. Tuples and maps are equal by what is in them. */
+/** Returns a predicate that is true the first time it sees an id. Tuples and maps are compared structurally. */
 function newIds(): (id: Term) => boolean {
   const scalars = new Rows<true>();
   const byText = new Map<string, readonly Term[]>();
   return (id) => {
     if (typeof id === "number" || typeof id === "string") return scalars.setNew(id, true);
-    // Up to the first map: its keys may come in any order.
+    // Only the text before the first map is used, because a map's keys may come in any order.
     const text = formatTerm(id, Number.POSITIVE_INFINITY).split("%")[0] as string;
     const alike = byText.get(text) ?? [];
     byText.set(text, [...alike, id]);
@@ -108,7 +108,7 @@ function newIds(): (id: Term) => boolean {
   };
 }
 
-/** supervisor:check_childspecs: as a supervisor with this `autoShutdown` would see them; any, when it is undefined. */
+/** supervisor:check_childspecs, for a supervisor with this `autoShutdown`, or for any supervisor if it is undefined. */
 export function checkSpecs(specs: Term, autoShutdown?: AutoShutdown): Checked<readonly Child[]> {
   const isKnown = autoShutdown === undefined || AUTO_SHUTDOWNS.includes(autoShutdown);
   return isKnown ? checkChildSpecs(specs, autoShutdown) : refused(["badarg", autoShutdown]);

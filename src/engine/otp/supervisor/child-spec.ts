@@ -11,7 +11,7 @@ export type AutoShutdown = "never" | "any_significant" | "all_significant";
 export const AUTO_SHUTDOWNS: readonly Term[] = ["never", "any_significant", "all_significant"];
 export type ChildType = "worker" | "supervisor";
 
-/** A child as its author writes it. Shutdown is 5000 ms for workers and `infinity` for supervisors unless said. */
+/** A child specification as a user writes it. Shutdown defaults to 5000 ms for workers and `infinity` for supervisors. */
 export type ChildSpec = {
   readonly id: string | number;
   readonly start: Mfa;
@@ -20,9 +20,9 @@ export type ChildSpec = {
   readonly type?: ChildType;
   /** Whether its end may end the supervisor, see `autoShutdown`. */
   readonly significant?: boolean;
-  /** Modules the child runs; the module of its start function unless said. */
+  /** The modules that the child runs. Default: the module of its start function. */
   readonly modules?: Modules;
-  /** Its own back-off of restarts instead of its supervisor's. Beyond OTP. */
+  /** Overrides the supervisor's restart backoff for this child. An extension to OTP. */
   readonly restartDelay?: RestartDelay;
 };
 
@@ -39,13 +39,13 @@ export type Child = {
   readonly modules: Modules;
   /** The running process; while `restarting` the one that died. */
   readonly pid: Pid | undefined;
-  /** A restart has failed and will be tried again, or is waiting for its time. */
+  /** True while a failed restart awaits its retry, or a delayed restart is pending. */
   readonly restarting: boolean;
   /** How often it has been restarted since the supervisor started. */
   readonly restarts: number;
   readonly lastExit: { readonly reason: Term; readonly atUs: number } | undefined;
   readonly restartDelay?: RestartDelay | undefined;
-  /** Failures in a row; only where restarts wait. */
+  /** Consecutive failures; set only if restarts are delayed. */
   readonly backOff?: BackOff | undefined;
 };
 

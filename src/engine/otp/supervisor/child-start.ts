@@ -21,19 +21,19 @@ import { noteStopped } from "./manual-changes.ts";
 export type Started = readonly ["ok", Pid | undefined, Term?] | readonly ["error", Term];
 
 /**
- * How a start function's crash is told: OTP wraps it as `catch` does (a throw is the value), Elixir's supervisors give
- * the exit reason.
+ * How a crash in a start function is reported. OTP wraps it as `catch` does (a thrown term is the value); Elixir's
+ * supervisors return the exit reason.
  */
 export type CrashStyle = "otp" | "elixir";
 
-/** Starts the child. Whatever its start function does wrong becomes an error value. */
+/** Starts the child. Any failure of its start function is returned as an error value. */
 export function startChild(ctx: Context, child: Child, style: CrashStyle = "otp"): Blocking<Started> {
   return startChildAnd(ctx, child, style, asItIs);
 }
 
 const asItIs = (outcome: Started): Started => outcome;
 
-/** As `startChild`; the result is what `follow` makes of the outcome. */
+/** Like `startChild`, but returns `follow(outcome)`. */
 export function startChildAnd<T>(
   ctx: Context,
   child: Child,

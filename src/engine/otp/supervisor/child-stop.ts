@@ -22,7 +22,7 @@ import { isRunning, stopped } from "./children.ts";
 
 const MS_US = 1000;
 
-/** Stops the child if it runs: the child without a process, with what it died of. */
+/** Stops the child if it is running. Returns its record without a pid and with its exit reason. */
 export function* stopChild(ctx: Context, child: Child): Blocking<Child> {
   const children = [child];
   yield* stopAll(ctx, children, children);
@@ -39,8 +39,8 @@ export function stopChildren(ctx: Context, children: readonly Child[]): Blocking
 }
 
 /**
- * Ends each process as its shutdown value says, in reverse order. What is left of a child is put into its place in `left`, if
- * anybody wants it. One generator for all: there may be a hundred thousand.
+ * Stops the children in reverse order, each according to its shutdown value. If `left` is given, each stopped child's record
+ * is written to it at the same index. One generator handles all children, because there may be a hundred thousand.
  */
 export function* stopAll(ctx: Context, children: readonly Child[], left?: Child[]): Blocking<void> {
   for (let i = children.length - 1; i >= 0; i--) {
@@ -69,7 +69,7 @@ export function takeExit(ctx: Context, pid: Pid): Blocking<Term | typeof TIMEOUT
   return receiveWithin(0, about("EXIT", pid));
 }
 
-/** The exit message knows the reason also when the monitor came too late. */
+/** Prefers the EXIT message, which has the real reason even if the process exited before it was monitored. */
 export function reasonOf(exit: Term | typeof TIMEOUT, down: readonly Term[]): Term {
   return exit === TIMEOUT ? down[4] : (exit as readonly Term[])[2];
 }

@@ -35,7 +35,7 @@ function child(id: string, pid: Pid | undefined, restart: RestartType = "permane
 
 const idsOf = (table: ChildTable) => listed(table).map(({ id }) => id);
 
-/** What is done to a table: start a new child, restart one, or end one, in a slot that may have been used before. */
+/** An operation on a table: start, restart or stop a child, in a slot that may have been used before. */
 const step = fc.record({
   kind: fc.constantFrom("append", "restart", "stop", "drop", "fail"),
   which: fc.nat(30),

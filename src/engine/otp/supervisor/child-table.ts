@@ -24,7 +24,7 @@ import {
 } from "./radix-array.ts";
 
 export type ChildTable = {
-  /** Rows in use. Each holds a child; with a directory, it may be a gap that one has left. */
+  /** The number of rows in use. With a directory, this includes the gaps left by removed children. */
   readonly size: number;
   readonly rows: RadixArray<Child>;
   readonly bySlot: RadixArray<number>;
@@ -41,7 +41,7 @@ export function toTable(children: readonly Child[]): ChildTable {
   return { size: children.length, rows: arrayOf(children), bySlot: sparseArrayOf(slots, places) };
 }
 
-/** The same children, ready to be asked for by id. */
+/** Builds the id directory if the table is large and has none yet. */
 export function indexed(table: ChildTable): ChildTable {
   if (table.size <= FEW_CHILDREN || table.directory !== undefined) return table;
   return { ...table, directory: { byId: indexOfIds(listed(table).map(({ id }) => id)), gaps: 0 } };
@@ -53,7 +53,7 @@ export function listed({ rows, size, directory }: ChildTable): readonly Child[] 
   return directory === undefined ? children : children.filter((child) => child !== undefined);
 }
 
-/** The only specification of simple_one_for_one. */
+/** The first child. Under simple_one_for_one, it is the template specification. */
 export function firstChild({ rows }: ChildTable): Child | undefined {
   return arrayGet(rows, 0);
 }
@@ -69,7 +69,7 @@ export function childById(table: ChildTable, id: Term): Child | undefined {
   return arrayGet(table.rows, placeOf(table, id, undefined));
 }
 
-/** The table with the child of the same id replaced; the process that it had makes the search short. */
+/** Replaces the child with the same id. `pid`, its previous process, speeds up the search. */
 export function replaceById(table: ChildTable, next: Child, pid = next.pid): ChildTable {
   const at = placeOf(table, next.id, pid);
   return at < 0 ? table : withChild(table, at, next);
@@ -97,7 +97,7 @@ export function dropById(table: ChildTable, id: Term): ChildTable {
   };
 }
 
-/** What is left of a child that is not running any more: nothing of a temporary one, else its specification. */
+/** Records that a child has stopped: a temporary child is removed, and any other keeps its specification. */
 export function letGo(table: ChildTable, gone: Child): ChildTable {
   return gone.restart === "temporary"
     ? dropById(table, gone.id)
@@ -114,12 +114,12 @@ function withChild(table: ChildTable, at: number, child: Child): ChildTable {
   return directory === undefined ? { size, rows, bySlot } : { size, rows, bySlot, directory };
 }
 
-/** Where the child of this process may be, or -1. */
+/** The likely position of this process's child, or -1. */
 function hintOf({ bySlot }: ChildTable, pid: Pid): number {
   return arrayGet(bySlot, pid.slot) ?? -1;
 }
 
-/** The place of the child of this id, or -1. A process it may have makes the search short. */
+/** The position of the child with this id, or -1. `pid`, if known, speeds up the search. */
 function placeOf(table: ChildTable, id: Term, pid: Pid | undefined): number {
   const hint = pid === undefined ? -1 : hintOf(table, pid);
   if (isAt(table, hint, id)) return hint;

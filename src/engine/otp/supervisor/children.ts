@@ -27,7 +27,7 @@ export function running(child: Child, pid: Pid | undefined): Child {
   return changed(child, { pid, restarting: false, restarts, lastExit, backOff });
 }
 
-/** The child without a process, after the last end known of it. */
+/** The child with no process, and with `lastExit` as its last exit. */
 export function stopped(child: Child, lastExit: Child["lastExit"] = child.lastExit): Child {
   const { restarts, backOff } = child;
   return changed(child, { pid: undefined, restarting: false, restarts, lastExit, backOff });
@@ -38,7 +38,7 @@ export function ended(child: Child, reason: Term, atUs: number): Child {
   return changed(child, { pid, restarting, restarts, lastExit: { reason, atUs }, backOff });
 }
 
-/** It runs again. */
+/** The child after a successful restart. */
 export function restarted(child: Child, pid: Pid | undefined): Child {
   const { restarts, lastExit, backOff } = child;
   return changed(child, { pid, restarting: false, restarts: restarts + 1, lastExit, backOff });
@@ -46,7 +46,7 @@ export function restarted(child: Child, pid: Pid | undefined): Child {
 
 type MovingParts = Pick<Child, "pid" | "restarting" | "restarts" | "lastExit" | "backOff">;
 
-/** The child with other moving parts. Written out: spreads are what a busy supervisor would spend its time on. */
+/** Copies the child with new runtime fields. Fields are listed explicitly, because spreads would dominate a busy supervisor. */
 function changed(child: Child, { pid, restarting, restarts, lastExit, backOff }: MovingParts): Child {
   const { id, start, restart, shutdown, type, significant, modules, restartDelay } = child;
   return {
@@ -66,7 +66,6 @@ function changed(child: Child, { pid, restarting, restarts, lastExit, backOff }:
   };
 }
 
-/** Has a process right now. */
 export function isRunning(child: Child): child is Child & { readonly pid: Pid } {
   return child.pid !== undefined && !child.restarting;
 }

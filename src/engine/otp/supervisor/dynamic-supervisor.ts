@@ -46,15 +46,15 @@ import type { SupervisorState } from "./supervisor-state.ts";
 const DYNAMIC_SUPERVISOR = "dynamic_supervisor";
 
 export type DynamicOptions = StartOptions & {
-  /** Restarts allowed within `maxSeconds`; 3 unless said. */
+  /** Restarts allowed within `maxSeconds`. Default: 3. */
   readonly maxRestarts?: number;
-  /** 5 unless said. */
+  /** Default: 5. */
   readonly maxSeconds?: number;
-  /** Unlimited unless said. */
+  /** Default: unlimited. */
   readonly maxChildren?: number;
   /** Put before the start arguments of every child. */
   readonly extraArguments?: readonly Term[];
-  /** The only one there is. */
+  /** DynamicSupervisor supports no other strategy. */
   readonly strategy?: "one_for_one";
 };
 
@@ -177,7 +177,7 @@ function ask<T>(ctx: Context, sup: ServerName, request: Term): Blocking<T> {
   return call(ctx, sup, request, Number.POSITIVE_INFINITY) as Blocking<T>;
 }
 
-/** The first invalid setting, in Elixir's words. */
+/** The first invalid setting, with Elixir's error reason. */
 function invalidSetting(settings: Settings): Term {
   const { maxRestarts, maxSeconds, maxChildren, extraArguments = [], strategy = "one_for_one" } = settings;
   if (strategy !== "one_for_one") return ["invalid_strategy", strategy];
@@ -194,7 +194,7 @@ function isCount(value: Term, least: number): boolean {
 
 const TYPES: readonly Term[] = [undefined, "worker", "supervisor"];
 
-/** Elixir's check of a specification. Unlike OTP's it knows no significance and no shutdown of 0. */
+/** Validates a specification as Elixir does: unlike OTP, it ignores `significant` and rejects a shutdown of 0. */
 function checkDynamicSpec(spec: Term): Checked<Child> {
   if (Array.isArray(spec) && spec.length === 6) return withoutZeroShutdown(checkChildSpec(spec, undefined));
   if (!isFields(spec) || listItems(spec) !== undefined || binaryText(spec) !== undefined)
@@ -220,7 +220,7 @@ export function* startChecked(ctx: Context, sup: ServerName, checked: Checked<Ch
 
 export const dynamicSupervisor = {
   startLink: startDynamicSupervisor,
-  /** The specification is checked by the caller; `"ignore"`, `["error", "max_children"]` … come as values. */
+  /** The specification is validated in the calling process. `"ignore"` and `["error", "max_children"]` are return values. */
   startChild: (ctx: Context, sup: ServerName, spec: ChildSpec): Blocking<StartResult> =>
     startChecked(ctx, sup, checkDynamicSpec(spec)),
   /** By pid: `"ok"` or `["error", "not_found"]`. */

@@ -12,7 +12,7 @@ export type GrowingList<V extends Term> = {
   readonly length: number;
   /** Full blocks, oldest first. */
   readonly blocks: RadixArray<readonly V[]>;
-  /** What has come since; never full. */
+  /** The values appended after the last full block; always fewer than a block. */
   readonly rest: Chain<V>;
 };
 

@@ -10,7 +10,7 @@ import { mixTerm, type Term } from "../../kernel/index.ts";
 import { arrayGet, arrayOf, arraySet, type RadixArray } from "./radix-array.ts";
 
 export type IdIndex = {
-  /** Buckets, a power of two; it is made for as many places. */
+  /** The number of buckets, a power of two. It is also the number of positions that the index is sized for. */
   readonly room: number;
   readonly buckets: RadixArray<readonly number[]>;
 };
@@ -30,7 +30,7 @@ export function indexOfIds(ids: readonly Term[]): IdIndex {
   return { room, buckets: arrayOf(buckets) };
 }
 
-/** The few places at which the id may stand. */
+/** The candidate positions of the id. */
 export function placesOfId({ room, buckets }: IdIndex, id: Term): readonly number[] {
   return arrayGet(buckets, bucketOf(id, room)) ?? NOWHERE;
 }
@@ -40,7 +40,7 @@ export function withId(index: IdIndex, id: Term, at: number): IdIndex {
   return { room, buckets: arraySet(buckets, bucketOf(id, room), [...placesOfId(index, id), at]) };
 }
 
-/** By the digest of terms, which is the same in every engine: buckets are a part of a state, and so of hashes. */
+/** Uses the term digest, which is the same in every engine, because buckets are process state and so affect state hashes. */
 function bucketOf(id: Term, room: number): number {
   mixTerm(lanes.fill(1), id);
   return (lanes[0] as number) & (room - 1);

@@ -13,7 +13,7 @@ type Chunk<V extends Term> = readonly Row<V>[];
 export type PidTable<V extends Term> = { readonly size: number; readonly chunks: readonly Chunk<V>[] };
 
 const CHUNK_MAX = 128;
-/** Serials stay far below it: a run would need 10^12 processes. */
+/** Serials stay far below this: a run would need 10^12 processes to reach it. */
 const NODE_STRIDE = 2 ** 40;
 
 export const EMPTY_TABLE: PidTable<never> = { size: 0, chunks: [] };

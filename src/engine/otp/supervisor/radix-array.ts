@@ -13,11 +13,11 @@ const BITS = 5;
 const WIDTH = 1 << BITS;
 const MASK = WIDTH - 1;
 
-/** `shift`: the bits of an index below those that choose in `root`; 0 when `root` holds values. */
+/** `shift` is the number of index bits below those that select an entry of `root`; 0 when `root` holds the values. */
 export type RadixArray<V extends Term> = {
   readonly shift: number;
   readonly root: readonly Term[];
-  /** Only for the compiler. */
+  /** A phantom field that carries the element type. */
   readonly brand?: V;
 };
 
@@ -35,7 +35,7 @@ export function arrayGet<V extends Term>({ shift, root }: RadixArray<V>, index: 
   return node[index & MASK] as V | undefined;
 }
 
-/** The array with this value there. */
+/** A copy of the array with `value` at `index`. */
 export function arraySet<V extends Term>(
   array: RadixArray<V>,
   index: number,
@@ -58,7 +58,7 @@ export function arrayOf<V extends Term>(values: readonly V[]): RadixArray<V> {
   return { shift, root: nodes === values ? values.slice() : nodes };
 }
 
-/** An array with these values at these places, one for each; a place below 0 is none. */
+/** An array with `values[i]` at index `places[i]`. Negative indexes are skipped. */
 export function sparseArrayOf<V extends Term>(
   places: readonly number[],
   values: readonly V[],
@@ -77,7 +77,7 @@ export function sparseArrayOf<V extends Term>(
   return { shift, root };
 }
 
-/** The node of a builder's own at this place below, new if there is none. */
+/** The child node at `at`, created if missing. Mutates `node`, so the caller must own it. */
 function nodeBelow(node: Term[], at: number): Term[] {
   fillTo(node, at);
   node[at] ??= [];
@@ -109,7 +109,7 @@ function gather(node: readonly Term[], shift: number, values: Term[], size: numb
   }
 }
 
-/** The same array, tall enough for the index. */
+/** Adds levels to the trie until it can hold the index. */
 function raised<V extends Term>(array: RadixArray<V>, index: number): RadixArray<V> {
   let { shift, root } = array;
   while (index >>> shift >= WIDTH) {

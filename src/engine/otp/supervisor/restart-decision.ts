@@ -6,7 +6,7 @@ import type { AutoShutdown } from "./child-spec.ts";
 import { type Child, isOrderly, type RestartType } from "./child-spec.ts";
 import type { Strategy } from "./supervisor-flags.ts";
 
-/** Restart type × reason. */
+/** Decides from the restart type and the exit reason whether a child is restarted. */
 export function decideRestart(type: RestartType, reason: Term): "restart" | "let_go" {
   switch (type) {
     case "permanent":
@@ -20,7 +20,7 @@ export function decideRestart(type: RestartType, reason: Term): "restart" | "let
   }
 }
 
-/** Strategy × position: which children of the list are stopped and started again with the one at `index`. */
+/** The range of children that the strategy stops and restarts together with the one at `index`. */
 export function restartGroup(
   strategy: Strategy,
   index: number,
@@ -39,10 +39,10 @@ export function restartGroup(
   }
 }
 
-/** What the decision on automatic shutdown looks at. */
+/** The fields of a child that automatic shutdown depends on. */
 export type Significance = Pick<Child, "significant" | "pid" | "restarting">;
 
-/** Whether the supervisor ends because `gone` has ended by itself and is not restarted. `children`: those left. */
+/** Whether the supervisor shuts down because `gone` has exited and is not restarted. `children` are the remaining ones. */
 export function decideAutoShutdown(
   mode: AutoShutdown,
   gone: Significance,

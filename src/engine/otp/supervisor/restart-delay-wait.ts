@@ -22,9 +22,9 @@ import type { SupervisorState } from "./supervisor-state.ts";
 export type RestartWait = {
   readonly timer: Ref;
   readonly dueUs: number;
-  /** Key of the child that failed: its id, where children are kept by pid the pid of the dead process. */
+  /** The key of the failed child: its id, or the dead process's pid if children are kept by pid. */
   readonly key: Term;
-  /** Keys of all that are started then, `key` among them. */
+  /** The keys of all children to start, including `key`. */
   readonly members: readonly Term[];
 };
 
@@ -33,7 +33,7 @@ const RESTART_DELAY = "$restart_delay";
 
 const DRAW_RANGE = 2 ** 32;
 
-/** The back-off that holds for a child: its own, or its supervisor's. */
+/** The backoff that applies to a child: its own, or else its supervisor's. */
 export function restartDelayOf(state: SupervisorState, child: Child): RestartDelay | undefined {
   return child.restartDelay ?? state.flags.restartDelay;
 }
@@ -49,7 +49,7 @@ export function backOff(
   return [{ ...child, backOff: next }, delayUs];
 }
 
-/** Lets these children wait from now on, the one that failed first among equals. */
+/** Schedules a delayed restart of `members`. `child` is the one that failed. */
 export function putOff(
   ctx: Context,
   state: SupervisorState,
@@ -78,7 +78,7 @@ export function putOff(
   return { ...free, waits: [...(free.waits ?? []), { timer, dueUs, key, members }] };
 }
 
-/** Takes children out of their waits; a timer that nobody waits for any more is cancelled. */
+/** Removes children from their pending restarts, and cancels the timer of any restart that is left empty. */
 export function leaveWaits(ctx: Context, state: SupervisorState, keys: readonly Term[]): SupervisorState {
   const { waits, ...rest } = state;
   if (waits === undefined) return state;
@@ -91,7 +91,7 @@ export function leaveWaits(ctx: Context, state: SupervisorState, keys: readonly 
   return left.length === 0 ? rest : { ...rest, waits: left };
 }
 
-/** The wait whose timer this is, and the state without it. */
+/** The pending restart that this timer belongs to, and the state without it. */
 export function takeWait(
   state: SupervisorState,
   timer: Term,
@@ -103,13 +103,13 @@ export function takeWait(
   return [wait, left.length === 0 ? rest : { ...rest, waits: left }];
 }
 
-/** The child without its failures: it was stopped on purpose. */
+/** Clears the failure count of a child that was stopped deliberately. */
 export function withoutFailures(child: Child): Child {
   const { backOff: _failures, ...rest } = child;
   return child.backOff === undefined ? child : rest;
 }
 
-/** Whether a child of this key is among these. */
+/** Whether `keys` contains `key`, by structural equality. */
 export function has(keys: readonly Term[], key: Term): boolean {
   return keys.some((one) => sameTerm(one, key));
 }

@@ -341,7 +341,7 @@ test("waits survive checkpoint and restore at every event with the same hash", (
   expect(cuts).toBeGreaterThan(20);
 });
 
-/** After every action: who is listed as running is alive and linked, who waits has a time, nobody else is there. */
+/** After every action: each running child is alive and linked, each waiting child has a due time, and no other process exists. */
 test("whatever happens while restarts wait: no orphan, no dead child listed, and everybody comes back", () => {
   const id = fc.constantFrom("a", "b", "c");
   const action = fc.record({ kind: fc.constantFrom("crash", "terminate", "restart", "wait"), id });

@@ -13,21 +13,21 @@ import type { Term } from "../../kernel/index.ts";
 export type RestartDelay = {
   /** Wait after the first failure. */
   readonly initialMs: number;
-  /** Growth per failure in a row, 1 or more; 2 unless said. */
+  /** The multiplier per consecutive failure, 1 or more. Default: 2. */
   readonly factor?: number;
   /** The longest wait. */
   readonly maxMs: number;
   /** Largest fraction of the delay to subtract at random, from 0 (the default) to 1 ("full jitter"). */
   readonly jitter?: number;
-  /** A child that ran this long has recovered: its next failure counts as the first. `maxMs` unless said. */
+  /** A child that ran this long has recovered: its next failure counts as the first. Default: `maxMs`. */
   readonly resetAfterMs?: number;
 };
 
-/** What is known of a child's failures in a row. */
+/** The record of a child's consecutive failures. */
 export type BackOff = {
   /** Failures in a row so far, 1 or more. */
   readonly failures: number;
-  /** When the last wait ended and the child was started, or tried to. */
+  /** When the last delay ended and the restart was attempted. */
   readonly sinceUs: number;
 };
 
@@ -50,7 +50,7 @@ export function delayUsOf(delay: RestartDelay, failures: number, chance: () => n
   return Math.floor(jitter === 0 ? wholeUs : wholeUs * (1 - jitter * chance()));
 }
 
-/** Whether a term is a back-off; undefined is none. */
+/** Whether a term is a valid `RestartDelay`, or undefined for no backoff. */
 export function isRestartDelay(value: Term): value is RestartDelay | undefined {
   if (value === undefined) return true;
   if (typeof value !== "object" || value === null || Object.getPrototypeOf(value) !== Object.prototype) {

@@ -31,7 +31,7 @@ export function countRestart(window: RestartWindow, nowUs: number, period: numbe
   return { count: count + 1, earlier, latest: { second, timesUs: listAdd(latest.timesUs, nowUs) } };
 }
 
-/** The window when a later second begins. */
+/** Advances the window to a later second and drops expired buckets. */
 function movedTo(window: RestartWindow, second: number, period: number): RestartWindow {
   const earlier = [...window.earlier, window.latest].filter((one) => one.second >= second - period);
   const count = earlier.reduce((sum, { timesUs }) => sum + timesUs.length, 0);

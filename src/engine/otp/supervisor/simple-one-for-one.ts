@@ -21,7 +21,7 @@ import { isRunning, running } from "./children.ts";
 import { type PidTable, tableDelete, tableGet, tablePut, tableValues } from "./pid-table.ts";
 import { NOTHING_REMAINS, type SupervisorState, type Verdict } from "./supervisor-state.ts";
 
-/** A child under this pid: running, or waiting for its next try under the pid of the dead process. */
+/** The child stored under this pid. A child that awaits a retry is stored under its dead process's pid. */
 export function findDynamic(state: SupervisorState, pid: Term): Child | undefined {
   return pid instanceof Pid ? tableGet(state.dynamic, pid) : undefined;
 }
@@ -60,7 +60,7 @@ export function* restartDynamic(ctx: Context, state: SupervisorState, child: Chi
 export function* stopDynamic(ctx: Context, table: PidTable<Child>): Blocking<void> {
   const waiting = new Map<Ref, Child & { readonly pid: Pid }>();
   const timers = new Map<number, Ref>();
-  // OTP keeps them in a map by pid, so the older process hears of it first.
+  // OTP keeps these children in a map by pid, so older processes get the signal first.
   for (const child of tableValues(table)
     .filter(isRunning)
     .sort((a, b) => a.pid.serial - b.pid.serial)) {

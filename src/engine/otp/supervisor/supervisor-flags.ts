@@ -7,15 +7,15 @@ import { isRestartDelay, type RestartDelay } from "./restart-delay.ts";
 
 export type Strategy = "one_for_one" | "one_for_all" | "rest_for_one" | "simple_one_for_one";
 
-/** As their author writes them. */
+/** The flags as a user writes them. */
 export type SupFlags = {
   readonly strategy?: Strategy;
-  /** Restarts allowed within `period`; one more and the supervisor gives up. 1 unless said. */
+  /** Restarts allowed within `period`; one more and the supervisor gives up. Default: 1. */
   readonly intensity?: number;
-  /** In seconds. 5 unless said. */
+  /** In seconds. Default: 5. */
   readonly period?: number;
   readonly autoShutdown?: AutoShutdown;
-  /** Restarts wait, longer after each failure in a row. They do not unless said. Beyond OTP. */
+  /** Delays restarts with exponential backoff. Off by default. An extension to OTP. */
   readonly restartDelay?: RestartDelay;
 };
 

@@ -10,7 +10,7 @@ import { childEnded, restart, resumeRestart } from "./supervisor-restart.ts";
 import { keepsByPid, type SupervisorState, type Verdict } from "./supervisor-state.ts";
 
 export function handleCast(ctx: Context, request: Term, state: SupervisorState): Verdict | Blocking<Verdict> {
-  // A supervisor has no other casts, and no clause for them: they end it, and its children in order.
+  // As in OTP, any other cast has no matching clause: it crashes the supervisor, which stops its children in order.
   if (!isTagged(request, "try_again_restart")) return error("function_clause");
   const child = keepsByPid(state) ? findDynamic(state, request[1]) : childById(state.children, request[1]);
   if (child === undefined || !child.restarting) return noreply(state);
@@ -34,7 +34,7 @@ function childOf(state: SupervisorState, pid: Pid): Child | undefined {
 
 export function terminate(ctx: Context, _reason: Term, state: SupervisorState): Blocking<void> {
   if (keepsByPid(state)) {
-    // OTP cannot watch a child without a process: it ends at once, and its children by their links.
+    // OTP fails to monitor a child that has no pid: the supervisor crashes here, and its children die through their links.
     if (state.remains?.ignored !== undefined) error("function_clause");
     return stopDynamic(ctx, state.dynamic);
   }

@@ -61,7 +61,7 @@ function answerAboutOne(
 }
 
 function* startExtra(ctx: Context, state: SupervisorState, extra: Term): Blocking<Answer> {
-  // Erlang fails to append anything but a list to the arguments, inside the catch around the start.
+  // In Erlang, appending a non-list to the arguments fails inside the `catch` around the start.
   if (!Array.isArray(extra)) return reply(["error", ["EXIT", ["badarg", STACK]]], state);
   const template = firstChild(state.children) as Child;
   const [module, fn, args] = template.start;
@@ -97,13 +97,13 @@ function* terminateById(ctx: Context, state: SupervisorState, id: Term): Blockin
   return reply("ok", { ...rest, children: letGo(rest.children, withoutFailures(gone)) });
 }
 
-/** By pid only; any dead pid is fine, as OTP has it. */
+/** Accepts only a pid. As in OTP, any dead pid succeeds. */
 function* terminateDynamic(ctx: Context, state: SupervisorState, pid: Term): Blocking<Answer> {
   if (!(pid instanceof Pid)) return reply(["error", "simple_one_for_one"], state);
   const child = findDynamic(state, pid);
   if (child === undefined) {
     if (ctx.isAlive(pid)) return reply(["error", "not_found"], state);
-    // OTP then takes out the child without a process, if there is one.
+    // In this case OTP also removes the child that has no pid, if there is one.
     const { remains } = state;
     return reply(
       "ok",
@@ -117,7 +117,7 @@ function* terminateDynamic(ctx: Context, state: SupervisorState, pid: Term): Blo
   return reply("ok", { ...rest, dynamic: tableDelete(rest.dynamic, pid), remains: left });
 }
 
-/** Children of simple_one_for_one, with the one that is none any more. */
+/** The children under simple_one_for_one, including the stale entry of one that returned `ignore` on restart. */
 function dynamicChildren({ dynamic, remains }: SupervisorState): readonly Child[] {
   const children = tableValues(dynamic);
   return remains?.ignored === undefined ? children : [remains.ignored, ...children];

@@ -22,7 +22,7 @@ import { countRestart, type RestartWindow } from "./restart-window.ts";
 import { findDynamic, restartDynamic } from "./simple-one-for-one.ts";
 import { keepsByPid, type SupervisorState, type Verdict } from "./supervisor-state.ts";
 
-/** A child of this supervisor has ended by itself. */
+/** Handles the exit of a child that the supervisor did not stop. */
 export function childEnded(
   ctx: Context,
   state: SupervisorState,
@@ -54,7 +54,7 @@ function left({ children, dynamic, flags, remains }: SupervisorState): readonly 
   return ignored === undefined ? tableValues(dynamic) : [{ ...ignored, restarting: true }];
 }
 
-/** Restarts the child, and its group as the strategy says, unless that happens too often. */
+/** Restarts the child and, depending on the strategy, its siblings, unless the restart intensity is exceeded. */
 export function restart(ctx: Context, state: SupervisorState, child: Child): Verdict | Blocking<Verdict> {
   const { intensity, period } = state.flags;
   const window = countRestart(state.window, ctx.now(), period);
@@ -73,7 +73,7 @@ export function restart(ctx: Context, state: SupervisorState, child: Child): Ver
   return restartTogether(ctx, counted, child);
 }
 
-/** The state with these restarts in its window; written out as `changed` is. */
+/** The state with a new restart window. Fields are listed explicitly, because a spread is slower. */
 function counting(state: SupervisorState, window: RestartWindow): SupervisorState {
   const { module, flags, children, dynamic, childrenMax, waits, remains } = state;
   return { module, flags, children, dynamic, window, childrenMax, waits, remains };
@@ -92,7 +92,7 @@ function forget(state: SupervisorState, child: Child): SupervisorState {
   return { ...state, children: letGo(state.children, child) };
 }
 
-/** Stops the child's group as the strategy says, and lets all of it wait. */
+/** Stops the child's restart group and schedules its delayed restart. */
 function* restartLater(
   ctx: Context,
   state: SupervisorState,
@@ -118,7 +118,7 @@ function* restartLater(
   return noreply(putOff(ctx, next, { child: failed, key: child.id, members, delayUs }));
 }
 
-/** The time of those that wait for this timer has come. A timer nobody waits for is nothing. */
+/** Starts the children whose restart delay has expired. A stale timer is ignored. */
 export function* resumeRestart(ctx: Context, state: SupervisorState, timer: Term): Blocking<Verdict> {
   const taken = takeWait(state, timer);
   if (taken === undefined) return noreply(state);
@@ -144,7 +144,7 @@ export function* resumeRestart(ctx: Context, state: SupervisorState, timer: Term
   return isBlocking(again) ? yield* again : again;
 }
 
-/** Whether a child has recovered is measured from here on. */
+/** Starts measuring the uptime after which the child's backoff resets. */
 function resumed(ctx: Context, child: Child): Child {
   if (child.backOff === undefined) return child;
   return { ...child, backOff: { ...child.backOff, sinceUs: ctx.now() } };
@@ -159,7 +159,7 @@ function* restartTogether(ctx: Context, state: SupervisorState, child: Child): B
   return noreply(withChildren(state, next));
 }
 
-/** one_for_one: nobody else is touched, and nothing is copied but the list. */
+/** The one_for_one fast path: no sibling is affected, and only the child table is updated. */
 function restartAlone(ctx: Context, state: SupervisorState, child: Child): Blocking<Verdict> {
   return startChildAnd(ctx, child, "otp", (outcome) =>
     noreply(
@@ -168,7 +168,7 @@ function restartAlone(ctx: Context, state: SupervisorState, child: Child): Block
   );
 }
 
-/** The child after an attempt to restart it; one that has failed is made again. */
+/** The child after a restart attempt. A failed attempt schedules a retry. */
 function afterRestart(ctx: Context, state: SupervisorState, child: Child, outcome: Started): Child {
   if (outcome[0] === "error") {
     ctx.send(ctx.self, ["$gen_cast", ["try_again_restart", child.id]]);
@@ -179,7 +179,7 @@ function afterRestart(ctx: Context, state: SupervisorState, child: Child, outcom
   return next;
 }
 
-/** The children, this one as it is now, and which of them are restarted with it. */
+/** The child list with this child updated, and the range of children that restart with it. */
 function groupOf(
   state: SupervisorState,
   child: Child,
@@ -192,7 +192,7 @@ function groupOf(
   return { children, from, to };
 }
 
-/** Starts the stopped group in order. At the first failure the rest is left alone: it is started at the next try. */
+/** Starts the stopped group in order. After a failure, the remaining children wait for the retry. */
 function* startGroup(
   ctx: Context,
   state: SupervisorState,

@@ -12,27 +12,27 @@ import type { Flags } from "./supervisor-flags.ts";
 export type SupervisorState = {
   readonly module: string;
   readonly flags: Flags;
-  /** In start order. Under simple_one_for_one the one specification, without a process. */
+  /** In start order. Under simple_one_for_one, it holds only the template specification. */
   readonly children: ChildTable;
   /** Children of simple_one_for_one by pid (of the dead process while restarting). */
   readonly dynamic: PidTable<Child>;
-  /** The restarts that still counted at the last one. */
+  /** The restarts that counted against the intensity at the time of the last restart. */
   readonly window: RestartWindow;
   /** Set for dynamic supervisors: how many children they may have. */
   readonly childrenMax?: number | undefined;
   /** What a dynamic supervisor puts before the start arguments of each child; absent when it has none. */
   readonly extraArguments?: readonly Term[];
-  /** Restarts that wait for their time; absent when none does. */
+  /** Pending delayed restarts; absent if there are none. */
   readonly waits?: readonly RestartWait[] | undefined;
-  /** What OTP's bookkeeping of simple_one_for_one has wrong by now; absent when it is right. */
+  /** Errors accumulated in OTP's simple_one_for_one bookkeeping; absent if there are none. */
   readonly remains?: Remains | undefined;
 };
 
-/** Two defects of simple_one_for_one that OTP has, kept because they can be seen. */
+/** Two bugs in OTP's simple_one_for_one, reproduced because they are observable. */
 export type Remains = {
-  /** A child that returned `ignore` on restart: it is listed without a process, and the supervisor's own end fails. */
+  /** A child that returned `ignore` on restart. It is listed without a pid, and makes the supervisor crash on termination. */
   readonly ignored: Child | undefined;
-  /** Children terminated while restarting: `count_children` counts that many too few as active. */
+  /** The number of children terminated while restarting. `count_children` undercounts the active ones by this much. */
   readonly uncounted: number;
 };
 
@@ -43,7 +43,7 @@ export function keepsByPid(state: SupervisorState): boolean {
   return state.flags.strategy === "simple_one_for_one" || state.childrenMax !== undefined;
 }
 
-/** What a piece of supervision leads to: go on, or end with reason shutdown. */
+/** The result of a supervision step: continue, or stop with reason `shutdown`. */
 export type Verdict = NoreplyResult<SupervisorState>;
 
 /** Callback modules of the processes that are supervisors: all keep a `SupervisorState`. */

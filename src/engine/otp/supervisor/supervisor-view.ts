@@ -17,7 +17,7 @@ export interface SupervisedChild {
   readonly shutdown: Shutdown;
   readonly type: ChildType;
   readonly significant: boolean;
-  /** When a restart that waits is due. */
+  /** When a delayed restart is due. */
   readonly restartDueUs: number | undefined;
   /** Restarts since the supervisor started. */
   readonly restarts: number;
@@ -31,13 +31,13 @@ export interface SupervisorView {
   /** In seconds. */
   readonly period: number;
   readonly autoShutdown: AutoShutdown;
-  /** Times of the restarts that counted at the last one, oldest first. */
+  /** The times of the restarts in the intensity window as of the last restart, oldest first. */
   readonly restartsUs: readonly number[];
   /** In start order. */
   readonly children: readonly SupervisedChild[];
 }
 
-/** Of any kind, and past its `init`. */
+/** True for a supervisor of any kind that has finished `init`. */
 export function isSupervisor(process: Process): boolean {
   const module = serverModuleOf(process);
   return module !== undefined && SUPERVISOR_MODULES.includes(module);

@@ -51,7 +51,7 @@ function act(world: OtpWorld, step: Action): void {
   });
 }
 
-/** After every action: no orphan, nobody listed who is dead, links in place, the window within the intensity. */
+/** After every action: no orphans, no dead child listed, all links in place, and the restart intensity not exceeded. */
 function invariantsHold(defects: readonly string[]) {
   const strategy = fc.constantFrom<Strategy>("one_for_one", "one_for_all", "rest_for_one");
   const children = fc.tuple(child, child, child);

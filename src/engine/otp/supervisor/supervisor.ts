@@ -78,7 +78,7 @@ function* init(ctx: Context, [module, args]: readonly [string, Term]): Blocking<
   return started({ module, flags, children: toTable(children), dynamic: EMPTY_TABLE, window: NO_RESTARTS });
 }
 
-/** What the module's `init` asks for, checked. */
+/** Runs the module's `init` and validates the flags and child specifications that it returns. */
 function* planOf(
   ctx: Context,
   module: string,
@@ -102,8 +102,8 @@ function* planOf(
 }
 
 /**
- * Starts all children in order; at a failure those that run are stopped again, and the answer says why. Nobody else has
- * seen these children: they get their pids in place, so that a hundred thousand of them are not there twice.
+ * Starts all children in order. On a failure, stops those already started and returns the reason. The records are not shared
+ * yet, so pids are written in place, which avoids copying up to a hundred thousand of them.
  */
 function* startAll(ctx: Context, children: Child[]): Blocking<Term> {
   let count = 0;

@@ -12,7 +12,7 @@ import {
 import { CALL_TIMEOUT_US, checkTimeout, downReason } from "../gen-server/server-call.ts";
 import { checkOwner, outcomeWithin, TASK, type Task, type TaskOutcome } from "./task.ts";
 
-/** The values in the order of the tasks; exits when one fails or the time is over. */
+/** Task.await_many: the values in task order. Exits if a task fails or the timeout expires. */
 export function* taskAwaitMany(
   ctx: Context,
   tasks: readonly Task[],
@@ -41,7 +41,7 @@ export function* taskAwaitMany(
   return tasks.map((task) => values.get(task.ref));
 }
 
-/** What there is of each task when the time is over. */
+/** Task.yield_many: each task's outcome as of the deadline. */
 export function* taskYieldMany(
   ctx: Context,
   tasks: readonly Task[],

@@ -27,7 +27,7 @@ function* applyWork(ctx: Context, [module, fn, args]: Mfa): Blocking<Term> {
   return (isBlocking(result) ? yield* result : result) as Term;
 }
 
-/** First function of a task with an owner. One that is supervised watches the owner until it has its work. */
+/** The entry function of a task with an owner. A supervised task monitors the owner until it has received its work. */
 function* replyProcess(ctx: Context, owner: Pid, watches: boolean): Blocking<undefined> {
   const watch = watches ? ctx.monitor(owner) : undefined;
   const news = yield* receiveWithin(

@@ -23,7 +23,7 @@ import { type TaskOptions, taskSupervisor } from "./task-supervisor.ts";
 /** Tag of the messages to the caller: `[STREAM_EVENT, tag, news]`. */
 export const STREAM_EVENT = "$stream";
 
-/** How a task has ended, or that the supervisor takes no more. */
+/** Reports how a task ended, or that the supervisor has reached `max_children`. */
 export type StreamEvent = readonly [
   kind: "down" | "timed_out" | "max_children",
   position: number,
@@ -83,7 +83,7 @@ function* spawnOne(ctx: Context, stream: Stream, order: readonly Term[]): Blocki
   }
 }
 
-// biome-ignore lint/complexity/useMaxParams: what happened, and to whom
+// biome-ignore lint/complexity/useMaxParams: it needs both the event and the stream's state
 function ended(ctx: Context, running: Map<Ref, Running>, ref: Ref, reason: Term, tell: Stream["tell"]): void {
   const one = running.get(ref);
   if (one === undefined) return;

@@ -29,12 +29,12 @@ import type { TaskOptions } from "./task-supervisor.ts";
 export type StreamOptions = {
   /** Tasks at once, a positive integer; 8 by default. */
   readonly maxConcurrency?: number;
-  /** Results in the order of the work; true unless said. */
+  /** Whether results are in input order. Default: true. */
   readonly ordered?: boolean;
-  /** Time for each task; 5 s unless said. */
+  /** The timeout for each task. Default: 5 s. */
   readonly timeoutUs?: number;
   readonly onTimeout?: "exit" | "kill_task";
-  /** Whether a crash of a task takes the stream along, and a caller that does not trap exits with it. */
+  /** Whether a task's crash kills the stream, and with it a caller that does not trap exits. */
   readonly link?: boolean;
 };
 
@@ -104,7 +104,7 @@ function startWatch(ctx: Context, sup: ServerName, options: StreamOptions): Watc
   return { pid, tag, timeoutUs };
 }
 
-/** What the stream's process has to tell; its own end is the end of the call. */
+/** The next event from the stream's monitor process. If that process exits, so does the caller. */
 function* nextEvent(ctx: Context, watch: Watch): Blocking<StreamEvent> {
   const news = (yield* receive(
     (message) => (isTagged(message, STREAM_EVENT) || isTagged(message, "DOWN")) && message[1] === watch.tag,
@@ -126,7 +126,7 @@ function* leave(ctx: Context, watch: Watch, reason: Term): Blocking<never> {
   return exit([reason, [TASK, "stream", [watch.timeoutUs]]]);
 }
 
-/** Nothing of the stream stays in the mailbox. */
+/** Flushes the stream's remaining messages from the mailbox. */
 function* tidy(ctx: Context, { pid, tag }: Watch): Blocking<void> {
   ctx.unlink(pid);
   const isLeft = (message: Term) =>

@@ -26,17 +26,17 @@ import { isMfa } from "../supervisor/child-check.ts";
 export const TASK = "task";
 
 export type Task = { readonly pid: Pid; readonly ref: Ref; readonly owner: Pid };
-/** `["ok", value]`, `["exit", reason]`, or `null` when there is nothing yet. */
+/** `["ok", value]`, `["exit", reason]`, or `null` if the task has not finished. */
 export type TaskOutcome = readonly ["ok", Term] | readonly ["exit", Term] | null;
 
-/** Task.async: linked to the caller, who is told the result. */
+/** Task.async: the task is linked to the caller and sends it the result. */
 export function taskAsync(ctx: Context, work: Mfa, label = TASK): Task {
   checkWork(work);
   const pid = ctx.spawn([TASK, "reply", [ctx.self, false]], { link: true, label });
   return handWork(ctx, pid, work);
 }
 
-/** Watches a fresh task process and tells it what to do. */
+/** Monitors a new task process and sends it its work. */
 export function handWork(ctx: Context, pid: Pid, work: Mfa): Task {
   const ref = ctx.monitor(pid, { alias: "demonitor" });
   ctx.send(pid, ["$task", ctx.self, ref, work]);
@@ -53,7 +53,7 @@ export function taskStart(
   return ctx.spawn([TASK, "run", [work]], { link: options.link === true, label: options.label ?? TASK });
 }
 
-/** Task.await: the value; exits when the task fails or is late. */
+/** Task.await: returns the value. Exits if the task fails or times out. */
 export function* taskAwait(ctx: Context, task: Task, timeoutUs: number = CALL_TIMEOUT_US): Blocking<Term> {
   checkTimeout(timeoutUs);
   checkOwner(ctx, task);
@@ -68,7 +68,7 @@ export function* taskAwait(ctx: Context, task: Task, timeoutUs: number = CALL_TI
   return value;
 }
 
-/** Task.yield: what there is after at most `timeoutUs`; the task goes on when there is nothing. */
+/** Task.yield: waits at most `timeoutUs` for the outcome. After a timeout the task keeps running. */
 export function taskYield(
   ctx: Context,
   task: Task,
@@ -77,7 +77,7 @@ export function taskYield(
   return outcomeWithin(ctx, task, timeoutUs, [TASK, "yield", [task, timeoutUs]]);
 }
 
-/** `asked` is the call that an exit names. */
+/** `asked` is the call to name in an exit reason. */
 export function* outcomeWithin(
   ctx: Context,
   task: Task,
@@ -94,7 +94,7 @@ export function* outcomeWithin(
   return ["ok", value];
 }
 
-/** Task.ignore: takes what is there, else leaves the task to itself. */
+/** Task.ignore: returns the outcome if there is one; otherwise leaves the task running, detached from the caller. */
 export function* taskIgnore(ctx: Context, task: Task): Blocking<TaskOutcome> {
   const outcome = yield* outcomeWithin(ctx, task, 0, [TASK, "ignore", [task]]);
   if (outcome !== null) return outcome;
@@ -103,7 +103,7 @@ export function* taskIgnore(ctx: Context, task: Task): Blocking<TaskOutcome> {
   return null;
 }
 
-/** Task.shutdown: ends the task, after `how` µs with force, and answers its result if it was quick enough. */
+/** Task.shutdown: stops the task, and kills it after `how` µs. Returns its result if it finished first. */
 export function* taskShutdown(
   ctx: Context,
   task: Task,
@@ -135,7 +135,7 @@ export function* taskShutdown(
   return reason === expected ? null : ["exit", reason];
 }
 
-/** The reason in a DOWN. A lost connection is no end, since the task may still run: who asked exits with `nodedown`. */
+/** The reason in a DOWN message. After a lost connection the task may still be running, so the caller exits with `nodedown`. */
 function endReason(down: Term, asked: Mfa): Term {
   const reason = (down as readonly Term[])[4];
   return reason === "noconnection" ? exit([downReason(down), asked]) : reason;

@@ -75,7 +75,7 @@ class CensusReader<C> implements Changes<C> {
 
 const NAMES_MAX = 1 << 21;
 
-/** Births and deaths so far and the names there are, in one number. */
+/** The counts of spawns, exits and registered names, packed into one number. */
 export function censusOf({ serial, processCount, names }: Node, hasBirths = true): number {
   return ((hasBirths ? serial : 0) + serial - processCount) * NAMES_MAX + names.size;
 }

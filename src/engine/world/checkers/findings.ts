@@ -9,15 +9,15 @@ import type { Node, Pid, Process } from "../../kernel/index.ts";
 
 export interface Finding<T> {
   readonly value: T;
-  /** True at the slots of the processes that it was read from. */
+  /** True at the slots of the processes that the result depends on. */
   readonly slots: readonly boolean[];
-  /** Whether another one, which has a loop or a name by now, would change it. */
+  /** Whether another process, which has since entered a loop or registered a name, would change the result. */
   readonly isChangedBy: (process: Process) => boolean;
-  /** Whether all else that it was read from is as it was. */
+  /** Whether the result's other inputs are unchanged. */
   readonly holds: () => boolean;
 }
 
-/** `find` for each node, as seldom as may be. */
+/** Memoises `find` per node. */
 export function findings<T>(find: (node: Node) => Finding<T>): (node: Node) => T {
   const kept: { readonly node: Node; readonly finding: Finding<T>; since: number }[] = [];
   return (node) => {

@@ -13,7 +13,7 @@ import type { WorldView } from "./checker.ts";
 import type { Captured, Memory } from "./memory/memory.ts";
 import type { ChangeDetector, Occasion, Subscription } from "./subscriptions.ts";
 
-/** Looks at a node with what was seen there last: what is seen now, and the change; undefined while nothing is new. */
+/** Compares a node with the last observation. Returns the new observation and the change, or undefined if nothing is new. */
 export type LookAgain<S, C> = (node: Node, last: S | undefined, world: WorldView) => Seen<S, C> | undefined;
 
 export interface Seen<S, C> {
@@ -23,7 +23,7 @@ export interface Seen<S, C> {
 
 /** A reader as checkers see it. It runs only if a checker subscribes to it. */
 export interface Changes<C> extends Memory, ChangeDetector {
-  /** What the event that has just happened has changed. */
+  /** The change caused by the latest event. */
   readonly change: C | undefined;
   /** Changes so far. */
   readonly count: number;
@@ -57,7 +57,7 @@ class Reader<S, C> implements Changes<C> {
   count = 0;
   readonly subscription: Subscription = { detector: this, changeBits: 1 };
   readonly after: Occasion;
-  /** By node. */
+  /** The last observation of each node. */
   private seen: (S | undefined)[];
   private readonly world: WorldView;
   private readonly look: LookAgain<S, C>;

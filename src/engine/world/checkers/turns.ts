@@ -9,7 +9,7 @@ type JoinTurns = (world: WorldView) => Changes<true>;
 
 const readers = new Map<string, JoinTurns>();
 
-/** The turns of the servers of this name. */
+/** A shared reader that reports a change whenever a server with this name has run. */
 export function turnsOf(name: string): JoinTurns {
   const known = readers.get(name);
   if (known !== undefined) return known;

@@ -10,16 +10,16 @@ import { type Captured, captureAll, type Memory, restoreAll } from "./memory/mem
 import type { ChangeDetector, Subscription } from "./subscriptions.ts";
 
 export interface WatchOptions {
-  /** What is wrong after an event in `node`, or undefined. Calls `compared` when there was something to compare. */
+  /** Describes the violation after an event in `node`, if any. Calls `compared` if there was something to check. */
   readonly look: (node: Node, compared: () => void) => string | undefined;
-  /** Instead of `compared`: a reader that compares for it, and tells it of few changes only. */
+  /** Replaces `compared` when a reader does the comparing and passes only some changes to `look`. */
   readonly comparer?: { readonly count: number } | undefined;
-  /** Whether this look met what the invariant is about. The checker is not applicable until one has. Default: any counted look. */
+  /** Whether the invariant applied in this check. The checker is "not applicable" until it has. Default: any counted check. */
   readonly appliesTo?: ((node: Node) => boolean) | undefined;
   readonly whyIdle?: RunningChecker["whyIdle"];
   /** Everything `look` remembers. */
   readonly memory: readonly Memory[];
-  /** Sequence of the event to blame; the newest one in the trace unless told. */
+  /** The sequence number of the event to blame. Default: the newest in the trace. */
   readonly blame?: (node: Node) => number;
   /** The check runs only when one of these matches. */
   readonly subscriptions?: readonly Subscription[];
@@ -32,7 +32,7 @@ interface CapturedWatch {
   readonly memory: readonly Captured[];
 }
 
-/** The same for one that looks at the changes of one reader, which `look` is given. */
+/** Options for a checker whose `look` receives the changes that one reader reports. */
 export interface ChangeWatchOptions<C> extends Omit<WatchOptions, "look" | "appliesTo"> {
   readonly appliesTo?: ((change: C) => boolean) | undefined;
   readonly look: (change: C, compared: () => void) => string | undefined;

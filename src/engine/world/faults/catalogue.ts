@@ -1,4 +1,4 @@
-/** The faults among a set of actions, as plain data for the Break panel and the nemesis. */
+/** The faults among a set of actions, as plain data for the dashboard and the nemesis. */
 
 import { err, type Result } from "../../base/index.ts";
 import type { Action } from "./action.ts";
@@ -17,7 +17,7 @@ export interface FaultFacts {
   readonly what: string;
   readonly target: TargetKind;
   readonly parameters: readonly FaultParameter[];
-  /** Whether it can be given a length: a plan then ends it by itself. */
+  /** Whether the fault accepts a duration, after which a plan ends it. */
   readonly canLast: boolean;
 }
 

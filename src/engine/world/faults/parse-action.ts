@@ -9,7 +9,7 @@ import { readSetting } from "./settings.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** The action without what does not belong to it, or a sentence that says what is wrong. */
+/** Returns the action with unknown fields removed, or an error message. */
 export function parseAction(value: unknown, actions: ActionSet): Result<Action> {
   if (typeof value !== "object" || value === null)
     return err("an action must be an object with kind and target");
@@ -35,7 +35,7 @@ export function parseAction(value: unknown, actions: ActionSet): Result<Action> 
   return problem === undefined ? ok(fields as unknown as Action) : err(problem);
 }
 
-/** What is wrong with the fields together. */
+/** Validates constraints that span several fields. */
 function problemOf(spec: ActionSpec, fields: Fields): string | undefined {
   const given = spec.fields.filter(({ name }) => fields[name] !== undefined);
   if (spec.needsOne === true && given.length === 0)
@@ -87,7 +87,7 @@ function isNames(value: unknown): value is readonly string[] {
   );
 }
 
-/** kill or crash; drop, reject or kill. */
+/** Joins words as in "kill or crash" and "drop, reject or kill". */
 function listText(words: readonly string[]): string {
   return words.length < 2 ? words.join("") : `${words.slice(0, -1).join(", ")} or ${words.at(-1)}`;
 }

@@ -3,7 +3,7 @@
  * majority.
  */
 
-/** A ring of overlapping majorities: each node reaches so many neighbours that it sees a majority, no two see the same. */
+/** A ring of overlapping majorities: each node reaches a majority through its neighbours, and no two reach the same one. */
 export function majoritiesRing(nodes: readonly string[]): readonly string[] {
   const count = nodes.length;
   const reach = Math.floor(count / 4) || 1;
@@ -25,7 +25,7 @@ export function chain(nodes: readonly string[]): readonly string[] {
   return pairsWhere(nodes, (a, b) => Math.abs(a - b) > 1);
 }
 
-/** `node` can send to nobody, or hear nobody: one way cuts. */
+/** One-way cuts: `node` cannot send (`mute`) or cannot receive (`deaf`). */
 export function deafOrMute(nodes: readonly string[], node: string, what: "deaf" | "mute"): readonly string[] {
   const others = nodes.filter((other) => other !== node);
   return others.map((other) => (what === "mute" ? `${node}>${other}` : `${other}>${node}`));

@@ -11,15 +11,15 @@ export interface PlannedFault {
   readonly action: Action;
 }
 
-/** In the order in which it is told; times need not be. */
+/** In the order written, which need not be chronological. */
 export type FaultPlan = readonly PlannedFault[];
 
-/** What one line of a plan counts as towards the limit on inputs. */
+/** How many inputs one entry of a plan counts as, towards the input limit. */
 export function inputCountOf({ forUs, action }: PlannedFault, actions: ActionSet): number {
   return (actions.get(action.kind).inputCount?.(action) ?? 1) + (forUs === undefined ? 0 : 1);
 }
 
-/** The inputs of a plan, in order of time; of one instant in the order of the plan, ends before later beginnings. */
+/** The inputs of a plan, sorted by time. Ties keep plan order, so a fault ends before a later entry starts. */
 export function compilePlan(plan: FaultPlan, actions: ActionSet): readonly InputRecord[] {
   const records = plan.flatMap(({ atUs, forUs, action }): InputRecord[] => {
     const begin = { atUs, action };

@@ -40,7 +40,7 @@ export function parseLink(text: string, count: number): readonly [number, number
   return pairOf(text.split("-"), count);
 }
 
-/** The ways "n1-n2" (both) or "n1>n2" (one) means, as pairs of sending and receiving node index. */
+/** The directions that "n1-n2" (both) or "n1>n2" (one) denotes, as pairs of sender and receiver index. */
 export function parseWays(text: string, count: number): readonly (readonly [number, number])[] | undefined {
   const oneWay = pairOf(text.split(">"), count);
   if (oneWay !== undefined) return [oneWay];

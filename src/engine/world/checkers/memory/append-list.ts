@@ -15,7 +15,7 @@ interface CapturedList<T> {
 export class AppendList<T> implements Memory {
   private items: T[] = [];
   private count = 0;
-  /** So many items may be part of a capture. */
+  /** The number of leading items that a capture may include. */
   private sealed = 0;
 
   get length(): number {
@@ -32,7 +32,7 @@ export class AppendList<T> implements Memory {
     this.count++;
   }
 
-  /** Replaces an item that no capture has seen; false when one may have. */
+  /** Replaces an item. Returns false and changes nothing if a capture may include it. */
   amend(index: number, item: T): boolean {
     if (index >= this.sealed) this.items[index] = item;
     return index >= this.sealed;

@@ -15,9 +15,9 @@ import type { Captured, Memory } from "./memory.ts";
 export const KEYS_KEPT = 2_048;
 
 export class AppendMap<K extends TableKey, V> implements Memory {
-  /** Keys and values in turns. */
+  /** Alternating keys and values. */
   private settings = new AppendList<K | V>();
-  /** Where the value of a key stands. */
+  /** The position of each key's value in `settings`. */
   private index = new Rows<number>();
   private keyCount = 0;
 

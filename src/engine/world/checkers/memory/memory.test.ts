@@ -7,10 +7,10 @@ import { SmallMap } from "./small-map.ts";
 
 const KEYS = ["a", "b", "c", "d"];
 
-/** What can be seen of all pieces. */
+/** The observable contents of all containers. */
 type Viewport = readonly unknown[];
 
-/** One piece of each kind, and plain values beside them that say what they must hold. */
+/** One container of each kind, with plain values as the reference model. */
 class Pieces {
   readonly list = new AppendList<number>();
   readonly growing = new AppendMap<string, number>();
@@ -19,7 +19,7 @@ class Pieces {
   readonly all: readonly Memory[] = [this.list, this.growing, this.small, this.cell];
   #plain: Viewport = [[], {}, {}, undefined];
 
-  /** Writes into one of the pieces, as `kind` says. */
+  /** Writes to the container that `kind` selects. */
   write(kind: number, key: string, value: number): void {
     const [list, growing, small, cell] = this.#plain as [number[], object, object, number | undefined];
     if (kind === 0) this.list.push(value);

@@ -12,7 +12,7 @@
  * - Stored values are immutable and shared.
  */
 
-/** What a piece held at one moment. Only the kind of piece that gave it can read it. */
+/** A snapshot of a container. Only the same kind of container can restore it. */
 export type Captured = unknown;
 
 export interface Memory {
@@ -41,7 +41,7 @@ export function captureAll(pieces: readonly Memory[]): readonly Captured[] {
   return pieces.map((piece) => piece.capture());
 }
 
-/** Puts back what `captureAll` of the same pieces in the same order has given. */
+/** Restores the result of `captureAll`, given the same containers in the same order. */
 export function restoreAll(pieces: readonly Memory[], captured: readonly Captured[]): void {
   for (const [i, piece] of pieces.entries()) piece.restore(captured[i]);
 }

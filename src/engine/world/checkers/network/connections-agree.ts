@@ -22,11 +22,11 @@ export const connectionsAgree: Checker = {
   create: (world) => createConnectionChecking(world),
 };
 
-/** When a node was looked at last, and since when one of its connections has been one-sided. */
+/** When a node was last checked, and since when one of its connections has been one-sided. */
 interface Look {
   readonly atUs: number;
   readonly other: number;
-  /** Of the other node. Two of its crashes are two connections, even if no look fell between them. */
+  /** The other node's incarnation, which tells two of its crashes apart even if no check ran between them. */
   readonly incarnation: number;
   readonly sinceUs: number;
 }
@@ -61,7 +61,7 @@ function createConnectionChecking(world: WorldView): RunningChecker {
   });
 }
 
-/** The first other node that is down or does not return the belief; -1: none. */
+/** The first connected peer that is down or does not list this node as connected; -1 if there is none. */
 function oneSided(node: Node, nodes: readonly Node[]): number {
   if (!node.up) return -1;
   for (const other of node.connected) {

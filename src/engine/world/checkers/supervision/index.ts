@@ -6,7 +6,7 @@ import type { Checker } from "../checker.ts";
 import { noOrphan } from "./no-orphan.ts";
 import { treeChecker } from "./settled.ts";
 
-/** S2 and S3: after a restart is over, every child that must run does. */
+/** Once a restart has finished, every permanent child is running. */
 export const permanentChildrenRun = treeChecker({
   id: "permanent_children_run",
   title: "Permanent children: every permanent child of a live supervisor is running.",
@@ -23,7 +23,7 @@ export const permanentChildrenRun = treeChecker({
   },
 });
 
-/** S5: a supervisor that is alive has not used more restarts than its intensity allows within the period. */
+/** A live supervisor has not exceeded its restart intensity within the period. */
 export const intensityKept = treeChecker({
   id: "restart_intensity",
   title: "Restart intensity: a supervisor that exceeds it terminates.",
@@ -35,7 +35,7 @@ export const intensityKept = treeChecker({
   },
 });
 
-/** S2: whoever is restarted takes along the siblings that were started after it, or all of them. */
+/** A restart includes the siblings started later (rest_for_one) or all siblings (one_for_all). */
 const groupsRestart = treeChecker({
   id: "restart_group",
   title: "Restart strategy: one_for_all and rest_for_one restart the affected siblings.",
@@ -56,7 +56,7 @@ const groupsRestart = treeChecker({
   },
 });
 
-/** S3: a temporary child is never started again. */
+/** A temporary child is never restarted. */
 const temporaryStayAway = treeChecker({
   id: "temporary_children_stay_away",
   title: "Temporary children: a temporary child is never restarted.",

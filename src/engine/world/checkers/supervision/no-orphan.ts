@@ -33,7 +33,7 @@ export const noOrphan: Checker = {
   },
 };
 
-/** Whoever is at work, or hangs, has not come to the end of its supervisor in its mailbox. */
+/** A busy or hung process may not have reached its supervisor's EXIT message in its mailbox yet. */
 function isToHearOfIt({ busy, suspensions, isHandling, isHung }: Process): boolean {
   return busy || suspensions > 0 || isHandling || isHung;
 }

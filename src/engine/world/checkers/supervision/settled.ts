@@ -15,13 +15,13 @@ export interface TreeRule {
   readonly id: string;
   readonly title: string;
   readonly source: string;
-  /** Whether a supervisor has what the invariant is about; until then it is not applicable. */
+  /** Whether the invariant applies to this supervisor. The checker is "not applicable" until it applies to one. */
   readonly appliesTo: (supervisor: SupervisorView) => boolean;
-  /** What is wrong with a supervisor, in words that go on after its path; or undefined. A quick first pass has no `pid`. */
+  /** Describes a violation, as text to follow the supervisor's path; undefined if none. The quick first pass omits `pid`. */
   readonly problem: (supervisor: SupervisorView, node: Node, pid?: Pid) => string | undefined;
 }
 
-/** The trees of a node that has come to rest with other processes than before. */
+/** Reads a node's supervision trees once it is quiescent after its set of processes has changed. */
 export const settledTrees = censusReaders<Supervision>({ after: "rest", hasBirths: true }, () => {
   const readingOf = findings(findTree);
   const known: (readonly Process[])[] = [];
@@ -62,7 +62,7 @@ function firstIn(node: Node, problem: TreeRule["problem"]): string | undefined {
   return undefined;
 }
 
-/** Most processes that come and go are nobody's children. While a supervisor is occupied, no tree is read. */
+/** Cached, because most spawns and exits are of unsupervised processes. No tree is read while a supervisor is busy. */
 function findTree(
   node: Node,
 ): Finding<{ readonly supervisors: readonly Process[]; readonly tree: Supervision | undefined }> {
