@@ -1,6 +1,6 @@
-// Modules without types of their own, for the floors compiled with the browser's types.
+// Declarations for untyped modules, for the layers that are compiled with the browser's types.
 
-/** What is used of the library that draws QR codes: types can then be checked before packages are installed. */
+/** The part of the QR code library that is used, so that types can be checked before packages are installed. */
 declare module "qr" {
   /** Rows of modules, true where one is dark. */
   export default function encodeQR(

@@ -7,7 +7,7 @@ export interface Flight {
   readonly from: number;
   readonly to: number;
   readonly sentUs: number;
-  /** When it arrives, or when it would have arrived about, for a lost one. */
+  /** The arrival time. For a lost signal, roughly when it would have arrived. */
   readonly arriveUs: number;
   readonly lost: boolean;
   readonly signal: RemoteSignal;
@@ -42,7 +42,7 @@ export class Flights {
     return found;
   }
 
-  /** What is under way or arrived since `sinceUs`, and the number of the next flight. */
+  /** The flights still in transit or delivered since `sinceUs`, and the number of the next flight. */
   capture(sinceUs: number): FlightsCapture {
     return { flights: this.since(sinceUs), count: this.#count };
   }

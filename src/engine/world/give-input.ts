@@ -4,7 +4,7 @@ import { checkAction } from "./check-action.ts";
 import type { Action, InputRecord } from "./input.ts";
 import type { World } from "./world.ts";
 
-/** The entry in the journal, or why the world refuses. */
+/** Returns the journal entry, or the reason why the action is rejected. */
 export function giveInput(world: World, action: Action): Result<InputRecord> {
   const problem = checkAction(world, action);
   return problem === undefined ? ok(world.take(action)) : err(problem);

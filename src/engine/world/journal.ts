@@ -30,12 +30,12 @@ export interface Journal {
   /** Seeded bugs that were switched on; absent when there were none. */
   readonly defects?: readonly string[];
   readonly inputs: readonly InputRecord[];
-  /** Where the run was when it was exported, and its hash there. */
+  /** The virtual time at which the run was exported; `hash` is its hash at that point. */
   readonly untilUs: number;
   /** Events handled until then: a run may be paused in the middle of an instant. */
   readonly events?: number;
   readonly hash: string;
-  /** The texts of file parameters, as far as they fit; absent when there are none. */
+  /** The contents of file parameters, as far as they fit the size limit; absent if there are none. */
   readonly attachments?: Attachments;
 }
 
@@ -57,10 +57,10 @@ export function journalOf(world: World): Journal {
   };
 }
 
-/** Room for all but the inputs and the files. */
+/** Bytes reserved for everything except the inputs and the files. */
 const HEAD_BYTES = 20_000;
 
-/** The `attachments` field of a journal that is still within the size limit when written with indentation. */
+/** The `attachments` field, with as many files as keep the indented journal within the size limit. */
 export function embeddedFiles(
   { parameters, resources }: Pick<World, "parameters" | "resources">,
   inputs: readonly InputRecord[],
@@ -79,7 +79,7 @@ export function parseSeed(text: string): Result<number> {
   return seed <= SEED_MAX ? ok(seed) : err(`a seed is a whole number from 0 to ${SEED_MAX}; got "${text}"`);
 }
 
-/** Reads a journal from JSON text; every refusal names the part that is wrong. */
+/** Parses a journal from JSON text. Every error names the invalid part. */
 export function parseJournal(
   text: string,
   actions: ActionSet,
@@ -146,7 +146,7 @@ export function otherEngineNote({ engine }: Pick<Journal, "engine">): string | u
   return `the journal was made by engine ${engine}, this is ${ENGINE_VERSION}: ${difference}`;
 }
 
-/** With `hasCode`, an unknown action is kept: the code may define it, and whoever loads the code parses the inputs again. */
+/** With `hasCode`, unknown actions are kept: user code may define them, and the inputs are parsed again once it is loaded. */
 export function parseInputs(
   value: unknown,
   actions: ActionSet,

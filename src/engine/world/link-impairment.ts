@@ -11,30 +11,30 @@
 import { createPrng, type Lanes, mix, mixNumber, type Prng, resumePrng } from "../base/index.ts";
 import { mixSignal, mixTerm, type RemoteSignal, SIGNAL, type SignalKind } from "../kernel/index.ts";
 
-/** Times in µs, shares per million. */
+/** Times are in µs, probabilities in parts per million. */
 export interface LinkQuality {
   readonly delayUs: number;
   readonly tailUs: number;
   readonly lossPpm: number;
-  /** Mean number of signals lost in a row; 1: each by itself. */
+  /** The mean length of a loss burst; 1 means independent losses. */
   readonly burst: number;
   readonly duplicatePpm: number;
-  /** A copy comes up to so much after its original. */
+  /** The maximum delay of a duplicate after its original. */
   readonly replayUs: number;
-  /** Each message is late by up to so much, and may overtake others. */
+  /** The maximum extra delay of a message, during which others may overtake it. */
   readonly reorderUs: number;
 }
 
 export interface Impairment {
   readonly quality: LinkQuality;
   readonly stream: Prng;
-  /** In a spell of loss. */
+  /** True in the Gilbert-Elliott bad state, in which every signal is lost. */
   isBad: boolean;
 }
 
 export type ImpairmentSnapshot = Omit<Impairment, "stream"> & { readonly words: Int32Array };
 
-/** A signal inside a clogged link, and how long it takes once it is free. */
+/** A signal held in a clogged link, and its delay once the clog is cleared. */
 export interface Stuck {
   readonly delayUs: number;
   readonly isFree: boolean;
@@ -43,12 +43,12 @@ export interface Stuck {
 
 /** Immutable: shared with snapshots. */
 export interface Clog {
-  /** Signals it holds at most; more are lost. */
+  /** The maximum number of held signals; further ones are lost. */
   readonly capacity: number;
   readonly held: readonly Stuck[];
 }
 
-/** Beside the link's own delay; a copy's delay is -1 when there is none. */
+/** Sampled delays in addition to the link's latency. `copyUs` is -1 if there is no duplicate. */
 export interface Drawn {
   readonly extraUs: number;
   readonly copyUs: number;
@@ -67,7 +67,7 @@ export function startImpairment(
   return { quality, stream: before?.stream ?? createPrng(seed, from, "weather", to), isBad: false };
 }
 
-/** The fate of one signal; undefined when it is lost. */
+/** Samples the impairment of one signal; undefined if it is lost. */
 export function drawImpairment(impairment: Impairment, kind: SignalKind): Drawn | undefined {
   const { quality, stream } = impairment;
   if (isLost(impairment)) return undefined;
@@ -124,7 +124,7 @@ function mixClog(lanes: Lanes, { capacity, held }: Clog): void {
   }
 }
 
-/** What a link has had and has; one that was never disturbed adds nothing. */
+/** Mixes a link's impairment state and counters into the hash. A link that never had any adds nothing. */
 export function mixDisturbance(
   lanes: Lanes,
   link: {

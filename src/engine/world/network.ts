@@ -40,7 +40,7 @@ export interface Link extends Throughput {
   lastArrivalUs: number;
   sent: number;
   lost: number;
-  /** Signals that were put on their way a second time. */
+  /** The number of duplicated signals. */
   duplicated: number;
   stream: Prng;
   impairment: Impairment | undefined;
@@ -67,7 +67,7 @@ export class Network {
   private readonly between: LinkBetween | undefined;
   /** By sending node, then by receiving node. */
   private rows: ((Link | undefined)[] | undefined)[];
-  /** Of the signal drawn last: the delay of its copy in µs (-1: none), and whether it may overtake others. */
+  /** Extra results of the last `draw`: the duplicate's delay in µs (-1 for none), and whether the signal may overtake others. */
   copyUs = -1;
   isFree = false;
 
@@ -89,7 +89,7 @@ export class Network {
     return this.rows[from]?.[to] ?? unusedLink(this.modelOf(from, to));
   }
 
-  /** The delay in µs of a signal that is being sent, or undefined when a cut or chance takes it. */
+  /** Samples the delay in µs of a signal being sent; undefined if it is lost. */
   draw(link: Link, { kind, body }: RemoteSignal, nowUs: number): Passage {
     link.sent++;
     this.copyUs = -1;
@@ -120,7 +120,7 @@ export class Network {
     return delayUs + drawn.extraUs;
   }
 
-  /** Keeps a signal in a clogged link; one too many is lost. */
+  /** Holds a signal in a clogged link, or loses it if the clog is full. */
   hold(link: Link, stuck: Stuck): void {
     const { clog } = link;
     assert(clog !== undefined, "only a clogged link holds signals");
@@ -133,7 +133,7 @@ export class Network {
     link.clog = { capacity, held: link.clog?.held ?? [] };
   }
 
-  /** What the link held; it is not clogged any more. */
+  /** Clears the clog and returns the signals that it held. */
   unclog(from: number, to: number): readonly Stuck[] {
     const link = this.rows[from]?.[to];
     const held = link?.clog?.held ?? [];
@@ -141,7 +141,7 @@ export class Network {
     return held;
   }
 
-  /** Disturbs a link, or with undefined lets it be as the scenario has it. */
+  /** Impairs a link, or removes its impairment if `quality` is undefined. */
   setQuality(from: number, to: number, quality: LinkQuality | undefined): void {
     if (quality === undefined && this.rows[from]?.[to] === undefined) return;
     const link = this.link(from, to);
@@ -157,13 +157,13 @@ export class Network {
     }
   }
 
-  /** When a signal arrives that would by itself at `timeUs`, behind those sent before it. */
+  /** The arrival time of a signal due at `timeUs`, delayed if necessary to keep the link FIFO. */
   arrive(link: Link, timeUs: number): number {
     link.lastArrivalUs = Math.max(timeUs, link.lastArrivalUs);
     return link.lastArrivalUs;
   }
 
-  /** Whether some link is disturbed. */
+  /** Whether any link is impaired. */
   hasImpairment(): boolean {
     return this.opened().some(({ impairment }) => impairment !== undefined);
   }
@@ -173,7 +173,7 @@ export class Network {
     return this.opened().reduce((count, { clog }) => count + (clog?.held.length ?? 0), 0);
   }
 
-  /** Signals that were doubled on all links. */
+  /** The number of duplicated signals on all links. */
   duplicatedCount(): number {
     return this.opened().reduce((count, { duplicated }) => count + duplicated, 0);
   }
@@ -193,7 +193,7 @@ export class Network {
     return meanOf(this.link(from, to).model.latencyUs);
   }
 
-  /** One way; so are the cuts. */
+  /** Affects one direction only, as `setCut` does. */
   setLoss(from: number, to: number, lossPpm: number): void {
     const link = this.link(from, to);
     link.model = { ...link.model, lossPpm };
@@ -207,7 +207,7 @@ export class Network {
     return this.rows[from]?.[to]?.cut === true;
   }
 
-  /** Whether nothing gets through in one direction at least: then neither end trusts the connection. */
+  /** Whether at least one direction is cut, in which case both ends drop the connection. */
   isCut(a: number, b: number): boolean {
     return this.rows[a]?.[b]?.cut === true || this.rows[b]?.[a]?.cut === true;
   }
@@ -243,7 +243,7 @@ export class Network {
     this.mixFrom(lanes, 0, this.size);
   }
 
-  /** Folds the links of the sending nodes `first` up to `end` (not included). */
+  /** Mixes the links of sending nodes `first` to `end` (exclusive) into the hash. */
   mixFrom(lanes: Lanes, first: number, end: number): void {
     for (let from = first; from < end; from++) {
       const row = this.rows[from];

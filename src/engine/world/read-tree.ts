@@ -17,13 +17,13 @@ export interface TreeRow {
   readonly kind: "supervisor" | "worker";
   readonly label: string;
   readonly process: Process | undefined;
-  /** How its supervisor sees it; undefined for the root. */
+  /** Its entry in its supervisor; undefined for the root. */
   readonly child: SupervisedChild | undefined;
-  /** What it is as a supervisor; undefined for workers. */
+  /** Its own supervisor state; undefined for workers. */
   readonly supervisor: SupervisorView | undefined;
 }
 
-/** Who supervises whom, without order or names. */
+/** The supervision relation, without tree order or paths. */
 export interface Supervision {
   /** In slot order. */
   readonly views: readonly SupervisorView[];
@@ -92,7 +92,7 @@ export function readTree(node: Node): Tree {
   return { ...supervision, rows };
 }
 
-/** In slot order. Over the slots themselves: among a million processes few are supervisors. */
+/** In slot order. Filters the slot array directly, because few of up to a million processes are supervisors. */
 export function supervisorsOf(node: Node): readonly Process[] {
   return node.slots.filter((process): process is Process => process !== undefined && isSupervisor(process));
 }
@@ -103,7 +103,7 @@ function isRootOrHelper(process: Process): boolean {
   return process.isLinkedTo(process.parent);
 }
 
-/** What Elixir code starts at a console is not meant to have a supervisor. */
+/** Processes started from the Elixir console are not expected to have a supervisor. */
 function isTriedOut(node: Node, { entry }: Process): boolean {
   return entry.module === "elixir" && node.tables.has(CONSOLE_TABLE);
 }

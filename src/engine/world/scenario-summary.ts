@@ -13,8 +13,8 @@ export interface ScenarioSummary {
   readonly summary: string;
   /** Search terms and synonyms, the most defining first. */
   readonly keywords?: readonly string[];
-  /** Speed at which it is pleasant to watch, virtual per wall second. */
+  /** The default playback speed, in virtual seconds per wall-clock second. */
   readonly defaultSpeed: number;
-  /** The view in which its story is seen best; the stage unless said. */
+  /** The page that the scenario opens on. Default: the stage. */
   readonly opensWith?: string;
 }

@@ -1,13 +1,13 @@
 /** The size of each node's trace buffer, which shrinks with the number of nodes to bound memory. */
 
-/** Records a node's trace keeps in a world that people look at: minutes of the learning cluster. */
+/** Trace records per node in an interactive run: enough for minutes of the learning cluster. */
 const TRACE_CAPACITY = 1 << 14;
-/** With more than eight nodes each keeps less: records that no cache holds cost a message between nodes a seventh more. */
+/** Smaller above eight nodes: traces that overflow the CPU cache make a message between nodes about a seventh slower. */
 const TRACE_CAPACITY_MIDDLE = 1 << 13;
 const SOME_NODES = 8;
-/** Where nobody looks. */
+/** For runs whose trace is not inspected. */
 const TRACE_CAPACITY_LEAN = 1 << 8;
-/** In a world of very many nodes each keeps less: half a gigabyte of records is nobody's instrument. */
+/** For very large clusters, whose traces would otherwise take half a gigabyte. */
 const TRACE_CAPACITY_LARGE = 1 << 10;
 const MANY_NODES = 64;
 

@@ -9,7 +9,7 @@ export interface Traffic {
   readonly sent: number;
   readonly duplicated: number;
   readonly delivered: number;
-  /** On a link, or with the receiver that crashed while they were under way. */
+  /** Lost on a link, or because the receiver crashed while they were in flight. */
   readonly lost: number;
   /** Travelling, or inside a clogged link. */
   readonly underWay: number;

@@ -13,11 +13,11 @@ import type { World } from "./world.ts";
 /** Seeded bug: signals to a node that is down are gone without being counted as lost. */
 const UNCOUNTED = "network_loses_uncounted";
 
-/** What it carries for. */
+/** The parts of the world that the transport needs. */
 type TransportHost = Pick<World, "nodes" | "network" | "flights" | "controls" | "nowUs" | "expect">;
 
 export class LinkTransport {
-  /** Last sequence of each sending node. */
+  /** The last sequence number of each sending node. */
   crossSeq: number[];
   private readonly world: TransportHost;
 
@@ -26,7 +26,6 @@ export class LinkTransport {
     this.crossSeq = new Array<number>(nodes).fill(0);
   }
 
-  /** A node sends a signal. */
   transmit(from: number, to: number, signal: RemoteSignal): void {
     const { network, nowUs } = this.world;
     const command = powerCommandOf(nowUs, from, signal);
@@ -45,7 +44,7 @@ export class LinkTransport {
     if (copyUs >= 0) this.put(link, copyUs, true, signal);
   }
 
-  /** What a clogged link held goes on. */
+  /** Clears the clog on a link and sends the signals that it held. */
   unclog(from: number, to: number): void {
     const { network } = this.world;
     const link = network.link(from, to);

@@ -49,7 +49,7 @@ export class ByteWriter {
     this.#at += 8;
   }
 
-  /** The first time a string is written whole, behind a zero; then by its number, from 1. */
+  /** A new string is written as a zero followed by its text, and a repeated one as its index, counted from 1. */
   string(text: string): void {
     const known = this.#strings.get(text);
     if (known !== undefined) {

@@ -10,7 +10,7 @@ import { runShardsInProcess } from "./in-process.ts";
 
 const SHARDS = [1, 2, 4, 8];
 
-/** The hash of the world in one piece, and of the same world in 1, 2, 4 and 8 shards. */
+/** The hash of the unsharded world, and of the same world in 1, 2, 4 and 8 shards. */
 function hashes(options: WorldOptions, inputs: readonly InputRecord[], untilUs: number): string[] {
   const world = new World(options);
   for (const record of inputs) world.schedule(record);

@@ -8,18 +8,17 @@
 
 import { type Node, Pid, Ref } from "../../kernel/index.ts";
 
-/** Something that may forget what it holds once nobody else holds it. */
+/** A reference that may be weak, like `WeakRef`. */
 export interface Hold<T> {
   deref(): T | undefined;
 }
 
-/** Makes a hold. */
+/** Creates a weak or strong reference. */
 export type Holding = <T extends object>(value: T) => Hold<T>;
 
-/** Never forgets. */
 export const holdStrongly: Holding = (value) => ({ deref: () => value });
 
-/** Tables smaller than this are never searched for what has been forgotten. */
+/** Smaller tables are never swept for collected entries. */
 const SWEEP_MIN = 1 << 12;
 
 /** Objects by (node, serial). */
@@ -53,7 +52,7 @@ class IdentityTable<T extends object> {
     if (this.#size >= this.#sweepAt) this.#sweep();
   }
 
-  /** Drops what has been forgotten; the next time when twice as much is there, so that a put costs a constant. */
+  /** Drops collected entries. The next sweep runs when the table has doubled, so a put takes amortised constant time. */
   #sweep(): void {
     this.#size = 0;
     for (const map of this.#byNode) {
@@ -70,19 +69,19 @@ export class Identities {
   readonly #pids: IdentityTable<Pid>;
   readonly #refs: IdentityTable<Ref>;
 
-  /** `nodes`: all nodes of the world; those that live elsewhere have no processes here. */
+  /** `nodes` are all nodes of the world; those in other shards have no processes here. */
   constructor(nodes: readonly Node[], holding: Holding) {
     this.#nodes = nodes;
     this.#pids = new IdentityTable(holding);
     this.#refs = new IdentityTable(holding);
   }
 
-  /** Objects remembered, those forgotten since the last sweep included. */
+  /** The number of entries, including those collected since the last sweep. */
   get size(): number {
     return this.#pids.size + this.#refs.size;
   }
 
-  /** A pid leaves: it must be the same one when it comes back. */
+  /** Interns an outgoing pid, so that it decodes to the same object if it comes back. */
   rememberPid(pid: Pid): void {
     if (this.#pids.get(pid.node, pid.serial) === undefined) this.#pids.put(pid.node, pid.serial, pid);
   }

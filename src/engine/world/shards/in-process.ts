@@ -15,7 +15,7 @@ export interface ShardedOutcome {
   readonly figures: readonly MemberMetrics[];
 }
 
-/** Runs the whole world up to a virtual time, or in legs up to several, spread over as many shards as the options say. */
+/** Runs the world in `options.shards` shards up to a virtual time, or to each of several times in turn. */
 export function runShardsInProcess(
   options: ShardedOptions,
   untilUs: number | readonly number[],

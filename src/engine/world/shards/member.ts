@@ -20,11 +20,11 @@ import { type Report, type ReportHead, readReport, writeHead, writeLetter } from
 import { Shard, type ShardOptions } from "./shard.ts";
 
 export interface MemberOptions extends ShardOptions {
-  /** Carries a buffer to another member. It may be handed over, not copied. */
+  /** Sends a buffer to another member. The buffer may be transferred instead of copied. */
   readonly post: (toShard: number, buffer: ArrayBuffer) => void;
-  /** Told when every event up to the time asked for has been handled. */
+  /** Called when every event up to the requested time has been handled. */
   readonly onReached: () => void;
-  /** How pids and references of other nodes are held; for ever unless the host can do better. */
+  /** How pids and references of other nodes are held. Default: strongly. */
   readonly holding?: Holding;
 }
 
@@ -38,7 +38,7 @@ export interface MemberMetrics {
   readonly bytesOut: number;
 }
 
-/** `resting`: nothing asked for. `open`: a round may be played. Otherwise reports of that kind are awaited. */
+/** `resting`: idle. `open`: a round can start. `first` and `again`: awaiting the reports of the first or the repeated exchange. */
 type Phase = "resting" | "open" | "first" | "again";
 
 export class Member {
@@ -47,13 +47,13 @@ export class Member {
   readonly #identities: Identities;
   readonly #owner: Int32Array;
   readonly #writers: (ByteWriter | undefined)[];
-  /** Buffers heard from each other member that are still to be used, oldest first. */
+  /** Unprocessed buffers from each other member, oldest first. */
   readonly #heard: ArrayBuffer[][];
   #phase: Phase = "first";
   #letters: Letter[] = [];
-  /** What all shards, this one included, said when the last round ended. */
+  /** The reports of all shards, including this one, from the end of the last round. */
   #said: readonly ReportHead[] = [];
-  /** Who stopped in the round that is being settled again. */
+  /** The nodes that halted in the round that is being settled again. */
   #downs: readonly Down[] = [];
   #untilUs = -1;
   #rounds = 0;
@@ -72,12 +72,12 @@ export class Member {
     this.#heard = others.map(() => []);
   }
 
-  /** Tells the others when the first event is. Call it once, when buffers can be carried. */
+  /** Sends the other members the time of this shard's first event. Call it once, when the transport is ready. */
   start(): void {
     this.#settleAndTell([]);
   }
 
-  /** Handles every event up to `untilUs`, together with all others, which must be asked the same. */
+  /** Handles every event up to `untilUs`. All members must be called with the same time. */
   advance(untilUs: number): void {
     this.#untilUs = untilUs;
     if (this.#phase === "resting") this.#phase = "open";
@@ -104,7 +104,7 @@ export class Member {
     };
   }
 
-  /** The hash of the world goes through all nodes, then through all links: each shard folds its part, in order. */
+  /** The world's hash covers all nodes, then all links. Each shard mixes in its part, in shard order. */
   mixHash(lanes: Lanes, part: "nodes" | "links"): void {
     if (part === "links") this.#shard.mixLinks(lanes);
     else {
@@ -147,7 +147,7 @@ export class Member {
     this.#settleAndTell(shard.downs);
   }
 
-  /** Settles this round's signals as if only these nodes had stopped, and tells all others. */
+  /** Settles this round's signals, assuming that only these nodes halted, and reports to all other members. */
   #settleAndTell(downs: readonly Down[]): void {
     const shard = this.#shard;
     this.#letters = [];
@@ -165,7 +165,7 @@ export class Member {
       answered,
     };
     for (const writer of this.#writers) if (writer !== undefined) writeHead(writer, head);
-    // What will be settled again need not be sent now.
+    // If a node halted, the signals will be settled again, so they are not sent yet.
     if (head.downs.length === 0) {
       for (const letter of this.#letters) {
         const writer = this.#writers[this.#owner[letter.to] as number];

@@ -12,7 +12,7 @@ export interface WindowMetrics {
   readonly exchangeUs: number;
 }
 
-/** Several workers must promise this much, or the world stays on one, which is the simpler thing. */
+/** The minimum expected speed-up for sharding. Below it, a single worker is preferred because it is simpler. */
 const WORTH_WHILE = 1.2;
 
 /** How many times faster `shards` workers would be than one; below 1 they are slower. */
@@ -21,7 +21,7 @@ export function expectedSpeedUp(shards: number, figures: WindowMetrics): number 
   return shards === 1 ? 1 : aloneUs / (aloneUs / shards + figures.exchangeUs);
 }
 
-/** Events per window from which so many workers are faster than one. */
+/** The number of events per window above which `shards` workers are faster than one. */
 export function breakEvenEvents(
   shards: number,
   { eventUs, exchangeUs }: Omit<WindowMetrics, "eventsPerWindow">,
@@ -29,7 +29,7 @@ export function breakEvenEvents(
   return exchangeUs / eventUs / (1 - 1 / shards);
 }
 
-/** The number of workers, from 1 to `most`, that promises most. */
+/** The number of workers, from 1 to `most`, with the best expected speed-up. */
 export function chooseShards(most: number, figures: WindowMetrics): number {
   let best = 1;
   for (let shards = 2; shards <= most; shards++) {

@@ -11,10 +11,10 @@ import { Member, type MemberOptions } from "./member.ts";
 /** A whole world and how many shards it is spread over. */
 export interface WorldOrder {
   readonly scenario: string;
-  /** Number of nodes, for the scenario that comes in every size. */
+  /** The number of nodes, for a scenario whose size is configurable. */
   readonly nodes?: number;
   readonly seed: number;
-  /** Those that differ from the scenario's own. */
+  /** Only the parameters that differ from the scenario's defaults. */
   readonly parameters: Parameters;
   readonly resources: Resources;
   readonly defects: readonly string[];
@@ -26,7 +26,7 @@ export interface ShardOrder extends WorldOrder {
   readonly shard: number;
 }
 
-/** The member an order describes, of the scenario that it names; the host adds how buffers are carried. */
+/** Creates the member that an order describes. The host supplies the transport. */
 export function openMember(
   found: Scenario,
   order: ShardOrder,

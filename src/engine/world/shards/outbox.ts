@@ -19,11 +19,11 @@ import type { Link, Network } from "../network.ts";
 export interface Down {
   readonly atUs: number;
   readonly node: number;
-  /** Its place among the events of that instant: its index, or -1 when an input did it. */
+  /** Its order among the events of that instant: the node's index, or -1 if an input stopped it. */
   readonly order: number;
 }
 
-/** Order in which one worker would have seen them stop. */
+/** Sorts halted nodes in the order in which an unsharded world would have stopped them. */
 export function compareDowns(a: Down, b: Down): number {
   return a.atUs - b.atUs || a.order - b.order || a.node - b.node;
 }
@@ -47,7 +47,7 @@ export class Outbox {
   readonly #sent: Sent[] = [];
   /** `lastArrivalUs` of the link before each settled signal; -1 for one that was lost. */
   readonly #before: number[] = [];
-  /** Last sequence of each sending node. */
+  /** The last sequence number of each sending node. */
   readonly #crossSeq: number[];
 
   constructor(network: Network, nodes: number) {
@@ -64,7 +64,7 @@ export class Outbox {
     if (copyUs >= 0) this.#put(link, sentUs, isUp, { delayUs: copyUs, isFree: true, signal });
   }
 
-  /** A signal whose delay is known goes on its way. */
+  /** Queues a signal whose delay has already been sampled. */
   post(link: Link, sentUs: number, isUp: boolean, { delayUs, isFree, signal }: Stuck): void {
     if (isUp) this.#sent.push({ sentUs, link, delayUs, isFree, signal });
     else link.lost++;
@@ -75,7 +75,7 @@ export class Outbox {
     else this.#network.hold(link, stuck);
   }
 
-  /** Decides what arrives, given who has stopped; hands each letter to `post`. */
+  /** Decides which signals arrive, given the halted nodes, and passes each one to `post`. */
   settle(downs: readonly Down[], post: (letter: Letter) => void): void {
     assert(this.#before.length === 0, "signals are settled once, or taken back first");
     for (const { sentUs, link, delayUs, isFree, signal } of this.#sent) {
@@ -107,7 +107,7 @@ export class Outbox {
     this.#before.length = 0;
   }
 
-  /** The round is over. */
+  /** Empties the outbox at the end of a round. */
   clear(): void {
     this.#sent.length = 0;
     this.#before.length = 0;

@@ -14,9 +14,9 @@ import { readTerm, writeTerm } from "./term-codec.ts";
 
 /** The part of a report that all receivers get. */
 export interface ReportHead {
-  /** Earliest event of its nodes or of what it has sent, in µs. */
+  /** The earliest event of the shard's nodes, or arrival of a signal that it sent, in µs. */
   readonly nextUs: number;
-  /** Its first node that could take a proposal; Infinity when there is none or nobody asks. */
+  /** The shard's first node that could accept a proposal; Infinity if there is none or no proposal is next. */
   readonly taker: number;
   readonly downs: readonly Down[];
   readonly commands: readonly PowerCommand[];
@@ -50,7 +50,7 @@ export function writeHead(to: ByteWriter, { nextUs, taker, downs, commands, answ
   }
 }
 
-/** Letters follow the head, up to the end of the buffer. */
+/** Appends a signal. Signals follow the report's head until the end of the buffer. */
 export function writeLetter(to: ByteWriter, letter: Letter, identities: Identities): void {
   const { signal } = letter;
   to.whole(letter.to);
@@ -104,7 +104,7 @@ function readSignal(from: ByteReader, causeNode: number, identities: Identities)
   return { kind, to, from: sender, body, causeNode, causeSeq };
 }
 
-/** A name elsewhere is written like its term would be, but without the names of its fields. */
+/** A remote name is encoded without field names, which is shorter than encoding it as a term. */
 function writeAddress(to: ByteWriter, address: Pid | Ref | RemoteName, identities: Identities): void {
   if (address instanceof Pid || address instanceof Ref) {
     to.byte(1);

@@ -32,12 +32,12 @@ import { lookAheadUs, type NodeRange, rangeOf } from "./placement.ts";
 export interface ShardOptions extends WorldOptions {
   /** Inputs given from outside, at their own times, in the order of the journal. */
   readonly inputs: readonly InputRecord[];
-  /** Which of how many. */
+  /** This shard's index, out of `shards`. */
   readonly shard: number;
   readonly shards: number;
 }
 
-/** Nobody reads the records of a shard; the hash needs a batch of them. A small ring stays in the cache. */
+/** A shard's trace is only hashed, in batches, and never read. A small ring buffer stays in the CPU cache. */
 const TRACE_CAPACITY = 1 << 8;
 const NEVER = Number.POSITIVE_INFINITY;
 
@@ -52,7 +52,7 @@ export class Shard {
   readonly network: Network;
   readonly controls = new Controls();
   readonly requests: Requests = new Requests(this);
-  /** What own nodes have reported in this round. */
+  /** The input outcomes that local nodes have reported in this round. */
   answered: Answered[] = [];
   readonly lookAheadUs: number;
   nowUs = 0;
@@ -61,13 +61,13 @@ export class Shard {
   applied = 0;
   readonly #options: ShardOptions;
   readonly #outbox: Outbox;
-  /** When each own node has its next event. */
+  /** The time of each local node's next event. */
   readonly #nextUs: Float64Array;
   readonly #own: readonly Node[];
   #downs: Down[] = [];
   #commands: PowerCommand[] = [];
   #scheduled = 0;
-  /** The first node of all that could take a proposal when the round began. */
+  /** The first node in any shard that could accept a proposal when the round began. */
   #taker = NEVER;
 
   constructor(options: ShardOptions) {
@@ -107,27 +107,27 @@ export class Shard {
     return this.#options.scenario.syncUs ?? 0;
   }
 
-  /** Earliest event of an own node, in µs. */
+  /** The earliest event of a local node, in µs. */
   nextEventUs(): number {
     let earliestUs = NEVER;
     for (const nextUs of this.#nextUs) if (nextUs < earliestUs) earliestUs = nextUs;
     return earliestUs;
   }
 
-  /** The first own node that could take a proposal, or Infinity; asked for only when a proposal comes next. */
+  /** The first local node that could accept a proposal, or Infinity. Computed only if the next control is a proposal. */
   offeredTaker(): number {
     const canTake = this.#specOf(this.controls.next)?.canTake;
     return canTake === undefined ? NEVER : (this.#own.find(canTake)?.index ?? NEVER);
   }
 
-  /** The first node of all that can take a proposal. One that lives elsewhere has no processes here. */
+  /** The first node in any shard that can accept a proposal. If it belongs to another shard, it has no processes here. */
   taker(): Node | undefined {
     return this.nodes[this.#taker];
   }
 
   /**
-   * One round from `startUs`, the earliest event or control of all shards, to `endUs` at most (not included). `taker` is
-   * the first node of all that could take a proposal when the round begins.
+   * Runs one round from `startUs`, the earliest event or control of all shards, to at most `endUs` (exclusive). `taker` is the
+   * first node in any shard that could accept a proposal when the round begins.
    */
   playRound(startUs: number, endUs: number, taker: number): void {
     this.#taker = taker;
@@ -135,23 +135,23 @@ export class Shard {
     this.#playWindow(Math.min(startUs + this.lookAheadUs, this.controls.nextUs, endUs));
   }
 
-  /** Own nodes that stopped by themselves in this round. */
+  /** The local nodes that halted by themselves in this round. */
   get downs(): readonly Down[] {
     return this.#downs;
   }
 
-  /** What own nodes have commanded in this round. */
+  /** The power commands that local nodes have issued in this round. */
   get commands(): readonly PowerCommand[] {
     return this.#commands;
   }
 
-  /** Decides what of this round's signals arrives when these nodes stopped; `post` gets each letter. */
+  /** Decides which of this round's signals arrive, given the halted nodes, and passes each one to `post`. */
   settle(downs: readonly Down[], post: (letter: Letter) => void): void {
     this.#outbox.takeBack();
     this.#outbox.settle(downs, post);
   }
 
-  /** Ends the round: all shards learn who stopped by itself, the power commands and the reported outcomes. */
+  /** Ends the round by applying all shards' halted nodes, power commands and input outcomes. */
   finishRound(
     downs: readonly Down[],
     commands: readonly PowerCommand[],
@@ -170,7 +170,7 @@ export class Shard {
     }
   }
 
-  /** A letter for an own node; one whose node has stopped meanwhile is gone with what it held. */
+  /** Delivers a signal to a local node, or drops it if the node has stopped meanwhile. */
   deliver({ to, arriveUs, from, seq, signal }: Letter): void {
     const node = this.nodes[to] as Node;
     if (!node.up) return;
@@ -178,7 +178,7 @@ export class Shard {
     this.#refresh(node);
   }
 
-  /** Folds what comes before all nodes into the hash of the world; only the first shard does. */
+  /** Mixes in the part of the world's hash that precedes the nodes. Only the first shard does this. */
   mixStart(lanes: Lanes): void {
     mix(lanes, this.applied);
   }
@@ -191,7 +191,7 @@ export class Shard {
     this.network.mixFrom(lanes, this.range.first, this.range.end);
   }
 
-  /** Called when a node starts again. Of a node that lives elsewhere only the fact is kept. */
+  /** Restarts a node. A node of another shard is only marked as up. */
   bootNode(node: Node, inputSeq: number): void {
     if (!this.#owns(node.index)) {
       node.up = true;
@@ -222,8 +222,8 @@ export class Shard {
   }
 
   /**
-   * Controls of this instant, as many as need no word from other shards in between. False when some are left, or when
-   * one may have stopped a node: then the round ends here.
+   * Applies this instant's controls until one needs an exchange with other shards. Returns false, which ends the round, if some
+   * controls remain or one may have stopped a node.
    */
   #playControls(): boolean {
     const atUs = this.controls.nextUs;
@@ -254,7 +254,7 @@ export class Shard {
     }
   }
 
-  /** Runs each own node by itself through all its events before `endUs`. */
+  /** Runs each local node independently through its events before `endUs`. */
   #playWindow(endUs: number): void {
     const next = this.#nextUs;
     const { first } = this.range;
@@ -273,7 +273,7 @@ export class Shard {
     }
   }
 
-  /** What a clogged link of an own node held goes on. */
+  /** Clears the clog on a link from a local node and sends the signals that it held. */
   unclog(from: number, to: number): void {
     const link = this.network.link(from, to);
     const isUp = this.nodes[to]?.up === true;

@@ -13,7 +13,7 @@ import type { ByteReader } from "./byte-reader.ts";
 import type { ByteWriter } from "./byte-writer.ts";
 import type { Identities } from "./identities.ts";
 
-/** First byte of a term; from `small` on it is a whole number by itself. */
+/** The first byte of a term. Values from `small` upwards encode a small integer directly. */
 const TAG = {
   undefined: 0,
   null: 1,

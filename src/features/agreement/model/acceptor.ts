@@ -17,12 +17,12 @@ export type Acceptor = {
 
 export const FRESH_ACCEPTOR: Acceptor = { promised: 0, accepted: 0, value: [] };
 
-/** Undefined when a newer ballot has its promise. */
+/** Returns undefined unless the ballot is higher than the one already promised. */
 export function promise(acceptor: Acceptor, ballot: Ballot): Acceptor | undefined {
   return ballot > acceptor.promised ? { ...acceptor, promised: ballot } : undefined;
 }
 
-/** Undefined when a newer ballot has its promise. */
+/** Returns undefined if a higher ballot has been promised. */
 export function accept(acceptor: Acceptor, ballot: Ballot, value: Book): Acceptor | undefined {
   return ballot >= acceptor.promised ? { promised: ballot, accepted: ballot, value } : undefined;
 }

@@ -1,4 +1,4 @@
-/** What `protocol.ts` promises, held by every protocol on real nodes: calm, cut, crashed and in a wild network. */
+/** Tests every protocol against the guarantees in `protocol.ts`: without faults, with partitions, crashes and a faulty network. */
 import { describe, expect, it } from "vitest";
 import type { NetworkProfile } from "../../../dev/testkit/raft/cluster.ts";
 import { ServiceCluster } from "../../../dev/testkit/raft/service-cluster.ts";
@@ -37,7 +37,7 @@ class Offices extends ServiceCluster {
     this.pass(2 * SECOND_US);
   }
 
-  /** Somebody comes to each of these replicas, again and again. */
+  /** Sends buyers to each of these replicas repeatedly. */
   sell(at: readonly number[], times: number, everyUs: number): void {
     for (let i = 0; i < times; i++) {
       for (const id of at) this.ask(id, "buy", this.protocol, `${id}.${++this.#requests}`);

@@ -18,7 +18,7 @@ import { NO_STUBS, type Stubs, type StubsByProtocol, storedStubs, storeStubs } f
 
 export type PeopleArgs = { readonly meanGapUs: number; readonly patienceUs: number };
 
-/** What somebody has asked a replica, and since when. */
+/** A buyer's pending request to a replica. */
 type Wish = {
   readonly ref: Ref;
   readonly person: number;
@@ -30,7 +30,7 @@ type Wish = {
 type People = PeopleArgs & {
   readonly came: number;
   readonly wishes: readonly Wish[];
-  /** Who has answered nobody since somebody left. */
+  /** The protocols that have not answered any request since a buyer last timed out. */
   readonly silent: readonly ProtocolName[];
   readonly stubs: StubsByProtocol;
 };
@@ -45,7 +45,7 @@ const people = defineServer<People>(PEOPLE, {
   handleInfo(ctx, message, state) {
     if (message === "next") return noreply(come(ctx, state));
     if (isTagged(message, "leave")) return noreply(leave(ctx, state, Number(message[1])));
-    // Where the replica has died with the request, there is nothing to do but to wait and to leave.
+    // If the replica died with the request, the buyer just waits until it times out.
     if (isTagged(message, "DOWN")) return noreply(state);
     if (!Array.isArray(message)) return noreply(state);
     const [ref, answer] = message as readonly Term[];
@@ -60,7 +60,7 @@ function expectNext(ctx: Context, { meanGapUs }: PeopleArgs): void {
   ctx.sendAfter(gapUs, ctx.self, "next");
 }
 
-/** Never given to anybody else, also after a restart. */
+/** A request id that is unique, even across restarts. */
 function nameOf({ nodeName, nodeIncarnation, self }: Context, person: number): string {
   return `${nodeName}.${nodeIncarnation}.${self.serial}.${person}`;
 }
@@ -121,7 +121,7 @@ function noted(
 
 export const PEOPLE_MODULES: readonly Module[] = [people];
 
-/** The people at one node; to be started after the replicas. */
+/** The buyers of one node. Start this child after the replicas. */
 export function peopleChild(args: PeopleArgs): ChildSpec {
   return namedServer(PEOPLE, args);
 }

@@ -14,7 +14,7 @@ import { anyOther, type Turn, takeTurn } from "./turn.ts";
 export type GossipState<D extends Term> = {
   readonly config: AgreementConfig;
   readonly known: D;
-  /** When the next of the others is told. */
+  /** When the next gossip message is due. */
   readonly dueUs: number;
 };
 
@@ -55,8 +55,8 @@ function byGossip<D extends Term>(name: ProtocolName, kind: Mergeable<D>): Agree
   };
 }
 
-/** Everybody counts up one number; of two that were changed at once one is forgotten. */
+/** All replicas increment one shared number; of two concurrent updates, one is lost. */
 export const LAST_WRITE_WINS = byGossip("last_write_wins", LAST_WRITE);
 
-/** Everybody counts its own sales, and no count is ever forgotten (a CRDT). */
+/** Each replica counts its own sales, so no update is lost (a grow-only counter CRDT). */
 export const MERGED_COUNTERS = byGossip("merged_counters", GROWING_COUNTER);

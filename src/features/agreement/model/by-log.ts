@@ -24,7 +24,7 @@ export type LogState = {
   readonly raft: RaftState;
   readonly book: Book;
   readonly waiting: Book;
-  /** When to hand the requests that wait to the leader again. */
+  /** When to forward the waiting requests to the leader again. */
   readonly handUs: number;
 };
 
@@ -78,7 +78,7 @@ function receive(turn: LogTurn, [kind, body]: readonly Term[]): void {
   else if (turn.next.raft.role.kind === "leader") propose(turn, body as Book);
 }
 
-/** To the leader; asked for again after a while, because it may be gone with what it was told. */
+/** Forwards requests to the leader and schedules a retry, because the leader may crash before it commits them. */
 function handOn(turn: LogTurn, requests: Book): void {
   const { next, moment, messages } = turn;
   const leader = leaderOf(next.raft);
@@ -87,7 +87,7 @@ function handOn(turn: LogTurn, requests: Book): void {
   else if (leader !== null) messages.push({ to: leader, body: ["sell", requests] });
 }
 
-/** One entry for each request; the book takes none twice. */
+/** Proposes one log entry per request. The ledger ignores duplicates. */
 function propose(turn: LogTurn, requests: Book): void {
   const { nowUs } = turn.moment;
   const proposals = requests.map((command) => ({ session: command, sequence: 0, command, issuedUs: nowUs }));

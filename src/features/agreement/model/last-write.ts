@@ -11,7 +11,7 @@ export const LAST_WRITE: Mergeable<Written> = {
   apply({ value, atUs }, by, [verb, n, clockUs]) {
     if (verb !== "add" || typeof n !== "number" || typeof clockUs !== "number")
       return err("add, a number, and the time by the clock on the wall");
-    // A clock that is behind must not undo what was seen here.
+    // A clock that is behind must not make this write lose to the one that it follows.
     return ok({ value: value + n, atUs: Math.max(clockUs, atUs + 1), by });
   },
   merge: (a, b) => (b.atUs > a.atUs || (b.atUs === a.atUs && b.by > a.by) ? b : a),

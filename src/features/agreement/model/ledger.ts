@@ -2,17 +2,17 @@
 
 import type { Answer } from "./protocol.ts";
 
-/** Names of requests. */
+/** Request ids. */
 export type Book = readonly string[];
 
-/** The book after these requests, first come, first served. Nobody gets two units, however often they have asked. */
+/** Appends requests to the ledger in order, while stock lasts. A repeated request does not get a second unit. */
 export function entered(book: Book, requests: Book, stock: number): Book {
   const news = requests.filter((request, i) => !book.includes(request) && requests.indexOf(request) === i);
   const added = news.slice(0, stock - book.length);
   return added.length === 0 ? book : [...book, ...added];
 }
 
-/** Answers to whoever waits here and is told by the book; the others go on waiting. */
+/** Answers the waiting requests that the ledger decides, and returns the rest as still waiting. */
 export function settled(
   waiting: Book,
   book: Book,

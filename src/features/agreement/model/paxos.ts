@@ -1,10 +1,10 @@
 /**
- * Paxos without a leader (Lamport, "The Part-Time Parliament", 1998; "Paxos Made Simple", 2001): sales are agreed on one after the
- * other, and for each any replica may make a proposal. A majority is enough; two that propose at once are in each other's way.
+ * Leaderless Paxos (Lamport, "The Part-Time Parliament", 1998; "Paxos Made Simple", 2001). Sales are agreed on one after the
+ * other, and any replica may propose for each. A majority is enough; two concurrent proposers pre-empt each other.
  *
  * Invariants
- * - An acceptor breaks no promise, also not across restarts: so what is chosen stays chosen.
- * - A replica proposes for the first sale it does not know; so all ledgers have the same order.
+ * - An acceptor keeps its promises, even across restarts, so a chosen value stays chosen.
+ * - A replica proposes for the first sale whose outcome it does not know, so all ledgers have the same order.
  */
 
 import { type Draft, unreachable } from "../../../engine/base/index.ts";
@@ -27,7 +27,7 @@ type Attempt = {
   readonly ballot: Ballot;
   readonly phase: "prepare" | "accept";
   readonly value: Book;
-  /** The highest ballot in which one of those who promised had accepted something. */
+  /** The highest ballot in which any acceptor that promised had already accepted a value. */
   readonly seen: Ballot;
   readonly by: readonly number[];
 };
@@ -38,11 +38,11 @@ export type PaxosState = {
   readonly book: Book;
   readonly waiting: Book;
   readonly attempt: Attempt | null;
-  /** The greatest ballot of others that was in the way. */
+  /** The highest competing ballot seen in a rejection. */
   readonly met: Ballot;
   /** When to give up an attempt, or to begin another. */
   readonly tryUs: number;
-  /** When to tell one of the others how much is known here. */
+  /** When to send a peer the next heartbeat, with the number of sales known here. */
   readonly beatUs: number;
 };
 
@@ -110,13 +110,13 @@ function tick(turn: PaxosTurn): void {
   if (to !== undefined) messages.push({ to, body: ["known", ledger.sales.length] });
 }
 
-/** Another attempt after a while of one's own: two that begin again at once would meet for ever. */
+/** Retries after a random backoff, because two proposers that retry together would pre-empt each other for ever. */
 function giveUp({ next, moment }: PaxosTurn): void {
   next.attempt = null;
   next.tryUs = backOffUs(next, moment);
 }
 
-/** Phase 1: may I propose in this ballot, and has anybody accepted something before? */
+/** Phase 1: asks the acceptors to promise this ballot and to report any value that they have accepted. */
 function prepare(turn: PaxosTurn): void {
   const { next, moment } = turn;
   const { members, node, answerUs } = next.config;
@@ -127,7 +127,7 @@ function prepare(turn: PaxosTurn): void {
   askAll(turn, "prepare", next.attempt);
 }
 
-/** Asks everybody, oneself first: a replica is an acceptor like the others. */
+/** Sends the request to all acceptors, starting with this replica's own. */
 function askAll(turn: PaxosTurn, phase: Attempt["phase"], { ballot, value }: Attempt): void {
   const { next } = turn;
   const body = [phase, next.ledger.sales.length, ballot, phase === "accept" ? value : []] as const;
@@ -146,7 +146,7 @@ type Vote = readonly [
 
 const AWAITED = { prepare: "promised", accept: "accepted" } as const;
 
-/** The acceptor's part. In a refusal stands the ballot that is in the way. */
+/** The acceptor's role. A rejection carries the higher ballot that was promised. */
 function voteOn(next: Draft<PaxosState>, [phase, sale, ballot, value]: Question): Vote {
   const { ledger, config } = next;
   const { acceptor } = ledger;
@@ -164,7 +164,7 @@ function receive(turn: PaxosTurn, from: number, body: readonly Term[]): void {
   const [kind, sale] = body as readonly [string, number];
   if (kind === "chosen") learn(turn, sale, body[2] as readonly Book[]);
   else if (sale < sales.length) messages.push({ to: from, body: ["chosen", sale, sales.slice(sale)] });
-  // Who is behind learns first: it has made no promise for a sale it does not know of.
+  // A replica that is behind catches up first, because it has no acceptor state for a later sale.
   else if (sale > sales.length) messages.push({ to: from, body: ["known", sales.length] });
   else if (kind === "prepare" || kind === "accept") {
     messages.push({ to: from, body: voteOn(next, body as Question) });
@@ -187,7 +187,7 @@ function heard(turn: PaxosTurn, from: number, [vote, , ballot, accepted, value]:
   next.attempt = counted;
   if (!isMajority(config, by.length)) return;
   if (attempt.phase === "prepare") {
-    // Phase 2: what may have been chosen already is proposed again.
+    // Phase 2: a value that may already have been chosen is proposed again.
     next.attempt = { ...counted, phase: "accept", by: [] };
     askAll(turn, "accept", next.attempt);
     return;
@@ -197,7 +197,7 @@ function heard(turn: PaxosTurn, from: number, [vote, , ballot, accepted, value]:
   learn(turn, ...news);
 }
 
-/** Takes what is news; what is behind a gap is asked for with the next beat. */
+/** Appends newly chosen sales. Those beyond a gap are requested with the next heartbeat. */
 function learn({ next, moment }: PaxosTurn, from: number, chosen: readonly Book[]): void {
   const { config, ledger } = next;
   const news = chosen.slice(ledger.sales.length - from);

@@ -1,4 +1,4 @@
-/** Names of the protocols, apart from their code: from those that ask everybody to those that ask nobody. */
+/** The protocol names, separate from their code, ordered from most to least coordination. */
 
 export const PROTOCOL_NAMES = [
   "two_phase_commit",
@@ -10,5 +10,5 @@ export const PROTOCOL_NAMES = [
 
 export type ProtocolName = (typeof PROTOCOL_NAMES)[number];
 
-/** Those that never sell what is not there. */
+/** The protocols that never oversell. */
 export const STRICT_PROTOCOLS: readonly ProtocolName[] = ["two_phase_commit", "paxos", "raft_log"];

@@ -1,16 +1,16 @@
 /**
- * The contract of selling one stock at several places: what every protocol takes, gives and promises. One conformance suite holds
- * all to it (`agreement.conformance.test.ts`).
+ * The interface and guarantees of a protocol that sells one stock from several replicas. One conformance suite tests all
+ * protocols against it (`agreement.conformance.test.ts`).
  *
- * A protocol is pure: state, input, moment in; next state, messages and answers out. The replica around it owns clock, disk and
- * network.
+ * A protocol is a pure function from state, input and time to the next state, messages and answers. The replica that runs it
+ * owns the clock, the disk and the network.
  *
- * Promised by every protocol
+ * Guarantees of every protocol
  * - A request is answered at most once, at the replica where it was made.
- * - While all replicas reach each other, every request is answered, and in the end all replicas know the same number of units sold.
+ * - While all replicas are connected, every request is answered, and they eventually agree on the number of units sold.
  *
- * Promised by those that are `strict`: never are more units sold than there are, whatever crashes, gets lost or is cut off. The
- * others always answer at once, and may be wrong.
+ * A strict protocol also never oversells, whatever crashes, losses or partitions occur. The others always answer at once,
+ * and may be wrong.
  */
 
 import type { Term } from "../../../engine/kernel/index.ts";
@@ -29,13 +29,13 @@ export type AgreementDefect = (typeof AGREEMENT_DEFECTS)[number];
 /** Times are µs of virtual time. */
 export type AgreementConfig = {
   readonly node: number;
-  /** Indexes of all nodes with a replica, in order; the own one among them. */
+  /** The indexes of all nodes with a replica, in order, including this one. */
   readonly members: readonly number[];
-  /** Units there are to sell. */
+  /** The number of units for sale. */
   readonly stock: number;
   /** How often replicas tell each other what they know. */
   readonly beatUs: number;
-  /** How long answers of the others are waited for. */
+  /** How long to wait for replies from other replicas. */
   readonly answerUs: number;
   readonly defects: readonly AgreementDefect[];
 };
@@ -43,13 +43,13 @@ export type AgreementConfig = {
 export type AgreementInput =
   | { readonly kind: "start" }
   | { readonly kind: "tick" }
-  /** Somebody here wants a unit. `request` names the wish, and no other one anywhere. */
+  /** A local buyer wants a unit. `request` is a globally unique id. */
   | { readonly kind: "sell"; readonly request: string }
-  /** Whoever asked has left: nobody need try any longer. What is under way may still be sold. */
+  /** The buyer has left, so the request need not be retried. An attempt in progress may still sell the unit. */
   | { readonly kind: "withdraw"; readonly request: string }
   | { readonly kind: "message"; readonly from: number; readonly body: readonly Term[] };
 
-/** When a step happens, what the clock on the wall shows, and one draw (a uniform 32-bit number). */
+/** The virtual time of a step, the node's wall clock, and one uniform 32-bit random number. */
 export type AgreementMoment = {
   readonly nowUs: number;
   readonly clockUs: number;
@@ -75,9 +75,9 @@ export interface AgreementProtocol<S extends Term> {
   readonly step: (state: S, input: AgreementInput, moment: AgreementMoment) => AgreementStep<S>;
   /** Units sold, as far as this replica knows. */
   readonly soldOf: (state: S) => number;
-  /** Who got the units, in the order that was agreed on; empty where none is. */
+  /** The requests that got a unit, in the agreed order. Empty if the protocol agrees on no order. */
   readonly bookOf: (state: S) => Book;
-  /** What has to be on disk before the messages of a step leave: the same object as long as it is the same. */
+  /** The state to persist before a step's messages are sent. Must return the same object while it is unchanged. */
   readonly durableOf: (state: S) => Term;
   /** When the next tick is wanted. */
   readonly dueUs: (state: S) => number;

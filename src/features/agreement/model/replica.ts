@@ -50,7 +50,7 @@ const DEFAULTS = { beatUs: 200_000, answerUs: 200_000 } as const;
 
 type Callers = ReplicaState["callers"];
 
-/** Those who go on waiting. */
+/** Replies to the callers that have an answer and returns those still waiting. */
 function answered(ctx: Context, callers: Callers, answers: readonly Answer[]): Callers {
   if (answers.length === 0) return callers;
   const verdicts = new Map(answers);
@@ -89,7 +89,7 @@ function officeBy<S extends Term>(protocol: AgreementProtocol<S>): Module {
     if (durable !== protocol.durableOf(office.core)) putDoubleWritten(ctx, name, durable);
     for (const { to, body } of messages) cast(ctx, { name, node: to }, ["message", ctx.node, body]);
     const [sold, book] = [protocol.soldOf(core), protocol.bookOf(core)];
-    // Who has withdrawn may have got a unit all the same.
+    // A withdrawn request may still have been sold a unit.
     const asked = office.callers.map(([request]) => request);
     const late = book === office.book ? [] : settled(asked, book, office.stock).answers;
     const callers = answered(ctx, office.callers, [...answers, ...late]);
@@ -136,7 +136,7 @@ export const REPLICA_MODULES: readonly Module[] = [
   officeBy(MERGED_COUNTERS),
 ];
 
-/** The replica of a node that follows this protocol. */
+/** The child specification of a node's replica for this protocol. */
 export function replicaChild(protocol: string, options: ReplicaOptions): ChildSpec {
   return namedServer(protocol, options);
 }

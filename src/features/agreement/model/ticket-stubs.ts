@@ -5,12 +5,12 @@ import { EMPTY_HISTOGRAM, type Histogram } from "../../../engine/numeric/index.t
 import type { ProtocolName } from "./index.ts";
 
 export type Stubs = {
-  /** Who wanted a seat; got one; was told that none is left; left because nobody answered. */
+  /** Buyers who arrived, got a seat, were told that it is sold out, and left without an answer. */
   readonly came: number;
   readonly sold: number;
   readonly soldOut: number;
   readonly left: number;
-  /** Seats that were sold to somebody who had left. */
+  /** Seats sold to a buyer who had already left. */
   readonly late: number;
   /** How long people waited for an answer, in µs. */
   readonly waited: Histogram;

@@ -1,4 +1,4 @@
-/** One step being taken: a draft of the next state, and what goes out with it. */
+/** A protocol step in progress: a mutable draft of the next state, and the step's outputs. */
 
 import type { Draft } from "../../../engine/base/index.ts";
 import type { Term } from "../../../engine/kernel/index.ts";
@@ -35,7 +35,7 @@ export function othersOf({ node, members }: AgreementConfig): readonly number[] 
   return members.filter((member) => member !== node);
 }
 
-/** One of the others, by chance; undefined for who is alone. */
+/** A random other member; undefined if there is none. */
 export function anyOther(config: AgreementConfig, random: number): number | undefined {
   const others = othersOf(config);
   return others[random % Math.max(1, others.length)];
@@ -45,7 +45,7 @@ export function isMajority({ members }: AgreementConfig, count: number): boolean
   return 2 * count > members.length;
 }
 
-/** After two have met, each waits for a time of its own: up to `answerUs`. */
+/** The time of the next attempt after a conflict: a random backoff of up to `answerUs`. */
 export function backOffUs({ config }: Configured, { nowUs, random }: AgreementMoment): number {
   return nowUs + 1 + (random % config.answerUs);
 }

@@ -18,11 +18,11 @@ type Sale = { readonly seller: number; readonly number: number; readonly request
 /** What survives a crash. */
 type Ledger = {
   readonly book: Book;
-  /** The sale this replica has said yes to, and does not know the end of. */
+  /** The sale for which this replica is prepared: it has voted yes and does not know the outcome. */
   readonly bound: Sale | null;
-  /** By member: number of its newest sale that is over. */
+  /** For each member, the number of its latest completed sale. */
   readonly over: readonly number[];
-  /** The own sale that is decided, and who has not confirmed it. */
+  /** This replica's own decided sale, and the members that have not acknowledged it. */
   readonly owed: { readonly sale: Sale; readonly to: readonly number[] } | null;
 };
 
@@ -30,9 +30,9 @@ export type TwoPhaseState = {
   readonly config: AgreementConfig;
   readonly ledger: Ledger;
   readonly waiting: Book;
-  /** Who has said yes to the own sale; null while there is none that is undecided. */
+  /** The members that have voted yes to this replica's sale; null if it has no undecided sale. */
   readonly yes: readonly number[] | null;
-  /** When to give up asking, to ask what became of a sale, or to try again. */
+  /** When to stop collecting votes, to query a sale's outcome, or to retry. */
   readonly dueUs: number;
 };
 
@@ -67,7 +67,7 @@ function act(turn: TwoPhaseTurn, input: AgreementInput): void {
   const { next } = turn;
   switch (input.kind) {
     case "start":
-      // What was not decided before the crash has not happened.
+      // Presumed abort: a sale of this replica that was undecided at the crash is aborted.
       if (next.ledger.bound?.seller === next.config.node) finish(turn, next.ledger.bound);
       break;
     case "tick":
@@ -95,7 +95,7 @@ function answer({ next, answers }: TwoPhaseTurn): void {
   answers.push(...told.answers);
 }
 
-/** Asks for all who wait here at once, unless somebody else's sale is under way. */
+/** Starts one sale for all waiting requests, unless another replica's sale is in progress. */
 function begin(turn: TwoPhaseTurn): void {
   const { next, moment } = turn;
   const { config, ledger, waiting } = next;
@@ -145,7 +145,7 @@ function tick(turn: TwoPhaseTurn): void {
   if (owed !== null || bound !== null) next.dueUs = moment.nowUs + config.answerUs;
 }
 
-/** Nothing is sold; another try after a while, since two that begin at once stop each other. */
+/** Aborts the sale and retries after a backoff, because two concurrent sales abort each other. */
 function abort(turn: TwoPhaseTurn): void {
   const { next, moment } = turn;
   const sale = next.ledger.bound as Sale;
@@ -205,7 +205,7 @@ function sell(turn: TwoPhaseTurn, sale: Sale): void {
   close(turn, sale);
 }
 
-/** The sale is over without anything being sold, if that is news. */
+/** Closes a sale without selling anything, unless it is already closed. */
 function finish(turn: TwoPhaseTurn, sale: Sale): void {
   if (sale.number > overOf(turn.next, sale.seller)) close(turn, sale);
 }
@@ -218,7 +218,7 @@ function close({ next, moment }: TwoPhaseTurn, sale: Sale): void {
     return;
   }
   note(next, { over, bound: null });
-  // Others have waited for this end as well.
+  // Back off, because other replicas were also waiting for this sale to end.
   next.dueUs = backOffUs(next, moment);
 }
 

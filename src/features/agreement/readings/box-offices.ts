@@ -10,7 +10,7 @@ export interface SaleReading extends Stubs {
   readonly stock: number;
   /** Seats sold as far as each replica knows, by node; null where it is down. */
   readonly known: readonly (number | null)[];
-  /** Of all who were answered. */
+  /** Over all buyers who got an answer. */
   readonly medianWaitUs: number | null;
   /** Messages between the replicas. */
   readonly sent: number;
@@ -34,7 +34,7 @@ export function readSales(nodes: readonly Node[]): readonly SaleReading[] {
   });
 }
 
-/** The tickets that customers hold, also those that came after they had left. */
+/** The tickets sold, including those sold after the buyer had left. */
 export function soldBy(sales: readonly SaleReading[], protocol: ProtocolName): number {
   const { sold = 0, late = 0 } = sales.find((sale) => sale.protocol === protocol) ?? {};
   return sold + late;

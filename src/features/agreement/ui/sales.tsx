@@ -86,7 +86,7 @@ function Sale({ row, offices, stock, scale }: SaleProps) {
   );
 }
 
-/** Nobody feels less than a millisecond. */
+/** A wait below a millisecond is imperceptible, so it is shown as none. */
 function waitText(waitedMs: number | null): string {
   if (waitedMs === null) return "–";
   return waitedMs < 1 ? "none" : formatNumber(waitedMs, "ms");

@@ -3,7 +3,7 @@
 import type { MetricSeries } from "../../../host/assigns/platform.ts";
 
 export interface SalesAssigns {
-  /** Units there are. */
+  /** The number of units for sale. */
   readonly stock: number;
   readonly order: readonly string[];
   readonly protocols: Readonly<Record<string, SaleRow>>;
@@ -17,11 +17,11 @@ export interface SalesAssigns {
 export interface SaleRow {
   readonly protocol: string;
   readonly sold: number;
-  /** Of these, sold although nothing was left. */
+  /** How many of the sold units exceed the stock. */
   readonly tooMany: number;
   /** People who left without an answer. */
   readonly left: number;
-  /** The median of all who were answered; null before there is one. */
+  /** The median wait of the buyers who got an answer; null before the first answer. */
   readonly waitedMs: number | null;
   /** Messages between the replicas; null before a unit is sold. */
   readonly messagesPerSale: number | null;

@@ -1,4 +1,4 @@
-/** One stock sold by several protocols, as the consensus lens shows it. */
+/** The view of one stock sold by several protocols, for the consensus page. */
 
 import type { Run } from "../../../analysis/run/run.ts";
 import type { Sample } from "../../../analysis/run/samples.ts";

@@ -17,42 +17,42 @@ import { SERVER_NODES } from "../model/on-call-shop.ts";
 import { type Finding, firstLostUs, lookInto } from "./look.ts";
 import { bestLook, fitting, type LookId, looksAt, NOTHING, type Suspect, suspectsAmong } from "./suspects.ts";
 
-/** The scenario whose runs hold incidents: one in each. */
+/** The id of the incident scenario. Each of its runs contains one incident. */
 export const INCIDENTS = "on-call";
-/** One more than it ever takes. */
+/** One more inspection than any incident needs. */
 export const LOOKS_MAX = 4;
 
 const RIGHT = 100;
 const PER_LOOK = 10;
 const PER_SECOND = 1;
 
-/** Value and threshold in ms. */
+/** The alert that opens an incident. Value and threshold are in ms. */
 export type Call = {
   readonly atUs: number;
-  /** The event that called. */
+  /** The event that raised the alert. */
   readonly event: string;
   readonly value: number;
   readonly threshold: number;
 };
 
-/** What somebody says it is, and how many seconds after the call. */
+/** The player's diagnosis, and the seconds that had passed since the alert. */
 export type Answer = { readonly suspect: Suspect; readonly lostS: number };
 
 export type Verdict = {
   readonly truth: Suspect;
   readonly isRight: boolean;
-  /** When the fault behind it began; of a stall, when that began. */
+  /** When the fault, or the transient stall, began. */
   readonly struckUs: number;
-  /** When the first call was given up after that; null where the desk has forgotten. */
+  /** When the first call timed out after that; null if the front end no longer has the record. */
   readonly firstLostUs: number | null;
-  /** Whether the answer fits everything that was looked at, and what else does. */
+  /** Whether the answer is consistent with all inspections made. `others` are the other suspects that are. */
   readonly fits: boolean;
   readonly others: readonly Suspect[];
-  /** Looks that would have left one answer only, each chosen after what the one before had shown. */
+  /** A sequence of inspections that identifies the cause, each chosen from the results of the earlier ones. */
   readonly enough: readonly Finding[];
   readonly looks: number;
   readonly lostS: number;
-  /** For a right answer, less what it has cost; none for a wrong one. */
+  /** The points for a right answer minus the cost of reaching it; 0 for a wrong answer. */
   readonly points: number;
 };
 
@@ -100,7 +100,7 @@ export function judge(
   };
 }
 
-/** Which of these faults nothing after it has ended. */
+/** The suspect for the first of these faults that no later input has ended. */
 export function causeOf(struck: readonly InputRecord[]): Suspect {
   let lasting: readonly Action[] = [];
   for (const { action } of struck) {
@@ -117,7 +117,7 @@ function isEnd(action: Action, fault: Action): boolean {
   return end !== undefined && describeAction(end, CORE_ACTIONS) === describeAction(action, CORE_ACTIONS);
 }
 
-/** Finds the cause by looks alone, as somebody does who never looks in vain. */
+/** Finds the cause from inspections alone, always choosing the most informative one. */
 export function solve(run: Run): readonly Finding[] {
   const found: Finding[] = [];
   let suspects = suspectsAmong(SERVER_NODES);

@@ -1,4 +1,4 @@
-// Incidents can be solved: for any seed somebody is called, one answer is right, and looks alone lead to it.
+// Incidents are solvable: for any seed an alert fires, exactly one answer is right, and inspections alone lead to it.
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
@@ -12,7 +12,7 @@ import { looksAt, NOTHING, signIf, suspectsAmong } from "./suspects.ts";
 
 const open = (seed: number): Run => new Run({ ...optionsFor(INCIDENTS, seed, {}), checks: false });
 
-/** The run, resting at the very moment at which somebody is called. */
+/** The run, paused at the moment when the alert fires. */
 function atCall(seed: number): { readonly run: Run; readonly call: Call } {
   const scout = open(seed);
   let call: Call | undefined;
@@ -40,7 +40,7 @@ test("whatever the seed: one answer is right, and fewer looks than there are pro
       );
       const right = verdicts.filter(({ isRight }) => isRight);
       expect(right).toHaveLength(1);
-      // Whoever gives it after these looks has not guessed.
+      // These inspections rule out every other answer.
       expect(right[0]?.others).toEqual([]);
     }),
     { numRuns: 20 },

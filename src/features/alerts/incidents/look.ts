@@ -5,11 +5,11 @@ import { median } from "../../../engine/numeric/index.ts";
 import { type Asked, CALL_TIMEOUT_US, DESK, PROBE, readAsked, SERVER_NODES } from "../model/on-call-shop.ts";
 import { ALL_CALLS, type LookId, type Side, WELL } from "./suspects.ts";
 
-/** A look goes back so far, and no further: what was before the trouble would blur it. */
+/** The window of an inspection. It is short, so that data from before the fault does not dilute it. */
 const BACK_S = 3;
 const SECOND_US = 1_000_000;
 const MS_US = 1_000;
-/** A healthy server has next to none waiting, and works for some 12 ms on a call. */
+/** A healthy server has almost no queue and takes about 12 ms per call. */
 const WAITING_MAX = 5;
 const WORK_MS_MAX = 50;
 
@@ -66,7 +66,7 @@ function countOf({ world }: Run, who: string, server: string) {
   return { asked: settled.length, lost: settled.length - answers.length, typicalMs };
 }
 
-/** When the desk gave up a call for the first time after `fromUs`; null where it has forgotten, or never did. */
+/** When a front-end call first timed out after `fromUs`; null if none did or the record has expired. */
 export function firstLostUs({ world }: Run, fromUs: number): number | null {
   const lost = SERVER_NODES.flatMap((server) => readAsked(world.nodes, DESK, server)).flatMap(
     ({ sentUs, tookUs }) =>
@@ -75,7 +75,7 @@ export function firstLostUs({ world }: Run, fromUs: number): number | null {
   return lost.length === 0 ? null : Math.min(...lost);
 }
 
-/** By how much a count of the scenario's charts has grown. */
+/** The increase of a counter in the scenario's charts over the inspection window. */
 function lately({ samples }: Run, chart: string, server: string): number {
   const [now, before] = [samples.at(-1), samples.at(-1 - BACK_S)].map(
     (sample) => sample?.charts[chart]?.[server] ?? 0,

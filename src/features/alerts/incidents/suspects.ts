@@ -16,12 +16,12 @@ const TROUBLES = [
 ] as const satisfies readonly Action["kind"][];
 export type Trouble = (typeof TROUBLES)[number];
 
-/** Some trouble at some server, such as `n3.cut_link`. */
+/** A fault at a server, such as `n3.cut_link`. */
 export type Suspect = string;
-/** It was only a moment's stall: by the time somebody is called nothing is wrong any more. */
+/** A transient stall, which is over by the time the alert fires. */
 export const NOTHING: Suspect = "nothing";
 
-/** `calls`, of all servers at once; or one thing of one server, such as `n3.mail`. */
+/** An inspection: `calls` for all servers at once, or one aspect of one server, such as `n3.mail`. */
 export type LookId = string;
 export const ALL_CALLS: LookId = "calls";
 const SIDES = ["mail", "work", "line"] as const;
@@ -35,7 +35,7 @@ export function looksAt(servers: readonly string[]): readonly LookId[] {
   return [ALL_CALLS, ...servers.flatMap((server) => SIDES.map((side) => `${server}.${side}`))];
 }
 
-/** What a server without trouble shows. */
+/** The symptoms of a healthy server. */
 export const WELL: Readonly<Record<Side, string>> = { mail: "empty", work: "well", line: "good" };
 
 const SIGNS: Readonly<Record<Trouble, Partial<Record<Side, string>>>> = {
@@ -46,7 +46,7 @@ const SIGNS: Readonly<Record<Trouble, Partial<Record<Side, string>>>> = {
   loss: { line: "lossy" },
 };
 
-/** The sign a look would show if this were wrong. Of all calls: the server that leaves some without an answer. */
+/** The symptom that an inspection would show for this suspect. For `calls`, it is the server whose calls time out. */
 export function signIf(suspect: Suspect, look: LookId): string {
   const [server = "", trouble] = suspect.split(".");
   if (look === ALL_CALLS) return suspect === NOTHING ? "" : server;
@@ -54,12 +54,12 @@ export function signIf(suspect: Suspect, look: LookId): string {
   return (where === server ? SIGNS[trouble as Trouble][what] : undefined) ?? WELL[what];
 }
 
-/** Those that fit a look. */
+/** The suspects that are consistent with an inspection's result. */
 export function fitting(suspects: readonly Suspect[], look: LookId, sign: string): readonly Suspect[] {
   return suspects.filter((suspect) => signIf(suspect, look) === sign);
 }
 
-/** The look after which the fewest are left, whatever it shows; of equal ones the first. */
+/** The inspection that leaves the fewest suspects in the worst case. Ties go to the first. */
 export function bestLook(suspects: readonly Suspect[], looks: readonly LookId[]): LookId | undefined {
   let best: LookId | undefined;
   let fewest = suspects.length;

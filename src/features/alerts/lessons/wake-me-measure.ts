@@ -1,4 +1,4 @@
-/** Measures lesson 14: an hour with twenty hidden illnesses, and what each of four rules made of it. */
+/** Measures lesson 14: how four alert rules score over an hour with twenty hidden degradations. */
 
 import type { LessonMeasure, Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
 import { lineOf } from "../../../analysis/lessons/measure.ts";
@@ -8,7 +8,7 @@ import { THRESHOLDS } from "./wake-me-setup.ts";
 const HOUR_US = 3_600_000_000;
 const SLEEPERS = ["light", "fair", "deep"] as const;
 
-/** The seconds in which the slowest answers were worse than the middle threshold. */
+/** The seconds in which tail latency exceeded the middle threshold. */
 function badSeconds({ samples }: Run) {
   return samples.flatMap(({ charts }) => {
     const { p99 = 0, "mean of p99s": meanOfP99s = 0 } = charts["slowest"] ?? {};

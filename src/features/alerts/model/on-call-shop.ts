@@ -12,7 +12,7 @@ import { type ChildSpec, defineServer, noreply, serverStateOf, started } from ".
 import { ring } from "../../../platform/foundation/alerts/index.ts";
 import { feedEvent, type MetricDefinition } from "../../../platform/foundation/telemetry/index.ts";
 
-/** The nodes that serve, by name and in the order of their indices; n1 has the desk. */
+/** The server nodes, in index order. n1 runs the front end ("desk"). */
 export const SERVER_NODES = ["n2", "n3", "n4", "n5"] as const;
 export const SERVER = "server";
 export const DESK = "desk";
@@ -21,7 +21,7 @@ const ECHO = "echo";
 
 const MS_US = 1_000;
 const SECOND_US = 1_000_000;
-/** What was asked longer ago is forgotten. */
+/** How long the record of a request is kept. */
 const KEPT_US = 20 * SECOND_US;
 /** How long a server works on a call. */
 const WORK_US = [8 * MS_US, 16 * MS_US] as const;
@@ -42,12 +42,12 @@ export const CALL_METRIC: MetricDefinition = {
   labels: ["server"],
 };
 
-/** What became of one question; `tookUs` is null where no answer came in time. */
+/** The outcome of one request; `tookUs` is null if it timed out. */
 export type Asked = { readonly sentUs: number; readonly tookUs: number | null };
 
 type AskerPlan = {
   readonly name: string;
-  /** The process that is asked on each node. */
+  /** The name of the process to call on each node. */
   readonly whom: string;
   readonly perSecond: number;
   readonly timeoutUs: number;
@@ -58,7 +58,7 @@ type Open = { readonly id: number; readonly node: number; readonly sentUs: numbe
 type AskerState = AskerPlan & {
   readonly count: number;
   readonly open: readonly Open[];
-  /** By node, from n2 on: questions of the last seconds that are settled, oldest first. */
+  /** For each node from n2 on, its recently completed requests, oldest first. */
   readonly settled: readonly (readonly Asked[])[];
 };
 
@@ -75,19 +75,19 @@ const asker = defineServer<AskerState>("on_call_asker", {
   },
 });
 
-/** Questions come by chance, to any of the nodes. */
+/** Sends a request to a random node. Requests are a Poisson process. */
 function ask(ctx: Context, state: AskerState): AskerState {
   const { name, whom, perSecond, timeoutUs, count: id } = state;
   const node = ctx.drawBetween("whom", 1, SERVER_NODES.length);
   ctx.cast({ name: whom, node }, [name, id]);
-  // The name is there for who follows the causes of an alert.
+  // The server's name is included only so that it shows up in the causal trace of an alert.
   ctx.sendAfter(timeoutUs, ctx.self, ["give_up", id, SERVER_NODES[node - 1]]);
   const gap = { kind: "exponential", mean: SECOND_US / perSecond } as const;
   ctx.sendAfter(sampleDurationUs(gap, { nextUint32: () => ctx.draw("gap") }), ctx.self, "ask");
   return { ...state, count: id + 1, open: [...state.open, { id, node, sentUs: ctx.now() }] };
 }
 
-/** An answer that comes after its question was given up changes nothing. */
+/** A reply that arrives after its request timed out is ignored. */
 function settle(ctx: Context, state: AskerState, id: number, isAnswered: boolean): AskerState {
   const question = state.open.find((one) => one.id === id);
   if (question === undefined) return state;
@@ -104,7 +104,7 @@ function settle(ctx: Context, state: AskerState, id: number, isAnswered: boolean
   return { ...state, open: state.open.filter((one) => one !== question), settled };
 }
 
-/** A message nobody has sent takes as long as a call. */
+/** An injected message takes as long to handle as a call. */
 const answerer = defineServer<boolean>("on_call_answerer", {
   init: (_ctx, isWorking: boolean) => started(isWorking),
   handleCast(ctx, message: Term, isWorking) {
@@ -134,7 +134,7 @@ export const SERVER_CHILDREN: readonly ChildSpec[] = [
   child("on_call_answerer", ECHO, false),
 ];
 
-/** What the desk or the probe has noted of a node of `SERVER_NODES`; nothing while it is down. */
+/** The requests that the front end or the probe has recorded for a server; empty while n1 is down. */
 export function readAsked(nodes: readonly Node[], who: string, server: string): readonly Asked[] {
   const [first] = nodes;
   const pid = first?.up === true ? first.names.get(who) : undefined;

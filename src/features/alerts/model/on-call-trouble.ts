@@ -7,12 +7,12 @@ import { compilePlan } from "../../../engine/world/faults/plan.ts";
 import { SERVER, SERVER_NODES } from "./on-call-shop.ts";
 
 const SECOND_US = 1_000_000;
-/** Early enough for nobody to get bored, late enough for the rules to know what is normal. */
+/** Early enough to keep the wait short, and late enough for the alert rules to have a baseline. */
 const FROM_US = 20 * SECOND_US;
 const WITHIN_US = 20 * SECOND_US;
 const STALL_US = 1_500_000;
 
-/** Each lasts until somebody ends it. */
+/** Each fault lasts until an input ends it. */
 const TROUBLES: readonly ((node: string) => Action)[] = [
   (target) => ({ kind: "slow_node", target, factor: 25 }),
   (node) => ({ kind: "suspend_process", target: `${node}:${SERVER}` }),
@@ -21,7 +21,7 @@ const TROUBLES: readonly ((node: string) => Action)[] = [
   (node) => ({ kind: "loss", target: `n1-${node}`, percent: 30 }),
 ];
 
-/** One fault at one server; in one run of six only a moment's stall, which is over before anybody is called. */
+/** One fault at one server. In one run of six it is only a transient stall, which ends before the alert fires. */
 export function drawTrouble(seed: number): readonly InputRecord[] {
   const stream = createPrng(seed, "on-call");
   const atUs = FROM_US + stream.nextBelow(WITHIN_US);

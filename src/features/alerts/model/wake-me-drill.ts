@@ -40,33 +40,33 @@ export const DRILL_EVENTS = {
 const record = recorder(DRILL_EVENTS);
 
 export type DrillPlan = {
-  /** In each stretch of this length there is one illness, anywhere in it. */
+  /** Each period of this length contains one degradation, at a random time. */
   readonly everyUs: number;
   readonly lastsUs: number;
-  /** So long after its end it can still be seen in the figures. */
+  /** How long a degradation stays visible in the metrics after it has ended. */
   readonly traceUs: number;
 };
 
 export type RuleScore = {
   readonly found: number;
-  /** From the beginning of an illness to the call, all found ones together. */
+  /** The total time from degradation to alert, over all detected degradations. */
   readonly delayUs: number;
-  /** Calls for nothing. */
+  /** False alarms. */
   readonly falseCalls: number;
 };
 
 type Current = {
   readonly server: string;
   readonly fromUs: number;
-  /** Watches the ill server: whoever is started in its place is well. */
+  /** Monitors the degraded server, because a restart ends the degradation. */
   readonly monitor: Ref;
   readonly foundBy: readonly string[];
 };
 
 export type DrillState = DrillPlan & {
-  /** Illnesses so far, the running one included. */
+  /** Degradations so far, including the current one. */
   readonly begun: number;
-  /** The one that is on or can still be seen, and the rules that have called for it. */
+  /** The degradation that is active or still visible, and the rules that have detected it. */
   readonly current: Current | null;
   readonly scores: Readonly<Record<string, RuleScore>>;
 };
@@ -93,7 +93,7 @@ const drillModule = defineServer<DrillState>(DRILL, {
   },
 });
 
-/** The last part of a stretch stays free, so that one illness is forgotten before the next begins. */
+/** The end of each period stays free, so that a degradation has left the metrics before the next begins. */
 function planned(ctx: Context, state: DrillState): DrillState {
   const { everyUs, lastsUs, traceUs } = state;
   const latest = Math.max(0, everyUs - lastsUs - traceUs - 1);
@@ -146,7 +146,7 @@ export function drillChild(plan: DrillPlan): ChildSpec {
   };
 }
 
-/** The drill as its process has it; undefined while that is down. */
+/** The state of the drill's process; undefined while it is down. */
 export function readDrill(nodes: readonly Node[]): DrillState | undefined {
   for (const node of nodes) {
     const pid = node.up ? node.names.get(DRILL) : undefined;

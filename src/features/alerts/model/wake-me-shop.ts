@@ -12,13 +12,13 @@ import { feedEvent, type MetricDefinition } from "../../../platform/foundation/t
 
 export const SERVERS = ["server_1", "server_2", "server_3", "server_4"] as const;
 
-/** What is wrong with a server: so many per cent of its calls take so much longer. */
+/** A server's degradation: `percent` of its calls take `extraUs` longer. */
 export type Illness = { readonly percent: number; readonly extraUs: number };
 
 const MS_US = 1_000;
 const ANSWERED = "shop.answered";
 
-/** Every answer feeds it; none of them is told, because there are too many. */
+/** Every reply updates this metric. Replies are not narrated, because there are too many. */
 export const ANSWER_METRIC: MetricDefinition = {
   id: "shop.answer_ms",
   title: "Time to an answer",
@@ -75,7 +75,7 @@ function drawn(ctx: Context, purpose: string, distribution: Distribution): numbe
   return sampleDurationUs(distribution, { nextUint32: () => ctx.draw(purpose) });
 }
 
-/** Calls come by chance, to any of the servers. */
+/** Sends calls at random times to random servers. */
 const callers = defineServer<number>("shop_callers", {
   init(ctx, callsPerSecond: number) {
     ctx.sendAfter(1, ctx.self, "call");

@@ -35,7 +35,7 @@ import { drawTrouble } from "../model/on-call-trouble.ts";
 const SECOND_US = 1_000_000;
 const SLOW = "slow";
 
-/** It has to last, so that what passes by itself wakes nobody too early to see that it did. */
+/** The threshold must be exceeded for a while, so that a transient stall is visibly over when the alert fires. */
 const rule = (threshold: number): AlertRule => ({
   id: SLOW,
   title: "Slowest 1 in 100 answers",
@@ -64,7 +64,7 @@ const root = defineSupervisor("on_call_root", (_ctx, [node, parameters]: readonl
   ],
 ]);
 
-/** One line for each server with a figure of its process. */
+/** A chart with one line per server, for a value read from its process. */
 function ofServers(pick: (process: Process) => number): ScenarioChart["read"] {
   return (nodes) =>
     Object.fromEntries(

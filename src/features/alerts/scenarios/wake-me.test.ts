@@ -1,4 +1,4 @@
-// The alerts of wake-me: what they call for, that orders reach them, and that a crash of theirs calls nobody twice.
+// The alerts of wake-me: when they fire, that commands reach them, and that a crash of the alert service repeats no alert.
 
 import { describe, expect, test } from "vitest";
 import { Run, SECOND_US } from "../../../analysis/run/run.ts";
@@ -26,14 +26,14 @@ function give(run: Run, action: Action): void {
   expect(giveInput(run.world, action)).toMatchObject({ ok: true });
 }
 
-/** Nobody falls ill by itself within the time of these tests. */
+/** No server degrades by itself within the duration of these tests. */
 const healthy = { illEveryS: 3_600, illForS: 1, lookEveryS: 1, windowS: 5, lightMs: 60_000, fairMs: 60_000 };
 const openHealthy = (): Run => {
   const run = new Run(optionsFor("wake-me", 1, healthy));
   return at(run, 10);
 };
 
-/** For whom the rule about silent servers has called, or has found that it is over. */
+/** The servers for which the rule about silent servers has emitted the event `name`. */
 const toldOf = (run: Run, name: string) =>
   run.domain
     .since(0)
@@ -92,7 +92,7 @@ test("who ends the ill server is told so, and that there is nothing to call for 
   give(run, { kind: "kill_process", target: `n1:${ill}`, reason: "kill" });
   at(run, 236);
   expect(told()).toMatchObject([{ data: { server: ill } }]);
-  // It would have been ill until 273 s, and open until 300 s.
+  // The degradation would have lasted until 273 s, and the alert until 300 s.
   expect(open(at(run, 272))).not.toContain("fair all");
 });
 

@@ -34,7 +34,7 @@ import {
 import { ANSWER_METRIC, SERVERS, SHOP_MODULES, shopChildren } from "../model/wake-me-shop.ts";
 
 const SECOND_US = 1_000_000;
-/** By threshold: the same value, watched by somebody who wakes easily, by one who does not, and by one who sleeps well. */
+/** Three rules on the same metric, from the lowest threshold (a light sleeper) to the highest. */
 const SLEEPERS = ["light", "fair", "deep"] as const;
 const MEAN = "mean";
 const SERVER = "server";
@@ -109,7 +109,7 @@ const root = defineSupervisor("wake_me_root", (_ctx, parameters: Parameters) => 
   ];
 });
 
-/** One line for each rule with a figure of its score. */
+/** A chart with one line per rule, for a value from its score. */
 function ofScore(pick: (score: RuleScore) => number | undefined): ScenarioChart["read"] {
   return (nodes) => {
     const scores = readDrill(nodes)?.scores;

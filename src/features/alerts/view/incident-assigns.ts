@@ -1,11 +1,11 @@
-/** Assigns of an incident in the telemetry lens. Conventions: host/assigns/views.ts. */
+/** Assigns of an incident on the telemetry page. Conventions: host/assigns/views.ts. */
 
 import type { Call as IncidentCall, Verdict as IncidentVerdict } from "../incidents/incident.ts";
 import type { Finding as IncidentFinding } from "../incidents/look.ts";
 
 /** Ids of looks and suspects are those of `../incidents/suspects.ts`; the page has the words for them. */
 export interface IncidentAssigns {
-  /** Null until somebody is called. */
+  /** Null until the alert fires. */
   readonly call: IncidentCall | null;
   readonly servers: readonly string[];
   readonly looksMax: number;
@@ -17,7 +17,7 @@ export interface IncidentAssigns {
 
 declare module "../../../host/assigns/platform.ts" {
   interface TelemetryAssigns {
-    /** Null where nobody has opened one. */
+    /** Null unless an incident is open. */
     readonly incident?: IncidentAssigns | null;
   }
 }

@@ -1,4 +1,4 @@
-// What the page gets to know of an incident: the looks that were taken, and the truth only after an answer.
+// The page receives only the inspections that were made, and the true cause only after an answer.
 
 import { expect, test } from "vitest";
 import { openRun } from "../../../dev/testkit/sim/open-run.ts";

@@ -1,4 +1,4 @@
-/** An incident as the page may know it: what was asked for, and after the answer the truth. */
+/** The incident data that the page may see: the requested inspections and, after the answer, the true cause. */
 
 import type { Run } from "../../../analysis/run/run.ts";
 import { numberParam, textParam, type ViewParams } from "../../../host/live-view.ts";
@@ -7,8 +7,8 @@ import { SERVER_NODES } from "../model/on-call-shop.ts";
 import type { IncidentAssigns } from "./incident-assigns.ts";
 
 /**
- * Null in a run without one, and where nobody asks. `params`: `looks` by their ids with commas between them, `answer`, and the
- * seconds that had passed when it was given (`lostS`).
+ * Null if the run has no incident or the page requests none. `params`: `looks` (comma-separated inspection ids), `answer`,
+ * and `lostS` (the seconds that had passed when the answer was given).
  */
 export function incidentOf(run: Run, params: ViewParams): IncidentAssigns | null {
   const { world } = run;

@@ -1,4 +1,4 @@
-/** Measures lesson 13: three shops while the reviews are silent, and when the third one has them back. */
+/** Measures lesson 13: the three shops during the outage of the reviews service, and when the third one recovers. */
 
 import type { LessonMeasure, Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
 import { lineOf } from "../../../analysis/lessons/measure.ts";
@@ -6,7 +6,7 @@ import type { Run } from "../../../analysis/run/run.ts";
 import { ensure } from "../../../engine/base/index.ts";
 import { SECOND_US, SILENT_FROM_US, SILENT_TO_US } from "./fail-fast-setup.ts";
 
-/** The first ten seconds without an answer. */
+/** The first ten seconds of the outage. */
 const WATCHED_S = 10;
 
 const SHOPS = ["waits", "tries again", "fails fast"] as const;
@@ -41,7 +41,7 @@ function measureFailFast(open: OpenRun): Measured {
   };
 }
 
-/** How long after the reviews were back the breaker let everybody ask them again. */
+/** The time from the recovery of the reviews service until the breaker closed. */
 function closedAfterUs({ domain }: Run): number {
   const closed = domain.since(0).find(({ name, atUs }) => name === "circuit.closed" && atUs > SILENT_TO_US);
   return ensure(closed, "the breaker closes once the reviews are back").atUs - SILENT_TO_US;

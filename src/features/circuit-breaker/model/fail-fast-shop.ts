@@ -1,6 +1,6 @@
 /**
- * The shops of `fail-fast` and the services they ask. A page is a process: it asks the stock and the reviews at the same
- * time, each over a connection of the pool, and notes what it got.
+ * The shops of `fail-fast` and the services that they call. Each page request is a process: it calls the stock and reviews
+ * services concurrently, each over a pooled connection, and records the results.
  */
 
 import type { Result } from "../../../engine/base/index.ts";
@@ -28,7 +28,7 @@ export const CONNECTIONS = "connections";
 
 export type ServicePlan = {
   readonly answerUs: number;
-  /** From when to when it takes calls and never answers. */
+  /** The interval during which it accepts calls but never replies. */
   readonly sickUs: readonly [fromUs: number, toUs: number] | null;
 };
 
@@ -71,7 +71,7 @@ export const SHOP_CHARTS: readonly ScenarioChart[] = [
 const SECOND_US = 1_000_000;
 const BREAKER: BreakerConfig = { failuresMax: 5, windowUs: 10_000_000, openUs: 5_000_000, trials: 1 };
 
-/** Answers any number of calls side by side, each after its time; while it is sick, none. */
+/** Handles any number of calls concurrently, each after its service time. During its outage it answers none. */
 const service = defineServer<ServicePlan>("shop_service", {
   init: (_ctx, plan: ServicePlan) => started(plan),
   handleCall(ctx, _request, from, plan) {
@@ -88,7 +88,7 @@ const service = defineServer<ServicePlan>("shop_service", {
 
 type ShopState = { readonly plan: ShopPlan; readonly pages: number };
 
-/** Opens pages at an even rate, whatever becomes of them. */
+/** Starts page requests at a constant rate, regardless of their outcome (open-loop load). */
 const shop = defineServer<ShopState>("shop", {
   init(ctx, plan: ShopPlan) {
     ctx.sendAfter(1, ctx.self, "page");
@@ -120,7 +120,7 @@ const page: Module = {
   } as never,
 };
 
-/** One part of the page, in the way of this shop. */
+/** Fetches one part of the page, using this shop's failure strategy. */
 function answerOf(ctx: Context, plan: ShopPlan, what: What): Blocking<Result<Answer, Term>> {
   const once = (): Blocking<Result<Term, Term>> => callOnce(ctx, plan, what);
   switch (plan.kind) {

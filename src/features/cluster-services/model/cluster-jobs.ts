@@ -14,11 +14,11 @@ const ASK_AGAIN_US = 300_000;
 
 type Job = { readonly id: string; readonly epoch: number; readonly rounds: number };
 
-/** Some work cannot be left at once: this job takes its time to end, so a move of it has to wait. */
+/** This job takes time to shut down, so moving it to another node has to wait. */
 const SLOW_TO_END = "backup";
 const END_WITHIN_US = 300_000;
 
-/** Works in rounds. The epoch is what it would show to a resource, which refuses an older copy's. */
+/** Works in rounds. Its epoch is a fencing token, by which a resource could reject an older copy. */
 const job = defineServer<Job>("cluster_job", {
   init(ctx, { id, epoch }: Pick<Job, "id" | "epoch">) {
     if (id === SLOW_TO_END) ctx.trapExit(true);
@@ -58,7 +58,7 @@ const describer: Module = {
   },
 };
 
-/** Ends when all jobs are known. */
+/** A process that declares the jobs and then exits. */
 export function jobDescriberChild(): ChildSpec {
   return { id: "job_describer", start: ["job_describer", "start_link", []], restart: "transient" };
 }

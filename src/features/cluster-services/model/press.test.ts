@@ -5,7 +5,7 @@ import { createChecks } from "../../../engine/world/checks.ts";
 import { PRESS, PRESS_MODULES, PRESS_TAKES_ANY_TOKEN } from "./press.ts";
 import { pressIsFenced } from "./press-checker.ts";
 
-/** Prints under these tokens, one after the other, on a press with a server that is started anew in between. */
+/** Prints with each of these tokens in turn, restarting the press server in between. */
 function print(tokens: readonly number[], defects: readonly string[] = []) {
   const answers: Term[] = [];
   const module = {

@@ -1,8 +1,8 @@
 /**
- * A printing press that everybody may use one after the other, and the printers who do.
+ * A printing press, which is a shared resource used under a lock, and the printers that use it.
  *
- * The press trusts no lock: it remembers the largest fencing token it has printed for and refuses smaller ones. So a printer
- * that was paused, and still believes that it holds the lock, spoils nobody's sheet (N4).
+ * The press does not trust the lock: it remembers the largest fencing token that it has seen and rejects smaller ones. So a
+ * printer that was paused, and still believes that it holds the lock, cannot spoil another printer's sheet.
  */
 
 import {
@@ -38,7 +38,7 @@ import { count } from "../../../platform/foundation/shared-data/index.ts";
 import { recorder } from "../../../platform/foundation/telemetry/index.ts";
 
 export const PRESS = "press";
-/** The node the press stands on. */
+/** The node that runs the press. */
 export const PRESS_NODE = 0;
 const DISK_KEY = "press/token";
 
@@ -81,7 +81,7 @@ const press = defineServer<PressState>(PRESS, {
   },
 });
 
-/** What the press has printed for; undefined for any other process. */
+/** The state of the press; undefined for any other process. */
 export function readPress(process: Process): PressState | undefined {
   const server = serverStateOf(process);
   return server?.module === PRESS ? (server.state as PressState) : undefined;
@@ -94,7 +94,7 @@ type Printer = { readonly client: string; readonly id: number };
 const TOGETHER_US = 1_500_000;
 const LOCK_WITHIN_US = 3_000_000;
 
-/** One sheet: wait for the others, take the lock, print, count, give it back. */
+/** Prints one sheet: wait at the barrier, acquire the lock, print, count, release. */
 function* print(ctx: Context, config: PrinterConfig, { client, id }: Printer): Blocking<Become> {
   const { parties, thinkUs, printUs } = config;
   yield* receiveWithin(ctx.drawBetween("think", 1_000, 2 * thinkUs), () => false);
@@ -109,7 +109,7 @@ function* print(ctx: Context, config: PrinterConfig, { client, id }: Printer): B
     result: lock.ok ? lock.value.token : null,
   });
   if (lock.ok) yield* printUnder(ctx, lock.value, { client, id: id + 1, printUs });
-  // News that came too late to matter; the press has refused what was to be refused.
+  // Discards late notifications. The press has already rejected any stale token.
   while ((yield* receiveWithin(0)) !== TIMEOUT);
   return become("printer", "print", [config, { client, id: id + 2 }]);
 }
@@ -124,7 +124,7 @@ function* printUnder(
   if (printed.ok && (printed.value as readonly Term[])[0] === "ok") yield* count(ctx, "sheets");
   emitCall(ctx, { client, id, op: "release", key: PRESS, value: lock.token });
   const released = yield* releaseLock(ctx, lock);
-  // Who is not the holder any more has given nothing back.
+  // A release by a client that no longer holds the lock counts as failed.
   const outcome = released.ok ? "ok" : released.error === "not_holder" ? "failed" : "unknown";
   emitReturn(ctx, { client, id, outcome, result: released.ok });
 }

@@ -1,6 +1,6 @@
 /**
- * bully-election: the cluster services with the older way to elect. The highest node that lives leads, and takes over as
- * soon as it is back. Under a cut each side has a leader; only the terms tell whose word counts.
+ * bully-election: the cluster services with the bully algorithm. The highest live node leads, and takes over again as soon as
+ * it is back. During a partition each side has a leader, and only the terms show which one is current.
  */
 
 import { summaryIn } from "../../../analysis/catalog.ts";

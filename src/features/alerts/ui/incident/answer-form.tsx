@@ -6,7 +6,7 @@ import { filled, type Words } from "./messages.ts";
 
 const TROUBLES = ["slow_node", "suspend_process", "flood_process", "cut_link", "loss"] as const;
 const NOTHING = "nothing";
-/** Fits nothing, so it is never right. */
+/** Matches no suspect, so it is never the right answer. */
 export const GIVEN_UP = "given_up";
 
 interface AnswerFormProps {

@@ -1,8 +1,8 @@
 /**
- * An incident, in the place of the lens: waiting for the call, looks that are counted, the answer, and what it was worth.
+ * The incident exercise, shown in place of the page: waiting for the alert, limited inspections, the answer and the score.
  *
- * Invariants: the worker is asked for nothing but the looks that were taken; time stands still unless one lets it pass, and what has
- * passed never comes back.
+ * Invariants: only the inspections that the player made are requested from the worker; time advances only when the player
+ * lets it, and never goes back.
  */
 import { useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
@@ -39,7 +39,7 @@ export function IncidentBoard({ place, incident, setParams }: IncidentBoardProps
     setParams({ looks: looks.join(), answer: answer ?? "", lostS });
   }, [place, setParams]);
   useEffect(() => () => setParams({}), [setParams]);
-  // On its way back to the call the run passes moments at which nobody has called yet; after the answer it may go where it likes.
+  // Keeps the last incident with an alert: rewinding to the alert passes times before it, and after the answer any time is allowed.
   const [called, setCalled] = useState(incident);
   const isOver = place.answer !== null && called?.verdict != null;
   if (incident?.call && incident !== called && !isOver) setCalled(incident);
@@ -127,8 +127,8 @@ function OpenIncident({ incident, call }: { readonly incident: IncidentAssigns; 
 }
 
 /**
- * Holds the run at the call, or at the moment up to which time was let pass: null while it is on its way there for the first time.
- * Also returns how to let more time pass.
+ * Keeps the run paused at the alert, or at the later time to which the player has advanced. Returns that time (null until the
+ * run first gets there) and a function that advances it.
  */
 function useRest(calledUs: number): readonly [restUs: number | null, letPass: () => void] {
   const session = useSession();
@@ -137,7 +137,7 @@ function useRest(calledUs: number): readonly [restUs: number | null, letPass: ()
   const isGoing = useRun((run) => run.seekPercent !== null) ?? true;
   useEffect(() => {
     if (isGoing) return;
-    // Whoever comes back to an incident finds it as it was left.
+    // A player who returns to an incident resumes at the time at which they left it.
     const nowUs = runStore.getState().assigns.run?.nowUs ?? 0;
     if (restUs === null) setRestUs(isPlaying ? calledUs : Math.max(calledUs, nowUs));
     else if (isPlaying) void session.goOn(restUs, true);

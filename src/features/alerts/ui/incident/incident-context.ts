@@ -1,4 +1,4 @@
-/** What every part of an open incident needs: how far one is in it, its words, and how to go on. */
+/** The context that the parts of an open incident share: the player's progress, the UI text, and the actions. */
 import { createContext, use } from "react";
 import { WHOLE_PAGE } from "../../../../web/state/display.ts";
 import { uiStore } from "../../../../web/state/hooks.ts";
@@ -18,7 +18,7 @@ export function useIncident(): IncidentContextValue {
   return value;
 }
 
-/** One look more, or the answer: after it nothing is hidden any more. */
+/** Records another inspection or the answer. Answering reveals the whole dashboard. */
 export function goOnIn(place: IncidentPlace, change: Partial<IncidentPlace>): void {
   const next = { ...place, ...change };
   const carried = { ...uiStore.getState().carried, incident: writeIncident(next) };

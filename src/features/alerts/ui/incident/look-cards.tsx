@@ -1,4 +1,4 @@
-/** What can be looked at, server by server. A look that was taken stays open, and shows what is now. */
+/** The available inspections, by server. One that has been made stays open and shows current values. */
 import { useEffect, useRef, useState } from "react";
 import { Button } from "../../../../web/widgets/button.tsx";
 import type { IncidentAssigns } from "../../view/incident-assigns.ts";
@@ -47,7 +47,7 @@ interface RowProps {
   readonly left?: number;
 }
 
-/** The focus stays where one has looked: what is found takes the place of the button. */
+/** The result replaces the button, so it takes over the keyboard focus. */
 function Row({ side, server, finding, left = 0 }: RowProps) {
   const { words } = useIncident();
   const found = useRef<HTMLElement>(null);

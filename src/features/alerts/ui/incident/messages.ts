@@ -1,4 +1,4 @@
-/** What an incident says, in every language. `{…}` are figures. */
+/** The text of the incident exercise in each language. `{…}` are placeholders for values. */
 import type { Language } from "../../../../analysis/lessons/lesson.ts";
 
 const en = {
@@ -131,7 +131,7 @@ const de: Words = {
 
 export const WORDS: Readonly<Record<Language, Words>> = { en, de };
 
-/** A text with its figures; whole numbers, since nobody on call needs more. */
+/** Fills in a text's placeholders. Numbers are rounded to integers, which is precise enough for diagnosis. */
 export function filled(text: string, figures: Readonly<Record<string, number | string | null>>): string {
   return text.replace(/\{(\w+)\}/g, (_, name: string) => {
     const figure = figures[name] ?? "–";

@@ -1,4 +1,4 @@
-/** Incidents to hand on: the link that opens the same one for everybody, and text in the clipboard. */
+/** Sharing an incident: a link that opens the same incident for everyone, and copying text to the clipboard. */
 
 import { runStore, uiStore } from "../../../../web/state/hooks.ts";
 import { incidentHash } from "../../../../web/state/incident-place.ts";

@@ -1,4 +1,4 @@
-/** After the answer: what it was and how it came to the call, what would have shown it, and what the answer is worth. */
+/** Shown after the answer: the cause, how it led to the alert, the inspections that would have revealed it, and the score. */
 import { type ReactNode, useEffect, useRef } from "react";
 import { uiStore } from "../../../../web/state/hooks.ts";
 import { keepIncident } from "../../../../web/state/incident-place.ts";
@@ -98,7 +98,7 @@ function Score({ verdict: { isRight, looks, lostS, points } }: { readonly verdic
   );
 }
 
-/** `Mailbox: n3, waiting: 77`; of all calls those without trouble say nothing new. */
+/** For example `Mailbox: n3, waiting: 77`. The `calls` inspection omits servers that lost no calls. */
 function lookText({ look, rows }: IncidentFinding, words: Words): string {
   const side = (look === "calls" ? look : look.split(".")[1]) as Side;
   const told = rows.filter(({ figures }) => side !== "calls" || figures["lost"] !== 0);
