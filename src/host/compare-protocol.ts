@@ -20,14 +20,14 @@ import type { CarriedParameters, FeatureChange, Parameters, Reply, RunSettings }
 
 export type { DifferenceRow };
 
-/** All that a run is a function of. */
+/** Everything that determines a run. */
 export interface RunSpec extends RunSettings {
   readonly scenario: string;
   readonly seed: number;
   readonly inputs: readonly InputRecord[];
 }
 
-/** What of a scenario can be made different. */
+/** The parameters and seeded bugs that can differ between two runs of a scenario. */
 export interface Variations {
   readonly parameters: readonly ParameterSpec[];
   readonly defects: readonly { readonly id: string; readonly description: string }[];
@@ -36,25 +36,25 @@ export interface Variations {
 export interface DivergenceFacts {
   readonly atUs: number;
   readonly node: string;
-  /** The event of each run at that moment; null where the other run alone does something. */
+  /** Each run's event at that time; null for a run that has no event there. */
   readonly a: EventRow | null;
   readonly b: EventRow | null;
   /** The first field in which the payloads differ; the rows are cut off and may not reach it. */
   readonly field?: FieldDifference | undefined;
-  /** Events before it that are the same in both. */
+  /** Number of identical events before the divergence. */
   readonly common: number;
 }
 
 export interface CompareProgress {
-  /** Both runs are compared up to here. */
+  /** Virtual time up to which the runs have been compared. */
   readonly atUs: number;
   /** First event that differs in anything; null while there is none. */
   readonly content: DivergenceFacts | null;
-  /** First event that differs in more than what it carries. */
+  /** First event that differs in more than its payload. */
   readonly course: DivergenceFacts | null;
 }
 
-/** The curves of one run, as the lenses that draw them get them. */
+/** The curves of one run, in the form that the pages receive. */
 export interface RunCurves {
   readonly telemetry: Pick<TelemetryAssigns, "timeS" | "series">;
   readonly variables: Pick<VariablesAssigns, "accuracy" | "history" | "endUs">;
@@ -66,7 +66,7 @@ export interface CompareFacts extends CompareProgress {
   readonly b: RunCurves;
 }
 
-/** B as a lens shows it at a moment; `params` as the lens of the run on the screen has them. */
+/** Requests a view of run B at a given time. `params` are those of the same view of the run on screen. */
 export interface LookRequest {
   readonly view: ViewName;
   readonly params: Readonly<Record<string, unknown>>;
@@ -74,9 +74,9 @@ export interface LookRequest {
 }
 
 export interface Look {
-  /** Where B is now. */
+  /** Current virtual time of run B. */
   readonly atUs: number;
-  /** Null while B is on its way to the moment: to be asked again. */
+  /** Null while B is still seeking; the caller then asks again. */
   readonly assigns: AssignsByView[ViewName] | null;
 }
 
@@ -85,11 +85,11 @@ export interface CompareApi {
   variations(scenario: string, parameters?: Parameters): Promise<Reply<Variations>>;
   /** The parameters that still apply with other features. */
   changeFeatures(change: FeatureChange): Promise<Reply<CarriedParameters>>;
-  /** Opens both at their start, in place of what was compared before. */
+  /** Opens both runs at their start, replacing the previous comparison. */
   open(a: RunSpec, b: RunSpec): Promise<Reply>;
-  /** Runs both towards `untilUs`, for about a tenth of a second; to be asked again until `atUs` has come there. */
+  /** Advances both runs towards `untilUs` for about 100 ms. Call again until `atUs` has reached it. */
   advance(untilUs: number): Promise<Reply<CompareProgress>>;
   facts(): Promise<Reply<CompareFacts>>;
-  /** Goes to the moment for about a tenth of a second. B is run once more for it, beside the two that are compared. */
+  /** Seeks towards the requested time for about 100 ms, in a copy of B separate from the two compared runs. */
   look(request: LookRequest): Promise<Reply<Look>>;
 }

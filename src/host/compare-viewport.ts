@@ -2,8 +2,8 @@
  * A seekable copy of run B for side-by-side pages, separate from the two lockstep runs. Created on first use.
  *
  * Invariants
- * - B is drawn by the same live views as the run on the screen, from a run without anything taken away.
- * - Views remember what they have read: after a jump they start anew.
+ * - B is drawn by the same live views as the run on screen, from a complete run.
+ * - Views cache what they have read, so they are recreated after a jump.
  */
 
 import type { Run } from "../analysis/run/run.ts";
@@ -17,7 +17,7 @@ import { createView } from "./views/index.ts";
 const EVENTS_PER_SLICE = 256;
 const AT_REST: Driving = { playing: false, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
 
-/** Half of what the run on the screen may keep: this one is only looked at. */
+/** Half the checkpoint budget of the run on screen, because this run is only viewed. */
 const BUDGET_BYTES = 32 * 1024 * 1024;
 const CHECKPOINT_EVERY_MS = 40;
 
@@ -28,7 +28,7 @@ export class CompareViewport {
   #goalUs: number | undefined;
   #jumps = 0;
 
-  /** `clock`: wall clock in milliseconds; it says when to keep a moment and when to answer. */
+  /** `clock`: wall clock in milliseconds; it decides when to checkpoint and when to reply. */
   constructor(run: Run, clock: () => number) {
     run.world.flights.recording = true;
     this.#clock = clock;
@@ -44,7 +44,7 @@ export class CompareViewport {
     return this.#timeline.run;
   }
 
-  /** Goes towards the moment for at most `budgetMs`, and draws it when it is there. The view's code must be there. */
+  /** Seeks for at most `budgetMs`, and renders the view on arrival. The view's code must already be loaded. */
   look({ view, params, atUs }: LookRequest, budgetMs: number): Look {
     const target: Target = { kind: "time", us: atUs };
     const timeline = this.#timeline;

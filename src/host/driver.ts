@@ -21,9 +21,9 @@ import { createPacer, EVENTS_PER_SLICE, FRAME_BUDGET_MS, type Pacer } from "./pa
 import type { BranchesRequest, Reply, Transport } from "./protocol.ts";
 import { regrowth, type Seek, seekOf } from "./seek-commands.ts";
 
-/** Budget of a tick that goes to a moment: nobody watches the picture move meanwhile. */
+/** Time budget of a tick that seeks. It can be long because nothing is animated meanwhile. */
 const SEEK_BUDGET_MS = 80;
-/** Work between two checkpoints: with the way to draw it, half of what a person still takes for at once. */
+/** Work between two checkpoints. With rendering, a seek then takes half the delay that still feels instant. */
 const CHECKPOINT_EVERY_MS = 40;
 
 export interface DriverOptions {
@@ -53,7 +53,7 @@ export class Driver {
   readonly #meter: Meter;
   #untilUs: number;
   #going: Going | undefined;
-  /** Branches are being made again: what is still to do. */
+  /** The remaining seeks while branches are being rebuilt. */
   #legs: Iterator<Seek> | undefined;
   #wantsToPlay: boolean;
   #holds = false;
@@ -96,13 +96,13 @@ export class Driver {
     });
   }
 
-  /** Carries out a transport command; undefined, or why it makes no sense. */
+  /** Executes a playback command. Returns the reason if it is refused. */
   command(transport: Transport): string | undefined {
     if (this.#legs !== undefined) return REGROWING;
     return this.#meter.measure(() => this.#command(transport));
   }
 
-  /** Gives an input at the moment shown, for a time or until something ends it; on a past moment it opens a branch. A paused run goes on until it has taken effect. */
+  /** Applies an input now, for `forUs` if given. In the past it opens a branch. A paused run advances until it takes effect. */
   act(action: Action, forUs?: number): Reply<InputRecord> {
     if (this.#going !== undefined) return { ok: false, error: ON_THE_WAY };
     const applied = this.timeline.act(action);
@@ -114,7 +114,7 @@ export class Driver {
     return applied;
   }
 
-  /** Schedules `coming` instead of what is to come. */
+  /** Replaces the scheduled future inputs with `coming`. */
   plan(coming: readonly InputRecord[]): Reply {
     if (this.#going !== undefined) return { ok: false, error: ON_THE_WAY };
     const planned = this.timeline.plan(coming, `plan at t ${this.run.world.nowUs / 1e6} s`);
@@ -134,7 +134,7 @@ export class Driver {
     };
   }
 
-  /** What begins now ends by itself. */
+  /** Schedules the input that ends this action after `forUs`. */
   #endAfter({ atUs, action }: InputRecord, forUs: number): void {
     const [, end] = compilePlan([{ atUs, forUs, action }], this.run.world.actions);
     if (end === undefined) return;
@@ -221,7 +221,7 @@ export class Driver {
     return this.#legs !== undefined;
   }
 
-  /** Nothing is left to happen, or an event is looked for that this branch does not have. */
+  /** True when no events are left, or the target event is not on this branch. */
   #isOutOfReach(target: Target): boolean {
     const isOver = !Number.isFinite(this.run.world.nextTimeUs()) && target.kind !== "time";
     return isOver || (target.kind === "event" && !this.timeline.isPast);
@@ -284,7 +284,7 @@ export class Driver {
     this.timeline.rest();
   }
 
-  /** Calls `move` until it handles less than a slice or the time is up; the number of events handled. */
+  /** Calls `move` until it handles less than a slice or the time is up. Returns the number of events handled. */
   #slice(budgetMs: number, move: (eventsMax: number) => number): number {
     const endMs = this.#clock() + budgetMs;
     let events = 0;

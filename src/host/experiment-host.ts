@@ -13,7 +13,7 @@ import type { Resources, Scenario } from "../engine/world/scenario.ts";
 import { prepareInputs } from "./load-console.ts";
 import { defectProblem } from "./variations.ts";
 
-/** To the worker; `id` comes back with everything that is said about this order. */
+/** A request to the worker. Every reply about it carries the same `id`. */
 export interface ExperimentCall {
   readonly id: number;
   readonly order: ExperimentOrder;
@@ -30,7 +30,7 @@ export interface Progress {
 export type ExperimentAnswer =
   | ({ readonly kind: "progress"; readonly id: number } & Progress)
   | { readonly kind: "done"; readonly id: number; readonly outcome: ExperimentOutcome }
-  /** There is no such run, or it ran into a programmer error. The worker goes on. */
+  /** The run does not exist or hit a programmer error. The worker stays usable. */
   | { readonly kind: "failed"; readonly id: number; readonly error: string };
 
 export interface ExperimentHostOptions {
@@ -51,7 +51,7 @@ interface Data {
 
 const PROGRESS_EVERY_MS = 100;
 
-/** What to do with a message that reaches the worker. */
+/** Creates the worker's message handler. */
 export function serveExperiments(options: ExperimentHostOptions): (call: ExperimentCall) => Promise<void> {
   const loaded = new Map<string, Promise<Uint8Array>>();
   const prepared = new Map<string, Resources>();
@@ -62,7 +62,7 @@ export function serveExperiments(options: ExperimentHostOptions): (call: Experim
     loaded.set(name, loading);
     return loading;
   };
-  /** One object for each set of files: by it the simulation knows code that it has made already. */
+  /** Returns one object per set of files, because the simulation caches the code it builds by that object's identity. */
   const resourcesOf = async (names: readonly string[]): Promise<Resources> => {
     const id = names.join();
     const known = prepared.get(id);

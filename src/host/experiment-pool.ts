@@ -23,16 +23,16 @@ export interface ExperimentWorker {
 export interface ExperimentPool {
   readonly size: number;
   run(order: ExperimentOrder, onProgress?: (progress: Progress) => void): Promise<Reply<ExperimentOutcome>>;
-  /** Ends every order that is not done: they are answered with `CANCELLED`. Workers that rest stay for the next. */
+  /** Answers every unfinished request with `CANCELLED`. Idle workers are kept. */
   cancel(): void;
-  /** The same, and lets go of the workers that rest. The pool can be used again all the same. */
+  /** Like `cancel`, but also terminates idle workers. The pool remains usable. */
   rest(): void;
 }
 
 export const CANCELLED = "The experiment was stopped.";
 const DEATHS_MAX = 2;
 
-/** One processor stays with the page and its own run; with two or more there are two workers at least. */
+/** Leaves one processor for the page and its run, but uses at least two workers when there are two processors. */
 export function poolSizeFor(processors: number): number {
   if (processors < 2) return 1;
   return Math.max(2, processors - 1);

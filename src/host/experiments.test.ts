@@ -14,7 +14,7 @@ async function loadResource(): Promise<Uint8Array> {
   );
 }
 
-/** Turns of the event loop to wait: how the answers of workers are put out of order without a clock. */
+/** Waits some microtask turns, which reorders the workers' replies without a clock. */
 async function wait(turns: number): Promise<void> {
   for (let i = 0; i < turns; i++) await Promise.resolve();
 }
@@ -25,7 +25,7 @@ interface Workshop {
   readonly counts: { started: number; ended: number };
 }
 
-/** Real hosts without threads; `delayOf` says how late the answer to an order comes, and `diesAt` which orders kill. */
+/** Real hosts without threads. `delayOf` delays the reply to a request; `diesAt` says which requests kill their worker. */
 function workshop(
   delayOf: (id: number) => number = () => 0,
   diesAt: (id: number, worker: number) => boolean = () => false,
@@ -159,7 +159,7 @@ describe("a hunt", () => {
     );
     expect(results[1]).toEqual(results[0]);
     const { hunted, small } = results[0] as (typeof results)[number];
-    // The first seed that breaks it ends the seed search.
+    // The search stops at the first failing seed.
     const { seeds, others, found } = hunted.ok ? hunted.value : {};
     expect([others, found?.seed]).toEqual([0, seeds]);
     if (!small.ok) throw new Error(small.error);

@@ -39,7 +39,7 @@ export interface MeasureProgress {
   readonly outcomes: readonly TrialOutcome[];
 }
 
-/** Runs every seed; the first refusal ends it. */
+/** Runs every seed, stopping at the first refusal. */
 export async function measureSeeds(
   pool: ExperimentPool,
   plan: MeasurePlan,
@@ -79,14 +79,14 @@ export async function measureSeeds(
 export interface SeedSearchProgress {
   readonly seeds: number;
   readonly events: number;
-  /** Seeds that broke another invariant than the wanted one. */
+  /** Number of seeds that violated an invariant other than the wanted one. */
   readonly others: number;
   readonly found: SeedResult | null;
-  /** Only at the end: why finding nothing proves nothing. */
+  /** Set at the end if a search that found nothing is inconclusive: the reason. */
   readonly whyInconclusive?: string | undefined;
 }
 
-/** Looks at seeds until one breaks the wanted invariant or all are looked at. */
+/** Tries seeds until one violates the wanted invariant or none are left. */
 export async function searchSeeds(
   pool: ExperimentPool,
   plan: SeedSearchPlan & Omit<SeedOrder, "kind" | "seed" | "faults">,
@@ -109,7 +109,7 @@ export async function searchSeeds(
       else onProgress(facts());
     }
   };
-  // Seeds above the answer may still be under way in other workers; nobody waits for them.
+  // Higher seeds may still be running in other workers; their results are not awaited.
   await new Promise<void>((settled) => {
     for (let i = 0; i < pool.size; i++) void lookOn(settled);
   });
@@ -128,7 +128,7 @@ export interface Shrunken extends ShrinkProgress {
   readonly result: SeedResult;
 }
 
-/** Leaves out inputs for as long as the same invariant breaks. What the campaign has found is shrunk as whole seeds: the healing inputs stay. */
+/** Removes inputs while the same invariant still fails. A campaign's finding is rerun as a whole seed, with its healing inputs. */
 export async function shrinkFound(
   pool: ExperimentPool,
   { scenario, defects, found }: Pick<RunOrder, "scenario" | "defects"> & { readonly found: SeedResult },
@@ -161,7 +161,7 @@ function orderOf(run: RunOrder, state: ShrinkState, inputs: readonly InputRecord
   return { ...run, kind: "trial", inputs, untilUs: shrinkHorizonUs(state) };
 }
 
-/** The moment before the violation of the shrunk run, and its hash. */
+/** Finds the time just before the shrunk run's violation, and the hash there. */
 async function finalResult(
   pool: ExperimentPool,
   run: RunOrder,

@@ -1,5 +1,5 @@
 /**
- * Frames: the mounted views rendered, compared with what the page holds, and packed into one message.
+ * Renders the mounted views, diffs them against what the page holds, and packs the patches into one frame message.
  *
  * Invariants
  * - The page holds exactly what `sent` says once it has applied the frames up to the acknowledged one.
@@ -25,14 +25,14 @@ interface Mounted {
 export interface Frames {
   mount(request: MountRequest): void;
   unmount(view: ViewName): void;
-  /** Forgets what was sent: another run is open. */
+  /** Forgets what was sent. Called when another run opens. */
   reset(): void;
   acknowledged(frameId: number): void;
   /** The next frame, or undefined when nothing changed or the page is not ready for one. */
   take(driven: Driven): { readonly message: FrameMessage; readonly transfer: Transferable[] } | undefined;
 }
 
-/** What a frame shows. */
+/** The source from which a frame is rendered. */
 export interface Driven {
   readonly run: Run;
   readonly timeline: Timeline;
@@ -43,7 +43,7 @@ export function createFrames(): Frames {
   const mounted = new Map<ViewName, Mounted>();
   let frameId = 0;
   let acknowledgedId = 0;
-  /** Views remember what they have read; after a jump they start anew, against what the page holds. */
+  /** Views cache what they have read, so they are recreated after a jump. Diffs stay relative to what the page holds. */
   let jumps = 0;
   return {
     mount({ view, params }) {
@@ -88,7 +88,7 @@ export function createFrames(): Frames {
   };
 }
 
-/** Buffers of typed arrays that a patch replaces whole. Views make such fields anew for every frame. */
+/** Collects the buffers of the typed arrays that a patch replaces. Views allocate such fields for each frame. */
 function collectBuffers(patch: Patch, transfer: Transferable[]): void {
   if (patch.kind === "merge") {
     for (const part of Object.values(patch.changed)) collectBuffers(part, transfer);

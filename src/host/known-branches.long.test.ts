@@ -1,4 +1,4 @@
-// Branches survive the worker: what the page knows of them is enough for another host to have them again.
+// Branches survive the loss of the worker: the page knows enough to rebuild them in another host.
 import { describe, expect, test } from "vitest";
 import { timelineFixture } from "../dev/testkit/assigns/timeline.ts";
 import { openHost } from "../dev/testkit/host-fixture.ts";
@@ -80,7 +80,7 @@ describe("what is known", () => {
 
   test("ends at a moment where one is given, and what left the open branch later is left out", () => {
     expect(knownBranches(timeline, [], S)?.plans.map(({ frontierUs }) => frontierUs)).toEqual([12 * S, S]);
-    // Without its branch, the inputs and the moment of main say all.
+    // Without the branch, main's inputs and time describe the whole run.
     expect(knownBranches({ ...timeline, branch: "main" }, [], S)).toBeUndefined();
   });
 });

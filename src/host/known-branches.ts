@@ -1,12 +1,12 @@
-/** The branches of a run as the page knows them, as a request to make them again in a new worker. */
+/** Turns the page's record of a run's branches into a request that rebuilds them in a new worker. */
 
 import type { TimelineAssigns } from "./assigns/views.ts";
 import type { BranchesRequest, BranchPlan, InputRecord } from "./protocol.ts";
 
 /**
- * Undefined where the request's own inputs and moment say as much. With `untilUs` the open branch is known up to there
- * only, and what left it later is left out, with all that comes of it. `inputs`: those of the open branch, with what was
- * accepted since its timeline came.
+ * Returns undefined when the open request's inputs and time are enough. `untilUs` cuts the open branch there and drops the
+ * branches that fork from it later, with their descendants. `inputs` are those of the open branch, including any accepted
+ * since `timeline` was received.
  */
 export function knownBranches(
   timeline: TimelineAssigns | undefined,

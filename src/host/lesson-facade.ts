@@ -9,7 +9,7 @@ import { createExperimentPool, type ExperimentPool, poolSizeFor } from "./experi
 import type { Reply } from "./protocol.ts";
 import { startExperimentWorker } from "./start-experiment-worker.ts";
 
-/** What is known of a lesson's figures while seeds are measured: from the first on, with the interval so far. */
+/** A lesson's metrics while seeds are being measured, with the confidence interval so far. */
 export interface LessonMeasurement {
   readonly done: number;
   readonly of: number;
@@ -21,7 +21,7 @@ export interface LessonFacade {
   readonly lessons: readonly Lesson[];
   readonly grade: typeof grade;
   readonly misconceptionBehind: typeof misconceptionBehind;
-  /** Measures the lesson's figures, with all its seeds where one of them is a mean. */
+  /** Measures the lesson's metrics, over all its seeds if any metric is a mean. */
   measure(lesson: Lesson, onProgress: (progress: LessonMeasurement) => void): Promise<Reply>;
   /** Stops the workers. */
   rest(): void;

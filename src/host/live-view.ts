@@ -1,11 +1,9 @@
 /**
- * A live view: the worker's half of a lens. It renders assigns from the run, and only their difference crosses to the
- * page.
+ * A live view is the worker's half of a page. It renders assigns from the run, and only their difference is sent to the UI.
  *
  * Contract
- * - `render` reads the run and touches nothing in it.
- * - A view may keep caches of its own between renders; it is created anew for each run and whenever the run has been
- *   put to another moment.
+ * - `render` reads the run and changes nothing in it.
+ * - A view may keep caches between renders. It is recreated for each run, and whenever the run jumps to another time.
  * - It may be given a run of any scenario: a link can name any page, and a view stays mounted while the next run opens.
  *   `Sample.custom` and the agents' role state then belong to another feature.
  * - `params` come from the page: unknown or wrong ones are ignored, never fatal.
@@ -16,7 +14,7 @@ import type { Timeline } from "../analysis/timeline/timeline.ts";
 import type { AssignsByView, ViewName } from "./assigns/views.ts";
 import type { InputFacts } from "./input-facts.ts";
 
-/** How the run is being driven; the part of what the page shows that is not in the world. */
+/** Playback state: what the page shows that is not part of the world. */
 export interface Driving extends InputFacts {
   readonly playing: boolean;
   readonly speed: number;

@@ -4,7 +4,7 @@
  * Invariant: never rejects. On failure the plain version stays in use, and the next call tries again.
  */
 
-/** Does it for the first one who asks; all others wait for the same. Once it has failed, it is tried anew. */
+/** Runs `act` once, and gives all callers the same promise. After a failure the next call retries. */
 export function onceItWorks(act: () => Promise<void>): () => Promise<void> {
   let acting: Promise<void> | undefined;
   return () => {

@@ -1,7 +1,7 @@
 /**
- * Is a world better off on one worker or on several? Measured here and now: the same stretch of it is played on one worker
- * and on two, in turns, and an exchange between two workers is timed by itself. From that follows from how many events per
- * window two workers pay.
+ * Measures whether a world runs faster on one worker or on several. The same stretch is played on one worker and on two,
+ * alternately, and an exchange between two workers is timed separately. This gives the number of events per window above which
+ * two workers are faster.
  *
  * Works on any page: workers exchange messages, no memory is shared.
  */
@@ -13,21 +13,21 @@ import { openSpreadWorld, type ShardWorker, type SpreadWorld } from "./shards.ts
 export type ModeOrder = Omit<WorldOrder, "shards">;
 
 export interface ModeMetrics {
-  /** Workers that serve this world best, by the figures below. */
+  /** The best number of workers for this world, according to the measurements below. */
   readonly workers: number;
   /** Events of the whole world in a window, which is as long as the smallest delay between nodes. */
   readonly eventsPerWindow: number;
   readonly eventUs: number;
-  /** What it costs two workers to tell each other what happened in a window. */
+  /** Time that two workers need to exchange the messages of one window. */
   readonly exchangeUs: number;
   /** Events per window from which two workers are faster. */
   readonly breakEven: number;
-  /** Wall time of the same stretch of the run, median of the legs added up. */
+  /** Wall time for the same stretch of the run: the median segment times the number of segments. */
   readonly aloneMs: number;
   readonly spreadMs: number;
   /** How much of the run was played. */
   readonly virtualUs: number;
-  /** Whether both came to the same hash. */
+  /** Whether both modes produced the same hash. */
   readonly isEqual: boolean;
 }
 
@@ -36,11 +36,11 @@ export interface ModeHost {
   readonly nowMs: () => number;
 }
 
-/** As long as this is virtual time, code is compiled and clusters find a leader. */
+/** Warm-up in virtual time, during which the JIT compiles the code and clusters elect a leader. */
 const WARM_US = 1_000_000;
 const LEG_US = 250_000;
 const LEGS_MAX = 16;
-/** No new leg after so much wall time: a world may be heavy. */
+/** No new segment starts after this much wall time, because a world may be slow. */
 const PATIENCE_MS = 6_000;
 
 export async function measureModes(order: ModeOrder, host: ModeHost): Promise<ModeMetrics> {
@@ -83,10 +83,10 @@ export async function measureModes(order: ModeOrder, host: ModeHost): Promise<Mo
   }
 }
 
-/** Each leg is timed by itself and the middle one counts: the machine as it is, without its worst moments. */
+/** Segments are timed separately and the median is used, which discards outliers. */
 const EXCHANGE_LEGS = 8;
 
-/** The time of a window in which hardly anything happens, in µs: the exchange alone. */
+/** Wall time of an almost empty window, in µs, which is the cost of the exchange alone. */
 export async function measureExchangeUs(shards: number, { startWorker, nowMs }: ModeHost): Promise<number> {
   const parameters = { processes: 1, farPercent: 20, wakeEveryMs: 4 };
   const quiet = { scenario: "thousand-nodes", nodes: 2 * shards, seed: 1, parameters, resources: {} };

@@ -11,7 +11,7 @@ import { loadEveryResource } from "./resources.ts";
 import { startExperimentWorker } from "./start-experiment-worker.ts";
 import { startShardWorker } from "./start-shard-worker.ts";
 
-/** All a page needs; data and functions, so that a test hands in its own. */
+/** Everything an experiment page needs, as an interface so that tests can substitute their own. */
 export interface Experiments {
   readonly pool: ExperimentPool;
   readonly figures: readonly MetricFacts[];

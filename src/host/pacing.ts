@@ -1,9 +1,9 @@
 /**
- * How far a frame may run: wall time in, virtual time out.
+ * Decides how far a frame may run, by converting wall time to virtual time.
  *
- * The run owes the person `speed` virtual seconds per wall second. A frame that comes late pays at most
- * `CATCH_UP_MAX_MS` of the debt (a hidden tab must not lurch); a frame that cannot keep up forgets what it did not
- * reach, so that speed stays honest and the page stays fluid.
+ * The run should advance `speed` virtual seconds per wall second. A late frame catches up by at most `CATCH_UP_MAX_MS`, so that
+ * a hidden tab does not jump ahead. A frame that cannot keep up drops the backlog, so that the run never exceeds its speed and
+ * the page stays responsive.
  *
  * Invariant: the clock decides only *how far* a frame goes, never what happens in it.
  */
@@ -14,7 +14,7 @@ export const FRAME_BUDGET_MS = 10;
 export const EVENTS_PER_SLICE = 256;
 
 export interface Pacer {
-  /** Starts owing from `wallMs` on, at virtual time `nowUs`. */
+  /** Starts pacing at wall time `wallMs` and virtual time `nowUs`. */
   start(wallMs: number, nowUs: number): void;
   stop(): void;
   /** It also ends slow motion. */

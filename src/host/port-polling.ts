@@ -1,13 +1,13 @@
 /**
- * Waiting for other shards without going to sleep. A thread that sleeps takes longer to wake than a shard mostly waits; so
- * where the host can look at a port without the event loop (Node can, a browser cannot), it does that for a while first.
+ * Busy-polls the ports of other shards, because waking a sleeping thread takes longer than a shard's usual wait. Polling needs a
+ * host that can read a port without the event loop: Node can, a browser cannot.
  */
 
-/** How long a shard looks out before it leaves the waiting to the event loop. */
+/** How long a shard polls before it yields to the event loop. */
 const LOOK_OUT_MS = 2;
 
 export class PortPolling {
-  /** Time spent looking out since it was last set to zero: waiting, not work. */
+  /** Time spent polling since the last reset. It counts as waiting, not work. */
   spentMs = 0;
   readonly #takes: (readonly [from: number, take: () => unknown])[] = [];
   readonly #nowMs: () => number;
@@ -16,12 +16,12 @@ export class PortPolling {
     this.#nowMs = nowMs;
   }
 
-  /** `take`: the next message of that shard, or undefined; nothing where the host cannot look. */
+  /** `take` returns that shard's next message, if any. It is undefined on hosts that cannot poll. */
   add(from: number, take: (() => unknown) | undefined): void {
     if (take !== undefined) this.#takes.push([from, take]);
   }
 
-  /** Hands on what comes for as long as somebody waits for it, until nothing has come for a while. */
+  /** Passes messages to `hear` while `isWaiting` holds, until none has arrived for `LOOK_OUT_MS`. */
   watch(isWaiting: () => boolean, hear: (from: number, message: unknown) => void): void {
     if (this.#takes.length === 0) return;
     let sinceMs = this.#nowMs();

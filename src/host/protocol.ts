@@ -42,7 +42,7 @@ export interface Hello {
   readonly engineVersion: string;
 }
 
-/** What of a run need not be named: left out, it is as the scenario and the code have it. */
+/** Optional settings of a run. The default is the scenario's parameters and no seeded bugs. */
 export interface RunSettings {
   /** Parameters that differ from the scenario's defaults. */
   readonly parameters?: Parameters;
@@ -60,26 +60,26 @@ export interface OpenRequest extends RunSettings {
   readonly untilUs?: number;
   readonly speed?: number;
   readonly playing: boolean;
-  /** Made again before `seekUs` is gone to in the open one; `inputs` are then those of the open one. */
+  /** Branches to rebuild before seeking to `seekUs`. `inputs` and `seekUs` then refer to the open branch. */
   readonly branches?: BranchesRequest;
 }
 
-/** The branches of a run that is opened again, parents before children, with the one to be open. */
+/** The branches of a reopened run, parents before children, and which one to open. */
 export interface BranchesRequest {
   readonly open: string;
   readonly plans: readonly BranchPlan[];
 }
 
-/** Transport of the run. Speed is virtual seconds per wall second; `Infinity` means as fast as it goes. */
+/** Playback commands. Speed is in virtual seconds per wall second; `Infinity` means as fast as possible. */
 export type Transport =
   | { readonly kind: "play" }
   | { readonly kind: "pause" }
   | { readonly kind: "step_event" }
-  /** Takes back the last event that left a mark in the trace. */
+  /** Steps back over the last traced event. */
   | { readonly kind: "step_event_back" }
   /** `us` below 0 goes back. */
   | { readonly kind: "step_time"; readonly us: number }
-  /** To a moment of the open branch, paused; beyond its frontier the run goes on at full speed up to there. */
+  /** Seeks to a time on the open branch and pauses. Beyond the frontier, the run is simulated at full speed. */
   | { readonly kind: "seek"; readonly us: number }
   /** To just after an event ("n1#2041") of the open branch, paused. */
   | { readonly kind: "seek_event"; readonly event: string }
@@ -115,7 +115,7 @@ export interface CarriedParameters {
   readonly resets: readonly string[];
 }
 
-/** A lens asks for its view with parameters (filters, sort, selection …) and sends events to it. */
+/** A page mounts its view with parameters (filters, sort, selection …). */
 export interface MountRequest {
   readonly view: ViewName;
   readonly params: Readonly<Record<string, unknown>>;
@@ -126,9 +126,9 @@ export interface WorkerApi {
   /** Opens a run and, unless it is refused, mounts these views of it. */
   open(request: OpenRequest, views?: readonly MountRequest[]): Promise<Reply>;
   transport(command: Transport): Promise<Reply>;
-  /** `forUs`: what lasts ends by itself after so long. */
+  /** With `forUs`, a lasting action ends automatically after that time. */
   act(action: Action, forUs?: number): Promise<Reply<InputRecord>>;
-  /** Makes these the inputs that are to come, instead of those there are; all after now. */
+  /** Replaces the scheduled future inputs. All must be later than now. */
   plan(coming: readonly InputRecord[]): Promise<Reply>;
   mount(request: MountRequest): Promise<Reply>;
   unmount(view: ViewName): Promise<Reply>;

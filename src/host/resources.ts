@@ -16,8 +16,8 @@ const ADDRESSES: Readonly<Record<string, URL>> = {
 const loaded = new Map<string, Promise<Uint8Array>>();
 
 /**
- * The bytes of a data file, always the same ones, so that what is read from them is read once; rejects with a reason when
- * there is no such file or it cannot be fetched.
+ * Loads a data file. It always returns the same array, so that parsing can be cached. Rejects with a reason when the file is
+ * unknown or cannot be fetched.
  */
 export function loadResource(name: string): Promise<Uint8Array> {
   const known = loaded.get(name);
@@ -37,7 +37,7 @@ async function fetchResource(name: string): Promise<Uint8Array> {
   return new Uint8Array(await response.arrayBuffer());
 }
 
-/** For those who do not know which ones a scenario needs. */
+/** For callers that do not know which data files a scenario needs. */
 export async function loadEveryResource(
   parameters: Parameters,
 ): Promise<Readonly<Record<string, Uint8Array>>> {

@@ -141,7 +141,7 @@ export class RunHost implements WorkerApi {
     return this.#withDriver((driver) => ({ ok: true, value: journalOf(driver.run.world) }));
   }
 
-  /** Writing is one piece of work: the run waits meanwhile. Its code is fetched for the first export. */
+  /** The export is written in one step, during which the run waits. The exporter is loaded on first use. */
   async exportRun(format: string): Promise<Reply<ExportFile>> {
     const write = await (await import("./run-export.ts")).loadExporter(format);
     return this.#withDriver((driver) => write(driver.run));

@@ -8,7 +8,7 @@ import type { Move, Timeline } from "../analysis/timeline/timeline.ts";
 import { formatUs } from "./format.ts";
 import type { BranchesRequest, Reply, Transport } from "./protocol.ts";
 
-/** Where to go on to; what is to be done on arrival. */
+/** A seek's target, and a callback for when it is reached. */
 export interface Seek {
   readonly target: Target;
   readonly onArrival?: () => void;
@@ -19,10 +19,10 @@ type Answer = Reply<Seek | undefined>;
 const NAME_LENGTH_MAX = 80;
 
 const refuse = (error: string): Answer => ({ ok: false, error });
-/** Done on the spot. */
+/** The result of a command that needs no further seeking. */
 const HERE: Answer = { ok: true, value: undefined };
 
-/** Puts the timeline on its way; the answer is what is left to go, or why the command makes no sense. */
+/** Starts a timeline command. Returns the seek that remains, or why the command is refused. */
 export function seekOf(timeline: Timeline, transport: Transport): Answer {
   switch (transport.kind) {
     case "seek":

@@ -13,11 +13,11 @@ import { openMember, type ShardOrder } from "../engine/world/shards/order.ts";
 import { prepareInputs } from "./load-console.ts";
 import { PortPolling } from "./port-polling.ts";
 
-/** A way to another thread: what a message port is in a browser and in Node. */
+/** A channel to another thread, which abstracts over the message ports of browsers and Node. */
 export interface Wire {
   post(message: unknown, transfer: readonly Transferable[]): void;
   listen(hear: (message: unknown) => void): void;
-  /** The next message, when there is one, without going through the event loop; where the host can. */
+  /** Returns the next message, if any, without going through the event loop. Not every host supports it. */
   take?(): unknown;
 }
 
@@ -30,7 +30,7 @@ export type ShardCommand =
 export interface ShardMetrics extends MemberMetrics {
   /** Time this shard has worked in the last advance; the rest it waited for others. */
   readonly busyMs: number;
-  /** Processor time of its thread in the last advance, carrying included and looking out left out, where the host can tell. */
+  /** CPU time of its thread in the last advance, including message transfer but not polling, if the host can measure it. */
   readonly cpuMs: number | undefined;
 }
 
@@ -75,7 +75,7 @@ export function serveShard(host: ShardHost): void {
     const wires = ports.map((port) => (port === null ? undefined : host.wireOf(port)));
     const opened = openMember(scenario, order, {
       post: (to, buffer) => wires[to]?.post(buffer, [buffer]),
-      // After the work that led there has been counted.
+      // Deferred until the work that reached the target time has been counted.
       onReached: () => queueMicrotask(reached),
       holding: (value) => new WeakRef(value),
     });

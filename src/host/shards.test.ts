@@ -40,7 +40,7 @@ const order: WorldOrder = {
   shards: 3,
 };
 
-/** The hash of the same world in one piece. */
+/** The hash of the same world without sharding. */
 function hashAlone(untilUs: number): string {
   const scenario = findScenario(order.scenario, order.nodes);
   if (!scenario.ok) throw new Error(scenario.error);

@@ -10,13 +10,13 @@ import type { ShardAnswer, ShardCommand, ShardMetrics, Wire } from "./shard-serv
 
 /** A worker as the host sees it. */
 export interface ShardWorker extends Wire {
-  /** Told once when the worker ends by itself. */
+  /** Calls `hear` once if the worker exits unexpectedly. */
   onDeath(hear: (cause: string) => void): void;
   end(): void;
 }
 
 export interface SpreadWorld {
-  /** Handles every event up to this virtual time; what each shard has done so far. */
+  /** Handles every event up to this virtual time, and returns each shard's metrics so far. */
   advance(untilUs: number): Promise<readonly ShardMetrics[]>;
   /** The hash of the whole world: the same as on one worker. */
   hash(): Promise<string>;
@@ -61,7 +61,7 @@ export async function openSpreadWorld(order: WorldOrder, start: () => ShardWorke
 
 type Ask = (command: ShardCommand, transfer: readonly Transferable[]) => Promise<ShardAnswer>;
 
-/** One question at a time per worker, each with its answer. */
+/** Wraps a worker in request and reply, with one request outstanding at a time. */
 function askerOf(worker: ShardWorker, onFailure: () => void): Ask {
   let settle: { resolve(answer: ShardAnswer): void; reject(error: Error): void } | undefined;
   let cause: Error | undefined;

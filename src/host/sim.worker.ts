@@ -10,7 +10,7 @@ import { RunHost } from "./run-host.ts";
 
 const clock = (): number => performance.now();
 
-/** What is said before anybody listens is said again afterwards. */
+/** Buffers the messages that arrive while the job's code loads, and dispatches them afterwards. */
 async function become(load: () => Promise<{ readonly begin: () => void }>): Promise<void> {
   const early: MessageEvent[] = [];
   self.onmessage = (event: MessageEvent) => early.push(event);

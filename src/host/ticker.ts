@@ -10,11 +10,11 @@ export interface HostOptions {
 const FRAME_MS = 16;
 
 export interface Ticker {
-  /** Makes sure that a slice is coming. */
+  /** Schedules a slice unless one is already scheduled. */
   wake(): void;
 }
 
-/** `slice` does a little and answers whether there is more. */
+/** `slice` does some work and returns whether more remains. */
 export function createTicker(
   { clock, defer }: Pick<HostOptions, "clock" | "defer">,
   slice: () => boolean,

@@ -1,4 +1,4 @@
-// The transport's moves through time, as a person gives them: what they lead to, and what is said when they cannot.
+// Time-travel commands as a user gives them: their effects, and their messages when refused.
 import { describe, expect, test } from "vitest";
 import { openRun } from "../dev/testkit/sim/open-run.ts";
 import type { TimelineAssigns } from "./assigns/views.ts";

@@ -1,12 +1,12 @@
 /**
- * One worker and everything that dies with it: its remote interface, its frame port, the requests it still owes an
- * answer to, and the heartbeat that notices when it hangs.
+ * One worker and everything that shares its lifetime: its remote interface, its frame port, its pending requests, and the
+ * heartbeat that detects a hang.
  *
- * Why not bare comlink: it has no deadlines and leaves every call pending for ever when the worker dies.
+ * Comlink alone is not enough: it has no deadlines and leaves every call pending for ever when the worker dies.
  *
  * Invariants
  * - `ask` never rejects and never stays pending beyond the deadline.
- * - After `end` nothing of this worker is heard any more.
+ * - After `end`, no message from this worker is delivered.
  * - A check that comes late (sleeping machine, throttled tab) proves nothing about the worker and starts a new wait.
  */
 
@@ -34,7 +34,7 @@ export type Call<T> = (api: Remote<WorkerApi>) => Promise<Reply<T>>;
 export interface Patience<T> {
   /** Receives an answer that came after its deadline. */
   readonly onLate?: (reply: Reply<T>) => void;
-  /** Longer than usual, for what has to fetch something first. */
+  /** A longer deadline, for requests that must fetch something first. */
   readonly deadlineMs?: number;
 }
 
@@ -45,7 +45,7 @@ export interface WorkerLink {
 }
 
 export const PING_EVERY_MS = 2_000;
-/** Silence after which a worker that owes something counts as unresponsive: three missed pings. */
+/** A worker that is expected to answer counts as unresponsive after this much silence: three missed pings. */
 export const SILENCE_MAX_MS = 6_000;
 
 export function createLink(options: LinkOptions): WorkerLink {
@@ -111,7 +111,7 @@ export function createLink(options: LinkOptions): WorkerLink {
   };
 }
 
-/** Notices silence and the end of silence; `owes` says whether the worker has something to say at all. */
+/** Detects when the worker falls silent and when it recovers. `owes` says whether a message is expected from it. */
 function createSilenceWatch(options: LinkOptions, owes: () => boolean) {
   let heardAtMs = Date.now();
   let checkedAtMs = heardAtMs;
@@ -140,7 +140,7 @@ function createSilenceWatch(options: LinkOptions, owes: () => boolean) {
   };
 }
 
-/** The sentence inside an error, an error event or anything else that was thrown. */
+/** The message of an error, an error event or any other thrown value. */
 function messageOf(error: unknown): string {
   if (typeof error === "object" && error !== null && "message" in error) {
     const { message } = error as { readonly message: unknown };

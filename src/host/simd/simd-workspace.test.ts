@@ -1,4 +1,4 @@
-/** The arithmetic in SIMD beside the plain one. */
+/** Compares the SIMD arithmetic with the plain version. */
 
 import fc from "fast-check";
 import { beforeAll, describe, expect, it } from "vitest";

@@ -1,8 +1,8 @@
 /**
- * A workspace whose arithmetic is done two lanes at a time, in WebAssembly: the same bits as the plain one, about three times as fast.
+ * A workspace that computes with two-lane SIMD in WebAssembly. It is bit-identical to the plain one and about three times as fast.
  *
- * Everything lies in one memory: the network first, behind it the datasets that were needed so far. When there is no room for
- * another dataset all are forgotten, and copied again when they are needed.
+ * One memory holds the network, followed by the datasets used so far. When another dataset does not fit, all are evicted, and
+ * copied in again on demand.
  */
 
 import {
@@ -34,7 +34,7 @@ export interface SimdCode {
 }
 
 const PAGE_BYTES = 65_536;
-/** Beyond this, datasets make room for each other: some thirty times the digits. */
+/** Datasets are evicted beyond this size, which is about thirty times that of the digits dataset. */
 const MEMORY_BYTES = 32 * 1024 * 1024;
 
 type Field = Int32Array | Uint8Array | Float64Array;
@@ -49,7 +49,7 @@ export class SimdWorkspace implements Workspace {
   readonly #code: SimdCode;
   readonly #datasetsAt: number;
   #freeAt: number;
-  /** Addresses of the datasets that are there. */
+  /** Addresses of the datasets in memory. */
   #places = new WeakMap<Dataset, number>();
 
   constructor(code: SimdCode, shape: ModelShape, capacity: number) {
@@ -102,7 +102,7 @@ export class SimdWorkspace implements Workspace {
     return place;
   }
 
-  /** Copies a field behind the last one; its address. */
+  /** Appends a copy of the field and returns its address. */
   #put(field: Field): number {
     const at = this.#freeAt;
     const { buffer, byteOffset, byteLength } = field;
@@ -113,7 +113,7 @@ export class SimdWorkspace implements Workspace {
     return at;
   }
 
-  /** Makes the memory at least so large. That takes all views of it away, so they are made anew. */
+  /** Grows the memory to at least `bytes`. Growing detaches its typed arrays, so they are recreated. */
   #growTo(bytes: number): void {
     const { memory, weights, velocity, squares, batch } = this.#code;
     const missing = Math.ceil(bytes / PAGE_BYTES) - memory.buffer.byteLength / PAGE_BYTES;
@@ -127,7 +127,7 @@ export class SimdWorkspace implements Workspace {
   }
 }
 
-/** Bytes up to where the next field may begin: doubles lie at multiples of their size. */
+/** The field's size in bytes, rounded up so that the next field is aligned for doubles. */
 function roomFor({ byteLength }: Field): number {
   return Math.ceil(byteLength / Float64Array.BYTES_PER_ELEMENT) * Float64Array.BYTES_PER_ELEMENT;
 }

@@ -1,4 +1,4 @@
-// Alerts as the lens is told of them, and thresholds beside what they measure.
+// The alert rows that the page receives, and the thresholds shown beside their metrics.
 import { expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
 import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";

@@ -1,4 +1,4 @@
-/** The alerts of a run as rows: rules with what they read now, what is open, and what was lately. */
+/** The alerts of a run as rows: rules with their current values, open alerts and recently resolved ones. */
 
 import { eventIdText } from "../../analysis/narration/why.ts";
 import type { Run } from "../../analysis/run/run.ts";

@@ -4,7 +4,7 @@ import { type Layout, layOut, placeOf, rasterFor, visitCells } from "./density-l
 
 const names = (count: number) => Array.from({ length: count }, (_, i) => `n${i + 1}`);
 
-/** Slots named for each cell of a raster over a part. */
+/** The slots that `visitCells` reports for each cell of a raster over a region. */
 function visited(
   layout: Layout,
   part: { x: number; y: number; width: number; height: number },

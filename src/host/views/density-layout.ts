@@ -1,11 +1,11 @@
 /**
- * Assigns each process a fixed slot in the process map, near those spawned at about the same time.
+ * Assigns each process a fixed position in the process map, near those spawned at about the same time.
  *
  * Every node has a tile. A tile is rows of square blocks in reading order; inside a block the slots follow a Hilbert
- * curve. So a square of places that lies on the grid of a power of two is a run of consecutive slots, and adding up a
- * cell is one pass over neighbours.
+ * curve. So a square aligned to a power-of-two grid is a range of consecutive slots, and a cell can be aggregated in one
+ * sequential pass.
  *
- * Invariant: `visitCells` names every slot of the asked part exactly once, and in ascending order for each node.
+ * Invariant: `visitCells` visits every slot of the requested region exactly once, in ascending order for each node.
  */
 
 import type { DensityRaster, DensityWorld } from "../assigns/density.ts";
@@ -19,7 +19,7 @@ export interface Layout {
   /** Places per side of a block, a power of two, and blocks per row. */
   readonly block: number;
   readonly blocksAcross: number;
-  /** Slots of a node that have a place. */
+  /** Number of slots per node that the layout can hold. */
   readonly capacity: number;
 }
 
@@ -65,7 +65,7 @@ export function rasterFor({ world, block }: Layout, part: Part, cells: number): 
   return { x, y, cell, columns, rows };
 }
 
-/** Told of a cell: its index in the raster, its node, and its run of slots. */
+/** Called for each cell with its index in the raster, its node, and its range of slots. */
 export type Visit = (index: number, node: number, firstSlot: number, endSlot: number) => void;
 
 /** Visits the cells of a raster, node by node in the order of their slots. */
@@ -108,7 +108,7 @@ function visitBlock(raster: DensityRaster, at: Block, visit: Visit): void {
   }
 }
 
-/** Place of a slot; undefined when the layout has none for it. */
+/** Position of a slot; undefined when it is beyond the layout's capacity. */
 export function placeOf(
   layout: Layout,
   node: number,

@@ -1,8 +1,8 @@
 /**
- * The measures of the density picture: the value of one process, and how the values of a cell become one colour.
+ * The measures of the process map: the value of one process, and how the values of a cell become one colour.
  *
- * Activity is counted, not guessed: the handled messages of every process are taken down now and then, and the rate is
- * the difference to a moment between half a virtual second and a second or so ago. Whoever was born since started at 0.
+ * Activity is measured by sampling each process's count of handled messages. The rate is the difference from a sample taken
+ * about 0.5 to 1 virtual seconds ago. A process spawned since then counts from 0.
  */
 
 import type { Node, Process } from "../../engine/kernel/index.ts";
@@ -14,7 +14,7 @@ import { busyPercentOf, heldBy } from "./process-figures.ts";
 export type ValueOf = (process: Process) => number;
 
 const US_PER_S = 1_000_000;
-/** A new count is begun when the newest is this old. */
+/** A new sample is taken when the newest is this old. */
 const COUNT_EVERY_US = 500_000;
 
 const CURVE: Readonly<Record<DensityMeasure, DensityScale["curve"]>> = {
@@ -47,7 +47,7 @@ export function stateCode(process: Process): number {
   return STATE_CODES.get(statusOf(process)) ?? 0;
 }
 
-/** What handled messages were counted at a moment, by node and slot. */
+/** A sample of the handled-message counts, by node and slot. */
 interface Count {
   readonly atUs: number;
   readonly handled: readonly Uint32Array[];
@@ -58,7 +58,7 @@ export class Activity {
   #older: Count | undefined;
   #newer: Count | undefined;
 
-  /** Keeps the counts young; to be called before values are asked for. */
+  /** Takes a new sample if one is due. Call it before reading values. */
   refresh(nodes: readonly Node[], nowUs: number): void {
     if (this.#newer !== undefined && nowUs - this.#newer.atUs < COUNT_EVERY_US) return;
     this.#older = this.#newer;
@@ -66,7 +66,7 @@ export class Activity {
     this.#older ??= this.#newer;
   }
 
-  /** Virtual time since the count the rates refer to. */
+  /** Virtual time since the sample on which the rates are based. */
   windowUs(nowUs: number): number {
     return nowUs - (this.#older?.atUs ?? nowUs);
   }
@@ -122,7 +122,7 @@ export function valueFor(measure: DensityMeasure, nowUs: number, activity: Activ
   }
 }
 
-/** The next of 1, 2, 5, 10 … at or above a value; 1 for nothing. */
+/** Rounds up to the next of 1, 2, 5, 10 …; returns 1 for a value that is not positive. */
 export function niceAbove(value: number): number {
   if (!(value > 0)) return 1;
   const power = 10 ** Math.floor(Math.log10(value));

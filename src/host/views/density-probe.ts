@@ -25,7 +25,7 @@ const NEAR_CELLS_MAX = 2_048;
 const TOP_CELLS = 8;
 const QUANTILES = [0, 0.25, 0.5, 0.75, 0.9, 0.99, 1];
 
-/** What is in the cell over a place; null where there is no place of a process. */
+/** Describes the cell at a position; null where the layout has no slot. */
 export function probeAt(scene: Scene, x: number, y: number): DensityProbe | null {
   const { cell } = scene.raster;
   const at = { x: Math.floor(x / cell) * cell, y: Math.floor(y / cell) * cell };
@@ -94,7 +94,7 @@ export function nearIn({ nodes, layout, raster, worth }: Scene): readonly Densit
   return near;
 }
 
-/** How the values are spread, and the cells that stand out. */
+/** The distribution of the values, and the cells with the largest ones. */
 export function summaryOf(scene: Scene, picture: Picture): DensitySummary {
   const { nodes, layout, raster, measure, worth } = scene;
   const cells = topCells(picture.values, picture.alive).map((index) => {

@@ -1,6 +1,6 @@
 /**
- * Adding up the processes of a raster: how many live in each cell, and the value its colour stands for. One pass over
- * the slots, into typed arrays; nothing is made per process.
+ * Aggregates processes into a raster: how many live in each cell, and the value its colour stands for. It makes one pass over
+ * the slots into typed arrays, and allocates nothing per process.
  */
 
 import type { Node, Process } from "../../engine/kernel/index.ts";
@@ -26,10 +26,10 @@ export interface Picture {
 }
 
 const LEVELS = 255;
-/** The scale ends where so many of the cells that are not 0 lie below; one hot process must not darken all others. */
+/** The scale ends at this quantile of the non-zero cells, so that one hot process does not darken all others. */
 const SCALE_SHARE = 0.995;
 const SCALE_SAMPLE = 4_096;
-/** A scale that is at most so much too wide is kept, so that the colours do not breathe. */
+/** The previous scale is kept while it is at most this factor too wide, so that the colours stay stable. */
 const SCALE_SLACK = 4;
 
 export interface PaintOptions {
@@ -38,7 +38,7 @@ export interface PaintOptions {
   readonly raster: DensityRaster;
   readonly measure: DensityMeasure;
   readonly worth: ValueOf;
-  /** End of the scale of the picture before, of the same measure. */
+  /** The scale's maximum in the previous picture of the same measure. */
   readonly lastMax: number | undefined;
 }
 
@@ -75,7 +75,7 @@ function paintValues({ nodes, layout, raster, measure, worth, lastMax }: PaintOp
   return { alive, values, max, shown, level: levelsOf(values, measure, max), states: {} };
 }
 
-/** The value of a cell is the share of its rarest state, rare before ordinary: what stands out is what is unusual. */
+/** A cell shows its most unusual state (the highest state code) and the share of its processes in that state. */
 function paintStates({ nodes, layout, raster }: PaintOptions): Picture {
   const cells = raster.columns * raster.rows;
   const alive = new Uint8Array(cells);
@@ -109,7 +109,7 @@ function paintStates({ nodes, layout, raster }: PaintOptions): Picture {
   return { alive, values, max: 1, shown, level, states: byName(inAll) };
 }
 
-/** At least 1 when anybody lives there. */
+/** At least 1 for a cell that has any process. */
 function shareOf(count: number, places: number): number {
   return Math.max(1, Math.round((LEVELS * count) / places));
 }
@@ -144,7 +144,7 @@ function byName(counts: readonly number[]): Readonly<Partial<Record<ProcessStatu
   return states;
 }
 
-/** Counts of states, one process after the other. */
+/** Counts processes by state, incrementally. */
 export function createStateCount(): { add(process: Process): void; read(): ReturnType<typeof byName> } {
   const counts = new Array<number>(DENSITY_STATES.length).fill(0);
   return {

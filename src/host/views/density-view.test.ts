@@ -1,4 +1,4 @@
-// The density picture says what is true of the processes, at every zoom, and costs by its size, not by theirs.
+// The process map is accurate at every zoom, and its cost depends on its resolution, not on the number of processes.
 
 import { beforeAll, describe, expect, test } from "vitest";
 import type { Run } from "../../analysis/run/run.ts";

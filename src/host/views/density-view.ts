@@ -25,7 +25,7 @@ const CELLS = { min: 16, initial: 128, max: 512 } as const;
 interface Memory {
   layout: Layout | undefined;
   readonly activity: Activity;
-  /** The question the last picture answers. */
+  /** The `pictureKey` of the last picture. */
   asked: string;
   assigns: DensityAssigns | undefined;
   scene: Scene | undefined;
@@ -57,7 +57,7 @@ export function createDensityView(clock?: Clock): LiveView<"density"> {
   };
 }
 
-/** Everything that makes another picture; where one points and what is selected does not. */
+/** A key of the parameters that change the picture, which excludes the pointer and the selection. */
 function pictureKey(params: ViewParams): string {
   const { probeX: _x, probeY: _y, follow: _f, ...rest } = params;
   return JSON.stringify(rest);
@@ -96,8 +96,8 @@ function takePicture(run: Run, params: ViewParams, memory: Memory): DensityAssig
 }
 
 /**
- * Places for everybody who lives, and for those a scenario has announced by a parameter named `processes`. A layout
- * that has become too small is replaced by one with room to grow: then, and only then, places change.
+ * A layout for all live processes, and for as many as the scenario's `processes` parameter announces. Positions change only
+ * when a layout has become too small and is replaced by one with room to grow.
  */
 function layoutFor({ world }: Run, known: Layout | undefined): Layout {
   const used = Math.max(1, ...world.nodes.map((node) => node.slots.length));
@@ -129,7 +129,7 @@ function probeIn({ scene }: Memory, params: ViewParams): DensityProbe | null {
   return scene === undefined ? null : probeAt(scene, x, y);
 }
 
-/** Whether another cell is pointed at than the one that was described. */
+/** Whether the pointer has left the cell that `probe` describes. */
 function isMoved(probe: DensityProbe | null, params: ViewParams): boolean {
   const x = numberParam(params, "probeX", -1);
   const y = numberParam(params, "probeY", -1);

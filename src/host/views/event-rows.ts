@@ -1,4 +1,4 @@
-/** Trace records as rows of a log. A row's text is made when it is first looked at and kept with the record. */
+/** Trace records as log rows. A row's text is formatted on first use and cached with the record. */
 
 import { describeRecord, KIND_NAMES } from "../../analysis/narration/describe-record.ts";
 import { eventIdText } from "../../analysis/narration/why.ts";
@@ -9,7 +9,7 @@ import { factsOf } from "./process-facts.ts";
 
 const rows = new WeakMap<TraceRecord, EventRow>();
 
-/** Its text is that of the system itself; `toldRow` has it in words. */
+/** The row has the raw trace text; `toldRow` gives a narrated sentence. */
 export function eventRow(nodes: readonly Node[], record: TraceRecord): EventRow {
   const known = rows.get(record);
   if (known !== undefined) return known;
@@ -27,7 +27,7 @@ export function eventRow(nodes: readonly Node[], record: TraceRecord): EventRow 
   return row;
 }
 
-/** A process by the name it has in the tree while it lives, with its pid; by pid alone afterwards. */
+/** A live process's name in the supervision tree, with its pid. A dead process has only its pid. */
 function processName(nodes: readonly Node[], node: number, serial: number): string {
   const pid = `<n${node + 1}.${serial}>`;
   const home = nodes[node];

@@ -1,4 +1,4 @@
-// A forecast is right when the run then does just that.
+// Checks each exit forecast against what the run then does.
 
 import { describe, expect, test } from "vitest";
 import type { Run } from "../../analysis/run/run.ts";

@@ -31,13 +31,13 @@ export interface ForecastStep {
   readonly stopped: readonly TreeRow[];
   /** Children that are started (again), in this order. */
   readonly started: readonly TreeRow[];
-  /** Restarts in the window with this one, where it asks for one. */
+  /** Restarts in the intensity window including this one; undefined if the exit causes no restart. */
   readonly restartsInWindow: number | undefined;
 }
 
 export interface Forecast {
   readonly steps: readonly ForecastStep[];
-  /** Nobody is left to decide: the top of the tree ends. */
+  /** The exit escalates all the way, so that the root supervisor exits. */
   readonly endsTop: boolean;
 }
 
@@ -83,7 +83,7 @@ function decide(family: Family, question: Question, nowUs: number): ForecastStep
   };
 }
 
-/** The children that the strategy takes along, in start order, the child itself among them. */
+/** The children that the restart strategy affects, including the child itself, in start order. */
 function groupOf(family: Family, supervisor: TreeRow, child: TreeRow): readonly TreeRow[] {
   const { strategy } = supervisor.supervisor as SupervisorView;
   const children = family.childrenOf(supervisor);

@@ -25,7 +25,7 @@ const ATOMS: Readonly<Record<string, string>> = {
   timeout: "It timed out waiting for a reply.",
 };
 
-/** One sentence. `undefined` stands for a reason nobody was left to hear. */
+/** Explains a reason in one sentence. `undefined` stands for an exit that no process observed. */
 export function explainReason(reason: Term): string {
   if (reason === undefined) return "The exit reason is unknown.";
   if (typeof reason === "string") return ATOMS[reason] ?? abnormal(reason);
@@ -42,7 +42,7 @@ export function explainReason(reason: Term): string {
   return abnormal(reason);
 }
 
-/** Whether a transient child that ends so has done its work. */
+/** Whether the reason is a normal exit, after which a transient child is not restarted. */
 export function isOrderly(reason: Term): boolean {
   return decideRestart("transient", reason) === "let_go";
 }

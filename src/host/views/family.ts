@@ -1,6 +1,6 @@
 /**
- * A supervision tree with its ways up and down. Rows stand depth first, so that a row's parent is the nearest row above
- * it that is less deep; paths would not do, because children of one specification share theirs.
+ * A supervision tree with parent and child lookups. Rows are in depth-first order, so a row's parent is the nearest shallower
+ * row above it. Paths cannot serve as keys, because children of one specification share a path.
  */
 
 import type { Tree, TreeRow } from "../../engine/world/read-tree.ts";

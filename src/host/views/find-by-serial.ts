@@ -1,12 +1,12 @@
-/** A process by its serial number, among a million of them too. */
+/** Finds a process by its serial number, quickly even among a million. */
 
 import type { Node, Process } from "../../engine/kernel/index.ts";
 import { createNodeReading } from "./slow-reading.ts";
 
 interface SerialIndex {
-  /** Births up to here are known. */
+  /** The highest serial that the index covers. */
   readonly upTo: number;
-  /** Slots of the processes that do not live in the slot of their serial. */
+  /** Slots by serial, for the processes whose slot is not `serial - 1`. */
   readonly moved: ReadonlyMap<number, number>;
 }
 
@@ -20,7 +20,7 @@ const serialIndex = createNodeReading<SerialIndex>((node) => {
   return { upTo: node.serial, moved };
 });
 
-/** The live process of this serial; of a large node one born a moment ago may not be found yet. */
+/** The live process with this serial. On a large node, one that was just spawned may not be found yet. */
 export function findBySerial(node: Node, serial: number): Process | undefined {
   const atHome = node.slots[serial - 1];
   if (atHome?.pid.serial === serial) return atHome;

@@ -15,7 +15,7 @@ export function inspectNode(context: WhyContext, index: number): InspectorAssign
   const news = node.up ? newsOfNode(run, index) : { node: index, seq: node.trace.seq };
   const server = readServer(node);
   const elected = run.world.scenario.election?.(node);
-  // Where a service elects the leader, that of the log is told apart.
+  // If an election service also has a leader, the Raft role is labelled as such.
   const inLog = elected === undefined ? "" : " in Raft";
   const state = !node.up ? "down" : node.paused ? "paused" : "up";
   return {
@@ -67,7 +67,7 @@ function processesOf(node: Node): InspectorSection {
   };
 }
 
-/** The inspector is no table: the processes lens lists them all. */
+/** The inspector lists only this many; the processes page lists them all. */
 const PROCESSES_MAX = 200;
 
 function processRow({ process, label }: ProcessFacts): InspectorSection["rows"][number] {

@@ -110,11 +110,11 @@ function behaviourOf(process: Process): string {
   return process.loop?.name ?? `${module}:${fn}`;
 }
 
-/** Of a supervisor its flags and children, without the tables that it keeps them in. */
+/** For a supervisor, shows its flags and children instead of its internal tables. */
 function heldBy(process: Process, node: Node): InspectorSection[] {
   const view = readSupervisor(process);
   if (view === undefined && isElixir(process)) {
-    // One that is no server keeps its variables in the frames of its calls.
+    // A process that is not a server keeps its variables in its call frames.
     const server = serverStateOf(process);
     const texts = server === undefined ? [] : [formatElixir(server.state, ELIXIR_STATE_TEXT, node)];
     return [

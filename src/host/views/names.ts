@@ -23,13 +23,13 @@ export interface Names {
   readonly nameOf: NameOf;
   /** Name and pid, for a pid given as text. */
   readonly withName: (pid: string) => string;
-  /** What its supervisor called it when it started it, also of one that has died. */
+  /** The name under which its supervisor started it. Also works for dead processes. */
   readonly childName: (pid: string) => string | undefined;
 }
 
 const known = new WeakMap<Run, ProcessNames>();
 
-/** As the tree calls them: three supervisors of one module have three names there. The dead keep theirs. */
+/** Uses the names in the supervision tree, which tell apart processes of the same module. Dead processes keep their names. */
 export function namesOf(run: Run): Names {
   const told = known.get(run) ?? new ProcessNames();
   known.set(run, told);

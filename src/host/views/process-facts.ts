@@ -1,5 +1,5 @@
 /**
- * The facts that every lens shows about a process, and the only host code that iterates over a node's processes. A node may have
+ * The facts that every page shows about a process, and the only host code that iterates over a node's processes. A node may have
  * a million, so per-frame reads must not allocate per process.
  */
 
@@ -36,10 +36,10 @@ export interface ProcessFacts {
 
 export type FactsInTree = ReadonlyMap<Process, ProcessFacts>;
 
-/** Facts of the supervised processes of a node, from the top down. Of a large node they may be a moment old. */
+/** Facts of a node's supervised processes, from the root down. For a large node they may be slightly stale. */
 export const factsInTree: (node: Node) => FactsInTree = createNodeReading(readFactsInTree);
 
-/** Messages waiting on a node, all mailboxes together. Of a large node it may be a moment old. */
+/** Total length of a node's mailboxes. For a large node it may be slightly stale. */
 export const mailboxTotalOf: (node: Node) => number = createNodeReading((node) => {
   let total = 0;
   for (const process of node.slots) if (process !== undefined) total += process.mailboxLength;
@@ -80,8 +80,8 @@ export function factsOf(node: Node, process: Process): ProcessFacts {
 }
 
 /**
- * Facts of the first `max` processes of a node: the supervision tree from the top down, then the others. A restarted
- * child takes the place of the one before, so that it is found where the eye left it.
+ * Facts of the first `max` processes of a node: the supervision tree from the root down, then the others. A restarted
+ * child keeps its predecessor's position, so that it does not move on screen.
  */
 export function processFacts(node: Node, max = Number.POSITIVE_INFINITY): ProcessFacts[] {
   const inTree = factsInTree(node);

@@ -1,9 +1,9 @@
 /**
- * The text filter of the process table: whether what one types occurs in "pid name node kind status" of a process.
+ * The text filter of the process table: whether the typed text occurs in a process's "pid name node kind status".
  *
- * A text without a space lies within one field, so the fields are looked at one by one, and what many processes share
- * (name, node, kind, status) is looked at once; only a text with a space may need the whole line, and only of those
- * that have a field which ends as the text begins.
+ * A text without a space lies within one field, so fields are tested separately, and results for shared values (name, node,
+ * kind, status) are cached. Only a text with a space may need the whole line, and only for processes with a field that ends
+ * in the text's first word.
  */
 
 import type { Process } from "../../engine/kernel/index.ts";
@@ -21,7 +21,7 @@ export type TextFilter = (entry: Filtered) => boolean;
 /** Characters a pid is written with. */
 const PID_TEXT = /^[<>n.\d]+$/;
 
-/** Undefined when everybody matches. */
+/** Returns undefined for an empty filter, which matches every process. */
 export function createTextFilter(filter: string): TextFilter | undefined {
   if (filter === "") return undefined;
   const occursIn = remembered((text) => text.includes(filter));
@@ -45,7 +45,7 @@ export function createTextFilter(filter: string): TextFilter | undefined {
     (isPidText && process.pid.toString().includes(filter));
 }
 
-/** What is true of a text, in lower case; asked once for each text. */
+/** Memoizes a predicate, which receives the text in lower case. */
 function remembered(holds: (text: string) => boolean): (text: string) => boolean {
   const known = new Map<string, boolean>();
   return (text) => {

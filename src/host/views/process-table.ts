@@ -1,10 +1,10 @@
 /**
- * All processes of a run as a table of which only a window is ever looked at: filtered, and sorted as far as the window
- * needs it. Keys live in typed arrays that are used again, so a hundred thousand processes make no objects.
+ * A table of all processes of a run, of which only a window is read. It is filtered, and sorted only as far as the window
+ * needs. Keys live in reused typed arrays, so nothing is allocated per process.
  *
  * Invariants
- * - The order is total: equal keys are told apart by the pid, always upwards.
- * - `gather` takes the picture of one moment; windows and places taken from it fit together until the next one.
+ * - The order is total: ties are broken by ascending pid.
+ * - `gather` takes a snapshot; windows and positions are consistent with each other until the next one.
  */
 
 import type { Node, Pid, Process } from "../../engine/kernel/index.ts";
@@ -31,14 +31,14 @@ export class ProcessTable {
   total = 0;
   matching = 0;
   #who: (Process | undefined)[] = [];
-  /** Only while names are sorted by. */
+  /** Filled only when sorting by name. */
   #labels: string[] = [];
   #keys = new Float64Array(0);
   #pids = new Float64Array(0);
   #order = new Uint32Array(0);
   #direction = 1;
 
-  /** Takes the picture: which processes match, and their sort keys. */
+  /** Takes a snapshot of the matching processes and their sort keys. */
   gather(world: World, query: TableQuery): void {
     let count = 0;
     for (const node of world.nodes) count += node.processCount;
@@ -48,7 +48,7 @@ export class ProcessTable {
     const filter = createTextFilter(query.filter);
     let at = 0;
     for (const node of world.nodes) at = this.#gatherNode(node, world.nowUs, query, { filter, at });
-    // The dead of the picture before must not be kept.
+    // Drops references from the previous snapshot, so that dead processes can be collected.
     for (let i = at; i < this.matching; i++) this.#who[i] = undefined;
     this.matching = at;
     if (query.sort === "label") this.#rankLabels();
@@ -106,7 +106,7 @@ export class ProcessTable {
     return next;
   }
 
-  /** Sorting by name compares ranks: the names that occur are few, or at least sorted only once. */
+  /** Replaces names with ranks, so that each distinct name is sorted only once. */
   #rankLabels(): void {
     const labels = this.#labels;
     labels.length = this.matching;
@@ -157,7 +157,7 @@ function keyOf(process: Process, sort: ProcessColumn, nowUs: number): number | u
     case "mailbox":
       return process.mailboxLength;
     case "oldestAgeMs": {
-      // Nobody waits: below every age.
+      // An empty mailbox sorts below every age.
       const atUs = oldestMailUs(process);
       return atUs === undefined ? -1 : nowUs - atUs;
     }

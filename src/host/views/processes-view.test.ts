@@ -1,4 +1,4 @@
-// The table of processes at every size: what is asked for is what comes, whatever is going on meanwhile.
+// The process table returns the requested rows at every size, also while the run changes.
 
 import { beforeAll, describe, expect, test } from "vitest";
 import type { Run } from "../../analysis/run/run.ts";

@@ -1,4 +1,4 @@
-/** The charts of a scenario as curves over time, from what is written down at every whole virtual second. */
+/** A scenario's charts as time series, from the samples taken at every whole virtual second. */
 
 import type { Run } from "../../analysis/run/run.ts";
 import type { Sample } from "../../analysis/run/samples.ts";
@@ -28,7 +28,7 @@ export function perSecond(shown: readonly Sample[], pick: (sample: Sample) => nu
   });
 }
 
-/** By id. A chart is there before its first line is known, so that it keeps its place. */
+/** The series by chart id. A chart is listed even before it has a line, so that it keeps its position. */
 export function scenarioSeries(
   { samples, world }: Run,
   shown: readonly Sample[],

@@ -12,7 +12,7 @@ export function selectRange(items: Uint32Array, compare: Compare, from: number, 
   items.subarray(from, to).sort(compare);
 }
 
-/** Puts the element of place `place` there, smaller ones before it and larger ones after it, from `low` on. */
+/** Quickselect from index `low` on: moves the element of rank `place` there, with smaller ones before it and larger ones after. */
 function select(items: Uint32Array, compare: Compare, low: number, place: number): void {
   let left = low;
   let right = items.length - 1;

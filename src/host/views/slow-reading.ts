@@ -2,8 +2,8 @@
  * Throttles readings whose cost grows with the number of processes: during playback they may take at most an eighth of the time.
  *
  * Invariants
- * - Nodes of ordinary size are read anew every time.
- * - When the run rests, what is shown is of this very moment.
+ * - Nodes of ordinary size are read every time.
+ * - While the run is paused, readings are current.
  */
 
 import type { Run } from "../../analysis/run/run.ts";
@@ -16,13 +16,13 @@ export const hostClock: Clock = () => performance.now();
 
 /** Time a reading has to wait, as a multiple of what it cost the last time. */
 const REST_SHARE = 7;
-/** A node of fewer places is read whenever it is asked for. */
+/** A node with fewer slots is never throttled. */
 const SLOTS_SMALL = 4_000;
 
 export interface Pace {
-  /** Whether to read now: something has happened, and it is affordable or the run rests. */
+  /** Whether to read now: something has happened, and the reading is affordable or the run is paused. */
   isDue(run: Run, driving: Driving): boolean;
-  /** Carries out the reading and takes down what it cost. */
+  /** Runs the reading and records its cost. */
   measure<T>(run: Run, read: () => T): T;
   readonly costMs: number;
 }
@@ -58,7 +58,7 @@ function isSmall({ world }: Run): boolean {
   return world.nodes.every((node) => node.slots.length < SLOTS_SMALL);
 }
 
-/** A reading of one node, remembered for large nodes while it is young. */
+/** Wraps a per-node reading, caching its result briefly for large nodes. */
 export function createNodeReading<T>(read: (node: Node) => T, clock: Clock = hostClock): (node: Node) => T {
   const taken = new WeakMap<Node, { readonly value: T; readonly stamp: string; restMs: number }>();
   return (node) => {

@@ -54,7 +54,7 @@ export function focusAt(kept: Kept, at: number): SpacetimeFocus | null {
   return { ...event, future: Array.from(future), ...coneSizes(log, at, future) };
 }
 
-/** The event `other` as the second of two: what `first` is to it, and by which messages. */
+/** The causal relation between the events `first` and `other`, and the messages that connect them. */
 export function pairOf(kept: Kept, first: number, other: number): SpacetimePair | null {
   const event = eventAt(kept, other);
   if (event === null) return null;
@@ -97,7 +97,7 @@ export function rowsOf(
   return rows;
 }
 
-/** "n1 2041 · n3 17": lines of which nothing is known are left out. */
+/** Formats a vector clock as "n1 2041 · n3 17", omitting lines with no known event. */
 function clockText({ history }: Kept, clock: readonly number[]): string {
   const parts: string[] = [];
   clock.forEach((seq, line) => {

@@ -1,9 +1,9 @@
 /**
- * The kept events on their lines: the causal log, and the chunks in which they travel to the page.
+ * The retained events assigned to diagram lines: the causal log, and the chunks in which they are sent to the page.
  *
  * Invariants
- * - A full chunk never changes while the lines stay the same; only the newest chunk is made anew as it fills.
- * - Other lines mean another log and other chunks of the same events under the same ordinals.
+ * - A full chunk never changes while the lines stay the same; only the newest chunk is rebuilt as it fills.
+ * - When the lines change, the log and chunks are rebuilt from the same events with the same ordinals.
  */
 
 import { CausalLog, NO_EVENT } from "../../analysis/causality/causal-log.ts";
@@ -72,7 +72,7 @@ export class SpacetimeHistory {
     return chunks;
   }
 
-  /** Whether an event needs a mark of its own whoever took part. */
+  /** Whether an event is always drawn with its own mark, whichever process it belongs to. */
   stands(at: number): boolean {
     return this.#standing[at & this.#mask] === 1;
   }
@@ -138,7 +138,7 @@ const MARKS: ReadonlyMap<number, SpacetimeMark> = new Map<number, SpacetimeMark>
   [EVENT_KIND.limit, SPACETIME_MARK.trouble],
 ]);
 
-/** Never folded: what a person looks for, and sends, whose messages may not arrive. */
+/** Event kinds that are never folded: those that users look for, and sends, whose messages may be lost. */
 const STANDING: ReadonlySet<number> = new Set<number>([
   EVENT_KIND.net_sent,
   EVENT_KIND.boot,

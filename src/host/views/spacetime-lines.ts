@@ -1,7 +1,7 @@
 /**
- * Which lines there are: one per node, or the most active processes beside a line per node for everything else there.
+ * Chooses the diagram's lines: one per node, or one per busy process plus one per node for its other processes.
  *
- * Invariant: lines stand grouped by node, a node's own line first, its processes by age.
+ * Invariant: lines are grouped by node, with the node's own line first and then its processes by age.
  */
 
 import type { Run } from "../../analysis/run/run.ts";
@@ -21,13 +21,13 @@ export interface LinePlan {
 
 export interface LineWish {
   readonly mode: SpacetimeMode;
-  /** Lines there is room for. */
+  /** Maximum number of lines. */
   readonly room: number;
-  /** A process that shall have a line of its own, if it took part in anything. */
+  /** A process that always gets its own line, provided that it has an event. */
   readonly favourite: { readonly node: number; readonly serial: number } | undefined;
 }
 
-/** A process that has a line keeps it against one that is less than so much more active. */
+/** Hysteresis: a process loses its line only to one that is this many times as active. */
 const LOYALTY = 1.5;
 const SERIALS = 2 ** 32;
 
@@ -112,7 +112,7 @@ function processLine(
   return { id, node: node.name, label, isNode: false };
 }
 
-/** The label of a process that has died, when its birth is still kept. */
+/** The label of a dead process, if its spawn event is still in the window. */
 function labelAtBirth(node: Node, serial: number, window: SpacetimeWindow): string | undefined {
   for (let at = window.from; at < window.to; at++) {
     const record = window.eventAt(at)?.record;

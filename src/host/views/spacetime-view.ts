@@ -1,9 +1,9 @@
 /**
- * Space-time: the newest events on lines of nodes or processes, the messages between them, and what an event could have
- * known of and influenced.
+ * The space-time diagram: the newest events on lines of nodes or processes, the messages between them, and an event's causal
+ * past and future.
  *
- * What a frame costs depends on what is new, not on what is kept, except for folds and layers, which are passes over
- * small integers. When a refresh was dear, or is expected to be, the next one waits.
+ * A frame's cost depends on the new events, not on the retained ones, except for folds and layers, which are passes over
+ * small integers. When a refresh was expensive, or is expected to be, the next one is delayed.
  */
 
 import { NO_EVENT } from "../../analysis/causality/causal-log.ts";
@@ -21,10 +21,10 @@ import { SpacetimeWindow } from "./spacetime-window.ts";
 const LIMIT = { min: 100, max: 10_000 } as const;
 const ROOM = { min: 2, initial: 16, max: 40 } as const;
 const TABLE_ROWS = { initial: 60, max: 200 } as const;
-/** A refresh may cost so much each frame; a dearer one is followed by a rest of so many times its cost. */
+/** The refresh budget per frame. A slower refresh is followed by a pause of `REST_SHARE` times its cost. */
 const FRAME_MS = 4;
 const REST_SHARE = 7;
-/** The choice of processes is looked at again after so many events. */
+/** The processes that get lines are chosen again after this many events. */
 const REPLAN_EVENTS = 1_024;
 
 type Picture = Pick<SpacetimeAssigns, "mode" | "lines" | "from" | "to" | "chunks" | "folded" | "layers">;
@@ -33,7 +33,7 @@ type Answers = SpacetimeAssigns["answers"];
 interface Memory {
   window: SpacetimeWindow;
   history: SpacetimeHistory | undefined;
-  /** Where the window ended when the lines were chosen, and for which wish. */
+  /** The end of the window when the lines were chosen, and the `wishKey` at that time. */
   plannedAt: number;
   wish: string;
   restUntilMs: number;
@@ -42,7 +42,7 @@ interface Memory {
   assigns: SpacetimeAssigns | undefined;
 }
 
-/** A value and what it was made for. */
+/** A cached value and its key. */
 interface Remembered<T> {
   history: SpacetimeHistory | undefined;
   key: string;
@@ -74,7 +74,7 @@ export function createSpacetimeView(clock: Clock = hostClock): LiveView<"spaceti
   };
 }
 
-/** A held picture takes nothing new as long as its events are still those of the run. */
+/** A frozen diagram is not refreshed while its events still belong to the run. */
 function mayRefresh(
   { window, history, wish, restUntilMs }: Memory,
   { world }: Run,
@@ -186,7 +186,7 @@ function limitIn(params: ViewParams): number {
   return Math.min(LIMIT.max, Math.max(LIMIT.min, Math.floor(numberParam(params, "limit", LIMIT.max))));
 }
 
-/** Everything that means other lines or another number of events. */
+/** A key of the parameters that change the lines or the number of events. */
 function wishKey(params: ViewParams): string {
   return JSON.stringify([params["mode"], params["room"], params["limit"], params["with"]]);
 }

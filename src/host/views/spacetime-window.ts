@@ -1,11 +1,11 @@
 /**
- * The newest events of all nodes in one order: time, then node, then sequence. Reads only what is new, and says whether
- * that continues what it had.
+ * The newest events of all nodes, ordered by time, then node, then sequence. It reads incrementally, and reports whether the
+ * new events continue the previous ones.
  *
  * Invariants
  * - The order extends happened-before: a message takes at least a microsecond, and a node's own order is kept.
  * - When the traces do not continue what was read (another branch, an earlier moment, or more than fits), everything is
- *   read anew under ordinals that have not been used before.
+ *   read again under fresh ordinals.
  */
 
 import { EVENT_KIND, type Node, type TraceRecord } from "../../engine/kernel/index.ts";
@@ -21,7 +21,7 @@ export type Refreshed = "same" | "more" | "anew";
 
 export class SpacetimeWindow {
   readonly limit: number;
-  /** Places for events: the smallest power of two that is not below the limit. */
+  /** Capacity in events: the smallest power of two that is not below the limit. */
   readonly size: number;
   /** Ordinals of the events kept. */
   from = 0;
@@ -48,7 +48,7 @@ export class SpacetimeWindow {
     return at >= this.from && at < this.to ? this.#events[at & this.#mask] : undefined;
   }
 
-  /** Takes what has happened since the last time. */
+  /** Reads the events since the last refresh. */
   refresh(world: World): Refreshed {
     const isContinued = this.isContinued(world);
     if (!isContinued) this.#forget(world);
@@ -63,7 +63,7 @@ export class SpacetimeWindow {
     return fresh.length === 0 ? "same" : "more";
   }
 
-  /** Whether the traces still hold, under the same names, what was read last. */
+  /** Whether the traces still hold the last events read, under the same ids. */
   isContinued(world: World): boolean {
     if (world !== this.#world || world.nowUs < this.#readUs) return false;
     return world.nodes.every(({ index, trace }) => {
@@ -155,7 +155,7 @@ function isSameRecord(a: TraceRecord, b: TraceRecord): boolean {
   );
 }
 
-/** Names of the sends since `sinceUs` whose messages did not arrive. */
+/** Event ids of the sends since `sinceUs` whose messages were lost. */
 function lostSince({ flights }: World, sinceUs: number): ReadonlySet<string> {
   const lost = new Set<string>();
   for (const flight of flights.since(sinceUs))

@@ -1,4 +1,4 @@
-// Who is marked as the leader on the stage is whom the story of the run calls so.
+// The node marked as leader on the stage is the one that the narration calls the leader.
 import { describe, expect, test } from "vitest";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
 import { runFacts } from "./run-facts.ts";

@@ -20,11 +20,11 @@ import { mailboxTotalOf, processFacts, statusOf } from "./process-facts.ts";
 const TRAIL_WALL_US = 220_000;
 const FLIGHTS_MAX = 600;
 const PROCESSES_MAX = 40;
-/** A lost message is rarer and worth more than one that arrives: its cross stays this many times longer. */
+/** Lost messages are rarer and matter more, so their crosses stay this many times longer than a trail. */
 const LOST_TRAILS = 4;
 
 export function createStageView(): LiveView<"stage"> {
-  // Once seen it stays: a consensus process that is being restarted does not end consensus.
+  // Stays true once set, so that a restart of the consensus process does not hide consensus.
   let hasConsensus = false;
   return {
     name: "stage",
@@ -98,7 +98,7 @@ function roleIn({ isLeader, phase }: ElectionView): StageNode["role"] {
   return STANDS.includes(phase) ? "candidate" : "follower";
 }
 
-/** Phases of whoever wants to lead, in both protocols. */
+/** The phases in which a node is campaigning, in both election protocols. */
 const STANDS = ["asking", "pre_candidate", "candidate"];
 
 function stageProcess({
@@ -119,7 +119,7 @@ function stageProcess({
   };
 }
 
-/** How much of the election timeout is used up, in steps of 1/24 so that the picture changes only when one sees it. */
+/** The elapsed share of the election timeout, in steps of 1/24, so that only visible changes cause an update. */
 function electionShare(node: Node, server: ServerReading | undefined): number | null {
   if (server?.electionDeadlineUs === undefined) return null;
   const leftUs = server.electionDeadlineUs - node.nowUs;

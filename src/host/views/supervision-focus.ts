@@ -1,4 +1,4 @@
-/** The row that is looked at, in full: its incarnations, what happened last, and when it gave up. */
+/** Details of the focused row: its incarnations, its latest exit, and when it gave up. */
 
 import type { Run } from "../../analysis/run/run.ts";
 import { formatTerm } from "../../engine/kernel/index.ts";

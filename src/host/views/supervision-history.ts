@@ -1,8 +1,8 @@
 /**
  * Each child exit and the supervisor decision that followed, reconstructed from domain events.
  *
- * An episode begins with a child that ends by itself and holds everything its supervisor did about it. Which ends were
- * a child's own and which the supervisor's doing is read from the chain of causes in the trace.
+ * An episode begins when a child exits by itself, and holds everything its supervisor did in response. The causal chain in the
+ * trace tells a child's own exits from those that its supervisor caused.
  */
 
 import { eventIdText, whyChain } from "../../analysis/narration/why.ts";
@@ -26,14 +26,14 @@ export interface Episode {
   readonly child: Told & { readonly reason: Term; readonly restart: RestartType | undefined };
   readonly stopped: Told[];
   readonly started: Told[];
-  /** Restarts in the window with this one, of those allowed, within the period in seconds. */
+  /** Restarts in the window including this one, the number allowed, and the period in seconds. */
   budget: { readonly used: number; readonly max: number; readonly periodS: number } | undefined;
   outcome: "restart" | "let_go" | "give_up" | "auto_shutdown";
-  /** The event of giving up. */
+  /** The event in which the supervisor gave up. */
   endEvent: { readonly atUs: number; readonly event: string } | undefined;
   failure: Told | undefined;
   delayUs: number | undefined;
-  /** Causes of the child's end, effect first: from the supervisor's hearing of it back. */
+  /** The causal chain of the exit, newest first, starting where the supervisor received the signal. */
   readonly causes: readonly TraceRecord[];
   readonly input: number | undefined;
 }
@@ -53,12 +53,12 @@ export class SupervisionHistory {
   readonly #ofMany = new Set<string>();
   #read = 0;
 
-  /** Takes in how the children of a tree are specified; to be done before what happened to them is read. */
+  /** Records the child specifications of a tree. Call it before `read`. */
   learn(rows: readonly TreeRow[], family: Family): void {
     for (const row of rows) this.#learn(row, family);
   }
 
-  /** Takes in what has happened since the last time. */
+  /** Reads the domain events since the last call. */
   read(run: Run): void {
     for (const event of run.domain.since(this.#read)) {
       const data = event.data as Data;
@@ -142,7 +142,7 @@ export class SupervisionHistory {
     this.lives.died(pid, { diedUs: atUs, reason, ended, endEvent: told.event });
     if (isTaken) episode.stopped.push(told);
     if (!isOwn) return;
-    // Where the supervisor is gone already, the one that stands in its place was specified alike.
+    // If the supervisor is already dead, its replacement has the same specification.
     const restart =
       this.#types.get(typeKey(supervisor.toString(), told.id)) ??
       this.#types.get(typeKey(this.lives.rowOf(supervisor) ?? "", told.id));
@@ -166,7 +166,7 @@ export class SupervisionHistory {
   }
 }
 
-/** Whether stopped siblings still belong to it: nothing has been started, and something is to follow. */
+/** Whether further stopped siblings belong to this episode: nothing has been started yet, and the supervisor has more to do. */
 function isGoingOn({ outcome, started }: Episode): boolean {
   return started.length === 0 && outcome !== "let_go";
 }
@@ -183,7 +183,7 @@ function budgetOf(data: Data, used: string): NonNullable<Episode["budget"]> {
   return { used: data[used] as number, max: data["intensity"] as number, periodS: data["period"] as number };
 }
 
-/** Whether the child of an `otp.child_terminated` event ended without its supervisor's asking. */
+/** Whether the child of an `otp.child_terminated` event exited without being stopped by its supervisor. */
 export function isOwnExit(run: Run, { node, seq, data }: DomainEvent): boolean {
   const { pid, supervisor, reason } = data as Data;
   if (reason !== "shutdown" && reason !== "killed") return true;
@@ -199,7 +199,7 @@ function causesOf(run: Run, event: string) {
   };
 }
 
-/** Whether the child ended without its supervisor's asking; by its reason where the trace no longer tells. */
+/** Whether the child exited without being stopped by its supervisor. Falls back on the reason once the trace has lost the causes. */
 function isOwnEnd(causes: readonly TraceRecord[], pid: Pid, supervisor: Pid, reason: Term): boolean {
   const at = causes.findIndex(({ kind, actor }) => kind === EVENT_KIND.exited && actor === pid.serial);
   const before = causes[at + 1];

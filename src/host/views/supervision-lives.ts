@@ -1,11 +1,11 @@
 /**
- * The lives of supervised processes: who was started as which child, and how each incarnation ended.
+ * The incarnations ("lives") of supervised processes: which process was started as which child, and how it ended.
  *
- * Read from the domain events of the run, which tell of the newest few thousand; what had happened before is not
- * known here, and a row then shows fewer incarnations than there were. A life is kept under its row, so that the
- * children of a supervisor that was itself restarted keep their history.
+ * They are read from the run's domain events, of which only the newest few thousand are retained, so a row may show fewer
+ * incarnations than there were. A life is stored under its row, so that the children of a restarted supervisor keep their
+ * history.
  *
- * Invariants: reading touches nothing in the run; of each row the newest `LIVES_MAX` lives are kept, all are counted.
+ * Invariants: reading changes nothing in the run; each row keeps its newest `LIVES_MAX` lives and counts all of them.
  */
 
 import { eventIdText } from "../../analysis/narration/why.ts";
@@ -53,7 +53,7 @@ export class Lives {
     return this.#byPid.get(pid.toString());
   }
 
-  /** The row in which the process stands or stood. */
+  /** The row of a live or dead process. */
   rowOf(pid: Pid): string | undefined {
     const key = pid.toString();
     const root = this.#roots.get(key);
@@ -65,7 +65,7 @@ export class Lives {
     return above === undefined ? undefined : `${above}/${life.name}`;
   }
 
-  /** A process without a supervisor that stands at the top of a tree. */
+  /** Registers the root of a supervision tree. */
   knowRoot(pid: Pid, row: string): void {
     this.#roots.set(pid.toString(), row);
   }
@@ -92,7 +92,7 @@ export class Lives {
     this.#living.add(life);
   }
 
-  /** A child found by pid has been restarted: it keeps the number of the one before. */
+  /** Records the restart of a child that is identified by pid. It keeps its predecessor's number. */
   succeeded(previous: Pid, next: Pid): void {
     const before = this.byPid(previous);
     const life = this.byPid(next);
@@ -112,7 +112,7 @@ export class Lives {
     this.#living.delete(life);
   }
 
-  /** Gives every new life its row, and notices those that ended without anybody left to tell. */
+  /** Assigns new lives to rows, and detects those that ended without a supervisor left to report it. */
   settle(run: Run): void {
     const waiting: Life[] = [];
     for (const life of this.#unplaced) if (!this.#place(life)) waiting.push(life);
@@ -154,7 +154,7 @@ export class Lives {
 
 const SEARCHED = 4_000;
 
-/** Its supervisor died before it could tell: the trace may still know why this one ended. */
+/** The supervisor died before it could report this exit, but the trace may still have the reason. */
 function foundDead(run: Run, { pid }: Life) {
   const trace = run.world.nodes[pid.node]?.trace;
   const lost = {

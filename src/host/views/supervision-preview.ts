@@ -15,10 +15,10 @@ export interface Place {
   readonly nowUs: number;
 }
 
-/** More rows than this are not marked; nobody could look at them. */
+/** At most this many rows are marked; more would be unreadable. */
 const MARKS_MAX = 400;
 
-/** `text` is what the person chose: `killed`, or a reason as they write it; anything else counts as `killed`. */
+/** `text` is the user's choice: `killed`, or an exit reason as typed. Anything unparsable counts as `killed`. */
 export function previewOf(row: TreeRow, text: string, place: Place): ExitPreview | null {
   if (row.process === undefined) return null;
   const parsed = text === "killed" ? undefined : parseExitReason(text);

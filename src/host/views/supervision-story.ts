@@ -14,7 +14,7 @@ import { explainReason } from "./exit-reasons.ts";
 import type { Episode, SupervisionHistory, Told } from "./supervision-history.ts";
 import { listOf, whyLetGo, whyRestart } from "./supervision-preview.ts";
 
-/** The newest story in which the row has a part, from its first cause up to the last supervisor that decided. */
+/** The steps of the latest exit that involves the row, from its first cause to the last supervisor that decided. */
 export function lastStory(run: Run, history: SupervisionHistory, row: string): StoryStep[] {
   const { episodes, lives } = history;
   const rowOf = (pid: Told["pid"]) => (pid === undefined ? undefined : lives.rowOf(pid));
@@ -134,7 +134,7 @@ function actionSteps(history: SupervisionHistory, episode: Episode, chief: strin
   return steps;
 }
 
-/** "You: kill <n1.5>. " where an input is among the near causes. */
+/** Returns "You: kill <n1.5>. " if a user's input is among the direct causes. */
 function youDid(run: Run, { input, causes, child }: Episode): string {
   const isNear = causes.some(({ kind, actor }) => kind === EVENT_KIND.input && actor === child.pid?.serial);
   const record = input === undefined || !isNear ? undefined : run.world.inputs[input - 1];

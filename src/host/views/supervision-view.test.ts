@@ -1,4 +1,4 @@
-// What the supervision lens is told: forecasts, incarnations, stories and budgets of real runs.
+// The supervision page's data in real runs: exit forecasts, incarnations, explanations and restart budgets.
 
 import { beforeAll, describe, expect, test } from "vitest";
 import type { Run } from "../../analysis/run/run.ts";
@@ -12,7 +12,7 @@ const S = 1_000_000;
 
 beforeAll(() => loadView("supervision"));
 
-/** A run with the lens open on it: looked at every tenth of a second, as frames do. */
+/** A run with the view mounted and rendered every tenth of a second, as frames would do. */
 function watched(seconds: number, id = "supervision-strategies") {
   const run = openRun(id, 42);
   const view = createView("supervision");

@@ -25,10 +25,10 @@ import { previewOf } from "./supervision-preview.ts";
 /** Children of one specification that are listed; the rest is counted. */
 const LISTED_MAX = 200;
 const RINGS_MAX = 8;
-/** Restarts are sent on for this long after they have stopped counting, so that they can be seen to leave. */
+/** Restarts are still sent for this long after they leave the window, so that the page can show them leaving. */
 const LEAVING_S = 2;
 
-/** Finding orphans looks at every process: in bigger nodes only when processes have come or gone. */
+/** Finding orphans scans every process, so larger nodes are rescanned only after a spawn or an exit. */
 const SMALL_NODE = 5_000;
 
 export function createSupervisionView(): LiveView<"supervision"> {
@@ -47,7 +47,7 @@ export function createSupervisionView(): LiveView<"supervision"> {
 interface Known {
   history: SupervisionHistory;
   readonly restarts: RestartLog;
-  /** Of each big node, with the births and the number of processes they were found at. */
+  /** Cached orphans of each large node, keyed by its spawn count and process count at the time of the scan. */
   readonly orphans: Map<Node, { readonly at: string; readonly pids: readonly string[] }>;
 }
 
@@ -250,7 +250,7 @@ function shutdownText(shutdown: number | string): string {
   return typeof shutdown === "number" ? `${shutdown} ms` : shutdown;
 }
 
-/** As at a failure right now: OTP compares whole seconds, so that `period` seconds apart still counts together. */
+/** The budget as if a child failed now. OTP compares whole seconds, so restarts `period` seconds apart share a window. */
 function budgetOf(nowUs: number, supervisor: NonNullable<TreeRow["supervisor"]>): RestartBudget {
   const { intensity, period } = supervisor;
   const oldestS = Math.floor(nowUs / SECOND_US) - period;

@@ -1,4 +1,4 @@
-/** The timeline: branches, what happened along the open one, and what is kept to go back with. */
+/** The timeline view: branches, the events of the open branch, and the checkpoints kept for rewinding. */
 
 import type { Branch } from "../../analysis/timeline/branch.ts";
 import type { Timeline } from "../../analysis/timeline/timeline.ts";
@@ -16,7 +16,7 @@ export function createTimelineView(): LiveView<"timeline"> {
     render(_run, _driving, _params, given) {
       const timeline = ensure(given, "the timeline is drawn with a timeline");
       const key = densityKey(timeline);
-      // What was sent is the page's now; a new field only when there is something new to draw.
+      // A sent array is transferred to the page, so a new one is built only when the data has changed.
       if (key !== drawn) {
         drawn = key;
         const { binUs, counts } = timeline.branch.density;
@@ -62,7 +62,7 @@ function recipeOf({ fork, given, left }: Branch): BranchRecipe {
   return { forkSteps: fork.steps, inputs: given, left };
 }
 
-/** Changes when there is a bin more; the newest bin may grow unseen until then. */
+/** Changes when a bin is added. Growth of the newest bin is not shown until then. */
 function densityKey({ branch }: Timeline): string {
   return `${branch.id} ${branch.density.binUs} ${branch.density.counts.length}`;
 }

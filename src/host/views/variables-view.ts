@@ -1,4 +1,4 @@
-/** Variables: values and versions, proposals on their way, and how well the agents do with them. */
+/** The variables view: values and versions, pending proposals, and the agents' resulting performance. */
 
 import { eventIdText } from "../../analysis/narration/why.ts";
 import { isYourProposal } from "../../analysis/run/proposers.ts";
@@ -29,7 +29,7 @@ export function createVariablesView(): LiveView<"variables"> {
   return {
     name: "variables",
     render(run) {
-      // Before the first events nobody is there yet, which says nothing.
+      // No server has started this early, so their absence does not mean that the scenario has no consensus.
       const isEarly = run.world.nowUs < AXIS_STEP_US;
       if (!isEarly) hasConsensus ||= run.world.nodes.some((node) => readServer(node) !== undefined);
       return render(run, isEarly || hasConsensus);
@@ -93,7 +93,7 @@ function rowOf(run: Run, variable: Variable, state: VariablesState): VariableRow
   };
 }
 
-/** The version before the newest change, as long as that change can be taken back. */
+/** The version before the newest change, if that change can still be rolled back. */
 function rollbackTo({ spec, history }: Variable, state: VariablesState): number | null {
   const newest = history.at(-1);
   if (newest === undefined || newest.proposal === null || newest.rollback !== null) return null;
@@ -162,7 +162,7 @@ function watchOf({ guard, health, electorate, changes }: Proposal): WatchRow | n
   return { limit: limit * SCORE_UNIT, complaints, reports, agents: Object.fromEntries(agents) };
 }
 
-/** How far apart the agents have switched to a version, in µs. */
+/** Time between the first and the last agent's switch to a version, in µs. */
 function skewOf(
   run: Run,
   version: { readonly variable: string; readonly version: number } | undefined,
@@ -178,7 +178,7 @@ function stageOf(
   state: VariablesState,
 ): AgentStage {
   const vote = proposal.votes.find((candidate) => candidate.agent === agent);
-  // A score is loss saved; shown is the change of the loss.
+  // A score is a reduction in loss, but the page shows the change in loss, hence the sign.
   const score = vote === undefined ? null : -vote.score * SCORE_UNIT;
   if (switched.includes(agent) || proposal.acks.some((ack) => ack.agent === agent))
     return { stage: "applied", score };

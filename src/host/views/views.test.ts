@@ -1,4 +1,4 @@
-// What the worker tells the lenses about a run: identities, counts and states that the page relies on.
+// The data that the worker sends to the pages: the ids, counts and states that they rely on.
 
 import { describe, expect, test } from "vitest";
 import type { Run } from "../../analysis/run/run.ts";

@@ -1,4 +1,4 @@
-// Why, as the page gets it: it grows from frame to frame while the past is run again, in the words that are asked for.
+// The causal chain as the page receives it: it grows frame by frame during replay, at the requested narration level.
 import { expect, test } from "vitest";
 import { GERMAN } from "../../analysis/narration/german/index.ts";
 import { installGerman } from "../../analysis/narration/translations.ts";
@@ -14,7 +14,7 @@ await Promise.all((["run", "events", "inspector"] as const).map(loadView));
 const RESTING = { playing: false, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
 const ALL = Number.POSITIVE_INFINITY;
 
-/** A run of six seconds that has been taken back to its third: what came later is known, but in no trace. */
+/** A six-second run rewound to 3 s, so that later events are known but in no trace. */
 function takenBack(): { readonly timeline: Timeline; readonly event: string } {
   const timeline = new Timeline({ run: openRun("learning-cluster", 4, { checks: false }), interval: 1_500 });
   timeline.advance(2_000_000, ALL);
@@ -39,7 +39,7 @@ function answer(timeline: Timeline, params: Readonly<Record<string, unknown>>): 
     const why = ask(timeline, params);
     if (why === null) throw new Error("nothing was asked");
     if (why.end !== "searching") return why;
-    // Every frame differs from the one before: that is what brings the next one.
+    // Each frame must differ from the previous one, because only a sent frame triggers the next.
     expect(why.searched).toBeGreaterThan(before);
     before = why.searched ?? 0;
   }

@@ -1,9 +1,9 @@
 /**
  * The causal chain of an event as rows of text, with routine steps collapsed and the root cause last.
  *
- * Causes the traces no longer hold are looked for a slice at each render. While that goes on the answer changes with
- * every frame (`searched` grows), and the page's receipt of a frame brings the next one: so the search needs nobody to
- * drive it, and stops with the last view that asks.
+ * Causes that the traces no longer hold are searched for, one slice per render. During the search every frame differs
+ * (`searched` grows), and the page's acknowledgement triggers the next one. So the search needs no driver, and stops when no
+ * view asks for it.
  */
 
 import type { Language } from "../../analysis/lessons/lesson.ts";
@@ -23,7 +23,7 @@ import { levelOf, namesOf } from "./names.ts";
 import { toldRow } from "./told-rows.ts";
 import { storyOf } from "./why-story.ts";
 
-/** Everything a view knows when it is asked why. */
+/** What a view needs in order to build a causal chain. */
 export interface WhyContext {
   readonly run: Run;
   readonly timeline: Timeline | undefined;
@@ -31,7 +31,7 @@ export interface WhyContext {
   readonly params: ViewParams;
 }
 
-/** Time a frame gives to the search: little while the run plays, more while it rests. */
+/** Search time per frame: short while the run plays, longer while it is paused. */
 const PLAYING_MS = 8;
 const RESTING_MS = 40;
 const EVENTS_PER_SLICE = 200;
@@ -44,7 +44,7 @@ function finderOf(timeline: Timeline): CauseFinder {
   return known;
 }
 
-/** The record of an event also when the traces no longer hold it; undefined while it is looked for. */
+/** An event's record, even if the traces no longer hold it; undefined while the search is running. */
 export function recordOf({ run, timeline }: WhyContext, event: EventId): TraceRecord | undefined {
   const shown = run.world.nodes[event.node]?.trace.read(event.seq);
   if (shown !== undefined || timeline === undefined) return shown;
@@ -84,7 +84,7 @@ export function whyOf(context: WhyContext, event: EventId): WhyAssigns {
 const STORIES_KEPT = 32;
 const stories = new WeakMap<object, Map<string, WhyStory>>();
 
-/** Remembered for the branch, so that it stays while the reader goes back to one of its steps. */
+/** Cached per branch, so that the chain stays while the user rewinds to one of its steps. */
 function knownStory(context: WhyContext, event: EventId, level: Level): WhyStory {
   const { run, timeline, driving } = context;
   const key = `${eventIdText(event.node, event.seq)} ${languageOf(level)}`;
@@ -109,7 +109,7 @@ function glance(run: Run, event: EventId): FoundChain {
   return { ...chain, lost };
 }
 
-/** The chain after a slice of work on what it lacks. */
+/** Searches for the missing causes for one slice, and returns the chain so far. */
 function searched(finder: CauseFinder, event: EventId, driving: Driving): FoundChain {
   const known = finder.chain(event);
   if (known.origin.kind !== "beyond" || known.lost !== undefined) return known;
@@ -118,7 +118,7 @@ function searched(finder: CauseFinder, event: EventId, driving: Driving): FoundC
   return finder.chain(event);
 }
 
-/** The input or the start a chain ends with: no event of a node, so its id ("input 3", "start") selects nothing. */
+/** The row for a chain's root: an input or the start. It is not a node's event, so its id ("input 3", "start") selects nothing. */
 function originRow(run: Run, { origin }: FoundChain, language: Language): EventRow | undefined {
   const { world } = run;
   const { title, script = [] } = world.scenario;

@@ -28,14 +28,14 @@ import {
 } from "./places";
 import { sumColumns } from "./sum";
 
-/** Before the first row of a batch. The rest of the gradient and the deltas are written whole, not added to. */
+/** Call before the first row of a batch. The rest of the gradient and the deltas are overwritten, so need no clearing. */
 export function beginBatch(length: i32): void {
   const biases = hiddenBias - weights;
   memory.fill(filled, 0, (<usize>inputs) << INTEGER);
   memory.fill(gradient + biases, 0, pairs(length) - biases);
 }
 
-/** After `forward` and `softmaxLoss` of the same row, which is the batch's row `at`. */
+/** Call after `forward` and `softmaxLoss` of the same row. `at` is its index in the batch. */
 export function backward(label: i32, at: i32): void {
   const own = output + doubles(label);
   store<f64>(own, load<f64>(own) - 1);
@@ -65,7 +65,7 @@ function addTo(sums: usize, errors: usize, factor: f64): void {
   if (k < run) store<f64>(sums + k, load<f64>(sums + k) + factor * load<f64>(errors + k));
 }
 
-/** Files the inputs of a row under their columns, as the batch's row `at`. Rows come in ascending order. */
+/** Indexes the inputs of batch row `at` by column. Rows must come in ascending order. */
 export function fileInputs(values: usize, columns: usize, count: i32, at: i32): void {
   for (let n: usize = 0; n < <usize>count; n++) {
     const input = load<i32>(columns + (n << INTEGER));

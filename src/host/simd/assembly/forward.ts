@@ -1,4 +1,4 @@
-/** Forwards: hidden units and outputs (before softmax) of one row, of which only inputs that are not zero are listed. */
+/** The forward pass for one sparse row (only non-zero inputs are listed): hidden units, and outputs before softmax. */
 
 import {
   active,
@@ -16,14 +16,14 @@ import {
 } from "./places";
 import { sumColumns } from "./sum";
 
-/** How many hidden units are on after the newest row. */
+/** Number of active hidden units for the latest row. */
 export let activeCount: i32 = 0;
 
 /** `values` and `inputs` of the row, `count` of each. */
 export function forward(values: usize, inputs: usize, count: i32): void {
   sumColumns(hidden, hiddenBias, values, inputs, count, weights, units);
   activeCount = 0;
-  // Written for every unit, counted only when it is on: quicker than a branch that nobody can foresee.
+  // Written for every unit but counted only for active ones, which is faster than an unpredictable branch.
   for (let unit: i32 = 0; unit < units; unit++) {
     const h = load<f64>(hidden + ((<usize>unit) << DOUBLE));
     store<f64>(lit + ((<usize>activeCount) << DOUBLE), h);

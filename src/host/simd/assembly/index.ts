@@ -1,11 +1,11 @@
 /**
- * The arithmetic of the network, two lanes at a time: what `src/platform/mabeam/learning/network.ts` does, with the same bits.
+ * The network's arithmetic in two-lane SIMD, bit-identical to `src/platform/mabeam/learning/network.ts`.
  *
  * Written in AssemblyScript and compiled by the build. The host writes the model, the datasets and the rows of a batch into the
- * memory, and calls these functions; nothing in here keeps anything from one call to the next but the memory.
+ * memory, and calls these functions. Only the memory keeps state between calls.
  *
- * A dataset is known by the address of four addresses: where its rows begin (and the last one ends), the inputs that are not zero, their
- * values, and the labels.
+ * A dataset is a pointer to four pointers: the row offsets (with the end of the last row), the indexes of the non-zero inputs,
+ * their values, and the labels.
  */
 
 import { backward, beginBatch, fileInputs, sumInputGradient } from "./backward";
@@ -24,7 +24,7 @@ export function lossOf(dataset: usize, row: i32): f64 {
   return softmaxLoss(labelOf(dataset, row));
 }
 
-/** Sums the gradients of the first `count` rows of the batch; their mean loss. */
+/** Sums the gradients of the first `count` rows of the batch, and returns their mean loss. */
 export function sumGradient(dataset: usize, count: i32): f64 {
   beginBatch(length);
   let sum: f64 = 0;
@@ -41,7 +41,7 @@ export function sumGradient(dataset: usize, count: i32): f64 {
 
 /** v ← momentum · v − rate · ∇ − decay · w, w ← w + v; whether every weight is still a number of magnitude ≤ `max`. */
 export function applyGradient(momentum: f64, rate: f64, decay: f64, max: f64): bool {
-  // What fills the last pair of an odd model must not grow.
+  // A model of odd length has a padding lane, which must not grow.
   if ((length & 1) === 1) {
     store<f64>(velocity - 8, 0);
     store<f64>(gradient - 8, 0);

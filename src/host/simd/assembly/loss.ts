@@ -63,13 +63,13 @@ function exp(x: v128): v128 {
   for (let at = SERIES + 8; at < SERIES + 13 * 8; at += 8)
     sum = f64x2.add(f64x2.mul(sum, r), v128.load64_splat(at));
   const y = f64x2.add(one, f64x2.add(r, f64x2.add(lost, f64x2.mul(f64x2.mul(r, r), sum))));
-  // 2ᵏ⁺¹⁰⁰, which is never subnormal: behind 2⁵² a whole number stands in the low bits of a double.
+  // 2ᵏ⁺¹⁰⁰, which is never subnormal. Adding 2⁵² puts an integer into the low bits of a double.
   const power = i64x2.shl(f64x2.add(k, f64x2.splat(powerOfTwo(52) + <f64>(EXPONENT_BIAS + 100))), 52);
   const result = f64x2.mul(f64x2.mul(y, power), f64x2.splat(powerOfTwo(-100)));
   return v128.andnot(result, f64x2.lt(x, f64x2.splat(UNDERFLOW_BELOW)));
 }
 
-/** ln x for x ≥ 1: a sum of which one part is e⁰. */
+/** ln x for x ≥ 1. The softmax sum is in that range, because one of its terms is e⁰. */
 function ln(x: f64): f64 {
   if (!(x > 0)) return NaN;
   if (x === Infinity) return x;

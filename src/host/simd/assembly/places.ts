@@ -10,7 +10,7 @@ export const INTEGER: usize = 2;
 export let inputs: i32 = 0;
 export let units: i32 = 0;
 export let outputs: i32 = 0;
-/** Rows a batch may have. */
+/** Maximum number of rows in a batch. */
 export let capacity: i32 = 0;
 /** Weights and biases together. */
 export let length: i32 = 0;
@@ -22,17 +22,17 @@ export let outputBias: usize = 0;
 export let velocity: usize = 0;
 export let gradient: usize = 0;
 export let squares: usize = 0;
-/** Of the row at hand: hidden units before the rectifier; outputs, then probabilities, then errors. */
+/** For the current row: hidden units before the ReLU; outputs, which become probabilities and then errors. */
 export let hidden: usize = 0;
 export let output: usize = 0;
-/** Of each row of the batch: derivative of its loss by each hidden unit. */
+/** For each row of the batch, the derivative of its loss with respect to each hidden unit. */
 export let delta: usize = 0;
-/** The hidden units that are on, in ascending order: their values and their numbers. */
+/** The active hidden units in ascending order: their values and their indexes. */
 export let lit: usize = 0;
 export let active: usize = 0;
 /**
- * The batch by inputs: for input i, `filled[i]` rows in which it is not zero, from i · capacity on: their numbers in the batch, and
- * the input's values.
+ * The batch indexed by column. Input i is non-zero in `filled[i]` rows. Their indexes in the batch (`rowOf`) and the input's
+ * values (`value`) start at i · capacity.
  */
 export let filled: usize = 0;
 export let rowOf: usize = 0;
@@ -40,7 +40,7 @@ export let value: usize = 0;
 /** The rows of the batch, written by the host. */
 export let batch: usize = 0;
 
-/** Makes room for a network and a batch; the first address behind it, where doubles may begin. What was there is lost. */
+/** Lays out a network and a batch, discarding the old ones. Returns the first free address, aligned for doubles. */
 export function reserve(inputCount: i32, unitCount: i32, outputCount: i32, rows: i32): usize {
   inputs = inputCount;
   units = unitCount;
@@ -70,7 +70,7 @@ export function doubles(count: i32): usize {
   return (<usize>count) << DOUBLE;
 }
 
-/** Room for so many doubles, to be gone through two at a time. */
+/** Bytes for `count` doubles, rounded up to whole pairs. */
 export function pairs(count: i32): usize {
   return doubles((count + 1) & ~1);
 }

@@ -6,12 +6,12 @@
 
 import { DOUBLE, doubles, INTEGER } from "./places";
 
-/** Sums that run side by side. Sixteen were slower: there are not so many registers. */
+/** Number of sums computed side by side. Sixteen is slower, for lack of registers. */
 const ABREAST = 8;
 
 /**
- * For each of `width` columns of a matrix: what is at `first` (an address; 0: nothing), plus Σ values[n] · matrix[rows[n]][column]
- * over the first `count` of `values` and `rows`.
+ * For each of `width` columns of a matrix, computes the initial value at address `first` (0: none) plus
+ * Σ values[n] · matrix[rows[n]][column] over n < `count`.
  */
 // biome-ignore lint/complexity/useMaxParams: addresses, in the hottest loop of all
 export function sumColumns(

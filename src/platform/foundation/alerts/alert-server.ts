@@ -91,13 +91,13 @@ function tellRaised(ctx: Context, { rules, pager }: AlertsState, alert: Alert): 
   page(ctx, pager, ["alert_raised", alert]);
 }
 
-/** Whoever is to be called may be down: then the call is only told. */
+/** If the pager process is down, the alert is only emitted as an event. */
 function page(ctx: Context, pager: string | null, message: Term): void {
   const pid = pager === null ? undefined : ctx.whereis(pager);
   if (pid !== undefined) ctx.send(pid, message);
 }
 
-/** What a seeded bug makes of it; without one, nothing. */
+/** Applies the active seeded bugs, if any, to the result of an evaluation. */
 function spoilt(ctx: Context, before: AlertBook, judged: Judged): Judged {
   const { book } = judged;
   if (ctx.hasDefect(CALLS_AGAIN)) {
@@ -147,7 +147,7 @@ function titleOf(rules: readonly AlertRule[], id: string): string {
   return rules.find((rule) => rule.id === id)?.title ?? id;
 }
 
-/** The alerts of a node, to be put under its root supervisor behind telemetry. */
+/** The alert server's child spec. It belongs under the node's root supervisor, after telemetry. */
 export function alertsChild(plan: AlertsPlan): ChildSpec {
   return { id: ALERTS, start: ["gen_server", "start_link", [ALERTS, plan, { name: ALERTS, costUs: 0 }]] };
 }

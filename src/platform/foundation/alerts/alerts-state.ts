@@ -11,9 +11,9 @@ export const ALERTS = "alerts";
 
 export type AlertsPlan = {
   readonly rules: readonly AlertRule[];
-  /** How often it looks. */
+  /** The evaluation interval. */
   readonly everyUs: number;
-  /** Local name of the process that is called; null: alerts are only told. */
+  /** Local name of the process to notify. With null, alerts are only emitted as events. */
   readonly pager: string | null;
 };
 
@@ -23,7 +23,7 @@ export type AlertsState = AlertsPlan & {
   readonly lastUs: number;
 };
 
-/** Alerts as their server has them, read without asking. */
+/** Reads an alert server's state without sending it a message. */
 export function readAlerts(process: Process): AlertsState | undefined {
   const server = serverStateOf(process);
   return server?.module === ALERTS ? (server.state as unknown as AlertsState) : undefined;

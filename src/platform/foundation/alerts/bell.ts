@@ -11,7 +11,7 @@ import { ALERTS } from "./alerts-state.ts";
 import type { Alert } from "./book.ts";
 import type { AlertRule } from "./rule.ts";
 
-/** Rows of the metrics' table: by metric, the lowest threshold that has not called yet. */
+/** Key prefix in the metrics table. Each row holds a metric's lowest threshold that has not fired yet. */
 const BELL_ROW = "bell/";
 
 /** To be called with each value of a histogram, in its unit, after it was recorded. */
@@ -21,7 +21,7 @@ export function ring(ctx: Context, metric: string, value: number): void {
   if (typeof above === "number" && value > above) ctx.cast({ name: ALERTS, node: ctx.node }, ["bell", value]);
 }
 
-/** Only a quantile is moved by single values. A rule that has called rings no more until that is over. */
+/** Publishes the thresholds for `ring`: only of quantile rules, which one value can move, and not while their alert is open. */
 export function hangBells(ctx: Context, rules: readonly AlertRule[], open: readonly Alert[]): void {
   if (!ctx.tableExists(METRICS_TABLE)) return;
   const lowest = new Map<string, number>();

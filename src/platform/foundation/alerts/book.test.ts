@@ -20,7 +20,7 @@ const SLOW: AlertRule = {
 
 type Step = Readonly<Record<string, number | null>>;
 
-/** The book after each step: what every subject shows, one look per microsecond. A subject that is left out is gone. */
+/** The alert state after each step. A step, one per microsecond, gives each subject's value; an omitted subject is gone. */
 function play(rule: AlertRule, steps: readonly Step[], first = EMPTY_BOOK): readonly AlertBook[] {
   let [book, watches]: [AlertBook, readonly Watch[]] = [first, []];
   return steps.map((step, i) => {

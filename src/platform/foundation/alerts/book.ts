@@ -14,10 +14,10 @@ import { keyOf, type Watch } from "./watch.ts";
 export type Alert = {
   readonly rule: string;
   readonly subject: string;
-  /** When the trouble began, as the rule saw it, and when somebody was called. */
+  /** When the rule's condition began to hold, and when the alert was raised. */
   readonly sinceUs: number;
   readonly raisedUs: number;
-  /** What was measured then, and from where on it was too much. */
+  /** The value and the threshold when the alert was raised. */
   readonly value: number;
   readonly threshold: number;
 };
@@ -47,7 +47,7 @@ export type Judged = {
   readonly resolved: readonly ResolvedAlert[];
 };
 
-/** What becomes of the book when the watches stand like this. */
+/** Raises and resolves alerts according to the current values of the watches. */
 // biome-ignore lint/complexity/useMaxParams: the last one is an optional limit
 export function judge(
   rules: readonly AlertRule[],
@@ -85,14 +85,14 @@ export function judge(
   return { book: next, watches, raised, resolved };
 }
 
-/** The watch with the time since which there has been trouble. */
+/** Updates the time since which the watch has been in breach. */
 function judged(watch: Watch, rule: AlertRule, isOpen: boolean, nowUs: number): Watch {
   const { value, sinceUs } = watch;
   if (value === null) return isOpen ? { ...watch, sinceUs: sinceUs ?? nowUs } : watch;
   return { ...watch, sinceUs: isTrouble(rule, value, isOpen) ? (sinceUs ?? nowUs) : null };
 }
 
-/** Nothing new is told of this rule and subject before that time; a time that has passed ends the silence. */
+/** Suppresses new alerts for a rule and subject until the given time. A time in the past ends the silence. */
 export function silenced(book: AlertBook, silence: Silence): AlertBook {
   const { open, lately, raised, resolved } = book;
   const others = book.silences.filter((other) => keyOf(other) !== keyOf(silence));

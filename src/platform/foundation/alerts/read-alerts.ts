@@ -1,11 +1,11 @@
-/** The alerts of every node that has a server for them, as observers see them. */
+/** Reads the state of every node's alert server, for observers. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
 import { ALERTS, type AlertsState, readAlerts } from "./alerts-state.ts";
 
 export interface AlertsReading extends AlertsState {
   readonly node: string;
-  /** How orders reach the server: `n1:alerts`. */
+  /** The server's address in actions: `n1:alerts`. */
   readonly target: string;
 }
 
@@ -18,7 +18,7 @@ export function readAlertServers(nodes: readonly Node[]): readonly AlertsReading
   });
 }
 
-/** What a rule reads now, by subject; subjects without a value are left out. */
+/** A rule's current values by subject. Subjects without a value are left out. */
 export function valuesOf(servers: readonly AlertsReading[], rule: string): Readonly<Record<string, number>> {
   const watches = servers.flatMap((server) => server.watches.filter((watch) => watch.rule === rule));
   return Object.fromEntries(
@@ -26,7 +26,7 @@ export function valuesOf(servers: readonly AlertsReading[], rule: string): Reado
   );
 }
 
-/** From where on these rules call, by their ids. */
+/** The thresholds of these rules, by rule id. */
 export function thresholdsOf(
   servers: readonly AlertsReading[],
   ids: readonly string[],

@@ -10,36 +10,36 @@ import { assert } from "../../../engine/base/index.ts";
 import type { Labels } from "../telemetry/index.ts";
 
 /**
- * How a metric is read: as it stands (`last`), what was counted per second, or the mean or a quantile of the values that came
- * within the window. A quantile needs a histogram: quantiles of parts cannot be put together again.
+ * How a metric is aggregated: its latest value (`last`), its rate per second, or the mean or a quantile of the values in the
+ * window. A quantile needs a histogram, because quantiles cannot be merged.
  */
 export type Measure = "last" | "rate" | "mean" | "p50" | "p90" | "p99";
 
 export type AlertRule = {
   /** Unique among the rules of a node; part of every alert's identity. */
   readonly id: string;
-  /** What is watched, as a person reads it: `slowest 1 in 100 answers`. */
+  /** The display name of what is monitored, such as `slowest 1 in 100 answers`. */
   readonly title: string;
   readonly metric: string;
   readonly measure: Measure;
   /** Unit of what is compared with the threshold. */
   readonly unit: string;
-  /** All series of the metric together, or each for itself: then every label set is a subject of its own. */
+  /** Whether the metric's series are aggregated or evaluated separately. With `each`, every label set is its own subject. */
   readonly over: "all" | "each";
   readonly windowUs: number;
-  /** On which side of the threshold the trouble lies. */
+  /** Which side of the threshold is a breach. */
   readonly when: "above" | "below";
   readonly threshold: number;
-  /** How long it must have lasted before somebody is called. */
+  /** How long a breach must last before the alert fires. */
   readonly forUs: number;
-  /** An open alert closes only when the value is so far back on the good side, in per cent of the threshold. */
+  /** Hysteresis, in per cent of the threshold: how far the value must recover before an open alert resolves. */
   readonly slackPercent: number;
 };
 
 /** The subject of a rule over all series. */
 const EVERYTHING = "all";
 
-/** Whom an alert is about: the label values of a series. */
+/** The subject of an alert: the label values of its series. */
 export function subjectOf({ over }: AlertRule, labels: Labels): string {
   return over === "all" ? EVERYTHING : Object.values(labels).join(", ") || EVERYTHING;
 }
@@ -56,7 +56,7 @@ export function checkRules(rules: readonly AlertRule[]): void {
   }
 }
 
-/** Whether this value is trouble. For an open alert it has to come back further than it had to go. */
+/** Whether the value breaches the rule. Hysteresis applies while the alert is open. */
 export function isTrouble(
   { when, threshold, slackPercent }: AlertRule,
   value: number,

@@ -8,23 +8,23 @@ import { nothingBy, readWindow, type Total, together, totalOf, withinWindow } fr
 export type Watch = {
   readonly rule: string;
   readonly subject: string;
-  /** Null while the window says nothing. */
+  /** Null while the window is empty or incomplete. */
   readonly value: number | null;
-  /** Since when there has been trouble without a break; null while there is none. */
+  /** When the current breach began; null if there is none. */
   readonly sinceUs: number | null;
   readonly past: readonly Total[];
 };
 
 export type Moment = {
   readonly nowUs: number;
-  /** When the metrics were looked at before: what was not there then had counted nothing. */
+  /** Time of the previous evaluation. A series that did not exist then is taken to have been zero. */
   readonly lastUs: number;
-  /** False between two regular looks: then the window is read, and nothing is noted for later. */
+  /** False for an evaluation between the periodic ones, which reads the window but stores no reading. */
   readonly isRegular: boolean;
   readonly series: readonly Series[];
 };
 
-/** The watches as the metrics are now. A subject whose series is gone has none any more. */
+/** Updates the watches from the current metrics. A watch is dropped when its series is gone. */
 export function lookAt(
   rules: readonly AlertRule[],
   watches: readonly Watch[],
@@ -48,7 +48,7 @@ export function lookAt(
   );
 }
 
-/** The watches of somebody who begins to look now: what was counted before is no news. */
+/** The initial watches, which ignore everything counted before now. */
 export function beginAt(
   rules: readonly AlertRule[],
   moment: Pick<Moment, "nowUs" | "series">,

@@ -21,7 +21,7 @@ const ruleOf = (measure: Measure): AlertRule => ({
   slackPercent: 0,
 });
 
-/** What had been counted after each second in which these values came. */
+/** The cumulative totals after each second, given each second's values. */
 function totals(seconds: readonly (readonly number[])[]): readonly Total[] {
   return seconds.map((_, i): Total => {
     const values = seconds.slice(0, i + 1).flat();

@@ -17,7 +17,7 @@ import {
 import type { Series } from "../telemetry/index.ts";
 import type { AlertRule, Measure } from "./rule.ts";
 
-/** What had been counted by a moment. */
+/** A metric's cumulative total at one time. */
 export type Total = {
   readonly atUs: number;
   readonly value: number;
@@ -29,12 +29,12 @@ export function totalOf({ value, count, histogram }: Series, atUs: number): Tota
   return { atUs, value, count, histogram };
 }
 
-/** Of a metric that has not been fed yet. */
+/** The total of a metric that has no values yet. */
 export function nothingBy(atUs: number): Total {
   return { atUs, value: 0, count: 0, histogram: undefined };
 }
 
-/** Several series of a metric as one. */
+/** Merges the totals of two series of a metric. */
 export function together(a: Total, b: Total): Total {
   const isWhole = a.histogram !== undefined && b.histogram !== undefined;
   return {
@@ -52,7 +52,7 @@ export function withinWindow(past: readonly Total[], now: Total, windowUs: numbe
   return first <= 0 ? all : all.slice(first);
 }
 
-/** What came since an earlier version of the same histogram. Its extremes stay those of all values, as nothing else is known. */
+/** The difference between two versions of a histogram. It keeps the overall minimum and maximum, as the window's are unknown. */
 function histogramSince(earlier: Histogram, now: Histogram): Histogram {
   if (now.count === earlier.count) return EMPTY_HISTOGRAM;
   const octaves = now.octaves.map((octave) => {

@@ -20,7 +20,7 @@ export interface ServicesReading {
   readonly membership: MembershipView | undefined;
   readonly election: ElectionView | undefined;
   readonly supervision: SupervisionView | undefined;
-  /** Names shared with other nodes: on which node the holder is, and whether that is this one. */
+  /** Names shared with other nodes, each with its holder's node and whether that is this node. */
   readonly names:
     | readonly { readonly key: string; readonly node: number; readonly isOwn: boolean }[]
     | undefined;

@@ -1,19 +1,19 @@
 /**
  * The circuit breaker as a state machine without a process (Nygard, Release It!): closed, open, half-open.
  *
- * Closed, it lets calls through and counts failures; too many within the window open it, or too large a share.
- * Open, it refuses at once. After a
- * while it is half-open: a few calls are let through as trials; when all succeed it closes, when one fails it opens again.
+ * Closed, it admits calls and counts failures; too many within the window, or too high an error rate, open it. Open, it refuses
+ * calls at once. After `openUs` it is half-open and admits a few trial calls: it closes when all succeed, and opens again when
+ * one fails.
  *
  * Invariants
- * - An outcome counts only in the phase in which its call was let through: `epoch` tells. A call that was under way when the
- *   breaker opened can neither close it nor open it once more.
+ * - An outcome counts only in the phase that admitted its call, identified by `epoch`. A call that was in flight when the
+ *   breaker opened can neither close it nor open it again.
  * - Trials still unanswered `openUs` after the last admission are replaced, so a dead caller cannot keep the breaker half-open.
  *   Replacing them keeps the epoch and the successes so far: a slow trial still counts when it reports.
  */
 
 export type BreakerConfig = {
-  /** So many failures within `windowUs` open it. */
+  /** This many failures within `windowUs` open the breaker. */
   readonly failuresMax: number;
   readonly windowUs: number;
   /** How long it refuses before it tries again. */
@@ -31,7 +31,7 @@ export type Breaker = {
   readonly phase: "closed" | "open" | "half_open";
   /** When this phase began; while half-open, when the last trial was admitted. */
   readonly sinceUs: number;
-  /** Counts the phases. */
+  /** Incremented at each change of phase. */
   readonly epoch: number;
   /** Closed: when the last failures were. */
   readonly failuresUs: readonly number[];
@@ -66,7 +66,7 @@ export function admit(
   return [true, { ...breaker, sinceUs: nowUs, admitted }];
 }
 
-/** Takes in how a call ended that was let through in `epoch`. */
+/** Records the outcome of a call that was admitted in `epoch`. */
 export function settle(
   breaker: Breaker,
   config: BreakerConfig,

@@ -79,10 +79,10 @@ function keep(ctx: Context, name: string, breaker: Breaker, { openUs }: BreakerC
   else record(ctx, breaker.phase === "closed" ? "circuit.closed" : "circuit.half_opened", { name });
 }
 
-/** An answer, and how old it is: 0 for one that has just come. */
+/** An answer and its age, which is 0 unless it came from the cache. */
 export type Answer = { readonly value: Term; readonly ageUs: number };
 
-/** Reasons that mean "nobody is there": only for them is an old answer better than the error. */
+/** Errors that mean the service is unavailable. Only these fall back on a cached answer. */
 const UNAVAILABLE: ReadonlySet<Term> = new Set([
   "circuit_open",
   "timeout",
@@ -91,7 +91,7 @@ const UNAVAILABLE: ReadonlySet<Term> = new Set([
   "pool_timeout",
 ]);
 
-/** Runs `body` and keeps what it answers under `key`; while nobody is there, answers with what was kept. */
+/** Runs `body` and caches its answer under `key`. While the service is unavailable, returns the cached answer. */
 export function* orLastAnswer(
   ctx: Context,
   key: string,

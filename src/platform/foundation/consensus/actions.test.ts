@@ -1,4 +1,4 @@
-// Orders to the servers of the replicated log, as the consensus lens gives them.
+// Actions on the Raft servers, as the consensus page sends them.
 
 import { expect, it } from "vitest";
 import type { Run } from "../../../analysis/run/run.ts";

@@ -26,7 +26,7 @@ import { passOn, served } from "./waiting-reads.ts";
 export const TIME_TABLE = "consensus_time";
 const TIME_STEP_US = 10_000_000;
 
-/** One input of the core, with everything that follows from it; requests are not handed on here. */
+/** Feeds one input to the Raft core and executes its effects. It does not forward requests. */
 export function advance(ctx: Context, server: ConsensusState, input: RaftInput): ConsensusState {
   const moment = { nowUs: ctx.now(), random: ctx.draw("raft") };
   const { state, effects } = step(server.raft, input, moment);
@@ -43,8 +43,8 @@ export function advance(ctx: Context, server: ConsensusState, input: RaftInput):
 }
 
 /**
- * Takes a snapshot when enough has been applied since the last one. To be called before a message is handled: so every
- * entry can be seen in the log at the end of the event in which it was applied.
+ * Takes a snapshot when enough has been applied since the last one. Call it before handling a message, so that every entry is
+ * still in the log at the end of the event that applied it.
  */
 export function compacted(ctx: Context, server: ConsensusState): ConsensusState {
   const { raft, replicated } = server;
@@ -61,7 +61,7 @@ export function compacted(ctx: Context, server: ConsensusState): ConsensusState 
   return { ...server, raft: state };
 }
 
-/** Goes on from a snapshot. Whoever waits for a command that is in it has the answer; subscribers get the whole state. */
+/** Installs a snapshot. Clients waiting for a command that it covers are answered, and subscribers get the whole state. */
 function install(ctx: Context, server: Draft<ConsensusState>, snapshot: Snapshot): void {
   const isKept = hasDefect(server.raft.config, "raft_snapshot_not_applied");
   const replicated = isKept ? server.replicated : (snapshot.data as Replicated);
@@ -103,7 +103,7 @@ function tellUser(ctx: Context, { inputSeq, refusal }: Report): void {
   else reportRefused(ctx, inputSeq, refusal);
 }
 
-/** Whoever waits here for this command has its answer. */
+/** Answers every local client that is waiting for this command. */
 function answerAll(ctx: Context, server: Draft<ConsensusState>, entry: CommandEntry, outcome: Outcome): void {
   const asking = server.requests.filter((request) => isSameCommand(request, entry));
   if (asking.length === 0) return;
@@ -125,7 +125,7 @@ function tell(ctx: Context, subscribers: readonly Subscriber[], news: readonly T
   for (const { pid } of subscribers) ctx.send(pid, [CONSENSUS, ...news]);
 }
 
-/** Clients stamp their commands with log time. It may be a little old: then their names expire a little earlier. */
+/** Publishes the log time with which clients stamp commands. It may lag a little, which only makes their ids expire earlier. */
 function tellTime(ctx: Context, beforeUs: number, timeUs: number): void {
   const isNew = Math.floor(beforeUs / TIME_STEP_US) !== Math.floor(timeUs / TIME_STEP_US);
   if (isNew) ctx.tablePut(TIME_TABLE, "log", timeUs);
@@ -141,14 +141,14 @@ function leadershipOf({ raft }: ConsensusState): readonly Term[] {
   return ["leader", raft.role.kind === "leader", raft.durable.term];
 }
 
-/** What a new subscriber is told first: the state so far, and whether this server leads. */
+/** Sends a new subscriber the current state, and whether this server is the leader. */
 export function welcome(ctx: Context, server: ConsensusState, subscriber: Subscriber): void {
   const { index, machineState } = server.replicated;
   tell(ctx, [subscriber], ["state", index, machineState]);
   tell(ctx, [subscriber], leadershipOf(server));
 }
 
-/** True when another server (or none) leads now than before. */
+/** Whether the known leader or the term has changed. */
 export function isLeaderNew(before: ConsensusState, after: ConsensusState): boolean {
   return (
     leaderOf(before.raft) !== leaderOf(after.raft) || before.raft.durable.term !== after.raft.durable.term

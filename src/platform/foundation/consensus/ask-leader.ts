@@ -18,7 +18,7 @@ export function admitRead(ctx: Context, server: ConsensusState, read: WaitingRea
   return askLeader(ctx, { ...server, reads: [...server.reads, read] }, (waiting) => waiting === read);
 }
 
-/** Asks about the chosen reads; they wait for a leader when none is known. */
+/** Requests a read index for the chosen reads. They wait if no leader is known. */
 export function askLeader(
   ctx: Context,
   server: ConsensusState,
@@ -38,7 +38,7 @@ export function askLeader(
   return marked;
 }
 
-/** Ends reads whose time is up and asks again about those that nothing has come of. */
+/** Fails the reads that have timed out, and retries those still unanswered. */
 export function sweepReads(ctx: Context, server: ConsensusState): ConsensusState {
   const nowUs = ctx.now();
   const retryUs = retryUsOf(server);

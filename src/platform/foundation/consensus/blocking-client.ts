@@ -15,13 +15,13 @@ import { isAsWanted, type MembershipChange } from "./membership.ts";
 import { outgoingCommand } from "./outgoing.ts";
 import { CONSENSUS } from "./server-state.ts";
 
-/** How long the answer to a request whose time is up may take from the local server. */
+/** Extra time for the local server's reply to arrive after a request has timed out. */
 const GRACE_US = 10_000;
 
 /** How long to wait for a consensus server that is being restarted before asking for it again. */
 const ABSENT_RETRY_US = 50_000;
 
-/** Gets a command performed exactly once and waits for its answer. */
+/** Submits a command for exactly-once execution and waits for its result. */
 export function* submit(ctx: Context, request: Submit): Blocking<SubmitResult> {
   const { session, sequence, timeoutUs, issuedUs = logTimeUs(ctx) } = request;
   const command = outgoingCommand(ctx, request);
@@ -38,13 +38,13 @@ export function* submit(ctx: Context, request: Submit): Blocking<SubmitResult> {
   }
 }
 
-/** After a server that may have handed the command on has crashed, a later "not handed on" proves nothing. */
+/** If a server crashed after it may have forwarded the command, a later "not forwarded" error proves nothing. */
 function resultOf(result: SubmitResult, hasReached: boolean): SubmitResult {
   const isTold = result[0] === "ok" || result[1] === "stale_sequence" || result[1] === "session_expired";
   return hasReached && !isTold ? ["error", "timeout"] : result;
 }
 
-/** The state of the machine as it is now, without an entry in the log. */
+/** A linearizable read of the state machine, without a log entry. */
 export function* readCurrent(ctx: Context, { by, timeoutUs }: ReadOptions): Blocking<ReadResult> {
   const deadlineUs = ctx.now() + timeoutUs;
   for (;;) {
@@ -62,13 +62,13 @@ export function* readLocal(ctx: Context): Blocking<LocalRead | undefined> {
   return answer.ok ? (answer.value as unknown as LocalRead) : undefined;
 }
 
-/** How long to wait between two looks at a change of membership. */
+/** The polling interval while waiting for a membership change. */
 const CHANGE_POLL_US = 50_000;
 
 /**
- * Makes servers voters, learners (who get the log and have no vote) or removes them, and waits until the local server knows
- * that this is committed. More than one voter at once goes through joint consensus. `timeout`: it may still happen; to
- * ask again does no harm.
+ * Makes servers voters or learners (which receive the log but have no vote), or removes them, and waits until the local server
+ * knows that the change is committed. Changing several voters at once uses joint consensus. After `timeout` the change may
+ * still happen, and retrying is safe.
  */
 export function* changeMembership(
   ctx: Context,

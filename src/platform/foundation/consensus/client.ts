@@ -14,21 +14,21 @@ import type { Role } from "./raft-state.ts";
 import type { ReadBy } from "./reading.ts";
 import { CONSENSUS } from "./server-state.ts";
 
-/** A command with its name. At most SESSION_WINDOW sequences of one session may be outstanding at once. */
+/** A command with its id. At most SESSION_WINDOW sequences of one session may be outstanding at once. */
 export interface Submit {
   readonly session: string;
   readonly sequence: number;
   readonly command: Term;
   readonly timeoutUs: number;
-  /** `logTimeUs` when the command got its name; to be kept by whoever asks again in another call. Default: now. */
+  /** `logTimeUs` when the command got its id. A retry in a later call must pass the same value. Default: now. */
   readonly issuedUs?: number;
 }
 
 /**
- * `ok` with the machine's answer and the index at which the command was performed. `timeout`: it may have been, or
- * may still be, performed. `no_leader`, `no_server`, `overloaded`: it was not handed to any leader by this call.
- * `stale_sequence`: the session is far past this sequence and its answer is forgotten. `session_expired`: so it is because nothing
- * was heard of the session for `SESSION_TTL_US`. Both times the command may have been performed, and is not performed again.
+ * `ok` has the state machine's answer and the index at which the command was executed. `timeout`: it may have been, or may still
+ * be, executed. `no_leader`, `no_server`, `overloaded`: this call did not forward it to any leader.
+ * `stale_sequence`: the session is far past this sequence and the answer is forgotten. `session_expired`: it is forgotten because
+ * the session was idle for `SESSION_TTL_US`. In both cases the command may have been executed, and is not executed again.
  */
 export type SubmitResult =
   | readonly ["ok", answer: Term, index: number]
@@ -38,19 +38,19 @@ export type SubmitResult =
     ];
 
 /**
- * `read_index`: the leader makes sure that a quorum still follows it, one round trip. `lease`: the leader's lease is enough
- * while it runs, and costs nothing; exact as long as no clock is further off than `clockDriftMaxPpm`.
+ * `read_index`: the leader confirms with a quorum that it still leads, in one round trip. `lease`: an unexpired leader lease is
+ * enough and needs no messages. This is correct while no clock drifts by more than `clockDriftMaxPpm`.
  */
 export interface ReadOptions {
   readonly by: ReadBy;
   readonly timeoutUs: number;
 }
 
-/** The state after entry `index`: everything that was performed before the read was asked for is in it. */
+/** The state after entry `index`. It includes every command executed before the read was requested. */
 export interface CurrentRead {
   readonly index: number;
   readonly state: Term;
-  /** How it was made sure; a read by lease falls back to the read index where there is none. */
+  /** How the read was confirmed. A lease read falls back to the read index when there is no lease. */
   readonly by: ReadBy;
 }
 
@@ -59,7 +59,7 @@ export type ReadResult =
   | readonly ["ok", CurrentRead]
   | readonly ["error", "timeout" | "no_leader" | "no_server" | "overloaded"];
 
-/** What a server knows by itself, which may be behind the cluster. */
+/** A server's local state, which may lag behind the cluster. */
 export interface LocalRead {
   readonly index: number;
   readonly state: Term;
@@ -98,11 +98,11 @@ export function submitAsync(
 }
 
 /**
- * First `["consensus", "state", index, machineState]` and `["consensus", "leader", isLeader, term]`; then for each
- * notice of a later entry, in log order, `["consensus", "notice", index, notice]`, and the leader message whenever
- * this server begins or ceases to lead. A server that was far behind goes on from a snapshot, and tells
- * `["consensus", "state", …]` again instead of the notices that it stands for. A restarted server knows no subscribers: who may outlive it monitors
- * "consensus" and subscribes again.
+ * The subscriber first receives `["consensus", "state", index, machineState]` and `["consensus", "leader", isLeader, term]`. It
+ * then receives `["consensus", "notice", index, notice]` for each notice of a later entry, in log order, and the leader message
+ * whenever this server gains or loses leadership. A server that installs a snapshot sends `["consensus", "state", …]` again
+ * instead of the notices that the snapshot covers. A restarted server has no subscribers, so a process that may outlive it must
+ * monitor "consensus" and subscribe again.
  *
  * With `topics`, only those notices are sent whose tag (of a tuple) or `event` field (of a record) is among them.
  */
@@ -111,8 +111,8 @@ export function subscribe(ctx: Context, topics?: readonly string[]): void {
 }
 
 /**
- * As `readCurrent` without waiting: `["consensus", "answer", tag, ReadResult]` comes later, behind the notices of all entries
- * that are in it. It never comes when the local server is not there or crashes meanwhile.
+ * As `readCurrent` without waiting: `["consensus", "answer", tag, ReadResult]` comes later, after the notices of all entries
+ * that the result includes. It never comes if the local server is down or crashes meanwhile.
  */
 export function readCurrentAsync(
   ctx: Context,

@@ -14,7 +14,7 @@ import { configurationAt } from "./quorum.ts";
 import { configurationBefore } from "./raft-state.ts";
 import type { Turn } from "./turn.ts";
 
-/** Lets `data`, the state after entry `index`, stand for the entries up to there. */
+/** Stores `data`, the state after entry `index`, as the snapshot that replaces the entries up to there. */
 export function takeSnapshot({ next }: Turn, index: number, data: Term): void {
   const { config, durable, appliedIndex } = next;
   const { log, snapshot } = durable;

@@ -26,7 +26,7 @@ import {
   subscribe,
 } from "./index.ts";
 
-/** Functions that tests run as processes; what they find out they emit. */
+/** Functions that tests run as processes. They emit their results as events. */
 const PROBES = {
   name: "probes",
   functions: {
@@ -47,7 +47,7 @@ const PROBES = {
     *readCurrent(ctx: Context, timeoutUs: number) {
       ctx.emit("probe", (yield* readCurrent(ctx, { by: "read_index", timeoutUs })) as unknown as Term);
     },
-    /** Says in the leader's name that the first read that waits here may be answered after entry `index`. */
+    /** Impersonates the leader to grant a pending read the read index `index`. */
     grant(ctx: Context, id: number, index: number) {
       cast(ctx, CONSENSUS, ["ready", { from: ctx.node, id, isLeased: false, index, by: "read_index" }]);
     },

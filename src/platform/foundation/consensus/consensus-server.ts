@@ -166,7 +166,7 @@ function ticked(ctx: Context, server: ConsensusState): ConsensusState {
   return armed(ctx, followUp(ctx, server, next));
 }
 
-/** An order that only the leader can carry out: another server hands it on once. */
+/** Handles a request that only the leader can execute. Another server forwards it once. */
 function ordered(ctx: Context, server: ConsensusState, order: LeaderOrder): ConsensusState {
   const leader = leaderOf(server.raft);
   if (leader === server.raft.config.id) return armed(ctx, advance(ctx, server, order));
@@ -176,7 +176,7 @@ function ordered(ctx: Context, server: ConsensusState, order: LeaderOrder): Cons
   return server;
 }
 
-/** A new leader gets all that waits: the one before may have lost it. */
+/** Resends all pending requests and reads to a new leader, because the previous one may have lost them. */
 function followUp(ctx: Context, before: ConsensusState, after: ConsensusState): ConsensusState {
   const isIdle = after.requests.length === 0 && after.reads.length === 0;
   if (isIdle || !isLeaderNew(before, after)) return after;

@@ -14,7 +14,7 @@ export type LeaderDraft = Omit<Draft<Leader>, "progress"> & { progress: Draft<Pr
 
 export type RaftDraft = Omit<Draft<RaftState>, "role"> & { role: Exclude<Role, Leader> | LeaderDraft };
 
-/** A draft of the whole state; of a leader with all that it knows of its followers. */
+/** A draft of the whole state, including a leader's progress record for each follower. */
 export function draftOf(state: RaftState): RaftDraft {
   const { role } = state;
   const draft: RaftDraft = {

@@ -53,7 +53,7 @@ export function campaign(turn: Turn): void {
   count(turn, next.config.id, isFree);
 }
 
-/** The leader hands over: no pre-vote is needed, and nobody is to take this for a disturbance. */
+/** Starts an election for a leadership transfer. It skips the pre-vote, and voters must not reject it as disruptive. */
 export function campaignNow(turn: Turn): void {
   const { next, moment } = turn;
   if (next.loss === undefined && isVoter(next.configuration, next.config.id))
@@ -87,8 +87,8 @@ function askForVotes(turn: Turn, kind: VoteRequest["kind"], term: number, isTran
 }
 
 /**
- * True while this server has good reason to believe that a leader is at work. With leases it keeps to that whatever it has
- * become meanwhile.
+ * True while this server has reason to believe that a leader is alive. With lease reads, that promise holds even if the server's
+ * role changes meanwhile.
  */
 export function isLeaderAtWork({ role, config, boundUntilUs }: RaftState, nowUs: number): boolean {
   if (!config.checkQuorum || role.kind === "leader") return config.checkQuorum;
@@ -96,13 +96,13 @@ export function isLeaderAtWork({ role, config, boundUntilUs }: RaftState, nowUs:
   return (config.leaseReads || isFollowing) && nowUs < boundUntilUs;
 }
 
-/** Somebody knows better: the leader is gone. Whoever holds to a lease cannot believe that. */
+/** Forgets the leader after an outside report that it is gone. With lease reads, the report must be ignored. */
 export function forgetLeader({ next }: Turn): void {
   const { role, config } = next;
   if (role.kind === "follower" && !config.leaseReads) next.role = { kind: "follower", leader: null };
 }
 
-/** A request of this server's term, or of a later one for a pre-vote. */
+/** Answers a vote request of this server's term, or a pre-vote request of a later term. */
 export function answerVoteRequest(turn: Turn, request: VoteRequest): void {
   const { next } = turn;
   const { term, votedFor } = next.durable;
@@ -137,7 +137,7 @@ export function takeVoteReply(turn: Turn, reply: VoteReply): void {
   } else if (role.kind === "candidate" && !reply.isPreVote) count(turn, reply.from, reply.granted);
 }
 
-/** Takes one ballot (the first of each server binds) and acts when the election is decided. */
+/** Counts a vote (only each server's first one counts), and acts when the election is decided. */
 function count(turn: Turn, from: number, granted: boolean): void {
   const { next } = turn;
   const { role, configuration, config } = next;

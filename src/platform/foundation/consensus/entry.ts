@@ -7,12 +7,12 @@
 
 import type { Term } from "../../../engine/kernel/index.ts";
 
-/** Who decides: a majority of `voters`, and while `outgoing` is not empty also a majority of those (§6). */
+/** A quorum is a majority of `voters` and, during joint consensus, also a majority of `outgoing` (§6). */
 export type Configuration = {
   readonly voters: readonly number[];
   readonly outgoing: readonly number[];
   readonly learners: readonly number[];
-  /** A joint configuration that is left only when somebody says so. */
+  /** This joint configuration ends only on an explicit request. */
   readonly isHeld?: true;
 };
 
@@ -41,7 +41,7 @@ export type CommandEntry = {
   readonly session: string;
   readonly sequence: number;
   readonly command: Term;
-  /** Log time at which the client has named the command; the same whenever it asks again. */
+  /** Log time at which the client gave the command its id. It is the same on every retry. */
   readonly issuedUs: number;
   /** What the leader's clock showed when it took the command. The largest so far is the log's own time. */
   readonly timeUs: number;
@@ -58,17 +58,17 @@ export type ConfigurationEntry = {
 
 export type LogEntry = NoopEntry | CommandEntry | ConfigurationEntry;
 
-/** A configuration and the entry that brought it; 0: the start of the cluster. */
+/** A configuration and the index of its entry, which is 0 for the initial configuration. */
 export type ConfigurationAt = {
   readonly configuration: Configuration;
   readonly configurationIndex: number;
 };
 
-/** What stands for the entries up to `index`, so that they can leave the log (§7). */
+/** A snapshot replaces the entries up to `index`, so that they can be dropped from the log (§7). */
 export type Snapshot = ConfigurationAt & {
   readonly index: number;
   readonly term: number;
-  /** What the entries have led to; only the server around the protocol looks into it. */
+  /** The state that the entries produced. It is opaque to the Raft core. */
   readonly data: Term;
 };
 

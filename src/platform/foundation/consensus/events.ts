@@ -1,6 +1,6 @@
 /** Domain events of the consensus servers; `raft.entry_applied` comes for every entry on every server. */
 
-/** Emitted with `ctx.emit`. Importance 3: everybody should see it; 1: for a close look. Times in µs. */
+/** Emitted with `ctx.emit`. Importance ranges from 3 (shown to everyone) to 1 (detail). Times are in µs. */
 export const RAFT_EVENTS = {
   "raft.pre_vote_started": {
     description:

@@ -1,9 +1,9 @@
 /**
- * Following: taking entries from the leader of the term (Raft paper, figure 2, "AppendEntries RPC"), or its snapshot
- * where the leader's log begins too late (figure 13, "InstallSnapshot RPC").
+ * The follower role: accepts entries from the term's leader (Raft paper, figure 2, "AppendEntries RPC"), or its snapshot
+ * when the leader has compacted the entries needed (figure 13, "InstallSnapshot RPC").
  *
- * A follower accepts entries only behind an entry it has too (§5.3), drops its own only where they conflict, and
- * says after a refusal how far the logs can agree at most.
+ * A follower appends only after a matching entry (§5.3), drops its own entries only where they conflict, and on rejection
+ * hints at the last index at which the logs may match.
  */
 
 import { mistake } from "../../../engine/base/index.ts";
@@ -46,7 +46,7 @@ export function takeAppend(turn: Turn, request: AppendRequest): void {
   appendReply(turn, request, { accepted: true, index });
 }
 
-/** Only what this request has shown to be the leader's can be taken for committed; what stands behind may be of another. */
+/** Only entries that this request has matched may be marked committed. Later ones may come from another leader. */
 function committedWith({ durable, commitIndex, config }: RaftState, told: number, index: number): number {
   if (hasDefect(config, "raft_trusts_commit_index"))
     return Math.max(commitIndex, Math.min(told, lastIndexOf(durable.log)));
@@ -62,7 +62,7 @@ function agrees({ durable, config }: RaftState, prevIndex: number, prevTerm: num
   return termAt(log, prevIndex) === prevTerm;
 }
 
-/** §5.3: an entry that is there stays; from the first conflict on the leader's entries replace the follower's. */
+/** §5.3: existing entries stay; from the first conflict on, the leader's entries replace the follower's. */
 function writeNew(turn: Turn, entries: readonly LogEntry[]): void {
   const { durable, commitIndex, config } = turn.next;
   const first = entries.findIndex((entry) => !has(durable.log, entry));
@@ -78,7 +78,7 @@ function has(log: RaftLog, entry: LogEntry): boolean {
   return entry.index <= log.baseIndex || termAt(log, entry.index) === entry.term;
 }
 
-/** §7: the snapshot replaces a log that does not have its last entry; one that does only learns what is committed. */
+/** §7: the snapshot replaces the log, unless the log has its last entry. Then only the commit index advances. */
 export function installSnapshot(turn: Turn, request: SnapshotRequest): void {
   const { next } = turn;
   const { snapshot } = request;

@@ -10,14 +10,14 @@ import { outcomeOf } from "./replicated.ts";
 import { answer, type ClientRequest, isSameCommand, REQUESTS_MAX, sweepDueUs } from "./request.ts";
 import { CONSENSUS, type ConsensusState, draftOfServer } from "./server-state.ts";
 
-/** A request is handed on again when it was not applied within this many heartbeats. */
+/** A request is forwarded again if it is not applied within this many heartbeats. */
 const RETRY_HEARTBEATS = 3;
 
 export function retryUsOf({ raft }: ConsensusState): number {
   return RETRY_HEARTBEATS * raft.config.heartbeatUs;
 }
 
-/** Takes a new request of a local client. A command known already is answered at once. */
+/** Accepts a local client's request. A command whose result is already known is answered at once. */
 export function admit(ctx: Context, server: ConsensusState, request: ClientRequest): ConsensusState {
   const isSessionless = hasDefect(server.raft.config, "raft_double_apply_on_retry");
   const known = isSessionless ? undefined : outcomeOf(server.replicated, request);
@@ -32,7 +32,7 @@ export function admit(ctx: Context, server: ConsensusState, request: ClientReque
   return handOn(ctx, next, (waiting) => waiting === request);
 }
 
-/** Hands the chosen requests to whoever leads; they wait for a leader when none is known. */
+/** Forwards the chosen requests to the leader. They wait if no leader is known. */
 export function handOn(
   ctx: Context,
   server: ConsensusState,
@@ -44,7 +44,7 @@ export function handOn(
   const requests = server.requests.map((request) =>
     leader !== null && isChosen(request) ? handed(request, nowUs) : request,
   );
-  // Without a leader there is nobody to try again with; the next one gets everything.
+  // Without a leader there is no point in retrying; all requests are sent to the next one.
   const retryUs = leader === null ? Number.POSITIVE_INFINITY : retryUsOf(server);
   const marked = draftOfServer(server);
   marked.requests = requests;
@@ -83,7 +83,7 @@ export function proposeNew(
 
 function isUnderWay({ raft, replicated }: ConsensusState, proposal: Proposal): boolean {
   if (hasDefect(raft.config, "raft_double_apply_on_retry")) return false;
-  // An expired one goes into the log all the same: so whoever waits for it is told by the entry.
+  // An expired command is still appended, so that applying its entry notifies the waiting client.
   const [kind, reason] = outcomeOf(replicated, proposal) ?? [];
   return kind === "ok" || reason === "stale_sequence" || isInTail(raft, proposal);
 }
@@ -96,7 +96,7 @@ function isInTail({ durable, appliedIndex }: RaftState, proposal: Proposal): boo
   return false;
 }
 
-/** Ends requests whose time is up and hands on again those that nothing has come of. */
+/** Fails the requests that have timed out, and forwards again those still unanswered. */
 export function sweep(ctx: Context, server: ConsensusState): ConsensusState {
   const nowUs = ctx.now();
   const retryUs = retryUsOf(server);

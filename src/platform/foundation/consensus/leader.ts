@@ -63,7 +63,7 @@ export function propose(turn: Turn, proposals: readonly Proposal[]): number {
   return taken.length;
 }
 
-/** Appends entries of this leader's term and sends them on their way. */
+/** Appends entries of this leader's term and starts replicating them. */
 export function appendOwn(turn: Turn, entries: readonly LogEntry[]): void {
   if (entries.length === 0) return;
   writeEntries(turn, entries);

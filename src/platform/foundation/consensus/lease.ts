@@ -19,17 +19,17 @@ import type { Turn } from "./turn.ts";
 
 const PPM = 1_000_000;
 
-/** Readings are compared with one that is at most so old, in election timeouts, so that a change of rate shows soon. */
+/** Maximum age, in election timeouts, of the baseline clock reading, so that a change of rate is detected soon. */
 const BASE_TIMEOUTS = 10;
 
-/** What a follower's clock showed at some moment between two of this leader's clock. All in µs. */
+/** A follower's clock reading, taken between `fromUs` and `toUs` on the leader's clock. All in µs. */
 export type ClockReading = {
   readonly fromUs: number;
   readonly toUs: number;
   readonly clockUs: number;
 };
 
-/** Until when nobody else can lead, by this leader's clock; −Infinity: there is no lease. */
+/** The end of the lease on this leader's clock; −Infinity if there is no lease. */
 export function leaseEndUs(turn: Turn): number {
   const role = leaderRole(turn);
   const { nowUs } = turn.moment;
@@ -45,7 +45,7 @@ export function leaseEndUs(turn: Turn): number {
   return sinceUs + leaseUsOf(config);
 }
 
-/** The shortest election timeout of the fastest clock there may be, on the slowest. */
+/** The lease duration: the minimum election timeout on the fastest allowed clock, as measured by the slowest. */
 function leaseUsOf(config: RaftConfig): number {
   const { electionTimeoutMinUs, leaseUs = electionTimeoutMinUs, clockDriftMaxPpm } = config;
   if (hasDefect(config, "raft_lease_never_ends")) return Number.POSITIVE_INFINITY;
@@ -64,7 +64,7 @@ export function watchClock(turn: Turn, progress: Draft<Progress>, { echoUs, cloc
   if (isWrong || base === null || nowUs - base.toUs > windowUs) progress.clock = reading;
 }
 
-/** Whether two clocks within the bound can show this, whenever in its interval each reading was taken. */
+/** Whether the two readings are consistent with drift within `maxPpm`, wherever in its interval each was taken. */
 function couldAgree(base: ClockReading, reading: ClockReading, maxPpm: number): boolean {
   const passedUs = reading.clockUs - base.clockUs;
   const shortestUs = reading.fromUs - base.toUs;

@@ -46,7 +46,7 @@ export function termAt(log: RaftLog, index: number): number | undefined {
   return entryAt(log, index)?.term;
 }
 
-/** The log with `entries` behind its last one. */
+/** The log with `entries` appended. */
 export function appendEntries(log: RaftLog, entries: readonly LogEntry[]): RaftLog {
   if (entries.length === 0) return log;
   assert(entries[0]?.index === lastIndexOf(log) + 1, "an append leaves no gap in the log");
@@ -65,7 +65,7 @@ export function appendEntries(log: RaftLog, entries: readonly LogEntry[]): RaftL
   return { baseIndex, baseTerm, length: length + entries.length, chunks };
 }
 
-/** A log that begins behind the entry (`index`, `term`), which a snapshot stands for. */
+/** An empty log that starts after the entry (`index`, `term`), which a snapshot covers. */
 export function startLog(index: number, term: number): RaftLog {
   return { baseIndex: index, baseTerm: term, length: 0, chunks: [] };
 }
@@ -121,7 +121,7 @@ export function firstDifference(a: RaftLog, b: RaftLog): number {
   return index;
 }
 
-/** With how many identical entries two chunks begin. */
+/** Length of the common prefix of two chunks, by identity of entries. */
 function commonLength(a: readonly LogEntry[] = [], b: readonly LogEntry[] = []): number {
   const end = Math.min(a.length, b.length);
   let length = 0;

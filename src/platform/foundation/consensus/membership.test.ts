@@ -1,4 +1,4 @@
-/** Sentences of the Raft paper's §6 and of the dissertation's chapters 3 and 4 (D), each shown to hold. */
+/** Tests statements from §6 of the Raft paper and from chapters 3 and 4 of the dissertation (D). */
 
 import { describe, expect, it } from "vitest";
 import { among, Servers } from "../../../dev/testkit/raft/servers.ts";

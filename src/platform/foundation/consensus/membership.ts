@@ -1,14 +1,14 @@
 /**
- * Changing who belongs to the cluster (Raft paper §6, dissertation chapter 4).
+ * Cluster membership changes (Raft paper §6, dissertation chapter 4).
  *
- * One voter more or less is a change by itself: any two majorities of neighbours overlap. More at once go through a joint
- * configuration, in which both groups decide; its leader leaves it as soon as it is committed.
+ * Adding or removing one voter takes one step, because majorities of the old and new configurations overlap. Larger changes go
+ * through a joint configuration, which needs a majority of both groups. The leader leaves it as soon as it is committed.
  *
  * Invariants
- * - A leader begins no change while the one before is not committed, nor before it has committed an entry of its own term
- *   (the hole found in 2015: https://groups.google.com/g/raft-dev/c/t4xj6dJTP6E).
- * - A leader that the committed configuration leaves out takes no more proposals, and steps down with its next step: what
- *   its followers have answered meanwhile is still counted, and told to them.
+ * - A leader starts no change until the previous one is committed and it has committed an entry of its own term
+ *   (the bug found in 2015: https://groups.google.com/g/raft-dev/c/t4xj6dJTP6E).
+ * - A leader that the committed configuration excludes takes no more proposals, and steps down in its next step. Replies
+ *   received meanwhile still count, and the followers are told the resulting commit index.
  */
 
 import type { Configuration } from "./entry.ts";
@@ -28,12 +28,12 @@ export type MembershipChange = {
 export type ChangeRefusal = "not_leader" | "change_under_way" | "no_entry_committed" | "no_voter_left";
 
 /**
- * How a change goes on: `auto` by way of a joint configuration only when more than one voter changes; `joint` always;
- * `held` stays joint until a change of nothing ends it.
+ * `auto` uses a joint configuration only when more than one voter changes. `joint` always uses one. `held` stays joint until an
+ * empty change ends it.
  */
 export type Transition = "auto" | "joint" | "held";
 
-/** Why the changes cannot begin here now; undefined when they can. No changes at all: to leave a joint configuration. */
+/** Why the changes cannot start now; undefined if they can. An empty list asks to leave a joint configuration. */
 export function refusalOfChange(
   state: RaftState,
   changes: readonly MembershipChange[],
@@ -48,7 +48,7 @@ export function refusalOfChange(
   return changed(configuration, changes).voters.length === 0 ? "no_voter_left" : undefined;
 }
 
-/** True when the configuration is as the changes want it. */
+/** True when the configuration already reflects the changes. */
 export function isAsWanted(configuration: Configuration, changes: readonly MembershipChange[]): boolean {
   const { voters, outgoing, learners } = configuration;
   return (
@@ -86,7 +86,7 @@ function changed(
   return transition === "held" ? { ...next, isHeld: true } : next;
 }
 
-/** Begins the changes where that is allowed; a change that changes nothing is none. */
+/** Starts the changes if that is allowed. Changes that would have no effect are ignored. */
 export function reconfigure(
   turn: Turn,
   changes: readonly MembershipChange[],
@@ -98,8 +98,8 @@ export function reconfigure(
 }
 
 /**
- * In force as soon as it is in the log (§6): the leader replicates to the new members at once, and to those that leave until
- * they can know that they have left.
+ * A configuration takes effect as soon as it is in the log (§6). The leader replicates to new members at once, and to removed
+ * ones until they can know of their removal.
  */
 function appendConfiguration(turn: Turn, configuration: Configuration): void {
   const { next, moment } = turn;
@@ -113,7 +113,7 @@ function appendConfiguration(turn: Turn, configuration: Configuration): void {
   appendOwn(turn, [{ kind: "configuration", index, term: next.durable.term, configuration }]);
 }
 
-/** What a leader does once a configuration is committed: forget who has left, leave a joint one, or lead no more. */
+/** Once a configuration is committed, the leader drops removed members, leaves a joint configuration, or steps down. */
 export function settleMembership(turn: Turn): void {
   const { next } = turn;
   const { configuration, configurationIndex, commitIndex, config, durable } = next;

@@ -12,7 +12,7 @@ export type VoteRequest = {
   readonly term: number;
   readonly lastIndex: number;
   readonly lastTerm: number;
-  /** The leader itself has asked for this campaign: whoever hears a leader answers all the same. */
+  /** The campaign is a leadership transfer, so servers answer even if they have recently heard from the leader. */
   readonly isTransfer?: true;
 };
 
@@ -33,7 +33,7 @@ export type AppendRequest = {
   readonly prevTerm: number;
   readonly entries: readonly LogEntry[];
   readonly commitIndex: number;
-  /** What the leader's clock showed; comes back with the reply. */
+  /** The leader's clock at sending. The reply echoes it. */
   readonly sentUs: number;
 };
 
@@ -49,9 +49,9 @@ export type AppendReply = {
   readonly index: number;
   readonly hintIndex: number;
   readonly hintTerm: number;
-  /** `sentUs` of the request: so the leader knows since when this server has followed it. */
+  /** The request's `sentUs`. It tells the leader that this server still followed it at that time. */
   readonly echoUs: number;
-  /** What the clock of this server shows. */
+  /** This server's clock when it replied. */
   readonly clockUs: number;
 };
 

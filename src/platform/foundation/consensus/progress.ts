@@ -13,7 +13,7 @@ export function progressOf(turn: Turn, peer: number): Draft<Progress> | undefine
   return leaderRole(turn)?.progress.find((progress) => progress.peer === peer);
 }
 
-/** What a new leader knows of a server whose log may end where its own does. */
+/** A new leader's initial progress for a follower, which assumes that their logs end at the same index. */
 export function unknownProgress(peer: number, nextIndex: number, heardUs: number): Draft<Progress> {
   return {
     peer,

@@ -17,7 +17,7 @@ function groupsOf(configuration: Configuration): readonly (readonly number[])[] 
   return outgoing.length === 0 ? [voters] : [voters, outgoing];
 }
 
-/** True when those for whom `holds` form a quorum. */
+/** True when the servers that satisfy `holds` form a quorum. */
 export function isQuorum(configuration: Configuration, holds: (id: number) => boolean, shortBy = 0): boolean {
   for (const group of groupsOf(configuration)) {
     let missing = majorityOf(group.length, shortBy);

@@ -44,31 +44,31 @@ export type RaftConfig = {
   readonly electionTimeoutMinUs: number;
   readonly electionTimeoutMaxUs: number;
   /**
-   * What a lease may count on: the shortest election timeout of any server, where they differ. A server that has followed votes
-   * for nobody for its own shortest one.
+   * The basis of the lease, if servers have different election timeouts: the shortest of any server. After answering a leader, a
+   * server withholds its vote only for its own minimum timeout.
    */
   readonly leaseUs?: number;
-  /** Ask whether an election could be won before a term is started for it (dissertation §9.6). */
+  /** Enables pre-vote: a server asks whether it could win before it starts a new term (dissertation §9.6). */
   readonly preVote: boolean;
-  /** A leader without contact to a quorum steps down, and whoever hears a leader votes for nobody (§6). */
+  /** A leader without contact to a quorum steps down, and a server that has recently heard from a leader grants no votes (§6). */
   readonly checkQuorum: boolean;
-  /** A leader may rely on a lease. For that nobody votes too early, not even a server that is told to campaign. */
+  /** Enables leader leases. No server then votes before its lease promise ends, not even one that is told to campaign. */
   readonly leaseReads: boolean;
-  /** A leader that the committed configuration leaves out steps down; otherwise it leads on and counts for nothing. */
+  /** A leader that the committed configuration excludes steps down. If false, it keeps leading but is not part of any quorum. */
   readonly stepDownOnRemoval: boolean;
   /** How much faster or slower than true time a clock may run, in millionths, for leases to be relied on. */
   readonly clockDriftMaxPpm: number;
-  /** Entries of one append; more go into the next. */
+  /** Maximum number of entries in one append. */
   readonly appendEntriesMax: number;
-  /** Entries on their way to one follower; when reached, the stream pauses until it answers. */
+  /** Maximum entries in flight to one follower. At the limit, replication pauses until it replies. */
   readonly inFlightEntriesMax: number;
-  /** Appends on their way to one follower; the same. */
+  /** Maximum appends in flight to one follower, with the same effect. */
   readonly inFlightAppendsMax: number;
-  /** Entries of a leader that are not committed; when reached, proposals are refused. */
+  /** Maximum uncommitted entries on a leader. At the limit, proposals are refused. */
   readonly uncommittedEntriesMax: number;
-  /** Entries applied since the last snapshot at which the next one is taken. */
+  /** A snapshot is taken once this many entries have been applied since the last one. */
   readonly snapshotEntries: number;
-  /** Entries that stay in the log behind a snapshot, for followers that are a little behind. */
+  /** Number of entries kept in the log although a snapshot covers them, for followers that lag slightly. */
   readonly keptEntries: number;
   readonly defects: readonly RaftDefect[];
 };
@@ -92,7 +92,7 @@ const RAFT_DEFAULTS = {
   defects: [] as readonly RaftDefect[],
 } as const;
 
-/** What is given, completed by the defaults. */
+/** A configuration in which the fields that have defaults are optional. */
 export type RaftOptions = Pick<RaftConfig, "id" | "members"> & Partial<RaftConfig>;
 
 export function completeConfig(options: RaftOptions): RaftConfig {

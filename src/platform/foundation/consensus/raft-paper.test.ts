@@ -1,6 +1,6 @@
 /**
- * Sentences of "In Search of an Understandable Consensus Algorithm (Extended Version)" and of the Raft dissertation
- * (marked D), each shown to hold. Servers are numbered from 0.
+ * Tests statements from "In Search of an Understandable Consensus Algorithm (Extended Version)" and from the Raft dissertation
+ * (marked D). Servers are numbered from 0.
  */
 
 import { describe, expect, it } from "vitest";

@@ -1,7 +1,6 @@
 /**
- * Any order of deliveries, losses, copies, ticks, proposals and restarts keeps the safety properties of figure 3.
- * The properties are checked here by brute force over whole logs, so that they also test the incremental checkers'
- * idea of them.
+ * Any order of deliveries, losses, duplicates, ticks, proposals and restarts keeps the safety properties of figure 3.
+ * They are checked here by brute force over whole logs, as a cross-check of the incremental checkers.
  */
 
 import fc from "fast-check";
@@ -52,7 +51,7 @@ function matches(a: RaftState, b: RaftState): void {
   }
 }
 
-/** One thing that happens. `compacts`: servers take snapshots, too. */
+/** Performs the random action that `choice` encodes. With `compacts`, the actions include taking snapshots. */
 function act(servers: Servers, choice: number, compacts: boolean): number {
   const id = choice % SIZE;
   const rest = (choice / SIZE) | 0;

@@ -26,14 +26,14 @@ export type Durable = {
   readonly term: number;
   readonly votedFor: number | null;
   readonly log: RaftLog;
-  /** Stands for all entries before the log, and perhaps for some in it. Null: the log begins with entry 1. */
+  /** Covers all entries before the log, and perhaps some in it. Null if the log starts at entry 1. */
   readonly snapshot: Snapshot | null;
 };
 
-/** Entries up to `index` had been durable here and are gone: a damaged disk. `term` is that of the server then. */
+/** Entries up to `index` were durable here but were lost to disk damage. `term` is the server's term at the time. */
 export type Loss = { readonly index: number; readonly term: number };
 
-/** How far a leader knows one follower to be. */
+/** The leader's record of one follower's replication progress. */
 export type Progress = {
   readonly peer: number;
   /** The logs agree up to here. */
@@ -49,14 +49,14 @@ export type Progress = {
   readonly isPaused: boolean;
   /** Last index of each append that is not answered, oldest first. */
   readonly inFlight: readonly number[];
-  /** The highest commit index that was sent to it and that it could use. */
+  /** The highest commit index sent to the follower, capped at the entries that it could have. */
   readonly commitSent: number;
   readonly heardUs: number;
-  /** Newest moment, by the leader's clock, since which it is known to have followed; −1: none yet. */
+  /** The latest time, on the leader's clock, at which the server is known to have followed it; −1 if none yet. */
   readonly followedUs: number;
-  /** An earlier look at its clock. */
+  /** The baseline reading of the follower's clock, for drift detection. */
   readonly clock: ClockReading | null;
-  /** Its clock was found to run at another rate: until then the lease does not count on it. */
+  /** After drift is detected, the follower does not count towards the lease until this time. */
   readonly distrustedUntilUs: number;
 };
 
@@ -75,9 +75,9 @@ export type Role =
       readonly heartbeatDueUs: number;
       /** First entry of its term. */
       readonly startIndex: number;
-      /** Reads that wait until a quorum has followed, oldest first. */
+      /** Reads waiting for a quorum to confirm the leadership, oldest first. */
       readonly reads: readonly PendingRead[];
-      /** It has offered to hand over in this term, so others may have voted although they heard it. */
+      /** It has started a leadership transfer in this term, so followers may have voted despite hearing from it. */
       readonly hasOffered: boolean;
       /** Leadership is being handed over; no proposals are taken meanwhile. */
       readonly transfer?: { readonly to: number; readonly untilUs: number };
@@ -86,9 +86,9 @@ export type Role =
 export type RaftState = {
   readonly config: RaftConfig;
   readonly durable: Durable;
-  /** In force: the newest in the log. */
+  /** The configuration in effect, which is the newest in the log. */
   readonly configuration: Configuration;
-  /** The entry that brought it; 0: the start of the cluster. */
+  /** Index of that configuration's entry; 0 for the initial configuration. */
   readonly configurationIndex: number;
   readonly role: Role;
   readonly commitIndex: number;
@@ -97,11 +97,11 @@ export type RaftState = {
   /** Drawn anew for each term and campaign (§5.2). */
   readonly electionTimeoutUs: number;
   readonly electionDeadlineUs: number;
-  /** When a leader was last heard from, or led here; the start of this server before that. */
+  /** When this server last heard from a leader or was the leader. Initially, its start time. */
   readonly leaderSeenUs: number;
-  /** Until then it votes for nobody: a leader that it has answered, maybe before a restart, counts on that (§6). */
+  /** The server grants no vote until this time. A leader that it has answered, perhaps before a restart, relies on that (§6). */
   readonly boundUntilUs: number;
-  /** What the disk has lost. The server neither votes nor stands for election until a leader has brought it back. */
+  /** Entries lost from disk. The server neither votes nor campaigns until a leader has restored them. */
   readonly loss?: Loss;
 };
 

@@ -19,11 +19,11 @@ export interface RaftView {
   readonly logTerms: readonly number[];
   /** When it will campaign unless it hears a leader; undefined for a leader. */
   readonly electionDeadlineUs: number | undefined;
-  /** Since when it campaigns, over all rounds; undefined when it does not. */
+  /** When the current campaign began, across all its rounds; undefined if the server is not campaigning. */
   readonly electionStartedUs: number | undefined;
   /** Votes for and against in the running round. */
   readonly ballots: readonly { readonly from: number; readonly granted: boolean }[];
-  /** Up to where each follower is known to agree; empty unless it leads. */
+  /** Each follower's replication progress; empty unless this server leads. */
   readonly followers: readonly {
     readonly peer: number;
     readonly matchIndex: number;

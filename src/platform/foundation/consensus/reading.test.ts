@@ -1,4 +1,4 @@
-/** Sentences of the Raft dissertation (D) on reads that do not go through the log, each shown to hold. */
+/** Tests statements from the Raft dissertation (D) on reads that bypass the log. */
 
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
@@ -148,7 +148,7 @@ describe("D§6.4.1 leases", () => {
     expect([servers.state(0).role.kind, servers.ready]).toEqual(["leader", []]);
   });
 
-  /** Lets clocks run at their own rates for some heartbeats; whether a read by lease is answered at once. */
+  /** Runs clocks at the given rates for a few heartbeats, and returns whether a lease read is then answered at once. */
   function isLeased(ratesPpm: readonly number[], tripUs: number): boolean {
     const servers = led(3);
     const startUs = servers.nowUs;

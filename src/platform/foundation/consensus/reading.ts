@@ -16,7 +16,7 @@ import { hasDefect } from "./raft-state.ts";
 import { sendAppend } from "./replication.ts";
 import type { Turn } from "./turn.ts";
 
-/** `from`: the server that asks; `id`: its own name for the read. */
+/** `from` is the requesting server, and `id` its own id for the read. */
 export type ReadRequest = {
   readonly from: number;
   readonly id: number;
@@ -24,12 +24,12 @@ export type ReadRequest = {
   readonly isLeased: boolean;
 };
 
-/** How it is made sure that a read misses nothing: a quorum follows once more, or a lease that still runs. */
+/** How leadership is confirmed for a read: by a new round of replies from a quorum, or by an unexpired lease. */
 export type ReadBy = "read_index" | "lease";
 
 export type PendingRead = ReadRequest & { readonly index: number; readonly sinceUs: number };
 
-/** Who has applied up to `index` may answer. */
+/** A confirmed read. Any server that has applied up to `index` may answer it. */
 export type ReadyRead = ReadRequest & { readonly index: number; readonly by: ReadBy };
 
 /** Takes reads, and answers at once those for which the lease is enough. */
@@ -53,7 +53,7 @@ export function takeReads(turn: Turn, requests: readonly ReadRequest[]): void {
   confirmReads(turn);
 }
 
-/** Lets go of the reads that arrived before the newest moment at which a quorum is known to have followed this leader. */
+/** Releases the reads that arrived before the latest time at which a quorum is known to have followed this leader. */
 export function confirmReads(turn: Turn): void {
   const role = leaderRole(turn);
   if (role === undefined || role.reads.length === 0) return;

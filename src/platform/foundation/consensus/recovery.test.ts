@@ -1,4 +1,4 @@
-/** What a server goes on from after a crash has damaged its disk. */
+/** The state that a server recovers after a crash has damaged its disk. */
 
 import { describe, expect, it } from "vitest";
 import { Cluster } from "../../../dev/testkit/raft/cluster.ts";

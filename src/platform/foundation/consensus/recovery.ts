@@ -17,7 +17,7 @@ type Meta = { readonly term: number; readonly votedFor: number | null };
 export interface Recovered {
   readonly durable: Durable;
   readonly commitIndex: number;
-  /** Up to where the log had been durable: more than there is now when a record was damaged afterwards. */
+  /** The last index that had been durable. It is beyond the recovered log if a record was damaged later. */
   readonly lostIndex: number;
 }
 
@@ -51,7 +51,7 @@ function readLog(ctx: Context, snapshot: Snapshot | null): RaftLog {
   }
 }
 
-/** Where the log begins: as far before the end of the snapshot as there are entries that lead to it. */
+/** Finds the log's base by walking back from the snapshot's last index through the contiguous entries on disk. */
 function baseOf(snapshot: Snapshot | null, entryOn: (index: number) => LogEntry | undefined): RaftLog {
   if (snapshot === null) return EMPTY_LOG;
   const { index, term } = snapshot;

@@ -14,7 +14,7 @@ export type Replicated = {
   readonly index: number;
   readonly machineState: Term;
   readonly sessions: Sessions;
-  /** Log time: the largest that an applied entry bears, in µs. */
+  /** Log time: the largest timestamp of any applied entry, in µs. */
   readonly timeUs: number;
   /** Commands the machine has performed; less than those in the log when some were retried. */
   readonly performed: number;
@@ -39,7 +39,7 @@ export function initialReplicated(machine: StateMachine<Term>): Replicated {
   return { index: 0, machineState: machine.initial, sessions: NO_SESSIONS, timeUs: 0, performed: 0 };
 }
 
-/** What is known of a command without asking the log. */
+/** A command's outcome according to the session table, without a new log entry. */
 export function outcomeOf(
   { sessions, timeUs: knownUs }: Pick<Replicated, "sessions" | "timeUs">,
   command: Omit<Proposal, "command">,

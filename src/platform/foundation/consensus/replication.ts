@@ -3,7 +3,7 @@
  *
  * A leader probes a follower for the point where the logs agree, then sends entries without waiting, up to a limit in
  * flight. A lost append shows as a refusal of the next append or heartbeat, and probing starts again. A follower that
- * needs an entry the log no longer has gets the snapshot; a heartbeat behind it shows whether it arrived.
+ * needs an entry the log no longer has gets the snapshot; the next heartbeat shows whether it arrived.
  */
 
 import { type Draft, ensure } from "../../../engine/base/index.ts";
@@ -104,7 +104,7 @@ export function takeAppendReply(turn: Turn, reply: AppendReply): void {
 
 function accept(turn: Turn, progress: Draft<Progress>, reply: AppendReply): void {
   const isSteady = progress.mode === "replicate" && !progress.isPaused && progress.inFlight.length === 0;
-  // The usual answer to a heartbeat: nothing is new but that it came.
+  // The usual reply to a heartbeat, which reports no new progress.
   if (isSteady && reply.index <= progress.matchIndex) return;
   const matchIndex = Math.max(progress.matchIndex, reply.index);
   const isBehind = progress.mode === "snapshot" && matchIndex < turn.next.durable.log.baseIndex;
@@ -118,7 +118,7 @@ function accept(turn: Turn, progress: Draft<Progress>, reply: AppendReply): void
   advanceCommit(turn);
 }
 
-/** §5.3: back to where the logs may agree. A refusal that answers an older probe is passed over. */
+/** §5.3: backs up to where the logs may agree. A rejection of an older probe is ignored. */
 function refuse(turn: Turn, progress: Draft<Progress>, reply: AppendReply): void {
   const { log } = turn.next.durable;
   const isStale =
@@ -130,7 +130,7 @@ function refuse(turn: Turn, progress: Draft<Progress>, reply: AppendReply): void
   probeFrom(progress, Math.max(progress.matchIndex, bound) + 1);
 }
 
-/** Begins again to look where the logs agree. */
+/** Puts a follower back into probe mode. */
 export function probeAgain(turn: Turn, peer: number): void {
   const progress = progressOf(turn, peer);
   if (progress?.mode === "replicate") probeFrom(progress, progress.matchIndex + 1);
@@ -143,7 +143,7 @@ function probeFrom(progress: Draft<Progress>, nextIndex: number): void {
   progress.inFlight = [];
 }
 
-/** §5.3, §5.4.2: committed is what a quorum has, counted only at an entry of the leader's own term. */
+/** §5.3, §5.4.2: commits the highest index that a quorum has, but only if its entry is of the leader's own term. */
 export function advanceCommit(turn: Turn): void {
   const { next } = turn;
   const { config, configuration, durable } = next;
@@ -152,7 +152,7 @@ export function advanceCommit(turn: Turn): void {
     id === config.id ? lastIndex : (progressOf(turn, id)?.matchIndex ?? 0);
   const shortBy = hasDefect(config, "raft_small_quorum") ? 1 : 0;
   const { voters, learners } = configuration;
-  // A learner in the place of a voter: the majority is no larger for it.
+  // The seeded bug counts learners in place of voters, so that the size of a majority stays the same.
   const deciders = hasDefect(config, "raft_learner_counts")
     ? { ...configuration, voters: [...learners, ...voters].slice(0, voters.length) }
     : configuration;

@@ -24,7 +24,7 @@ export function answer(ctx: Context, client: Client, result: Term): void {
 export type ClientRequest = Proposal & {
   readonly client: Client;
   readonly deadlineUs: number;
-  /** When it was last handed to a leader; null: never, so it cannot have been performed. */
+  /** When it was last forwarded to a leader. Null means never, so it cannot have been executed. */
   readonly handedUs: number | null;
 };
 
@@ -38,7 +38,7 @@ export function isSameCommand(
   return a.sequence === b.sequence && a.session === b.session;
 }
 
-/** Earliest time at which one of the requests has to be looked at. */
+/** The earliest time at which a request times out or is due for a retry. */
 export function sweepDueUs(
   requests: readonly Pick<ClientRequest, "deadlineUs" | "handedUs">[],
   retryUs: number,

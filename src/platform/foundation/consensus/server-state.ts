@@ -26,7 +26,7 @@ export type ConsensusState = {
   readonly raft: RaftState;
   readonly replicated: Replicated;
   readonly requests: readonly ClientRequest[];
-  /** When requests have to be looked at next. */
+  /** The next time at which a request times out or is due for a retry. */
   readonly requestsDueUs: number;
   readonly reads: readonly WaitingRead[];
   readonly readsDueUs: number;

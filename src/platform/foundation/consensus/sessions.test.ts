@@ -5,7 +5,7 @@ import type { LogEntry } from "./entry.ts";
 import { applyEntry, initialReplicated, type Outcome, type Replicated } from "./replicated.ts";
 import { SESSION_TTL_US, SESSION_WINDOW } from "./sessions.ts";
 
-/** `issuedUs`, `timeUs`: when the client named the command and when the leader took it; 0 unless said. */
+/** `issuedUs` is when the client gave the command its id, and `timeUs` when the leader accepted it. Both default to 0. */
 type Named = readonly [session: string, sequence: number, issuedUs?: number, timeUs?: number];
 
 function run(

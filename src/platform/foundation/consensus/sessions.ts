@@ -15,7 +15,7 @@
 import type { Term } from "../../../engine/kernel/index.ts";
 import type { Proposal } from "./entry.ts";
 
-/** Numbers a session may have outstanding at once. */
+/** How many sequence numbers a session may have outstanding at once. */
 export const SESSION_WINDOW = 16;
 
 /** How long the answers of a session are kept after its last command, in µs of log time. */
@@ -42,8 +42,8 @@ export type Sessions = readonly (readonly Session[])[];
 export const NO_SESSIONS: Sessions = Array.from({ length: BUCKETS }, () => []);
 
 /**
- * What is known of a command at a log time: never seen, performed with this answer, or not to be told any more, because its
- * session is far past it (`stale`) or has expired since it was named (`expired`).
+ * A command's status at a log time: unseen, executed with this answer, or no longer known, because its session is far past it
+ * (`stale`) or has expired since the command got its id (`expired`).
  */
 export function lookUp(
   sessions: Sessions,
@@ -80,7 +80,7 @@ export function remember(sessions: Sessions, id: string, stored: StoredAnswer, u
   return next;
 }
 
-/** The table without what has expired, as often as log time passes a multiple of `SWEEP_US`. */
+/** Removes expired sessions whenever log time passes a multiple of `SWEEP_US`. */
 export function swept(sessions: Sessions, beforeUs: number, timeUs: number): Sessions {
   if (Math.floor(beforeUs / SWEEP_US) === Math.floor(timeUs / SWEEP_US)) return sessions;
   return sessions.map((bucket) => {

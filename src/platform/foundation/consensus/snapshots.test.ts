@@ -1,4 +1,4 @@
-/** Sentences of the Raft paper's §7 (log compaction) and of the dissertation's chapter 5 (D), each shown to hold. */
+/** Tests statements from §7 (log compaction) of the Raft paper and from chapter 5 of the dissertation (D). */
 
 import { describe, expect, it } from "vitest";
 import { Cluster } from "../../../dev/testkit/raft/cluster.ts";
@@ -7,7 +7,7 @@ import { CONSENSUS, type ConsensusState, consensusStateOf } from "./index.ts";
 import { entriesFrom, lastIndexOf } from "./log.ts";
 import type { RaftMessage } from "./message.ts";
 
-/** Three servers that have committed `count` commands behind the leader's first entry. */
+/** Three servers that have committed `count` commands after the leader's first entry. */
 function busy(count: number, keptEntries = 0): Servers {
   const servers = new Servers(3, { keptEntries });
   servers.elect(0);

@@ -1,9 +1,9 @@
 /**
  * The pure core of Raft: `step(state, input, moment) → { state, effects }`.
  *
- * Nothing in here knows a clock, a disk, a network or chance: the moment carries time and one draw, and what has to
- * be done comes back as effects. Ongaro, Ousterhout: "In Search of an Understandable Consensus Algorithm", extended
- * version (sections cited as §); Ongaro's dissertation for pre-vote and leader checks.
+ * It has no clock, disk, network or random source: `moment` carries the time and one random number, and I/O is returned
+ * as effects. Ongaro, Ousterhout: "In Search of an Understandable Consensus Algorithm", extended version (sections cited
+ * as §); Ongaro's dissertation for pre-vote and leader checks.
  *
  * Invariant: writes are durable before any message of the same step leaves, and entries are applied after that.
  */
@@ -48,16 +48,16 @@ export type RaftInput =
       readonly kind: "restart";
       readonly durable: Durable;
       readonly commitIndex: number;
-      /** Up to where the log had been durable, if that is more than there is now. */
+      /** The last index that had been durable, if it is beyond the recovered log. */
       readonly lostIndex?: number;
     }
-  /** Time has passed: at `nextTickUs`, earlier or later ticks do no harm. */
+  /** Time has passed. A tick is due at `nextTickUs`, but earlier or later ones are harmless. */
   | { readonly kind: "tick" }
   /** Campaign now, without waiting for the election timer. */
   | { readonly kind: "campaign" }
   /** Only a leader takes proposals; those it has no room for are dropped. */
   | { readonly kind: "propose"; readonly proposals: readonly Proposal[] }
-  /** `data` is the state after entry `index`, which has been applied; it may stand for the entries from now on. */
+  /** Takes a snapshot: `data` is the state after the applied entry `index`, and may replace the entries up to it. */
   | { readonly kind: "snapshot"; readonly index: number; readonly data: Term }
   /** Only a leader changes who belongs to the cluster; `refusalOfChange` tells beforehand whether it can. */
   | {
@@ -69,11 +69,11 @@ export type RaftInput =
   | { readonly kind: "transfer"; readonly to: number }
   /** Only a leader takes reads; they come back as `ready` when they may be answered. */
   | { readonly kind: "read"; readonly requests: readonly ReadRequest[] }
-  /** The election timeout from now on, until the next one is drawn, in µs: so that servers can be made to collide. */
+  /** Overrides the election timeout (µs from now) until the next one is drawn, so that split votes can be provoked. */
   | { readonly kind: "set_timer"; readonly electionTimeoutUs: number }
-  /** A follower takes its leader for lost, and may vote for another at once; not with leases. */
+  /** A follower treats its leader as lost, and may vote for another at once. Ignored with lease reads. */
   | { readonly kind: "forget_leader" }
-  /** What was on its way to a follower is lost: the leader looks again how far it is. */
+  /** Messages in flight to a follower were lost, so the leader probes it again. */
   | { readonly kind: "unreachable"; readonly peer: number }
   | { readonly kind: "message"; readonly message: RaftMessage };
 
@@ -134,7 +134,7 @@ function restart(state: RaftState, input: Extract<RaftInput, { kind: "restart" }
   next.appliedIndex = snapshot?.index ?? 0;
   next.commitIndex = Math.max(next.appliedIndex, Math.min(input.commitIndex, lastIndexOf(log)));
   next.leaderSeenUs = moment.nowUs;
-  // Who forgets a vote forgets this promise too.
+  // The seeded bug that loses the vote also loses the promise not to vote.
   const isBound = durable.term > 0 && !isVoteLost;
   next.boundUntilUs = isBound ? moment.nowUs + config.electionTimeoutMinUs : 0;
   const { lostIndex = 0 } = input;
@@ -198,7 +198,7 @@ function isFromLeader({ kind }: RaftMessage): boolean {
   return kind === "append" || kind === "heartbeat" || kind === "snapshot";
 }
 
-/** A pre-vote and the grant of one speak of a term that may never come. */
+/** A pre-vote and its grant carry a prospective term, which the receiver must not adopt. */
 function announcesTerm(message: RaftMessage): boolean {
   if (message.kind === "pre_vote") return false;
   return !(message.kind === "vote_reply" && message.isPreVote && message.granted);

@@ -20,7 +20,7 @@ import { configurationAt } from "./quorum.ts";
 import { configurationBefore, hasDefect, type Loss, type RaftState } from "./raft-state.ts";
 import type { ReadyRead } from "./reading.ts";
 
-/** When a step happens, and one draw for it (a uniform 32-bit number): clock and chance stay outside. */
+/** The time of a step and one uniform 32-bit random number, passed in so that the core stays pure. */
 export type Moment = { readonly nowUs: number; readonly random: number };
 
 export type IndexRange = readonly [from: number, to: number];
@@ -29,13 +29,13 @@ export type IndexRange = readonly [from: number, to: number];
 export type Writes = {
   readonly meta: { readonly term: number; readonly votedFor: number | null } | undefined;
   readonly snapshot: Snapshot | undefined;
-  /** Taken away at the end of the log, also what new entries replace: first and last index. */
+  /** First and last index truncated from the end of the log, including entries that new ones replace. */
   readonly deleted: IndexRange | undefined;
-  /** Taken away at its beginning. The entry at the new base stays on disk, to tell its term. */
+  /** The range compacted from the start of the log. The entry at the new base stays on disk, for its term. */
   readonly compacted: IndexRange | undefined;
-  /** Put, each at its index, after the deletions. */
+  /** Entries to write, each at its index, after the deletions. */
   readonly entries: readonly LogEntry[];
-  /** Up to where the log has been durable now; undefined when it is as it was. */
+  /** The new durable end of the log; undefined if unchanged. */
   readonly endIndex: number | undefined;
   /** A hint that saves work after a restart; losing it is harmless. */
   readonly commitIndex: number | undefined;
@@ -43,7 +43,7 @@ export type Writes = {
 
 export type StepDownReason = "higher_term" | "newer_leader" | "no_quorum_contact" | "removed";
 
-/** What an observer wants to know of a step. */
+/** A change of role during a step, reported for observers. */
 export type RoleChange =
   | { readonly kind: "pre_vote_started"; readonly term: number }
   | { readonly kind: "election_started"; readonly term: number }
@@ -62,7 +62,7 @@ export type Effects = {
   readonly installed: Snapshot | undefined;
   readonly committed: readonly LogEntry[];
   readonly changes: readonly RoleChange[];
-  /** Reads that whoever has applied far enough may answer now. */
+  /** Confirmed reads, which a server may answer once it has applied up to their index. */
   readonly ready: readonly ReadyRead[];
 };
 
@@ -77,7 +77,7 @@ export interface Turn {
   readonly ready: ReadyRead[];
   /** Lowest index of the log that this step wrote. */
   writtenFrom: number;
-  /** What the state machine has to start again from. */
+  /** A snapshot from which the state machine must be restored. */
   installed: Snapshot | undefined;
 }
 
@@ -105,8 +105,8 @@ export function closeTurn(turn: Turn): Step {
 }
 
 /**
- * What was lost may have been committed, and then every later leader has it. So it is back when the log reaches as far as
- * before, or holds an entry of a leader elected after the loss.
+ * Lost entries may have been committed, in which case every later leader has them. So the loss is repaired once the log is as
+ * long as before, or holds an entry from a leader elected after the loss.
  */
 function isMadeGood({ durable }: RaftState, { index, term }: Loss): boolean {
   return lastIndexOf(durable.log) >= index || lastTermOf(durable.log) > term;
@@ -149,7 +149,7 @@ export function setMeta(turn: Turn, term: number, votedFor: number | null): void
   turn.next.durable = { term, votedFor, log, snapshot };
 }
 
-/** Writes `entries` behind index `entries[0].index − 1`; what was there before, from there on, is gone. */
+/** Writes `entries` from `entries[0].index` on, replacing whatever the log had from that index. */
 export function writeEntries(turn: Turn, entries: readonly LogEntry[]): void {
   const first = entries[0]?.index;
   if (first === undefined) return;

@@ -10,21 +10,21 @@ import { answer, type Client, sweepDueUs } from "./request.ts";
 import { CONSENSUS, type ConsensusState } from "./server-state.ts";
 
 export type WaitingRead = {
-  /** Never used again on this node. */
+  /** Unique on this node; never reused. */
   readonly id: number;
   readonly client: Client;
   readonly isLeased: boolean;
   readonly deadlineUs: number;
   /** When a leader was last asked; null: never. */
   readonly handedUs: number | null;
-  /** Up to where the log has to be applied, and who said so; null: not known yet. */
+  /** The read index and how it was confirmed; null until the leader has answered. */
   readonly granted: { readonly index: number; readonly by: ReadBy } | null;
 };
 
 /** A read as it was answered, for observers. */
 export type ServedRead = {
   readonly id: number;
-  /** Entry after which the state was as it was told. */
+  /** The applied index of the state that was returned. */
   readonly index: number;
   readonly by: ReadBy;
 };
@@ -44,8 +44,8 @@ export function waitingRead(ctx: Context, request: readonly Term[], client: Clie
 }
 
 /**
- * Earliest time at which one of the reads has to be looked at. A granted one waits for entries: there is nothing to ask the
- * leader again, and a timer set for that would be due for ever, at one instant.
+ * The earliest time at which a read times out or is due for a retry. A granted read only waits for entries and is never retried;
+ * a retry timer for it would fire endlessly at one instant.
  */
 export function readsDueUs(reads: readonly WaitingRead[], retryUs: number): number {
   const asking = reads.filter(({ granted }) => granted === null);
@@ -53,7 +53,7 @@ export function readsDueUs(reads: readonly WaitingRead[], retryUs: number): numb
   return Math.min(sweepDueUs(asking, retryUs), sweepDueUs(granted, Number.POSITIVE_INFINITY));
 }
 
-/** Tells the servers that asked what the leader here has found out. */
+/** On the leader, sends each confirmed read index to the server that requested it. */
 export function passOn(ctx: Context, server: ConsensusState, ready: readonly ReadyRead[]): ConsensusState {
   if (ready.length === 0) return server;
   const own = ready.filter(({ from }) => from === ctx.node);
@@ -63,7 +63,7 @@ export function passOn(ctx: Context, server: ConsensusState, ready: readonly Rea
   return own.length === 0 ? server : granted(server, own);
 }
 
-/** Notes up to where the log has to be applied; what is not waited for any more is passed over. */
+/** Records the read indexes. Those of reads that are no longer pending are ignored. */
 export function granted(server: ConsensusState, ready: readonly ReadyRead[]): ConsensusState {
   const reads = server.reads.map((read) => {
     const found = ready.find(({ id }) => id === read.id);

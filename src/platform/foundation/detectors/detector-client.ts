@@ -6,9 +6,9 @@ import { type DetectorState, FAILURE_DETECTOR } from "./detector-server.ts";
 import type { HeartbeatNumber } from "./peer.ts";
 
 /**
- * First `["failure_detector", "state", suspects]` (indexes of nodes), then `["failure_detector", "suspect" | "trust",
- * node]` for each change. Nothing comes when there is no detector, and a restarted one knows no subscribers: who may
- * outlive it monitors it and subscribes again.
+ * The subscriber receives `["failure_detector", "state", suspects]` (node indexes), then `["failure_detector", "suspect" | "trust",
+ * node]` for each change. Nothing comes if there is no detector. A restarted detector has no subscribers, so a process that may
+ * outlive it must monitor it and subscribe again.
  */
 export function subscribeSuspicions(ctx: Context): void {
   cast(ctx, FAILURE_DETECTOR, ["subscribe", ctx.self]);
@@ -17,11 +17,11 @@ export function subscribeSuspicions(ctx: Context): void {
 /** One peer as a detector sees it, as data for a screen and for checkers. */
 export interface PeerView {
   readonly node: number;
-  /** Number of the newest heartbeat that counted, and how many have. */
+  /** The number of the newest accepted heartbeat, and how many were accepted. */
   readonly newest: HeartbeatNumber;
   readonly heartbeats: number;
   readonly heardUs: number;
-  /** When it was judged last, and the level then. */
+  /** When the peer was last evaluated, and its suspicion level then. */
   readonly judgedUs: number;
   readonly level: number;
   readonly isSuspected: boolean;

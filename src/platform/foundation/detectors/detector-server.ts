@@ -41,7 +41,7 @@ import {
 /** Name of the module, and the name every detector is registered under on its node. */
 export const FAILURE_DETECTOR = "failure_detector";
 
-/** `peers`: indexes of the nodes to watch; the own one among them is left out. */
+/** `peers`: indexes of the nodes to monitor. The detector's own node is ignored. */
 export type DetectorConfig = {
   readonly peers: readonly number[];
   readonly heartbeatUs: number;
@@ -77,7 +77,7 @@ function init(ctx: Context, config: DetectorConfig): InitResult<DetectorState> {
   return started(beat(ctx, { heartbeatUs, policy, defects, sequence: 0, peers, subscribers: [] }));
 }
 
-/** Sends the next heartbeat to everybody, judges everybody, and asks for the beat after. */
+/** Sends a heartbeat to every peer, evaluates every peer, and schedules the next tick. */
 function beat(ctx: Context, state: DetectorState): DetectorState {
   const sequence = state.sequence + 1;
   const number: HeartbeatNumber = [ctx.nodeIncarnation, ctx.self.serial, sequence];
@@ -89,7 +89,7 @@ function beat(ctx: Context, state: DetectorState): DetectorState {
   return { ...state, sequence, peers };
 }
 
-/** Tells whoever wants to know when a peer's standing has changed. */
+/** Notifies the subscribers when a peer becomes suspected or trusted. */
 function changed(ctx: Context, state: DetectorState, before: Peer, after: Peer): Peer {
   if (before.isSuspected === after.isSuspected) return after;
   const peer = after.node;

@@ -1,16 +1,16 @@
 /**
- * What must hold of a failure detector from one look to the next: a pure function for checkers.
+ * The invariants of a failure detector between two observations, as a pure function for checkers.
  *
  * D1  A heartbeat counts only if it is newer than all that counted before.
  * D2  Between heartbeats the level does not fall as time passes (N10).
  * D3  A heartbeat sets the level below 1 and ends the suspicion (N10).
- * D4  Suspected means exactly that the level was 1 or more when the peer was judged last.
+ * D4  Suspected means exactly that the level was 1 or more when the peer was last evaluated.
  */
 
 import type { DetectorView, PeerView } from "./detector-client.ts";
 import { isNewer } from "./peer.ts";
 
-/** Which rule a detector broke between two looks at the same server; undefined when it broke none. */
+/** The rule that a detector broke between two observations of the same server, if any. */
 export function detectorViolationOf(before: DetectorView, after: DetectorView): string | undefined {
   for (const peer of after.peers) {
     const earlier = before.peers.find(({ node }) => node === peer.node);

@@ -24,9 +24,9 @@ export type PhiPolicy = {
   readonly threshold: number;
   /** The distribution that intervals are taken to have. */
   readonly tail: "normal" | "exponential";
-  /** Intervals remembered. */
+  /** Number of intervals in the sliding window. */
   readonly window: number;
-  /** What an interval is taken to be until one was seen. */
+  /** The assumed interval until one has been measured. */
   readonly firstIntervalUs: number;
   /** Least standard deviation, so that a regular peer is not suspected at the first jitter. Normal tail only. */
   readonly deviationMinUs: number;
@@ -36,7 +36,7 @@ export type PhiPolicy = {
 
 export type DetectorPolicy = FixedPolicy | PhiPolicy;
 
-/** One way of judging silence. `S` is what it remembers of one peer. */
+/** A failure detection algorithm. `S` is its state for one peer. */
 export interface Detector<P extends DetectorPolicy, S extends Term> {
   /** Begins to watch a peer, as if it had been heard at `nowUs`. */
   readonly begin: (policy: P, nowUs: number) => S;

@@ -13,13 +13,13 @@ export type HeartbeatNumber = readonly [incarnation: number, server: number, seq
 
 export type Peer = {
   readonly node: number;
-  /** The newest heartbeat that counted; zeros before the first. */
+  /** The newest accepted heartbeat; zeros before the first. */
   readonly newest: HeartbeatNumber;
-  /** How many have counted. */
+  /** Number of accepted heartbeats. */
   readonly heartbeats: number;
   readonly heardUs: number;
   readonly arrivals: Arrivals;
-  /** When the peer was judged last, and the level then. */
+  /** When the peer was last evaluated, and its suspicion level then. */
   readonly judgedUs: number;
   readonly level: number;
   readonly isSuspected: boolean;
@@ -53,14 +53,14 @@ export function isNewer(a: HeartbeatNumber, b: HeartbeatNumber): boolean {
   return a[1] !== b[1] ? a[1] > b[1] : a[2] > b[2];
 }
 
-/** What is used to judge: the policy, the time, and the seeded bugs. */
+/** The inputs of an evaluation: the policy, the time, and the seeded bugs. */
 export type Judging = {
   readonly policy: DetectorPolicy;
   readonly nowUs: number;
   readonly defects: readonly DetectorDefect[];
 };
 
-/** The peer with a heartbeat; the same peer when it does not count. */
+/** Records a heartbeat. Returns the same peer if the heartbeat is ignored. */
 export function peerHeard(peer: Peer, number: HeartbeatNumber, judging: Judging): Peer {
   const { policy, nowUs, defects } = judging;
   if (!isNewer(number, peer.newest) && !defects.includes("detector_counts_old_heartbeats")) return peer;
@@ -70,7 +70,7 @@ export function peerHeard(peer: Peer, number: HeartbeatNumber, judging: Judging)
   return peerJudged(counted, judging);
 }
 
-/** The peer as it is to be seen now. */
+/** Re-evaluates the peer's suspicion level at the current time. */
 export function peerJudged(peer: Peer, { policy, nowUs, defects }: Judging): Peer {
   const level = suspicionLevel(policy, peer.arrivals, nowUs);
   const isStuck = peer.isSuspected && defects.includes("detector_never_trusts_again");

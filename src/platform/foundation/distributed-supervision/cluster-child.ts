@@ -1,9 +1,9 @@
-/** Children of the cluster as their author writes them: an OTP child specification with a restart budget of its own. */
+/** The specification of a cluster-wide child: an OTP child specification with its own restart budget. */
 
 import type { Mfa, Term } from "../../../engine/kernel/index.ts";
 import type { ChildType, RestartType, Shutdown } from "../../../engine/otp/index.ts";
 
-/** Stands in the arguments of a start function for the fencing epoch of the copy that is started. */
+/** A placeholder in a start function's arguments, replaced by the fencing epoch of the copy being started. */
 export const EPOCH_PLACEHOLDER = "$epoch";
 
 /**
@@ -25,7 +25,7 @@ export type ClusterChild = {
 
 const RESTARTS: readonly Term[] = [undefined, "permanent", "transient", "temporary"];
 
-/** Why a term is no specification; undefined when it is one. */
+/** Why a term is not a valid specification; undefined if it is valid. */
 export function childRefusal(spec: Term): string | undefined {
   if (typeof spec !== "object" || spec === null || Array.isArray(spec)) return "a record";
   const { id, start, restart, intensity, period, home } = spec as Partial<ClusterChild>;

@@ -1,9 +1,8 @@
 /**
  * N1: at most one living process per (node, namespace, key) of the registry, and one per local name of a node.
  *
- * The registry is compared whenever its server has noted a claim, local names when there are more or fewer of them
- * or a process has died. Two holders show in the list of whom the server watches: both claims are there, whatever the entry
- * says.
+ * The registry is checked whenever its server records a claim. Local names are checked when their number changes or a process
+ * dies. A duplicate is visible in the list of processes that the server monitors, which has both claims whatever the entry says.
  */
 
 import { type Node, type Pid, Rows } from "../../../../engine/kernel/index.ts";
@@ -32,7 +31,7 @@ export const oneHolder: Checker = {
   },
 };
 
-/** Only a row that is put can make a second holder. A table that was restored is another one, and is looked at anew. */
+/** Only a put can create a second holder. A restored table is a different object, and is checked again. */
 function claimDetector(): ChangeDetector {
   const seen: { readonly table: unknown; readonly puts: number | undefined }[] = [];
   return {

@@ -23,7 +23,7 @@ import { REGISTRY_CHECKERS } from "./index.ts";
 
 const BACKENDS = ["map", "table"] as const;
 
-/** Contenders claim names, die, leave names and claim again, under the eyes of the checkers. */
+/** Contenders claim names, die, release names and claim again, with the checkers running. */
 function contest(
   backend: (typeof BACKENDS)[number],
   options: { defects?: readonly string[]; costUs?: number } = {},

@@ -55,7 +55,7 @@ export const termsAndVotes = serviceChecker(
       inspect({ after, node }) {
         if (after === undefined) return undefined;
         const before = last.get(after.node);
-        // A crash may take back what is not durable yet; nobody has heard of it.
+        // A crash may undo a write that is not yet durable, which is safe because no other node has seen it.
         if (!node.disk.pending.some(({ key }) => key === ELECTION_KEY)) last.set(after.node, after);
         return before === undefined ? undefined : electionViolationOf(before, after);
       },
@@ -63,7 +63,7 @@ export const termsAndVotes = serviceChecker(
   },
 );
 
-/** A leader that is paused, or behind with its work, cannot know that its time is over; its fencing token is. */
+/** A paused or backlogged leader cannot know that its lease has expired; its stale fencing token makes it harmless. */
 export const oneLeaderAtATime = serviceChecker(
   {
     id: "election_one_leader",

@@ -20,7 +20,7 @@ export class LeftUndone implements Memory {
     this.#server = server;
   }
 
-  /** To be asked after each change of the server on this node. */
+  /** Call after each change of the server on this node. */
   look(node: Node, isOverdue: boolean): boolean {
     const sinceUs = this.#sinceUs.get(node.index);
     if (isOverdue && sinceUs !== undefined) return node.nowUs > sinceUs && !this.#hasWaiting(node);

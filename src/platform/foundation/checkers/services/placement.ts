@@ -28,8 +28,8 @@ export const epochsRise = serverRule(
 );
 
 /**
- * A node whose lease has run out unnoticed (it is paused, or its supervisor is behind) is left out: that its copies do no
- * harm is the work of the epoch, which every resource checks.
+ * Ignores a node whose lease has expired unnoticed (it is paused, or its supervisor is backlogged). Its copies are fenced by the
+ * epoch, which every resource checks.
  */
 export const oneCopy = serviceChecker(
   {

@@ -14,7 +14,7 @@ import {
 } from "../../../../engine/world/checkers/shared-reader.ts";
 import { watchChanges } from "../../../../engine/world/checkers/watch.ts";
 
-/** A server that has changed, has begun (`before` missing) or has ended (`after` missing). */
+/** A server that has changed, started (no `before`) or exited (no `after`). */
 export interface ServiceChange<V> {
   readonly node: Node;
   readonly before: V | undefined;
@@ -25,14 +25,14 @@ export interface ServiceChange<V> {
 
 interface SeenServer<V> {
   readonly pid: Pid | undefined;
-  /** State of the process around the server: the cheapest test for "nothing has happened". */
+  /** The whole process state. Comparing it by identity is the cheapest test for "no change". */
   readonly outer: unknown;
   readonly view: V | undefined;
 }
 
 export type JoinChanges<V> = (world: WorldView) => Changes<ServiceChange<V>>;
 
-/** The changes of the servers of this name, read once for all checkers of a world. `read` may answer `last`: nothing has changed. */
+/** Detects changes of the servers with this name, once for all checkers of a world. `read` returns `last` for "no change". */
 export function serviceChanges<V>(
   name: string,
   read: (process: Process, last: V | undefined) => V | undefined,
@@ -53,18 +53,18 @@ export function serviceChanges<V>(
   return sharedReaders(lookAgain, { server: name, orDirty: true });
 }
 
-/** An inspection of changes and everything it remembers. */
+/** A function that checks changes, and the state that it keeps. */
 export interface ServiceInspection<V> {
   readonly memory: readonly Memory[];
   readonly inspect: (change: ServiceChange<V>) => string | undefined;
 }
 
 interface ServiceDescription<V> extends Pick<Checker, "id" | "title" | "source"> {
-  /** Whether a server has what the invariant is about; until then it is not applicable. Default: any running server. */
+  /** Whether the invariant applies to this server. Until it does, the checker is "not applicable". Default: any running server. */
   readonly appliesTo?: (view: V, node: Node) => boolean;
 }
 
-/** A checker from its description and a function that makes its inspection with a memory of its own. */
+/** Builds a checker from its description and a factory for its stateful inspection. */
 export function serviceChecker<V>(
   { appliesTo = () => true, ...description }: ServiceDescription<V>,
   join: JoinChanges<V>,
@@ -85,7 +85,7 @@ export function serviceChecker<V>(
   };
 }
 
-/** The invariant of a module about one server, from one look to the next; it remembers nothing. */
+/** A stateless checker that compares consecutive views of one server. */
 export function serverRule<V>(
   description: ServiceDescription<V>,
   join: JoinChanges<V>,
@@ -98,7 +98,7 @@ export function serverRule<V>(
   }));
 }
 
-/** What the clock of a node shows at the instant of an event in another. */
+/** A node's local clock reading at the true time of an event on another node. */
 export function localTimeAt(node: Node, trueUs: number): number {
   return node.localUs(Math.max(0, trueUs - node.nowUs));
 }

@@ -14,7 +14,7 @@ export const boundedMemory = raftComparison(
   ({ node, before, after }) => {
     const { config, durable, role, appliedIndex, commitIndex } = after;
     const { log } = durable;
-    // A snapshot is taken before the next message is handled, so what one message brought may be on top.
+    // A snapshot is taken only before the next message is handled, so one message's entries may exceed the limit.
     const appliedMax = config.snapshotEntries + config.keptEntries + config.uncommittedEntriesMax;
     const applied = Math.min(appliedIndex, before?.appliedIndex ?? appliedIndex) - log.baseIndex;
     if (applied > appliedMax)

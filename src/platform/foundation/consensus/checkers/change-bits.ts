@@ -10,32 +10,32 @@ import type { RaftState } from "../raft-state.ts";
 import type { ConsensusState } from "../server-state.ts";
 
 export const CHANGE = {
-  /** Another role, term or vote. */
+  /** The role, term or vote changed. */
   role: 1,
   log: 2,
   /** Entries of the log were replaced, or cut off its end. */
   rewrite: 4,
-  /** Another index is committed or applied. */
+  /** The commit index or the applied index changed. */
   commit: 8,
   /** The first step after one with `commit`. */
   afterCommit: 16,
   snapshot: 32,
   members: 64,
-  /** A leader has other entries, or other appends under way. */
+  /** A leader's entries or in-flight appends changed. */
   streams: 128,
-  /** Reads have come or gone. */
+  /** Pending reads were added or removed. */
   reads: 256,
-  /** Term and vote on its disk, or what is durable there. */
+  /** The term and vote on disk changed, or became durable. */
   disk: 512,
-  /** A commit that is more than a follower's catching up: by a leader, or beyond all before it. */
+  /** A commit by a leader, or beyond all earlier commits, as opposed to a follower catching up. */
   decision: 1024,
-  /** Anything, while some node has a clock of its own. */
+  /** Set on every change while any node's clock differs from true time. */
   clocks: 2048,
 } as const;
 
 export const ALL_CHANGES = 2 * CHANGE.clocks - 1;
 
-/** As far as two states tell it. */
+/** The change bits that can be derived from two states alone. */
 export function changesBetween(before: ConsensusState, after: ConsensusState): number {
   const { raft: was } = before;
   const { raft: is } = after;

@@ -11,7 +11,7 @@ import { CONSENSUS, type ConsensusState } from "../server-state.ts";
 import { consensusStateOf } from "../state-of.ts";
 import { ALL_CHANGES, CHANGE, changesBetween } from "./change-bits.ts";
 
-/** A consensus server about which there is news. */
+/** A change of one consensus server. */
 export interface RaftChange {
   readonly node: Node;
   /** Bits of `CHANGE`. */
@@ -19,7 +19,7 @@ export interface RaftChange {
   /** The state of the protocol; undefined when the server has just started, or is seen for the first time. */
   readonly before: RaftState | undefined;
   readonly after: RaftState;
-  /** The whole server around it. */
+  /** The whole server state, which contains the protocol state. */
   readonly serverBefore: ConsensusState | undefined;
   readonly server: ConsensusState;
 }
@@ -35,14 +35,14 @@ interface SeenServer {
 
 type CapturedChanges = readonly [seen: readonly SeenServer[], count: number, committed: number];
 
-/** A reader like those of `shared-reader.ts`. It looks after most events of a cluster, so it keeps what it has seen in place. */
+/** A reader like those of `shared-reader.ts`. It runs after most events, so it updates its state in place. */
 class ConsensusChanges implements ChangeDetector, Memory {
   readonly after = { server: CONSENSUS };
   change: RaftChange | undefined = undefined;
   count = 0;
   private readonly nodes: readonly Node[];
   private seen: readonly SeenServer[];
-  /** The highest index that anybody has declared committed. */
+  /** The highest commit index of any server so far. */
   private committed = 0;
   private captured: CapturedChanges | undefined = undefined;
 

@@ -14,7 +14,7 @@ import type { ConsensusState } from "../server-state.ts";
 import { CHANGE } from "./change-bits.ts";
 import { raftChecker } from "./raft-checker.ts";
 
-/** A read that waits, and how much was committed when it was asked for. */
+/** A pending read, and the commit index when it was requested. */
 interface Asked {
   readonly id: number;
   readonly committed: number;
@@ -67,7 +67,7 @@ function currentReads(
       },
     };
   };
-  // Whether clocks can be relied on changes at any moment.
+  // The clocks can become unreliable at any time.
   return raftChecker(
     {
       ...about,

@@ -13,7 +13,7 @@ import { CompactionHorizon } from "./compaction-horizon.ts";
 import { IndexWindow } from "./index-window.ts";
 import { raftChecker } from "./raft-checker.ts";
 
-/** Commands of a session that were performed, `from` up to `sequence` without a gap, and those before them. */
+/** A contiguous range of a session's executed sequences, `from` to `sequence`, linked to the earlier ranges. */
 interface Performed {
   readonly from: number;
   readonly sequence: number;
@@ -40,9 +40,9 @@ function merged(last: Performed | undefined, staleUpTo: number): Performed | und
   return { ...last, from, sequence: last.highest, before: undefined };
 }
 
-/** Counts the commands to be performed along the applied sequence. */
+/** Counts the commands that should have been executed, following the applied entries. */
 class Expected {
-  /** By index: commands that should have been performed up to there. */
+  /** For each index, the number of commands that should have been executed up to it. */
   readonly counts = new IndexWindow<number>();
   private readonly sessions = new SmallMap<string, Performed>();
   /** Log time. */

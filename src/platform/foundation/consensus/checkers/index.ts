@@ -19,8 +19,8 @@ import { leaderUndisturbed } from "./undisturbed.ts";
 import { voteFreshness } from "./vote-freshness.ts";
 
 /**
- * All of them, in the order of the invariants R1 … R19, R21, R24 … R26. Only R12 goes before R11: who has lost a committed entry
- * has a log that ends too early, too.
+ * All Raft checkers, in the order R1 … R19, R21, R24 … R26. R12 comes before R11 because it is more specific: a server that has
+ * lost a committed entry also has a log that is too short.
  */
 export const RAFT_CHECKERS: readonly Checker[] = [
   electionSafety,

@@ -11,7 +11,7 @@ import { lastIndexOf, termAt } from "../log.ts";
 import { CHANGE } from "./change-bits.ts";
 import { raftChecker } from "./raft-checker.ts";
 
-/** Committed entries from index `from` up to the next run. One run a term or two, however long the log is. */
+/** A range of committed entries, from index `from` to the next range. There are one or two per term, however long the log is. */
 interface Committed {
   readonly from: number;
   /** Term of the entries. */

@@ -1,9 +1,9 @@
 /**
- * R6: two logs with an entry of equal index and term are equal up to there. Kept as a tree of prefixes: one name
- * (index, term) has one entry, and one prefix before it, in the whole run.
+ * R6: two logs with an entry of equal index and term are equal up to that entry. The checker keeps a tree of prefixes: in the
+ * whole run, each (index, term) has one entry and one prefix before it.
  *
- * Invariant: until the first violation, the prefix known by the name (index, term) is that of every log with such an
- * entry, so a server's prefix is found by the name of its last entry.
+ * Invariant: until the first violation, the prefix stored for (index, term) is that of every log with such an entry, so a
+ * server's last entry identifies its prefix.
  */
 
 import { assert } from "../../../../engine/base/index.ts";
@@ -16,15 +16,15 @@ import { isEqualEntry } from "./equal-entry.ts";
 import { IndexWindow } from "./index-window.ts";
 import { raftChecker } from "./raft-checker.ts";
 
-/** Entries by their names, each with the term of the one before it. Most indexes only ever have an entry of one term. */
+/** Entries by (index, term), each with its predecessor's term. Most indexes only ever have an entry of one term. */
 class Prefixes {
-  /** Of the first entry of each index. */
+  /** The first entry seen at each index, and its predecessor's term. */
   private readonly entries = new IndexWindow<LogEntry>(1);
   private readonly termsBefore = new IndexWindow<number>(1);
   private readonly others = new Cell<ReadonlyMap<string, readonly [LogEntry, number]>>(new Map());
   readonly memory = [this.entries, this.termsBefore, this.others];
 
-  /** Learns of an entry; false when its name is known as that of another one, or behind another one. */
+  /** Records an entry. Returns false if its (index, term) is already known with a different entry or predecessor. */
   agree(index: number, entry: LogEntry, termBefore: number): boolean {
     if (index < this.entries.start) return true;
     const first = this.entries.at(index);

@@ -7,25 +7,25 @@ import type { Memory } from "../../../../engine/world/checkers/memory/memory.ts"
 import { watchChanges } from "../../../../engine/world/checkers/watch.ts";
 import { joinConsensusChanges, type RaftChange } from "./consensus-changes.ts";
 
-/** Looks at one change: what is wrong, or undefined. */
+/** Checks one change. Returns the violation, or undefined. */
 export type Inspect = (change: RaftChange, compared: () => void) => string | undefined;
 
-/** An inspection and everything it remembers. */
+/** A function that checks changes, and the state that it keeps. */
 export interface Remembering {
   readonly memory: readonly Memory[];
   readonly inspect: Inspect;
-  /** It calls `compared` when a change gives it something to compare; otherwise every one counts. */
+  /** If set, a change counts as checked only when `inspect` calls `compared`. Otherwise every change counts. */
   readonly countsItself?: true;
 }
 
 interface Description extends Pick<Checker, "id" | "title" | "source"> {
-  /** The `CHANGE` that it is told of. */
+  /** The `CHANGE` bits to which the checker subscribes. */
   readonly changeBits: number;
-  /** Whether a change has what the invariant is about; until then it is not applicable. */
+  /** Whether the invariant applies to this change. Until it does, the checker is "not applicable". */
   readonly appliesTo?: (change: RaftChange) => boolean;
 }
 
-/** A checker of consensus servers, from its description and a function that makes its inspection with a memory of its own. */
+/** Builds a Raft checker from its description and a factory for its stateful inspection. */
 export function raftChecker(
   { changeBits, appliesTo, ...description }: Description,
   open: (world: WorldView) => Remembering,
@@ -45,7 +45,7 @@ export function raftChecker(
   };
 }
 
-/** A checker that remembers nothing: it compares before and after. */
+/** A stateless checker that compares the states before and after a change. */
 export function raftComparison(description: Description, inspect: Inspect): Checker {
   return raftChecker(description, () => ({ memory: [], inspect }));
 }

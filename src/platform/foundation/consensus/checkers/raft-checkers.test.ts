@@ -21,10 +21,10 @@ import { RAFT_CHECKERS } from "./index.ts";
 
 const PATIENCE_MS = 60_000;
 
-/** Virtual time in which a cluster must be well again: some election timeouts. */
+/** Virtual time within which a cluster must recover: a few election timeouts. */
 const CALM_US = 1_500_000;
 
-/** A storm under all checkers, until the first violation. */
+/** Runs a storm of random faults with all checkers, until the first violation. */
 function watchedStorm(seed: number, defects: readonly string[]): { cluster: Cluster; checks: Checks } {
   const watching: { checks?: Checks } = {};
   const cluster = runStorm(seed, defects, (storm) => {
@@ -73,7 +73,7 @@ describe("in storms", () => {
     PATIENCE_MS,
   );
 
-  /** Storms change no members and read nothing: the catalogue of campaigns has a scenario for each of these. */
+  /** Storms have no membership changes or reads, so these seeded bugs are covered by campaign scenarios instead. */
   const inCampaigns = RAFT_DEFECTS.slice(RAFT_DEFECTS.indexOf("raft_snapshot_not_applied") + 1);
   const beyondStorms = ["raft_removed_leader_stays", ...inCampaigns];
 
@@ -122,7 +122,7 @@ function commitOf(node: Node): number {
   return pid === undefined ? 0 : serverOf(node).raft.commitIndex;
 }
 
-/** Puts another state into the server of a node, as an event would, and lets the checkers look. */
+/** Replaces the state of a node's server, as an event would, and runs the checkers. */
 function forge(checks: Checks, node: Node, change: (server: ConsensusState) => ConsensusState): string[] {
   const process = processOf(node);
   node.currentSeq = node.record(EVENT_KIND.message, undefined, undefined, node.index, 0, "forged");

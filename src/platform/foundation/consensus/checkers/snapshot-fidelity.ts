@@ -1,6 +1,6 @@
 /**
- * R13: a snapshot is the state that its entries lead to. Whenever a server takes one, the entries since its snapshot
- * before are applied again to that; what is installed must be what the leader has taken at that index.
+ * R13: a snapshot equals the state that its entries produce. When a server takes one, the checker replays the entries on its
+ * previous snapshot and compares. An installed snapshot must be the one that the leader took at that index.
  */
 
 import type { Node, Term } from "../../../../engine/kernel/index.ts";
@@ -15,7 +15,7 @@ import { hasSameDigest } from "./equal-entry.ts";
 import { raftChecker } from "./raft-checker.ts";
 import { isUnchanged } from "./unchanged.ts";
 
-/** Those that were right when they were taken, or that a server began with: they may be installed however late, in any branch. */
+/** Snapshots that were verified when taken, or that a server started with. They may be installed at any later time, in any branch. */
 const taken = new WeakSet<Snapshot>();
 
 export const snapshotFidelity = raftChecker(
@@ -27,7 +27,7 @@ export const snapshotFidelity = raftChecker(
     changeBits: CHANGE.snapshot,
   },
   () => {
-    /** The two newest that were found right. Servers take theirs at the same index, and to compare is quicker than to apply. */
+    /** The two newest verified snapshots. Servers snapshot at the same indexes, and comparing is faster than replaying. */
     const right = new Cell<readonly Snapshot[]>([]);
     const rightAt = (index: number | undefined): Term => right.value.find((one) => one.index === index)?.data;
     return {
@@ -42,7 +42,7 @@ export const snapshotFidelity = raftChecker(
         if (snapshot === last || (known === undefined && taken.has(snapshot))) return undefined;
         const wanted = known ?? replay(node, server, before, snapshot);
         const wantedLast = known === undefined ? undefined : rightAt(last?.index);
-        // By its digest a NaN equals itself.
+        // Comparing digests makes NaN equal to itself.
         if (!isUnchanged(data, wanted, last?.data, wantedLast) && !hasSameDigest(data, wanted))
           return `${node.name} has a snapshot at ${index} that does not match its entries`;
         taken.add(snapshot);

@@ -1,6 +1,6 @@
 /**
- * R2 and R3: term and vote as they are on disk, restarts included. What was written but is not durable yet may be lost in a
- * crash; nobody has heard of it, so only what is durable is held against a server later.
+ * R2 and R3: the term and vote on disk, across restarts. A write that is not yet durable may be lost in a crash. No other server
+ * has seen it, so a server is held only to its durable writes.
  */
 
 import type { Node } from "../../../../engine/kernel/index.ts";
@@ -18,7 +18,7 @@ function metaOf({ disk }: Node): Meta | undefined {
   return disk.get(META_KEY) as unknown as Meta | undefined;
 }
 
-/** What a crash at this moment would leave. */
+/** The term and vote that would survive a crash now. */
 function durableMetaOf({ disk }: Node): Meta | undefined {
   const write = disk.pending.find(({ key }) => key === META_KEY);
   return (write === undefined ? disk.get(META_KEY) : write.before) as unknown as Meta | undefined;

@@ -26,7 +26,7 @@ export const leaderUndisturbed = raftChecker(
     changeBits: CHANGE.role,
   },
   ({ nodes }) => {
-    /** By node: since when it leads, by its own clock. */
+    /** For each node, the local time at which it became leader. */
     const leading = new SmallMap<number, number | null>();
     return {
       memory: [leading],
@@ -57,7 +57,7 @@ function isUnfollowedLeader(node: Node, nowUs: number): boolean {
   return raft?.role.kind === "leader" && nowUs - followedUs(raft, nowUs) >= raft.config.electionTimeoutMinUs;
 }
 
-/** Since when a majority is known to have followed this leader; −Infinity when it had asked others to take over. */
+/** Since when a majority is known to have followed this leader; −Infinity if it has asked another server to take over. */
 function followedUs({ role, configuration, config }: RaftState, nowUs: number): number {
   const isGuarded = config.preVote && config.checkQuorum && config.leaseReads;
   if (role.kind !== "leader" || role.hasOffered || !isGuarded) return Number.NEGATIVE_INFINITY;

@@ -1,4 +1,4 @@
-/** Who leads, and how far each node's replicated log is: read from the consensus processes, light enough per frame. */
+/** Reads the leader and each node's log position from the consensus processes, cheaply enough for every frame. */
 
 import type { Node, Process } from "../../../../engine/kernel/index.ts";
 import type { World } from "../../../../engine/world/world.ts";
@@ -16,11 +16,11 @@ export interface ServerReading {
   readonly leader: number | undefined;
   readonly commitIndex: number;
   readonly lastIndex: number;
-  /** Who belongs to the cluster as far as it knows. */
+  /** The cluster membership as this server knows it. */
   readonly configuration: Configuration;
   /** When it will campaign unless it hears a leader; undefined for a leader. */
   readonly electionDeadlineUs: number | undefined;
-  /** How long it waits for a word of its leader. */
+  /** Its current, randomized election timeout. */
   readonly electionTimeoutUs: number;
   /** The longest it may wait for a leader before it campaigns. */
   readonly electionTimeoutMaxUs: number;
@@ -60,7 +60,7 @@ export function readLeader(nodes: readonly Node[]): ServerReading | undefined {
   return best;
 }
 
-/** The leader people speak of: the newest one that the scenario's own election has, else that of the log. */
+/** The leader to display: the newest from the scenario's own election, or else the Raft leader. */
 export function readNamedLeader({
   scenario: { election },
   nodes,
@@ -70,7 +70,7 @@ export function readNamedLeader({
   return elected.filter(({ isLeader }) => isLeader).sort((a, b) => b.term - a.term)[0];
 }
 
-/** The configuration as the server knows it that has committed most; undefined where no replicated log runs. */
+/** The configuration of the server with the highest commit index; undefined if no replicated log runs. */
 export function readConfiguration(nodes: readonly Node[]): Configuration | undefined {
   let best: { readonly commitIndex: number; readonly configuration: Configuration } | undefined;
   for (const node of nodes) {

@@ -12,11 +12,11 @@ import { readServer } from "./cluster.ts";
 export interface OpenEntry {
   readonly index: number;
   readonly term: number;
-  /** Who holds it. */
+  /** The nodes that hold the entry. */
   readonly nodes: readonly number[];
 }
 
-/** More than so many on one server are not looked at. */
+/** At most this many entries are read per server. */
 const OPEN_MAX = 64;
 
 export function readOpenEntries(nodes: readonly Node[]): readonly OpenEntry[] {
