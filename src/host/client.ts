@@ -28,13 +28,13 @@ import { type Call, createLink, type Patience, type WorkerLike, type WorkerLink 
 
 export type { Client, ClientStatus };
 
-/** What the client remembers of the run; survives the worker. */
+/** The client's record of the run, which survives the worker. */
 interface Memory {
   link: WorkerLink | null;
   /** The handshake of the newest worker. */
   hello: Promise<Reply<Hello>> | undefined;
   isSandboxed: boolean;
-  /** Counts the runs asked for: one that waited for its sandbox gives way to a later one. */
+  /** Counts open requests, so that one that is still waiting for its sandbox yields to a later one. */
   opens: number;
   opened: OpenRequest | null;
   inputs: readonly InputRecord[];
@@ -44,7 +44,7 @@ interface Memory {
 }
 
 const DEADLINE_MS = 10_000;
-/** Opening a run fetches its code and data, over whatever line there is. */
+/** Generous, because opening a run downloads its code and data over a possibly slow connection. */
 const FETCH_DEADLINE_MS = 90_000;
 
 export function createClient(options: ClientOptions): Client {
@@ -227,7 +227,7 @@ async function reopen(memory: Memory, options: ClientOptions, untilUs?: number):
   return open(memory, options, request, [...memory.mounted.values()]);
 }
 
-/** The run as it is known, to be opened again. */
+/** The request that reopens the run from its last known state. */
 function requestOf({ run, timeline, inputs }: Memory, opened: OpenRequest, untilUs?: number): OpenRequest {
   const { branches: _made, ...rest } = opened;
   const seekUs = Math.max(0, untilUs ?? run?.nowUs ?? opened.seekUs);
@@ -243,7 +243,7 @@ function requestOf({ run, timeline, inputs }: Memory, opened: OpenRequest, until
   };
 }
 
-/** What was opened has not been reached yet: it says more than what is known of it. */
+/** True until the run has reached its requested time. Until then, the open request is a better record than the run's state. */
 function isOnTheWay({ run }: Memory): boolean {
   return run === undefined || run.seekPercent !== null;
 }

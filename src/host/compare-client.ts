@@ -64,7 +64,7 @@ export function createCompareClient(
   };
 }
 
-/** Workers are built without the descriptions of defects: the page has them anyway. */
+/** Adds the descriptions of seeded bugs, which are left out of worker bundles because the page already has them. */
 function worded(reply: Reply<Variations>): Reply<Variations> {
   if (!reply.ok) return reply;
   const defects = SEEDED_BUGS.filter(({ id }) => reply.value.defects.some((offered) => offered.id === id));

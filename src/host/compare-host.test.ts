@@ -8,7 +8,7 @@ const DIGITS = new URL("../platform/mabeam/learning/data/digits.bin", import.met
 
 function host(): CompareHost {
   let nowMs = 0;
-  // Every look at the clock costs a third of a piece, so that many pieces are asked for.
+  // Each reading of the clock uses a third of a time slice, so that the work is split into many slices.
   const clock = () => {
     nowMs += 34;
     return nowMs;

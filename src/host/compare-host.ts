@@ -1,9 +1,9 @@
 /**
- * The worker's end of comparing: two runs in lockstep, worked on in pieces short enough to answer in between.
+ * The worker side of a comparison: two runs in lockstep, advanced in time slices short enough to answer requests in between.
  *
  * Invariants
- * - A programmer error in one of the runs ends the comparison with a sentence; the host lives.
- * - The curves are those the lenses draw, made by the same views.
+ * - A programmer error in one of the runs ends the comparison with an error message, and the host survives.
+ * - The series come from the same views that the pages use.
  */
 
 import { differenceOf } from "../analysis/compare/difference.ts";
@@ -33,7 +33,7 @@ import { createTelemetryView } from "./views/telemetry-view.ts";
 import { createVariablesView } from "./views/variables-view.ts";
 
 export interface CompareHostOptions {
-  /** Wall clock in milliseconds; only the budget of a piece reads it. */
+  /** The wall clock in milliseconds. It is read only to limit a time slice. */
   readonly clock: () => number;
   readonly loadResource: LoadResource;
 }
@@ -48,7 +48,7 @@ const NONE_OPEN = { ok: false, error: "Nothing is being compared; choose what to
 export class CompareHost implements CompareApi {
   readonly #options: CompareHostOptions;
   #lockstep: Lockstep | undefined;
-  /** What B is a function of, and B to be looked at once somebody has. */
+  /** The specification of run B, and a viewport on it that is created on first use. */
   #b: RunSpec | undefined;
   #viewport: CompareViewport | undefined;
 

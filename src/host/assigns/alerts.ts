@@ -1,6 +1,6 @@
-/** Assigns of the alerts in the telemetry lens. Conventions: host/assigns/views.ts. */
+/** Assigns of the alerts on the telemetry page. Conventions: host/assigns/views.ts. */
 
-/** The rules of all nodes, and what they have called for. */
+/** The alert rules of all nodes, and the alerts that they have raised. */
 export interface AlertsAssigns {
   readonly rules: readonly AlertRuleRow[];
   /** Oldest first. */
@@ -10,7 +10,7 @@ export interface AlertsAssigns {
 }
 
 export interface AlertRuleRow {
-  /** Id of the rule, and the process that orders for it go to. */
+  /** The rule's id. `target` is the process that receives commands for it. */
   readonly rule: string;
   readonly target: string;
   readonly title: string;
@@ -18,12 +18,12 @@ export interface AlertRuleRow {
   readonly threshold: number;
   readonly unit: string;
   readonly windowS: number;
-  /** How long it must have lasted before somebody is called. */
+  /** How long the condition must hold before the alert fires. */
   readonly forS: number;
-  /** Of several subjects the worst; null while the window says nothing. */
+  /** The worst value among the rule's subjects; null while the window has no data. */
   readonly value: number | null;
   readonly open: number;
-  /** Until when one of its subjects is silent; null when none is. */
+  /** Until when one of its subjects is silenced; null if none is. */
   readonly silentUntilUs: number | null;
 }
 
@@ -36,12 +36,12 @@ export interface AlertRow {
   readonly title: string;
   readonly when: "above" | "below";
   readonly unit: string;
-  /** When somebody was called, the value then, and the threshold that it had passed. */
+  /** When the alert fired, the value at that time, and the threshold that it had crossed. */
   readonly raisedUs: number;
   readonly value: number;
   readonly threshold: number;
   readonly isSilent: boolean;
-  /** The event that called; null when it is no longer kept. */
+  /** The event that raised the alert; null if it is no longer retained. */
   readonly event: string | null;
 }
 

@@ -1,10 +1,10 @@
-/** Assigns of the density lens. Conventions: host/assigns/views.ts. */
+/** Assigns of the density page. Conventions: host/assigns/views.ts. */
 
 import type { ProcessStatus } from "./views.ts";
 
 /**
- * What a picture can be coloured by: the state; messages handled per second of late; messages waiting; age; messages
- * handled in all; share of life on a scheduler; everything held (messages, links, monitors, aliases, answers).
+ * What the raster can be coloured by: state; recent messages handled per second; mailbox length; age; total messages handled;
+ * fraction of lifetime spent on a scheduler; total items held (messages, links, monitors, aliases, answers).
  */
 export type DensityMeasure = "state" | "activity" | "mailbox" | "age" | "handled" | "busy" | "held";
 
@@ -18,7 +18,7 @@ export const DENSITY_MEASURES: readonly DensityMeasure[] = [
   "held",
 ];
 
-/** Status codes of the measure "state", from the ordinary to the rare: index 0 stands for nobody. */
+/** Status codes of the measure "state", from common to rare. Index 0 means no process. */
 export const DENSITY_STATES: readonly (ProcessStatus | null)[] = [
   null,
   "waiting",
@@ -28,23 +28,23 @@ export const DENSITY_STATES: readonly (ProcessStatus | null)[] = [
   "suspended",
 ];
 
-/** A `level` of the measure "state" is the code of the rarest state in the cell times this, plus its share in 31sts. */
+/** For the measure "state", `level` is the code of the cell's rarest state times this, plus that state's share on a scale to 31. */
 export const DENSITY_STATE_STEP = 32;
 
 /**
- * Density: all processes as a raster, each at its own place for life. Parameters: `measure`; the part wanted as `x`,
- * `y`, `width`, `height` in places (left out: everything); `cells`, the most cells per side; `probeX`, `probeY`, a
- * place of which more is wanted; `follow`, a pid whose place is wanted; `table`, whether `summary` is.
+ * All processes as a raster, each at a fixed position for its lifetime. Parameters: `measure`; the viewport as `x`, `y`, `width`,
+ * `height` in positions (default: everything); `cells`, the maximum cells per side; `probeX`, `probeY`, a position to describe;
+ * `follow`, a pid to locate; `table`, whether to include `summary`.
  */
 export interface DensityAssigns {
   readonly measure: DensityMeasure;
   /** Living processes in all. */
   readonly total: number;
-  /** The whole picture in places. Every node has a tile; tiles lie in rows of `across`, `stride` places apart. */
+  /** The whole picture, in process positions. Every node has a tile; tiles lie in rows of `across`, `stride` positions apart. */
   readonly world: DensityWorld;
-  /** What the raster covers: origin in places, places per side of a cell, columns and rows of cells. */
+  /** What the raster covers: its origin in positions, positions per side of a cell, and columns and rows of cells. */
   readonly raster: DensityRaster;
-  /** Per cell, row by row: how much of it lives, 0 nobody … 255 every place. */
+  /** Per cell, row by row: the fraction of its positions with a live process, from 0 (none) to 255 (all). */
   readonly alive: Uint8Array;
   /** Per cell: 0 … 255 on the scale, or the rarest state in it with its share (DENSITY_STATE_STEP). */
   readonly level: Uint8Array;
@@ -83,7 +83,7 @@ export interface DensityScale {
   readonly max: number;
   /** "root": a level of half the scale stands for a quarter of `max`. */
   readonly curve: "linear" | "root";
-  /** What the colour of a cell of several processes is. */
+  /** How the values of several processes in one cell are aggregated. */
   readonly of: "mean" | "largest" | "rarest";
   /** Time over which activity was counted; null for other measures. */
   readonly windowUs: number | null;
@@ -102,7 +102,7 @@ export interface DensityProcess extends DensityPlace {
   readonly value: number;
 }
 
-/** A cell in words. `value` fields are in the unit of the measure; null for the state. */
+/** The details of one cell. `value` fields are in the unit of the measure, and null for "state". */
 export interface DensityProbe {
   readonly x: number;
   readonly y: number;
@@ -121,7 +121,7 @@ export interface DensityProbe {
 }
 
 export interface DensitySummary {
-  /** Over the processes in the raster, smallest value at or below which such a share of them lies. */
+  /** Quantiles of the measure over the processes in the raster. */
   readonly quantiles: readonly { readonly share: number; readonly value: number }[];
   /** The cells with the largest colour value, largest first. */
   readonly cells: readonly DensityProbe[];

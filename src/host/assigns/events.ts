@@ -1,8 +1,8 @@
-/** Assigns of the events lens: the log, and why an event happened. The inspector tells why in the same shape. */
+/** Assigns of the events page: the event log, and the causes of an event. The inspector shows causes in the same shape. */
 
 import type { Level } from "../../analysis/narration/language.ts";
 
-/** How much the reader knows: every sentence exists for each. */
+/** The reader's level of expertise. Every sentence exists at each level. */
 export type { Level } from "../../analysis/narration/language.ts";
 
 /**
@@ -19,7 +19,7 @@ export interface EventsAssigns {
   readonly kinds: Readonly<Record<string, number>>;
   /** All nodes of the world, to filter by. */
   readonly nodes: readonly string[];
-  /** Events that are kept to be filtered: the newest ones. */
+  /** The number of recent events that are retained for filtering. */
   readonly kept: number;
   /** Why the selected event happened; null when none is selected. */
   readonly why: WhyAssigns | null;
@@ -36,7 +36,7 @@ export interface EventRow {
   readonly cause: string | null;
 }
 
-/** The causes of one event, as far as they have been found; they grow while the past is run again. */
+/** The causes of one event found so far. More are added while the past is replayed. */
 export interface WhyAssigns {
   /** Id of the event that was asked about. */
   readonly event: string;
@@ -46,15 +46,15 @@ export interface WhyAssigns {
   readonly steps: readonly WhyStep[];
   /** Events of the chain found so far, the folded ones included. */
   readonly count: number;
-  /** Where the chain ends; `searching` while the rest is looked for, `unknown` when it cannot be told. */
+  /** Where the chain ends: `searching` while the replay continues, and `unknown` if it cannot be determined. */
   readonly end: "input" | "start" | "searching" | "unknown";
-  /** What it began with, or why that cannot be told, in a sentence; empty while it is looked for. */
+  /** A sentence on the root cause, or on why it cannot be determined; empty during the search. */
   readonly endText: string;
-  /** Events run again for this so far; null unless the rest is being looked for. */
+  /** The number of events replayed so far; null unless a search is in progress. */
   readonly searched: number | null;
 }
 
-/** The short answer. */
+/** A summary of the causal chain. */
 export interface WhyStory {
   /** At most five inputs and domain events: the root cause first, the event itself last. */
   readonly steps: readonly EventRow[];

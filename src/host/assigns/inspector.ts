@@ -11,7 +11,7 @@ export interface InspectorAssigns {
   readonly kind: "node" | "process" | "link" | "variable" | "proposal" | "event" | null;
   readonly title: string;
   readonly subtitle: string;
-  /** Set when the selected thing no longer exists: what became of it. */
+  /** If the selected object no longer exists, this says what happened to it. */
   readonly gone: string | null;
   readonly facts: readonly {
     readonly name: string;

@@ -1,11 +1,11 @@
-/** Assigns of the lenses that show the platform: variables and telemetry. Conventions: host/assigns/views.ts. */
+/** Assigns of the variables and telemetry pages. Conventions: host/assigns/views.ts. */
 
 import type { AlertsAssigns } from "./alerts.ts";
 
 /** Variables: universal variables, their proposals, and how well the agents do. */
 export interface VariablesAssigns {
   readonly order: readonly string[];
-  /** Whether variables may still come: false in a scenario whose processes keep no replicated log to agree in. */
+  /** False if the scenario has no replicated log, and so can never have variables. */
   readonly hasConsensus: boolean;
   readonly variables: Readonly<Record<string, VariableRow>>;
   /** Newest first, at most 30. */
@@ -29,11 +29,11 @@ export interface VersionRow {
   readonly variable: string;
   readonly version: number;
   readonly value: number | string | boolean;
-  /** Id of the proposal that became it or that it takes back; null for the start value. */
+  /** The id of the proposal that created this version, or that it rolls back; null for the start value. */
   readonly proposal: string | null;
   /** Set when it brings an earlier version back. */
   readonly rollback: { readonly to: number; readonly reason: "guard" | "operator" } | null;
-  /** Between the first and the last agent that switched; null before any has. */
+  /** The time between the first and the last agent's switch; null before any has switched. */
   readonly skewUs: number | null;
 }
 
@@ -66,11 +66,11 @@ export interface ChangeRow {
   readonly to: number | string | boolean;
 }
 
-/** The window after a guarded change became active. */
+/** The observation window after a guarded change became active. */
 export interface WatchRow {
-  /** Loss above that before the switch from which on a report is a complaint, in nats. */
+  /** A report counts as a complaint if its loss exceeds the loss before the switch by more than this, in nats. */
   readonly limit: number;
-  /** So many agents that complain take the change back. */
+  /** The number of complaining agents that triggers a rollback. */
   readonly complaints: number;
   /** Reports wanted of each agent. */
   readonly reports: number;
@@ -104,9 +104,9 @@ export interface ProposalRow {
   /** Per agent: what stage this proposal reached with it. */
   readonly stages: Readonly<Record<string, AgentStage>>;
   readonly event: string | null;
-  /** Null when no guard looks after it, and before it has become active. */
+  /** Null if the change has no guard, and before it has become active. */
   readonly watch: WatchRow | null;
-  /** Between the first and the last agent that switched to it; null before any has. */
+  /** The time between the first and the last agent's switch; null before any has switched. */
   readonly skewUs: number | null;
 }
 
@@ -115,7 +115,7 @@ export interface AgentStage {
   readonly stage: "asked" | "accept" | "reject" | "abstain" | "applied" | "absent" | "unvoted";
   /** Measured change of held-out loss that led to the vote, in loss units; null when it did not measure. */
   readonly score: number | null;
-  /** Of a feature's variable. The score is then a share of the current measurement, and still negative if better. */
+  /** Set for a feature's variable. The score is then a fraction of the current measurement, and still negative if better. */
   readonly metric?: { readonly name: string; readonly isMaximized: boolean };
 }
 
@@ -127,7 +127,7 @@ export interface TelemetryAssigns {
   /** Shared time axis of all series, in virtual seconds. */
   readonly timeS: readonly number[];
   readonly series: Readonly<Record<string, MetricSeries>>;
-  /** Null where no node has rules that call somebody. */
+  /** Null if no node has alert rules. */
   readonly alerts: AlertsAssigns | null;
 }
 

@@ -1,8 +1,8 @@
 /**
  * The data of the space-time page: lanes (nodes or processes), their newest events, and the messages between them.
  *
- * Events are named on their way to the page by ordinals that go on counting. They travel in chunks that never change
- * once they are full, so that a playing run sends only what is new.
+ * Events are identified by ever-increasing ordinals. They are sent in chunks that never change once full, so that a playing run
+ * sends only what is new.
  */
 
 /** What a mark is drawn as. */
@@ -33,7 +33,7 @@ export const SPACETIME_FACT = { seq: 0, node: 1, line: 2, mark: 3, cause: 4, toL
 export const SPACETIME_FACTS = 7;
 
 export type SpacetimeMode = "nodes" | "processes";
-/** What one event is to another, in time: "before" when it could have influenced it. */
+/** The causal order of two events: "before" if the first could have influenced the second. */
 export type SpacetimeRelation = "same" | "before" | "after" | "concurrent";
 
 /**
@@ -54,12 +54,12 @@ export interface SpacetimeAssigns {
   /** From `from` on, one per event: its layer, counted in marks from the oldest event. */
   readonly layers: Int32Array;
   readonly held: boolean;
-  /** Events that have happened since the picture was held. */
+  /** The number of events since the diagram was frozen with `hold`. */
   readonly newer: number;
   readonly answers: SpacetimeAnswers;
 }
 
-/** What was asked about single events. */
+/** The results of queries about individual events. */
 export interface SpacetimeAnswers {
   readonly focus: SpacetimeFocus | null;
   readonly other: SpacetimePair | null;
@@ -74,7 +74,7 @@ export interface SpacetimeLine {
   readonly id: string;
   readonly node: string;
   readonly label: string;
-  /** Whether all that has no line of its own on this node stands here too. */
+  /** Whether this line also shows the node's processes that have no line of their own. */
   readonly isNode: boolean;
 }
 
@@ -106,9 +106,9 @@ export interface SpacetimeFocus extends SpacetimeEvent {
 
 /** The second of two events. */
 export interface SpacetimePair extends SpacetimeEvent {
-  /** What the first event is to this one. */
+  /** The causal relation of the first event to this one. */
   readonly relation: SpacetimeRelation;
-  /** From the earlier to the later one: both, and the two ends of every message between them; empty when concurrent. */
+  /** The causal path from the earlier event to the later: both, and the send and receipt of each message. Empty if concurrent. */
   readonly path: readonly SpacetimeStep[];
   readonly messages: number;
 }
@@ -130,6 +130,6 @@ export interface SpacetimeRow {
   readonly parties: string;
   readonly text: string;
   readonly clock: string;
-  /** What it is to the selected event; null when none is selected. */
+  /** Its causal relation to the selected event; null if none is selected. */
   readonly relation: SpacetimeRelation | null;
 }

@@ -1,15 +1,14 @@
-/** Assigns of the supervision lens. Conventions: host/assigns/views.ts. */
+/** Assigns of the supervision page. Conventions: host/assigns/views.ts. */
 
 /**
- * Supervision: every node's tree, flattened for a tree grid, plus orphans; and in full the row that is looked at.
- * Parameters: `at` (row id whose details are wanted), `hover` (row id whose end is foretold instead), `reason` (what it
- * would end with: `killed` or an exit reason).
+ * Every node's supervision tree, flattened for a tree grid, plus orphans and the details of the focused row. Parameters: `at`
+ * (the focused row's id), `hover` (a row whose exit is previewed instead), `reason` (the previewed exit: `killed` or an exit reason).
  */
 export interface SupervisionAssigns {
   readonly order: readonly string[];
   readonly rows: Readonly<Record<string, SupervisionRow>>;
   readonly orphans: readonly string[];
-  /** What would follow if the hovered process ended now, else that of the row looked at; null without a process. */
+  /** What would follow if the hovered process, or else the focused one, exited now; null if that row has no process. */
   readonly preview: ExitPreview | null;
   readonly focus: SupervisionFocus | null;
   readonly restart: Restart | null;
@@ -30,7 +29,7 @@ export interface RestartStep {
   readonly row: string;
   /** As OTP prints it. */
   readonly reason: string | null;
-  /** Of the supervisor that restarted the child or gave up. */
+  /** The restart intensity of the supervisor that restarted the child or gave up. */
   readonly budget: Omit<RestartBudget, "restartsUs"> | null;
 }
 
@@ -47,17 +46,17 @@ export interface SupervisionRow {
   readonly strategy: string | null;
   readonly restart: string | null;
   readonly shutdown: string | null;
-  /** Its end may end its supervisor, see `autoShutdown` there. */
+  /** Its exit may shut its supervisor down; see that row's `autoShutdown`. */
   readonly significant: boolean;
   /** any_significant or all_significant; null where significant children do not matter. */
   readonly autoShutdown: string | null;
-  /** Restarts by the supervisor it has now. */
+  /** The number of restarts by its current supervisor process. */
   readonly restarts: number;
-  /** Incarnations that are known, the present one included; a supervisor that restarts brings new ones of its children. */
+  /** The number of known incarnations, including the current one and those started by earlier incarnations of its supervisor. */
   readonly lives: number;
   /** How the newest incarnations before the present one ended, oldest first, one letter each: see `RING`. */
   readonly rings: string;
-  /** When a restart that waits is due. */
+  /** When a delayed restart is due. */
   readonly dueUs: number | null;
   readonly lastExit: { readonly atUs: number; readonly reason: string } | null;
   readonly budget: RestartBudget | null;
@@ -66,7 +65,7 @@ export interface SupervisionRow {
   readonly hiddenCount: number;
 }
 
-/** How an incarnation ended: by itself or by a signal to it alone; or taken along by its supervisor or its node. */
+/** How an incarnation ended: `own` by itself or by a signal to it alone; `along` with its supervisor's group or its node. */
 export const RING = { own: "o", along: "a" } as const;
 
 /** Restart intensity of a supervisor: used of allowed within the period. */
@@ -82,7 +81,7 @@ export type PreviewMark = "ends" | "stops" | "restarts" | "gives_up" | "gives_up
 
 export interface ExitPreview {
   readonly row: string;
-  /** Why the reason the person wrote cannot be used; the preview is then for `killed`. */
+  /** Why the user's exit reason is invalid. The preview then uses `killed`. */
   readonly problem: string | null;
   /** As OTP prints it. */
   readonly reason: string;
@@ -97,9 +96,9 @@ export interface SupervisionFocus {
   readonly row: string;
   /** What would follow if it ended now; null without a process. */
   readonly exit: ExitPreview | null;
-  /** Newest first, the latest ones. */
+  /** The latest incarnations, newest first. */
   readonly incarnations: readonly Incarnation[];
-  /** What happened the last time something ended here, in order; empty when nothing has. */
+  /** The steps that followed the last exit in this row; empty if there was none. */
   readonly last: readonly StoryStep[];
   /** When this supervisor, or the one of this child, gave up or shut down automatically, newest first. */
   readonly giveUps: readonly GiveUp[];
@@ -111,7 +110,7 @@ export interface Incarnation {
   readonly pid: string;
   readonly bornUs: number;
   readonly diedUs: number | null;
-  /** As OTP prints it; null while it lives, and where nobody was left to hear it. */
+  /** The exit reason as OTP prints it; null while the process lives, and if no process observed the exit. */
   readonly reason: string | null;
   readonly explanation: string | null;
   readonly ended: "itself" | "sibling" | "supervisor" | "node" | null;

@@ -18,9 +18,9 @@ export interface TimelineAssigns {
   /** Branch ids in the order in which they came to be. */
   readonly branchOrder: readonly string[];
   readonly branches: Readonly<Record<string, BranchAssigns>>;
-  /** Beside those, what it takes to make each branch again elsewhere, by its id. */
+  /** The data needed to rebuild each branch in another worker, by branch id. */
   readonly recipes: Readonly<Record<string, BranchRecipe>>;
-  /** Interventions of the open branch, oldest first, later ones than now included: what its journal and link hold. */
+  /** All inputs of the open branch, oldest first, including those after `nowUs`. Its journal and link contain these. */
   readonly inputs: readonly InputRecord[];
   /** What `undo` would take back, in words; null when there is nothing. */
   readonly undo: string | null;
@@ -43,7 +43,7 @@ export interface BranchAssigns {
   readonly hash: string | null;
 }
 
-/** With name, parent, fork time and frontier: all that a branch is a function of. Times in µs, steps are events handled. */
+/** Together with name, parent, fork time and frontier, this determines a branch. Times are in µs; steps count handled events. */
 export interface BranchRecipe {
   readonly forkSteps: number;
   readonly inputs: readonly InputRecord[];
@@ -59,7 +59,7 @@ export interface EventDensity {
 
 export type MarkKind = "input" | "fault" | "election" | "version" | "alert" | "restart" | "violation";
 
-/** Something worth finding again, in order of time. At most 400; the least important are thinned first. */
+/** A notable event. Marks are in time order, at most 400; the least important are dropped first. */
 export interface TimelineMark {
   readonly id: string;
   readonly atUs: number;
@@ -70,10 +70,10 @@ export interface TimelineMark {
 
 export interface RecordingFacts {
   readonly checkpoints: number;
-  /** Estimated size of what the checkpoints hold and the running world does not. */
+  /** The estimated memory that checkpoints retain beyond what they share with the running world. */
   readonly bytes: number;
   readonly budgetBytes: number;
-  /** How many were given up to stay within the budget: going back there takes longer. */
+  /** The number of checkpoints dropped to stay within the budget. Seeking to those times takes longer. */
   readonly thinned: number;
   /** Why there are no checkpoints, as a sentence (a world too large for them); null when there are. */
   readonly off: string | null;

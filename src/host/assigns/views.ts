@@ -1,6 +1,6 @@
 /**
- * The assigns of every live view: all that a lens draws. The worker renders them from the world, only their
- * difference crosses to the page, and React holds no other knowledge of the domain.
+ * The assigns of every live view: all the data that a page draws. The worker renders them from the world, only their diff is sent
+ * to the main thread, and React holds no other knowledge of the domain.
  *
  * Conventions
  * - Times are virtual microseconds (`…Us`) as integers; ages and rates carry their unit in the name.
@@ -72,7 +72,7 @@ export type NodeStatus = "up" | "paused" | "down";
 export type ProcessStatus = "waiting" | "ready" | "running" | "blocked" | "suspended";
 export type ConsensusRole = "leader" | "candidate" | "follower" | "unknown";
 
-/** Always mounted: transport, narration, invariant lights, the invitation and its outcome. */
+/** Always mounted: playback controls, narration, invariant status, the suggested action and its outcome. */
 export interface RunAssigns extends InputFacts {
   readonly scenario: string;
   readonly scenarioTitle: string;
@@ -111,7 +111,7 @@ export interface RunAssigns extends InputFacts {
   readonly inputs: readonly { readonly id: string; readonly atUs: number; readonly text: string }[];
   /** The newest, oldest first; absent while there is none. */
   readonly faults?: readonly FaultSpan[];
-  /** The one thing the front page suggests doing, on an object; null when it does not apply. */
+  /** The action that the front page suggests, and its target; null if none applies. */
   readonly invitation: Invitation | null;
   /** What happened after the last intervention, in one sentence with the measured time. */
   readonly outcome: Outcome | null;
@@ -130,7 +130,7 @@ export interface ActiveFeature extends FeatureSummary {
   readonly isFixed: boolean;
 }
 
-/** One sentence of the story, at the level of words the view was mounted with (parameter `level`). */
+/** One sentence of the narration, at the level of expertise that the view's `level` parameter selects. */
 export interface NarrationLine {
   readonly id: string;
   readonly atUs: number;
@@ -168,7 +168,7 @@ export interface Outcome {
   readonly tone: OutcomeTone;
   /** The system declined the input. */
   readonly isRefusal?: boolean;
-  /** Whether a person did it, and not the script of the scenario: then it can be taken back. */
+  /** Whether the user did it, as opposed to the scenario's script. Only then can it be undone. */
   readonly isYours: boolean;
 }
 
@@ -196,7 +196,7 @@ export interface StageNode {
   readonly id: string;
   readonly index: number;
   readonly status: NodeStatus;
-  /** Role and term in the election that people speak of: that of the log, or of a service beside it. */
+  /** The role and term in the scenario's main election: Raft's, or that of a separate election service. */
   readonly role: ConsensusRole;
   readonly term: number;
   readonly leadsLog: boolean;

@@ -1,10 +1,9 @@
 /**
- * cluster-services: who is alive, who leads, and what runs where. Five nodes with a failure detector, membership (SWIM), a
- * leader election and distributed supervision each; six jobs are described once to the cluster, which keeps one copy of
- * each running somewhere.
+ * cluster-services: five nodes, each with a failure detector, membership (SWIM), leader election and distributed supervision.
+ * Six jobs are declared once, and the cluster keeps one copy of each running on some node.
  *
- * The script: n3 stops for a moment and is suspected, wrongly; then n4 and n5 are cut off, give up their copies when their
- * leases end, and get them back after the cut. All the while one link repeats old messages.
+ * The script: n3 pauses briefly and is wrongly suspected. Then n4 and n5 are partitioned away, stop their jobs when their
+ * leases expire, and get them back after the partition heals. Throughout, one link replays old messages.
  */
 
 import { summaryIn } from "../../../analysis/catalog.ts";

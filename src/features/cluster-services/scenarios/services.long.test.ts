@@ -1,4 +1,4 @@
-// What the scenarios about supervision, failing services and slow workers are there to show, as figures.
+// Checks the figures that the scenarios about supervision, failing services and slow workers are meant to show.
 
 import { describe, expect, test } from "vitest";
 import { Run, SECOND_US } from "../../../analysis/run/run.ts";

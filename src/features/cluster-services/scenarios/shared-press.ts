@@ -1,7 +1,7 @@
 /**
  * shared-press: five printers on five nodes share one press. They start each sheet together (a barrier), print one after the
- * other (a lock with a lease), and count their sheets without asking anybody (a mergeable counter). The locks, the barriers
- * and the placement of the cluster's jobs are three machines on one log.
+ * other (a lock with a lease), and count their sheets without coordination (a mergeable counter). The locks, the barriers
+ * and the placement of the cluster's jobs are three state machines on one replicated log.
  */
 
 import { summaryIn } from "../../../analysis/catalog.ts";

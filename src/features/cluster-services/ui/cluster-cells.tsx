@@ -1,4 +1,4 @@
-/** Cells of the cluster's table: a small picture, and the same in a word. */
+/** The cells of the cluster table: each has a small icon and a text equivalent. */
 
 import type { GlyphState } from "../../../web/widgets/glyph-shapes.ts";
 import { StateGlyph } from "../../../web/widgets/state-glyph.tsx";
@@ -35,7 +35,7 @@ export function OpinionCell({
   );
 }
 
-/** What a node without a leader does about it. */
+/** Labels for the election phases of a node that has no leader. */
 const PHASE_WORDS: Readonly<Record<string, string>> = {
   asking: "polling",
   pre_candidate: "polling",

@@ -1,6 +1,6 @@
 /**
- * The cluster as its members see it: one column per node, and in it whom it follows, what the others think of it, and
- * its names, locks and counters. Two nodes may disagree.
+ * The cluster as its members see it. Each node's column shows its leader, the other nodes' opinion of it, and its view of the
+ * names, locks and counters. Two nodes may disagree.
  */
 
 import type { LensProps } from "../../../web/lens.ts";
@@ -20,7 +20,7 @@ export function NodeViews({
       <ul className="cluster-standing" aria-label="Cluster status">
         {[alive, leader].map((text) => (text === null ? null : <li key={text}>{text}</li>))}
       </ul>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls can be reached by keys. */}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard. */}
       <section className="cluster-scroll" aria-label="Each node's view" tabIndex={0}>
         <table>
           <thead>

@@ -1,6 +1,6 @@
 /**
- * What the cluster lens draws: one column per node, and in it what the others think of the node, whom it follows, and
- * what it runs. Everything is what some process believes; nobody here knows the truth but the status of the nodes.
+ * Assigns of the cluster page: for each node, the other nodes' opinion of it, its leader, and the jobs that it runs. Only the
+ * node status is ground truth; everything else is some process's local view.
  */
 
 import type { ClusterPictureData } from "../../../analysis/cluster/picture-data.ts";
@@ -13,18 +13,18 @@ export interface PlatformCluster extends Pick<ClusterStatus, "word" | "cause"> {
 }
 
 export interface ClusterAssigns {
-  /** The platform adds it. Its jobs are agents, and this says where they run. */
+  /** Set on the platform, whose jobs are agents: it says where they run. */
   readonly platform?: PlatformCluster | null;
   /** Links such as "n1-n2". */
   readonly cuts: readonly string[];
-  /** Whether there are services that watch nodes, elect leaders or place jobs; true before anybody could tell. */
+  /** Whether any service monitors nodes, elects leaders or places jobs. True early in the run, before that is known. */
   readonly hasServices: boolean;
   readonly order: readonly string[];
   readonly nodes: Readonly<Record<string, ClusterNode>>;
   readonly jobs: readonly ClusterJob[];
-  /** What else the nodes share; only sections that have rows. */
+  /** Other shared state. Only sections that have rows are included. */
   readonly sections: readonly ClusterSection[];
-  /** How things stand: who is alive, who leads, what runs; each one sentence, null where there is no such service. */
+  /** One sentence each on membership, leadership and jobs; null if there is no such service. */
   readonly standing: {
     readonly alive: string | null;
     readonly leader: string | null;
@@ -40,10 +40,10 @@ export interface ClusterNode {
   /** What each other node thinks of this one, by the name of that node. */
   readonly opinions: Readonly<Record<string, ClusterOpinion>>;
   readonly election: {
-    /** Whom it takes for the leader; null: it knows none. */
+    /** The leader according to this node; null if it knows none. */
     readonly leader: string | null;
     readonly term: number;
-    /** What it is doing, in a word. */
+    /** Its election phase. */
     readonly phase: string;
   } | null;
   /** Whether it may run jobs of the cluster; null where nothing is placed. */
@@ -52,20 +52,20 @@ export interface ClusterNode {
 
 export interface ClusterOpinion {
   readonly member: ClusterMemberStatus;
-  /** Level of suspicion of the failure detector in tenths of its limit, cut at the limit; null without a detector. */
+  /** The failure detector's suspicion level, in tenths of its threshold and capped there; null without a detector. */
   readonly suspicion: number | null;
 }
 
 export interface ClusterJob {
   readonly id: string;
-  /** Where it was placed last, as the newest placement known anywhere has it; null: nowhere. */
+  /** Its node according to the newest placement that any node knows; null if it is not placed. */
   readonly node: string | null;
   readonly epoch: number;
-  /** What runs now, by node: normally one. */
+  /** The copies that exist now, by node. Normally there is one. */
   readonly copies: Readonly<Record<string, "starting" | "running" | "stopping">>;
 }
 
-/** One kind of thing that is shared, a row for each, and what each node has to say of it. */
+/** One kind of shared item, with a row per item and each node's view of it. */
 export interface ClusterSection {
   readonly title: string;
   readonly hint: string;
@@ -74,7 +74,7 @@ export interface ClusterSection {
 
 export interface ClusterShare {
   readonly text: string;
-  /** On the node in the picture; null where there is nothing to draw. */
+  /** The label drawn on the node in the picture; null if there is none. */
   readonly label: string | null;
   /** Whether the thing itself is on this node. */
   readonly isHere: boolean;

@@ -1,4 +1,4 @@
-/** How a cluster stands, in three sentences: who is alive, who leads, what runs. */
+/** Summarises a cluster in three sentences: membership, leadership and jobs. */
 
 import type { ClusterAssigns, ClusterJob, ClusterNode, ClusterOpinion } from "./cluster-assigns.ts";
 
@@ -9,7 +9,7 @@ export function standingOf(
   return { alive: aliveText(nodes), leader: leaderText(nodes), jobs: jobsText(nodes, jobs) };
 }
 
-/** Nodes that are doubted by the same others are named together. */
+/** Nodes that are suspected by the same peers are named together. */
 function aliveText(nodes: readonly ClusterNode[]): string | null {
   if (nodes.every(({ opinions }) => Object.keys(opinions).length === 0)) return null;
   const doubted = new Map<string, string[]>();

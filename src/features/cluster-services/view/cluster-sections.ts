@@ -1,4 +1,4 @@
-/** What the nodes of a cluster share, each as it has it: names, turns at locks, counters. */
+/** Each node's view of the cluster's shared state: registered names, lock queues and counters. */
 
 import type { ServicesReading } from "../../../platform/foundation/checkers/index.ts";
 import type { ClusterSection, ClusterShare } from "./cluster-assigns.ts";
@@ -8,7 +8,7 @@ export interface Sharer {
   readonly services: ServicesReading;
 }
 
-/** The sections there is something to say in. `locks`: those that are known already; nobody may want one just now. */
+/** The non-empty sections. `locks` accumulates the locks seen so far, so that an idle lock keeps its row. */
 export function sectionsOf(sharers: readonly Sharer[], locks: Set<string>): readonly ClusterSection[] {
   for (const { services } of sharers) for (const { name } of services.claims ?? []) locks.add(name);
   const sections: readonly ClusterSection[] = [

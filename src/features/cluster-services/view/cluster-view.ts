@@ -1,4 +1,4 @@
-/** The cluster lens: who is alive, who leads and what runs where, as the services of each node have it. */
+/** The view of the cluster page: membership, leadership and job placement, according to each node's services. */
 
 import type { Run } from "../../../analysis/run/run.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
@@ -14,7 +14,7 @@ import type {
 import { standingOf } from "./cluster-messages.ts";
 import { sectionsOf } from "./cluster-sections.ts";
 
-/** Before this nobody can tell what will run. */
+/** Before this time, the services may not have started yet. */
 const EARLY_US = 100_000;
 const LEVELS = 10;
 
@@ -98,7 +98,7 @@ function nameOf(node: number | null): string | null {
   return node === null ? null : `n${node + 1}`;
 }
 
-/** Each job where its newest placement has it, and every copy there is. */
+/** Each job with its newest placement and all of its running copies. */
 function jobsOf(watched: readonly Watched[]): readonly ClusterJob[] {
   const jobs = new Map<string, ClusterJob>();
   for (const { services } of watched) {

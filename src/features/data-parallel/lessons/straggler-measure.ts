@@ -1,4 +1,4 @@
-/** Measures lesson 12: three trainings side by side, first with one slow worker, then with slowness by chance. */
+/** Measures lesson 12: three training runs side by side, first with one slow worker, then with random slowdowns. */
 
 import type { LessonMeasure, Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
 import { lineOf } from "../../../analysis/lessons/measure.ts";
@@ -10,7 +10,7 @@ const LEARNING_S = 8;
 const CHANCE_S = 20;
 const WAYS = ["waits for all", "waits for seven", "waits for nobody"] as const;
 
-/** Mean loss over the seconds so far: how much of the time the model was how bad. */
+/** The loss averaged over the seconds so far, which rewards fast convergence. */
 function meanLoss(run: Run, way: string): number {
   const losses = run.samples.flatMap(({ charts }) => charts["loss"]?.[way] ?? []);
   return losses.reduce((sum, loss) => sum + loss, 0) / losses.length;

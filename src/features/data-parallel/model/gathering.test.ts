@@ -5,7 +5,7 @@ import { type Gathered, type Gathering, gather } from "./gathering.ts";
 
 const WAYS: readonly Gathering[] = ["synchronous", "one_backup", "asynchronous"];
 
-/** Lets workers deliver in this order, each what it was last fed; how often each was fed, and the changes used. */
+/** Has the workers deliver in this order, each for the weights that it last received, and records which updates are used. */
 function play(way: Gathering, workers: number, order: readonly number[]) {
   let state: Gathered<number> = { version: 0, waiting: [] };
   const holds: (number | undefined)[] = new Array<number>(workers).fill(0);

@@ -1,18 +1,18 @@
 /**
- * When a parameter server takes a step: the three ways to deal with workers that are not equally fast.
+ * When a parameter server updates the weights: three ways to deal with stragglers.
  *
- * - synchronous: waits for everybody, so the slowest sets the pace (bulk synchronous parallel)
- * - one_backup: waits for all but one; who comes last has worked in vain (Chen et al. 2016, "Revisiting distributed synchronous SGD")
- * - asynchronous: takes every change as it comes, also one that was worked out for older weights (Hogwild, DistBelief)
+ * - synchronous: waits for all workers, so the slowest sets the pace (bulk synchronous parallel)
+ * - one_backup: waits for all but one and discards the last update (Chen et al. 2016, "Revisiting distributed synchronous SGD")
+ * - asynchronous: applies every update on arrival, even one computed for older weights (Hogwild, DistBelief)
  *
  * Invariants
- * - Synchronous ways only use changes worked out for the very weights they are added to: their staleness is 0.
- * - Nobody is idle for ever: a worker that has delivered gets weights again, at once or with the next step.
+ * - The synchronous modes only use updates computed for the current weights: their staleness is 0.
+ * - No worker is idle for ever: after delivering, it gets new weights at once or with the next step.
  */
 
 export type Gathering = "synchronous" | "one_backup" | "asynchronous";
 
-/** A worker's delivery: for which version of the weights it was worked out. */
+/** A worker's update, and the version of the weights that it was computed for. */
 export type Delivery<C> = { readonly worker: number; readonly version: number; readonly change: C };
 
 export type Gathered<C> = {
@@ -23,11 +23,11 @@ export type Gathered<C> = {
 
 export interface Step<C> {
   readonly next: Gathered<C>;
-  /** Changes to be added now; none while more are waited for. */
+  /** The updates to apply now; empty while the server waits for more. */
   readonly changes: readonly C[];
-  /** Who gets the weights as they are after that. */
+  /** The workers that receive the new weights afterwards. */
   readonly feed: readonly number[];
-  /** Steps taken between the weights this was worked out for and those it reaches. */
+  /** The number of steps between the weights that this update was computed for and the current ones. */
   readonly staleness: number;
   /** True when the delivery came too late to be used. */
   readonly isWasted: boolean;

@@ -1,4 +1,4 @@
-/** A worker of data-parallel training: gets weights, works out what its own rows would change, and sends it back. */
+/** A data-parallel worker: receives weights, computes an update on its own rows, and sends it back. */
 
 import { type Context, isTagged, type Term } from "../../../engine/kernel/index.ts";
 import { cast, defineServer, noreply, started } from "../../../engine/otp/index.ts";
@@ -14,7 +14,7 @@ import { PARAMETER_SERVER, workerName } from "./parameter-server.ts";
 
 const GRADIENT_WORKER = "gradient_worker";
 
-/** A team is complete before anybody begins. */
+/** Workers join after this delay, so that the whole team has started first. */
 const JOIN_AFTER_US = 1_000;
 
 export type WorkerPlan = {
@@ -23,10 +23,10 @@ export type WorkerPlan = {
   readonly dataset: string;
   readonly batchSize: number;
   readonly learningRate: number;
-  /** How long it takes for a batch, and how many times longer when it is slow. */
+  /** The time per batch. A slow step takes `slowFactor` times as long. */
   readonly stepUs: number;
   readonly slowFactor: number;
-  /** Out of a thousand steps it is slow in so many; 1000: always. */
+  /** The probability of a slow step, per mille; 1000 means always. */
   readonly slowPerMille: number;
 };
 

@@ -1,6 +1,6 @@
 /**
- * The parameter server: keeps the weights, gives them to the workers and adds what comes back, in one of three ways.
- * Once a second it tests the model on rows nobody trains on and says how it is.
+ * The parameter server: holds the weights, sends them to the workers and applies their updates in one of three modes. Once a
+ * second it evaluates the model on held-out rows and reports the result.
  */
 
 import { createPrng } from "../../../engine/base/index.ts";
@@ -40,7 +40,7 @@ export const parameterServerModule = defineServer<ServerState & { readonly [key:
   PARAMETER_SERVER,
   {
     init(ctx, plan: TrainingPlan) {
-      // Everywhere the same beginning, so that the ways differ in nothing else.
+      // All servers start from the same weights, so that only the mode differs.
       const { weights } = initModel(plan.shape, createPrng("data-parallel", "first weights"));
       ctx.sendAfter(TEST_EVERY_US, ctx.self, "test");
       return started({
@@ -57,7 +57,7 @@ export const parameterServerModule = defineServer<ServerState & { readonly [key:
   },
 );
 
-/** A worker that begins, or one that delivers. */
+/** A worker's message: it joins, or it pushes an update. */
 type Wish = readonly ["join", number] | readonly ["push", Delivery<Float32Array>];
 
 function served(ctx: Context, wish: Wish, state: ServerState): ServerState {
@@ -107,14 +107,14 @@ export interface TrainingReading {
   readonly way: Gathering;
   readonly updates: number;
   readonly wasted: number;
-  /** Steps by which a change was out of date when it was used, 95 % of them by less. */
+  /** The 95th percentile of the staleness of applied updates, in steps. */
   readonly stalenessP95: number;
   readonly stalenessMax: number;
   readonly loss: number | null;
   readonly accuracy: number | null;
 }
 
-/** How the training is, read without asking the server. */
+/** Reads the training's progress from the server's state, without a message. */
 export function readTraining(process: Process): TrainingReading | undefined {
   const server = serverStateOf(process);
   if (server?.module !== PARAMETER_SERVER) return undefined;

@@ -1,6 +1,6 @@
 /**
- * straggler: the same model is trained three times side by side, each time by eight workers of which one is four times slower. One
- * training waits for everybody, one for all but the last, one for nobody. Who has learnt most when time is up?
+ * straggler: the same model is trained three times side by side, each time by eight workers of which one is four times slower.
+ * One server waits for all workers, one for all but the last, and one for none. Which has learnt most when time is up?
  */
 
 import { summaryIn } from "../../../analysis/catalog.ts";
@@ -46,7 +46,7 @@ function readingsOf(nodes: readonly Node[]): readonly TrainingReading[] {
   });
 }
 
-/** One figure of each training, by the name people know it by. */
+/** A chart with one line per training mode, labelled with its display name. */
 function eachWay(pick: (reading: TrainingReading) => number | null): ScenarioChart["read"] {
   return (nodes) => {
     const lines: Record<string, number> = {};

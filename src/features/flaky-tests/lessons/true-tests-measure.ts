@@ -1,4 +1,4 @@
-/** Measures lesson 15: one minute of tests, and how often few of them mislead. */
+/** Measures lesson 15: one minute of tests, and how often a small sample of them misleads. */
 
 import type { LessonMeasure, Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
 import { lineOf } from "../../../analysis/lessons/measure.ts";

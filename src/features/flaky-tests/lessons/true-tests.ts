@@ -1,4 +1,4 @@
-/** Lesson 15, tests that tell the truth: what does a test know that sleeps, that ran ten times, that leaves something behind? */
+/** Lesson 15, flaky tests: what can be concluded from a test that sleeps, that ran only ten times, or that leaks a process? */
 
 import type { Lesson, LessonRun } from "../../../analysis/lessons/lesson.ts";
 import { OTP_PATH } from "../../../analysis/lessons/paths.ts";

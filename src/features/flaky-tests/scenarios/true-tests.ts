@@ -1,7 +1,7 @@
 /**
- * true-tests: one test, over and over. It starts a service, waits until that is ready, and looks whether it is. On n1 the test sleeps and
- * hopes; on n2 it waits to be told; on n3 too, but the service has become slower; on n4 the test forgets to stop what it has
- * started. Which of them tells the truth?
+ * true-tests: one test, repeated. It starts a service, waits for it, and asserts that it is ready. On n1 the test sleeps for a
+ * fixed time; on n2 it waits for a message; on n3 it does too, but the service has become slower; on n4 the test does not stop
+ * the service afterwards. Which of them can be trusted?
  */
 
 import { summaryIn } from "../../../analysis/catalog.ts";
@@ -39,13 +39,13 @@ const TESTER = "tester";
 const MS_US = 1_000;
 const PAUSE_US = 5 * MS_US;
 const PATIENCE_US = 5_000_000;
-/** Half of all starts are ready by then; a few take several times as long. */
+/** The time until the service is ready. A few starts take several times the median. */
 const READY = { kind: "lognormal", median: 20 * MS_US, sigma: 0.6 } as const;
 const FEW = 10;
 const MANY = 200;
 
 type Plan = {
-  /** Null: the test waits to be told. */
+  /** Null if the test waits for the service's ready message instead of sleeping. */
   readonly sleepUs: number | null;
   /** How many times as long the service takes. */
   readonly slowness: number;
@@ -61,7 +61,7 @@ type Tester = {
   readonly tookUs: readonly number[];
 };
 
-/** Is there at once and ready later, as services are that have to fetch something first. Tells its starter. */
+/** Starts at once but becomes ready later, like a service that has to fetch something first. Then it notifies its starter. */
 const service = defineServer<boolean>("slow_starter", {
   init(ctx: Context, slowness: number) {
     const us = sampleDurationUs(READY, { nextUint32: () => ctx.draw("ready") });
@@ -83,7 +83,7 @@ const tester = defineServer<Tester>(TESTER, {
     return started({ plan, tests: 0, failed: 0, left: 0, tookUs: [] });
   },
   *handleInfo(ctx, message, state) {
-    // News of a service comes too late for a test that has slept and looked.
+    // Ignores a ready message that arrives after a sleeping test has already checked.
     if (message !== "test") return noreply(state);
     const { plan, tests, failed, left, tookUs } = state;
     const sinceUs = ctx.now();
@@ -117,7 +117,7 @@ const testsRoot = defineSupervisor("tests_root", (_ctx, plan: Plan) => {
   return ["ok", [{ strategy: "one_for_one" }, [{ id: TESTER, start }]]];
 });
 
-/** One figure of each way to test, as soon as all have one: so a way has one colour in all charts. */
+/** A chart with one line per test style. It is empty until all have a value, so that each keeps its colour in all charts. */
 function eachWay(pick: (state: Tester) => number | undefined): ScenarioChart["read"] {
   return (nodes) => {
     const values = nodes.map((node) => {
@@ -136,7 +136,7 @@ function testerOf(node: Node): Tester | undefined {
   return server?.module === TESTER ? (server.state as unknown as Tester) : undefined;
 }
 
-/** Mean time of so many tests in ms; undefined before there were as many. */
+/** The mean duration of the last `count` tests in ms; undefined until that many have run. */
 function meanOfLast(count: number): (state: Tester) => number | undefined {
   return ({ tookUs }) =>
     tookUs.length < count ? undefined : tookUs.slice(-count).reduce((sum, us) => sum + us, 0) / count / MS_US;
@@ -181,7 +181,7 @@ export const trueTests: Scenario = {
   ],
   resources: [],
   charts: CHARTS,
-  // Not that every process has a supervisor: a test starts what it tests by itself.
+  // The orphan checker is left out, because a test starts its service without a supervisor.
   checkers: [permanentChildrenRun, intensityKept],
   code: () => MODULES,
   boot(node, { sleepMs, slowerPercent }) {

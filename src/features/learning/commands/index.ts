@@ -1,7 +1,7 @@
 /**
- * `study`: does agreement pay? Each seed runs twice for the same virtual time: once as it is, once with experiments
- * switched off, so that the start value stays. The agreed value is better when the agents end up reading more of the
- * validation digits right than they do with the start value on the same seed.
+ * `study`: does agreeing on a value help? Each seed runs twice for the same virtual time: once normally, and once with
+ * experiments switched off, so that the start value stays. The agreed value is better if the agents' final validation
+ * accuracy is higher than with the start value on the same seed.
  */
 
 import { Run } from "../../../analysis/run/run.ts";

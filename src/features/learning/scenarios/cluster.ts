@@ -31,7 +31,7 @@ import { VARIABLE_EVENTS, type VariableSpec } from "../../../platform/mabeam/var
 
 export const CLUSTER_NODES = 5;
 
-/** A metropolitan network: slow enough that one sees messages fly. */
+/** A metropolitan network: slow enough for messages in flight to be visible. */
 export const CLUSTER_LINK: LinkModel = {
   latencyUs: { kind: "shifted_exponential", shift: 8_000, mean: 5_000 },
   minUs: 8_000,
@@ -69,7 +69,7 @@ const clusterRoot = defineSupervisor("cluster_root", (_ctx, config: ClusterNodeC
   ],
 ]);
 
-/** Everything the nodes run, with the digits dealt out to the agents. */
+/** All modules that the nodes run, with the digits sharded among the agents. */
 export function clusterCode(parameters: Parameters, resources: Resources): readonly Module[] {
   const { train, heldOut } = digitsOf(resources);
   const agents = CLUSTER_NODES * Number(parameters["agentsPerNode"]);
@@ -80,7 +80,7 @@ export function clusterCode(parameters: Parameters, resources: Resources): reado
   return [...CORE_MODULES, ROOT, clusterRoot, ...FOUNDATION_MODULES, ...AGENT_MODULES, ...data];
 }
 
-/** What a scenario has beside learners that agree on one learning rate by majority. */
+/** What a scenario adds to the default cluster, whose learners agree on one learning rate by majority. */
 export interface ClusterExtras {
   readonly variables?: Partial<VariablesArgs>;
   readonly children?: readonly ChildSpec[];

@@ -1,4 +1,4 @@
-// How long a write takes in a healthy cluster, counted in trips from server to server: what theory says, and not one more.
+// The commit latency of a healthy cluster, in one-way network trips, is exactly what theory predicts.
 
 import { describe, expect, it } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
@@ -15,7 +15,7 @@ const EVEN: Scenario = {
   link: { latencyUs: { kind: "constant", value: TRIP_US }, minUs: TRIP_US, lossPpm: 0 },
 };
 
-/** For each node that is not the leader, and for the leader: trips from the append of an entry to its commit there. */
+/** The one-way trips from appending an entry until it is committed on the leader, and on each follower. */
 function tripsToCommit(): { readonly leader: ReadonlySet<number>; readonly followers: ReadonlySet<number> } {
   const parameters = { heartbeatMs: 100, writeEveryMs: 2_000 };
   const run = new Run({ scenario: EVEN, seed: 1, parameters, resources: {}, isLean: true });

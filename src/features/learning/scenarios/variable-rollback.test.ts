@@ -1,4 +1,4 @@
-// The story of the scenario, for more seeds than the golden trace has: the agents agree, it does harm, the guard objects.
+// Tests the scenario on more seeds than the golden trace: the agents agree on a change, it does harm, the guard rolls it back.
 
 import { expect, it } from "vitest";
 import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";

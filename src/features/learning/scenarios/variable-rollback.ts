@@ -20,7 +20,7 @@ import { manifest } from "../manifest.ts";
 import { CLUSTER_NODES, clusterBoot, clusterCode, variableSpecs } from "./cluster.ts";
 import { learningCluster } from "./learning-cluster.ts";
 
-/** Three of ten agents, each a quarter of a nat above its best in one of twelve tasks. */
+/** Rolls back if 30% of the agents each report a loss more than 0.25 nats above their best in one of twelve tasks. */
 export function guardFor(parameters: Parameters): Guard {
   const agents = CLUSTER_NODES * Number(parameters["agentsPerNode"]);
   return { limit: 250_000, complaints: Math.ceil(0.3 * agents), reports: 12 };
@@ -46,7 +46,7 @@ function clientOf(node: number): ChildSpec {
   return variableClientChild({ name: `c${node + 1}`, variable: MOMENTUM.name, values: [0.5, 0.99], thinkUs });
 }
 
-/** Tasks follow each other quickly, so that harm shows soon; nobody experiments with what is being watched. */
+/** Tasks are frequent, so that harm shows soon. Experiments are off, so that they do not disturb the guarded variable. */
 const INITIAL: Parameters = { taskEveryMs: 250, trialEveryTasks: 0 };
 
 export const variableRollback: Scenario = {

@@ -1,4 +1,4 @@
-/** Lesson 5, say no early: more comes than can be done. Which way to deal with it hurts whom? */
+/** Lesson 5, backpressure and load shedding: when demand exceeds capacity, who bears the cost under each policy? */
 
 import type { Lesson, LessonRun } from "../../../analysis/lessons/lesson.ts";
 import { OPERATIONS_PATH, OTP_PATH } from "../../../analysis/lessons/paths.ts";
@@ -13,7 +13,7 @@ const run: LessonRun = {
   lens: "queues",
 };
 
-/** Of the servers, when the lesson begins. */
+/** The pids of the servers when the lesson begins. */
 const PIDS = ["<n1.5>", "<n1.8>", "<n1.11>", "<n1.14>"];
 
 export const overloadLesson: Lesson = {

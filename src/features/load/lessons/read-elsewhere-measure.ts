@@ -1,4 +1,4 @@
-/** Measures lesson 4: what is left for the server when nobody has to ask it, and how old the price is that people see then. */
+/** Measures lesson 4: the server's remaining load when reads bypass it, and how stale those reads are. */
 
 import type { LessonMeasure, Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
 import type { Run } from "../../../analysis/run/run.ts";
@@ -35,12 +35,12 @@ function measureReadElsewhere(open: OpenRun): Measured {
   };
 }
 
-/** What the people of this build have seen so far. */
+/** The figures that this build's readers have recorded so far. */
 function figuresOf({ world }: Run, build: string): PriceFigures {
   return ensure(readPriceFigures(world.nodes).get(build), `somebody has seen the price of ${build}`);
 }
 
-/** The time that all calls to the server take, of the time it has had, in percent. */
+/** The offered load: the total service time of all calls, as a percentage of the elapsed time. */
 function workOf(run: Run, build: string): number {
   const { sent, plan } = laneOf(run, build);
   return percent(sent * plan.serviceUs, run.world.nowUs);

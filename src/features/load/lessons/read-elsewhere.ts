@@ -1,4 +1,4 @@
-/** Lesson 4, read somewhere else: a server that only has to take changes has hardly anything left to do. What does that cost? */
+/** Lesson 4, reading from a table: a server that only handles writes has little left to do. What does that cost? */
 
 import type { Lesson, LessonRun } from "../../../analysis/lessons/lesson.ts";
 import { OTP_PATH } from "../../../analysis/lessons/paths.ts";
@@ -11,7 +11,7 @@ const run: LessonRun = {
   speed: 1,
   lens: "queues",
 };
-/** With the charts of what people see. */
+/** The same run on the telemetry page, which charts what readers see. */
 const charts: LessonRun = { ...run, lens: "telemetry" };
 
 export const readElsewhereLesson: Lesson = {

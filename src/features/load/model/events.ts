@@ -1,4 +1,4 @@
-/** Domain events of a lane. They are rare: what happens to every single call is in the lane's figures. */
+/** Domain events of a lane. They are rare, because individual calls are counted in the lane's metrics instead. */
 
 import type { DomainEvent } from "../../../engine/otp/index.ts";
 

@@ -1,4 +1,4 @@
-/** The processes of lanes as child specifications, and the owner of the table they note their figures in. */
+/** Child specifications for a lane's processes, and for the owner of the table that holds their metrics. */
 
 import type { Limits, Module } from "../../../engine/kernel/index.ts";
 import { type ChildSpec, defineServer, namedServer, started } from "../../../engine/otp/index.ts";

@@ -10,7 +10,7 @@ export function readLane(ctx: Context, name: string): Lane | undefined {
   return ctx.tableExists(LANES) ? (ctx.tableGet(LANES, name) as Lane | undefined) : undefined;
 }
 
-/** Nothing is noted while the owner of the table is away: measuring never breaks the measured. */
+/** Does nothing while the table's owner is down, so that measuring never crashes the measured process. */
 export function writeLane(ctx: Context, lane: Lane): void {
   if (ctx.tableExists(LANES)) ctx.tablePut(LANES, lane.plan.name, lane as unknown as Term);
 }

@@ -1,27 +1,27 @@
 /**
- * A lane: one source of calls, one station that serves them, and what both have noted.
+ * A lane: one source of calls, one server (the station), and the metrics that both record.
  *
  * Invariants
- * - Every call is counted once: `sent = served + lost + in the system`, where a loss is noticed with the next call served.
- * - `areaUs` is the integral of the number in the system over time; over the time it is the L of Little's law.
+ * - Every call is counted once: `sent = served + lost + in the system`. A loss is detected when the next call is served.
+ * - `areaUs` is the integral of the number in the system over time. Divided by the time, it is the L of Little's law.
  */
 
 import { EMPTY_HISTOGRAM, type Histogram, recordValue } from "../../../engine/numeric/index.ts";
 
 export type LanePolicy = "unbounded" | "drop" | "drop_oldest" | "back_pressure";
 
-/** How a lane is laid out. */
+/** The configuration of a lane. */
 export type LanePlan = {
   /** Unique on its node; also the local name of the station. */
   readonly name: string;
   readonly ratePerSecond: number;
-  /** Whether calls come by chance (Poisson) or evenly. */
+  /** Whether arrivals are Poisson, as opposed to evenly spaced. */
   readonly byChance: boolean;
   readonly serviceUs: number;
   readonly policy: LanePolicy;
-  /** Calls that may wait; without meaning for `unbounded`. */
+  /** The mailbox capacity; ignored for `unbounded`. */
   readonly waitingMax: number;
-  /** How long a caller waits for an answer; 0: it wants none. */
+  /** How long a caller waits for a reply; 0 if it expects none. */
   readonly timeoutUs: number;
 };
 
@@ -39,7 +39,7 @@ export type Lane = {
   readonly waits: Histogram;
   readonly areaUs: number;
   readonly changedUs: number;
-  /** When the first call was sent that nobody answered in time, and when its caller gave up. */
+  /** When the first call that timed out was sent, and when it timed out. */
   readonly firstDoomed: { readonly sentUs: number; readonly timedOutUs: number } | null;
 };
 

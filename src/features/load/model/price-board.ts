@@ -1,8 +1,8 @@
 /**
- * A price that one server keeps, and a crowd that looks at it and changes it. In one build everybody asks the server; in the
- * others they read a table that it keeps, and send changes without waiting for an answer.
+ * A price that one server owns, and clients that read and change it. In one build every client calls the server; in the others,
+ * clients read a table that the server maintains, and send changes without waiting for a reply.
  *
- * A price is the number of its last change. Changes reach the server in their order, so a larger number is a newer price.
+ * A price is the number of its last change. Changes reach the server in order, so a larger number is a newer price.
  */
 
 import { resumePrng } from "../../../engine/base/index.ts";
@@ -28,13 +28,13 @@ import { emptyLane, type LanePlan, withSent, withServed } from "./lane.ts";
 import { readLane, writeLane } from "./lane-table.ts";
 import { noteLook, noteOpened, noteSent, noteShown, PRICE_FIGURES } from "./price-figures.ts";
 
-/** `read_versions`: whoever does not find their own change in the table asks the server, which has it by then. */
+/** `read_versions` gives read-your-writes: a client that does not find its own change in the table calls the server. */
 export const BUILDS = ["ask_server", "read_table", "read_versions"] as const;
 export type Build = (typeof BUILDS)[number];
 
 export type BoardPlan = {
   readonly build: Build;
-  /** Named like the build, as is the server. */
+  /** The lane and the server are both named after the build. */
   readonly lane: LanePlan;
   readonly changePercent: number;
   /** How long after a change its sender looks at the price. */
@@ -44,7 +44,7 @@ export type BoardPlan = {
 const PRICE = "price";
 const SECOND_US = 1_000_000;
 
-/** Sent to the server: its number there, when, and the change; 0 for a question. */
+/** A request to the server: its number in the lane, its send time, and the change (0 for a read). */
 type Job = readonly [number: number, sentUs: number, change: number];
 type Server = { readonly build: Build; readonly serviceUs: number; readonly price: number };
 
@@ -62,7 +62,7 @@ const server = defineServer<Server>("price_server", {
   },
 });
 
-/** A change is shown when the work on it is done. */
+/** A change becomes visible once its service time has passed. */
 function* served(ctx: Context, [number, sentUs, change]: Job, state: Server): Blocking<Server> {
   const { build, serviceUs } = state;
   const nowUs = ctx.now();
@@ -77,7 +77,7 @@ function* served(ctx: Context, [number, sentUs, change]: Job, state: Server): Bl
 
 type Crowd = {
   readonly plan: BoardPlan;
-  /** Words of the random stream: all builds get the same, so the same people come to each at the same times. */
+  /** The random stream's state. All builds get the same, so they see the same clients at the same times. */
   readonly words: Int32Array;
   readonly people: number;
 };
@@ -101,7 +101,7 @@ const crowd = defineServer<Crowd>("price_crowd", {
   },
 });
 
-/** Somebody comes, whatever has become of those before, and the next one after a random time. */
+/** Starts one client, regardless of earlier ones (open loop), and schedules the next after a random time. */
 function come(ctx: Context, { plan, words, people }: Crowd): Crowd {
   const { build, lane, changePercent, lookAfterUs } = plan;
   const prng = resumePrng(words.slice());
@@ -117,14 +117,14 @@ function come(ctx: Context, { plan, words, people }: Crowd): Crowd {
   return { plan, words: prng.state(), people: people + 1 };
 }
 
-/** Reads the table, and leaves it at that where it knows of one's own change or where nobody looks for that. */
+/** Reads the table. Under `read_versions`, calls the server instead if the table lacks the client's own change. */
 function look(ctx: Context, { build }: BoardPlan, own: number): void {
   const seen = Number(ctx.tableGet(build, PRICE) ?? 0);
   if (build === "read_versions" && seen < own) ask(ctx, build, 0, own);
   else noteLook(ctx, build, { sinceUs: ctx.now(), hasWaited: false, seen, own });
 }
 
-/** A call whose answer comes as a message: it brings along what was asked, so no list of open calls is kept. */
+/** An asynchronous call. The reply carries the request's context, so no list of open calls is needed. */
 function ask(ctx: Context, build: Build, change: number, own: number): void {
   ctx.request({ name: build, node: ctx.node }, "$gen_call", [jobOf(ctx, build, change), own]);
 }

@@ -1,23 +1,23 @@
 /**
- * What the builds of `read-elsewhere` have noted: how long it took to see the price, how old it was then, and who has not seen
- * a change of their own. One row per build in a public table, so that measuring costs no message.
+ * The metrics of each build in `read-elsewhere`: read latency, the age of the price read, and the clients that missed their own
+ * write. One row per build in a public table, so that measuring costs no message.
  *
- * The age of a price: how long ago the first change was sent that it does not show yet; 0 for the newest.
+ * The age of a price is the time since the oldest change that it lacks was sent; 0 for the newest price.
  */
 
 import type { Context, Term } from "../../../engine/kernel/index.ts";
 import { EMPTY_HISTOGRAM, type Histogram, recordValue } from "../../../engine/numeric/index.ts";
 
 export type PriceFigures = {
-  /** In µs, of everybody who has seen a price. */
+  /** The latency of every read, in µs. */
   readonly took: Histogram;
   readonly ages: Histogram;
-  /** Who had to wait for an answer of the server, to see the price or to change it. */
+  /** The number of clients that had to wait for the server, to read or to write. */
   readonly waited: number;
-  /** Who looked after a change of their own, and who of them saw an older price. */
+  /** The number of clients that read after their own write. `misled` counts those that saw an older price. */
   readonly changers: number;
   readonly misled: number;
-  /** Changes sent and not shown yet, oldest first. */
+  /** Changes sent but not yet visible, oldest first. */
   readonly coming: readonly (readonly [change: number, sentUs: number])[];
 };
 
@@ -32,17 +32,17 @@ const NOTHING: PriceFigures = {
   coming: [],
 };
 
-/** The server begins anew, and whatever was on its way to the one before is lost. */
+/** Records that the server has (re)started, so any changes in flight are lost. */
 export function noteOpened(ctx: Context, build: string): void {
   note(ctx, build, (row) => ({ ...row, coming: [] }));
 }
 
-/** A change is on its way to the server. */
+/** Records that a change has been sent to the server. */
 export function noteSent(ctx: Context, build: string, change: number): void {
   note(ctx, build, (row) => ({ ...row, coming: [...row.coming, [change, ctx.now()]] }));
 }
 
-/** Whoever looks from now on sees this change, or a newer one. */
+/** Records that this change, and every older one, is now visible to readers. */
 export function noteShown(ctx: Context, build: string, change: number): void {
   note(ctx, build, (row) => ({ ...row, coming: row.coming.filter(([coming]) => coming > change) }));
 }
@@ -52,11 +52,11 @@ export interface Look {
   readonly hasWaited: boolean;
   /** The newest change in the price that was seen. */
   readonly seen: number;
-  /** Of whoever looked; 0 when they changed nothing. */
+  /** The reader's own change; 0 if it made none. */
   readonly own: number;
 }
 
-/** Somebody has seen the price. */
+/** Records one read of the price. */
 export function noteLook(ctx: Context, build: string, { sinceUs, hasWaited, seen, own }: Look): void {
   const nowUs = ctx.now();
   note(ctx, build, (row) => {

@@ -1,8 +1,8 @@
 /**
- * The gen_server that sends the calls of a lane: open loop, so it does not care whether the last one was answered.
+ * The gen_server that sends a lane's calls. It is open loop: it does not wait for the previous reply.
  *
- * A call is a request with an alias and a timer of its own. When the timer goes off, ending the monitor tells whether the
- * answer had come: no list of open calls is kept. A source that was held back does not make up for the time.
+ * Each call is a request with its own alias and timer. When the timer fires, removing the monitor shows whether the reply has
+ * arrived, so no list of open calls is needed. A source that was blocked does not catch up afterwards.
  */
 
 import { resumePrng } from "../../../engine/base/index.ts";
@@ -16,19 +16,19 @@ import type { Job } from "./station.ts";
 export const SOURCE = "load_source";
 
 const SECOND_US = 1_000_000;
-/** A source that comes later than this to its next call was held back. */
+/** A source that is later than this for its next call counts as having been blocked. */
 const HELD_US = 10_000;
 
 export type SourceArgs = {
   readonly plan: LanePlan;
-  /** Words of the random stream for calls that come by chance. */
+  /** The state of the random stream for Poisson arrivals. */
   readonly words: Int32Array;
 };
 
 type State = SourceArgs & {
-  /** When the next call is due. Not whole, so that a rate is kept exactly. */
+  /** When the next call is due. Fractional, so that the rate is exact. */
   readonly dueUs: number;
-  /** So many waiting calls are told next. */
+  /** The queue length at which the next event is emitted. */
   readonly tellAt: number;
   readonly wasHeld: boolean;
 };
@@ -90,7 +90,7 @@ function giveUp(ctx: Context, lane: Lane, [, ref, sentUs]: readonly ["give_up", 
   writeLane(ctx, { ...lane, timedOut: lane.timedOut + 1, firstDoomed });
 }
 
-/** Sets the alarm for the next call, counted from when the last one was due. */
+/** Sets the timer for the next call, relative to when the last one was due. */
 function scheduled(ctx: Context, state: State, fromUs: number): State {
   const meanUs = SECOND_US / state.plan.ratePerSecond;
   const [gapUs, words] = state.plan.byChance ? drawn(state.words, meanUs) : [meanUs, state.words];

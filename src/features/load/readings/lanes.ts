@@ -1,4 +1,4 @@
-/** Lanes of calls as observers see them: what their processes have noted, and what waits in the mailboxes right now. */
+/** Reads lanes for observers: their recorded metrics and the current contents of their mailboxes. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
 import { backlogAfter, lossShare, meanWaitUs } from "../../../engine/numeric/index.ts";
@@ -7,11 +7,11 @@ import { LANES } from "../model/lane-table.ts";
 
 export interface LaneReading extends Lane {
   readonly node: string;
-  /** Of the station; undefined while there is none. */
+  /** The station's pid; undefined while it is down. */
   readonly pid: string | undefined;
   /** Calls in its mailbox, without the one it works on. */
   readonly waiting: number;
-  /** How long the oldest of them has waited; 0 when nobody waits. */
+  /** How long the oldest of them has waited; 0 if the mailbox is empty. */
   readonly oldestUs: number;
 }
 
@@ -35,13 +35,13 @@ function readingOf(node: Node, lane: Lane): LaneReading {
   return { ...lane, node: node.name, pid: pid?.toString(), waiting, oldestUs };
 }
 
-/** What theory expects of a lane without a bound, `atUs` after its first call: calls waiting, and the wait of who is served. */
+/** The theoretical queue length and wait of an unbounded lane, `atUs` after its first call. */
 export function expectedLane(
   { ratePerSecond, serviceUs, byChance }: LanePlan,
   atUs: number,
 ): { readonly waiting: number; readonly waitUs: number } {
   const excess = lossShare(ratePerSecond, serviceUs);
-  // In overload the call served now was sent when as many calls had come as are served by now.
+  // In overload, the call being served is the n-th to arrive, where n is the number served so far.
   if (excess > 0) return { waiting: backlogAfter(ratePerSecond, serviceUs, atUs), waitUs: excess * atUs };
   const waitUs = byChance ? meanWaitUs(ratePerSecond, serviceUs) : 0;
   return { waiting: (ratePerSecond * waitUs) / 1_000_000, waitUs };

@@ -1,4 +1,4 @@
-// The figures of the lessons "one process to serve them all" and "say no early", each next to its closed form.
+// Compares the figures of the bottleneck and overload lessons with their closed forms.
 
 import { describe, expect, test } from "vitest";
 import { type Run, SECOND_US } from "../../../analysis/run/run.ts";
@@ -36,7 +36,7 @@ describe("bottleneck", () => {
     expect((firstDoomed?.sentUs ?? 0) / (expected?.sentUs ?? 1)).toBeCloseTo(1, 2);
     expect((firstDoomed?.timedOutUs ?? 0) / (expected?.timesOutUs ?? 1)).toBeCloseTo(1, 2);
     expect(timedOut).toBeGreaterThan(500);
-    // Calls that were served for nobody.
+    // Some calls were served after their caller had timed out.
     expect(served - answered).toBeGreaterThan(0);
   });
 

@@ -11,7 +11,7 @@ import { readLanes } from "../readings/lanes.ts";
 
 type LanesArgs = { readonly plans: readonly LanePlan[] };
 
-/** All lanes get the same words, so that the same calls arrive in each of them at the same times. */
+/** All lanes get the same random stream, so that the same calls arrive in each at the same times. */
 const lanesRoot = defineSupervisor("lanes_root", (ctx, { plans }: LanesArgs) => {
   const words = createPrng(ctx.draw("arrivals"), "arrivals").state();
   const lanes = plans.map((plan): ChildSpec => {
@@ -30,7 +30,7 @@ const laneSupervisor = defineSupervisor("lane", (_ctx, { plan, words }: LaneArgs
 
 const MODULES: readonly Module[] = [...PLATFORM_MODULES, ROOT, lanesRoot, laneSupervisor, ...LOAD_MODULES];
 
-/** A node with time for everybody: who waits, waits for a process and never for a scheduler. */
+/** A node with enough schedulers that calls only ever wait for their server, never for CPU time. */
 export const LANES_NODE = {
   nodes: 1,
   link: { latencyUs: { kind: "constant", value: 1_000 }, minUs: 1_000, lossPpm: 0 },

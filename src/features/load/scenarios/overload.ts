@@ -1,6 +1,6 @@
 /**
- * overload: the same 600 notices a second reach four servers that can each do 500. One keeps them all, one turns the newest
- * away, one the oldest, one makes its source wait. Who pays?
+ * overload: the same 600 messages a second reach four servers that can each handle 500. One queues them all, one drops the
+ * newest, one drops the oldest, and one applies backpressure. Who bears the cost?
  */
 
 import { summaryIn } from "../../../analysis/catalog.ts";

@@ -1,7 +1,7 @@
 /**
- * read-elsewhere: 600 people a second want to know a price that one server keeps, and one in twenty changes it. They all ask the
- * server; or they read a table that it keeps. The same people come to three builds side by side: what does the server still
- * have to do, and how old is what they read?
+ * read-elsewhere: 600 clients a second read a price that one server owns, and one in twenty changes it. They either call the
+ * server or read a table that it maintains. The same clients go to three builds side by side: how loaded is the server, and
+ * how stale are the reads?
  */
 
 import { summaryIn } from "../../../analysis/catalog.ts";
@@ -99,7 +99,7 @@ function p99Ms(histogram: Histogram): number {
   return Math.round(quantileOfHistogram(histogram, 0.99)) / MS_US;
 }
 
-/** In percent of the time it has: what was sent so far would take it so long. */
+/** A cumulative counter: the service time of the calls sent so far, in percent of a second. */
 function workSent(nodes: readonly Node[]): Readonly<Record<string, number>> {
   const percentOf = (calls: number, serviceUs: number): number => (calls * serviceUs) / (10 * MS_US);
   return Object.fromEntries(

@@ -1,4 +1,4 @@
-/** What the lens says about a lane, in words and as a share of the picture. */
+/** The text and the drawing scale of a lane on the queues page. */
 
 import type { QueueLane } from "../view/queues-assigns.ts";
 
@@ -21,7 +21,7 @@ export function scaleOf(lanes: readonly QueueLane[]): number {
   return scale;
 }
 
-/** How stale the oldest waiting call is: it has used up this share of its caller's patience, or of a second. */
+/** The age of the oldest waiting call as a fraction of its timeout, or of one second if it has none. */
 export function ageShare({ oldestMs, timeoutMs }: QueueLane): number {
   return Math.min(1, oldestMs / (timeoutMs ?? 1_000));
 }

@@ -1,6 +1,6 @@
 /**
- * Queues: each lane with its mailbox as a vessel, and below them the curves: who waits, how long, what is served, lost or given
- * up. Where theory knows the answer, it is the dashed line behind the measured one.
+ * The queues page: each lane's mailbox drawn as a vessel, and below them charts of queue length, wait, throughput, losses and
+ * timeouts. Where there is a closed form, it is drawn as a dashed line behind the measured one.
  */
 import { useMemo } from "react";
 import { Chart } from "../../../web/charts/chart.tsx";
@@ -72,7 +72,7 @@ function chartData({ lines, expected }: QueueSeries, timeS: readonly number[]): 
   };
 }
 
-/** The address of a scenario that measures its queue, with this lens open. */
+/** A link that opens this page in a scenario that measures its queue. */
 const SCENARIO_WITH_QUEUE = "#/run/bottleneck?lens=queues";
 
 function NoQueues() {

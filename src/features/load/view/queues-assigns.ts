@@ -1,8 +1,8 @@
-/** Assigns of the queues lens. Conventions: host/assigns/views.ts. */
+/** Assigns of the queues page. Conventions: host/assigns/views.ts. */
 
 import type { MetricSeries } from "../../../host/assigns/platform.ts";
 
-/** Queues: who waits for whom, how long, and what becomes of those for whom there is no room. */
+/** Each lane's queue length, waiting time and overflow. */
 export interface QueuesAssigns {
   readonly order: readonly string[];
   readonly lanes: Readonly<Record<string, QueueLane>>;
@@ -14,19 +14,19 @@ export interface QueuesAssigns {
 export interface QueueLane {
   readonly id: string;
   readonly node: string;
-  /** The server that is waited for; null while there is none. */
+  /** The lane's server; null while it is down. */
   readonly pid: string | null;
   readonly policy: "unbounded" | "drop" | "drop_oldest" | "back_pressure";
-  /** Room in its mailbox; null: no bound. */
+  /** The mailbox capacity; null if unbounded. */
   readonly waitingMax: number | null;
   readonly waiting: number;
   readonly oldestMs: number;
-  /** Callers give up after so long; null when they want no answer. */
+  /** The callers' timeout; null if they expect no reply. */
   readonly timeoutMs: number | null;
-  /** Of the last whole second; null before there is one. */
+  /** Rates in the last whole second; null before there is one. */
   readonly sentPerSecond: number | null;
   readonly servedPerSecond: number | null;
-  /** What the server can do at most. */
+  /** The server's maximum throughput. */
   readonly ceilingPerSecond: number;
   /** Since the start. */
   readonly sent: number;

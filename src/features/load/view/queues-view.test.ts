@@ -1,4 +1,4 @@
-// The dashed line of theory beside the measured one, and a lane as the lens is told of it.
+// Tests the theoretical curve against the measured one, and the assigns of a lane.
 import { expect, test } from "vitest";
 import { openRun } from "../../../dev/testkit/sim/open-run.ts";
 import { createQueuesView } from "./queues-view.ts";

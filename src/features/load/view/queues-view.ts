@@ -1,6 +1,6 @@
 /**
- * Queues: every lane of calls as it stands, and its curves from the samples of each whole second next to what queueing
- * theory expects of a single lane.
+ * The view of the queues page: each lane's current state, its per-second series, and what queueing theory predicts for a
+ * single lane.
  */
 
 import type { Run } from "../../../analysis/run/run.ts";
@@ -75,7 +75,7 @@ function curvesOf(samples: readonly Sample[]): Curves {
     if (!last.some(isKnown ?? (() => true))) continue;
     const lines = Object.fromEntries(names.map((name) => [name, lineOf(shown, name, measure)]));
     const [only] = names;
-    // Theory is drawn for a lane that is alone: beside several measured lines it would be one too many.
+    // The theoretical curve is drawn only for a single lane, because it would clutter a chart with several.
     const isAlone = names.length === 1 && only !== undefined && expect !== undefined;
     const expected = isAlone ? { expected: expectedLine(shown, only, expect, isMean) } : {};
     series[id] = { id, title, unit, lines, expected };
@@ -92,9 +92,9 @@ interface Curve {
   readonly unit: string;
   readonly measure: Measure;
   readonly expect?: Expect;
-  /** Measured over the time since the last sample, so expected of the middle of it. */
+  /** True if the value is a mean since the last sample, so theory is evaluated at the middle of that interval. */
   readonly isMean?: boolean;
-  /** Whether there is anything to draw for a lane; always unless said. */
+  /** Whether there is anything to draw for a lane. Default: always. */
   readonly isKnown?: (lane: LaneReading) => boolean;
 }
 

@@ -1,4 +1,4 @@
-/** Measures lesson 8: which events could have influenced which, by their clocks on the wall and by vectors. */
+/** Measures lesson 8: which events could have influenced which, according to wall clocks and to vector clocks. */
 
 import { CausalLog, NO_EVENT } from "../../../analysis/causality/causal-log.ts";
 import { happenedBefore } from "../../../analysis/causality/relation.ts";
@@ -29,7 +29,7 @@ function measureLetters(open: OpenRun): Measured {
   };
 }
 
-/** What an event could have influenced, by the definition: the next one on its line, the reading of its letter, and so on. */
+/** The causal future of an event, by definition: later events on its node, the receipt of its message, and so on. */
 function futureOf(events: readonly DomainEvent[], from: number): readonly number[] {
   const reached = new Set([from]);
   for (const [i, event] of events.entries()) {
@@ -43,13 +43,13 @@ function futureOf(events: readonly DomainEvent[], from: number): readonly number
 
 const idOf = ({ node, seq }: DomainEvent): string => `n${node + 1}#${seq}`;
 
-/** Where the letter was sent that this event is about. */
+/** The index of the send event of the letter that this event is about. */
 function sendingOf(events: readonly DomainEvent[], about: DomainEvent): number {
   const letter = numberOf(about, "letter");
   return events.findIndex((one) => one.name === "letter.sent" && numberOf(one, "letter") === letter);
 }
 
-/** The letters of one round, and who could have known of whom. */
+/** The events of one round of letters, and their causal order. */
 function lettersOf(run: Run): { readonly events: readonly DomainEvent[]; readonly log: CausalLog } {
   run.advance(ALL_READ_US, Number.POSITIVE_INFINITY);
   const events = run.domain.since(0).filter(({ name, atUs }) => name.startsWith("letter.") && atUs > FROM_US);

@@ -1,6 +1,6 @@
 /**
- * letters: three nodes write to each other by a fixed timetable, eight times over and over. Whoever sends or reads a letter puts
- * the time of day of the own node on it; the clocks need not agree.
+ * letters: three nodes send each other eight messages on a fixed, repeating schedule. Sender and receiver stamp each with their
+ * own node's wall clock, and the clocks need not agree.
  */
 
 import { summaryIn } from "../../../analysis/catalog.ts";
@@ -21,7 +21,7 @@ import { manifest } from "../manifest.ts";
 const WRITER = "writer";
 const MS = 1_000;
 
-/** When who writes to whom, in each round; a letter takes 20 ms and a little. */
+/** The send time, sender and receiver of each letter in a round. A letter takes just over 20 ms. */
 const TIMETABLE: readonly { readonly atMs: number; readonly from: number; readonly to: number }[] = [
   { atMs: 100, from: 0, to: 1 },
   { atMs: 110, from: 2, to: 0 },
@@ -30,7 +30,7 @@ const TIMETABLE: readonly { readonly atMs: number; readonly from: number; readon
 ];
 const ROUND_MS = 400;
 
-/** Emitted by who sends and who reads; `letter` numbers them over all, `wall` is the time of day on that node in µs. */
+/** Emitted by sender and receiver. `letter` is a global sequence number; `wall` is that node's wall clock in µs. */
 export const LETTER_EVENTS = {
   "letter.sent": {
     description: "A message was sent.",

@@ -1,8 +1,7 @@
 /**
- * The transfers of a round: winners pay the treasury, and the treasury gives every agent its allowance, so that money goes
- * round.
+ * The transfers of a round: winners pay the treasury, and the treasury pays every agent an allowance, so money circulates.
  *
- * Invariant: the treasury gives no more than it has. When that is not enough for all, each gets the same part of it.
+ * Invariant: the treasury never pays more than it has. If that is not enough, each agent gets an equal share.
  */
 
 import type { Accounts, Transfer } from "./book.ts";

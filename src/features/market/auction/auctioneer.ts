@@ -49,7 +49,7 @@ export type AuctioneerPlan = {
 };
 
 export type AuctioneerState = AuctioneerPlan & {
-  /** As the ledger had them last. */
+  /** The balances that the ledger last reported. */
   readonly accounts: Accounts;
   readonly open: OpenRound | null;
   readonly closed: ClosedRound | null;
@@ -62,7 +62,7 @@ export const auctioneerModule = defineServer<AuctioneerState>(AUCTIONEER, {
     const state = { rule: kept, lot, seats, accounts: {}, open: null, closed: null };
     return started(state, { continue: "recall" });
   },
-  /** The one before may have ended between booking a round and telling of it. */
+  /** The previous auctioneer may have crashed between posting a round and announcing it. */
   *handleContinue(ctx, _recall, state) {
     const { accounts, receipt } = (yield* call(ctx, LEDGER, ["recall"])) as Booked;
     const now = roundAt(ctx.now());
@@ -116,7 +116,7 @@ function callAll(ctx: Context, { seats }: AuctioneerState, message: MarketCall):
   for (const seat of seats) ctx.cast(seat, message);
 }
 
-/** For bids: the round ends. For answers to a price: it ends, or the next price is called. */
+/** A sealed-bid round ends here. A clock auction either ends or calls its next price. */
 function timeIsUp(ctx: Context, state: AuctioneerState, round: number): Next | Blocking<Next> {
   const { open } = state;
   if (open?.round !== round) return noreply(state);
@@ -144,7 +144,7 @@ function* end(ctx: Context, state: AuctioneerState, open: OpenRound): Blocking<N
   return noreply(changed(state, { accounts: settled.accounts, open: null, closed }));
 }
 
-/** From the next round on. */
+/** Changes the rule, effective from the next round. */
 function withRule(ctx: Context, state: AuctioneerState, rule: Rule): AuctioneerState {
   if (!rulesLike(state.rule).includes(rule)) return state;
   ctx.diskPut(AUCTIONEER, rule);
@@ -168,7 +168,7 @@ function changed(
   };
 }
 
-/** The market as its auctioneer sees it, read without asking. */
+/** Reads the auctioneer's state, without a message. */
 export function readAuctioneer(process: Process): AuctioneerState | undefined {
   const server = serverStateOf(process);
   return server?.module === AUCTIONEER ? (server.state as unknown as AuctioneerState) : undefined;

@@ -1,10 +1,9 @@
 /**
- * An agent that trains models and needs the GPU for it. Every round it has fresh jobs, each worth some credits to it and taking
- * one unit; those that get no unit are worth nothing any more. It bids for them, runs the best of them with what it has
- * won, and keeps count of what it has gained.
+ * A bidder: an agent that needs GPU time to train models. In every round it has new jobs, each worth some credits and needing
+ * one unit; jobs that get no unit expire. It bids for them, runs the most valuable ones on the units that it wins, and tracks
+ * its surplus.
  *
- * Its jobs are drawn from a stream of its own when the round is called, so they are the same under every rule, and whatever
- * the agents say of them.
+ * Jobs are drawn from the agent's own random stream when the round opens, so they do not depend on the rule or on any bid.
  */
 
 import {
@@ -32,11 +31,11 @@ export type BidderPlan = {
   readonly name: string;
   /** Where the auctioneer is. */
   readonly market: { readonly name: string; readonly node: number };
-  /** Per cent by which it says that its jobs are worth less than they are. */
+  /** The percentage by which it shades its bids below its true values. */
   readonly shadePercent: number;
 };
 
-/** A round that is over for this agent: what its jobs were worth, how many it has run and what it paid. */
+/** This agent's result in a finished round: its jobs' values, how many it ran and what it paid. */
 export type FinishedRound = {
   readonly round: number;
   readonly jobs: Bid;
@@ -44,7 +43,7 @@ export type FinishedRound = {
   readonly payment: number;
 };
 
-/** Since the start, also of those in whose place this process is. */
+/** Totals since the start of the run; they survive restarts. */
 export type Gains = {
   /** The newest round that is counted. */
   readonly round: number;
@@ -59,15 +58,15 @@ export type BidderState = {
   readonly name: string;
   readonly market: BidderPlan["market"];
   readonly shadePercent: number;
-  /** The round that runs, with the jobs of it. */
+  /** The current round and this agent's jobs in it. */
   readonly open: { readonly round: number; readonly jobs: Bid } | null;
   readonly finished: FinishedRound | null;
   readonly gains: Gains;
 };
 
-/** From the auctioneer. */
+/** The messages that the auctioneer sends to a bidder. */
 export type MarketCall =
-  /** With a rule where packages are sold. */
+  /** `rule` is present only in a package auction. */
   | readonly ["call_bids", round: number, rule?: PackageRule]
   | readonly ["call_price", round: number, price: number]
   | readonly ["result", round: number, units: number, payment: number];
@@ -95,7 +94,7 @@ export const bidderModule = defineServer<BidderState>(BIDDER, {
   handleInfo: hearOrder,
 });
 
-/** `["shade_bids", percent]`, from outside: the agent begins to lie, or stops it. */
+/** Handles the input `["shade_bids", percent]`, which starts or stops bid shading. */
 function hearOrder(ctx: Context, message: Term, state: BidderState): NoreplyResult<BidderState> {
   if (!isTagged(message, "shade_bids")) return noreply(state);
   const shadePercent = message[1] as number;
@@ -105,7 +104,7 @@ function hearOrder(ctx: Context, message: Term, state: BidderState): NoreplyResu
   return noreply({ name, market, shadePercent, open, finished, gains });
 }
 
-/** Says what its jobs are worth, or how many of them are worth the price. The first call of a round brings its jobs. */
+/** Replies with a sealed bid, or with the units wanted at the called price. The first call of a round draws its jobs. */
 function answer(
   ctx: Context,
   state: BidderState,
@@ -133,8 +132,8 @@ function withOpen(state: BidderState, open: BidderState["open"]): BidderState {
 }
 
 /**
- * Runs its best jobs. What it hears of twice counts once. Who has crashed meanwhile, or hears of it too late, has paid all the
- * same and has no jobs of that round any more.
+ * Runs the best jobs on the units won. A duplicate result is ignored. An agent that has crashed since bidding, or gets the
+ * result too late, has still paid but has lost that round's jobs.
  */
 function finish(
   ctx: Context,

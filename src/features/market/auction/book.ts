@@ -24,7 +24,7 @@ export function openBook(accounts: Accounts): Book {
   return { accounts, postedId: 0 };
 }
 
-/** The book after a posting, or why it was not booked. */
+/** Returns the accounts after a posting, or the reason why it was rejected. */
 export function post(
   { accounts, postedId }: Book,
   { id, transfers }: Posting,

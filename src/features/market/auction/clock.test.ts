@@ -1,4 +1,4 @@
-// Auctions by clock find out the same as sealed bids: with steps of one credit, to the unit and the credit.
+// With a price step of one credit, clock auctions give exactly the same units and payments as sealed-bid auctions.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { type ClockKind, hear, openClock, saleOf, turn } from "./clock.ts";

@@ -1,22 +1,22 @@
 /**
- * Auctions that run over time: the auctioneer calls prices, and bidders say how many units they would take at each.
+ * Clock auctions: the auctioneer calls prices, and bidders say how many units they would take at each.
  *
- * - english: the price rises until no more is wanted than there is
- * - dutch: the price falls, and whoever takes a unit first has it
+ * - english: the price rises until demand no longer exceeds supply
+ * - dutch: the price falls, and each unit goes to the first bidder that accepts
  *
- * Both find out, price by price, a part of each bidder's demand: the part that matters. So they are settled by a sealed
- * mechanism on what was said: the ascending one by the uniform price, the descending one by what each unit was taken for.
+ * Both reveal the part of each bidder's demand that decides the outcome, so a sealed-bid mechanism settles them on the answers:
+ * uniform price for the ascending auction, and pay-as-bid for the descending one.
  *
  * Invariants
- * - A bidder is never held to more than it has said at a price that was called.
- * - An ascending price ends at the last one at which too much was wanted, as the highest rejected bid would have it.
+ * - A bidder is never bound to more than it accepted at a called price.
+ * - An ascending auction clears at the last price with excess demand, which corresponds to the highest rejected bid.
  */
 
 import type { Demand, Sale } from "./mechanism.ts";
 
 export type ClockKind = "english" | "dutch";
 
-/** What was found out about a bidder. */
+/** The demand that a bidder has revealed so far. */
 type Heard = {
   readonly bidder: string;
   /** The price of its newest answer. */
@@ -33,9 +33,9 @@ export type Clock = {
   /** Credits from one price to the next. */
   readonly step: number;
   readonly price: number;
-  /** Who answered last comes last. */
+  /** Ordered by each bidder's latest answer. */
   readonly heard: readonly Heard[];
-  /** Prices called so far and the units wanted at each, the running one left out. */
+  /** The earlier prices and the demand at each, without the current price. */
   readonly path: readonly PricePoint[];
 };
 
@@ -50,7 +50,7 @@ export function openClock({ kind, supply, reserve, step, top }: ClockPlan): Cloc
   return { kind, supply, reserve, step, price: kind === "english" ? reserve : top, heard: [], path: [] };
 }
 
-/** An answer to the price that runs; one to an earlier price comes too late, and a second one to the same changes nothing. */
+/** Records an answer to the current price. Answers to earlier prices and repeated answers are ignored. */
 export function hear(clock: Clock, bidder: string, atPrice: number, wanted: number): Clock {
   const before = clock.heard.find((one) => one.bidder === bidder);
   if (atPrice !== clock.price || before?.atPrice === atPrice) return clock;
@@ -59,7 +59,7 @@ export function hear(clock: Clock, bidder: string, atPrice: number, wanted: numb
   return { ...clock, heard: [...others, now] };
 }
 
-/** While the price rises nobody may want more than before; while it falls, nobody gives a unit back. */
+/** The activity rule: demand cannot grow as the price rises, and units taken as it falls cannot be returned. */
 function said({ kind, price }: Clock, before: Heard | undefined, wanted: number) {
   const demand = before?.demand ?? [];
   if (kind === "english") {
@@ -73,11 +73,11 @@ function said({ kind, price }: Clock, before: Heard | undefined, wanted: number)
   return { wanted: taken, demand: [...demand, ...new Array<number>(taken - demand.length).fill(price)] };
 }
 
-/** The time for answers is over: the clock with its next price, or `isOver`. */
+/** Closes the current price. Returns the clock at its next price, or `isOver`. */
 export function turn(clock: Clock): { readonly clock: Clock; readonly isOver: boolean } {
   const { kind, supply, reserve, step, price } = clock;
   const wanted = clock.heard.reduce(
-    // Who falls silent while the price rises has left; what was taken while it fell stays taken.
+    // In an ascending auction a silent bidder has dropped out; in a descending one, units already taken still count.
     (sum, one) => sum + (kind === "dutch" || one.atPrice === price ? one.wanted : 0),
     0,
   );
@@ -87,7 +87,7 @@ export function turn(clock: Clock): { readonly clock: Clock; readonly isOver: bo
   return { clock: { ...clock, path, price: isOver ? price : next }, isOver };
 }
 
-/** What was said, as sealed bids; `bidders` in the same order as the demands. */
+/** The answers as sealed bids. `bidders` is in the same order as the demands. */
 export function saleOf({ supply, reserve, heard }: Clock): Sale & { readonly bidders: readonly string[] } {
   return {
     supply,

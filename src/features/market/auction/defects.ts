@@ -6,7 +6,7 @@ export const LOSES_PAYMENTS = "ledger_loses_payments";
 /** A round that is sent again is booked again. */
 export const BOOKS_AGAIN = "ledger_books_again";
 
-/** The auctioneer takes one unit more for free than there is. */
+/** The auctioneer sells one unit more than the supply. */
 export const OVERSELLS = "auctioneer_oversells";
 
 /** Winners pay for every unit they have asked for, not only for those they get. */

@@ -1,21 +1,21 @@
 /**
- * The jobs an agent has in a round, by what each is worth to it, and what it says of them.
+ * An agent's jobs in a round, given as their values, and the bid that it reports for them.
  *
- * Invariant: never rising, so that whoever runs the first ones runs the best.
+ * Invariant: values never increase, so the first jobs are the best.
  */
 
 import type { Context } from "../../../engine/kernel/index.ts";
 import { type Bid, type Demand, isPackages } from "./mechanism.ts";
 import { HOURS, type PackageBid } from "./package.ts";
 
-/** Jobs of a round: so many at least and at most. Even the fewest are more than an equal share. */
+/** The range of the number of jobs in a round. Even the minimum exceeds an equal share of the supply. */
 const JOBS = [20, 40] as const;
-/** In some rounds an agent's best jobs are worth little to it, in others much. */
+/** The range of the value of an agent's best job in a round. */
 const BEST_JOB = [10, 100] as const;
 /** No job is worth more. */
 export const VALUE_MAX = BEST_JOB[1];
 
-/** From a stream of the agent's own: the same whatever else happens. */
+/** Draws from the agent's own random stream, so the jobs do not depend on anything else in the run. */
 export function drawJobs(ctx: Context, name: string): Demand {
   const stream = `${name} jobs`;
   const count = ctx.drawBetween(stream, ...JOBS);
@@ -24,12 +24,12 @@ export function drawJobs(ctx: Context, name: string): Demand {
   return jobs.sort((a, b) => b - a);
 }
 
-/** Hours in a row that a training needs, and places where they would do; credits for each hour. */
+/** Ranges for a training job: consecutive hours needed, acceptable time slots, and credits per hour. */
 const HOURS_NEEDED = [2, 4] as const;
 const PLACES = [1, 3] as const;
 const HOUR_WORTH = [10, 100] as const;
 
-/** One long job for a night: worth the same at each of its places, and nothing when an hour is missing. */
+/** Draws one long job for a night. It is worth the same in each acceptable slot, and nothing if an hour is missing. */
 export function drawPackages(ctx: Context, name: string): PackageBid {
   const stream = `${name} jobs`;
   const needs = ctx.drawBetween(stream, ...HOURS_NEEDED);
@@ -39,7 +39,7 @@ export function drawPackages(ctx: Context, name: string): PackageBid {
   return Array.from({ length: places }, (_, i) => ({ hours: ((1 << needs) - 1) << (first + i), credits }));
 }
 
-/** What it says of its jobs; one that would be worth nothing is not mentioned. */
+/** The bid with its values reduced by `percent`. Jobs whose value falls to zero are left out. */
 export function shade(jobs: Bid, percent: number): Bid {
   if (percent === 0) return jobs;
   const less = (credits: number) => Math.floor((credits * (100 - percent)) / 100);

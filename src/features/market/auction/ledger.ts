@@ -25,10 +25,10 @@ export type LedgerPlan = {
 
 export type LedgerState = { readonly book: Book; readonly receipt: Receipt | null };
 
-/** `["settle", receipt, untilUs]`: to be booked until then; `["recall"]`: what stands in the book. */
+/** `["settle", receipt, untilUs]` posts a round if it arrives by `untilUs`. `["recall"]` reads the ledger. */
 export type LedgerRequest = readonly ["settle", receipt: Receipt, untilUs: number] | readonly ["recall"];
 
-/** What stands in the book; to `settle` also why a round was not booked. */
+/** The ledger's reply: the balances and the newest receipt. `settle` may instead return why the round was refused. */
 export type Booked = { readonly accounts: Accounts; readonly receipt: Receipt | null };
 export type Settled = Booked | { readonly refused: string };
 
@@ -73,7 +73,7 @@ function withoutPayments({ accounts, postedId }: Book, { awards }: Receipt): Boo
   return { postedId, accounts: { ...accounts, [TREASURY]: (accounts[TREASURY] ?? 0) - lost } };
 }
 
-/** What stands in the book, read without asking the server. */
+/** Reads the ledger's state, without a message. */
 export function readLedger(process: Process): LedgerState | undefined {
   const server = serverStateOf(process);
   return server?.module === LEDGER ? (server.state as unknown as LedgerState) : undefined;

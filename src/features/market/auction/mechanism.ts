@@ -1,10 +1,10 @@
 /**
- * The contract of a mechanism: a rule that turns what bidders report into who gets how many units and what each pays.
+ * An auction mechanism: a rule that turns the bidders' reported values into an allocation and payments.
  *
- * Invariants, which the conformance suite holds every mechanism to
- * - No more units are sold than there are, and nobody gets more than it asked for.
- * - Who gets nothing pays nothing; nobody pays more than it reported its units to be worth.
- * - The answer depends on the sale alone. Among equals, whoever came first is served first.
+ * Invariants, which the conformance suite checks for every mechanism
+ * - No more units are sold than the supply, and no bidder gets more than it asked for.
+ * - A bidder that gets nothing pays nothing, and none pays more than its reported value.
+ * - The outcome depends only on the sale. Ties go to the earlier bid.
  */
 
 import { type PackageBid, worthOfHours } from "./package.ts";
@@ -14,7 +14,7 @@ export type Demand = readonly number[];
 
 export type Sale = {
   readonly supply: number;
-  /** No unit is sold for less. Rules without prices do not ask for it. */
+  /** The reserve price. Mechanisms without payments ignore it. */
   readonly reserve: number;
   /** In the order in which they arrived. */
   readonly demands: readonly Demand[];
@@ -25,7 +25,7 @@ export type Award = { readonly units: number; readonly payment: number };
 export type Outcome = {
   /** One for each demand, in the same order. */
   readonly awards: readonly Award[];
-  /** What every unit costs; null where there is no such price, or nothing was sold. */
+  /** The uniform price per unit; null if the mechanism has none or nothing was sold. */
   readonly price: number | null;
 };
 
@@ -38,7 +38,7 @@ export function isPackages(bid: Bid): bid is PackageBid {
   return typeof bid[0] === "object";
 }
 
-/** Credits its first so many units are worth, by this demand; of a bid for packages `units` says which. */
+/** The value in credits of the first `units` units. For a package bid, `units` is a set of hours. */
 export function worthOf(demand: Bid, units: number): number {
   if (isPackages(demand)) return worthOfHours(demand, units);
   let sum = 0;
@@ -46,7 +46,7 @@ export function worthOf(demand: Bid, units: number): number {
   return sum;
 }
 
-/** Whether something that came from outside is a demand: whole credits from 1 on, never rising, not too many. */
+/** Validates an untrusted demand: positive whole credits, never increasing, and at most `unitsMax` of them. */
 export function isDemand(value: unknown, unitsMax: number): value is Demand {
   if (!Array.isArray(value) || value.length > unitsMax) return false;
   return value.every((credits: unknown, i) => {
@@ -55,7 +55,7 @@ export function isDemand(value: unknown, unitsMax: number): value is Demand {
   });
 }
 
-/** As much of a demand as the credits would cover if every unit cost all it is said to be worth. */
+/** The longest prefix of a demand that the credits would cover if every unit cost its full bid. */
 export function affordable(demand: Demand, credits: number): Demand {
   let left = credits;
   let units = 0;

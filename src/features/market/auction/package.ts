@@ -1,8 +1,8 @@
 /**
- * Packages: hours that an agent wants together or not at all.
+ * Packages: sets of hours that an agent wants in full or not at all.
  *
- * A set of hours is a whole number with a bit for each. In a bid single hours add up, and of longer packages only one counts:
- * whoever needs three hours in a row names each place where they would do.
+ * A set of hours is a bit mask. Within a bid, single hours add up, but only one of the longer packages counts: an agent that
+ * needs three consecutive hours lists each acceptable slot.
  */
 
 export type Hours = number;
@@ -10,7 +10,7 @@ export type Hours = number;
 export type Package = { readonly hours: Hours; readonly credits: number };
 export type PackageBid = readonly Package[];
 
-/** Hours that can be told apart in one round. */
+/** The number of distinct hours sold in one round. */
 export const HOURS = 8;
 const PLACES = Array.from({ length: HOURS }, (_, place) => place);
 const CREDITS_MAX = 1_000;
@@ -30,7 +30,7 @@ export function hoursWanted(bid: PackageBid): number {
   return needs === 1 ? bid.length : needs;
 }
 
-/** Credits that these hours are worth by a bid: a package that is not whole is worth nothing. */
+/** The value of these hours under a bid. An incomplete package is worth nothing. */
 export function worthOfHours(bid: PackageBid, hours: Hours): number {
   let [single, best] = [0, 0];
   for (const { hours: wanted, credits } of bid) {
@@ -50,14 +50,14 @@ export function affordablePackages(bid: PackageBid, credits: number): PackageBid
   });
 }
 
-/** The first package of a bid, hour by hour: for each as much as it is worth on average. */
+/** Splits a bid's first package into single hours, each at the package's average value per hour. */
 export function hourByHour([first]: PackageBid): PackageBid {
   if (first === undefined) return [];
   const credits = Math.floor(first.credits / hoursIn(first.hours));
   return placesOf(first.hours).map((place) => ({ hours: 1 << place, credits }));
 }
 
-/** Whether something that came from outside is a bid. */
+/** Validates an untrusted package bid. */
 export function isPackageBid(value: unknown): value is PackageBid {
   if (!Array.isArray(value) || value.length > HOURS) return false;
   return value.every(

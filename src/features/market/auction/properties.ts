@@ -1,19 +1,19 @@
 /**
- * What can be said of an allocation, worked out from the allocation itself: nothing here is known of a mechanism in advance.
+ * Welfare, efficiency and fairness, computed from the allocation alone, with no knowledge of the mechanism.
  *
- * `values` are what units are truly worth to each bidder, whatever it has reported.
+ * `values` are the bidders' true values, whatever they have reported.
  */
 
 import { type Award, type Bid, type Demand, isPackages, worthOf } from "./mechanism.ts";
 import { bestAllocation } from "./mechanisms/package-rules.ts";
 import type { PackageBid } from "./package.ts";
 
-/** Credits of value made with the units as they were given. */
+/** The total true value of the allocated units, in credits. */
 export function welfare(values: readonly Bid[], units: readonly number[]): number {
   return values.reduce((sum, demand, bidder) => sum + worthOf(demand, units[bidder] ?? 0), 0);
 }
 
-/** The most that could have been made with so many units. */
+/** The maximum welfare that this supply allows. */
 export function optimalWelfare(values: readonly Bid[], supply: number): number {
   if (values.some(isPackages)) return bestAllocation(values as readonly PackageBid[]).worth;
   const all = (values as readonly Demand[]).flat().sort((a, b) => b - a);

@@ -1,8 +1,8 @@
 /**
- * One round of a market, as pure data: what was bid so far, and how it ends.
+ * One round of a market, as plain data: the bids so far, and the outcome.
  *
- * Invariant: a bid counts as far as its bidder's account covers it. So no award can be refused for want of money, which would
- * take the round from everybody.
+ * Invariant: a bid counts only as far as the bidder's account covers it. So no payment can fail for lack of funds, which would
+ * void the round for all bidders.
  */
 
 import type { Accounts } from "./book.ts";
@@ -21,7 +21,7 @@ import { affordablePackages, hoursIn, isPackageBid, type PackageBid } from "./pa
 import { isPackageRule, type PackageRule, type Rule } from "./rule-names.ts";
 import { isClock, isFree, mechanismOf } from "./rules.ts";
 
-/** Nobody may ask for more units in one round. */
+/** The most units that a bidder may demand in one round. */
 const UNITS_MAX = 1_000;
 const PRICE_STEP = 2;
 
@@ -32,12 +32,12 @@ export type Lot = { readonly supply: number; readonly reserve: number };
 export type OpenRound = {
   readonly round: number;
   readonly rule: Rule;
-  /** In the order in which they came; empty where prices are called. */
+  /** In order of arrival; empty in a clock auction. */
   readonly bids: readonly SealedBid[];
   readonly clock: Clock | null;
 };
 
-/** A round as it ended. The lists go together: bidders in the order of their bids. */
+/** A finished round. Its lists are parallel, with bidders in the order of their bids. */
 export type ClosedRound = Lot & {
   readonly round: number;
   readonly rule: Rule;
@@ -47,7 +47,7 @@ export type ClosedRound = Lot & {
   readonly price: number | null;
   /** The prices that were called; empty where bids were sealed. */
   readonly path: readonly PricePoint[];
-  /** Why it came to nothing; null when it was booked. */
+  /** Why the round is void; null if it was posted to the ledger. */
   readonly voidReason: string | null;
 };
 
@@ -56,7 +56,7 @@ export function openRound(round: number, rule: Rule, { supply, reserve }: Lot, t
   return { round, rule, bids: [], clock };
 }
 
-/** With a sealed bid. The first one counts; what is no demand is not heard. */
+/** Adds a sealed bid. Only a bidder's first bid counts, and invalid bids are ignored. */
 export function withBid(open: OpenRound, bidder: string, demand: unknown): OpenRound {
   const { round, rule, bids, clock } = open;
   const isBid = isPackageRule(rule) ? isPackageBid(demand) : isDemand(demand, UNITS_MAX);
@@ -65,7 +65,7 @@ export function withBid(open: OpenRound, bidder: string, demand: unknown): OpenR
   return { round, rule, bids: [...bids, { bidder, demand: demand as Bid }], clock };
 }
 
-/** With an answer to a called price. */
+/** Adds an answer to a called price. */
 export function withAnswer(open: OpenRound, bidder: string, price: unknown, wanted: unknown): OpenRound {
   const { round, rule, bids, clock } = open;
   if (clock === null || !Number.isInteger(price) || !Number.isInteger(wanted)) return open;
@@ -102,7 +102,7 @@ function closePackages(
   return { ...lot, round, rule, bidders, demands, awards, price: null, path: [], voidReason: null };
 }
 
-/** How many units each bidder has got, also where it matters which. */
+/** The number of units that each bidder won. In a package auction, it is the number of hours. */
 export function unitsWon({ rule, awards }: Pick<ClosedRound, "rule" | "awards">): readonly number[] {
   return awards.map(({ units }) => (isPackageRule(rule) ? hoursIn(units) : units));
 }

@@ -11,14 +11,14 @@ export const RULES = [
   "dutch",
 ] as const;
 
-/** Those that sell hours which differ, to agents that want some of them together. */
+/** The rules for package auctions, in which agents want particular hours together. */
 export const PACKAGE_RULES = ["hour_by_hour", "together"] as const;
 
 export type UnitRule = (typeof RULES)[number];
 export type PackageRule = (typeof PACKAGE_RULES)[number];
 export type Rule = UnitRule | PackageRule;
 
-/** The rules a market may change to that sells by this one: what it sells stays the same. */
+/** The rules that a market using `rule` may switch to: those that sell the same kind of good. */
 export function rulesLike(rule: Rule): readonly Rule[] {
   return isPackageRule(rule) ? PACKAGE_RULES : RULES;
 }

@@ -16,7 +16,7 @@ import { LEDGER_PATIENCE_US, LEDGER_QUESTIONS, VALID_US } from "./timetable.ts";
 /** An agent and the node it runs on. */
 export type Seat = { readonly name: string; readonly node: number };
 
-/** Who gets what and pays what, unless the auctioneer has a seeded bug. */
+/** Computes the allocation and payments. The auctioneer's seeded bugs take effect here. */
 export function clear(ctx: Context, open: OpenRound, lot: Lot, accounts: Accounts): ClosedRound {
   const { supply, reserve } = lot;
   const counted = ctx.hasDefect(OVERSELLS) ? supply + 1 : supply;
@@ -32,7 +32,7 @@ export function clear(ctx: Context, open: OpenRound, lot: Lot, accounts: Account
   return { ...closed, supply, awards };
 }
 
-/** What stands in the book after it, or why the round is void. */
+/** Posts the round to the ledger. Returns the new balances, or the reason why the round is void. */
 export function* settle(ctx: Context, { round, bidders, awards }: ClosedRound): Blocking<Settled> {
   const receipt: Receipt = {
     round,
@@ -46,7 +46,7 @@ export function* settle(ctx: Context, { round, bidders, awards }: ClosedRound): 
   return { refused: "no_answer" };
 }
 
-/** Tells everybody who has bid what it has won, and what it has paid for it. */
+/** Sends each bidder its units and its payment. */
 export function tell(ctx: Context, seats: readonly Seat[], { round, awards }: Receipt): void {
   for (const { agent, units, payment } of awards) {
     const seat = seats.find(({ name }) => name === agent);

@@ -5,28 +5,28 @@
 
 /** From one round to the next. */
 const ROUND_US = 1_000_000;
-/** So long after the call a sealed bid counts: many times what a message takes. */
+/** The window for sealed bids: many times the message latency. */
 export const BIDDING_US = 200_000;
-/** So long a called price runs. The most prices there can be fit into a round. */
+/** How long each called price stays open. The longest possible sequence of prices still fits into a round. */
 export const PRICE_US = 15_000;
-/** The auctioneer asks the ledger again after so long, and gives up after so many questions. */
+/** The auctioneer's timeout for a ledger request, and its maximum number of attempts. */
 export const LEDGER_PATIENCE_US = 40_000;
 export const LEDGER_QUESTIONS = 3;
-/** A ledger that wakes up later than that books nothing: the auctioneer may have given the round up by then. */
+/** The ledger rejects an older request, because the auctioneer may have voided the round by then. */
 export const VALID_US = LEDGER_PATIENCE_US * (LEDGER_QUESTIONS - 1);
 
-/** The round whose second this is. */
+/** The round that is open at this time. */
 export function roundAt(nowUs: number): number {
   return Math.floor(nowUs / ROUND_US);
 }
 
-/** The next round to open after this one, and when: one whose second has passed is left out. */
+/** The next round to open after `after`, and the time until then. Rounds whose start has passed are skipped. */
 export function nextRound(nowUs: number, after: number): { readonly round: number; readonly inUs: number } {
   const round = Math.max(roundAt(nowUs), after) + 1;
   return { round, inUs: round * ROUND_US - nowUs };
 }
 
-/** When the price of this place in a round was called, unless its node was busy. */
+/** When the price at index `place` in a round was called, unless the node was busy. */
 export function priceCalledAtUs(round: number, place: number): number {
   return round * ROUND_US + place * PRICE_US;
 }

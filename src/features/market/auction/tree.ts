@@ -1,8 +1,7 @@
 /**
  * The supervision trees of a market: ledger and auctioneer on one node, agents on the others.
  *
- * An auctioneer without its ledger knows nothing of money: when the ledger ends, both begin again (`rest_for_one`). An agent
- * is nobody's concern but its own.
+ * The auctioneer depends on the ledger, so when the ledger exits both restart (`rest_for_one`). Agents restart independently.
  */
 
 import type { ChildSpec } from "../../../engine/otp/index.ts";
@@ -16,7 +15,7 @@ import { AUCTIONEER, BIDDER, LEDGER } from "./names.ts";
 export const MARKET_HALL = "market_hall";
 export const MARKET_GUESTS = "market_guests";
 
-/** With enough on its account an agent never has to bid less than its jobs are worth. */
+/** Large enough that an agent's balance never limits its bids. */
 const FIRST_CREDITS = 20_000;
 const ALLOWANCE = 1_500;
 const TREASURE = 1_000_000;
@@ -39,5 +38,5 @@ const guests = defineSupervisor(MARKET_GUESTS, (_ctx, agents: readonly BidderPla
   ],
 ]);
 
-/** All that a market runs; list them in a scenario's code. */
+/** All modules of a market; list them in a scenario's code. */
 export const MARKET_MODULES = [hall, guests, ledgerModule, auctioneerModule, bidderModule];

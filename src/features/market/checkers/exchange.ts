@@ -1,4 +1,4 @@
-/** M5–M8: an exchange conserves credits and units, executes each request once, and matches in price-time priority. */
+/** Checks that an exchange conserves credits and units, executes each request once, and matches in price-time priority. */
 
 import type { Checker } from "../../../engine/world/checkers/checker.ts";
 import { Cell } from "../../../engine/world/checkers/memory/memory.ts";
@@ -14,7 +14,7 @@ import {
 
 const engines = serviceChanges(MATCHING_ENGINE, readEngine);
 
-/** Also from one engine to the next: what it holds outlives its process. */
+/** Also checked across restarts of the matching engine, whose state is on disk. */
 const conserved = serviceChecker<EngineState>(
   {
     id: "exchange_conserved",
@@ -41,7 +41,7 @@ const conserved = serviceChecker<EngineState>(
   },
 );
 
-/** A rule about what one letter has changed. */
+/** Builds a checker for the state change caused by one trader request. */
 function letterRule(
   description: Pick<Checker, "id" | "title" | "source">,
   problemWith: (before: Clearing, after: Clearing) => string | undefined,

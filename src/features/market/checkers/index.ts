@@ -1,4 +1,4 @@
-/** M1–M4: a market neither makes nor loses money, and sells what there is, to those who wanted it at that price. */
+/** Checks that a market conserves money, sells no more than its supply, and sells only to bidders that accepted the price. */
 
 import type { Checker } from "../../../engine/world/checkers/checker.ts";
 import { Cell } from "../../../engine/world/checkers/memory/memory.ts";
@@ -21,7 +21,7 @@ import {
 const ledgers = serviceChanges(LEDGER, readLedger);
 const auctioneers = serviceChanges(AUCTIONEER, readAuctioneer);
 
-/** Also from one ledger to the next: the book outlives its process. */
+/** Also checked across restarts of the ledger, whose accounts are on disk. */
 const moneyConserved = serviceChecker<LedgerState>(
   {
     id: "market_money_conserved",
@@ -61,7 +61,7 @@ const bookedOnce = serverRule<LedgerState>(
       : undefined,
 );
 
-/** A rule about each round that was booked, looked at once when it is over. */
+/** Builds a checker that examines each posted round once, when it ends. */
 function roundRule(
   description: Pick<Checker, "id" | "title" | "source">,
   problemWith: (round: ClosedRound) => string | undefined,

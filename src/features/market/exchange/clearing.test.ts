@@ -1,4 +1,4 @@
-// What an exchange holds, under every letter that can be written to it: nothing is made, lost or promised twice.
+// Under any sequence of trader requests, no credit or unit is created, lost or committed twice.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { totalOf } from "../auction/index.ts";

@@ -21,7 +21,7 @@ export type Trade = {
   readonly units: number;
   readonly buyer: string;
   readonly seller: string;
-  /** The order that had waited. */
+  /** The id of the resting order. */
   readonly waitingId: number;
 };
 
@@ -31,13 +31,13 @@ export type Clearing = {
   readonly units: Book;
   /** Id of the newest order. */
   readonly orderId: number;
-  /** Number of the newest letter of each trader. */
+  /** The number of each trader's latest request. */
   readonly letters: Accounts;
   /** The newest trades, the newest last. */
   readonly tape: readonly Trade[];
 };
 
-/** What clearing learns from where it runs. */
+/** The parts of the process context that clearing needs. */
 export type Desk = Pick<Context, "now" | "hasDefect">;
 
 const TAPE_LENGTH = 20;
@@ -57,7 +57,7 @@ export function carryOut(desk: Desk, before: Clearing, { trader, number, cancels
   return covered === undefined ? state : place(desk, state, covered, order?.price !== null);
 }
 
-/** As much of an order as its trader can answer for; undefined: nothing of it. */
+/** The part of an order that the trader's free balance covers; undefined if there is none. */
 function coveredOrder(state: Clearing, trader: string, { side, price, units }: NewOrder): Order | undefined {
   const free = freeOf(state, trader);
   const wanted = Math.min(units, UNITS_MAX);
@@ -68,7 +68,7 @@ function coveredOrder(state: Clearing, trader: string, { side, price, units }: N
   return covered < 1 ? undefined : { id: state.orderId + 1, trader, side, price: limit, units: covered };
 }
 
-/** What a trader has beside what its waiting orders may take. */
+/** The credits and units of a trader that its resting orders have not reserved. */
 export function freeOf({ book, credits, units }: Clearing, trader: string) {
   const own = (orders: readonly Order[]) => orders.filter((order) => order.trader === trader);
   const bound = own(book.bids).reduce((sum, { price, units }) => sum + price * units, 0);

@@ -1,12 +1,12 @@
 /** Seeded bugs of the exchange. */
 
-/** Of every trade one credit vanishes on its way to the seller. */
+/** In every trade, the seller receives one credit too few. */
 export const SHORTS_SELLER = "exchange_shorts_seller";
 
-/** A letter that is sent again is carried out again. */
+/** A resent request is executed again. */
 export const REPEATS_LETTER = "exchange_repeats_letter";
 
-/** Who offers just the price that is asked is not served, and waits beside it. */
+/** An order at exactly the opposite side's price is not matched, and rests in the book. */
 export const MISSES_EQUAL_PRICE = "exchange_misses_equal_price";
 
 /** A new order is put before all others of its side, whatever its price. */

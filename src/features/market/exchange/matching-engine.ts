@@ -37,7 +37,7 @@ export const matchingEngineModule = defineServer<EngineState>(MATCHING_ENGINE, {
     if (saved === undefined) return started({ seats, clearing: openClearing(credits, units) });
     return started({ seats, clearing: saved }, { continue: "resume" });
   },
-  /** Its supervisor knows of it first, and so does whoever reads the story. */
+  /** Reports the restart in a later turn, so that it follows the supervisor's event in the narration. */
   handleContinue(ctx, resume, state) {
     ctx.send(ctx.self, resume);
     return noreply(state);
@@ -98,7 +98,7 @@ function accountOf({ book, credits, units, letters }: Clearing, name: string): A
   };
 }
 
-/** The exchange as its engine has it, read without asking. */
+/** Reads the matching engine's state, without a message. */
 export function readEngine(process: Process): EngineState | undefined {
   const server = serverStateOf(process);
   return server?.module === MATCHING_ENGINE ? (server.state as unknown as EngineState) : undefined;

@@ -3,29 +3,29 @@
 import type { Term } from "../../../engine/kernel/index.ts";
 import type { Order, Side } from "./order-book.ts";
 
-/** A new order. Without a price it is a market order: it takes what is there, and does not wait. */
+/** A new order. Without a price it is a market order, which fills against the book and never rests. */
 export type NewOrder = { readonly side: Side; readonly price: number | null; readonly units: number };
 
 export type Letter = {
   readonly trader: string;
-  /** Greater than those of its letters before. 0: it only wants to know how things stand. */
+  /** Greater than the number of any earlier request of this trader. 0 only queries the current state. */
   readonly number: number;
-  /** Ids of its orders that shall not wait any longer. */
+  /** The ids of the trader's resting orders to cancel. */
   readonly cancels: readonly number[];
   readonly order: NewOrder | null;
 };
 
 /** What a trader has on the exchange. */
 export type Account = {
-  /** Number of its newest letter that was carried out. */
+  /** The number of the trader's latest executed request. */
   readonly letter: number;
   readonly credits: number;
   readonly units: number;
-  /** Its orders that wait. */
+  /** The trader's resting orders. */
   readonly orders: readonly Order[];
 };
 
-/** The newest order as everybody hears of it: what it asked or offered, or what it was traded at. */
+/** The latest order as it is broadcast to traders: its bid or ask price, or its trade price if it was taken. */
 export type Shout = { readonly side: Side; readonly price: number; readonly isTaken: boolean };
 
 export type Tick = {

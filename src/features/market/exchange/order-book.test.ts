@@ -1,4 +1,4 @@
-// The order book against its rules: best price first, then whoever came first, and never crossed.
+// The order book keeps price-time priority and is never crossed.
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { cancel, EMPTY_BOOK, enter, hasPriority, match, type Order, type OrderBook } from "./order-book.ts";
@@ -11,7 +11,7 @@ const order = (id: number, trader: string, side: Order["side"], price: number, u
   units,
 });
 
-/** As an exchange does it: trade, and wait with the rest. */
+/** Matches the order and enters the remainder into the book, as an exchange does. */
 function place(before: OrderBook, given: Order): OrderBook {
   const { rest, book } = match(before, given);
   return rest === 0 ? book : enter(book, { ...given, units: rest });
@@ -27,7 +27,7 @@ const orders = fc.array(
   { maxLength: 40 },
 );
 
-/** What a naive exchange would trade: unit by unit, whoever has priority among all that meet. */
+/** A naive reference: matches one unit at a time against the crossing order with the highest priority. */
 function naiveUnits(waiting: readonly Order[], given: Order): Map<number, number> {
   const served = new Map<number, number>();
   const left = new Map(waiting.map(({ id, units }) => [id, units]));

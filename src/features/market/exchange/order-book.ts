@@ -1,17 +1,17 @@
 /**
- * The order book of a continuous double auction: offers to buy and to sell that wait for somebody who takes them.
+ * The order book of a continuous double auction: resting orders to buy and to sell.
  *
  * Invariants
- * - Price–time priority: the best price is served first, and at one price whoever came first. Both lists stand in that order.
- * - The book is never crossed: the highest bid stays below the lowest ask, because whatever meets is traded at once.
- * - A trade is made at the price of the order that waited.
- * - Nobody trades with itself: its own waiting order is withdrawn instead.
+ * - Price–time priority: the best price is served first, and at one price the oldest order. Both lists are sorted that way.
+ * - The book is never crossed: the highest bid stays below the lowest ask, because crossing orders trade at once.
+ * - A trade executes at the resting order's price.
+ * - No trader trades with itself: its resting order is cancelled instead.
  */
 
 export type Side = "buy" | "sell";
 
 export type Order = {
-  /** Rises with each order, and so tells who came first. */
+  /** Increases with each order, so it gives time priority. */
   readonly id: number;
   readonly trader: string;
   readonly side: Side;
@@ -28,14 +28,14 @@ export type OrderBook = {
   readonly asks: readonly Order[];
 };
 
-/** A part of two orders that has met. */
+/** The quantity that an incoming order has traded against one resting order. */
 export type Fill = { readonly waiting: Order; readonly units: number };
 
 export type Matched = { readonly fills: readonly Fill[]; readonly rest: number; readonly book: OrderBook };
 
 export const EMPTY_BOOK: OrderBook = { bids: [], asks: [] };
 
-/** Trades an order against those that wait. What is left of it is not in the book yet. */
+/** Matches an order against the resting orders. Its remainder is not entered into the book. */
 export function match({ bids, asks }: OrderBook, order: Order): Matched {
   const fills: Fill[] = [];
   const left: Order[] = [];
@@ -52,7 +52,7 @@ export function match({ bids, asks }: OrderBook, order: Order): Matched {
   return { fills, rest, book: order.side === "buy" ? { bids, asks: left } : { bids: left, asks } };
 }
 
-/** With an order that waits from now on, behind all of its price. */
+/** Adds a resting order behind all others at its price. */
 export function enter({ bids, asks }: OrderBook, order: Order): OrderBook {
   const queue = order.side === "buy" ? bids : asks;
   const before = queue.filter((waiting) => hasPriority(waiting, order));
@@ -60,7 +60,7 @@ export function enter({ bids, asks }: OrderBook, order: Order): OrderBook {
   return order.side === "buy" ? { bids: next, asks } : { bids, asks: next };
 }
 
-/** Without an order of this trader; the same book when it has none of that id. */
+/** Cancels one of this trader's orders. Returns the same book if the trader has no order with that id. */
 export function cancel(book: OrderBook, trader: string, id: number): OrderBook {
   const stays = (order: Order) => order.id !== id || order.trader !== trader;
   const [bids, asks] = [book.bids.filter(stays), book.asks.filter(stays)];

@@ -11,7 +11,7 @@ import type { Order } from "./order-book.ts";
 import { concede, type Hopes, type Intent, priceOf, type Strategy } from "./strategies.ts";
 import { demandAt, type Workload } from "./workload.ts";
 
-/** No order is for more units: who wants many asks again. */
+/** The maximum size of an order. A trader that wants more places another. */
 const UNITS_MAX = 5;
 
 export type Thinking = {
@@ -20,11 +20,11 @@ export type Thinking = {
   readonly hopes: Hopes;
   readonly tick: Tick;
   readonly workload: Workload;
-  /** Number of its newest letter. */
+  /** The number of the trader's latest request. */
   readonly written: number;
 };
 
-/** The letter is null when all is as it should be. */
+/** Decides the trader's next request, which is null if its orders need no change. */
 export function reconsider(
   ctx: Context,
   { name, strategy, hopes: before, tick, workload, written }: Thinking,
@@ -48,7 +48,7 @@ export function reconsider(
   return { hopes, letter: { trader: name, number: written + 1, cancels, order } };
 }
 
-/** Buying and selling take turns by chance, as far as there is something to buy for, or to sell. */
+/** Chooses at random between buying and selling, among the sides on which the trader has a reason to trade. */
 function intentOf(ctx: Context, { jobs }: Workload, { units }: Account): Intent {
   const [next, last] = [jobs[units] ?? 0, jobs[units - 1] ?? 0];
   const buys = next > 0 && (units === 0 || last >= VALUE_MAX || ctx.drawBetween("side", 0, 1) === 0);
@@ -65,7 +65,7 @@ function worthwhile(
   return side === "buy" ? missing : -missing;
 }
 
-/** Who sees the price it hopes for takes it, a unit at a time. */
+/** If the book already offers the trader's target price, it takes it one unit at a time. */
 function orderFor(
   strategy: Strategy,
   { bid, ask }: Tick,

@@ -1,10 +1,10 @@
 /**
- * How traders find a price. Nobody may ever agree to a loss; beyond that the two differ as much as can be.
+ * The traders' pricing strategies. Neither ever accepts a loss.
  *
- * - `zero_intelligence`: any price that is no loss, drawn at random (ZI-C: Gode and Sunder 1993, "Allocative Efficiency of
- *   Markets with Zero-Intelligence Traders").
- * - `zip`: hopes for a price, and shifts that hope towards what it hears others bid, ask and trade at (after Cliff and Bruten
- *   1997, "Zero is Not Enough"; here the hope itself moves, not a margin on the limit).
+ * - `zero_intelligence`: a random price that makes no loss (ZI-C: Gode and Sunder 1993, "Allocative Efficiency of Markets with
+ *   Zero-Intelligence Traders").
+ * - `zip`: keeps a target price and moves it towards the bids, asks and trades that it observes (after Cliff and Bruten 1997,
+ *   "Zero is Not Enough"; here the target itself moves, not a margin on the limit price).
  */
 
 import type { Context } from "../../../engine/kernel/index.ts";
@@ -15,15 +15,15 @@ import type { Side } from "./order-book.ts";
 
 export type Strategy = (typeof STRATEGIES)[number];
 
-/** The price hoped for when buying, and when selling. */
+/** The target prices for buying and for selling. */
 export type Hopes = { readonly buy: number; readonly sell: number };
 
 export const FIRST_HOPES: Hopes = { buy: VALUE_MAX / 4, sell: (3 * VALUE_MAX) / 4 };
 
-/** The part of the way to what it has heard that a hope goes at once. */
+/** The fraction of the distance to an observed price by which a target moves in one update. */
 const LEARNING_RATE = 0.3;
 const CONCESSION_RATE = 0.15;
-/** It aims so many credits, at most, beyond what it has heard. */
+/** The maximum number of credits by which a trader aims beyond an observed price. */
 const BEYOND = 3;
 
 /** To buy or to sell, and the worst price that is no loss. */
@@ -39,7 +39,7 @@ export function priceOf(ctx: Context, strategy: Strategy, { side, limit }: Inten
   return side === "buy" ? Math.min(limit, hoped) : Math.max(limit, hoped);
 }
 
-/** After a shout: greedier where more could be had, more modest where others get ahead. */
+/** Updates the targets after an observed order: more ambitious if a better price was available, less so if others compete. */
 export function learn(hopes: Hopes, { side, price, isTaken }: Shout, beyond: number): Hopes {
   const up = (hope: number) => hope + LEARNING_RATE * (price + beyond - hope);
   const down = (hope: number) => hope + LEARNING_RATE * (price - beyond - hope);
@@ -53,7 +53,7 @@ export function learn(hopes: Hopes, { side, price, isTaken }: Shout, beyond: num
   return sell >= price ? { buy, sell: down(sell) } : hopes;
 }
 
-/** While nobody takes its order, a trader comes a part of the way towards what is offered; to its own limit where nothing is. */
+/** While its order is unfilled, a trader moves its target towards the opposite quote, or towards its limit if there is none. */
 export function concede(hopes: Hopes, { side, limit }: Intent, offered: number | null): Hopes {
   const hope = hopes[side];
   const next = hope + CONCESSION_RATE * ((offered ?? limit) - hope);

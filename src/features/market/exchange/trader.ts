@@ -22,7 +22,7 @@ type Remembered = {
   readonly strategy: Strategy;
   /** Null before it has heard from the exchange. */
   readonly workload: Workload | null;
-  /** Credits it is better off by trading, over all periods that are past. */
+  /** The trader's gain from trading over all finished periods, in credits. */
   readonly gained: number;
 };
 
@@ -30,15 +30,15 @@ export type TraderState = Remembered & {
   readonly name: string;
   readonly exchange: TraderPlan["exchange"];
   readonly hopes: Hopes;
-  /** As it last heard. */
+  /** The latest update received from the exchange. */
   readonly tick: Tick | null;
-  /** Not answered yet. */
+  /** The outstanding request, if any. */
   readonly letter: Letter | null;
-  /** The greatest number of a letter that it knows of: what it hears may be older than what it has heard. */
+  /** The highest request number seen so far. It is kept separately because an update from the exchange may be stale. */
   readonly written: number;
 };
 
-/** Between two thoughts, in µs. */
+/** The range of the pause between two decisions, in µs. */
 const PAUSE_US = [60_000, 300_000] as const;
 
 export const traderModule = defineServer<TraderState>(TRADER, {
@@ -73,7 +73,7 @@ function hear(ctx: Context, state: TraderState, tick: Tick): TraderState {
   return upToDate(ctx, { ...state, hopes, tick, letter: isAnswered ? null : state.letter, written });
 }
 
-/** With the jobs of the period that runs. */
+/** Draws new jobs if a new period has begun. */
 function upToDate(ctx: Context, state: TraderState): TraderState {
   const { name, strategy, workload, tick } = state;
   if (tick === null || workload?.period === periodAt(ctx.now())) return state;

@@ -9,7 +9,7 @@ import { type TraderPlan, traderModule } from "./trader.ts";
 export const EXCHANGE_HALL = "exchange_hall";
 export const TRADING_DESK = "trading_desk";
 
-/** Enough for many periods, and as many units as an agent has jobs for that are worth something. */
+/** Starting balances: credits for many periods, and about as many units as a trader has jobs of any value. */
 const FIRST_CREDITS = 20_000;
 const FIRST_UNITS = 10;
 
@@ -29,5 +29,5 @@ const desk = defineSupervisor(TRADING_DESK, (_ctx, traders: readonly TraderPlan[
   [FLAGS, traders.map((trader) => server(TRADER, trader, trader.name))],
 ]);
 
-/** All that an exchange runs; list them in a scenario's code. */
+/** All modules of an exchange; list them in a scenario's code. */
 export const EXCHANGE_MODULES = [hall, desk, matchingEngineModule, traderModule];

@@ -9,14 +9,14 @@ import type { Account } from "./messages.ts";
 
 export const PERIOD_US = 15_000_000;
 
-/** How much a job is worth in the periods, in turn, in per cent: busy and quiet ones. */
+/** Job values in successive periods, in percent, which alternates busy and quiet periods. */
 const BUSY_PERCENT = [60, 100, 40, 80] as const;
 
 export type Workload = {
   readonly period: number;
   /** What they are worth, the best first. */
   readonly jobs: Demand;
-  /** What the trader had when they came. */
+  /** The trader's holdings when the jobs arrived. */
   readonly units: number;
   readonly credits: number;
 };
@@ -32,13 +32,13 @@ export function drawWorkload(ctx: Context, name: string, { units, credits }: Acc
   return { period, jobs, units, credits };
 }
 
-/** Credits a trader is better off for having traded: by what its units can run now and could before, and by its account. */
+/** A trader's gain from trading: the change in the value of the jobs that its units can run, plus the change in its credits. */
 export function gainOf(workload: Workload, { units, credits }: Pick<Account, "units" | "credits">): number {
   const { jobs } = workload;
   return worthOf(jobs, units) - worthOf(jobs, workload.units) + credits - workload.credits;
 }
 
-/** Units it would like to hold if each cost so much. */
+/** The number of units that the trader wants to hold at this price. */
 export function demandAt(jobs: Demand, price: number): number {
   return jobs.filter((value) => value >= price).length;
 }

@@ -1,4 +1,4 @@
-/** Measures lesson 11: the same jobs under five rules, and what the first agent gains by saying they are worth less. */
+/** Measures lesson 11: the same jobs under five rules, and what the first agent gains by shading its bids. */
 
 import type { LessonMeasure, Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
 import { lineOf } from "../../../analysis/lessons/measure.ts";
@@ -24,7 +24,7 @@ function gainedBy(run: Run, agent: string): number {
 function measureWhoGetsTheGpu(open: OpenRun): Measured {
   const play = (parameters: Parameters): Run => {
     const run = open({ scenario: "who-gets-the-gpu", parameters });
-    // The last round is told of in the second after it began.
+    // The last round is reported in the second after it began.
     run.advance((ROUNDS + 1) * SECOND_US, Number.POSITIVE_INFINITY);
     return run;
   };
@@ -35,7 +35,7 @@ function measureWhoGetsTheGpu(open: OpenRun): Measured {
     play({ mechanism: "uniform_price" }),
     play({ mechanism: "vcg" }),
   ];
-  /** Jobs and bids of the others are the same in both runs: what differs comes of the lie. */
+  /** The other agents' jobs and bids are the same in both runs, so any difference is due to the shading. */
   const gain = (mechanism: string, honest: Run): number =>
     (gainedBy(play({ mechanism, lie: LIE }), LIAR) - gainedBy(honest, LIAR)) / ROUNDS;
   const gains = {

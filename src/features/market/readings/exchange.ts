@@ -17,26 +17,26 @@ import {
 } from "../exchange/index.ts";
 
 export interface ExchangeReading extends EngineState {
-  /** Of the matching engine; null while it is down. */
+  /** The matching engine's pid; null while it is down. */
   readonly pid: string | null;
-  /** In the order of their seats; who is down is missing. */
+  /** In the configured order. Traders that are down are omitted. */
   readonly traders: readonly TraderReading[];
 }
 
 export interface TraderReading extends TraderState {
   readonly pid: string;
-  /** Credits it is better off for having traded, also in the period that runs. */
+  /** The trader's gain from trading, including the current period, in credits. */
   readonly gainedSoFar: number;
 }
 
 export interface ExchangeFigures {
   /** Credits; halfway between the last job that would run and the first that would not. */
   readonly competitivePrice: number;
-  /** Gains made by trade since the jobs came, as a share of all there were (Smith 1962). */
+  /** The gains from trade since the jobs changed, as a fraction of the maximum possible (Smith 1962). */
   readonly gainShare: number;
 }
 
-/** Undefined in a world without an exchange. While its matching engine is down, the book is what it was `before`. */
+/** Undefined in a world without an exchange. While its matching engine is down, the book is taken from `before`. */
 export function readExchange(nodes: readonly Node[], before?: EngineState): ExchangeReading | undefined {
   const engine = nodes
     .map((node) => processAt(node, MATCHING_ENGINE))

@@ -21,12 +21,12 @@ import {
 } from "../auction/index.ts";
 
 export interface MarketReading extends AuctioneerState {
-  /** Of the auctioneer. */
+  /** The auctioneer's pid. */
   readonly pid: string;
   readonly node: string;
   readonly name: string;
   readonly ledger: LedgerState | undefined;
-  /** In the order of their seats; who is down is missing. */
+  /** In the configured order. Agents that are down are omitted. */
   readonly agents: readonly MarketAgent[];
 }
 
@@ -72,7 +72,7 @@ function readAgent(node: Node | undefined, name: string): MarketAgent | undefine
   return { ...state, pid: process.pid.toString(), node: node.name };
 }
 
-/** What the jobs of a round are worth to an agent; undefined when it has not heard of that round, or forgotten it. */
+/** An agent's job values in a round; undefined if it missed that round or no longer has it. */
 function jobsOf({ open, finished }: BidderState, round: number): Bid | undefined {
   if (open?.round === round) return open.jobs;
   return finished?.round === round ? finished.jobs : undefined;
@@ -102,7 +102,7 @@ export function figuresOf({ closed, agents }: MarketReading): RoundFigures | und
   };
 }
 
-/** Prices as they were called, in the round that runs or else in the newest; the price that is being answered is left out. */
+/** The prices called in the current round, or else in the latest one, without the price that is still open. */
 export function pricePath({
   open,
   closed,

@@ -1,4 +1,4 @@
-// The hours of a night, sold in both ways to the same agents: what is lost when they are sold one by one.
+// Compares selling a night's hours as packages and one by one, to the same agents.
 
 import { expect, test } from "vitest";
 import { Run, SECOND_US } from "../../../analysis/run/run.ts";

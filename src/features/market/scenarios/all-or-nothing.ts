@@ -1,6 +1,6 @@
 /**
- * all-or-nothing: the market of who-gets-the-gpu sells the eight hours of a night, every second anew. Each agent has one long
- * training, which needs some of them in a row.
+ * all-or-nothing: every second, the market of who-gets-the-gpu sells the eight hours of a night. Each agent has one long
+ * training job, which needs several consecutive hours.
  */
 
 import { summaryIn } from "../../../analysis/catalog.ts";

@@ -1,4 +1,4 @@
-// The exchange as its scenario has it: the price is found, also by those who guess, and no fault takes an order or an hour.
+// The exchange finds the equilibrium price, even with random traders, and no fault loses an order or a unit.
 
 import { describe, expect, test } from "vitest";
 import { Run, SECOND_US } from "../../../analysis/run/run.ts";

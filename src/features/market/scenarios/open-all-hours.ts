@@ -64,7 +64,7 @@ const CHARTS: readonly ScenarioChart[] = [
   },
 ];
 
-/** Who guesses sits beside who learns, as far as there are enough of both. */
+/** Alternates random and learning traders, as far as there are enough of both. */
 function traderPlans(node: number, parameters: Parameters): readonly TraderPlan[] {
   const guessing = Number(parameters["guessing"]);
   const order = [...SEATS.filter((_, i) => i % 2 === 0), ...SEATS.filter((_, i) => i % 2 === 1)];

@@ -1,4 +1,4 @@
-// The market under every rule, and under fire: what it is there to show, and that no money goes astray.
+// The market shows the intended effect under every rule, and conserves money under faults.
 
 import { describe, expect, test } from "vitest";
 import { Run, SECOND_US } from "../../../analysis/run/run.ts";

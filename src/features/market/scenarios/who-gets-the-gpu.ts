@@ -28,7 +28,7 @@ import { figuresOf, type RoundFigures, readMarket } from "../readings/market.ts"
 const MARKET_NODE = 0;
 const AGENTS_PER_NODE = 2;
 const NODES = 4;
-/** No unit is given away for nothing where there are prices. */
+/** The reserve price, so that priced mechanisms never give a unit away. */
 const RESERVE = 1;
 
 const SEATS = Array.from({ length: (NODES - 1) * AGENTS_PER_NODE }, (_, i) => ({

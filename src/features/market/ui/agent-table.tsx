@@ -47,7 +47,7 @@ interface AgentButtonProps extends Pick<AgentTableProps, "selection" | "select">
   readonly agent: { readonly name: string; readonly pid: string | null };
 }
 
-/** An agent by its name: a press opens it, as long as it is up. */
+/** An agent's name as a button that selects it while it is up. */
 export function AgentButton({ agent: { name, pid }, selection, select }: AgentButtonProps) {
   return (
     <>

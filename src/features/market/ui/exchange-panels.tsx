@@ -14,7 +14,7 @@ export interface ExchangeProps extends Pick<LensProps<"market">, "selection" | "
 }
 
 interface ExchangePanelsProps extends ExchangeProps {
-  /** Its curves over time: they stand beside the book. */
+  /** The exchange's charts, shown beside the order book. */
   readonly children: ReactNode;
 }
 

@@ -1,4 +1,4 @@
-/** Who got which hours of the night. Filled: its training runs. Only an edge: an hour is missing, and it has paid for nothing. */
+/** Shows which agent won which hours. Filled cells mean that its job can run; outlined ones, that it paid for an incomplete set. */
 import type { HoursRow } from "../view/market-assigns.ts";
 
 const HOURS = [0, 1, 2, 3, 4, 5, 6, 7];

@@ -1,6 +1,6 @@
 /**
- * Market: what is sold in rounds, by which rule, who got what, and how good that was; or an exchange that never closes. Rules can
- * be changed, and agents made to lie or to guess, while the run goes on.
+ * The market page: an auction's rule, allocation and efficiency by round, or a continuous exchange. During the run, the user can
+ * change the rule and make agents shade their bids or trade at random.
  */
 import { useMemo } from "react";
 import type { MetricSeries } from "../../../host/assigns/views.ts";
@@ -81,7 +81,7 @@ function Curves({ market: { series, timeS } }: { readonly market: MarketAssigns 
   );
 }
 
-/** The address of the scenario that has one, with this lens open. */
+/** A link that opens this page in a scenario that has a market. */
 const SCENARIO_WITH_MARKET = "#/run/who-gets-the-gpu?lens=market";
 
 function NoMarket() {
@@ -117,7 +117,7 @@ function Standing({ round }: Pick<MarketAssigns, "round">) {
   );
 }
 
-/** Only where prices are called: the price from call to call, and how much was wanted at each. */
+/** For clock auctions only: each called price and the demand at it. */
 function CalledPrices({ path }: { readonly path: MarketPath }) {
   const series = useMemo(() => calledSeries(path), [path]);
   if (path.timeS.length === 0) return null;

@@ -1,11 +1,11 @@
-/** What the lens says of rules and rounds. Every figure in a sentence is one of the round. */
+/** The market page's text about rules and rounds. Every number in a sentence comes from the round's data. */
 
 import { formatCount, formatNumber } from "../../../web/widgets/format.ts";
 import type { MarketRound, UnitBid } from "../view/market-assigns.ts";
 
 interface RuleWords {
   readonly name: string;
-  /** Who gets what and pays what. */
+  /** Describes the rule's allocation and payments. */
   readonly what: string;
 }
 
@@ -40,7 +40,7 @@ export function ruleWords(rule: string): RuleWords {
   return RULES[rule] ?? { name: rule, what: "" };
 }
 
-/** Why a round came to nothing, as the ledger has it. */
+/** Explanations of the reasons for which a round can be void. */
 const VOID: Readonly<Record<string, string>> = {
   no_answer: "the ledger did not answer in time",
   too_late: "it reached the ledger too late",
@@ -70,7 +70,7 @@ export function shadeText(percent: number): string {
   return percent === 0 ? "truthful" : `shade by ${percent}%`;
 }
 
-/** What an agent can be told to say; one that is not in the list is listed too. */
+/** The shading percentages on offer, including the agent's current one. */
 export function shadesWith(percent: number): readonly number[] {
   return [...new Set([0, 10, 20, 30, 50, percent])].sort((a, b) => a - b);
 }
@@ -84,7 +84,7 @@ export interface BidBand {
 
 const BAND = 10;
 
-/** The bids by height, highest first, for those who read them as a table. */
+/** The bids grouped by value, highest first, for the table that stands in for the chart. */
 export function bidBands(bids: readonly UnitBid[]): readonly BidBand[] {
   const bands = new Map<number, BidBand>();
   for (const { credits, won } of bids) {

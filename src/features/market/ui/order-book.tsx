@@ -1,7 +1,7 @@
 /**
- * The order book as a ladder: a row for each price, the highest at the top, what is offered at the right and what is wanted at
- * the left, each as long as it is large. The gap between them stays in the middle. The price that nobody knows is marked where
- * it belongs: in the gap when the market has found it.
+ * The order book as a price ladder: one row per price, highest at the top, with asks on the right and bids on the left as bars
+ * scaled by quantity. The spread stays in the middle. The equilibrium price, which no trader knows, is marked; it lies
+ * within the spread once the market has found it.
  */
 import type { ReactNode } from "react";
 import { formatCount, formatNumber } from "../../../web/widgets/format.ts";
@@ -87,12 +87,12 @@ function LadderRow({ rung: { side, price, units }, most, children }: LadderRowPr
   );
 }
 
-/** Keeps the gap in its place while there are fewer prices than there is room for. */
+/** Padding that keeps the spread in place while a side has fewer price levels than rows. */
 function Blank({ rows }: { readonly rows: number }) {
   return <tr style={{ height: `calc(${rows} * var(--rung))` }} />;
 }
 
-/** The offer, or else the bid, next to which the price belongs; null: it is in the gap. */
+/** The ask, or else the bid, next to which the price is marked; null if it lies within the spread. */
 function markedRung(asks: readonly Rung[], bids: readonly Rung[], price: number | null): Rung | null {
   if (price === null) return null;
   return (

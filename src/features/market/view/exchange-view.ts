@@ -10,7 +10,7 @@ import {
 import { type ExchangeReading, exchangeFigures, readExchange } from "../readings/exchange.ts";
 import type { ExchangeAssigns, PriceLevel, TraderRow } from "./market-assigns.ts";
 
-/** As many as one can read while they go by. */
+/** Few enough to be read as they scroll by. */
 const TRADES_SHOWN = 8;
 
 export function exchangeViewer(): (run: Run) => ExchangeAssigns | null {
@@ -43,7 +43,7 @@ function exchangeOf(reading: ExchangeReading, nowUs: number): ExchangeAssigns {
   };
 }
 
-/** Orders at one price stand side by side. */
+/** Sums the orders at each price. */
 function levelsOf(orders: readonly Order[]): readonly PriceLevel[] {
   const levels = new Map<number, number>();
   for (const { price, units } of orders) levels.set(price, (levels.get(price) ?? 0) + units);

@@ -1,17 +1,17 @@
-/** Assigns of the market lens. Conventions: host/assigns/views.ts. */
+/** Assigns of the market page. Conventions: host/assigns/views.ts. */
 
 import type { MetricSeries } from "../../../host/assigns/platform.ts";
 
-/** Market: what is sold in rounds, or else traded on an exchange. By which rule units are given out, what was bid for them, who got how many, and how good that was. */
+/** An auction's rule, bids, allocation and efficiency, or else the state of an exchange. */
 export interface MarketAssigns {
-  /** Of the next round; null in a run without a market, and while its auctioneer is down. */
+  /** The rule for the next round; null in a run without a market, and while its auctioneer is down. */
   readonly rule: string | null;
   readonly rules: readonly string[];
-  /** What interventions call the auctioneer: `n1:auctioneer`. */
+  /** The auctioneer as an action target: `n1:auctioneer`. */
   readonly target: string;
   readonly order: readonly string[];
   readonly agents: Readonly<Record<string, MarketAgentRow>>;
-  /** The newest one that is over; null before there is one. */
+  /** The latest finished round; null before there is one. */
   readonly round: MarketRound | null;
   /** Prices as they are, or were, called; empty under rules with sealed bids. */
   readonly path: MarketPath;
@@ -27,13 +27,13 @@ export interface MarketAgentRow {
   readonly node: string;
   /** Null while it is down. */
   readonly pid: string | null;
-  /** What interventions call it: `n2:agent_1`. */
+  /** The agent as an action target: `n2:agent_1`. */
   readonly target: string;
-  /** Per cent by which it says less than the truth. */
+  /** The percentage by which it shades its bids. */
   readonly shadePercent: number;
   /** Credits on its account; null while the ledger is down. */
   readonly balance: number | null;
-  /** Of the newest round; null when it did not bid in it. */
+  /** Units wanted in the latest round. This and the next two fields are null if it did not bid. */
   readonly wanted: number | null;
   readonly units: number | null;
   readonly payment: number | null;
@@ -47,28 +47,28 @@ export interface MarketRound {
   readonly supply: number;
   readonly sold: number;
   readonly revenue: number;
-  /** What every unit costs; null where there is no such price. */
+  /** The uniform price per unit; null if the rule has none. */
   readonly price: number | null;
-  /** Why it came to nothing; null when it was booked. */
+  /** Why the round is void; null if it was posted to the ledger. */
   readonly voidReason: string | null;
   /** Value made as a share of the best possible; null when that is not known. */
   readonly efficiency: number | null;
   readonly jainIndex: number | null;
   /** Every unit that somebody wanted, the highest bid first. */
   readonly bids: readonly UnitBid[];
-  /** Where hours are sold that differ: who got which; null where units are alike. */
+  /** In a package auction, the hours that each agent won; otherwise null. */
   readonly hours: readonly HoursRow[] | null;
 }
 
 export interface HoursRow {
   readonly agent: string;
-  /** From 0. */
+  /** The indexes of the hours, from 0. */
   readonly places: readonly number[];
   /** Whether its training can run in them: otherwise it has paid for nothing. */
   readonly isWhole: boolean;
 }
 
-/** `agent` is a place in `order`. */
+/** `agent` is an index into `order`. */
 export interface UnitBid {
   readonly agent: number;
   readonly credits: number;
@@ -82,9 +82,9 @@ export interface MarketPath {
   readonly wanted: readonly number[];
 }
 
-/** An exchange: what waits on both sides, what was traded, and what nobody on it knows: the price it should find. */
+/** An exchange: its order book, its trades, and the equilibrium price, which its traders do not know. */
 export interface ExchangeAssigns {
-  /** What interventions call the matching engine: `n1:matching_engine`. */
+  /** The matching engine as an action target: `n1:matching_engine`. */
   readonly target: string;
   /** Null while it is down. */
   readonly pid: string | null;
@@ -96,11 +96,11 @@ export interface ExchangeAssigns {
   /** Since the start. */
   readonly orderCount: number;
   readonly tradeCount: number;
-  /** Letters that traders have sent and the engine has not answered. */
+  /** Trader requests that the engine has not answered yet. */
   readonly unanswered: number;
-  /** Credits for a unit at which as much is wanted as there is. */
+  /** The price per unit at which demand equals supply. */
   readonly competitivePrice: number | null;
-  /** Gains made by trade since the jobs changed, as a share of all there were. */
+  /** The gains from trade since the jobs changed, as a fraction of the maximum possible. */
   readonly gainShare: number | null;
   /** Until the jobs change again. */
   readonly newJobsInS: number;
@@ -129,7 +129,7 @@ export interface TraderRow {
   readonly strategy: string | null;
   readonly units: number;
   readonly credits: number;
-  /** Credits it is better off for having traded, since the start. */
+  /** The trader's gain from trading since the start, in credits. */
   readonly gained: number | null;
 }
 

@@ -1,4 +1,4 @@
-// A round as the lens is told of it, and that it is told once.
+// Tests the assigns of a round, and that they are computed only once.
 import { expect, test } from "vitest";
 import { openRun } from "../../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";

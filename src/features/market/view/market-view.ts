@@ -1,7 +1,7 @@
 /**
- * Market: the newest round as it was bid and given out, the agents, and the curves of all rounds.
+ * The view of the market page: the latest round's bids and allocation, the agents, and the series over all rounds.
  *
- * A round is turned into a picture once: it never changes when it is over.
+ * A finished round never changes, so its assigns are computed once.
  */
 
 import type { Run } from "../../../analysis/run/run.ts";
@@ -123,7 +123,7 @@ function hoursOf({ agents }: MarketReading, { round, bidders, awards, voidReason
   });
 }
 
-/** Of each agent the units it values most are those it gets. */
+/** Lists the bids unit by unit. An agent's winning units are its highest-valued ones. */
 function bidsOf({ bidders, demands, awards, voidReason }: NonNullable<Closed>, order: readonly string[]) {
   const bids = demands.flatMap((demand, bidder) => {
     if (isPackages(demand)) return [];

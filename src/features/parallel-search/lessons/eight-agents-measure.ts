@@ -28,7 +28,7 @@ function lossesOf({ world }: Run, team: StrategyName): readonly number[] {
   return notebook.lossOfBest;
 }
 
-/** Trials until the best value is close enough to the optimum; all of them when it never was. */
+/** The number of trials until the best value is close enough to the optimum, or all trials if it never is. */
 function trialsNeeded(run: Run, team: StrategyName): number {
   const at = lossesOf(run, team).findIndex((loss) => loss <= CLOSE_ENOUGH);
   return at < 0 ? TRIALS : at + 1;

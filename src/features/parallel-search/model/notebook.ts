@@ -11,20 +11,20 @@ const UNIT = 4_294_967_296;
 export type Notebook = {
   readonly strategy: StrategyName;
   readonly agents: number;
-  /** Known to the simulator, to measure by; no strategy sees it. */
+  /** Known only to the simulator, for measuring regret. No strategy sees it. */
   readonly optimum: number;
-  /** After so many trials the team rests. */
+  /** The team stops after this many trials. */
   readonly trialsMax: number;
   readonly trials: readonly Trial[];
   readonly given: number;
-  /** What the best place so far loses against the optimum, after each trial. */
+  /** The regret of the best point so far, after each trial. */
   readonly lossOfBest: readonly number[];
 };
 
 /** The name under which a team's notebook is registered on its node. */
 export const notebookName = (strategy: StrategyName): string => `notebook_${strategy}`;
 
-/** What a notebook holds, for observers; undefined when the process is none, or has not started yet. */
+/** A notebook's state, for observers; undefined if the process is not a notebook or has not started yet. */
 export function readNotebook(process: Process): Notebook | undefined {
   const server = serverStateOf(process);
   return server?.module === NOTEBOOK ? (server.state as Notebook) : undefined;
@@ -48,7 +48,7 @@ function keep(ctx: Context, state: Notebook, trial: Trial): Notebook {
 export const notebookModule = defineServer<Notebook>(NOTEBOOK, {
   init: (_ctx, args) =>
     started({ ...(args as unknown as NotebookArgs), trials: [], given: 0, lossOfBest: [] }),
-  /** `["next", agent]`: a place, `"wait"` for others, or `"rest"`. */
+  /** Answers `["next", agent]` with a point, `"wait"` (for pending trials) or `"rest"` (the search is over). */
   handleCall(ctx, request, _from, state) {
     const [, agent] = request as readonly ["next", number];
     const { strategy, agents, trials, given, trialsMax } = state;

@@ -1,4 +1,4 @@
-// Strategies against their contract: places on the scale, only from what has been tried, and the one that shares finds the valley.
+// Strategies suggest points within the range, use only finished trials, and the cooperative one finds the valley.
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { lossAt, nextPoint, STRATEGIES, type StrategyName, type Trial } from "./index.ts";

@@ -1,4 +1,4 @@
-/** An agent of a searching team: asks its notebook where to look, trains there for a while, reports the loss. */
+/** A search agent: asks its team's notebook for a point, trains with it for a while, and reports the loss. */
 
 import { cast, defineServer, noreply, started, tryCall } from "../../../engine/otp/index.ts";
 import { lossAt } from "./objective.ts";
@@ -6,7 +6,7 @@ import { lossAt } from "./objective.ts";
 export const SEARCHER = "searcher";
 const TRAINING_US = 20_000;
 const PAUSE_US = 2_000;
-/** A measurement is off by up to so much: held-out data is never all data. */
+/** The maximum measurement noise, which models a finite validation set. */
 const NOISE = 0.01;
 const UNIT = 4_294_967_296;
 

@@ -1,8 +1,7 @@
 /**
- * Where to look next, as a pure function of what has been tried.
+ * Search strategies: the next point as a pure function of the trials so far.
  *
- * Invariants: a strategy knows trials only; the answer lies between 0 and 1; `null` means that trials which are under way
- * must be known first.
+ * Invariants: a strategy sees only trials; the result lies between 0 and 1; `null` means that pending trials must finish first.
  */
 
 export type Trial = { readonly agent: number; readonly place: number; readonly loss: number };
@@ -12,11 +11,11 @@ export type StrategyName = (typeof STRATEGIES)[number];
 
 export interface Situation {
   readonly trials: readonly Trial[];
-  /** How many places have been given out, those of `trials` included. */
+  /** The number of points suggested so far, including those in `trials`. */
   readonly given: number;
   readonly agents: number;
   readonly agent: number;
-  /** Uniform between 0 and 1, drawn for this question. */
+  /** A uniform random number between 0 and 1, drawn for this suggestion. */
   readonly chance: number;
 }
 

@@ -1,4 +1,4 @@
-/** What searching teams have tried, read from their notebooks without asking them. */
+/** Reads each team's trials from its notebook's state, without a message. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
 import { type Notebook, notebookName, readNotebook, STRATEGIES } from "../model/index.ts";

@@ -1,6 +1,6 @@
 /**
- * eight-agents: three teams of eight look for the same learning rate. One tries at random, in one each agent climbs by itself, in
- * one they share what they know. Each has as many trials as the others.
+ * eight-agents: three teams of eight search for the same learning rate, with the same number of trials. One uses random search,
+ * in one each agent hill-climbs alone, and in one the agents share their results.
  */
 
 import { summaryIn } from "../../../analysis/catalog.ts";
@@ -27,7 +27,7 @@ const server = (id: string, module: string, args: Term, name?: string): ChildSpe
   start: ["gen_server", "start_link", [module, args, name === undefined ? {} : { name }]],
 });
 
-/** A team without its notebook knows nothing: it is started anew with it. */
+/** The agents depend on their notebook, so they restart with it. */
 const team = defineSupervisor("search_team", (_ctx, args) => {
   const [strategy, optimum, agents, trialsMax] = args as readonly [StrategyName, number, number, number];
   const notebook = notebookName(strategy);

@@ -1,4 +1,4 @@
-/** Words and figures of a search: how the teams are called, and when one was close enough. */
+/** Text and figures for a search: team names, and when a team got close enough to the optimum. */
 import type { SearchRow } from "../view/search-assigns.ts";
 
 export const TEAM_TITLES: Readonly<Record<string, string>> = {
@@ -7,7 +7,7 @@ export const TEAM_TITLES: Readonly<Record<string, string>> = {
   together: "Coordinated search",
 };
 
-/** A value that loses no more than this against the optimum is as good as found. */
+/** A value with at most this regret counts as found. */
 export const CLOSE_ENOUGH = 0.05;
 
 /** Trials until the best value was close enough; null while it is not. */

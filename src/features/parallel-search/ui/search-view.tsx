@@ -1,6 +1,6 @@
 /**
- * Teams that look for the best value of one variable: where each has looked, and how much its best value still loses. The
- * optimum is known to the simulator alone; it is shown when somebody asks for it.
+ * Shows teams that search for the best value of one variable: the points that each has tried, and its regret. Only the simulator
+ * knows the optimum, which is shown on request.
  */
 import { useState } from "react";
 import { Button } from "../../../web/widgets/button.tsx";

@@ -9,7 +9,7 @@ import { A_FEW_FAULTS, CALM, CUT_US, MANY_FAULTS } from "./green-for-years-setup
 import { serverOf } from "./two-halves-measure.ts";
 
 const scenario = "green-for-years";
-/** Without random faults; with all seeds of the lesson together it is sixty. */
+/** Seeds searched without random faults in one measurement. Over all of the lesson's seeds, that makes sixty. */
 const CALM_SEEDS = 3;
 
 function measureGreenForYears(_open: OpenRun, searchSeeds: SearchSeeds): Measured {
@@ -28,7 +28,7 @@ function measureGreenForYears(_open: OpenRun, searchSeeds: SearchSeeds): Measure
   };
 }
 
-/** Messages between nodes on the why-chain, from where the run broke back to the timer that set it off. */
+/** The number of messages between nodes in the causal chain from the violation back to the timer that started it. */
 function messagesBehind({ world, checks }: Run): number {
   const broken = ensure(checks.firstViolation?.event, "the run rests where its invariant broke");
   const { records } = whyChain(world.nodes, broken);

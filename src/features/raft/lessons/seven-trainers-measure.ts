@@ -1,4 +1,4 @@
-/** Measures lesson 9: the same change told and agreed upon, and agreed upon with ever more nodes dead. */
+/** Measures lesson 9: the same change by broadcast and by consensus, and by consensus with more and more nodes down. */
 
 import type { LessonMeasure, Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
 import type { Run } from "../../../analysis/run/run.ts";
@@ -55,7 +55,7 @@ function trainersOf({ world }: Run): readonly Trainer[] {
   });
 }
 
-/** Whether who proposed the change knows that a majority has it. */
+/** Whether the proposer knows that a majority has the change. */
 function isAgreed(run: Run): boolean {
   const answer = trainersOf(run)[0]?.answer;
   return isTagged(answer, "ok") && answer[1] === "agreed";
@@ -65,7 +65,7 @@ function isChanged(run: Run): boolean {
   return trainersOf(run).every(({ size }) => size === 128);
 }
 
-/** Steps since the change in which not all have trained with the same batch size. */
+/** The number of steps since the change in which trainers used different batch sizes. */
 function mixedSteps(run: Run): number {
   const sizes = new Map<number, Set<number>>();
   for (const { steps } of trainersOf(run))

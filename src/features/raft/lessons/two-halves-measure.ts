@@ -49,7 +49,7 @@ export function serverOf({ world }: Run, name: string): ServerReading | undefine
   return node === undefined ? undefined : readServer(node);
 }
 
-/** The terms of what this server has written behind the entries it had then. */
+/** The terms of the entries that this server has appended since the given reading. */
 function termsAfter(run: Run, { node, lastIndex }: ServerReading): readonly number[] {
   const process = serverOf(run, `n${node + 1}`)?.process;
   const raft = process === undefined ? undefined : readRaft(process);

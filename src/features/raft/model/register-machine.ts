@@ -43,5 +43,5 @@ const machine: StateMachine<Registers> = {
   }),
 };
 
-/** Lists in a scenario's code as any module. */
+/** The state machine as a module, to list in a scenario's code. */
 export const REGISTERS_MACHINE: Module = { name: REGISTERS, callbacks: machine };

@@ -6,7 +6,7 @@ import { changeMembership, type MembershipChange } from "../../../platform/found
 
 const STEWARD = "membership_steward";
 
-/** Each step is one change of membership; `everyUs` lie between the end of one and the beginning of the next. */
+/** Each step is one membership change; `everyUs` is the pause between two steps. */
 export type Rota = {
   readonly steps: readonly (readonly MembershipChange[])[];
   readonly everyUs: number;

@@ -1,12 +1,12 @@
 /**
- * Register clients: processes that read, write and compare-and-set registers behind the replicated log, one operation
- * after the other, and tell observers what they asked and what became of it.
+ * Register clients: processes that read, write and compare-and-set registers on the replicated log, one operation at a time,
+ * and emit each invocation and its outcome for the history.
  *
  * Invariants
- * - All choices come from the node's own streams. Values that are written are written once in a run.
- * - A client is one session: when it or its node is restarted it goes on as another, and whatever was under way stays
- *   unknown. An operation that is asked for twice keeps its sequence, so it happens at most once.
- * - At least `THINK_MIN_US` pass between two operations of a client, so that their order shows in their times.
+ * - All choices come from the node's own random streams. Each written value is unique within a run.
+ * - A client is one session: after it or its node restarts, it continues as a new session, and the outcome of a pending
+ *   operation stays unknown. A retried operation keeps its sequence number, so it takes effect at most once.
+ * - At least `THINK_MIN_US` pass between two operations of a client, so that their timestamps show their order.
  */
 
 import {
@@ -32,18 +32,17 @@ import { type Registers, registerIn } from "./register-machine.ts";
 
 const REGISTER_CLIENT = "register_client";
 
-/** What one client is told. */
 export type ClientConfig = {
-  /** Name in the history, beside its incarnation. */
+  /** The client's name in the history, where it is combined with its incarnation. */
   readonly name: string;
   readonly keys: number;
   /** Mean pause between two operations. */
   readonly thinkUs: number;
   /** How long one attempt waits for its answer; there are two. */
   readonly timeoutUs: number;
-  /** Of a hundred operations, reads of the local server that may be stale. */
+  /** The percentage of operations that are local, possibly stale reads. */
   readonly staleReadsPercent: number;
-  /** Of a hundred reads that may not be stale, those that ask for the read index and those that rely on the lease. */
+  /** The percentages of linearizable reads that use the read index and the leader lease. */
   readonly indexReadsPercent: number;
   readonly leaseReadsPercent: number;
 };
@@ -57,7 +56,7 @@ type Session = {
   readonly sequence: number;
   /** Last value it saw in each register, as guesses for compare-and-set. */
   readonly seen: { readonly [key: string]: Term };
-  /** Log index of the newest answer: a local read from before it would go back. */
+  /** The log index of the latest reply. A local read below it would violate monotonic reads. */
   readonly index: number;
 };
 
@@ -78,7 +77,7 @@ function start(ctx: Context, config: ClientConfig): Become {
   return become(REGISTER_CLIENT, "turn", [config, { client, sequence: 1, seen: {}, index: 0 }]);
 }
 
-/** One operation; then the same again, with nothing left of this one but what the session knows. */
+/** Runs one operation and loops, carrying over only the session. */
 function* turn(ctx: Context, config: ClientConfig, session: Session): Blocking<Become> {
   const { thinkUs } = config;
   yield* receiveWithin(THINK_MIN_US + ctx.drawBetween("think", 0, 2 * thinkUs), () => false);
@@ -120,7 +119,7 @@ function commandOf({ op, key, value }: Wish): Term {
   return op === "write" ? ["write", key, value] : ["read", key];
 }
 
-/** Asks up to twice under one name; once an attempt may have been handed on, a refusal proves nothing. */
+/** Makes up to two attempts with one sequence number. Once an attempt may have been forwarded, a refusal proves nothing. */
 function* perform(
   ctx: Context,
   command: Term,
@@ -137,14 +136,14 @@ function* perform(
   return { outcome, result: null, index: 0 };
 }
 
-/** Past the log: nothing is written, so a read without an answer has certainly done nothing. */
+/** A read that bypasses the log. It writes nothing, so one without a reply has definitely failed. */
 function* readPast(ctx: Context, key: string, options: ReadOptions): Blocking<Ended> {
   const [kind, read] = yield* readCurrent(ctx, options);
   if (kind === "error") return { outcome: "failed", result: null, index: 0 };
   return { outcome: "ok", result: registerIn(read.state as Registers, key) as Json, index: read.index };
 }
 
-/** What the local server believes, unless it has fallen behind what this session has seen. */
+/** Reads the local server's state, unless that is older than what this session has seen. */
 function* readStale(ctx: Context, key: string, { index: floor }: Session): Blocking<Ended> {
   const read = yield* readLocal(ctx);
   if (read === undefined || read.index < floor) return { outcome: "failed", result: null, index: 0 };

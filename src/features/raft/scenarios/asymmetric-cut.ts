@@ -1,6 +1,6 @@
 /**
- * asymmetric-cut: the leader can speak and hears nobody. Its heartbeats keep the others quiet, and yet nothing it proposes
- * can ever be acknowledged: without check-quorum this lasts for ever. Later a follower can hear and not speak.
+ * asymmetric-cut: the leader can send but not receive. Its heartbeats prevent elections, yet it can commit nothing, and without
+ * check-quorum this lasts for ever. Later, a follower can receive but not send.
  */
 
 import { summaryIn } from "../../../analysis/catalog.ts";

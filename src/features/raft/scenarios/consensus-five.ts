@@ -58,7 +58,7 @@ function init(ctx: Context, { everyMs }: { readonly everyMs: number }) {
   return started(client);
 }
 
-/** A write now and then, and whenever somebody proposes one. An answer that never comes is nobody's loss here. */
+/** Writes periodically, and on every proposal. Replies are ignored. */
 function handleInfo(ctx: Context, message: Term, client: Client): NoreplyResult<Client> {
   if (message === "write") {
     wait(ctx, client);
@@ -81,7 +81,7 @@ function wait(ctx: Context, { everyUs }: Client): void {
 
 const client = defineServer<Client>(CLIENT, { init, handleInfo });
 
-/** Where a scenario wants other servers than the defaults. */
+/** Lets a scenario override the consensus servers' defaults. */
 type Special = { readonly timing?: Partial<ConsensusArgs> };
 
 const consensusRoot = defineSupervisor("consensus_root", (_ctx, parameters: Parameters & Special) => {

@@ -1,4 +1,4 @@
-// What would happen in figure 8 of the Raft paper if leaders counted who has an entry of an earlier term.
+// Shows what happens in figure 8 of the Raft paper if a leader commits an earlier term's entry by counting its replicas.
 
 import { expect, it } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";

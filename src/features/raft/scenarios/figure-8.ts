@@ -1,9 +1,9 @@
 /**
- * figure-8: the figure of the Raft paper that says why a leader must not count votes for entries of earlier terms. An entry
- * reaches a majority, and is erased all the same.
+ * figure-8: the figure in the Raft paper that shows why a leader must not commit entries of earlier terms by counting replicas.
+ * An entry reaches a majority and is still overwritten.
  *
- * Told as in the paper: without pre-vote and check-quorum, with one entry to a message, and with servers that stand for election
- * when the script says so. Every link takes the same time, so the instants are the same for every seed.
+ * It follows the paper: no pre-vote or check-quorum, one entry per message, and elections started by the script. Every link has
+ * the same constant latency, so the timing is the same for every seed.
  */
 
 import { summaryIn } from "../../../analysis/catalog.ts";

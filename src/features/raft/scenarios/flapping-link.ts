@@ -1,6 +1,6 @@
 /**
- * flapping-link: the link between the leader and its likeliest successor is cut and healed faster than anybody can get
- * used to. With pre-vote the successor asks before it disturbs, and the leader stays.
+ * flapping-link: the link between the leader and its likeliest successor is cut and healed in quick succession. With pre-vote,
+ * the successor cannot disrupt the cluster, and the leader stays.
  */
 
 import { summaryIn } from "../../../analysis/catalog.ts";

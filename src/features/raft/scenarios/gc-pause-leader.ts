@@ -1,6 +1,6 @@
 /**
- * gc-pause-leader: the leader stops for two seconds, as in a long collector stall, and wakes as if no time had passed. For
- * a moment two servers believe that they lead. Which of them is believed by the others?
+ * gc-pause-leader: the leader pauses for two seconds, as in a long garbage collection, and resumes as if no time had passed. For
+ * a moment two servers believe that they are leader. Which one do the others follow?
  */
 
 import { summaryIn } from "../../../analysis/catalog.ts";

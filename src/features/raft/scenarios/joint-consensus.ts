@@ -1,6 +1,6 @@
 /**
- * joint-consensus: seven nodes, five of which keep the log. While clients go on, a steward on n3 exchanges two of the five
- * for the other two, the leader among them, and later changes back. Two groups have to agree meanwhile.
+ * joint-consensus: seven nodes, five of which are Raft members. While clients keep running, a steward on n3 replaces two members,
+ * including the leader, with the other two nodes, and later reverses that. Meanwhile both configurations must agree.
  */
 
 import { summaryIn } from "../../../analysis/catalog.ts";

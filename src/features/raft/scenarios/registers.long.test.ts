@@ -62,7 +62,7 @@ function record(seed: number, given: Given = {}): readonly Operation[] {
   return recordHistory(openRegisters(seed, given), 8 * SECOND);
 }
 
-/** First seed whose history is at fault. */
+/** The first seed whose history is not linearizable. */
 function findViolation(given: Given, seeds: number): string | undefined {
   for (let seed = 1; seed <= seeds; seed++) {
     const verdict = judgeRegisters(record(seed, given));

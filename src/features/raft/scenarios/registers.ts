@@ -1,6 +1,6 @@
 /**
- * registers: five servers of the replicated log, and ten clients that read and write registers through it. What they
- * saw is recorded as a history and judged: is there one order of all operations that explains it?
+ * registers: five Raft servers, and ten clients that read and write registers through them. The clients' history is recorded
+ * and checked for linearizability.
  */
 
 import { summaryIn } from "../../../analysis/catalog.ts";
@@ -69,14 +69,14 @@ function clientsOf(node: number, parameters: Parameters): readonly ClientConfig[
   }));
 }
 
-/** `timing`: of the consensus server, where it differs from the defaults. `rota`: a steward runs here and follows it. */
+/** `timing` overrides the consensus server's defaults. With `rota`, a steward on this node applies those membership changes. */
 export function registersBoot(node: number, parameters: Parameters, timing: Timing = {}, rota?: Rota): Mfa {
   const clients = clientsOf(node, parameters);
   const snapshotEntries = Number(parameters["snapshotEntries"]);
   const compaction = {
     snapshotEntries,
     keptEntries: Math.floor(snapshotEntries / 2),
-    // A client has one command under way, so there is never more than a few to a node.
+    // Each client has one command in flight, so a node never has more than a few.
     uncommittedEntriesMax: 128,
   };
   return [

@@ -1,10 +1,10 @@
 /**
- * seven-trainers: seven nodes train one model together, a step every 20 ms, and the batch size is to change. Either every trainer is
- * told, and changes when it hears of it; or the change is an entry of a replicated log with the moment from which it holds.
+ * seven-trainers: seven nodes train one model together, a step every 20 ms, and the batch size is to change. Either the change is
+ * broadcast and each trainer applies it on arrival, or it is a replicated log entry with the time at which it takes effect.
  *
- * How nobody trains with an old size: the log also holds the time. A trainer goes on only while the newest time it knows from the
- * log is at most `LEASE_US` old, and a change is accepted only for a moment later than that after the newest time before it.
- * So whoever is still allowed to train at that moment has read past the change.
+ * No trainer uses an old size, because the log also records the time. A trainer continues only while the newest time that it has
+ * read from the log is at most `LEASE_US` old, and a change must take effect more than `LEASE_US` after the preceding time entry.
+ * So any trainer that may still train at that moment has already read the change.
  */
 
 import { summaryIn } from "../../../analysis/catalog.ts";
@@ -31,7 +31,7 @@ const FIRST_SIZE = 64;
 const SIZE_MAX = 65_536;
 const STEP_US = 20_000;
 const LEASE_US = 400_000;
-/** For the entry to become known: longer than a commit takes when there is a leader. */
+/** A margin for the entry to reach all nodes: longer than a commit takes when there is a leader. */
 const NOTICE_US = 200_000;
 /** One after the other, each node writes the time into the log. */
 const TIME_EVERY_STEPS = 3;
@@ -42,7 +42,7 @@ const MACHINE = "batch_size_machine";
 const TRAINER = "variables";
 const VARIABLE = "batch_size";
 
-/** The newest time, and the last change with the moment from which it holds. */
+/** The newest time in the log, and the last change with the time at which it takes effect. */
 type BatchSize = { readonly timeUs: number; readonly size: number; readonly fromUs: number };
 
 const machine: StateMachine<BatchSize> = {
@@ -68,14 +68,14 @@ export type Trainer = {
   /** What it has read in the log. */
   readonly known: BatchSize;
   readonly sequence: number;
-  /** The newest steps: number and batch size, 0 for one that was left out. */
+  /** The latest steps with their batch size, which is 0 for a skipped step. */
   readonly steps: readonly (readonly [step: number, size: number])[];
   readonly answer: Term;
 };
 
 const STEPS_KEPT = 100;
 
-/** `value` is a batch size; `fromUs` the moment from which it holds. */
+/** `value` is a batch size; `fromUs` is when it takes effect. */
 export const TRAINER_EVENTS = {
   "trainer.change_agreed": {
     description: "The new batch size was committed.",
@@ -126,21 +126,21 @@ function step(ctx: Context, state: Trainer): Trainer {
     : done;
 }
 
-/** Somebody wants another size. */
+/** Handles a request to change the batch size. */
 function change(ctx: Context, state: Trainer, size: number): Trainer {
   if (state.isAgreed) return submitNext(ctx, state, ["change", size, ctx.now() + LEASE_US + NOTICE_US]);
   for (let node = 0; node < NODES; node++) ctx.send({ name: TRAINER, node }, ["use", size]);
   return state;
 }
 
-/** `["consensus", "answer", command, result]`, or what the log says now, as a notice or as a whole. */
+/** Handles `["consensus", "answer", command, result]`, or the log's new state as a notification or in full. */
 function heard(ctx: Context, state: Trainer, message: readonly Term[]): Trainer {
   const [, kind, about, told] = message;
   if (kind === "answer" && isTagged(about, "change")) {
     const [, size, fromUs] = about;
     if (isTagged(told, "ok") && told[1] === "agreed") tell(ctx, "trainer.change_agreed", size, { fromUs });
     else {
-      // Nobody leads, or it took too long: whoever wants the change asks again, for a later moment.
+      // There is no leader, or the commit took too long. The proposer retries with a later time.
       tell(ctx, "trainer.change_refused", size, {
         reason: Array.isArray(told) ? (told as readonly Term[])[1] : told,
       });

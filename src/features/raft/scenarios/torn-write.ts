@@ -1,6 +1,6 @@
 /**
- * torn-write: on every node a write takes 5 ms to become durable, and nodes crash in the middle of one. What was being
- * written is damaged or gone when they start again. Does anybody miss an answer that had been given?
+ * torn-write: on every node a write takes 5 ms to become durable, and nodes crash in the middle of one. After the restart, that
+ * write is corrupt or missing. Is any acknowledged operation lost?
  */
 
 import { summaryIn } from "../../../analysis/catalog.ts";

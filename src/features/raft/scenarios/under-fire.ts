@@ -6,7 +6,7 @@
 import type { Scenario } from "../../../engine/world/scenario.ts";
 import { registersBoot, registersScenario } from "./registers.ts";
 
-/** Between the shortest waits of two neighbours: more than a vote takes. */
+/** The difference between the minimum election timeouts of consecutive nodes: longer than an election takes. */
 const STAGGER_US = 60_000;
 const SHORTEST_US = 200_000;
 

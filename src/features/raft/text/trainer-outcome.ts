@@ -10,7 +10,7 @@ import type { World } from "../../../engine/world/world.ts";
 import { GERMAN_TRAINER_OUTCOMES } from "./de.ts";
 import { TRAINER_OUTCOMES } from "./en.ts";
 
-/** Undefined where no trainer has said anything about it. */
+/** Undefined if no trainer has emitted an event about the proposal. */
 export function trainerOutcome(
   world: World,
   { atUs, action }: InputRecord,

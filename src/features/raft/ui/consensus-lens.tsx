@@ -1,6 +1,6 @@
 /**
- * Consensus: the logs of all servers as lanes over one axis, who may decide, who led when, and how the last election
- * went. The worker reads the servers and finds the words; the page draws and reports what was done.
+ * The consensus page: all servers' logs as lanes on one axis, which side has a quorum, the leader of each term, and the last
+ * election. The worker reads the servers and writes the text; the page draws it and reports user actions.
  */
 import { type KeyboardEvent, useState } from "react";
 import type { Action } from "../../../host/protocol.ts";
@@ -26,7 +26,7 @@ import { TermStrip } from "./term-strip.tsx";
 import "./consensus.css";
 import "./consensus-parts.css";
 
-/** Words change at most this often; the picture does not wait for it. */
+/** Text is updated at most this often. The canvas is not throttled. */
 const READ_INTERVAL_MS = 200;
 const SCENARIO_WITH_CONSENSUS = "#/run/learning-cluster?lens=consensus";
 
@@ -52,7 +52,7 @@ export function Lens(props: LensProps<"consensus">) {
     return <NoConsensus mayCome={assigns.hasConsensus} />;
   const { onEntry, onServer } = choosing(props, push);
   return (
-    // biome-ignore lint/a11y/noNoninteractiveElementInteractions: the keys of the buttons work wherever the focus is in here.
+    // biome-ignore lint/a11y/noNoninteractiveElementInteractions: the shortcuts must work wherever the focus is within this section.
     <section className="consensus-lens" aria-label="Consensus" onKeyDown={onKeyDown}>
       <ConsensusToolbar
         assigns={read}
@@ -117,7 +117,7 @@ function choosing({ assigns, select }: LensProps<"consensus">, push: (change: Pa
   };
 }
 
-/** How things stand, or why nothing can be committed; and what happened last. */
+/** The cluster's status, or why nothing can be committed, and the latest event. */
 function Story({ assigns: { why, standing, news } }: { readonly assigns: Assigns }) {
   return (
     <div className="consensus-story" aria-live="polite">
@@ -141,7 +141,7 @@ interface DetailProps extends Pick<LensProps<"consensus">, "assigns" | "act"> {
   readonly onClose: () => void;
 }
 
-/** The selected entry, else the server that is looked at. */
+/** Details of the selected entry, or else of the server in focus. */
 function Detail({ assigns, server, isSelected, act, onClose }: DetailProps) {
   if (assigns.entry !== null) return <EntryPanel entry={assigns.entry} onClose={onClose} />;
   if (server === undefined) return null;
@@ -177,7 +177,7 @@ interface OrderKeys {
   readonly setProposing: (isProposing: boolean) => void;
 }
 
-/** The single keys of this lens; they work while the focus is in it, and can be switched off with the others. */
+/** This page's single-key shortcuts. They work while it has the focus, and obey the global shortcut setting. */
 function useOrderKeys({ props, server, rewind, setProposing }: OrderKeys) {
   const isEnabled = useUi((state) => state.keyboardEnabled);
   const { assigns, act } = props;

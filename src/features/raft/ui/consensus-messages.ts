@@ -1,4 +1,4 @@
-/** Roles, kinds and states as words, and what the cursor stands on. */
+/** Labels for roles, entry kinds and states, and the description of the cell under the cursor. */
 
 import type { GlyphState } from "../../../web/widgets/glyph-shapes.ts";
 import type {
@@ -45,14 +45,14 @@ export function glyphState({ status, role }: ConsensusServer): GlyphState {
   return role === "candidate" || role === "pre_candidate" ? "candidate" : "running";
 }
 
-/** Term and vote, as short as fits beside a lane; instead of the vote how the members change, while they do. */
+/** The term and vote, short enough to fit beside a lane. During a membership change, the server's part in it replaces the vote. */
 export function ballotLine(server: ConsensusServer, configuration: ConsensusConfiguration | null): string {
   const { id, term, votedFor } = server;
   const vote = votedFor === null ? "no vote" : `voted ${votedFor === id ? "itself" : votedFor}`;
   return `term ${term} · ${changeWord(server, configuration) ?? vote}`;
 }
 
-/** What a server is to a configuration that is not simply made of it; undefined for an ordinary voter. */
+/** A server's membership status, such as joining or leaving; undefined for an ordinary voter. */
 export function changeWord(
   { id, membership }: ConsensusServer,
   configuration: ConsensusConfiguration | null,
@@ -71,7 +71,7 @@ export function progressLine({ progress }: ConsensusServer): string {
   return `${mode}${isPaused ? ", waiting" : ""}: match ${match}, next ${next}${way}`;
 }
 
-/** What the cursor stands on, for the tip and for screen readers. */
+/** Describes the cell under the cursor, for the tooltip and for screen readers. */
 export function placeWords(assigns: ConsensusAssigns, { lane, index }: Place): string {
   const server = assigns.servers[assigns.order[lane] ?? ""];
   if (server === undefined) return "";

@@ -1,4 +1,4 @@
-/** What can be done to the whole cluster, and how it is looked at. */
+/** The consensus page's toolbar: cluster-wide actions and display options. */
 import { useState } from "react";
 import type { VariableRow } from "../../../host/assigns/views.ts";
 import type { Action } from "../../../host/protocol.ts";

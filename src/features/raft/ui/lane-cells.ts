@@ -1,4 +1,4 @@
-/** The cells of a lane as the picture, the cursor and its words need them. */
+/** Decodes a lane's cells for the canvas, the cursor and its description. */
 import {
   CONSENSUS_CHUNK,
   CONSENSUS_LETTER,
@@ -16,7 +16,7 @@ const KINDS: ReadonlyMap<string, ConsensusEntryKind> = new Map(
   Object.entries(CONSENSUS_LETTER).map(([kind, letter]) => [letter, kind as ConsensusEntryKind]),
 );
 
-/** Chunks are text that never changes but for the newest: split once. */
+/** Caches parsed chunks, since only the newest chunk's text ever changes. */
 const split = new Map<string, readonly (Cell | undefined)[]>();
 const SPLIT_MAX = 2_000;
 
@@ -40,8 +40,8 @@ export function cellAt({ cells }: ConsensusServer, index: number): Cell | undefi
 export type CellState = "committed" | "open" | "conflict";
 
 /**
- * What is known of an entry: committed as far as its server knows, in conflict with the log the others are held
- * against (another term there, or nothing where its own term is older), or open.
+ * An entry's state: committed as far as its server knows; in conflict with the reference log (which has another term at that
+ * index, or nothing while the entry's term is outdated); or open.
  */
 export function stateAt(assigns: ConsensusAssigns, server: ConsensusServer, index: number): CellState {
   if (index <= server.commitIndex) return "committed";

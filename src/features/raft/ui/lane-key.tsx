@@ -1,4 +1,4 @@
-/** What the shapes and lines of the lanes mean. */
+/** The legend of the lanes. */
 export function LaneKey() {
   return (
     <ul className="lane-key" aria-label="Legend">

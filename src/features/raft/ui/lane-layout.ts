@@ -1,6 +1,6 @@
 /**
- * Where things stand in the picture of the lanes: one row per server, one column per index, the same columns in every
- * row. Pixels of the page; wide screens have the heads left of the lanes, narrow ones above them.
+ * The layout of the lanes, in CSS pixels: one row per server and one column per index, aligned across rows. Lane headers are on
+ * the left on wide screens, and above the lanes on narrow ones.
  */
 
 export interface LaneSize {
@@ -20,7 +20,7 @@ export interface LaneLayout {
   readonly laneHeight: number;
   /** From the top of a lane to its cells. */
   readonly cellTop: number;
-  /** Cells there is room for. */
+  /** The number of cells that fit. */
   readonly count: number;
   readonly top: number;
   readonly lanes: number;
@@ -78,7 +78,7 @@ export function placeAt(layout: LaneLayout, from: number, x: number, y: number):
   return { lane, index: from + column };
 }
 
-/** First index of a window in whose middle the pressed place of the bar below is. */
+/** The first index of the window centred on a click on the minimap. */
 export function fromOnMap(layout: LaneLayout, x: number, last: number): number {
   const share = (x - layout.left) / Math.max(1, layout.width - layout.left - RIGHT_PX);
   const middle = Math.round(Math.min(1, Math.max(0, share)) * last);

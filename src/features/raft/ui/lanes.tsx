@@ -1,6 +1,6 @@
 /**
- * The picture of the logs: two canvases (cells, and the timers that drain on every frame), the heads of the lanes as
- * buttons over them, and what the cursor stands on in words.
+ * Draws the logs: one canvas for the cells and one for the timers, which are redrawn on every frame. The lane headers are buttons
+ * on top, and the cell under the cursor is described in text.
  */
 import { useEffect, useId, useLayoutEffect, useMemo, useRef, useState } from "react";
 import { useWidth } from "../../../web/charts/use-width.ts";
@@ -56,7 +56,7 @@ export function Lanes(props: LanesProps) {
         role="application"
         aria-label="Server logs"
         aria-describedby={hintId}
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: the picture has keys of its own.
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: the canvas has its own keyboard controls.
         tabIndex={0}
         {...input}
       >
@@ -141,7 +141,7 @@ function CursorTip({ assigns, layout, cursor }: CursorTipProps) {
 
 const PIXEL_RATIO_MAX = 2;
 
-/** Cells are painted when something changed, timers when time has. */
+/** Cells are repainted when the data changes, and timers when time advances. */
 function useCanvases(scene: LaneScene, theme: string, drawTimeUs: () => number) {
   const cells = useRef<HTMLCanvasElement>(null);
   const timers = useRef<HTMLCanvasElement>(null);
@@ -150,7 +150,7 @@ function useCanvases(scene: LaneScene, theme: string, drawTimeUs: () => number) 
     painted: null,
     timedUs: Number.NaN,
   });
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another theme means other colours under the same names.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new theme changes the values of the colour tokens.
   useLayoutEffect(() => {
     state.current = { palette: null, painted: null, timedUs: Number.NaN };
   }, [theme]);

@@ -88,7 +88,7 @@ function paintLane(context: Context, scene: LaneScene, palette: Palette, lane: L
   context.globalAlpha = 1;
 }
 
-/** A log that ends left of the window has no cell in it: says where it ends. */
+/** Labels a log that ends to the left of the visible window, and so has no cell in it. */
 function paintBehind(context: Context, { assigns, layout }: LaneScene, palette: Palette, lane: Lane): void {
   const { lastIndex } = lane.server;
   const behind = assigns.window.last - lastIndex;
@@ -103,7 +103,7 @@ function paintBehind(context: Context, { assigns, layout }: LaneScene, palette: 
   );
 }
 
-/** Everything before the log as one block. */
+/** Draws the compacted prefix of the log as one block. */
 function paintCompacted(
   context: Context,
   { assigns, layout }: LaneScene,
@@ -133,7 +133,7 @@ function paintCompacted(
   );
 }
 
-/** Up to where a snapshot stands for the entries: they may be taken out of the log at any time. */
+/** Marks the entries that a snapshot covers, which may be compacted at any time. */
 function paintSnapshot(context: Context, { assigns, layout }: LaneScene, palette: Palette, lane: Lane): void {
   const { from, to } = assigns.window;
   const { snapshotIndex } = lane.server;
@@ -166,7 +166,7 @@ function paintProgressLines(
   lineTo(lane.server.appliedIndex, bottom + 9, 1, palette.textSecondary);
 }
 
-/** Up to where the leader knows the follower to agree (full), and what it sends next (hollow); between them: under way. */
+/** Marks the follower's match index (filled) and next index (hollow). The entries between them are in flight. */
 function paintMarks(context: Context, { assigns, layout }: LaneScene, palette: Palette, lane: Lane): void {
   const { progress } = lane.server;
   if (progress === null) return;
@@ -199,7 +199,7 @@ function paintMarks(context: Context, { assigns, layout }: LaneScene, palette: P
   }
 }
 
-/** All indexes there are, the committed ones darker, and the window that is shown. */
+/** The minimap: the whole index range, with committed indexes darker, and the visible window. */
 function paintMap(context: Context, { assigns, layout }: LaneScene, palette: Palette): void {
   const { from, to, last, committed } = assigns.window;
   const { left, mapTop, mapHeight, width } = layout;

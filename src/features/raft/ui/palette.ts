@@ -14,7 +14,7 @@ export interface Palette {
   readonly timer: string;
   readonly timerLate: string;
   readonly heartbeat: string;
-  /** By term, in turn. */
+  /** The colours that successive terms cycle through. */
   readonly terms: readonly string[];
   readonly fontData: string;
 }

@@ -1,4 +1,4 @@
-/** What the picture means: the sides and what they can do, the last election ballot by ballot, and one entry. */
+/** The panels that explain the lanes: the partition's sides, the last election's votes, and the selected entry. */
 
 import { Button } from "../../../web/widgets/button.tsx";
 import { formatTime } from "../../../web/widgets/format.ts";

@@ -1,4 +1,4 @@
-/** One server: how it stands, what can be done to it, and its links. */
+/** One server's status, actions and links. */
 import type { Action } from "../../../host/protocol.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import type { ConsensusAssigns, ConsensusServer } from "../view/consensus-assigns.ts";
@@ -8,7 +8,7 @@ import { campaignOrder, linkOf, NO_ORDERS, transferOrder } from "./orders.ts";
 export interface ServerPanelProps {
   readonly assigns: ConsensusAssigns;
   readonly server: ConsensusServer;
-  /** Whether it is the selected thing: then the page's keys act on it. */
+  /** Whether the server is selected, in which case the page's shortcuts act on it. */
   readonly isSelected: boolean;
   readonly act: (action: Action) => void;
 }

@@ -1,4 +1,4 @@
-/** Who led which term, in order, and when nobody did. A press goes to just before that election. */
+/** The leader of each term in order, and the gaps without one. A click seeks to just before that election. */
 import { useEffect, useRef } from "react";
 import { formatDuration, formatTime } from "../../../web/widgets/format.ts";
 import type { ConsensusAssigns, ConsensusTerm } from "../view/consensus-assigns.ts";
@@ -12,7 +12,7 @@ export function TermStrip({ assigns, onGo }: TermStripProps) {
   const { terms } = assigns;
   const list = useRef<HTMLOListElement>(null);
   const count = terms.length;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new term comes into sight.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each new term is scrolled into view.
   useEffect(() => {
     const element = list.current;
     if (element !== null) element.scrollLeft = element.scrollWidth;

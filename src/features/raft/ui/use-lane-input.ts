@@ -1,8 +1,8 @@
 /**
- * Pointer and keyboard input on the lanes. Wheel and drag move the window, the bar below is pressed or dragged; arrows walk the
- * cells, Enter tells about one.
+ * Pointer and keyboard input on the lanes. The wheel, dragging and the minimap move the window; arrow keys move between cells,
+ * and Enter selects one.
  *
- * A pointer means the window that is shown. Keys mean the one that was asked for: they may be quicker than the worker.
+ * The pointer acts on the displayed window. Keys act on the last requested one, because they can outpace the worker.
  */
 import { type KeyboardEvent, type PointerEvent, useRef } from "react";
 import type { Params } from "../../../web/state/ui-store.ts";
@@ -20,7 +20,7 @@ export interface LaneInput {
   readonly onEntry: (place: Place) => void;
 }
 
-/** A press that moves less is a pick. */
+/** A press that moves less than this is a click, not a drag. */
 const SLOP_PX = 5;
 const PAGE_SHARE = 0.8;
 
@@ -96,7 +96,7 @@ function hasCell({ servers, order }: ConsensusAssigns, { lane, index }: Place): 
   return server !== undefined && (index <= server.baseIndex || cellAt(server, index) !== undefined);
 }
 
-/** The parameter for a window from here; 0, the newest, at the end. */
+/** The `from` parameter for a window that starts here. At the end of the log it is 0, which follows the newest entry. */
 function fromAt(input: LaneInput, from: number): number {
   return from >= newestFrom(input) ? 0 : Math.max(1, from);
 }
@@ -117,7 +117,7 @@ const STEPS: Readonly<Record<string, readonly [lanes: number, indexes: number]>>
   ArrowDown: [1, 0],
 };
 
-/** True when the key was of use here. */
+/** Returns true if the key was handled. */
 function press(input: LaneInput, key: string): boolean {
   const { layout, cursor, setCursor, push, onEntry } = input;
   const { from, last } = askedWindow(input);
@@ -155,14 +155,14 @@ function press(input: LaneInput, key: string): boolean {
   }
 }
 
-/** The cursor a step further, and the window with it; at first it stands on the newest entry. */
+/** Moves the cursor one step, scrolling the window if necessary. It starts on the newest entry. */
 function stepped(input: LaneInput, [lanes, indexes]: readonly [number, number]): Place {
   const { assigns, layout, cursor, push } = input;
   const { from, to, last } = askedWindow(input);
   if (cursor === null) return { lane: 0, index: Math.max(1, Math.min(to, last)) };
   const lane = Math.min(assigns.order.length - 1, Math.max(0, cursor.lane + lanes));
   const index = Math.min(Math.max(1, last), Math.max(1, cursor.index + indexes));
-  // Who reads does not want the entry to slide away.
+  // Pins the window, so that the entry under the cursor does not scroll away.
   if (index < from) push({ from: index });
   else if (index > to) push({ from: fromAt(input, index - layout.count + 1) });
   else push({ from: last <= layout.count ? 0 : from });

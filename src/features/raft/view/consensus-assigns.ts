@@ -1,9 +1,9 @@
 /**
- * What the consensus lens draws: the servers of the replicated log as lanes over one axis of indexes, who may decide,
- * who led when, and how the last election went.
+ * Assigns of the consensus page: the Raft servers as lanes on one axis of log indexes, which side has a quorum, the leader of
+ * each term, and the last election.
  *
- * An entry is named by its index and term (equal names mean equal entries), so a lane is a list of kinds and terms. It
- * travels in chunks of CONSENSUS_CHUNK indexes as text: a playing run sends only the chunk that grows.
+ * Index and term identify an entry, so a lane is a list of kinds and terms. It is sent as text in chunks of CONSENSUS_CHUNK
+ * indexes, so that a playing run sends only the chunk that grows.
  */
 
 import type { VariableRow } from "../../../host/assigns/platform.ts";
@@ -12,7 +12,7 @@ import type { NodeStatus } from "../../../host/assigns/views.ts";
 /** Indexes of a chunk; chunk k holds the indexes from k · CONSENSUS_CHUNK + 1 on. */
 export const CONSENSUS_CHUNK = 16;
 
-/** First letter of a cell; its term follows. An empty cell: no entry of this server there. */
+/** A cell is this letter followed by the term. An empty cell means that the server has no entry at that index. */
 export const CONSENSUS_LETTER = { noop: "n", command: "c", configuration: "g", expiry: "x" } as const;
 
 export type ConsensusEntryKind = keyof typeof CONSENSUS_LETTER;
@@ -24,20 +24,20 @@ export type ConsensusMembership = "voter" | "outgoing" | "learner" | "none";
  * ("41.3": index and term of the entry asked about), `table` (whether the entries in the window are wanted as rows).
  */
 export interface ConsensusAssigns {
-  /** Whether there is a replicated log at all; true before anybody could tell. */
+  /** Whether there is a replicated log. True early in the run, before that is known. */
   readonly hasConsensus: boolean;
-  /** Whether a server runs that could take the orders `campaign`, `transfer_leadership` and `align_timers`. */
+  /** Whether a running server can accept the actions `campaign`, `transfer_leadership` and `align_timers`. */
   readonly canOrder: boolean;
   readonly order: readonly string[];
   readonly servers: Readonly<Record<string, ConsensusServer>>;
-  /** Indexes shown, both included; `last` is the newest there is anywhere, `committed` the highest known to be. */
+  /** The visible indexes, inclusive. `last` is the highest index on any server, and `committed` the highest known to be committed. */
   readonly window: {
     readonly from: number;
     readonly to: number;
     readonly last: number;
     readonly committed: number;
   };
-  /** The leader of the highest term that can act, and the server whose log the others are held against. */
+  /** The active leader with the highest term. `reference` is the server whose log the others are compared with. */
   readonly leader: string | null;
   readonly term: number;
   readonly reference: string | null;
@@ -45,7 +45,7 @@ export interface ConsensusAssigns {
   readonly sides: readonly ConsensusSide[];
   /** Why nothing can be committed now; null when something can. */
   readonly why: string | null;
-  /** How things stand, in one sentence. */
+  /** The cluster's status in one sentence. */
   readonly standing: string;
   /** The last thing that happened to the cluster. */
   readonly news: ConsensusNews | null;
@@ -56,7 +56,7 @@ export interface ConsensusAssigns {
   /** Newest first; null unless asked for. */
   readonly rows: readonly ConsensusEntry[] | null;
   readonly variables: readonly ConsensusVariable[];
-  /** Links in force: "n1-n2" of those that are cut. */
+  /** The links that are cut, such as "n1-n2". */
   readonly cuts: readonly string[];
 }
 
@@ -73,9 +73,9 @@ export interface ConsensusServer {
   readonly membership: ConsensusMembership;
   readonly term: number;
   readonly votedFor: string | null;
-  /** Whom it follows; null: no leader known. */
+  /** The leader that it follows; null if it knows none. */
   readonly follows: string | null;
-  /** What stands for the entries up to here: they have been taken out of the log. 0: nothing. */
+  /** The last index removed by log compaction; 0 if none. */
   readonly baseIndex: number;
   readonly snapshotIndex: number;
   readonly lastIndex: number;
@@ -83,13 +83,13 @@ export interface ConsensusServer {
   readonly appliedIndex: number;
   /** When it will campaign unless it hears a leader, or as leader sends the next heartbeat; null: no timer. */
   readonly dueUs: number | null;
-  /** From start to end of that timer. */
+  /** The full duration of that timer. */
   readonly spanUs: number;
   /** By number of the chunk; cells of a chunk are separated by commas. */
   readonly cells: Readonly<Record<string, string>>;
-  /** How far the leader knows it to be; null for the leader itself and where nobody leads. */
+  /** The leader's replication progress for this server; null for the leader itself and if there is no leader. */
   readonly progress: ConsensusProgress | null;
-  /** The server does not run: this is what its disk holds. */
+  /** True if the server is not running and this data was read from its disk. */
   readonly isFromDisk: boolean;
   /** Requests of local clients that wait for an answer. */
   readonly waiting: number;
@@ -105,10 +105,10 @@ export interface ConsensusProgress {
 }
 
 export interface ConsensusConfiguration {
-  /** Entry that brought it; 0: the start of the cluster. */
+  /** The index of the entry that introduced it; 0 for the initial configuration. */
   readonly index: number;
   readonly voters: readonly string[];
-  /** Not empty only while two groups have to agree. */
+  /** Non-empty only during joint consensus. */
   readonly outgoing: readonly string[];
   readonly learners: readonly string[];
   readonly text: string;
@@ -135,7 +135,7 @@ export interface ConsensusTerm {
   /** Null: nobody won. */
   readonly leader: string | null;
   readonly candidates: readonly string[];
-  /** When the first server began to ask. */
+  /** When the first server began to request votes. */
   readonly startedUs: number;
   readonly electedUs: number | null;
   /** When it ceased to lead, as far as known; null: it still leads, or nobody did. */
@@ -157,7 +157,7 @@ export interface ConsensusElection {
 export interface ConsensusRound {
   readonly candidate: string;
   readonly kind: "pre_vote" | "vote";
-  /** Term that is asked about. */
+  /** The term for which votes are requested. */
   readonly term: number;
   readonly atUs: number;
   /** One for every other voter, and the candidate's own. */
@@ -167,7 +167,7 @@ export interface ConsensusRound {
 export interface ConsensusBallot {
   readonly from: string;
   readonly answer: "granted" | "refused" | "none";
-  /** Why, as far as the messages tell. */
+  /** The reason for the vote, as far as it can be inferred from the messages. */
   readonly why: string;
 }
 
@@ -175,7 +175,7 @@ export interface ConsensusEntry {
   readonly index: number;
   readonly term: number;
   readonly kind: ConsensusEntryKind;
-  /** What it says, in words. */
+  /** A description of the entry's content. */
   readonly text: string;
   /** Servers that have it. */
   readonly holders: readonly string[];

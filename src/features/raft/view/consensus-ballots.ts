@@ -1,8 +1,8 @@
 /**
- * Who was asked for a vote, what was answered and why: read from the messages in the traces of the nodes.
+ * Reconstructs vote requests, replies and their reasons from the messages in the nodes' traces.
  *
- * A server that refuses does not say why, but the messages leave few reasons: a later term, a vote already given in
- * this term, or a log that is further on. A server that has heard a leader does not answer at all.
+ * A rejection carries no reason, but only a few are possible: a later term, a vote already given in this term, or a more
+ * up-to-date log. A server that has recently heard from a leader does not reply at all.
  */
 
 import type { Run } from "../../../analysis/run/run.ts";
@@ -28,13 +28,13 @@ interface Asked {
 }
 
 const ROUNDS_MAX = 6;
-/** Answers come at most so long after the decision. */
+/** Replies are looked for up to this long after the election was decided. */
 const AFTER_US = 200_000;
 const VOTE_KINDS = ["pre_vote", "request_vote", "vote_reply"];
 
 const name = (node: number): string => `n${node + 1}`;
 
-/** The election as its messages tell it. `voters` are those whose ballots count. */
+/** Reconstructs an election from its messages. `voters` are the servers whose votes count. */
 export function electionOf(run: Run, attempt: Attempt, voters: readonly number[]): ConsensusElection {
   const said = saidBetween(run, attempt.startedUs, (attempt.electedUs ?? run.world.nowUs) + AFTER_US);
   const rounds = roundsIn(said).filter(
@@ -51,7 +51,7 @@ export function electionOf(run: Run, attempt: Attempt, voters: readonly number[]
   };
 }
 
-/** Somebody asks whether it could win, and has got no further. */
+/** Reconstructs a pre-vote that has not led to an election. */
 export function preElectionOf(run: Run, preVote: PreVote, voters: readonly number[]): ConsensusElection {
   const said = saidBetween(run, preVote.atUs, run.world.nowUs);
   const term = preVote.term + 1;
@@ -166,7 +166,7 @@ function ballotOf(run: Run, asked: Asked, said: readonly Said[], voter: number):
   return { from, answer: "refused", why: `${refusal(asked, reply, said)}${onItsWay}` };
 }
 
-/** A message that has crossed to another worker is no longer the same object. */
+/** Compares by fields, because a message that has crossed to another worker is a copy. */
 function isSame(a: Said["message"], b: Said["message"]): boolean {
   return ["kind", "from", "term", "isPreVote", "granted"].every((field) => a[field] === b[field]);
 }

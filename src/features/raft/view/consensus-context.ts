@@ -1,4 +1,4 @@
-/** What all parts of one rendering of the consensus lens need, and how the lanes are held against each other. */
+/** The data shared by all parts of one render of the consensus view, including the reference log that lanes are compared with. */
 
 import type { Run } from "../../../analysis/run/run.ts";
 import { reachedFrom, readLeader, readQuorumStatus } from "../../../platform/foundation/consensus/index.ts";
@@ -6,7 +6,6 @@ import type { History } from "./consensus-history.ts";
 import type { Situation } from "./consensus-messages.ts";
 import type { ConfigurationReading, Lane } from "./consensus-reading.ts";
 
-/** What all parts of a rendering need. */
 export interface Context {
   readonly run: Run;
   readonly history: History;

@@ -1,4 +1,4 @@
-/** Entries of the log in words: the one asked about, and all of the window. */
+/** Describes log entries: the selected one, and all those in the visible window. */
 
 import type { ConsensusAssigns, ConsensusEntry, ConsensusEntryKind } from "./consensus-assigns.ts";
 import { CONSENSUS_LETTER } from "./consensus-assigns.ts";

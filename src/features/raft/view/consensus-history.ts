@@ -1,9 +1,9 @@
 /**
- * What has happened to a cluster, read from the domain events of its run: attempts to become leader, terms, and when
- * entries were first known to be committed.
+ * A cluster's history, read from the run's domain events: election attempts, terms, and when entries were first known to be
+ * committed.
  *
- * It is kept with the run, because views are made anew after every jump. Invariant: it never holds anything later than
- * the moment shown, and nothing of a branch that is not open.
+ * It is stored per run, because views are recreated after every seek. Invariant: it holds nothing later than the time shown,
+ * and nothing from another branch.
  */
 
 import type { Run } from "../../../analysis/run/run.ts";
@@ -38,7 +38,7 @@ export interface History {
   commits: Commit[];
   /** The newest event worth a sentence. */
   news: DomainEvent | null;
-  /** Domain events read so far, and of which branch. */
+  /** The number of domain events read so far, and the branch that they belong to. */
   read: number;
   branch: string;
 }
@@ -64,7 +64,7 @@ export function historyOf(run: Run, timeline: Timeline | undefined): History {
   return history;
 }
 
-/** From the events still kept; what was known of the time before them stays, where it belongs to this branch. */
+/** Rebuilds the history from the retained events, and keeps the earlier history that belongs to this branch. */
 function reread(known: History | undefined, run: Run, timeline: Timeline | undefined): History {
   const branch = timeline?.branch.id ?? "";
   const firstUs = run.domain.since(0)[0]?.atUs ?? Number.POSITIVE_INFINITY;
@@ -87,7 +87,7 @@ function reread(known: History | undefined, run: Run, timeline: Timeline | undef
 
 const ELECTED = /is the leader of term (\d+)/;
 
-/** Elections before the events that are kept, as far as the marks of the timeline tell. */
+/** Recovers elections older than the retained events from the timeline's marks. */
 function marked(timeline: Timeline | undefined, beforeUs: number, nowUs: number): Attempt[] {
   const attempts: Attempt[] = [];
   for (const { id, kind, atUs, text } of timeline?.branch.marks ?? []) {

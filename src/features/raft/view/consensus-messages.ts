@@ -20,7 +20,7 @@ function listed(names: readonly string[]): string {
 
 const majorityOf = (group: readonly number[]): number => Math.floor(group.length / 2) + 1;
 
-/** Both groups where there are two. */
+/** The voter sets that each need a majority: two during joint consensus, otherwise one. */
 function groupsOf({ voters, outgoing = [] }: ConfigurationReading): readonly (readonly number[])[] {
   return outgoing.length === 0 ? [voters] : [voters, outgoing];
 }
@@ -54,7 +54,7 @@ export function configurationText({ voters, outgoing = [], learners = [] }: Conf
   return `quorum is ${majorityOf(voters)} of ${voters.length} voters: ${listed(voters.map(nameOf))}${learning}`;
 }
 
-/** What has to come together, in words: "3 of the 5 voters". */
+/** Describes the quorum, such as "3 of the 5 voters". */
 function quorumText(configuration: ConfigurationReading): string {
   return groupsOf(configuration)
     .map((group, i) => {
@@ -72,7 +72,7 @@ export interface Situation {
     islands(isUp: (node: number) => boolean): readonly number[];
   };
   readonly configuration: ConfigurationReading;
-  /** The leader that can act, by node. */
+  /** The node index of the active leader. */
   readonly leader: number | null;
   readonly term: number;
   /** Undefined while no server runs. */
@@ -89,7 +89,7 @@ function canCommit({ configuration, reachedFrom }: Situation, id: number): boole
   return isQuorumOf(configuration, (other) => reached.includes(other));
 }
 
-/** Raft does not relay, so the first side is the leader with the servers on its own links. The others go by what connects them. */
+/** Raft does not relay messages, so the first side is the leader and its direct peers. The rest are grouped by connectivity. */
 export function sidesOf(situation: Situation): ConsensusSide[] {
   const { lanes, network, quorum } = situation;
   const up = lanes.flatMap(({ node }) => (node.up ? node.index : []));
@@ -212,8 +212,8 @@ function lackText({ lanes, network }: Situation, voters: readonly number[]): str
 }
 
 /**
- * Whether a server misses what it could have by now. Entries that are on their way are no lag: it begins when something is missing
- * for longer than a heartbeat and the way there and back, or when nothing is heard for so long.
+ * Whether a follower is lagging. Entries in flight do not count: lag begins when an entry has been missing, or the follower
+ * silent, for longer than a heartbeat interval plus a round trip.
  */
 function lagsBehind(leader: Lane, other: Lane): boolean {
   if (other.raft === undefined) return true;
@@ -236,7 +236,7 @@ function takenUs({ entryAt, lastIndex }: Lane, index: number): number | undefine
   return undefined;
 }
 
-/** How things stand, in one sentence. */
+/** The cluster's status in one sentence. */
 export function standingOf({ lanes, leader, term }: Situation): string {
   const running = lanes.filter(({ raft }) => raft !== undefined).length;
   if (leader === null) return `No leader. ${running} of ${lanes.length} servers are running.`;
@@ -250,7 +250,7 @@ export function standingOf({ lanes, leader, term }: Situation): string {
   return `${nameOf(leader)} leads term ${term}; entries up to ${lane?.commitIndex ?? 0} are committed, ${verb}.`;
 }
 
-/** An event in words: those this lens has words of its own for, else as the narration tells it. */
+/** Describes an event, in this page's own wording if it has one and otherwise as the narration does. */
 export function newsText(event: DomainEvent): string {
   const data = (typeof event.data === "object" && event.data !== null ? event.data : {}) as Facts;
   const say = NEWS[event.name.slice("raft.".length)];

@@ -1,8 +1,8 @@
 /**
- * Consensus servers as the lens needs them: read from the process, or, where none runs, from the disk of the node.
+ * Reads consensus servers for the consensus page: from the process, or from the node's disk if it is not running.
  *
- * Only fields that are shown are named here, and those that an older or simpler server may lack are optional: the
- * protocol's state may grow without this file.
+ * Only the fields that are shown are declared here, and those that a simpler server may lack are optional, so the protocol's
+ * state can grow without changes to this file.
  */
 
 import { EVENT_KIND, type Node } from "../../../engine/kernel/index.ts";
@@ -32,7 +32,7 @@ export interface ProgressReading {
   readonly mode?: "probe" | "replicate" | "snapshot";
   readonly isPaused?: boolean;
   readonly inFlight?: readonly number[];
-  /** By the leader's clock: when it was last heard, and when that answer had been asked for; −1: not yet. */
+  /** On the leader's clock: when the follower last replied, and when the request for that reply was sent. −1 if never. */
   readonly heardUs?: number;
   readonly followedUs?: number;
 }
@@ -71,7 +71,7 @@ export interface RaftReading {
   readonly electionDeadlineUs: number;
 }
 
-/** One lane. */
+/** One server's log and state, as drawn in one row. */
 export interface Lane {
   readonly node: Node;
   readonly raft: RaftReading | undefined;
@@ -85,7 +85,7 @@ export interface Lane {
   readonly entryAt: (index: number) => EntryReading | undefined;
 }
 
-/** What a disk holds does not change while the node is down: read once. */
+/** Caches the lane read from a disk, which cannot change while its node is down. */
 export type DiskMemory = Map<number, { readonly incarnation: number; readonly lane: Lane }>;
 
 export function readLane(node: Node, memory: DiskMemory): Lane {

@@ -1,4 +1,4 @@
-/** What happened: the last event, who led when, and the last election. */
+/** The consensus page's history: the latest event, the leader of each term, and the last election. */
 
 import { describeInput } from "../../../analysis/narration/action-descriptions.ts";
 import { eventIdText } from "../../../analysis/narration/why.ts";
@@ -10,10 +10,10 @@ import type { Attempt } from "./consensus-history.ts";
 import { nameOf, newsText, votersOf } from "./consensus-messages.ts";
 
 const TERMS_MAX = 60;
-/** Answers that come after the decision are waited for so long. */
+/** How long to wait for late replies after an election is decided. */
 const SETTLE_US = 250_000;
 
-/** An election that is over is read from the traces once. */
+/** Caches a finished election, so that it is read from the traces only once. */
 export interface SettledElection {
   settled: { readonly key: string; readonly election: ConsensusElection } | null;
 }
@@ -51,7 +51,7 @@ export function termsOf(context: Context): ConsensusTerm[] {
   });
 }
 
-/** A leader ceases to lead when it says so, is stopped by hand, or as long before the next one as that has waited. */
+/** A leadership ends at the earliest of: stepping down, an input that stops the node, and the start of the next leaderless gap. */
 function endOf({ run, lanes }: Context, attempt: Attempt, next: Attempt | undefined): number | null {
   const { leader, term, electedUs, untilUs } = attempt;
   const lane = leader === null ? undefined : lanes[leader];
@@ -78,7 +78,7 @@ export function lastElection(
   const voters = votersOf(situation.configuration);
   const isOver = attempt === undefined || attempt.leader !== null;
   const isAsking = situation.lanes[preVote?.node ?? -1]?.raft?.role.kind === "pre_candidate";
-  // One that only asks is of interest while nobody leads; on the smaller side of a partition they ask for ever.
+  // A pre-vote is shown only while there is no leader, because on the minority side of a partition pre-votes never stop.
   if (preVote !== undefined && isAsking && isOver && situation.leader === null)
     return preElectionOf(run, preVote, voters);
   if (attempt === undefined) return null;

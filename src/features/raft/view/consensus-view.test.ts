@@ -1,4 +1,4 @@
-// What the consensus lens is told: lanes, sides and reasons, terms, ballots and entries, of real runs.
+// Tests the consensus page's assigns on real runs: lanes, sides and reasons, terms, votes and entries.
 
 import { describe, expect, test } from "vitest";
 import type { Run } from "../../../analysis/run/run.ts";

@@ -1,7 +1,7 @@
 /**
- * Consensus: every server's log as a lane, who may decide, who led when, and the last election, ballot by ballot.
+ * The view of the consensus page: every server's log as a lane, the quorum, each term's leader, and the last election's votes.
  *
- * What a frame costs depends on the window, not on the length of the logs.
+ * The cost of a frame depends on the visible window, not on the length of the logs.
  */
 
 import type { Run } from "../../../analysis/run/run.ts";
@@ -31,7 +31,7 @@ import {
 import { lastElection, newsOf, type SettledElection, termsOf } from "./consensus-story.ts";
 
 const COUNT = { min: 8, initial: 60, max: 240 } as const;
-/** Before that nobody has started, which says nothing. */
+/** Before this time, the servers may not have started yet. */
 const EARLY_US = 100_000;
 
 interface Memory extends SettledElection {

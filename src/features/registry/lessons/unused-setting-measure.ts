@@ -1,4 +1,4 @@
-/** Measures lesson 2: who answers look-ups on two nodes after both have been told that somebody else should. */
+/** Measures lesson 2: which backend serves lookups on two nodes after both have been told to switch. */
 
 import type { LessonMeasure, Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
 import type { Run } from "../../../analysis/run/run.ts";
@@ -40,14 +40,14 @@ function lookupsOn({ world }: Run, name: string): LookupFigures {
   return ensure(node === undefined ? undefined : readLookups(node), `somebody looks up names on ${name}`);
 }
 
-/** The test that everybody would write: the setting is the new one, and every name is there. */
+/** The obvious test, which passes on both nodes: the setting has its new value, and every name is registered. */
 function passesTest(run: Run, name: string): boolean {
   const node = run.world.nodes.find((one) => one.name === name);
   const names = node === undefined ? 0 : (readRegistry(node)?.entries.length ?? 0);
   return lookupsOn(run, name).setting === "table" && names === 20;
 }
 
-/** Of so many look-ups, those that the tables answered. */
+/** How many out of `OF` lookups were served directly from the tables. */
 function reachedOf(before: LookupFigures, after: LookupFigures): number {
   const all = ({ direct, asked, failed }: LookupFigures): number => direct + asked + failed;
   return Math.round((OF * (after.direct - before.direct)) / (all(after) - all(before)));

@@ -18,7 +18,7 @@ import { recorder } from "../../../platform/foundation/telemetry/index.ts";
 export const DESKS = ["archive", "cashier", "post"] as const;
 const NAMESPACE = "desks";
 const WORK_EVERY_US = 250_000;
-/** Also without news a candidate tries again: a cut tells nobody that the holder is out of reach. */
+/** Candidates also retry periodically, because a partition does not notify them that the holder is unreachable. */
 const TRY_EVERY_US = 1_200_000;
 /** Candidates do not all come at once. */
 const FIRST_TRY_US = [300_000, 900_000] as const;
@@ -42,8 +42,8 @@ export const DESK_EVENTS = {
 const record = recorder(DESK_EVENTS);
 
 /**
- * `done`: pieces of work, handed over ones among them. `holder`: who has the name as far as this candidate knows, and is
- * watched; work that comes too late is passed on there.
+ * `done` counts pieces of work, including those handed over. `holder` is the monitored process that has the name, as far as
+ * this candidate knows; work that arrives late is forwarded to it.
  */
 type Desk = {
   readonly desk: string;
@@ -52,7 +52,7 @@ type Desk = {
   readonly done: number;
 };
 
-/** The regular try, which sets the next one. */
+/** The periodic attempt, which also schedules the next one. */
 function* regularAttempt(ctx: Context, state: Desk): Blocking<NoreplyResult<Desk>> {
   ctx.sendAfter(TRY_EVERY_US, ctx.self, "try");
   return yield* attempt(ctx, state);

@@ -1,16 +1,19 @@
-/** What the callers of a registry have noted: who answered, and how long it took. A public table, so measuring costs no message. */
+/**
+ * Lookup metrics recorded by a registry's callers: which path served them, and the latency. They are in a public table, so that
+ * measuring costs no message.
+ */
 
 import type { Context, Term } from "../../../engine/kernel/index.ts";
 import { EMPTY_HISTOGRAM, type Histogram, recordValue } from "../../../engine/numeric/index.ts";
 
 export type LookupFigures = {
-  /** Where the names are kept, if one believes the setting. */
+  /** The configured backend, which is not necessarily the one in use. */
   readonly setting: string;
-  /** Found in a table, without a call; answered by the server; not answered, or not found. */
+  /** Lookups served from a table without a call, served by the server, and failed (no reply, or not found). */
   readonly direct: number;
   readonly asked: number;
   readonly failed: number;
-  /** In µs, of what was found since the setting was changed last. */
+  /** The latency in µs of successful lookups since the setting last changed. */
   readonly took: Histogram;
 };
 
@@ -27,7 +30,7 @@ export function noteSetting(ctx: Context, setting: string): void {
   note(ctx, (figures) => ({ ...figures, setting, took: EMPTY_HISTOGRAM }));
 }
 
-/** The server takes its time for every question: who did not wait has not asked it. */
+/** Every call to the server takes time, so a lookup with zero latency was served from a table. */
 export function noteLookup(ctx: Context, isFound: boolean, tookUs: number): void {
   note(ctx, (figures) => {
     const { direct, asked, failed, took } = figures;
@@ -37,7 +40,7 @@ export function noteLookup(ctx: Context, isFound: boolean, tookUs: number): void
   });
 }
 
-/** Nothing is noted while the owner of the table is away. */
+/** Does nothing while the table's owner is down. */
 function note(ctx: Context, change: (figures: LookupFigures) => LookupFigures): void {
   if (!ctx.tableExists(LOOKUP_FIGURES)) return;
   put(ctx, change(ctx.tableGet(LOOKUP_FIGURES, LOOKUPS) as unknown as LookupFigures));

@@ -1,8 +1,7 @@
 /**
- * Who looks up names in `unused-setting`, and who is told to keep them elsewhere.
+ * The processes of `unused-setting`: callers that look up names, and an administrator that is told to switch the backend.
  *
- * Both nodes run the same registry. They differ in one line: whether the administrator does what it was told, or only
- * remembers it.
+ * Both nodes run the same registry. They differ in one line: whether the administrator applies the new setting or only stores it.
  */
 
 import type { Blocking, Context, Module } from "../../../engine/kernel/index.ts";
@@ -21,7 +20,7 @@ export const ADMIN = "registry_admin";
 export const MEMBERS = "members";
 export const CALLERS = "callers";
 
-/** Inside the server, and in tables that every process reads by itself. */
+/** The two backends: a map in the server's state, and tables that every process reads directly. */
 export const BACKENDS = { before: "map", after: "table" } as const;
 
 export type LookupPlan = {
@@ -55,7 +54,7 @@ const admin = defineServer<LookupPlan>(ADMIN, {
   },
 });
 
-/** Starts the registry anew on the other backend, and brings back the names it had. */
+/** Restarts the registry on the other backend and registers its names again. */
 function* move(ctx: Context, { costUs }: LookupPlan): Blocking<void> {
   const known = yield* listEntries(ctx, TEAM);
   yield* supervisor.terminateChild(ctx, "root", REGISTRY_SUPERVISOR);
@@ -66,7 +65,7 @@ function* move(ctx: Context, { costUs }: LookupPlan): Blocking<void> {
     yield* register(ctx, { namespace, key, pid, metadata });
 }
 
-/** Has all the names, and nothing else to do. */
+/** An idle process that holds all the names. */
 const members = defineServer<null>(MEMBERS, {
   init(ctx) {
     ctx.sendAfter(0, ctx.self, "register");
@@ -79,7 +78,7 @@ const members = defineServer<null>(MEMBERS, {
   },
 });
 
-/** Looks up names at random times, whatever becomes of the question before. */
+/** Looks up names at random times, without waiting for the previous lookup. */
 const callers = defineServer<LookupPlan>(CALLERS, {
   init(ctx, plan: LookupPlan) {
     ctx.sendAfter(plan.gapUs, ctx.self, "next");

@@ -1,7 +1,7 @@
 /**
- * split-heal-registry: five nodes share their names. On each a candidate waits for every desk; whoever has the name does the
- * work, and the others step in when it is gone. While the network is cut each side fills the desks of the other; when it
- * heals one of two gives way, and hands over what it has done.
+ * split-heal-registry: five nodes share a global name registry. Each has a candidate for every singleton role ("desk"); the one
+ * that holds the name does the work, and another takes over when it is gone. During a partition, each side fills the other's
+ * roles. When it heals, one of each pair of holders steps down and hands over its work.
  */
 
 import { summaryIn } from "../../../analysis/catalog.ts";

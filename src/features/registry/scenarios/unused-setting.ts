@@ -1,7 +1,7 @@
 /**
- * unused-setting: two nodes keep their names inside the server of their registry, so that every look-up waits for it. Then both
- * are told to keep them in tables, which everybody can read. n1 notes the setting, as the platform once did, and that is all;
- * n2 moves its names. Both nodes answer every question as before. Which of them has become faster?
+ * unused-setting: two nodes keep their names in the registry server's state, so every lookup is a call. Then both are told to
+ * use tables, which any process can read. n1 only stores the setting; n2 migrates its names. Both nodes return the same
+ * results as before. Which of them has become faster?
  */
 
 import { summaryIn } from "../../../analysis/catalog.ts";

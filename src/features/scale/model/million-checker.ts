@@ -1,6 +1,6 @@
 /**
- * Nobody is lost: whenever the node has come to rest, the living are those the keepers have seen born, less those they
- * have seen die. It also says that with a dead keeper all of its residents are dead: nobody is left behind unlinked.
+ * Checks that no process is unaccounted for: whenever the node is quiescent, the live count equals the spawns minus the exits that
+ * the keepers have seen. This also implies that a dead keeper leaves no unlinked resident behind.
  */
 
 import type { Node } from "../../../engine/kernel/index.ts";
@@ -13,7 +13,7 @@ import { type KeeperState, keeperName } from "./million-town.ts";
 
 /** Named processes beside the keepers. */
 const FIXED = ["root", "houses", "districts", "builder", "crier"];
-/** Between two counts; each asks all keepers. */
+/** The minimum interval between two counts, each of which reads all keepers. */
 const EVERY_US = 10_000;
 
 export const nobodyLost: Checker = {
@@ -42,7 +42,7 @@ function createCount(): RunningChecker {
   });
 }
 
-/** Undefined while a keeper has not yet heard all news, because it is suspended or still starting. */
+/** Undefined while a keeper's counts are out of date, because it is suspended or still starting. */
 function expectedCount(node: Node): number | undefined {
   let expected = 1;
   for (const name of FIXED) if (node.names.has(name)) expected++;

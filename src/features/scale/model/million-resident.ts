@@ -1,9 +1,8 @@
 /**
- * A resident of `million`: a loop process whose whole state is the number of the last rumour it has heard.
+ * A resident of `million`: a loop process whose whole state is the number of the last rumour that it has heard.
  *
- * It costs nothing while nobody talks to it. A letter names the house it is for, so that a resident need not keep its
- * own address. A rumour heard for the first time is passed on a moment later; one resident in many has doubts and
- * sleeps on it first, and what arrives meanwhile waits in its mailbox.
+ * An idle resident costs nothing. Each message carries the receiver's house number, so a resident need not store its own. A new
+ * rumour is forwarded after a short delay; a few residents ("doubters") first sleep for longer, while their mailbox fills.
  */
 
 import {
@@ -20,12 +19,12 @@ import {
 } from "../../../engine/kernel/index.ts";
 import { farFriendOf, nextDoor, scatter, type TownPlan } from "./million-streets.ts";
 
-/** Public table of the town: house number → pid of who lives there. */
+/** The public table that maps each house number to its resident's pid. */
 export const HOUSES = "houses";
 
 const PASS_ON_US = { min: 20_000, max: 260_000 } as const;
 const DOUBT_US = { min: 400_000, max: 1_600_000 } as const;
-/** One resident of so many is a doubter. */
+/** One resident in this many is a doubter. */
 const DOUBTERS = 48;
 
 /** The module of the residents; it knows the plan of the town, which never changes during a run. */
@@ -73,7 +72,7 @@ function tellAll(ctx: Context, plan: TownPlan, rumour: number, house: number): v
   if (far !== undefined) tell(ctx, rumour, far);
 }
 
-/** Writes to whoever lives in a house now; an empty house gets no letter. */
+/** Sends a rumour to the current resident of a house, if it has one. */
 export function tell(ctx: Context, rumour: number, house: number): void {
   const pid = ctx.tableGet(HOUSES, house);
   if (pid instanceof Pid) ctx.send(pid, ["rumour", rumour, house]);

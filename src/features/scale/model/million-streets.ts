@@ -1,13 +1,13 @@
 /**
- * The town plan of `million`: how many districts there are, which houses they hold, and who knows whom.
+ * The topology of `million`: its districts, their houses, and which residents are acquainted.
  *
- * A district is one keeper and the residents of its houses. Sizes are 4^k − 1, so that a keeper and its residents fill
- * 4^k places: in the density picture, whose places follow a Hilbert curve, a district is then a square.
+ * A district is one keeper and the residents of its houses. Sizes are 4^k − 1, so that a keeper and its residents fill 4^k
+ * positions. The density page lays positions out along a Hilbert curve, so each district is a square there.
  *
- * Who knows whom is a fixed small world (Kleinberg, "The small-world phenomenon", 2000): everybody knows the two next
- * doors, and some know somebody further off, near more often than far. A rumour spreads in patches of every size.
+ * Acquaintance is a fixed small-world graph (Kleinberg, "The small-world phenomenon", 2000): every resident knows its two
+ * neighbours, and some have a long-range contact, more often near than far. A rumour spreads in patches of every size.
  *
- * Invariant: everything here is a pure function of the number of residents and of a house number from 0.
+ * Invariant: everything here is a pure function of the number of residents and of a zero-based house number.
  */
 
 export type TownPlan = {
@@ -15,7 +15,7 @@ export type TownPlan = {
   readonly districts: number;
   /** Houses of a full district. */
   readonly size: number;
-  /** Of a thousand residents, so many end each virtual second. */
+  /** The residents that exit each virtual second, per mille. */
   readonly churnPerMille: number;
   /** 0: no rumours. */
   readonly rumourEveryUs: number;
@@ -23,7 +23,7 @@ export type TownPlan = {
 
 const SIZES = [4_095, 1_023, 255, 63, 15];
 const DISTRICTS_MIN = 12;
-/** One resident of so many knows somebody further off than next door. */
+/** One resident in this many has a long-range contact. */
 const TRAVELLED = 6;
 const FAR_SCALES = 10;
 
@@ -32,7 +32,7 @@ export function planTown(residents: number, churnPerMille: number, rumourEveryUs
   return { residents, districts: Math.ceil(residents / size), size, churnPerMille, rumourEveryUs };
 }
 
-/** Houses of a district, counted from 1; the last district may be smaller. */
+/** The number of houses in a district. Districts are numbered from 1, and the last may be smaller. */
 export function housesOf(plan: TownPlan, district: number): number {
   return Math.max(0, Math.min(plan.size, plan.residents - (district - 1) * plan.size));
 }
@@ -42,7 +42,7 @@ export function houseAt(plan: TownPlan, district: number, seat: number): number 
   return (district - 1) * plan.size + seat;
 }
 
-/** The third acquaintance of a house, beside the two next doors; undefined for most. */
+/** A house's long-range contact, in addition to its two neighbours; undefined for most. */
 export function farFriendOf(plan: TownPlan, house: number): number | undefined {
   const bits = scatter(house);
   if (bits % TRAVELLED !== 0) return undefined;

@@ -1,9 +1,9 @@
 /**
- * The town of `million`: keepers of districts under a supervisor, a builder that opens one district after another, a
- * crier that starts rumours, and the owner of the table of houses.
+ * The processes of `million`: supervised keepers of districts, a builder that opens one district after another, a crier that
+ * starts rumours, and the owner of the table of houses.
  *
- * A keeper is linked to its residents and traps exits: it counts who was born and who died of what, and gives an empty
- * house to somebody new at once. When a keeper is killed its residents die with it, and its supervisor starts it again.
+ * A keeper is linked to its residents and traps exits. It counts spawns and exits by reason, and refills an empty house at
+ * once. When a keeper is killed its residents die with it, and its supervisor restarts it.
  */
 
 import { type Context, isTagged, type Module, Pid, type Term } from "../../../engine/kernel/index.ts";
@@ -29,7 +29,7 @@ const ROUND_US = 1_000_000;
 const FIRST_RUMOUR_US = 1_500_000;
 /** Houses in which a rumour starts. */
 const SOURCES = 4;
-/** Of those who end in a round, one in so many crashes; the others leave in peace. */
+/** One in this many of a round's exits is a crash; the others are normal. */
 const CRASHES = 4;
 
 export type KeeperState = {
@@ -42,7 +42,7 @@ export type KeeperState = {
   readonly died: number;
   /** Deaths by exit reason. */
   readonly reasons: { readonly [reason: string]: number };
-  /** Who was told to end, with the seat. */
+  /** The residents that have been told to exit, with their seats. */
   readonly leaving: readonly (readonly [Pid, number])[];
 };
 
@@ -98,7 +98,7 @@ function fill(ctx: Context, state: KeeperState): KeeperState {
   for (let seat = filled; seat < filled + batch; seat++) giveBirth(ctx, state, seat);
   const next = { ...state, filled: filled + batch, born: state.born + batch };
   const isFull = next.filled >= houses;
-  // Rounds begin when the town is built, so that the places of the dead are taken by their own neighbours.
+  // Churn starts once the town is built, so that freed process slots are reused within the same district.
   const firstRoundUs = Math.max(0, BUILD_US - ctx.now()) + ctx.drawBetween("round", 1, ROUND_US);
   ctx.sendAfter(isFull ? firstRoundUs : state.batchUs, ctx.self, isFull ? "round" : "fill");
   return next;
@@ -109,7 +109,7 @@ function giveBirth(ctx: Context, { plan, district: number }: KeeperState, seat: 
   ctx.tablePut(HOUSES, houseAt(plan, number, seat), ctx.spawn(RESIDENT, options));
 }
 
-/** Once a second the lot falls on some residents: they leave, or crash of bad news. */
+/** Once a second, picks random residents to exit normally or to crash. */
 function makeRound(ctx: Context, state: KeeperState): KeeperState {
   const { plan, district: number } = state;
   ctx.sendAfter(ROUND_US, ctx.self, "round");
@@ -128,7 +128,7 @@ function makeRound(ctx: Context, state: KeeperState): KeeperState {
   return { ...state, leaving: [...state.leaving, ...leaving] };
 }
 
-/** Somebody has died: counted by reason, and the house is given to somebody new. */
+/** Counts a resident's exit by reason and spawns a replacement. */
 function succeed(ctx: Context, state: KeeperState, pid: Pid, reason: Term): KeeperState {
   const seat = seatOf(ctx, state, pid);
   if (seat === undefined) return state;
@@ -143,7 +143,7 @@ function succeed(ctx: Context, state: KeeperState, pid: Pid, reason: Term): Keep
   };
 }
 
-/** Almost always somebody who was told to go; otherwise the house is looked for. */
+/** The seat of a resident that has exited. It is almost always in `leaving`; otherwise the houses are searched. */
 function seatOf(
   ctx: Context,
   { plan, district: number, leaving }: KeeperState,
@@ -157,7 +157,7 @@ function seatOf(
   return undefined;
 }
 
-/** Owns the table: everybody below it ends when it does, because their addresses are gone. */
+/** Owns the table of houses. The processes started after it restart with it, because their addresses are lost. */
 const houses = defineServer<null>("houses", {
   init(ctx) {
     ctx.tableNew(HOUSES, { access: "public" });

@@ -1,4 +1,4 @@
-// A town that grows to its size, in which people die and are replaced, rumours run, and nobody is lost.
+// The town reaches its size, residents exit and are replaced, rumours spread, and no process is unaccounted for.
 
 import { describe, expect, test } from "vitest";
 import { narrate } from "../../../analysis/narration/narrate.ts";

@@ -1,7 +1,6 @@
 /**
- * million: one node with a million living processes. Keepers of districts give birth to residents, residents pass
- * rumours on to those they know, some leave, some crash, and empty houses are filled again. Nobody who is silent costs
- * an event.
+ * million: one node with a million live processes. Keepers of districts spawn residents, which pass rumours to their contacts.
+ * Some residents exit or crash and are replaced. An idle process costs no events.
  */
 
 import { summaryIn } from "../../../analysis/catalog.ts";

@@ -1,9 +1,9 @@
 /**
- * thousand-nodes: a large cluster that agrees on an average by gossip, for measuring and for worlds spread over workers.
+ * thousand-nodes: a large cluster that computes an average by gossip, for benchmarks and for sharded worlds.
  *
- * Push-sum (Kempe, Dobra and Gehrke, 2003): every process holds a sum and a weight. When it wakes it gives half of both
- * away, and what it gets it adds; sum by weight goes to the average of all, exponentially fast. Partners are neighbours
- * on the same node or, in some of a hundred cases, processes on a peer of the node; peers lie 1, 2, 4, … nodes ahead.
+ * Push-sum (Kempe, Dobra and Gehrke, 2003): every process holds a sum and a weight. When it wakes it sends half of both to a
+ * partner, and it adds what it receives; sum / weight converges exponentially to the global average. Partners are neighbours on
+ * the same node or, for a given percentage, processes on a peer node; peers lie 1, 2, 4, … nodes ahead.
  */
 
 import {
@@ -30,7 +30,7 @@ export function gossiperName(index: number): string {
   return `gossiper ${index + 1}`;
 }
 
-/** What a gossiper begins with: the average over all is known, so that everybody can see whether it is found. */
+/** A gossiper's initial value. The global average is known in advance, so convergence can be measured. */
 export function firstValueOf(node: number, index: number): number {
   return (node % 7) * 10 + (index % 11);
 }
@@ -73,7 +73,7 @@ function gossiper(plan: Plan): Module {
   };
 }
 
-/** The first process of a node: starts the gossipers, and one anew for each that dies. */
+/** The first process of a node: starts the gossipers and replaces any that dies. */
 function keeper(plan: Plan): Module {
   const hire = (ctx: Context, index: number): Pid => {
     const name = gossiperName(index);
@@ -102,7 +102,7 @@ function keeper(plan: Plan): Module {
   };
 }
 
-/** The scenario with so many nodes; a thousand is what its name promises. */
+/** The scenario with the given number of nodes. */
 export function thousandNodes(nodes = 1_000): Scenario {
   const planOf = (parameters: Readonly<Record<string, unknown>>): Plan => ({
     nodes,

@@ -1,4 +1,4 @@
-/** H1 and H2: a study counts every trial once, and never loses its best. */
+/** Checks that a study counts every trial once and never loses its best trial. */
 
 import type { Checker } from "../../../engine/world/checkers/checker.ts";
 import { Cell } from "../../../engine/world/checkers/memory/memory.ts";
@@ -24,7 +24,7 @@ const endOnce = serverRule<StudyState>(
   },
 );
 
-/** Also from one server to the next: the log outlives its process. */
+/** Also checked across restarts of the study server, whose log is on disk. */
 const bestStays = serviceChecker<StudyState>(
   {
     id: "study_best_stays",

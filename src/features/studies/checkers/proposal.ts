@@ -1,11 +1,11 @@
-/** H3: what a study proposes, and what the agents then use of it, is what its best trial was trained with. */
+/** Checks that the values that a study proposes, and that the agents then use, are those of its best trial. */
 
 import { firstProblem, variablesChecker } from "../../../platform/mabeam/checkers/index.ts";
 import { changeOf, findProposal } from "../../../platform/mabeam/variables/index.ts";
 import { resultOf, STUDY } from "../model/index.ts";
 import { readStudy } from "../readings/study.ts";
 
-/** A study that is down is believed; it is asked again with the next change. */
+/** The check is skipped while the study server is down, and runs again on the next change. */
 export const proposesBest = variablesChecker(
   {
     id: "study_proposes_best",

@@ -1,4 +1,4 @@
-/** Measures lesson 17: the same networks, trained to their end by one study and given up early by another. */
+/** Measures lesson 17: the same networks, trained to completion by one study and pruned by another. */
 
 import type { LessonMeasure, Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
 import type { Run } from "../../../analysis/run/run.ts";
@@ -30,7 +30,7 @@ function measureTuneDigits(open: OpenRun): Measured {
 interface Study {
   readonly trials: TrialLog;
   readonly best: StudyTrial;
-  /** Of a thousand digits. */
+  /** Misclassified digits per thousand. */
   readonly wrong: number;
 }
 
@@ -42,10 +42,10 @@ function bestOf(trials: TrialLog): StudyTrial {
   return ensure(bestTrial(trials), "a network has been trained to its end");
 }
 
-/** Share of digits read wrongly when it was measured last. */
+/** The trial's latest validation error. */
 const errorOf = ({ reports }: StudyTrial): number => reports.at(-1) ?? 1;
 
-/** Where a trial stands among those that were measured so often: 1 is the best. */
+/** A trial's rank by its error at the given measurement; 1 is the best. */
 function placeOf(trial: StudyTrial, trials: TrialLog, measurement: number): number {
   const errorThen = ({ reports }: StudyTrial): number => reports[measurement - 1] ?? 1;
   return 1 + trials.filter((other) => errorThen(other) < errorThen(trial)).length;
@@ -53,7 +53,7 @@ function placeOf(trial: StudyTrial, trials: TrialLog, measurement: number): numb
 
 const hasEnded = ({ endedUs }: StudyTrial): boolean => endedUs !== null;
 
-/** In eighths of a whole training: between two measurements all networks see as many digits. */
+/** The total training effort in eighths of a full trial. Every network sees equally many digits between two measurements. */
 function trainingOf(trials: TrialLog): number {
   return trials.reduce((sum, { reports }) => sum + reports.length, 0);
 }

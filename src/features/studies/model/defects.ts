@@ -1,10 +1,10 @@
 /** Seeded bugs of studies. */
 
-/** What is reported of a trial that has ended counts all the same. */
+/** A report for a trial that has already ended is still counted. */
 export const COUNTS_LATE_REPORTS = "study_counts_late_reports";
 
-/** A study server that begins again takes trials that have ended for failed ones. */
+/** A restarted study server treats finished trials as failed. */
 export const FORGETS_RESULTS = "study_forgets_results";
 
-/** A study that has ended gives its newest trial for its best. */
+/** A finished study reports its newest trial as its best. */
 export const PROPOSES_NEWEST = "study_proposes_newest";

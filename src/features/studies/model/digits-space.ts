@@ -1,7 +1,7 @@
 /**
- * What is tuned when a small network learns to read digits, and what a point of the space means to its trainer.
+ * The search space of the digit classifier, and how a point in it configures the trainer.
  *
- * A study may tune some of the parameters only. The others are then what learning agents have, so that what is found suits them.
+ * A study may tune only some parameters. The others then have the learning agents' values, so that the result suits those agents.
  */
 
 import { mistake } from "../../../engine/base/index.ts";
@@ -17,7 +17,7 @@ const DIGITS_SPACE: Space = [
   { name: "hidden_units", type: "int", low: 4, high: 64, log: true },
 ];
 
-/** Those parameters that are named; all of them unless some are. */
+/** The search space restricted to the named parameters; the whole space if none are named. */
 export function spaceOf(parameters: readonly string[] | undefined): Space {
   const known = DIGITS_SPACE.map(({ name }) => name);
   const unknown = parameters?.find((name) => !known.includes(name));

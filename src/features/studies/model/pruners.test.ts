@@ -1,4 +1,4 @@
-// Who is stopped, step by step, beside five trials that were trained to their end.
+// Tests at which step each pruner stops a trial, given five completed trials.
 import { expect, test } from "vitest";
 import { Pid } from "../../../engine/kernel/index.ts";
 import { shouldPrune } from "./pruners.ts";

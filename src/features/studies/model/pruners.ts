@@ -1,10 +1,10 @@
 /**
- * Who may go on? A pruner looks at what a trial has reported and at what the others had reported by then. Names and rules are Optuna's.
+ * Pruners decide from a trial's reports, and those of other trials at the same step, whether to stop it. They follow Optuna.
  *
- * - `median`: stops a trial whose best report so far is worse than the median of the others at the same step, once five have
- *   been trained to their end.
- * - `successive_halving`: after 1, 2 and 4 steps only the better half of those who came that far goes on, as far as is known by
- *   then: nobody waits (ASHA, Li et al. 2020).
+ * - `median`: stops a trial whose best report so far is worse than the median of the others at the same step, once five trials
+ *   have completed.
+ * - `successive_halving`: after 1, 2 and 4 steps, only the better half of the trials that have reached that rung so far
+ *   continues. No trial waits for others (ASHA, Li et al. 2020).
  */
 
 import { median } from "../../../engine/numeric/index.ts";
@@ -16,7 +16,7 @@ export type PrunerName = (typeof PRUNERS)[number];
 const MEDIAN_STARTUP_TRIALS = 5;
 const REDUCTION_FACTOR = 2;
 
-/** `trial` has its newest report already; `log` may still have it without. */
+/** `trial` includes its newest report; its entry in `log` may not yet. */
 export function shouldPrune(pruner: PrunerName, log: TrialLog, trial: StudyTrial): boolean {
   const steps = trial.reports.length;
   const others = log.filter(({ number, reports }) => number !== trial.number && reports.length >= steps);
@@ -36,11 +36,11 @@ function isOutOfRung(others: TrialLog, reports: readonly number[]): boolean {
   if (!isRung(steps)) return false;
   const own = reports[steps - 1] as number;
   const better = others.filter((other) => (other.reports[steps - 1] as number) < own).length;
-  // With fewer than a whole group there is nobody to be compared with.
+  // A trial is never pruned until enough others have reached the rung.
   return others.length + 1 >= REDUCTION_FACTOR && better >= (others.length + 1) / REDUCTION_FACTOR;
 }
 
-/** 1, 2, 4 … */
+/** True for the steps 1, 2, 4, … */
 function isRung(steps: number): boolean {
   return (steps & (steps - 1)) === 0;
 }

@@ -1,15 +1,15 @@
 /**
- * The owner of a study puts its result to the vote: when all trials have ended, the settings of the best one are proposed to the
- * agents of the cluster, all of them as one change. What becomes of it the agents decide, and a guard that watches it.
+ * The study's owner puts its result to a vote: when all trials have ended, it proposes the best trial's settings to the cluster's
+ * agents as one change. The agents decide whether to accept it, and a guard whether to roll it back.
  *
  *   searching ──ended──▶ asking ──in the log──▶ voting ──settled, rejected, rolled back──▶ over
  *                          ▲                      │
  *                          └── no decision came ──┘
  *
  * Invariants
- * - What is proposed is exactly what the best trial was trained with.
- * - Each stage is on disk before it begins, and a proposal has its name before it is asked for: an owner that crashes goes on
- *   where it was and proposes nothing twice.
+ * - The proposal is exactly what the best trial was trained with.
+ * - Each stage is on disk before it begins, and a proposal's id is fixed before it is submitted, so an owner that crashes
+ *   resumes where it was and proposes nothing twice.
  */
 
 import {
@@ -44,7 +44,7 @@ type Asking = Settings & {
   readonly stage: "asking";
   /** Counts the proposals; part of the name of the next one. */
   readonly attempt: number;
-  /** What the agents read rightly before anything was changed; null when nobody has measured it. */
+  /** The agents' accuracy before the change; null if none has been measured. */
   readonly beforePercent: number | null;
 };
 type Voting = Omit<Asking, "stage"> & { readonly stage: "voting"; readonly proposal: string };
@@ -53,7 +53,7 @@ type OwnerState = { readonly stage: "searching" | "over" } | Asking | Voting;
 const LOOK_EVERY_US = 200_000;
 const ANSWER_WITHIN_US = 500_000;
 
-/** Refusals that pass: somebody else was first, or nobody is there yet. */
+/** Transient refusals, which are worth retrying. */
 const PASSING: readonly RefusalCode[] = ["proposal_open", "stale_version", "frozen", "no_electorate"];
 
 export const studyOwnerModule = defineServer<OwnerState>(STUDY_OWNER, {
@@ -116,7 +116,7 @@ function isTaken(view: VariablesState, name: string): boolean {
   return variableOf(view, name)?.isFrozen !== false || view.proposals.some(isOpen);
 }
 
-/** Who has not decided in time may be asked once more; any other end is an answer. */
+/** An expired or stale proposal is submitted again. Any other outcome is final. */
 function* follow(ctx: Context, state: Voting): Blocking<OwnerState> {
   const { trial, point, attempt, beforePercent, proposal } = state;
   const became = findProposal(localView(ctx), proposal)?.state;
@@ -128,7 +128,7 @@ function* follow(ctx: Context, state: Voting): Blocking<OwnerState> {
   return { stage: "over" };
 }
 
-/** What the agents of all nodes read rightly, on average, as each has measured it last. */
+/** The mean of the latest accuracy measured by each agent on every node. */
 function* measureAgents(ctx: Context): Blocking<number | null> {
   const [replies] = yield* multiCall(ctx, { name: AGENT_STATES }, ACCURACIES, ANSWER_WITHIN_US);
   const accuracies = replies.flatMap(([, shares]) => shares as readonly number[]);

@@ -5,8 +5,8 @@
  * its end, and a restarted server resumes the running trials.
  *
  * Invariants
- * - An agent runs one trial at a time. Whoever asks twice is told the same; a new process of that name begins anew.
- * - A trial whose agent is gone has failed. What comes of it later does not count.
+ * - An agent runs one trial at a time. A repeated request gets the same trial; a restarted agent gets a new one.
+ * - A trial whose agent is gone has failed, and later reports for it are ignored.
  */
 
 import { ensure } from "../../../engine/base/index.ts";
@@ -54,21 +54,21 @@ export type StudyPlan = {
   /** Id of a sampler. */
   readonly sampler: string;
   readonly pruner: PrunerName;
-  /** After so many trials the agents rest. */
+  /** The study ends after this many trials. */
   readonly trialsMax: number;
-  /** Names of the parameters that are tuned; all there are unless some are named. */
+  /** The names of the parameters to tune. Default: all. */
   readonly parameters?: readonly string[];
 };
 
 export type StudyState = StudyPlan & {
   readonly trials: TrialLog;
-  /** Of each trial that runs, the monitor on its agent. */
+  /** The monitor on the agent of each running trial. */
   readonly watches: readonly Watch[];
 };
 
 type Watch = { readonly trial: number; readonly ref: Ref };
 
-/** What an agent says: it wants something to try, how its trial goes, or that the objective has no value at its point. */
+/** An agent's request: ask for a trial, report progress, or declare that the objective has no value at its point. */
 export type StudyRequest =
   | readonly ["ask", agent: string]
   | Report
@@ -77,17 +77,17 @@ export type StudyRequest =
 type Report = readonly ["report", trial: number, reports: readonly number[], isLast: boolean];
 type EndState = Exclude<TrialState, "running">;
 
-/** To `ask`: what to try. To `report`: whether to go on. */
+/** The reply to `ask`. `Advice`, the reply to `report`, says whether to continue. */
 export type Assignment = Settings | "rest";
 export type Advice = "go_on" | "over";
 
 /** A trial and what it is trained with. */
 export type Settings = { readonly trial: number; readonly point: Point };
 
-/** Asked by whoever wants to know what the study has come to: the `Settings` of its best trial, or null before its end. */
+/** The request for a study's result: the `Settings` of its best trial, or null until it has finished. */
 export const RESULT = "result";
 
-/** What it takes the server to work a suggestion out. */
+/** The virtual time that the server spends on one suggestion. */
 const SUGGESTION_US = 2_000;
 
 /** What a study searches, and how it tells observers of a trial's end. */
@@ -164,7 +164,7 @@ function assignment(
   return { trial: number, point: pointAt(subject.spaceOf(parameters), place) };
 }
 
-/** Null as long as a trial runs or is still to come; the same for ever afterwards. */
+/** Null while any trial is running or still to come; constant afterwards. */
 export function resultOf(study: StudyState, takesNewest = false): Settings | null {
   const { trials, trialsMax } = study;
   if (trials.length < trialsMax || trials.some(({ state }) => state === "running")) return null;
@@ -191,7 +191,7 @@ function failed(ctx: Context, state: StudyState, number: number): StudyState {
   return ended(ctx, state, state.trials[number] as StudyTrial, "fail");
 }
 
-/** The trial is over: it is written down, its agent is watched no longer, and observers hear of it. */
+/** Ends a trial: saves it, removes the monitor on its agent, and emits an event. */
 function ended(ctx: Context, state: StudyState, trial: StudyTrial, how: EndState): StudyState {
   const end = reported(trial, trial.reports, how, ctx.now());
   const watch = state.watches.find((one) => one.trial === trial.number);
@@ -217,7 +217,7 @@ function tellOfEnd(
   ctx.emit(isBetter ? "study.improved" : "study.trial_complete", { trial, agent, errorPercent });
 }
 
-/** The study with this trial on disk and in its log, and with these monitors. */
+/** Saves the trial to disk and returns the state with it and with these monitors. */
 function kept(ctx: Context, state: StudyState, trial: StudyTrial, watches: readonly Watch[]): StudyState {
   saveTrial(ctx, trial);
   return changed(state, withTrial(state.trials, trial), watches);
@@ -228,7 +228,7 @@ function changed(plan: StudyPlan, trials: TrialLog, watches: readonly Watch[]): 
   return { sampler, pruner, trialsMax, ...(parameters && { parameters }), trials, watches };
 }
 
-/** The study as it stands, read without asking its server. */
+/** Reads the study server's state, without a message. */
 export function readStudy(process: Process): StudyState | undefined {
   const server = serverStateOf(process);
   return server?.module === STUDY ? (server.state as unknown as StudyState) : undefined;

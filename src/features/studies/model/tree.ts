@@ -1,4 +1,4 @@
-/** The supervision trees of a study: its server on one node, agents on the others, each on its own. */
+/** The supervision trees of a study: its server on one node, and independently restarted agents on the others. */
 
 import { type ChildSpec, defineSupervisor, namedServer } from "../../../engine/otp/index.ts";
 import { STUDY, STUDY_OWNER, TUNER } from "./names.ts";
@@ -23,8 +23,8 @@ const tunerRoom = defineSupervisor(TUNER_ROOM, (_ctx, plans: readonly TunerPlan[
   [FLAGS, plans.map((plan) => server(TUNER, plan, plan.name))],
 ]);
 
-/** The owner of a study, beside it on a node whose agents agree on variables. */
+/** The study's owner, which runs beside the study on a node whose agents agree on variables. */
 export const STUDY_OWNER_CHILD: ChildSpec = namedServer(STUDY_OWNER);
 
-/** All that a study runs, but for its datasets; list them in a scenario's code. */
+/** All modules of a study except its datasets; list them in a scenario's code. */
 export const STUDY_MODULES = [studyRoom, tunerRoom, studyModule, tunerModule];

@@ -1,10 +1,10 @@
 /**
- * The log of a study: every trial there ever was, in the order in which they were begun. Pure functions from log to log.
+ * The log of a study: all its trials in start order, with pure functions that update it.
  *
  * Invariants
- * - A trial's number is its place in the log.
- * - A trial ends once; afterwards nothing about it changes.
- * - What its agent did not finish is tried once more, by whoever asks next.
+ * - A trial's number is its index in the log.
+ * - A trial ends once, and never changes afterwards.
+ * - A trial that its agent did not finish is retried once, by the next agent that asks.
  */
 
 import type { Pid } from "../../../engine/kernel/index.ts";
@@ -16,11 +16,11 @@ export type StudyTrial = Trial & {
   readonly agent: string;
   /** Process of the agent that runs it, or has run it. */
   readonly runner: Pid;
-  /** What has been reported of it: the share of held-out digits read wrongly, step by step. */
+  /** The validation error reported at each step. */
   readonly reports: readonly number[];
   readonly beganUs: number;
   readonly endedUs: number | null;
-  /** The failed trial whose place it tries again. */
+  /** The failed trial whose point this one retries. */
   readonly retryOf: number | null;
 };
 
@@ -36,7 +36,7 @@ export function runningTrialOf(log: TrialLog, agent: string): StudyTrial | undef
   return log.find((trial) => trial.state === "running" && trial.agent === agent);
 }
 
-/** A trial that failed and has not been tried again; a second failure is the fault of its place. */
+/** A failed trial that has not been retried. A failed retry is blamed on its point and is not repeated. */
 export function abandonedTrial(log: TrialLog): StudyTrial | undefined {
   return log.find(
     ({ state, retryOf, number, isInfeasible }) =>
@@ -90,7 +90,7 @@ export function begun(
   };
 }
 
-/** The best of the trials that were trained to their end. */
+/** The best completed trial. */
 export function bestTrial(log: TrialLog): StudyTrial | undefined {
   let best: (StudyTrial & { readonly value: number }) | undefined;
   for (const trial of log)

@@ -11,7 +11,7 @@ export function saveTrial(ctx: Context, trial: StudyTrial): void {
   putDoubleWritten(ctx, recordOf(trial.number), trial);
 }
 
-/** All trials that stand on disk; their numbers have no gap. */
+/** Loads all trials from disk. Their numbers have no gaps. */
 export function recallTrials(ctx: Context): TrialLog {
   const trials: StudyTrial[] = [];
   for (;;) {

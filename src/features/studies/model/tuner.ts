@@ -1,10 +1,10 @@
 /**
- * An agent that tunes: it asks the study what to try, trains a small network with it, and says after each step how well that reads
- * digits it was not trained on. The study may stop it.
+ * A tuning agent: asks the study for a point, trains a small network with it, and reports the validation error after each step.
+ * The study may prune the trial.
  *
  * Invariants
- * - What has been reported is sent again whole until an answer comes: a message that is lost loses nothing.
- * - A network that diverges reads nothing: its trial is over, with everything wrong.
+ * - All reports of a trial are resent until acknowledged, so a lost message loses no data.
+ * - If the network diverges, its trial ends with an error of 100%.
  */
 
 import { createPrng } from "../../../engine/base/index.ts";
@@ -33,7 +33,7 @@ export type TunerPlan = {
   /** Names of the datasets to train on and to measure on. */
   readonly dataset: string;
   readonly heldOut: string;
-  /** Speed of its arithmetic; a slow little computer, on which a trial takes about three seconds, unless said. */
+  /** The simulated compute speed. By default it is slow enough that a trial takes about three seconds. */
   readonly flopsPerSecond?: number;
 };
 
@@ -48,7 +48,7 @@ type Work = {
 
 type TunerState = { readonly plan: TunerPlan; readonly work: Work | null };
 
-/** Reports of a trial that is trained to its end. */
+/** The number of reports in a completed trial. */
 export const TRIAL_REPORTS_MAX = 8;
 /** Digits seen between two reports. */
 const ROWS_A_REPORT = 512;
@@ -88,7 +88,7 @@ function* ask(ctx: Context, { plan }: TunerState): Blocking<Next> {
   return noreply({ plan, work: { trial: given.trial, point: given.point, model, cursor, reports: [] } });
 }
 
-/** Some steps of training and a look at what came of it; the report leaves when the time that takes has passed. */
+/** Trains for some steps and evaluates the network. The report is sent once the virtual time for that has passed. */
 function trained(ctx: Context, plan: TunerPlan, work: Work): Work {
   const { name, dataset, heldOut, flopsPerSecond = FLOPS_PER_SECOND } = plan;
   const { trial, point } = work;

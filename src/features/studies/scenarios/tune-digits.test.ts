@@ -1,4 +1,4 @@
-// The study under fire: no trial goes astray, whoever crashes, and a pruner saves time.
+// No trial is lost whichever process crashes, and a pruner saves time.
 
 import { describe, expect, test } from "vitest";
 import { Run, SECOND_US } from "../../../analysis/run/run.ts";
@@ -38,7 +38,7 @@ describe("under fire", () => {
     const ended = before.filter(({ state }) => state !== "running");
     expect(ended.length).toBeGreaterThan(5);
     for (const trial of ended) expect(after[trial.number]).toEqual(trial);
-    // What ran when it crashed is neither lost nor begun anew.
+    // Trials that were running at the crash are neither lost nor restarted.
     expect(after.filter(({ state }) => state === "fail")).toEqual([]);
     expect(after.length).toBeGreaterThan(before.length);
   });

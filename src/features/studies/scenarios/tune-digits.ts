@@ -1,6 +1,6 @@
 /**
- * tune-digits: agents on three nodes train small networks that read digits, each with other settings. A study on the first node
- * says what to try next, stops what does not pay, and keeps what was found when anybody crashes.
+ * tune-digits: agents on three nodes train small digit classifiers with different hyperparameters. A study on the first node
+ * suggests them, prunes unpromising trials, and keeps its results across crashes.
  */
 
 import { summaryIn } from "../../../analysis/catalog.ts";
@@ -68,7 +68,7 @@ function countsOf(nodes: readonly Node[]): Readonly<Record<string, number>> {
   return { complete: count("complete"), pruned: count("pruned"), failed: count("fail") };
 }
 
-/** How a study is planned: who says what to try, and who stops it. */
+/** The parameters that configure a study, such as its sampler and pruner. */
 export const STUDY_PARAMETERS: readonly ParameterSpec[] = [
   { name: "sampler", title: "Sampler", initial: "tpe", choices: SAMPLERS.map(({ id }) => id) },
   { name: "pruner", title: "Pruner", initial: "median", choices: PRUNERS },

@@ -1,4 +1,4 @@
-// From a study to the agents: its best settings are used as they are, refused, or taken back; and an owner that crashes asks once.
+// The agents apply, reject or roll back a study's best settings, and an owner that crashes proposes them only once.
 
 import { describe, expect, test } from "vitest";
 import { Run, SECOND_US } from "../../../analysis/run/run.ts";
@@ -20,7 +20,7 @@ function runFor(untilS: number, seed: number, parameters?: Parameters, inputs: r
   return { run, variables, proposals, told, answers };
 }
 
-/** One trial at random is all that the study knows. */
+/** A study of a single random trial. */
 const RASH: Parameters = { trials: 1, tuners: 1, sampler: "random", agentsPerNode: 1 };
 
 describe("the best settings of a study", () => {

@@ -1,6 +1,6 @@
 /**
- * tune-together: ten agents learn to read digits in steps that are far too small. Beside them a study tries other settings on fresh
- * networks, and when it has ended, its owner proposes the best settings to the ten. They measure, vote, and use them, or not.
+ * tune-together: ten agents train digit classifiers with a learning rate that is far too small. Meanwhile a study tries other
+ * settings on fresh networks, and its owner then proposes the best to the ten, which evaluate them and vote.
  */
 
 import { summaryIn } from "../../../analysis/catalog.ts";
@@ -39,10 +39,10 @@ const FLOPS_PER_SECOND = 100_000_000;
 /** What is tuned is what the agents can change while they learn. */
 const PARAMETERS = ["learning_rate", MOMENTUM.name];
 
-/** Tasks follow each other quickly, so that a gain or harm shows soon; nobody experiments with what is being watched. */
+/** Tasks are frequent, so that a gain or harm shows soon. Experiments are off, so that they do not disturb the guarded variables. */
 const INITIAL: Parameters = { taskEveryMs: 250, trialEveryTasks: 0 };
 
-/** Who tries settings is dealt out to the nodes without the study. */
+/** Tuners are distributed over the nodes that do not run the study server. */
 function tunersOf(node: number, parameters: Parameters): readonly TunerPlan[] {
   const names = Array.from({ length: Number(parameters["tuners"]) }, (_, i) => `tuner_${i + 1}`);
   return names

@@ -1,15 +1,15 @@
 /**
- * Parallel coordinates: an axis for each setting and one for the result, and a line through them for each trial. The better a
- * trial, the stronger its line, and the best lie on top: where they run together, a setting is decided.
+ * Parallel coordinates: one axis per hyperparameter and one for the result, with a line for each trial. Better trials are drawn
+ * stronger and on top. Where their lines converge on an axis, that setting is well determined.
  *
- * A press picks the nearest line; arrow keys go from the best trial to the next best and back.
+ * A click picks the nearest line; arrow keys move through the trials by rank.
  */
 import { type KeyboardEvent, type PointerEvent, useMemo } from "react";
 import { errorPlace, errorText, parameterText, type Told } from "./study-messages.ts";
 import type { StudyPartProps } from "./study-plot.tsx";
 
 const TITLE = "Parallel coordinates";
-/** Steps through the ranking that keys make. */
+/** How each arrow key moves through the ranking. */
 const STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 
 /** Heights of a line on all axes, 0 at the bottom. */
@@ -60,7 +60,7 @@ export function StudyLines({ study, ranked, picked, onPick }: StudyPartProps) {
         >
           <svg viewBox={`0 0 ${axes - 1} 1`} preserveAspectRatio="none" aria-hidden="true">
             {Array.from({ length: axes }, (_, axis) => (
-              // biome-ignore lint/suspicious/noArrayIndexKey: an axis is its place.
+              // biome-ignore lint/suspicious/noArrayIndexKey: an axis is identified by its position.
               <path key={axis} className="study-grid" d={`M${axis} 0V1`} />
             ))}
             {lines}
@@ -123,12 +123,12 @@ interface EndsProps {
   readonly isTop?: boolean;
 }
 
-/** What stands above the axes, or below them. */
+/** The labels above or below the axes. */
 function Ends({ names, values, isTop = false }: EndsProps) {
   return (
     <div className="study-ends" data-top={isTop} aria-hidden="true">
       {values.map((value, axis) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: an axis is its place.
+        // biome-ignore lint/suspicious/noArrayIndexKey: an axis is identified by its position.
         <span key={axis}>
           {names === undefined ? null : <b>{names[axis]}</b>}
           {value}

@@ -1,4 +1,4 @@
-/** Words and orders of a study: how its parts are called, and which trials are better than others. */
+/** Labels for a study's parts, and the ranking of its trials. */
 
 import type { VariablesAssigns } from "../../../host/assigns/views.ts";
 import { formatNumber } from "../../../web/widgets/format.ts";
@@ -31,7 +31,7 @@ export const STATE_WORDS: Readonly<Record<TrialRow["state"], string>> = {
   fail: "failed",
 };
 
-/** `learning rate` */
+/** Turns `learning_rate` into `learning rate`. */
 export const parameterText = (name: string): string => name.replaceAll("_", " ");
 
 export function errorText(error: number | null): string {
@@ -42,7 +42,7 @@ export const valueText = (value: number | undefined): string => formatNumber(val
 
 export type Told = TrialRow & { readonly error: number };
 
-/** Trials with a result, the best first; who was stopped early comes after all who were not. */
+/** The trials that have a result, best first. Pruned trials rank below all completed ones. */
 export function rankedTrials({ trials }: StudyRow): readonly Told[] {
   const told = Object.values(trials).filter((trial): trial is Told => trial.error !== null);
   return told.sort(
@@ -51,17 +51,17 @@ export function rankedTrials({ trials }: StudyRow): readonly Told[] {
   );
 }
 
-/** How well the agents read before a moment, and how well now. */
+/** The agents' accuracy before `atUs` and now. */
 export function accuracyText(accuracy: VariablesAssigns["accuracy"], atUs: number): string {
   const before = accuracy.findLast((point) => point.atUs <= atUs);
   const text = (mean: number | undefined) => formatNumber(mean === undefined ? null : 100 * mean, "%");
   return `accuracy: ${text(before?.mean)} before, ${text(accuracy.at(-1)?.mean)} now`;
 }
 
-/** Least error drawn apart: below it one digit more or less decides. */
+/** The smallest error that the scale distinguishes. Below it, differences come down to single digits of the validation set. */
 export const ERROR_MIN = 0.01;
 
-/** Place of an error from 0 (the least) to 1 (all wrong), on a logarithmic scale: what matters happens below 10 %. */
+/** The position of an error from 0 (`ERROR_MIN`) to 1 (all wrong). The scale is logarithmic, because good trials lie below 10%. */
 export function errorPlace(error: number): number {
   return 1 - Math.log(Math.max(ERROR_MIN, error)) / Math.log(ERROR_MIN);
 }

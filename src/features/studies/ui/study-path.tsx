@@ -1,7 +1,4 @@
-/**
- * What becomes of a study whose owner puts its result to the vote: from the best trial to the proposal, the votes, and what the
- * agents have gained. Each step leads to where it is told whole.
- */
+/** The steps from a study's best trial to the proposal, the votes and the agents' gain. Each step links to its details. */
 
 import type { VariablesAssigns } from "../../../host/assigns/views.ts";
 import {
@@ -17,7 +14,7 @@ import { accuracyText, errorText, parameterText, rankedTrials, valueText } from 
 interface StudyPathProps {
   readonly assigns: VariablesAssigns;
   readonly study: StudyRow;
-  /** Whether the trials are shown below; else what is agreed. */
+  /** Whether the trials are shown below, as opposed to the agreed variables. */
   readonly isSearch: boolean;
   readonly onSwitch: () => void;
   readonly onTrial: (number: number) => void;

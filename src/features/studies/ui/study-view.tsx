@@ -1,6 +1,6 @@
 /**
- * A study: agents train with different settings, and each trial tells a little about what is good. How the best came down, how
- * settings and results belong together, and which setting matters. One trial can be picked anywhere; it tells who ran it.
+ * Shows a study: its optimisation history, parallel coordinates and parameter importances. A trial can be picked in any chart,
+ * which shows the agent that ran it.
  */
 import { useMemo } from "react";
 import { formatCount } from "../../../web/widgets/format.ts";

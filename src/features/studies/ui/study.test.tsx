@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-// A study as it is drawn: its standing, the ranking, and one trial picked by press or by keys.
+// Tests the study's UI: its status, the ranking, and picking a trial by click or keyboard.
 
 import { cleanup, fireEvent, render, screen, waitFor, within } from "@testing-library/react";
 import { afterEach, describe, expect, test, vi } from "vitest";

@@ -1,33 +1,33 @@
-/** Assigns of a study: every trial, and what its settings have to do with its result. Conventions: host/assigns/views.ts. */
+/** Assigns of a study: every trial, and the importance of each parameter. Conventions: host/assigns/views.ts. */
 
 export interface StudyRow {
-  /** Process that keeps the study; null while it is down: then this is what it knew last. */
+  /** The study server's pid. Null while it is down, in which case the other fields hold its last known state. */
   readonly pid: string | null;
   readonly sampler: string;
   readonly pruner: string;
   readonly trialsMax: number;
-  /** How often a trial is measured that is trained to its end. */
+  /** The number of measurements in a completed trial. */
   readonly measurementsMax: number;
-  /** Id of the proposal that its owner has made of the best trial; null before there is one, and where nobody votes. */
+  /** The id of the proposal made from the best trial; null before there is one, and in scenarios without a vote. */
   readonly proposal: string | null;
   /** Names of the parameters, in the order of the lists below. */
   readonly order: readonly string[];
   readonly parameters: Readonly<Record<string, StudyParameter>>;
-  /** By their number, from 1; the newest ones of very many. */
+  /** By trial number, from 1. In a very large study, only the newest trials. */
   readonly trials: Readonly<Record<string, TrialRow>>;
 }
 
 export interface StudyParameter {
   readonly low: number;
   readonly high: number;
-  /** Share of what the settings decide that this one does; null while too little is known. */
+  /** This parameter's share of the total importance; null while there are too few trials. */
   readonly importance: number | null;
 }
 
 export interface TrialRow {
   readonly number: number;
   readonly state: "running" | "complete" | "pruned" | "fail";
-  /** Of the held-out digits, the share read wrongly; null while it runs and when it has failed. */
+  /** The validation error as a fraction; null while the trial runs and if it has failed. */
   readonly error: number | null;
   /** The same at each measurement so far. */
   readonly curve: readonly number[];
@@ -35,7 +35,7 @@ export interface TrialRow {
   /** Process that runs it, or has run it. */
   readonly pid: string;
   readonly values: readonly number[];
-  /** The same on the scale of each parameter, 0 to 1. */
+  /** The values normalised to 0..1 on each parameter's scale. */
   readonly places: readonly number[];
   /** Number of the failed trial that is tried again. */
   readonly retryOf: number | null;

@@ -1,4 +1,4 @@
-// A study as the lens is told of it.
+// Tests the assigns of a study.
 
 import { expect, test } from "vitest";
 import { openRun } from "../../../dev/testkit/sim/open-run.ts";
@@ -45,7 +45,7 @@ test("nothing is told of a time that is yet to come, nor of another branch of it
     run.advance(9_000_000, Number.POSITIVE_INFINITY);
     const study = readStudy(run.world.nodes);
     if (study === undefined) throw new Error("the study runs");
-    // Two branches in which as many trials have ended.
+    // Two branches with the same number of finished trials.
     const trials = study.trials.filter(({ state }) => state !== "running").slice(0, 20);
     expect(trials).toHaveLength(20);
     return rowOf({ ...study, trials }, 9_000_000);

@@ -1,4 +1,4 @@
-/** A study as the page is told of it. What has ended never changes, so it is put into words once. */
+/** Builds the assigns of a study. A finished trial never changes, so its row is computed once. */
 
 import { importancesOf, pointAt } from "../../../platform/mabeam/objectives/index.ts";
 import { type StudyTrial, spaceOf, TRIAL_REPORTS_MAX } from "../model/index.ts";
@@ -8,10 +8,10 @@ import type { StudyRow, TrialRow } from "./study-assigns.ts";
 const TRIALS_SHOWN = 400;
 
 type Space = ReturnType<typeof spaceOf>;
-/** What is known of a study by itself: nothing of what others make of it. */
+/** The fields that come from the study alone, without the proposal made from it. */
 type Row = Omit<StudyRow, "proposal">;
 
-/** Whoever asks while the study is down is told what it knew last, but nothing of a time that is yet to come. */
+/** While the study server is down, returns its last known state, unless that state is from later than `nowUs`. */
 export function createStudyRow(): (study: StudyReading | undefined, nowUs: number) => Row | null {
   const told = new WeakMap<StudyTrial, TrialRow>();
   let weighed: readonly StudyTrial[] | undefined;
@@ -24,7 +24,7 @@ export function createStudyRow(): (study: StudyReading | undefined, nowUs: numbe
     const { pid, sampler, pruner, trialsMax, trials } = study;
     const space = spaceOf(study.parameters);
     const ended = trials.filter(({ state }) => state !== "running");
-    // In another branch of time as many trials may have ended otherwise.
+    // Compares the trials themselves, because another branch may have equally many with different results.
     const isKnown = ended.length === weighed?.length && ended.every((trial, i) => trial === weighed?.[i]);
     if (!isKnown) parameters = parametersOf(space, trials);
     weighed = ended;

@@ -1,4 +1,4 @@
-/** Measures lesson 6: who is started anew under each strategy, and when the supervisor of a faulty worker gives up. */
+/** Measures lesson 6: which children restart under each strategy, and when the supervisor of a faulty worker gives up. */
 
 import type { LessonMeasure, Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
 import { textOf } from "../../../analysis/narration/facts.ts";

@@ -1,4 +1,4 @@
-/** Lesson 6, let it crash, but how often: who goes down with b, and when does a supervisor give up? */
+/** Lesson 6, restart strategies and intensity: which siblings restart with b, and when does a supervisor give up? */
 
 import type { Figure, Lesson, LessonRun, PickGate, Text } from "../../../analysis/lessons/lesson.ts";
 import { OTP_PATH } from "../../../analysis/lessons/paths.ts";

@@ -1,9 +1,8 @@
 /**
- * let-it-crash: the same three workers a, b, c under each of three strategies, and beside them one that fails a second
- * after every start, under a supervisor with a budget. By itself only that one crashes.
+ * let-it-crash: the same three workers a, b, c under each of three strategies, and a fourth branch whose worker fails a second
+ * after every start, under a supervisor with a limited restart intensity. Without inputs, only that worker crashes.
  *
- * Each c asks b for something ten times a second, by the pid b had when c was started: whoever keeps a reference finds
- * out here what becomes of it.
+ * Each c calls b ten times a second, using the pid that b had when c started. This shows what happens to a stale reference.
  */
 
 import { summaryIn } from "../../../analysis/catalog.ts";
@@ -29,7 +28,7 @@ const STRATEGIES: readonly Strategy[] = ["one_for_one", "rest_for_one", "one_for
 const ASKS_EVERY_US = 100_000;
 const ANSWER_WITHIN_US = 50_000;
 
-/** What a worker knows: whom it asks, and how often nobody was there. */
+/** A worker's state: the process that it calls, and how many calls found that process dead. */
 export type Colleague = { readonly friend: Pid | null; readonly inVain: number };
 
 /** `args`: the name of the one it asks, or null. */
@@ -86,7 +85,7 @@ const office = defineSupervisor("office", (_ctx, args) => {
     start: ["supervisor", "start_link", [module, given, {}]],
   });
   const teams = STRATEGIES.map((strategy) => branch(strategy, "team", strategy));
-  // Nobody starts it again when it gives up, so that one can look at what is left.
+  // Temporary, so that it stays down after giving up and the result can be inspected.
   const hopeless: ChildSpec = { ...branch("budget", "budget", args), restart: "temporary" };
   return ["ok", [{ strategy: "one_for_one", intensity: 3, period: 30 }, [...teams, hopeless]]];
 });

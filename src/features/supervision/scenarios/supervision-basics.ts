@@ -34,7 +34,7 @@ interface WorkerState {
   readonly poisonPerMille: number;
 }
 
-/** Works off jobs it gives itself; each costs virtual time, and a poisonous one is fatal. */
+/** Handles jobs that it sends itself. Each costs virtual time, and a poisonous one crashes it. */
 const worker = defineServer<WorkerState>("job_worker", {
   init(ctx, args) {
     ctx.sendAfter(ctx.drawBetween("jobs", 1, JOB_EVERY_US), ctx.self, "job");

@@ -1,9 +1,9 @@
 /**
- * supervision-strategies: everything a supervisor can decide, one branch each, on one node. The four strategies, the
- * three restart types, a supervisor that gives up and is restarted by its own, and both kinds of automatic shutdown.
+ * supervision-strategies: every supervisor decision, one branch each, on one node: the four strategies, the three restart types,
+ * a supervisor that gives up and is restarted by its parent, and both kinds of automatic shutdown.
  *
- * By itself only two things happen: `fragile` gives up in each half minute, and `job` ends when its task is done. The
- * rest waits for the person at the screen.
+ * Without inputs only two things happen: `fragile` gives up every half minute, and `job` ends when its task is done. The user
+ * triggers the rest.
  */
 
 import { summaryIn } from "../../../analysis/catalog.ts";
@@ -132,7 +132,7 @@ const BRANCHES: Readonly<Record<string, Branch>> = {
   ],
 };
 
-/** What `root` starts, in this order. A job and a crew are done when they end; the others must run. */
+/** The children of `root`, in start order. `job` and `crew` may finish; the others are permanent. */
 const ROOT_CHILDREN: readonly ChildSpec[] = [
   branch("one_for_one"),
   branch("one_for_all"),

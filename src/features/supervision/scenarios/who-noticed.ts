@@ -1,6 +1,6 @@
 /**
- * who-noticed: nineteen background workers that now and then crash, on two nodes. On the first they were merely spawned, as in the
- * system this one follows; on the second a supervisor started them. Same code, same crashes: what is left after five minutes?
+ * who-noticed: nineteen background workers that crash now and then, on each of two nodes. On the first they are merely spawned,
+ * as in the original Foundation; on the second they are supervised. Same code, same crashes: what is left after five minutes?
  */
 
 import { summaryIn } from "../../../analysis/catalog.ts";
@@ -65,14 +65,14 @@ const CHARTS: readonly ScenarioChart[] = [
 
 type Duty = { readonly name: string; readonly care: Care; readonly meanLifeUs: number };
 
-/** Does its duty until it meets its mistake: after a time that has no memory, as most faults have none. */
+/** Works until it crashes, after an exponentially distributed (memoryless) time. */
 const worker = defineServer<Duty>("background_worker", {
   init(ctx, duty: Duty) {
     const source = { nextUint32: () => ctx.draw(`life of ${duty.name}`) };
     const lifeUs = sampleDurationUs({ kind: "exponential", mean: duty.meanLifeUs }, source);
     ctx.sendAfter(lifeUs, ctx.self, "mistake");
     addToMeter(ctx, "alive", duty.care);
-    // Whoever starts a worker again must have noticed that it was gone.
+    // A restart implies that the crash was noticed.
     if (addToMeter(ctx, "starts", duty.name) > 1) addToMeter(ctx, "noticed", duty.care);
     return started(duty);
   },
@@ -87,7 +87,7 @@ const worker = defineServer<Duty>("background_worker", {
 
 type Team = { readonly care: Care; readonly meanLifeUs: number };
 
-/** Spawns the workers without a link and goes on with its own life. */
+/** Spawns the workers without linking to them. */
 const spawner = defineServer<number>("bare_spawner", {
   *init(ctx: Context, team: Team): Blocking<ReturnType<typeof started<number>>> {
     for (const name of DUTIES) yield* start(ctx, "background_worker", { name, ...team }, { label: name });
@@ -148,7 +148,7 @@ export const whoNoticed: Scenario = {
   campaignParameters: { meanLifeS: 30 },
   resources: [],
   charts: CHARTS,
-  // Not that every process has a supervisor: what happens without one is what this scenario is about.
+  // The orphan checker is left out, because this scenario is about unsupervised processes.
   checkers: [permanentChildrenRun, intensityKept],
   code: () => MODULES,
   boot(node, { meanLifeS, adopted }) {

@@ -2,7 +2,7 @@
 
 import type { Mechanism, Outcome } from "../mechanism.ts";
 
-/** Everybody gets one unit in turn until there are none left: who wants less than an equal share leaves the rest to others. */
+/** Hands out units round-robin (max-min fairness): a bidder that wants less than an equal share leaves the rest to others. */
 export const equalShare: Mechanism = ({ supply, demands }) => {
   const units = demands.map(() => 0);
   let left = supply;
@@ -20,7 +20,7 @@ export const equalShare: Mechanism = ({ supply, demands }) => {
   return free(units);
 };
 
-/** Whoever comes first gets all it wants. */
+/** Serves each bidder's whole demand, in order of arrival. */
 export const firstCome: Mechanism = ({ supply, demands }) => {
   let left = supply;
   return free(

@@ -1,4 +1,4 @@
-// Every mechanism against its contract, and what the theory says of lying under each: found by trying, never assumed.
+// Tests every mechanism's invariants, and checks by search whether misreporting pays where theory says that it does.
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { affordable, type Demand, isDemand, type Mechanism, type Sale, worthOf } from "../mechanism.ts";
@@ -78,7 +78,7 @@ test("the optimum is the best of all ways to share, found by trying them", () =>
   );
 });
 
-/** What a bidder gains by this report instead of the truth, which is what the sale has. */
+/** A bidder's gain from making this report instead of its true demand, which is the one in `sale`. */
 function gainFromReport(mechanism: Mechanism, sale: Sale, bidder: number, report: Demand): number {
   const surplusWith = (demands: readonly Demand[]): number => {
     const { units, payment } = mechanism({ ...sale, demands }).awards[bidder] ?? { units: 0, payment: 0 };

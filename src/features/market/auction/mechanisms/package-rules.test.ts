@@ -1,4 +1,4 @@
-// Selling packages: the winners are those found by trying everything, truth pays, and hour by hour somebody is exposed.
+// Package auctions: the winners match a brute-force search, truthful bidding is best, and hourly auctions expose bidders.
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { hourByHour, isPackageBid, type PackageBid, worthOfHours } from "../package.ts";
@@ -6,7 +6,7 @@ import { optimalWelfare, welfare } from "../properties.ts";
 import { PACKAGE_RULES } from "../rule-names.ts";
 import { bestAllocation, sellPackages } from "./package-rules.ts";
 
-/** Two to four hours in a row, at one to three places, and what each place is worth. */
+/** A bid for two to four consecutive hours in one to three alternative slots, with a value for each slot. */
 const bid: fc.Arbitrary<PackageBid> = fc
   .record({
     needs: fc.integer({ min: 2, max: 4 }),
@@ -18,7 +18,7 @@ const bid: fc.Arbitrary<PackageBid> = fc
   );
 const bids = fc.array(bid, { minLength: 1, maxLength: 5 });
 
-/** The most there is, by trying every choice of packages. */
+/** The maximum total value, by brute force over all choices of packages. */
 function mostByTrying([first, ...rest]: readonly PackageBid[], taken = 0): number {
   if (first === undefined) return 0;
   const without = mostByTrying(rest, taken);

@@ -1,18 +1,18 @@
 /**
- * Who gets which hours, and what each pays.
+ * Allocation and payments for packages of hours.
  *
- * - `together`: whoever can make the most of all hours, as packages; each winner pays what the others lose because of it (Vickrey,
- *   Clarke and Groves). Winners are found exactly, by branch and bound: for small sales, since it is NP-hard (Rothkopf, Pekeč
- *   and Harstad 1998).
- * - `hour_by_hour`: each hour is an auction of its own, and its winner pays the highest bid that lost. Who gets only a part of what
- *   it needs has paid for nothing: it was exposed.
+ * - `together`: a combinatorial auction that maximises total value; each winner pays the loss that it causes the others (Vickrey,
+ *   Clarke and Groves). Winners are found exactly by branch and bound, which suits only small sales because the problem is
+ *   NP-hard (Rothkopf, Pekeč and Harstad 1998).
+ * - `hour_by_hour`: each hour is a separate second-price auction. A bidder that wins only part of what it needs has paid for
+ *   nothing (the exposure problem).
  */
 
 import type { Award } from "../mechanism.ts";
 import { HOURS, type Hours, type PackageBid } from "../package.ts";
 import type { PackageRule } from "../rule-names.ts";
 
-/** Of an award here `units` is a set of hours. */
+/** In these awards, `units` is a set of hours. */
 export function sellPackages(rule: PackageRule, bids: readonly PackageBid[]): readonly Award[] {
   return rule === "together" ? sellTogether(bids) : sellHourByHour(bids);
 }

@@ -1,12 +1,12 @@
 /**
- * The rules with prices. All three give the units to the highest bids; they differ in what the winners pay, and therefore in
- * whether it pays to tell the truth.
+ * Mechanisms with payments. All three give the units to the highest bids; they differ in what the winners pay, and therefore in
+ * whether truthful bidding is best.
  */
 
 import { type Mechanism, worthOf } from "../mechanism.ts";
 import { rank } from "./ranking.ts";
 
-/** Each winner pays what it has bid: the first-price auction for several units. Who bids its true value gains nothing. */
+/** Each winner pays its bid: the multi-unit first-price auction. A bidder that bids its true value gains nothing. */
 export const payAsBid: Mechanism = (sale) => {
   const { units } = rank(sale);
   const awards = sale.demands.map((demand, bidder) => {
@@ -17,8 +17,8 @@ export const payAsBid: Mechanism = (sale) => {
 };
 
 /**
- * Everybody pays the highest bid that was rejected, for each unit. With one unit per bidder that is truthful; who wants
- * several can lower the price of all its units by asking for fewer ("demand reduction", Ausubel and Cramton 2002).
+ * Every unit costs the highest rejected bid. With one unit per bidder this is truthful; a bidder that wants several can lower
+ * the price of all its units by asking for fewer ("demand reduction", Ausubel and Cramton 2002).
  */
 export const uniformPrice: Mechanism = (sale) => {
   const { won, lost, units } = rank(sale);
@@ -30,9 +30,9 @@ export const uniformPrice: Mechanism = (sale) => {
 };
 
 /**
- * Vickrey, Clarke and Groves: each winner pays what the others lose by its being there. That is the value of the bids
- * which would have won in the place of its own; the seller, who would rather keep a unit than sell it below the reserve, is
- * one of the others. No report but the true one ever gains, whatever the others say.
+ * Vickrey, Clarke and Groves: each winner pays the loss that it causes the others, which is the value of the bids that would
+ * have won in its place. The seller counts as one of the others and values each unit at the reserve price. No misreport
+ * ever gains, whatever the others bid.
  */
 export const vcg: Mechanism = (sale) => {
   const { lost, units } = rank(sale);

@@ -1,8 +1,8 @@
 /**
- * What mechanisms with prices share: every unit that somebody wants is a bid of its own, and the highest ones win.
+ * The allocation that all priced mechanisms share: each unit demanded is a separate bid, and the highest bids win.
  *
- * Since values never rise, a bidder's better units always come before its worse ones, so this allocation is the one of
- * greatest welfare, and not just a greedy guess at it.
+ * A bidder's values never increase, so its better units always rank before its worse ones. This greedy allocation therefore
+ * maximises welfare.
  */
 
 import type { Sale } from "../mechanism.ts";
