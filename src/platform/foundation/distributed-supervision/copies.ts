@@ -35,7 +35,7 @@ function ordered(ctx: Context, { id, epoch, spec }: Placement): Copy {
   return { id, epoch, spec, phase: "starting", pid: null, ref: null, restartsUs: [] };
 }
 
-/** Asks a copy to end: gently while there is time, that is while the node holds its lease. */
+/** Stops a copy: gracefully while the node holds its lease, otherwise at once. */
 function stopped(ctx: Context, state: SupervisionState, copy: Copy): Copy {
   if (copy.pid === null) return copy;
   if (state.granted === null && state.defects.includes("placement_keeps_fenced_copies")) return copy;
@@ -46,7 +46,7 @@ function stopped(ctx: Context, state: SupervisionState, copy: Copy): Copy {
   return { ...copy, phase: "stopping" };
 }
 
-/** The keeper has started a copy, or could not. */
+/** Handles the keeper's report that a copy has started or failed to start. */
 export function copyStarted(ctx: Context, state: SupervisionState, news: readonly Term[]): SupervisionState {
   const [, id, epoch, result] = news as readonly [string, string, number, Term];
   const copy = state.copies.find((one) => one.id === id && one.epoch === epoch && one.phase === "starting");
@@ -62,7 +62,7 @@ export function copyStarted(ctx: Context, state: SupervisionState, news: readonl
   return reconcile(ctx, replaced(state, copy, running));
 }
 
-/** A process watched here has ended; the state itself when it was no copy. */
+/** Handles the exit of a monitored process. Returns the same state if it was not a copy. */
 export function copyEnded(ctx: Context, state: SupervisionState, ref: Ref, reason: Term): SupervisionState {
   const copy = state.copies.find((one) => one.ref === ref);
   if (copy === undefined) return state;
@@ -73,7 +73,7 @@ export function copyEnded(ctx: Context, state: SupervisionState, ref: Ref, reaso
   return crashed(ctx, state, copy, reason);
 }
 
-/** A copy has ended by itself: it is started again here, or the cluster is told that it is over, or has failed. */
+/** Handles a copy that exited by itself: restarts it here, or reports it to the cluster as finished or failed. */
 function crashed(ctx: Context, state: SupervisionState, copy: Copy, reason: Term): SupervisionState {
   const gone: Copy = { ...copy, pid: null, ref: null };
   if (!isWanted(state, copy)) return reconcile(ctx, replaced(state, copy, undefined));

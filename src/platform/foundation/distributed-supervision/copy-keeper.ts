@@ -1,6 +1,6 @@
 /**
- * The keeper of a node's copies: starts and stops them under the local dynamic supervisor, one after the other, and waits
- * for each. So the distributed supervisor itself never waits and its lease does not depend on how long a start takes.
+ * The keeper starts and stops a node's copies under the local dynamic supervisor, one at a time, and waits for each. The
+ * distributed supervisor therefore never blocks, and its lease does not depend on how long a start takes.
  */
 
 import {
@@ -38,7 +38,7 @@ export const copyKeeperModule: Module = defineServer<null>(COPY_KEEPER, {
   },
 });
 
-/** The child's own restart type is the distributed supervisor's business: here it is not restarted. */
+/** The local supervisor never restarts the copy; the distributed supervisor applies the child's restart type. */
 function* startCopy(ctx: Context, [, spec, epoch]: Start): Blocking<void> {
   const { id, shutdown, type } = spec;
   const result = yield* dynamicSupervisor.startChild(ctx, PLACED_CHILDREN, {

@@ -1,10 +1,10 @@
 /**
- * The distributed supervisor of a node: a gen_server that keeps its node's lease, follows the placements the log decides
- * and makes its copies agree with them.
+ * The distributed supervisor of a node: a gen_server that renews the node's lease, follows the placements in the log, and
+ * reconciles its running copies with them.
  *
  * Invariants
- * - Handlers never wait: starting and stopping copies is the keeper's work.
- * - It decides nothing that others have to agree on; it asks, and carries out what was decided.
+ * - Handlers never block: the keeper starts and stops the copies.
+ * - It makes no cluster-wide decision itself. It submits requests to the log and carries out the results.
  */
 
 import { type Context, isTagged, type Module, type Ref, type Term } from "../../../engine/kernel/index.ts";
@@ -75,7 +75,7 @@ function init(ctx: Context, options: Partial<SupervisionConfig>): InitResult<Sup
   return started(armed(ctx, beat(ctx, state)));
 }
 
-/** What is done every `renewUs`. */
+/** The periodic work, every `renewUs`. */
 function beat(ctx: Context, state: SupervisionState): SupervisionState {
   let next: SupervisionState = { ...state, beatDueUs: ctx.now() + state.config.renewUs };
   if (next.consensus === null) {
@@ -119,7 +119,7 @@ function ticked(ctx: Context, state: SupervisionState): SupervisionState {
   return armed(ctx, next);
 }
 
-/** After any news: the copies agree with what is decided, and what has just ended is told at once. */
+/** Runs after every change: reconciles the copies, and reports at once any that have just ended. */
 function settled(ctx: Context, before: SupervisionState, after: SupervisionState): SupervisionState {
   const next = reconcile(ctx, after);
   const isNew = endedOf(next).length > endedOf(before).length;
@@ -185,7 +185,7 @@ function noticed(
   return informed(ctx, { ...state, placements: withNode(state.placements, node) });
 }
 
-/** With news of the nodes: silence begins anew for those that were heard, and a session that was ended is given up. */
+/** After a change of the placements: resets the silence timers of renewed nodes, and drops the lease if its session has ended. */
 function informed(ctx: Context, state: SupervisionState): SupervisionState {
   const watched = watchedOf(state, ctx.now());
   const next = { ...state, watched };

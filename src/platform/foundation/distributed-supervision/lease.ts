@@ -15,7 +15,7 @@ import { mayRunCopies, ownOf, type SupervisionState, watchedOf } from "./supervi
 
 const record = recorder(PLACEMENT_EVENTS);
 
-/** Hands a command to the log; its answer comes with `tag`, if at all. */
+/** Submits a command to the log. Its answer, if any, carries `tag`. */
 function submitPlacement(
   ctx: Context,
   state: SupervisionState,
@@ -38,7 +38,7 @@ export function askForLease(ctx: Context, state: SupervisionState): SupervisionS
   return submitPlacement(ctx, state, command, tag);
 }
 
-/** The cluster has answered a question for the lease that was asked at `sentUs`. */
+/** Handles the answer to a lease request that was sent at `sentUs`. */
 export function leaseAnswered(
   ctx: Context,
   state: SupervisionState,
@@ -56,7 +56,7 @@ export function leaseAnswered(
   return { ...state, granted, leaseUntilUs, hasLease };
 }
 
-/** The lease is over: by time, or because the cluster has ended the session, which then has to be asked for anew. */
+/** Drops the lease, because it has expired or the cluster has ended the session. An ended session must be requested again. */
 export function withoutLease(
   ctx: Context,
   state: SupervisionState,
@@ -100,7 +100,7 @@ function unreachableNodes(ctx: Context, state: SupervisionState): { readonly [no
 
 type Ended = readonly [verb: "released" | "done" | "failed", id: string, epoch: number];
 
-/** What there is to tell the cluster of this node's children: the verb, the child and the epoch of the copy. */
+/** The pending reports about this node's children, each with its verb, child and epoch. */
 export function endedOf(state: SupervisionState): readonly Ended[] {
   return ownOf(state).flatMap(({ id, epoch, status }): Ended[] => {
     const copy = state.copies.find((one) => one.id === id);
@@ -114,7 +114,7 @@ export function endedOf(state: SupervisionState): readonly Ended[] {
   });
 }
 
-/** Tells the cluster of copies that are gone, finished or failed; again and again, until it has heard. */
+/** Reports copies that are gone, finished or failed. The report is repeated until the log has it. */
 export function reportEnded(ctx: Context, state: SupervisionState): SupervisionState {
   return endedOf(state).reduce((next, ended) => submitPlacement(ctx, next, ended, "told"), state);
 }

@@ -38,7 +38,7 @@ import {
 /** Tag of commands and notices, and name of the module. */
 export const PLACEMENT = "placement";
 
-/** A state being changed, and the notices of it. */
+/** A command being applied: the state so far, and the notices produced. */
 interface Turn {
   state: PlacementState;
   readonly index: number;

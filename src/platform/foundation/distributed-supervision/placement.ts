@@ -32,7 +32,7 @@ export type Placement = {
 /** A node that runs copies. `session` begins with a `node_up`; renewals are counted within it. */
 export type NodeRecord = {
   readonly node: number;
-  /** Names the server that has announced the node; another one means that its copies are gone. */
+  /** Identifies the server process that announced the node. A new token means that the old copies are gone. */
   readonly token: string;
   readonly session: number;
   readonly renewals: number;
@@ -51,7 +51,7 @@ export const NO_PLACEMENTS: PlacementState = { children: [], nodes: [] };
 /** The session that `initialPlacements` gives to every node. Later ones are log indexes. */
 export const INITIAL_SESSION = 0;
 
-/** How often a child is moved because it fails before it is given up. */
+/** A failing child is moved this many times before it is given up. */
 export const MOVES_MAX = 3;
 
 export function childOf(state: PlacementState, id: string): Placement | undefined {
@@ -62,7 +62,7 @@ export function nodeOf(state: PlacementState, node: number): NodeRecord | undefi
   return state.nodes.find((record) => record.node === node);
 }
 
-/** The state with this child in its place, or without it. */
+/** The state with this child replaced, or removed if `child` is null. */
 export function withChild(state: PlacementState, id: string, child: Placement | null): PlacementState {
   const others = state.children.filter((other) => other.id !== id);
   const children = child === null ? others : [...others, child].sort((a, b) => (a.id < b.id ? -1 : 1));
@@ -92,7 +92,7 @@ export function unplaced(spec: ClusterChild): Placement {
   return { id: spec.id, spec, status: "unplaced", node: null, session: 0, epoch: 0, moves: 0 };
 }
 
-/** The child on the node it prefers among those that are up, if possible not on `avoided`; unplaced when none is. */
+/** Places the child on its preferred live node, other than `avoided` if possible. It stays unplaced if no node is up. */
 export function placed(state: PlacementState, child: Placement, epoch: number, avoided = -1): Placement {
   const up = state.nodes.filter(({ isUp }) => isUp).map(({ node }) => node);
   if (up.length === 0) return { ...child, status: "unplaced", node: null };

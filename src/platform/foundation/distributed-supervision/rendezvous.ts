@@ -19,7 +19,7 @@ export function preferredNode(id: string, nodes: readonly number[]): number {
   return best;
 }
 
-/** How much a child likes a node: uniform over 0 … 2³²−1. */
+/** The rendezvous weight of a child on a node: uniform over 0 … 2³²−1. */
 export function weightOf(id: string, node: number): number {
   let hash = 0x811c9dc5;
   for (let i = 0; i < id.length; i++) hash = Math.imul(hash ^ id.charCodeAt(i), 0x01000193);

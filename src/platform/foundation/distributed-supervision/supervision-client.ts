@@ -10,8 +10,8 @@ import { PLACEMENT } from "./placement-machine.ts";
 import { type Copy, DISTRIBUTED_SUPERVISOR, type SupervisionState } from "./supervision-state.ts";
 
 /**
- * Why a request was not carried out. `timeout`: it may have been, or may still be; asking again is harmless. The words
- * of the log (`no_leader`, `no_server`, `overloaded`, `stale_sequence`) mean that it was not.
+ * Why a request failed. After `timeout` it may have been, or may still be, executed; retrying is safe. The log's errors
+ * (`no_leader`, `no_server`, `overloaded`, `stale_sequence`) mean that it was not executed.
  */
 export type PlacementError =
   | "already_present"
@@ -25,7 +25,7 @@ export type PlacementError =
 
 const TIMEOUT_US = 5_000_000;
 
-/** Describes a child to the cluster, which places it and keeps it running. Answers its id. */
+/** Adds a child to the cluster, which places it and keeps it running. Returns its id. */
 export function* startChild(
   ctx: Context,
   child: ClusterChild,
@@ -66,10 +66,10 @@ export interface SupervisionView {
   readonly hasLease: boolean;
   readonly leaseUntilUs: number;
   readonly isLogLeader: boolean;
-  /** What was decided, as far as this node knows. */
+  /** The agreed placements, as far as this node knows. */
   readonly children: readonly Placement[];
   readonly nodes: readonly NodeRecord[];
-  /** What runs here. */
+  /** The copies that run on this node. */
   readonly copies: readonly {
     readonly id: string;
     readonly epoch: number;

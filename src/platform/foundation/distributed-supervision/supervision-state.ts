@@ -22,7 +22,7 @@ export type PlacementDefect = (typeof PLACEMENT_DEFECTS)[number];
 export type SupervisionConfig = {
   /** How long a node may run copies after it has asked for a renewal that was granted. Longer than an election. */
   readonly leaseUs: number;
-  /** How much longer the others wait: covers the time to kill copies, and clocks that do not run alike. */
+  /** How much longer other nodes wait before taking over. It covers the time to kill copies, and clock drift. */
   readonly graceUs: number;
   /** How often a lease is renewed and silent nodes are looked for. */
   readonly renewUs: number;
@@ -60,10 +60,10 @@ function isCount(value: number): boolean {
 }
 
 /**
- * A copy of a child on this node; one per child, from the order to start it until its end is known.
+ * A copy of a child on this node. There is one per child, from the start request until its exit is confirmed.
  *
- * `starting`: the keeper is at it. `stopping`: has been told to end. `finished`, `failed`: has ended and is not to be
- * started here again; the cluster is being told.
+ * `starting`: the keeper is starting it. `stopping`: it has been told to stop. `finished`, `failed`: it has exited and will not
+ * be restarted here; this is being reported to the cluster.
  */
 export type Copy = {
   readonly id: string;
@@ -83,7 +83,7 @@ export type SupervisionState = {
   readonly config: SupervisionConfig;
   readonly defects: readonly PlacementDefect[];
   readonly node: number;
-  /** Names of the own commands. */
+  /** The log session and sequence number of this server's commands. */
   readonly session: string;
   readonly sequence: number;
   /** The session of this node that the cluster has granted; null: none. */
@@ -126,7 +126,7 @@ export function ownOf({ placements, node, granted }: SupervisionState): Placemen
   return placements.children.filter((child) => child.node === node && child.session === granted);
 }
 
-/** What the leader knows of the nodes, with the news of the placements at `nowUs`. */
+/** Updates the leader's liveness records of the nodes from the placements at `nowUs`. */
 export function watchedOf(state: SupervisionState, nowUs: number): readonly Watched[] {
   return state.placements.nodes.map((record) => {
     const known = state.watched.find((watched) => watched.record.node === record.node);

@@ -1,16 +1,16 @@
 /**
- * What must hold of distributed supervision: pure functions for checkers.
+ * The invariants of distributed supervision, as pure functions for checkers.
  *
- * P1  What was decided: the epoch of a child never falls, and its node or session changes only in a larger epoch.
- * P2  What runs: of no child there are two copies at one instant. Nodes that are down are to be left out; of paused ones
- *     the copies do not run, and are killed when the node goes on: leave them out too.
+ * P1  A child's epoch never decreases, and its node or session changes only with a larger epoch.
+ * P2  No child has two running copies at one instant. Exclude nodes that are down or paused: a paused node's copies
+ *     do not run, and are killed when it resumes.
  * P3  A node without a lease runs nothing.
  * P4  A node runs no copy that it knows to be placed elsewhere. With `failoverUs` this takes the place of P2 and P3.
  */
 
 import type { SupervisionView } from "./supervision-client.ts";
 
-/** P1, between two looks at one server. A child that was stopped and described again is a new one. */
+/** P1, between two observations of one server. A child that was stopped and added again counts as new. */
 export function placementViolationOf(before: SupervisionView, after: SupervisionView): string | undefined {
   if (before.children === after.children) return undefined;
   for (const child of after.children) {
@@ -39,7 +39,7 @@ export function copyViolationOf(views: readonly SupervisionView[]): string | und
   return undefined;
 }
 
-/** P3, of one node whose clock shows `nowUs`. At the very instant of the end the copies are just being killed. */
+/** P3, for one node at local time `nowUs`. The instant of expiry is allowed, because the copies are being killed then. */
 export function leaseViolationOf(view: SupervisionView, nowUs: number): string | undefined {
   const isOver = view.session === null || nowUs > view.leaseUntilUs;
   const running = view.copies.find(({ phase }) => phase === "running");

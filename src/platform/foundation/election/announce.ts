@@ -8,7 +8,7 @@ import { ELECTION_EVENTS } from "./events.ts";
 
 const record = recorder(ELECTION_EVENTS);
 
-/** The state after a step, with the news told when it changed who leads or in which term. */
+/** Announces the step's change of leader or term, if any, and returns the resulting state. */
 export function announce(ctx: Context, before: ElectionState, after: ElectionState): ElectionState {
   const [old, now] = [leadershipOf(before.core), leadershipOf(after.core)];
   if (old.leader === now.leader && (old.term === now.term || now.leader === null)) return after;

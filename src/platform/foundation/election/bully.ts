@@ -111,7 +111,7 @@ function tell({ next, messages }: Turn, body: readonly Term[]): void {
   for (const to of next.config.members) if (to !== next.config.node) messages.push({ to, body });
 }
 
-/** Looks for a leader: asks all others at once. */
+/** Starts an election by asking all other members at once. */
 function ask(turn: Turn): void {
   const { next, nowUs } = turn;
   next.leader = null;
@@ -135,7 +135,7 @@ function isAbstaining({ next, nowUs }: Turn): boolean {
   return nowUs < next.abstainUntilUs;
 }
 
-/** Takes the lead in the smallest term of its own that is larger than all it has heard of. */
+/** Becomes leader in the smallest of its own terms that is above every term it has seen. */
 function lead(turn: Turn): void {
   const { next } = turn;
   next.term = ownTermAfter(next.newest, next.config);
@@ -172,7 +172,7 @@ function receive(turn: Turn, from: number, [kind, value]: readonly Term[]): void
   }
 }
 
-/** A higher one lives: it will lead, or this node asks again. */
+/** A higher member is alive, so this node waits for it to lead and asks again after a timeout. */
 function waitFor(turn: Turn): void {
   const { next, nowUs } = turn;
   next.phase = { kind: "waiting", untilUs: nowUs + 2 * next.config.answerUs };

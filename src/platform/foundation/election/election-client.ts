@@ -8,12 +8,12 @@ import { dueUsOf, ELECTION, type ElectionState, leadershipOf, type ProtocolName 
 /** How long `elected` waits for a leader unless told otherwise. */
 const ELECTED_TIMEOUT_US = 3_000_000;
 
-/** How long the answer to a request whose time is up may take from the local server. */
+/** Extra time for the local server's reply to arrive after a request has timed out. */
 const GRACE_US = 10_000;
 
 /**
- * `ok` with the leader's node and term as this node knows them. `no_leader`: none was known within the time.
- * `no_server`: there is no election server here, or it did not answer. Never takes longer than the time and 10 ms.
+ * `ok` with the leader's node and term as this node knows them. `no_leader`: none was known before the timeout.
+ * `no_server`: there is no election server here, or it did not answer. The call takes at most the timeout plus 10 ms.
  */
 export type Elected =
   | readonly ["ok", leader: number, term: number]
@@ -35,8 +35,8 @@ export function* resign(
 }
 
 /**
- * `["election", "leader", node or null, term]`: how things stand first, then each change. A restarted server knows no
- * subscribers: who may outlive it monitors "election" and subscribes again.
+ * The subscriber receives `["election", "leader", node or null, term]` at once and after each change. A restarted server has no
+ * subscribers, so a process that may outlive it must monitor "election" and subscribe again.
  */
 export function subscribeLeader(ctx: Context): void {
   cast(ctx, ELECTION, ["subscribe", ctx.self]);
@@ -53,7 +53,7 @@ export interface ElectionView extends Leadership {
   readonly votedFor: number | null;
   /** The newest term it knows. */
   readonly newestTerm: number;
-  /** When it acts next by itself; in the past while the server is behind with its work. */
+  /** When its next timer is due. It is in the past while the server is backlogged. */
   readonly dueUs: number;
 }
 

@@ -29,9 +29,9 @@ export type ElectionConfig = {
   readonly node: number;
   /** Indexes of all nodes that may lead, the own one among them. */
   readonly members: readonly number[];
-  /** A leader says so to everybody every `beatUs`. */
+  /** The interval between a leader's heartbeats. */
   readonly beatUs: number;
-  /** Who has not heard the leader for a time between these two looks for another. */
+  /** Bounds of the election timeout: a member that has not heard the leader for that long starts an election. */
   readonly patienceMinUs: number;
   readonly patienceMaxUs: number;
   /** How long answers of the others are waited for. */
@@ -41,7 +41,7 @@ export type ElectionConfig = {
   readonly defects: readonly ElectionDefect[];
 };
 
-/** Who leads as far as a node knows, and the term of that; while nobody leads, the newest term it knows. */
+/** The leader known to a node, and its term. Without a leader, `term` is the newest term known. */
 export type Leadership = { readonly leader: number | null; readonly term: number };
 
 export type ElectionInput =
@@ -52,7 +52,7 @@ export type ElectionInput =
   /** All members that the failure detector suspects now. */
   | { readonly kind: "suspects"; readonly nodes: readonly number[] };
 
-/** When a step happens, and one draw for it (a uniform 32-bit number). */
+/** The time of a step, and one uniform 32-bit random number. */
 export type ElectionMoment = { readonly nowUs: number; readonly random: number };
 
 export type Outgoing = { readonly to: number; readonly body: readonly Term[] };

@@ -2,9 +2,9 @@
  * The election server of a node: a gen_server around one of the protocols.
  *
  * Invariants
- * - Handlers never wait; whoever asks for a leader while there is none is answered later, in bounded time.
- * - What a protocol must remember is on disk before its messages leave.
- * - Subscribers hear of every change of (leader, term), in order.
+ * - Handlers never block. A caller that asks while there is no leader is answered later, in bounded time.
+ * - A protocol's durable state is on disk before its messages are sent.
+ * - Subscribers receive every change of (leader, term), in order.
  */
 
 import {
@@ -85,13 +85,13 @@ function init(ctx: Context, { protocol, ...options }: ElectionOptions): InitResu
   return started(armed(ctx, advance(ctx, server, { kind: "start" })));
 }
 
-/** Asks to be told of suspicions, now and, when the detector is restarted, again. */
+/** Subscribes to the failure detector, and monitors it in order to subscribe again after a restart. */
 function watchDetector(ctx: Context, server: ElectionState): ElectionState {
   subscribeSuspicions(ctx);
   return { ...server, detector: ctx.monitor(FAILURE_DETECTOR) };
 }
 
-/** One step of the protocol with everything that follows from it: write, send, tell. */
+/** Runs one protocol step and executes its effects: write, send, notify. */
 function advance(ctx: Context, server: ElectionState, input: ElectionInput): ElectionState {
   const moment = { nowUs: ctx.now(), random: ctx.draw(ELECTION) };
   const { core, messages } = stepCore(server.core, input, moment);

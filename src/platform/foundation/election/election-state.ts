@@ -1,4 +1,4 @@
-/** The state of an election server, the protocols by name, and how a core is moved on. */
+/** The state of an election server, and dispatch to the protocols by name. */
 
 import { unreachable } from "../../../engine/base/index.ts";
 import type { Pid, Ref, Term } from "../../../engine/kernel/index.ts";
@@ -21,7 +21,7 @@ export const ELECTION_KEY = "election/durable";
 
 export type ProtocolName = "bully" | "terms";
 
-/** A running protocol, tagged with who can read its state. */
+/** A protocol's state, tagged with the protocol's name. */
 export type Core =
   | { readonly protocol: "bully"; readonly of: BullyState }
   | { readonly protocol: "terms"; readonly of: TermsState };

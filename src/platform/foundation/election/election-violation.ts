@@ -15,7 +15,7 @@ export type LeaderHistory = { readonly terms: readonly number[]; readonly leader
 
 export const NO_LEADERS: LeaderHistory = { terms: [], leaders: [] };
 
-/** E1: the history with what this view says, or the rule it breaks. Only as long as there are terms. */
+/** E1: returns the history with this view added, or the violation. The history has one entry per term. */
 export function rememberLeader(history: LeaderHistory, view: ElectionView): LeaderHistory | string {
   if (view.leader === null) return history;
   const at = history.terms.lastIndexOf(view.term);
@@ -25,7 +25,7 @@ export function rememberLeader(history: LeaderHistory, view: ElectionView): Lead
   return `E1: term ${view.term} was led by n${known + 1}, but by n${view.leader + 1} according to n${view.node + 1}`;
 }
 
-/** E2 and E3, between two looks at one node. */
+/** E2 and E3, between two observations of one node. */
 export function electionViolationOf(before: ElectionView, after: ElectionView): string | undefined {
   const name = `n${after.node + 1}`;
   if (after.newestTerm < before.newestTerm)

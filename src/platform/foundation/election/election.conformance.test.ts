@@ -24,8 +24,8 @@ import { ELECTION_EVENTS } from "./events.ts";
 import { OPEN_FENCE, pass } from "./fence.ts";
 
 /**
- * How long the members that reach each other may be without a leader after they have lost one, when no more than one
- * attempt comes to nothing (two that stand at once, or one that dies meanwhile). Delays of messages are below `answerUs`.
+ * How long connected members may be without a leader after losing one, if at most one election fails (a split vote, or a
+ * candidate that dies). Assumes that message delays are below `answerUs`.
  */
 function electionBoundUs({ patienceMaxUs, answerUs, beatUs }: ElectionConfig): number {
   return 2 * (patienceMaxUs + 2 * answerUs) + beatUs;

@@ -12,7 +12,7 @@ export type Fence = { readonly token: number };
 
 export const OPEN_FENCE: Fence = { token: 0 };
 
-/** The fence after an action with this token, or the refusal with the token that is needed at least. */
+/** Checks a token. Returns the updated fence, or a refusal with the lowest acceptable token. */
 export function pass(fence: Fence, token: number): Result<Fence, readonly ["stale_token", number]> {
   return token < fence.token ? err(["stale_token", fence.token]) : ok({ token });
 }

@@ -6,7 +6,7 @@ export function isMajority({ members }: ElectionConfig, count: number): boolean 
   return 2 * count > members.length;
 }
 
-/** The contacts with a newer answer of one member; an older answer changes nothing. */
+/** Records a member's reply in `contacts`. A reply older than the recorded one is ignored. */
 export function withContact(
   { members }: ElectionConfig,
   contacts: readonly number[],
@@ -16,8 +16,8 @@ export function withContact(
 }
 
 /**
- * Until when a leader may lead: `patienceMinUs` after the newest instant at which a majority, itself included, was sent a
- * beat that it has answered. A leader alone among its members leads for ever.
+ * The end of the leader's lease: `patienceMinUs` after the send time of the newest heartbeat that a majority, itself included, has
+ * answered. In a cluster of one, the lease never ends.
  */
 export function leaseEndUs(
   { node, members, patienceMinUs }: ElectionConfig,

@@ -2,12 +2,12 @@
  * Election by majority votes in persisted terms: Raft's election without its log (Ongaro and Ousterhout 2014, §5.2), with
  * pre-vote (dissertation §9.6) and leases.
  *
- * Who misses the leader asks whether it could win; with the yes of a majority it begins a term, votes for itself and
- * asks for votes. A member gives one vote per term and remembers it on disk.
+ * A member that loses the leader first asks whether it could win. If a majority agrees, it starts a term, votes for itself and
+ * requests votes. A member grants one vote per term and stores it on disk.
  *
- * Lease: a member that has heard a leader within `patienceMinUs` supports nobody else, and a leader gives up when a
- * majority has not answered a beat sent within `patienceMinUs`. Since a beat is sent before it is heard, the old leader
- * has given up before the majority can make another. A member that starts behaves as if it had just heard one.
+ * Lease: a member that has heard a leader within `patienceMinUs` supports no other candidate, and a leader steps down when a
+ * majority has not answered a heartbeat sent within `patienceMinUs`. A heartbeat is sent before it is heard, so the old leader
+ * steps down before a majority can elect another. A member that starts behaves as if it had just heard a leader.
  */
 
 import { type Draft, unreachable } from "../../../engine/base/index.ts";
@@ -25,9 +25,9 @@ import { isMajority, leaseEndUs, withContact } from "./majority.ts";
 
 type Role =
   | { readonly kind: "follower"; readonly leader: number | null }
-  /** Asks whether it could win; then, in a term of its own, for votes. `votes` are those who said yes. */
+  /** The pre-vote, then the real vote in a new term. `votes` lists the members that granted theirs. */
   | { readonly kind: "pre_candidate" | "candidate"; readonly votes: readonly number[] }
-  /** `contacts[i]`: when the newest beat was sent that member i has answered. */
+  /** `contacts[i]` is the send time of the newest heartbeat that member i has answered. */
   | { readonly kind: "leader"; readonly contacts: readonly number[] };
 
 export type TermsState = {
@@ -39,7 +39,7 @@ export type TermsState = {
   readonly role: Role;
   /** When a leader was heard last, or the member started. */
   readonly heardUs: number;
-  /** When it stands, unless it hears a leader before; a leader: when it sends the next beat. */
+  /** The election deadline, or for a leader the time of the next heartbeat. */
   readonly dueUs: number;
   readonly abstainUntilUs: number;
 };
@@ -142,7 +142,7 @@ function tick(turn: Turn): void {
   }
 }
 
-/** Asks for support: as pre-candidate for the next term, without touching the own one. */
+/** Requests votes. A pre-candidate asks about the next term without changing its own. */
 function stand(turn: Turn, kind: "pre_candidate" | "candidate"): void {
   const { next } = turn;
   const { node } = next.config;
@@ -206,7 +206,7 @@ function receive(turn: Turn, from: number, body: readonly Term[]): void {
   }
 }
 
-/** Whether this member supports the asker for a term; a vote is given here, and is then its only one in that term. */
+/** Whether this member supports the candidate in a term. A real vote is recorded here, and is its only one in that term. */
 function isSupported(turn: Turn, from: number, [phase, term]: readonly [string, number]): boolean {
   const { next, moment } = turn;
   const { config, role } = next;

@@ -14,7 +14,7 @@ import { EVENT_STORE } from "./event-store.ts";
 import { EVENT_STORE_EVENTS } from "./events.ts";
 import { storeEvents } from "./store-client.ts";
 
-/** Which event is given up when the buffer is full: the one that has waited longest, or the one that comes. */
+/** Which event is dropped when the buffer is full: the oldest or the incoming one. */
 export type OverflowPolicy = "drop_oldest" | "drop_newest";
 
 export type EventBuffer = {
@@ -22,7 +22,7 @@ export type EventBuffer = {
   readonly policy: OverflowPolicy;
   /** Oldest first. */
   readonly waiting: readonly StoreEvent[];
-  /** Events given up so far. */
+  /** Number of events dropped so far. */
   readonly dropped: number;
 };
 
@@ -34,12 +34,12 @@ export function isStoreAvailable(ctx: Context): boolean {
   return pid !== undefined && !isUnresponsive(ctx, EVENT_STORE, pid);
 }
 
-/** An empty buffer of 1 event or more. */
+/** An empty buffer. `capacity` must be at least 1. */
 export function createEventBuffer(capacity: number, policy: OverflowPolicy = "drop_oldest"): EventBuffer {
   return { capacity, policy, waiting: [], dropped: 0 };
 }
 
-/** Gives an event to the store, after all that still wait; or keeps it. The buffer after it. */
+/** Sends an event to the store after any buffered ones, or buffers it if the store is unavailable. Returns the new buffer. */
 export function offerEvent(ctx: Context, buffer: EventBuffer, event: StoreEvent): EventBuffer {
   if (!isStoreAvailable(ctx)) return holdEvent(ctx, buffer, event);
   countOnNode(ctx, "events.emitted");
@@ -62,7 +62,7 @@ export function holdEvent(ctx: Context, buffer: EventBuffer, event: StoreEvent):
   return { ...buffer, dropped, waiting: [...buffer.waiting.slice(1), event] };
 }
 
-/** Gives what waits to the store if it is there. To be called now and then by a source that has nothing new to say. */
+/** Flushes the buffer if the store is available. A producer without new events should call it periodically. */
 export function syncEvents(ctx: Context, buffer: EventBuffer): EventBuffer {
   if (buffer.waiting.length === 0 || !isStoreAvailable(ctx)) return buffer;
   storeEvents(ctx, buffer.waiting);

@@ -1,8 +1,8 @@
 /**
- * An event as the store keeps it: what happened, to whom, when, and what it belongs to.
+ * An event as the store keeps it.
  *
- * `correlation` names the story an event is part of (a proposal, a task); `parent` the event that led to it. Time is
- * the virtual clock of the node where it happened and is for display: order comes from the sequence of the store.
+ * `correlation` identifies the operation that an event is part of (a proposal, a task), and `parent` the event that caused it.
+ * The time is from the node's own clock and is only for display: order comes from the store's sequence numbers.
  */
 
 import type { Context, Term } from "../../../engine/kernel/index.ts";
@@ -11,7 +11,7 @@ import type { Context, Term } from "../../../engine/kernel/index.ts";
 export type StoreEvent = {
   readonly id: string;
   readonly type: string;
-  /** Who says so, e.g. an agent's name. */
+  /** The event's producer, such as an agent's name. */
   readonly source: string;
   readonly correlation: string;
   readonly parent: string | null;
@@ -22,12 +22,12 @@ export type StoreEvent = {
 /** An event with its place in the store: sequences start at 1 and have no gaps. */
 export type StoredEvent = StoreEvent & { readonly sequence: number };
 
-/** What the maker of an event says; a correlation of its own unless it follows another event. */
+/** The fields that a producer supplies. By default an event starts a new correlation, unless it follows another event. */
 export interface EventFacts {
   readonly type: string;
   readonly source: string;
   readonly data: Term;
-  /** The event that led to this one: it is the parent, and its correlation goes on. */
+  /** The event that caused this one. It becomes the parent, and its correlation is inherited. */
   readonly after?: StoreEvent;
   /** A correlation id that several sources share, e.g. that of a proposal. */
   readonly correlation?: string;
@@ -41,7 +41,7 @@ export function createEvent(ctx: Context, facts: EventFacts): StoreEvent {
   return { id, type, source, correlation, parent: after?.id ?? null, atUs: ctx.now(), data };
 }
 
-/** Words and numbers an event's data may hold, counted with all its parts. */
+/** The maximum size of an event's data, as measured by `weigh`. */
 export const DATA_WEIGHT_MAX = 10_000;
 
 export type EventProblem = "invalid_event" | "too_large";

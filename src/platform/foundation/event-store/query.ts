@@ -15,11 +15,11 @@ export interface EventQuery {
   readonly fromUs?: number;
   /** Before this virtual time. */
   readonly beforeUs?: number;
-  /** `ascending` (oldest first) unless said. */
+  /** Default: `ascending` (oldest first). */
   readonly order?: "ascending" | "descending";
   /** The cursor of an earlier page: only what comes after it in this order. */
   readonly cursor?: number;
-  /** At most so many; 100 unless said. */
+  /** Maximum number of events. Default: 100. */
   readonly limit?: number;
 }
 
@@ -27,7 +27,7 @@ export interface EventQuery {
 export interface EventPage {
   readonly events: readonly StoredEvent[];
   readonly cursor: number;
-  /** The store has more events after the cursor; whether they fit is not known yet. */
+  /** The store has more events after the cursor, although they may not match the query. */
   readonly hasMore: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** Domain events of membership: what one node comes to think of another. `member` is the index of that node. */
+/** Domain events of membership: changes in one node's view of another. `member` is the index of that other node. */
 
 import type { Catalogue } from "../telemetry/index.ts";
 

@@ -12,21 +12,21 @@ export const STATUS_RANK = { alive: 0, suspect: 1, dead: 2, left: 3 } as const;
 
 export type MemberStatus = keyof typeof STATUS_RANK;
 
-/** An update about a member, as it travels. */
+/** An update about a member, as sent in messages. */
 export type Saying = {
   readonly node: number;
   readonly status: MemberStatus;
   readonly incarnation: number;
 };
 
-/** A member as a view keeps it: the update that stands, since when, and when a suspect will be declared dead. */
+/** A member in a view: the winning update, when it was accepted, and when a suspect will be declared dead. */
 export type Member = Saying & {
   readonly sinceUs: number;
   /** Infinity unless it is suspected. */
   readonly suspectUntilUs: number;
 };
 
-/** Whether update `a` stands against `b`, both about one member. */
+/** Whether update `a` overrides `b`. Both are about the same member. */
 export function supersedes(a: Saying, b: Saying): boolean {
   if (a.incarnation !== b.incarnation) return a.incarnation > b.incarnation;
   return STATUS_RANK[a.status] > STATUS_RANK[b.status];

@@ -6,7 +6,7 @@ import { cast, serverStateOf, tryCall } from "../../../engine/otp/index.ts";
 import type { Member } from "./member.ts";
 import { MEMBERSHIP, type MembershipState } from "./membership-server.ts";
 
-/** Leaves the cluster: the others are told, and nobody will take this node for dead. A restart joins again. */
+/** Leaves the cluster gracefully, so that the others do not declare this node dead. A restart joins again. */
 export function* leave(
   ctx: Context,
   timeoutUs?: number,
@@ -16,8 +16,8 @@ export function* leave(
 }
 
 /**
- * First `["membership", "state", sayings]`, then `["membership", "changed", saying]` for each change. A restarted
- * server knows no subscribers: who may outlive it monitors "membership" and subscribes again.
+ * The subscriber receives `["membership", "state", sayings]`, then `["membership", "changed", saying]` for each change. A restarted
+ * server has no subscribers, so a process that may outlive it must monitor "membership" and subscribe again.
  */
 export function subscribeMembers(ctx: Context): void {
   cast(ctx, MEMBERSHIP, ["subscribe", ctx.self]);
@@ -27,11 +27,11 @@ export function subscribeMembers(ctx: Context): void {
 export interface MembershipView {
   readonly node: number;
   readonly incarnation: number;
-  /** Ascending by node, the own one among them. */
+  /** Ascending by node, including this node. */
   readonly members: readonly Member[];
   /** Whom it probes in this period; null when nobody. */
   readonly probing: number | null;
-  /** Updates it still passes on. */
+  /** Number of updates that it is still gossiping. */
   readonly rumours: number;
   readonly localHealth: number;
 }

@@ -1,11 +1,11 @@
 /**
  * The membership server of a node: a gen_server around the pure step.
  *
- * It keeps one timer for everything that is due, and its incarnation on disk: a member that comes back must be able to
- * contradict what was said of its earlier life. When the disk has forgotten, the others' memory sets it right.
+ * It keeps one timer for everything that is due. Its incarnation is on disk, so that a restarted member can refute updates about
+ * its earlier incarnation. If the disk loses it, the member learns it again from the others' updates.
  *
  * Invariants
- * - Handlers never wait.
+ * - Handlers never block.
  * - An incarnation is on disk before any message that names it leaves.
  */
 
@@ -76,7 +76,7 @@ function init(ctx: Context, options: MembershipConfig): InitResult<MembershipSta
   return started(advance(ctx, { swim, ...idle }, { kind: "start" }));
 }
 
-/** One step with everything that follows from it: write, send, tell, set the timer. */
+/** Runs one step and executes its effects: write, send, notify, set the timer. */
 function advance(ctx: Context, server: MembershipState, input: SwimInput): MembershipState {
   const draw = (): number => ctx.draw(MEMBERSHIP);
   const { swim, effects } = swimStep(server.swim, input, { nowUs: ctx.now(), draw });

@@ -1,17 +1,17 @@
 /**
- * What must hold of membership views: pure functions for checkers.
+ * The invariants of membership views, as pure functions for checkers.
  *
- * M1  Of one member a view only ever accepts greater updates: dead is final for an incarnation, alive beats suspect
+ * M1  For each member, a view accepts only greater updates: dead is final for an incarnation, alive beats suspect
  *     only with a larger incarnation, and no member is forgotten (N8).
- * M2  Nobody believes in an incarnation that the member itself has not taken (N8).
- * M3  A member that has been down for longer than the bound is not taken for present (N9).
- * M4  Every suspicion has an end, by which the suspect has refuted or is dead.
+ * M2  No view holds an incarnation that the member itself has not reached (N8).
+ * M3  A member that has been down for longer than the bound is not considered present (N9).
+ * M4  Every suspicion has a deadline, by which the suspect has refuted it or is declared dead.
  */
 
 import { memberOf, supersedes } from "./member.ts";
 import type { MembershipView } from "./membership-client.ts";
 
-/** M1 and M4, between two looks at one server. */
+/** M1 and M4, between two observations of one server. */
 export function membershipViolationOf(before: MembershipView, after: MembershipView): string | undefined {
   if (after.incarnation < before.incarnation) return `M1: n${after.node + 1} has lowered its own incarnation`;
   for (const earlier of before.members) {

@@ -33,7 +33,7 @@ export function beginProbe(turn: Turn): void {
   send(turn, node, { kind: "ping", sequence: next.sequence });
 }
 
-/** Asks others for help when the direct answer takes too long. */
+/** Requests indirect pings when the direct ping times out. */
 export function tendProbe(turn: Turn): void {
   const { next, nowUs } = turn;
   const { probe } = next;
@@ -45,7 +45,7 @@ export function tendProbe(turn: Turn): void {
     send(turn, node, { kind: "ping_request", sequence: probe.sequence, target: probe.node });
 }
 
-/** A period is over: who has not answered is suspected. */
+/** Ends a protocol period. The target is suspected if it has not answered. */
 export function endProbe(turn: Turn): void {
   const { probe, members } = turn.next;
   if (probe === null || probe.isAcked) return;
@@ -67,7 +67,7 @@ export function onPingRequest(turn: Turn, message: SwimMessage & { readonly kind
   send(turn, target, { kind: "ping", sequence: next.sequence });
 }
 
-/** Tells requesters that nothing has come so far, and forgets old requests. */
+/** Sends a nack to requesters whose target has not answered yet, and drops old requests. */
 export function tendRelays(turn: Turn): void {
   const { next, nowUs } = turn;
   for (const { requester, theirSequence, nackUs } of next.relays)
@@ -78,7 +78,7 @@ export function tendRelays(turn: Turn): void {
   );
 }
 
-/** An answer to the own probe, direct or through a helper, or to one made for another. */
+/** Handles an ack: for this member's probe, direct or indirect, or for a probe made on behalf of another. */
 export function onAck(turn: Turn, message: SwimMessage & { readonly kind: "ack" }): void {
   const { next } = turn;
   const { sequence, of, from } = message;
@@ -99,7 +99,7 @@ export function onNack({ next }: Turn, sequence: number): void {
   if (probe?.sequence === sequence) next.probe = { ...probe, nacks: probe.nacks + 1 };
 }
 
-/** The seeded bug: a suspect that answers is cleared by the prober, in an incarnation that is not its to give. */
+/** Seeded bug: the prober clears a suspect that answers by raising its incarnation, which only the suspect may do. */
 function clearForeign(turn: Turn, node: number): void {
   const member = memberOf(turn.next.members, node);
   if (member === undefined || !isPresent(member) || member.status === "alive") return;

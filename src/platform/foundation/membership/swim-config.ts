@@ -11,7 +11,7 @@ export const SWIM_DEFECTS = [
 export type SwimDefect = (typeof SWIM_DEFECTS)[number];
 
 export type SwimConfig = {
-  /** Index of the own node. */
+  /** Index of this node. */
   readonly node: number;
   /** Nodes to be asked for the list of members as long as nobody else is known. */
   readonly seeds: readonly number[];
@@ -25,11 +25,11 @@ export type SwimConfig = {
   readonly suspicionPeriods: number;
   /** An update is passed on this many times ⌈log₂(members + 1)⌉ (SWIM's λ). */
   readonly retransmitFactor: number;
-  /** Updates that ride on one message. */
+  /** Maximum number of updates piggybacked on one message. */
   readonly sayingsMax: number;
   /** Every so many periods the whole list is exchanged with one other, dead ones included: it repairs healed partitions. */
   readonly syncPeriods: number;
-  /** Lifeguard's local health (Dadgar et al. 2017): how much a member may slow down while it doubts itself; 0 is off. */
+  /** Lifeguard's local health (Dadgar et al. 2017): the most that an unhealthy member may slow its probes. 0 turns it off. */
   readonly localHealthMax: number;
   readonly defects: readonly SwimDefect[];
 };
@@ -47,7 +47,7 @@ const SWIM_DEFAULTS = {
   defects: [] as readonly SwimDefect[],
 } as const;
 
-/** What is given, completed by the defaults. */
+/** A configuration in which the fields that have defaults are optional. */
 export type SwimOptions = Pick<SwimConfig, "node" | "seeds"> & Partial<SwimConfig>;
 
 export function completeSwimConfig(options: SwimOptions): SwimConfig {

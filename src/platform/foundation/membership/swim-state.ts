@@ -30,9 +30,9 @@ export type Relay = {
 
 export type Swim = {
   readonly config: SwimConfig;
-  /** The own one. Durable: it is on disk before anybody hears of it. */
+  /** This member's incarnation. It is on disk before any message carries it. */
   readonly incarnation: number;
-  /** Ascending by node, the own one among them. */
+  /** Ascending by node, including this node. */
   readonly members: readonly Member[];
   readonly rumours: readonly Rumour[];
   /** Whom this round has still to probe. */
@@ -42,11 +42,11 @@ export type Swim = {
   readonly sequence: number;
   readonly periodEndUs: number;
   readonly periodsToSync: number;
-  /** 0 healthy; more: the member doubts itself and takes longer before it accuses others. */
+  /** 0 is healthy. A higher score means that the member may be slow itself, so it waits longer before suspecting others. */
   readonly localHealth: number;
 };
 
-/** Every message carries the sender's own word, and what it has to say of others. */
+/** Every message carries the sender's own status, and piggybacked updates about others. */
 export type SwimMessage = { readonly from: number; readonly sayings: readonly Saying[] } & (
   | { readonly kind: "ping"; readonly sequence: number }
   | { readonly kind: "ping_request"; readonly sequence: number; readonly target: number }

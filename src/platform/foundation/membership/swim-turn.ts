@@ -31,7 +31,7 @@ type Body = SwimMessage extends infer M
     : never
   : never;
 
-/** Hears an update: it stands if it is greater than what was known. */
+/** Merges an update, which is accepted if it overrides the known one. */
 export function hear(turn: Turn, saying: Saying): void {
   const { next } = turn;
   if (saying.node === next.config.node) hearOfSelf(turn, saying);
@@ -49,8 +49,8 @@ function stands({ next }: Turn, saying: Saying, known: Member): boolean {
 }
 
 /**
- * Others accuse this member, or remember a later life of it than its disk does: it takes a larger incarnation, which
- * nobody else may, and says so. Who has left does not come back.
+ * Refutes an accusation, or an incarnation newer than the one on this member's disk, by announcing a larger incarnation. Only the
+ * member itself may do that. A member that has left does not refute.
  */
 function hearOfSelf(turn: Turn, { status, incarnation }: Saying): void {
   const { next } = turn;
@@ -62,7 +62,7 @@ function hearOfSelf(turn: Turn, { status, incarnation }: Saying): void {
   settle(turn, { node: next.config.node, status: "alive", incarnation: next.incarnation });
 }
 
-/** Takes an update for true and passes it on. */
+/** Accepts an update and queues it for gossip. */
 export function settle(turn: Turn, saying: Saying): void {
   const { next, nowUs } = turn;
   const { periodUs, suspicionPeriods, defects } = next.config;
@@ -75,7 +75,7 @@ export function settle(turn: Turn, saying: Saying): void {
   next.rumours = [...others, { saying: sayingOf(saying), sent: 0 }];
 }
 
-/** Sends a message with as many updates as fit; the receiver always learns what is thought of it. */
+/** Sends a message with as many updates as fit. A receiver that is not considered alive is always told so. */
 export function send(turn: Turn, to: number, body: Body): void {
   const sayings = body.kind === "sync" ? turn.next.members.map(sayingOf) : takeSayings(turn, to);
   turn.messages.push({ to, message: { ...body, from: turn.next.config.node, sayings } as SwimMessage });
@@ -108,7 +108,7 @@ function ceilLog2(value: number): number {
   return 32 - Math.clz32(value - 1);
 }
 
-/** The present members other than this one, and, if given, than another. */
+/** The present members, apart from this one and `except`. */
 export function othersPresent({ next }: Turn, except = -1): readonly Member[] {
   const { members, config } = next;
   return members.filter(

@@ -8,7 +8,7 @@ import { detectionBoundUs } from "./testkit/detection-bound.ts";
 
 const PERIOD_US = 200_000;
 
-/** One member and a clock moved by hand; chance always draws 0. */
+/** One member with a manual clock. Every random draw is 0. */
 class Bench {
   swim: Swim;
   nowUs = 0;

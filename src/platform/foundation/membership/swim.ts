@@ -16,7 +16,7 @@ import { beginProbe, endProbe, onAck, onNack, onPingRequest, tendProbe, tendRela
 import type { Swim, SwimEffects, SwimInput, SwimMessage } from "./swim-state.ts";
 import { drawSome, hear, othersPresent, send, settle, type Turn } from "./swim-turn.ts";
 
-/** Clock and chance stay outside; `draw` gives a uniform 32-bit number each time it is asked. */
+/** Time and randomness are passed in. Each call of `draw` returns a uniform 32-bit number. */
 export type SwimMoment = { readonly nowUs: number; readonly draw: () => number };
 
 /** One step of the protocol. */
@@ -54,7 +54,7 @@ function tick(turn: Turn): void {
   beginProbe(turn);
 }
 
-/** Now and then the whole list goes to somebody; while nobody is known, to all seeds in every period. */
+/** Periodically sends the full list to one member. While no other member is known, sends it to all seeds in every period. */
 function sync(turn: Turn): void {
   const { next } = turn;
   const { config, members } = next;
@@ -91,7 +91,7 @@ function receive(turn: Turn, message: SwimMessage): void {
   }
 }
 
-/** Says goodbye to everybody at once; from then on it only answers. */
+/** Announces the departure to all members at once. From then on this member only replies. */
 function leave(turn: Turn): void {
   const { next } = turn;
   if (hasLeft(turn)) return;

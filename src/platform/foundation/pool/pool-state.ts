@@ -15,7 +15,7 @@ export type PoolConfig = {
   readonly size: number;
   /** Further slots that may be made while all are held. */
   readonly overflowMax?: number;
-  /** Which free slot is taken: the one given back last (warm) or first (evenly used). `lifo` unless said. */
+  /** Which free slot is taken: the last one returned (`lifo`, the default, keeps it warm) or the first (`fifo`, even use). */
   readonly order?: "lifo" | "fifo";
 };
 
@@ -48,7 +48,7 @@ export function claimSlot(state: PoolState, claim: Claim): PoolChange {
   return { state: { ...state, free: free.filter((one) => one !== slot), held: [...held, granted] }, granted };
 }
 
-/** Gives back what a ticket holds, or its place in the queue; the one who has waited longest gets the slot. */
+/** Releases a ticket's slot or its place in the queue. The longest waiter gets the slot. */
 export function returnSlot(state: PoolState, ticket: Ref): PoolChange {
   const { config, free, held, waiting } = state;
   const returned = held.find((one) => one.ticket === ticket);

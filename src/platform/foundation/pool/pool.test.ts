@@ -29,7 +29,7 @@ function poolWorld(config: PoolConfig): OtpWorld {
   return world;
 }
 
-/** Somebody who needs a slot for so long, and says how it went. */
+/** Starts a process that uses a slot for `workUs` and reports the result. */
 function use(world: OtpWorld, name: string, workUs: number): void {
   world.perform(function* (ctx: Context) {
     const result = yield* withSlot(ctx, "pool", PATIENCE_US, function* (slot) {

@@ -66,7 +66,7 @@ export function* withSlot<T>(
   const ticket = ctx.makeRef();
   const slot = yield* tryCall(ctx, pool, ["claim", ticket], timeoutUs);
   if (!slot.ok) {
-    // The slot may be on its way: what the ticket holds by now goes back as well.
+    // A grant may already be in flight, so any slot that the ticket holds by now is returned too.
     cast(ctx, pool, ["return", ticket]);
     return err(slot.error === "timeout" ? "pool_timeout" : slot.error);
   }

@@ -2,8 +2,8 @@
  * Distributed barriers as a replicated state machine. If a waiter gives up, dies or stops renewing, the barrier breaks and the
  * others are told who broke it. The next arrival starts a new one.
  *
- * Invariants: who comes first makes the barrier and who comes later joins it, in the same step; a barrier opens once, for
- * exactly as many as it is for; one that is over takes no room.
+ * Invariants: an arrival creates or joins the barrier atomically; a barrier opens once, for exactly `parties` waiters; a
+ * finished barrier leaves no state.
  *
  * | command | answer |
  * |---|---|

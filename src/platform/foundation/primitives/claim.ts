@@ -3,10 +3,10 @@
  * replies; the server does the sending.
  *
  * Invariants
- * - A claim asks the log for one thing at a time and under one number, however often it has to ask; so nothing happens twice,
- *   and nothing is given up before it is known to have been asked for.
- * - A lock counts as held from an answer of the log, for `LEASE_US` from when the question was sent: before that time is over
- *   nobody else can get it.
+ * - A claim has one command outstanding at a time, and retries keep its sequence number. So nothing executes twice, and a
+ *   release is never sent before the request is known to be in the log.
+ * - A lock counts as held once the log answers, for `LEASE_US` from when the request was sent. No other process can get it
+ *   before then.
  */
 
 import type { Pid, Ref, Term } from "../../../engine/kernel/index.ts";
@@ -20,17 +20,17 @@ const LEASE_TICKS = 4;
 const LEASE_US = TICK_US * LEASE_TICKS;
 
 /**
- * `asking`: the log has not answered yet. `waiting`: in the queue, or at the barrier. `held`: a lock is. `ending`: nobody
- * wants it any more, and the log has still to hear of that.
+ * `asking`: the log has not answered yet. `waiting`: in the queue, or at the barrier. `held`: the lock is held. `ending`: the
+ * claim is released, but the log has not recorded that yet.
  */
 export type Phase = "asking" | "waiting" | "held" | "ending";
 
 export type Claim = {
-  /** Session under which it speaks to the log. */
+  /** The claim's session in the log. */
   readonly id: string;
   readonly machine: typeof LOCK | typeof BARRIER;
   readonly name: string;
-  /** The last argument of the first command: whether to wait for a lock; for how many a barrier is. */
+  /** The last argument of the first command: for a lock, whether to wait; for a barrier, the number of parties. */
   readonly detail: boolean | number;
   readonly pid: Pid;
   readonly ref: Ref;
@@ -43,32 +43,32 @@ export type Claim = {
   /** Fencing token; 0 as long as there is none. */
   readonly token: number;
   readonly leaseUntilUs: number;
-  /** Number of the command that is asked next, or under way since `askedUs`. */
+  /** Sequence number of the next command, or of the one in flight since `askedUs`. */
   readonly sequence: number;
   readonly askedUs: number | null;
-  /** Log time when it was asked first. */
+  /** Log time at which the command was first submitted. */
   readonly issuedUs: number;
 };
 
-/** The claim afterwards (undefined: over), what its process is answered, and whether it has lost what it held. */
+/** The updated claim (undefined if it has ended), the reply to its process, and whether a held lock was lost. */
 export type Reaction = {
   readonly claim: Claim | undefined;
   readonly answer?: Term;
   readonly isLost?: boolean;
 };
 
-/** What the log is to be asked now. */
+/** The command to submit next. */
 export function commandOf({ machine, name, id, detail, phase, isKnown }: Claim): readonly Term[] {
   if (!isKnown) return [machine, machine === LOCK ? "acquire" : "arrive", name, id, LEASE_TICKS, detail];
   return phase === "ending" ? [machine, "end", name, id] : [machine, "renew", name, id, LEASE_TICKS];
 }
 
-/** The claim with the next command to be asked. */
+/** Advances the claim to its next command. */
 export function nextCommand(claim: Claim): Claim {
   return { ...claim, sequence: claim.sequence + 1, askedUs: null };
 }
 
-/** The log has answered the command under way. An answer counts from the question: it may be an old one, repeated. */
+/** Handles the log's answer. The lease counts from the request, because the answer may be a repeat of an old one. */
 export function onAnswer(claim: Claim, [outcome, value]: readonly [string, Term], nowUs: number): Reaction {
   const next: Claim = { ...nextCommand(claim), isKnown: true };
   if (claim.phase === "ending") {
@@ -77,7 +77,7 @@ export function onAnswer(claim: Claim, [outcome, value]: readonly [string, Term]
     return isOver ? { claim: undefined, answer } : { claim: next };
   }
   if (outcome !== "ok") {
-    // Who waits is not the holder yet; of a barrier that is over the notice says how it ended.
+    // A waiter is not the holder yet. For a finished barrier, the notice says how it ended.
     if (claim.phase === "waiting") return { claim: next };
     if (claim.phase === "held") return { claim: undefined, isLost: true };
     return { claim: undefined, answer: ["error", value] };
@@ -90,7 +90,7 @@ export function onAnswer(claim: Claim, [outcome, value]: readonly [string, Term]
   return { claim: { ...held, from: null, deadlineUs: Number.POSITIVE_INFINITY }, answer: ["ok", value] };
 }
 
-/** Nobody wants it any more: released, given up after its time, or its process is dead. `from` waits for the end. */
+/** Ends a claim that was released, has timed out, or whose process has died. `from` is the caller that waits for the end. */
 export function ended(claim: Claim, from: From | null = null, deadlineUs = Number.POSITIVE_INFINITY): Claim {
   const next = claim.isKnown && claim.phase !== "ending" ? nextCommand(claim) : claim;
   return { ...next, phase: "ending", from, deadlineUs };

@@ -4,8 +4,8 @@
  * A lock expires after some ticks unless renewed. Ticks are log entries, so every server expires it at the same index. They are
  * at least `TICK_US` apart, so a holder that counts from before its renewal always gives up first.
  *
- * Invariants: the token is the index of the entry that granted the lock, so it grows with every holder; who waits longest is
- * next; a lock that nobody holds takes no room.
+ * Invariants: the token is the index of the entry that granted the lock, so it grows with every holder; waiters are served in
+ * order of arrival; a free lock leaves no state.
  *
  * | command | answer |
  * |---|---|
@@ -30,7 +30,7 @@ export type Lock = {
   readonly name: string;
   readonly holder: string;
   readonly token: number;
-  /** The tick at which it is taken away. */
+  /** The tick at which the lock expires. */
   readonly untilTick: number;
   readonly waiting: readonly Claimant[];
 };

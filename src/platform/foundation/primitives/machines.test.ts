@@ -59,7 +59,7 @@ describe("the machine of locks", () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
         const locks = new Fed(LOCK_MACHINE);
-        /** The first one holds; `left`: ticks until it is taken away. */
+        /** The head of the queue holds the lock. `left` is the number of ticks until it expires. */
         let queue: readonly string[] = [];
         let left = 0;
         const next = (others: readonly string[]): void => {

@@ -8,25 +8,25 @@ import type { Claim } from "./claim.ts";
 import { LOCK } from "./lock-machine.ts";
 import { PRIMITIVES, type PrimitivesState } from "./primitives-server.ts";
 
-/** A lock that is held. Whoever acts under it shows the token, and the resource refuses one that is older than the last. */
+/** A held lock. The holder passes the fencing token with each action, and the resource refuses one older than the last it saw. */
 export type HeldLock = { readonly name: string; readonly token: number };
 
 /**
- * `held`: somebody has it, and the caller did not want to wait. `timeout`: not within the time; it is given up, and if it
- * comes later it is given back. `not_holder`: the lease was over before. `no_server`: nobody serves locks here now.
+ * `held`: the lock is taken, and the caller chose not to wait. `timeout`: the request is abandoned, and a late grant is released.
+ * `not_holder`: the lease had already expired. `no_server`: the node's lock server is down.
  */
 export type LockError = "held" | "timeout" | "not_holder" | "no_server";
 
-/** `broken`: another one who waited is gone. `[parties, n]`: this barrier is for n. */
+/** `broken`: another waiter has gone. `[parties, n]`: the barrier already exists, for n parties. */
 export type BarrierError = "timeout" | "broken" | readonly ["parties", number] | "no_server";
 
 const TIMEOUT_US = 5_000_000;
-/** How long the answer to a request whose time is up may take from the local server. */
+/** Extra time for the local server's reply to arrive after a request has timed out. */
 const GRACE_US = 10_000;
 
 /**
- * Acquires a lock for the calling process, which keeps it until it releases it or ends. Who does not want to wait for a
- * holder says so. `["primitives", "lock_lost", name, token]` comes when the lock is lost, before another one has it.
+ * Acquires a lock for the calling process, until it releases the lock or exits. Waiting for a holder is optional. If the lock is
+ * lost, the process receives `["primitives", "lock_lost", name, token]` before another one gets it.
  */
 export function* acquireLock(
   ctx: Context,
@@ -40,7 +40,7 @@ export function* acquireLock(
   return answer.ok ? ok({ name, token: answer.value }) : answer;
 }
 
-/** Gives a lock up. After `timeout` it is going to be free all the same. */
+/** Releases a lock. Even after `timeout`, the lock will eventually be free. */
 export function releaseLock(
   ctx: Context,
   { name, token }: HeldLock,
@@ -49,7 +49,7 @@ export function releaseLock(
   return ask(ctx, ["release", LOCK, name, token, timeoutUs], timeoutUs);
 }
 
-/** Waits until `parties` processes of the cluster wait at this barrier; the number of its opening. */
+/** Waits until `parties` processes of the cluster have reached this barrier. Returns a number that identifies this opening. */
 export function awaitBarrier(
   ctx: Context,
   name: string,

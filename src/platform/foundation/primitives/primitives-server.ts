@@ -38,7 +38,7 @@ import { LOCK } from "./lock-machine.ts";
 /** Name of the module, and the name every such server is registered under on its node. */
 export const PRIMITIVES = "primitives";
 
-/** Seeded bug: who holds a lock is not told when its lease is over. */
+/** Seeded bug: a lock's holder is not told when its lease expires. */
 export const LOCK_IGNORES_LEASE = "lock_ignores_lease";
 
 /** How far a machine has ticked, and when this node has heard of it. */
@@ -64,7 +64,7 @@ function init(ctx: Context): InitResult<PrimitivesState> {
   return started(armed(ctx, beat(ctx, { ...idle, ...untimed })));
 }
 
-/** What is done every `TICK_US`: renew, ask again, and tick. */
+/** The periodic work, every `TICK_US`: renew, retry and tick. */
 function beat(ctx: Context, state: PrimitivesState): PrimitivesState {
   let next: PrimitivesState = { ...state, beatDueUs: ctx.now() + TICK_US };
   if (next.consensus === null) {
@@ -75,7 +75,7 @@ function beat(ctx: Context, state: PrimitivesState): PrimitivesState {
   return { ...next, claims: next.claims.map((claim) => asked(ctx, claim)) };
 }
 
-/** One more tick, unless another server has made it already or the last one was just now. */
+/** Submits the next tick, unless another server already has or the last one is too recent. */
 function tick(ctx: Context, { machine, tick: known, heardUs }: Ticking): void {
   if (ctx.now() - heardUs < TICK_US) return;
   const session = `${ctx.self.toString()} ${machine} ${ctx.nodeIncarnation}`;
@@ -166,7 +166,7 @@ function onConsensus(
   const [outcome, answer] = second as readonly [string, readonly [string, Term]];
   const claim = state.claims.find((one) => one.id === name && one.sequence === sequence);
   if (outcome !== "ok") {
-    // The log was out of reach for so long that it may have forgotten the answer: all it is asked for can be asked for anew.
+    // The log was unreachable for so long that the session expired. Every command here is safe to submit again.
     const isForgotten = (answer as Term) === "session_expired" && claim !== undefined;
     return isForgotten ? replaced(state, claim, nextCommand(claim)) : state;
   }
@@ -181,7 +181,7 @@ function heardTick(ctx: Context, state: PrimitivesState, machine: string, tickNo
   return { ...state, ticking };
 }
 
-/** Carries a reaction out: the process is answered once, or told of its loss, and what is to be said to the log is said. */
+/** Executes a reaction: replies to the process once or notifies it of its loss, and submits the next command. */
 function reacted(ctx: Context, state: PrimitivesState, claim: Claim, reaction: Reaction): PrimitivesState {
   const { claim: after, answer, isLost } = reaction;
   if (answer !== undefined && claim.from !== null) replyTo(ctx, claim.from, answer);

@@ -1,16 +1,16 @@
 /**
- * What must hold of locks: pure functions for checkers.
+ * The invariants of locks, as pure functions for checkers.
  *
- * L1  What was decided: a lock changes its holder only together with a larger token (N3).
- * L2  What is believed: no two processes hold one lock at one instant. Who is paused or behind with its work is to be left
- *     out: its token is what makes it harmless.
- * L3  Nobody holds a lock beyond its lease.
+ * L1  In the log, a lock changes its holder only together with a larger token (N3).
+ * L2  No two processes believe that they hold one lock at one instant. Exclude paused or backlogged holders: their
+ *     fencing tokens make them harmless.
+ * L3  No process holds a lock beyond its lease.
  */
 
 import type { LockState } from "./lock-machine.ts";
 import type { PrimitivesView } from "./primitives-client.ts";
 
-/** L1, between two looks at the machine of one server. */
+/** L1, between two observations of one server's state machine. */
 export function tokenViolationOf(before: LockState, after: LockState): string | undefined {
   for (const lock of after.locks) {
     const earlier = before.locks.find(({ name }) => name === lock.name);

@@ -24,7 +24,7 @@ import type { RegistryState } from "./registry-state.ts";
 /** Local name of the registry server, and of its module. */
 export const PROCESS_REGISTRY = "process_registry";
 
-/** Where a name is. */
+/** The address of a name: its namespace and key. */
 export type Place = readonly [namespace: string, key: string];
 
 export type Access = "read" | "write";
@@ -46,18 +46,18 @@ export interface RegistryReads<S extends Term> {
 export type LostName = { readonly entry: RegistryEntry; readonly winner: Pid };
 
 /**
- * What a backend does beside when the servers of several nodes keep its entries together.
+ * The extra methods of a backend whose entries are replicated between the servers of several nodes.
  *
- * - Replicas that have heard the same are equal, whatever the order (N5).
- * - Of two processes that got one name apart from each other one keeps it: the same everywhere, and never none (N6).
+ * - Replicas that have received the same updates are equal, whatever the order (N5).
+ * - If two processes register one name concurrently, exactly one keeps it, and all nodes agree on which (N6).
  */
 export interface Replication<S extends Term> {
   /** How often the server calls `beat`. */
   readonly beatUs: number;
-  /** `nodes`: all whose registries belong together. */
+  /** `nodes`: all nodes that share the registry. */
   join(ctx: Context, state: S, nodes: readonly number[]): S;
   beat(ctx: Context, state: S): S;
-  /** Another server has said something: entries this node gives up, and entries it has got back. */
+  /** Handles a peer's message. The result lists the entries that this node gives up, and those it has recovered. */
   receive(
     ctx: Context,
     state: S,
@@ -92,15 +92,15 @@ export interface RegistryBackend<S extends Term> extends RegistryReads<S> {
   /** State at the start of the server, or why it cannot start. Entries may have survived an earlier server. */
   init(ctx: Context): readonly ["ok", S] | readonly ["error", Term];
   /**
-   * Whether the namespace can be written to; else `open` is called first. A function of the state alone: it decides
-   * whether a handler waits, and that must come out the same when the handler is rebuilt later.
+   * Whether the namespace is writable; if not, `open` is called first. It must depend on the state alone, because it decides
+   * whether a handler blocks, and a handler that is rebuilt later must decide the same.
    */
   isOpen(state: S, namespace: string): boolean;
   open(ctx: Context, state: S, namespace: string): Blocking<S>;
-  /** The state after it, and the entry that was in the way. */
+  /** Returns the new state, and the existing entry if the name was taken. */
   insert(ctx: Context, state: S, entry: RegistryEntry): readonly [S, RegistryEntry | undefined];
   remove(ctx: Context, state: S, place: Place): readonly [S, RegistryEntry | undefined];
-  /** The state after it, and the entry as it was; undefined when there is none. */
+  /** Returns the new state, and the previous entry or undefined. */
   replaceMetadata(
     ctx: Context,
     state: S,

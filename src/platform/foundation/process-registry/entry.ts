@@ -1,8 +1,8 @@
 /**
- * An entry of the registry: one name of one namespace, the process that holds it, and words about that process.
+ * A registry entry: a name in a namespace, the process that holds it, and metadata about that process.
  *
- * Metadata is found by field and value. Scalars are found as they are; of a list each scalar item is found, so that
- * `capabilities: ["train", "evaluate"]` answers to either.
+ * Metadata is searched by field and value. A list matches on each of its scalar items, so
+ * `capabilities: ["train", "evaluate"]` matches either value.
  */
 
 import type { Context, Pid, Term } from "../../../engine/kernel/index.ts";
@@ -20,11 +20,11 @@ export type RegistryEntry = {
   readonly pid: Pid;
   readonly metadata: Metadata;
   readonly registeredUs: number;
-  /** Number of the registration at this server: their order. */
+  /** Sequence number of the registration at this server. */
   readonly serial: number;
 };
 
-/** False for a holder that is known to be dead; whether a process of another node lives, only its monitor tells. */
+/** False if the holder is known to be dead. The death of a remote process is detected only by its monitor. */
 export function isHeld(ctx: Context, { pid }: RegistryEntry): boolean {
   return pid.node !== ctx.node || ctx.isAlive(pid);
 }

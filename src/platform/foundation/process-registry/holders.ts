@@ -38,7 +38,7 @@ export function dropPlace(ctx: Context, pid: Pid, [namespace, key]: Place): void
   ctx.tableDelete(HOLDERS_TABLE, pid);
 }
 
-/** Forgets a dead holder; the names it had. */
+/** Removes a dead holder, and returns the names it had. */
 export function takeHolder(ctx: Context, pid: Pid): readonly Place[] {
   const row = ctx.tableGet(HOLDERS_TABLE, pid) as HolderRow | undefined;
   ctx.tableDelete(HOLDERS_TABLE, pid);

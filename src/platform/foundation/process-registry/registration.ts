@@ -1,7 +1,7 @@
 /**
- * What the registry does with a request: pure decisions over the backend's answers, one function per request.
+ * The registry's request handling: one function per request, each deciding from the backend's answers.
  *
- * Every read and every write goes through the backend; who may have a name is decided here.
+ * Every read and write goes through the backend, but this file decides which process may have a name.
  */
 
 import { err, ok, type Result } from "../../../engine/base/index.ts";
@@ -17,7 +17,7 @@ import type { RegistryState } from "./registry-state.ts";
 /** Seeded bug: a registration overwrites a living holder, and both are told that the name is theirs. */
 export const TWO_HOLDERS = "registry_two_holders";
 
-/** Why a registration was refused; of a name that is taken, who has it. */
+/** Why a registration was refused. For a taken name it includes the holder. */
 export type RegisterError =
   | readonly ["already_registered", Pid]
   | readonly ["unavailable", "backend_error"]
@@ -29,7 +29,7 @@ export type RegisterError =
 /** `updated`: the process had the name already, and its metadata was replaced. */
 export type Registered = "registered" | "updated";
 
-/** A request with the state after it and its answer. */
+/** The result of a request: the new state and the reply. */
 export type Answered<T, E> = readonly [RegistryState, Result<T, E>];
 
 const record = recorder(REGISTRY_EVENTS);
@@ -67,7 +67,7 @@ export function register(
   return [holder === undefined ? next : overwritten(ctx, next, entry), ok("registered")];
 }
 
-/** As `register`, without the server, where the backend allows it. Undefined for all cases but a free and a taken name. */
+/** As `register`, but in the caller if the backend allows it. Returns undefined unless the name is free or held by another live process. */
 export function* registerInCaller(
   ctx: Context,
   routing: Routing,
@@ -86,7 +86,7 @@ export function* registerInCaller(
   return err(["already_registered", holder.pid]);
 }
 
-/** Frees the name; the process that had it. */
+/** Frees the name, and returns the process that had it. */
 export function unregister(ctx: Context, state: RegistryState, place: Place): Answered<Pid, "not_found"> {
   const calm = evictDead(ctx, state, place);
   const [data, entry] = backendNamed(ctx.code, calm.backend).remove(ctx, calm.data, place);
@@ -96,7 +96,7 @@ export function unregister(ctx: Context, state: RegistryState, place: Place): An
   return [{ ...calm, data }, ok(entry.pid)];
 }
 
-/** Replaces the whole metadata; what it was before. */
+/** Replaces the whole metadata, and returns the previous metadata. */
 export function updateMetadata(
   ctx: Context,
   state: RegistryState,
@@ -117,7 +117,7 @@ export function updateMetadata(
   return [{ ...calm, data }, ok(before.metadata)];
 }
 
-/** Takes the name from a holder that has died; the holder's monitor may not have told yet. */
+/** Frees the name of a dead holder, possibly before its monitor has fired. */
 export function freeName(
   ctx: Context,
   state: RegistryState,
@@ -153,7 +153,7 @@ function updateOwn(
   return [{ ...state, data }, ok("updated")];
 }
 
-/** The seeded bug at work: the entry changes hands, and the old holder is neither asked nor told. */
+/** Seeded bug: replaces the entry without notifying the old holder. */
 function overwritten(ctx: Context, state: RegistryState, entry: RegistryEntry): RegistryState {
   const backend = backendNamed(ctx.code, state.backend);
   const [emptied] = backend.remove(ctx, state.data, [entry.namespace, entry.key]);

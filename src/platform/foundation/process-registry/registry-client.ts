@@ -28,7 +28,7 @@ import { PROCESS_REGISTRY } from "./registry-state.ts";
 const BYPASSES_BACKEND = "registry_lookup_bypasses_backend";
 const BYPASSED_TO = "registry_optimised/entries";
 
-/** The registry did not answer: `noproc`, `timeout`, or what it ended of. A write may or may not have happened. */
+/** The registry did not answer: `noproc`, `timeout`, or its exit reason. A write may or may not have happened. */
 export type Unavailable = readonly ["unavailable", Term];
 
 /** What is registered. The caller itself unless `pid` says otherwise; any process may be registered by any other. */
@@ -59,7 +59,7 @@ export function registerAsync(
   return sendRequest(ctx, PROCESS_REGISTRY, ["register", namespace, key, pid, metadata]);
 }
 
-/** Frees the name; the process that had it, or `not_found`. */
+/** Frees the name. Returns the process that had it, or `not_found`. */
 export function* unregister(
   ctx: Context,
   namespace: string,
@@ -69,7 +69,7 @@ export function* unregister(
   return yield* ask(ctx, ["unregister", namespace, key]);
 }
 
-/** Replaces the metadata as a whole; what it was before, or `not_found`. */
+/** Replaces the whole metadata. Returns the previous metadata, or `not_found`. */
 export function* updateMetadata(
   ctx: Context,
   namespace: string,

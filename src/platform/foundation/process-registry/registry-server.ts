@@ -1,10 +1,10 @@
 /**
- * The gen_server "process_registry": one name, one living process, agreed in one place per node.
+ * The gen_server "process_registry", which gives each name on a node to one live process.
  *
- * Requests are carried out one after another, each in one turn, so two contenders can never both be told that a name
- * is theirs. The server watches every holder; a name whose process dies is free again before the clock moves on.
+ * Requests are handled one at a time and atomically, so two contenders can never both be granted a name. The server monitors every
+ * holder, and frees a dead process's names before the clock advances.
  *
- * Invariant: no read or write passes by the backend.
+ * Invariant: no read or write bypasses the backend.
  */
 
 import { err } from "../../../engine/base/index.ts";
@@ -28,7 +28,7 @@ import { freeName, register, unregister, updateMetadata } from "./registration.t
 import { PROCESS_REGISTRY, type RegistryState } from "./registry-state.ts";
 import { beat, hearReplica, homeOf, join } from "./replicating.ts";
 
-/** Seeded bug: nobody takes note when a holder dies (N2). */
+/** Seeded bug: a holder's death does not free its names (N2). */
 export const DEAD_HOLDERS = "registry_dead_holders";
 
 /** What the server is asked. */

@@ -16,11 +16,11 @@ export const REGISTRY_SUPERVISOR = "registry_sup";
 
 /** How a node's registry is started. */
 export type RegistryConfig = {
-  /** `table` unless said. The other backends run under `managed-registry`. */
+  /** Default: `table`. The other backends run under `managed-registry`. */
   readonly backend?: Extract<BackendName, "map" | "table" | "replicated">;
-  /** `replicated` only: indexes of the nodes that share their names, the own one among them. */
+  /** `replicated` only: indexes of the nodes that share their names, including this one. */
   readonly nodes?: readonly number[];
-  /** Virtual time the server takes for a request; the node's usual time unless said. */
+  /** Virtual time that the server takes per request. Default: the node's usual cost. */
   readonly costUs?: number;
 };
 

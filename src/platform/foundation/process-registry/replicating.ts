@@ -25,7 +25,7 @@ export function beat(ctx: Context, state: RegistryState): RegistryState {
   return { ...state, data: replication.beat(ctx, state.data) };
 }
 
-/** Another server has said something; names given up by it are taken from their holders, who are told. */
+/** Handles a peer's message. Names that this node loses as a result are taken from their holders, who are notified. */
 export function hearReplica(ctx: Context, state: RegistryState, message: readonly Term[]): RegistryState {
   const { replication } = backendNamed(ctx.code, state.backend);
   if (replication === undefined) return state;
@@ -35,7 +35,7 @@ export function hearReplica(ctx: Context, state: RegistryState, message: readonl
   return lost.reduce((next, name) => giveUp(ctx, next, name), { ...state, data, registrations: newest });
 }
 
-/** The holder hears `["process_registry", "name_lost", namespace, key, winner]`: whom to hand over what it has. */
+/** Sends the holder `["process_registry", "name_lost", namespace, key, winner]`, so that it can hand its state over to the winner. */
 export function giveUp(ctx: Context, state: RegistryState, { entry, winner }: LostName): RegistryState {
   const { namespace, key, pid } = entry;
   dropPlace(ctx, pid, [namespace, key]);

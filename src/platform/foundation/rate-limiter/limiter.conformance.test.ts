@@ -1,4 +1,4 @@
-// What every way to limit a rate has to keep, and the one thing in which they differ.
+// The contract that every rate-limiting policy must meet, and the one property in which they differ.
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
@@ -8,7 +8,7 @@ import { LIMITER_POLICIES } from "./policies.ts";
 
 const LIMIT: Limit = { calls: 5, windowUs: 1_000 };
 
-/** When calls were allowed, of those that came with these pauses between them. */
+/** Makes calls with these pauses between them, and returns the times of those that were allowed. */
 function allowed({ take }: LimiterPolicy, pausesUs: readonly number[], limit = LIMIT): readonly number[] {
   let state: Term;
   let nowUs = 0;

@@ -10,7 +10,7 @@
 import { mistake } from "../../../engine/base/index.ts";
 import type { Term } from "../../../engine/kernel/index.ts";
 
-/** So many calls in each span of so much time. */
+/** At most `calls` calls per `windowUs`. */
 export type Limit = { readonly calls: number; readonly windowUs: number };
 
 export interface Decision<S extends Term> {

@@ -1,6 +1,6 @@
 /**
- * Rate limits of a node, one per key. The counts lie in a public table: a caller counts itself in one step, and no process is in
- * the way of every call. Without the table nothing is limited.
+ * A node's rate limits, one per key. Callers update the counts atomically in a public table, so no process is a bottleneck.
+ * Without the table nothing is limited.
  */
 
 import type { Context, Term } from "../../../engine/kernel/index.ts";

@@ -1,10 +1,10 @@
 /**
- * The names of several nodes as one: each node writes a replica of its own, and the others keep the newest they have heard.
- * So merging is taking the newer of two versions, per node: commutative, associative, idempotent (N5), a state-based CRDT
- * with one writer per part (Shapiro, Preguiça, Baquero, Zawirski, "Conflict-free Replicated Data Types", 2011).
+ * The registry as a state-based CRDT with one writer per part (Shapiro, Preguiça, Baquero, Zawirski, "Conflict-free Replicated Data
+ * Types", 2011). Each node writes its own replica, and the others keep the newest version they have received. Merging takes the
+ * newer version per node, which is commutative, associative and idempotent (N5).
  *
- * Two nodes may give one name to two processes, under a cut or at one instant. Of such claims the best stands: that of the
- * highest `incarnation` in its metadata, then the oldest, then that of the lower node. A claim's rank never changes, so the best of all never gives way to anybody (N6).
+ * Two nodes may give one name to two processes, during a partition or concurrently. The winner is the claim with the highest
+ * `incarnation` in its metadata, then the oldest, then that of the lower node. Ranks never change, so the best claim never loses (N6).
  */
 
 import type { Place, RegistryEntry } from "../process-registry/index.ts";
@@ -66,7 +66,7 @@ function compareClaims(a: Claim, b: Claim): number {
   );
 }
 
-/** The claim that stands for this name, if there is one. */
+/** The winning claim for this name, if there is one. */
 export function bestClaim(replicas: readonly Replica[], place: Place): Claim | undefined {
   let best: Claim | undefined;
   for (const { node, entries } of replicas) {
@@ -78,7 +78,7 @@ export function bestClaim(replicas: readonly Replica[], place: Place): Claim | u
   return best;
 }
 
-/** The claims that stand, of one namespace or of all, in their order. */
+/** The winning claims of one namespace or of all, in order. */
 export function standingClaims(replicas: readonly Replica[], namespace?: string): readonly Claim[] {
   const best = new Map<string, Claim>();
   for (const { node, entries } of replicas) {

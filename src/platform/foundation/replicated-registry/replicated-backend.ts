@@ -33,10 +33,10 @@ import {
 /** Seeded bug: a holder that has lost its name keeps it. */
 export const KEEPS_LOST_NAME = "registry_keeps_lost_name";
 
-/** Seeded bug: whoever has missed a change takes the next one all the same. */
+/** Seeded bug: a replica that has missed a change still applies the next one. */
 export const MISSES_CHANGE = "registry_misses_change";
 
-/** How often a version is told, and after which silence a peer is away, in µs. */
+/** The heartbeat interval, and the silence after which a peer counts as away, in µs. */
 const BEAT_US = 250_000;
 const AWAY_US = 1_000_000;
 
@@ -45,7 +45,7 @@ type Peer = { readonly node: number; readonly heardUs: number; readonly isPresen
 export type ReplicatedState = {
   readonly own: Replica;
   readonly peers: readonly Peer[];
-  /** What is known of the other nodes, away ones among them. */
+  /** The replicas of the other nodes, including those that are away. */
   readonly others: readonly Replica[];
 };
 
@@ -53,10 +53,10 @@ type Body =
   | readonly ["beat" | "ask" | "recall"]
   | readonly ["change", Change]
   | readonly ["whole", readonly RegistryEntry[]]
-  /** What the receiver's predecessor had. */
+  /** The entries that the receiver had before its restart. */
   | readonly ["yours", readonly RegistryEntry[]];
 
-/** The replicas that count now. */
+/** This node's replica and those of the peers that are present. */
 export function presentReplicas({ own, others, peers }: ReplicatedState): readonly Replica[] {
   return [own, ...others.filter(({ node }) => peers.some((peer) => peer.node === node && peer.isPresent))];
 }
@@ -88,7 +88,7 @@ export function hearPeer(ctx: Context, state: ReplicatedState, message: readonly
   const [node, version, body] = message as unknown as readonly [number, Version, Body];
   const { others } = heard(ctx, state, { node, version, body });
   const wasPresent = isPeerPresent(state, node);
-  // What was known of a peer that was away may be long over: it counts again when it is up to date.
+  // The replica of a peer that was away may be stale, so it counts again only once it is up to date.
   const isPresent = wasPresent || isKnown(others, node, version);
   const peers = state.peers.map((peer) =>
     peer.node === node ? { node, heardUs: ctx.now(), isPresent } : peer,
@@ -154,7 +154,7 @@ function lostIn(state: ReplicatedState): readonly LostName[] {
   });
 }
 
-/** Takes back what the server before this one had, as far as the holders live and nobody has the name by now. */
+/** Recovers the entries from before a restart, if their holders are alive and their names still free. */
 function regained(ctx: Context, state: ReplicatedState, entries: readonly RegistryEntry[]) {
   const back = entries.filter((entry) => {
     const isAlive = entry.pid.node !== ctx.node || ctx.isAlive(entry.pid);

@@ -89,7 +89,7 @@ describe("replicas", () => {
     })),
     fc.constantFrom("a", "b", "c").map((key) => ({ drop: ["prod", key] as const })),
   );
-  /** All versions one writer has ever had: the only ones there can be. */
+  /** Every version in one writer's history. No other versions can exist. */
   const historyOf = (node: number) =>
     fc.array(change, { minLength: 1, maxLength: 8 }).map((changes) => {
       const history: Replica[] = [{ node, version: [1, 2, 0], entries: [] }];

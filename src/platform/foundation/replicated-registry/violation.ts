@@ -1,8 +1,8 @@
 /**
- * What must hold of registries that share their names: pure functions for checkers.
+ * The invariants of replicated registries, as pure functions for checkers.
  *
- * N5  Who has heard the same has the same: two copies of one version of a replica are equal.
- * N6  A name that was given twice is given up by all but the best claim, as soon as a server knows of both.
+ * N5  Two copies of one version of a replica are equal.
+ * N6  When a name was granted twice, all but the best claim give it up as soon as a server knows of both.
  */
 
 import type { Process } from "../../../engine/kernel/index.ts";
@@ -15,7 +15,7 @@ import type { ReplicatedState } from "./replicated-backend.ts";
 export interface SharedNames {
   readonly own: Replica;
   readonly others: readonly Replica[];
-  /** Those that count now, the own one among them. */
+  /** The replicas of the nodes that are present, including this one. */
   readonly present: readonly Replica[];
 }
 
@@ -33,7 +33,7 @@ export function readSharedNames(process: Process, last?: SharedNames): SharedNam
   return isSame ? last : { own, others, present: [own, ...others.filter(({ node }) => isPresent(node))] };
 }
 
-/** The entries that stand, as this server has them. */
+/** The winning entries, as this server sees them. */
 export function standingNames({ present }: SharedNames): readonly RegistryEntry[] {
   return standingClaims(present).map(({ entry }) => entry);
 }

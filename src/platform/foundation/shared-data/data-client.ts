@@ -14,7 +14,7 @@ export type SharedDataError =
   | readonly ["other_kind", Kind]
   | readonly ["unavailable", Term];
 
-/** Counts, here and now; the value as this node knows it. With `pn_counter`, `by` may be negative. */
+/** Adds to a counter locally, and returns its value on this node. With `pn_counter`, `by` may be negative. */
 export function count(
   ctx: Context,
   name: string,
@@ -29,7 +29,7 @@ export function readShared(ctx: Context, name: string): Blocking<Result<Term, Sh
   return ask(ctx, ["read", name]);
 }
 
-/** What this node has added to a growing counter itself, and under which name. Only the total can be out of date. */
+/** This node's own contribution to a grow-only counter, and its actor id. Unlike the total, it is never stale. */
 export function readOwnCount(
   ctx: Context,
   name: string,

@@ -38,10 +38,10 @@ import { countOf, NO_CLOCK, type VectorClock } from "./vector-clock.ts";
 /** Name of the module, and the name every data server is registered under on its node. */
 export const SHARED_DATA = "shared_data";
 
-/** Where a node keeps its actor and what it knew when it changed something last. */
+/** Disk key of the node's actor id and of its state at its last local change. */
 const DISK_KEY = "shared_data/own";
 
-/** `nodes`: indexes of all that share the data, the own one among them. */
+/** `nodes`: indexes of all nodes that share the data, including this one. */
 export type SharedDataConfig = {
   readonly nodes: readonly number[];
   readonly gossipUs: number;

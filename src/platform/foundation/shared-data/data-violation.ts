@@ -1,8 +1,8 @@
 /**
- * What must hold of shared data: pure functions for checkers.
+ * The invariants of shared data, as pure functions for checkers.
  *
- * K1  What a server knows only grows: merging in what it knew before changes nothing.
- * K2  Nobody knows more of what an actor has counted than the actor itself.
+ * K1  A server's state only grows: merging in its earlier state changes nothing.
+ * K2  No server has a higher count for an actor than the actor itself.
  */
 
 import { sameTerm } from "../../../engine/otp/index.ts";
@@ -11,7 +11,7 @@ import { type Item, kindNamed } from "./kinds.ts";
 import type { VectorClock } from "./vector-clock.ts";
 import { countOf } from "./vector-clock.ts";
 
-/** K1, between two looks at one server. */
+/** K1, between two observations of one server. */
 export function growthViolationOf(before: SharedDataView, after: SharedDataView): string | undefined {
   for (const item of before.items) {
     const now = after.items.find(({ name }) => name === item.name);

@@ -1,10 +1,10 @@
 /**
- * A register with dotted versions: a write replaces exactly what its writer had read, and writes that knew nothing of each
- * other stay side by side until somebody who has read them both writes again (Preguiça, Baquero, Almeida, Fonte, Gonçalves,
- * "Dotted version vectors", 2010).
+ * A register with dotted versions (Preguiça, Baquero, Almeida, Fonte, Gonçalves, "Dotted version vectors", 2010). A write replaces
+ * exactly the values that its writer had read. Concurrent writes remain as siblings until a writer that has read them all
+ * replaces them.
  *
- * Plain version vectors per server see a conflict, or lose a write, when two clients write through one server; the dot, the
- * number of the very write, tells them apart (C4).
+ * Plain version vectors per server see a conflict, or lose a write, when two clients write through one server. The dot, which
+ * identifies a single write, tells them apart (C4).
  */
 
 import { err, ok } from "../../../engine/base/index.ts";
@@ -15,7 +15,7 @@ import { countOf, mergeClocks, NO_CLOCK, tick, type VectorClock } from "./vector
 export type Sibling = { readonly actor: string; readonly dot: number; readonly value: Term };
 
 export type Versions = {
-  /** Every write that is known, those that were replaced among them. */
+  /** The causal context: every known write, including replaced ones. */
   readonly context: VectorClock;
   /** Ascending by actor, then dot. */
   readonly siblings: readonly Sibling[];

@@ -9,14 +9,14 @@ const KINDS = { counter: GROWING_COUNTER, pn_counter: PN_COUNTER, register: DOTT
 
 export type Kind = keyof typeof KINDS;
 
-/** Something shared by name. Its kind is settled by the first operation and never changes. */
+/** A named CRDT. Its kind is fixed by the first operation. */
 export type Item = { readonly name: string; readonly kind: Kind; readonly state: Term };
 
 export function isKind(value: Term): value is Kind {
   return typeof value === "string" && Object.hasOwn(KINDS, value);
 }
 
-/** The kind of this name, its state being a term to everybody else. */
+/** The CRDT kind with this name. Its state is an opaque term to callers. */
 export function kindNamed(kind: Kind): Mergeable<Term> {
   return KINDS[kind] as unknown as Mergeable<Term>;
 }
@@ -26,7 +26,7 @@ export function itemValue({ kind, state }: Item): Term {
   return kindNamed(kind).valueOf(state);
 }
 
-/** The items of both, ascending by name. Of two kinds under one name the first in the alphabet stands, everywhere. */
+/** Merges two item lists, ascending by name. If a name has two kinds, the alphabetically first wins on every node. */
 export function mergeItems(
   a: readonly Item[],
   b: readonly Item[],

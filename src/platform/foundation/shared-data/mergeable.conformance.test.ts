@@ -20,7 +20,7 @@ const KINDS: readonly (readonly [string, AnyKind, (state: Term, lot: number) => 
   ],
 ];
 
-/** What three replicas do: change their own, or hear another's. */
+/** Random histories of three replicas. Each step is a local operation or a merge from another replica. */
 const doings = fc.array(
   fc.oneof(fc.record({ at: fc.nat(2), lot: fc.nat(7) }), fc.record({ at: fc.nat(2), from: fc.nat(2) })),
   { maxLength: 14 },
@@ -98,7 +98,7 @@ describe("dotted versions", () => {
     fc.assert(
       fc.property(doings, (done) => {
         const replicas = ACTORS.map(() => DOTTED_REGISTER.initial);
-        /** The truth: of each write, the writes its writer had read, and theirs. */
+        /** The oracle: for each write, the writes that its writer had read, transitively. */
         const known = new Map<number, ReadonlySet<number>>();
         const heard = ACTORS.map(() => new Set<number>());
         for (const [id, { at, lot, from }] of (done as readonly Doing[]).entries()) {

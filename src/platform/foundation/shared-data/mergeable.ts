@@ -1,12 +1,12 @@
 /**
- * The contract of mergeable data (state-based CRDTs): data that every node changes without asking anybody, and that comes
- * out the same wherever all changes have been heard (Shapiro, Preguiça, Baquero, Zawirski 2011).
+ * The contract of state-based CRDTs (Shapiro, Preguiça, Baquero, Zawirski 2011): data that every node changes without
+ * coordination, and that converges once all changes have been received.
  *
- * Promised by every kind
+ * Every kind guarantees
  * - `merge` is commutative, associative and idempotent; the order and number of messages do not matter.
- * - What was heard stays heard: merging a state with a later one of itself gives the later one.
- * - An actor's operations are its own: no two servers ever act under one name at once.
- * - `apply` is total: an operation it does not know is refused with a sentence.
+ * - State only grows: merging a state with a later one of itself gives the later one.
+ * - An actor id belongs to one server at a time.
+ * - `apply` is total: an unknown operation is refused with a message.
  */
 
 import type { Result } from "../../../engine/base/index.ts";

@@ -1,10 +1,10 @@
 /**
- * Vector clocks: how often each actor has acted, as far as somebody knows (Fidge 1988, Mattern 1989).
+ * Vector clocks: the number of known events of each actor (Fidge 1988, Mattern 1989).
  *
- * Two clocks tell what happened before what: a → b exactly when clock(a) < clock(b), and neither came first exactly when
- * they cannot be compared. Wall clocks tell nothing of the kind.
+ * a happened before b exactly when clock(a) < clock(b), and they are concurrent exactly when the clocks are incomparable. Wall
+ * clocks cannot tell this.
  *
- * Invariant: ascending by actor, no zeros; so equal knowledge is equal data.
+ * Invariant: entries are ascending by actor and never zero, so equal clocks have equal data.
  */
 
 export type VectorClock = readonly (readonly [actor: string, count: number])[];
@@ -26,7 +26,7 @@ function byActor([a]: readonly [string, number], [b]: readonly [string, number])
   return a < b ? -1 : Number(a > b);
 }
 
-/** What either of them knows. */
+/** The element-wise maximum of two clocks. */
 export function mergeClocks(a: VectorClock, b: VectorClock): VectorClock {
   const newer = b.filter(([actor, count]) => count > countOf(a, actor));
   if (newer.length === 0) return a;
@@ -41,7 +41,7 @@ function covers(a: VectorClock, b: VectorClock): boolean {
 
 export type Causality = "same" | "before" | "after" | "concurrent";
 
-/** How what `a` stands for is related to what `b` stands for. */
+/** The causal relation of `a` to `b`. */
 export function compareClocks(a: VectorClock, b: VectorClock): Causality {
   const [isAfter, isBefore] = [covers(a, b), covers(b, a)];
   if (isAfter && isBefore) return "same";

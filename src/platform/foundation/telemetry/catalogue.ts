@@ -38,7 +38,7 @@ export type EventData<S extends EventSpec> = { readonly [N in S["measurements"][
 
 const NAME = /^[a-z][a-z0-9_]*(\.[a-z][a-z0-9_]*)+$/;
 
-/** All parts as one catalogue. Two modules that claim one name, or a name out of shape, are mistakes. */
+/** Merges catalogues. Throws if two modules declare the same name, or a name is malformed. */
 export function composeCatalogue(...parts: readonly Catalogue[]): Catalogue {
   const all: Record<string, EventSpec> = {};
   for (const part of parts) {

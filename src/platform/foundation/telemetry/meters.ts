@@ -1,6 +1,6 @@
 /**
- * Meters: what a scenario counts for its own charts, in a public table of the node, so that measuring costs no message and
- * never breaks the measured. A meter has lines; nodes that feed the same line add up.
+ * Meters: counters for a scenario's own charts. They live in a public table of the node, so measuring sends no message and cannot
+ * crash the measured process. A meter has lines, and each line is summed over the nodes.
  */
 
 import type { Context, Node } from "../../../engine/kernel/index.ts";
@@ -19,7 +19,7 @@ export function meterChild(): ChildSpec {
   return namedServer(TABLE);
 }
 
-/** Adds to a line, and answers what it shows now; 0 while nothing is measured. Also a level may go up and down so. */
+/** Adds to a line and returns its new value, or 0 if metering is off. `by` may be negative, for a level. */
 export function addToMeter(ctx: Context, chart: string, line: string, by = 1): number {
   if (!ctx.tableExists(TABLE)) return 0;
   const key = `${chart}/${line}`;

@@ -1,11 +1,11 @@
 /**
- * The node's table of metrics: what is in it, and feeding it.
+ * The node's table of metrics, and the functions that update it.
  *
- * Public and owned by the gen_server "telemetry", so that any process of the node feeds it without a message and the
- * measured never waits for the measuring. When the server is down the table is not there and values are dropped.
+ * The table is public and owned by the gen_server "telemetry", so any process of the node updates it without a message and never
+ * blocks. While the server is down there is no table, and values are dropped.
  *
- * Rows: `event/NAME` what an event feeds (nothing, of most known events), `metric/ID` a definition, `series/KEY` a
- * series, `labels/ID` how many series a metric has, `open/ID` beginnings of times that are still being measured.
+ * Rows: `event/NAME` the metrics that an event feeds (none, for most events), `metric/ID` a definition, `series/KEY` a
+ * series, `labels/ID` how many series a metric has, `open/ID` the start times of open spans.
  */
 
 import { type Context, formatTerm, type Term } from "../../../engine/kernel/index.ts";
@@ -28,7 +28,7 @@ export const SERIES_ROW = "series/";
 export const LABELS_ROW = "labels/";
 export const OPEN_ROW = "open/";
 
-/** The metrics an event is the source of, and those whose time begins with it. */
+/** The metrics that an event feeds, and those whose spans it starts. */
 export type EventRules = {
   readonly feeds: readonly MetricDefinition[];
   readonly begins: readonly MetricDefinition[];
@@ -92,7 +92,7 @@ function beginSpan(ctx: Context, { id, since }: MetricDefinition, fields: Fields
   ctx.tablePut(METRICS_TABLE, OPEN_ROW + id, [...others, [key, ctx.now()] as const].slice(-OPEN_SPANS_MAX));
 }
 
-/** Time since the beginning; undefined when it happened elsewhere, or too long ago. */
+/** Ends a span and returns its duration; undefined if it started on another node or too long ago. */
 function endSpan(ctx: Context, { id, since }: MetricDefinition, fields: Fields): number | undefined {
   const key = fields[since?.by ?? ""];
   const open = openSpans(ctx, id);
@@ -132,7 +132,7 @@ function rowOf({ id }: MetricDefinition, labels: Labels): string {
   return SERIES_ROW + seriesKey(id, labels);
 }
 
-/** Counts a new series in. False when the metric has all the series it may have and none of them is out of date. */
+/** Reserves room for a new series. False if the metric is at its series limit and none has expired. */
 function makeRoom(ctx: Context, { id }: MetricDefinition): boolean {
   const row = LABELS_ROW + id;
   const count = (ctx.tableGet(METRICS_TABLE, row) as number | undefined) ?? 0;

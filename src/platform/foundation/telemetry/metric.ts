@@ -38,13 +38,13 @@ export type MetricDefinition = {
 /** Label sets of one metric; events of further ones are counted under the label `other`. */
 export const SERIES_PER_METRIC_MAX = 64;
 
-/** Beginnings that wait for their end, for a metric that measures the time between two events; the oldest go first. */
+/** Maximum open spans of a metric that measures the time between two events. The oldest are dropped first. */
 export const OPEN_SPANS_MAX = 64;
 
 /** A labelled series that has not been fed for so long is no longer shown, and makes room for a new one. */
 export const RETENTION_US = 300_000_000;
 
-/** Names nobody has declared, counted instead of raised. */
+/** Counts events with undeclared names, which do not raise an error. */
 export const UNKNOWN_EVENTS: MetricDefinition = {
   id: "telemetry.unknown_events",
   title: "Unknown events",

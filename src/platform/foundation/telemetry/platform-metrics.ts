@@ -1,6 +1,6 @@
 /**
- * The metrics of the platform above: agents, tasks, proposals and votes. Data only, and given to the telemetry server by
- * whoever composes a node; this layer knows the names of those events, not who emits them.
+ * The metrics of the agent layer: agents, tasks, proposals and votes. They are plain data, passed to the telemetry server when a
+ * node is assembled. This layer knows the events' names but not the code that emits them.
  *
  * `foundation.test.ts` compares names and fields with the catalogues of the modules that declare them.
  */

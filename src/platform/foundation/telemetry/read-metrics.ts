@@ -59,7 +59,7 @@ export function readMetrics(node: Node): readonly MetricReading[] {
 export function definedMetrics(node: Node): readonly MetricDefinition[] {
   const rows = [...(node.tables.get(METRICS_TABLE)?.rows ?? [])];
   const definitions = rows.filter(([key]) => typeof key === "string" && key.startsWith(METRIC_ROW));
-  // What no event feeds counts mistakes, and is of interest only once there is one.
+  // Metrics without an event count errors, and are of interest only once there is one.
   return definitions
     .map(([, row]) => withDisplayText(row as MetricDefinition))
     .filter(({ event }) => event !== "");
@@ -77,7 +77,7 @@ function readingOf({ id, title, hint, unit, kind }: MetricDefinition, series: Se
 
 function restartsOf(node: Node): MetricReading[] {
   const readings: MetricReading[] = [];
-  // Over the slots themselves: among a million processes few are supervisors.
+  // Iterates over the slots directly, because few of a million processes are supervisors.
   for (const process of node.slots) {
     const view = process === undefined ? undefined : readSupervisor(process);
     if (process === undefined || view === undefined) continue;

@@ -89,7 +89,7 @@ export function telemetryChild(config: TelemetryConfig): ChildSpec {
   return { id: TELEMETRY, start: ["gen_server", "start_link", args] };
 }
 
-/** Removes all series; how many there were. */
+/** Removes all series, and returns how many there were. */
 function emptySeries(ctx: Context): number {
   let series = 0;
   for (const [key] of ctx.tableEntries(METRICS_TABLE)) {

@@ -1,9 +1,9 @@
 /**
- * The agent directory of a node: which agents there are, and how each one is. One place, with a table everybody may
- * read; nothing else in the node keeps a list of agents.
+ * The agent directory of a node: its agents and their status, in a table that any process may read. It is the node's only list
+ * of agents.
  *
- * Agents enter themselves from within their own start, so a restarted agent is known by its new pid before anybody
- * can look it up. How an agent ended is told by a monitor.
+ * Agents register during their own start, so a restarted agent's new pid is known before any process can look it up. A monitor
+ * reports each agent's exit.
  *
  * Invariants
  * - An agent has at most one entry, and at most one live process in it.
@@ -108,7 +108,7 @@ function handleInfo(ctx: Context, message: Term, state: DirectoryState): Noreply
   return noreply({ watched: state.watched.filter((one) => one !== ended) });
 }
 
-/** An agent process enters itself: the incarnation it runs as. */
+/** Registers an agent's process, and returns its incarnation. */
 function enter(ctx: Context, spec: AgentSpec, pid: Pid): number {
   const key = incarnationKey(spec.id);
   const before = lookUpAgent(ctx, spec.id);

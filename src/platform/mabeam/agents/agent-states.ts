@@ -1,11 +1,11 @@
 /**
- * What agents have learnt, kept apart from their processes: saved after every task and when an agent is stopped,
- * restored when it starts again, and checkpointed to the node's disk so that a lost node loses little.
+ * The store of agents' learned state, separate from their processes. State is saved after every task and when an agent stops, and
+ * restored when it restarts. It is checkpointed to the node's disk, so that a node crash loses little.
  *
- * The store is a resource in the sense of fencing tokens: a save by an earlier incarnation, or made with an older
- * version of a variable than one saved before, is refused.
+ * The store is a fenced resource: it refuses a save by an earlier incarnation, or one made with an older version of a variable
+ * than a previous save.
  *
- * Invariant: incarnation and tokens of an agent's saved state never go back.
+ * Invariant: the incarnation and tokens of an agent's saved state never decrease.
  */
 
 import { type Context, isDamaged, isTagged, type Module, type Term } from "../../../engine/kernel/index.ts";
@@ -34,7 +34,7 @@ export type SavedAgent = {
   readonly incarnation: number;
   readonly model: Plain<PackedModel>;
   readonly cursor: Plain<BatchCursor>;
-  /** Training steps and tasks behind the model. */
+  /** Number of training steps and tasks that the model has had. */
   readonly steps: number;
   readonly tasks: number;
   readonly lastLoss: number | null;
@@ -45,7 +45,7 @@ export type SavedAgent = {
 /** What a starting agent gets: its last state and where it was found. */
 export type Restored = { readonly saved: SavedAgent; readonly from: "memory" | "disk" };
 
-/** Every so many saves of an agent one goes to disk: a node that is lost loses at most this many tasks. */
+/** One in this many saves of an agent goes to disk, so a node crash loses at most this many tasks. */
 const CHECKPOINT_EVERY = 5;
 
 type StoreState = { readonly saves: { readonly [agent: string]: number } };
@@ -55,7 +55,7 @@ function init(ctx: Context): InitResult<StoreState> {
   return started({ saves: {} });
 }
 
-/** Asks how well the agents of a node read digits they have not learnt from: a share for each that has measured it. */
+/** Requests the held-out accuracy of each of the node's agents that has measured it. */
 export const ACCURACIES = "accuracies";
 
 function handleCall(ctx: Context, request: Term, _from: unknown, state: StoreState): CallResult<StoreState> {

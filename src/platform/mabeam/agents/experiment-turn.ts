@@ -1,14 +1,14 @@
 /**
- * Whose turn it is to experiment: on a node, one agent at a time tries another value of a variable, so that trials do
- * not take all schedulers from the others' training. The turn is a name in the process registry.
+ * Mutual exclusion for experiments: one agent per node tries a new value of a variable at a time, so that trials do not take all
+ * schedulers from training. The lock ("turn") is a name in the process registry.
  *
- * The name is held by a small process linked to the agent, which asks for it and ends when the experiment is over:
- * the agent never waits, and an agent that is killed in the middle loses the turn like every other name.
+ * A small process linked to the agent acquires the name and exits when the experiment is over. So the agent never blocks, and
+ * killing it releases the turn.
  *
- * With `resilience`, a registry that is hung or failing does not stop the search. The holder then looks the turn up in
- * the registry's cached tables, which takes no call, and keeps others out with a local name.
+ * With `resilience`, a hung or failing registry does not stop the search. The holder then looks the turn up in the registry's
+ * cached tables, which needs no call, and excludes others with a local name.
  *
- * Where a node runs no registry, everybody's turn is always.
+ * On a node without a registry, agents experiment without taking turns.
  */
 
 import {

@@ -1,10 +1,10 @@
 /**
- * Gossip averaging: after each task an agent asks one peer for its model and goes on with the mean of both. What each
- * agent has learnt from its own rows so reaches all, without any centre.
+ * Gossip averaging: after each task an agent requests one peer's model and continues with the mean of both. What each agent learns
+ * from its own rows thus spreads to all, without a coordinator.
  *
- * Only weights travel, packed and shared by reference; each agent keeps its own momentum.
+ * Only weights are sent, packed and shared by reference; each agent keeps its own momentum.
  *
- * Silence is normal (a peer is dead, busy or cut off): an answer counts only until the next task begins.
+ * A missing reply is normal (the peer is dead, busy or partitioned). A reply counts only until the next task begins.
  */
 
 import type { Context, Pid, RemoteName, Term } from "../../../engine/kernel/index.ts";
@@ -34,13 +34,13 @@ export function askPeer<S extends LearnerState>(ctx: Context, state: S): S {
   return { ...state, gossip: { peer: peer.name, round } };
 }
 
-/** A peer asks: it gets the weights as they are. */
+/** Sends the current weights to the peer that requested them. */
 export function answerPeer(ctx: Context, state: LearnerState, asker: Pid, round: Term): void {
   const { agent, model } = state.learnt;
   ctx.send(asker, ["gossip", "model", agent, round, model.weights]);
 }
 
-/** A peer's weights have come. Late, unasked or unfit ones are left alone. */
+/** Averages in a peer's weights. Late, unrequested or invalid ones are ignored. */
 export function takeModel<S extends LearnerState>(state: S, [peer, round, weights]: readonly Term[]): S {
   const { gossip, learnt, training } = state;
   if (gossip === null || gossip.peer !== peer || gossip.round !== round || training !== null) return state;

@@ -1,7 +1,4 @@
-/**
- * How a learning agent looks after a version that has a guard: it compares the loss of its tasks with what it was
- * before the switch, and reports the difference task by task.
- */
+/** Health reports for a guarded version: after each task, the agent reports how its loss differs from that before the switch. */
 
 import type { Context } from "../../../engine/kernel/index.ts";
 import { cast } from "../../../engine/otp/index.ts";
@@ -15,18 +12,18 @@ const MILLIONTHS = 1_000_000;
 /** Share of the newest task in the running mean of the losses. */
 const NEWEST = 0.25;
 
-/** What there is to look after, now that the agent has switched to these versions. */
+/** The version to monitor after the agent has switched to these versions, if any. */
 export function watchOver(state: LearnerState, newer: readonly AppliedValue[]): Watch | null {
   const watched = newer.findLast(({ reports }) => reports > 0);
   const { recentLoss, learnt, training } = state;
-  // An agent that has never trained cannot say what has become worse.
+  // An agent that has never trained has no baseline loss.
   if (watched === undefined || recentLoss === null) return null;
   const { variable, version, reports } = watched;
   const afterTask = learnt.tasks + (training === null ? 0 : 1);
   return { variable, version, left: reports, report: 1, best: recentLoss, afterTask };
 }
 
-/** A task has ended: reports how it went if the version is watched, and keeps the running mean. */
+/** After a task: reports its loss if the version is monitored, and updates the running mean. */
 export function reportHealth(ctx: Context, state: LearnerState): LearnerState {
   const { learnt, watch, recentLoss, spec, incarnation } = state;
   const loss = learnt.lastLoss;

@@ -28,14 +28,14 @@ export type Trials = {
   readonly dueTask: number;
 };
 
-/** Looking after a new version that has a guard: how the agent does with it, task by task. */
+/** The monitoring of a new guarded version, with one report per task. */
 export type Watch = {
   readonly variable: string;
   readonly version: number;
   /** Reports still to be given, and the number of the next one. */
   readonly left: number;
   readonly report: number;
-  /** Lowest mean loss since before the switch, in nats: what it is compared with. */
+  /** The baseline: the lowest mean loss since before the switch, in nats. */
   readonly best: number;
   /** Tasks up to this one began before the switch and say nothing about it. */
   readonly afterTask: number;
@@ -55,7 +55,7 @@ export type LearnerState = {
   /** Own votes, newest last, to repeat them when asked again. */
   readonly votes: readonly AgentVote[];
   readonly trials: Trials;
-  /** Mean loss of the last tasks, each counting less than the one after it; null before the first. */
+  /** Exponential moving average of the task losses; null before the first task. */
   readonly recentLoss: number | null;
   readonly watch: Watch | null;
 };
@@ -114,7 +114,7 @@ export function optionsOf(state: LearnerState): StepOptions | undefined {
   };
 }
 
-/** The options with one variable at another value; undefined when the variable is none of the training's. */
+/** The options with one variable changed; undefined if that variable is not a training option. */
 export function optionsWith(options: StepOptions, variable: string, value: Term): StepOptions | undefined {
   if (!Object.hasOwn(OPTION_OF, variable)) return undefined;
   const option = OPTION_OF[variable as keyof typeof OPTION_OF];

@@ -136,7 +136,7 @@ function handleInfo(ctx: Context, message: Term, state: LearnerState): NoreplyRe
   return noreply(state);
 }
 
-/** The turn to experiment was granted or refused, or the experiment's virtual time is over. */
+/** Handles a granted or refused turn to experiment, or the end of the experiment's virtual time. */
 function heardOfTurn(ctx: Context, state: LearnerState, [, kind, holder]: readonly Term[]): LearnerState {
   if (kind === "refused") return postponed(ctx, state, state.trials);
   if (kind === "over") {
@@ -147,9 +147,7 @@ function heardOfTurn(ctx: Context, state: LearnerState, [, kind, holder]: readon
   return tryCandidate(ctx, state);
 }
 
-/**
- * Switches to versions, all at once, and says so. Versions that are not newer are only acknowledged again.
- */
+/** Switches to the versions atomically and acknowledges them. Versions that are not newer are only acknowledged again. */
 export function applyVersions<S extends LearnerState>(
   ctx: Context,
   state: S,
@@ -171,10 +169,10 @@ export function applyVersions<S extends LearnerState>(
   cast(ctx, VARIABLES, ["applied", { agent, incarnation, versions }]);
   if (newer.length === 0) return state;
   const next = { ...learnt, incarnation, applied };
-  // Durable, so that not even the loss of the node can take the agent back behind these tokens.
+  // The save is durable, so that even a node crash cannot take the agent back to older tokens.
   saveAgent(ctx, next, true);
   const switched = { ...state, learnt: next, watch: watchOver(state, newer) };
-  // A new version is a new place to look around from, after a while of working with it.
+  // The search starts afresh from the new version, after the agent has trained with it for a while.
   return postponed(ctx, switched, { ...state.trials, failures: 0 });
 }
 

@@ -35,7 +35,7 @@ const AGENTS = "agents";
 const AGENT_LAYER = "agent_layer";
 const VARIABLES_LOG = "variables_log";
 
-/** Start arguments of the log. `machine` is for tests: the one that belongs to the seeded bug otherwise. */
+/** Start arguments of the log. `machine` is for tests; by default the active seeded bug selects the machine. */
 export type LogOptions = Omit<ConsensusArgs, "machine"> & { readonly machine?: string };
 
 /** What runs on one node. */
@@ -85,7 +85,7 @@ const agentsSupervisor = defineSupervisor(
   ],
 );
 
-/** The configured agents and those started later, without any that was stopped on purpose: a restart changes no wish. */
+/** The configured agents and those started later, except any stopped on purpose, which a restart must not bring back. */
 function wantedAgents(ctx: Context, { agents }: AgentNodeConfig): readonly AgentSpec[] {
   const known = listAgents(ctx);
   const isConfigured = (id: string): boolean => agents.some((spec) => spec.id === id);
@@ -94,7 +94,7 @@ function wantedAgents(ctx: Context, { agents }: AgentNodeConfig): readonly Agent
   return [...agents.filter(({ id }) => !isStopped(id)), ...later.map(({ spec }) => spec)];
 }
 
-/** Starts the consensus server with the variables machine, or with the defective one that is switched on. */
+/** Starts the consensus server with the variables machine, or with its variant for the active seeded bug. */
 const variablesLog: Module = {
   name: VARIABLES_LOG,
   functions: {

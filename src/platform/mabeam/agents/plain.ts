@@ -1,6 +1,6 @@
 /**
- * Data of the learning module as terms. Its interfaces describe plain records; TypeScript lets only anonymous types count as
- * records with any key, so this names the same data anonymously, all the way down.
+ * Makes the learning module's data usable as terms. TypeScript gives implicit index signatures only to anonymous types, not to
+ * interfaces, so this type maps the same data to anonymous types, recursively.
  */
 
 import type { TypedField } from "../../../engine/kernel/index.ts";

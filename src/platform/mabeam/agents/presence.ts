@@ -1,10 +1,10 @@
 /**
- * An agent's entry in the process registry of its node: its name with what it can do and as which incarnation it runs.
+ * An agent's entry in its node's process registry: its name, capabilities and incarnation.
  *
- * The agent enters itself from within its own start; its end takes the entry out again, by the registry's
- * monitor and nothing else. An entry that was lost with the registry's tables is made anew.
+ * The agent registers during its own start, and only the registry's monitor removes the entry. An entry that was lost with the
+ * registry's tables is recreated.
  *
- * Where a node runs no registry, agents do without.
+ * On a node without a registry, agents skip registration.
  */
 
 import { ok } from "../../../engine/base/index.ts";
@@ -27,14 +27,14 @@ const CLERK = "agent_clerk";
 
 type Entry = { readonly spec: AgentSpec; readonly incarnation: number; readonly pid: Pid };
 
-/** Enters the agent; the error says who has the name. A registry that does not answer is no reason not to start. */
+/** Registers the agent. The error names the current holder. An unresponsive registry does not prevent the start. */
 export function* enrol(ctx: Context, spec: AgentSpec, incarnation: number) {
   if (ctx.whereis(PROCESS_REGISTRY) === undefined || shouldBypass(ctx, PROCESS_REGISTRY))
     return ok("registered");
   return yield* register(ctx, registrationOf({ spec, incarnation, pid: ctx.self }));
 }
 
-/** Has the entry made anew if it is gone. Does not wait: a process of the agent's own asks the registry. */
+/** Registers the agent again if its entry is gone. It does not block, because a helper process calls the registry. */
 export function stayEnrolled(ctx: Context, { spec, incarnation }: LearnerState): void {
   if (ctx.whereis(PROCESS_REGISTRY) === undefined || isEnrolled(ctx, spec.id)) return;
   if (shouldBypass(ctx, PROCESS_REGISTRY)) return;
@@ -52,7 +52,7 @@ function registrationOf({ spec, incarnation, pid }: Entry): Registration {
   return { namespace: AGENT_NAMES, key: id, pid, metadata: { capabilities, incarnation } };
 }
 
-/** What agents have done by a process of their own, so that they never wait for the registry. */
+/** A helper process that calls the registry for an agent, so that the agent never blocks. */
 export const clerkModule: Module = {
   name: CLERK,
   functions: {

@@ -11,7 +11,7 @@ export interface AgentView {
   readonly agent: string;
   readonly incarnation: number;
   readonly activity: "training" | "idle" | "suspended";
-  /** Training steps and tasks behind the model. */
+  /** Number of training steps and tasks that the model has had. */
   readonly steps: number;
   readonly tasks: number;
   /** Mean loss of the last task, in nats; null before the first and after a divergence. */

@@ -1,6 +1,6 @@
 /**
- * One task of a learning agent: some training steps on its own rows with the learning rate it has applied, then a look
- * at a peer's model, and now and then a measurement on rows nobody trains on.
+ * One task of a learning agent: a few training steps on its own rows with the applied learning rate, then averaging with a peer's
+ * model, and occasionally an evaluation on the held-out rows.
  *
  * The arithmetic is done when the task begins; its outcome counts when the virtual time it takes has passed. An agent
  * that is killed in between has lost the task.
@@ -30,7 +30,7 @@ export function beginTask(ctx: Context, state: LearnerState): LearnerState {
   return { ...state, training, gossip: null };
 }
 
-/** The time of the task is over: its outcome counts. `share` begins the exchange with a peer. */
+/** Commits the task's result once its virtual time has passed. `share` starts the exchange with a peer. */
 export function endTask<S extends LearnerState>(
   ctx: Context,
   state: S,

@@ -1,9 +1,8 @@
 /**
- * How a learning agent looks for a better learning rate: now and then it tries one that is a factor away, measures it
- * on its own model, and proposes it only when its own measurement says it is better by more than chance.
+ * A learning agent's search for a better learning rate. Occasionally it multiplies the rate by a factor, measures the result on its
+ * own model, and proposes it only if the improvement is statistically significant.
  *
- * A factor that has helped is tried again, one that has not gives way to the next; without success the agent tries
- * less and less often.
+ * A factor that has helped is tried again; otherwise the next one is tried. After failures the agent backs off.
  */
 
 import type { Context } from "../../../engine/kernel/index.ts";
@@ -70,7 +69,7 @@ export function tryCandidate(ctx: Context, state: LearnerState): LearnerState {
   return postponed(ctx, state, { ...state.trials, failures: 0 });
 }
 
-/** The value a factor away, inside the bounds, with two significant digits; undefined when that is no other value. */
+/** The value times the factor, within the bounds and rounded to two significant digits; undefined if that changes nothing. */
 export function candidateFor({ spec }: Variable, value: number, factor: number): number | undefined {
   if (spec.type !== "float") return undefined;
   const candidate = Math.min(Math.max(roundTo2Digits(value * factor), spec.min), spec.max);
@@ -98,7 +97,7 @@ function failed(ctx: Context, state: LearnerState): LearnerState {
   return postponed(ctx, state, trials);
 }
 
-/** Sets when the next experiment may be: at random around the pace, so that agents take turns. */
+/** Schedules the next experiment with random jitter, so that agents take turns. */
 export function postponed<S extends LearnerState>(ctx: Context, state: S, trials: Trials): S {
   const { id, config } = state.spec;
   const patience = Math.min(PATIENCE_MAX, 1 + Math.floor(trials.failures / FACTORS.length));

@@ -61,7 +61,7 @@ export function castVote<S extends LearnerState>(
   return known === undefined ? { ...state, votes: [...state.votes, vote].slice(-VOTES_KEPT) } : state;
 }
 
-/** Compares two settings from where the agent is, and spends the virtual time it takes. */
+/** Compares two settings from the agent's current model, and spends the virtual time that takes. */
 export function compare(
   ctx: Context,
   state: LearnerState,

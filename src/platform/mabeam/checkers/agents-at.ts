@@ -10,7 +10,7 @@ type SeenAgents = ReadonlyMap<string, unknown>;
 
 const NOBODY: SeenAgents = new Map();
 
-/** Looks at the rows of the directory as they stand, and makes lists only of what has changed; by name. */
+/** Scans the directory's rows and lists only the agents that have changed, by name. */
 function lookAgain(
   node: Node,
   last: SeenAgents = NOBODY,

@@ -11,7 +11,7 @@ export interface MachineChange {
   /** Undefined when the server has just started, or is seen for the first time. */
   readonly before: VariablesState | undefined;
   readonly after: VariablesState;
-  /** Those that are other objects than before. */
+  /** The proposals and variables that changed, by object identity. */
   readonly proposals: readonly Proposal[];
   readonly variables: readonly Variable[];
 }

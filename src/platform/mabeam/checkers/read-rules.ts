@@ -1,4 +1,4 @@
-/** The part of V14 that can be told while a world runs: a linearizable read never misses what was decided before it began. */
+/** The part of V14 that can be checked online: a linearizable read never misses what was decided before it began. */
 
 import { serverStateOf } from "../../../engine/otp/index.ts";
 import { SmallMap } from "../../../engine/world/checkers/memory/small-map.ts";

@@ -1,4 +1,4 @@
-/** V11 and V13: changes made together appear together, and what is taken back is exactly what was there before. */
+/** V11 and V13: changes made together appear together, and a rollback restores exactly the previous values. */
 
 import { AppendMap } from "../../../engine/world/checkers/memory/append-map.ts";
 import {
@@ -125,7 +125,7 @@ export const guardDecides = variablesChecker(
   }),
 );
 
-/** Whom the guard waited for can be told only while nobody comes or goes. */
+/** The set of agents that the guard waited for is known only if none joined or left in this change. */
 function isSameCrowd(before: VariablesState, after: VariablesState): boolean {
   if (before.agents === after.agents) return true;
   const crowdOf = (state: VariablesState): string =>
@@ -135,7 +135,7 @@ function isSameCrowd(before: VariablesState, after: VariablesState): boolean {
   return crowdOf(before) === crowdOf(after);
 }
 
-/** Something newer has taken the place of what the proposal changed: its guard has nothing to say any more. */
+/** Whether a newer version has superseded one of the proposal's changes, so that its guard no longer applies. */
 function isPassed(state: VariablesState, { changes }: Proposal): boolean {
   return changes.some(({ variable, version }) => (variableOf(state, variable)?.version ?? 0) > version);
 }

@@ -9,7 +9,7 @@ import type { AgentView } from "../agents/index.ts";
 import { joinAgentChanges } from "./agents-at.ts";
 import { joinMachineChanges, type MachineChange } from "./machine-changes.ts";
 
-/** What a checker looks at, each answering what is wrong or undefined, and everything it remembers. */
+/** A checker's callbacks, each returning a violation or undefined, and the state that they keep. */
 export interface Inspection {
   readonly memory: readonly Memory[];
   /** The variables of the node's server have changed. */
@@ -26,11 +26,11 @@ export interface Inspection {
 }
 
 interface Description extends Pick<Checker, "id" | "title" | "source"> {
-  /** Whether a change has what the invariant is about; until then it is not applicable. */
+  /** Whether the invariant applies to this change. Until it does, the checker is "not applicable". */
   readonly appliesTo?: (change: MachineChange) => boolean;
 }
 
-/** A checker from its description and a function that makes its inspection with a memory of its own. */
+/** Builds a checker from its description and a factory for its stateful inspection. */
 export function variablesChecker(
   { appliesTo, ...description }: Description,
   open: (world: WorldView) => Inspection,

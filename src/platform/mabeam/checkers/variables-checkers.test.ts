@@ -121,7 +121,7 @@ describe("a planted defect", () => {
   }, 60_000);
 });
 
-/** The sound machine, but what it holds is changed by `distort` after each entry. */
+/** The correct state machine, with `distort` applied to its state after each entry. */
 function distorted(distort: (state: VariablesState) => VariablesState): readonly Module[] {
   const sound = VARIABLES_MACHINES[0]?.callbacks as StateMachine<VariablesState>;
   const machine: StateMachine<VariablesState> = {

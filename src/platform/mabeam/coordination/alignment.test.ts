@@ -1,4 +1,4 @@
-// All agents switch at one tick; who may have missed it stops.
+// All agents switch at the same tick, and an agent that may have missed the switch stops.
 
 import { expect, it } from "vitest";
 import { Team } from "../../../dev/testkit/agents/team.ts";

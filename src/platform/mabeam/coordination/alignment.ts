@@ -1,9 +1,9 @@
 /**
- * Switching together: a change names the tick of the clocks at which everybody takes it, far enough ahead for all who are
- * in contact to hear of it before.
+ * Synchronised switching: a change names the clock tick at which all agents apply it, far enough ahead for every connected node to
+ * learn of it in time.
  *
- * Invariant: nobody works with an old version after that tick. A node that has not heard of the change by then has been
- * out of contact for longer than the lease, and its agents have been told to stop.
+ * Invariant: no agent uses an old version after that tick. A node that has not heard of the change by then has been out of contact
+ * for longer than the lease, and its agents have been told to stop.
  */
 
 import type { Context } from "../../../engine/kernel/index.ts";

@@ -1,8 +1,8 @@
 /**
- * Whether there is anything to do for a variables server: nearly always not, and it asks five times a second. What this depends on
- * are immutable values, so for the same ones it is worked out once.
+ * A fast check for whether a variables server has any work. It runs five times a second and the answer is nearly always no. Its
+ * inputs are immutable, so the answer is memoized.
  *
- * Invariant: where this says that nothing is to be done, `tellAgents` tells nobody anything and `dutiesOf` is empty.
+ * Invariant: when it reports no work, `tellAgents` sends nothing and `dutiesOf` is empty.
  */
 
 import { isTerminal, type VariablesState, variablesOf } from "../variables/index.ts";

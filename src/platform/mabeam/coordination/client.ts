@@ -13,8 +13,8 @@ import { GIVE_UP_TICKS, STATE_ROW, TICK_US, VARIABLES, VARIABLES_TABLE } from ".
 import type { ProposeRequest } from "./propose.ts";
 
 /**
- * `ok`: the proposal is in the log under this id and its electorate is frozen. `refused` with a sentence: nobody is
- * asked. `unknown`: it may have been opened or not; ask again with `retryOf` and it is opened at most once.
+ * `ok`: the proposal is in the log under this id and its electorate is frozen. `refused`, with a message: no vote is held.
+ * `unknown`: it may or may not have been opened; retry with `retryOf`, which opens it at most once.
  */
 export type ProposeResult =
   | readonly ["ok", proposal: string]
@@ -35,7 +35,7 @@ export function* propose(ctx: Context, request: ProposeRequest): Blocking<Propos
   return answer.ok ? (answer.value as unknown as ProposeResult) : ["unknown", null];
 }
 
-/** Takes back what a proposal has changed, and waits until that is in the log or refused. */
+/** Rolls back a proposal's changes, and waits until the rollback is in the log or refused. */
 export function* rollBack(ctx: Context, proposal: string): Blocking<ProposeResult> {
   const answer = yield* tryCall(ctx, VARIABLES, ["rollback", proposal], (GIVE_UP_TICKS + 5) * TICK_US);
   return answer.ok ? (answer.value as unknown as ProposeResult) : ["unknown", null];

@@ -32,28 +32,28 @@ export type Freshness = {
 };
 
 export type VariablesArgs = {
-  /** Variables that whoever leads declares. */
+  /** The variables that the leader declares. */
   readonly specs: readonly VariableSpec[];
   readonly rule?: RuleName;
   /** Leaves the decision to the protocol engine: the server then asks no agent to vote. */
   readonly protocol?: string;
-  /** Watches every change after it has become active. Default: nobody does. */
+  /** The guard that monitors every change after it becomes active. Default: none. */
   readonly guard?: Guard;
   /** How many leader ticks a proposal may stay open. Default 75: 15 s. */
   readonly deadlineTicks?: number;
   /**
-   * All agents switch together, so many ticks after the decision, by the clocks of their nodes; 0, the default: each as
-   * soon as it hears of it. An agent whose node may have missed the moment stops using the variables meanwhile; that
-   * takes a lease no longer than this.
+   * All agents switch together this many ticks after the decision, by their nodes' clocks. With 0, the default, each switches as
+   * soon as it hears of it. An agent whose node may have missed the switch stops using the variables until it has caught up,
+   * which needs a lease no longer than this.
    */
   readonly alignTicks?: number;
-  /** The copy is brought up to date so often that it is never older than this; 0, the default: no leased reads. */
+  /** The local copy is refreshed so that it is never older than this many ticks. 0, the default, disables leased reads. */
   readonly leaseTicks?: number;
   /** For many agents per node: their commands wait for the next tick, and enter the log as one entry. */
   readonly isBatching?: boolean;
 };
 
-/** Nothing is counted. */
+/** An empty set of tick counters. */
 export const NO_TICKS: { readonly [subject: string]: number } = {};
 
 /** How often duties are looked at: the leader's tick of F1. */
@@ -69,14 +69,14 @@ export const RESUBMIT_TICKS = 15;
 /** A proposal that could not be brought into the log is given up: its client is told that the outcome is unknown. */
 export const GIVE_UP_TICKS = 50;
 
-/** A command under way: always submitted under the same name, so that it is performed once. */
+/** A command in flight. Retries use the same (session, sequence), so that it executes once. */
 export type Outstanding = {
   /** What it is for; one command per key is under way at a time. */
   readonly key: string;
   readonly session: string;
   readonly sequence: number;
   readonly command: Term;
-  /** Log time when it was named. */
+  /** Log time at which the command got its id. */
   readonly issuedUs: number;
   readonly sinceTick: number;
   readonly sinceUs: number;
@@ -85,7 +85,7 @@ export type Outstanding = {
   readonly carrier?: string;
   /** Who waits for the answer of a proposal. */
   readonly from: From | null;
-  /** Of a user's request. */
+  /** Present for a user's request. */
   readonly $order?: Order;
 };
 
@@ -147,8 +147,8 @@ export function initialCoordinator(ctx: Context, args: VariablesArgs): Coordinat
 }
 
 /**
- * The state with some fields changed. Written out field by field: what spreads make has, in V8 up to version 12, a hidden class
- * for every place in the code, and this state is copied at each tick (see docs/internals.md).
+ * The state with some fields changed. It is copied at each tick, so the copy is field by field: up to V8 12, a spread creates a
+ * new hidden class at each call site (see docs/internals.md).
  */
 export function revised(state: CoordinatorState, change: Partial<CoordinatorState>): CoordinatorState {
   const next: CoordinatorState = {

@@ -1,9 +1,8 @@
 /**
- * What a variables server wants to be in the log and is not: pure functions of its state.
+ * Duties are the commands that a variables server still needs to get into the log. They are pure functions of its state.
  *
- * Duties are levels, not edges: each is derived anew from the difference between the world here and the replicated
- * state, so whatever was lost on the way (a leader with uncommitted votes, a crash between decision and Activate) is
- * simply wanted again. All these commands are harmless when repeated.
+ * Duties are level-triggered: each is derived from the difference between local and replicated state, so a lost command (a leader
+ * with uncommitted votes, a crash between decision and Activate) is simply derived again. All these commands are idempotent.
  */
 
 import type { Term } from "../../../engine/kernel/index.ts";
@@ -90,7 +89,7 @@ export function mayStillVote(proposal: Proposal, { agent, incarnation }: LocalAg
   return electorate.some((elector) => elector.agent === agent && elector.incarnation === incarnation);
 }
 
-/** Whether the log knows all versions the agent uses: nearly always, so nothing is made to find it out. */
+/** Whether the log has all versions that the agent uses. This is nearly always true, so the check avoids building any commands. */
 function isAcknowledged(known: AgentRecord, { applied }: LocalAgent): boolean {
   return !Object.keys(applied).some((name) => isNews(known, name, applied[name] ?? 0));
 }
@@ -154,7 +153,7 @@ function leaderDuties(
   return [...duties, ...downDuties(view, ({ node }) => (silentTicks[node] ?? 0) >= SILENCE_TICKS)];
 }
 
-/** True as long as nothing newer has taken the place of what the proposal changed. */
+/** True while no newer version has superseded any of the proposal's changes. */
 function isCurrent(view: VariablesState, { changes }: Proposal): boolean {
   return changes.every(({ variable, version }) => variableOf(view, variable)?.version === version);
 }
@@ -174,7 +173,7 @@ function own(key: string, command: VariablesCommand): Duty {
   return { key, agent: null, command };
 }
 
-/** Session and sequence for a duty, and the state in which that sequence is taken. */
+/** Assigns a session and sequence number to a duty, and returns them with the updated state. */
 export function named(
   state: CoordinatorState,
   agent: string | null,

@@ -37,7 +37,7 @@ function proposeUntil(team: Team, state: string): number {
   return leader;
 }
 
-/** Everybody tells the same story, and each vote in it is one. */
+/** Expects that all nodes have the same proposals, and that no vote is counted twice. */
 function expectOneStory(team: Team): void {
   for (const [i] of team.nodes.entries()) {
     expect(team.variables(i)?.proposals).toEqual(team.variables(0)?.proposals);

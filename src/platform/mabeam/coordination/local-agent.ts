@@ -19,7 +19,7 @@ export type AppliedValue = {
   readonly value: VariableValue;
   readonly version: number;
   readonly token: number;
-  /** Reports the guard of the version wants of each agent; 0: nobody watches it. */
+  /** Number of reports that the version's guard needs from each agent; 0 if it has no guard. */
   readonly reports: number;
 };
 
@@ -51,7 +51,7 @@ export type AgentApplied = {
 /** A suspended agent leaves the electorate, so that proposals do not wait for it; it rejoins when it is resumed. */
 export type AgentAway = { readonly agent: string; readonly incarnation: number; readonly isAway: boolean };
 
-/** How an agent does with a watched version; the fields are those of a health command. */
+/** An agent's health report on a guarded version, with the fields of a health command. */
 export type AgentHealth = Omit<HealthCommand, "kind">;
 
 export type LocalAgent = Omit<AgentJoin, "applied"> & {

@@ -1,4 +1,4 @@
-/** Turns notices of the log into domain events; called only where the node leads, so that each is told once. */
+/** Turns notices of the log into domain events. Only the leader's node calls it, so that each is emitted once. */
 
 import type { Context, Term } from "../../../engine/kernel/index.ts";
 import { reportError } from "../../foundation/errors/index.ts";

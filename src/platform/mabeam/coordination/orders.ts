@@ -1,4 +1,4 @@
-/** An operator's orders about a variable: take the newest change back, allow no new proposals or allow them again, cancel the open one. */
+/** Operator commands on a variable: roll back the newest change, block or allow new proposals, and cancel the open one. */
 
 import type { Context, Term } from "../../../engine/kernel/index.ts";
 import type { From } from "../../../engine/otp/index.ts";
@@ -12,7 +12,7 @@ import { begin, ORDER } from "./submissions.ts";
 
 export type Order = "rollback" | "freeze" | "release" | "cancel";
 
-/** Takes back a proposal by its id, for a process that waits for the answer. */
+/** Rolls back a proposal by its id, for a process that waits for the answer. */
 export function beginRollback(
   ctx: Context,
   state: CoordinatorState,
@@ -59,7 +59,7 @@ export function submitRequests(ctx: Context, before: CoordinatorState): Coordina
   return state;
 }
 
-/** The command, or what speaks against the order. */
+/** The command for the order, or why it is refused. */
 function commandFor({ view }: CoordinatorState, order: Order, name: string): VariablesCommand | string {
   const variable = variableOf(view, name);
   if (variable === undefined) return `there is no variable "${name.slice(0, 40)}"`;

@@ -12,7 +12,7 @@ import { begin } from "./submissions.ts";
 export type RequestedChange = {
   readonly variable: string;
   readonly value: Term;
-  /** Version the proposer has in mind; the newest known here unless said. */
+  /** The version on which the proposal is based. Default: the newest known on this node. */
   readonly baseVersion?: number;
 };
 
@@ -21,7 +21,7 @@ export type ProposeRequest = {
   readonly changes: readonly RequestedChange[];
   /** Who proposes: an agent's id, or a text such as "person". */
   readonly proposer: string;
-  /** Name of an earlier attempt whose outcome was unknown, or which may have been made: it is opened at most once. */
+  /** The id of an earlier attempt whose outcome is unknown. It ensures that the proposal is opened at most once. */
   readonly retryOf?: { readonly session: string; readonly sequence: number };
   readonly $order?: Order;
 };

@@ -1,4 +1,4 @@
-// What the three levels of reading promise, on both sides of a cut.
+// The guarantees of the three read levels, on both sides of a partition.
 
 import { expect, it } from "vitest";
 import { Team } from "../../../dev/testkit/agents/team.ts";

@@ -33,7 +33,7 @@ export const READ = "read";
 
 export type ReadLevel = "linearizable" | "leased" | "cached";
 
-/** `ageUs`: everything decided so long ago is in it; null when nobody has looked yet. */
+/** `ageUs` bounds the staleness: the value includes everything decided at least that long ago. Null if no bound is known yet. */
 export type ReadValue = CurrentValue & { readonly ageUs: number | null };
 
 export type ReadResult =
@@ -60,7 +60,7 @@ function freshnessOf(ctx: Context): Freshness | undefined {
   return ctx.tableGet(VARIABLES_TABLE, FRESH_ROW) as Freshness | undefined;
 }
 
-/** Asks the log how far this node's copy has to be; the answer goes to `from`, if anybody waits. */
+/** Requests a read index from the log. The answer goes to `from`, if a caller waits. */
 export function beginRead(ctx: Context, state: CoordinatorState, from: From | null): CoordinatorState {
   if (from !== null && ctx.hasDefect(READS_COPY)) {
     replyTo(ctx, from, ["ok"]);
@@ -73,7 +73,7 @@ export function beginRead(ctx: Context, state: CoordinatorState, from: From | nu
 }
 
 function send(ctx: Context, { id }: OutstandingRead): void {
-  // The consensus server lets go of it a tick before it would be asked again.
+  // The read times out in the consensus server one tick before it would be retried.
   const timeoutUs = (RESUBMIT_TICKS - 1) * TICK_US;
   readCurrentAsync(ctx, { by: "read_index", timeoutUs, tag: [READ, id] });
 }

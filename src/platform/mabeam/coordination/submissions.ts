@@ -1,6 +1,6 @@
 /**
- * Commands on their way into the log. Each is submitted under one (session, sequence) until it is answered, however
- * often that takes; the sessions of the log see to it that it is performed once.
+ * Submits commands to the log. Each is retried under the same (session, sequence) until it is answered, and the log's sessions
+ * ensure that it executes once.
  */
 
 import type { Context, Term } from "../../../engine/kernel/index.ts";
@@ -42,7 +42,7 @@ export function pursue(ctx: Context, state: CoordinatorState, duties: readonly D
   return next;
 }
 
-/** Puts a named command on its way. */
+/** Submits a command that already has its session and sequence. */
 export function begin(
   ctx: Context,
   state: CoordinatorState,
@@ -50,7 +50,7 @@ export function begin(
 ): CoordinatorState {
   const { key, session, sequence, command, from, $order } = what;
   const { tick } = state;
-  // Written out: of a spread here V8 made shapes for which it compiled `answered` again and again.
+  // Written out field by field, because the hidden classes of a spread here made V8 recompile `answered` repeatedly.
   const plain = {
     key,
     session,
@@ -102,8 +102,8 @@ const ERRORS_BY_REFUSAL = new Map<Term, ErrorName>([
 ]);
 
 /**
- * Takes the answer of the consensus server. Not performed yet: it stays under way and is submitted again in time.
- * Duties are not looked at now, because the notices of the same entry are right behind the answer.
+ * Handles the consensus server's answer. A command that was not executed stays outstanding and is retried later.
+ * Duties are not recomputed here, because the notices of the same entry directly follow the answer.
  */
 export function answered(ctx: Context, state: CoordinatorState, key: Term, result: Term): CoordinatorState {
   const one = state.outstanding.find((outstanding) => outstanding.key === key);
@@ -120,7 +120,7 @@ export function answered(ctx: Context, state: CoordinatorState, key: Term, resul
   return revised(state, { outstanding, $order: $order ?? state.$order });
 }
 
-/** Refusals of what a person or an agent wanted are told; duties that came too late are not. */
+/** Reports the refusal of a user's or an agent's request, but not of a duty that came too late. */
 function tellRefusal(ctx: Context, one: Outstanding, reason: Term): void {
   if (isProposal(one)) {
     const { changes, proposer } = one.command as unknown as OpenCommand;

@@ -61,7 +61,7 @@ export function versionsAfter(
   applied: number,
 ): readonly AppliedValue[] {
   const { spec, history } = variable;
-  // An agent without any version starts at the newest: the ones before were never its own.
+  // An agent without any version starts at the newest, since it never used the earlier ones.
   const isJump = spec.skippable === true || applied === 0;
   const due = isJump ? history.slice(-1) : history.filter(({ version }) => version > applied);
   return due.map(({ version, value, index, proposal, rollback }) => {
@@ -90,7 +90,7 @@ function askToEvaluate(ctx: Context, local: LocalAgent, open: readonly Proposal[
   return asked === local.asked ? local : { ...local, asked };
 }
 
-/** Most of the time nobody does. */
+/** Whether the agent has any votes, reports or questions to clean up. Usually none has. */
 function remembers({ votes, health, asked }: LocalAgent): boolean {
   return votes.length > 0 || health.length > 0 || Object.keys(asked).length > 0;
 }

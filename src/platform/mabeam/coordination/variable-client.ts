@@ -1,11 +1,11 @@
 /**
- * Clients of the variables: processes that read one, propose another value and take changes back, one operation after the
- * other, and tell observers what they asked and what became of it. Versions in a history begin at 0, as the model has them.
+ * Test clients of the variables: processes that read, propose and roll back, one operation at a time, and record each request and
+ * outcome for observers. Versions in a history start at 0, as in the model.
  *
  * Invariants
- * - All choices come from the node's own streams.
- * - A proposal has ended when this node knows what became of it; what is given up stays unknown.
- * - Whatever was refused or not decided changes nothing: it is told as failed.
+ * - All random choices come from the node's own streams.
+ * - A proposal ends when this node knows its outcome. One that is abandoned is recorded as unknown.
+ * - An operation that was refused or not decided changes nothing, and is recorded as failed.
  */
 
 import {
@@ -53,7 +53,7 @@ type Ended = Pick<Returned, "outcome" | "result">;
 
 const THINK_MIN_US = 10_000;
 const POLL_US = 50_000;
-/** After this many looks a proposal is given up: longer than any deadline of the scenarios with clients. */
+/** A proposal is abandoned after this many polls, which is longer than any deadline of the scenarios with clients. */
 const POLLS_MAX = 400;
 const FAILED: Ended = { outcome: "failed", result: null };
 const UNKNOWN: Ended = { outcome: "unknown", result: null };
@@ -64,7 +64,7 @@ function init(ctx: Context, config: VariableClientConfig) {
   return started<VariableClientState>({ config, client, sequence: 1, asked: false, seen: 0 });
 }
 
-/** Thinking, asking and waiting are turns of their own, so that what is asked shows before it is answered. */
+/** Thinking, requesting and waiting are separate turns, so that observers see a request before its answer. */
 function* handleInfo(
   ctx: Context,
   message: Term,
@@ -93,7 +93,7 @@ function* handleInfo(
   return noreply({ ...state, sequence: id + 1, asked: false, seen });
 }
 
-/** Mostly reads, some proposals, now and then the way back; undefined before there is a variable. */
+/** Chooses mostly reads, some proposals and an occasional rollback; undefined until the variable exists. */
 function choose(ctx: Context, { variable, values }: VariableClientConfig): Wish | undefined {
   const known = variableOf(localView(ctx), variable);
   if (known === undefined) return undefined;
@@ -140,7 +140,7 @@ function* perform(
   return UNKNOWN;
 }
 
-/** The version that took the proposal back, as soon as this node knows it. */
+/** Waits for the version that rolled the proposal back. */
 function* versionFrom(ctx: Context, variable: string, proposal: string): Blocking<Ended> {
   for (let i = 0; i < POLLS_MAX; i++) {
     const history = variableOf(localView(ctx), variable)?.history ?? [];

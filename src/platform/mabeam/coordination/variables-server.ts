@@ -120,7 +120,7 @@ function handleInfo(ctx: Context, message: Term, state: CoordinatorState): Norep
   }
 }
 
-/** Does everything that is due: tells agents, brings commands on their way. */
+/** Does all work that is due: messages the agents and submits commands. */
 function act(ctx: Context, state: CoordinatorState, isTick = false): CoordinatorState {
   const told = tellAgents(ctx, state);
   const duties = dutiesOf(told, ctx.node, ctx.systemTimeUs());
@@ -208,7 +208,7 @@ function away(state: CoordinatorState, said: AgentAway): CoordinatorState {
   return changed(state, said, (local) => ({ ...local, isAway: said.isAway }));
 }
 
-/** Changes a local agent, if it is still the incarnation that spoke. */
+/** Updates a local agent, unless the message came from another incarnation. */
 function changed(
   state: CoordinatorState,
   { agent, incarnation }: { readonly agent: string; readonly incarnation: number },

@@ -22,7 +22,7 @@ export function startBatches(rows: number, source: UniformSource): BatchCursor {
   return { order: shuffledIndices(rows, source), position: 0 };
 }
 
-/** The next `count` rows and the cursor behind them. Draws words only when a pass ends. */
+/** The next `count` rows and the cursor after them. Draws random numbers only when a pass ends. */
 export function drawRows(
   cursor: BatchCursor,
   count: number,

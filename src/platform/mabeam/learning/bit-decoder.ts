@@ -4,9 +4,9 @@
  * Invariant: it uses only integers below 2⁵³, so every engine decodes the same bits.
  */
 
-/** Expectations are counted in this many parts. */
+/** Probabilities are fixed-point numbers, with this value standing for 1. */
 export const CERTAIN = 0x1_0000;
-/** Nothing is ever quite certain, or its opposite could not be written. */
+/** Probabilities stay this far from 0 and 1, so that both bit values can always be encoded. */
 const DOUBT = 32;
 
 const MAX = 0xffff_ffff;
@@ -25,7 +25,7 @@ export class BitDecoder {
     for (let i = 0; i < 4; i++) this.#code = this.#withNext(this.#code);
   }
 
-  /** The next bit, where a 1 was expected in `ones` of `CERTAIN` cases. */
+  /** Decodes the next bit, given that the probability of a 1 is `ones / CERTAIN`. */
   next(ones: number): 0 | 1 {
     const share = Math.min(CERTAIN - DOUBT, Math.max(DOUBT, ones));
     const middle = this.#low + Math.floor(((this.#high - this.#low) * share) / CERTAIN);

@@ -33,13 +33,13 @@ const FEATURES = 64;
 const CLASSES = 10;
 export const PIXEL_MAX = 16;
 const HEADER_BYTES = 16;
-/** More are no file of ours, and would only cost memory before they are found out. */
+/** A larger row count means an invalid file, which is rejected before memory is allocated for it. */
 const ROWS_MAX = 10_000;
 
 /** Rows used for training by the reference figure; the other 600 are held out. */
 const TRAIN_ROWS = 1197;
 
-/** Every run of a page or a campaign begins with the same bytes. */
+/** Caches the result, because every run of a page or a campaign decodes the same bytes. */
 const known = new WeakMap<Uint8Array, Result<Dataset, DigitsError>>();
 
 /** The digits, pixels scaled to 0, 1/16, … 1; or what is wrong with the bytes, which must not change afterwards. */
@@ -84,9 +84,9 @@ function withValue(checksum: number, value: number): number {
 }
 
 /**
- * `trainRows` rows to train on and the rest to measure on, after one fixed shuffle: the same split for every run and every
- * seed, so that accuracies can be compared. The file is ordered by writer; held-out rows at its end would be strangers to
- * the training rows and cost four points of accuracy.
+ * Splits into `trainRows` training rows and a held-out rest. The shuffle is fixed, so that accuracies are comparable across runs
+ * and seeds. It is needed because the file is ordered by writer: holding out its last rows would test on unseen writers and cost
+ * four points of accuracy.
  */
 export function splitDigits(dataset: Dataset, trainRows = TRAIN_ROWS): { train: Dataset; heldOut: Dataset } {
   assert(

@@ -3,7 +3,7 @@
 import type { Resources } from "../../../engine/world/scenario.ts";
 import { decodeDigits, splitDigits } from "./digits-format.ts";
 
-/** Those to train on, and those held out. */
+/** The training set and the held-out set. */
 export function digitsOf(resources: Resources): ReturnType<typeof splitDigits> {
   const decoded = decodeDigits(resources["digits"] ?? new Uint8Array());
   if (decoded.ok) return splitDigits(decoded.value);

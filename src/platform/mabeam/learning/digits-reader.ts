@@ -53,7 +53,7 @@ export class DigitsReader {
   }
 }
 
-/** How often a bit has been 1 in each case. */
+/** An adaptive probability model: how often a bit has been 1 in each context. */
 class Expectation {
   readonly #all: Uint16Array;
   readonly #ones: Uint16Array;

@@ -4,17 +4,17 @@ import type { Dataset } from "./dataset.ts";
 import { areWeightsOf, type PackedModel } from "./model.ts";
 import { trainOnRows } from "./training.ts";
 
-/** The model that is trained together; momentum would be stale before it is used. */
+/** The shared model has no momentum, because it would be stale before it is used. */
 export type SharedModel = Pick<PackedModel, "shape" | "weights">;
 
-/** What a batch asks for: the change of each weight, in single precision. */
+/** One batch's update: the change of each weight, in single precision. */
 export interface Push {
   readonly change: Float32Array;
   /** Mean loss over the rows, before the change. */
   readonly loss: number;
 }
 
-/** `−learningRate · ∇` over all rows as one batch; a change of nothing where that would lead out of the range of weights. */
+/** `−learningRate · ∇` over all rows as one batch. The update is zero if it would take a weight out of range. */
 export function pushOf(
   { shape, weights }: SharedModel,
   dataset: Dataset,

@@ -34,7 +34,7 @@ export type AdamState<V> = {
   readonly steps: number;
 };
 
-/** A network at work. Both arrays have `weightCount(shape)` elements. */
+/** A model in double precision, for computing. Both arrays have `weightCount(shape)` elements. */
 export interface Model {
   readonly shape: ModelShape;
   readonly weights: Float64Array;
@@ -43,7 +43,7 @@ export interface Model {
   readonly adam?: AdamState<Float64Array>;
 }
 
-/** A network at rest: the same in single precision. */
+/** A model in single precision, for storage and messages. */
 export type PackedModel = {
   readonly shape: ModelShape;
   readonly weights: Float32Array;

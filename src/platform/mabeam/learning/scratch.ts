@@ -4,11 +4,11 @@ import { layoutOf, type ModelShape } from "./model.ts";
 
 export interface Scratch {
   readonly layout: ReturnType<typeof layoutOf>;
-  /** The model at work; training writes all three in place. */
+  /** The model being computed with. Training updates all three arrays in place. */
   readonly weights: Float64Array;
   readonly velocity: Float64Array;
   readonly squares: Float64Array;
-  /** Of the row at hand: hidden units after the rectifier; outputs, then probabilities, then errors. */
+  /** For the current row: hidden units after the ReLU; outputs, which become probabilities and then errors. */
   readonly hidden: Float64Array;
   readonly output: Float64Array;
   /** Sum of the batch's gradients, in the layout of the weights. */

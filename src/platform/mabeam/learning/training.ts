@@ -44,7 +44,7 @@ export type Training<M extends Model | PackedModel = Model> = Outcome & {
   readonly cursor: BatchCursor;
 };
 
-/** How some steps went. */
+/** The outcome of a number of training steps. */
 export type Outcome =
   | { readonly diverged: false; readonly lossMean: number; readonly flops: number }
   | { readonly diverged: true; readonly step: number; readonly flops: number };
@@ -79,7 +79,7 @@ export function trainOnRows<M extends Model | PackedModel>(
 interface Trained {
   readonly work: Workspace;
   readonly outcome: Outcome;
-  /** All that Adam has taken with this model; 0 under SGD. */
+  /** Total number of Adam steps taken with this model; 0 under SGD. */
   readonly adamSteps: number;
 }
 

@@ -20,7 +20,7 @@ export function backendModule<S extends Term>(name: BackendName, backend: Regist
   return { name: MODULES[name], callbacks: backend };
 }
 
-/** The backend of this name, its state being a term to everybody else. */
+/** The backend with this name. Its state is an opaque term to callers. */
 export function backendNamed(code: Code, name: BackendName): RegistryBackend<Term> {
   return (code.get(MODULES[name])?.callbacks ??
     mistake(

@@ -1,7 +1,7 @@
 /**
- * The reference backend: plain lists inside the server process. Slow on purpose, and short enough to be believed.
+ * The reference backend: plain lists inside the server process. It is deliberately simple rather than fast.
  *
- * Its entries end with the server, and every read is a call to it.
+ * Its entries are lost when the server exits, and every read is a call to it.
  */
 
 import type { Module } from "../../../../engine/kernel/index.ts";

@@ -100,5 +100,5 @@ function indexOf(namespace: string): MetadataIndex {
   return { table: indexTable(namespace), prefix: "" };
 }
 
-/** The usual one. */
+/** The default backend. */
 export const TABLE_BACKEND: Module = backendModule("table", tableBackend);
