@@ -31,9 +31,9 @@ export function installed(name, args) {
 }
 
 /**
- * How a command is run. `output`: to this terminal (inherit), all of it to standard error, or dropped.
+ * How a command is run. `output`: to this terminal (inherit), all of it to standard error, dropped, or to a file descriptor.
  *
- * @typedef {{ env?: Record<string, string>, timeoutMs?: number, output?: "inherit" | "stderr" | "ignore", shell?: boolean }} RunOptions
+ * @typedef {{ env?: Record<string, string>, timeoutMs?: number, output?: "inherit" | "stderr" | "ignore" | number, shell?: boolean }} RunOptions
  */
 
 /**
@@ -46,11 +46,10 @@ export function installed(name, args) {
  */
 export function run([command, args], { env = {}, timeoutMs, output = "inherit", shell = false } = {}) {
   return new Promise((resolve) => {
-    const sink = { inherit: "inherit", ignore: "ignore", stderr: 2 }[output];
     const child = spawn(command, args, {
       cwd: root,
       env: { ...process.env, ...colourEnvironment(), ...env },
-      stdio: ["ignore", /** @type {"inherit"} */ (sink), output === "ignore" ? "ignore" : "inherit"],
+      stdio: output === "stderr" ? ["ignore", 2, "inherit"] : ["ignore", output, output],
       shell,
       windowsHide: true,
     });

@@ -39,7 +39,7 @@ const withoutLong = ["--exclude", "**/*.long.test.*"];
 const colours = process.stdout.isTTY ? "--colors=force" : "--colors=off";
 
 /** @type {readonly Stage[]} */
-export const shortStages = [
+const shortStages = [
   ["lint", async () => countStage(await run(installed("biome", ["ci", colours, "."])))],
   ["types", async () => countStage(await run(installed("tsc", ["-b"])))],
   ["unit, property, golden, conformance", (file) => vitest(file, withoutLong)],
@@ -48,7 +48,7 @@ export const shortStages = [
 ];
 
 /** @type {readonly Stage[]} */
-export const longStages = [
+const longStages = [
   [
     "sweeps and outside programs",
     async (file) => {
@@ -64,6 +64,12 @@ export const longStages = [
   ["engines", () => cli("engines", "--engine", "chromium,all", "--runs", String(engineRuns))],
 ];
 
+/** @type {(selection: { long: boolean, features: readonly string[] }) => readonly Stage[]} */
+export function chooseStages({ long, features }) {
+  if (features.length > 0) return features.flatMap(featureStages);
+  return long ? longStages : shortStages;
+}
+
 /**
  * A feature's own tests, those of the platform modules behind it, and the catalog-wide ones for its scenarios.
  * Throws for a name that is no feature.
@@ -71,7 +77,7 @@ export const longStages = [
  * @param {string} feature
  * @returns {readonly Stage[]}
  */
-export function featureStages(feature) {
+function featureStages(feature) {
   const features = join(root, "src/features");
   if (!existsSync(join(features, feature, "manifest.ts")))
     throw new Error(`There is no feature "${feature}". Choose one of: ${readdirSync(features).join(", ")}`);

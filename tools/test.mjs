@@ -1,61 +1,31 @@
-// `npm test`, `npm run test:long` and `npm test -- FEATURE`, on a machine that may have nothing but Node. Runs every
-// stage even when an earlier one failed, and closes with the line `N passed, N failed`.
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+// `npm test`, `npm run test:long` and `npm test -- FEATURE`, on a machine that may have nothing but Node.
+// A stage's output is shown only if it fails; `--verbose` and the long suite show all of it as it comes.
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { ensureInstalled } from "./install.mjs";
-import { countStage } from "./test-report.mjs";
-import { featureStages, longStages, shortStages } from "./test-stages.mjs";
+import { root } from "./project.mjs";
+import { runStages } from "./test-runner.mjs";
+import { chooseStages } from "./test-stages.mjs";
 
-const stages = chooseStages();
+const { selection, names, verbose } = readArguments();
 await ensureInstalled();
-const reports = mkdtempSync(join(tmpdir(), "mabeam-live-"));
+const stages = names.map((name, index) => ({
+  name,
+  args: [join(root, "tools/test-stage.mjs"), JSON.stringify(selection), String(index)],
+}));
+process.exitCode = await runStages(stages, { verbose, print: (text) => process.stdout.write(text) });
 
-const startedAtMs = Date.now();
-/** @type {({ name: string, seconds: number } & import("./test-report.mjs").Count)[]} */
-const rows = [];
-for (const [name, stage] of stages) {
-  process.stdout.write(`\n=== ${name}\n`);
-  const stageStartedAtMs = Date.now();
-  const count = await stage(join(reports, `${rows.length}.json`)).catch((error) => {
-    process.stdout.write(`${error instanceof Error ? error.message : error}\n`);
-    return countStage(1);
-  });
-  const seconds = (Date.now() - stageStartedAtMs) / 1000;
-  rows.push({ name, seconds, ...count });
-  process.stdout.write(`=== ${name}: ${count.failed === 0 ? "done" : "FAILED"} in ${seconds.toFixed(1)} s\n`);
-}
-rmSync(reports, { recursive: true, force: true });
-summarise();
-
-function chooseStages() {
+function readArguments() {
   try {
     const { values, positionals } = parseArgs({
-      options: { long: { type: "boolean" } },
+      options: { long: { type: "boolean" }, verbose: { type: "boolean" } },
       allowPositionals: true,
     });
-    if (positionals.length > 0) return positionals.flatMap(featureStages);
-    return values.long === true ? longStages : shortStages;
+    const selection = { long: values.long === true, features: positionals };
+    const names = chooseStages(selection).map(([name]) => name);
+    return { selection, names, verbose: values.verbose === true || selection.long };
   } catch (error) {
     process.stderr.write(`${error instanceof Error ? error.message : error}\n`);
     return process.exit(2);
   }
-}
-
-function summarise() {
-  const width = Math.max(...rows.map((row) => row.name.length));
-  process.stdout.write("\n");
-  for (const row of rows) {
-    const skipped = row.skipped > 0 ? `, ${row.skipped} skipped` : "";
-    process.stdout.write(
-      `${row.name.padEnd(width)}  ${row.seconds.toFixed(1).padStart(6)} s  ${row.passed} passed, ${row.failed} failed${skipped}\n`,
-    );
-  }
-  const passed = rows.reduce((sum, row) => sum + row.passed, 0);
-  const failed = rows.reduce((sum, row) => sum + row.failed, 0);
-  process.stdout.write(
-    `${((Date.now() - startedAtMs) / 1000).toFixed(1)} s in all\n${passed} passed, ${failed} failed\n`,
-  );
-  process.exitCode = failed > 0 ? 1 : 0;
 }
