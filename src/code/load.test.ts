@@ -40,7 +40,8 @@ function evaluated(expression: string, seed = 1): unknown {
 }
 
 describe("the templates", () => {
-  it.each(readdirSync("examples").filter((name) => name.endsWith(".ts")))(
+  // A lab runs only with a solution; labs/check.test.ts runs that example.
+  it.each(readdirSync("examples").filter((name) => name.endsWith(".ts") && name !== "own-lab.ts"))(
     "%s runs, and its invariants hold",
     async (name) => {
       const { events, invariants } = await runScenario(load(example(name)), { until: "2s" });

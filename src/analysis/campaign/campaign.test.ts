@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { SCENARIOS } from "../../catalog/scenarios.ts";
+import { SCENARIOS, withFeaturesOf } from "../../catalog/scenarios.ts";
 import { findSeededBug, SEEDED_BUGS } from "../../catalog/seeded-bugs.ts";
 import { runThatFinds } from "../../dev/testkit/sim/bug-seeds.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
@@ -68,10 +68,13 @@ describe("the catalogue of planted defects", () => {
   });
 
   it("names checkers and scenarios that exist", () => {
-    for (const { scenario, checker } of SEEDED_BUGS) {
+    for (const { scenario, checker, parameters = {} } of SEEDED_BUGS) {
       if (checker === "messages_conserved" || checker.startsWith("converges_")) continue;
-      const checkers = SCENARIOS.find(({ id }) => id === scenario)?.checkers.map(({ id }) => id);
-      expect(checkers).toContain(checker);
+      const checkers = withFeaturesOf(
+        SCENARIOS.find(({ id }) => id === scenario),
+        parameters,
+      ).value.checkers;
+      expect(checkers.map(({ id }) => id)).toContain(checker);
     }
   });
 

@@ -25,7 +25,7 @@ const OFFLINE = "This lab needs the network on first use. Reload when you are on
 /** By the lab file's text. */
 const described = new Map<string, LabInfo>();
 
-export function isBuiltIn(id: string): boolean {
+function isBuiltIn(id: string): boolean {
   return LABS.some((lab) => lab.id === id);
 }
 

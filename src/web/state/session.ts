@@ -142,12 +142,7 @@ export function createSession(options: SessionOptions): Session {
       return report(reply) && reply.ok ? reply.value : null;
     },
     importJournal: (text) => importJournal(options, text, open),
-    async reopen(untilUs) {
-      dropAllViews(runStore);
-      runStore.setState({ connection: { kind: "connecting" } });
-      const reply = await client.reopen(untilUs);
-      if (!reply.ok) await session.begin();
-    },
+    reopen: (untilUs) => reopen(options, session, untilUs),
     setHidden: waitWhileHidden(options),
     drawTimeUs: options.drawTimeUs,
     console: client,
@@ -159,6 +154,17 @@ export function createSession(options: SessionOptions): Session {
     },
   };
   return withLocks(session, uiStore);
+}
+
+async function reopen(
+  { client, runStore }: SessionOptions,
+  session: Session,
+  untilUs?: number,
+): Promise<void> {
+  dropAllViews(runStore);
+  runStore.setState({ connection: { kind: "connecting" } });
+  const reply = await client.reopen(untilUs);
+  if (!reply.ok) await session.begin();
 }
 
 function reportersOf(uiStore: UiStore) {

@@ -16,13 +16,13 @@ defmodule Counter do
   def handle_call(:value, _from, state), do: {:reply, state.count, state}
 
   def handle_call({:add, amount}, _from, state) do
-    # TODO: the replicas in state.peers never hear of this addition.
+    # Your task: the replicas in state.peers never hear of this addition.
     {:reply, :ok, %{state | count: state.count + amount}}
   end
 
   @impl true
   def handle_cast(_message, state) do
-    # TODO: merge what another replica sends.
+    # Your task: merge what another replica sends.
     {:noreply, state}
   end
 end

@@ -21,12 +21,12 @@ const counter = defineServer<State>("counter", {
 
   handleCall(_ctx, request: "value" | ["add", number], _from, state) {
     if (request === "value") return reply(state.count, state);
-    // TODO: the replicas in state.config.peers never hear of this addition.
+    // Your task: the replicas in state.config.peers never hear of this addition.
     return reply("ok", { ...state, count: state.count + request[1] });
   },
 
   handleCast(_ctx, _message, state) {
-    // TODO: merge what another replica sends.
+    // Your task: merge what another replica sends.
     return noreply(state);
   },
 });

@@ -22,7 +22,7 @@ defmodule Store do
 
   @impl true
   def handle_call(request, _from, state) when state.view.primary == node() do
-    # TODO: involve the backup.
+    # Your task: involve the backup.
     {result, lists} = run(state.lists, request)
     {:reply, result, %{state | lists: lists}}
   end
@@ -34,7 +34,7 @@ defmodule Store do
     Process.send_after(self(), :ping, 50)
 
     case try_call({:views, state.lab}, {:ping, state.boot, state.acknowledged}) do
-      # TODO: a primary may acknowledge a view only when its backup has all the data.
+      # Your task: a primary may acknowledge a view only when its backup has all the data.
       %{number: number} = view -> {:noreply, %{state | view: view, acknowledged: number}}
       :unreachable -> {:noreply, state}
     end
@@ -43,7 +43,7 @@ defmodule Store do
   # Gives the reply to a request, and the next lists.
   defp run(lists, {:get, key}), do: {{:ok, Map.get(lists, key, [])}, lists}
 
-  # TODO: a client may send the same append several times.
+  # Your task: a client may send the same append several times.
   defp run(lists, {:append, key, value, _client, _seq}) do
     {:ok, Map.update(lists, key, [value], &(&1 ++ [value]))}
   end

@@ -32,7 +32,7 @@ type State = {
 function apply(lists: Lists, request: Request): [Term, Lists] {
   const list = lists[request[1]] ?? [];
   if (request[0] === "get") return [["ok", list], lists];
-  // TODO: a client may send the same append several times.
+  // Your task: a client may send the same append several times.
   const [, key, value] = request;
   return ["ok", { ...lists, [key]: [...list, value] }];
 }
@@ -46,7 +46,7 @@ const store = defineServer<State>("store", {
 
   handleCall(_ctx, request: Request, _from, state) {
     if (state.view.primary !== state.node) return reply(["error", "not_primary"], state);
-    // TODO: involve the backup. To wait for it, make this a generator like handleInfo.
+    // Your task: involve the backup. To wait for it, make this a generator like handleInfo.
     const [result, lists] = apply(state.lists, request);
     return reply(result, { ...state, lists });
   },
@@ -63,7 +63,7 @@ const store = defineServer<State>("store", {
     );
     if (!answer.ok) return noreply(state);
     const view = answer.value as View;
-    // TODO: a primary may acknowledge a view only when its backup has all the data.
+    // Your task: a primary may acknowledge a view only when its backup has all the data.
     return noreply({ ...state, view, acknowledged: view.number });
   },
 });

@@ -14,13 +14,13 @@ defmodule Broadcast do
   @impl true
   def handle_call({:broadcast, message}, _from, state) do
     GenServer.call(:inbox, {:deliver, message})
-    # TODO: get the message to every node in state.peers.
+    # Your task: get the message to every node in state.peers.
     {:reply, :ok, state}
   end
 
   @impl true
   def handle_cast(_message, state) do
-    # TODO: handle what the other nodes send.
+    # Your task: handle what the other nodes send.
     {:noreply, state}
   end
 end

@@ -21,12 +21,12 @@ const broadcast = defineServer<State>("broadcast", {
 
   *handleCall(ctx, [, message]: ["broadcast", number], _from, state) {
     yield* call(ctx, "inbox", ["deliver", message]);
-    // TODO: get the message to every node in state.config.peers.
+    // Your task: get the message to every node in state.config.peers.
     return reply("ok", state);
   },
 
   handleCast(_ctx, _message, state) {
-    // TODO: handle what the other nodes send.
+    // Your task: handle what the other nodes send.
     return noreply(state);
   },
 });

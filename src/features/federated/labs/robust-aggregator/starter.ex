@@ -15,7 +15,7 @@ defmodule Aggregator do
 
   @impl true
   def handle_call(:round, _from, state) do
-    # TODO: ask all the trainers, and combine their updates.
+    # Your task: ask all the trainers, and combine their updates.
     {:ok, update} = GenServer.call({:trainer, hd(state.trainers)}, {:train, state.model})
     model = Enum.zip_with(state.model, update, &+/2)
     {:reply, {:ok, model}, %{state | model: model}}

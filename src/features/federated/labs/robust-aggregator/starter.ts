@@ -22,7 +22,7 @@ const aggregator = defineServer<State>("aggregator", {
     started({ trainers, model: new Array<number>(size).fill(0) }),
 
   *handleCall(ctx, _round: "round", _from, state) {
-    // TODO: ask all the trainers, and combine their updates.
+    // Your task: ask all the trainers, and combine their updates.
     const trainer = address("trainer", state.trainers[0] as string);
     const [, update] = (yield* call(ctx, trainer, ["train", state.model])) as ["ok", Vector];
     const model = state.model.map((weight, i) => weight + (update[i] as number));

@@ -15,13 +15,13 @@ defmodule RPC do
 
   @impl true
   def handle_call({:charge, _amount}, _from, state) do
-    # TODO: have the server on n1 book the amount, and answer {:ok, receipt}.
+    # Your task: have the server on n1 book the amount, and answer {:ok, receipt}.
     {:reply, :unknown, state}
   end
 
   @impl true
   def handle_cast(_message, state) do
-    # TODO: handle requests on the server, and their answers on a stub.
+    # Your task: handle requests on the server, and their answers on a stub.
     {:noreply, state}
   end
 end

@@ -22,12 +22,12 @@ const rpc = defineServer<State>("rpc", {
   init: (_ctx, config: LabConfig) => started({ config }),
 
   handleCall(_ctx, [, _amount]: ["charge", number], _from, state) {
-    // TODO: have the server on n1 book the amount, and answer ["ok", receipt].
+    // Your task: have the server on n1 book the amount, and answer ["ok", receipt].
     return reply("unknown", state);
   },
 
   handleCast(_ctx, _message, state) {
-    // TODO: handle requests on the server, and their answers on a stub.
+    // Your task: handle requests on the server, and their answers on a stub.
     return noreply(state);
   },
 });

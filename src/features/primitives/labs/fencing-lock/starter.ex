@@ -11,13 +11,13 @@ defmodule Fencing do
   @impl true
   def init(config), do: {:ok, %{lease_ms: config.lease_ms, held?: false, value: nil}}
 
-  # The lock, on n1. TODO: tokens and leases.
+  # The lock, on n1. Your task: tokens and leases.
   @impl true
   def handle_call(:acquire, _from, %{held?: true} = state), do: {:reply, :busy, state}
   def handle_call(:acquire, _from, state), do: {:reply, {:ok, 1}, %{state | held?: true}}
   def handle_call({:release, _token}, _from, state), do: {:reply, :ok, %{state | held?: false}}
 
-  # The storage, on n2. TODO: refuse outdated tokens.
+  # The storage, on n2. Your task: refuse outdated tokens.
   def handle_call({:write, _token, value}, _from, state) do
     {:reply, :ok, %{state | value: value}}
   end

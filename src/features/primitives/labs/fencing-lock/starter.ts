@@ -16,12 +16,12 @@ const fencing = defineServer<State>("fencing", {
     started({ leaseUs: config.lease_ms * 1000, isHeld: false, value: null }),
 
   handleCall(_ctx, request: Request, _from, state) {
-    // The lock, on n1. TODO: tokens and leases.
+    // The lock, on n1. Your task: tokens and leases.
     if (request === "acquire")
       return state.isHeld ? reply("busy", state) : reply(["ok", 1], { ...state, isHeld: true });
     if (request[0] === "release") return reply("ok", { ...state, isHeld: false });
 
-    // The storage, on n2. TODO: refuse outdated tokens.
+    // The storage, on n2. Your task: refuse outdated tokens.
     if (request === "read") return reply(["ok", state.value], state);
     const [, _token, value] = request;
     return reply("ok", { ...state, value });

@@ -13,14 +13,14 @@ defmodule Policy do
 
   @impl true
   def handle_call({:decide, proposal}, _from, state) do
-    # TODO: ask all the agents, and combine their votes.
+    # Your task: ask all the agents, and combine their votes.
     vote = GenServer.call({:voter, hd(state.voters)}, {:vote, proposal})
     {:reply, vote, state}
   end
 
   @impl true
   def handle_cast({:outcome, _proposal, _right}, state) do
-    # TODO: learn from the right decision.
+    # Your task: learn from the right decision.
     {:noreply, state}
   end
 end

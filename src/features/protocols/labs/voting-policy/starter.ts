@@ -22,13 +22,13 @@ const policy = defineServer<State>("policy", {
   init: (_ctx, { voters }: LabConfig<{ voters: string[] }>) => started({ voters }),
 
   *handleCall(ctx, [, proposal]: ["decide", number], _from, state) {
-    // TODO: ask all the agents, and combine their votes.
+    // Your task: ask all the agents, and combine their votes.
     const vote = yield* call(ctx, address("voter", state.voters[0] as string), ["vote", proposal]);
     return reply(vote, state);
   },
 
   handleCast(_ctx, [, _proposal, _right]: ["outcome", number, Decision], state) {
-    // TODO: learn from the right decision.
+    // Your task: learn from the right decision.
     return noreply(state);
   },
 });

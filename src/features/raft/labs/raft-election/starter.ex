@@ -16,7 +16,7 @@ defmodule Raft do
 
   @impl true
   def handle_cast({:request_vote, _term, _from}, state) do
-    # TODO: grant votes, count them, and follow a leader's heartbeats.
+    # Your task: grant votes, count them, and follow a leader's heartbeats.
     {:noreply, state}
   end
 

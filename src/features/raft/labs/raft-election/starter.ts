@@ -39,7 +39,7 @@ const raft = defineServer<State>("raft", {
   handleCall: (_ctx, _status, _from, state) => reply([state.role, state.term], state),
 
   handleCast(_ctx, _message: Message, state) {
-    // TODO: grant votes, count them, and follow a leader's heartbeats.
+    // Your task: grant votes, count them, and follow a leader's heartbeats.
     return noreply(state);
   },
 

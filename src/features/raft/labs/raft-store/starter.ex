@@ -14,7 +14,7 @@ defmodule Store do
 
   @impl true
   def handle_call(request, _from, %{role: :leader} = state) do
-    # TODO: put the request in the log and return {:noreply, state}. Once it is committed,
+    # Your task: put the request in the log and return {:noreply, state}. Once it is committed,
     # run it and answer with GenServer.reply(from, result).
     {result, lists} = run(state.lists, request)
     {:reply, result, %{state | lists: lists}}
@@ -22,18 +22,18 @@ defmodule Store do
 
   def handle_call(_request, _from, state), do: {:reply, {:error, :not_leader}, state}
 
-  # TODO: messages from peers, sent with GenServer.cast({:store, peer}, message).
+  # Your task: messages from peers, sent with GenServer.cast({:store, peer}, message).
   @impl true
   def handle_cast(_message, state), do: {:noreply, state}
 
-  # TODO: the election timeout and the heartbeat.
+  # Your task: the election timeout and the heartbeat.
   @impl true
   def handle_info(_message, state), do: {:noreply, state}
 
   # The state machine: gives the reply to a request, and the next lists.
   defp run(lists, {:get, key}), do: {{:ok, Map.get(lists, key, [])}, lists}
 
-  # TODO: a client may send the same append several times.
+  # Your task: a client may send the same append several times.
   defp run(lists, {:append, key, value, _client, _seq}) do
     {:ok, Map.update(lists, key, [value], &(&1 ++ [value]))}
   end

@@ -27,7 +27,7 @@ type State = {
 function apply(lists: Lists, request: Request): [Term, Lists] {
   const list = lists[request[1]] ?? [];
   if (request[0] === "get") return [["ok", list], lists];
-  // TODO: a client may send the same append several times.
+  // Your task: a client may send the same append several times.
   const [, key, value] = request;
   return ["ok", { ...lists, [key]: [...list, value] }];
 }
@@ -38,16 +38,16 @@ const store = defineServer<State>("store", {
 
   handleCall(_ctx, request: Request, _from, state) {
     if (state.role !== "leader") return reply(["error", "not_leader"], state);
-    // TODO: put the request in the log and return noreply(state). Once it is committed, apply it and answer with
+    // Your task: put the request in the log and return noreply(state). Once it is committed, apply it and answer with
     // replyTo(ctx, from, result).
     const [result, lists] = apply(state.lists, request);
     return reply(result, { ...state, lists });
   },
 
-  // TODO: messages from peers, sent with cast(ctx, address("store", peer), message).
+  // Your task: messages from peers, sent with cast(ctx, address("store", peer), message).
   handleCast: (_ctx, _message, state) => noreply(state),
 
-  // TODO: the election timeout and the heartbeat.
+  // Your task: the election timeout and the heartbeat.
   handleInfo: (_ctx, _message, state) => noreply(state),
 });
 
