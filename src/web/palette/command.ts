@@ -1,9 +1,8 @@
 /**
- * What can be done on this page now, as one flat list of commands: every shortcut, every action of the selected thing,
- * scenarios, branches, speeds, exports, words, and whatever a time or a seed typed into the field means.
+ * The commands available now, as one flat list: shortcuts, actions of the selection, scenarios, branches, speeds,
+ * exports, glossary terms, and a time or seed typed into the field.
  *
- * Invariant: the list is made of the same tables as keys, menus and buttons; nothing can be done here that cannot be
- * done elsewhere, and nothing is missing.
+ * Invariant: the list is built from the same tables as keys, menus and buttons, so it offers exactly what they offer.
  */
 
 import { EXPORT_FORMATS, type FormatFacts, MODEL_FORMATS } from "../../analysis/exports/formats.ts";
@@ -68,7 +67,7 @@ export function commandsOf(context: CommandContext): readonly Command[] {
   ];
 }
 
-/** What a word means: both languages, each by its own name. */
+/** One command per glossary term and language. */
 export function wordCommands(terms: readonly GlossaryTerm[]): readonly Command[] {
   return LANGUAGES.flatMap(([language, group]) =>
     terms.map(({ id, [language]: { name, forms, meaning } }) => ({
@@ -83,7 +82,7 @@ export function wordCommands(terms: readonly GlossaryTerm[]): readonly Command[]
   );
 }
 
-/** What the typed text itself means: a moment or a seed. */
+/** Commands parsed from the typed text: go to a time, or use a seed. */
 export function typedCommands(text: string): readonly Command[] {
   const wanted = text.trim();
   const commands: Command[] = [];
@@ -100,7 +99,7 @@ export function typedCommands(text: string): readonly Command[] {
   return commands;
 }
 
-/** K, P, X and C are there by the names of what they do to the selected thing; Escape closes the palette itself. */
+/** K, P, X and C are already listed as actions of the selection; Escape closes the palette itself. */
 function isCommand({ key, group }: Shortcut): boolean {
   if (LENS_IDS.some((id) => LENSES[id].key === key)) return false;
   return key !== "Escape" && key !== "/" && (group !== "Selection" || key === "u");
@@ -228,7 +227,7 @@ function exportCommand({ id, title }: FormatFacts): Command {
   };
 }
 
-/** Before a class, and in a page of one's own. */
+/** Commands for presenting and embedding. */
 function frameCommands({ uiStore }: CommandContext): readonly Command[] {
   const isWhole = uiStore.getState().display.frame === "page";
   const show = (frame: "page" | "present"): void =>

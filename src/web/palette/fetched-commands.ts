@@ -1,4 +1,4 @@
-/** Commands whose names are fetched with the first opening of the palette: faults, lessons, labs and words. */
+/** Commands that load when the palette first opens: faults, lessons, labs and glossary terms. */
 import { useEffect, useMemo, useState } from "react";
 import { LABS } from "../../catalog/labs.ts";
 import type { FaultFacade } from "../../host/fault-facade.ts";
@@ -75,7 +75,7 @@ function lessonCommand({
   };
 }
 
-/** Null until it is there; without a network the palette does without. `load` must be the same function each time. */
+/** Returns null until loaded, and stays null if loading fails. `load` must be a stable reference. */
 function useFetched<T>(load: () => Promise<T>): T | null {
   const [fetched, setFetched] = useState<T | null>(null);
   useEffect(() => {

@@ -113,7 +113,7 @@ function CommandLine({ id, command, isChosen, onChoose }: CommandLineProps) {
   );
 }
 
-/** Where the choice goes with this key; undefined when it is no key of the list. */
+/** The option index that this key moves to; undefined if the list does not handle the key. */
 function stepped(key: string, chosen: number, count: number): number | undefined {
   const last = Math.max(0, count - 1);
   switch (key) {
@@ -130,7 +130,7 @@ function stepped(key: string, chosen: number, count: number): number | undefined
   }
 }
 
-/** Open as long as it stands; the focus goes back to where it was. A click beside it closes it. */
+/** Keeps the dialog open while mounted and restores focus afterwards. A click on the backdrop closes it. */
 function useModal(dialog: React.RefObject<HTMLDialogElement | null>): void {
   useEffect(() => {
     const element = dialog.current;

@@ -5,10 +5,10 @@ export interface KeyFigure {
   readonly value: string;
 }
 
-/** As many as have room beside the rest. */
+/** The number that fits on the sheet. */
 const FIGURES_MAX = 14;
 
-/** Counters as they stand, and the median of what was measured many times. */
+/** Returns the current value of counters and the median of distributions. */
 export function keyFigures(csv: string): readonly KeyFigure[] {
   const [header = "", ...lines] = csv.trim().split(/\r?\n/);
   const columns = header.split(",");

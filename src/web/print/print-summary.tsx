@@ -1,8 +1,7 @@
 /**
- * A run on one sheet of paper: made when it is asked for, shown to the printer, and gone again. The page itself is not
- * touched.
+ * Prints a one-page summary of a run. The sheet is mounted for printing and then removed; the page is not changed.
  *
- * Invariant: the sheet says how to get back to this very moment: the link in words and as a QR code.
+ * Invariant: the sheet has a link to this exact moment, as text and as a QR code.
  */
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
@@ -30,7 +29,7 @@ export async function printSummary(session: Session): Promise<void> {
   const root = createRoot(place);
   const figures = metrics === null ? [] : keyFigures(metrics.text);
   const link = new URL(hash, location.href).href;
-  // Before the printer looks at the page.
+  // Render synchronously, before the browser lays out the page for printing.
   flushSync(() =>
     root.render(<SummarySheet run={run} address={address} figures={figures} picture={picture} link={link} />),
   );
@@ -40,7 +39,7 @@ export async function printSummary(session: Session): Promise<void> {
     root.unmount();
     place.remove();
   };
-  // Some browsers go on while their dialog is open, so that only the event says when it is over.
+  // In some browsers `print()` returns while the dialog is still open, so clean up on `afterprint`.
   window.addEventListener("afterprint", clean, { once: true });
   window.print();
 }

@@ -1,4 +1,4 @@
-/** The sheet: what ran, what it looked like, what was done in it, what came of it, and the way back. */
+/** The printed summary: the run's settings, a screenshot, its interventions, its results and a link to it. */
 
 import type { ReactNode } from "react";
 import type { RunAssigns } from "../../host/assigns/views.ts";

@@ -1,4 +1,4 @@
-// All futures of the run in one place: open, rename, fork; and what is kept, said aloud.
+// Tests the branch menu: opening, renaming, forking, and the announcement of what is kept.
 // @vitest-environment happy-dom
 import { act, fireEvent, render, screen, within } from "@testing-library/react";
 import { afterEach, describe, expect, test } from "vitest";
@@ -11,7 +11,7 @@ import { EMPTY_RUN } from "../state/run-store.ts";
 import { BranchMenu } from "./branch-menu.tsx";
 import { SessionProvider } from "./session-context.tsx";
 
-// Fetched on demand by the page, known beforehand here.
+// The app loads this lazily; the tests preload it.
 await import("../menus/index.tsx");
 
 const PATIENT = { timeout: 60_000 };

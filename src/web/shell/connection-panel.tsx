@@ -1,4 +1,4 @@
-/** Covers the lens when the run has stopped or the worker is gone. What it says is fetched once the page stands, before it is needed. */
+/** Covers the page when the run has halted or the worker is lost. Its content is prefetched once the run is live. */
 import { lazy, Suspense, useEffect } from "react";
 import { useRunState } from "../state/hooks.ts";
 
@@ -9,7 +9,7 @@ export function ConnectionPanel() {
   const connection = useRunState((state) => state.connection);
   const isLive = connection.kind === "live";
   useEffect(() => {
-    // Trouble may come when nothing can be fetched any more.
+    // Prefetch, because the network may be down by the time the panel is needed.
     if (isLive) fetchPanel().catch(() => undefined);
   }, [isLive]);
   if (connection.kind === "connecting" || connection.kind === "live") return null;

@@ -1,4 +1,4 @@
-/** Catches what a part of the page throws while drawing: says so, keeps the rest alive, offers a way on. */
+/** Catches render errors in one part of the page, shows a message and a way to recover, and keeps the rest running. */
 import { Component, type ErrorInfo, type ReactNode } from "react";
 import { Button } from "../widgets/button.tsx";
 import "./trouble.css";

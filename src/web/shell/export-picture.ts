@@ -1,4 +1,4 @@
-/** Saves what the open lens shows, as PNG or SVG. */
+/** Saves the open page as PNG or SVG. */
 
 import { LENSES } from "../pages/index.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
@@ -7,7 +7,7 @@ import { themeOf } from "../state/ui-store.ts";
 import { formatTime } from "../widgets/format.ts";
 import { saveFile } from "./save-file.ts";
 
-/** The name of the saved file; null when no lens is open. The code that takes pictures is fetched for the first one. */
+/** Returns the saved file's name, or null when no page is open. The capture code loads on first use. */
 export async function savePicture(ending: "png" | "svg"): Promise<string | null> {
   const { run } = runStore.getState().assigns;
   const part = document.querySelector<HTMLElement>(".lens-container");

@@ -1,7 +1,6 @@
 /**
- * What stands below the lens instead of the transport: in a page of somebody else play, time and a way to the whole
- * page; before a class a ring around the pointer, so that the last row sees what is pointed at, and the keys of a
- * presenter's remote.
+ * Replaces the transport bar in the embed and presentation frames. Embedded: play, time and a link to the full app.
+ * Presenting: a highlight ring around the pointer, and the keys of a presenter's remote.
  */
 import { lazy, Suspense, useEffect, useRef } from "react";
 import { NOTHING_CARRIED } from "../state/carried.ts";
@@ -42,7 +41,7 @@ function EmbedBar() {
   );
 }
 
-/** A talk that came with a link is not lost: the way back to it stays until it is dismissed. */
+/** Leaves the frame. If the link carried a talk, a way back to it stays until it is dismissed. */
 function leave(): void {
   const { display, carried } = uiStore.getState();
   uiStore.setState({ display: WHOLE_PAGE, carried: NOTHING_CARRIED });
@@ -51,7 +50,7 @@ function leave(): void {
   addNotice(uiStore, "info", "You have left the talk.", { label: "Back to the talk", press });
 }
 
-/** A remote sends page up and page down: the important moment before, and the next. */
+/** A remote sends Page Up and Page Down, which go to the previous and next important moment. */
 function Presenter() {
   const session = useSession();
   const ring = useRef<HTMLDivElement>(null);

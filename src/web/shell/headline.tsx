@@ -1,6 +1,6 @@
 /**
- * One place above the lens, always of the same height: first what this scenario is and what to try, after the first
- * intervention what came of it, in one sentence with the measured time. What does not fit opens over the lens.
+ * The fixed-height headline above the page. It first describes the scenario and what to try; after an intervention it
+ * gives the outcome and the measured time in one sentence. Text that does not fit expands over the page.
  */
 import { lazy, type RefObject, Suspense, useLayoutEffect, useRef, useState } from "react";
 import { useStore } from "zustand";

@@ -1,7 +1,7 @@
 /**
- * Presses the action of the selected thing that belongs to a key.
+ * Runs the selection's inspector action that is bound to a key.
  *
- * Why it may have to wait: the inspector's assigns come from the worker one frame after a selection; a key pressed
+ * It may have to wait: the inspector's assigns come from the worker one frame after a selection, and a key pressed
  * right after a click must act on the new selection, never on the old one.
  */
 

@@ -8,7 +8,7 @@ import { useSession } from "./session-context.tsx";
 import { WhyChain } from "./why-chain.tsx";
 
 export function InspectorContent({ inspector }: { readonly inspector: InspectorAssigns }) {
-  // The events lens shows the same chain larger, beside its log; on a phone this sheet lies over it.
+  // The events page already shows this chain beside its log, except on a phone, where this sheet covers it.
   const isPhone = useMedia(PHONE);
   const isEventsLens = useUi((state) => state.lens === "events");
   const isToldBesides = isEventsLens && !isPhone && inspector.kind === "event";

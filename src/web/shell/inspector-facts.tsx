@@ -39,7 +39,7 @@ export function Sections({ sections }: { readonly sections: readonly InspectorSe
   ));
 }
 
-/** Text that selects another thing, or plain text when it names none. */
+/** A link that selects `target`, or plain text when there is no target. */
 function Door({ target, children }: { readonly target: string | null; readonly children: ReactNode }) {
   if (target === null) return children;
   return (

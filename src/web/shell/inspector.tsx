@@ -13,7 +13,7 @@ const InspectorContent = lazy(async () => ({
   default: (await import("./inspector-content.tsx")).InspectorContent,
 }));
 
-/** Break, lessons and questions stand in its place. */
+/** The fault, lesson and question panels take the same place. */
 export function Inspector() {
   const isOpen = useUi((state) => state.inspectorOpen);
   const selection = useUi((state) => state.selection);
@@ -43,7 +43,7 @@ export function Inspector() {
 
 function InspectorBody({ selection }: { readonly selection: string }) {
   const inspector = useAssigns("inspector", (assigns) => assigns);
-  // The worker answers a selection one frame later; until then the old content would be a lie.
+  // The worker answers a selection one frame later; until then the content is stale.
   if (inspector === null || inspector.target !== selection)
     return <div className="inspector-body" aria-busy="true" />;
   return (

@@ -1,8 +1,8 @@
 /**
- * The main place: the open lens over its assigns.
+ * The main area, which renders the open page from its assigns.
  *
- * Invariants: switching the lens changes neither time nor selection; while a lens is being fetched or has no assigns
- * yet, an empty surface of the same size stands there, so that nothing shifts; the first drawing is done in slices.
+ * Invariants: switching pages changes neither time nor selection; while a page is loading or has no assigns yet, a
+ * placeholder of the same size prevents layout shift; the first render is time-sliced.
  */
 import { startTransition, useCallback, useLayoutEffect, useState } from "react";
 import type { AssignsByView } from "../../host/assigns/views.ts";
@@ -74,7 +74,7 @@ function LensHost({ lens }: { readonly lens: LensId }) {
   );
 }
 
-/** Whether the lens may be drawn: one that is ready is let in by a transition, which React draws in slices. */
+/** Whether the page may render. A ready page is enabled in a transition, so that React time-slices its render. */
 function useTurn(lens: LensId, isReady: boolean): boolean {
   const [drawn, setDrawn] = useState<LensId | null>(null);
   const isDrawn = drawn === lens;

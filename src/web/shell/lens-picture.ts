@@ -37,7 +37,7 @@ export async function drawPicture(file: string, { width, height }: Picture): Pro
   });
 }
 
-/** Gives the copy what cloning does not: pixels, scroll positions and the contents of fields. */
+/** Copies what cloning omits: canvas pixels, scroll positions and field values. */
 function freeze(original: Element, copy: Element): void {
   const originals = [original, ...original.querySelectorAll("*")];
   const copies = [copy, ...copy.querySelectorAll("*")];
@@ -72,7 +72,7 @@ function freezeChoice(choice: HTMLSelectElement, twin: Element): void {
     option.toggleAttribute("selected", i === choice.selectedIndex);
 }
 
-/** Moves the content instead of the box; what sticks to an edge of the box stays. */
+/** Reproduces the scroll position by translating the content; sticky children stay in place. */
 function freezeScroll(box: Element, twin: Element): void {
   const moved = `${-box.scrollLeft}px ${-box.scrollTop}px`;
   [...box.children].forEach((child, i) => {
@@ -83,7 +83,7 @@ function freezeScroll(box: Element, twin: Element): void {
   if (twin instanceof HTMLElement) twin.style.overflow = "hidden";
 }
 
-/** A body for the copy, with its ancestors as shells without a box, so that rules about them still find it. */
+/** Wraps the copy in boxless copies of its ancestors, so that descendant selectors still match. */
 function bodyAround(part: HTMLElement, copy: HTMLElement): string {
   const { fontFamily, fontSize, lineHeight, color } = getComputedStyle(part);
   let inside: HTMLElement = copy;

@@ -1,8 +1,8 @@
 /**
- * The run tells its story: the latest sentence that matters, and the list of all before it.
+ * The narration: the latest important sentence, and the history of earlier ones.
  *
- * Invariant: the sentence is a polite live region while the run goes at a speed at which one can listen; above that
- * it is silent, and the list remains to be read.
+ * Invariant: the sentence is a polite live region only at speeds slow enough to listen to. At higher speeds it is
+ * not announced, and the history can still be read.
  */
 import { lazy, Suspense } from "react";
 import type { Language } from "../../analysis/lessons/lesson.ts";
@@ -17,7 +17,7 @@ import { PHONE, useMedia } from "../widgets/use-media.ts";
 import { PastNote } from "./past-note.tsx";
 import "./narration-line.css";
 
-/** A run without a story is not one in which nothing happens: its figures tell it. */
+/** Shown while there is no narration, although the run's metrics may already be changing. */
 const NO_STORY = "No events yet. Starts, failures and decisions appear here.";
 
 const IMPORTANCE_MIN = 2;
@@ -32,7 +32,7 @@ export function NarrationLine() {
   const isPhone = useMedia(PHONE);
   const level = useUi((state) => state.level);
   const latest = latestSentence(lines);
-  // It stays until the run has gone on to other news.
+  // A violation stays on show until there is newer narration.
   const violation = useRun(
     (run) =>
       Object.values(run.invariants).find(
@@ -83,7 +83,7 @@ export function NarrationLine() {
 
 const Terms = lazy(async () => ({ default: (await import("../glossary/terms.tsx")).Terms }));
 
-/** A sentence, whose words can be asked about once the glossary is there. */
+/** A sentence whose terms link to the glossary once that has loaded. */
 function Told({ text, language }: { readonly text: string; readonly language: Language }) {
   const whole = unbroken(text);
   return (
@@ -119,7 +119,7 @@ function NarrationHistory({ lines }: { readonly lines: readonly Line[] }) {
   );
 }
 
-/** Selects the event behind a sentence and shows it in the events lens. */
+/** Selects the event behind a sentence and shows it on the events page. */
 export function EventLink({
   event,
   text = "show event",

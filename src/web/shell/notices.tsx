@@ -1,4 +1,4 @@
-/** Short sentences for the person: problems stay until dismissed, good news leaves by itself. */
+/** Toast notices: problems stay until dismissed, and other notices disappear by themselves. */
 import { useEffect } from "react";
 import { uiStore, useUi } from "../state/hooks.ts";
 import { dismissNotice, type Notice } from "../state/ui-store.ts";

@@ -2,7 +2,7 @@
  * Follow-up actions for the last intervention (slow motion, space-time diagram, undo, lessons), in the narration's
  * language.
  *
- * Invariant: each offer changes one thing only: the speed, the lens, or the intervention.
+ * Invariant: each offer changes one thing only: the speed, the page, or the intervention.
  */
 import type { Language } from "../../analysis/lessons/lesson.ts";
 import { languageOf } from "../../analysis/narration/language.ts";
@@ -40,7 +40,7 @@ const WORDS: Readonly<Record<Language, Words>> = {
   },
 };
 
-/** Virtual time before the intervention that is seen again: enough to see it coming. */
+/** A replay starts this much virtual time before the intervention, to show the lead-up. */
 const RUN_UP_US = 20_000;
 
 interface OffersProps {
@@ -54,7 +54,7 @@ export function Offers({ outcome, replay }: OffersProps) {
   const lens = useUi((state) => state.lens);
   const isInLesson = useUi((state) => state.lesson !== null);
   const language = languageOf(useUi((state) => state.level));
-  // What happens in a lesson is part of it; it says itself what to do next.
+  // A lesson gives its own next step.
   if (isInLesson) return null;
   const words = WORDS[language];
   const offer = ([label, hint]: readonly [string, string], press: () => void) => (

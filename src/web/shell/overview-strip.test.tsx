@@ -1,4 +1,4 @@
-// The run on one line, as hands, keys and screen readers meet it.
+// Tests the overview strip with pointer, keyboard and screen reader.
 // @vitest-environment happy-dom
 import { act, fireEvent, render, screen, within } from "@testing-library/react";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
@@ -16,7 +16,7 @@ import { keyTargetUs } from "./strip-input.ts";
 import { TransportBar } from "./transport-bar.tsx";
 import { useShortcuts } from "./use-shortcuts.ts";
 
-// Fetched on demand by the page, known beforehand here.
+// The app loads these lazily; the tests preload them.
 await import("../menus/index.tsx");
 await import("./strip-slider.tsx");
 
@@ -49,7 +49,7 @@ async function show(timeline: Partial<TimelineAssigns> = {}) {
   return calls;
 }
 
-/** The lower edge of the page, with its keys. */
+/** The bottom of the shell, with keyboard shortcuts enabled. */
 function LowerEdge() {
   useShortcuts();
   return (

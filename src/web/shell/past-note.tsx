@@ -1,7 +1,7 @@
 /**
- * Says that what is shown is not the latest moment, what acting would do, and leads back.
+ * Warns that the view is not at the latest moment, says what an intervention would do, and offers a way back.
  *
- * Invariant: how far behind changes with every step and is not spoken; that one is in the past is, once.
+ * Invariant: screen readers hear once that the view is in the past, but not the distance, which changes with every step.
  */
 import { runStore, useAssigns } from "../state/hooks.ts";
 import { Icon } from "../widgets/icon.tsx";

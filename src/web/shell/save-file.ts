@@ -1,4 +1,4 @@
-/** Hands a file to the person, as browsers do it: a link that is pressed for them. */
+/** Downloads a file by clicking a temporary link. */
 
 export function saveFile(name: string, content: Blob): void {
   const address = URL.createObjectURL(content);

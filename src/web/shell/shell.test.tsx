@@ -1,4 +1,4 @@
-// The frame as a person meets it: what is said, what can be pressed, what happens when something goes wrong.
+// Tests the shell as a user sees it: text, controls and error handling.
 // @vitest-environment happy-dom
 import { act, cleanup, fireEvent, render, screen, waitFor, within } from "@testing-library/react";
 import { afterEach, describe, expect, test } from "vitest";
@@ -33,7 +33,7 @@ function show(run: Partial<RunAssigns> | null = {}) {
         ? {}
         : { run: { ...runFixture(), outcome: null, inputs: [], ...run }, inspector: inspectorFixture() },
   });
-  // Events is the lens of these tests: it has no assigns here, so the frame stands alone.
+  // The events page has no assigns in these tests, so only the shell renders.
   uiStore.setState({ lens: "events" });
   render(<Shell session={session} />);
   return calls;

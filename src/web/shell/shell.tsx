@@ -1,7 +1,4 @@
-/**
- * The frame of the page: where everything stands, and nothing else. It renders once; what changes per frame is read
- * by the small parts that draw it.
- */
+/** The shell's layout. It renders once; state that changes per frame is read by the small components that show it. */
 import { lazy, Suspense, useEffect } from "react";
 import { BreakSlot } from "../break/break-slot.tsx";
 import { CompareSlot } from "../compare/compare-slot.tsx";
@@ -47,7 +44,7 @@ function Frame() {
   useShortcuts();
   useFileDrop();
   const display = useUi((state) => state.display);
-  // On the root element, so that the size of the text is that of pictures too.
+  // Set on the root element, so that the text size also applies to pictures.
   useEffect(() => {
     document.documentElement.dataset["frame"] = display.frame;
   }, [display.frame]);
@@ -86,7 +83,7 @@ function Frame() {
   );
 }
 
-/** A button, not a link to an anchor: the address belongs to the run. */
+/** The skip link is a button, not an anchor, because the URL hash holds the run. */
 function focusLens(): void {
   const compare = document.querySelector<HTMLElement>("main.compare");
   (compare ?? document.getElementById("page"))?.focus();

@@ -1,4 +1,4 @@
-// One table says what every key does; nothing else reacts to keys, and nobody is caught by a key while typing.
+// Tests that one table defines every shortcut, that nothing else reacts to keys, and that typing triggers none.
 // @vitest-environment happy-dom
 import { afterEach, describe, expect, test } from "vitest";
 import { inspectorFixture } from "../../dev/testkit/assigns/inspector.ts";

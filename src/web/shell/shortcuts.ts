@@ -266,7 +266,7 @@ function toggleHelp(uiStore: UiStore): void {
   uiStore.setState({ helpOpen: !uiStore.getState().helpOpen });
 }
 
-/** Escape leaves the innermost open thing: help, narration history, the fault palette, then the selection. */
+/** Escape closes the innermost open thing: help, narration history, the fault palette, then the selection. */
 function goUp(uiStore: UiStore): void {
   const { helpOpen, narrationOpen, breakOpen, lesson, teachOpen } = uiStore.getState();
   if (helpOpen) uiStore.setState({ helpOpen: false });

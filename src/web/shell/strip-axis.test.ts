@@ -1,4 +1,4 @@
-// The time axis stands still while the run goes on, and its places and moments are each other's inverse.
+// Tests that the axis stays stable while the run plays, and that time and position conversions are inverses.
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type Axis, axisEndUs, densityOutline, ticksOf, timeAt, xOf } from "./strip-axis.ts";

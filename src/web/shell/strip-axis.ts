@@ -18,7 +18,7 @@ export interface Axis {
 }
 
 const AXIS_MIN_US = 10_000_000;
-/** Free room beyond what is known, so that a running clock does not stand at the edge. */
+/** Space beyond the simulated range, so that the playhead is not at the edge. */
 const HEADROOM = 1.1;
 const STEPS = [1, 2, 5] as const;
 const US_PER_S = 1_000_000;
@@ -34,14 +34,14 @@ export function xOf(axis: Axis, us: number): number {
   return axis.left + (us / axis.endUs) * axis.width;
 }
 
-/** The moment at a place, within the axis, in whole microseconds. */
+/** The time at an x position, clamped to the axis, in whole microseconds. */
 export function timeAt(axis: Axis, x: number): number {
   if (axis.width <= 0) return 0;
   const share = Math.min(1, Math.max(0, (x - axis.left) / axis.width));
   return Math.round(share * axis.endUs);
 }
 
-/** Moments of the ticks, 0 and where it fits the end included. */
+/** Tick times, including 0 and, where it fits, the end. */
 export function ticksOf(axis: Axis): readonly number[] {
   const fitting = Math.max(1, Math.floor(axis.width / TICK_PX_MIN));
   const stepUs = roundUp(Math.max(US_PER_S, axis.endUs / fitting));

@@ -2,8 +2,8 @@
  * Keyboard and pointer input of the overview strip.
  *
  * Invariants
- * - A press on a mark goes to exactly its moment; a press beyond what is known runs on to there.
- * - A drag stays within what is known: nothing is run by a slip of the hand.
+ * - A click on a mark seeks to exactly its time; a click beyond the simulated range runs forward to that time.
+ * - A drag stays within the simulated range, so it cannot run the simulation by accident.
  */
 import { type KeyboardEvent, type PointerEvent, useRef } from "react";
 import type { TimelineAssigns } from "../../host/assigns/views.ts";
@@ -13,9 +13,9 @@ import type { Seeker } from "./strip-seek.ts";
 
 const ARROW_US = 100_000;
 const PAGE_US = 1_000_000;
-/** A page is at least this part of what is known, so that a long run can be crossed. */
+/** Page Up and Page Down move by at least this fraction of the simulated range, so that long runs can be crossed. */
 const PAGE_SHARE = 0.05;
-/** Less than this is a press with an unsteady hand, and stays on the mark that was pressed. */
+/** A smaller movement counts as a click, and stays on the clicked mark. */
 const DRAG_PX_MIN = 4;
 
 /** Where a key leads from `atUs`; null when the key is not one of a slider. */
@@ -44,7 +44,7 @@ export interface StripInput {
 }
 
 export function useStripInput({ session, timeline, scene, seeker }: StripInput) {
-  /** Where the hand pressed on something known, and whether it has left that place since. */
+  /** Where the pointer went down within the simulated range, and whether it has moved since. */
   const drag = useRef<{ readonly x: number; isMoving: boolean } | null>(null);
   const seek = (us: number) => {
     seeker.seek(us);

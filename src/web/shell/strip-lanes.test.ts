@@ -1,4 +1,4 @@
-// Where another branch leaves what is open, and which branches have a lane.
+// Tests where other branches diverge from the open one, and which branches get a lane.
 import { describe, expect, test } from "vitest";
 import { timelineFixture } from "../../dev/testkit/assigns/timeline.ts";
 import type { TimelineAssigns } from "../../host/assigns/views.ts";

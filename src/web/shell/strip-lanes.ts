@@ -1,10 +1,10 @@
 /**
- * The other branches as lanes below the open one: where each leaves what is open, and which are drawn.
+ * Lays out the other branches as lanes below the open one.
  *
  * Invariants
- * - A lane begins where its story and that of the open branch part, which is not always its own fork: seen from a
- *   branch, `main` goes on alone from where the branch left it.
- * - At most `lanesMax` lanes, the youngest branches; the others are counted, and all stand in the menu.
+ * - A lane begins where its history diverges from the open branch, which is not always its own fork point: seen from
+ *   a branch, the lane of `main` begins where that branch forked.
+ * - Only the newest `lanesMax` branches get a lane. The others are counted, and the menu lists all of them.
  */
 import type { TimelineAssigns } from "../../host/assigns/views.ts";
 
@@ -49,7 +49,7 @@ export function layLanes(timeline: TimelineAssigns, lanesMax: number): Lanes {
   return { lanes, more: others.length - lanes.length };
 }
 
-/** The moment up to which two branches share one story. */
+/** The time up to which two branches share their history. */
 export function partingUs(branches: Branches, one: string, other: string): number {
   const path = pathOf(branches, one);
   const otherPath = pathOf(branches, other);
@@ -61,7 +61,7 @@ export function partingUs(branches: Branches, one: string, other: string): numbe
   return Math.min(...leaves);
 }
 
-/** A branch with its ancestors, the first one first. Bounded, should the parents ever form a ring. */
+/** A branch and its ancestors, root first. It terminates even if the parents form a cycle. */
 function pathOf(branches: Branches, id: string): readonly string[] {
   const path: string[] = [];
   for (let at: string | null = id; at !== null && !path.includes(at); at = branches[at]?.parent ?? null)

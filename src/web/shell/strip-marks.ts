@@ -15,7 +15,7 @@ export interface MarkStyle {
   readonly isOutline: boolean;
   readonly token: string;
   readonly row: "above" | "below";
-  /** One and many, as a person reads them in the filter. */
+  /** Singular and plural labels, as shown in the filter. */
   readonly words: readonly [string, string];
 }
 
@@ -34,7 +34,7 @@ export const MARK_STYLES: Readonly<Record<MarkKind, MarkStyle>> = {
   violation: below("M-1.8-5h3.6L1 1.2h-2zM-1.5 2.4h3V5h-3z", "--danger", ["violation", "violations"]),
 };
 
-/** What stands on top where several kinds meet, by importance first, then in this order. */
+/** Drawing priority among overlapping marks of equal importance. */
 const RANK: readonly MarkKind[] = ["violation", "fault", "input", "election", "alert", "restart", "version"];
 
 /** The kinds in the order in which they are offered. */
@@ -50,7 +50,7 @@ export const MARK_KINDS: readonly MarkKind[] = [
 
 export interface DrawnMark {
   readonly x: number;
-  /** The most important of those that stand here. */
+  /** The most important of the marks merged here. */
   readonly mark: TimelineMark;
   readonly count: number;
 }

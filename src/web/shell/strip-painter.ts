@@ -44,7 +44,7 @@ export function paintStrip(canvas: HTMLCanvasElement, picture: StripPicture): vo
   paintMarks(context, picture.marks, ink);
 }
 
-/** The known range with its density; what lies ahead of now is paler, what is not known is empty. */
+/** Paints the simulated range with its event density. The part after the playhead is paler. */
 function paintKnown(context: CanvasRenderingContext2D, { timeline, axis }: StripPicture, ink: Ink): void {
   const { nowUs, frontierUs, density } = timeline;
   const { left } = axis;

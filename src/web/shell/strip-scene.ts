@@ -1,12 +1,12 @@
 /**
- * The overview strip outside of React: follows the run store, places the now line, tells assistive technology where
- * it stands, and has the picture painted when it is worth it.
+ * Updates the overview strip outside React: subscribes to the run store, positions the playhead, sets the ARIA
+ * values, and repaints the canvas when needed.
  *
  * Invariants
- * - The now line follows every frame; the picture is painted at most every `PAINT_EVERY_MS` while the run plays.
- * - While a hand moves the line, the line stands where the hand wants it.
- * - Its width is read when it has changed, not for every frame: that would lay out the page in the middle of a drawing.
- * - A playing run does not make the focused slider speak: its words change once it stands still or is moved.
+ * - The playhead follows every frame; the canvas is painted at most every `PAINT_EVERY_MS` while the run plays.
+ * - During a drag, the playhead follows the pointer.
+ * - The width is read on resize only, because reading it every frame would force a layout during rendering.
+ * - Playback does not make the focused slider speak: its value text changes only on pause or when the user moves it.
  */
 
 import type { TimelineAssigns } from "../../host/assigns/views.ts";
@@ -26,9 +26,9 @@ export interface StripElements {
 }
 
 export interface StripScene {
-  /** Something changed; `at` is where the hand wants the line, null when it follows the run. */
+  /** Updates the strip. `wantedUs` is the user's seek target, or null to follow the run. */
   refresh(wantedUs: number | null): void;
-  /** The room or the colours are others. */
+  /** Call when the size or the colours have changed. */
   repaint(): void;
   pointAt(place: Place | null): void;
   /** What is at a place; null before there is a timeline. */
@@ -124,7 +124,7 @@ export function createStripScene(elements: StripElements, store: RunStore, lanes
   };
 }
 
-/** The picture is not needed for the first frame. Without it the slider still says and does everything. */
+/** The painter is not needed for the first frame, and the slider works fully without it. */
 async function fetchPainter(): Promise<typeof paintStrip | null> {
   try {
     return (await import("./strip-painter.ts")).paintStrip;
@@ -144,7 +144,7 @@ interface Layout {
   readonly marks: readonly DrawnMark[];
 }
 
-/** Axis and marks, laid anew only when the axis, the room or the marks are others. */
+/** Memoizes the layout of axis and marks until the axis, the width or the marks change. */
 function createLayout(): (facts: TimelineAssigns, width: number) => Layout {
   let laid: Layout | null = null;
   let of: TimelineAssigns["marks"] = [];

@@ -1,4 +1,4 @@
-// A hand that moves fast: one request at a time, never faster than the pace, and the last moment always.
+// Tests seeking during a fast drag: one request at a time, rate-limited, and always ending at the last position.
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { createSeeker, SEEK_EVERY_MS } from "./strip-seek.ts";
 

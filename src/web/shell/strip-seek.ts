@@ -8,7 +8,7 @@
 
 export interface Seeker {
   seek(us: number): void;
-  /** Where the hand wants to be while the worker is still on its way; null when it has arrived. */
+  /** The pending seek target; null once the worker has reached it. */
   targetUs(): number | null;
 }
 
@@ -23,7 +23,7 @@ export function createSeeker(send: (us: number) => Promise<void>, onSettled: () 
       const us = wanted;
       wanted = null;
       await Promise.allSettled([send(us), pause()]);
-      // The frame that shows the answer comes a little later; until then the hand's place stands.
+      // The frame with the result arrives a little later; keep showing the target until then.
       if (wanted === null) await pause();
     }
     target = null;

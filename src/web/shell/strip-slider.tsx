@@ -1,8 +1,8 @@
 /**
- * The overview strip: the whole run on one line, always in sight. A slider for hands, keys and screen readers; the
- * same moments as a list stand beside it.
+ * The overview strip: a timeline of the whole run, as a slider for pointer, keyboard and screen reader. The same
+ * moments are available as a list beside it.
  *
- * Invariant: React renders it when a branch comes or the theme changes; frames go past it (strip-scene.ts).
+ * Invariant: React renders it only for a new branch or theme; per-frame updates bypass React (strip-scene.ts).
  */
 import { useEffect, useMemo, useRef } from "react";
 import { runStore, useAssigns, useUi } from "../state/hooks.ts";

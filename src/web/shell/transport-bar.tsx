@@ -130,7 +130,7 @@ function StepButtons({ steps, disabled }: { readonly steps: readonly Step[]; rea
   ));
 }
 
-/** Interventions taken back and brought back; the button says which one. */
+/** Undo and redo for interventions; each button names the intervention that it affects. */
 function UndoControls() {
   const session = useSession();
   const isOpen = useIsOpen();

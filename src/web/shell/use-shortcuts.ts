@@ -16,7 +16,7 @@ import { type Shortcut, shortcutFor } from "./shortcuts.ts";
 
 export function useShortcuts(): void {
   const session = useSession();
-  // As soon as the page is there: whoever presses a key at first sight is heard.
+  // A layout effect, so that a key pressed right after the first paint is not missed.
   useLayoutEffect(() => {
     let unanswered = 0;
     const onKeyDown = async (event: KeyboardEvent) => {

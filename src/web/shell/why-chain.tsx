@@ -1,4 +1,4 @@
-/** Why, in the inspector: the causes of the last thing that happened to the selection, down to what began it. */
+/** The inspector's causal chain: the causes of the selection's last event, back to the root cause. */
 import { languageOf } from "../../analysis/narration/language.ts";
 import type { WhyAssigns } from "../../host/assigns/views.ts";
 import { uiStore, useUi } from "../state/hooks.ts";

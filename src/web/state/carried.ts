@@ -2,7 +2,7 @@
  * URL parameters that lazily loaded modules parse, kept here as text: a teacher's questions (`ask`), a talk's slides
  * (`deck`), the current `slide`, and the progress of an `incident`.
  *
- * They stand at the end of a link: when a program cuts it off, they are damaged first, and they notice.
+ * They come last in a link, so truncation damages them first, and their parsers detect that.
  */
 
 export const CARRIED_KEYS = ["ask", "deck", "slide", "incident"] as const;

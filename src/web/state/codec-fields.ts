@@ -1,8 +1,8 @@
 /**
- * Any action by its kind and fields, for those that have no verb of their own:
+ * Generic URL encoding, by kind and fields, for actions that have no verb of their own:
  * `link_quality:n1%3En2=delayMs~50,lossPercent~5`, a list as `!n1!n2`, a list of lists as `*n1!n2*n3!n4`.
  *
- * Nothing here knows a kind: what the fields mean is the worker's to judge.
+ * This module knows no action kinds; the worker validates the fields.
  */
 
 import type { Action } from "../../host/protocol.ts";

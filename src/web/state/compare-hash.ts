@@ -4,7 +4,7 @@ import type { RunStore } from "./run-store.ts";
 import { addNotice, addRunProblem, type UiStore } from "./ui-store.ts";
 import { writeSeconds } from "./virtual-time.ts";
 
-/** Waits for the replay to arrive, names its violation if it has one, and compares once. Gives up silently when the person moves on before. */
+/** Waits for the replay to finish, reports any violation, and compares once. Gives up silently if the user moves on first. */
 export function compareHash(
   runStore: RunStore,
   uiStore: UiStore,

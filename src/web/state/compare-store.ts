@@ -3,8 +3,8 @@
  * divergence, and B's series for chart overlays.
  *
  * Invariants
- * - `facts` belong to `a` and `b`: whenever one of them changes, the facts are gone until there are new ones.
- * - The store is plain data; who asks the worker is comparison.ts, fetched when somebody compares.
+ * - `facts` belong to `a` and `b`: when either changes, the facts are cleared until new ones arrive.
+ * - The store is plain data. Worker requests are in comparison.ts, which loads on first use.
  */
 
 import { useStore } from "zustand";
@@ -20,7 +20,7 @@ export type Variation =
   /** These platform features in place of those that A adds to its scenario. */
   | { readonly kind: "features"; readonly features: readonly string[] }
   | { readonly kind: "seed"; readonly seed: number }
-  /** Without one intervention of A, by its place among them. */
+  /** A without the intervention at this index. */
   | { readonly kind: "without_input"; readonly index: number }
   | { readonly kind: "defect"; readonly id: string }
   /** The interventions of another branch of the same run. */
@@ -30,12 +30,12 @@ export type Variation =
       readonly name: string;
       readonly inputs: readonly InputRecord[];
     }
-  /** A run of its own: what was A before the two were swapped. */
+  /** An explicit run: the former A, after A and B were swapped. */
   | { readonly kind: "run"; readonly run: RunSpec };
 
 export type CompareStage =
   | { readonly kind: "idle" }
-  /** `percent` of the way to where A has come. */
+  /** `percent` is the progress towards the time that A has reached. */
   | { readonly kind: "running"; readonly percent: number }
   | { readonly kind: "ready" }
   | { readonly kind: "problem"; readonly text: string };
@@ -43,20 +43,20 @@ export type CompareStage =
 export interface CompareState {
   readonly isOpen: boolean;
   readonly areGhostsOn: boolean;
-  /** The open lens stands twice: for A and for B at the same moment. */
+  /** Whether the open page is shown twice, for A and B at the same time. */
   readonly isSideBySide: boolean;
-  /** B as the open lens shows it; null while it is not known. */
+  /** B's data for the open page; null until it arrives. */
   readonly sight: Viewport | null;
   readonly variation: Variation | null;
   readonly a: RunSpec | null;
   readonly b: RunSpec | null;
   readonly stage: CompareStage;
   readonly facts: CompareFacts | null;
-  /** What of the open scenario can be made different; null until it is known. */
+  /** What can be varied in the open scenario; null until loaded. */
   readonly choices: Variations | null;
 }
 
-/** Run B at a moment. The assigns are those of the view with the id of the lens. */
+/** Run B at one moment. The assigns are those of the page's view. */
 export interface Viewport {
   readonly lens: LensId;
   readonly atUs: number;
@@ -85,7 +85,7 @@ export function createCompareStore(initial: Partial<CompareState> = {}): Compare
 /** The comparison of this page. */
 export const compareStore = createCompareStore();
 
-/** A part of the comparison; a primitive or a part of the state as it is. */
+/** Subscribes to the comparison. `select` must return a primitive or an existing part of the state. */
 export function useCompare<T>(select: (state: CompareState) => T): T {
   return useStore(compareStore, select);
 }

@@ -1,10 +1,9 @@
 /**
- * Keeps B beside A: asks for B as the open lens shows it at the moment that is on the screen, for as long as both stand
- * side by side.
+ * Keeps B in sync with A in side-by-side mode, by requesting B's view for the open page at the displayed time.
  *
  * Invariants
- * - One question at a time, and only while something has changed: moment, lens, its parameters, or B itself.
- * - An answer for another B, or after the end, is void. A refusal ends the comparison, which says why.
+ * - One request at a time, and only after a change of time, page, page parameters, or B itself.
+ * - A reply for another B, or after stopping, is ignored. An error ends the comparison with a message.
  */
 
 import type { Look, LookRequest } from "../../host/compare-protocol.ts";
@@ -20,7 +19,7 @@ export interface ViewportOptions {
   readonly look: (request: LookRequest) => Promise<Reply<Look>>;
 }
 
-/** Follows until the function it answers is called. */
+/** Starts syncing and returns a function that stops it. */
 export function followViewport(options: ViewportOptions): () => void {
   const { store, runStore, uiStore } = options;
   const memory = { isBusy: false, hasEnded: false, shown: undefined as Wanted | undefined };
@@ -39,7 +38,7 @@ interface Memory {
   shown: Wanted | undefined;
 }
 
-/** What is to be seen. */
+/** The view of B to request. */
 interface Wanted extends LookRequest {
   readonly view: Exclude<LookRequest["view"], "run" | "timeline" | "inspector" | "output">;
   readonly b: CompareState["b"];
@@ -64,11 +63,11 @@ async function follow(options: ViewportOptions, memory: Memory): Promise<void> {
   memory.isBusy = false;
 }
 
-/** Undefined where there is nothing to look at yet, or no more. */
+/** Returns undefined when B is not ready, or the comparison has ended. */
 function wantedOf({ store, runStore, uiStore }: ViewportOptions): Wanted | undefined {
   const { b, stage, facts } = store.getState();
   const { run } = runStore.getState().assigns;
-  // The comparison opens B first; then it can be looked at.
+  // B can be viewed only after the comparison has opened it.
   if (b === null || stage.kind === "problem" || facts === null || run === undefined) return undefined;
   const { lens, params } = uiStore.getState();
   return { view: lens, params: params[lens] ?? NO_PARAMS, atUs: run.nowUs, b };

@@ -1,11 +1,10 @@
 /**
- * Keeps a comparison going: asks its worker to run A and B as far as the run on the screen has come, and puts what it
- * answers into the store.
+ * Drives a comparison: asks its worker to run A and B as far as the open run has reached, and stores the replies.
  *
  * Invariants
- * - Every start makes the answers of the one before void.
- * - While the run plays, its comparison follows a few times a second; at rest nothing is asked.
- * - Another scenario or other features end it; another seed, branch or intervention starts it anew with the same variation.
+ * - Each start invalidates the replies to the previous one.
+ * - While the run plays, the comparison catches up a few times a second; while it is paused, nothing is requested.
+ * - Changing the scenario or features ends it; changing the seed, branch or interventions restarts it with the same variation.
  */
 
 import type { CompareClient } from "../../host/compare-client.ts";
@@ -17,18 +16,18 @@ import type { RunState, RunStore } from "./run-store.ts";
 export interface ComparisonOptions {
   readonly store: CompareStore;
   readonly runStore: RunStore;
-  /** What the run on the screen is a function of; null while none is open. */
+  /** Returns the spec that determines the open run; null while none is open. */
   readonly readRun: () => RunSpec | null;
   readonly loadClient: () => Promise<CompareClient>;
 }
 
 export interface Comparison {
-  /** Learns what can be made different in the open scenario. */
+  /** Loads what can be varied in the open scenario. */
   learn(): Promise<void>;
   start(variation: Variation): Promise<void>;
-  /** B at a moment, as a lens shows it. */
+  /** Returns a page's view of B at a given time. */
   look(request: LookRequest): Promise<Reply<Look>>;
-  /** What is A becomes B as soon as the page has opened B. */
+  /** Announces a swap: the current A becomes B once the app has opened B. */
   expectSwap(): void;
   stop(): void;
 }
@@ -37,12 +36,12 @@ const DONE: Reply = { ok: true, value: null };
 const FOLLOW_MS = 300;
 const FACTS_EVERY_MS = 700;
 
-/** What changes while comparisons come and go. */
+/** Mutable state that outlives a single comparison. */
 interface Memory {
   loading: Promise<CompareClient> | undefined;
   /** Number of the newest start; the answers of earlier ones are void. */
   generation: number;
-  /** The start whose runs are being worked on; 0 for none. */
+  /** The generation that is being computed; 0 for none. */
   busyFor: number;
   timer: ReturnType<typeof setTimeout> | undefined;
 }
@@ -74,7 +73,7 @@ export function createComparison(options: ComparisonOptions): Comparison {
   };
 }
 
-/** Comparing is fetched, and its worker started, with the first question. */
+/** Sends a request. The first one loads the comparison code and starts its worker. */
 async function ask<T>(
   { loadClient }: ComparisonOptions,
   memory: Memory,
@@ -116,7 +115,7 @@ async function open(options: ComparisonOptions, memory: Memory, variation: Varia
   else fail(options, memory, reply.error);
 }
 
-/** Works until both runs have come to where the screen is. */
+/** Advances both runs until they catch up with the open run. */
 async function follow(options: ComparisonOptions, memory: Memory, mine: number): Promise<void> {
   if (memory.busyFor === mine) return;
   memory.busyFor = mine;
@@ -188,7 +187,7 @@ function endWorker(memory: Memory): void {
   memory.busyFor = 0;
   clearTimeout(memory.timer);
   memory.timer = undefined;
-  // What could not be fetched needs no end.
+  // A client that failed to load needs no cleanup.
   void memory.loading?.then(
     (client) => client.end(),
     () => undefined,
@@ -196,7 +195,7 @@ function endWorker(memory: Memory): void {
   memory.loading = undefined;
 }
 
-/** How far the open branch of the run on the screen is known. */
+/** How far the open branch has been simulated. */
 function goalOf({ assigns: { run, timeline } }: RunState): number {
   return Math.max(timeline?.frontierUs ?? 0, run?.nowUs ?? 0);
 }

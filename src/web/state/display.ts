@@ -7,7 +7,7 @@
  * - What is locked is refused by the session, whatever key or button asked for it; hiding only takes out of sight.
  */
 
-/** What a person can be kept from: going through time, its speed, interventions, opening something else, and panels and menus. */
+/** What a link can lock: seeking, speed, interventions, changing the seed, scenario or page, and panels and menus. */
 export const LOCKS = ["time", "speed", "faults", "seed", "scenario", "lens", "tools"] as const;
 export type Lock = (typeof LOCKS)[number];
 
@@ -26,11 +26,11 @@ export const PARTS = [
 export type Part = (typeof PARTS)[number];
 
 export interface Display {
-  /** `embed`: only lens, play and time. `present`: large, without rail and inspector. */
+  /** `embed`: only the page, play and time. `present`: large, without rail and inspector. */
   readonly frame: "page" | "embed" | "present";
   readonly lock: readonly Lock[];
   readonly hide: readonly Part[];
-  /** Null leaves the person's own choice. */
+  /** Null keeps the user's own choice. */
   readonly theme: "light" | "dark" | null;
 }
 
@@ -38,7 +38,7 @@ export const WHOLE_PAGE: Display = { frame: "page", lock: [], hide: [], theme: n
 
 export const DISPLAY_KEYS: readonly string[] = ["embed", "present", "lock", "hide", "theme"];
 
-/** The parts of an address that say it; none for the whole page. */
+/** The URL parameters for a display; none for the default. */
 export function writeDisplay({ frame, lock, hide, theme }: Display): readonly string[] {
   return [
     frame === "page" ? "" : `${frame}=1`,

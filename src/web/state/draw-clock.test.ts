@@ -1,4 +1,4 @@
-// The picture moves smoothly between frames, and never tells of a time the worker has not come near.
+// Tests that the draw clock is smooth between frames and never runs far ahead of the worker.
 import { expect, test } from "vitest";
 import { runFixture } from "../../dev/testkit/assigns/run.ts";
 import { createDrawClock } from "./draw-clock.ts";

@@ -1,11 +1,10 @@
 /**
- * Virtual time between frames: lenses that draw motion ask for the time to draw now, and get a smooth one although
- * the worker's frames come unevenly.
+ * Interpolates virtual time between frames, so that animations are smooth although the worker's frames arrive unevenly.
  *
  * Invariants
  * - While paused, seeking or at unlimited speed it is exactly the time of the last frame.
  * - While playing it never runs more than `LEAD_MAX_MS` of host time ahead of the last frame, so a stalled worker
- *   stops the picture instead of inventing one.
+ *   freezes the animation.
  * - It does not step back while playing, except after a jump (seek, reopen).
  */
 

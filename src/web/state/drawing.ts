@@ -7,17 +7,17 @@
 let underWay = 0;
 let waiting: readonly (() => void)[] = [];
 
-/** Says that a drawing has begun. Call what it returns once, when the drawing is on the page or given up. */
+/** Marks the start of a render. Call the returned function once, when the render is committed or abandoned. */
 export function beginDrawing(): () => void {
   underWay += 1;
   return () => {
     underWay -= 1;
-    // What one drawing has put on the page may begin the next one in the same breath.
+    // Deferred, because committing one render may start the next synchronously.
     queueMicrotask(release);
   };
 }
 
-/** Calls back when nothing is being drawn in slices: at once, if that is now. */
+/** Calls back once no time-sliced render is in progress, immediately if there is none now. */
 export function whenDrawn(callback: () => void): void {
   waiting = [...waiting, callback];
   release();

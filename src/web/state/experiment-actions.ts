@@ -27,15 +27,15 @@ export interface ExperimentOptions {
   readonly client: Pick<Client, "open" | "inputs" | "settings">;
   readonly runStore: RunStore;
   readonly uiStore: UiStore;
-  /** Fetches the experiments and makes their pool. */
+  /** Loads the experiments module and creates its worker pool. */
   readonly load: () => Promise<Experiments>;
 }
 
 const NOTHING_YET: SeedSearchProgress = { seeds: 0, events: 0, others: 0, found: null };
-/** Opening a run takes the worker that shows it; nothing to stop. */
+/** The error for an experiment that needs an open run. */
 const NO_RUN = "No run is open yet.";
 
-/** What every experiment has in common: the kit, its number, and whether it is still wanted. */
+/** The context of one experiment: the experiments API, and a check that it has not been superseded. */
 interface Turn {
   readonly facade: Experiments;
   readonly isCurrent: () => boolean;
@@ -145,7 +145,7 @@ async function hunt(
 ): Promise<void> {
   const { scenario, first, count, checker, defect, strikes } = request;
   const isOpenScenario = runStore.getState().assigns.run?.scenario === scenario;
-  // The seeds of the catalogue hold for the parameters of a campaign.
+  // The seeds in the seeded-bug catalogue are valid only with a campaign's parameters.
   const parameters = isOpenScenario && defect === null ? (client.settings().parameters ?? {}) : {};
   const defects = defect === null ? [] : [defect];
   const show = (status: "running" | "done" | "stopped", progress: SeedSearchProgress): void =>
@@ -225,7 +225,7 @@ async function openFound(options: ExperimentOptions, form: "whole" | "shrunk"): 
   await open(options, { scenario, seed, parameters, inputs, defects, ...before });
 }
 
-/** What came of it is said in the panel; where that is closed meanwhile, as a notice of the page. */
+/** Reports the result in the panel, or as a notice if the panel has been closed meanwhile. */
 async function open(options: ExperimentOptions, moment: OpenMoment): Promise<void> {
   const { store, uiStore } = options;
   store.setState({ arrival: null });

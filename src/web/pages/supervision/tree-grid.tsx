@@ -35,9 +35,9 @@ export interface TreeGridProps {
   readonly empty: ReactNode;
   readonly playing: boolean;
   readonly drawTimeUs: () => number;
-  /** Whose end is foretold in the rows; null when nobody asks. */
+  /** The predicted effect of an exit, shown in the rows; null when no preview is requested. */
   readonly preview: ExitPreview | null;
-  /** A row was moved to, by keys or by a press. */
+  /** Called when the user moves to a row by keyboard or click. */
   readonly onMove: (id: string) => void;
   /** The pointer rests on a row, or on none. */
   readonly onHover: (id: string | null) => void;
@@ -114,7 +114,7 @@ export function TreeGrid(props: TreeGridProps) {
   );
 }
 
-/** What of the rows is in view; `look` after scrolling. */
+/** Tracks the visible part of the rows. Call `look` after scrolling. */
 function useViewport(grid: RefObject<HTMLDivElement | null>) {
   const [viewport, setViewport] = useState({ top: 0, height: 600 });
   const look = useCallback(() => {
@@ -131,7 +131,7 @@ function useViewport(grid: RefObject<HTMLDivElement | null>) {
   return { viewport, look };
 }
 
-/** Long enough that a pointer on its way asks nothing. */
+/** Hover delay, long enough that a passing pointer triggers no request. */
 export const HOVER_REST_MS = 90;
 
 function useHover(onHover: (id: string | null) => void) {

@@ -35,7 +35,7 @@ export interface TreeRowProps {
   readonly selected: boolean;
   readonly orphan: boolean;
   readonly tabbable: boolean;
-  /** What would become of this row if the row that is looked at ended now. */
+  /** What would happen to this row if the previewed process exited now. */
   readonly mark: PreviewMark | null;
   readonly playing: boolean;
   readonly drawTimeUs: () => number;
@@ -108,7 +108,7 @@ export const TreeRow = memo(function TreeRow(props: TreeRowProps) {
   );
 });
 
-/** What the row is, or in its place what would become of it. */
+/** The row's state, or its predicted state during an exit preview. */
 function State({ row, mark }: Pick<TreeRowProps, "row" | "mark">) {
   if (mark === null) {
     const due = row.dueUs === null ? null : <span className="number">, due {formatTime(row.dueUs)}</span>;
@@ -225,7 +225,7 @@ function Guides({ guides, isLast, level }: { guides: string; isLast: boolean; le
   if (level === 1) return null;
   const width = (level - 1) * INDENT_PX;
   const trunk = width - INDENT_PX + TRUNK_PX;
-  // Nodes stand apart: between them runs no line.
+  // No guide line connects the top-level rows (nodes).
   const passing = [...guides].flatMap((mark, place) =>
     mark === "|" && place > 0 ? [`M${(place - 1) * INDENT_PX + TRUNK_PX} 0V100`] : [],
   );

@@ -1,8 +1,7 @@
 /**
- * Which row is looked at and hovered, and with which reason: kept here, sent to the worker as the view's parameters.
+ * Holds the previewed row, the hovered row and the exit reason, and sends them to the worker as view parameters.
  *
- * Invariant: until a row was moved to, the selected process is looked at, or the first child that has siblings, so that
- * there is something to see.
+ * Invariant: until the user moves to a row, the selected process is previewed, or else the first child with siblings.
  */
 import { useEffect, useState } from "react";
 import type { LensProps } from "../../lens.ts";
@@ -14,7 +13,7 @@ export function useLooking({ assigns, selection, params, setParams }: Looking) {
   const [hover, setHover] = useState<string | null>(null);
   const [reason, setReason] = useState("killed");
   const [selected, setSelected] = useState(selection);
-  // A selection made elsewhere moves the look; the same one never twice, so that keys can leave it.
+  // A selection made elsewhere moves the preview, but only once, so that the keyboard can move away from it.
   if (selection !== selected) {
     setSelected(selection);
     const row = rowOf(assigns, selection);

@@ -1,4 +1,4 @@
-/** Whether an element is lower than so many pixels; false until it has been measured, and where nothing is laid out. */
+/** Whether an element's height is below a pixel limit; false until it is measured, and where there is no layout. */
 import { type RefObject, useLayoutEffect, useState } from "react";
 
 export function useLow(ref: RefObject<HTMLElement | null>, pixels: number): boolean {

@@ -58,7 +58,7 @@ export function useTree(options: TreeOptions) {
     else if (step.kind !== "stay") toggle(step.ids, step.kind === "expand");
   };
 
-  /** Goes on with a word, or starts one; false when no name begins so. */
+  /** Extends or starts the typeahead text; returns false when no name has that prefix. */
   const type = (event: KeyboardEvent, id: string): boolean => {
     const word = typing.current;
     const isGoingOn = isWordGoingOn(word, event);
@@ -100,7 +100,7 @@ export function useTree(options: TreeOptions) {
   return { rows, focused, handlers: { onKeyDown, onClick, onFocus } };
 }
 
-/** The row that was moved to last; who wants to know is told. */
+/** Holds the row that the user last moved to, and reports moves to `onMove`. */
 function useWished(onMove: (id: string) => void) {
   const [wished, setWished] = useState<string | null>(null);
   const move = (id: string) => {
@@ -117,7 +117,7 @@ interface KeptFocus {
   readonly lastFocused: RefObject<string | null>;
 }
 
-/** Moves the real focus after the wished one, and hands it on when the focused row has vanished. */
+/** Keeps DOM focus on the requested row, and moves it on when the focused row disappears. */
 function useKeptFocus({ grid, focused, wantsFocus, lastFocused }: KeptFocus): void {
   useEffect(() => {
     const active = document.activeElement;
@@ -154,7 +154,7 @@ function selectRow(id: string, { assigns, select }: TreeOptions): void {
   if (row !== undefined) select(rowTarget(row));
 }
 
-/** The wished row if visible, else its nearest visible ancestor, else the first row. */
+/** The requested row if visible, else its nearest visible ancestor, else the first row. */
 function nearestVisible(
   wished: string | null,
   rows: readonly VisibleRow[],

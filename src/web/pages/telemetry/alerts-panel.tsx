@@ -1,6 +1,6 @@
 /**
- * Alerts: who is called now and why, the rules with what they read, and what is over. A threshold is changed in its row; a call
- * can be silenced for five minutes. Both are interventions like any other: they are in the journal, the link and undo.
+ * The alerts panel: firing alerts, the rules with their current values, and resolved alerts. Editing a threshold and
+ * silencing an alert (for five minutes) are ordinary interventions: they are in the journal, the link and undo.
  */
 
 import type { AlertRow, AlertRuleRow, AlertsAssigns, PastAlertRow } from "../../../host/assigns/alerts.ts";

@@ -1,4 +1,4 @@
-/** The threshold of a rule, to be changed in place: Enter or leaving the field gives the order, Escape takes the text back. */
+/** Inline editor for a rule's threshold: Enter or blur submits it, Escape restores the text. */
 import { type KeyboardEvent, useState } from "react";
 import type { AlertRuleRow } from "../../../host/assigns/alerts.ts";
 import type { Action } from "../../../host/protocol.ts";
@@ -10,7 +10,7 @@ export interface ThresholdFieldProps {
 
 export function ThresholdField({ rule: { rule, target, when, threshold, unit }, act }: ThresholdFieldProps) {
   const [text, setText] = useState(String(threshold));
-  /** What was ordered last: leaving the field after Enter is no second order. */
+  /** The last submitted value, so that a blur after Enter does not submit again. */
   const [ordered, setOrdered] = useState(threshold);
   const value = text.trim() === "" ? Number.NaN : Number(text.replace(",", "."));
   const isNumber = Number.isFinite(value);

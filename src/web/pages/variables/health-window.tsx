@@ -1,6 +1,6 @@
 /**
- * The window after a guarded change: every agent's reports as cells, complaints crossed out. The sentence says the same,
- * so the cells are for the eye only.
+ * The health-check window after a guarded change: each agent's reports as cells, with bad reports crossed out. The
+ * cells are decorative, because the sentence gives the same information.
  */
 import type { WatchRow } from "../../../host/assigns/views.ts";
 import { watchSentence } from "./proposal-messages.ts";

@@ -29,7 +29,7 @@ export interface ProposalItemProps {
   readonly proposal: ProposalRow;
   readonly selected: boolean;
   readonly onSelect: () => void;
-  /** Given where the proposals tab draws the vote. */
+  /** Set when the proposals tab shows the vote. */
   readonly onShowVote: (() => void) | undefined;
 }
 

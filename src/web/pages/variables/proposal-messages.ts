@@ -65,12 +65,12 @@ export function votesSentence({ accept, reject, abstain, electorate }: ProposalR
   return `${accept} for, ${reject} against, ${abstain} abstained; ${majorityOf(electorate)} of ${electorate} needed`;
 }
 
-/** How far apart the agents have switched. */
+/** Describes the time between the first and the last agent applying the value. */
 export function skewSentence(skewUs: number): string {
   return skewUs === 0 ? "all at the same time" : `${formatDuration(skewUs)} between first and last`;
 }
 
-/** Where the window of a guarded change stands: reports, and complaints against those that take it back. */
+/** Describes the health-check window of a guarded change: reports so far, and complaints against the rollback limit. */
 export function watchSentence({ agents, limit, reports, complaints }: WatchRow): string {
   const all = Object.values(agents);
   const given = all.reduce((sum, metrics) => sum + metrics.length, 0);

@@ -1,6 +1,6 @@
 /**
- * The form that proposes a new value for one variable, and others to change with it, in place below its row. It says what
- * is allowed before and what is wrong after; nothing leaves it that the bounds forbid.
+ * The inline form that proposes a new value for one variable, and optionally for others with it. It shows the allowed
+ * range and validation errors, and never submits a value outside the bounds.
  */
 import { type FormEvent, type KeyboardEvent, useEffect, useId, useRef, useState } from "react";
 import type { VariableRow } from "../../../host/assigns/views.ts";

@@ -1,4 +1,4 @@
-/** One stage of a way from left to right: its mark says whether it was reached, its text what happened there. */
+/** One stage of a left-to-right pipeline: its mark shows whether it was reached, its text what happened there. */
 import type { ReactNode } from "react";
 import type { StageProgress } from "./proposal-messages.ts";
 

@@ -1,6 +1,6 @@
 /**
- * The two pictures of the variables lens as data: accuracy over time with the versions of one variable as marks, and
- * the value of that variable. Both stand on the same time axis, so that cause and effect line up.
+ * Data for the two charts of the variables page: accuracy over time with one variable's versions as marks, and that
+ * variable's value. They share a time axis, so that cause and effect line up.
  */
 
 import type { VariableRow, VariablesAssigns } from "../../../host/assigns/views.ts";
@@ -90,7 +90,7 @@ export function historyData(assigns: VariablesAssigns, variable: VariableRow): C
   };
 }
 
-/** A text has no place on an axis, so its values stand in the order of their first use. */
+/** Text values have no natural order, so the axis lists them in order of first use. */
 function categoriesOf(variable: VariableRow, steps: History): readonly string[] | null {
   return isText(variable) ? [...new Set(steps.map(({ value }) => String(value)))] : choicesOf(variable);
 }

@@ -1,6 +1,6 @@
 /**
- * Values of universal variables as text and text as values. What a person types is judged here once, with a sentence
- * that says what to do; the worker judges again.
+ * Formats and parses the values of universal variables. User input is validated here, with a message that says how
+ * to fix it; the worker validates it again.
  */
 import type { VariableRow } from "../../../host/assigns/views.ts";
 import type { VariableSpec } from "../../../platform/mabeam/variables/index.ts";
@@ -17,7 +17,7 @@ const SIGNIFICANT_DIGITS = 4;
 /** Bounds further apart than this factor are read in orders of magnitude, not in equal steps. */
 const LOG_RATIO_MIN = 100;
 
-/** A value as written everywhere in this lens: a fraction with at most four significant digits, names as they are. */
+/** Formats a value for this page: fractions with at most four significant digits, names unchanged. */
 export function valueText(value: VariableValue): string {
   if (typeof value !== "number") return String(value);
   if (Number.isInteger(value)) return String(value).replace("-", "−");
@@ -33,7 +33,7 @@ export function parseProposal(variable: VariableRow, text: string): ParsedValue 
   return parsed;
 }
 
-/** The further variables that a proposal changes: those with a text. Or what is wrong with the first that does not fit. */
+/** Parses the other variables of a proposal, skipping empty fields. Returns the first error if one is invalid. */
 export function parseOthers(
   others: readonly VariableRow[],
   texts: Readonly<Record<string, string>>,

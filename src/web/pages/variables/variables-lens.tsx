@@ -34,7 +34,7 @@ export function Lens(props: LensProps<"variables">) {
   );
 }
 
-/** What is agreed, and how the agents came to agree. */
+/** Shows the agreed values and the proposals that led to them. */
 export function Agreement({ assigns, selection, select, act, params, setParams }: LensProps<"variables">) {
   const shown = shownVariable(assigns, selection, params["variable"]);
   const filter = typeof params["filter"] === "string" ? params["filter"] : "";
@@ -75,10 +75,10 @@ export function Agreement({ assigns, selection, select, act, params, setParams }
   );
 }
 
-/** The address of a scenario that has variables, with this lens open. */
+/** The URL of a scenario that has variables, with this page open. */
 const SCENARIO_WITH_VARIABLES = "#/run/learning-cluster?lens=variables";
 
-/** Either they are still to come, or this scenario is about something else. */
+/** The empty state: variables are not registered yet, or this scenario has none. */
 function NoVariables({ mayCome }: { readonly mayCome: boolean }) {
   const open = () => {
     location.hash = SCENARIO_WITH_VARIABLES;
@@ -109,7 +109,7 @@ interface ChartsProps {
 function VariableCharts({ assigns, variable }: ChartsProps) {
   const { accuracy, history, endUs } = assigns;
   const name = variable?.name ?? null;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: of the assigns the charts read these parts only.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the charts read only these parts of the assigns.
   const accuracyChart = useMemo(() => accuracyData(assigns, variable), [accuracy, history, endUs, name]);
   const ghost = useGhost(accuracyGhost);
   const baselines = useBaselines();
@@ -145,7 +145,7 @@ function HistoryChart({
   readonly variable: VariableRow;
 }) {
   const { accuracy, history, endUs } = assigns;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: of the assigns the chart reads these parts only.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the chart reads only these parts of the assigns.
   const data = useMemo(() => historyData(assigns, variable), [accuracy, history, endUs, variable]);
   const choices = choicesOf(variable);
   const ghost = useGhost(useCallback((b: RunCurves) => historyGhost(b, variable), [variable]));

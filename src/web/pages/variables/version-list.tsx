@@ -1,6 +1,6 @@
 /**
- * The versions of one variable, newest first: when each came, who wanted it, and what brought an earlier value back.
- * Beside it an operator's two orders: take the newest change back, and allow no new proposals.
+ * The versions of one variable, newest first, with time, proposer and the reason for any rollback. It also has two
+ * operator actions: roll back the newest change, and block new proposals.
  */
 
 import { useId } from "react";
