@@ -1,9 +1,9 @@
 /**
- * The contract of a lens: a way of looking at the run. A lens draws its assigns and reports what the person did;
- * it holds no knowledge of the domain and keeps no copy of the run.
+ * The contract of a dashboard page (`Lens` in the code). A page renders its assigns and reports user actions. It has no
+ * domain logic and keeps no copy of the run.
  *
  * Invariants
- * - Changing lens never changes time, speed or selection.
+ * - Changing page never changes time, speed or selection.
  * - Every drawn entity can be selected by pointer and by keyboard; every action has a keyboard path.
  * - `params` are part of the view's mount request (sort, filter, window): changing them re-renders in the worker.
  */
@@ -43,7 +43,7 @@ export interface FeaturePages {
   readonly demo?: () => Promise<{ readonly Demo: ComponentType }>;
   /** Its extensions apply also to runs without the feature. */
   readonly extendsEveryRun?: boolean;
-  /** Wraps another's page in the feature's own scenarios and wherever its platform feature is on. */
+  /** Wrappers for other features' pages. They apply in this feature's scenarios and wherever its platform feature is on. */
   readonly extensions?: {
     readonly [V in ViewName]?: () => Promise<{ readonly Extension: ComponentType<ExtensionProps<V>> }>;
   };

@@ -1,8 +1,8 @@
 /**
- * The browser's address bar, which the page and a person both write.
+ * The browser's address bar, which both the app and the user write.
  *
- * Invariant: what a person has put there is not written over before the page has heard of it. The browser tells of it only a
- * moment later, and the page writes with a delay of its own.
+ * Invariant: an address that the user entered is never overwritten before the app has seen it. This is a race, because the
+ * browser reports the change a moment later and the app's own writes are delayed.
  */
 
 import { withPlainSeparators } from "../state/url-state.ts";

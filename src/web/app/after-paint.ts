@@ -4,14 +4,14 @@ export function afterPaint(callback: () => void): void {
   requestAnimationFrame(() => setTimeout(callback, 0));
 }
 
-/** Longest pause between two frames of the run: pictures move by themselves meanwhile, words may lag this much. */
+/** The longest pause between two frames of the run. Animations continue meanwhile, but text may lag by this much. */
 const PAUSE_MAX_MS = 160;
-/** A frame that takes longer than this has cost the screen two of its own: the machine is slow. */
+/** A frame that takes longer than this has missed two display refreshes, which indicates a slow machine. */
 const SLOW_MS = 40;
 
 /**
- * The same, and as long again as the page has needed, so that a frame of the run never takes more than half of the page's
- * time; on a slow machine a third, so that it has time for whoever presses something.
+ * Waits for the paint, then for as long again as it took, so that rendering uses at most half of the main thread. On a
+ * slow machine it waits twice as long, to leave time for input.
  */
 export function afterPaintAndPause(callback: () => void): void {
   const startedMs = performance.now();

@@ -1,6 +1,6 @@
 /**
- * Has the browser find the page's fonts, one at a time. It asks for each family that a system may have, and would do so all at
- * once in the middle of the first layout.
+ * Makes the browser resolve the page's fonts one at a time. Otherwise it would look up every system font family at once,
+ * during the first layout.
  */
 import { nextTask } from "./next-task.ts";
 

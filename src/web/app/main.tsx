@@ -3,7 +3,7 @@
 import { startPage } from "./start.tsx";
 
 startPage(document.getElementById("root")).catch((error: unknown) => {
-  // The still first frame stands until the page is there, and must not stand for ever.
+  // The static placeholder stays until the app renders, so it must report a failed start.
   const sentence = document.getElementById("still-sentence");
   if (sentence !== null) sentence.textContent = "This page could not start. Reload to try again.";
   throw error;

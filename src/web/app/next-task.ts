@@ -1,4 +1,4 @@
-/** Gives way to whatever the browser has to do meanwhile. */
+/** Yields to the browser's event loop. */
 export function nextTask(): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, 0));
 }

@@ -1,8 +1,8 @@
 /**
- * The page without network: registers the service worker, and offers a new version when one is ready. It is never
- * forced: the person goes on with what they have until they ask for it.
+ * Offline support: registers the service worker, and offers a new version when one is ready. The update happens only
+ * when the user asks for it.
  *
- * Fetched some time after the first live event, so it costs a visitor nothing.
+ * Loaded some time after the first live event, so it does not slow the first load.
  */
 import { addNotice, type UiStore } from "../state/ui-store.ts";
 

@@ -1,4 +1,4 @@
-/** The last net: if the frame itself cannot be drawn, a person still learns why and has a way on. */
+/** The top-level error boundary. If the shell itself fails to render, it shows the error and a way to recover. */
 import { Component, type ReactNode } from "react";
 
 interface PageBoundaryState {

@@ -1,4 +1,4 @@
-// What the page does around the run: preferences, the still first frame, the mark of the first live event.
+// Tests of preferences, the static placeholder and the first-live-event mark.
 // @vitest-environment happy-dom
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { runFixture } from "../../dev/testkit/assigns/run.ts";

@@ -1,7 +1,7 @@
 /**
  * Composition root: worker, client, stores, session, React, and the handle for the console and the browser tests.
  *
- * Invariant: this is the only place that knows all floors of the page at once; nothing imports it.
+ * Invariant: this is the only module that knows all layers of the web app. Nothing imports it.
  */
 import { startTransition } from "react";
 import { createRoot } from "react-dom/client";
@@ -43,10 +43,10 @@ declare global {
   }
 }
 
-/** Keeping every file of the page for the next visit takes a slow phone a second, which the first look needs itself. */
+/** Precaching every file takes a slow phone a second, so it is delayed until after the first load. */
 const OFFLINE_AFTER_MS = 10_000;
 
-/** Puts the page together step by step: on a slow phone each step takes as long as a person may be left waiting. */
+/** Starts the app in separate tasks, so that none blocks the main thread for long on a slow phone. */
 export async function startPage(element: HTMLElement | null): Promise<void> {
   const root = ensure(element, "index.html must hold an element with the id root");
   await nextTask();
@@ -75,7 +75,7 @@ export async function startPage(element: HTMLElement | null): Promise<void> {
   await nextTask();
   const page = createRoot(root);
   await nextTask();
-  // In slices, so that whoever presses something meanwhile is heard.
+  // A transition renders in slices, which keeps the page responsive to input.
   startTransition(() =>
     page.render(
       <PageBoundary>

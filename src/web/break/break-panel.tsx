@@ -1,6 +1,6 @@
 /**
- * The fault palette, beside the run: every fault there is, now, as a plan, or painted on what one selects. Not modal:
- * the run stays visible and usable.
+ * The fault palette. Any fault can be injected now, added to a plan, or applied to each thing selected (paint mode).
+ * The panel is not modal: the run stays visible and usable.
  *
  * Invariants: the focus goes to the panel when it opens and back to where it was when it closes; Escape closes it.
  */

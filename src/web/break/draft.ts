@@ -1,6 +1,6 @@
 /**
- * A fault as it is being made in the form: text fields, and what they mean together. Every change leads to a sentence
- * or to what is still wrong, so that one sees what will happen before it does.
+ * The draft of a fault in the form: its text fields and their parsing. Every edit yields a description or an error, so
+ * the user sees what will happen beforehand.
  *
  * Invariant: a draft knows no fault by name; it is made from the parameters of the palette.
  */
@@ -12,11 +12,11 @@ import type { Action } from "../../host/protocol.ts";
 export interface Draft {
   readonly fault: FaultFacts;
   readonly target: string;
-  /** By parameter; empty is left out. */
+  /** Field text by parameter name. Empty fields are omitted from the fault. */
   readonly values: Readonly<Record<string, string>>;
   /** Seconds; empty is now. */
   readonly at: string;
-  /** Seconds; empty is until something else ends it. */
+  /** The duration in seconds. Empty means until something else ends the fault. */
   readonly lasting: string;
 }
 
@@ -29,10 +29,10 @@ export interface Fault {
 
 export type Meaning =
   | { readonly ok: true; readonly value: Fault; readonly sentence: string }
-  /** `isUnfinished`: nothing is wrong, something is still to be filled in. */
+  /** `isUnfinished` means that the input is valid so far but incomplete. */
   | { readonly ok: false; readonly error: string; readonly isUnfinished?: true };
 
-/** What every fault of the whole network names as its target. */
+/** The target of every network-wide fault. */
 const WHOLE = "network";
 
 export function draftOf(
@@ -46,7 +46,7 @@ export function draftOf(
       parameter.isOptional ? "" : textOf(parameter.initial),
     ]),
   );
-  // A fault that does nothing by itself begins with the first thing it can do.
+  // If all parameters are optional, prefill the first, so that the fault has an effect.
   const [first] = fault.parameters;
   if (
     first !== undefined &&
@@ -63,7 +63,7 @@ export function draftOf(
   return { fault, target: fits(fault, selection) ? (selection ?? "") : "", values, at: "", lasting: "" };
 }
 
-/** Whether a thing on the screen is what this fault acts on. */
+/** Whether the selection is a valid target for this fault. */
 export function fits({ target }: FaultFacts, selection: string | null): boolean {
   if (selection === null) return false;
   switch (target) {
@@ -129,14 +129,14 @@ export const EXAMPLE: Readonly<Record<FaultFacts["target"], string>> = {
   world: "",
 };
 
-/** Null for an empty field, NaN for one that is no time. */
+/** Returns null for an empty field and NaN for an invalid time. */
 function timeOf(facade: FaultFacade, text: string): number | null {
   if (text.trim() === "") return null;
   const us = facade.parseTime(text);
   return us.ok ? us.value : Number.NaN;
 }
 
-/** Lists with commas, lists of lists with bars between them. */
+/** Joins list items with commas, and nested lists with bars. */
 function textOf(value: FaultParameter["initial"]): string {
   if (!Array.isArray(value)) return String(value);
   const isNested = value.some((item) => Array.isArray(item));

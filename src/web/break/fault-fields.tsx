@@ -170,7 +170,7 @@ function hintOf({ type }: FaultParameter): string {
   }
 }
 
-/** Partial partitions by name. */
+/** A button for each named partial-partition shape. */
 function ShapeButtons({
   facade,
   onChoose,

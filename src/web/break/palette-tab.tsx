@@ -1,6 +1,6 @@
 /**
- * Choose a fault, and fill in what it needs where it stands; see the sentence it makes, and let it happen: now, at a time,
- * or on every thing one selects next (paint).
+ * The tab for choosing a fault, filling in its parameters and previewing its description. The fault is injected now, at a
+ * given time, or on each thing selected next (paint mode).
  */
 import { useEffect, useRef, useState } from "react";
 import type { FaultFacade, FaultFacts } from "../../host/fault-facade.ts";
@@ -138,7 +138,7 @@ function FaultForm({ facade, draft, onChange }: FaultFormProps) {
   );
 }
 
-/** Carries a fault out: at once, or as part of what is planned. */
+/** Returns a function that injects a fault now or adds it to the plan. */
 function useHappen(facade: FaultFacade): (fault: Fault) => Promise<void> {
   const session = useSession();
   const inputs = useAssigns("timeline", (timeline) => timeline.inputs);

@@ -9,7 +9,7 @@ export function ChartGroup({ children }: { readonly children: ReactNode }) {
   return <ChartCursorContext value={store}>{children}</ChartCursorContext>;
 }
 
-/** The cursor of the group around; a chart on its own has one of its own. */
+/** The enclosing group's cursor, or a private one for a chart outside a group. */
 export function useChartCursor(): ChartCursorStore {
   const shared = useContext(ChartCursorContext);
   const own = useOwnCursor();

@@ -1,9 +1,8 @@
 /**
- * The part of a chart that can be pointed at and read with the keyboard: a slider over virtual time around the
- * drawing.
+ * The interactive part of a chart: a slider over virtual time that wraps the plot, for pointer and keyboard.
  *
- * Keys: left and right move by a sample, page keys by ten, Home and End to the ends, Escape takes the cursor away.
- * Invariant: only the chart being read with the keyboard speaks; the others just show the same moment.
+ * Keys: left and right move by a sample, page keys by ten, Home and End to the ends, Escape clears the cursor.
+ * Invariant: only the chart with keyboard focus announces to screen readers; the others just show the same time.
  */
 import { type KeyboardEvent, useId, useState } from "react";
 import { useStore } from "zustand";

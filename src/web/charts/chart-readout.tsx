@@ -1,6 +1,6 @@
 /**
- * The line above a picture: the moment, then each line's name and value there. It is the legend as well, and it
- * keeps its place while the cursor moves, instead of a box that covers the data.
+ * The line above a plot, with the cursor's time and each series' name and value. It doubles as the legend and, unlike a
+ * tooltip, never covers the data.
  */
 import { useStore } from "zustand";
 import type { ChartData } from "./chart-types.ts";
@@ -12,7 +12,7 @@ export interface ChartReadoutProps {
   readonly data: ChartData;
   readonly cursor: ChartCursorStore;
   readonly format: ValueFormat;
-  /** Said here for a single line; several lines have it once, on the axis. */
+  /** Shown here for a single series. With several, it appears once, on the axis. */
   readonly unit: string;
 }
 
@@ -50,7 +50,7 @@ export function ChartReadout({ data, cursor, format, unit }: ChartReadoutProps) 
   );
 }
 
-/** The moment and what happened there, in one place that keeps its width: nothing below moves with the cursor. */
+/** The time and its marks share one fixed-width slot, so that the layout does not shift as the cursor moves. */
 function momentText({ timeS, marks }: Readout): string {
   return timeS === null ? "no sample" : [secondsText(timeS), ...marks].join(" · ");
 }

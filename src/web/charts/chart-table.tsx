@@ -1,8 +1,8 @@
-/** The twin of a picture: the same samples as a table, newest first. Marks stand in their own column. */
+/** A chart's table view: the same samples, newest first, with a column for marks. */
 import type { ChartData } from "./chart-types.ts";
 import { readoutAt, type ValueFormat } from "./readout.ts";
 
-/** A table of more rows than this is no longer read; the sentence below it says what is left out. */
+/** The row limit. A note below the table says what is left out. */
 const ROWS_MAX = 200;
 
 export interface ChartTableProps {

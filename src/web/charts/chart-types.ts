@@ -26,7 +26,7 @@ export interface ChartMark {
   readonly id: string;
   readonly atS: number;
   readonly label: string;
-  /** Of a fault, which is drawn in red with a band up to here. Infinite while it lasts. */
+  /** For a fault, the end of its red band. Infinite while the fault lasts. */
   readonly faultUntilS?: number;
 }
 
@@ -48,22 +48,19 @@ export interface ChartData {
   readonly bands: readonly ChartBand[];
   readonly marks: readonly ChartMark[];
   readonly scale: ValueScale;
-  /** The span of the time axis where it is more than that of the samples, so that charts stand below each other. */
+  /** The span of the time axis, if wider than the samples', so that stacked charts line up. */
   readonly spanS: readonly [number, number] | null;
   /** Room for labels of at least this many characters beside the axis, so that charts above each other line up. */
   readonly axisCharsMin: number;
   /** Values hold until the next sample (a step line) instead of changing evenly in between. */
   readonly stepped: boolean;
-  /**
-   * What the lines are measured by, drawn behind them, dashed, in the colour of hints: thresholds, what theory expects, the run
-   * this one is compared with.
-   */
+  /** Reference lines, drawn dashed behind the data in the hint colour: thresholds, theoretical values or the compared run. */
   readonly ghosts?: readonly ChartLine[];
 }
 
 /** The curves of the run that is compared with this one, on a time axis of their own. */
 export interface Ghost {
-  /** Where that run is known, in virtual seconds, ascending. */
+  /** That run's sample times, in virtual seconds, ascending. */
   readonly timeS: readonly number[];
   readonly lines: readonly ChartLine[];
   /** The first moment at which the two runs differ; null while there is none. */

@@ -1,13 +1,13 @@
 /**
- * A chart over virtual time: a titled figure with a readout, a picture that can be read with the keyboard, and its
- * table twin one button away. Lenses describe charts as data; none of them draws one.
+ * A chart over virtual time: a titled figure with a readout, a keyboard-accessible plot, and a button for the table view.
+ * Pages describe charts as data and never draw one themselves.
  *
  * Invariants
  * - At most four updates a second, whatever the speed of the run; no animation, no smoothing.
  * - At most six lines; the rest is folded into one with its spread.
  * - The axis starts at zero, or the chart says that it does not.
- * - The faults of the run are marked, each with a band until its cure.
- * - It is as high before its first sample as after it.
+ * - The faults of the run are marked, each with a band until it ends.
+ * - The height is the same before and after the first sample.
  */
 import { useMemo } from "react";
 import type { FaultSpan } from "../../host/assigns/views.ts";
@@ -80,7 +80,7 @@ export function Chart(props: ChartProps) {
   );
 }
 
-/** The links of one stroke are cut in the same instant, and get one mark. */
+/** Adds the faults as marks. Links cut together at the same instant share one mark. */
 function withFaults(data: ChartData, faults: readonly FaultSpan[]): ChartData {
   if (faults.length === 0) return data;
   const marks = faults.map(({ label, fromUs, toUs }) => ({

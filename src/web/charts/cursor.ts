@@ -1,5 +1,5 @@
 /**
- * The time cursor shared by all charts of a lens: one virtual time, or none. It is a time and not an index, because
+ * The time cursor shared by all charts of a page: one virtual time, or none. It is a time and not an index, because
  * charts may have different samples and their windows slide while the run goes on.
  */
 import { createStore, type StoreApi } from "zustand/vanilla";
@@ -7,7 +7,7 @@ import { createStore, type StoreApi } from "zustand/vanilla";
 export interface ChartCursor {
   /** Virtual time under the cursor in seconds; null while nothing is pointed at. */
   readonly atS: number | null;
-  /** The chart being read with the keyboard; only that one speaks. */
+  /** The chart with keyboard focus. Only that one announces to screen readers. */
   readonly speaking: string | null;
   /** Joins the recharts tooltips of the charts that share this cursor. */
   readonly syncId: string;

@@ -7,7 +7,7 @@
  */
 import { type ChartBand, type ChartLine, LINES_MAX } from "./chart-types.ts";
 
-/** Id of the line that stands for all folded ones; drawn neutral, because it is nobody in particular. */
+/** Id of the line that aggregates the folded ones. It is drawn in a neutral colour. */
 export const OTHERS_ID = "others";
 
 export interface FoldedLines {

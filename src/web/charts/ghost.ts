@@ -26,7 +26,7 @@ export function useGhost(pick: (b: RunCurves) => Omit<Ghost, "divergedS"> | null
   }, [facts, pick]);
 }
 
-/** The chart with the ghost behind it, and a mark where the two runs part. */
+/** Adds the ghost lines to a chart, with a mark where the two runs diverge. */
 export function withGhost(data: ChartData, ghost: Ghost | null): ChartData {
   if (ghost === null || data.timeS.length === 0) return data;
   const whole = data.stepped ? withMoments(data, ghost.timeS) : data;
@@ -51,7 +51,7 @@ function divergenceMark(atS: number | null, { timeS, spanS }: ChartData): readon
   return atS === null || atS > lastS ? [] : [{ id: DIVERGED_ID, atS, label: "divergence" }];
 }
 
-/** A step line with further moments: its values hold there. */
+/** Adds sample times to a step chart. Each repeats the previous value. */
 function withMoments(data: ChartData, more: readonly number[]): ChartData {
   const [first = 0, last = 0] = [data.timeS[0], data.spanS?.[1] ?? data.timeS.at(-1)];
   const inside = more.filter((atS) => atS >= first && atS <= last);

@@ -14,7 +14,7 @@ export interface Readout {
   /** True while the cursor is somewhere; false when these are the newest values. */
   readonly atCursor: boolean;
   readonly values: readonly ReadValue[];
-  /** The same of the run this one is compared with. */
+  /** The values of the compared run. */
   readonly ghosts: readonly ReadValue[];
   /** Labels of the marks at that moment. */
   readonly marks: readonly string[];

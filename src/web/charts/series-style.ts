@@ -8,7 +8,7 @@ export interface SeriesStyle {
 }
 
 const GHOST_DASH = "4 3";
-/** How the lines of a compared run look, whichever they are. */
+/** The style of every line of a compared run. */
 export const GHOST_STYLE: SeriesStyle = { colour: "var(--text-hint)", dash: GHOST_DASH };
 
 const DASHES = ["none", "9 2", "2 2", "10 3 2 3", "6 5", "1 4"];

@@ -1,12 +1,12 @@
 /**
- * A value that changes at most so often: charts show the newest data four times a second, not sixty. The last value
- * is never lost: it is shown when the interval is over.
+ * Throttles a value, so that charts update four times a second instead of sixty. The last value is never lost: it is shown
+ * when the interval ends.
  */
 import { useEffect, useRef, useState } from "react";
 
 export const CHART_INTERVAL_MS = 250;
 
-/** When `urgent` changes, the new value is shown at once: what the person did must not wait. */
+/** A change of `urgent` bypasses the throttle, so that user actions show at once. */
 export function useThrottled<T>(value: T, intervalMs: number = CHART_INTERVAL_MS, urgent: unknown = null): T {
   const [shown, setShown] = useState({ value, urgent });
   const shownAt = useRef(Number.NEGATIVE_INFINITY);

@@ -1,4 +1,4 @@
-/** The curves of both runs on one axis of virtual time: A solid, B as ghost line, and where they part. */
+/** The curves of both runs on one time axis: A solid, B as a ghost line, and a mark where they diverge. */
 import { useMemo } from "react";
 import type { MetricSeries } from "../../host/assigns/views.ts";
 import type { CompareFacts } from "../../host/compare-protocol.ts";

@@ -1,4 +1,4 @@
-/** Chooses the one thing that is different in B, and starts. */
+/** The form that chooses how run B differs and starts the comparison. */
 import { type FormEvent, useId, useState } from "react";
 import { useCompare } from "../state/compare-store.ts";
 import { runStore, useAssigns, useRun } from "../state/hooks.ts";
@@ -17,7 +17,7 @@ export function CompareForm({ comparison }: { readonly comparison: ComparisonAct
   const compared = useCompare((state) => state.variation);
   const parameter = compared?.kind === "parameter" ? compared : undefined;
   const scenario = useRun((run) => run.scenario);
-  // Read anew when the run or its interventions change.
+  // These subscriptions re-render the form when the run or its inputs change.
   useRun((run) => run.inputs.length);
   useRun((run) => run.seed);
   const a = comparison.readRun();
@@ -82,7 +82,7 @@ export function CompareForm({ comparison }: { readonly comparison: ComparisonAct
   );
 }
 
-/** Read anew when there is another branch, or another one is open. */
+/** Re-renders when a branch is added or opened. */
 function useOtherBranches(): readonly OtherBranch[] {
   useAssigns("timeline", (timeline) => timeline.recipes);
   useAssigns("timeline", (timeline) => timeline.branch);
@@ -91,9 +91,9 @@ function useOtherBranches(): readonly OtherBranch[] {
 
 interface ValueFieldProps {
   readonly value: string;
-  /** Offered while one types; none: any value. */
+  /** Suggestions shown while typing. Empty if any value is allowed. */
   readonly words: readonly string[];
-  /** Where it is said what is wrong with the value. */
+  /** Id of the element that shows the validation error. */
   readonly problemId: string | null;
   readonly onType: (value: string) => void;
 }

@@ -1,10 +1,10 @@
 /**
- * Compare: the run on the screen (A) and another one that differs in one thing (B), on one axis of time. It stands in
- * front of the lens; transport and address stay those of A, and the comparison follows A.
+ * The Compare panel: the open run (A) and a run that differs in one thing (B), on one time axis. It covers the page.
+ * The playback controls and the URL still belong to A, and the comparison follows A.
  *
  * Invariants
- * - Closing it does not end the comparison: its ghost lines stay in the charts of the lenses until it is stopped.
- * - Escape and choosing a lens close it; the focus goes back to where it was. Side by side, a lens is chosen for both.
+ * - Closing it does not end the comparison: its ghost lines stay in the pages' charts until it is stopped.
+ * - Escape or choosing a page closes it and restores the focus. In side-by-side mode, choosing a page switches both sides.
  */
 import { useEffect, useMemo } from "react";
 import type { DivergenceFacts } from "../../host/compare-protocol.ts";
@@ -163,7 +163,7 @@ function CompareBody({ comparison }: { readonly comparison: ComparisonActions })
   );
 }
 
-/** Another lens closes the panel, unless it is chosen for both sides. */
+/** Switching page closes the panel, except in side-by-side mode. */
 function useCloseWithLens(): void {
   useEffect(
     () =>

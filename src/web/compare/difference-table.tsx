@@ -57,7 +57,7 @@ function figureText(value: number | null, unit: string): string {
   return formatNumber(value, unit);
 }
 
-/** Points of a percentage are not per cent of it. */
+/** Formats a difference. Percentages differ by percentage points, not per cent. */
 export function changeText({ absolute, unit }: DifferenceRow): string {
   if (absolute === null) return formatNumber(null);
   if (absolute === 0) return "same";

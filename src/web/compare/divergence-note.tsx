@@ -10,7 +10,7 @@ import { formatCount, formatTime } from "../widgets/format.ts";
 export interface DivergenceNoteProps {
   /** First event that differs in anything. */
   readonly content: DivergenceFacts | null;
-  /** First event that differs in more than what it carries. */
+  /** First event that differs in more than its payload. */
   readonly course: DivergenceFacts | null;
   readonly atUs: number;
   readonly onJump: (divergence: DivergenceFacts) => void;

@@ -1,7 +1,7 @@
 /**
- * One lens over assigns that are given to it, whichever lens and whichever run: half of a comparison side by side.
+ * One half of a side-by-side comparison: renders any page from the given assigns.
  *
- * Invariant: both halves share selection and parameters of the lens, so that they always show the same part.
+ * Invariant: both halves share the selection and the page's parameters, so that they always show the same part.
  */
 import { useCallback } from "react";
 import type { AssignsByView } from "../../host/assigns/views.ts";

@@ -1,8 +1,8 @@
 /**
- * The open lens twice, for A and for B, at the same moment; on a phone one of them at a time, as two tabs. Transport, lens
- * rail, selection and parameters of the lens move both.
+ * The open page for A and for B at the same virtual time, or as two tabs on a phone. Playback, navigation, selection and
+ * page parameters apply to both.
  *
- * Invariant: B is only looked at; whoever wants to act on it opens it as the run.
+ * Invariant: B is read-only. To act on it, the user opens it as the main run.
  */
 import { useCallback, useEffect, useState } from "react";
 import type { Action } from "../../host/protocol.ts";

@@ -1,4 +1,4 @@
-/** The comparison of this page's session: made when Compare is first opened, and going on when it is closed. */
+/** The session's comparison. It is created when Compare is first opened, and keeps running after the panel closes. */
 
 import type { RunSpec } from "../../host/compare-protocol.ts";
 import { loadCompare } from "../../host/load-compare.ts";
@@ -10,7 +10,7 @@ import { hashOfSpec, specOfHash } from "../state/run-spec.ts";
 import type { Session } from "../state/session.ts";
 
 export interface ComparisonActions extends Comparison {
-  /** What the run on the screen is a function of. */
+  /** The specification that determines the open run. */
   readRun(): RunSpec | null;
   /** B takes the place of the run on the screen; with `isSwap` that run becomes B. */
   openB(isSwap: boolean): void;

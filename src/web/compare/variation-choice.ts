@@ -12,7 +12,7 @@ export interface ChoiceGroup {
   readonly entries: readonly { readonly id: string; readonly text: string }[];
 }
 
-/** A branch of the run beside the open one. */
+/** A branch of the run other than the open one. */
 export type OtherBranch = Extract<Variation, { readonly kind: "branch" }>;
 
 export function otherBranches(timeline: TimelineAssigns | null): readonly OtherBranch[] {
@@ -68,7 +68,7 @@ export function choiceGroups(
   return groups.filter(({ entries }) => entries.length > 0);
 }
 
-/** A value to begin with: clearly another one than the run has. */
+/** An initial value for the field, clearly different from the run's. */
 export function suggestedValue(id: string, a: RunSpec | null, choices: Variations | null): string | null {
   const [kind, name = ""] = id.split(" ");
   if (kind === "seed") return String(((a?.seed ?? 0) + 1) % 4_294_967_296);
@@ -82,7 +82,7 @@ export function suggestedValue(id: string, a: RunSpec | null, choices: Variation
   return String(isAllowed ? Number(up.toPrecision(6)) : Math.max(spec?.min ?? 0, now / 2));
 }
 
-/** The words a parameter can be, where it is one of several. */
+/** The allowed values of an enumerated parameter. */
 export function wordsFor(id: string, choices: Variations | null): readonly string[] {
   const name = id.replace(/^parameter /, "");
   return choices?.parameters.find((parameter) => parameter.name === name)?.choices ?? [];

@@ -1,4 +1,4 @@
-/** One word of the glossary and what it means; below it all the others, in the language of the sentence it stood in. */
+/** Shows a glossary term's definition above a list of the other terms, in the language of the sentence that linked to it. */
 import { useEffect, useRef } from "react";
 import type { Language } from "../../analysis/lessons/lesson.ts";
 import { uiStore } from "../state/hooks.ts";

@@ -1,6 +1,6 @@
 /**
- * Draw the curve: a point at each x, moved with the pointer anywhere above it or with the arrow keys. Every point is a
- * slider of its own, so that the same curve can be drawn, read and heard without a picture.
+ * The input for drawing a predicted curve, with one point per x value, moved by pointer or arrow keys. Each point is a
+ * slider, so the curve also works with a screen reader.
  */
 import { type KeyboardEvent, type PointerEvent, useRef } from "react";
 import type { CurveGate } from "../../analysis/lessons/lesson.ts";

@@ -1,4 +1,4 @@
-/** The axes of a curve that is drawn or measured, and where its points stand. */
+/** The axes and point positions of a predicted or measured curve. */
 import type { PointerEventHandler, ReactNode, Ref } from "react";
 import type { CurveGate } from "../../analysis/lessons/lesson.ts";
 import { useLesson, useQuantity, useText } from "./lesson-context.ts";
@@ -48,7 +48,7 @@ export function CurveFrame({ gate, title, children, ...rest }: CurveFrameProps) 
   );
 }
 
-/** Where these heights stand in the picture, evenly spaced whatever the x values are. */
+/** The plot positions of these y values, evenly spaced whatever the x values are. */
 export function curvePoints(
   gate: CurveGate,
   heights: readonly number[],
@@ -58,7 +58,7 @@ export function curvePoints(
   return heights.map((height, i) => [CURVE.left + 10 + i * gap, yAt(gate, height)]);
 }
 
-/** The height that belongs to a place in the picture. */
+/** Converts a y position in the plot to a value. */
 export function heightAt({ min, max }: CurveGate, y: number): number {
   const room = CURVE.height - CURVE.top - CURVE.bottom;
   return max - ((y - CURVE.top) / room) * (max - min);

@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-// A number is asked for on a scale: the scale is said, and what lies outside is no prediction but is not lost.
+// A number question shows its scale. A value outside it does not count as a prediction, but stays in the field.
 import { cleanup, fireEvent, render, screen } from "@testing-library/react";
 import { useState } from "react";
 import { afterEach, expect, test } from "vitest";

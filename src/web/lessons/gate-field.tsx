@@ -1,4 +1,4 @@
-/** A question before the run: pick a number, one answer, several things, or draw a curve. Keys are enough for each. */
+/** A prediction question before the run: a number, a single choice, multiple choices or a curve. All work by keyboard. */
 import { useEffect, useId } from "react";
 import type { Gate } from "../../analysis/lessons/lesson.ts";
 import { uiStore, useUi } from "../state/hooks.ts";
@@ -22,7 +22,7 @@ export function GateField({ gate }: { readonly gate: Gate }) {
   );
 }
 
-/** The ends of the scale stand below it. What lies outside is no prediction, but stays as it was typed, to be corrected. */
+/** Shows the scale's limits below it. A value out of range is not a prediction, but stays in the field to be corrected. */
 function NumberField({ gate }: { readonly gate: GateOf<"number"> }) {
   const { lesson, messages, language } = useLesson();
   const text = useText();
@@ -109,7 +109,7 @@ function PickField({ gate }: { readonly gate: GateOf<"pick"> }) {
   );
 }
 
-/** What is clicked in the picture is picked, and let go of, so that the next click counts too. */
+/** Toggles the option clicked in the picture, then clears the selection so that the next click registers too. */
 function usePicture(gate: GateOf<"pick">, toggle: (id: string) => void): void {
   const selection = useUi((state) => state.selection);
   const option = gate.options.find(({ id, target = id }) => target === selection);

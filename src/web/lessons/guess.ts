@@ -1,4 +1,4 @@
-/** Predictions as the text that links and stores hold, and back; a gate that was not answered has none. */
+/** Converts predictions to and from the text kept in links and stores. An unanswered question (gate) has no text. */
 import type {
   CurveGate,
   FigureValue,

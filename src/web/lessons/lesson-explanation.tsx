@@ -63,7 +63,7 @@ export function LessonExplanation({ facade, measurement: { figures, done, of, er
   );
 }
 
-/** The wrong idea that fits the predictions, and a run in which it cannot be held. */
+/** The misconception that matches the user's predictions, and a run that refutes it. */
 function Misconception({ facade }: { readonly facade: LessonFacade }) {
   const { lesson, messages, language, place } = useLesson();
   const text = useText();
@@ -133,7 +133,7 @@ function Onwards({ facade }: { readonly facade: LessonFacade }) {
   );
 }
 
-/** A text with the measured figures in their places. */
+/** A text with its placeholders replaced by the measured figures. */
 function Filled({
   text,
   figures,

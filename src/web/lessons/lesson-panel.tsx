@@ -1,8 +1,8 @@
 /**
- * The lessons, beside the run: the catalogue, or an open lesson. Not modal: the run stays visible and usable.
+ * The lesson panel: the catalogue, or an open lesson. Not modal: the run stays visible and usable.
  *
- * Invariants: the focus goes to the panel when it opens and back to where it was when it closes; Escape closes it. Where
- * one is in a lesson stands in the address and, until the lesson is finished, in this browser.
+ * Invariants: the focus goes to the panel when it opens and back to where it was when it closes; Escape closes it. The
+ * position in a lesson is kept in the URL and, until the lesson is finished, in local storage.
  */
 import { type ReactNode, useCallback, useMemo } from "react";
 import { useStore } from "zustand";

@@ -26,12 +26,12 @@ export function LessonPlayer({ facade }: { readonly facade: LessonFacade }) {
   const heading = useRef<HTMLHeadingElement>(null);
   const measurement = useMeasured(facade, lesson, place.step === "run" || place.step === "explain");
   const { step } = place;
-  // A lesson that has just been opened already shows its questions: whoever is at one of them stays there.
+  // A newly opened lesson shows its questions at once, so the focus stays put when `step` becomes "predict".
   const shown = step ?? "predict";
   useEffect(() => {
     if (step !== null) return undefined;
     let isWaiting = true;
-    // The address then holds the run as well as the lesson. Who has gone on meanwhile is not called back.
+    // This puts the run in the URL as well as the lesson. A user who has moved on meanwhile is not sent back.
     void openLessonRun(session, runToPredict(lesson), false).then((isOpen) => {
       if (isOpen && isWaiting) go({ step: "predict" });
     });
@@ -94,7 +94,7 @@ function Predict() {
   );
 }
 
-/** The run plays in the picture; beside it stands what happens, and how far the measurement is. */
+/** The run step: describes what is happening and shows the measurement's progress. */
 function Running({ measurement: { done, of, error, figures } }: { readonly measurement: Measurement }) {
   const { lesson, messages, language, go } = useLesson();
   const text = useText();
@@ -102,7 +102,7 @@ function Running({ measurement: { done, of, error, figures } }: { readonly measu
   const nowUs = useRun((run) => run.nowUs) ?? 0;
   const isOver = useRun((run) => run.seekPercent === null && run.nowUs >= lesson.run.untilUs) ?? false;
   const isAway = useIsAway();
-  // Whoever runs a seed search says when it is enough, and keeps the run that was found.
+  // A lesson with seed searches does not advance by itself, so that the user keeps the run that was found.
   const isHunter = lesson.hunts !== undefined;
   useEffect(() => {
     if (isOver && !isAway && !isHunter) go({ step: "explain" });

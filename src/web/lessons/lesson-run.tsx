@@ -9,7 +9,7 @@ import { addNotice } from "../state/ui-store.ts";
 import { Button } from "../widgets/button.tsx";
 import { useLesson } from "./lesson-context.ts";
 
-/** Opens a run of the lesson at its first moment, resting or playing. */
+/** Opens a lesson's run at its start time, paused or playing. */
 export function openLessonRun(session: Session, run: LessonRun, isPlaying: boolean): Promise<boolean> {
   const { fromUs, inputs = [], lens, selection = null, parameters, defects, ...rest } = run;
   const { scenario, seed, untilUs, speed } = rest;
@@ -18,17 +18,17 @@ export function openLessonRun(session: Session, run: LessonRun, isPlaying: boole
   return session.openLink({ scenario, seed, ...settings, ...place }, isPlaying);
 }
 
-/** The lesson's run, resting at a moment that gives no answer away. */
+/** The lesson's run, paused at a time that does not reveal the answers. */
 export function runToPredict({ run, predict }: Lesson): LessonRun {
   return { ...run, ...predict };
 }
 
-/** Whether another run than the lesson's is in the picture. */
+/** Whether the dashboard shows a run other than the lesson's. */
 export function useIsAway(): boolean {
   const { lesson } = useLesson();
   const { scenario, seed, inputs = [] } = lesson.run;
   const isOther = useRun((run) => run.scenario !== scenario || run.seed !== seed) ?? false;
-  // What a person has done: the script of the scenario belongs to the lesson's run.
+  // Only the user's inputs count: the scenario's script is part of the lesson's run.
   const given =
     useAssigns(
       "timeline",
@@ -51,7 +51,7 @@ export function WayBack() {
   );
 }
 
-/** The address bar holds run, moment, lesson and predictions: all there is to share. */
+/** Copies the URL, which holds the run, time, lesson and predictions. */
 export async function copyLessonLink(session: Session, copied: string, notCopied: string): Promise<void> {
   try {
     await navigator.clipboard.writeText(new URL(session.linkHash(), location.href).href);

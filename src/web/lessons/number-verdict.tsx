@@ -20,7 +20,7 @@ export function NumberVerdict({ gate: { min, max }, figure, stated, guess }: Num
   const { messages } = useLesson();
   const text = useText();
   const { unit, theory } = figure;
-  // Of a single seed there is no interval yet.
+  // A single seed gives no confidence interval.
   const interval = stated.interval !== null && stated.interval.count > 1 ? stated.interval : null;
   const measured = Number(stated.value);
   const formula = theory === undefined ? undefined : Number(theory.value);

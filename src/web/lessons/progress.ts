@@ -10,7 +10,7 @@ import type { LessonPlace } from "../state/lesson-place.ts";
 
 export interface Progress {
   readonly language: Language;
-  /** The lesson that was open last and had not come to its end. */
+  /** The most recently opened lesson, if unfinished. */
   readonly open: LessonPlace | null;
   /** By lesson: how many predictions were right, of how many, the last time it was taken. */
   readonly taken: Readonly<Record<string, { readonly right: number; readonly of: number }>>;

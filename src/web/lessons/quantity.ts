@@ -1,4 +1,4 @@
-/** Measured quantities as the texts of a lesson write theirs: "1.5 s" in English, "1,5 s" in German, where 1.500 are many. */
+/** Formats quantities to match a lesson's language: "1.5 s" in English, "1,5 s" in German, where the dot groups thousands. */
 import type { Stated } from "../../analysis/lessons/figures.ts";
 import type { Language, Lesson } from "../../analysis/lessons/lesson.ts";
 import { formatNumber } from "../widgets/format.ts";

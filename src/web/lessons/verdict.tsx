@@ -60,7 +60,7 @@ function ErrorText({
   const { messages } = useLesson();
   const { write } = useQuantity();
   if (error === 0 || gate.kind === "choice") return null;
-  // Between 50 % and 93 % lie 43 points, which are 86 %.
+  // An error between percentages is in points: 50% to 93% is 43 points, not 86%.
   const size = write(Math.abs(error), unit === "%" ? "points" : unit);
   if (gate.kind === "number")
     return <span>{`${size} ${error > 0 ? messages.tooMuch : messages.tooLittle}`}</span>;

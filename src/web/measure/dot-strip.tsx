@@ -8,7 +8,7 @@ import type { MetricSummary } from "../../analysis/experiments/summary.ts";
 const WIDTH = 150;
 const HEIGHT = 28;
 const PAD = 6;
-/** Dots of the same value stand beside one another: in this many rows, then in columns this far apart. */
+/** Dots with equal values are spread over this many rows, and then over columns. */
 const ROWS = 3;
 const ROW = 7;
 const COLUMN = 3;
@@ -66,7 +66,7 @@ export function DotStrip({ summary: { values, interval }, onOpen }: DotStripProp
 
 type Placed = MetricSummary["values"][number] & { readonly nth: number };
 
-/** Each value with how many of the same came before it. */
+/** Pairs each value with the number of equal values before it. */
 function placed(values: MetricSummary["values"]): readonly Placed[] {
   const before = new Map<number, number>();
   return values.map((one) => {

@@ -1,8 +1,9 @@
 /**
- * The panel of experiments, beside the run: many seeds, the seed search, and how many workers a world needs. Not modal: the run stays visible and usable, because every result is opened in it.
+ * The experiments panel: multi-seed runs, seed search and worker scaling. It is not modal, because every result opens in
+ * the run beside it.
  *
- * Invariants: the focus goes to the panel when it opens and back to where it was when it closes; Escape closes it. Other
- * panels would lie under it, so they take turns.
+ * Invariants: the focus goes to the panel when it opens and back to where it was when it closes; Escape closes it. It would
+ * cover other panels, so only one is open at a time.
  */
 import { type ReactNode, useEffect, useId } from "react";
 import { useStore } from "zustand";
@@ -70,7 +71,7 @@ export function MeasurePanel() {
   );
 }
 
-/** Takes the place of Break and Teach, and gives way to whatever is opened next. A lesson stays: it may have sent for a seed search. */
+/** Closes Break and Teach, and closes this panel when another opens. An open lesson stays: it may have requested the search. */
 function takeTurns(): () => void {
   uiStore.setState({ breakOpen: false, teachOpen: false });
   const leaveUi = uiStore.subscribe(({ breakOpen, teachOpen, lesson }, before) => {

@@ -14,7 +14,7 @@ export function writeInputs(count: number): string {
   return count === 1 ? "1 input" : `${count} inputs`;
 }
 
-/** On a phone the panel covers the page: whoever opens a run wants to see it. */
+/** On a phone the panel covers the page, so it closes to show the opened run. */
 export function closeOnPhone(): void {
   if (matchMedia("(max-width: 640px)").matches) experimentStore.getState().verbs?.closePanel();
 }

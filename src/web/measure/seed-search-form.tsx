@@ -76,7 +76,7 @@ export function SeedSearchForm() {
   );
 }
 
-/** As somebody has asked for them; the panel is opened anew for every such seed search. */
+/** The form's settings start from the requested seed search. The panel is remounted for each request. */
 function useSettings() {
   const [settings, setSettings] = useState(() => {
     const { checker, defect, strikes = "many", first = 1, count } = experimentStore.getState().wanted ?? {};
@@ -92,7 +92,7 @@ function useSettings() {
   return { settings, change };
 }
 
-/** That of the seed search asked for, until another defect is chosen; a defect's own; the open one. */
+/** The scenario to search: the requested one until another seeded bug is chosen, else the seeded bug's, else the open one. */
 function useScenario(defect: string, ofDefect: string | undefined): string | null {
   const wanted = useStore(experimentStore, (state) => state.wanted);
   const open = useRun((run) => run.scenario);

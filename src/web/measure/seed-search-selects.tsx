@@ -19,7 +19,7 @@ interface ChoiceProps<T extends string> {
   readonly onChange: (value: T) => void;
 }
 
-/** The invariants of the open run; that of a seeded bug is there even when the open scenario lacks it. */
+/** Lists the open run's invariants, plus the chosen seeded bug's even if the open scenario lacks it. */
 export function CheckerSelect(props: ChoiceProps<string>) {
   const invariants = useRun((run) => run.invariants) ?? {};
   const { value } = props;

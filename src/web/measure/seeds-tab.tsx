@@ -102,7 +102,7 @@ function SeedsForm({ figure, setFigure }: SeedsFormProps) {
   );
 }
 
-/** The moment shown, if that is late enough; in whole milliseconds, so that it can be typed again. */
+/** The current time, but at least the minimum horizon. It is rounded to milliseconds, so that it can be retyped. */
 function defaultHorizon(): string {
   const nowUs = runStore.getState().assigns.run?.nowUs ?? 0;
   return writeSeconds(Math.max(HORIZON_MIN_US, Math.floor(nowUs / 1000) * 1000));

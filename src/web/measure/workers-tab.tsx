@@ -78,7 +78,7 @@ function Verdict({ scenario, figures }: { readonly scenario: string; readonly fi
   );
 }
 
-/** Why so many: what a window holds, beside what it must hold. */
+/** Explains the worker count by comparing the events per window with the break-even number. */
 function reasonOf({ workers, eventsPerWindow, breakEven }: ModeMetrics): string {
   const holds = `a window contains ${writeCount(eventsPerWindow)} events`;
   const needs = `two workers break even at ${Math.ceil(breakEven)}`;

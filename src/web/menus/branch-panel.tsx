@@ -1,4 +1,4 @@
-/** All branches as a tree: open one, rename one, start one here; and what is kept to go back with. */
+/** The tree of branches, with controls to open, rename and create one, and the checkpoint memory use. */
 import type { TimelineAssigns } from "../../host/assigns/views.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { useAssigns } from "../state/hooks.ts";
@@ -38,7 +38,7 @@ interface BranchListProps {
   readonly order: readonly string[];
 }
 
-/** The branches that left `parent`, each with those that left it below it. */
+/** The children of `parent`, each with its own subtree. */
 function BranchList({ parent, order }: BranchListProps) {
   const branches = useAssigns("timeline", (timeline) => timeline.branches) ?? NO_BRANCHES;
   const open = useAssigns("timeline", (timeline) => timeline.branch);

@@ -1,4 +1,4 @@
-/** One branch: a button that opens it, what is known of it, and its name to be changed in place. */
+/** One branch: a button that opens it, its details, and its name, editable in place. */
 import { type FormEvent, type KeyboardEvent, useEffect, useRef, useState } from "react";
 import type { BranchAssigns } from "../../host/assigns/views.ts";
 import { useSession } from "../shell/session-context.tsx";
@@ -69,7 +69,7 @@ function NameForm({ branch, onEnd }: { readonly branch: BranchAssigns; readonly 
       void session.transport({ kind: "rename_branch", id: branch.id, name });
     onEnd();
   };
-  // Escape is used up here, so that it leaves the field and not the menu.
+  // Escape is consumed here, so that it leaves the field without closing the menu.
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== "Escape") return;
     event.preventDefault();

@@ -1,6 +1,6 @@
 /**
- * The moments of the run as a list, the text alternative to the overview strip: a button for each goes there; kinds can be left
- * out. Opens where one is in time.
+ * The run's moments as a filterable list of buttons that seek to them: the text alternative to the overview strip. It
+ * opens at the current time.
  */
 import { useEffect, useRef, useState } from "react";
 import type { MarkKind, TimelineMark } from "../../host/assigns/views.ts";

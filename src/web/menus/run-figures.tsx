@@ -45,7 +45,7 @@ export function RunFigures() {
   );
 }
 
-/** Painted frames per second, written past React: it changes too often to render for. */
+/** Painted frames per second. It is written directly to the DOM, because it changes too often for a React render. */
 function FrameRate() {
   const element = useRef<HTMLElement>(null);
   const count = useRef({ frames: 0, sinceMs: 0 });

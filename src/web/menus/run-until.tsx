@@ -1,4 +1,4 @@
-/** Runs to a moment and pauses there by itself. An empty field means: run on. */
+/** A field for the time at which the run pauses automatically. Empty means never. */
 import { parseTime } from "../../engine/world/faults/quantities.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { useRun } from "../state/hooks.ts";

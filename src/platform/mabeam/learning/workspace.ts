@@ -18,22 +18,22 @@ import { TableWorkspace } from "./table-workspace.ts";
 
 export interface Workspace {
   readonly shape: ModelShape;
-  /** Rows a batch may have. */
+  /** The maximum number of rows in a batch. */
   readonly capacity: number;
-  /** The model at work; training writes both in place. */
+  /** The loaded model's weights and momentum. Training updates both in place. */
   readonly weights: Float64Array;
   readonly velocity: Float64Array;
   /** Adam's second moments. Only training with Adam fills and reads them. */
   readonly squares: Float64Array;
   /** Sums the gradients of these rows for the next update; returns their mean loss in nats. */
   sumGradient(dataset: Dataset, batch: Uint32Array): number;
-  /** v ← momentum · v − rate · ∇ − decay · w, then w ← w + v; says whether every weight is still one of magnitude ≤ WEIGHT_MAX. */
+  /** v ← momentum · v − rate · ∇ − decay · w, then w ← w + v. Returns whether every weight still has magnitude ≤ WEIGHT_MAX. */
   applyGradient(momentum: number, rate: number, decay: number): boolean;
   /** The same for a step of Adam, whose first moments are in `velocity`. */
   applyAdam(step: AdamStep): boolean;
   /** The cross-entropy of one row under the model, in nats. */
   lossOf(dataset: Dataset, row: number): number;
-  /** The class that the row last measured was taken for (the first one on a tie), or its predicted value. */
+  /** The prediction for the row last evaluated: its class (the first one on a tie) or its value. */
   readonly predicted: number;
 }
 
@@ -44,7 +44,7 @@ const createPlain: CreateWorkspace = (shape, capacity) => new PlainWorkspace(sha
 let create = createPlain;
 let kept: Workspace | undefined;
 
-/** From the next task on everything is computed in workspaces of this kind; without one, in plain ones. */
+/** Sets the workspace implementation for all later tasks. The default is `PlainWorkspace`. */
 export function computeIn(kind: CreateWorkspace = createPlain): void {
   create = kind;
   kept = undefined;

@@ -6,7 +6,7 @@
 const GROWTH = 1.2;
 const SHRINKING = 0.5;
 
-/** What there is at a place: how high it is, and how steep along each coordinate. */
+/** A function's value (`height`) and gradient (`slope`) at a point. */
 export interface Slope {
   readonly height: number;
   readonly slope: ArrayLike<number>;
@@ -15,11 +15,11 @@ export interface Slope {
 export interface Climb {
   readonly firstStep: number;
   readonly steps: number;
-  /** Least and greatest coordinate. */
+  /** The bounds of every coordinate. */
   readonly range: readonly [low: number, high: number];
 }
 
-/** The highest place seen on the way up. */
+/** Returns the highest point visited during the ascent. */
 export function climb(
   start: ArrayLike<number>,
   slopeAt: (place: Float64Array) => Slope,
@@ -37,7 +37,7 @@ export function climb(
       const now = slope[i] as number;
       const turn = now * (before[i] as number);
       if (turn !== 0) step[i] = (step[i] as number) * (turn > 0 ? GROWTH : SHRINKING);
-      // After a turn the coordinate waits once.
+      // After its gradient changes sign, a coordinate skips one step.
       before[i] = turn < 0 ? 0 : now;
       if (turn < 0) continue;
       place[i] = Math.min(high, Math.max(low, (place[i] as number) + Math.sign(now) * (step[i] as number)));

@@ -7,7 +7,7 @@
 
 import { choleskyFactor, euclideanNorm, exp, ln, solveLowerInPlace } from "../../../engine/numeric/index.ts";
 
-/** Below and above these, as shares of the range, a cloud can neither tell places apart nor be told from chance. */
+/** Bounds of the step size, as a share of the range. Below them points are indistinguishable; above, the search is random. */
 const SIZE_MIN = 1e-12;
 const SIZE_MAX = 1;
 
@@ -17,14 +17,14 @@ export interface Cloud {
   readonly covariance: Float64Array;
   /** Lower Cholesky factor of the covariance. */
   readonly factor: Float64Array;
-  /** Where the middle has gone of late, in units of the cloud: long when its steps agree. */
+  /** The evolution path for step-size control: recent moves of the mean, whitened. It is long when they point the same way. */
   readonly sizePath: Float64Array;
   readonly shapePath: Float64Array;
 }
 
-/** What a number of dimensions asks for. */
+/** The strategy parameters, which depend only on the number of dimensions. */
 export interface Pace {
-  /** Places in a generation; the better half counts. */
+  /** The population size. Only the better half is used in the update. */
   readonly generation: number;
   readonly weights: readonly number[];
   readonly mass: number;
@@ -33,9 +33,9 @@ export interface Pace {
   readonly shapeRate: number;
   readonly pathShare: number;
   readonly stepsShare: number;
-  /** How long a path is when nothing is learnt from it. */
+  /** The expected length of the evolution path under random selection. */
   readonly usualLength: number;
-  /** A place farther out than this was not drawn from the cloud, and counts as if it lay here. */
+  /** Steps are clipped to this Mahalanobis length: a point farther out was not drawn from the distribution. */
   readonly farthest: number;
 }
 
@@ -78,7 +78,7 @@ export function firstCloud(n: number, size: number): Cloud {
   };
 }
 
-/** The cloud after a generation. `places` has the coordinates of its better half, the best first, one place after the other. */
+/** Updates the distribution after a generation. `places` is a flat array of the better half's points, best first. */
 export function learnFrom(cloud: Cloud, pace: Pace, places: Float64Array): Cloud {
   const { mean, factor } = cloud;
   const n = mean.length;
@@ -94,7 +94,7 @@ export function learnFrom(cloud: Cloud, pace: Pace, places: Float64Array): Cloud
   solveLowerInPlace(factor, scratch);
   const sizePath = onwards(cloud.sizePath, pace.sizeRate, pace.mass, scratch);
   const length = euclideanNorm(sizePath);
-  // A cloud that grows fast goes on in one direction; its shape learns nothing from that.
+  // While the step size grows fast, the step is left out of the covariance path (h_σ in the tutorial).
   const isSteady = length < (1.4 + 2 / (n + 1)) * pace.usualLength;
   const shapePath = onwards(cloud.shapePath, pace.shapeRate, isSteady ? pace.mass : 0, step);
   const covariance = covarianceAfter(cloud.covariance, pace, shapePath, steps);
@@ -112,8 +112,8 @@ export function learnFrom(cloud: Cloud, pace: Pace, places: Float64Array): Cloud
 }
 
 /**
- * From the middle to each place, in sizes of the cloud. All in one array: arrays of their own took most of the time of a question
- * that goes through a thousand trials.
+ * The offset of each point from the mean, divided by the step size. They share one flat array, because separate
+ * allocations dominated the time to replay a thousand trials.
  */
 function stepsTo(
   places: Float64Array,
@@ -134,7 +134,7 @@ function stepsTo(
   return steps;
 }
 
-/** Forgets a little, and stretches along the path and along the steps that paid. Below the diagonal only. */
+/** Decays the covariance and adds the rank-one and rank-μ updates. Fills only the lower triangle. */
 function covarianceAfter(
   before: Float64Array,
   { pathShare, stepsShare, weights }: Pace,
@@ -158,7 +158,7 @@ function covarianceAfter(
   return next;
 }
 
-/** A path that forgets at this rate, and one step more. */
+/** Decays an evolution path at this rate and adds a step. */
 function onwards(path: Float64Array, rate: number, mass: number, step: Float64Array): Float64Array {
   const weight = Math.sqrt(rate * (2 - rate) * mass);
   const next = new Float64Array(path.length);

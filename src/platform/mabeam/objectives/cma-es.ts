@@ -16,11 +16,11 @@ import type { Sampler } from "./sampler.ts";
 import { anywhere } from "./simple-samplers.ts";
 import { byMerit, isTold, type Place, type ToldTrial } from "./trial.ts";
 
-/** The cloud begins in the middle, a sixth of the range wide. */
+/** The initial step size, a sixth of the range. The initial mean is the centre. */
 const FIRST_SIZE = 1 / 6;
-/** The first trial is by chance. */
+/** The first trial is random. */
 const STARTUP_TRIALS = 1;
-/** A place outside of the range is drawn again so many times, then moved to its edge. */
+/** A point out of bounds is redrawn up to this many times, then clamped. */
 const REDRAWS = 20;
 
 export const cmaes: Sampler = {

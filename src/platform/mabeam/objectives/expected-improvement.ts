@@ -7,7 +7,7 @@ import { ln, normalCdf, normalDensity } from "../../../engine/numeric/index.ts";
 import type { Slope } from "./climb.ts";
 import type { Expectation } from "./gaussian-process.ts";
 
-/** From here outwards the sum of two terms that cancel is replaced by a continued fraction. */
+/** For z below minus this value, a continued fraction replaces the sum, whose terms would cancel. */
 const TAIL_FROM = 1;
 const FRACTION_DEPTH = 60;
 
@@ -22,7 +22,7 @@ export function lnExpectedImprovement(least: number, expected: Expectation): Slo
   return { height: ln(deviation) + logarithm, slope };
 }
 
-/** Of a standard normal variable: the logarithm of h(z) = φ(z) + z·Φ(z), with φ/h and Φ/h. */
+/** Returns ln h, φ/h and Φ/h, where h(z) = φ(z) + z·Φ(z) for the standard normal distribution. */
 function gainAt(z: number) {
   const density = normalDensity(z);
   if (z > -TAIL_FROM) {

@@ -1,7 +1,7 @@
 /**
- * Functions to be minimised, with a known optimum: what a sampler is measured on before it may tune anything real. Formulas
- * follow the literature (Surjanovic and Bingham's collection; Branin, Hartmann, Levy); optima are moved off the centre, because many
- * methods begin there; two stay in the centre to show what that is worth.
+ * Benchmark functions to minimise, each with a known optimum. The formulas follow the literature (Surjanovic and
+ * Bingham's collection; Branin, Hartmann, Levy). Optima are shifted off the centre, because many samplers start there.
+ * Two stay in the centre, to show the size of that advantage.
  */
 
 import { cos, exp, sin, sum } from "../../../engine/numeric/index.ts";
@@ -83,7 +83,7 @@ const branin2: Objective = {
   },
 };
 
-/** Four hills: height, steepness along each axis, place. */
+/** The four terms of the Hartmann function: height, steepness along each axis, and centre. */
 const HILLS: readonly (readonly [number, readonly number[], readonly number[]])[] = [
   [1, [10, 3, 17, 3.5, 1.7, 8], [0.1312, 0.1696, 0.5569, 0.0124, 0.8283, 0.5886]],
   [1.2, [0.05, 10, 17, 0.1, 8, 14], [0.2329, 0.4135, 0.8307, 0.3736, 0.1004, 0.9991]],

@@ -11,7 +11,7 @@ import type { OptunaFigures } from "./optuna-figures.ts";
 const GATE_TRIALS = [100, 300] as const;
 export const GATE_SEEDS = 20;
 
-/** On these chance is not beaten by anybody's sampler. */
+/** Objectives on which no sampler beats random search. */
 const CHANCE_IS_ENOUGH = ["cond9"];
 const SIGNIFICANT = 0.01;
 const MISSES_MAX = 2;
@@ -21,7 +21,7 @@ export function isCentred(objective: string): boolean {
   return objective.endsWith("_centred");
 }
 
-/** Regrets after 100 trials, over the seeds. */
+/** Whether a sampler beats random search, given the regrets of each seed after 100 trials. */
 export function beatsChance(
   objective: string,
   ours: readonly number[],
@@ -31,14 +31,14 @@ export function beatsChance(
   return median(ours) < median(byChance) && rankTestP(ours, byChance) < SIGNIFICANT;
 }
 
-/** After how many trials Optuna's sampler was measured. */
+/** The trial counts at which Optuna's sampler was measured. */
 export function measuredTrials({ regret }: OptunaFigures): readonly (100 | 300)[] {
   return GATE_TRIALS.filter((trials) =>
     Object.values(regret).every((reached) => reached[trials] !== undefined),
   );
 }
 
-/** How a median stands to Optuna's: at least as good, within three times, or worse. */
+/** How a median compares with Optuna's: at least as good, within a factor of three, or worse. */
 export type Standing = "reached" | "near" | "missed";
 
 export function standingOf(
@@ -59,7 +59,7 @@ export function matchesTheBest(standings: readonly Standing[]): boolean {
   return standings.filter((one) => one === "reached").length >= AUTO_REACHED_MIN;
 }
 
-/** Over the objectives that count, the worse of the two standings of each. */
+/** Gate B. `standings` has the worse of the two standings for each objective that counts. */
 export function isAsGood(standings: readonly Standing[]): boolean {
   return !standings.includes("missed") && standings.filter((one) => one === "near").length <= MISSES_MAX;
 }

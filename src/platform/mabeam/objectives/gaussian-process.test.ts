@@ -21,7 +21,7 @@ const VALUES = Float64Array.from({ length: COUNT }, (_, i) => {
 });
 const SETTINGS = { scales: Float64Array.of(4, 9, 1), noise: 1e-6 };
 
-/** The slope as one would measure it, by going a little to both sides. */
+/** The gradient by central finite differences. */
 function measuredSlope(at: readonly number[], heightAt: (place: Float64Array) => number): readonly number[] {
   const little = 1e-5;
   return at.map((_, axis) => {

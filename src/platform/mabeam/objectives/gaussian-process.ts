@@ -1,5 +1,5 @@
 /**
- * A Gaussian process: what is known of a function from some of its values, and how sure that is elsewhere (Rasmussen and Williams,
+ * Gaussian process regression: predicts a function's mean and variance from observed values (Rasmussen and Williams,
  * "Gaussian Processes for Machine Learning", 2006, section 2.2).
  */
 
@@ -12,15 +12,15 @@ export interface Process {
   readonly settings: Settings;
   readonly rows: Float64Array;
   readonly factor: Float64Array;
-  /** What each known place adds to the mean elsewhere. */
+  /** The weight of each observation in the posterior mean. */
   readonly weights: Float64Array;
-  /** Variance of the function where nothing is known. */
+  /** The prior (signal) variance. */
   readonly swing: number;
-  /** Least of the means at the known places: noise does not count. */
+  /** The lowest posterior mean at an observed point. Unlike the lowest observation, it excludes noise. */
   readonly least: number;
 }
 
-/** What to expect at a place, and how that changes along each axis; not at all along choices. */
+/** The posterior mean and variance at a point, and their gradients, which are zero along categorical axes. */
 export interface Expectation {
   readonly mean: number;
   readonly variance: number;

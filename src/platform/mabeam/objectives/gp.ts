@@ -27,18 +27,18 @@ import {
 } from "./trial.ts";
 import { standardised, tamed } from "./warp.ts";
 
-/** So many trials by chance before there is anything to learn from. */
+/** The number of random trials before the model is used. */
 const STARTUP_TRIALS = 10;
-/** Thought grows with the third power of what is known: of more trials than these the best are kept. */
+/** Fitting takes cubic time, so only this many of the best trials are used. */
 const KNOWN_MAX = 120;
-/** Places looked at before climbing: anywhere, and near the best trials. From the highest of both it goes up. */
+/** Candidates scored before gradient ascent: random ones, and ones near the best trials. The best of each kind is a start. */
 const FAR_LOOKS = 200;
 const NEAR_LOOKS = 100;
 const NEAR_TRIALS = 5;
 const NEAR = 0.05;
 const CLIMBS = 3;
 const ROUNDS = 3;
-/** Up to so many values are gone through one by one. */
+/** A parameter with at most this many values is searched exhaustively. */
 const FEW = 16;
 /** Least distance from a running or failed trial, as a share of the range of a float parameter. */
 const SEPARATION = 0.01;
@@ -65,7 +65,7 @@ export interface GpOptions {
   readonly isLocal?: boolean;
 }
 
-/** The place of highest expected improvement for a group's parameters; empty when there is nothing to go by. */
+/** The point of highest expected improvement for a group's parameters. Empty when there are no results to learn from. */
 export function suggestTogether(
   group: Group,
   taken: readonly Trial[],
@@ -97,7 +97,7 @@ export function suggestTogether(
   return Array.from(best.place, (at, d) => coordinateOf(parameters[d] as Parameter, at));
 }
 
-/** Tests for a place with the integers and choices of one of these trials, and every float within `SEPARATION` of it. */
+/** Returns a test for points that match one of these trials: same integers and choices, every float within `SEPARATION`. */
 function nearAnyOf(
   trials: readonly Trial[],
   parameters: readonly Parameter[],
@@ -120,7 +120,7 @@ function nearAnyOf(
 type Gain = (place: ArrayLike<number>) => Slope;
 type Top = { readonly place: ArrayLike<number>; readonly height: number };
 
-/** Up by the slope, and from there by every other value of what has few; as long as that leads higher. */
+/** Alternates gradient ascent with trying every value of the small discrete parameters, until neither improves. */
 function topNear(start: ArrayLike<number>, parameters: readonly Parameter[], gain: Gain): Top {
   let top = climbed(start, parameters, gain);
   for (let round = 0; round < ROUNDS; round++) {
@@ -142,7 +142,7 @@ function climbed(start: ArrayLike<number>, parameters: readonly Parameter[], gai
   return { place, height: gain(place).height };
 }
 
-/** Empty for what has many values: there the slope is enough. */
+/** The values to try exhaustively. Empty for a parameter with many values, where gradient ascent is enough. */
 function fewFeaturesOf(parameter: Parameter): readonly number[] {
   const count = countOf(parameter);
   if (count > FEW) return [];
@@ -187,7 +187,7 @@ function learn(
   );
 }
 
-/** Choices as the number of their cell, all others as their coordinate. */
+/** Encodes a choice as its index, and any other parameter as its coordinate. */
 function featureOf(parameter: Parameter, coordinate: number): number {
   return parameter.type === "choice"
     ? cellOf(coordinate, parameter.choices.length)
@@ -208,7 +208,7 @@ function farLooks(parameters: readonly Parameter[], source: UniformSource): read
   );
 }
 
-/** A little beside what has done best; now and then with another choice. */
+/** Candidates that perturb the best trials: Gaussian noise on numbers, and occasionally a redrawn choice. */
 function nearLooks(
   { rows }: Process,
   parameters: readonly Parameter[],

@@ -15,7 +15,7 @@ export interface Group {
   readonly trials: readonly Trial[];
 }
 
-/** A place, group by group; `suggest` gives a coordinate for each axis of one, or none where chance has to do. */
+/** Builds a point group by group. `suggest` returns a coordinate for each axis of a group, or none to sample it at random. */
 export function suggestByGroups(
   space: Space,
   trials: readonly Trial[],

@@ -8,11 +8,11 @@ import { lnDensityAt, parzenOf } from "./parzen.ts";
 import { appliesAt, pointAt, type Space, settledAt } from "./space.ts";
 import { byMerit, isTold, type ToldTrial, type Trial } from "./trial.ts";
 
-/** The best fifth are the good ones. */
+/** The share of trials that count as good. */
 const GOOD_SHARE = 0.2;
-/** Before so many trials it would be guessing. */
+/** With fewer trials, the estimate would be noise. */
 const TRIALS_MIN = 10;
-/** Places at which the densities of a number are compared. */
+/** The number of grid points at which a numeric parameter's densities are compared. */
 const GRID = 48;
 
 /** A share for each parameter of the space, adding up to 1; undefined while too little is known. */

@@ -7,22 +7,22 @@ import { exp } from "../../../engine/numeric/index.ts";
 
 const ROOT_5 = Math.sqrt(5);
 
-/** By axis, whether it is one of choices. */
+/** Whether each axis is categorical. */
 export type Axes = readonly boolean[];
 
-/** 1 for the same place, less the farther apart, to 0. `square`: their squared distance in lengths. */
+/** The kernel value: 1 for identical points, falling to 0. `square` is their squared distance in length scales. */
 export function likeness(square: number): number {
   const distance = ROOT_5 * Math.sqrt(square);
   return (1 + distance + (5 / 3) * square) * exp(-distance);
 }
 
-/** How fast likeness falls: minus twice its derivative by the squared distance. */
+/** Minus twice the kernel's derivative with respect to the squared distance. */
 export function fallOf(square: number): number {
   const distance = ROOT_5 * Math.sqrt(square);
   return (5 / 3) * (1 + distance) * exp(-distance);
 }
 
-/** Squared differences of all pairs of `count` places, the later one first: for each pair axis by axis. */
+/** Squared differences per axis for all pairs (i, j < i) of `count` points, as a flat array. */
 export function squaresBetween(axes: Axes, rows: Float64Array, count: number): Float64Array {
   const squares = new Float64Array((count * (count - 1) * axes.length) / 2);
   let next = 0;

@@ -1,14 +1,14 @@
-/** What a sampler is measured on: a function to be minimised whose least value is known. */
+/** A benchmark for samplers: a function to minimise whose minimum is known. */
 
 import type { Point, Space } from "./space.ts";
 
 export interface Objective {
   readonly id: string;
   readonly space: Space;
-  /** The least value there is. */
+  /** The global minimum. */
   readonly optimum: number;
   /** NaN or an infinity fails the trial. */
   readonly value: (point: Point) => number;
-  /** Standard deviation of what is added to the value each time it is measured; none by default. */
+  /** Standard deviation of the noise added to each evaluation. There is none by default. */
   readonly noise?: number;
 }

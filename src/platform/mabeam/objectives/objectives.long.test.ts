@@ -83,7 +83,7 @@ describe.each(SAMPLERS)("$id", (sampler) => {
   });
 });
 
-/** Regrets after so many trials, the same at each run. */
+/** The regret of each seed after `trials` trials. Deterministic. */
 const regretsOf = (id: string, on: string, seeds: number, trials = 100) => {
   const sampler = SAMPLERS.find((one) => one.id === id);
   if (sampler === undefined) throw new Error(`no sampler ${id}`);
@@ -103,7 +103,7 @@ test.each(["sphere5", "branin2"])("gp is ahead of tpe on %s with a third of the 
   expect(median(regretsOf("gp", on, 5, 33))).toBeLessThan(median(regretsOf("tpe", on, 5)));
 });
 
-// The whole of it takes minutes: `mabeam optimise --gates`.
+// Only a subset, because all gates take minutes. `mabeam optimise --gates` runs them all.
 test.each([
   ["tpe", "branin2"],
   ["tpe", "mixed7"],

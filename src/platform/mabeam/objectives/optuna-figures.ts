@@ -6,7 +6,7 @@
  * ordinary server. Optuna and cmaes are under the MIT licence; nothing of their code is here.
  */
 
-/** Regret over the seeds: the median and the 75 % point. */
+/** Regret over the seeds: the median and the 75th percentile. */
 export type Reached = readonly [median: number, upperQuartile: number];
 
 export interface OptunaFigures {

@@ -25,13 +25,13 @@ interface Axis {
 
 export interface Parzen {
   readonly axes: readonly Axis[];
-  /** Share of each kernel in the whole, adding up to 1. The last one is the wide one. */
+  /** The mixture weights, which sum to 1. The last belongs to the wide prior kernel. */
   readonly shares: Float64Array;
-  /** ln of each kernel's factor before its exponential. */
+  /** The logarithm of each kernel's constant factor. */
   readonly scale: Float64Array;
 }
 
-/** So many of the newest trials count fully; older ones count less the older they are. */
+/** This many of the newest trials have full weight. The weight of older ones falls with age. */
 const FRESH = 25;
 /** No kernel is narrower than this share of the range, however close its neighbours. */
 const NARROWEST = 0.01;
@@ -64,7 +64,7 @@ function sharesOf(trials: number): Float64Array {
   return shares.map((share) => share / total);
 }
 
-/** The last centre is that of the wide kernel, which is a neighbour like the others. */
+/** The bandwidth of each kernel. The last centre is the prior kernel's, which also counts as a neighbour. */
 function widthsOf(centre: Float64Array): Float64Array {
   const order = Uint32Array.from(centre, (_, k) => k).sort(
     (a, b) => (centre[a] as number) - (centre[b] as number) || a - b,
@@ -87,23 +87,23 @@ function massInside(centre: number, width: number): number {
   return belowEnd(1 - centre, width) - belowStart(centre, width);
 }
 
-/** So many widths away nothing is left of a normal distribution in double precision; most kernels are that narrow. */
+/** Beyond this many standard deviations, a normal tail is negligible in double precision. Most kernels are that narrow. */
 const NOTHING_BEYOND = 9;
 
-/** Share below 0 of a kernel that lies `away` above it. */
+/** The probability mass below 0 of a kernel centred at `away`. */
 function belowStart(away: number, width: number): number {
   return away > NOTHING_BEYOND * width ? 0 : normalCdf(-away / width);
 }
 
-/** Share below 1 of a kernel that lies `away` below it. */
+/** The probability mass below 1 of a kernel centred at 1 − `away`. */
 function belowEnd(away: number, width: number): number {
   return away > NOTHING_BEYOND * width ? 1 : normalCdf(away / width);
 }
 
-/** ln of a share that no longer changes a sum of ten thousand kernels. */
+/** The logarithm of a term too small to change a sum of ten thousand kernels. */
 const NEGLIGIBLE = -46;
 
-/** ln of the density at a place. */
+/** The log density at a point. */
 export function lnDensityAt({ axes, scale }: Parzen, place: readonly number[]): number {
   const exponents = scale.slice();
   const kernels = scale.length;
@@ -134,7 +134,7 @@ export function lnDensityAt({ axes, scale }: Parzen, place: readonly number[]): 
   return highest + ln(sum);
 }
 
-/** A place drawn from the density: a kernel, then a coordinate on each axis. */
+/** Samples a point: picks a kernel, then draws a coordinate on each axis. */
 export function drawFrom({ axes, shares }: Parzen, source: UniformSource): readonly number[] {
   const kernel = drawIndex(shares, nextOpenUnit(source));
   const kernels = shares.length;

@@ -16,25 +16,25 @@ import {
 import { climb, type Slope } from "./climb.ts";
 import { type Axes, fallOf, likeness, squaresBetween } from "./matern.ts";
 
-/** Logarithms of a length and of the share of noise: what is usual, and how far it strays. */
+/** A normal prior on the logarithm of a length scale or of the noise ratio: its mean and standard deviation. */
 export type Prior = { readonly usual: number; readonly strays: number };
 const LENGTH: Prior = { usual: -1, strays: 0.5 };
 const NOISE = { usual: -10, strays: 3 };
-/** Their limits. With less noise than e⁻¹⁴ the equations could not be solved in double precision. */
+/** Bounds of those logarithms. With less noise than e⁻¹⁴ the equations could not be solved in double precision. */
 const RANGE = [-14, 4] as const;
 const CLIMB = { firstStep: 0.3, steps: 30, range: RANGE };
 
-/** Where all values are alike there is no swing; it must not be 0. */
+/** A floor for the signal variance, which would be 0 when all values are equal. */
 const SWING_MIN = 1e-12;
 
 export interface Settings {
   /** 1 / length² of each axis. */
   readonly scales: Float64Array;
-  /** Variance of the noise by that of the function. */
+  /** The ratio of noise variance to signal variance. */
   readonly noise: number;
 }
 
-/** The settings that explain these values best; their middle should be near 0. Places lie row by row. */
+/** Fits the hyperparameters to `values`, which should be centred near 0. `rows` has one point per row. */
 export function likeliestSettings(
   axes: Axes,
   rows: Float64Array,
@@ -51,7 +51,7 @@ function settingsOf(logs: Float64Array): Settings {
   return { scales: lengths.map((log) => exp(-2 * log)), noise: exp(logs[lengths.length] as number) };
 }
 
-/** The lower half of the likeness between all places, noise on the diagonal; and its Cholesky factor. */
+/** Builds the lower triangle of the kernel matrix, with noise on the diagonal, and its Cholesky factor. */
 export function factorOf({ scales, noise }: Settings, squares: Float64Array, count: number) {
   const distances = new Float64Array((count * (count - 1)) / 2);
   const matrix = new Float64Array(count * count);
@@ -70,7 +70,7 @@ export function factorOf({ scales, noise }: Settings, squares: Float64Array, cou
   return { factor, distances };
 }
 
-/** Logarithm of the likelihood, but for a constant, and its slope by each logarithm. */
+/** The log likelihood up to a constant, and its gradient with respect to `logs`. */
 export function likelihoodAt(
   logs: Float64Array,
   squares: Float64Array,

@@ -1,4 +1,4 @@
-/** Every sampler there is, the simplest first. */
+/** All samplers, simplest first. */
 
 import { auto } from "./auto.ts";
 import { cmaes } from "./cma-es.ts";

@@ -1,4 +1,4 @@
-/** One search of one objective by one sampler, and what it had found after each trial. */
+/** Runs one sampler on one objective and records the regret after each trial. */
 
 import { createPrng } from "../../../engine/base/index.ts";
 import { sample } from "../../../engine/numeric/index.ts";
@@ -9,14 +9,14 @@ import { type Point, pointAt } from "./space.ts";
 import type { Place, Trial } from "./trial.ts";
 
 export interface Found {
-  /** True value of the place that looked best so far minus the optimum, after each trial; Infinity until one is complete. */
+  /** After each trial, the noise-free value of the best point so far minus the optimum. Infinity until a trial is complete. */
   readonly regret: readonly number[];
   readonly best: Point;
   readonly trials: readonly Trial[];
 }
 
 /**
- * The same sampler, objective, seed and number of trials always find the same. Each trial has a stream of its own, and
+ * Deterministic for a given sampler, objective, seed and number of trials. Each trial has its own random stream and
  * evaluates the objective once.
  */
 export function search(objective: Objective, sampler: Sampler, trials: number, seed: number): Found {
@@ -40,7 +40,7 @@ export function search(objective: Objective, sampler: Sampler, trials: number, s
   return { regret, best, trials: log };
 }
 
-/** A question to a sampler that knows so many trials by chance; what it costs can be measured by asking. */
+/** Prepares one call of a sampler with a history of random trials, so that the call can be timed. */
 export function suggestAfter(
   objective: Objective,
   sampler: Sampler,
@@ -54,7 +54,7 @@ export function suggestAfter(
   return (asked) => sampler.suggest(space, log, createPrng("asked", id, asked));
 }
 
-/** The same for every sampler, so that they are compared under the same luck. */
+/** The noise is the same for every sampler (common random numbers), which keeps comparisons fair. */
 function noiseOf(seed: number, trial: number): number {
   return sample({ kind: "normal", mean: 0, deviation: 1 }, createPrng("noise", seed, trial));
 }

@@ -1,6 +1,6 @@
 /**
- * Two objectives that look like what agents tune: the settings of a training, with numbers on a logarithmic scale, whole numbers,
- * choices, and settings that only exist for some choices.
+ * Two objectives that resemble the training hyperparameters that agents tune, with log-scale, integer, categorical and
+ * conditional parameters.
  */
 
 import { cos, ln } from "../../../engine/numeric/index.ts";
@@ -11,7 +11,7 @@ const square = (value: number): number => value * value;
 const log10 = (value: number): number => ln(value) / ln(10);
 const log2 = (value: number): number => ln(value) / ln(2);
 
-/** What each optimiser costs, the logarithm of the learning rate it likes, and its best number of layers. */
+/** For each optimiser: its added cost, the logarithm of its best learning rate, and its best number of layers. */
 const OPTIMISERS: Readonly<Record<string, readonly [cost: number, rate: number, layers: number]>> = {
   sgd: [0.3, -1, 2],
   adam: [0, -3, 4],

@@ -21,7 +21,7 @@ export function anywhere(dimensions: number, source: UniformSource): Place {
   return Array.from({ length: dimensions }, () => nextOpenUnit(source));
 }
 
-/** What would leave the cube is reflected at its side. */
+/** Reflects an out-of-range coordinate back into [0, 1]. */
 function reflected(coordinate: number): number {
   const folded = Math.abs(coordinate) % 2;
   return folded > 1 ? 2 - folded : folded;
@@ -38,9 +38,9 @@ export const random: Sampler = {
 };
 
 const FIRST_STEP = 0.2;
-/** A climb whose steps have become this small has found its summit. */
+/** A climb has converged when its step size is this small. */
 const LAST_STEP = 1e-4;
-/** One success in five keeps the size of the steps. */
+/** At a success rate of one in five, the step size stays constant. */
 const GROWTH = 1.5;
 const SHRINKING = power(GROWTH, -0.25);
 
@@ -63,7 +63,7 @@ export const hillClimb: Sampler = {
 };
 
 const TEAM = 8;
-/** So much wider than the better half stands, the next round is: it must be able to move on, not only to close in. */
+/** Widens the better half's spread for the next round, so that the search can move as well as contract. */
 const WIDENING = 1.3;
 
 export const halving: Sampler = {

@@ -1,6 +1,6 @@
 /**
- * What may be tuned: parameters with their ranges, and points in them. Samplers work on the unit cube; `pointAt` turns a place
- * in it into values, on a logarithmic scale where a parameter has one.
+ * The search space: parameters with their ranges. Samplers work on coordinates in the unit cube (a `Place`), and `pointAt`
+ * converts those to parameter values (a `Point`), on a logarithmic scale where a parameter has one.
  *
  * Invariants
  * - Every place in the cube is an allowed point, and every allowed value can be reached.
@@ -24,14 +24,14 @@ export function pointAt(space: Space, place: Place): Point {
   return point;
 }
 
-/** True when the parameters it depends on, which `point` has already, let it exist. */
+/** Whether the parameter's `when` condition holds. `point` must already have the parameters that it depends on. */
 export function appliesAt(space: Space, { when }: Parameter, point: Point): boolean {
   if (when === undefined) return true;
   return Object.entries(when).every(([name, allowed]) => {
     const value = point[name];
     if (value === undefined) return false;
     if (allowed.includes(value)) return true;
-    // A condition may spell a value of a grid differently, as 0.1 + 0.2 spells 0.3.
+    // A condition's value may differ from the grid value by rounding error, as 0.1 + 0.2 does from 0.3.
     const parent = space.find((one) => one.name === name);
     if (parent?.type !== "float" || parent.step === undefined) return false;
     return allowed.some((one) => onGrid(parent, one as number) === value);
@@ -67,15 +67,12 @@ function valueAt(parameter: Parameter, coordinate: number): Value {
   return Math.min(Math.max(exact, parameter.low), parameter.high);
 }
 
-/** Whole numbers get cells of equal size, half of one beyond each end. */
+/** Extends an integer range by 0.5 at each end, so that every integer gets a cell of equal size. */
 function endsOf({ type, low, high }: NumberParameter): readonly [low: number, high: number] {
   return type === "int" ? [low - 0.5, high + 0.5] : [low, high];
 }
 
-/**
- * The coordinate that stands for all with the same value: a whole number has one place. Who compares distances needs that, or
- * trials of one number look as if they differed.
- */
+/** Snaps a coordinate to the canonical one for its value. Without this, two trials with the same integer would have a nonzero distance. */
 export function settledAt(parameter: Parameter, coordinate: number): number {
   if (parameter.type === "choice" || isContinuous(parameter)) return coordinate;
   if (parameter.step !== undefined) {

@@ -14,7 +14,7 @@ import { anywhere } from "./simple-samplers.ts";
 import { type Parameter, settledAt } from "./space.ts";
 import { byMerit, isTold, type Place, type Trial } from "./trial.ts";
 
-/** So many trials by chance before there is anything to learn from. */
+/** The number of random trials before the model is used. */
 const STARTUP_TRIALS = 10;
 const CANDIDATES = 24;
 /** One trial in ten is good, 25 at most. */
@@ -30,7 +30,7 @@ export const tpe: Sampler = {
   },
 };
 
-/** Coordinates of the best of the candidates for these parameters; none while no trial has told how they do. */
+/** The coordinates of the best candidate for these parameters. Empty until a trial has a result. */
 function suggestTogether({ axes, parameters, trials }: Group, source: UniformSource): Place {
   const told = trials.filter(isTold).sort(byMerit);
   if (told.length === 0) return [];

@@ -1,9 +1,9 @@
 /**
- * What a sampler may know: the trials, in the order in which they were begun. The states are Optuna's.
+ * The trial history that a sampler sees, in start order. The states are Optuna's.
  *
  * Invariants
- * - A trial that runs or has failed has no value; a pruned one has the last value it reported.
- * - Whoever was stopped early is worse than whoever was let finish: it was stopped for that.
+ * - A running or failed trial has no value; a pruned one has the last value it reported.
+ * - A pruned trial ranks below every complete one, because it was pruned for doing badly.
  */
 
 /** A coordinate from 0 to 1 for each parameter of the space. */
@@ -14,27 +14,27 @@ export type TrialState = "running" | "complete" | "pruned" | "fail";
 export type Trial = {
   readonly place: Place;
   readonly state: TrialState;
-  /** Less is better. */
+  /** Lower is better. */
   readonly value: number | null;
   /** It failed because the objective has no finite value at its point, so another try would fail too. */
   readonly isInfeasible?: true;
 };
 
-/** A trial that has told something. */
+/** A complete or pruned trial that has a value. */
 export type ToldTrial = Trial & { readonly value: number };
 
 export function isTold(trial: Trial): trial is ToldTrial {
   return trial.value !== null && (trial.state === "complete" || trial.state === "pruned");
 }
 
-/** Below 0 where `a` has done better than `b`; for sorting, best first. */
+/** A comparator that sorts the best trial first. */
 export function byMerit(a: ToldTrial, b: ToldTrial): number {
   if (a.state !== b.state) return a.state === "complete" ? -1 : 1;
   if (a.value === b.value) return 0;
   return a.value < b.value ? -1 : 1;
 }
 
-/** Failed trials, except those whose place was tried again and did not fail: there the worker was at fault, not the point. */
+/** Failed trials, except those whose retry did not fail: there the worker was at fault, not the point. */
 export function unresolvedFailures(trials: readonly Trial[]): readonly Trial[] {
   const isRetryOf = (failed: Trial, other: Trial): boolean =>
     other.state !== "fail" && other.place.every((coordinate, axis) => coordinate === failed.place[axis]);

@@ -1,6 +1,6 @@
 /**
- * Applying `activate` and `rollback`: values become the next versions of their variables, all of a proposal's at one
- * log index. A rollback is a change like any other, with an earlier value: versions never go back.
+ * Applies `activate` and `rollback`. All values of a proposal become the next versions of their variables at one log
+ * index. A rollback is a new version with an earlier value, so version numbers never decrease.
  */
 
 import type { ActivateCommand, RollbackCommand } from "./command.ts";
@@ -68,7 +68,7 @@ export function applyRollback(state: VariablesState, command: RollbackCommand, p
   if (reason === "guard" && guardVerdict(proposal, agentsUp(state)) !== "bad") {
     return refuse(state, "not_permitted", `the guard of proposal ${number} has no reason to take it back`);
   }
-  // What is settled stays settled: its end is final, and the newer version says what came after it.
+  // `settled` is terminal, so such a proposal keeps its state. The new version records the rollback.
   const ended = proposal.state === "active" ? moved(proposal, "rolled_back", place.index) : proposal;
   const { index } = place;
   const versions = changes.map((change) => {
@@ -87,7 +87,7 @@ function hasBeenActive({ transitions }: Proposal): boolean {
 
 type NewVersion = { readonly variable: string; readonly record: VersionRecord };
 
-/** The state with these versions, all at once, and what else that ends: proposals whose base versions have passed. */
+/** Installs these versions atomically, and marks as stale the proposals whose base versions they supersede. */
 function installed(
   state: VariablesState,
   { event, proposal }: { readonly event: "activated" | "rolled_back"; readonly proposal: Proposal },
@@ -115,7 +115,7 @@ function withVersion(variable: Variable, record: VersionRecord): Variable {
   return { ...variable, value, version, token, history };
 }
 
-/** Other proposals on the same variables that were waiting: their base versions have passed. */
+/** Other pending proposals on the same variables, whose base versions are now outdated. */
 function overtakenBy(state: VariablesState, by: Proposal, place: Place): readonly Proposal[] {
   if (place.defect === "stale_base_accepted") return [];
   return state.proposals

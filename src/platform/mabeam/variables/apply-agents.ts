@@ -28,13 +28,13 @@ export function applyAgentUp(state: VariablesState, command: AgentUpCommand, pla
     known.weight === weight &&
     known.node === node;
   if (isSame) return unchanged(state);
-  // Only this very incarnation still uses what it has acknowledged.
+  // Acknowledgements carry over only within the same incarnation.
   const applied = known?.incarnation === incarnation ? known.applied : {};
   const record: AgentRecord = { agent, incarnation, weight, node, isUp: true, index: place.index, applied };
   return entered(state, record, place);
 }
 
-/** The agent's incarnation is gone. News of an earlier incarnation come too late to matter. */
+/** Marks the agent as down. A report about an earlier incarnation is ignored. */
 export function applyAgentDown(state: VariablesState, command: AgentDownCommand, place: Place): Outcome {
   const known = agentOf(state, command.agent);
   if (known === undefined || known.incarnation !== command.incarnation || !known.isUp)
@@ -49,7 +49,7 @@ function entered(state: VariablesState, agent: AgentRecord, place: Place): Outco
   return place.defect === "electorate_not_frozen" ? thawed(outcome) : outcome;
 }
 
-/** The seeded bug: open proposals get whoever is up now as their electorate. */
+/** A seeded bug: replaces the frozen electorate of open proposals with the agents that are up now. */
 function thawed(outcome: Outcome): Outcome {
   let { state } = outcome;
   const electorate = agentsUp(state).map(({ agent, incarnation, weight, node }) => ({

@@ -5,7 +5,7 @@ import { done, type Outcome, type Place, refuse, unchanged } from "./outcome.ts"
 import { moved, type Proposal, type ProposalState } from "./proposal.ts";
 import { findProposal, type VariablesState, withProposal } from "./replicated-state.ts";
 
-/** Closes the proposal if it is still open. Whoever leads says that the time is up; the clock itself decides nothing. */
+/** Closes the proposal if it is still open. The leader decides when the deadline has passed; the machine reads no clock. */
 export function applyExpire(state: VariablesState, command: ExpireCommand, place: Place): Outcome {
   const proposal = findProposal(state, command.proposal);
   if (proposal === undefined) return refuse(state, "unknown_proposal", `no proposal ${command.proposal}`);

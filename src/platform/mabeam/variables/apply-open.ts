@@ -36,7 +36,7 @@ export function applyDeclare(state: VariablesState, { spec: given }: DeclareComm
   return done(withVariable(state, variable), [{ event: "declared", variable }]);
 }
 
-/** New proposals on a frozen variable are refused. What is under way goes on, and so do rollbacks. */
+/** New proposals on a frozen variable are refused. Existing proposals and rollbacks still proceed. */
 export function applyFreeze(state: VariablesState, command: FreezeCommand): Outcome {
   const { isFrozen } = command;
   const known = variableOf(state, command.variable);
@@ -140,7 +140,7 @@ function permission(state: VariablesState, { spec }: Variable, command: OpenComm
   return ["not_permitted", `${spec.name} changes without a vote, so it cannot change together with others`];
 }
 
-/** Where there is no vote, the conflict rule turns a change against an outdated version into one against the current. */
+/** Without a vote, the conflict rule rebases a change from an outdated version onto the current one. */
 function rebased(
   { spec, value, version }: Variable,
   wanted: WantedChange,
@@ -160,7 +160,7 @@ function unknownVariable(state: VariablesState, asked: string): Refusal {
   return ["unknown_variable", `there is no variable "${asked.slice(0, 40)}"; there are: ${names}`];
 }
 
-/** Why now is not the time for this change. */
+/** The reason to refuse this change for now, if there is one. */
 function timing(
   state: VariablesState,
   variable: Variable,

@@ -1,4 +1,4 @@
-/** Applying `ack` and `health`: what agents say about the versions they use. */
+/** Applies `ack` and `health`: agents' reports on the versions that they use. */
 
 import type { AckCommand, HealthCommand } from "./command.ts";
 import { done, type Notice, type Outcome, type Place, refuse, unchanged } from "./outcome.ts";
@@ -6,7 +6,7 @@ import type { Proposal } from "./proposal.ts";
 import { agentOf, type VariablesState, variableOf, withAgent, withProposal } from "./replicated-state.ts";
 import { hasReached, settle } from "./settle.ts";
 
-/** What an agent uses counts for every active proposal whose changes it has reached, as long as it is that incarnation. */
+/** Records the versions that this incarnation uses. The ack counts for every active proposal whose versions it has reached. */
 export function applyAck(state: VariablesState, command: AckCommand, place: Place): Outcome {
   const { agent, incarnation, versions } = command;
   const known = agentOf(state, agent);
@@ -38,7 +38,7 @@ export function applyAck(state: VariablesState, command: AckCommand, place: Plac
   return settle(done(next, notices), place);
 }
 
-/** A report on a version that is being watched. Those of strangers and after the end are refused. */
+/** Records a health report on a guarded version. Reports from non-electors, or after the guard has ended, are refused. */
 export function applyHealth(state: VariablesState, command: HealthCommand, place: Place): Outcome {
   const { agent, incarnation, variable, version, report, metric } = command;
   const proposal = state.proposals.findLast(({ changes }) =>

@@ -87,7 +87,7 @@ function verdictOf(proposal: Proposal, place: Place): "accepted" | "rejected" | 
   return verdictOfTally(VOTING_RULES[proposal.rule], tallyOf(proposal.electorate, proposal.votes));
 }
 
-/** Equal in everything an agent says; its place in the log does not matter. */
+/** Compares the content of two votes, ignoring the log index. */
 function isSameVote(vote: Vote, command: VoteCommand): boolean {
   return (
     vote.incarnation === command.incarnation &&

@@ -1,4 +1,4 @@
-/** Commands of the replicated state machine, as they stand in the log. `parse-command.ts` reads them from any term. */
+/** The commands of the replicated state machine, as stored in the log. `parse-command.ts` parses them from any term. */
 
 import type { Term } from "../../../engine/kernel/index.ts";
 import type { Guard } from "./guard.ts";
@@ -7,7 +7,7 @@ import type { Decision, RuleName } from "./voting-rule.ts";
 /** Makes a variable known; version 1 is its initial value. Declaring it again the same way changes nothing. */
 export type DeclareCommand = { readonly kind: "declare"; readonly spec: Term };
 
-/** One variable of a proposal: the version the proposer had in mind, and the value it shall get. */
+/** A requested change of one variable: the version that it is based on, and the new value. */
 export type WantedChange = {
   readonly variable: string;
   readonly baseVersion: number;
@@ -15,7 +15,7 @@ export type WantedChange = {
 };
 export type OpenCommand = {
   readonly kind: "open";
-  /** (session, sequence) as one text. */
+  /** The session and sequence number, joined into one string. */
   readonly id: string;
   readonly changes: readonly WantedChange[];
   readonly rule: RuleName;
@@ -62,7 +62,7 @@ export type AckCommand = {
   readonly incarnation: number;
   readonly versions: { readonly [variable: string]: number };
 };
-/** How an agent does with a version whose proposal has a guard; the fields are those of a `HealthReport`. */
+/** An agent's health report on a version whose proposal has a guard. The fields are those of a `HealthReport`. */
 export type HealthCommand = {
   readonly kind: "health";
   readonly agent: string;
@@ -72,14 +72,14 @@ export type HealthCommand = {
   readonly report: number;
   readonly metric: number;
 };
-/** Takes back what a proposal has changed: the earlier values become the next versions. */
+/** Reverts a proposal: the earlier values become the next versions. */
 export type RollbackCommand = {
   readonly kind: "rollback";
   readonly proposal: string;
   readonly reason: "guard" | "operator";
   readonly tick: number;
 };
-/** An operator allows no new proposals on a variable, or allows them again. */
+/** An operator blocks or unblocks new proposals on a variable. */
 export type FreezeCommand = {
   readonly kind: "freeze";
   readonly variable: string;

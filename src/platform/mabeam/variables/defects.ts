@@ -1,9 +1,8 @@
 /**
- * Seeded bugs in the agreement on variables, so that the checkers can be shown to find them and a
- * person can see what each rule is for.
+ * Seeded bugs in the agreement on variables. They show that the checkers work, and what each rule is for.
  *
- * Those of the state machine must be the same on every server: they are part of the name of the machine that the
- * consensus servers run. `agent_…` are the agents' own.
+ * A bug in the state machine must be the same on every server, so it is part of the name of the machine that the
+ * consensus servers run. The `agent_…` bugs are in the agents.
  */
 
 export const MACHINE_DEFECTS = [
@@ -25,20 +24,20 @@ export type MachineDefect = (typeof MACHINE_DEFECTS)[number];
 /** An agent that acknowledges a version without switching to it. */
 export const KEEPS_OLD_VERSION = "agent_keeps_old_version";
 
-/** Agents of a node that was lost count their incarnations from one again. */
+/** Agents of a lost node restart their incarnation numbers at one. */
 export const FORGETS_INCARNATION = "agent_incarnation_forgotten";
 
-/** A linearizable read that takes the copy of its node for the truth. */
+/** A linearizable read is answered from the node's local copy, which may be stale. */
 export const READS_COPY = "read_from_copy";
 
 const MACHINE = "variables_machine";
 
-/** Name of the machine module with one seeded bug, or of the sound one. */
+/** The name of the machine module with this seeded bug, or of the correct one. */
 export function machineNameOf(defect: MachineDefect | undefined): string {
   return defect === undefined ? MACHINE : `${MACHINE}!${defect}`;
 }
 
-/** The name of the machine to run where these defects are on; the first of several counts. */
+/** The name of the machine to run, given the enabled seeded bugs. If several are enabled, the first wins. */
 export function machineNameFor(hasDefect: (name: string) => boolean): string {
   return machineNameOf(MACHINE_DEFECTS.find((name) => hasDefect(name)));
 }

@@ -1,4 +1,4 @@
-/** Domain events about variables. They are told once, by the node that leads when the entry is applied there. */
+/** Domain events about variables. Each is emitted once, by the node that is leader when it applies the entry. */
 
 import type { DomainEvent } from "../../../engine/otp/index.ts";
 

@@ -1,10 +1,10 @@
 /**
- * Guarded roll-out: after a change is active, agents report how they do with it, and a rule over these reports says
- * whether the change may stay.
+ * Guarded rollout: once a change is active, agents send health reports, and a rule over those reports decides whether
+ * to keep the change or roll it back.
  *
  * Invariants
- * - The verdict is a pure function of the log, and monotone: what has once been complained about stays complained about.
- * - Only members of the frozen electorate are heard, and each report counts once.
+ * - The verdict is a pure function of the log, and monotone: a complaint is never withdrawn.
+ * - Only reports from the frozen electorate count, and each counts once.
  */
 
 import type { AgentRecord } from "./replicated-state.ts";
@@ -13,9 +13,9 @@ import type { Elector } from "./voting-rule.ts";
 export type Guard = {
   /** A report above this is a complaint. Same unit as `HealthReport.metric`. */
   readonly limit: number;
-  /** So many agents that have complained take the change back. */
+  /** The change is rolled back once this many agents have complained. */
   readonly complaints: number;
-  /** Reports of each agent after which the window closes and the change may stay. */
+  /** The number of reports per agent after which the window closes and the change is kept. */
   readonly reports: number;
 };
 
@@ -24,7 +24,7 @@ export type HealthReport = {
   readonly incarnation: number;
   /** Number of the report within the window, from 1. */
   readonly report: number;
-  /** Training loss above that before the switch, in millionths of a nat: positive is worse. */
+  /** The increase in training loss since the switch, in millionths of a nat. Positive is worse. */
   readonly metric: number;
   readonly index: number;
 };
@@ -35,7 +35,7 @@ export interface Watched {
   readonly electorate: readonly Elector[];
 }
 
-/** `bad`: it has to be taken back. `good`: the window is over without that. Undefined: not known yet. */
+/** Returns `bad` if the change must be rolled back, `good` if the window closed without that, and undefined until then. */
 export function guardVerdict(
   { guard, health, electorate }: Watched,
   up: readonly AgentRecord[],
@@ -48,7 +48,7 @@ export function guardVerdict(
   return electorate.some(isWaitedFor) ? undefined : "good";
 }
 
-/** Agents that have reported to do worse than the limit, in order of their first complaint. */
+/** Agents that reported a metric above the limit, in order of their first complaint. */
 export function complainersOf(guard: Guard, health: readonly HealthReport[]): readonly string[] {
   return Array.from(new Set(health.filter(({ metric }) => metric > guard.limit).map(({ agent }) => agent)));
 }

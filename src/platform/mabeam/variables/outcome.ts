@@ -1,4 +1,4 @@
-/** What applying a command gives: the next state, the answer to its client, and notices for the local subscribers. */
+/** The result of applying a command: the next state, the answer to its client, and notices for the local subscribers. */
 
 import type { Result } from "../../../engine/base/index.ts";
 import type { ConcludeCommand } from "./command.ts";
@@ -7,10 +7,7 @@ import type { Proposal, Vote } from "./proposal.ts";
 import type { AgentRecord, Evidence, Variable, VariablesState } from "./replicated-state.ts";
 import type { VariableFunctions } from "./variable-spec.ts";
 
-/**
- * `ok` with what came of it, or `refused` with a code for programs and a sentence for people. A refusal changes
- * nothing but the evidence.
- */
+/** `ok` with the proposal's id, if any, or `refused` with a code and a readable message. A refusal changes nothing but the evidence. */
 export type Answer =
   | readonly ["ok", proposal?: string]
   | readonly ["refused", code: RefusalCode, message: string];
@@ -31,19 +28,19 @@ export type RefusalCode =
   | "uncertified";
 
 /**
- * What has changed, with the whole changed record: a subscriber that folds these into a copy has the same state as
- * the server next to it.
+ * A change notification that carries the whole changed record, so a subscriber that applies every notice to its copy has
+ * the same state as its local server.
  */
 export type Notice = {
   readonly event: NoticeEvent;
   readonly proposal?: Proposal;
   readonly variable?: Variable;
-  /** Of a proposal that has become, or was taken back by, new versions: all of its variables. */
+  /** For an activation or rollback: all variables of the proposal. */
   readonly variables?: readonly Variable[];
   readonly agent?: AgentRecord;
   readonly vote?: Vote;
   readonly evidence?: Evidence;
-  /** Of a `batch`: the notices that it stands for, in order, and all agents after the last of them. */
+  /** For a `batch`: the notices that it contains, in order, and all agents after the last of them. */
   readonly notices?: readonly Notice[];
   readonly agents?: VariablesState["agents"];
 };
@@ -72,7 +69,7 @@ export type Outcome = {
   readonly notices: readonly Notice[];
 };
 
-/** Sees a valid conclusion of an open proposal. It gives the state and the conclusion to apply, or the reason to refuse it. */
+/** A hook called with each valid conclusion of an open proposal. Returns the state and conclusion to apply, or a refusal. */
 export type ConclusionReview = (
   state: VariablesState,
   proposal: Proposal,
@@ -80,7 +77,7 @@ export type ConclusionReview = (
   hasDefect: (id: string) => boolean,
 ) => Result<{ readonly state: VariablesState; readonly command: ConcludeCommand }>;
 
-/** Where and under which seeded bug a command is applied. */
+/** The context in which a command is applied: its log index, the seeded bug, and features' hooks. */
 export type Place = {
   readonly index: number;
   readonly defect: MachineDefect | undefined;
@@ -94,7 +91,7 @@ export function done(state: VariablesState, notices: readonly Notice[], answer: 
   return { state, answer, notices };
 }
 
-/** An accepted command that changes nothing: a repetition. */
+/** The outcome of an accepted command that changes nothing, such as a duplicate. */
 export function unchanged(state: VariablesState, answer: Answer = ["ok"]): Outcome {
   return { state, answer, notices: [] };
 }

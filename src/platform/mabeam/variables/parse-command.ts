@@ -1,7 +1,7 @@
 /**
- * Reading commands from arbitrary terms.
+ * Parses commands from arbitrary terms.
  *
- * Invariant: total. Whatever a client put into the log, the answer is a command or a sentence, never a crash.
+ * Invariant: parsing is total. Any log entry yields a command or an error message, never an exception.
  */
 
 import { err, ok, type Result } from "../../../engine/base/index.ts";
@@ -16,7 +16,7 @@ type FieldsOf<K extends VariablesCommand["kind"]> = Exclude<
   "kind"
 >;
 
-/** Variables that one proposal may change together. */
+/** The maximum number of variables in one proposal. */
 const CHANGES_MAX = 16;
 
 const isCount = (value: Term): boolean => Number.isSafeInteger(value) && (value as number) >= 0;

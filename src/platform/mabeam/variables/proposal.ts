@@ -43,7 +43,7 @@ export type Vote = {
 /** An agent has switched to the version. */
 export type Ack = { readonly agent: string; readonly incarnation: number; readonly index: number };
 
-/** What a proposal wants to make of one variable. */
+/** A proposal's change to one variable. */
 export type Change = {
   readonly variable: string;
   readonly baseVersion: number;
@@ -58,15 +58,15 @@ export type Change = {
 export type Proposal = {
   /** Session and sequence of the command that opened it. */
   readonly id: string;
-  /** Number for people, from 1 in log order. */
+  /** A display number, from 1 in log order. */
   readonly number: number;
-  /** At least one; each of another variable. */
+  /** At least one, each for a different variable. */
   readonly changes: readonly Change[];
   readonly rule: RuleName;
   /** The protocol that decides it in place of `rule`, and how it came to its verdict. */
   readonly protocol?: string;
   readonly result?: Term;
-  /** Watches the new versions and may take them back; null: nobody does. */
+  /** Monitors the new versions and may roll them back. Null for an unguarded proposal. */
   readonly guard: Guard | null;
   /** How many ticks of a leader it may stay open. */
   readonly deadlineTicks: number;
@@ -95,7 +95,7 @@ export function isTerminal(state: ProposalState): boolean {
   return TERMINAL.includes(state);
 }
 
-/** True when the proposal still may become a version, so that no other may be opened on its variable. */
+/** True while the proposal can still become a version, which blocks other proposals on its variables. */
 export function isUndecidedOrPending(state: ProposalState): boolean {
   return state === "open" || state === "accepted";
 }
@@ -105,7 +105,7 @@ export function moved(proposal: Proposal, state: ProposalState, index: number): 
   return { ...proposal, state, transitions: [...proposal.transitions, { state, index }] };
 }
 
-/** What the proposal wants to make of the variable, if anything. */
+/** The proposal's change to this variable, if any. */
 export function changeOf(proposal: Pick<Proposal, "changes">, variable: string): Change | undefined {
   return proposal.changes.find((change) => change.variable === variable);
 }

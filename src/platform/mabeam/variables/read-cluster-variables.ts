@@ -1,4 +1,4 @@
-/** The variables as the most advanced consensus server knows them, without asking it. */
+/** Reads the variables directly from the state of the most up-to-date consensus server, without sending a message. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
 import { consensusStateOf, readServer } from "../../foundation/consensus/index.ts";

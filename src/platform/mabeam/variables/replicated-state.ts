@@ -13,11 +13,11 @@ export type VersionRecord = {
   readonly value: VariableValue;
   /** Log index that activated it: the fencing token. */
   readonly index: number;
-  /** Proposal that became it, or that it takes back; null for version 1. */
+  /** The proposal that created this version, or that it rolls back. Null for version 1. */
   readonly proposal: string | null;
-  /** Earlier version whose value it brings back, and who wanted that; null when it is no rollback. */
+  /** For a rollback, the version whose value is restored and who requested it. Otherwise null. */
   readonly rollback: { readonly to: number; readonly reason: "guard" | "operator" } | null;
-  /** Tick of the clocks at which everybody switches; 0: each as soon as it hears of it. */
+  /** The clock tick at which all agents switch. With 0, each switches as soon as it is notified. */
   readonly tick: number;
 };
 
@@ -41,11 +41,11 @@ export type AgentRecord = {
   readonly node: number;
   readonly isUp: boolean;
   readonly index: number;
-  /** Versions this incarnation has acknowledged; version 1 is where everybody begins and needs no word. */
+  /** Versions that this incarnation has acknowledged. Every agent starts at version 1, which needs no ack. */
   readonly applied: { readonly [variable: string]: number };
 };
 
-/** Something in the log that had no effect but should not be forgotten. */
+/** A record of a vote that was not counted, kept for auditing. */
 export type Evidence = {
   readonly kind: "conflicting_vote" | "late_vote" | "stranger_vote" | "old_incarnation_vote";
   readonly proposal: string;
@@ -61,7 +61,7 @@ export type VariablesState = {
   readonly opened: number;
   readonly agents: { readonly [agent: string]: AgentRecord };
   readonly evidence: readonly Evidence[];
-  /** What each agent that has bid in an auction with budgets has left. Notices do not carry it. */
+  /** The remaining budget of each agent that has bid in a budgeted auction. Notices do not carry it. */
   readonly budgets?: { readonly [agent: string]: number };
 };
 
@@ -82,7 +82,7 @@ export function findProposal(state: Pick<VariablesState, "proposals">, id: strin
   return state.proposals.findLast((proposal) => proposal.id === id);
 }
 
-/** The variable of this name, if it was declared. Any text may be asked for. */
+/** The variable with this name, if declared. Safe for any string, including `__proto__`. */
 export function variableOf(state: Pick<VariablesState, "variables">, name: string): Variable | undefined {
   return Object.hasOwn(state.variables, name) ? state.variables[name] : undefined;
 }
@@ -125,7 +125,7 @@ export function variablesOf({ variables }: Pick<VariablesState, "variables">): r
   return sorted(variables);
 }
 
-/** Lists that were made already: every node asks for them at every tick, and the records hardly ever change. */
+/** A cache of sorted lists: every node asks for them at every tick, and the records rarely change. */
 const known = new WeakMap<object, readonly unknown[]>();
 
 function sorted<T>(records: Readonly<Record<string, T>>): readonly T[] {
@@ -145,7 +145,7 @@ function trimmed(proposals: readonly Proposal[]): readonly Proposal[] {
   return proposals.filter((proposal) => surplus <= 0 || !isTerminal(proposal.state) || surplus-- <= 0);
 }
 
-/** What the votes on a proposal score, as a share of its current measurement; undefined where that is the validation loss in nats. */
+/** The metric that votes on this proposal score, relative to its current value. Undefined for validation loss in nats. */
 export function metricOf(
   state: VariablesState,
   { changes }: Pick<Proposal, "changes">,
@@ -154,5 +154,5 @@ export function metricOf(
   return metric && changes.length > 1 ? RELATIVE_COST : metric;
 }
 
-/** Of a proposal that changes variables with different measures. */
+/** The metric for a proposal whose variables have different metrics. */
 export const RELATIVE_COST: VariableMetric = { name: "relative cost", isMaximized: false };

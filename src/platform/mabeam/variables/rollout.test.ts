@@ -1,4 +1,4 @@
-// After the vote: changes that belong together, the guard that watches them, and the way back.
+// Tests of what follows the vote: atomic multi-variable changes, guards and rollback.
 
 import { describe, expect, it } from "vitest";
 import { type OpenOptions, VariablesLog } from "../../../dev/testkit/variables/variables-log.ts";

@@ -1,4 +1,4 @@
-/** When a change is over: everybody uses it, and its guard has nothing against it. */
+/** Settles a change once all agents use it and its guard has passed. */
 
 import { guardVerdict } from "./guard.ts";
 import type { Notice, Outcome, Place } from "./outcome.ts";
@@ -11,7 +11,7 @@ import {
   withProposal,
 } from "./replicated-state.ts";
 
-/** Settles every active proposal that is over. Called after whatever may complete one. */
+/** Settles every active proposal that is complete. Called after any command that may complete one. */
 export function settle(outcome: Outcome, place: Place): Outcome {
   let { state } = outcome;
   const active = state.proposals.filter((proposal) => proposal.state === "active");
@@ -33,7 +33,7 @@ export function hasReached({ applied }: AgentRecord, { changes }: Proposal): boo
   return changes.every(({ variable, version }) => (applied[variable] ?? 0) >= version);
 }
 
-/** The guard is content, or too late: a newer version has taken the place of one it watched. */
+/** True when the guard has passed, or a newer version has superseded one that it watched. */
 function isWatchOver(state: VariablesState, proposal: Proposal, up: readonly AgentRecord[]): boolean {
   const isPassed = proposal.changes.some(
     ({ variable, version }) => (variableOf(state, variable)?.version ?? 0) > version,

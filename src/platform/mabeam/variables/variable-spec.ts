@@ -1,8 +1,8 @@
 /**
- * Universal variables: what a value may be, and sentences that say why a value is refused.
+ * Specifications of universal variables, and validation of values with readable error messages.
  *
- * A specification is data: it is declared once through the replicated log, so every server judges every value alike.
- * Everything here is total over arbitrary terms, because specifications and values come from people and from messages.
+ * A specification is data. It is declared once through the replicated log, so every server validates alike.
+ * Every function here accepts arbitrary terms, because specifications and values come from users and from messages.
  */
 
 import { err, ok, type Result } from "../../../engine/base/index.ts";
@@ -23,15 +23,15 @@ type Named = {
   readonly writers?: readonly Role[];
   /** How concurrent changes are resolved; see `conflict-rules.ts`. Default `consensus`. */
   readonly conflictRule?: ConflictRule;
-  /** What agents measure of it, where that is not their validation loss. Votes then score in millionths of the current measurement. */
+  /** The metric that agents measure, if not validation loss. Votes then score in millionths of its current value. */
   readonly metric?: VariableMetric;
 };
 
 export type VariableMetric = { readonly name: string; readonly isMaximized: boolean };
 
-/** What the log cannot hold of a variable, because it is code. Every server has the same, and both are pure. */
+/** A variable's functions, which cannot be stored in the log. They must be pure and the same on every server. */
 export interface VariableFunctions {
-  /** Why a value that fits the specification is refused. */
+  /** Extra validation after the specification's own. Returns the reason to refuse the value. */
   readonly validate?: (value: VariableValue) => string | undefined;
   /** For the conflict rule `["custom", "function"]`. */
   readonly merge?: (current: VariableValue, written: VariableValue) => Term;

@@ -6,7 +6,7 @@ import { changeOf, isTerminal } from "./proposal.ts";
 import { findProposal, PROPOSALS_KEPT } from "./replicated-state.ts";
 import { type Decision, tallyOf, VOTING_RULES, verdictOfTally } from "./voting-rule.ts";
 
-/** A log with so many agents that are up. */
+/** A log with this many live agents. */
 const createLog = (agents = 0) => new VariablesLog(agents);
 
 describe("open", () => {

@@ -78,7 +78,7 @@ function applyCommand(state: VariablesState, command: VariablesCommand, place: P
   }
 }
 
-/** Notices about single agents, which come by the hundred in a large team. Those in a row travel as one. */
+/** Per-agent notices, which come by the hundred in a large team. Consecutive ones are sent as one batch. */
 const PER_AGENT: readonly NoticeEvent[] = ["voted", "acked", "agent_up", "agent_down", "evidence"];
 
 function applyBatch(before: VariablesState, { commands }: BatchCommand, place: Place): Outcome {
@@ -100,7 +100,7 @@ function applyBatch(before: VariablesState, { commands }: BatchCommand, place: P
   return done(state, notices);
 }
 
-/** The machine, sound or with one seeded bug. */
+/** Creates the machine, optionally with one seeded bug. */
 export function createVariablesMachine(
   defect?: MachineDefect,
   added?: Pick<Place, "functions" | "review">,
@@ -112,7 +112,7 @@ export function createVariablesMachine(
   };
 }
 
-/** Modules of the sound machine and of each defective one; list them in a scenario's code. */
+/** The modules of the correct machine and of each seeded-bug variant. List them in a scenario's code. */
 export const VARIABLES_MACHINES: readonly Module[] = [undefined, ...MACHINE_DEFECTS].map((defect) => {
   const machine = createVariablesMachine(defect);
   return { name: machine.name, callbacks: machine };

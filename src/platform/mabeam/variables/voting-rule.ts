@@ -20,7 +20,7 @@ export type Elector = {
 
 export type Decision = "accept" | "reject" | "abstain";
 
-/** How many agents, and how much weight, stand behind each decision; `pending` have not voted. */
+/** The number and total weight of agents for each decision. `pending` have not voted. */
 export type Tally = {
   readonly accept: Share;
   readonly reject: Share;
@@ -48,7 +48,7 @@ export const VOTING_RULES: Readonly<Record<RuleName, Rule>> = {
   two_thirds: (tally) => totalOf(tally).agents > 0 && 3 * tally.accept.agents >= 2 * totalOf(tally).agents,
   /** More than half of the weight of all agents. */
   weighted_majority: (tally) => 2 * tally.accept.weight > totalOf(tally).weight,
-  /** At least two thirds of all agents, and nobody against: every reject is a veto, an abstention is none. */
+  /** At least two thirds of all agents, and no reject. An abstention is not a veto. */
   two_thirds_veto: (tally) => tally.reject.agents === 0 && VOTING_RULES.two_thirds(tally),
   /** More for than against, as long as more than half of all agents have answered: a participation quorum. */
   quorum_majority: (tally) => {
@@ -66,7 +66,7 @@ export const RULE_NAMES: readonly RuleName[] = [
   "quorum_majority",
 ];
 
-/** Counts votes against the electorate. Votes of strangers are left out; of several of one agent the first counts. */
+/** Tallies the votes. Votes of non-electors are ignored, and only an agent's first vote counts. */
 export function tallyOf(
   electorate: readonly Elector[],
   votes: readonly { readonly agent: string; readonly decision: Decision }[],

@@ -1,6 +1,6 @@
 /**
- * Fewer points for drawing, same picture: of every bucket of samples the one with the lowest and the one with the
- * highest value stay, so no peak is lost. The cursor and the table still use every sample.
+ * Min-max downsampling for drawing. Each bucket keeps its lowest and highest sample, so no peak is lost. The cursor and
+ * the table still use every sample.
  */
 import type { ChartBand, ChartData, ChartLine } from "../chart-types.ts";
 

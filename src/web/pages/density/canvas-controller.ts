@@ -22,7 +22,7 @@ export interface Point {
   readonly y: number;
 }
 
-/** Two requests to the worker are at least so far apart. */
+/** The minimum interval between requests to the worker. */
 const ASK_EVERY_MS = 90;
 const PIXEL_RATIO_MAX = 2;
 /** Cells per side the worker is asked for, on a large and on a small viewport. */
@@ -33,9 +33,9 @@ const LARGE_PX = 640;
 export class CanvasController {
   density: DensityAssigns;
   viewport: Size = { width: 0, height: 0 };
-  /** Null: everything is fitted in, also while it grows. */
+  /** Null keeps the whole map fitted to the viewport, even as it grows. */
   camera: Camera | null = null;
-  /** The place the keyboard is on is in the middle of the viewport while the keyboard is in use. */
+  /** While the keyboard is in use, its cursor is the slot at the centre of the viewport. */
   byKeyboard = false;
   /** Changes parameters of the view. */
   readonly push: (params: Params) => void;
@@ -135,7 +135,7 @@ export class CanvasController {
     this.#ask();
   }
 
-  /** Asks the worker for the part in view, at most so often, and only when the last one no longer serves. */
+  /** Requests the visible region from the worker, throttled, and only when the last region is no longer adequate. */
   #ask(): void {
     const { camera, viewport } = this;
     if (viewport.width === 0) return;

@@ -5,10 +5,10 @@
  */
 
 export interface Camera {
-  /** Place in the middle of the viewport. */
+  /** The slot at the centre of the viewport. */
   readonly x: number;
   readonly y: number;
-  /** CSS pixels per place. */
+  /** CSS pixels per slot. */
   readonly scale: number;
 }
 
@@ -17,20 +17,20 @@ export interface Size {
   readonly height: number;
 }
 
-/** A part of the picture in places. */
+/** A rectangle of the map, in slots. */
 export interface Part extends Size {
   readonly x: number;
   readonly y: number;
 }
 
-/** From this size of a place on, single processes stand apart and can be picked. */
+/** From this slot size up, individual processes are drawn apart and can be selected. */
 export const APART_PX = 7;
 /** Pixels around the whole picture, for the names of nodes. */
 const MARGIN_PX = 20;
-/** At the deepest zoom about so many processes lie side by side. */
+/** About this many processes fit across the viewport at maximum zoom. */
 const NEAREST = 3;
 const SCALE_MAX_PX = 220;
-/** The worker is asked for so much around the viewport, so that a small pan needs nothing new. */
+/** The margin requested around the viewport, as a share of it, so that a small pan needs no new data. */
 const AROUND = 0.25;
 
 export function fitAll(world: Size, viewport: Size): Camera {
@@ -75,13 +75,13 @@ function keepIn(camera: Camera, world: Size, viewport: Size): Camera {
   return { ...camera, x, y };
 }
 
-/** A picture smaller than the viewport stands in its middle; a larger one shows no more than half a viewport of nothing. */
+/** Centres a map smaller than the viewport. A larger one can be panned until its edge reaches the viewport's centre. */
 function keepAxis(middle: number, length: number, seen: number): number {
   if (length <= seen) return length / 2;
   return Math.min(Math.max(middle, 0), length);
 }
 
-/** The place under a point of the viewport. */
+/** Converts a viewport point to slot coordinates. */
 export function placeAt(
   camera: Camera,
   at: { readonly x: number; readonly y: number },
@@ -93,7 +93,7 @@ export function placeAt(
   };
 }
 
-/** Where a place lies in the viewport, in CSS pixels. */
+/** Converts slot coordinates to a viewport point, in CSS pixels. */
 export function pointOf(
   camera: Camera,
   place: { readonly x: number; readonly y: number },
@@ -112,7 +112,7 @@ export function seenBy(camera: Camera, viewport: Size): Part {
   return { x: camera.x - width / 2, y: camera.y - height / 2, width, height };
 }
 
-/** What the worker is asked for: what is seen and something around it. */
+/** The region to request from the worker: the visible one plus a margin. */
 export function wantedFor(camera: Camera, viewport: Size): Part {
   const { x, y, width, height } = seenBy(camera, viewport);
   return {
@@ -123,7 +123,7 @@ export function wantedFor(camera: Camera, viewport: Size): Part {
   };
 }
 
-/** Whether a part asked for before still serves: it holds what is seen, and its cells are not too coarse for it. */
+/** Whether a region requested earlier still covers the viewport at a fine enough resolution. */
 export function serves(asked: Part, camera: Camera, viewport: Size): boolean {
   const seen = seenBy(camera, viewport);
   const holds =

@@ -17,7 +17,7 @@ export interface DensityCanvasProps {
   readonly select: (pid: string) => void;
 }
 
-/** The pointer tells the worker where it is at most so often. */
+/** The minimum interval between pointer updates to the worker. */
 const POINT_EVERY_MS = 40;
 const TOOLTIP = { width: 330, height: 64, gap: 14 } as const;
 
@@ -93,7 +93,7 @@ function Tooltip({
   );
 }
 
-/** Tells the worker at what one points, and the last point for certain. */
+/** Sends the pointer position to the worker, throttled. The last position is always sent. */
 function useTelling(canvasController: CanvasController): (at: Point | null) => void {
   const state = useRef({ atMs: Number.NEGATIVE_INFINITY, timer: 0 });
   useEffect(() => () => clearTimeout(state.current.timer), []);
@@ -112,7 +112,7 @@ function useTelling(canvasController: CanvasController): (at: Point | null) => v
   };
 }
 
-/** Opens the process at a place, as soon as the worker has said who lives there. */
+/** Selects the process in a slot, once the worker has reported which one it is. */
 function usePick(
   density: DensityAssigns,
   select: (pid: string) => void,

@@ -13,7 +13,7 @@ const MEMORY_SOURCE =
 
 export interface DensityFiguresProps {
   readonly total: number;
-  /** Places per side of a cell of the picture. */
+  /** Slots per side of a raster cell. */
   readonly cell: number;
 }
 
@@ -64,7 +64,7 @@ function eachText(bytesEach: number | undefined): string {
   return bytesEach === undefined ? "measuring per process…" : `${formatNumber(bytesEach, "B")} per process`;
 }
 
-/** Frames painted per second, written past React. */
+/** Painted frames per second, written directly to the DOM to avoid React renders. */
 function FrameRate() {
   const element = useRef<HTMLElement>(null);
   const count = useRef({ frames: 0, sinceMs: 0 });

@@ -29,9 +29,9 @@ import { DensityTable } from "./density-table.tsx";
 import "./density.css";
 import "./density-parts.css";
 
-/** Numbers that change more often than this cannot be read; the picture does not wait for it. */
+/** Numbers are throttled to stay readable. The canvas is not. */
 const READ_INTERVAL_MS = 250;
-/** Where a cell of the table is gone to, it is so large. */
+/** The zoom level, in pixels, after jumping to a cell from the table. */
 const GO_PX = 120;
 
 export function Lens(props: LensProps<"density">) {
@@ -131,7 +131,7 @@ function Toolbar({ density, canvasController, isTable, push, act }: ToolbarProps
   );
 }
 
-/** What the scenario suggests doing, once. */
+/** A button for the one-off action that the scenario suggests. */
 function InvitationButton({ act }: Pick<ToolbarProps, "act">) {
   const invitation = useRun((run) => run.invitation);
   if (invitation === null) return null;

@@ -1,9 +1,9 @@
 /**
- * Paints the picture: the raster as an image that is stretched to where its places lie, then what belongs to single
- * processes when they are large enough, the names of nodes, and the marks of selection and cursor.
+ * Paints the process map: the scaled raster, then per-process details when zoomed in, node names, and the selection and
+ * cursor marks.
  *
- * Invariant: between two rasters from the worker the last one is drawn where the camera now sees it, so that panning
- * and zooming never wait.
+ * Invariant: until the worker sends a new raster, the last one is drawn under the current camera, so that panning and
+ * zooming never wait.
  */
 import type { DensityAssigns, DensityProcess } from "../../../host/assigns/views.ts";
 import { APART_PX, type Camera, pointOf, type Size } from "./density-camera.ts";
@@ -17,11 +17,11 @@ export interface DensityScene {
   readonly camera: Camera;
   readonly viewport: Size;
   readonly palette: DensityPalette;
-  /** The keyboard's place, when the keyboard is in use. */
+  /** The keyboard cursor's slot, while the keyboard is in use. */
   readonly cursor: { readonly x: number; readonly y: number } | null;
 }
 
-/** From these sizes on processes are named, and told in full. */
+/** The slot sizes from which a process shows its name, and its full details. */
 const NAMED_PX = 44;
 const TOLD_PX = 104;
 const LINE_PX = 16;
@@ -55,7 +55,7 @@ export function paintDensity(context: Context, scene: DensityScene, image: HTMLC
   paintMarks(context, scene);
 }
 
-/** The ground of each node, with its name when there are several. */
+/** Paints each node's background, with its name when there are several. */
 function paintTiles(context: Context, { density, camera, viewport, palette }: DensityScene): void {
   const { nodes, across, strideX, strideY, tileWidth, tileHeight } = density.world;
   context.font = `600 12px ${palette.fontUi}`;
@@ -83,7 +83,7 @@ function paintRaster(context: Context, scene: DensityScene, image: HTMLCanvasEle
   context.restore();
 }
 
-/** Between the tiles there is nobody: the image must not cover the names there. */
+/** Clips the raster to the node tiles, so that it does not cover the names between them. */
 function clipToTiles(context: Context, { density, camera, viewport }: DensityScene): void {
   const { nodes, across, strideX, strideY, tileWidth, tileHeight } = density.world;
   if (nodes.length === 1) return;
@@ -96,7 +96,7 @@ function clipToTiles(context: Context, { density, camera, viewport }: DensitySce
   context.clip();
 }
 
-/** Lines of ground between single processes. */
+/** Paints grid lines in the background colour between processes. */
 function paintGaps(context: Context, { density, camera, viewport, palette }: DensityScene): void {
   if (camera.scale < APART_PX) return;
   const { width, height } = density.world;
@@ -126,7 +126,7 @@ function paintGaps(context: Context, { density, camera, viewport, palette }: Den
   context.stroke();
 }
 
-/** The processes by name, on a plate of their own so that they can be read on any colour. */
+/** Paints process labels on a solid backing, so that they are readable on any colour. */
 function paintProcesses(context: Context, scene: DensityScene): void {
   const { density, camera, viewport } = scene;
   if (camera.scale < NAMED_PX) return;

@@ -1,13 +1,13 @@
 /**
- * The colours of the picture, read from the theme's tokens. Colour is the value, strength is the density: a cell in
- * which few places live lies nearer to the ground.
+ * The process map's colours, read from the theme's tokens. Colour shows the value and intensity the density: a sparsely
+ * occupied cell fades towards the background.
  *
- * Invariant: along the ramp the contrast to the ground only grows, in both themes; so it is read without colour too.
+ * Invariant: contrast with the background only grows along the ramp, in both themes, so it is readable without colour.
  */
 import { DENSITY_STATE_STEP, type DensityMeasure } from "../../../host/assigns/views.ts";
 
 export interface DensityPalette {
-  /** Colour of a pixel, as ImageData wants it, at `alive · 256 + level`. */
+  /** Pixel colours in ImageData format, indexed by `alive · 256 + level`. */
   readonly pixels: Uint32Array;
   readonly ground: string;
   readonly surface: string;
@@ -21,7 +21,7 @@ export interface DensityPalette {
 
 type Rgb = readonly [number, number, number];
 
-/** Strength of a cell in which hardly anybody lives. */
+/** The intensity of an almost empty cell. */
 const FAINT = 0.3;
 const STEPS = 256;
 
@@ -45,7 +45,7 @@ export function readDensityPalette(element: Element, measure: DensityMeasure): D
   };
 }
 
-/** From a tint that can be told from the ground, through the hue, to the colour of text. */
+/** A ramp from a tint just distinguishable from the background, through the hue, to the text colour. */
 function rampOf(ground: Rgb, hue: Rgb, text: Rgb): Rgb[] {
   const low = blend(ground, hue, 0.2);
   return Array.from({ length: STEPS }, (_, i) => {
@@ -68,7 +68,7 @@ function stateColours(ground: Rgb, rgb: (name: string) => Rgb): Rgb[] {
   });
 }
 
-/** 65,536 pixels at once, so nothing is made for each. */
+/** Builds the lookup table. It has 65,536 entries, so the loop avoids allocation. */
 function pixelsOf(colours: readonly Rgb[], ground: Rgb): Uint32Array {
   const pixels = new Uint32Array(STEPS * STEPS);
   const bytes = new Uint8ClampedArray(pixels.buffer).fill(255);

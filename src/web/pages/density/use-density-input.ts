@@ -1,12 +1,12 @@
 /**
- * Pointer and keyboard input on the picture. Drag or arrows move it, wheel, pinch, + and − zoom, Home shows everything; a press
- * or Enter opens the process there, or goes nearer where one cannot tell processes apart yet.
+ * Pointer and keyboard input for the process map. Drag or arrows pan; wheel, pinch, + and − zoom; Home shows everything.
+ * A click or Enter selects a process, or zooms in if processes are still too small to tell apart.
  */
 import { type KeyboardEvent, type PointerEvent, type RefObject, useEffect, useRef } from "react";
 import type { CanvasController, Point } from "./canvas-controller.ts";
 import { APART_PX, placeAt } from "./density-camera.ts";
 
-/** What the picture does with what the hand points at. Points are in CSS pixels of the viewport. */
+/** Callbacks for pointing and selecting. Points are in CSS pixels of the viewport. */
 export interface DensityGestures {
   readonly onPoint: (at: Point | null) => void;
   readonly onPick: (place: Point) => void;
@@ -18,7 +18,7 @@ const WHEEL_SPEED = 0.0018;
 /** Lines and pages of a wheel event in pixels. */
 const WHEEL_UNIT_PX = [1, 30, 400];
 const WHEEL_STEP_MAX = 240;
-/** A press that moves less is a pick. */
+/** A press that moves less than this is a click, not a drag. */
 const SLOP_PX = 5;
 const PAN_SHARE = 1 / 8;
 
@@ -87,7 +87,7 @@ export function useDensityInput(
   return { onPointerDown, onPointerMove, onPointerUp, onPointerCancel, onPointerLeave, onKeyDown };
 }
 
-/** Wheel events must be refused to the page, which React's own listeners cannot. */
+/** Uses a native listener, because React's wheel listeners are passive and cannot prevent the page from scrolling. */
 function useWheel(canvasController: CanvasController, frame: RefObject<HTMLDivElement | null>): void {
   useEffect(() => {
     const element = frame.current;

@@ -1,7 +1,6 @@
 /**
- * Bytes the simulation's worker holds, as the browser itself measures them (performance.measureUserAgentSpecificMemory,
- * with its attribution to dedicated workers). A page that is not cross-origin isolated is not told; then there is no
- * number, and no guess in its place.
+ * The simulation worker's memory use, from `performance.measureUserAgentSpecificMemory`. That API needs cross-origin
+ * isolation. Without it no number is shown, and none is estimated.
  */
 import { useEffect, useRef, useState } from "react";
 
@@ -36,12 +35,12 @@ export function workerBytes(breakdown: readonly Breakdown[]): number {
     .reduce((sum, { bytes }) => sum + bytes, 0);
 }
 
-/** A measurement takes seconds: it says nothing of one process when their number has moved by more than a twentieth meanwhile. */
+/** A measurement takes seconds, so the result is undefined if the process count changed by more than 5% meanwhile. */
 export function bytesPerProcess(bytes: number, before: number, after: number): number | undefined {
   return after > 0 && Math.abs(after - before) <= after / 20 ? bytes / after : undefined;
 }
 
-/** `processes`: how many live now. */
+/** `processes` is the current number of live processes. */
 export function useWorkerMemory(processes: number): WorkerMemory {
   const living = useRef(processes);
   useEffect(() => {

@@ -12,7 +12,7 @@ export const WIDE_COLUMNS: readonly GridColumn<EventRow>[] = [
   column("text", "Description", "", (row) => <span title={row.text}>{row.text}</span>),
 ];
 
-/** Beside the causes of an event, which name the parties: what happened keeps its room, and rows their height. */
+/** Columns for when the causes panel is open. It names the parties, so the log leaves their space to the description. */
 const TIGHT_WIDTHS: Readonly<Partial<Record<string, string>>> = { time: "6.2rem", kind: "5.8rem" };
 
 export const TIGHT_COLUMNS: readonly GridColumn<EventRow>[] = WIDE_COLUMNS.filter(

@@ -1,4 +1,4 @@
-/** Above the log: text filter, node, and a chip per kind with how many of the events at hand are of it. */
+/** The filters above the log: text, node, and a chip per event kind with its count. */
 import { useId } from "react";
 import type { EventsAssigns } from "../../../host/assigns/views.ts";
 import { FilterBox } from "../../widgets/filter-box.tsx";
@@ -96,7 +96,7 @@ function keptWords({ kept, total }: EventsAssigns): string {
     : `newest ${formatCount(kept)} of ${formatCount(total)} events`;
 }
 
-/** A chosen filter stays on offer even when nothing that is kept answers to it. */
+/** Keeps a chosen filter in the options even when no retained event matches it. */
 function withChosen(known: readonly string[], ...chosen: readonly string[]): readonly string[] {
   return [...known, ...chosen.filter((one) => one !== "" && !known.includes(one))];
 }

@@ -23,7 +23,7 @@ export interface EventLogProps {
   readonly room: "wide" | "tight" | "narrow";
   /** Id of the event whose causes are shown. */
   readonly selected: string | null;
-  /** True when there are events, so that an empty list is the filter's doing. */
+  /** True when there are events, so an empty list means that the filter hides them all. */
   readonly filtered: boolean;
   readonly onAsk: (row: EventRow) => void;
   readonly onWindow: (from: number, count: number) => void;

@@ -9,13 +9,13 @@ export interface EventParams {
   readonly routine: boolean;
   readonly limit: number;
   readonly select: string | null;
-  /** Folds of the chain that are shown step by step. */
+  /** The collapsed groups of the causal chain that the user has expanded. */
   readonly unfold: readonly string[];
 }
 
-/** Events asked for at first; scrolling to the end asks for as many again. */
+/** The initial number of events requested. Scrolling to the end requests this many more. */
 export const LIMIT_STEP = 500;
-/** More than this is not read by scrolling; the filter is the way there. */
+/** The most events that scrolling loads. Older ones are reached by filtering. */
 export const LIMIT_MAX = 20_000;
 
 export function readEventParams(params: Readonly<Record<string, unknown>>): EventParams {
@@ -45,7 +45,7 @@ export function toggleKind(kinds: readonly string[], kind: string): readonly str
 const ROWS_LEFT_MIN = 50;
 
 export interface LoadedRows {
-  /** Rows in the list, of which the newest `newer` events of the log are not part. */
+  /** The number of rows in the list, which excludes the `newer` most recent events. */
   readonly loaded: number;
   readonly newer: number;
   readonly matching: number;

@@ -20,9 +20,9 @@ import { WhyPanel } from "./why-panel.tsx";
 import "./events.css";
 
 const NARROW_PX = 720;
-/** Below this the causes of an event take the room of a column. */
+/** Below this width, the log drops columns to make room for the causes panel. */
 const TIGHT_PX = 1_080;
-/** The log moves at most this often: a line that is gone before it is read is of no use. */
+/** The minimum interval between log updates, so that rows stay long enough to be read. */
 const READ_INTERVAL_MS = 200;
 
 const TABS = [
@@ -135,12 +135,12 @@ function roomOf(width: number, hasCauses: boolean): "wide" | "tight" | "narrow" 
   return hasCauses && width < TIGHT_PX ? "tight" : "wide";
 }
 
-/** Both of what follows happen at once when the lens is opened: neither may undo the other. */
+/** The hooks below both set parameters on mount, and share this function so that neither overwrites the other. */
 type Push = ReturnType<typeof usePush>;
 
 /**
- * An event selected elsewhere (in the narration, the inspector, the address) is asked about here at once. A step of the
- * chain that is shown is not: who walks along a chain keeps it.
+ * Explains an event selected elsewhere (narration, inspector, URL) at once. Selecting a step of the displayed chain does
+ * not replace the chain.
  */
 function useSelectedEvent(
   { selection, assigns, params }: LensProps<"events">,
@@ -158,7 +158,7 @@ function useSelectedEvent(
   }, [selection]);
 }
 
-/** The log is told in the words the person has chosen. */
+/** Passes the user's chosen narration level to the view. */
 function useLevel({ params }: LensProps<"events">, push: Push): void {
   const level = useUi((state) => state.level);
   // biome-ignore lint/correctness/useExhaustiveDependencies: only another choice asks again.
@@ -167,7 +167,7 @@ function useLevel({ params }: LensProps<"events">, push: Push): void {
   }, [level]);
 }
 
-/** The chain only if it is the one that was asked for: the answer to an older question may still be here. */
+/** Returns the chain only if it is for the requested event: the answer to an older request may still be present. */
 function answerTo(asked: string | null, why: WhyAssigns | null): WhyAssigns | null {
   return why?.event === asked ? why : null;
 }

@@ -8,7 +8,7 @@ import type { EventRow, EventsAssigns } from "../../../host/assigns/views.ts";
 
 export interface HeldLog {
   readonly rows: readonly EventRow[];
-  /** Matching events at the moment of holding: the difference to now is what is newer. */
+  /** The number of matching events when the log was held, used to count newer ones. */
   readonly matching: number;
 }
 

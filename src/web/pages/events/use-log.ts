@@ -1,11 +1,11 @@
-/** The log's state of reading: following the run, or held where the reader is. The rules are in `follow.ts`. */
+/** Tracks whether the log follows the run or is held at the reader's position. The rules are in `follow.ts`. */
 import { useState } from "react";
 import type { EventRow, EventsAssigns } from "../../../host/assigns/views.ts";
 import { type HeldLog, holdLog, newerCount, shownRows } from "./follow.ts";
 
 export interface Log {
   readonly rows: readonly EventRow[];
-  /** Place of the event under the keyboard. */
+  /** Index of the event under the keyboard cursor. */
   readonly active: number | null;
   readonly newer: number;
   readonly held: boolean;
@@ -16,7 +16,7 @@ export interface Log {
   readonly follow: () => void;
 }
 
-/** `query` names the filters: a log held under other filters is no longer the one that is read. */
+/** `query` identifies the filters. Changing them releases a held log. */
 export function useLog(assigns: EventsAssigns, query: string): Log {
   const [held, setHeld] = useState<{ readonly log: HeldLog; readonly query: string } | null>(null);
   const [activeId, setActiveId] = useState<string | null>(null);

@@ -38,7 +38,7 @@ export function WhyPanel({ why, onClose, ...list }: WhyPanelProps) {
   );
 }
 
-/** Nothing of the chain is known yet, or there is nothing to know. */
+/** Shown while the chain is being computed, or when there is none. */
 function NotYet({ why }: { readonly why: WhyAssigns | null }) {
   if (why === null || why.end === "searching")
     return (

@@ -9,7 +9,7 @@ import type { GlyphState } from "../../widgets/glyph-shapes.ts";
 import { StateGlyph } from "../../widgets/state-glyph.tsx";
 
 const US_PER_MS = 1_000;
-/** A message that waits longer than this is late; longer than the second, its caller has given up long ago. */
+/** Message ages that count as late, and as stuck (the caller has probably given up). */
 const AGE_LATE_MS = 100;
 const AGE_STUCK_MS = 1_000;
 /** A mailbox of this length fills its bar; the bar is logarithmic, or one long mailbox would hide all others. */
@@ -77,7 +77,7 @@ export const WIDE_COLUMNS: readonly GridColumn<ProcessRow>[] = [
   column("restarts", "6.4rem", (row) => <Restarts count={row.restarts} />),
 ];
 
-/** Beside an open panel the name needs the room: the pid says the node, and the mailbox has no bar (processes.css). */
+/** Narrower columns beside an open panel: the pid already shows the node, and the mailbox has no bar (processes.css). */
 const TIGHT_WIDTHS: Readonly<Partial<Record<string, string>>> = {
   pid: "5.8rem",
   status: "6.8rem",

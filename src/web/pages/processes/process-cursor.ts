@@ -6,7 +6,7 @@ import type { ProcessRow } from "../../../host/assigns/views.ts";
 
 export interface ProcessCursor {
   readonly pid: string | null;
-  /** Where it was last seen: from there the arrow keys go on when it has left the window. */
+  /** The process's last known row. Arrow keys continue from there when it has left the window. */
   readonly index: number;
 }
 

@@ -1,4 +1,4 @@
-/** Below the table: the process under the keyboard and what can be done with it, for key and pointer alike. */
+/** The table's footer: the process under the keyboard cursor and its actions, for keyboard and pointer. */
 import type { ProcessRow } from "../../../host/assigns/views.ts";
 import { Button } from "../../widgets/button.tsx";
 import { formatCount } from "../../widgets/format.ts";
@@ -8,7 +8,7 @@ import type { ProcessActions } from "./processes-lens.tsx";
 export interface ProcessesFooterProps {
   readonly cursor: ProcessCursor | null;
   readonly row: ProcessRow | undefined;
-  /** The process of the keyboard is in the table, but not among the rows at hand. */
+  /** The cursor's process is in the table, but not among the loaded rows. */
   readonly isElsewhere: boolean;
   readonly matching: number;
   readonly actions: ProcessActions;

@@ -26,11 +26,11 @@ import { ProcessesToolbar } from "./processes-toolbar.tsx";
 import "./processes.css";
 
 const NARROW_PX = 760;
-/** Below this all columns together would leave a process no room for its name; as in processes.css. */
+/** Below this width, the full set of columns leaves no room for the name. Keep in sync with processes.css. */
 const TIGHT_PX = 1_040;
 const ROW_PX = 28;
 const ROW_NARROW_PX = 44;
-/** Numbers that change more often than this cannot be read; scrolling and sorting do not wait for it. */
+/** Numbers are throttled to stay readable. Scrolling and sorting are not. */
 const READ_INTERVAL_MS = 200;
 
 export function Lens(props: LensProps<"processes">) {
@@ -40,7 +40,7 @@ export function Lens(props: LensProps<"processes">) {
   const narrow = width > 0 && width < NARROW_PX;
   const [moved, setCursor] = useState<ProcessCursor | null>(null);
   const cursor = followProcess(moved, assigns);
-  // Kept, or a row that has only just arrived would be another process after the next change of order.
+  // Store the resolved cursor, or a newly loaded row could refer to another process after the next reordering.
   if (cursor !== moved) setCursor(cursor);
   useFollowing(props, cursor?.pid ?? null);
   const focused = rowUnder(cursor, assigns);
@@ -157,7 +157,7 @@ function useWindowRequests(props: LensProps<"processes">): (from: number, count:
   }, []);
 }
 
-/** Tells the worker whose place in the table is wanted. */
+/** Tells the worker which process's row index to report. */
 function useFollowing({ params, setParams }: LensProps<"processes">, pid: string | null): void {
   const follow = pid ?? "";
   useEffect(() => {

@@ -13,7 +13,7 @@ export interface Camera {
   readonly scale: number;
 }
 
-/** What there is along the axis. */
+/** The range of the content along the axis. */
 export interface Extent {
   readonly min: number;
   readonly max: number;
@@ -21,9 +21,9 @@ export interface Extent {
 
 /** Pixels left free at both ends. */
 const END_PX = 18;
-/** The deepest zoom: a microsecond, a layer. */
+/** The maximum zoom, in pixels per microsecond or per layer. */
 const SCALE_MAX: Readonly<Record<Axis, number>> = { time: 8, order: 72 };
-/** At first a layer has so many pixels, and about so many marks are in view. */
+/** The initial zoom: pixels per layer, and the approximate number of marks in view. */
 const LAYER_PX = 20;
 const MARKS_AT_FIRST = 140;
 const SPAN_MIN_US = 5_000;
@@ -44,7 +44,7 @@ export function fitAll({ min, max }: Extent, length: number): Camera {
   return { start: min - END_PX / scale, scale };
 }
 
-/** So near that single marks can be read, at the newest end. */
+/** The initial camera: at the newest events, zoomed in enough to read individual marks. */
 export function firstCamera(scene: Scene, axis: Axis, length: number): Camera {
   const extent = extentOf(scene, axis);
   const widest = fitAll(extent, length).scale;

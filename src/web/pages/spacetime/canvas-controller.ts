@@ -3,8 +3,8 @@
  * next animation frame draws.
  *
  * Invariants
- * - While it follows, the newest end stays in view. Whoever pans, steps or selects stops that, and in a playing run
- *   asks the worker to hold what is being read.
+ * - In follow mode, the newest events stay in view. Panning, stepping or selecting ends it and, in a playing run,
+ *   asks the worker to hold the events being read.
  * - Cursor and pointer are kept as ordinals, so that they stay on their event when older ones leave.
  */
 
@@ -38,7 +38,7 @@ export interface Point {
 
 const PIXEL_RATIO_MAX = 2;
 const NONE = -1;
-/** After a whole painting, news wait so many times as long as it took. */
+/** After a full repaint, new events wait this multiple of its duration before they are drawn. */
 const REST_SHARE = 2;
 
 export class CanvasController {
@@ -50,7 +50,7 @@ export class CanvasController {
   isPlaying = false;
   isFollowing = true;
   selection: string | null = null;
-  /** Told when following begins or ends. */
+  /** Called when follow mode starts or ends. */
   onFollowing: (isFollowing: boolean) => void = () => undefined;
   readonly push: (params: Params) => void;
   #camera: Camera | null = null;
@@ -59,7 +59,7 @@ export class CanvasController {
   #palette: Palette | null = null;
   #painter: Painter | null = null;
   #isDirty = true;
-  /** The run has gone on; that alone may wait for a picture that is dear to paint. */
+  /** New events have arrived. This is the only change whose repaint may be delayed when painting is expensive. */
   #isNews = false;
   #restUntilMs = 0;
 
@@ -140,7 +140,7 @@ export class CanvasController {
     this.#setFollowing(true);
   }
 
-  /** Has an event in view, and stays there. */
+  /** Scrolls an event into view and stops following. */
   goTo(at: number): void {
     if (at < 0) return;
     this.#camera = show(this.camera, placeOf(this.scene, this.axis, at), this.layout.along);
@@ -151,7 +151,7 @@ export class CanvasController {
     this.goTo(this.#indexOf(ordinal));
   }
 
-  /** Stops following without moving: somebody reads. */
+  /** Stops following without moving the camera. */
   stay(): void {
     this.#setFollowing(false);
   }
@@ -182,7 +182,7 @@ export class CanvasController {
     this.#isDirty = true;
   }
 
-  /** Along and across in the plot, from a point of the frame. */
+  /** Converts a point of the frame to the plot's along and across coordinates. */
   plotPoint({ x, y }: Point): { along: number; across: number } {
     const { isVertical, gutter } = this.layout;
     return isVertical ? { along: y - gutter, across: x } : { along: x - gutter, across: y };
@@ -196,7 +196,7 @@ export class CanvasController {
     return markAt(this.scene, { axis: this.axis, camera: this.camera }, { line, px: along }, slopPx);
   }
 
-  /** The line whose name is at a point; undefined beside the names. */
+  /** The line whose label is at a point, or undefined outside the labels. */
   nameAt(point: Point): string | undefined {
     const { along, across } = this.plotPoint(point);
     if (along >= 0) return undefined;

@@ -1,7 +1,7 @@
-/** The shapes of marks, traced into a path: so that no kind is told by its colour alone. */
+/** Traces the shape of each kind of mark into a path, so that colour is never the only cue. */
 import { SPACETIME_MARK } from "../../../host/assigns/spacetime.ts";
 
-/** What a path needs; a canvas has it, and so has a Path2D. */
+/** The path methods common to a canvas context and a Path2D. */
 export type Tracer = Pick<CanvasRenderingContext2D, "moveTo" | "lineTo" | "arc" | "rect" | "closePath">;
 
 /** Marks drawn as an outline instead of an area. */

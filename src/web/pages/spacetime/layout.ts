@@ -13,7 +13,7 @@ export interface Layout {
   readonly isVertical: boolean;
   /** Pixels before the plot along the axis, for the names of the lines. */
   readonly gutter: number;
-  /** Pixels across that the scale of the axis takes. */
+  /** The thickness of the axis scale, in pixels. */
   readonly scaleBand: number;
   /** Length of the plot along the axis. */
   readonly along: number;

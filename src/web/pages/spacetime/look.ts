@@ -5,7 +5,7 @@ import { type Layout, laneAt, type Size } from "./layout.ts";
 import type { Palette } from "./palette.ts";
 import type { Scene } from "./scene.ts";
 
-/** The event whose cones are tinted. */
+/** The selected event, whose causal past and future are tinted. */
 export interface Cones {
   readonly at: number;
   readonly clock: readonly number[];
@@ -22,7 +22,7 @@ export interface Look {
   readonly palette: Palette;
   /** The stretch of the plot to paint, in pixels along. */
   readonly viewport: { readonly from: number; readonly to: number };
-  /** About so many marks and messages are in the whole viewport at this zoom. */
+  /** The approximate number of marks and messages in the whole viewport at this zoom. */
   readonly crowd: { readonly marks: number; readonly messages: number };
   readonly cones: Cones | null;
   /** Events of the shortest path between the two selected ones. */
@@ -35,7 +35,7 @@ export interface Look {
   readonly selection: string | null;
 }
 
-/** How an event stands to the selected one. */
+/** An event's causal relation to the selected one. `apart` means concurrent. */
 export const GROUP = { plain: 0, past: 1, future: 2, apart: 3 } as const;
 
 export function groupOf({ scene, cones }: Look, at: number): number {
@@ -60,7 +60,7 @@ export function groupColour({ palette }: Look, group: number): string | null {
   return group === GROUP.past ? palette.past : group === GROUP.future ? palette.future : null;
 }
 
-/** Pixel along the plot of a place of the axis. */
+/** Converts a position on the axis to pixels along the plot. */
 export function alongOf({ camera }: Look, place: number): number {
   return (place - camera.start) * camera.scale;
 }

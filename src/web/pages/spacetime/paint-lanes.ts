@@ -38,7 +38,7 @@ function segment(
   context.lineTo(b.x, b.y);
 }
 
-/** While its node is down, a lane is a dashed trace on the bare ground. */
+/** While its node is down, a lane is drawn as a dashed line on the plain background. */
 function paintDown(context: Context, look: Look, line: number): void {
   for (const [fromUs, toUs] of downSpans(look.scene, line)) {
     const span = { from: alongOf(look, fromUs), to: alongOf(look, toUs) };
@@ -55,7 +55,7 @@ function paintDown(context: Context, look: Look, line: number): void {
   }
 }
 
-/** On every line: up to where its events are in the past of the selected one, and from where they are in its future. */
+/** Tints the parts of each line that lie in the selected event's causal past and future. */
 function paintCones(context: Context, look: Look): void {
   const { cones, scene, palette, layout, axis } = look;
   if (cones === null) return;
@@ -121,7 +121,7 @@ export function niceStep(atLeast: number): number {
   }
 }
 
-/** Names and scale stand above everything that moves under them. */
+/** Paints the line names and the scale on top of the scrolling content. */
 export function paintFrame(context: Context, look: Look): void {
   const { layout, size, palette } = look;
   context.fillStyle = palette.surface;

@@ -1,4 +1,4 @@
-/** The events: a mark each, a bar with a number for a fold, and rings around what is selected or pointed at. */
+/** Paints the events: a mark for each, a numbered bar for a collapsed group (fold), and selection and hover rings. */
 import { SPACETIME_MARK } from "../../../host/assigns/spacetime.ts";
 import { placeOf } from "./camera.ts";
 import { OUTLINED, traceMark } from "./glyph.ts";
@@ -7,7 +7,7 @@ import { alongOf, GROUP, GROUP_ALPHA, groupColour, groupOf, type Look, laneOf, p
 type Context = CanvasRenderingContext2D;
 
 const RADIUS_PX = 4.2;
-/** A mark reaches so far beyond its place. */
+/** How far a mark can extend beyond its position. */
 const AROUND_PX = 14;
 const RADIUS_DENSE_PX = 2.6;
 /** Marks of the same kind nearer than this are drawn once. */
@@ -41,10 +41,10 @@ export function paintMarks(context: Context, look: Look): void {
   context.globalAlpha = 1;
 }
 
-/** Stands where a kind is expected, for folds; they are drawn first. */
+/** The pseudo-kind for folds, which are drawn first. */
 const FOLD = 15;
 
-/** What is apart lies below; rare kinds lie above common ones. */
+/** Concurrent events are drawn underneath, and rare kinds on top of common ones. */
 function drawOrder(key: number): number {
   const kind = key >> 3;
   return ((key & 7) === GROUP.apart ? 0 : 100) + (kind === FOLD ? -1 : kind);

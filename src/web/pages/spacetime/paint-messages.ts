@@ -16,7 +16,7 @@ import { FATE } from "./scene.ts";
 
 type Context = CanvasRenderingContext2D;
 
-/** With more messages in view than this, they have no heads. */
+/** With more messages in view than this, arrowheads are omitted. */
 const HEADS_MAX = 260;
 const HEAD_PX = 6;
 /** With more than this, messages that begin and end within two pixels of each other are drawn once. */
@@ -25,7 +25,7 @@ const CROWDED = 1_000;
 const LOST_SHARE = 0.55;
 const LOST_DELAY_PX = 26;
 
-/** From where a timer was set to where it went off: a cause, but no message. Drawn faintly under the messages. */
+/** The batch for lines from a timer's start to its firing, which are causes but not messages. Drawn faintly underneath. */
 const TIMERS = 4;
 const TIMERS_ALPHA = 0.3;
 
@@ -49,7 +49,7 @@ export function paintMessages(context: Context, look: Look): void {
   paintUnreceived(context, look);
 }
 
-/** The messages in view; those that would be drawn over each other once. */
+/** Collects the visible messages, skipping those that would be drawn on top of another. */
 function gather(look: Look): void {
   for (const batch of batches) batch.length = 0;
   const { scene, axis, viewport } = look;
@@ -73,7 +73,7 @@ function gather(look: Look): void {
   }
 }
 
-/** Lines in strokes of some hundreds: one stroke of thousands costs more than its parts. */
+/** Strokes a few hundred lines at a time, which is faster than one path of thousands. */
 function strokeAll(context: Context, batch: readonly number[]): void {
   for (let start = 0; start < batch.length; start += 4 * STROKE_LINES) {
     context.beginPath();

@@ -21,7 +21,7 @@ export class Painter {
   readonly #ground = document.createElement("canvas");
   #painted: { readonly scenery: Scenery; readonly ratio: number } | undefined;
 
-  /** True when everything had to be painted. */
+  /** Returns true if a full repaint was needed. */
   paint(context: Context, scenery: Scenery, ratio: number): boolean {
     const standing = onWholePixels(scenery);
     const isWhole = this.#paintGround(standing, ratio);
@@ -65,7 +65,7 @@ function onWholePixels(scenery: Scenery): Scenery {
   return { ...scenery, camera: { start: Math.round(start * scale) / scale, scale } };
 }
 
-/** By how many pixels the ground moves from one to the other; NaN when it has to be painted anew. */
+/** The background's shift in pixels between two drawings, or NaN if it needs a full repaint. */
 function movedBy(before: Scenery, after: Scenery): number {
   const isSame =
     before.scene === after.scene &&

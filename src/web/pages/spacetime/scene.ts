@@ -34,12 +34,12 @@ export interface Scene {
   readonly fate: Uint8Array;
   /** The mark an event belongs to. */
   readonly markOf: Int32Array;
-  /** Of a mark: its last event, and how many it has; of other events 0. */
+  /** For a mark's first event: the mark's last event and its number of events. 0 for other events. */
   readonly lastOf: Int32Array;
   readonly sizeOf: Int32Array;
   /** Marks of each line. */
   readonly marks: readonly Int32Array[];
-  /** Messages: event of the sender, event of the receiver, in turn, by receiver. */
+  /** Messages as flat (send event, receive event) pairs, ordered by the receive event. */
   readonly messages: Int32Array;
 }
 
@@ -101,7 +101,7 @@ function copyChunk(scene: Scene, cause: Int32Array, start: number, { timeUs, fac
   }
 }
 
-/** Also notes of every send that arrived that it did. */
+/** Collects the messages. As a side effect, sets the `fate` of each received send to `arrived`. */
 function messagesOf({ count, line, fate }: Scene, cause: Int32Array): Int32Array {
   const messages = new Int32Array(2 * count);
   let length = 0;

@@ -17,7 +17,7 @@ export interface SpacetimeCanvasProps {
   readonly onEscape: () => boolean;
 }
 
-/** The worker is told what is pointed at at most so often. */
+/** The minimum interval between hover updates to the worker. */
 const POINT_EVERY_MS = 40;
 const TIP = { width: 340, height: 84, gap: 14 } as const;
 
@@ -114,7 +114,7 @@ function Tip({
   );
 }
 
-/** Tells the worker what is pointed at, and the last for certain. */
+/** Sends the hovered event to the worker, throttled. The last one is always sent. */
 function useTelling(canvasController: CanvasController): (id: string) => void {
   const state = useRef({ atMs: Number.NEGATIVE_INFINITY, timer: 0 });
   useEffect(() => () => clearTimeout(state.current.timer), []);

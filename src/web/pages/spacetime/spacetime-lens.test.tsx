@@ -21,7 +21,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-/** The lens with a worker that answers every parameter at once. */
+/** Renders the page with a fake worker that answers every parameter change at once. */
 function renderLens(first: string | null = null, over: Partial<LensProps<"spacetime">> = {}) {
   const session = recordingSession();
   const seen: { params: Params; selection: string | null } = { params: {}, selection: first };
@@ -57,7 +57,7 @@ const press = (...keys: string[]) => {
   for (const key of keys) fireEvent.keyDown(picture(), { key });
 };
 
-/** Puts the keyboard on an event that is selected, which is then under the cursor. */
+/** Selects an event and puts the keyboard cursor on it. */
 function startOn(event: string) {
   const lens = renderLens(event);
   press("ArrowRight");
