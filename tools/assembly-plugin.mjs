@@ -5,7 +5,7 @@ import { dirname } from "node:path";
 
 const query = "?assembled";
 
-/** Doubles two at a time; no runtime, since nothing is allocated; no fast math, ever: every engine has to find the same bits. */
+/** SIMD for pairs of doubles; a stub runtime, since nothing is allocated; no fast math, as all engines must give the same bits. */
 const options = ["--enable", "simd", "-O3", "--runtime", "stub", "--noAssert"];
 
 /**

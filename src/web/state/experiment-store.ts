@@ -29,9 +29,9 @@ export interface SeedSearchRequest {
   readonly scenario: string;
   readonly first: number;
   readonly count: number;
-  /** Id of the checker that must object; null for any. */
+  /** The id of the checker that must report a violation; null for any. */
   readonly checker: string | null;
-  /** A planted defect, to see a hunt succeed; null for the code as it is. */
+  /** A seeded bug to enable, so that the search finds something; null for the correct code. */
   readonly defect: string | null;
   /** How often random faults strike. */
   readonly strikes: FaultRate;
@@ -45,13 +45,13 @@ export interface SeedSearchRun {
 
 export interface ShrinkRun {
   readonly status: Progressing;
-  /** Inputs before anything was left out. */
+  /** The number of inputs before shrinking. */
   readonly from: number;
   readonly progress: ShrinkProgress;
   readonly result: SeedResult | null;
 }
 
-/** One worker against two, on the open world. */
+/** A comparison of one worker with two, on the open run. */
 export interface ModeRun {
   readonly status: Progressing;
   readonly scenario: string;
@@ -63,39 +63,39 @@ export type ExperimentTab = "seeds" | "hunt" | "workers";
 export interface ExperimentState {
   readonly isOpen: boolean;
   readonly tab: ExperimentTab;
-  /** What can be measured; null until it has been fetched. */
+  /** The experiments API; null until it has loaded. */
   readonly facade: Experiments | null;
-  /** Fetches the verbs with the first press; null before the page has begun. */
+  /** Loads the actions on first use; null before the app has started. */
   readonly fetchActions: (() => Promise<ExperimentActions>) | null;
   readonly verbs: ExperimentActions | null;
   readonly problem: string | null;
-  /** What is open in the page by a press in the panel, and whether it is the same state; null before that. */
+  /** The result of opening a run from the panel, including whether its state hash matched; null before that. */
   readonly arrival: Arrival | null;
   readonly measure: MeasureRun | null;
-  /** What the form of the hunt begins with, where somebody has asked for a certain one. */
+  /** Initial values for the seed search form, if a specific search was proposed. */
   readonly wanted?: SeedSearchRequest;
   readonly hunt: SeedSearchRun | null;
   readonly shrink: ShrinkRun | null;
   readonly modes: ModeRun | null;
 }
 
-/** What a person can do; made by `createExperimentActions`. */
+/** The user's actions, created by `createExperimentActions`. */
 export interface ExperimentActions {
   openPanel(): Promise<void>;
-  /** Opens the panel with the settings of this hunt, ready to begin. */
+  /** Opens the panel with the form filled in for this seed search. */
   proposeSeedSearch(request: SeedSearchRequest): Promise<void>;
   closePanel(): void;
-  /** The open run with this many seeds from its own on, up to `untilUs`. */
+  /** Runs the open run's setup up to `untilUs` with `count` seeds, starting at its own. */
   measure(request: { readonly count: number; readonly untilUs: number }): Promise<void>;
   hunt(request: SeedSearchRequest): Promise<void>;
-  /** Leaves out inputs of what the hunt has found. */
+  /** Minimizes the inputs of the failing run that the seed search found. */
   shrink(): Promise<void>;
-  /** Plays the open world on one worker and on two, and says which serves it better. */
+  /** Runs the open simulation on one worker and on two, and reports which is better. */
   compareModes(): Promise<void>;
   stop(): void;
   /** Opens one of the measured runs, paused where it was measured. */
   openSeed(seed: number): Promise<void>;
-  /** Opens what the hunt has found, or its shrunk form, paused at the moment before. */
+  /** Opens the failing run, or its shrunk form, paused just before the violation. */
   openFound(form: "whole" | "shrunk"): Promise<void>;
 }
 
@@ -119,5 +119,5 @@ function createExperimentStore(): ExperimentStore {
   return createStore<ExperimentState>(() => NO_EXPERIMENTS);
 }
 
-/** The one of this page. */
+/** The app's single instance. */
 export const experimentStore: ExperimentStore = createExperimentStore();

@@ -35,7 +35,7 @@ export function useRunState<T>(select: (state: RunState) => T): T {
   return useStore(runStore, select);
 }
 
-/** A part of what the person has set: lens, selection, theme … */
+/** Selects from the UI state: page, selection, theme … */
 export function useUi<T>(select: (state: UiState) => T): T {
   return useStore(uiStore, select);
 }

@@ -1,4 +1,4 @@
-// How far somebody is in an incident comes back from the address as it went in, and its link keeps the answer out of sight.
+// Tests that incident progress round-trips through the URL, and that an incident's link hides the answer.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { incidentHash, incidentIn, parseIncident, writeIncident } from "./incident-place.ts";

@@ -3,7 +3,7 @@
  *
  * Invariants
  * - parse(write(place)) equals the place.
- * - It names its seed: looks and answers hold for no other run.
+ * - It includes the seed, because the recorded looks and the answer are valid only for that run.
  * - While an incident is open its link hides and locks whatever would give the answer away.
  */
 
@@ -13,7 +13,7 @@ import { type Address, writeAddress } from "./url-state.ts";
 
 export interface IncidentPlace {
   readonly seed: number;
-  /** Null while it is open. */
+  /** Null while the incident is unanswered. */
   readonly answer: string | null;
   /** Virtual seconds from the call to the answer. */
   readonly lostS: number;
@@ -37,7 +37,7 @@ export function writeIncident({ seed, answer, lostS, looks }: IncidentPlace): st
   return [seed, answer ?? OPEN, lostS, ...looks].join("!");
 }
 
-/** Where somebody is in the incident of this run; null where there is none, or the text is about another one that was answered. */
+/** The progress in this run's incident; null if there is none, or if the text describes another, answered incident. */
 export function incidentIn(
   text: string | undefined,
   scenario: string | null,
@@ -56,7 +56,7 @@ export function parseIncident(text: string | undefined): IncidentPlace | null {
   return { seed: Number(seed), answer: answer === OPEN ? null : answer, lostS: Number(lostS) || 0, looks };
 }
 
-/** The one after the last that was played to its end in this browser. */
+/** The seed after that of the last incident completed in this browser. */
 function nextIncident(): number {
   const last = Number(readKept(STORAGE_KEY));
   return Number.isSafeInteger(last) ? last + 1 : 1;
@@ -66,7 +66,7 @@ export function keepIncident(seed: number): void {
   writeKept(STORAGE_KEY, String(seed));
 }
 
-/** Fragment of the page's address that opens an incident, the next one unless said: the same for everybody who follows it. */
+/** The URL hash that opens an incident, by default the next one. It includes the seed, so it is the same for everybody. */
 export function incidentHash(engineVersion: string | null, seed: number = nextIncident()): string {
   const address: Address = {
     scenario: ON_CALL,

@@ -2,8 +2,8 @@
  * Interventions as readable text for the address bar: `12.1:kill:n3;13:cut:n1-n2`.
  *
  * One entry is `seconds:verb:object`. A pid is written without its brackets (n3.17), so `kill:n3` kills the node and
- * `kill:n3.17` the process. A value follows after `=`. The verb `do` stands before any other kind with its fields.
- * A console entry is in base64url: the repair of links would take its blanks and percent signs for damage.
+ * `kill:n3.17` the process. A value follows after `=`. The verb `do` precedes any other kind and its fields.
+ * A console entry is in base64url, because link repair would treat its spaces and percent signs as damage.
  *
  * Invariant: parse(write(inputs)) is deeply equal to inputs.
  */

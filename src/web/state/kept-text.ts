@@ -1,6 +1,6 @@
 /** Text in local storage. Private windows may refuse storage; values then last in memory until the page closes. */
 
-/** Null where nothing is kept. */
+/** Returns null if nothing is stored. */
 export function readKept(key: string): string | null {
   try {
     return localStorage.getItem(key);
@@ -13,6 +13,6 @@ export function writeKept(key: string, text: string): void {
   try {
     localStorage.setItem(key, text);
   } catch {
-    // Refused: see above.
+    // Storage is unavailable, as in some private windows.
   }
 }

@@ -1,4 +1,4 @@
-// A place in a lesson is the same on both ends of a link.
+// Tests that a lesson position round-trips through a link.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { LESSON_STEPS, type LessonPlace } from "./lesson-place.ts";

@@ -3,7 +3,7 @@
  *
  * Invariants
  * - parse(write(place)) equals the place.
- * - Which lessons there are and what a prediction means is known to the lessons only: here it is text.
+ * - Lesson ids and predictions are opaque text here; only the lessons interpret them.
  */
 
 import { parseName, splitOnce, writeName } from "./codec-words.ts";

@@ -1,4 +1,4 @@
-/** Named moments as what they are: links into a run, which can be opened, copied and sent like any other. */
+/** Named moments as ordinary links into a run, which can be opened, copied and shared. */
 
 import { loadMoments } from "../../host/load-moments.ts";
 import { LENS_IDS } from "../pages/index.ts";
@@ -9,7 +9,7 @@ export interface MomentLink {
   readonly id: string;
   readonly title: string;
   readonly story: string;
-  /** Fragment of the page's address. */
+  /** The URL hash. */
   readonly hash: string;
 }
 

@@ -22,13 +22,13 @@ interface Page {
   readonly uiStore: UiStore;
 }
 
-/** What the comparison says; `isSame` is false when the page arrived at another state. */
+/** The result of the hash comparison; `isSame` is false when the replay reached a different state. */
 export interface Arrival {
   readonly isSame: boolean;
   readonly text: string;
 }
 
-/** The run, paused at the moment. A selection stays only in a run of the same scenario. */
+/** Opens the run, paused at the moment. The selection is kept only if the scenario is the same. */
 export async function openMoment(
   page: Page,
   moment: OpenMoment,

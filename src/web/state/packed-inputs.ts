@@ -25,7 +25,7 @@ import { parseSeconds, writeSeconds } from "./virtual-time.ts";
 const PID_OBJECT = 1;
 const TEXT_OBJECT = 2;
 const BARE_PID = /^n(\d+)\.(\d+)$/;
-/** Longer varints are no numbers we write. */
+/** The writer never produces a longer varint. */
 const VARINT_BYTES_MAX = 8;
 
 export function packInputs(inputs: readonly TimedAction[]): string {

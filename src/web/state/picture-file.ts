@@ -1,10 +1,10 @@
 /**
- * A picture of a lens as an SVG file: the drawn elements inside a foreign object, with the rules of the page that give
- * them their look. Here is what needs no page: putting the file together, and naming it.
+ * Builds and names the SVG file for a screenshot of a page: the elements inside a `foreignObject`, with the CSS rules
+ * that style them. This module needs no DOM.
  *
  * Invariants
- * - The file names nothing outside of itself: rules with addresses are left out, pictures are data.
- * - `data-theme` stands on its root, so that the tokens of that theme apply as they do in the page.
+ * - The file is self-contained: rules with external URLs are dropped, and images are data URLs.
+ * - `data-theme` is set on its root, so that the theme's tokens apply as they do in the app.
  */
 
 export interface Picture {
@@ -34,7 +34,7 @@ ${style.replaceAll("]]>", "]] >")}
 `;
 }
 
-/** The file as an address; an image from such an address leaves the canvas it is drawn on readable. */
+/** The file as a data URL, which does not taint a canvas that it is drawn on. */
 export function pictureAddress(file: string): string {
   return `data:image/svg+xml;charset=utf-8,${encodeURIComponent(file)}`;
 }

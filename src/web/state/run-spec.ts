@@ -1,11 +1,11 @@
-/** A run as what it is a function of, from the fragment that links to it, and back. */
+/** Converts between a URL hash and the `RunSpec` that determines a run. */
 
 import type { RunSpec } from "../../host/compare-protocol.ts";
 import type { RunStore } from "./run-store.ts";
 import { defaultAddress } from "./session-address.ts";
 import { type Address, parseAddress, writeAddress } from "./url-state.ts";
 
-/** What the run behind this fragment is a function of; null while no run is open. */
+/** The spec of the run that this hash links to; null while no run is open. */
 export function specOfHash(hash: string, runStore: RunStore): RunSpec | null {
   const address = addressOfHash(hash, runStore);
   if (address === null) return null;
@@ -13,7 +13,7 @@ export function specOfHash(hash: string, runStore: RunStore): RunSpec | null {
   return { scenario, seed, inputs, ...(parameters && { parameters }), ...(defects && { defects }) };
 }
 
-/** The same page as `hash` with another run: lens, moment and speed stay. */
+/** Replaces the run in `hash`, keeping page, time and speed. */
 export function hashOfSpec(spec: RunSpec, hash: string, runStore: RunStore): string | null {
   const address = addressOfHash(hash, runStore);
   if (address === null) return null;

@@ -1,4 +1,4 @@
-// Frames turn into assigns; what did not change keeps its identity, so that components can stay still.
+// Tests that frames update the assigns, and that unchanged parts keep their identity to avoid re-renders.
 import { expect, test } from "vitest";
 import { runFixture } from "../../dev/testkit/assigns/run.ts";
 import { stageFixture } from "../../dev/testkit/assigns/stage.ts";

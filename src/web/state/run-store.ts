@@ -1,13 +1,13 @@
 /**
  * The UI's copy of the run: the assigns of every mounted view, and the worker's status.
  *
- * Why a store of its own: frames arrive up to 60 times a second; everything a person sets (lens, selection, theme)
- * lives in the ui store, so that a frame never touches it.
+ * It is a separate store because frames arrive up to 60 times a second. User settings (page, selection, theme) are
+ * in the UI store, which frames never touch.
  *
  * Invariants
- * - Assigns change only by patches from the worker and are dropped whole when another worker takes over.
+ * - Assigns change only by patches from the worker and are all dropped when another worker takes over.
  * - Unchanged parts keep their identity from frame to frame (applyPatch shares them), so narrow selectors are enough
- *   to keep components still.
+ *   to avoid re-renders.
  */
 
 import { createStore, type StoreApi } from "zustand/vanilla";
@@ -15,7 +15,7 @@ import type { AssignsByView, ViewName } from "../../host/assigns/views.ts";
 import { applyPatch } from "../../host/diff.ts";
 import type { FrameMessage, HaltMessage, ScenarioSummary } from "../../host/protocol.ts";
 
-/** How the worker is doing, with all that a person needs to go on when it is not well. */
+/** The worker's status, with the details that the user needs to recover from a failure. */
 export type Connection =
   | { readonly kind: "connecting" }
   | { readonly kind: "live" }
@@ -55,8 +55,8 @@ export function createRunStore(): RunStore {
 }
 
 /**
- * Applies one frame: a single store update however many views changed. A difference to something the page does not
- * hold (it left that view while the frame was under way) is passed over; the view's next mount starts with a whole.
+ * Applies one frame in a single store update. A patch for a view that was unmounted while the frame was in flight is
+ * skipped; the view's next mount starts with a full snapshot.
  */
 export function applyFrame(store: RunStore, frame: FrameMessage): void {
   const assigns: Partial<Record<ViewName, unknown>> = { ...store.getState().assigns };
@@ -67,7 +67,7 @@ export function applyFrame(store: RunStore, frame: FrameMessage): void {
   store.setState({ assigns: assigns as Partial<AssignsByView> });
 }
 
-/** Drops the assigns of one view, so that a lens that opens again never shows a stale picture. */
+/** Drops the assigns of one view, so that a reopened page never shows stale data. */
 export function dropView(store: RunStore, view: ViewName): void {
   const assigns = { ...store.getState().assigns };
   delete assigns[view];

@@ -1,13 +1,13 @@
 /**
- * The address bar kept in step with the session: what it says now, and when it is written.
+ * Keeps the URL in sync with the session.
  *
  * Invariants
- * - It is written when lens, selection, pause, step, branch or intervention change, never per frame.
- * - It never says a moment that the run only passes on its way to another.
- * - Another lens, scenario, seed or parameter is a navigation and makes an entry in the browser's history; nothing else does.
+ * - It is written when page, selection, pause, step, branch or intervention change, never per frame.
+ * - It never holds an intermediate time of a seek.
+ * - Only a change of page, scenario, seed or parameter adds an entry to the browser's history.
  * - It never mixes two runs: between the opening of a run and its first frame, it is not written.
  * - It leaves out parameters that have their default value.
- * - Going where the bar leads (Back, Forward, a pasted link) makes no entry, and the bar is not written on the way.
+ * - Following the URL (Back, Forward, a pasted link) adds no entry, and the URL is not written meanwhile.
  */
 
 import { DEFAULT_SCENARIO, SUMMARIES } from "../../catalog/summaries.ts";
@@ -59,13 +59,13 @@ export interface ResumePoint {
 export interface AddressFollower {
   /** Undefined while the page is on its way to another run or moment, or the run has stopped. */
   readonly resumePoint: () => ResumePoint | undefined;
-  /** Runs `go`, which takes the page to where the address bar already is. */
+  /** Runs `go`, which brings the app to the state in the URL. The URL is not written meanwhile. */
   readonly catchUp: (go: () => Promise<void>) => Promise<void>;
   readonly isCatchingUp: () => boolean;
   readonly stop: () => void;
 }
 
-/** Writes the address bar a moment after something that belongs into it has changed. */
+/** Writes the URL shortly after any state that it holds has changed. */
 export function followAddress(options: SessionOptions): AddressFollower {
   let timer: ReturnType<typeof setTimeout> | undefined;
   let written: Address | undefined;
@@ -163,7 +163,7 @@ export function withoutDefaults(address: Address, { runStore }: SessionOptions):
   return changed.length === 0 ? rest : { ...rest, parameters: Object.fromEntries(changed) };
 }
 
-/** Another place to look at: what the browser's Back undoes. Time and interventions are undone by other keys. */
+/** Whether the change is a navigation, which Back should undo. Time and interventions have their own controls. */
 function isElsewhere(one: Address, other: Address): boolean {
   // A lab file that waited for approval is not a place to return to.
   if (one.labs || other.labs) return other.labs?.file === undefined && one.labs?.id !== other.labs?.id;
@@ -191,7 +191,7 @@ function addressChanged({ assigns: { run } }: RunState, { assigns: { run: before
   );
 }
 
-/** Another branch, or the same with other interventions: seen once the moment is reached. */
+/** Whether the branch or its interventions changed. It is checked only once a seek has finished. */
 function branchChanged({ assigns: { run, timeline } }: RunState, { assigns: before }: RunState): boolean {
   if (timeline === undefined || run === undefined || run.seekPercent !== null) return false;
   return timeline.inputs !== before.timeline?.inputs || timeline.branch !== before.timeline.branch;

@@ -5,7 +5,7 @@ import type { Lock } from "./display.ts";
 import type { Session } from "./session.ts";
 import { isLocked, type UiStore } from "./ui-store.ts";
 
-/** Playing and pausing is nobody's to lock. */
+/** Play and pause cannot be locked. */
 const LOCK_OF: { readonly [K in Transport["kind"]]?: Lock } = {
   speed: "speed",
   step_event: "time",

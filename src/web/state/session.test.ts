@@ -1,4 +1,4 @@
-// The verbs of a person: what the worker is asked, what the address bar says, what is told when something is refused.
+// Tests the session's commands: the requests to the worker, the URL, and the notices for refusals.
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { FIXTURE_SCENARIOS } from "../../dev/testkit/assigns/facts.ts";
 import { inspectorFixture } from "../../dev/testkit/assigns/inspector.ts";

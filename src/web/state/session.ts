@@ -3,11 +3,11 @@
  * worker's views in step with the screen.
  *
  * Invariants
- * - Exactly the views on the screen are mounted: run, timeline, the open lens, and the inspector (also while its
- *   panel is closed, because the keys K, P, X and C press its actions).
+ * - Exactly the views on the screen are mounted: run, timeline, the open page, and the inspector (also while its
+ *   panel is closed, because the keys K, P, X and C trigger its actions).
  * - Every refusal of the worker becomes a notice in plain words; nothing fails silently. Opening a run dismisses those
  *   of the run before.
- * - The address bar is written when lens, selection, pause, step or intervention change, never per frame.
+ * - The address bar is written when page, selection, pause, step or intervention change, never per frame.
  */
 
 import { SUMMARIES } from "../../catalog/summaries.ts";
@@ -53,24 +53,24 @@ export interface Session {
   begin(isPlaying?: boolean): Promise<void>;
   /** Opens what the address bar describes; also called when a person edits it or pastes a link. */
   openAddressBar(): Promise<void>;
-  /** The browser went to another entry of its history: of the same run only lens and selection change. */
+  /** Handles Back and Forward. Within the same run, only page and selection change. */
   navigate(): Promise<void>;
-  /** Opens a run with all that a link can say of it, at its moment, and there plays on or rests; the page stands as before. */
+  /** Opens a run from a link's fields at its time, then plays or pauses. Display, lesson and carried parameters are kept. */
   openLink(address: Omit<Address, "display" | "lesson" | "carried">, isPlaying: boolean): Promise<boolean>;
   /** Opens another scenario, seed or set of parameters from its start. A scenario that is named opens on its first page. */
   openRun(run: RunChange): Promise<void>;
   /** Starts the run again with these features besides the scenario's own. */
   setFeatures(features: readonly string[]): Promise<void>;
-  /** `forUs`: what lasts ends by itself after so long. False when it was refused (a notice says why). */
+  /** `forUs` ends a lasting fault after that duration. Resolves to false if refused (a notice says why). */
   act(action: Action, forUs?: number): Promise<boolean>;
-  /** Makes these the interventions that are to come. */
+  /** Replaces the scheduled future interventions. */
   plan(coming: readonly InputRecord[]): Promise<boolean>;
   /** Presses a button of the inspector; its action was made by the worker and is only handed back. */
   actFromInspector(entry: InspectorAction): Promise<boolean>;
   transport(command: Transport): Promise<void>;
-  /** On to a moment where the page itself has something to say, playing or at once: no lock of the link forbids it. */
+  /** Advances to a time on the app's own behalf, by playing or at once. A link's locks do not apply. */
   goOn(us: number, isAtOnce: boolean): Promise<void>;
-  /** Fragment that leads another person to this very moment. */
+  /** The URL hash that links to the current moment. */
   linkHash(): string;
   resumePoint(): ResumePoint | undefined;
   /** The run as a file of a format of the catalogue; null when the worker refused (a notice says why). */
@@ -78,7 +78,7 @@ export interface Session {
   importJournal(text: string): Promise<void>;
   /** Replaces the worker and replays to just before `untilUs`, or to the last known time. */
   reopen(untilUs?: number): Promise<void>;
-  /** The page was hidden or shown again: a hidden run waits. */
+  /** Call when the tab is hidden or shown. The run pauses while it is hidden. */
   setHidden(hidden: boolean): void;
   drawTimeUs(): number;
   /** For the console and the editor's output, which mount their own views. */
@@ -115,7 +115,7 @@ export function createSession(options: SessionOptions): Session {
     },
     async navigate() {
       const { address } = readBar(options);
-      // The run on the screen says nothing while another is being opened.
+      // While another run is being opened, the one on screen is stale and cannot be compared with the URL.
       if (follower.isCatchingUp() || address.labs || !isOpen(address, options))
         return session.openAddressBar();
       const { lens, selection } = address;
@@ -204,7 +204,7 @@ async function begin(
   { open, openRunOfBar, tellAboutLink }: Beginning,
 ): Promise<void> {
   const { client, runStore, uiStore } = options;
-  // What the link says of the page itself holds from the first frame on: nothing is drawn only to be replaced.
+  // Apply the link's UI settings before the first frame, so that nothing is rendered only to be replaced.
   const { address, problems } = readAddress(options, CATALOG_IDS);
   uiStore.setState({ lens: address.lens, ...standing(address) });
   const starting = client.start();
@@ -235,7 +235,7 @@ async function importJournal(
   if (await open({ ...address, lens })) compareHash(runStore, uiStore, { untilUs, hash });
 }
 
-/** Another scenario or seed from its start. Parameters and defects stay with their scenario, and so does the selection. */
+/** The address of another scenario or seed, from the start. Parameters, seeded bugs and selection are kept only within a scenario. */
 function addressOfFreshRun({ parameters, defects, ...now }: Address, run: RunChange): Address {
   // A scenario that is named is the built-in one, also where a user's code has built on it.
   const isSame =
@@ -249,8 +249,8 @@ function addressOfFreshRun({ parameters, defects, ...now }: Address, run: RunCha
 }
 
 /**
- * What of the page belongs to no run. It holds from the moment on in which somebody asks for it: a run takes a while to open, and
- * whoever answers the question of a lesson meanwhile has answered it.
+ * The UI state that is independent of the run. It is applied at once, because a run takes a while to open and a lesson
+ * answer given meanwhile must not be overwritten.
  */
 function standing(address: Address): Pick<UiState, "display" | "lesson" | "labs" | "carried"> {
   const { display = WHOLE_PAGE, lesson = null, labs = null, carried = NOTHING_CARRIED } = address;
@@ -279,7 +279,7 @@ function waitWhileHidden({ client, runStore, uiStore }: SessionOptions): (hidden
   };
 }
 
-/** Keeps the mounted views equal to what the ui store shows. Returns how to stop. */
+/** Keeps the mounted views in sync with the UI store. Returns an unsubscribe function. */
 function followViews({ client, runStore, uiStore }: SessionOptions): () => void {
   const isLive = (): boolean => runStore.getState().assigns.run !== undefined;
   return uiStore.subscribe((state: UiState, before: UiState) => {

@@ -1,4 +1,4 @@
-// What the person sets stays where it was set; nothing of the run is in here.
+// Tests that user settings persist in the UI store, which holds no run state.
 import { describe, expect, test } from "vitest";
 import {
   addNotice,

@@ -2,8 +2,8 @@
  * UI state that is not part of the run: page, selection, open panels, theme and keyboard settings.
  *
  * Invariants
- * - Changing the lens changes neither selection nor parameters of other lenses.
- * - Parameters are kept per view, so a lens opens as it was left.
+ * - Changing the page changes neither the selection nor the parameters of other pages.
+ * - Parameters are kept per view, so a page opens as it was left.
  */
 
 import { createStore, type StoreApi } from "zustand/vanilla";
@@ -20,14 +20,14 @@ import type { LensId } from "../pages/index.ts";
 
 export type Params = Readonly<Record<string, unknown>>;
 
-/** A sentence for the person: what went wrong or well, shown until dismissed. */
+/** A message for the user about a problem or a success. */
 export interface Notice {
   readonly id: number;
   readonly tone: "info" | "problem";
   readonly text: string;
   /** What the person can do about it; such a notice stays until dismissed. */
   readonly action?: NoticeAction;
-  /** It goes when another run is opened. */
+  /** Whether opening another run dismisses the notice. */
   readonly isAboutRun?: boolean;
   /** It is shown in place of the page, because the run behind it is not the one that was asked for. */
   readonly coversPage?: boolean;
@@ -72,20 +72,20 @@ export interface UiState {
   readonly paletteOpen: boolean;
   readonly explained: Explained | null;
   readonly breakOpen: boolean;
-  /** The fault somebody has asked for by name; null once Break shows it. */
+  /** The fault that the user asked for by name; null once the fault panel shows it. */
   readonly wantedFault: string | null;
   readonly keyboardEnabled: boolean;
   readonly themeChoice: ThemeChoice;
   readonly systemTheme: "light" | "dark";
-  /** In which words events are told, everywhere. */
+  /** The narration style, used wherever events are described. */
   readonly level: Level;
-  /** What the link of this run asks for. */
+  /** The display options from this run's link. */
   readonly display: Display;
   /** The lesson that is open, or the catalogue; null when neither is. */
   readonly lesson: LessonPlace | null;
   /** The Labs screen, which covers the run; null while it is closed. */
   readonly labs: LabPlace | null;
-  /** The bench of a teacher: questions, answers, talks. */
+  /** Whether the teacher's panel (questions, answers, talks) is open. */
   readonly teachOpen: boolean;
   /** This tab presents a live class. */
   readonly isClassLive: boolean;
@@ -184,7 +184,7 @@ export function toggleConsole(store: UiStore): void {
   store.setState({ consoleOpen: !consoleOpen });
 }
 
-/** Whether the link locks this; a notice has said so then. */
+/** Whether the link locks this. If it does, this also shows a notice. */
 export function isLocked(store: UiStore, lock: Lock): boolean {
   const locked = store.getState().display.lock.includes(lock);
   if (locked) addNotice(store, "info", lockSentence(lock));

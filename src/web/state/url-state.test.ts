@@ -1,4 +1,4 @@
-// The address bar describes a run completely, and whatever stands in it, the page opens and says what was wrong.
+// Tests that the URL describes a run completely, and that any invalid URL still opens, with a message.
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Action } from "../../host/protocol.ts";

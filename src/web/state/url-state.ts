@@ -1,16 +1,16 @@
 /**
- * The address bar as the run's full description: scenario, seed, interventions, moment, lens, selection.
+ * The URL as the run's full description: scenario, seed, interventions, time, page, selection.
  *
  * `#/run/learning-cluster?v=2&seed=42&lens=stage&sel=n3&t=12.345&until=60&speed=max&do=12.1:kill:n3`, and for
- * those who plant a mistake in the code `plant=raft_small_quorum`.
+ * seeded bugs `plant=raft_small_quorum`.
  *
  * Up to `READABLE_MAX` interventions are written as words (`do`), more are packed (`x`, packed-inputs.ts). `v` is the
- * version of the engine: a link of another one opens too, and says that its run may differ.
+ * engine version: a link from another version still opens, with a warning that its run may differ.
  *
  * Invariants
  * - parse(write(address)) equals the address, with no problems.
- * - Whatever is in the bar, an address comes out: a broken part falls back to its default and leaves a sentence
- *   that says what is wrong and what is allowed.
+ * - Parsing never fails: an invalid part falls back to its default and adds a message that says what is wrong and
+ *   what is allowed.
  */
 
 import { INPUT_LIMITS } from "../../engine/base/index.ts";
@@ -49,19 +49,19 @@ export interface Address {
   /** Null leaves the scenario's own speed. */
   readonly speed: number | null;
   readonly inputs: readonly TimedAction[];
-  /** Parameters of the scenario that were given; left out when all are its own. */
+  /** Scenario parameters that were set; omitted when all have their defaults. */
   readonly parameters?: Parameters;
-  /** Planted defects of the code, by their names in the catalogue; left out when there are none. */
+  /** Seeded bugs, by their names in the catalogue; omitted when there are none. */
   readonly defects?: readonly string[];
   /** The texts of file parameters as a link brought them, not yet checked; left out when it had none. */
   readonly files?: readonly string[];
-  /** Left out for the whole page. */
+  /** Omitted for the default display. */
   readonly display?: Display;
   /** Left out where no lesson is open. */
   readonly lesson?: LessonPlace;
   /** The Labs screen. Its link says nothing of the run behind it. */
   readonly labs?: LabPlace;
-  /** Left out where there is nothing of the kind. */
+  /** Omitted when the link has no questions, talk or incident. */
   readonly carried?: Carried;
 }
 
@@ -69,7 +69,7 @@ export interface ParsedAddress {
   readonly address: Address;
   /** One sentence for each part that could not be used. */
   readonly problems: readonly string[];
-  /** Something to know about a link that opens whole. */
+  /** An informational note about a link that opens without problems. */
   readonly note?: string;
 }
 
@@ -259,7 +259,7 @@ function readInputs(fields: ReadonlyMap<string, string>, problems: string[]): re
   return [];
 }
 
-/** `plant=raft_small_quorum;vote_counted_twice`. Which there are is the worker's to know. */
+/** Parses `plant=raft_small_quorum;vote_counted_twice`. The worker validates the names. */
 function readDefects(text = ""): { readonly defects?: readonly string[] } {
   const defects = text.split(";").flatMap((part) => decode(part) || []);
   return defects.length === 0 ? {} : { defects };

@@ -5,7 +5,7 @@
  */
 
 const DECIMALS = 6;
-/** A run longer than this (about eleven days) is a slip of the pen. */
+/** A time beyond this (about eleven days) is treated as a typo. */
 export const TIME_MAX_S = 999_999;
 
 /** Microseconds as seconds without useless zeros: 12_100_000 is "12.1". */

@@ -39,7 +39,7 @@ interface Found {
   readonly list: ClassList;
 }
 
-/** Of the questions on the bench and all that went out before, those to which most of the codes belong. */
+/** Picks the sheet that most of the codes belong to, among the current draft and all sheets sent earlier. */
 function fittingSheet(bench: Bench): Found | null {
   const now = sheetOf(bench);
   const sent = bench.sent.toReversed().flatMap((ask) => {

@@ -2,8 +2,8 @@
  * The teacher's state, stored only in this browser: draft questions, locked controls and students' answers.
  *
  * Invariants
- * - Rubbish in the storage, or none at all, is an empty bench; nothing here throws.
- * - Questions that went out with a link are remembered as they were, so that editing them later loses no answers.
+ * - Invalid or missing storage gives an empty state; nothing here throws.
+ * - Questions shared in a link are remembered as they were, so that editing them later loses no answers.
  * - Only the teacher deletes a draft: one that is replaced is kept.
  */
 import { createStore, type StoreApi } from "zustand/vanilla";
@@ -13,7 +13,7 @@ import type { Slide } from "../state/teach/deck.ts";
 
 export type BenchTab = "questions" | "link" | "answers" | "live" | "talk";
 
-/** A question in the words of its form; draft.ts makes a question of it. */
+/** The raw form fields of a question, which draft.ts parses. */
 export interface DraftQuestion {
   readonly kind: "one" | "some" | "number";
   readonly atUs: number;
@@ -52,7 +52,7 @@ export interface Bench {
   readonly earlier: readonly EarlierDraft[];
   /** What the students have sent, as it was pasted. */
   readonly pasted: string;
-  /** Questions that went out, as they stand in their links, the newest last. */
+  /** The sheets that were shared, encoded as in their links, newest last. */
   readonly sent: readonly string[];
   /** Moments to present, in their order. */
   readonly talk: readonly Slide[];
@@ -104,7 +104,7 @@ export function changeQuestion(place: number, change: Partial<DraftQuestion>): v
   benchStore.setState({ questions: questions.map((one, i) => (i === place ? { ...one, ...change } : one)) });
 }
 
-/** What of a stored bench has the form it should have; the rest as in an empty one. */
+/** Parses the stored state. Invalid fields get their defaults. */
 export function parseBench(text: string | null): Bench {
   try {
     const stored = JSON.parse(text ?? "{}") as Partial<Record<keyof Bench, unknown>>;

@@ -1,4 +1,4 @@
-/** The end of the questions: the code to give back, in groups that can be read aloud, and what one has answered. */
+/** The final step for a student: the result code, in groups that can be read aloud, and the answers given. */
 import { useEffect, useRef } from "react";
 import type { Gate } from "../../analysis/lessons/lesson.ts";
 import { uiStore } from "../state/hooks.ts";

@@ -7,7 +7,7 @@ import type { RunStore } from "../state/run-store.ts";
 import { type Sheet, writeSheet } from "../state/teach/sheet.ts";
 import type { Bench } from "./bench-store.ts";
 
-/** Fragment of the page's address; null while no run is open. `hash` is that of the run as it stands. */
+/** Returns the class link's URL hash, or null while no run is open. `hash` links to the current run. */
 export function classHash(
   hash: string,
   sheet: Sheet,
@@ -16,7 +16,7 @@ export function classHash(
 ): string | null {
   const firstUs = sheet.questions[0]?.atUs ?? 0;
   const display = { ...WHOLE_PAGE, lock, hide };
-  // What is asked before anything happens is asked of a run that rests.
+  // If the first question is at time 0, the run opens paused.
   const moment = firstUs === 0 ? { atUs: 0, untilUs: null } : { atUs: null, untilUs: firstUs };
   const carried = { ask: writeSheet(sheet) };
   const link = changedHash(hash, { ...moment, selection: null, display, carried }, runStore);

@@ -1,8 +1,8 @@
 /**
- * The questions of a teacher, beside the run they are placed on: the run plays up to a question and rests until it is
- * answered. At the end stands a code to give back.
+ * The students' panel for a teacher's questions. The run plays up to each question and pauses until it is answered.
+ * The last step shows a result code to hand in.
  *
- * Invariant: a damaged link says which question is damaged and shows the others; it never makes a code nobody can read.
+ * Invariant: a damaged link says which question is damaged and shows the others; it never yields an unreadable code.
  */
 import { useMemo } from "react";
 import { useStore } from "zustand";
@@ -47,7 +47,7 @@ export function ClassPanel() {
   );
 }
 
-/** The inspector has their place meanwhile; the way back stays until it is dismissed. */
+/** Hides the questions to make room for the inspector. A notice offers the way back until it is dismissed. */
 function putAside({ hidden, show }: ClassWords): void {
   const { carried } = uiStore.getState();
   uiStore.setState({ carried: NOTHING_CARRIED });

@@ -1,7 +1,7 @@
 /**
- * What a student has answered, by sheet, kept in this browser so that a closed tab loses nothing.
+ * A student's answers by sheet, stored in this browser so that closing the tab loses nothing.
  *
- * Invariant: rubbish in the storage, or none at all, is an empty work; nothing here throws.
+ * Invariant: invalid or missing storage gives an empty state; nothing here throws.
  */
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { readKept, writeKept } from "../state/kept-text.ts";
@@ -12,7 +12,7 @@ export interface Work {
   readonly guesses: Readonly<Record<string, string>>;
   /** Questions that are answered or passed over. */
   readonly done: number;
-  /** Places of the questions whose explanation has been read. */
+  /** Indices of the questions whose explanation has been read. */
   readonly explained?: readonly number[];
 }
 
@@ -21,7 +21,7 @@ type Works = Readonly<Record<string, Work>>;
 export const NO_WORK: Work = { name: "", guesses: {}, done: 0, explained: [] };
 
 const STORAGE_KEY = "mabeam.class";
-/** The oldest go first. */
+/** The number of sheets stored; the oldest are dropped first. */
 const KEPT = 20;
 
 export const workStore: StoreApi<Works> = createStore<Works>(() => parseWorks(readKept(STORAGE_KEY)));

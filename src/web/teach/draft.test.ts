@@ -1,4 +1,4 @@
-// From a form to a question and back; and what a form says while something is missing.
+// Tests the conversion between form and question, and the messages for incomplete forms.
 import { expect, test } from "vitest";
 import { LESSONS } from "../../catalog/lessons.ts";
 import { benchStore, EMPTY_BENCH, parseBench, replaceDraft } from "./bench-store.ts";

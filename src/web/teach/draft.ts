@@ -1,4 +1,4 @@
-/** From the form of a question to the question, or to the sentence that says what it lacks; and back. */
+/** Converts between a question and its form fields. An incomplete form gives a message that says what is missing. */
 
 import type { Stated } from "../../analysis/lessons/figures.ts";
 import type { Lesson } from "../../analysis/lessons/lesson.ts";
@@ -21,7 +21,7 @@ export const NEW_QUESTION: Omit<DraftQuestion, "atUs"> = {
 
 type Made<T> = { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: string };
 
-/** The sheet in the order of the moments, or what is missing in the first question that lacks something. */
+/** Builds the sheet in time order, or returns the error of the first incomplete question. */
 export function sheetOf({
   title,
   intro = "",
@@ -111,7 +111,7 @@ export interface Homework extends Pick<Bench, "title" | "intro" | "questions"> {
   readonly leftOut: readonly string[];
 }
 
-/** A lesson as questions of one's own. The right answers are the measured `figures`, and the last question gets its explanation. */
+/** Converts a lesson to editable questions. The measured `figures` are the answers, and the last question gets the explanation. */
 export function homeworkOf(
   lesson: Lesson,
   figures: Readonly<Record<string, Stated>>,

@@ -3,7 +3,7 @@ import encodeQr from "qr";
 import { useEffect, useMemo } from "react";
 import "./qr-code.css";
 
-/** Modules of quiet around the code; the standard asks for four. */
+/** The quiet zone around the code, in modules. The standard requires four. */
 const QUIET = 4;
 /** Bytes that fit into the largest code there is. */
 const BYTES_MAX = 2_900;
@@ -19,7 +19,7 @@ export function QrCode({ text, label, onShown }: Props) {
     () => (text.length > BYTES_MAX ? null : encodeQr(text, "raw", { ecc: "low", border: QUIET })),
     [text],
   );
-  // biome-ignore lint/correctness/useExhaustiveDependencies: said once for each text.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the callback fires once per text.
   useEffect(() => onShown?.(), [text]);
   if (rows === null) return <p>This link is too long for a QR code.</p>;
   const size = rows.length;

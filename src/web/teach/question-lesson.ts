@@ -1,6 +1,6 @@
 /**
- * The questions of a teacher in the form of a lesson, so that they are asked with the same fields: sliders, options, things
- * that are picked in the picture. And back: answers out of what the fields hold.
+ * Converts a teacher's questions to a lesson, so that they use the same inputs (sliders, options, picking in the
+ * picture), and converts the input values back to answers.
  */
 
 import type { Gate, Lesson, Text } from "../../analysis/lessons/lesson.ts";

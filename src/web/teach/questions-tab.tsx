@@ -136,7 +136,7 @@ const NO_QUESTIONS = {
   error: "This link contains no questions; it may have been cut off.",
 } as const;
 
-/** On another machine, or after a while: a link for the class holds all that the bench needs. */
+/** Restores the questions from a class link, for example on another machine. */
 function FromLink() {
   const session = useSession();
   const [text, setText] = useState("");

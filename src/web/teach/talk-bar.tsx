@@ -31,7 +31,7 @@ export function TalkBar({ deck, onLeave }: TalkProps) {
       const by =
         event.shiftKey || event.ctrlKey || event.metaKey || event.altKey ? undefined : STEPS[event.key];
       if (by === undefined || (event.target instanceof Element && event.target.closest(USES_ARROWS))) return;
-      // Before the shortcuts of the page hear it: there an arrow is one event.
+      // Stop the key before the global shortcuts, where an arrow steps by one event.
       event.preventDefault();
       event.stopPropagation();
       const next = nextWhole(talk, place, by);
@@ -70,7 +70,7 @@ function isAnythingOpen(): boolean {
   return hasDialog || narrationOpen || breakOpen || teachOpen || lesson !== null;
 }
 
-/** The nearest moment in this direction that arrived whole. */
+/** The nearest undamaged slide in this direction. */
 function nextWhole(talk: readonly (Slide | null)[], place: number, by: number): number | undefined {
   for (let i = place + by; i >= 0 && i < talk.length; i += by) if (talk[i] !== null) return i;
   return undefined;

@@ -1,7 +1,7 @@
 /**
- * Going through a talk: each moment is opened as the link it is, and the page stays as it stands before a class.
+ * Navigates a talk: each slide opens as a link, and the presentation display is kept.
  *
- * Invariant: which moment is on stands in the address, so reloading or sharing comes back to it.
+ * Invariant: the current slide is in the URL, so reloading or sharing returns to it.
  */
 
 import { WHOLE_PAGE } from "../state/display.ts";
@@ -14,7 +14,7 @@ import { type Slide, writeDeck } from "../state/teach/deck.ts";
 
 const PRESENTING = { ...WHOLE_PAGE, frame: "present" } as const;
 
-/** The link to a talk: its first moment, with all of them behind it. Null while no run is open. */
+/** The link to a talk: it opens the first slide and carries all the others. Null while no run is open. */
 export function talkHash(talk: readonly Slide[], store: RunStore): string | null {
   const carried = { deck: writeDeck(talk), slide: "1" };
   const link = changedHash(talk[0]?.hash ?? "", { display: PRESENTING, carried }, store);
@@ -26,7 +26,7 @@ export async function beginTalk(session: Session, talk: readonly Slide[]): Promi
   await showSlide(session, talk, 0);
 }
 
-/** Opens a moment of the talk, at rest; one that was damaged on its way is passed over by the caller. */
+/** Opens a slide, paused. The caller skips damaged slides. */
 export async function showSlide(
   session: Session,
   talk: readonly (Slide | null)[],

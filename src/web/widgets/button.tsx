@@ -1,6 +1,6 @@
 /**
- * Buttons of the instrument. A text button says its verb; an icon button has a label for everybody (accessible name
- * and tooltip) and shows its keyboard shortcut there.
+ * The app's buttons. A text button is labelled with a verb; an icon button has a label (accessible name and tooltip)
+ * that includes its keyboard shortcut.
  *
  * Invariants: at least 24×24 px (44 on touch); never colour alone: a dangerous action also says what it does.
  */

@@ -1,13 +1,12 @@
 /**
- * A long table with a header that stays: only the rows in sight are in the document, and the rows may live in the
- * worker. A native table with the grid's keys on top, so that columns line up, the header scrolls sideways with them
- * and a screen reader hears rows and columns.
+ * A virtualized table with a sticky header: only visible rows are in the DOM, and the data may live in the worker. It
+ * is a native table with grid keyboard handling, so that columns line up, the header scrolls sideways with them and
+ * screen readers announce rows and columns.
  *
  * Invariants
- * - Focus stays on the table; the active row is named by aria-activedescendant, so rows may come, go and move under
- *   it without losing the keyboard.
- * - The list scrolls by itself only after a key, never because the data moved.
- * - Row indices count the whole list, not the window: the scrollbar and aria-rowindex tell the truth.
+ * - Focus stays on the table and aria-activedescendant names the active row, so rows can change without losing focus.
+ * - The list scrolls by itself only after a key press, never because the data moved.
+ * - Row indices count the whole list, not the window, so the scrollbar and aria-rowindex are accurate.
  */
 import {
   type CSSProperties,
@@ -56,7 +55,7 @@ export interface DataGridProps<R> {
   readonly onOpen: (row: R, index: number) => void;
   readonly sort?: GridSort;
   readonly onSort?: (column: string) => void;
-  /** Rows in sight (with some around them) changed. */
+  /** Called when the range of visible rows (including overscan) changes. */
   readonly onWindow?: (from: number, count: number) => void;
   readonly onScrolled?: (top: number) => void;
   /** Keys the grid itself has no use for. */
@@ -128,7 +127,7 @@ function Spacer({ height }: { readonly height: number }) {
   );
 }
 
-/** One stable handler for all rows, so that a row is not drawn again only because the lens was. */
+/** One stable handler for all rows, so that a row does not re-render whenever the page does. */
 function usePick<R>(props: DataGridProps<R>): (row: R, index: number) => void {
   const latest = useRef(props);
   useLayoutEffect(() => {
@@ -140,7 +139,7 @@ function usePick<R>(props: DataGridProps<R>): (row: R, index: number) => void {
   }, []);
 }
 
-/** What is in sight, in blocks of rows: scrolling inside a block changes nothing and draws nothing. */
+/** Tracks the viewport in blocks of rows, so that scrolling within a block causes no render. */
 function useViewport<R>({ topKey, onScrolled, rowHeight }: DataGridProps<R>) {
   const scroller = useRef<HTMLDivElement>(null);
   const [viewport, setViewport] = useState<Viewport>({ top: 0, height: 600 });

@@ -1,4 +1,4 @@
-/** An empty place that helps: what is missing, why, and one button that leads on. */
+/** An empty state: what is missing, why, and one button for the next step. */
 import { Button } from "./button.tsx";
 import "./empty-state.css";
 

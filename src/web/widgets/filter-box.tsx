@@ -1,6 +1,6 @@
 /**
- * The text filter of a lens. The page's `/` key finds it by its type (search); Escape empties it first and then gives
- * the keyboard back.
+ * A page's text filter. The `/` shortcut finds it by its input type (search). Escape first clears it, then releases
+ * the focus.
  */
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from "react";
 import "./filter-box.css";
@@ -9,7 +9,7 @@ export interface FilterBoxProps {
   readonly label: string;
   readonly value: string;
   readonly placeholder: string;
-  /** How much is left, said once the person has stopped typing: "12 of 40 processes match". */
+  /** The match count, announced once the user stops typing: "12 of 40 processes match". */
   readonly result: string;
   readonly onChange: (value: string) => void;
 }

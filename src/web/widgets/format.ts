@@ -52,7 +52,7 @@ export function formatSpeed(speed: number): string {
   return Number.isFinite(speed) ? `${speed}×` : "max";
 }
 
-/** A sentence in which no line ends between a number and its unit, or inside a sum. */
+/** Inserts non-breaking spaces between numbers and their units, and inside sums. */
 export function unbroken(text: string): string {
   return text
     .replace(/(\d) (?=(?:µs|ms|s|min|h|%|kB|MB|GB|Sek|Min)(?![\p{L}\d]))/gu, `$1${NBSP}`)

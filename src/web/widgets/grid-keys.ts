@@ -43,7 +43,7 @@ export interface Viewport {
 
 const BLOCK_ROWS = 8;
 
-/** The sight rounded outwards to whole blocks of rows. */
+/** The viewport rounded outwards to whole blocks of rows. */
 export function blockViewport(viewport: Viewport, rowHeight: number): Viewport {
   const block = BLOCK_ROWS * rowHeight;
   const top = Math.floor(viewport.top / block) * block;

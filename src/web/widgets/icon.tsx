@@ -1,4 +1,4 @@
-/** The icon set: 20 px outlines of 1.5 px, drawn for this instrument. Always beside a text or inside a named button. */
+/** The app's icon set: 20 px outlines with a 1.5 px stroke. An icon is always beside text or inside a labelled button. */
 
 export type IconName = keyof typeof PATHS;
 

@@ -1,5 +1,5 @@
 /**
- * One thing and its state as a small picture: outline = what it is, fill and ring = how it is.
+ * A small glyph for an entity: the outline shows its kind, and fill and ring show its state.
  *
  * running, waiting: filled · suspended: hollow · crashed: hollow with a cross · leader: double ring ·
  * candidate: dashed ring. Colour only repeats what the shape already says.

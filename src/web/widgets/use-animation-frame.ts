@@ -8,7 +8,7 @@
  */
 import { useEffect, useRef } from "react";
 
-/** Milliseconds between frames, smoothed, from which on the machine counts as slow: 60 a second are 16.7. */
+/** The smoothed frame interval above which the machine counts as slow (60 fps is 16.7 ms). */
 const SLOW_MS = 20;
 const SMOOTHING = 0.1;
 

@@ -1,6 +1,6 @@
 /**
- * Size of an element's content box in CSS pixels, kept up to date; null until it has been measured: a picture for a size
- * that is only guessed would be made twice. What is drawn for the first size is drawn in slices.
+ * Tracks an element's content box in CSS pixels. It is null until measured, so that nothing renders for a guessed
+ * size and then again. The render for the first size is time-sliced.
  */
 import { type RefObject, startTransition, useLayoutEffect, useState } from "react";
 import { beginDrawing } from "../state/drawing.ts";
@@ -13,7 +13,7 @@ interface Size {
 /** Where nothing is laid out (tests), the size of a small window. */
 const NOT_LAID_OUT: Size = { width: 900, height: 600 };
 
-/** `isThere` says whether the element is drawn at all just now. */
+/** `isThere` says whether the element is currently mounted. */
 export function useContainerSize(container: RefObject<HTMLElement | null>, isThere: boolean): Size | null {
   const [size, setSize] = useState<Size | null>(null);
   useLayoutEffect(() => {

@@ -16,7 +16,7 @@ export function useGlide<E extends HTMLElement>(): RefObject<E | null> {
 
 function glide(entry: Element, fromPx: number): void {
   if (fromPx === 0) return;
-  // Zero for who wants no motion.
+  // The duration is zero for users who prefer reduced motion.
   const duration = Number.parseFloat(getComputedStyle(entry).getPropertyValue("--motion-layout"));
   entry.animate([{ translate: `0 ${fromPx}px` }, { translate: "0 0" }], { duration, easing: "ease-out" });
 }

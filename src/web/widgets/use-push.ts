@@ -1,4 +1,4 @@
-/** Changes some parameters of a lens's view and keeps the others, however quickly one change follows the other. */
+/** Merges changes into the parameters of a page's view, without losing any when they come in quick succession. */
 import { useCallback, useInsertionEffect, useRef } from "react";
 
 type Params = Readonly<Record<string, unknown>>;

@@ -1,8 +1,7 @@
 /**
- * Which rows of a long list of equal heights are in sight: own windowing, because all our rows have one height and
- * one formula does what a library would.
+ * Computes the visible rows of a long list. All rows have the same height, so one formula replaces a windowing library.
  *
- * Invariant: 0 ≤ from ≤ to ≤ count, and every row that touches the sight lies in between.
+ * Invariant: 0 ≤ from ≤ to ≤ count, and every row that intersects the viewport is in that range.
  */
 
 export interface Viewport {
@@ -15,7 +14,7 @@ export interface RowList {
   readonly count: number;
   /** Height of every row in CSS pixels. */
   readonly rowHeight: number;
-  /** Rows kept above and below the sight, so that fast scrolling shows no gap. */
+  /** Rows rendered above and below the viewport, so that fast scrolling shows no gap. */
   readonly overscan: number;
 }
 

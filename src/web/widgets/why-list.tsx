@@ -104,7 +104,7 @@ function Fold(props: {
   );
 }
 
-/** What it all came from, with the way to the moment before it. */
+/** The root cause, with a button that seeks to just before it. */
 function Origin(props: {
   readonly origin: EventRow;
   readonly language: Language;

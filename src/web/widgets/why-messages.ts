@@ -8,7 +8,7 @@ import { languageOf } from "../../analysis/narration/language.ts";
 import type { EventRow, WhyAssigns, WhyFold, WhyStep } from "../../host/assigns/views.ts";
 import { formatCount, formatDuration, formatTime } from "./format.ts";
 
-/** What stands around the steps. `{…}` is a figure or a sentence of the run. */
+/** The text around the steps. `{…}` is a placeholder for a number or a sentence from the run. */
 const en = {
   why: "Why",
   copy: "Copy as text",
@@ -63,7 +63,7 @@ const de: typeof en = {
 
 const WORDS: Readonly<Record<Language, typeof en>> = { en, de };
 
-/** One of the sentences with its figures. */
+/** Formats one of the messages, filling in its placeholders. */
 export function sayWhy(
   language: Language,
   name: keyof typeof en,

@@ -1,10 +1,10 @@
 /**
- * A list of texts as one part of an address, in which damage is seen text by text: `1.3;text~K7;text~Q2;text~0A` is
- * version 1 with three texts, each with two letters that check it and its place.
+ * Encodes a list of texts as one URL parameter with a checksum per text: `1.3;text~K7;text~Q2;text~0A` is version 1
+ * with three texts, each followed by two check letters that cover the text and its index.
  *
  * Invariants
  * - read(write(texts)) equals the texts.
- * - Every text that arrived whole is given back, whatever happened to the others.
+ * - Every intact text is recovered, even if others are damaged.
  */
 
 import { createLanes, mixString } from "../../../engine/base/index.ts";
@@ -33,7 +33,7 @@ export function writeParts(version: number, texts: readonly string[]): string {
   );
 }
 
-/** Null stands for a text that is damaged or missing. An error when the whole cannot be told apart. */
+/** A damaged or missing text is null. Returns an error if the list cannot be split into texts at all. */
 export function readParts(version: number, written: string): Parsed<readonly (string | null)[]> {
   const semicolon = new RegExp(SEMICOLON).exec(written);
   const match = /^(\d{1,3})\.(\d{1,3})$/.exec(decodeFully(written.slice(0, semicolon?.index)));
@@ -50,7 +50,7 @@ export function readParts(version: number, written: string): Parsed<readonly (st
   return { ok: true, value: Array.from({ length: count }, (_, i) => texts[i] ?? null) };
 }
 
-/** Reads `count` texts, the first of which has the place `first`. */
+/** Reads `count` texts, starting at index `first`. */
 function readTexts(body: string, first: number, count: number): readonly (string | null)[] {
   const ends = [...body.matchAll(CHECK)];
   let start = 0;
@@ -76,7 +76,7 @@ function checkedReading(text: string, check: string, place: number): string | nu
   return null;
 }
 
-/** A short sum over a text: other texts have another one, but for one in 32 to the power of `length`. */
+/** A short checksum of a text, with a collision probability of 1 in 32^`length`. */
 export function seal(text: string, length: number = CHECK_LETTERS): string {
   const lanes = createLanes();
   mixString(lanes, text);

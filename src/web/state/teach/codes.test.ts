@@ -1,4 +1,4 @@
-// Links and codes of a class: what is written can be read, and damage is named where it is, never guessed over.
+// Tests that class links and result codes round-trip, and that damage is located and reported.
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { barsOf, readClass } from "./class-list.ts";

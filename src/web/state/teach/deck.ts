@@ -1,9 +1,9 @@
 /**
- * A talk as it travels in a link: moments in their order, each a link of its own with a caption. `deck=1.2;caption:run~..`.
+ * Encodes a talk in a link as an ordered list of slides, each a caption and a link: `deck=1.2;caption:run~..`.
  *
  * Invariants
  * - read(write(slides)) equals the slides.
- * - A damaged moment leaves null in its place; the others can still be shown.
+ * - A damaged slide is read as null; the others can still be shown.
  */
 
 import type { Parsed } from "../input-codec.ts";
@@ -11,14 +11,14 @@ import { readParts, readWords, writeParts, writeWords } from "./checked-parts.ts
 
 export interface Slide {
   readonly caption: string;
-  /** Fragment of the page's address: what a link to this moment ends with. */
+  /** The URL hash of this slide's moment. */
   readonly hash: string;
 }
 
 const DECK_VERSION = 1;
 export const SLIDES_MAX = 40;
 const START = "#/run/";
-/** What would end a caption, a part of a deck or the part of an address in which it stands. */
+/** Escapes for the characters that delimit a caption, a slide or a URL parameter. */
 const ESCAPES: Readonly<Record<string, string>> = {
   "%": "%25",
   "&": "%26",

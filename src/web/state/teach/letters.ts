@@ -1,18 +1,18 @@
 /**
- * The letters of codes that people read aloud and type: Crockford's base 32, which leaves out I, L, O and U, so that
- * nothing can be taken for 1, 0 or V. Small and capital letters are the same.
+ * The alphabet of codes that people read aloud and type: Crockford's base 32, which leaves out I, L, O and U, so that
+ * nothing can be mistaken for 1, 0 or V. It is case-insensitive.
  *
- * Codes go in groups of four: three letters and their check letter. The check letter is linear over the field with 32
- * elements, with another weight for each place, so that it sees every wrong letter and every two that changed places;
- * it also knows the place of its group.
+ * Codes come in groups of four: three data letters and a check letter. The check letter is linear over GF(32), with a
+ * different weight for each position, so it detects any single wrong letter and any transposition. It also covers the
+ * group's index.
  */
 
 export const LETTERS = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
-/** Letters of a group that carry something; one more checks them. */
+/** Data letters per group; a check letter follows them. */
 export const GROUP_DATA = 3;
 export const GROUP_LENGTH = GROUP_DATA + 1;
 
-/** Text as it was meant: capitals, and those letters that do not exist as the digits they look like. */
+/** Normalizes typed text: upper case, with O, I, L and U replaced by their look-alikes in the alphabet. */
 export function meantLetters(text: string): string {
   return text.toUpperCase().replaceAll("O", "0").replace(/[IL]/g, "1").replaceAll("U", "V");
 }
@@ -38,7 +38,7 @@ export function toGroups(data: string): readonly string[] {
   return groups;
 }
 
-/** Whether the letters of a group fit each other and its place. */
+/** Whether a group's check letter is valid for its data and index. */
 export function isWholeGroup(group: string, place: number): boolean {
   const isWritten = group.length === GROUP_LENGTH && [...group].every((letter) => LETTERS.includes(letter));
   return isWritten && group.at(-1) === checkLetter(group.slice(0, GROUP_DATA), place);
@@ -49,7 +49,7 @@ function checkLetter(letters: string, place: number): string {
   return LETTERS[sum ^ ((place + 1) & 31)] ?? "";
 }
 
-/** Product in the field of 32 elements: polynomials over two, modulo x^5 + x^2 + 1. */
+/** Multiplication in GF(32): polynomials over GF(2), modulo x^5 + x^2 + 1. */
 function times(a: number, b: number): number {
   let product = 0;
   for (let bit = 0, power = a; bit < 5; bit++) {

@@ -1,13 +1,12 @@
 /**
- * The short code that a student gives back: `1K7Q-3D0R-9XB2`. It holds the answers and nothing else; a name may stand
- * before it, in plain letters.
+ * The short code that a student hands in: `1K7Q-3D0R-9XB2`. It holds only the answers; a name may precede it as plain text.
  *
- * The first group says the version of the code and which questions it belongs to, and is the same for the whole class. The
- * others hold the answers as one number and close with a seal over questions and answers.
+ * The first group identifies the code version and the question sheet, and is the same for the whole class. The others
+ * hold the answers as one number and end with a checksum (the seal) over questions and answers.
  *
  * Invariants
  * - read(write(answers)) equals the answers, for every sheet.
- * - A wrong letter, or two that changed places, are noticed in their group; so is a group in a wrong place.
+ * - A wrong letter, a transposition or a misplaced group is detected, and the group is identified.
  */
 
 import type { Parsed } from "../input-codec.ts";
@@ -23,7 +22,7 @@ import {
 } from "./letters.ts";
 import { type Question, type Sheet, sheetSeal, valuesOf } from "./sheet.ts";
 
-/** Place of the chosen option, places of several, or a number; null where there is none. */
+/** The index of the chosen option, several indices, or a number; null if unanswered. */
 export type Answer = number | readonly number[] | null;
 
 const CODE_VERSION = 1;
@@ -51,7 +50,7 @@ export function groupsOf(sheet: Sheet): number {
   return 1 + (answerLetters + sealLetters) / GROUP_DATA;
 }
 
-/** The answers behind the groups of a code, in whatever letters they were typed. */
+/** Decodes the answers from a code's groups, accepting either case and look-alike letters. */
 export function readCode(sheet: Sheet, typed: readonly string[]): Parsed<readonly Answer[]> {
   const groups = typed.map(meantLetters);
   const damage = damageOf(sheet, groups, typed);
@@ -72,7 +71,7 @@ export function readCode(sheet: Sheet, typed: readonly string[]): Parsed<readonl
   return { ok: true, value: answers.toReversed() };
 }
 
-/** The first thing that is wrong with the groups, in words. The first group is known, so it may be misread. */
+/** Describes the first error in the groups. A typo in the first group is tolerated, because its value is known. */
 function damageOf(sheet: Sheet, groups: readonly string[], typed: readonly string[]): string | undefined {
   const wanted = groupsOf(sheet);
   for (let i = 1; i < Math.min(groups.length, wanted); i++) {
@@ -87,7 +86,7 @@ function damageOf(sheet: Sheet, groups: readonly string[], typed: readonly strin
   return foreignOr(sheet, groups[0] ?? "", groups.length < wanted ? `${count}; the end is missing` : count);
 }
 
-/** A code whose first group is whole but not ours belongs to other questions: that explains all the rest. */
+/** A valid but different first group means that the code is for another sheet, which explains any other error. */
 function foreignOr(sheet: Sheet, head: string, otherwise: string): string {
   const ours = codeBeginning(sheet);
   if (head === ours || !isWholeGroup(head, 0)) return otherwise;
@@ -109,7 +108,7 @@ function shapeOf({ questions }: Sheet): { readonly answerLetters: number; readon
   return { answerLetters, sealLetters: SEAL_LETTERS + (over === 0 ? 0 : GROUP_DATA - over) };
 }
 
-/** Different answers there are, none included. */
+/** The number of possible answers, including no answer. */
 function choicesOf(question: Question): number {
   if (question.kind === "number") return valuesOf(question) + 1;
   return question.kind === "one" ? question.options.length + 1 : 2 ** question.options.length + 1;
@@ -125,7 +124,7 @@ function toChoice(question: Question, answer: Answer): number {
 
 function fromChoice(question: Question, choice: number): Answer {
   if (choice === 0) return null;
-  // Steps such as 0.1 have no exact value of their own: the nearest short one is meant.
+  // Steps such as 0.1 are inexact in floating point, so round the result.
   if (question.kind === "number")
     return Number((question.min + (choice - 1) * question.step).toPrecision(12));
   if (question.kind === "one") return choice - 1;

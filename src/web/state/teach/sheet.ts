@@ -17,22 +17,22 @@ import type { Parsed } from "../input-codec.ts";
 import { parseSeconds, writeSeconds } from "../virtual-time.ts";
 import { readParts, readWords, seal, writeParts, writeWords } from "./checked-parts.ts";
 
-/** Both or neither. */
+/** Either both fields are set or neither is. */
 export interface Explained {
   /** Shown with the right answer, after the run has played on from the question. */
   readonly explanation?: string;
-  /** The run rests here for it. Never before the question. */
+  /** The run pauses here to show the explanation. It is never before the question. */
   readonly explainAtUs?: number;
 }
 
 export interface ChoiceQuestion extends Explained {
   /** `one`: a single option is chosen. `some`: any number of them. */
   readonly kind: "one" | "some";
-  /** The run rests here until the question is answered. */
+  /** The run pauses here until the question is answered. */
   readonly atUs: number;
   readonly text: string;
   readonly options: readonly string[];
-  /** Places of the right options; none when the teacher has named none. */
+  /** Indices of the correct options; empty if the teacher marked none. */
   readonly right: readonly number[];
 }
 
@@ -105,7 +105,7 @@ export function wholeSheet({ title, intro, questions }: ReadSheet): Parsed<Sheet
 }
 
 /**
- * Two sheets with the same letters are the same, but for one in 32 to the power of `length`. Explanations do not count, so a teacher
+ * A checksum of the sheet, with a collision probability of 1 in 32^`length`. It excludes explanations, so a teacher
  * can add them to questions that the class has already answered.
  */
 export function sheetSeal(sheet: Sheet, length: number, more = ""): string {
