@@ -18,7 +18,7 @@ import { pythonFiles } from "./tools/python-plugin.mjs";
 const engine =
   /\/src\/(?!.*\/(ui|view|commands|testkit)\/|elixir\/(index|load|load-tree)\.)(engine|elixir|platform|analysis|features|dev)\/.*(?<!\.test)\.ts$/;
 
-/** Constants are written where they are used: a kB less, and a twentieth faster in Firefox. */
+/** Inlining constants saves about 1 kB and is about 5% faster in Firefox. */
 const optimization = { inlineConst: { mode: "all" } } as const;
 
 /** Timing advice depends on how busy the machine is, and counts the builds of workers as time spent in a plugin. */
@@ -64,7 +64,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     rolldownOptions: {
       optimization,
       checks,
-      // Only of the page: entries for threads of Node must stay apart, or each would do the work of all.
+      // Group chunks only in the browser build. Node worker entries must stay separate, or each would run the code of all.
       output:
         isSsrBuild === true ? {} : { chunkFileNames: chunkFileName, codeSplitting: { groups: pageChunks } },
     },
@@ -74,14 +74,14 @@ export default defineConfig(({ isSsrBuild }) => ({
   test: {
     environment: "node",
     include: ["src/**/*.test.{ts,tsx}", "tools/**/*.test.{ts,mjs}"],
-    // Machines differ; a test may be slow but never wrong by the clock.
+    // Generous timeouts, so that a slow machine does not fail a test.
     testTimeout: 120_000,
     hookTimeout: 120_000,
     setupFiles: ["./src/dev/testkit/setup.ts"],
     pool: "threads",
     // Reading the code again for every file took more time than most tests do. Nothing here keeps state between files.
     isolate: false,
-    // By itself it would leave one core out, which is half of a small machine.
+    // The default leaves one core unused, which is half of a small machine.
     maxWorkers: "100%",
     // The engine's modules are read by Node itself, which takes a third less time where worlds are run.
     server: { deps: { external: [engine] } },

@@ -1,8 +1,8 @@
-// Finds the installed browsers. If there is no Chromium for the browser tests, it brings one.
+// Finds the installed browsers, and downloads Chromium for the browser tests if there is none.
 //
-// Why in this order: a browser that somebody chose (CHROMIUM_PATH) comes first, then one the machine already has,
-// and only then a download, because downloads are slow and are shut off on many build machines. Each road may fail
-// without ending the search. Everything that touches the machine is a parameter, so the order itself is tested.
+// The order is CHROMIUM_PATH, then an installed browser, then a download, because downloads are slow and are blocked
+// on many build machines. A failed lookup or download falls through to the next option. All access to the machine
+// is injected, so that the order can be tested.
 import { existsSync, readdirSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { installed, run } from "./project.mjs";
@@ -154,7 +154,7 @@ export async function findBrowser(overrides = {}) {
   const chosen = machine.surroundings.env["CHROMIUM_PATH"];
   if (chosen) {
     if (await usable(machine, chosen)) return chosen;
-    // Somebody asked for exactly this one: testing with another would hide the mistake.
+    // The user chose this browser, so falling back to another would hide the mistake.
     throw new Error(`CHROMIUM_PATH is ${chosen}, and that is not a browser that starts.`);
   }
   const present = await firstInstalled(machine);

@@ -1,5 +1,5 @@
-// `npm run build`: the page into dist/, then its weight against the budget. Also answers, for the other launchers,
-// whether dist/ still belongs to the sources.
+// `npm run build`: builds the page into dist/ and checks its size against the budgets. It also tells the other
+// launchers whether dist/ is up to date.
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";

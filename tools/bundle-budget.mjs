@@ -126,8 +126,8 @@ function weighFolders(assets) {
 }
 
 /**
- * Each budget with what it weighs. One that matches no file is a wrong reading, not a light page, so it weighs
- * infinitely much.
+ * Returns each budget with its measured size. A budget that matches no file is a measurement error, so its size is
+ * infinite and it fails.
  *
  * @param {readonly Weight[]} weights
  * @param {readonly string[]} [features] ids

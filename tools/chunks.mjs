@@ -10,7 +10,7 @@
 /** @type {Group[]} */
 export const workerChunks = [
   { name: "engine", tags: ["$initial"], test: /\/src\/(?!host\/sim\.worker)/ },
-  // What nearly every scenario is made of.
+  // Code that nearly every scenario needs.
   {
     name: "runtime",
     test: /\/src\/(engine\/(base|kernel|otp|world\/checkers)\/|analysis\/(catalog|run\/invitations)\.|platform\/cluster\/features\/summary\.)/,

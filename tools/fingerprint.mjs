@@ -1,6 +1,6 @@
-// One short text that changes when any of the named files changes: how the launchers know that a build is stale.
+// A content hash of a set of files, which the launchers use to detect a stale build.
 //
-// Why content and not dates: a fresh clone, a checkout and a copy all carry new dates on old content.
+// Timestamps would not work: a fresh clone, a checkout and a copy all put new dates on old content.
 import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join, relative, sep } from "node:path";

@@ -88,11 +88,11 @@ function pack(rows) {
 }
 
 /**
- * One bit for whether the number is above 0, and then four for how much.
+ * Encodes one bit for whether the value is above 0 and, if so, four bits for its size.
  *
  * @param {ReturnType<typeof bitEncoder>} coder
  * @param {number} value 0 … 16
- * @param {readonly (readonly [ReturnType<typeof expectation>, number])[]} cases what is known of it
+ * @param {readonly (readonly [ReturnType<typeof expectation>, number])[]} cases the models, each with its context
  */
 function writeNumber(coder, value, cases) {
   const write = (/** @type {number} */ node, /** @type {number} */ bit) => {
@@ -110,7 +110,7 @@ function writeNumber(coder, value, cases) {
   }
 }
 
-/** How often a bit has been 1 in each case. */
+/** An adaptive model: how often a bit has been 1 in each context. */
 function expectation() {
   /** @type {Map<number, [number, number]>} */
   const counts = new Map();
@@ -145,7 +145,7 @@ function bitEncoder() {
         high = ((high << 8) | 0xff) >>> 0;
       }
     },
-    /** Any number between the two ends it; the reader takes zeros for what is not there. */
+    /** Any value between `low` and `high` ends the stream; the reader pads missing bytes with zeros. */
     end: () => Buffer.from([...bytes, high >>> 24]),
   };
 }

@@ -1,7 +1,7 @@
-// What the build adds to the page: a content security policy that allows nothing from outside, its style inside the page
-// itself, its worker started at once, and the service worker that keeps the page for a visit without network.
+// Vite plugins for the page: a content security policy that blocks other origins, inlined CSS, an early start of the
+// worker, and the service worker for offline use.
 //
-// Own 100 lines instead of a package: the usual ones bring hundreds of others to write a list of files.
+// They are written here because the usual packages pull in hundreds of dependencies to write a list of files.
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, relative, sep } from "node:path";

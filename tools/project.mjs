@@ -31,9 +31,10 @@ export function installed(name, args) {
 }
 
 /**
- * How a command is run. `output`: to this terminal (inherit), all of it to standard error, dropped, or to a file descriptor.
+ * Options for running a command. `output` goes to this terminal (inherit), to standard error, nowhere, or to a file descriptor.
  *
- * @typedef {{ env?: Record<string, string>, timeoutMs?: number, output?: "inherit" | "stderr" | "ignore" | number, shell?: boolean }} RunOptions
+ * @typedef {{ env?: Record<string, string>, timeoutMs?: number, output?: "inherit" | "stderr" | "ignore" | number, shell?:
+ * boolean }} RunOptions
  */
 
 /**
@@ -73,8 +74,8 @@ export function run([command, args], { env = {}, timeoutMs, output = "inherit", 
 }
 
 /**
- * Colours only where a person looks: several programs switch them on as soon as CI is set, which fills a log with
- * escape codes.
+ * Disables colours unless the output is a terminal. Several programs enable them whenever CI is set, which fills a log
+ * with escape codes.
  *
  * @returns {Record<string, string | undefined>}
  */

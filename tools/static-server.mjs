@@ -30,7 +30,7 @@ const contentTypes = {
   ".woff2": "font/woff2",
 };
 
-/** Smaller files do not get smaller. */
+/** Compression does not pay for smaller files. */
 const compressedBytesMin = 1_000;
 
 /**

@@ -1,7 +1,7 @@
-// Reads what the test runners wrote and counts it: the numbers behind the closing line of `npm test`.
+// Counts the results in the test runners' reports, for the summary line of `npm test`.
 //
-// Invariant: nothing that went wrong counts as nothing. A file that could not be loaded, an error outside of any
-// test and a runner that found no test at all are each one failure.
+// Invariant: every problem counts as a failure. A file that could not be loaded, an error outside of any test and a
+// runner that found no tests are one failure each.
 import { existsSync, readFileSync } from "node:fs";
 
 /** @typedef {{ passed: number, failed: number, skipped: number }} Count */

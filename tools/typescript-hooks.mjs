@@ -1,5 +1,5 @@
-// How Node reads a module in TypeScript: types become blanks, so that every line and column of an error is that of the source.
-// Runs in the thread that Node keeps for such hooks (tools/typescript.mjs).
+// Node loader hooks for TypeScript. Types are replaced by spaces, so that lines and columns in errors match the source.
+// They run in Node's hooks thread (see tools/typescript.mjs).
 import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { transformSync } from "@swc/wasm-typescript";

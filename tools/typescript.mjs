@@ -1,7 +1,7 @@
-// `node --import ./tools/typescript.mjs`: Node, which knows no TypeScript before version 22, reads ours.
+// `node --import ./tools/typescript.mjs` lets Node load TypeScript, which it cannot do natively before version 22.
 //
-// Why: what vitest loads itself reaches every import through a getter, and a world makes millions of calls across
-// modules. The engine's own modules are therefore left to Node: tests that run worlds take a third less time.
+// Modules that vitest loads reach every import through a getter, and a simulation makes millions of calls across
+// modules. Node therefore loads the engine's modules itself, which cuts the time of simulation tests by a third.
 import { register } from "node:module";
 
 register("./typescript-hooks.mjs", import.meta.url);

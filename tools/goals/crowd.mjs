@@ -1,4 +1,4 @@
-// The processes lens with a hundred thousand rows, of a run that rests: how smoothly they scroll, and how soon they are sorted anew.
+// Measures scrolling frame rate and sorting time on the processes page, with 100,000 rows and the run paused.
 import { chromium } from "playwright";
 import { launchArguments } from "../browser.mjs";
 import { framesRow, framesWhile, isAtRest, timeRow } from "./frames.mjs";
@@ -7,9 +7,9 @@ const CROWD = "#/run/million?set=processes:100000&speed=max&until=6&lens=process
 const ROUNDS = 5;
 const SORTED_MAX_MS = 100;
 const FRAMES_MIN = 50;
-/** By the heads of their columns; the slowest one counts. */
+/** The column headers to sort by; the slowest sort is reported. */
 const SORTS = ["Handled", "Process", "State", "Mailbox", "Pid"];
-/** Some four rows. */
+/** About four rows. */
 const WHEEL_PX = 120;
 
 /**

@@ -1,4 +1,4 @@
-// What the goals of lenses share: frames a second while a hand moves, and the row that a figure makes.
+// Helpers for the per-page performance goals: frame rate during pointer input, and the result rows.
 
 const COUNT_MS = 2_000;
 
@@ -32,7 +32,7 @@ export async function framesWhile(page, move) {
 }
 
 /**
- * In the page: the run rests, and has come to this time.
+ * Runs in the browser. Returns whether the run is paused and has reached this time.
  *
  * @param {number} untilUs
  */

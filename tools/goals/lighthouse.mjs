@@ -97,8 +97,8 @@ export async function measurePage(browser, url, { name, hash }) {
 }
 
 /**
- * Lighthouse's own advice: of three runs, that with the middle performance counts, since any one may meet something else that
- * the machine has to do.
+ * Returns the median of three runs by performance score, as Lighthouse advises, since other load on the machine can
+ * disturb any single run.
  *
  * @param {string} browser
  * @param {string} address

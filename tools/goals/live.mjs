@@ -1,4 +1,4 @@
-// How soon something lives on the screen, and how soon a press is answered while a thousand processes run.
+// Measures the time to the first live event, and the input latency while a thousand processes run.
 import { chromium, devices } from "playwright";
 import { launchArguments } from "../browser.mjs";
 import { slowLine } from "./slow-line.mjs";
@@ -7,7 +7,7 @@ const VISITS = 5;
 /** Lighthouse's phone: a slow 4G connection, and a processor a quarter as fast. */
 const PHONE = { roundTripMs: 150, bytesPerSecond: 1_638_400 / 8, slowdown: 4 };
 const THOUSAND = "#/run/million?set=processes:1000&speed=1";
-/** Lenses by their keys; in between, things are selected and the run is paused and played. */
+/** Shortcuts that switch pages, mixed with keys that select things and pause or play the run. */
 const KEYS = [
   "2",
   "ArrowDown",
@@ -77,7 +77,7 @@ async function median(measure) {
  * @param {number} slowdown of the page's thread
  */
 async function firstLiveEvent(browser, url, slowdown) {
-  // What a visit keeps for the next one would still be on the line when the next one is measured.
+  // Block the service worker: its precaching would still use bandwidth while the next visit is measured.
   const context = await browser.newContext({
     ...(slowdown === 1 ? {} : devices["Moto G4"]),
     serviceWorkers: "block",

@@ -1,8 +1,8 @@
-// `npm run goals`: everything the page promises of its speed, weight and quality, measured, printed, and written to
-// docs/goals.md. `-- --only WORD` measures only what has the word in its name and leaves the other rows as they are, so that a
-// machine with neighbours can be asked piece by piece.
+// `npm run goals`: measures the app's speed, size and quality goals, prints the results and writes them to
+// docs/goals.md. `-- --only WORD` measures only goals with that word in their name and keeps the other rows, so that
+// a shared machine can measure them one at a time.
 //
-// Invariant: a figure that is missed is written down as missed; the exit code is 1 then.
+// Invariant: a missed goal is recorded as missed, and the exit code is then 1.
 import { readFileSync, writeFileSync } from "node:fs";
 import { cpus } from "node:os";
 import { join } from "node:path";

@@ -1,5 +1,5 @@
-// A slow connection to a server: whatever comes back from it, for pages and workers alike, shares one bandwidth and takes a round
-// trip. A browser's own throttling leaves out what workers fetch.
+// A throttling proxy: all responses, to pages and workers alike, share one bandwidth limit and are delayed by a round
+// trip. A browser's own throttling does not cover what workers fetch.
 import { connect, createServer } from "node:net";
 
 /**

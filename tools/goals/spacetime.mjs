@@ -1,9 +1,9 @@
-// The space-time lens with all the events it keeps: how soon they are drawn when it is opened, and how smoothly they are moved about.
+// Measures the space-time page with a full event buffer: the time to draw it on opening, and the frame rate of panning.
 import { chromium } from "playwright";
 import { launchArguments } from "../browser.mjs";
 import { framesRow, framesWhile, isAtRest, timeRow } from "./frames.mjs";
 
-/** Long enough that the lens is full: it keeps the newest 10,000 events. */
+/** Long enough to fill the page's buffer of the newest 10,000 events. */
 const FULL = "#/run/learning-cluster?speed=max&until=20";
 const VISITS = 5;
 const DRAWN_MAX_MS = 300;
@@ -39,13 +39,13 @@ export async function spacetimeGoals(executablePath, url) {
 }
 
 /**
- * Milliseconds from the press that opens the lens to the frame after the one in which all its events are there: code,
- * events from the worker, layout and drawing.
+ * Milliseconds from the press that opens the page to the frame after the one that has all its events. This covers
+ * loading the code, fetching events from the worker, layout and drawing.
  *
  * @param {import("playwright").Page} page
  */
 async function openLens(page) {
-  // Listens before the press: what is sent to a page later may arrive sooner.
+  // Install the listener before the press, because a later message to the browser could be overtaken by it.
   await page.evaluate((least) => {
     const drawn = new Promise((resolve) => {
       const begin = () => {
@@ -76,7 +76,7 @@ async function openLens(page) {
  */
 async function pan(page) {
   const picture = page.getByRole("application", { name: "Space-time diagram" });
-  // Everything in sight, and a little nearer, so that there is room to move.
+  // Fit everything, then zoom in a little so that there is room to pan.
   await picture.press("Home");
   await picture.press("+");
   const box = await picture.boundingBox();
