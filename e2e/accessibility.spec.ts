@@ -1,5 +1,5 @@
-// What must hold wherever one goes: axe finds nothing in either theme, whatever can be pressed is large enough to be hit, and
-// on a phone nothing is wider than the screen.
+// Accessibility checks for every page, panel and dialog: no axe violations in either theme, large enough targets, and no
+// horizontal overflow on a phone.
 
 import { expect, type Page, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
@@ -17,14 +17,14 @@ import { smallTargets } from "./targets.ts";
 
 test.setTimeout(300_000);
 
-/** WCAG 2.5.8; and for fingers 2.5.5. */
+/** Minimum target sizes: WCAG 2.5.8 for pointers, 2.5.5 for touch. */
 const TARGET_PX = 24;
 const TARGET_TOUCH_PX = 44;
 
-/** A link between nodes is hit by whoever comes near its line, however short that is. */
+/** Links between nodes are exempt: a pointer near the line hits it, however short the line is. */
 const LINE = ".stage-link";
 
-/** All looks at the same moment: a theme changes nothing but colours. */
+/** Runs axe in each theme without reloading, because a theme changes only colours. */
 async function findingsInThemes(
   page: Page,
   themes: readonly ("light" | "dark")[] = ["light", "dark"],
@@ -56,7 +56,7 @@ for (const [name, places, open] of SWEEPS)
     expect(await lookEverywhere(page, places, look)).toEqual([]);
   });
 
-/** What is no place over a run: pages that a link opens. */
+/** Standalone pages, which a link opens directly rather than on top of a run. */
 const PAGES = {
   "a question of a lesson": ["#/?lesson=two-halves", /how long after n1's last heartbeat/],
   "a class page": [
@@ -73,7 +73,7 @@ for (const [name, [address, sign]] of Object.entries(PAGES))
     await expect(page.getByText(sign).filter({ visible: true }).first()).toBeVisible();
     // The bar that holds the title of an embedded or presented run is loaded on demand.
     await expect(page.getByRole("heading", { level: 1 }).first()).toBeAttached();
-    // On a wall it is light for everybody.
+    // Presentation mode always uses the light theme.
     expect(await findingsInThemes(page, address.includes("present") ? ["light"] : undefined)).toEqual([]);
     expect(await smallTargets(page, TARGET_PX, LINE)).toEqual([]);
   });
@@ -118,7 +118,7 @@ test("the words of a run that is told in German are German to a screen reader", 
 });
 
 test.describe("on a phone", () => {
-  // What is drawn in the picture of the stage can be pressed in its list as well, which is one of the places.
+  // Entities drawn in the topology picture are exempt: its list view, which is checked too, has the same targets.
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
   for (const [name, places, open] of SWEEPS)

@@ -1,4 +1,4 @@
-// Packages: an hour that is missing is seen, and none is when they are sold together.
+// Package auctions: selling hours one by one leaves a visible gap, and selling them together does not.
 
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";

@@ -1,9 +1,9 @@
-/** What axe objects to on a page as it stands: rule and place of each finding. */
+/** Runs axe on the current page and reports the rule and element of each violation. */
 
 import axe from "axe-core";
 import type { Page } from "playwright/test";
 
-/** `within`: a part of the page, by a selector; without it, the rules that speak of whole pages hold as well. */
+/** `within` is a selector that limits the check to part of the page. Without it, the page-level rules apply too. */
 export async function axeFindings(page: Page, within?: string): Promise<readonly string[]> {
   await page.evaluate(axe.source);
   return page.evaluate(async (part) => {

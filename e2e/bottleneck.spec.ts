@@ -1,4 +1,4 @@
-// The GenServer bottleneck: the queue is seen to grow, and the first caller gives up in second 30.
+// The GenServer bottleneck: the queue visibly grows, and the first caller times out in second 30.
 
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
@@ -14,7 +14,7 @@ test("the queue grows before anybody complains", async ({ page }) => {
     /First call to counter timed out after 5\ss/,
   );
   expect(await axeFindings(page)).toEqual([]);
-  // The server itself is one press away.
+  // The server's label opens it in the inspector.
   await lanes.getByRole("button", { name: "counter" }).press("Enter");
   await expect(page.getByRole("complementary").getByText("counter").first()).toBeVisible();
 });

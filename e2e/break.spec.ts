@@ -1,4 +1,4 @@
-/** The fault palette as a person uses it: a fault now, one by painting, a plan as text; and the link holds all of it. */
+/** The fault palette: injecting a fault now, painting one, and typing a plan. The link records all three. */
 
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";

@@ -1,4 +1,4 @@
-// Cluster services: opened in its own lens, the wrong suspicion and the cut read in words, by keys, without axe's complaints.
+// The Cluster services page: the false suspicion and the partition are described in text, by keyboard, with no axe violations.
 
 import { expect, type Page, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";

@@ -1,4 +1,4 @@
-// Compare: the run beside another one that differs in one thing; where they part, ghost lines, swapping, and access.
+// Compare, for two runs that differ in one thing: the first divergence, ghost lines, swapping and accessibility.
 
 import { expect, type Page, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
@@ -35,7 +35,7 @@ test("another learning rate: the table differs, the first difference is jumped t
   const first = panel.getByRole("region", { name: "First diverging event" });
   const moment = Number(/t\s([\d.]+)\ss/.exec((await first.innerText()).replaceAll("\u00a0", " "))?.[1]);
   await first.getByRole("button", { name: "Jump to the first divergence" }).click();
-  // On the way there the page shows the moments in between.
+  // The page shows intermediate times while it seeks, so wait for the exact one.
   await waitForRun(page, (run) => !run.playing && Math.abs(run.nowUs - moment * 1e6) < 1_000);
   await page.keyboard.press("Escape");
   await expect(panel).toHaveCount(0);

@@ -1,4 +1,4 @@
-// Consensus: opened by its key, walked by arrows, the leader cut off and the words read, and back to the election.
+// The Consensus page by keyboard: opening it, arrow navigation, isolating the leader, and jumping back to the election.
 
 import { expect, type Page, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
@@ -54,7 +54,7 @@ test("a leader that is cut off: the words, the next leader, and back to just bef
   await picture(page).focus();
   await page.keyboard.press("e");
   await waitForRun(page, (run) => !run.playing && run.nowUs < nowUs && run.nowUs > 4_000_000);
-  // The old leader has given up by then, or is about to.
+  // The old leader has stepped down by then, or is about to.
   await expect(
     page.getByText(/can no longer reach a quorum|Nothing can be committed until there is a leader/).first(),
   ).toBeVisible();

@@ -1,4 +1,4 @@
-// A run as a figure in somebody else's page: another host, no special headers, and what the link locks stays locked.
+// A run embedded in a third-party page: it works cross-origin without special headers, and locked controls stay locked.
 
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";

@@ -1,4 +1,4 @@
-// Exports: what the page and the headless runtime hand out, opened by readers that are not ours.
+// Opens the exports of the page and of the headless runtime with third-party readers.
 
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
@@ -12,7 +12,7 @@ import { openPage, waitForRun } from "./page.ts";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 
-/** Presses an entry of the menu and saves what comes. */
+/** Chooses a Share menu entry and saves the download. */
 async function exportFrom(page: Page, entry: RegExp, path: string): Promise<Download> {
   const download = page.waitForEvent("download");
   await chooseFromMenu(page, "Share", entry);
@@ -111,7 +111,7 @@ for (const lens of ["stage", "density", "telemetry"] as const) {
   });
 }
 
-/** Decodes an image in the browser: its size, and how many colours a coarse look at it finds. */
+/** Decodes an image in the browser and returns its size and the number of colours in a coarse sample. */
 async function decode(address: string): Promise<{ width: number; height: number; colours: number }> {
   const image = new Image();
   image.src = address;

@@ -1,4 +1,4 @@
-// Fail fast: while the reviews are silent, the shop with a breaker goes on selling and the others do not.
+// Fail fast: while the reviews service does not respond, only the shop with a circuit breaker keeps selling.
 
 import { expect, test } from "playwright/test";
 import { openPage, waitForRun } from "./page.ts";

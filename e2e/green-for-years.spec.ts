@@ -1,4 +1,4 @@
-// The capstone: a test that stays green, a hunt that finds the seed, one input that is left of it, its causes, and the link.
+// The capstone lesson: a passing test, a seed search that finds a failure, shrinking to one input, its causes, and the link.
 
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
@@ -15,7 +15,7 @@ test("a mistake is hunted down from the lesson, made small and explained", async
   await lesson.getByRole("spinbutton", { name: /How many are needed to reproduce/ }).fill("1");
   await lesson.getByRole("button", { name: "Run it" }).click();
 
-  // Its own run, in which nodes crash by script, is not taken for another one, and does not break.
+  // The lesson recognises its own run despite the scripted node crashes, and no invariant fails in it.
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 8_000_000 && !playing);
   await expect(lesson.getByText("every invariant holds")).toBeVisible();
   await expect(lesson.getByRole("button", { name: /Play until|Back to the lesson/ })).toHaveCount(0);
@@ -41,7 +41,7 @@ test("a mistake is hunted down from the lesson, made small and explained", async
   await expect(page.getByRole("list", { name: "Causes, effect first" })).toContainText("append_reply");
   expect(await axeFindings(page)).toEqual([]);
 
-  // The link holds the run that was found, its one input and the planted defect.
+  // The link holds the run that was found, its one input and the seeded bug.
   const link = decodeURIComponent(page.url());
   expect(link).toContain("plant=raft_small_quorum");
   expect(link).toContain("lesson=green-for-years");

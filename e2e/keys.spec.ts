@@ -1,12 +1,11 @@
-// Every lens with the keyboard alone: one comes in by Tab, moves by arrows, opens with Enter, and finds the same as a list or
-// a table.
+// Keyboard-only use of every page: Tab enters it, arrows move, Enter opens, and a list or table offers the same content.
 
 import { expect, type Locator, type Page, test } from "playwright/test";
 import { openPage, waitForRun } from "./page.ts";
 
 test.setTimeout(240_000);
 
-/** More stops than there are from one end of the page to the other: whoever is not there by then is out of reach. */
+/** Exceeds the number of tab stops on a page, so an element not focused after this many presses is unreachable. */
 const TABS_MAX = 150;
 
 async function tabTo(page: Page, wanted: Locator): Promise<void> {
@@ -18,7 +17,7 @@ async function tabTo(page: Page, wanted: Locator): Promise<void> {
   throw new Error(`${wanted} cannot be reached by Tab`);
 }
 
-/** Opens a lens by its key and puts the focus at its edge, by the first stop of the page. */
+/** Opens a page by its shortcut and moves the focus to its start with the skip link. */
 async function enter(page: Page, key: string): Promise<void> {
   await page.keyboard.press(key);
   await tabTo(page, page.getByRole("button", { name: "Skip to main content" }));
@@ -38,7 +37,7 @@ async function openAtRest(page: Page, scenario: string, seconds: number): Promis
 const opened = (page: Page, what: RegExp) =>
   expect(page.getByRole("complementary", { name: "Inspector" })).toContainText(what);
 
-/** A chart: the cursor moves by samples and says what it finds; the table has them all. */
+/** Checks that a chart's cursor steps through the samples and announces them, and that its table lists them all. */
 async function readChart(page: Page): Promise<void> {
   const slider = page.getByRole("slider", { name: /: time cursor$/ });
   await tabTo(page, slider);
@@ -92,7 +91,7 @@ test("supervision, processes and events are lists already: arrows move, Enter op
   await expect(page.getByRole("complementary", { name: "Why it happened" })).toBeVisible();
 });
 
-// How one comes from a million processes to one by keys is in million.spec.ts.
+// million.spec.ts covers keyboard navigation from a million processes down to one.
 test("pictures: space-time, consensus and density are walked in, and have tables", async ({ page }) => {
   await openAtRest(page, "learning-cluster", 4);
   for (const [key, picture, button, table] of [

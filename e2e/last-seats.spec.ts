@@ -1,4 +1,4 @@
-// One hall, five protocols: after a cut one sees who has turned people away and who has sold seats twice.
+// One hall, five protocols: after a partition, the page shows which turned customers away and which sold seats twice.
 
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";

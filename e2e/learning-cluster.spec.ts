@@ -1,4 +1,4 @@
-// The front page as a stranger meets it: something real moves, one invitation, one click, one sentence.
+// The front page for a first-time visitor: a live run, one suggested action, and one sentence with its outcome.
 
 import { expect, test } from "playwright/test";
 import { openPage, waitForRun } from "./page.ts";

@@ -1,4 +1,4 @@
-// The lessons: by keys, with words explained, in both themes, and on a phone. One taken whole is in stranger.spec.ts.
+// Lessons: keyboard use, glossary terms, both themes and phones. stranger.spec.ts takes one lesson from start to end.
 
 import { expect, type Page, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
@@ -11,7 +11,7 @@ const panel = (page: Page) => page.getByRole("complementary", { name: "Lessons" 
 test("a lesson by keys only, left and taken up again", async ({ page }) => {
   await openPage(page, "#/?lesson=let-it-crash");
   await expect(panel(page).getByRole("heading", { name: /Which siblings restart with it/ })).toBeFocused();
-  // Words of the glossary stand on the way.
+  // Glossary terms are tab stops too, so the number of presses varies.
   const first = panel(page).getByRole("checkbox", { name: "a" }).first();
   while (!(await first.evaluate((box) => box === document.activeElement))) await page.keyboard.press("Tab");
   await page.keyboard.press("Space");

@@ -1,4 +1,4 @@
-/** A projector or a small laptop, and an open panel beside the lens: what a visitor came for stays in sight. */
+/** The main content stays visible on a projector or small laptop, and with a panel open beside the page. */
 import { expect, test } from "playwright/test";
 import { openPage, waitForRun } from "./page.ts";
 

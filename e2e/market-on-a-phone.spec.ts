@@ -1,4 +1,4 @@
-// Every market fits a phone, and whatever can be pressed in it is large enough for a finger.
+// Every market page fits a phone, with touch targets that are large enough.
 
 import { expect, test } from "playwright/test";
 import { openPage, waitForRun } from "./page.ts";

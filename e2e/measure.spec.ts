@@ -1,4 +1,4 @@
-// Experiments with spare workers: many seeds, every one of them a run that can be opened; a hunt, and its small script.
+// Experiments on the worker pool: many seeds, each of which opens as a run, and a seed search with its shrunk inputs.
 
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";

@@ -1,4 +1,4 @@
-// A million processes, in small: the picture and the table say what is true of the run, at every size and zoom.
+// The million-process scenario, scaled down: the picture and the table match the run at every size and zoom level.
 
 import { expect, type Page, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
@@ -76,7 +76,7 @@ test("from all of them down to one by the keyboard, and the inspector opens on i
   expect(near.shown).toBe(near.near.length);
   await page.keyboard.press("ArrowLeft");
   await page.keyboard.press("Enter");
-  // The picture may still have been moving at the press: what opens is what is in its middle when it has come to rest.
+  // The picture may still have been moving at the press. The process that opens is the one at its centre once it stops.
   const { followed } = await waitForAssigns<DensityFacts>(
     page,
     "density",
@@ -140,7 +140,7 @@ test("on a phone the picture, its legend and the figures have room, and a finger
   const box = await picture(page).boundingBox();
   expect(box?.height ?? 0).toBeGreaterThan(200);
   const at = [(box?.x ?? 0) + (box?.width ?? 0) / 2, (box?.y ?? 0) + 80] as const;
-  // Processes are too small here to be told apart: the first touch goes nearer.
+  // Processes are too small to tell apart at this zoom level, so the first tap zooms in.
   await page.touchscreen.tap(...at);
   await waitForAssigns<DensityFacts>(page, "density", ({ near }) => near.length > 0);
   await page.touchscreen.tap(...at);

@@ -1,4 +1,4 @@
-// Named moments: chosen from the menu with keys only, opened paused at their instant, and an ordinary link.
+// Named moments: one is chosen from the menu by keyboard, opens paused at its time, and has an ordinary link.
 
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";

@@ -54,7 +54,7 @@ test("a page whose program does not arrive says so instead of standing still", a
 test("a page that cannot be put together says so as well", async ({ page }) => {
   await page.addInitScript(() => {
     const match = window.matchMedia.bind(window);
-    // Needed by the page's own program, and not by what stands in index.html for a light theme that was chosen.
+    // Breaks only the app's own start-up: with the light theme chosen, the script in index.html skips this media query.
     localStorage.setItem("mabeam.preferences", '{"themeChoice":"light"}');
     window.matchMedia = (query) => {
       if (query.includes("dark")) throw new Error("no such thing here");

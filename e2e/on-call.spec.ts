@@ -1,4 +1,4 @@
-// An incident, played to its end with keys only: nothing gives the answer away before it is given, and the same link is the same incident.
+// Plays an incident to its end by keyboard. Nothing reveals the answer early, and a link always opens the same incident.
 
 import { expect, type Page, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
@@ -18,7 +18,7 @@ test("from the palette to the verdict, with looks that are counted", async ({ pa
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 38_000_000 && !playing);
   expect(await axeFindings(page)).toEqual([]);
 
-  // What would tell is out of sight and out of reach.
+  // Views that would reveal the answer are hidden, and their shortcuts are disabled.
   for (const name of ["Pages", "Narration", "Timeline"]) await expect(page.getByLabel(name)).toBeHidden();
   for (const key of ["d", "l", "6", "Control+k", "ArrowLeft"]) await page.keyboard.press(key);
   await expect(page.getByRole("complementary")).toHaveCount(0);
@@ -35,7 +35,7 @@ test("from the palette to the verdict, with looks that are counted", async ({ pa
   await expect(server.getByText("waiting: 60")).toBeFocused();
   await expect(board(page)).toContainText("Checks left: 1");
 
-  // Time does not pass by itself, and what was let pass is lost.
+  // Time advances only when the player waits, and waiting counts as time lost.
   await page.keyboard.press("Space");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 38_000_000 && !playing);
   await page.getByRole("button", { name: "Wait 10 s" }).press("Enter");

@@ -1,4 +1,4 @@
-// One seed, one story: the page and the headless runtime tell the same one.
+// The page and the headless runtime produce the same narration for the same seed.
 
 import { writeFileSync } from "node:fs";
 import { expect, test } from "playwright/test";

@@ -1,4 +1,4 @@
-// The exchange: the book is there, and all of it is there again after its engine was killed.
+// The exchange: the order book is shown, and is fully restored after its engine is killed.
 
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";

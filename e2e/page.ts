@@ -14,7 +14,7 @@ export interface RunFacts {
   readonly outcome: { readonly text: string; readonly pending: boolean } | null;
 }
 
-/** `E2E_LAG_MS=300 npm run e2e` brings out at will the races between a hand and a worker that a busy machine shows by chance. */
+/** `E2E_LAG_MS=300 npm run e2e` reproduces the races between user input and the worker that a busy machine shows by chance. */
 const LAG_MS = Number(process.env["E2E_LAG_MS"] ?? 0);
 
 /** Opens the page, at its own address or at another host, and fails the test on any error of the console or the page. */
@@ -28,7 +28,7 @@ export async function openPage(page: Page, hash: string): Promise<void> {
   if (LAG_MS > 0) await page.addInitScript(delayRequests, LAG_MS);
   await page.goto(hash.startsWith("http") ? hash : `./${hash}`);
   await waitForRun(page, (run) => run.events > 0);
-  // The run may be there before the page that shows it: then nobody listens for keys yet.
+  // The run may start before the page has mounted, and until then no key handlers are attached.
   await expect(page.locator("#still")).toHaveCount(0);
 }
 
@@ -59,7 +59,7 @@ export async function waitForRun(
   return last as RunFacts;
 }
 
-/** Runs in the page: what it asks of its workers arrives in order, but late. */
+/** Runs in the page and delays its requests to workers, keeping their order. */
 function delayRequests(lagMs: number): void {
   const post = Worker.prototype.postMessage;
   Worker.prototype.postMessage = function (this: Worker, ...request: unknown[]) {

@@ -1,10 +1,10 @@
-// Panels, Compare and the menu of a narrow window beside each other: what somebody has just opened is never covered.
+// Panels, Compare and the narrow-window menu together: the one opened last is never covered.
 
 import { expect, type Locator, type Page, test } from "playwright/test";
 import { openPage, waitForRun } from "./page.ts";
 import { openAtRest } from "./places.ts";
 
-/** Whether a press in the middle of it would reach it. */
+/** Whether a click at the element's centre would reach it. */
 const isInFront = (place: Locator): Promise<boolean> =>
   place.evaluate((element) => {
     const { x, y, width, height } = element.getBoundingClientRect();

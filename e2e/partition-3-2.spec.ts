@@ -1,4 +1,4 @@
-// A cut, three against two: the smaller side can decide nothing, and after the heal every log is equal again.
+// A 3–2 partition: the minority can commit nothing, and after healing all logs are equal again.
 
 import { expect, test } from "playwright/test";
 import { openPage, waitForRun } from "./page.ts";

@@ -1,7 +1,4 @@
-/**
- * Every lens, panel, menu and dialog that can be opened over a run, and how one comes there: what must hold everywhere is
- * looked at in each of them.
- */
+/** Lists every page, panel, menu and dialog that can be opened on a run, and how to open it, for checks that apply to all. */
 
 import { expect, type Locator, type Page } from "playwright/test";
 import { goTo, openPage, waitForRun } from "./page.ts";
@@ -9,12 +6,12 @@ import { goTo, openPage, waitForRun } from "./page.ts";
 export interface Place {
   readonly name: string;
   readonly open: (page: Page) => Promise<void>;
-  /** What is there once it is open. */
+  /** An element that is present once the place is open. */
   readonly sign: (page: Page) => Locator;
   readonly leaveKey: string;
 }
 
-/** In the order of their keys. */
+/** In the order of their shortcut keys. */
 const LENSES = [
   ["1", "Topology"],
   ["2", "Supervision"],
@@ -107,7 +104,7 @@ const popover = (name: string | RegExp): Place => ({
   leaveKey: "Escape",
 });
 
-/** A narrow page has one menu for all of them. */
+/** On a narrow screen these menus are merged into one. */
 const menu = (name: string): Place => ({
   name,
   open: (page) =>
@@ -155,7 +152,7 @@ export const OTHER_PLACES: readonly Place[] = [
   },
 ];
 
-/** A run that rests at its sixth second, with a node selected. */
+/** Opens a run paused at 6 s, with a node selected. */
 export async function openAtRest(page: Page): Promise<void> {
   await openPage(page, "#/run/learning-cluster?sel=n1&speed=max&until=6");
   await waitForRun(page, (run) => !run.playing && run.nowUs >= 6_000_000);
@@ -167,7 +164,7 @@ export async function openPlatformAtRest(page: Page): Promise<void> {
   await waitForRun(page, (run) => !run.playing && run.nowUs >= 6_000_000);
 }
 
-/** Goes through the places and looks at each; what was found, with the name of the place. */
+/** Opens each place and runs a check on it. Returns the findings, each with the name of its place. */
 export async function lookEverywhere(
   page: Page,
   places: readonly Place[],

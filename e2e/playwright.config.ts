@@ -29,7 +29,7 @@ export default defineConfig({
   forbidOnly: true,
   retries: 0,
   workers: 2,
-  // Generous, for a machine that is busy with something else; a wait ends when its state is reached, never later.
+  // Generous, for a busy machine. This costs nothing, because a wait ends as soon as its condition holds.
   timeout: 60_000,
   expect: { timeout: 15_000 },
   reporter: "list",
@@ -39,7 +39,7 @@ export default defineConfig({
     screenshot: "only-on-failure",
     // Recording a trace slows every test down; pass `--trace on` to look into one.
     trace: "off",
-    // What is kept for a visit without network has its own tests (offline.spec.ts).
+    // The offline cache has its own tests (offline.spec.ts).
     serviceWorkers: "block",
     launchOptions: {
       executablePath,

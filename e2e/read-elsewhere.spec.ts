@@ -1,4 +1,4 @@
-// ETS reads: the server that nobody has to ask has time again, and whoever changes something does not see it.
+// ETS reads: bypassing the server relieves it, but a client may not read its own write.
 
 import { expect, test } from "playwright/test";
 import { openPage, waitForRun } from "./page.ts";

@@ -1,10 +1,9 @@
-// Whoever asks for less motion sees the same run in steps: a message is a number on its link until it has arrived, and nothing
-// on the page moves from place to place.
+// With reduced motion the run is shown in steps: messages in flight are a count on their link, and nothing on the page moves.
 
 import { expect, type Page, test } from "playwright/test";
 import { openPage, waitForRun } from "./page.ts";
 
-/** Two moments at which the very same messages are under way, further along at the second one. */
+/** Finds two times at which exactly the same messages are in flight, further along at the second. */
 async function momentsOfOneFlight(page: Page): Promise<readonly [number, number]> {
   const flights = await page.evaluate(() => {
     const { mabeam } = window as unknown as {
@@ -31,7 +30,7 @@ async function pictureAt(page: Page, us: number): Promise<string> {
     await mabeam.session.transport({ kind: "seek", us: at });
   }, us);
   await waitForRun(page, (run) => !run.playing && run.nowUs === us);
-  // The frame that brought the moment has been drawn when the next two are due.
+  // After two more animation frames, the frame for the new time has been drawn.
   return page.evaluate(
     () =>
       new Promise<string>((resolve) => {

@@ -1,4 +1,4 @@
-// Space-time: opened by its key, walked by arrows, an event selected and compared in words; the run stays as it is.
+// The Space-time page by keyboard: selecting an event and comparing it with another in text, without changing the run.
 
 import { expect, type Page, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";

@@ -1,5 +1,5 @@
-// Somebody who has never been here, with nothing but what is on the screen: breaks something, reads what came of it, takes
-// it back, takes a lesson with a wrong idea, and hands the link to somebody else, who sees the same.
+// A first-time visitor, using only what is on screen, injects a fault, reads the outcome, undoes it, takes a lesson with a
+// wrong prediction, and shares a link that shows someone else the same.
 
 import { expect, type Page, test } from "playwright/test";
 import { anotherPerson, closeOthers } from "./another-person.ts";
@@ -12,7 +12,7 @@ test.use({ permissions: ["clipboard-read", "clipboard-write"] });
 
 const lessons = (page: Page) => page.getByRole("complementary", { name: "Lessons" });
 
-/** The state hash with its time, from Run details, once the run rests at the end of the lesson. */
+/** Reads the state hash and its time from Run details, once the run has paused at the end of the lesson. */
 async function hash(page: Page): Promise<string> {
   await expect(page.getByRole("status", { name: "Virtual time" })).toHaveText("t 2.600 s", {
     timeout: 60_000,

@@ -1,4 +1,4 @@
-// The supervision lens teaches: who goes down with a child, what it costs, and what a supervisor does when it is too much.
+// The Supervision page shows which siblings restart with a child, at what cost, and what happens after too many restarts.
 
 import { expect, type Page, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
@@ -14,7 +14,7 @@ async function openTable(page: Page, query: string): Promise<void> {
   await page.getByRole("button", { name: "Show as table" }).press("Enter");
 }
 
-/** Moves the lens to a row as a person does: a press on its name. */
+/** Selects a row as a user would, by clicking its name. */
 async function lookAt(page: Page, id: string): Promise<void> {
   await row(page, id).locator(".tree-label").click();
   // The inspector opens and moves the rows, and a row under the pointer would take over the preview.

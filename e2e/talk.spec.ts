@@ -1,4 +1,4 @@
-// A talk made of moments, from the gallery to the wall; and a run on one sheet of paper.
+// A talk made of moments, from the gallery to presentation mode, and a run printed on one sheet.
 
 import { expect, test } from "playwright/test";
 import { anotherPerson, closeOthers } from "./another-person.ts";

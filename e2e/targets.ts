@@ -1,11 +1,11 @@
 /**
- * What on a page is too small to be hit: everything that can be pressed, typed into or dragged, against a least width and
- * height. A word in a sentence is as high as its line (WCAG 2.5.8, exception "inline").
+ * Finds interactive elements that are smaller than a minimum width and height. Targets inside a sentence are exempt (WCAG
+ * 2.5.8, exception "inline").
  */
 
 import type { Page } from "playwright/test";
 
-/** Of whatever can be reached now, each kind of thing once, with its size. `besides`: what has a larger equal elsewhere. */
+/** Lists reachable targets that are too small, one per kind, with its size. Elements that match `besides` are exempt. */
 export function smallTargets(page: Page, minPx: number, besides = "html"): Promise<readonly string[]> {
   return page.evaluate(
     ([min, left]) => {
@@ -23,7 +23,7 @@ export function smallTargets(page: Page, minPx: number, besides = "html"): Promi
       }
       return [...found.values()];
 
-      /** With the label: pressing that presses the box. */
+      /** The element's bounds, including the label of a checkbox, radio or file input, since a click on the label counts. */
       function boxOf(element: HTMLElement): DOMRect {
         const own = element.getBoundingClientRect();
         const isBox = element.matches("[type=checkbox], [type=radio], [type=file]");
@@ -34,7 +34,7 @@ export function smallTargets(page: Page, minPx: number, besides = "html"): Promi
         return new DOMRect(left, top, right - left, bottom - top);
       }
 
-      /** Not drawn, only read aloud, or switched off. */
+      /** Whether the element is invisible, for screen readers only, or disabled. */
       function isOutOfPlay(element: HTMLElement, { width, height }: DOMRect): boolean {
         const { visibility, pointerEvents } = getComputedStyle(element);
         if (width <= 1 || height <= 1 || visibility === "hidden" || pointerEvents === "none") return true;
@@ -49,7 +49,7 @@ export function smallTargets(page: Page, minPx: number, besides = "html"): Promi
         );
       }
 
-      /** Its box is, or a pointer that misses its middle by half of the least size still hits it. */
+      /** Whether its box is large enough, or a pointer that is half the minimum size off its centre still hits it. */
       function isLargeEnough(element: HTMLElement, { left, top, width, height }: DOMRect): boolean {
         if (width >= min - 0.5 && height >= min - 0.5) return true;
         const [x, y, off] = [left + width / 2, top + height / 2, min / 2 - 1];
@@ -57,7 +57,7 @@ export function smallTargets(page: Page, minPx: number, besides = "html"): Promi
           const hit = document.elementFromPoint(x + dx, y + dy);
           return hit !== null && (element.contains(hit) || hit.closest("[data-entity]") === element);
         };
-        // What lies under something else cannot be pressed at all.
+        // A covered element cannot be pressed at all, so its size does not matter.
         if (x >= 0 && y >= 0 && x < innerWidth && y < innerHeight && !hits(0, 0)) return true;
         return hits(-off, 0) && hits(off, 0) && hits(0, -off) && hits(0, off);
       }

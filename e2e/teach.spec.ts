@@ -1,5 +1,5 @@
-// A lesson of one's own, the whole way: a teacher places questions on a run and gives out a link, two students answer in
-// browsers of their own, and the codes they give back are counted.
+// A custom lesson from end to end: a teacher adds questions to a run and shares a link, two students answer in their own
+// browsers, and their result codes are tallied.
 
 import { type Browser, expect, type Page, test } from "playwright/test";
 import decodeQr from "qr/decode.js";
@@ -40,7 +40,7 @@ async function placeQuestions(page: Page): Promise<string> {
   return link ?? "";
 }
 
-/** What a phone would read from the screen. */
+/** Decodes the QR code on the screen, as a phone would. */
 async function readQr(page: Page): Promise<string> {
   const code = page.getByRole("img", { name: /as a QR code/ });
   const path = (await code.locator("path").getAttribute("d")) ?? "";

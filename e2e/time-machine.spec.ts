@@ -1,4 +1,4 @@
-// Time in a person's hands: back and forth to the same hash, another future from a past moment, and links that say it all.
+// Time travel: seeking back and forth gives the same hash, a past moment can be forked, and links record all of it.
 
 import { expect, type Page, test } from "playwright/test";
 import { openPage, type RunFacts, waitForRun } from "./page.ts";
@@ -89,7 +89,7 @@ test("a link to a past moment of a branch opens there elsewhere, and the old fut
 test("the browser's Back undoes the change of lens and leaves the moment alone", async ({ page }) => {
   await openPage(page, "#/run/supervision-basics?seed=1&t=2");
   await settled(page, ({ nowUs }) => nowUs === 2_000_000);
-  // Written by the page itself: before that there is nothing to go back to.
+  // Wait until the page has written its own URL. Before that there is no history entry to go back to.
   await expect.poll(() => page.url()).toContain("lens=stage");
   await page.keyboard.press("6");
   await expect(page.getByRole("heading", { name: "Events page" })).toBeAttached();

@@ -1,4 +1,4 @@
-// A study: what was tried is seen, one trial is picked by keys, and an agent that dies loses nothing.
+// A study: its trials are shown, one is selected by keyboard, and nothing is lost when an agent dies.
 
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";

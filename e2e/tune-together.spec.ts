@@ -1,4 +1,4 @@
-// What a study has found is put to the vote: each step from the best trial to its use is seen, and leads to where it is told whole.
+// A study's result is put to the vote: each step from the best trial to its adoption is shown and links to its details.
 
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";

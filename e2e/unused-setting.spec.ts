@@ -1,4 +1,4 @@
-// The abstraction nobody calls: after the change both nodes find every name, and only one of them finds it elsewhere.
+// An unused abstraction: after the setting changes, both nodes still resolve every name, but the lookups move to ETS on only one.
 
 import { expect, test } from "playwright/test";
 import { openPage, waitForRun } from "./page.ts";

@@ -1,4 +1,4 @@
-// An accepted value turns out bad: the guard takes it back, and an operator can do the same and freeze a variable.
+// An accepted value turns out bad: the guard rolls it back. An operator can also roll back, and freeze a variable.
 
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";

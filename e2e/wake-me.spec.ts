@@ -1,4 +1,4 @@
-// Alerts: who is called and why, a threshold that is changed, a call that is silenced, and all of it in the link.
+// Alerts: who is paged and why, changing a threshold and silencing an alert. The link records these actions.
 
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
@@ -23,6 +23,6 @@ test("an alert says why it called, and its rule is changed while the run goes on
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 800_000_000 && !playing);
   await expect(alerts.getByRole("listitem").filter({ hasText: "light since" })).toHaveCount(0);
   await expect(alerts.getByRole("button", { name: "Silenced : fair" })).toBeDisabled();
-  // What was done is part of the link.
+  // The link records the actions.
   await expect.poll(() => decodeURIComponent(page.url())).toContain("set_threshold");
 });

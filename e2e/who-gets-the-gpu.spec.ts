@@ -1,4 +1,4 @@
-// The market: one rule wastes nothing, another one does, and a lie is told where everybody reads it.
+// The market: one auction rule is efficient and another is not, and an agent's untruthful bidding is shown on the page.
 
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
@@ -21,6 +21,6 @@ test("the rule is changed and an agent lies while the market goes on", async ({ 
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 8_000_000 && !playing);
   await expect(market).toContainText("Round 7: 100 of 100 units allocated free of charge.");
   await expect(market.getByRole("row", { name: /agent_1/ })).toContainText("20");
-  // What was done is part of the link.
+  // The link records the actions.
   await expect(page).toHaveURL(/set_rule.*shade_bids/);
 });

@@ -1,4 +1,4 @@
-// A worker that hangs or dies is shown with its cause and a way on; nothing is lost.
+// A worker that hangs or dies is reported with the cause and a way to recover, and nothing is lost.
 
 import { expect, test } from "playwright/test";
 import { openPage, readRun, waitForRun } from "./page.ts";

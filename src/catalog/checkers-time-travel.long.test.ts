@@ -21,7 +21,7 @@ const RUNS = [
   ...IN_COMBINATION.map(({ scenario, added }) => [`${scenario} with ${added}`, scenario, added]),
 ];
 
-/** A short stormy run of a scenario, to be replayed from its inputs. */
+/** A short run of a scenario with random faults, to be replayed from its inputs. */
 function stormOf(scenario: string, added: string, seed: number): { options: RunOptions; events: number } {
   const phases = { faultsUs: 3 * SECOND, healthyUs: SECOND, meanGapUs: SECOND / 4 };
   const features = added === "" ? {} : { with: added };

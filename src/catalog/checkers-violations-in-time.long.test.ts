@@ -5,7 +5,7 @@ import { CheckedWorld } from "../dev/testkit/sim/checked-world.ts";
 import { scenarioNamed } from "../dev/testkit/sim/open-run.ts";
 import { SEEDED_BUGS } from "./seeded-bugs.ts";
 
-/** A violation is put back by its checker; one defect for each is enough. */
+/** Each checker restores its own violation, so one seeded bug per checker is enough. */
 const ONE_OF_EACH_CHECKER = SEEDED_BUGS.filter(({ checker, scenario }, i) => {
   const isFirst = SEEDED_BUGS.findIndex((other) => other.checker === checker) === i;
   return isFirst && scenarioNamed(scenario).checkers.some(({ id }) => id === checker);
@@ -17,7 +17,7 @@ describe("a planted defect", { timeout: 600_000 }, () => {
   it.each(OF_TODAY)("$id: its violation comes and goes with time", ({ id }) => {
     const { options, outcome } = runThatFinds(id);
     const { inputs, events, violation } = outcome;
-    /** Up to the violation; one that an input makes comes after the last event. */
+    /** Runs up to the violation, which comes after the last event if an input causes it. */
     const runToViolation = (run: CheckedWorld): void => {
       run.runToEvent(events);
       run.runUntil(violation?.atUs ?? 0);
@@ -29,11 +29,11 @@ describe("a planted defect", { timeout: 600_000 }, () => {
     });
     runToViolation(here);
     const found = here.capture();
-    // On beyond the first complaint, so that more checkers complain.
+    // Continue past the first violation, so that more checkers fail.
     here.runToEvent(events * 1.1);
     const end = here.checks.states();
 
-    // Here the latest moment first, so that each restore goes further back; there with checkers that have seen nothing.
+    // `here` restores the latest moment first, so that each restore goes further back. `there` has fresh checkers.
     const there = new CheckedWorld({ ...options, inputs: [] });
     for (const [run, moments] of [
       [here, [...before].reverse()],

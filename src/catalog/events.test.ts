@@ -27,7 +27,7 @@ import {
   STANDARD_METRICS,
 } from "../platform/foundation/telemetry/index.ts";
 
-/** What the services emit that a platform starts where it wants them: who is alive, who leads, who runs what where. */
+/** Events of the coordination services, which a platform starts as needed: membership, leadership and placement. */
 const COORDINATION_EVENTS: Catalogue = composeCatalogue(
   DETECTOR_EVENTS,
   MEMBERSHIP_EVENTS,

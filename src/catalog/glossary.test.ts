@@ -1,4 +1,4 @@
-// The glossary: no word means two things, and a sentence is found again in its pieces.
+// The glossary: no word belongs to two terms, and the pieces of a sentence concatenate back to it.
 import { describe, expect, it } from "vitest";
 import { createFinder, formsOf } from "../analysis/glossary/find-terms.ts";
 import { LANGUAGES } from "../analysis/lessons/lesson.ts";

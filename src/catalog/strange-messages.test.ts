@@ -1,5 +1,4 @@
-// Messages that make no sense reach every process of every scenario: it may ignore them or crash like any process, but the
-// simulator itself goes on.
+// Sends nonsense messages to every process of every scenario. A process may ignore them or crash, but the simulator must keep running.
 
 import { expect, it } from "vitest";
 import { openRun } from "../dev/testkit/sim/open-run.ts";
@@ -7,7 +6,7 @@ import { SCENARIO_IDS } from "../dev/testkit/sim/under-test.ts";
 import { giveInput } from "../engine/world/give-input.ts";
 
 const SECOND = 1_000_000;
-/** Of worlds with very many processes these are enough. */
+/** Limits the number of processes tested in large worlds. */
 const PROCESSES_MAX = 200;
 
 it.each(SCENARIO_IDS)("%s takes strange messages", (id) => {

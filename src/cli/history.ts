@@ -1,6 +1,6 @@
 /**
- * `history SCENARIO`: what the clients of a run asked for and were told, as JSON lines for outside linearizability
- * checkers, or judged here and now.
+ * `history SCENARIO`: prints the operations of a run's clients as JSON lines for external linearizability checkers, or
+ * checks them itself.
  */
 
 import { judgeHistory, LAG_US } from "../analysis/linearizability/judge.ts";
@@ -52,7 +52,7 @@ export const historyCommand: Subcommand = {
     if (!plan.ok) return fail(plan.error);
     const lagUs = durationOption(values, "lag", `${LAG_US}us`);
     if (!lagUs.ok) return fail(lagUs.error);
-    // Invariants are not checked: a run would stop at the first broken one, and the history is to show it by itself.
+    // Invariants are off: the run would stop at the first violation, and the history should reveal it unaided.
     const run = openPlan(plan.value, { checks: false });
     const progress = startProgress(plan.value.untilUs / 1e6, "virtual s");
     run.onDomainEvent = ({ atUs }) => progress.update(atUs / 1e6);

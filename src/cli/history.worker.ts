@@ -1,4 +1,4 @@
-/** In a browser: judges a history, and says how long that took. */
+/** A browser worker that checks a history and reports how long that took. */
 
 import { judgeHistory } from "../analysis/linearizability/judge.ts";
 

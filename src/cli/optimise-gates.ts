@@ -1,4 +1,7 @@
-/** `optimise --gates`: are `tpe`, `gp`, `cmaes` and `auto` as good, and as quick, as Optuna's? What the gates say stands in `gates.ts` of the objectives. */
+/**
+ * `optimise --gates`: checks that `tpe`, `gp`, `cmaes` and `auto` match Optuna's quality and speed. The thresholds are in
+ * the objectives' `gates.ts`.
+ */
 
 import {
   beatsChance,
@@ -22,7 +25,7 @@ import {
 interface Row {
   readonly objective: string;
   readonly beatsChance: boolean;
-  /** After each of the numbers of trials that are compared. */
+  /** One value for each trial count that is compared. */
   readonly ours: readonly number[];
   readonly optuna: readonly number[];
   readonly standings: readonly Standing[];
@@ -39,7 +42,7 @@ const WORST_FIRST: readonly Standing[] = ["missed", "near", "reached"];
 const ASKS = 11;
 const WARM_UP_ASKS = 50;
 
-/** Holds the samplers that Optuna has too to the gates; true when all are passed. */
+/** Checks the samplers that Optuna also has against the gates. Returns true if all pass. */
 export function holdToGates(samplers: readonly Sampler[], asJson: boolean): boolean {
   const reports = samplers.flatMap((sampler) => {
     const optuna = OPTUNA[sampler.id];
@@ -92,11 +95,11 @@ function rowOf(sampler: Sampler, objective: Objective, optuna: OptunaFigures): R
   };
 }
 
-/** Processor time of one question after so many trials; the median of some. */
+/** Median CPU time of one suggestion after the given number of trials. */
 function costOf(sampler: Sampler, asked: Omit<Cost, "oursMs">): Cost {
   const objective = OBJECTIVES.find(({ id }) => id === asked.objective) as Objective;
   const ask = suggestAfter(objective, sampler, asked.trials);
-  // What is measured is a search that has been going on, not the first question of a program.
+  // Warm up first, to measure an ongoing search rather than a cold start.
   for (let i = 0; i < WARM_UP_ASKS; i++) ask(i);
   const times = Array.from({ length: ASKS }, (_, i) => {
     const before = process.cpuUsage();

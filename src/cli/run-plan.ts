@@ -1,4 +1,4 @@
-/** Which run a command means: scenario, seed, parameters and inputs from its options or from a journal. */
+/** Resolves the run that a command refers to: scenario, seed, parameters and inputs, from its options or from a journal. */
 
 import type { Outcome } from "../analysis/run/input-outcomes.ts";
 import { Run, type RunOptions } from "../analysis/run/run.ts";
@@ -54,7 +54,7 @@ export interface RunPlan extends RunSetup {
   readonly defects: readonly string[];
   /** The journal's hash, where the run ends at the very moment the journal does. */
   readonly expectedHash: string | undefined;
-  /** Events after which the journal was written. */
+  /** The event count at which the journal was written. */
   readonly events: number | undefined;
   /** Set when another engine made the journal, whose hash may then differ. */
   readonly engineNote: string | undefined;
@@ -71,7 +71,7 @@ export function planOptions(own: Pick<OptionSpec, "values" | "flags">): OptionSp
   };
 }
 
-/** Their help. */
+/** The help text for those options. */
 export const PLAN_USAGE = `  --seed N          whole number from 0 to 4294967295 (default 42)
   --until TIME      virtual time to reach, e.g. 60s, 1500ms, 2min (default 60s, or the journal's)
   --input FILE      replay a journal exported from the page; SCENARIO may be left out
@@ -174,7 +174,7 @@ export function openPlan(plan: RunPlan, how: Pick<RunOptions, "checks" | "isLean
   });
 }
 
-/** Carries the run to where the plan ends. Slices end between instants, so they do not change the hash. */
+/** Runs to the end of the plan. Slices end between instants, so they do not change the hash. */
 export function runPlan(run: Run, { untilUs, events, expectedHash }: RunPlan): void {
   const progress = startProgress(untilUs / 1e6, "virtual s");
   for (let atUs = SLICE_US; process.stderr.isTTY && atUs < untilUs && !run.stopped; atUs += SLICE_US) {

@@ -139,7 +139,7 @@ function print(report: string | object, notes: readonly string[]): void {
   for (const text of notes) note(text);
 }
 
-/** A run on several threads. Nobody sees the whole world, so nothing is checked but the hash. */
+/** Runs on several threads. No thread sees the whole world, so only the hash is checked. */
 async function executeSpread(plan: Plan, flags: ReadonlySet<string>): Promise<number> {
   const { scenario, parameters, seed, inputs, defects, untilUs } = plan;
   const resources = readResources(scenario, parameters);

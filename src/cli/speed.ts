@@ -1,8 +1,8 @@
 /**
  * `speed SCENARIO`: how much faster than real time a world runs, and what its checkers cost.
  *
- * The world is run twice, with and without them, leg by leg in turns: a slow second of the machine hits both, and both do the
- * same events in it. Medians over the legs leave out the first ones, in which the engine compiles; "in all" has them.
+ * The world is run twice, with and without checkers, in alternating legs with the same events, so that a slow period of the
+ * machine affects both. Medians over the legs leave out the first ones, in which the JIT compiles; "in all" includes them.
  */
 
 import type { Run } from "../analysis/run/run.ts";
@@ -60,7 +60,7 @@ function measureSpeed(checked: Run, bare: Run, untilUs: number) {
   const legs = Array.from({ length: LEGS }, (_, i): Leg => {
     progress.update(checked.world.nowUs / 1e6);
     const endUs = Math.round((untilUs * (i + 1)) / LEGS);
-    // Whoever is second finds the caches warm.
+    // Alternate the order, because the second to run benefits from warm caches.
     if (i % 2 === 0) return { checkedMs: timeMs(checked, endUs), bareMs: timeMs(bare, endUs) };
     return { bareMs: timeMs(bare, endUs), checkedMs: timeMs(checked, endUs) };
   });

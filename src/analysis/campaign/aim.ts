@@ -13,10 +13,10 @@ import type { World } from "../../engine/world/world.ts";
 import { readLeader } from "../../platform/foundation/consensus/index.ts";
 import { proposedVariable } from "./proposal.ts";
 
-/** One of so many aims is the leader. */
+/** The leader is picked on purpose one time in this many. */
 const LEADER_EVERY = 3;
 
-/** The target in the words of actions; undefined when there is nothing to aim at. */
+/** Returns a target in the notation that actions use, or undefined when there is none. */
 export function aim(target: TargetKind, world: World, prng: Prng): string | undefined {
   switch (target) {
     case "node":
@@ -35,7 +35,7 @@ export function aim(target: TargetKind, world: World, prng: Prng): string | unde
   }
 }
 
-/** A node that runs. */
+/** Picks a node that is up and not paused. */
 function aimAtNode(world: World, prng: Prng): Node | undefined {
   const well = world.nodes.filter((node) => node.up && !node.paused);
   const drawn = well[prng.nextBelow(Math.max(1, well.length))];
@@ -44,7 +44,7 @@ function aimAtNode(world: World, prng: Prng): Node | undefined {
   return leader === undefined ? drawn : world.nodes[leader.node];
 }
 
-/** Both ways, or one in three times one way only. */
+/** Picks a link: bidirectional, or one-way one time in three. */
 function aimAtLink(world: World, prng: Prng): string {
   const count = world.nodes.length;
   const a = prng.nextBelow(count);
@@ -53,7 +53,7 @@ function aimAtLink(world: World, prng: Prng): string {
   return `n${Math.min(a, b) + 1}-n${Math.max(a, b) + 1}`;
 }
 
-/** Never the first process of a node: its end is a crash of the node, which is a fault of its own. */
+/** Never picks a node's root process: its exit crashes the node, which is a separate fault. */
 function aimAtProcess(world: World, prng: Prng): Process | undefined {
   const leader = readLeader(world.nodes)?.process;
   if (prng.nextBelow(LEADER_EVERY) === 0 && leader !== undefined) return leader;
@@ -63,7 +63,7 @@ function aimAtProcess(world: World, prng: Prng): Process | undefined {
   return processes[prng.nextBelow(Math.max(1, processes.length))];
 }
 
-/** Some nodes but not all, next to each other in a ring; the leader is among them in half of the cases. */
+/** Picks some but not all nodes, adjacent in a ring. The leader is among them half of the time. */
 export function aimAtGroup(world: World, prng: Prng): readonly string[] {
   const names = world.nodes.map(({ name }) => name);
   const size = 1 + prng.nextBelow(names.length - 1);
@@ -72,7 +72,7 @@ export function aimAtGroup(world: World, prng: Prng): readonly string[] {
   return Array.from({ length: size }, (_, i) => names[(from + i) % names.length] as string);
 }
 
-/** A partial partition: one of the shapes that leave everybody somebody to talk to, or a node that is deaf or mute. */
+/** Picks the links of a partial partition: a ring, bridge or chain, or a node that cannot receive or cannot send. */
 export function aimAtLinks(world: World, prng: Prng): readonly string[] {
   const names = world.nodes.map(({ name }) => name);
   const middle = aimAtNode(world, prng)?.name ?? (names[0] as string);

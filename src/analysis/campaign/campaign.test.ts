@@ -36,7 +36,7 @@ const VARIABLE_DEFECTS = [...MACHINE_DEFECTS, KEEPS_OLD_VERSION, FORGETS_INCARNA
 
 const SECOND = 1_000_000;
 
-/** One seed with the phases the catalogue's seeds hold for, or with shorter ones. */
+/** Options for one seed, with the phase lengths that the catalogue's seeds assume, or shorter ones. */
 function seedOf(scenario: string, seed: number, more: Partial<SeedOptions> = {}): SeedOptions {
   const phases = { faultsUs: 8 * SECOND, healthyUs: 4 * SECOND, meanGapUs: SECOND / 4 };
   return { ...optionsFor(scenario, seed), defects: [], ...phases, ...more };

@@ -8,7 +8,7 @@ import { Convergence, LOOK_EVERY_US } from "./convergence.ts";
 
 const SECOND = 1_000_000;
 
-/** What is complained about within the time, looking as a campaign does. */
+/** Runs for `forUs` and returns the overdue complaints, checking as a campaign does. */
 function complaintsOf(run: Run, forUs: number): readonly string[] {
   const convergence = new Convergence();
   const untilUs = run.world.nowUs + forUs;

@@ -21,17 +21,17 @@ import { readVariables, variablesOf } from "../../platform/mabeam/variables/inde
 import { outcomesOf } from "../run/input-outcomes.ts";
 import type { Run } from "../run/run.ts";
 
-/** What is not as it should be at the moment. */
+/** A condition that a healthy world should meet and currently does not. */
 export interface Complaint {
   readonly checker: string;
-  /** What is stuck: the same complaint later has the same key. */
+  /** Identifies what is stuck, so that the complaint can be recognised in a later check. */
   readonly key: string;
-  /** How long this may be so in a healthy world, in µs. */
+  /** How long the complaint may persist in a healthy world, in µs. */
   readonly graceUs: number;
   readonly text: string;
 }
 
-/** How often a healthy world is looked at, in µs. */
+/** Interval between checks in the healthy phase, in µs. */
 export const LOOK_EVERY_US = 100_000;
 
 /** The longest election timeout of the clusters whose agents vote. */
@@ -39,18 +39,18 @@ const ELECTION_TIMEOUT_US = 800_000;
 /** Two rounds of messages and the heartbeat between them, generously. */
 const CATCH_UP_US = 1_000_000;
 const RESTART_US = 300_000;
-/** Whole lists are exchanged once a second with somebody drawn by lot, and who was taken for dead has to hear of it. */
+/** Full member lists are exchanged once a second with a random peer, and a node that was declared dead must learn of it. */
 const MEETING_US = 3_000_000;
-/** An election, and handing a request over again. */
+/** Allows for an election and for resubmitting the request. */
 const ANSWER_US = 3_000_000;
 
-/** Remembers since when each complaint has been there. */
+/** Tracks how long each complaint has persisted. */
 export class Convergence {
   /** Checkers that were overdue, but that the scenario is configured to break. */
   readonly expectedFailures = new Set<string>();
   #sinceUs = new Map<string, number>();
 
-  /** Looks at the world; the first complaint that has lasted too long. */
+  /** Checks the world and returns the first overdue complaint. */
   look(world: World, more: readonly Complaint[] = []): Complaint | undefined {
     const { nowUs } = world;
     const before = this.#sinceUs;
@@ -68,9 +68,9 @@ export class Convergence {
   }
 }
 
-/** Everything that is not as it should be in a world without faults. */
+/** All current complaints about a world that is assumed to have no faults. */
 function complaintsOf(world: World): readonly Complaint[] {
-  // A world of one node may lose it by the scenario's own faults; nobody would start it again.
+  // The scenario's own faults may take down its only node, and nothing would restart it.
   if (world.nodes.length === 1 && world.nodes[0]?.up === false) return [];
   const startUpUs = world.scenario.startUpUs?.(world.parameters, world.resources) ?? 0;
   return [
@@ -95,7 +95,7 @@ export function unansweredIn(run: Run): readonly Complaint[] {
   }));
 }
 
-/** Every signal that was sent is somewhere (Z4). */
+/** Every signal that was sent is delivered, lost or in flight. */
 function aboutTraffic(world: World): readonly Complaint[] {
   const { sent, duplicated, delivered, lost, underWay } = readTraffic(world);
   const missing = sent + duplicated - delivered - lost - underWay;
@@ -113,14 +113,14 @@ function aboutNode(node: Node, graceUs: number): readonly Complaint[] {
   return rows
     .filter(({ child, process }) => child?.restart === "permanent" && process === undefined)
     .map(({ path, parentPath }) => {
-      // A supervisor that works off a flood comes to its child in its turn.
+      // A supervisor with a backlog reaches its child eventually, so the key includes its mailbox length.
       const waiting = rows.find((row) => row.path === parentPath)?.process?.mailboxLength ?? 0;
       const text = `${path} is permanent but still not running`;
       return { checker: "converges_children", key: `${path} behind ${waiting}`, graceUs, text };
     });
 }
 
-/** A leader, and no member that stands still behind it (R23). A server that has been removed gets no entries. */
+/** There is a leader, and no member is stuck behind it. Removed servers are skipped because they get no entries. */
 function aboutLogs({ nodes }: World): readonly Complaint[] {
   const servers = nodes.flatMap((node) => readServer(node) ?? []);
   if (servers.length === 0) return [];
@@ -128,7 +128,7 @@ function aboutLogs({ nodes }: World): readonly Complaint[] {
   if (leader === undefined) {
     const text = "there is no leader";
     const graceUs = 2 * Math.max(...servers.map(({ electionTimeoutMaxUs }) => electionTimeoutMaxUs));
-    // A leader that commits its own removal may come and go between two looks.
+    // A leader that commits its own removal may come and go between two checks.
     const key = `after entry ${Math.max(...servers.map(({ commitIndex }) => commitIndex))}`;
     return [{ checker: "converges_leader", key, graceUs, text }];
   }
@@ -144,7 +144,7 @@ function aboutLogs({ nodes }: World): readonly Complaint[] {
     }));
 }
 
-/** Every node that runs membership knows all others to be there (N11): in a healthy world they are. */
+/** Every node that runs membership sees all the others as alive, as they are in a healthy world. */
 function aboutMembers({ nodes }: World, node: Node): readonly Complaint[] {
   const { membership } = readServices(node);
   if (membership === undefined) return [];
@@ -158,7 +158,7 @@ function aboutMembers({ nodes }: World, node: Node): readonly Complaint[] {
   return [{ checker: "converges_members", key: `${node.name} ${missed.name}`, graceUs: MEETING_US, text }];
 }
 
-/** No proposal stays open beyond its deadline and two election timeouts (V12). */
+/** No proposal stays open beyond its deadline plus two election timeouts. */
 function aboutProposals({ nodes }: World): readonly Complaint[] {
   return readVariables(nodes)
     .proposals.filter(({ state }) => state === "open" || state === "accepted")
@@ -184,7 +184,7 @@ function aboutDuplicates({ nodes }: World): readonly Complaint[] {
     }));
 }
 
-/** Every agent that is up uses the newest version (V12). */
+/** Every agent that is up uses the newest version. */
 function aboutVersions({ nodes }: World, node: Node): readonly Complaint[] {
   const newest = variablesOf(readVariables(nodes));
   return readDirectory(node).flatMap(({ spec, pid }) => {

@@ -31,7 +31,7 @@ export const DIRECTED_FAULTS = [
 ] as const;
 export type DirectedFault = (typeof DIRECTED_FAULTS)[number];
 
-/** How long after one vote the next one may come for which another injection is worth while. */
+/** How long to wait for a further vote after the previous one. */
 const NEXT_VOTE_US = 100_000;
 
 const OF_LEADER: Readonly<
@@ -55,8 +55,8 @@ export function plan(family: DirectedFault, world: World, prng: Prng): Injection
 }
 
 /**
- * The leader stops; whoever then votes for another is bounced at once. It comes back within microseconds, while a second
- * candidate of the same term may still ask: does it remember its vote?
+ * Pauses the leader, then restarts each server right after it votes for another. The server is back within microseconds,
+ * while a second candidate of the same term may still ask for its vote, which tests that the vote was persisted.
  */
 function forgetVote(world: World, leader: ServerReading | undefined, bounces: number): Injection {
   const stopped = leader === undefined ? undefined : nameOf(world, leader.node);

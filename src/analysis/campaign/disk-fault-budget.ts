@@ -9,26 +9,26 @@ import type { Node, StorageFate } from "../../engine/kernel/index.ts";
 import type { World } from "../../engine/world/world.ts";
 import { readServer } from "../../platform/foundation/consensus/index.ts";
 
-/** What a crash may leave when nothing that was durable may be lost. */
+/** The outcomes of a crash that lose no synced data. */
 const HARMLESS: readonly StorageFate[] = ["lost_unsynced", "kept"];
 /**
- * One damaged record, which servers notice and repair. A wiped disk is never among the faults: a server that has forgotten its
- * vote must not come back under its old identity (R3).
+ * Outcomes that damage one record, which servers detect and repair. A wiped disk is never injected: a server that has
+ * forgotten its vote must not come back under its old identity.
  */
 const HARMFUL: readonly StorageFate[] = ["torn", "corrupt"];
 
 export class DiskFaultBudget {
-  /** By node: entries that were committed anywhere when its disk was damaged. */
+  /** By node index: the number of entries committed anywhere when its disk was damaged. */
   readonly #damaged = new Map<number, number>();
 
-  /** What may be left of this node's disk by a crash now. */
+  /** The outcomes that the budget allows for this node's disk if it crashes now. */
   fatesOf(world: World, node: Node): readonly StorageFate[] {
     this.#forgetRepaired(world.nodes);
     const others = this.#damaged.size - (this.#damaged.has(node.index) ? 1 : 0);
     return others < Math.floor((world.nodes.length - 1) / 2) ? [...HARMLESS, ...HARMFUL] : HARMLESS;
   }
 
-  /** Has to be told of each crash with its fate. */
+  /** Must be called for each crash, with the outcome for the disk. */
   note(world: World, node: Node, fate: StorageFate): void {
     if (HARMFUL.includes(fate)) this.#damaged.set(node.index, committedBy(world.nodes));
   }

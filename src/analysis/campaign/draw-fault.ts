@@ -19,7 +19,7 @@ import { drawLevel, proposalAt } from "./proposal.ts";
 
 export interface DrawnFault {
   readonly action: Action;
-  /** Ends it; undefined when there is nothing to end. */
+  /** The action that ends the fault; undefined when there is nothing to end. */
   readonly end: Action | undefined;
   readonly lastsUs: number;
 }
@@ -29,24 +29,24 @@ export interface Drawing {
   readonly actions: ActionSet;
   readonly prng: Prng;
   readonly diskBudget: DiskFaultBudget;
-  /** Until when faults may go on by themselves. */
+  /** Deadline for faults that continue on their own, such as a flapping link. */
   readonly untilUs: number;
 }
 
 const REASONS = ["shutdown", "{shutdown, done}", "oops", "normal"];
 /**
- * What is not left to chance, because nothing is meant to survive it: within a node no message is ever lost, and a server
- * that misses the end of a child or its own timer waits for ever. So a full mailbox ends its process.
+ * Parameters that are fixed because no design is meant to survive the alternative. Messages within a node are never lost,
+ * and a server that misses a child's exit or its own timer waits forever, so a full mailbox must kill its process.
  */
 const SURVIVABLE: Partial<Record<FaultFacts["id"], Readonly<Record<string, unknown>>>> = {
   limit_process: { policy: "kill" },
 };
 
 const SHORTEST_US = 20_000;
-/** The longest is 2^8 times as long: some crashes are over before anybody notices, some outlast an election. */
+/** Durations span a factor of 2^8: some crashes are over before they are noticed, and some outlast an election. */
 const DOUBLINGS = 8;
 
-/** Undefined when there is nothing to aim at. */
+/** Returns undefined when the fault has no possible target. */
 export function drawFault(fault: FaultFacts, drawing: Drawing): DrawnFault | undefined {
   const { world, actions, prng } = drawing;
   const target = aim(fault.target, world, prng);
@@ -95,7 +95,7 @@ export function drawNumber(type: FieldType & { readonly is: "number" }, initial:
   return type.isWhole ? Math.round(value) : Math.round(value * 1_000) / 1_000;
 }
 
-/** One that ended as `normal` behind its own back would leave its children alone; no supervisor of OTP does. */
+/** A supervisor forced to exit with `normal` would leave its children running, which never happens in OTP. */
 function isSupervisor(world: World, target: string): boolean {
   const process = findProcess(world, target);
   return process !== undefined && readSupervisor(process) !== undefined;
@@ -115,7 +115,7 @@ function drawChoice(
   return drawn;
 }
 
-/** All nodes dealt out to two or three groups. */
+/** Splits all nodes into two or three groups. */
 function deal({ nodes }: World, prng: Prng): readonly (readonly string[])[] {
   const groups: string[][] = Array.from({ length: Math.min(nodes.length, 2 + prng.nextBelow(2)) }, () => []);
   const first = prng.nextBelow(groups.length);
@@ -126,7 +126,7 @@ function deal({ nodes }: World, prng: Prng): readonly (readonly string[])[] {
   return groups;
 }
 
-/** What goes on by itself is over when the faults are. */
+/** Shortens a fault that continues on its own, so that it ends with the fault phase. */
 function fitted(action: Action, { world, untilUs }: Drawing): Action {
   const leftMs = Math.max(1, (untilUs - world.nowUs) / 1_000);
   if (action.kind === "flap_link") {
@@ -136,7 +136,7 @@ function fitted(action: Action, { world, untilUs }: Drawing): Action {
   return action.kind === "burst" ? { ...action, overMs: Math.min(action.overMs, leftMs) } : action;
 }
 
-/** Who hangs is killed in the end, as an operator would. */
+/** The action that ends a fault. A hung process is killed, as an operator would do. */
 function endOfDrawn(action: Action, actions: ActionSet): Action | undefined {
   if (action.kind === "hang_process") return { kind: "kill_process", target: action.target, reason: "kill" };
   return actions.endOf(action);

@@ -5,7 +5,7 @@ import { atOnce, carryOut, type Step } from "./injection.ts";
 
 const SECOND = 1_000_000;
 
-/** Waits for what never comes. */
+/** A step that waits for a condition that never holds. */
 const IN_VAIN: Step = { arm: () => () => undefined, patienceUs: 5_000 };
 
 const HEAL = atOnce(() => [{ kind: "heal_all", target: "network" }]);

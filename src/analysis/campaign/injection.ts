@@ -9,13 +9,13 @@ import type { World } from "../../engine/world/world.ts";
 import type { Run } from "../run/run.ts";
 import { INSTANT_EVENTS_MAX, passTime } from "./pass-time.ts";
 
-/** Asked after every event: what to do now, or undefined to go on waiting. Draws nothing. */
+/** Called after every event. Returns the actions to take now, or undefined to keep waiting. It draws no random numbers. */
 export type Watch = () => readonly Action[] | undefined;
 
 export interface Step {
-  /** Begins to watch the world as it is now. */
+  /** Starts watching from the world's current state. */
   readonly arm: (world: World) => Watch;
-  /** How long to wait at most, in µs; then the step is left out and the next one begins. */
+  /** Timeout in µs, after which the step is skipped and the next one begins. */
   readonly patienceUs: number;
 }
 
@@ -43,7 +43,7 @@ export function carryOut(run: Run, injection: Injection, untilUs: number): void 
     }
     if (run.stopped) return;
     for (const action of actions ?? []) giveInput(world, action);
-    // The next step finds these in effect.
+    // Advance 1 µs, so that the actions have taken effect before the next step.
     if (!passTime(run, world.nowUs + 1)) return;
   }
 }

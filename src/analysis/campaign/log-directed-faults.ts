@@ -8,8 +8,9 @@ import { atOnce, type Injection } from "./injection.ts";
 import { bounce, companionOf, HEAL, nameOf, onSuccession, proposals, wait } from "./steps.ts";
 
 /**
- * The leader and one other are cut off with work that will never be committed; on the other side one leader succeeds
- * and is bounced, a second one succeeds, and only then the cut heals: two logs of equal length and different content.
+ * Isolates the leader and one follower with entries that will never be committed. On the other side a new leader is
+ * elected and restarted, then a second is elected, and only then the partition heals. This leaves two logs of equal length
+ * and different content.
  */
 export function usurp(world: World, leader: ServerReading, prng: Prng): Injection {
   const other = companionOf(world, leader.node, prng);
@@ -23,8 +24,8 @@ export function usurp(world: World, leader: ServerReading, prng: Prng): Injectio
 }
 
 /**
- * A long stale tail: the leader and one other write much that is never committed, then meet a successor whose log is short.
- * Whoever believes a commit index without looking at what it has there commits its own tail.
+ * The leader and one follower append many entries that are never committed, then rejoin a new leader whose log is short. A
+ * server that accepts a commit index without checking its own entries commits this stale tail.
  */
 export function staleTail(world: World, leader: ServerReading, prng: Prng): Injection {
   const other = companionOf(world, leader.node, prng);
@@ -37,8 +38,8 @@ export function staleTail(world: World, leader: ServerReading, prng: Prng): Inje
 }
 
 /**
- * Figure 8 of the Raft paper: an entry reaches a minority, its leader goes, a successor is alone as soon as it leads, the
- * entry is spread by a leader of a later term, which goes in its turn, and the lonely one comes back.
+ * Figure 8 of the Raft paper: an entry reaches a minority, and the next leader is isolated as soon as it is elected. A
+ * leader of a later term replicates the entry and is restarted, and then the isolated server returns.
  */
 export function figure8(world: World, leader: ServerReading, prng: Prng): Injection {
   const other = companionOf(world, leader.node, prng);
@@ -62,7 +63,7 @@ export function figure8(world: World, leader: ServerReading, prng: Prng): Inject
   ];
 }
 
-/** The leader's node stops and goes on, none the wiser, when another one leads. */
+/** Pauses the leader's node and resumes it once another leader is elected, so that it still believes it leads. */
 export function lateLeader(world: World, leader: ServerReading): Injection {
   const target = nameOf(world, leader.node);
   return [
@@ -74,7 +75,7 @@ export function lateLeader(world: World, leader: ServerReading): Injection {
   ];
 }
 
-/** What the leader hears and says comes again, seconds later, when it leads another term or none. */
+/** Replays messages to and from the leader seconds later, when it leads another term or no longer leads. */
 export function lateReplies(world: World, leader: ServerReading, prng: Prng): Injection {
   const name = nameOf(world, leader.node);
   const links = world.nodes.filter((node) => node.name !== name).map((node) => `${node.name}-${name}`);
@@ -93,7 +94,7 @@ export function lateReplies(world: World, leader: ServerReading, prng: Prng): In
   ];
 }
 
-/** The leader can send and hears nothing, or hears and cannot send, until somebody else leads or it has taken too long. */
+/** Cuts the leader's incoming or outgoing links until another leader is elected or the step times out. */
 export function oneWay(world: World, leader: ServerReading, prng: Prng): Injection {
   const names = world.nodes.map(({ name }) => name);
   const what = prng.nextBelow(2) === 0 ? "deaf" : "mute";

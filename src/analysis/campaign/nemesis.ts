@@ -35,13 +35,13 @@ const STANDARD_ACTIONS = CORE_ACTIONS.with(VARIABLE_ACTIONS);
 
 const MIN_GAP_US = 20_000;
 
-/** Percent of the seeds that use a family of faults, and of those that use a fault of a family they use. */
+/** Percentage of seeds that use a fault family, and of those, the percentage that use a given fault in it. */
 const FAMILY_SHARE = 70;
 const FAULT_SHARE = 40;
 /** Directed faults take their time, so fewer seeds use them. */
 const DIRECTED_SHARE = 20;
 
-/** How much more often the faults occur that change who can do what than those that merely annoy. */
+/** Relative frequencies, which favour disruptive faults and proposals over faults that only degrade service. */
 const WEIGHTS: Partial<Record<FaultFacts["id"], number>> = {
   kill_process: 3,
   crash_node: 3,
@@ -56,18 +56,18 @@ interface End {
 }
 
 export class Nemesis {
-  /** What this seed uses. */
+  /** The fault kinds that this seed uses. */
   readonly faults: readonly FaultFacts[];
   readonly directedFaults: readonly DirectedFault[];
   readonly #options: NemesisOptions;
   readonly #actions: ActionSet;
   readonly #prng: Prng;
   readonly #diskBudget = new DiskFaultBudget();
-  /** Each fault as often as it weighs. */
+  /** The list to draw from, in which each fault is repeated according to its weight. */
   readonly #lots: readonly (FaultFacts | DirectedFault)[];
   readonly #roughness: number;
   #strikeUs: number;
-  /** Ends of faults that last, in order of time. */
+  /** Scheduled ends of ongoing faults, in time order. */
   #ends: readonly End[] = [];
 
   constructor(options: NemesisOptions, nodeCount: number) {
@@ -87,12 +87,12 @@ export class Nemesis {
     this.#strikeUs = this.#afterGap(0);
   }
 
-  /** When it acts next, in µs. */
+  /** Time of the next action, in µs. */
   get nextUs(): number {
     return Math.min(this.#strikeUs, this.#ends[0]?.atUs ?? Number.POSITIVE_INFINITY);
   }
 
-  /** What it does now, aimed at the world as it is; empty when there is nothing to aim at. */
+  /** The injection that is due now, aimed at the current world; empty when there is no target. */
   injection(world: World): Injection {
     const over = this.#ends.filter(({ atUs }) => atUs <= world.nowUs).map(({ action }) => action);
     if (over.length > 0) {
@@ -128,7 +128,7 @@ export class Nemesis {
   }
 }
 
-/** Some faults of some families, and always proposals: where nobody wants anything, nothing goes wrong. */
+/** Picks a random subset of faults. Proposals are always included, because an idle system exposes no bugs. */
 function drawSwarm(known: readonly FaultFacts[], prng: Prng): readonly FaultFacts[] {
   const families = Array.from(new Set(known.map(({ family }) => family)));
   const used = new Set<FaultFamily>(families.filter(() => prng.nextBelow(100) < FAMILY_SHARE));

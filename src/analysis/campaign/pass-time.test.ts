@@ -1,4 +1,4 @@
-// Time goes on in a campaign, or it is said that it does not.
+// A campaign either advances virtual time or reports a livelock.
 
 import { describe, expect, it } from "vitest";
 import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
@@ -6,7 +6,7 @@ import { become, type Module, receive } from "../../engine/kernel/index.ts";
 import { passTime } from "./pass-time.ts";
 import { runSeed } from "./seed-run.ts";
 
-/** From 30 ms on it has always something to do at once. */
+/** From 30 ms on, this process always has work at the current instant. */
 const SPINNER: Module = {
   name: "spinner",
   functions: {

@@ -23,7 +23,7 @@ export interface SeedOptions {
   readonly resources: Resources;
   readonly seed: number;
   readonly defects: readonly string[];
-  /** Given beside the random faults, and shrunk with them. */
+  /** Fixed inputs that are applied alongside the random faults and shrunk with them. */
   readonly planned?: readonly InputRecord[];
   readonly faultsUs: number;
   readonly healthyUs: number;
@@ -35,7 +35,7 @@ export interface SeedOutcome {
   readonly events: number;
   /** What the nemesis did. */
   readonly faults: readonly InputRecord[];
-  /** The same and the healing inputs: what a journal needs. */
+  /** The faults plus the healing inputs, which together make the journal. */
   readonly inputs: readonly InputRecord[];
   readonly untilUs: number;
   readonly violation: FirstViolation | undefined;
@@ -46,7 +46,7 @@ export interface SeedOutcome {
   readonly hash: string;
 }
 
-/** What was broken while a node was paused may break it only after it was resumed: health is given twice. */
+/** A fault injected while a node was paused may take effect only after it resumes, so the world is healed twice. */
 const SECOND_HEAL_US = 500_000;
 
 /** The faulty phase under a nemesis, then the healthy phase. */
@@ -70,12 +70,12 @@ export function runSeed(options: SeedOptions): SeedOutcome {
   return finish(run, options);
 }
 
-/** The same seed with given faults instead of a nemesis: what a failing run is shrunk with. */
+/** Runs the seed with the given faults instead of a nemesis. Used to shrink a failing run. */
 export function replaySeed(options: SeedOptions, faults: readonly InputRecord[]): SeedOutcome {
   return finish(createRun(options, faults), options);
 }
 
-/** Up to the end of the faulty phase, then the healthy one. Healing belongs to the phase, not to the faults. */
+/** Runs the rest of the fault phase, then the healthy phase. Healing inputs are not counted among the faults. */
 function finish(run: Run, options: SeedOptions): SeedOutcome {
   const { world } = run;
   const { seed } = options;
@@ -122,7 +122,7 @@ function finish(run: Run, options: SeedOptions): SeedOutcome {
   return expectedFailures.length === 0 ? outcome : { ...outcome, expectedFailures };
 }
 
-/** When the scenario itself harms nothing any more: health begins no sooner. */
+/** When the scenario's own scripted faults end. The healthy phase starts no earlier. */
 function endOfScriptUs(script: readonly InputRecord[]): number {
   const ends = script.map(({ atUs, action }) => {
     const goesOnMs = action.kind === "flap_link" ? action.periodMs * action.count : 0;
@@ -131,13 +131,13 @@ function endOfScriptUs(script: readonly InputRecord[]): number {
   return Math.max(0, ...ends);
 }
 
-/** Copies that are still to come may speak of a leader that is long gone: health begins when the last has arrived. */
+/** Replayed messages may refer to a long-gone leader, so the healthy phase starts after the last has arrived. */
 function longestReplayUs(faults: readonly InputRecord[]): number {
   const replays = faults.map(({ action }) => (action.kind === "link_quality" ? (action.replayMs ?? 0) : 0));
   return Math.ceil(1_000 * Math.max(0, ...replays));
 }
 
-/** Runs the healthy phase; what has not become true in time. A node that was shutting down at its start is restarted once. */
+/** Runs the healthy phase and returns any liveness violation. A node that was shutting down at its start is restarted once. */
 function watchHealth(
   run: Run,
   convergence: Convergence,

@@ -2,7 +2,7 @@
 
 import type { Scenario } from "../../engine/world/scenario.ts";
 
-/** The scenario with its code made once for each set of parameters in a row. */
+/** Returns the scenario with its code cached for the most recent parameters. */
 export function withSharedCode(scenario: Scenario): Scenario {
   let made: { readonly key: string; readonly code: ReturnType<Scenario["code"]> } | undefined;
   return {

@@ -1,6 +1,6 @@
 /**
- * Shrinking a failing run: fewer faults with the same violated invariant (delta debugging: drop halves, then quarters,
- * … then single faults, as long as the same checker still objects).
+ * Shrinks a failing run to fewer faults by delta debugging: it drops halves, then quarters, down to single faults, as long
+ * as the same invariant is still violated.
  */
 
 import type { InputRecord } from "../../engine/world/input.ts";

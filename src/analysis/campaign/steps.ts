@@ -35,7 +35,7 @@ export function wait(us: number): Step {
 
 export const HEAL = atOnce(() => [{ kind: "heal_all", target: "network" }]);
 
-/** The supervisor starts a killed server again at once, with what its disk holds. */
+/** Kills a server. Its supervisor restarts it at once from its disk. */
 export function bounce({ process }: ServerReading): Action {
   return { kind: "kill_process", target: process.pid.toString(), reason: "kill" };
 }
@@ -44,7 +44,7 @@ export function nameOf({ nodes }: World, index: number): string {
   return (nodes[index] as Node).name;
 }
 
-/** Somebody beside `node`. A person's proposals go to the first node, so it is that one whenever it can be. */
+/** Picks a node other than `node`, preferring the first node because user proposals are sent there. */
 export function companionOf({ nodes }: World, node: number, prng: Prng): number {
   return node === 0 ? 1 + prng.nextBelow(nodes.length - 1) : 0;
 }

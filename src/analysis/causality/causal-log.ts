@@ -10,9 +10,9 @@
  * Invariants
  * - Events are appended in an order that extends happened-before, and all events of a line belong to one node.
  * - `a` happened before `b` exactly when clock(b)[line(a)] ≥ stamp(a) and a ≠ b.
- * - Between kept events this is exact, because a path between two of them passes only through events between them. Of
- *   events older than the log a clock says what reached it by way of kept ones.
- * - Events are named by ordinals that go on counting when old events leave.
+ * - Between kept events this is exact, because a path between two of them passes only through events between them. For
+ *   events older than the log, a clock reflects only what reached it through kept events.
+ * - Events are identified by ordinals, which keep increasing when old events are evicted.
  */
 
 import { assert } from "../../engine/base/index.ts";
@@ -25,7 +25,7 @@ export interface CausalLogOptions {
   readonly lines: number;
   /** Events kept at most. */
   readonly capacity: number;
-  /** Ordinal of the first event to come. */
+  /** Ordinal of the first event to be appended. */
   readonly from?: number;
 }
 
@@ -85,7 +85,7 @@ export class CausalLog {
     return at;
   }
 
-  /** Ordinal of an event by its name, or NO_EVENT when it is not kept. */
+  /** Looks up an event's ordinal by node and sequence number; NO_EVENT when it is not kept. */
   find(node: number, seq: number): number {
     const at = this.#places[node * (this.#mask + 1) + (seq & this.#mask)] ?? NO_EVENT;
     return this.has(at) && this.seqOf(at) === seq && this.nodeOf(at) === node ? at : NO_EVENT;
@@ -103,7 +103,7 @@ export class CausalLog {
     return this.#node[at & this.#mask] as number;
   }
 
-  /** Sequence in the trace of its node: its stamp on its line. */
+  /** The event's sequence number in its node's trace, which is also its stamp. */
   seqOf(at: number): number {
     return this.#seq[at & this.#mask] as number;
   }
@@ -120,7 +120,7 @@ export class CausalLog {
     return previous >= this.from ? previous : NO_EVENT;
   }
 
-  /** Vector clock of a kept event, one stamp per line: a view that holds until the event leaves. */
+  /** Vector clock of a kept event, one stamp per line. It is a view into the log, valid until the event is evicted. */
   clockOf(at: number): Int32Array {
     const start = (at & this.#mask) * this.lines;
     return this.#clocks.subarray(start, start + this.lines);

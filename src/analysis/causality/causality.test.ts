@@ -1,4 +1,4 @@
-// Happened-before against its definition: the transitive closure of program order and messages.
+// Checks happened-before against its definition: the transitive closure of program order and messages.
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { CausalLog } from "./causal-log.ts";
@@ -51,7 +51,7 @@ function closureOf(steps: readonly Step[]): boolean[][] {
 const inWords = (reaches: boolean[][], a: number, b: number) =>
   a === b ? "same" : reaches[a]?.[b] ? "before" : reaches[b]?.[a] ? "after" : "concurrent";
 
-/** Every event of a history against every other, and the closure. */
+/** All ordered pairs of events in a history. */
 function pairsOf(steps: readonly Step[]): [number, number][] {
   return steps.flatMap((_, a) => steps.map((_step, b): [number, number] => [a, b]));
 }
@@ -137,7 +137,7 @@ describe("cones", () => {
 });
 
 describe("the path of messages", () => {
-  /** Fewest messages from a to b by trying everything. */
+  /** The fewest messages on a path from a to b, by brute force. */
   function fewest(steps: readonly Step[], a: number, b: number): number {
     const best = steps.map(() => Number.POSITIVE_INFINITY);
     best[a] = 0;

@@ -1,17 +1,17 @@
 /**
- * A shorter picture of the same history: runs of local events folded into one mark, and events in layers.
+ * Compacts a history for display: folds runs of local events into one mark, and assigns events to layers.
  *
  * Invariants
- * - A fold holds consecutive events of one line, none of which sends, receives or has to stand alone: so every event
- *   outside of it has the same relation to all of them.
- * - In layers, what happened before an event lies in an earlier layer, except within its own fold.
+ * - A fold holds consecutive events of one line, none of which sends, receives or needs its own mark. So every event
+ *   outside the fold has the same relation to all of them.
+ * - An event's causal predecessors lie in earlier layers, except those in its own fold.
  */
 
 import type { CausalLog } from "./causal-log.ts";
 
 /**
  * One byte per kept event, oldest first: 1 when it is folded into the mark of the event before it on its line.
- * `stands` says of an event that it must have a mark of its own.
+ * `stands` returns true for an event that needs its own mark.
  */
 export function foldLocal(log: CausalLog, stands: (at: number) => boolean): Uint8Array {
   const { from, to } = log;

@@ -1,10 +1,10 @@
-/** Before, after or neither: the relation of two events, the cones of one, and how one reached the other. */
+/** Causal queries: the order of two events, the past and future cones of an event, and the message path between two. */
 
 import { type CausalLog, NO_EVENT } from "./causal-log.ts";
 
 export type CausalRelation = "same" | "before" | "after" | "concurrent";
 
-/** Stamp of a line on which nothing is in the future of the event. */
+/** The stamp for a line that has no event in the future cone. */
 export const NEVER = 0x7fffffff;
 
 /** Whether `a` could have influenced `b`, and a ≠ b. */
@@ -12,7 +12,7 @@ export function happenedBefore(log: CausalLog, a: number, b: number): boolean {
   return a !== b && (log.clockOf(b)[log.lineOf(a)] as number) >= log.seqOf(a);
 }
 
-/** What `a` is to `b`: "before" when a happened before b. */
+/** The causal relation of `a` to `b`: "before" when a happened before b. */
 export function relationOf(log: CausalLog, a: number, b: number): CausalRelation {
   if (a === b) return "same";
   if (happenedBefore(log, a, b)) return "before";

@@ -94,7 +94,7 @@ function figuresOf(run: Run): readonly Figure[] {
   ];
 }
 
-/** Metrics of the whole platform: those of a single agent or node are not compared one by one. */
+/** Platform-wide metrics only. Those of single agents or nodes are not compared. */
 function metricFigures(run: Run): readonly Figure[] {
   const figures: Figure[] = [];
   for (const reading of run.metrics()) {

@@ -20,15 +20,15 @@ export interface Divergence {
   readonly node: number;
   readonly a: TraceRecord | undefined;
   readonly b: TraceRecord | undefined;
-  /** Events before it, the same in both. */
+  /** Number of events before it, which are the same in both runs. */
   readonly common: number;
 }
 
 type Sameness = (a: TraceRecord, b: TraceRecord) => boolean;
 
-/** While the runs are still the same, this much virtual time is compared at once. */
+/** Virtual time per slice while the runs are still identical. */
 const STRETCH_US = 20_000;
-/** Afterwards they only have to stay side by side. */
+/** After they diverge, slices only keep the runs in step and can be longer. */
 const STRETCH_APART_US = 500_000;
 /** Events between two comparisons: far fewer than a trace keeps. */
 const EVENTS_BETWEEN = 512;
@@ -36,12 +36,12 @@ const EVENTS_BETWEEN = 512;
 export class Lockstep {
   readonly a: Run;
   readonly b: Run;
-  /** Everything up to here has happened in both and is compared. */
+  /** Both runs have been executed and compared up to this time. */
   atUs = 0;
   readonly #content = new FirstDifference(sameContent);
   readonly #course = new FirstDifference(sameCourse);
 
-  /** Both runs at their start. Violations of invariants do not stop them. */
+  /** Both runs must be at their start. Invariant violations do not stop them. */
   constructor(a: Run, b: Run) {
     this.a = a;
     this.b = b;
@@ -57,7 +57,7 @@ export class Lockstep {
     return this.#course.found;
   }
 
-  /** Runs both towards `goalUs`, for at least `events` events unless it is reached; the number handled in both. */
+  /** Runs both towards `goalUs`, for at least `events` events unless it is reached. Returns the number handled in both. */
   advance(goalUs: number, events: number): number {
     let count = 0;
     while (count < events && this.atUs < goalUs) {
@@ -99,16 +99,16 @@ function timeOf(record: TraceRecord | undefined): number {
   return record?.timeUs ?? Number.POSITIVE_INFINITY;
 }
 
-/** What happens at this very moment: the later of two events is not yet part of the difference. */
+/** Keeps only the records at `atUs`: the later of two events is not yet part of the difference. */
 function pairAt({ a, b }: Pair, atUs: number): Pair {
   return { a: timeOf(a) === atUs ? a : undefined, b: timeOf(b) === atUs ? b : undefined };
 }
 
-/** The search for the first difference by one measure of sameness. */
+/** Searches for the first difference under one equality predicate. */
 class FirstDifference {
   found: Divergence | undefined = undefined;
   readonly #same: Sameness;
-  /** Per node, how many records from the first on are the same in both. */
+  /** Per node, the length of the prefix that both traces share. */
   readonly #matched: number[] = [];
   /** Per node, the first pair that differs. */
   readonly #pairs: (Pair | undefined)[] = [];
@@ -117,7 +117,7 @@ class FirstDifference {
     this.#same = same;
   }
 
-  /** Compares what both have by now. */
+  /** Compares the records that both worlds have produced so far. */
   compare(a: World, b: World): void {
     if (this.found !== undefined) return;
     for (const node of a.nodes) {
@@ -138,7 +138,7 @@ class FirstDifference {
     }
   }
 
-  /** Both worlds rest after the same instant: a record that only one has is a difference too. */
+  /** Called when both worlds have completed the same instant, so a record that only one has is a difference too. */
   settle(a: World, b: World): void {
     if (this.found !== undefined) return;
     let first: (Pair & { readonly atUs: number; readonly node: number }) | undefined;

@@ -15,7 +15,7 @@ export function sameCourse(a: TraceRecord, b: TraceRecord): boolean {
   );
 }
 
-/** The same in everything, what it carries included. */
+/** Same course and same payload. */
 export function sameContent(a: TraceRecord, b: TraceRecord): boolean {
   return sameCourse(a, b) && sameTermAcross(a.payload, b.payload);
 }

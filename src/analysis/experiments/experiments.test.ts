@@ -161,7 +161,7 @@ describe("the order of a hunt", () => {
   });
 });
 
-/** Shrinks with a made-up world: it breaks when all `needed` inputs are there. */
+/** Shrinks against a fake world that fails when all `needed` inputs are present. */
 function shrinkBy(needed: readonly number[], count: number, width: number) {
   const inputs = Array.from(
     { length: count },

@@ -15,7 +15,7 @@ export interface MedianInterval {
   readonly high: number | null;
 }
 
-/** More would need another way to sum the binomial distribution. */
+/** A larger sample would need another way to sum the binomial distribution. */
 const COUNT_MAX = 1_000;
 const TAIL = 0.025;
 

@@ -56,5 +56,5 @@ export interface MetricFacts extends MetricEntry {
   readonly id: MetricId;
 }
 
-/** A value for each figure; null where the run has none (no agents, no log, nobody elected …). */
+/** A value for each metric; null where the run has none, for example without agents, a log or an election. */
 export type Figures = Readonly<Record<MetricId, number | null>>;

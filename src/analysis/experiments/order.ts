@@ -11,7 +11,7 @@ import type { IdleChecker } from "../campaign/idle-checkers.ts";
 import type { Measured } from "../lessons/lesson.ts";
 import type { Figures } from "./metric-list.ts";
 
-/** A run that can be had again: all but its moment. */
+/** Identifies a reproducible run, without a point in time. */
 export interface RunOrder {
   /** Id of the scenario. */
   readonly scenario: string;
@@ -22,7 +22,7 @@ export interface RunOrder {
   readonly defects: readonly string[];
 }
 
-/** One run up to a moment, measured. */
+/** Requests the metrics of one run at a given time. */
 export interface TrialOrder extends RunOrder {
   readonly kind: "trial";
   readonly inputs: readonly InputRecord[];
@@ -35,20 +35,20 @@ export type FaultRate = "many" | "few" | "none";
 /** One seed of a seed search: random faults, then a healthy phase (see ../campaign). */
 export interface SeedOrder extends RunOrder {
   readonly kind: "seed";
-  /** Many, unless said. */
+  /** Defaults to "many". */
   readonly strikes?: FaultRate;
-  /** Instead of random faults: what a failing seed is shrunk with. */
+  /** Fixed faults to use instead of random ones, for shrinking a failing seed. */
   readonly faults?: readonly InputRecord[];
 }
 
-/** The figures of a lesson with one seed; its runs are the lesson's own. */
+/** Requests a lesson's measurements for one seed. The lesson defines the runs. */
 export interface LessonOrder {
   readonly kind: "lesson";
   /** Id of the lesson. */
   readonly lesson: string;
   /** The feature whose measures the worker loads. */
   readonly feature: string;
-  /** Scenarios of which the data files are needed. */
+  /** The scenarios whose data files are needed. */
   readonly scenarios: readonly string[];
   readonly seed: number;
 }
@@ -59,7 +59,7 @@ export interface JobOrder {
   readonly feature: string;
   /** The scenario whose data files it needs. */
   readonly scenario: string;
-  /** Of a run that the job repeats: they may name a user's files, which are then among the resources. */
+  /** Parameters of a run that the job repeats. They may name a user's files, which are then among the resources. */
   readonly parameters?: Parameters;
   readonly job: unknown;
 }
@@ -70,7 +70,7 @@ export interface FoundViolation {
   readonly checker: string;
   readonly atUs: number;
   readonly text: string;
-  /** The campaign has found it, not a checker of the run: only a whole seed, with its healthy phase, shows it again. */
+  /** Whether the campaign found it rather than one of the run's checkers. If so, reproducing it needs the healthy phase too. */
   readonly isOfCampaign: boolean;
 }
 
@@ -89,12 +89,12 @@ export interface TrialOutcome {
 export interface SeedResult {
   readonly kind: "seed";
   readonly seed: number;
-  /** Parameters the run had: those of the order over the cheaper ones that campaigns of its scenario use. */
+  /** The effective parameters: the order's, on top of the cheaper defaults that the scenario uses for campaigns. */
   readonly parameters: Parameters;
   readonly events: number;
-  /** What the faults were; without the healing inputs. */
+  /** The injected faults, without the healing inputs. */
   readonly faults: readonly InputRecord[];
-  /** The faults and the healing inputs: what a journal needs. Empty when nothing broke. */
+  /** The faults plus the healing inputs, which together make the journal. Empty when there was no violation. */
   readonly inputs: readonly InputRecord[];
   readonly violation: FoundViolation | null;
   /** The user's checkers that compared nothing. */

@@ -23,7 +23,7 @@ import {
 export type SerialSearchPlan = SeedSearchPlan & Omit<SeedOrder, "kind" | "seed" | "faults">;
 
 export interface SeedSearchResult {
-  /** Seeds looked at, with the one found. */
+  /** Number of seeds tried, including the failing one. */
   readonly seeds: number;
   readonly found: SeedResult | null;
   readonly whyInconclusive: string | undefined;
@@ -44,7 +44,7 @@ export function searchSerially(
   return { seeds: hunt.seeds, found: hunt.found, whyInconclusive: hunt.whyInconclusive };
 }
 
-/** The run with as few inputs as still break the same invariant, resting where it breaks. */
+/** Shrinks a run to as few inputs as still violate the same invariant, ending at the violation. */
 export function shrinkSerially(
   scenario: Scenario,
   order: Pick<RunOrder, "scenario" | "defects">,

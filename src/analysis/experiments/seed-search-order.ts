@@ -12,7 +12,7 @@ import type { SeedResult } from "./order.ts";
 export interface SeedSearchPlan {
   readonly first: number;
   readonly count: number;
-  /** Id of the checker that must object; null for any. */
+  /** Id of the checker that must fail; null for any. */
   readonly checker: string | null;
 }
 
@@ -22,7 +22,7 @@ export class SeedSearch {
   readonly #idle = new IdleCheckers();
   #next: number;
   #settled: number;
-  /** Lowest failing seed that has come back so far; no seed above it is worth looking at. */
+  /** The lowest failing seed reported so far. Higher seeds need not be tried. */
   #failing = Number.POSITIVE_INFINITY;
   #found: SeedResult | null = null;
   #events = 0;
@@ -42,7 +42,7 @@ export class SeedSearch {
     return this.#next++;
   }
 
-  /** Takes in the result of a seed that was handed out. */
+  /** Records the result of a dispatched seed. */
   take(result: SeedResult): void {
     if (this.#found !== null) return;
     if (this.#isWanted(result)) this.#failing = Math.min(this.#failing, result.seed);
@@ -64,12 +64,12 @@ export class SeedSearch {
     return violation !== null && (this.#plan.checker ?? violation.checker) === violation.checker;
   }
 
-  /** The answer, once every seed below it has come back sound. */
+  /** The lowest failing seed's result, once every seed below it has passed. */
   get found(): SeedResult | null {
     return this.#found;
   }
 
-  /** Why a search that has found nothing proves nothing: a wanted invariant of the user's never compared anything. */
+  /** Why a search without a failure is inconclusive: a targeted user invariant never compared anything. */
   get whyInconclusive(): string | undefined {
     const idle = this.#idle.always.filter(({ id }) => (this.#plan.checker ?? id) === id);
     return this.#found !== null || idle.length === 0 ? undefined : idle.map(describeIdle).join("; ");
@@ -79,7 +79,7 @@ export class SeedSearch {
     return this.#found !== null || this.#settled >= this.#plan.first + this.#plan.count;
   }
 
-  /** Seeds looked at without a gap, the one found included. */
+  /** Number of consecutive seeds completed, including the failing one. */
   get seeds(): number {
     return this.#settled - this.#plan.first;
   }
@@ -89,7 +89,7 @@ export class SeedSearch {
     return this.#events;
   }
 
-  /** How many of them broke another invariant than the wanted one. */
+  /** How many of those seeds violated an invariant other than the target. */
   get others(): number {
     return this.#others;
   }

@@ -9,7 +9,7 @@ import { foundOf, type Moment, type SeedOrder, type SeedResult } from "./order.t
 
 /** The usual phases of a campaign. */
 const PHASES = { faultsUs: 8_000_000, healthyUs: 4_000_000 } as const;
-/** Mean time between many faults and between few; the seeds of the catalogue of seeded bugs hold for many. */
+/** Mean time between faults at the rates "many" and "few". The seeds in the seeded-bug catalogue assume "many". */
 const GAP_US = 250_000;
 const LONG_GAP_US = 3_000_000;
 
@@ -30,7 +30,7 @@ export function searchSeed(base: Scenario, order: SeedOrder, resources: Resource
   return ok({ kind: "seed", seed, parameters: chosen, events, faults, inputs, violation, idle, before });
 }
 
-/** The last microsecond before the instant in which it broke, as a run with these inputs has it. */
+/** Replays the inputs up to the last microsecond before the violation. */
 function momentBefore(options: SeedOptions, inputs: SeedResult["inputs"], brokenAtUs: number): Moment {
   const { scenario, parameters, resources, seed, defects } = options;
   const run = new Run({ scenario, parameters, resources, seed, defects, inputs, isLean: true });

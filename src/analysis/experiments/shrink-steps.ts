@@ -1,6 +1,6 @@
 /**
- * Shrinking in steps: which shorter scripts to try next, and what follows from how they went. The scripts of one step
- * may be tried side by side: they are read in order, and the first that still breaks the invariant wins, so the result
+ * Stepwise shrinking: proposes shorter scripts to try, and updates the state from their results. The scripts of one step
+ * may run in parallel. Their results are read in order and the first that still violates the invariant wins, so the outcome
  * does not depend on how many are tried at once.
  *
  * Delta debugging (A. Zeller, R. Hildebrandt, IEEE TSE 28, 2002) with one pass per size: pieces of the script are left
@@ -14,7 +14,7 @@ export interface ShrinkState {
   /** The shortest script so far that breaks the invariant. */
   readonly inputs: readonly InputRecord[];
   readonly violation: FoundViolation;
-  /** Inputs left out at once, and where the next piece begins. */
+  /** `chunk` is the number of inputs left out at once, and `at` is where the next chunk begins. */
   readonly chunk: number;
   readonly at: number;
   readonly hasRemoved: boolean;
@@ -50,7 +50,7 @@ export function shrinkCandidates(state: ShrinkState, width: number): readonly (r
   return candidates;
 }
 
-/** `violations` of the candidates in their order; null where nothing broke. */
+/** `violations` holds one result per candidate, in order; null where there was no violation. */
 export function settleShrink(
   state: ShrinkState,
   candidates: readonly (readonly InputRecord[])[],
@@ -73,7 +73,7 @@ export function settleShrink(
   return afterPiece({ ...state, at, tries });
 }
 
-/** The next piece, the next pass, or the end. */
+/** Advances to the next chunk or the next pass, or finishes. */
 function afterPiece(state: ShrinkState): ShrinkState {
   const { inputs, chunk, at, hasRemoved, tries } = state;
   if (inputs.length === 0 || tries >= TRIES_MAX) return { ...state, isDone: true };

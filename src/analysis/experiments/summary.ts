@@ -18,7 +18,7 @@ export interface MetricSummary {
   readonly missing: number;
 }
 
-/** A run that an invariant has stopped is not compared with runs that went on: it has no values. */
+/** A run stopped by a violation contributes no values, because it is not comparable with complete runs. */
 export function summarise(figure: MetricId, outcomes: readonly TrialOutcome[]): MetricSummary {
   const values = outcomes
     .flatMap(({ seed, figures, violation }) => {

@@ -17,11 +17,11 @@ export interface Trial {
   readonly events: number;
   /** Runs the next slice; false when there is nothing left to run. */
   advance(): boolean;
-  /** What was measured; the trial must have come to its end. */
+  /** The measurements. Call it only after the trial has finished. */
   outcome(): TrialOutcome;
 }
 
-/** What one slice runs at most: virtual time, and events, of which a storm has very many at one instant. */
+/** Limits of one slice. Events are limited as well as virtual time, because a storm has very many at one instant. */
 const SLICE_US = 100_000;
 const SLICE_EVENTS = 20_000;
 

@@ -1,7 +1,7 @@
 /**
- * Short names of events, the same for all events of one sort: what viewers group and colour by.
+ * Short names for kinds of events, which trace viewers use for grouping and colouring.
  *
- * A message is called by its leading words, looked for inside the envelope of a call or cast: `raft heartbeat`.
+ * A message is named by its leading words, after unwrapping a call or cast: `raft heartbeat`.
  */
 
 import { EVENT_KIND, formatTerm, type Term, type TraceRecord } from "../../engine/kernel/index.ts";
@@ -50,7 +50,7 @@ function messageName(message: Term): string | undefined {
   return words.length === 0 ? undefined : words.join(" ").slice(0, LENGTH_MAX);
 }
 
-/** What is in a gen_server's cast, call or reply. */
+/** Unwraps the payload of a gen_server cast, call or reply. */
 function withoutEnvelope(message: Term): Term {
   if (!Array.isArray(message)) return message;
   if (message[0] === "$gen_cast") return message[1] as Term;

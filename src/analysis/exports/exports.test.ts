@@ -1,4 +1,4 @@
-// Every format is opened by a reader that is not ours; what is read there is held against the run it came from.
+// Parses every export format with an independent reader and checks the result against the run.
 
 import { buildModel } from "@tracerbench/trace-model";
 import Papa from "papaparse";
@@ -41,7 +41,7 @@ function writeAnew(id: string, of: Run): string {
   return file.value.text;
 }
 
-/** The export of the one run, written once. */
+/** Exports the shared run, caching the result per format. */
 function write(id: string): string {
   const text = written.get(id) ?? writeAnew(id, run);
   written.set(id, text);
@@ -289,7 +289,7 @@ describe("Prometheus", () => {
   });
 
   test("histograms are cumulated up to +Inf, which is their count", () => {
-    // The parser puts the lines of a histogram together only where it has no labels: so one node at a time, unnamed.
+    // The parser groups a histogram's lines only when it has no labels, so pass it one node's lines without the node label.
     const ofOneNode = write("prometheus")
       .split("\n")
       .filter((line) => line.startsWith("#") || line.includes('node="n2"'))

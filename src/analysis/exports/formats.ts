@@ -4,7 +4,7 @@
  */
 
 export interface FormatFacts {
-  /** As the command line names it. */
+  /** The format's name on the command line. */
   readonly id: string;
   readonly title: string;
   /** One line: what it holds, and which program opens it. */
@@ -18,7 +18,7 @@ export interface FormatFacts {
 export interface FeatureFormat extends FormatFacts {
   /** Lists are sorted by it, across all features. */
   readonly position: number;
-  /** Then the Share menu lists it too, beside the other model formats, in a run with the feature. */
+  /** Whether the Share menu also lists it with the other model formats, in runs that use the feature. */
   readonly isModel?: boolean;
 }
 

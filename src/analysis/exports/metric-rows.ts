@@ -1,6 +1,6 @@
 /**
- * The metrics of a run as rows for every format: once for all nodes together, as the telemetry lens shows them, and once
- * per node with all labels, as a collector would fetch them.
+ * A run's metrics as rows for the exporters: aggregated over all nodes, as the Telemetry page shows them, and per node
+ * with all labels, as a collector would scrape them.
  */
 
 import {
@@ -44,7 +44,7 @@ export interface RowFigures {
   readonly p99: number;
 }
 
-/** What a histogram says in six numbers; undefined for counters, gauges and empty histograms. */
+/** Summarises a histogram in six numbers; undefined for counters, gauges and empty histograms. */
 export function figuresOf(row: MetricReading): RowFigures | undefined {
   const quantiles = quantilesOf(row);
   const { histogram } = row;

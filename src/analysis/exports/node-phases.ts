@@ -27,7 +27,7 @@ interface Change {
   readonly what: "down" | "up" | "paused" | "resumed" | "leader" | "candidate" | "unchosen";
 }
 
-/** The phases of every node, oldest first, each unlike the one before; the first begins at 0. */
+/** The phases of every node, oldest first. Consecutive phases differ, and the first begins at 0. */
 export function nodePhases(run: Run): PhaseStart[][] {
   const changes = [...inputChanges(run), ...traceChanges(run), ...consensusChanges(run)];
   changes.sort((a, b) => a.atUs - b.atUs);
@@ -55,7 +55,7 @@ function phaseAfter(now: Phase, what: Change["what"], before: Phase): Phase {
   return what === "resumed" ? now : "up";
 }
 
-/** A candidate that lost hears of the winner without saying so. */
+/** Ends the phase of the losing candidates, which emit no event when they learn of the winner. */
 function endOtherLeaders(phases: readonly PhaseStart[][], winner: number, atUs: number): void {
   phases.forEach((list, node) => {
     if (node !== winner && list.at(-1)?.phase === "candidate") list.push({ fromUs: atUs, phase: "up" });

@@ -88,7 +88,7 @@ function attributesOf(record: TraceRecord, names: ProcessNames, durationUs: numb
   ];
 }
 
-/** An exit that is no orderly one is an error of the span. */
+/** An abnormal exit gives the span an error status. */
 function statusOf(record: TraceRecord): { readonly status?: unknown } {
   if (record.kind !== EVENT_KIND.exited) return {};
   const reason = payloadText(record);

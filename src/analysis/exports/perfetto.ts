@@ -21,7 +21,7 @@ import { eventName } from "./event-name.ts";
 import { eventKey, type ProcessNames, processNames, readWindow } from "./trace-window.ts";
 import { isTurn, turnTimes } from "./turn-time.ts";
 
-/** Some tens of megabytes at most: what the viewers open at once. */
+/** Keeps the file to some tens of megabytes, which the viewers open quickly. */
 const RECORDS_MAX = 50_000;
 const TID_STRIDE = 10_000_000;
 

@@ -11,7 +11,7 @@ import type { Run } from "../run/run.ts";
 import { nodePhases, type PhaseStart } from "./node-phases.ts";
 import { processNames } from "./trace-window.ts";
 
-/** A list much longer than this is no story any more. The newest are kept. */
+/** A much longer list is unreadable. The newest moments are kept. */
 const MOMENTS_MAX = 1_500;
 
 export interface Moment {
@@ -19,7 +19,7 @@ export interface Moment {
   readonly kind: "input" | "event" | "violation";
   readonly importance: number;
   readonly text: string;
-  /** The event in the trace, or the place in the journal. */
+  /** Identifies the trace event or the journal entry. */
   readonly id: string;
 }
 
@@ -33,11 +33,11 @@ export interface ReplayData {
   readonly scenario: { readonly id: string; readonly title: string; readonly summary: string };
   readonly nodes: readonly { readonly name: string; readonly phases: readonly PhaseStart[] }[];
   readonly moments: readonly Moment[];
-  /** Older moments that are not in the list. */
+  /** Number of older moments dropped from the list. */
   readonly momentsLeftOut: number;
   readonly sampleTimesUs: readonly number[];
   readonly curves: readonly ReplayCurve[];
-  /** Without those that had nothing to check. */
+  /** Omits invariants that had nothing to check. */
   readonly invariants: readonly { readonly title: string; readonly broken: string | null }[];
   readonly journal: Journal;
 }

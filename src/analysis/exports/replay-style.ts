@@ -1,4 +1,4 @@
-/** The look of the one-file replay: system fonts, light and dark by the reader's own setting, nothing from elsewhere. */
+/** The stylesheet of the HTML replay: system fonts, light or dark by the reader's setting, and no external resources. */
 
 export const REPLAY_STYLE = `
 :root {

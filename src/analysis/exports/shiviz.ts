@@ -1,12 +1,12 @@
 /**
  * A log for ShiViz (bestchai.bitbucket.io/shiviz): space-time diagrams from vector clocks.
  *
- * The file as ShiViz takes it: first line the regular expression of an event, second line the delimiter of executions
- * (empty: there is one), then one line per event. Hosts are the nodes, and `outside` for the inputs.
+ * The first line is the regular expression of an event, the second the delimiter of executions (empty, as there is only
+ * one), and then comes one line per event. Hosts are the nodes, and `outside` for the inputs.
  *
- * Which events: what goes between nodes (sent, and first handled), exits, starts and ends of nodes, connections,
- * inputs, and the domain events that are narrated. ShiViz lays out every event in the page's own memory, so only the
- * newest `EVENTS_MAX` are written; counting starts again at the first of them.
+ * It includes messages between nodes (sent, and first handled), exits, node starts and stops, connections, inputs, and
+ * narrated domain events. ShiViz lays out every event in memory, so only the newest `EVENTS_MAX` are written, and the
+ * clocks restart at the first of them.
  */
 
 import { EVENT_KIND, type EventKind, type TraceRecord } from "../../engine/kernel/index.ts";
@@ -61,7 +61,7 @@ function isExported(record: TraceRecord, { scenario }: World): boolean {
   return record.cause !== undefined && record.cause.node !== record.node;
 }
 
-/** Index of the first record of the window that holds the newest `eventsMax` chosen ones. */
+/** Index of the record from which the window holds only the newest `eventsMax` selected events. */
 function startOfNewest(
   records: readonly TraceRecord[],
   eventsMax: number,
@@ -87,7 +87,7 @@ function recordText(record: TraceRecord, names: ProcessNames): string {
   return record.actor === 0 ? text : `${names(record.node, record.actor)} ${text}`;
 }
 
-/** Only what has been heard of: a missing entry is 0. */
+/** Omits zero entries, since a missing entry means 0. */
 function clockText({ clock }: ClockedEvent, hostNames: readonly string[]): string {
   const heard = clock.flatMap((count, host) => (count === 0 ? [] : [`"${hostNames[host]}":${count}`]));
   return `{${heard.join(",")}}`;

@@ -30,7 +30,7 @@ function sampleRow(sample: Sample): (number | undefined)[] {
   return [atUs / 1_000_000, ...counts, accuracy?.mean, accuracy?.low, accuracy?.high];
 }
 
-/** One line per series: first the nodes together, then each node. */
+/** One line per series: first the aggregate over all nodes, then each node. */
 export function writeMetricsCsv(run: Run): string {
   const header = ["node", "metric", "kind", "unit", "labels", "value", "count"];
   const figures = ["sum", "min", "max", "p50", "p90", "p99", "updated_s"];

@@ -6,7 +6,7 @@
  *
  * Invariants
  * - At most `recordsMax` records, the newest; `leftOut` counts the older ones of the run.
- * - An event's cause may lie before the window; whoever follows causes has to expect that.
+ * - An event's cause may lie before the window; code that follows causes must handle that.
  */
 
 import type { TraceRecord } from "../../engine/kernel/index.ts";
@@ -16,7 +16,7 @@ import type { World } from "../../engine/world/world.ts";
 
 export interface TraceWindow {
   readonly records: readonly TraceRecord[];
-  /** Older events of this run that are not in the window. */
+  /** Number of older events of this run that are not in the window. */
   readonly leftOut: number;
 }
 
@@ -35,17 +35,17 @@ export function readWindow(world: World, recordsMax: number): TraceWindow {
   return { records: newest, leftOut: total - newest.length };
 }
 
-/** One number for an event's name: (node, sequence), unique and exact. Sequences stay far below 2⁴⁰. */
+/** Packs (node, sequence) into one unique, exact number. Sequences stay far below 2⁴⁰. */
 export function eventKey(node: number, seq: number): number {
   return node * 2 ** 40 + seq;
 }
 
-/** The name people know a process by, then its pid; the pid alone when nobody knows a name. */
+/** Returns a process's display name followed by its pid, or the pid alone if it has no known name. */
 export type ProcessNames = (node: number, serial: number) => string;
 
 /**
- * Names from the supervision trees, then from the processes that live, then from spawns in the window. A reading of the
- * trees looks at every process, so it is made once and asked many times.
+ * Takes names from the supervision trees, then from live processes, then from spawns in the window. Reading the trees
+ * visits every process, so build this once and reuse it.
  */
 export function processNames(world: World, records: readonly TraceRecord[]): ProcessNames {
   const known = new Map<number, string>();

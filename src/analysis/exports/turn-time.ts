@@ -1,9 +1,8 @@
 /**
- * The duration of one process activation, derived from the trace and the live processes.
+ * The duration of one process activation (a turn), derived from the trace and the live processes.
  *
- * Known are: turns that worked and were resumed when the work was done (a `finished` event names the turn as its
- * cause), and turns of processes that still live and did no work, which cost what each of their turns costs. For all
- * others (the process died meanwhile) only the beginning is known.
+ * It is known in two cases. A turn that did work has a `finished` event that names it as its cause. A turn without work
+ * takes its process's fixed cost per turn, if that process is still alive. For other turns only the start is known.
  */
 
 import { EVENT_KIND, type EventKind, type Process, type TraceRecord } from "../../engine/kernel/index.ts";
@@ -22,7 +21,7 @@ export function isTurn({ kind }: TraceRecord): boolean {
   return TURN_KINDS.has(kind);
 }
 
-/** Virtual µs the turn took; undefined when nobody knows. Ask about turns only. */
+/** Returns the turn's duration in virtual µs, or undefined if unknown. Call it only for turns. */
 export type TurnTime = (record: TraceRecord) => number | undefined;
 
 export function turnTimes(world: World, records: readonly TraceRecord[]): TurnTime {

@@ -1,14 +1,13 @@
 /**
- * Vector clocks of chosen events, counted as logs want them: 1, 2, 3 … on each host.
+ * Vector clocks for a selection of events, numbered 1, 2, 3 … on each host as log viewers expect.
  *
- * Hosts are the nodes and, last, the world outside, whose events are the inputs. The causal log knows what every event
- * of the window has heard of, as stamps; a clock here says how many chosen events of each host that is. So of two chosen
- * events the clocks compare exactly as the happened-before relation of the whole window says, also where the way from
- * one to the other leads through events that were not chosen.
+ * The hosts are the nodes, followed by the outside world, whose events are the inputs. The causal log gives each event's
+ * causal past as stamps; a clock here counts the selected events of each host in that past. So the clocks of two selected
+ * events agree with happened-before over the whole window, even when the path between them leads through unselected events.
  *
  * Invariants
  * - Records come in the order of `readWindow`: causes before effects.
- * - The own entry of a host's chosen events counts without a gap. What lies before the window is 0.
+ * - A host's own entry increases by one with each of its selected events. Events before the window count as 0.
  */
 
 import { INPUT_NODE, type TraceRecord } from "../../engine/kernel/index.ts";
@@ -17,7 +16,7 @@ import { CausalLog, NO_EVENT } from "../causality/causal-log.ts";
 export interface ClockedEvent {
   /** Index of a node, or the number of nodes for the world outside. */
   readonly host: number;
-  /** Chosen events heard of, by host. */
+  /** By host, the number of selected events in this event's causal past. */
   readonly clock: readonly number[];
   readonly atUs: number;
   /** Undefined for an input. */
@@ -31,12 +30,12 @@ export interface ClockRequest {
   readonly records: readonly TraceRecord[];
   /** When each input took effect, in the order of the journal. */
   readonly inputTimesUs: readonly number[];
-  /** Now: inputs after it have not happened yet. */
+  /** The current time. Later inputs have not happened yet. */
   readonly untilUs: number;
   readonly isChosen: (record: TraceRecord) => boolean;
 }
 
-/** The chosen events and the inputs with their clocks, in order of time; an input stands before what it caused. */
+/** The selected events and the inputs with their clocks, in time order. An input precedes its effects. */
 export function vectorClocks(request: ClockRequest): ClockedEvent[] {
   const { nodes, records, inputTimesUs, untilUs, isChosen } = request;
   const hosts = nodes + 1;

@@ -3,14 +3,14 @@
 import type { Language } from "../lessons/lesson.ts";
 import type { GlossaryTerm } from "./term.ts";
 
-/** A piece of a sentence; with `term` it is a word of the glossary. */
+/** A fragment of a sentence. `term` is set if it is a glossary term. */
 export interface Piece {
   readonly text: string;
   readonly term?: string;
 }
 
 export interface Finder {
-  /** The sentence in pieces that make it up again; of each term only the first place is one. */
+  /** Splits a sentence into pieces that concatenate back to it. Only the first occurrence of each term is marked. */
   find(text: string): readonly Piece[];
 }
 
@@ -41,7 +41,7 @@ export function createFinder(terms: readonly GlossaryTerm[], language: Language)
   };
 }
 
-/** All forms of a term, in small letters. */
+/** All forms of a term, in lower case. */
 export function formsOf(term: GlossaryTerm, language: Language): readonly string[] {
   const { name, forms } = term[language];
   const all = [name, ...forms.split(",")].map((form) => form.trim().toLowerCase());

@@ -8,7 +8,7 @@ import type { Language } from "../lessons/lesson.ts";
 
 export interface Wording {
   readonly name: string;
-  /** Further forms, separated by commas; the name is one already. Capitals do not matter. */
+  /** Comma-separated forms in addition to the name. Case is ignored. */
   readonly forms: string;
   readonly meaning: string;
 }

@@ -5,7 +5,7 @@ import { type Interval, meanInterval } from "../../engine/numeric/index.ts";
 import { medianInterval } from "../experiments/median.ts";
 import type { Figure, FigureValue, Lesson, Measured } from "./lesson.ts";
 
-/** The scenarios a lesson runs, to be measured or to be looked at. */
+/** The scenarios that a lesson runs, for measuring or for display. */
 export function scenariosOf({ run, misconceptions, variations }: Lesson): readonly string[] {
   const runs = [run, ...misconceptions.map((one) => one.counterExample), ...variations.map((one) => one.run)];
   return [...new Set(runs.map(({ scenario }) => scenario))];
@@ -14,11 +14,11 @@ export function scenariosOf({ run, misconceptions, variations }: Lesson): readon
 /** A figure as the lesson states it. */
 export interface Stated {
   readonly value: FigureValue;
-  /** Where it is a mean over seeds. */
+  /** The confidence interval, if the figure is aggregated over seeds. */
   readonly interval: Interval | null;
 }
 
-/** What is stated after these seeds have been measured, the lesson's own first. */
+/** Computes the figures from the measurements of each seed. The lesson's own seed comes first. */
 export function stateFigures(
   lesson: Lesson,
   measured: readonly Measured[],

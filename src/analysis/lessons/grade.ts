@@ -29,7 +29,7 @@ export function grade(gate: Gate, guess: FigureValue, measured: FigureValue): Gr
   }
 }
 
-/** The wrong idea behind the predictions, where the lesson knows one; the first that fits. */
+/** The first of the lesson's misconceptions that matches the predictions, if any. */
 export function misconceptionBehind(lesson: Lesson, guesses: Guesses): Misconception | undefined {
   return lesson.misconceptions.find(({ isBehind }) => isBehind(guesses));
 }

@@ -27,12 +27,12 @@ export interface LessonRun {
   readonly parameters?: Parameters;
   readonly inputs?: readonly InputRecord[];
   readonly defects?: readonly string[];
-  /** Where it rests when it is opened, and where it stops by itself. */
+  /** The time at which it opens paused, and the time at which playback stops. */
   readonly fromUs: number;
   readonly untilUs: number;
   /** Virtual seconds per second while it plays; slow enough to follow. */
   readonly speed: number;
-  /** The view that shows it best. */
+  /** The page that shows it best. */
   readonly lens: string;
   readonly selection?: string;
 }
@@ -44,13 +44,13 @@ export type Measured = Readonly<Record<string, FigureValue>>;
 /** A figure that the lesson states. */
 export interface Figure {
   readonly title: Text;
-  /** After the number; empty for a plain count. */
+  /** Shown after the number; empty for a plain count. */
   readonly unit: string;
-  /** Where the value lies at every reference seed: from … to, for curves at every point; or the one answer there is. */
+  /** The expected value at every reference seed: a range (at every point of a curve), or the exact answer. */
   readonly band: readonly [number, number] | { readonly is: string | readonly string[] };
   /** Stated as the mean over all reference seeds with its 95 % interval, instead of the value of one run. */
   readonly mean?: { readonly band: readonly [number, number] };
-  /** The same with the median, for figures that are now and then very large. */
+  /** Like `mean` but with the median, for figures with large outliers. */
   readonly median?: { readonly band: readonly [number, number] };
   /** The closed-form value, drawn beside the measured one, and the formula in words. */
   readonly theory?: { readonly value: number | readonly number[]; readonly text: Text };
@@ -64,12 +64,12 @@ interface GateBase {
 
 export interface Option {
   readonly id: string;
-  /** What it is called in the picture, where it can be clicked there and that is not its id: `<n1.14>`. */
+  /** The entity to click in the picture, if there is one and it differs from the id: `<n1.14>`. */
   readonly target?: string;
   readonly text: Text;
 }
 
-/** Pick the number. `tolerance`: how far off still counts as right, in the figure's unit. */
+/** A numeric prediction. `tolerance` is the largest error that counts as correct, in the figure's unit. */
 export interface NumberGate extends GateBase {
   readonly kind: "number";
   readonly min: number;
@@ -78,13 +78,13 @@ export interface NumberGate extends GateBase {
   readonly tolerance: number;
 }
 
-/** One of several answers; the figure is the id of the right one. */
+/** A single-choice question. The figure is the id of the correct option. */
 export interface ChoiceGate extends GateBase {
   readonly kind: "choice";
   readonly options: readonly Option[];
 }
 
-/** Some of several things; the figure is the list of the right ids, in the order of the options. */
+/** A multiple-choice question. The figure is the list of correct ids, in the order of the options. */
 export interface PickGate extends GateBase {
   readonly kind: "pick";
   readonly options: readonly Option[];
@@ -102,7 +102,7 @@ export interface CurveGate extends GateBase {
 
 export type Gate = NumberGate | ChoiceGate | PickGate | CurveGate;
 
-/** What was predicted, by figure; a gate that was passed over is missing. */
+/** The predictions by figure id. Skipped questions are absent. */
 export type Guesses = Readonly<Record<string, FigureValue>>;
 
 /** A wrong idea that some predictions come from, and a short run that shows why it cannot be true. */
@@ -111,7 +111,7 @@ export interface Misconception {
   readonly isBehind: (guesses: Guesses) => boolean;
   readonly text: Text;
   readonly counterExample: LessonRun & {
-    /** What to look at. */
+    /** Tells the learner what to look at. */
     readonly look: Text;
   };
 }
@@ -123,21 +123,21 @@ export type OpenRun = (run: Pick<LessonRun, "scenario" | "parameters" | "inputs"
 export interface LessonSeedSearch {
   /** Id of the seeded bug. */
   readonly defect: string;
-  /** Id of the checker that must object. */
+  /** Id of the checker that must fail. */
   readonly checker: string;
   readonly strikes: FaultRate;
-  /** Seeds at most, from that of the lesson on. */
+  /** Maximum number of seeds, starting at the lesson's own. */
   readonly count: number;
 }
 
 /** The result of a seed search. */
 export interface SeedSearchMetrics {
-  /** Seeds looked at, with the one that broke the invariant. */
+  /** Number of seeds tried, including the failing one. */
   readonly seeds: number;
-  /** Null where none did. */
+  /** Null if no seed failed. */
   readonly found: {
     readonly inputs: number;
-    /** The run with as few inputs as still break the invariant, resting where it breaks. */
+    /** Returns the run with as few inputs as still violate the invariant, stopped at the violation. */
     readonly shrink: () => Run;
   } | null;
 }
@@ -145,7 +145,7 @@ export interface SeedSearchMetrics {
 /** Runs a seed search for `measure`, as the page does but in one thread. */
 export type SearchSeeds = (search: LessonSeedSearch & Pick<LessonRun, "scenario">) => SeedSearchMetrics;
 
-/** A topic that several lessons form a sequence on. */
+/** A sequence of lessons on one topic. */
 export interface LessonPath {
   readonly title: Text;
   /** Paths are listed in this order. */
@@ -169,7 +169,7 @@ export interface Lesson {
   readonly number: number;
   readonly paths?: readonly LessonPath[];
   readonly minutes: number;
-  /** Interventions after which it is offered first, as it is in every run of its scenario. */
+  /** The lesson is offered first after one of these actions, and in every run of its scenario. */
   readonly after: readonly Action["kind"][];
   /** Names the topic in the field's terms. */
   readonly title: Text;
@@ -180,7 +180,7 @@ export interface Lesson {
   /** What one needs to know to make a prediction: two or three sentences. */
   readonly setting: Text;
   readonly run: LessonRun;
-  /** Moment and lens while predictions are made, if those of the run already show an answer. */
+  /** The time and page to show during predictions, if the run's own would reveal an answer. */
   readonly predict?: Partial<Pick<LessonRun, "fromUs" | "lens">>;
   /** A value that nodes change during the run, shown beside it. `figure` holds the millisecond at which each does. */
   readonly nodeValues?: {
@@ -190,11 +190,11 @@ export interface Lesson {
     readonly after: number;
     readonly figure: string;
   };
-  /** Said while the run goes, from this moment on. */
+  /** Captions shown during playback, each from its time on. */
   readonly captions: readonly { readonly atUs: number; readonly text: Text }[];
   readonly gates: readonly Gate[];
   readonly figures: Readonly<Record<string, Figure>>;
-  /** Measured with each of these by the test, and by the page where a figure is a mean. The first is that of the run. */
+  /** Tests measure with all of these, and so does the page for figures that are means. The first is the run's seed. */
   readonly seeds: readonly number[];
   /** Seed searches that the learner can start with one button, in this order. */
   readonly hunts?: readonly { readonly text: Text; readonly hunt: LessonSeedSearch }[];
@@ -209,6 +209,6 @@ export interface Lesson {
   }[];
   /** Introduces the incident exercises, where the lesson prepares for them. */
   readonly incident?: Text;
-  /** The same thing in Elixir: a few lines that would run, and what to see in them. */
+  /** The same idea in a few lines of runnable Elixir, with a note on what to look for. */
   readonly elixir: { readonly code: string; readonly text: Text };
 }

@@ -176,7 +176,7 @@ describe("reads that may be stale", () => {
   });
 });
 
-/** A model with services that keep to it, and how an answer is spoilt. */
+/** A model and a service that conforms to it. */
 interface Case {
   readonly name: string;
   readonly model: () => SequentialModel<never>;
@@ -292,7 +292,7 @@ const CASES: readonly Case[] = [
   },
 ];
 
-/** A history with one thing changed: an answer that another operation got, or times moved. */
+/** Changes one thing in a history: swaps in another operation's result, or shifts times. */
 function mutate(history: readonly Operation[], prng: Prng): readonly Operation[] {
   const at = prng.nextBelow(history.length);
   const other = history[prng.nextBelow(history.length)] as Operation;
@@ -361,7 +361,7 @@ describe.each(CASES)("conformance on the model $name", ({ model, service }) => {
   });
 });
 
-/** Whether these operations, with any of the others that had been called, have an order. */
+/** Whether these operations are linearizable together with some subset of the others that had been called. */
 function canExplain(
   answered: readonly Operation[],
   called: readonly Operation[],

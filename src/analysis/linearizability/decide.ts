@@ -14,7 +14,7 @@ import { type SearchOutcome, search } from "./search.ts";
 import type { SequentialModel } from "./sequential-model.ts";
 import { evidenceText, type Verdict } from "./verdict.ts";
 
-/** Steps of the model in one decision unless said: some seconds. */
+/** Default budget of model steps for one check, which takes a few seconds. */
 const STEPS_MAX = 5_000_000;
 
 export interface DecideOptions {
@@ -28,17 +28,17 @@ export interface StaleReads {
   readonly op: string;
   /** What the model calls the same operation. */
   readonly readsAs: string;
-  /** How far in the past, in µs before the call, what was read may have been true. */
+  /** Maximum staleness, in µs before the call. */
   readonly lagUs: number;
 }
 
-/** One part of a history that is decided for itself. */
+/** A partition of a history, checked independently. */
 interface Part {
   readonly key: string | undefined;
   readonly operations: readonly Operation[];
 }
 
-/** Decides a history, whatever the order of its lines. */
+/** Checks a history for linearizability. The operations may be in any order. */
 export function decide<S>(
   history: readonly Operation[],
   model: SequentialModel<S>,
@@ -96,7 +96,7 @@ function decidePart<S>(
   return { outcome: search({ model: asked, operations, callsAt, predecessors, stepsMax }), operations };
 }
 
-/** Without the operations of unknown outcome that explain nothing. */
+/** Drops the operations of unknown outcome that cannot explain any result. */
 function withoutIdle<S>(
   operations: readonly Operation[],
   { explainsNothing }: SequentialModel<S>,
@@ -106,7 +106,7 @@ function withoutIdle<S>(
   return operations.filter((operation) => isCompleted(operation) || !explainsNothing(operation, completed));
 }
 
-/** The model with a second name for its reads. */
+/** Wraps the model so that it treats stale reads as reads. */
 function withStale<S>(model: SequentialModel<S>, stale: StaleReads): SequentialModel<S> {
   const { step, unlocks } = model;
   const named = {
@@ -125,7 +125,7 @@ function none(count: number): Int32Array {
   return new Int32Array(count).fill(-1);
 }
 
-/** Per operation the one its session had completed before it. */
+/** For each operation, the index of the one that its session completed before it. */
 function sessionOrder(operations: readonly Operation[]): Int32Array {
   const predecessors = none(operations.length);
   const last = new Map<string, number>();
@@ -139,7 +139,7 @@ function sessionOrder(operations: readonly Operation[]): Int32Array {
   return predecessors;
 }
 
-/** By key in order of first appearance, or all as one. */
+/** Partitions by key, in order of first appearance, or returns a single part. */
 function partsOf(history: readonly Operation[], isPartitioned: boolean): readonly Part[] {
   if (!isPartitioned) return [{ key: undefined, operations: history }];
   const byKey = new Map<string, Operation[]>();

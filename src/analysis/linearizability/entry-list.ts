@@ -29,7 +29,7 @@ interface Moment {
   readonly at: number;
 }
 
-/** `returnsAt` may widen an operation's interval to the left through `callsAt`; both are µs per operation. */
+/** `callsAt` gives each operation's call time in µs, and may move it earlier to widen the interval. */
 export function createEntryList(
   operations: readonly Operation[],
   callsAt: (operation: Operation) => number,

@@ -6,10 +6,10 @@
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import type { Operation } from "./operation.ts";
 
-/** The domain event that tells of it. */
+/** The domain event that reports a freed lock. */
 export const LOCK_FREED = "lock.freed";
 
-/** One operation for each token that no client has given back itself. `operations`: those of the clients. */
+/** One operation for each token that its client did not release. `operations` are the clients' own. */
 export function freedLocks(
   events: readonly DomainEvent[],
   operations: readonly Operation[],

@@ -1,9 +1,9 @@
 /**
- * From the domain events of a run to its history: each `client.invoked` with the `client.returned` that belongs to it.
+ * Builds a run's history from its domain events, pairing each `client.invoked` with its `client.returned`.
  *
  * Invariants
  * - A pure fold: the same events give the same history, in the order of calls.
- * - What is told wrongly by a client (an answer nobody asked for, two operations at once) is a programmer's error.
+ * - Inconsistent client events (a return without a call, two operations at once) are programming errors.
  */
 
 import { assert } from "../../engine/base/index.ts";
@@ -11,7 +11,7 @@ import type { ClientOutcome, Invoked, Json, Returned } from "../../engine/world/
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import type { Operation } from "./operation.ts";
 
-/** The operations of a run's clients. Other events are passed over; operations that certainly failed are left out. */
+/** The operations of a run's clients. Other events are ignored, and operations that certainly failed are left out. */
 export function historyOf(events: readonly DomainEvent[]): readonly Operation[] {
   const operations: (Operation | undefined)[] = [];
   /** Per client the operation that is under way: its number and its place in the list. */

@@ -1,4 +1,4 @@
-/** The verdict on a recorded history: of registers or of locks, by its operations. */
+/** Checks a recorded history against the register or lock model, depending on its operations. */
 
 import { decide } from "./decide.ts";
 import { createLockModel } from "./models/lock.ts";
@@ -6,7 +6,7 @@ import { createRegisterModel } from "./models/register.ts";
 import type { Operation } from "./operation.ts";
 import type { Verdict } from "./verdict.ts";
 
-/** How old, in µs, a stale read may be unless said: a partition of some seconds. */
+/** Default maximum age of a stale read in µs, enough for a partition of some seconds. */
 export const LAG_US = 10_000_000;
 
 export function judgeRegisters(history: readonly Operation[], lagUs = LAG_US): Verdict {
@@ -15,7 +15,7 @@ export function judgeRegisters(history: readonly Operation[], lagUs = LAG_US): V
   return decide(history, createRegisterModel(), hasStale ? { stale } : {});
 }
 
-/** Locks when somebody has acquired one, else registers, whose stale reads are held against their weaker promise. */
+/** Uses the lock model if the history has an `acquire`, else the register model, with the weaker guarantee for stale reads. */
 export function judgeHistory(history: readonly Operation[], lagUs = LAG_US): Verdict {
   const isOfLocks = history.some(({ op }) => op === "acquire");
   return isOfLocks ? decide(history, createLockModel()) : judgeRegisters(history, lagUs);

@@ -13,21 +13,21 @@
 import type { Json } from "../../engine/world/client-events.ts";
 
 export interface Operation {
-  /** One session: it waits for an answer before it asks again. A restarted client is a new one. */
+  /** Identifies a session, which has one operation outstanding at a time. A restarted client is a new session. */
   readonly client: string;
-  /** The model's name for what was asked, e.g. `write`. */
+  /** The operation's name in the model, e.g. `write`. */
   readonly op: string;
-  /** The register, lock or variable; models that look at several at once give it no meaning. */
+  /** The register, lock or variable. Models that span several keys ignore it. */
   readonly key: string;
-  /** What was given with the request; null for none. */
+  /** The request's argument; null for none. */
   readonly value: Json;
-  /** What was answered; null for nothing. */
+  /** The response; null for none. */
   readonly result: Json;
   readonly call: number;
   readonly return?: number;
 }
 
-/** An operation whose outcome somebody was told. */
+/** An operation whose outcome is known. */
 export type Completed = Operation & { readonly return: number };
 
 export function isCompleted(operation: Operation): operation is Completed {
@@ -39,7 +39,7 @@ export function sameJson(a: Json, b: Json): boolean {
   return a === b || (typeof a === "object" && typeof b === "object" && canonical(a) === canonical(b));
 }
 
-/** One text per value: fields in the order of their names. */
+/** Canonical JSON text, with fields sorted by name. */
 export function canonical(value: Json): string {
   if (value === null || typeof value !== "object") return JSON.stringify(value);
   if (Array.isArray(value)) return `[${value.map(canonical).join(",")}]`;
@@ -50,7 +50,7 @@ export function canonical(value: Json): string {
   return `{${fields.join(",")}}`;
 }
 
-/** `c1 write x 3 → ok`, as it stands in evidence. */
+/** Formats an operation for the evidence: `c1 write x 3 → ok`. */
 export function operationText(operation: Operation): string {
   const { client, op, key, value, result } = operation;
   const given = value === null ? "" : ` ${canonical(value)}`;

@@ -1,7 +1,4 @@
-/**
- * Recording: a run is carried on and its client events are collected as they come, because a run keeps only its newest
- * events.
- */
+/** Records a history by collecting client events while the run advances, because a run keeps only its newest events. */
 
 import { assert } from "../../engine/base/index.ts";
 import { CLIENT_EVENTS } from "../../engine/world/client-events.ts";
@@ -11,10 +8,10 @@ import { freedLocks, LOCK_FREED } from "./freed-locks.ts";
 import { historyOf } from "./history-of.ts";
 import type { Operation } from "./operation.ts";
 
-/** Events handled between two collections: fewer domain events than a run keeps. */
+/** Events per slice, few enough that no domain event is dropped before it is collected. */
 const SLICE_EVENTS = 2_000;
 
-/** Carries a run from its beginning to `untilUs`; the operations its clients have asked for, in the order of calls. */
+/** Runs from the start to `untilUs` and returns the clients' operations in call order. */
 export function recordHistory(run: Run, untilUs: number): readonly Operation[] {
   const heard: DomainEvent[] = [];
   let told = 0;

@@ -1,7 +1,7 @@
 /**
- * Which operations have been put in order so far, as a set with a short exact name: all completed operations before
- * the first that is missing, a window of bits behind it, and the unknown ones. Together with the state of the model
- * that is a configuration; one that was left without success need not be entered again (Lowe's memoisation).
+ * The set of operations linearized so far, with a short exact key: the completed prefix, a window of bits after it, and the
+ * operations of unknown outcome. With the model's state it forms a configuration, and one that has failed need not be
+ * explored again (Lowe's memoisation).
  *
  * Operations are numbered in order of their calls, so the window is about as wide as there are clients.
  */
@@ -10,18 +10,18 @@ export interface DoneSet {
   add(operation: number): void;
   remove(operation: number): void;
   has(operation: number): boolean;
-  /** One text per set. */
+  /** A key that is unique to the set. */
   name(): string;
 }
 
 const BITS = 30;
 
-/** `isUnknown` per operation. */
+/** `isUnknown` has one flag per operation. */
 export function createDoneSet(isUnknown: Uint8Array): DoneSet {
   const isDone = new Uint8Array(isUnknown.length);
   const unknownDone: number[] = [];
   const unknownSets = new Map<string, number>([["", 0]]);
-  /** Number of the present set of unknown operations; undefined after a change. */
+  /** Cached id of the current set of unknown operations; undefined after a change. */
   let unknownSet: number | undefined = 0;
   /** No completed operation below it is missing. */
   let low = 0;
@@ -68,7 +68,7 @@ export function createDoneSet(isUnknown: Uint8Array): DoneSet {
   };
 }
 
-/** One number per set, given out in order of first need: sets of unknown operations may be large. */
+/** Interns a set as a number, because sets of unknown operations may be large. */
 function numberOf(members: readonly number[], sets: Map<string, number>): number {
   const text = members
     .slice()

@@ -2,18 +2,18 @@
  * The search for a linearization: Wing and Gong's algorithm with Lowe's memoisation (Wing, Gong: Testing and verifying
  * concurrent objects, 1993; Lowe: Testing for linearizability, 2017).
  *
- * An operation may come next when no operation that is still missing had returned before it was called. Three rules
- * keep the search small and lose nothing:
- * - an observation that fits is taken at once and for good: taking it later is no better;
+ * An operation may come next when no remaining operation returned before it was called. Three rules prune the search
+ * without losing solutions:
+ * - a read-only operation that fits is taken at once, without alternatives: taking it later is no better;
  * - an operation of unknown outcome is tried last, and only right before one that would not have gone the same way
  *   without it, nor could have come before it: otherwise it is left out, or comes later;
  * - a configuration (set of operations, state) that failed once is not entered again.
  *
  * Invariants
  * - Deterministic; bounded by `stepsMax` steps of the model and by the memory of its configurations.
- * - When there is no linearization, `blocked` names the operation whose answer made the history impossible: everything
- *   answered before it can be put in order, with it nothing can. (Operations that were open at that time may take part
- *   in both, with the answers they got later.)
+ * - When there is no linearization, `blocked` names the operation whose result made the history impossible: the operations
+ *   that returned before it are linearizable, but not together with it. (Operations that were pending at that time may
+ *   take part in both, with the results they got later.)
  */
 
 import { createEntryList, type EntryList, lift, unlift } from "./entry-list.ts";
@@ -26,25 +26,25 @@ export interface SearchPlan<S> {
   /** In order of `callsAt`. */
   readonly operations: readonly Operation[];
   readonly callsAt: (operation: Operation) => number;
-  /** Per operation the one that must come before it whatever the times say, or -1. */
+  /** For each operation, the one that must precede it regardless of times, or -1. */
   readonly predecessors: Int32Array;
   readonly stepsMax: number;
 }
 
 export interface SearchOutcome {
   readonly kind: "found" | "blocked" | "undecided";
-  /** Operations in an order that is possible: all of them, or the longest beginning that was found. */
+  /** A valid order of all the operations, or the longest prefix that was found. */
   readonly order: readonly number[];
   /** The operation that cannot follow, for `blocked`; the farthest one met so far for `undecided`, or -1. */
   readonly operation: number;
-  /** States in which it was refused, in words; at most `STATES_TOLD`. */
+  /** Descriptions of the states in which the model rejected it; at most `STATES_TOLD`. */
   readonly states: readonly string[];
   readonly steps: number;
 }
 
-/** States told as evidence. */
+/** Maximum number of states reported as evidence. */
 const STATES_TOLD = 6;
-/** Characters of all names of configurations together: about a hundred megabytes. */
+/** Limit on the total length of all memoised configuration keys: about a hundred megabytes. */
 const NAMES_MAX = 100_000_000;
 
 interface Frame<S> {
@@ -122,7 +122,7 @@ class Search<S> {
     return "no";
   }
 
-  /** Tries what else may come next, from this entry of its list on. */
+  /** Tries the other candidates for the next operation, starting at this list entry. */
   #tryFrom(from: number): Trial {
     const { count, next, rank, unknownHead, isUnknown } = this.#list;
     let entry = from;
@@ -170,7 +170,7 @@ class Search<S> {
     return found;
   }
 
-  /** The first return of an operation that is missing: nothing called after it may come before it. */
+  /** The earliest return among the remaining operations. Nothing called after it may come next. */
   #wall(): number {
     const { count, head, next } = this.#list;
     let entry = next[head] as number;
@@ -228,7 +228,7 @@ class Search<S> {
     return true;
   }
 
-  /** Takes back the last choice that had alternatives; the entry to go on with, or undefined when there is none. */
+  /** Undoes the last choice that had alternatives. Returns the entry to resume at, or undefined when there is none. */
   #backtrack(isBlocked: boolean): number | undefined {
     if (isBlocked) this.#noteBlock();
     for (;;) {
@@ -241,7 +241,7 @@ class Search<S> {
       this.#key = frame.beforeKey;
       if (frame.isForced) continue;
       const after = this.#list.next[operation] as number;
-      // The end of the unknown ones: nothing is left to try here.
+      // -1 ends the list of unknown operations, so nothing is left to try at this depth.
       if (after !== -1) return after;
       this.#noteBlock();
     }

@@ -1,11 +1,11 @@
 /**
- * Sequential models: what a service would answer if one client at a time asked it. The specification that a concurrent
- * history is held against.
+ * Sequential models: what a service would answer to one client at a time. A concurrent history is checked against this
+ * specification.
  *
  * Contract
- * - States are immutable; `keyOf` gives one text per state, equal exactly when the states are.
- * - `step` is a pure function. For an operation of unknown outcome it leaves `result` unread.
- * - Operations that the model has no name for cannot happen: `step` answers undefined.
+ * - States are immutable; `keyOf` returns equal strings exactly for equal states.
+ * - `step` is a pure function. For an operation of unknown outcome it does not read `result`.
+ * - For operations that the model does not know, `step` returns undefined.
  */
 
 import type { Json } from "../../engine/world/client-events.ts";
@@ -14,21 +14,21 @@ import type { Operation } from "./operation.ts";
 export interface SequentialModel<S> {
   readonly name: string;
   readonly initial: S;
-  /** Whether keys are independent of each other, so that each is decided for itself (P-compositionality). */
+  /** Whether keys are independent, so that each can be checked separately (P-compositionality). */
   readonly isPartitioned: boolean;
   /** The state after the operation; undefined when it could not have had this result here. */
   readonly step: (state: S, operation: Operation) => S | undefined;
   readonly keyOf: (state: S) => string;
-  /** Whether the completed operation, having had this result, changed nothing in whatever state it met. */
+  /** Whether the completed operation, given its result, is read-only in every state. */
   readonly isObservation: (operation: Operation) => boolean;
   /**
-   * Whether it can ever matter that `first`, of unknown outcome, came right before `second`: false only when `second`
-   * has the same answer and leaves the same state without it. Makes the search quicker; left out it means always.
+   * Whether it can matter that `first`, of unknown outcome, came right before `second`. False only when `second` has the
+   * same result and leaves the same state without it. It speeds up the search, and defaults to always true.
    */
   readonly unlocks?: (first: Operation, second: Operation) => boolean;
   /**
-   * Whether an operation of unknown outcome explains nothing in this history: then it is left out before the search.
-   * Makes the search quicker; left out it means never.
+   * Whether an operation of unknown outcome cannot explain any result in this history, so it can be dropped before the
+   * search. It speeds up the search, and defaults to always false.
    */
   readonly explainsNothing?: (unknown: Operation, completed: readonly Operation[]) => boolean;
   /** The state as a person reads it. */

@@ -1,4 +1,4 @@
-// V14: what clients of a variable were told is explained by one order of all proposals, rollbacks and reads.
+// The proposals, rollbacks and reads of a variable's clients are linearizable.
 
 import { expect, it } from "vitest";
 import { createVersionedModel } from "../../dev/testkit/linearizability/versioned-variable.ts";
@@ -23,7 +23,7 @@ const FAULTS: readonly InputRecord[] = [
   { atUs: 7 * SECOND, action: { kind: "restart_node", target: "n2" } },
 ];
 
-/** The cluster of the scenario, in which nobody but the clients changes momentum: no guard and no script. */
+/** Records the scenario without its guard and script, so that only the clients change momentum. */
 function record(seed: number, defects: readonly string[] = []) {
   const base = scenarioNamed("variable-rollback");
   const scenario: Scenario = {

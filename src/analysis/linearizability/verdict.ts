@@ -3,18 +3,18 @@
 import { type Completed, type Operation, operationText } from "./operation.ts";
 
 /**
- * Why a history is not what it should be. Everything that was answered before `operation` was can be put in order;
- * with its answer nothing can: what was called up to that answer is enough to show the fault.
+ * Why a history is not linearizable. The operations that returned before `operation` are linearizable, but not together
+ * with it. The operations called up to its return are enough to show the violation.
  */
 export interface Evidence {
-  /** The key that shows it; undefined for a model that looks at all of them. */
+  /** The key with the violation; undefined for a model that spans all keys. */
   readonly key: string | undefined;
   readonly operation: Completed;
-  /** The longest beginning that was put in order, in that order. */
+  /** The longest prefix that was linearized, in that order. */
   readonly prefix: readonly Operation[];
   /** States in which the operation could not have this answer, in words. */
   readonly states: readonly string[];
-  /** The same as sentences. */
+  /** The evidence as prose. */
   readonly text: string;
 }
 
@@ -22,7 +22,7 @@ export type Verdict =
   | {
       readonly kind: "linearizable";
       readonly operations: number;
-      /** Keys that were decided apart; undefined for a model that looks at all of them at once. */
+      /** Number of keys checked separately; undefined for a model that spans all keys. */
       readonly keys: number | undefined;
       readonly steps: number;
     }
@@ -30,13 +30,13 @@ export type Verdict =
   | {
       readonly kind: "undecided";
       readonly key: string | undefined;
-      /** Operations of this part that were put in order, and how many it has. */
+      /** How many operations of this partition were linearized, out of how many. */
       readonly ordered: number;
       readonly of: number;
       readonly steps: number;
     };
 
-/** Operations of the prefix that are told in the text. */
+/** Number of prefix operations quoted in the text. */
 const TOLD = 5;
 const SECOND_US = 1_000_000;
 

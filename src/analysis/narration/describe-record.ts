@@ -35,7 +35,7 @@ export const KIND_NAMES: Readonly<Record<EventKind, string>> = {
   [EVENT_KIND.finished]: "work done",
 };
 
-/** Their payload is a message or an exit reason. */
+/** Event kinds whose payload is a message or an exit reason. */
 const WITH_VALUE: ReadonlySet<EventKind> = new Set(
   (["message", "exited", "down", "dropped", "timer_fired", "net_sent", "net_lost"] as const).map(
     (name) => EVENT_KIND[name],

@@ -15,7 +15,7 @@ export function textOf(event: DomainEvent, name: string): string {
   return value === undefined || value === null ? "?" : formatTerm(value, 60);
 }
 
-/** Why something was refused: the machine's own sentence, without its end. */
+/** The reason for a refusal, without its final full stop. */
 export function reasonOf(event: DomainEvent): string {
   const reason = field(event, "reason");
   return typeof reason === "string" ? reason.replace(/\.$/, "") : textOf(event, "reason");

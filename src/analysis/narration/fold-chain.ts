@@ -6,7 +6,7 @@ import type { Level } from "./language.ts";
 import { eventIdText } from "./why.ts";
 
 export interface ChainFold {
-  /** Id of the newest hidden event: the name of the fold. */
+  /** Id of the newest hidden event, which identifies the fold. */
   readonly fold: string;
   readonly count: number;
   /** Times of the newest and the oldest hidden event. */
@@ -19,7 +19,7 @@ export type ChainPart = { readonly record: TraceRecord } | { readonly hidden: re
 
 /** Steps at both ends that are always shown. */
 const ENDS = 4;
-/** Fewer hidden steps than this take no less room shown. */
+/** Folding fewer steps than this saves no space. */
 const FOLD_MIN = 3;
 /** Steps that one unfolding shows. */
 export const UNFOLD_STEP = 100;
@@ -37,7 +37,7 @@ const ROUTINE: ReadonlySet<EventKind> = new Set<EventKind>([
   EVENT_KIND.demonitor,
 ]);
 
-/** `unfolded`: names of folds that are to be shown. */
+/** `unfolded` lists the ids of the folds to expand. */
 export function foldChain(records: readonly TraceRecord[], unfolded: readonly string[]): ChainPart[] {
   const parts: ChainPart[] = [];
   let at = 0;
@@ -59,7 +59,7 @@ export function foldChain(records: readonly TraceRecord[], unfolded: readonly st
   return parts;
 }
 
-/** Where the run of routine steps ends that begins at `at`; `at` itself when none does. */
+/** The end of the run of routine steps that starts at `at`; `at` itself if there is none. */
 function routineEnd(records: readonly TraceRecord[], at: number): number {
   let end = at;
   const last = records.length - ENDS;
@@ -70,7 +70,7 @@ function routineEnd(records: readonly TraceRecord[], at: number): number {
 
 type RoutineWords = Partial<Readonly<Record<EventKind, string>>> & { readonly any: string };
 
-/** In plain words; those who know such systems are told the kinds, as the log has them. */
+/** Plain-language labels by narration level. Other levels show the event kinds as the log names them. */
 const PLAIN: Partial<Readonly<Record<Level, RoutineWords>>> = {
   novice: {
     [EVENT_KIND.timer_fired]: "routine: recurring timers",

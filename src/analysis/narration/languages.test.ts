@@ -1,4 +1,4 @@
-// Whoever reads German is told everything in German: what to try, what was done, what came of it, and why.
+// German narration is complete: suggestions, actions, outcomes and causes are all translated.
 
 import { describe, expect, test } from "vitest";
 import { ALL_ACTIONS } from "../../catalog/actions.ts";

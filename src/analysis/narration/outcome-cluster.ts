@@ -51,7 +51,7 @@ export function nextLeader(note: InputNote, events: readonly DomainEvent[]): Dom
   return events.find((event) => event.name === "raft.leader_elected" && numberOf(event, "term") > note.term);
 }
 
-/** A process was suspended or hangs. The others take a leader that does nothing for one that is gone. */
+/** A process was suspended or hangs. Followers treat an unresponsive leader as dead. */
 export function stopped(
   world: World,
   note: InputNote,
@@ -63,7 +63,7 @@ export function stopped(
   return final(`${lost}${leadershipText(world, note, events, say)}`, "warning");
 }
 
-/** Votes are in by then, or nobody gives any. */
+/** If no leader is elected within this time, the election is reported as over. */
 const VOTED_WITHIN_US = 500_000;
 
 /** A server was told to stand for election, or the leader to hand over to it. */
@@ -93,8 +93,8 @@ export function stoodForElection(
 }
 
 /**
- * Whether an intervention that harms no server by itself has cost the cluster its leader; "" where nobody leads a log. Where
- * a service elects a leader beside the log's, it is the one meant, and the log's is named if it is another.
+ * Says whether an action that harms no server directly has changed the leader; "" if there is no Raft leader. If an
+ * election service runs too, its leader is reported, and the Raft leader is named if it differs.
  */
 export function leadershipText(
   world: World,

@@ -39,13 +39,13 @@ export function electedLost(
   return { ...final(text + placement, faultTone(world)), eventAtUs: elected.atUs };
 }
 
-/** The one elected leader there is, by the word of its own node; undefined where no election service runs or nobody leads. */
+/** The single node that considers itself leader; undefined without an election service, or with no or several leaders. */
 export function electedLeader(world: World): ElectionView | undefined {
   const leaders = viewsOf(world).filter(({ isLeader }) => isLeader);
   return leaders.length === 1 ? leaders[0] : undefined;
 }
 
-/** Two or more that lead at once, each on its side of a cut; undefined where at most one does. */
+/** Describes a split brain, with two or more leaders at once; undefined if there is at most one. */
 export function rivalsText(world: World, say: Say): string | undefined {
   const leaders = viewsOf(world).filter(({ isLeader }) => isLeader);
   if (leaders.length < 2) return undefined;

@@ -21,7 +21,7 @@ import { majorityText } from "./outcome-majority.ts";
 import { final, listed, type OutcomeText, waiting } from "./outcome-text.ts";
 import type { Say } from "./say-outcome.ts";
 
-/** Nodes or links are back: every server that is up has committed at least what anybody had at that moment. */
+/** After nodes or links recover: whether every live server has committed at least what any server had at that time. */
 export function caughtUp(
   world: World,
   note: InputNote,
@@ -53,7 +53,7 @@ export function caughtUp(
   return final(`${say("caught_up", { count: up.length, after, index: committed })}${replaced}`, tone);
 }
 
-/** Entries that stood on some servers when the input took effect and have given way to those of a leader; "" without any. */
+/** Describes the entries that some servers held when the input took effect and a leader has overwritten; "" if none. */
 export function replacedText(world: World, note: InputNote, say: Say): string {
   const leader = readLeader(world.nodes);
   if (leader === undefined) return "";
@@ -73,7 +73,7 @@ export function replacedText(world: World, note: InputNote, say: Say): string {
   return ` ${say("replaced", { index, term, count: nodes.length, all: world.nodes.length, node })}`;
 }
 
-/** A write that somebody asked for where the log holds nothing but writes; undefined where no log has it. */
+/** The outcome of a user's write to a log that holds only writes; undefined if no server's log has it. */
 export function written(
   world: World,
   { record: { atUs, action }, lastIndex }: InputNote,

@@ -10,7 +10,7 @@ import { nodeText } from "./facts.ts";
 import { listed } from "./outcome-text.ts";
 import type { Say } from "./say-outcome.ts";
 
-/** Who can still commit, if any; of a world without a replicated log, who is left. */
+/** Says which nodes can still commit or, without a replicated log, which nodes are left. */
 export function majorityText(world: World, say: Say): string {
   const configuration = readConfiguration(world.nodes);
   if (configuration === undefined) {
@@ -25,7 +25,7 @@ export function majorityText(world: World, say: Say): string {
   return say("majority", { nodes: listed(members, say), count: members.length, all });
 }
 
-/** Of a fault that is still in force: bad if nothing can be committed, or nothing runs. */
+/** The tone for an ongoing fault: bad if nothing can be committed or no node is running. */
 export function faultTone(world: World): "warning" | "bad" {
   const isRunning = world.nodes.some(({ up, paused }) => up && !paused);
   return !isRunning || readQuorumStatus(world)?.state === "lost" ? "bad" : "warning";

@@ -8,7 +8,7 @@ import type { InputNote } from "../run/input-note.ts";
 import { field, numberOf, spanText, textOf } from "./facts.ts";
 import { final, type OutcomeText, type Telling, waiting } from "./outcome-text.ts";
 
-/** A supervisor hears of the end of a child at once; later than this there is none that listens. */
+/** A supervisor notices a child's exit at once. If none has reacted after this time, none will. */
 const NOTICED_WITHIN_US = 100_000;
 
 export function processKilled(
@@ -52,7 +52,7 @@ export function processKilled(
   return waiting(say("dead", { name }));
 }
 
-/** Whether the supervisor that told of the end has done what it was going to do. */
+/** Whether the supervisor that reported the exit has finished reacting to it. */
 function isSettled(world: World, event: DomainEvent): boolean {
   const pid = field(event, "supervisor");
   const supervisor = pid instanceof Pid ? world.nodes[pid.node]?.find(pid) : undefined;

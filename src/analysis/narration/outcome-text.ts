@@ -10,13 +10,13 @@ export interface OutcomeText {
   readonly pending: boolean;
   /** When the event that the sentence reports happened, if that is not the input itself. */
   readonly eventAtUs?: number;
-  /** Without one it is pending or neutral. */
+  /** If absent, the tone is pending or neutral. */
   readonly tone?: OutcomeTone;
   /** It only repeats the action, and reports no effect. */
   readonly isAcknowledgement?: boolean;
 }
 
-/** How it is told: in which language, and what processes are called. */
+/** The narration context: the language and the names of processes. */
 export interface Telling {
   readonly say: Say;
   readonly nameOf: NameOf;

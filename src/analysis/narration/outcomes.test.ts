@@ -1,4 +1,4 @@
-// What came of each intervention, as the page tells it when the next one begins.
+// The outcome of each action, as the page shows it when the next one begins.
 
 import { describe, expect, test } from "vitest";
 import { ALL_ACTIONS } from "../../catalog/actions.ts";
@@ -21,7 +21,7 @@ function told(run: Run, language: "en" | "de" = "en"): string {
   return note === undefined ? "" : outcomeOf(run.world, note, run.inputEffects, { language }).text;
 }
 
-/** The last word on every input of the script up to a moment. */
+/** The final outcome text of each scripted input before `untilUs`. */
 function lastWords(run: Run, untilUs: number): Readonly<Record<string, string>> {
   const inputs = (run.world.scenario.script ?? []).filter(({ atUs }) => atUs < untilUs);
   const words = inputs.map(({ atUs, action }, i) => {

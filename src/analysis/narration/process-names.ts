@@ -14,7 +14,7 @@ export class ProcessNames {
   readonly #names = new Map<string, string>();
   #read = 0;
 
-  /** Takes in what has been told since. A log that was put back to an earlier moment is gone on with from there. */
+  /** Reads the events added since the last call. If the log was rewound, it continues from the log's new end. */
   read(domain: DomainLog): void {
     for (const event of domain.since(Math.min(this.#read, domain.count))) {
       if (event.name !== "otp.child_started" && event.name !== "otp.child_restarted") continue;

@@ -5,7 +5,7 @@ import type { Language } from "../lessons/lesson.ts";
 
 type Subjects = Readonly<Record<string, string>>;
 
-/** In the order in which they are looked for: what is inside an envelope tells more than the envelope. */
+/** In lookup order: a wrapped message is more informative than its envelope. */
 const ENGLISH: Subjects = {
   timeout: "a timer message",
   EXIT: "a notice that a process has exited",

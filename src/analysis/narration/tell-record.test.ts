@@ -1,4 +1,4 @@
-// A record of the trace stands beside the process it is about: the sentence has that process as its subject.
+// A trace record is shown beside its process, so that process is the subject of the sentence.
 
 import { describe, expect, test } from "vitest";
 import { EVENT_KIND, type EventKind, type Term } from "../../engine/kernel/index.ts";

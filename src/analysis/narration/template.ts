@@ -5,10 +5,10 @@ import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import type { Template } from "../../engine/world/messages.ts";
 import { field, nodeText, spanText } from "./facts.ts";
 
-/** The name of a process for people. */
+/** Returns the display name of a process. */
 export type NameOf = (pid: Pid) => string;
 
-/** What is said of a process whose name nobody knows: a supervisor at least has its module. */
+/** Fallback fields for a process without a known name: a supervisor is named by its module. */
 const INSTEAD: Readonly<Record<string, string>> = { supervisor: "module" };
 
 /** Fields whose atoms, such as `no_difference`, are written as words. Others hold names, which stay as they are. */
@@ -79,7 +79,7 @@ export function settingsText(event: DomainEvent): string {
     .join(", ");
 }
 
-/** Of several values each is a text, also a number. */
+/** In a list of values, numbers arrive as strings too. */
 function settingText(value: Term): string {
   const number = typeof value === "string" && value !== "" ? Number(value) : Number.NaN;
   return Number.isNaN(number) ? termText(value) : plainNumber(number);
@@ -89,11 +89,11 @@ function three(value: number): string {
   return Number.isNaN(value) ? "?" : String(Number(value.toPrecision(3)));
 }
 
-/** Longest term in a sentence; what somebody has written for people may be as long as a sentence. */
+/** Length limits for a term in a sentence, and for human-written text. */
 const TERM_MAX = 60;
 const TEXT_MAX = 200;
 
-/** A term for a sentence: of an error its reason without the stack, of an atom its words. */
+/** Formats a term for a sentence. An error is reduced to its reason, without the stack. */
 function termText(value: Term): string {
   if (Array.isArray(value) && value[1] === "$stack") return formatTerm(value[0] as Term, TERM_MAX);
   return formatTerm(value, typeof value === "string" ? TEXT_MAX : TERM_MAX);

@@ -1,8 +1,7 @@
 /**
- * The why-chain: from an event back, cause by cause, to where it came from: an input, the start of a node, or the edge
- * of what is known.
+ * The why-chain follows an event back through its causes to an input, the start of a node, or the end of the known history.
  *
- * Invariant: the causes of an event never change, so a chain that has grown is never taken back.
+ * Invariant: the causes of an event never change, so a chain only grows.
  */
 
 import type { EventId, Node, TraceRecord } from "../../engine/kernel/index.ts";
@@ -27,10 +26,10 @@ export interface GrowingChain {
 
 export type ReadRecord = (event: EventId) => TraceRecord | undefined;
 
-/** Steps that a chain for a glance goes back. */
+/** Maximum length of a chain read directly from the traces. */
 const GLANCE_MAX = 64;
 
-/** Takes in the next causes, while they can be read. */
+/** Extends the chain with further causes, as long as they can be read. */
 export function growChain(chain: GrowingChain, read: ReadRecord, max = Number.POSITIVE_INFINITY): void {
   while (chain.next !== undefined && chain.next.node !== INPUT_NODE && chain.records.length < max) {
     const record = read(chain.next);

@@ -9,7 +9,7 @@ import type { DomainEvent } from "../../engine/world/domain-log.ts";
 
 export const REFUSALS_KEPT = 500;
 
-/** What outcomes speak of, and how much of it is kept. */
+/** The event groups that outcome texts use, and how many events of each are kept. */
 const KEPT: Readonly<Record<string, number>> = {
   otp: 500,
   election: 200,
@@ -22,7 +22,7 @@ const KEPT: Readonly<Record<string, number>> = {
   "raft.committed": 500,
 };
 
-/** Told too often to be kept, and of no outcome. */
+/** Frequent events that no outcome text uses, so they are not kept. */
 const BACKGROUND: ReadonlySet<string> = new Set([
   "otp.child_started",
   "raft.entry_applied",
@@ -45,7 +45,7 @@ export class InputEffects {
     return this.#events;
   }
 
-  /** An input takes effect: what came of the one before is over. */
+  /** Called when an input takes effect. Discards the effects of the previous one. */
   begin(): void {
     this.restore([]);
   }

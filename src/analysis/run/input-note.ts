@@ -22,7 +22,7 @@ export interface InputNote {
   readonly record: InputRecord;
   readonly leaderNode: number | undefined;
   readonly term: number;
-  /** Up to where a quorum knew the log to be committed, and who did not know it yet, or was down. */
+  /** The committed index known to a quorum, and the nodes that were behind it or down. */
   readonly committed: number;
   readonly behind: readonly number[];
   /** Entries that were not committed, and the last index of the longest log. */
@@ -30,7 +30,7 @@ export interface InputNote {
   readonly lastIndex: number;
   /** For each child of the distributed supervisor, such as an agent, the node that it was placed on. */
   readonly placed: ReadonlyMap<string, number | null>;
-  /** The killed, suspended or resumed process, while it still was one. */
+  /** Label of the killed, suspended or resumed process, taken while it was still alive. */
   readonly processLabel: string | undefined;
   /** Its pid, which the target may name by a registered name instead. */
   readonly pid: string | undefined;
@@ -72,7 +72,7 @@ export function noteInput(world: World, record: InputRecord, number: number, dom
   };
 }
 
-/** The id of a supervised child, which people know it by; the label of any other process. */
+/** The child id of a supervised process, or the label of any other process. */
 function labelOf(world: World, process: Process): string {
   const node = world.nodes[process.pid.node];
   const row =

@@ -1,14 +1,13 @@
 /**
  * A run under observation: a world, its checkers, its domain events and its samples at whole virtual seconds.
  *
- * Everything here reads the world and nothing touches it: the hash is the same with and without a run around it.
+ * Everything here only reads the world: the hash is the same with and without a run around it.
  *
  * Invariants
  * - Samples and the shown hash are taken exactly when every event up to a whole second has been handled, so they do
  *   not depend on how the run was sliced. A world of very many processes is hashed less often; `hashAtUs` says when.
  * - After the first violation the run stops at that event until told to go on.
- * - capture() is everything that is to come back: restore() and the same events lead to the same run, whatever was
- *   done in between.
+ * - capture() holds all restorable state: restore() and the same events lead to the same run, whatever was done in between.
  */
 
 import type { TraceTail } from "../../engine/kernel/index.ts";
@@ -37,7 +36,7 @@ import { traceTailsOf } from "./trace-tails.ts";
 export const SECOND_US = 1_000_000;
 const KNOWN_HASHES_UNTIL_US = 10_000 * SECOND_US;
 const SAMPLES_MAX = 1_200;
-/** With more processes the whole state is digested only when the run rests, and with more than the second not then. */
+/** Process counts above which the state is hashed only when the run pauses, and above which it is not hashed even then. */
 const HASH_EACH_SECOND_MAX = 20_000;
 const HASH_AT_REST_MAX = 250_000;
 
@@ -54,7 +53,7 @@ const FLIGHTS_KEPT_US = 500_000;
 export class Run {
   readonly world: World;
   readonly domain = new DomainLog();
-  /** Hears every domain event, also those that the log soon forgets. */
+  /** Called for every domain event, including those that the log soon evicts. */
   onDomainEvent: ((event: DomainEvent) => void) | undefined = undefined;
   readonly #inputEffects = new InputEffects();
   /** Undefined before the user's first fault. */
@@ -97,7 +96,7 @@ export class Run {
     return this.#samples;
   }
 
-  /** What was the case when each input took effect. */
+  /** The state recorded when each input took effect. */
   get notes(): readonly InputNote[] {
     return this.#notes.items;
   }
@@ -107,7 +106,7 @@ export class Run {
     return this.#skipped.items;
   }
 
-  /** The events after the newest input that its outcome speaks of, oldest first. */
+  /** The events after the newest input that its outcome text uses, oldest first. */
   get inputEffects(): readonly DomainEvent[] {
     return this.#inputEffects.events;
   }
@@ -137,21 +136,21 @@ export class Run {
     return world.step();
   }
 
-  /** Handles events until one has left a mark in the trace: what a person means by one step. */
+  /** Handles events until one adds a trace record, which is what a user sees as one step. */
   stepEvent(): boolean {
     const before = this.marks();
     while (this.marks() === before) if (!this.step()) return false;
     return true;
   }
 
-  /** How many marks there are in the traces: the measure of `stepEvent`. */
+  /** Total number of trace records and applied inputs, which `stepEvent` watches. */
   marks(): number {
     let marks = this.world.applied;
     for (const node of this.world.nodes) marks += node.trace.seq;
     return marks;
   }
 
-  /** Runs to where a run was left: `events` handled by `untilUs`. Controls are no events, so `hash` decides on those. */
+  /** Replays to a saved position: `events` handled by `untilUs`. Controls do not count as events, so `hash` settles those. */
   advanceTo(untilUs: number, events: number, hash?: string): void {
     this.advance(untilUs - 1, Number.POSITIVE_INFINITY);
     const { world } = this;
@@ -168,12 +167,12 @@ export class Run {
     if (!this.stopped) this.world.runUntil(this.world.nowUs, Number.POSITIVE_INFINITY);
   }
 
-  /** True while the run rests at a violation. */
+  /** True while the run is stopped at a violation. */
   get stopped(): boolean {
     return this.#stopAtViolation && this.checks.firstViolation !== undefined;
   }
 
-  /** Lets a run that rests at a violation go on. */
+  /** Lets a run continue past a violation. */
   goOn(): void {
     this.#stopAtViolation = false;
   }
@@ -184,7 +183,7 @@ export class Run {
     return [...totalsOf(readings), ...readings.filter(({ kind }) => kind === "gauge")];
   }
 
-  /** Takes the hash of this very moment, for a run that pauses between seconds; not of a world too large for it. */
+  /** Hashes the current state, for a run that pauses between seconds. Skipped if the world is too large. */
   refreshHash(processesMax = HASH_AT_REST_MAX): void {
     if (processesOf(this.world) > processesMax) return;
     this.hash = this.world.hash();
@@ -281,7 +280,7 @@ export class Run {
   }
 }
 
-/** The order in which they take effect; the journal numbers them so. */
+/** Sorts inputs in the order in which they take effect, which is how the journal numbers them. */
 function inOrderOfTime(inputs: readonly InputRecord[]): readonly InputRecord[] {
   return inputs.slice().sort((a, b) => a.atUs - b.atUs);
 }

@@ -41,7 +41,7 @@ export function takeSample(world: World, accuracy: Accuracy | undefined): Sample
   for (const node of world.nodes) {
     committed = Math.max(committed, readServer(node)?.commitIndex ?? 0);
     processes += node.processCount;
-    // Straight over the slots: a list of a million processes for one sum would cost more than the sum.
+    // Iterates the slots directly: listing a million processes would cost more than the sum.
     for (const process of node.slots) if (process !== undefined) mailboxTotal += process.mailboxLength;
   }
   const { sent: messagesSent, lost: messagesLost } = world.network.totals();

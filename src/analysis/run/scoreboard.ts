@@ -43,7 +43,7 @@ export interface ScoreboardCapture {
   readonly switches: ReadonlyMap<string, Switches>;
 }
 
-/** Of proposals, rollouts and activations each. More than the replicated state keeps, so all that is shown has its times. */
+/** Limit for each of proposals, rollouts and activations. It exceeds what the replicated state keeps, so all shown have times. */
 const KEPT_MAX = 256;
 
 export class Scoreboard {
@@ -140,7 +140,7 @@ export class Scoreboard {
   }
 }
 
-/** A copy with one entry set, less the oldest when it has grown too large. */
+/** Returns a copy with one entry set, evicting the oldest if it grows too large. */
 function withEntry<V>(map: ReadonlyMap<string, V>, key: string, value: V): ReadonlyMap<string, V> {
   const copy = new Map(map).set(key, value);
   const [oldest] = copy.keys();

@@ -1,4 +1,4 @@
-// A press on a process that has just been restarted: it means the one in its place.
+// A click on a process that has just been restarted applies to its replacement.
 import { expect, test } from "vitest";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
 import { readSupervisor, type Strategy } from "../../engine/otp/index.ts";

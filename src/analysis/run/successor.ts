@@ -6,7 +6,7 @@ import { findProcess } from "../../engine/world/find-process.ts";
 import type { Action } from "../../engine/world/input.ts";
 import type { Run } from "./run.ts";
 
-/** What supervisors tell of a child that has ended, and of one that was started again. */
+/** The fields of a supervisor's event about a child that exited or was restarted. */
 interface News {
   readonly supervisor: Pid;
   readonly id: Term;
@@ -14,7 +14,7 @@ interface News {
   readonly previous?: Pid;
 }
 
-/** The newest process in the place of this one, as far as the log of events goes back; undefined when nobody has taken it. */
+/** The newest replacement of this process, as far as the event log goes back; undefined if it has none. */
 export function successorOf({ domain }: Pick<Run, "domain">, target: string): string | undefined {
   let current = target;
   let place: News | undefined;
@@ -31,7 +31,7 @@ export function successorOf({ domain }: Pick<Run, "domain">, target: string): st
   return current === target ? undefined : current;
 }
 
-/** The action as it is meant now. Unchanged when its target lives, is no process, or has no living successor. */
+/** Redirects the action to the target's successor. Unchanged if the target is alive, is no process, or has no live successor. */
 export function aimedAtLiving(run: Pick<Run, "world" | "domain">, action: Action): Action {
   const { target } = action;
   if (parsePid(target) === undefined || findProcess(run.world, target) !== undefined) return action;

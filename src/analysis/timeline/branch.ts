@@ -13,7 +13,7 @@ import type { Mark } from "./marks.ts";
 /** The furthest a branch has been run: everything up to here is known. */
 export interface Frontier extends Moment {
   readonly events: number;
-  /** Domain events, applied inputs and violations that have been read for marks. */
+  /** How far domain events, applied inputs and violations have been scanned for marks. */
   readonly domainCount: number;
   readonly notes: number;
   readonly violated: boolean;
@@ -26,10 +26,10 @@ export interface Branch {
   readonly fork: Moment;
   /** Per node the newest event of the trace at the fork. */
   readonly forkSeqs: readonly number[];
-  /** Inputs from outside, those inherited and those still to come included, in order of time. */
+  /** External inputs in time order, including inherited and future ones. */
   given: readonly InputRecord[];
   frontier: Frontier;
-  /** Hash of the frontier; undefined until the run rested there. */
+  /** Hash at the frontier; undefined until the run has paused there. */
   hash: string | undefined;
   /** Where the branch was when another was opened. */
   left: Moment;
@@ -71,7 +71,7 @@ export function frontierOf(run: Run): Frontier {
   };
 }
 
-/** From the branch up to the first one. */
+/** The branch and its ancestors, up to the root. */
 export function lineOf(branch: Branch): readonly Branch[] {
   const line: Branch[] = [];
   for (let at: Branch | undefined = branch; at !== undefined; at = at.parent) line.push(at);

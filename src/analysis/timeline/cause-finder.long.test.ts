@@ -1,5 +1,5 @@
-// Why-chains over runs whose traces have long lost the beginning: every chain ends in an input or a start, and its
-// causes are those that a trace without an end would have held.
+// Why-chains in runs whose traces have dropped their oldest records: every chain ends in an input or a node start, and
+// matches what an unbounded trace gives.
 import { describe, expect, test } from "vitest";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
 import { type EventId, INPUT_NODE, type TraceRecord } from "../../engine/kernel/index.ts";
@@ -11,7 +11,7 @@ import { Timeline } from "./timeline.ts";
 const ALL = Number.POSITIVE_INFINITY;
 const S = 1_000_000;
 
-/** Every record there has ever been. */
+/** An unbounded trace that keeps every record. */
 class WholeTrace {
   readonly #records = new Map<string, TraceRecord>();
   readonly #seen: number[] = [];
@@ -105,7 +105,7 @@ describe("every chain ends in an input or a start", () => {
       const whole = play(timeline, untilS * S, actions);
       const fresh = new Timeline({ run: openRun(id, 4, { checks: false }) });
       expect(fresh.run.world.hash()).not.toBe("");
-      // A world that has just been put to a checkpoint holds the newest few records only.
+      // A world that was just restored from a checkpoint holds only the newest few records.
       const last = timeline.branch.checkpoints.last();
       if (last === undefined) throw new Error("no checkpoint was taken");
       fresh.run.restore(last.capture);

@@ -20,18 +20,18 @@ import { firstOf, nearestIn } from "./past.ts";
 import type { Timeline } from "./timeline.ts";
 
 export interface FoundChain extends WhyChain {
-  /** Why the causes before the last record cannot be told; undefined when they are known or still looked for. */
+  /** Why the causes before the last record are unavailable; undefined when they are known or the search is still running. */
   readonly lost: Lost | undefined;
 }
 
-/** Chains that are kept, the ones asked for last. */
+/** Number of most recently requested chains to cache. */
 const CHAINS_KEPT = 8;
-/** Single records that are kept: pages of events that were looked at. */
+/** Number of single records to cache, for pages of events that were viewed. */
 const RECORDS_KEPT = 4_096;
 
 export class CauseFinder {
   readonly #timeline: Timeline;
-  /** Events run again so far. */
+  /** Number of events replayed so far. */
   searched = 0;
   #branch: Branch;
   #world: World | undefined;
@@ -39,7 +39,7 @@ export class CauseFinder {
   #records = new Map<string, TraceRecord>();
   /** Why an event cannot be found. */
   #lost = new Map<string, Lost>();
-  /** What is being looked for, in the order of asking. */
+  /** The events still to find, in request order. */
   #wanted = new Map<string, EventId>();
   #goal: EventId | undefined;
 
@@ -48,13 +48,13 @@ export class CauseFinder {
     this.#branch = timeline.branch;
   }
 
-  /** Whether something is still looked for: `work` goes on with it. */
+  /** Whether a search is pending. `work` continues it. */
   get isSearching(): boolean {
     this.#followBranch();
     return this.#goal !== undefined || this.#wanted.size > 0;
   }
 
-  /** The chain of an event as far as it is known; the rest is looked for. */
+  /** Returns the known part of an event's chain, and starts a search for the rest. */
   chain(event: EventId): FoundChain {
     this.#followBranch();
     const key = keyOf(event);
@@ -76,7 +76,7 @@ export class CauseFinder {
     return record;
   }
 
-  /** Runs at most `maxEvents` events of the past again; true when there is more to do. */
+  /** Replays at most `maxEvents` events. Returns true when there is more to do. */
   work(maxEvents: number): boolean {
     this.#followBranch();
     this.#goal ??= this.#nextGoal();
@@ -101,7 +101,7 @@ export class CauseFinder {
     return shown ?? this.#records.get(keyOf(event));
   }
 
-  /** Puts an event on the list; the answer is why that makes no sense. */
+  /** Queues a search for the event, or returns the reason why it cannot be found. */
   #want(event: EventId): Lost | undefined {
     const key = keyOf(event);
     const lost = this.#timeline.recording().off === null ? this.#isUnknown(event, key) : "too_large";
@@ -109,7 +109,7 @@ export class CauseFinder {
     return lost;
   }
 
-  /** At the frontier everything that has happened is in the traces' count; before it one has to look. */
+  /** At the frontier, the trace's sequence number tells whether the event has happened. In the past, only a search can tell. */
   #isUnknown(event: EventId, key: string): Lost | undefined {
     const { run, isPast } = this.#timeline;
     if (isPast) return this.#lost.get(key);
@@ -117,7 +117,7 @@ export class CauseFinder {
     return event.seq > (run.world.nodes[event.node]?.trace.seq ?? 0) ? "not_here" : undefined;
   }
 
-  /** The next event that nobody has found meanwhile; the second world is brought before it. */
+  /** Takes the next queued event that is still missing, and moves the second world to a point before it. */
   #nextGoal(): EventId | undefined {
     for (const [key, event] of this.#wanted) {
       this.#wanted.delete(key);
@@ -140,7 +140,7 @@ export class CauseFinder {
     world.replaceGiven(this.#branch.given);
   }
 
-  /** Keeps what the second world holds of the chain of the goal. */
+  /** Caches the part of the goal's chain that the second world holds. */
   #arrive(goal: EventId, world: World): void {
     this.#goal = undefined;
     let next: EventId | undefined = goal;
@@ -157,7 +157,7 @@ export class CauseFinder {
     forgetOldest(this.#records, RECORDS_KEPT);
   }
 
-  /** The same world once more: its code is data without a memory, so both can use it. */
+  /** Creates the second world. The code is stateless, so both worlds share it. */
   #openWorld(): World {
     const { scenario, seed, parameters, code, nodes } = this.#timeline.run.world;
     this.#world = new World({
@@ -171,7 +171,7 @@ export class CauseFinder {
     return this.#world;
   }
 
-  /** Another branch has another past: nothing of what is known needs to be true there. */
+  /** Drops the caches when the branch changes, because another branch has a different past. */
   #followBranch(): void {
     const { branch } = this.#timeline;
     if (branch === this.#branch) return;

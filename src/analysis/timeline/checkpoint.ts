@@ -3,7 +3,7 @@
 import type { Run } from "../run/run.ts";
 import type { RunCapture } from "../run/run-capture.ts";
 
-/** A place in a run. Steps name it exactly; the time may lie after the last step, while nothing happens. */
+/** A position in a run. The step count identifies it exactly; the time may be later than the last step. */
 export interface Moment {
   readonly nowUs: number;
   readonly steps: number;
@@ -11,12 +11,12 @@ export interface Moment {
 
 export interface Checkpoint extends Moment {
   readonly events: number;
-  /** Work it took to come here along its branch, in the unit of the recorder's meter. */
+  /** Cumulative work along its branch, in the unit of the recorder's meter. */
   readonly work: number;
   /** Per node the newest event in its trace. */
   readonly traceSeqs: readonly number[];
   readonly capture: RunCapture;
-  /** Estimated bytes beside what it shares with the checkpoint before it. */
+  /** Estimated size in bytes, excluding what it shares with the previous checkpoint. */
   readonly bytes: number;
 }
 
@@ -29,7 +29,7 @@ export function isBefore(a: Moment, b: Moment): boolean {
   return a.steps < b.steps || (a.steps === b.steps && a.nowUs < b.nowUs);
 }
 
-/** A checkpoint of this moment that has not been weighed. */
+/** Takes a checkpoint of the current moment without measuring its size. */
 export function markPlace(run: Run, work: number): Checkpoint {
   const { world } = run;
   const capture = run.capture();

@@ -24,7 +24,7 @@ export class Checkpoints {
     return this.#line.at(-1);
   }
 
-  /** Puts it in its place; one of the same moment is there once. */
+  /** Inserts a checkpoint in time order, keeping only one per moment. */
   add(checkpoint: Checkpoint): void {
     const at = this.#line.findLastIndex((other) => !isBefore(checkpoint, other)) + 1;
     const before = this.#line[at - 1];
@@ -33,7 +33,7 @@ export class Checkpoints {
     this.#bytes += checkpoint.bytes;
   }
 
-  /** The latest one for which `isEarlyEnough` holds; it must hold for all before one for which it holds. */
+  /** The latest checkpoint that satisfies `isEarlyEnough`, which must hold for a prefix of the list. */
   latest(isEarlyEnough: (checkpoint: Checkpoint) => boolean): Checkpoint | undefined {
     return this.#line.findLast(isEarlyEnough);
   }
@@ -48,7 +48,7 @@ export class Checkpoints {
     return this.#line.find((other) => isBefore(moment, other));
   }
 
-  /** The gap in work that giving one up would make, and its place; undefined when none can go. */
+  /** The best candidate for eviction: its index and the gap in work it would leave. Undefined when none can be evicted. */
   cheapest(): { readonly at: number; readonly gap: number } | undefined {
     let best: { readonly at: number; readonly gap: number } | undefined;
     for (let at = 1; at < this.#line.length - 1; at++) {
@@ -63,7 +63,7 @@ export class Checkpoints {
     const after = this.#line[at];
     this.#bytes -= gone?.bytes ?? 0;
     if (after === undefined) return;
-    // Of what changed before the evicted checkpoint, most has changed again since.
+    // The sizes mostly overlap: most state that changed before the evicted checkpoint has changed again since.
     const sizes = [after.bytes, gone?.bytes ?? 0];
     const reweighed = weigh(after, this.#line[at - 1], Math.max(...sizes) + Math.min(...sizes) / 8);
     this.#bytes += reweighed.bytes - after.bytes;

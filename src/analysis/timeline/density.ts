@@ -1,6 +1,6 @@
 /**
- * How many events there were in each stretch of a branch: bins from time 0 that double in width when there are too
- * many of them, so that a run of any length is one picture.
+ * A histogram of a branch's events over time. Bins start at time 0 and double in width when there are too many, so that a
+ * run of any length fits one picture.
  */
 
 const BINS_MAX = 512;
@@ -36,7 +36,7 @@ export class Density {
     this.#counts[bin] = (this.#counts[bin] as number) + events;
   }
 
-  /** The density of a branch that leaves this one at `nowUs`, after `events` events. */
+  /** The histogram for a branch that forks from this one at `nowUs`, after `events` events. */
   until(nowUs: number, events: number): Density {
     const bin = Math.max(0, Math.ceil(nowUs / this.binUs) - 1);
     const whole = this.#counts.slice(0, bin);

@@ -6,7 +6,7 @@ import { type Branch, type Frontier, frontierOf } from "./branch.ts";
 import { isBefore, momentOf } from "./checkpoint.ts";
 import { type Mark, markOfEvent, markOfInput, withMarks } from "./marks.ts";
 
-/** Takes in what lies beyond the frontier, and moves it to the present moment; nothing on known ground. */
+/** Records what happened beyond the frontier and moves it to the current moment. Does nothing during replay. */
 export function pushFrontier(branch: Branch, run: Run): void {
   const { frontier } = branch;
   if (!isBefore(frontier, momentOf(run))) return;

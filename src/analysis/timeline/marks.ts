@@ -1,8 +1,8 @@
 /**
- * Marks: the moments of a branch worth finding again, read from domain events, applied inputs and violations.
+ * Marks: the notable moments of a branch, derived from domain events, applied inputs and violations.
  *
- * Invariant: there are at most `MARKS_MAX`; what is thinned is the least important, and of that every second one, so
- * that no stretch of the run loses all its marks.
+ * Invariant: there are at most `MARKS_MAX`. Thinning drops every second mark of the lowest importance, so that no part of
+ * the run loses all its marks.
  */
 
 import type { Pid } from "../../engine/kernel/index.ts";
@@ -30,7 +30,7 @@ const KINDS: Readonly<Record<string, MarkKind>> = {
   "variables.activated": "version",
   "otp.child_restarted": "restart",
 };
-/** What is told at full importance line by line, but happens so often that it would hide the rest here. */
+/** Lowers the importance of events that matter in the narration, but are so frequent that they would hide other marks. */
 const IMPORTANCE: Readonly<Record<string, 1 | 2>> = {
   "otp.child_restarted": 2,
   "variables.activated": 2,
@@ -65,7 +65,7 @@ export function markOfInput({ number, record }: InputNote, scripted: number, act
   };
 }
 
-/** With `fresh` added, and thinned when there are too many. Both are in order of time. */
+/** Adds `fresh` to the marks and thins them if there are too many. Both lists are in time order. */
 export function withMarks(marks: readonly Mark[], fresh: readonly Mark[]): readonly Mark[] {
   if (fresh.length === 0) return marks;
   let all = [...marks, ...fresh];

@@ -20,7 +20,7 @@ export class Near {
     return branch === this.#branch ? this.#line.findLast(isEarlyEnough) : undefined;
   }
 
-  /** Leaves one here if the last one, or `previous`, is at least `gap` of work behind. */
+  /** Takes a temporary checkpoint if the last one, or `previous`, is at least `gap` of work behind. */
   leave(
     run: Run,
     branch: Branch,

@@ -1,4 +1,4 @@
-/** Looking for checkpoints in the past of a branch: its own, and those of the branches it came from up to the fork. */
+/** Finds checkpoints in a branch's past: its own, and those of its ancestors up to each fork. */
 
 import { ensure } from "../../engine/base/index.ts";
 import { type Branch, lineOf } from "./branch.ts";

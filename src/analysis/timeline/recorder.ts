@@ -1,11 +1,11 @@
 /**
- * When a checkpoint is taken, and what all of them may weigh.
+ * Decides when to take a checkpoint, and keeps all checkpoints within a memory budget.
  *
- * Why by work and not by virtual time: going back costs the work since the checkpoint before, and a second of virtual
- * time may hold ten events or a hundred thousand.
+ * Checkpoints are spaced by work, not by virtual time: seeking back costs the work since the previous checkpoint, and a
+ * second of virtual time may hold ten events or a hundred thousand.
  *
  * Invariants
- * - All checkpoints together stay within the budget; what had to be given up is counted, never silent.
+ * - All checkpoints together stay within the budget; evictions are counted, never silent.
  * - Taking checkpoints costs at most a twentieth of the work of the run, and so does measuring their size. Measuring
  *   can cost several times as much as taking; between measurements, sizes are extrapolated.
  */
@@ -32,15 +32,15 @@ export interface Recording {
   readonly off: string | null;
 }
 
-/** Capturing more processes than this would be felt as a halt, and one capture would fill the budget. */
+/** Capturing more processes than this would cause a noticeable pause, and one capture would fill the budget. */
 const PROCESSES_MAX = 50_000;
 const COST_SHARE = 20;
-/** On the way over known ground they are left more densely, and may cost an eighth of it. */
+/** During replay, temporary checkpoints are taken more densely and may cost an eighth of the work. */
 const NEAR_SHARE = 0.1;
 const NEAR_COST_SHARE = 8;
-/** The cost is the least of so many, so that a garbage collection during one checkpoint does not delay the next. */
+/** The cost estimate is the minimum of this many, so that one garbage collection does not delay the next checkpoint. */
 const COSTS_KEPT = 4;
-/** On known ground checkpoints are only added while there is plenty of room. */
+/** During replay, regular checkpoints are added only while less than this share of the budget is used. */
 const ROOM_SHARE = 0.75;
 
 export const BUDGET_BYTES = 64 * 1024 * 1024;
@@ -56,7 +56,7 @@ export class Recorder {
   readonly #near = new Near();
   #thinned = 0;
   #off: string | null = null;
-  /** Reading of the meter when work since a checkpoint began to be counted, and the work of that checkpoint. */
+  /** The meter reading at the last restore, and the work of the restored checkpoint. */
   #since: number;
   #workThen = 0;
   /** What the last checkpoints have cost, the newest first. */
@@ -66,7 +66,7 @@ export class Recorder {
   /** Size of the newest checkpoint when it was taken. */
   #newestBytes: number | undefined;
 
-  /** `branches`: the living list of all of them. */
+  /** `branches` is the timeline's own list, which changes as branches are added. */
   constructor(run: Run, branches: readonly Branch[], options: RecorderOptions) {
     this.#run = run;
     this.#branches = branches;
@@ -74,7 +74,7 @@ export class Recorder {
     this.#since = options.meter();
   }
 
-  /** To be called when the run has been put to a checkpoint. */
+  /** Must be called after the run is restored from a checkpoint. */
   resume(checkpoint: Checkpoint): void {
     this.#since = this.#options.meter();
     this.#workThen = checkpoint.work;
@@ -90,14 +90,14 @@ export class Recorder {
     this.take(branch, previous);
   }
 
-  /** Leaves a checkpoint near the present moment if it is a good way from the last one. */
+  /** Takes a temporary checkpoint if enough work has been replayed since the last one. */
   afterReplay(branch: Branch, previous: Checkpoint | undefined): void {
     if (this.#off !== null) return;
     const gap = Math.max(this.#options.interval * NEAR_SHARE, NEAR_COST_SHARE * this.#cost());
     this.#near.leave(this.#run, branch, previous, { work: this.#work(), gap });
   }
 
-  /** The latest of the near ones for which the test holds. */
+  /** The latest temporary checkpoint that satisfies the predicate. */
   nearest(branch: Branch, isEarlyEnough: (checkpoint: Checkpoint) => boolean): Checkpoint | undefined {
     return this.#near.latest(branch, isEarlyEnough);
   }

@@ -1,4 +1,4 @@
-// Branches made again in a fresh timeline: the same moments, the same hashes, and undo works as before.
+// Branches rebuilt in a fresh timeline have the same moments and hashes, and undo works as before.
 import { describe, expect, test } from "vitest";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
 import type { Branch } from "./branch.ts";
@@ -28,7 +28,7 @@ function seek(timeline: Timeline, us: number): void {
   go(timeline, { target });
 }
 
-/** Four branches: an act in the past, a fork of that between two events, and an undo. */
+/** Builds four branches by an action in the past, a fork of that between two events, and an undo. */
 function grown(): Timeline {
   const timeline = open();
   timeline.advance(3 * S, ALL);

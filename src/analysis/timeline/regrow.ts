@@ -15,14 +15,14 @@ import type { Branch } from "./branch.ts";
 import type { Moment } from "./checkpoint.ts";
 import type { Move, Timeline } from "./timeline.ts";
 
-/** What a branch is a function of, and how far it was known. */
+/** The data needed to rebuild a branch up to its frontier. */
 export interface BranchPlan {
   readonly id: string;
   readonly name: string;
   readonly parent: string | null;
   /** Where it left its parent. */
   readonly fork: Moment;
-  /** Inputs from outside, inherited and coming ones included. */
+  /** External inputs, including inherited and future ones. */
   readonly inputs: readonly InputRecord[];
   readonly frontierUs: number;
   /** Where it was when another was opened. */
@@ -30,9 +30,9 @@ export interface BranchPlan {
 }
 
 /**
- * The moves that make `plans` again in a timeline that has only its first branch, given the inputs of the first plan, and
- * that end with the branch `open`. Each has to be completed before the next is asked for, and the run then to rest, so that
- * the hash of a frontier is known. A run that stops at a violation has to go on.
+ * Yields the moves that rebuild `plans` and end on the branch `open`. The timeline must have only its first branch, with
+ * the first plan's inputs. The caller must complete each move and pause the run before requesting the next, so that the
+ * frontier's hash is known, and must continue past violations.
  */
 export function* regrow(timeline: Timeline, plans: readonly BranchPlan[], open: string): Generator<Move> {
   const made = new Map<string, Branch>([["main", timeline.branch]]);

@@ -20,7 +20,7 @@ export function isReached(target: Target, run: Run): boolean {
   }
 }
 
-/** Whether the target can be reached from the checkpoint by going on. */
+/** Whether the target can be reached by running forward from the checkpoint. */
 export function isAhead(target: Target, checkpoint: Checkpoint): boolean {
   switch (target.kind) {
     case "time":
@@ -45,7 +45,7 @@ export function isBehind(target: Target, run: Run): boolean {
   }
 }
 
-/** Goes on towards the target for at most `maxEvents`; the number handled. */
+/** Runs towards the target for at most `maxEvents`, and returns the number handled. */
 export function goTowards(target: Target, run: Run, maxEvents: number): number {
   if (target.kind === "time") {
     const handled = run.advance(target.us, maxEvents);

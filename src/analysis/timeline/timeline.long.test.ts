@@ -1,4 +1,4 @@
-// Time travel: whatever moves are made, a moment of a branch is the same moment.
+// Time travel: a moment of a branch has the same state, whichever moves lead to it.
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
@@ -29,7 +29,7 @@ function arriveAt(timeline: Timeline, target: Target): void {
 
 const toTime = (us: number): Target => ({ kind: "time", us });
 
-/** All that a person could see of a moment. */
+/** Everything that a user can observe at the current moment. */
 function viewport({ run, branch }: Timeline) {
   const { world, domain, samples, notes, checks, scoreboard } = run;
   return {

@@ -1,11 +1,11 @@
 /**
- * The timeline: a run that can be taken back, forward and aside.
+ * The timeline: a run that can be rewound, replayed and forked.
  *
- * The run object stays the same; its content is put to a checkpoint and run on from there. Acting on a past moment
+ * The run object stays the same; its state is restored from a checkpoint and run forward. Acting on a past moment
  * opens a branch, so nothing that has happened is ever lost.
  *
  * Invariants
- * - The state at a moment of a branch is the same however one has come there: same hash, same samples, same checks.
+ * - The state at a moment of a branch does not depend on how it was reached: same hash, same samples, same checks.
  * - The run's trace never holds a record that is not in the past of the present moment.
  * - Neither meter nor budget changes anything but how long a move takes.
  */
@@ -25,7 +25,7 @@ import { goTowards, isAhead, isBehind, isReached, type Target } from "./target.t
 
 export interface TimelineOptions {
   readonly run: Run;
-  /** Work done so far in any unit; only differences count. Events when left out. */
+  /** Work done so far in any unit; only differences count. Defaults to the event count. */
   readonly meter?: () => number;
   /** Work between two checkpoints, in the unit of the meter. */
   readonly interval?: number;
@@ -42,7 +42,7 @@ export interface Move {
 export class Timeline {
   readonly run: Run;
   readonly branches: Branch[] = [];
-  /** How often the run was put to another moment: who remembers what he has read starts anew. */
+  /** Counts restores, so that incremental readers know when to start over. */
   jumps = 0;
   #branch: Branch;
   #undone: { readonly branch: Branch; readonly moment: Moment }[] = [];
@@ -62,7 +62,7 @@ export class Timeline {
     return this.#branch;
   }
 
-  /** Whether the moment shown lies before what is known of the branch. */
+  /** Whether the current moment lies before the branch's frontier. */
   get isPast(): boolean {
     return isBefore(momentOf(this.run), this.#branch.frontier);
   }
@@ -92,7 +92,7 @@ export class Timeline {
     return hasStepped;
   }
 
-  /** Puts the run to where the way to the target is shortest; `goTowards` leads on from there. */
+  /** Restores the checkpoint nearest before the target, unless the run is already closer. `goTowards` continues from there. */
   seek(target: Target): void {
     const best = this.#nearest((checkpoint) => isAhead(target, checkpoint));
     if (best === undefined) return;
@@ -110,8 +110,8 @@ export class Timeline {
   }
 
   /**
-   * To just after the last event before now that left a mark in the trace: what `stepEvent` would have come from.
-   * False when there is none, or when the way back is too long to go at once.
+   * Undoes one `stepEvent`: moves to just after the previous event that added a trace record. Returns false when there is
+   * none, or when the replay would be too long to do at once.
    */
   stepBack(): boolean {
     const now = momentOf(this.run);
@@ -129,7 +129,7 @@ export class Timeline {
     return true;
   }
 
-  /** The last moment before `now` just after an event with a mark, looked for between a checkpoint and `endSteps`. */
+  /** The last moment before `now` that follows a traced event, searching from a checkpoint up to `endSteps`. */
   #lastStop(from: Checkpoint, endSteps: number, now: Moment): Moment | undefined {
     const { run } = this;
     this.#restore(from, undefined);
@@ -159,10 +159,7 @@ export class Timeline {
     return ok(record);
   }
 
-  /**
-   * Makes `coming` the inputs that are still to come, instead of those there are; all after now. On a past moment that
-   * is another future: it opens a branch of this name.
-   */
+  /** Replaces the future inputs with `coming`, which must all be later than now. At a past moment this opens a branch with the given name. */
   plan(coming: readonly InputRecord[], name: string): Result<null> {
     const { world } = this.run;
     const late = coming.find(({ atUs }) => atUs <= world.nowUs);
@@ -180,7 +177,7 @@ export class Timeline {
     return this.run.world.givenInputs().slice(this.#appliedInputs().length);
   }
 
-  /** Opens a new branch at the present moment: what was to come from outside does not belong to it. */
+  /** Opens a new branch at the present moment, without the future external inputs. */
   fork(name: string): Branch {
     const { world } = this.run;
     world.replaceGiven(this.#appliedInputs());
@@ -193,7 +190,7 @@ export class Timeline {
     return this.#branch;
   }
 
-  /** Opens a branch; the target leads to where it was left, or to `us`. */
+  /** Switches to a branch. Returns a target for the moment at which it was left, or for `us`. */
   open(branch: Branch, us?: number): Target {
     const from = this.#branch;
     from.left = momentOf(this.run);
@@ -215,8 +212,8 @@ export class Timeline {
   }
 
   /**
-   * Takes back the last intervention: the moment just before it, in the branch it was made from if it made one, else
-   * in a new one. Undefined when there is none.
+   * Undoes the last action by moving to just before it: in the parent branch if the action opened a branch, else in a new
+   * one. Returns undefined when there is nothing to undo.
    */
   undo(): Move | undefined {
     const applied = this.#appliedInputs();
@@ -248,7 +245,7 @@ export class Timeline {
     return { target: this.open(undone.branch) };
   }
 
-  /** To be called when the run rests and its hash is fresh. */
+  /** Must be called when the run is paused and its hash is up to date. */
   rest(): void {
     const { run } = this;
     if (!this.isPast && run.hashAtUs === run.world.nowUs) this.#branch.hash = run.hash;
@@ -263,7 +260,7 @@ export class Timeline {
     if (isReplay) this.#recorder.afterReplay(this.#branch, previous);
   }
 
-  /** The latest checkpoint for which the test holds, kept or only near. */
+  /** The latest regular or temporary checkpoint that satisfies the predicate. */
   #nearest(isEarlyEnough: (checkpoint: Checkpoint) => boolean): Checkpoint | undefined {
     const kept = nearestIn(this.#branch, isEarlyEnough);
     const near = this.#recorder.nearest(this.#branch, isEarlyEnough);

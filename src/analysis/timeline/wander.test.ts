@@ -27,7 +27,7 @@ describe("moves of every kind at random", () => {
   test("a hash that changes under way is noticed", () => {
     let opened = 0;
     const report = wander({
-      // Another seed each time: what is made again from the start is another run.
+      // A different seed each time, so every fresh replay must differ.
       open: (inputs) => openRun("supervision-basics", ++opened, { inputs }),
       seed: 1,
       moves: 40,

@@ -19,7 +19,7 @@ export interface WanderPlan {
   readonly open: (inputs: readonly InputRecord[]) => Run;
   readonly seed: number;
   readonly moves: number;
-  /** Nothing later than this is gone to by a seek. */
+  /** Upper bound for seek targets. */
   readonly untilUs: number;
   /** Events between two checkpoints. */
   readonly interval: number;
@@ -31,11 +31,11 @@ export type WanderKind = (typeof WANDER_KINDS)[number];
 
 export interface WanderReport {
   readonly made: Readonly<Record<WanderKind, number>>;
-  /** Stops at a moment that had been seen before, and moments made again from the start. */
+  /** Number of revisited moments, and of moments replayed from the start. */
   readonly compared: number;
   readonly fresh: number;
   readonly branches: number;
-  /** What was different, in words; empty when all is well. */
+  /** Descriptions of the mismatches; empty if there were none. */
   readonly differing: readonly string[];
 }
 
@@ -43,7 +43,7 @@ const EVENTS_PER_SLICE = 256;
 const STEPS_MAX = 5;
 const BRANCHES_MAX = 12;
 const FRESH_RUNS = 2;
-/** Half of the seeks go to moments of a grid, so that they come up again. */
+/** Half of the seeks go to multiples of this, so that moments are revisited. */
 const GRID_US = 100_000;
 
 interface Seen extends Moment {
@@ -97,7 +97,7 @@ export function wander({ open, seed, moves, untilUs, interval, budgetBytes }: Wa
   return { made, compared, fresh: samples.length, branches: timeline.branches.length, differing };
 }
 
-/** False where the move makes no sense here. */
+/** Returns false if the move is not possible here. */
 function moveOnce(way: Way, kind: WanderKind): boolean {
   const { timeline, chance } = way;
   switch (kind) {

@@ -1,22 +1,22 @@
 /**
- * Which metric of the BEAM each shape is compared with, and what it was when it was published: Erlang/OTP 25 with its
- * JIT and Elixir 1.14, one scheduler, 2 cores of an AMD EPYC (Zen 4). Where several whole runs were published, the
+ * The BEAM metric that each benchmark case is compared with, and its published value: Erlang/OTP 25 with its
+ * JIT and Elixir 1.14, one scheduler, 2 cores of an AMD EPYC (Zen 4). Where several rounds were published, it gives the
  * range of their medians.
  *
- * A metric is `NAME.KEY`: NAME is what tools/beam/beam_bench.erl is asked for; `registry` is registry_bench.exs.
+ * A metric is `NAME.KEY`: NAME is the benchmark in tools/beam/beam_bench.erl; `registry` is registry_bench.exs.
  */
 
 export interface BeamShape {
   readonly metric: string;
-  /** The metric is seconds for so many operations, not operations per second. */
+  /** If set, the metric is the seconds taken for this many operations, not operations per second. */
   readonly secondsFor?: number;
   /** Lowest and highest published median, per second (or bytes). */
   readonly published?: readonly [low: number, high: number];
-  /** Where the two do not do quite the same. */
+  /** Describes any difference between the two benchmarks. */
   readonly note?: string;
 }
 
-/** Rates. Shapes that are not here have no counterpart. */
+/** Rate metrics by case. Cases that are not listed have no BEAM counterpart. */
 export const BEAM_SHAPES: Readonly<Record<string, BeamShape>> = {
   ping_pong: { metric: "pingpong.msgs", published: [4_400_000, 5_200_000] },
   ping_pong_payload: {

@@ -11,11 +11,11 @@ export interface BeamMetric {
   readonly median: number;
   readonly low: number;
   readonly high: number;
-  /** Its median by processor time. */
+  /** The median measured by CPU time. */
   readonly cpu: number;
 }
 
-/** A line of tabs: name, unit, median, min, max, runs, median by processor time. Others are remarks. */
+/** Parses a tab-separated line: name, unit, median, min, max, runs, median by CPU time. Other lines are ignored. */
 export function parseMetric(line: string): BeamMetric | undefined {
   const [metric, , ...numbers] = line.split("\t");
   const [median, low, high, , cpu] = numbers.map(Number);
@@ -24,18 +24,18 @@ export function parseMetric(line: string): BeamMetric | undefined {
   return { metric, median, low: low ?? median, high: high ?? median, cpu };
 }
 
-/** What tools/beam is asked for to measure a shape. */
+/** The name of the benchmark in tools/beam that corresponds to a case. */
 export function nameFor(id: string): string | undefined {
   return BEAM_SHAPES[id]?.metric.split(".")[0];
 }
 
-/** The medians of whole runs; empty when the BEAM was not measured. */
+/** The medians of each round; empty when the BEAM was not measured. */
 export type BeamRuns = readonly BeamMetric[];
 
 /** By which clock rates are compared. */
 export type ClockName = "wall" | "cpu";
 
-/** The BEAM's value for a reading of a shape: measured in this session, else the better published median. */
+/** The BEAM's value for a case: measured in this session if possible, else the better published median. */
 export function beamValue(
   runs: BeamRuns,
   [id, reading]: readonly [shape: string, reading: Reading],

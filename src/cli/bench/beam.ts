@@ -14,18 +14,18 @@ import { isOnPath } from "./programs.ts";
 const FOLDER = join(process.cwd(), "tools/beam");
 /** One scheduler, and room for a million processes. */
 const FLAGS = ["+S", "1", "+P", "4000000", "+Q", "65536"];
-/** Answered by Elixir's script, not by the Erlang node. */
+/** This benchmark runs in the Elixir script, not on the Erlang node. */
 const REGISTRY = "registry";
 
 export interface Beam {
   readonly title: string;
   readonly hasElixir: boolean;
-  /** Metrics of one shape, by name: medians over `runs`. */
+  /** Runs the named benchmark and returns its metrics, as medians over `runs`. */
   measure(name: string, runs: number): Promise<readonly BeamMetric[]>;
   close(): void;
 }
 
-/** Compiles the shapes and starts the node. Rejects when there is no Erlang, or it does not compile them. */
+/** Compiles the benchmarks and starts the node. Rejects if Erlang is missing or compilation fails. */
 export async function startBeam(): Promise<Beam> {
   const folder = mkdtempSync(join(tmpdir(), "mabeam-beam-"));
   const files = ["beam_bench.erl", "beam_sup.erl"].map((file) => join(FOLDER, file));
@@ -61,7 +61,7 @@ async function measureRegistry(runs: number): Promise<readonly BeamMetric[]> {
   return (await answersOf(elixir).next()).flatMap((line) => parseMetric(line) ?? []);
 }
 
-/** Lines of output up to each single dot. */
+/** Splits the output into responses, each ended by a line with a single dot. */
 function answersOf(child: ChildProcess): { next(): Promise<readonly string[]> } {
   let lines: string[] = [];
   const done: (readonly string[])[] = [];

@@ -150,7 +150,7 @@ describe("the BEAM beside us", () => {
     const metric = { metric: "links.setup", median: 0.5, low: 0.4, high: 0.6, cpu: 0.25 };
     expect(parseMetric(line)).toEqual(metric);
     expect(parseMetric("# otp 25 schedulers 1")).toBeUndefined();
-    // Seconds for a hundred thousand are turned into a rate, by either clock.
+    // Seconds per 100,000 operations are converted to a rate, for either clock.
     expect(beamValue([metric], ["link_set_up", "rate"], "wall")).toEqual({
       value: 200_000,
       isMeasured: true,
@@ -288,7 +288,7 @@ describe("a session", () => {
     const slow = { ...engine("a"), measure: async () => undefined };
     const outcome = await runSession({ ...plan, beam: undefined, engines: [slow, engine("b")] }, () => 0);
     const opened = diary.filter((entry) => entry === "a opens").length;
-    // Two whole runs, and after each of two shapes.
+    // Two rounds, plus a new isolate after each of the two cases that timed out.
     expect(opened).toBe(4);
     const { text } = reportOf(options("--shape", "ring,network"), outcome, undefined);
     expect(text).toMatch(/^ring +hops\/s +5\.65 M \* +2x or 11\.0 M +4x +- +100 /m);

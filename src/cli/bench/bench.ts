@@ -28,7 +28,7 @@ const USAGE = `usage: mabeam bench [options]
 A result is the median over runs of each run's median pass, with the spread across runs. Exit code 0; 1
 when hashes differ between passes or engines, 2 for a usage error. docs/benchmarks.md says how to read the table.`;
 
-/** A full session with everything stays below this. */
+/** Time limit for a session, enough for all cases and engines. */
 const LIMIT_MS = 12 * 60_000;
 
 const ENGINES: Readonly<Record<EngineName, () => Engine>> = {
@@ -71,7 +71,7 @@ async function measureAll(options: BenchOptions, beam: Beam | undefined): Promis
     // On standard error, so that standard output is the answer alone.
     say: (line: string) => void process.stderr.write(`${line}\n`),
   };
-  // Whoever is interrupted leaves through the exit, where the browsers and isolates are ended.
+  // Exit explicitly on a signal, so that the exit handlers stop the browsers and isolates.
   for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, () => process.exit(130));
   try {
     return await runSession(plan, () => performance.now());

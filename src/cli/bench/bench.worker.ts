@@ -1,11 +1,11 @@
-/** An isolate in a browser: a dedicated worker. What it cannot tell about itself it asks the server and the page. */
+/** A benchmark isolate in a browser: a dedicated worker. It gets its CPU time from the server and its heap size from the page. */
 
 import type { Weighing } from "../browser/browser-page.ts";
 import type { Task } from "./engine.ts";
 import { carryOut } from "./isolate.ts";
 import type { Host } from "./measure.ts";
 
-/** What an isolate in a browser is told to do: the same as any other. */
+/** A browser isolate takes the same tasks as any other. */
 export type WorkerTask = Task;
 
 const collect = (globalThis as { gc?: () => void }).gc;
@@ -13,7 +13,7 @@ let onWeight: ((bytes: number | null) => void) | undefined;
 
 const host: Host = {
   nowMs: () => performance.now(),
-  // At once, so that nothing else happens between a reading and the work: only workers may wait like this.
+  // A synchronous request, allowed in workers, so that nothing else runs between the reading and the work.
   cpuMs() {
     const request = new XMLHttpRequest();
     request.open("GET", "/cpu", false);

@@ -8,7 +8,7 @@ import { processorTimeMs } from "./processor-time.ts";
 
 export { titleOf } from "../browser/browser-session.ts";
 
-/** The browser's file is searched for; CHROMIUM_PATH, FIREFOX_PATH and WEBKIT_PATH name another. */
+/** Searches for the browser's executable, unless CHROMIUM_PATH, FIREFOX_PATH or WEBKIT_PATH gives it. */
 export function browserEngine(name: BrowserName): Engine {
   const session: BrowserSession<WorkerTask, Answer> = browserSession({
     name,
@@ -28,7 +28,7 @@ export function browserEngine(name: BrowserName): Engine {
   };
 }
 
-/** The processes of a browser that run pages and their workers, by how they were started. */
+/** Recognises, by command line, the browser processes that run pages and their workers. */
 function isContent(commandLine: string): boolean {
   return /--type=renderer|-contentproc|WebKitWebProcess/.test(commandLine);
 }

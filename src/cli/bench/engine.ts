@@ -5,26 +5,26 @@ import type { Order, Sample } from "./measure.ts";
 /** What an isolate is told to do. */
 export type Task = { readonly kind: "warm_up" } | { readonly kind: "measure"; readonly order: Order };
 
-/** What it answers: a sample, nothing after warming up, why it failed, or that it was ended as it took too long. */
+/** An isolate's reply: a sample (null after a warm-up), an error, or a timeout. */
 export type Answer =
   | { readonly sample: Sample | null }
   | { readonly error: string }
   | { readonly isLate: true };
 
 export interface Engine {
-  /** As a person chooses it. */
+  /** The name used on the command line. */
   readonly name: string;
-  /** With its version, once an isolate was opened. */
+  /** The name, with the version once an isolate has been opened. */
   title(): string;
-  /** Ends the isolate that was in use and begins a new one: nothing is compiled there, nothing is known. */
+  /** Replaces the current isolate with a fresh one, which has no compiled code or type feedback. */
   openIsolate(): Promise<void>;
   warmUp(): Promise<void>;
-  /** Undefined when it took too long; another isolate must be opened then. */
+  /** Resolves to undefined on a timeout, after which a new isolate must be opened. */
   measure(order: Order): Promise<Sample | undefined>;
   close(): Promise<void>;
 }
 
-/** The sample of an answer to an order, undefined when it is late; throws what went wrong. */
+/** Extracts the sample from a reply. Returns undefined on a timeout and throws on an error. */
 export function sampleOf(answer: Answer, order: Order): Sample | undefined {
   if ("isLate" in answer) return undefined;
   if ("error" in answer) throw new Error(`${order.id}: ${answer.error}`);

@@ -3,16 +3,16 @@
 import type { Pass, Sample, Slices } from "./measure.ts";
 import { quantileOf, type Spread, spreadOf } from "./statistics.ts";
 
-/** One shape in one engine. Rates are operations per second. */
+/** The result of one case in one engine. Rates are operations per second. */
 export interface Figure {
   readonly id: string;
-  /** Whole runs, each in an isolate of its own. */
+  /** Number of rounds, each in its own isolate. */
   readonly runs: number;
-  /** Measured passes in all of them. */
+  /** Number of measured passes over all rounds. */
   readonly passes: number;
-  /** Median over whole runs of the median over their passes; the spread is that of the runs, or of the passes of one. */
+  /** Median over the rounds of each round's median. The spread is across rounds, or across passes if there is only one round. */
   readonly wall: Spread;
-  /** The same by processor time, where the engine can tell. */
+  /** The same by CPU time, if the engine reports it. */
   readonly cpu?: Spread;
   readonly hash: string;
   readonly eventsPerOperation: number;
@@ -27,7 +27,7 @@ export interface EngineFigures {
   readonly figures: readonly Figure[];
 }
 
-/** Merges what whole runs said about one shape. There must be a sample. */
+/** Merges one case's samples from all rounds. There must be at least one. */
 export function figureOf(samples: readonly Sample[]): Figure {
   const [first] = samples as readonly [Sample, ...Sample[]];
   const wall = ratesOf(samples, ({ operations, wallMs }) => (operations * 1e3) / wallMs);
@@ -70,7 +70,7 @@ function slicesOf(slices: readonly Slices[]): Slices {
   };
 }
 
-/** Ids of shapes whose hash is not the same in all runs of all engines. */
+/** Ids of the cases whose hash differs between rounds or engines. */
 export function differingShapes(engines: readonly EngineFigures[]): readonly string[] {
   const ids = Array.from(new Set(engines.flatMap(({ figures }) => figures.map(({ id }) => id))));
   return ids.filter((id) => {

@@ -4,13 +4,10 @@
  * what prototypes reached.
  */
 
-/** What a figure is about. Of all but the rate, less is better. */
+/** The measured quantity. Lower is better for all but the rate. */
 export type Reading = "rate" | "bytes" | "p99_ms" | "worst_ms";
 
-/**
- * A level. `timesBeam` counts where the BEAM was measured in the session; `value` otherwise, or where there is no BEAM
- * to compare with.
- */
+/** A threshold. `timesBeam` applies if the BEAM was measured in the session, and `value` otherwise. */
 export interface Level {
   readonly timesBeam?: number;
   readonly value?: number;
@@ -75,7 +72,7 @@ export const GOALS: readonly Goal[] = [
   goal("slices", 40, 20, "worst_ms"),
 ];
 
-/** What an engine is asked for: Firefox half of each minimum, and each minimum as its target. */
+/** Adjusts a goal for an engine. For Firefox the minimum is halved, and the normal minimum becomes the target. */
 export function goalFor(engine: string, goal: Goal): Goal {
   if (!engine.startsWith("Firefox")) return goal;
   const ease = goal.reading === "rate" ? 0.5 : 2;

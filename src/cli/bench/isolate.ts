@@ -1,4 +1,4 @@
-/** What runs inside an isolate of any engine: a task in, an answer out. */
+/** Executes a benchmark task inside an isolate of any engine. */
 
 import type { Answer, Task } from "./engine.ts";
 import { type Host, measure, warmUpAll } from "./measure.ts";

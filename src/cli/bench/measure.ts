@@ -10,7 +10,7 @@ import { BENCH_CASES, type BenchCase, type PreparedCase } from "../../dev/bench/
 import { ensure, retainShape } from "../../engine/base/index.ts";
 import { highestOf, quantileOf } from "./statistics.ts";
 
-/** What a host can tell about itself. */
+/** The clocks and memory readings that an engine provides. */
 export interface Host {
   /** A clock with fractions of a millisecond. */
   nowMs(): number;
@@ -28,9 +28,9 @@ export interface Order {
   readonly ofPopulation: boolean;
   readonly warmUps: number;
   readonly passes: number;
-  /** No further pass begins when this much time is over; one is always measured. */
+  /** No further pass starts after this much time, but one is always measured. */
   readonly budgetMs: number;
-  /** An isolate that has not answered by then is ended: one hopeless shape must not take the time of all others. */
+  /** An isolate that has not replied by then is terminated, so that one slow case cannot use up the session. */
   readonly timeoutMs: number;
 }
 
@@ -46,11 +46,11 @@ export interface Slices {
   readonly worstMs: number;
 }
 
-/** What came out of one order. */
+/** The result of one order. */
 export interface Sample {
   readonly id: string;
   readonly passes: readonly Pass[];
-  /** Of all events; equal in every engine. Several when passes differ, which is a mistake. */
+  /** Hash of all events, equal in every engine. It holds several hashes if passes differ, which indicates a bug. */
   readonly hash: string;
   readonly eventsPerOperation: number;
   readonly bytesPerProcess?: number;
@@ -58,8 +58,8 @@ export interface Sample {
 }
 
 /**
- * Runs every shape once and small, so that an isolate has seen what a real program sees before anything is timed. These worlds
- * stay, as that of a real program does: without any, a collection between two passes takes code and type feedback with it.
+ * Runs every case once at a small size, so that the JIT has seen the same mix of code as in the real app. The worlds are
+ * retained, as the app's is: otherwise a garbage collection between passes discards compiled code and type feedback.
  */
 export function warmUpAll(): void {
   for (const { prepare, quickSize } of BENCH_CASES) {
@@ -119,7 +119,7 @@ function prepare(shape: BenchCase, { size, ofPopulation }: Order): PreparedCase 
   return ensure(shape.population, `${shape.id} has no population`).prepare(size);
 }
 
-/** Runs a prepared shape, at one go or in its slices. */
+/** Times a prepared case, in one go or in its slices. */
 function time(
   shape: BenchCase,
   prepared: PreparedCase,
@@ -146,7 +146,7 @@ function time(
   return { pass: { operations, wallMs, ...cpu }, slices: lengthsMs.length > 0 ? slices : undefined };
 }
 
-/** The middle of the passes: one long pause of the machine in one pass is not the engine's. */
+/** Takes the median over the passes, so that one long stall of the machine is not blamed on the engine. */
 function middleSlices(slices: readonly Slices[]): Slices {
   return {
     p99Ms: quantileOf(

@@ -6,12 +6,12 @@
 import { readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 
-/** Others may use so much of the machine before a time does not count. */
+/** A measurement is discarded if other programs use more than this share of the CPU. */
 const CALM_SHARE = 0.03;
 /** Linux counts in hundredths of a second. */
 const TICK_MS = 10;
 
-/** Begins to watch; the answer, asked for later, is the share of all cores' time that others used since, from 0 to 1. */
+/** Starts measuring. The returned function gives the share of all cores' time that other programs have used since, 0 to 1. */
 export function watchNeighbours(): () => number {
   const startedMs = performance.now();
   const before = busyMs();
@@ -29,7 +29,7 @@ export function isCalm(share: number): boolean {
   return share <= CALM_SHARE;
 }
 
-/** Time all cores have worked for anybody. */
+/** Total busy time of all cores. */
 function busyMs(): number | undefined {
   try {
     const [, user, nice, system, , , irq, softirq, steal] = readFileSync("/proc/stat", "utf8")

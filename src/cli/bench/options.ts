@@ -10,10 +10,10 @@ export type EngineName = "node" | "chromium" | "firefox";
 export interface BenchOptions {
   readonly shapes: readonly BenchCase[];
   readonly engines: readonly EngineName[];
-  /** Whole runs. */
+  /** Number of rounds. */
   readonly runs: number;
   readonly clock: ClockName;
-  /** `auto`: when Erlang is there and the look is not a quick one. */
+  /** `auto` measures the BEAM if Erlang is installed and this is not a quick run. */
   readonly beam: "auto" | "always" | "never";
   readonly isQuick: boolean;
   readonly isFresh: boolean;
@@ -55,7 +55,7 @@ export function readOptions(args: readonly string[]): Result<BenchOptions> {
   return ok({ shapes: shapes.value, engines, runs, clock, beam, ...rest });
 }
 
-/** The shapes of these ids, or all; or which id there is none of. */
+/** The cases with these ids, or all by default. An unknown id is an error. */
 function shapesNamed(ids: readonly string[] | undefined): Result<readonly BenchCase[]> {
   if (ids === undefined) return ok(BENCH_CASES);
   const unknown = ids.find((id) => !BENCH_CASES.some((shape) => shape.id === id));

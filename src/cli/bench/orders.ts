@@ -12,7 +12,7 @@ const QUICK_BUDGET_MS = 150;
 const TIMEOUT_MS = 20_000;
 const QUICK_TIMEOUT_MS = 10_000;
 
-/** One order per shape, or one per shape and population. */
+/** One order per case, or one per case and population. */
 export function ordersFor(options: BenchOptions): readonly Order[] {
   return options.shapes.flatMap((shape) =>
     options.isSlopes ? slopeOrders(shape, options.isQuick) : orderFor(shape, options),
@@ -45,7 +45,7 @@ function timesFor(isQuick: boolean): Pick<Order, "budgetMs" | "timeoutMs"> {
     : { budgetMs: BUDGET_MS, timeoutMs: TIMEOUT_MS };
 }
 
-/** An isolate that has seen all shapes needs one pass at full size to be compiled again; a million births do it alone. */
+/** A warmed-up isolate needs one full-size pass to recompile. A case that spawns a million processes warms itself up. */
 function warmUpsFor({ leavesProcesses }: BenchCase, isFresh: boolean): number {
   return (isFresh ? 2 : 1) - (leavesProcesses === true ? 1 : 0);
 }

@@ -2,10 +2,7 @@
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 
-/**
- * Milliseconds used by all threads of those descendants of `pid` whose command line `isMeant`; undefined where the
- * system does not say.
- */
+/** CPU milliseconds of all threads of the descendants of `pid` whose command line satisfies `isMeant`; undefined if unavailable. */
 export function processorTimeMs(
   pid: number | undefined,
   isMeant: (commandLine: string) => boolean,
@@ -17,7 +14,7 @@ export function processorTimeMs(
       if (!isMeant(readFileSync(`/proc/${id}/cmdline`, "utf8").replaceAll("\0", " "))) continue;
       for (const thread of readdirSync(`/proc/${id}/task`)) total += threadTimeMs(id, thread);
     } catch {
-      // It has ended meanwhile.
+      // The process has exited in the meantime.
     }
   }
   return total;
@@ -37,7 +34,7 @@ function descendantsOf(pid: number): readonly number[] {
         if (children !== "") found.push(...children.split(" ").map(Number));
       }
     } catch {
-      // It has ended meanwhile.
+      // The process has exited in the meantime.
     }
   }
   return found;

@@ -18,7 +18,7 @@ const FORMAT_VERSION = 2;
 export interface Report {
   readonly json: object;
   readonly text: string;
-  /** Shapes whose hashes are not the same everywhere. */
+  /** Cases whose hashes differ between rounds or engines. */
   readonly differing: readonly string[];
 }
 

@@ -1,4 +1,4 @@
-/** The answer of a session as rows: one per shape and reading, with the BEAM, the goal, and each engine's value. */
+/** A session's results as rows: one per case and quantity, with the BEAM's value, the goal and each engine's value. */
 
 import { type BeamRuns, beamValue, type ClockName } from "./beam-metrics.ts";
 import type { EngineFigures, Figure } from "./figures.ts";
@@ -6,11 +6,11 @@ import { GOALS, type Goal, goalFor, type Reading } from "./goals.ts";
 import { geometricMean, type Spread } from "./statistics.ts";
 import { type BeamValue, ratioOf, type Verdict, verdictOf } from "./verdict.ts";
 
-/** What one engine says in a row. */
+/** One engine's result in a row. */
 export interface Entry {
   readonly engine: string;
   readonly value: Spread;
-  /** Times the BEAM, by the wall and by processor time. */
+  /** Ratios to the BEAM, by wall time and by CPU time. */
   readonly ratioWall?: number;
   readonly ratioCpu?: number;
   readonly verdict: Verdict;
@@ -27,10 +27,10 @@ export interface Row {
 
 export interface Session {
   readonly engines: readonly EngineFigures[];
-  /** Units by shape, in the order of the rows. */
+  /** Units by case, in the order of the rows. */
   readonly units: ReadonlyMap<string, string>;
   readonly beam: BeamRuns;
-  /** By which the verdicts are made. */
+  /** The clock on which verdicts are based. */
   readonly clock: ClockName;
 }
 
@@ -91,7 +91,7 @@ function entryOf(session: Session, { engine, figure, reading, goal }: Asked): En
   };
 }
 
-/** By processor time only rates differ. */
+/** The choice of clock affects only rates. */
 function readingOf(figure: Figure, reading: Reading, clock: ClockName): Spread | undefined {
   const one = (value: number | undefined): Spread | undefined =>
     value === undefined ? undefined : { median: value, low: value, high: value };
@@ -107,7 +107,7 @@ function readingOf(figure: Figure, reading: Reading, clock: ClockName): Spread |
   }
 }
 
-/** The mean of an engine's ratios of rates to the BEAM, and over how many shapes. */
+/** The mean ratio of an engine's rates to the BEAM's, and the number of cases in it. */
 export function meanRatio(
   rows: readonly Row[],
   engine: string,
@@ -122,7 +122,7 @@ export function meanRatio(
   return { mean: geometricMean(ratios), shapes: ratios.length };
 }
 
-/** What a record of the trace costs in a case whose counterpart does not keep payloads, in ns; by case. */
+/** The cost of a trace record in ns, for each case that has an untraced counterpart. */
 export function payloadCost({ figures }: EngineFigures): readonly (readonly [shape: string, ns: number])[] {
   return figures.flatMap((untraced): (readonly [string, number])[] => {
     const traced = figures.find(({ id }) => `${id}_untraced` === untraced.id);

@@ -14,15 +14,15 @@ export interface SessionPlan {
   readonly beam: Beam | undefined;
   readonly runs: number;
   readonly isFresh: boolean;
-  /** No whole run begins that would probably end after so much time, and no shape does then. */
+  /** Time limit. No round starts that would probably exceed it, and no case starts after it. */
   readonly limitMs: number;
   readonly say: (line: string) => void;
 }
 
 export interface SessionOutcome {
-  /** Samples of each engine by its name and the order; none where it took too long. */
+  /** Samples by engine name and order; none for an order that timed out. */
   readonly samples: ReadonlyMap<string, ReadonlyMap<Order, readonly Sample[]>>;
-  /** Engines by name, as they call themselves. */
+  /** Each engine's own title, by name. */
   readonly titles: ReadonlyMap<string, string>;
   readonly beam: readonly BeamMetric[];
   readonly runs: number;
@@ -30,7 +30,7 @@ export interface SessionOutcome {
 
 type Samples = Map<string, Map<Order, Sample[]>>;
 
-/** Shapes that the BEAM takes seconds for are run once in a whole run, the others three times. */
+/** Cases that take seconds on the BEAM run once per round, and the others three times. */
 const SLOW_ON_BEAM = new Set(["spawn1m", "bigring", "supstart", "timers"]);
 const BEAM_RUNS = 3;
 
@@ -76,7 +76,7 @@ async function wholeRun(
   return beam;
 }
 
-/** Measures an order; one that took too long before is not tried again. */
+/** Measures an order, unless it timed out before. */
 async function measureWith(engine: Engine, order: Order, plan: SessionPlan, samples: Samples): Promise<void> {
   const own = samples.get(engine.name) ?? new Map<Order, Sample[]>();
   samples.set(engine.name, own);

@@ -4,17 +4,17 @@ import { figureOf } from "./figures.ts";
 import type { Order, Sample } from "./measure.ts";
 import { POPULATIONS } from "./orders.ts";
 
-/** One shape in one engine. */
+/** The scaling of one case in one engine. */
 export interface Slope {
   readonly shape: string;
   readonly engine: string;
   /** ns per operation, by population. */
   readonly ns: readonly (readonly [population: number, ns: number])[];
-  /** The largest population's cost in terms of the smallest's. */
+  /** The cost at the largest population divided by the cost at the smallest. */
   readonly growth: number;
 }
 
-/** Slopes of one engine; shapes in the order of the orders. */
+/** The slopes of one engine, with the cases in request order. */
 export function slopesOf(engine: string, samples: ReadonlyMap<Order, readonly Sample[]>): readonly Slope[] {
   const byShape = new Map<string, (readonly [number, number])[]>();
   for (const [{ id, size }, taken] of samples) {

@@ -1,6 +1,6 @@
 /** Benchmark statistics: rank quantiles, spreads and the geometric mean. */
 
-/** The value at a share of the sorted values, an actual one of them; NaN when there are none. */
+/** A rank quantile, which is always one of the values; NaN when there are none. */
 export function quantileOf(values: readonly number[], share: number): number {
   const sorted = Array.from(values).sort((a, b) => a - b);
   return sorted[Math.max(0, Math.ceil(share * sorted.length) - 1)] ?? Number.NaN;

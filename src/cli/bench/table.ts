@@ -1,4 +1,4 @@
-/** Rows as a table for people, and the sentences below it. */
+/** Formats the benchmark results as a text table with notes. */
 
 import { BEAM_SHAPES } from "./beam-cases.ts";
 import type { BeamRuns, ClockName } from "./beam-metrics.ts";
@@ -25,7 +25,7 @@ function spreadText({ median, low, high }: Spread): string {
 
 const timesText = (ratio: number | undefined): string => (ratio === undefined ? "" : `${ratio.toFixed(2)}x`);
 
-/** `2x`, `40 ms`, `2x or 10.0 M` where the second counts without a BEAM. */
+/** Formats a threshold: `2x`, `40 ms`, or `2x or 10.0 M`, where the second applies without a BEAM. */
 function levelText(level: Level | undefined): string {
   if (level === undefined) return "";
   const parts = [
@@ -67,7 +67,7 @@ export function tableRows(
   return [heading, ...cells];
 }
 
-/** What the table does not say: where the BEAM's figures are from, means, notes. */
+/** The notes below the table: the source of the BEAM's figures, the means and remarks on cases. */
 export function remarks(
   rows: readonly Row[],
   engines: readonly EngineFigures[],

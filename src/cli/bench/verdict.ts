@@ -16,7 +16,7 @@ export function ratioOf(reading: Reading, value: number, beam: number | undefine
   return reading === "rate" ? value / beam : beam / value;
 }
 
-/** A level as a value of the reading; undefined when it cannot be told. */
+/** Converts a threshold to an absolute value; undefined if that is not possible. */
 export function levelValue(level: Level, reading: Reading, beam: BeamValue | undefined): number | undefined {
   const { timesBeam, value } = level;
   const usesBeam = timesBeam !== undefined && beam !== undefined && (beam.isMeasured || value === undefined);
@@ -24,7 +24,7 @@ export function levelValue(level: Level, reading: Reading, beam: BeamValue | und
   return reading === "rate" ? timesBeam * beam.value : beam.value / timesBeam;
 }
 
-/** The best level that is reached; empty without a goal that can be told. */
+/** The best threshold that the value reaches; empty if there is no applicable goal. */
 export function verdictOf(goal: Goal | undefined, value: number, beam: BeamValue | undefined): Verdict {
   if (goal === undefined) return "";
   const { reading } = goal;

@@ -15,11 +15,11 @@ export type BrowserName = (typeof BROWSER_NAMES)[number];
 /** A browser that can be started. */
 export interface FoundBrowser {
   readonly file: string;
-  /** Options that open `url` with nothing remembered; a profile is kept in `folder`. */
+  /** Arguments that open `url` with a fresh profile, stored in `folder`. */
   readonly args: (folder: string, url: string) => readonly string[];
-  /** The screen that must be brought along; undefined when none is needed. */
+  /** The virtual display program to start; undefined when none is needed. */
   readonly screen?: string;
-  /** Whether only `--version` tells the version: what WebKit sends to pages is a fixed number. */
+  /** Whether the version is available only from `--version`. WebKit's user agent has a fixed number. */
   readonly hidesVersion?: boolean;
 }
 
@@ -29,7 +29,7 @@ interface BrowserSearch {
   launchArguments(): string[];
 }
 
-/** Undefined when this machine has none. With `mayInstall` a Chromium that is missing is brought. */
+/** Resolves to undefined if the browser is not installed. With `mayInstall`, a missing Chromium is installed. */
 export function findBrowser(
   name: BrowserName,
   { mayInstall = false }: { readonly mayInstall?: boolean } = {},
@@ -51,7 +51,7 @@ async function findChromium(search: BrowserSearch, mayInstall: boolean): Promise
   const flags = [
     "--headless=new",
     "--js-flags=--expose-gc",
-    // Weighing a worker takes milliseconds instead of half a minute.
+    // Measuring a worker's memory then takes milliseconds instead of half a minute.
     "--enable-blink-features=ForceEagerMeasureMemory",
   ];
   return {
@@ -65,7 +65,7 @@ async function findChromium(search: BrowserSearch, mayInstall: boolean): Promise
   };
 }
 
-/** The search ends with advice when there is nothing to find. */
+/** The search rejects, with installation advice, when it finds nothing. */
 function foundOr(search: Promise<string>): Promise<string | undefined> {
   return search.catch(() => undefined);
 }

@@ -1,17 +1,17 @@
 /**
- * The page a browser is shown: it fetches tasks, hands them to a worker, and posts the answers back.
+ * The page served to a driven browser: it fetches tasks, hands them to a worker, and posts the answers back.
  *
- * A task `{kind: "open"}` makes a new worker. Any other goes to the worker as it is; when its `order` has a `timeoutMs`
- * and that has passed, the worker is ended and the answer is `{isLate: true}`. A worker may ask to be weighed.
+ * A task `{kind: "open"}` starts a new worker. Any other is forwarded to the worker. If its `order.timeoutMs` passes, the
+ * worker is terminated and the answer is `{isLate: true}`. A worker may ask the page to measure its memory.
  */
 
-/** To the page: weigh this worker. From the page: its bytes, or null where the browser does not tell. */
+/** A worker's request to measure its memory, and the page's reply: the bytes, or null if the browser cannot measure it. */
 export interface Weighing {
   readonly kind: "weigh";
   readonly bytes: number | null;
 }
 
-/** How a worker and its page speak about weight. */
+/** The message kind for memory measurements. */
 const WEIGH: Weighing["kind"] = "weigh";
 
 /** Where the page finds its worker. */

@@ -5,7 +5,7 @@ import type { FoundBrowser } from "./browser-command.ts";
 
 export interface BrowserProcess {
   readonly pid: number | undefined;
-  /** As the program tells it; undefined where a page is told. */
+  /** The name and version from `--version`; undefined if the user agent provides them. */
   readonly title: string | undefined;
   end(): void;
 }
@@ -14,7 +14,7 @@ export interface BrowserProcess {
 const SCREEN_TIMEOUT_MS = 20_000;
 const VERSION_TIMEOUT_MS = 20_000;
 
-/** `onEnd` hears why the browser ended, also when it was meant to. */
+/** `onEnd` receives the reason whenever the browser exits, even after `end()`. */
 export async function startBrowser(
   browser: FoundBrowser,
   { folder, url }: { readonly folder: string; readonly url: string },
@@ -25,7 +25,7 @@ export async function startBrowser(
     screen === undefined ? process.env : { ...process.env, DISPLAY: screen.display, GDK_BACKEND: "x11" };
   const { file } = browser;
   const title = browser.hidesVersion === true ? await versionOf(file, env) : undefined;
-  // A group of its own, so that it can be ended whole.
+  // The browser gets its own process group, so that it can be killed with all its children.
   const detached = process.platform !== "win32";
   const child = spawn(file, browser.args(folder, url), { stdio: "ignore", detached, env });
   child.once("error", (error) => onEnd(`${file}: ${error.message}`));
@@ -35,13 +35,13 @@ export async function startBrowser(
     title,
     end() {
       endGroup(child);
-      // Told kindly, it takes its lock away.
+      // SIGTERM lets Xvfb remove its lock file.
       screen?.process.kill("SIGTERM");
     },
   };
 }
 
-/** A screen in memory, under a number that nobody else uses. */
+/** Starts a virtual display on a free display number. */
 async function startScreen(
   file: string,
 ): Promise<{ readonly display: string; readonly process: ChildProcess }> {
@@ -77,6 +77,6 @@ function endGroup(browser: ChildProcess): void {
     if (process.platform === "win32") browser.kill();
     else process.kill(-browser.pid, "SIGKILL");
   } catch {
-    // It has ended by itself.
+    // The process has already exited.
   }
 }

@@ -9,16 +9,16 @@ import { createServer, type IncomingMessage, type ServerResponse } from "node:ht
 import type { AddressInfo } from "node:net";
 import { PAGE, WORKER_PATH } from "./browser-page.ts";
 
-/** What the page does itself: it ends the worker it has and starts a new one. */
+/** The task that the page handles itself: it replaces its worker with a new one. */
 export const OPEN = { kind: "open" } as const;
 
 export interface BrowserServer<Task, Answer> {
   readonly url: string;
   /** Gives the page a task and waits for its answer. */
   ask(task: Task | typeof OPEN): Promise<Answer>;
-  /** What the browser calls itself, once it has asked for a task. */
+  /** The browser's user agent, known once it has asked for a task. */
   userAgent(): string;
-  /** No answer will come: the browser has gone. */
+  /** Reports that the browser has exited, so no answer will come. */
   fail(reason: string): void;
   close(): void;
 }
@@ -28,7 +28,7 @@ export interface Served {
   readonly workerFile: string;
   /** Files that the worker may fetch from `/data/NAME`. */
   readonly data?: Readonly<Record<string, Uint8Array>>;
-  /** Answers the worker's question for its processor time. */
+  /** Serves the worker's requests for its CPU time. */
   readonly cpuMs?: () => number | undefined;
 }
 
@@ -70,7 +70,7 @@ export async function serveBrowser<Task, Answer>(served: Served): Promise<Browse
     }
   };
   const server = createServer((request, response) => {
-    // Isolated from other pages: the clock is finer then, and the page may weigh its worker.
+    // Cross-origin isolation gives a finer clock, and lets the page measure its worker's memory.
     response.setHeader("Cross-Origin-Opener-Policy", "same-origin");
     response.setHeader("Cross-Origin-Embedder-Policy", "require-corp");
     response.setHeader("Cache-Control", "no-store");

@@ -12,14 +12,14 @@ export interface SessionOptions {
   readonly name: BrowserName;
   /** The worker's source, by its path in the project. It answers each task with one message. */
   readonly worker: string;
-  /** Data and processor time for the worker; it is told what the processes of the browser are. */
+  /** Provides data files and CPU time to the worker, given a getter for the browser's pid. */
   readonly served?: (pid: () => number | undefined) => Omit<Served, "workerFile">;
   /** The browser, when it has been looked for already. */
   readonly found?: FoundBrowser;
 }
 
 export interface BrowserSession<Task, Answer> {
-  /** With its version, once a worker was opened. */
+  /** The browser's name, with the version once a worker has been opened. */
   title(): string;
   /** Ends the worker in use and begins a new one. */
   openWorker(): Promise<void>;

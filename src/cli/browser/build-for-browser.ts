@@ -12,12 +12,12 @@ interface AssemblyPlugin {
   assembled(): object;
 }
 
-/** What is to be built, where to, and how Vite is to treat workers; the rest is as for the page. */
+/** What to build and where. All other settings are the page's. */
 export interface Wanted {
   /** The file that becomes `page.worker.js`, by its path in the project. */
   readonly entry: string;
   readonly folder: string;
-  /** One file with everything, or with what it starts and fetches beside it. */
+  /** Whether to build a single file, rather than emitting nested workers and assets beside it. */
   readonly isWhole: boolean;
 }
 

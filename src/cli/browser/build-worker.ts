@@ -7,7 +7,7 @@ import { buildForBrowser } from "./build-for-browser.ts";
 
 const built = new Map<string, Promise<string>>();
 
-/** The built file of a worker, from its path in the project; built once for all browsers, and dropped at the end. */
+/** Builds a worker, given its path in the project. The file is shared by all browsers and deleted on exit. */
 export function builtWorker(entry: string): Promise<string> {
   const known = built.get(entry);
   if (known !== undefined) return known;

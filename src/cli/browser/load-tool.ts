@@ -1,7 +1,4 @@
-/**
- * Development tools, which the bundled program must not contain: they are looked for only when they are needed, and only in the
- * project itself.
- */
+/** Loads development tools on demand from the project checkout, because the bundled CLI must not contain them. */
 
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";

@@ -1,7 +1,7 @@
 /**
- * Has a worker that starts workers of its own do something in a headless Chromium, on a page without any isolation headers.
+ * Runs a worker that starts its own workers in headless Chromium, on a page without cross-origin isolation headers.
  *
- * The builder and the search for a browser are development tools; they are loaded when this is asked for.
+ * The bundler and the browser search are development tools, and are loaded on demand.
  */
 
 import { type ChildProcess, spawn } from "node:child_process";
@@ -110,6 +110,6 @@ function endGroup(browser: ChildProcess | undefined): void {
     if (process.platform === "win32") browser.kill();
     else process.kill(-browser.pid, "SIGKILL");
   } catch {
-    // It has ended by itself.
+    // The process has already exited.
   }
 }

@@ -15,7 +15,7 @@ import { type Drawn, drawFeatures, drawnParameters } from "./draw.ts";
 
 export interface Block {
   readonly scenario: string;
-  /** Beside those of campaigns. */
+  /** Parameters in addition to the scenario's campaign defaults. */
   readonly parameters?: Parameters;
   /** Each seed runs with features and a protocol of its own. */
   readonly drawsFeatures?: boolean;
@@ -24,9 +24,9 @@ export interface Block {
   readonly count: number;
   readonly faultsUs: number;
   readonly healthyUs: number;
-  /** Ends the block when this checker has objected; null: no seed ends it. */
+  /** The block ends when this checker fails; null to run all seeds. */
   readonly until: string | null;
-  /** Failing seeds that are shrunk, at most; of a block that ends with a checker only those it objects to. */
+  /** Maximum number of failing seeds to shrink. With `until`, only that checker's failures are shrunk. */
   readonly shrinkMax: number;
 }
 
@@ -34,7 +34,7 @@ export interface SeedReport {
   readonly scenario: string;
   readonly drawn?: Drawn;
   readonly outcome: SeedOutcome;
-  /** Undefined when nothing failed, or enough was shrunk already. */
+  /** The shrunk failure; undefined if the seed passed or `shrinkMax` was reached. */
   readonly small: Shrunk | undefined;
 }
 
@@ -46,7 +46,7 @@ export interface BlockReport {
 
 const MEAN_GAP_US = 250_000;
 
-/** Scenarios of this thread that have run, with their code made. */
+/** Per-thread cache of scenarios with their code already built. */
 const prepared = new WeakMap<Scenario, Scenario>();
 
 export function carryOut(block: Block): BlockReport {
@@ -71,7 +71,7 @@ export function carryOut(block: Block): BlockReport {
   return { seeds, ms };
 }
 
-/** Of one seed of the block, given what was drawn for it. */
+/** The options for one seed of the block, given the features drawn for it. */
 export function optionsOf(block: Block, seed: number, drawn: Drawn | undefined): SeedOptions {
   const setup = setupOf(block, drawn);
   if (!setup.ok) throw new Error(setup.error);

@@ -19,7 +19,7 @@ beforeEach(() => {
 
 afterEach(() => vi.restoreAllMocks());
 
-/** Runs the subcommand; the JSON objects it has written, one per line. */
+/** Runs the subcommand and returns its exit code and its JSON lines. */
 async function campaign(
   ...args: readonly string[]
 ): Promise<[code: number, lines: Record<string, unknown>[]]> {

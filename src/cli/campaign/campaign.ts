@@ -1,4 +1,4 @@
-/** `campaign`: seeds × random faults with every checker on; a failure prints how to see it again. */
+/** `campaign`: runs many seeds with random faults and all checkers, and prints how to reproduce each failure. */
 
 import { writeFileSync } from "node:fs";
 import { describeIdle, IdleCheckers } from "../../analysis/campaign/idle-checkers.ts";
@@ -37,9 +37,9 @@ ${natsUsage(18)}
 Exit code 0 when no seed failed and each invariant of yours compared something (with --plant: when the bug's own
 checker found it; with --plant all: when 95 % of them and the canary were found), 1 otherwise.`;
 
-/** Failures told in full: shrinking one takes up to a hundred runs. */
+/** Maximum number of failures reported in full, because shrinking one takes up to a hundred runs. */
 const REPORTS_MAX = 5;
-/** Few enough that a campaign ends in time, many enough that threads seldom wait. */
+/** Small enough that a campaign ends on time, and large enough that threads seldom wait. */
 const BLOCK_SEEDS = 5;
 
 export const campaignCommand: Subcommand = {
@@ -115,8 +115,8 @@ async function campaign(plan: Plan): Promise<number> {
 }
 
 /**
- * The scenarios take turns, so that a campaign that is cut short has seen something of each. Shrinking takes many runs, so
- * it is done only for somebody who will see it.
+ * Interleaves the scenarios, so that a campaign that is cut short covers each. Shrinking takes many runs, so it is done
+ * only when the result is shown or saved.
  */
 function* blocksOf(plan: Plan): Iterable<Block> {
   const { plant, parameters, first, phases, isJson, save } = plan;

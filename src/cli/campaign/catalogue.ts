@@ -12,7 +12,7 @@ import { pageText } from "./page.ts";
 import type { Plan } from "./plan.ts";
 import { employ } from "./thread-pool.ts";
 
-/** What has to be found. */
+/** A bug that the campaign must find. */
 interface Wanted {
   readonly id: string;
   readonly checker: string;
@@ -71,7 +71,7 @@ export async function proveCatalogue(plan: Plan): Promise<number> {
   return isProven ? 0 : 1;
 }
 
-/** The page tells seeds only: nobody waits for small scripts then. */
+/** The generated page lists only seeds, so failures are not shrunk for it. */
 function* blocksOf(wanted: readonly Wanted[], plan: Plan): Iterable<Block> {
   const { first, count, phases } = plan;
   const shrinkMax = plan.page === undefined ? 1 : 0;

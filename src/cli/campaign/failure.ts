@@ -1,4 +1,4 @@
-/** A failing seed for people, and as a journal that any other command and the page can open. */
+/** Formats a failing seed as a report, and as a journal that other commands and the page can open. */
 
 import { ALL_ACTIONS } from "../../catalog/actions.ts";
 import { ENGINE_VERSION } from "../../engine/world/engine.ts";

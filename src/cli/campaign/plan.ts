@@ -26,18 +26,18 @@ export interface Plan {
   /** Whether seeds of the built-in platform draw their features. */
   readonly drawsFeatures: boolean;
   readonly plant: SeededBug | undefined;
-  /** Every defect of the catalogue in its turn. */
+  /** Whether to test every seeded bug in turn. */
   readonly isCatalogue: boolean;
   readonly first: number;
   readonly count: number;
   readonly endMs: number;
   readonly phases: Pick<Block, "faultsUs" | "healthyUs">;
-  /** How to ask for these phases and parameters again; empty for the usual ones. */
+  /** The command-line options that reproduce these phases and parameters; empty for the defaults. */
   readonly phaseOptions: string;
   readonly threads: number;
   readonly nats: NatsServer | undefined;
   readonly save: string | undefined;
-  /** Where the seeds of the catalogue are written. */
+  /** The file to which the table of seeded bugs and their seeds is written. */
   readonly page: string | undefined;
   readonly isJson: boolean;
 }
@@ -112,7 +112,7 @@ export async function planOf(options: ParsedOptions): Promise<Result<Plan>> {
     scenarios: scenarios.value,
     file: isCodeFile(chosen) ? [chosen, ...positional.slice(1)].map(shellWord).join(" ") : undefined,
     parameters: parameters.value,
-    // A seeded bug keeps the runs whose seeds are recorded.
+    // Features are not drawn for a seeded bug, so that its recorded seeds stay valid.
     drawsFeatures: name === undefined && !isCodeFile(chosen) && !(WITH_PARAMETER in parameters.value),
     plant: plant?.value,
     isCatalogue: name === ALL,

@@ -14,10 +14,10 @@ import type { Plan } from "./plan.ts";
 /** Beside the bundle of the program; see `entries` in tools/cli.mjs. */
 const ENTRY = "block.node-worker.js";
 
-/** Hears of each block; answers false when the rest is not needed. */
+/** Receives each block's report. Returns false to skip the remaining blocks. */
 export type Hear = (report: BlockReport, block: Block) => boolean;
 
-/** With one thread everything happens here. */
+/** With one thread, the blocks run on the calling thread. */
 export async function employ(
   {
     threads,
@@ -80,7 +80,7 @@ async function employThreads(threads: number, blocks: Iterable<Block>, hear: Hea
 
   const threadPool = Array.from({ length: threads }, () => new Worker(new URL(ENTRY, import.meta.url)));
   try {
-    // Whoever is still at a block that nobody needs any more is not waited for.
+    // Do not wait for threads that are still running blocks that are no longer needed.
     await Promise.race([Promise.all(threadPool.map(work)), ended]);
   } finally {
     isOver = true;

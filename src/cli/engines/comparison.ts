@@ -20,7 +20,7 @@ export interface Comparison {
   readonly missing: readonly EngineName[];
   /** Runs whose answers differ, or that one engine gave no answer to. */
   readonly differing: readonly EngineRun[];
-  /** A moment that was come back to had another hash, or an invariant broke: wrong in itself. */
+  /** Runs that are wrong regardless of the engine: a revisited moment had a different hash, or an invariant was violated. */
   readonly wrong: readonly EngineRun[];
 }
 
@@ -38,7 +38,7 @@ export function compare(
   return { runs, outcomes, missing, differing, wrong };
 }
 
-/** Engines that all say nothing are not equal. */
+/** A run that no engine answered must not count as equal. */
 function nothing(outcomes: readonly EngineOutcome[], run: EngineRun): readonly string[] {
   return outcomes.some(({ answers }) => answers.has(run.number)) ? [] : ["", "no answer"];
 }
@@ -52,7 +52,7 @@ const HINTS: Readonly<Record<EngineName, string>> = {
   webkit: "install WebKitGTK's MiniBrowser (Debian: libwebkit2gtk-4.1-0) and xvfb, or set WEBKIT_PATH",
 };
 
-/** One line per run, one per engine, and what to make of it. */
+/** Formats one line per run, one per engine, and the verdict. */
 export function renderComparison(comparison: Comparison): string {
   const { runs, outcomes, missing, differing, wrong } = comparison;
   const titles = outcomes.map(({ title }) => title).join(", ");
@@ -99,7 +99,7 @@ function problemsOf(run: EngineRun, outcomes: readonly EngineOutcome[]): readonl
   );
 }
 
-/** The first moment at which they part, and the command that shows it again. */
+/** Describes the first moment at which the engines diverge, with the command that reproduces it. */
 function differenceOf(run: EngineRun, outcomes: readonly EngineOutcome[]): readonly string[] {
   const all = outcomes.map(({ answers }) => answers.get(run.number));
   const moments = Math.max(...all.map((answer) => answer?.hashes.length ?? 0));

@@ -28,7 +28,7 @@ const RUNS_MAX = 100_000;
 interface Plan {
   readonly runs: readonly EngineRun[];
   readonly engines: readonly EngineName[];
-  /** Asked for by name, so that they must be there. */
+  /** Engines that were requested by name, and so must be installed. */
   readonly needed: readonly EngineName[];
 }
 
@@ -40,7 +40,7 @@ export const enginesCommand: Subcommand = {
     const parsed = parseOptions(args, OPTIONS);
     const plan = parsed.ok ? planOf(parsed.value) : parsed;
     if (!plan.ok) return fail(plan.error);
-    // Whoever is interrupted leaves through the exit, where the browsers are ended.
+    // Exit explicitly on a signal, so that the exit handlers stop the browsers.
     for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, () => process.exit(130));
     const comparison = await withElapsedTime(runEverywhere(plan.value));
     const isJson = parsed.ok && parsed.value.flags.has("json");
@@ -73,7 +73,7 @@ export function planOf({ values }: ParsedOptions): Result<Plan> {
   });
 }
 
-/** All engines at once: they do not disturb each other's hashes. */
+/** Runs all engines concurrently, which cannot affect their hashes. */
 async function runEverywhere({ runs, engines }: Plan): Promise<Comparison> {
   const places: Place[] = [];
   const missing: EngineName[] = [];

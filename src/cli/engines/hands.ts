@@ -9,15 +9,15 @@ import type { Action, InputRecord } from "../../engine/world/input.ts";
 import type { World } from "../../engine/world/world.ts";
 
 export interface Deed {
-  /** Of the whole run's time. */
+  /** When the action happens, as a fraction of the run's duration. */
   readonly share: number;
-  /** Undefined when there is nobody to aim at. */
+  /** Returns undefined when there is no target. */
   readonly actionFor: (world: World, seed: number) => Action | undefined;
 }
 
 type Aimed = "kill_process" | "exit_process" | "suspend_process";
 
-/** Needs no look at the world. */
+/** Actions that do not depend on the world's state. */
 const BLIND: readonly (readonly [share: number, action: Action])[] = [
   [0.1, { kind: "loss", target: "n1-n2", percent: 20 }],
   [0.3, { kind: "partition", target: "network", group: ["n1", "n2"] }],
@@ -40,7 +40,7 @@ export const HANDS: readonly Deed[] = [
   ...aimed(0.85, "kill_process"),
 ].sort((a, b) => a.share - b.share);
 
-/** The actions that need no look at the world, as the inputs of a journal; fit for worlds of five nodes or more. */
+/** The state-independent actions as journal inputs. They need at least five nodes. */
 export function inputsOf(untilUs: number, nodes: number): readonly InputRecord[] {
   if (nodes < 5) return [];
   return BLIND.map(([share, action]) => ({

@@ -1,9 +1,8 @@
 /**
- * Performs one run of the list, in whatever engine this is loaded into: no host time, no host randomness, nothing but
- * the run itself.
+ * Performs one run of the list in the current engine, without using host time or host randomness.
  *
- * Invariants: the answer is a pure function of the run and of the data files. A moment that is come back to must have
- * the hash it had; where it has not, `problems` says so, which is wrong in any engine.
+ * Invariants: the answer is a pure function of the run and of the data files. A revisited moment must have the same hash as
+ * before; a mismatch is listed in `problems` and is a bug in any engine.
  */
 
 import { runSeed } from "../../analysis/campaign/seed-run.ts";
@@ -20,10 +19,10 @@ import { HANDS, inputsOf, victimOf } from "./hands.ts";
 import { type EngineRun, scenarioNamed } from "./run-list.ts";
 
 export interface RunAnswer {
-  /** At every moment that was looked at, in the order of looking; the last one is the run's. */
+  /** The hash of each moment visited, in order. The last is the run's final hash. */
   readonly hashes: readonly string[];
   readonly events: number;
-  /** What else was seen, in words: faults injected, interventions that made no sense in the world as it was. */
+  /** Descriptions of the injected faults, and of actions that the world refused. */
   readonly notes: readonly string[];
   readonly problems: readonly string[];
 }
@@ -36,7 +35,7 @@ interface Order {
 
 const SHARDS = 3;
 const EVENTS_PER_SLICE = 256;
-/** Checkpoints so close that every way back begins at another one. */
+/** Checkpoints are dense enough that each seek back starts from a different one. */
 const CHECKPOINT_EVERY_EVENTS = 300;
 const STEPS_BACK = 3;
 
@@ -85,7 +84,7 @@ function nemesis(order: Order): RunAnswer {
   const { untilUs } = order.run;
   const times = { faultsUs: untilUs / 2, healthyUs: untilUs / 2, meanGapUs: untilUs / 20 };
   const { hash, events, faults, violation } = runSeed({ ...optionsOf(order), ...times });
-  // What has not healed in so short a time is no fault of the engine; that all engines say the same is compared.
+  // The healthy phase is too short to require recovery, so a violation is only compared between engines.
   const notes = faults.map(({ atUs, action }) => `${atUs} µs: ${describeAction(action, ALL_ACTIONS)}`);
   if (violation !== undefined) notes.push(violation.text);
   return { hashes: [hash], events, notes, problems: [] };
@@ -114,7 +113,7 @@ function spread(order: Order): RunAnswer {
   return { hashes: [hash], events, notes: [], problems: [] };
 }
 
-/** There, half way back, step by step further back, aside, undone, redone, and to the end of the first branch. */
+/** Runs to the end, seeks halfway back, steps back, forks, undoes, redoes, and returns to the end of the first branch. */
 function travel(order: Order): RunAnswer {
   const run = new Run(optionsOf(order));
   const timeline = timelineOf(run);

@@ -18,7 +18,7 @@ export type EngineName = (typeof ENGINE_NAMES)[number];
 
 export interface Place {
   readonly name: EngineName;
-  /** With its version, once a run was performed. */
+  /** The engine's name, with the version once a run has been performed. */
   title(): string;
   perform(run: EngineRun): Promise<RunAnswer>;
   close(): Promise<void>;
@@ -39,7 +39,7 @@ function nodePlace(): Place {
     name: "node",
     title: () => `Node ${process.versions.node}`,
     async perform(run) {
-      // The server of the browsers is in this process too.
+      // Yield to the event loop, because this process also serves the browsers.
       await nextTurn();
       return perform(run, readResources(scenarioNamed(run.scenario)));
     },

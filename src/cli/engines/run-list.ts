@@ -1,26 +1,26 @@
 /**
- * The fixed list of runs whose hashes every engine must give: each scenario of the catalogue and the large world in
- * small, in turn; each time round they are run in another way, with another seed.
+ * The fixed list of runs whose hashes must match in every engine. It cycles through the catalogue's scenarios and a scaled-down
+ * large world, with a different mode and seed in each round.
  *
- * Invariants: a pure function of the catalogue. A shorter list is the beginning of the longer one.
+ * Invariants: it is a pure function of the catalogue. A shorter list is a prefix of a longer one.
  */
 
 import { findScenario, SCENARIOS } from "../../catalog/scenarios.ts";
 import { type Parameters, resolveParameters, type Scenario } from "../../engine/world/scenario.ts";
 
 /**
- * - `plain`: the scenario as a visitor meets it, with every checker.
- * - `travel`: there, back, step by step, aside by an intervention, undone, redone, and to the end of the first branch.
- * - `nemesis`: random faults of every family, then health.
- * - `hands`: what a person does: loss, a partition, proposals, crashes, restarts, pauses, kills.
- * - `spread`: the same hands on a world over three shards that exchange bytes; a world of one node has one shard.
+ * - `plain`: the scenario as a visitor sees it, with every checker.
+ * - `travel`: seeking, stepping back, forking by an action, undo, redo, and returning to the end of the first branch.
+ * - `nemesis`: random faults of every family, then a healthy phase.
+ * - `hands`: scripted user actions: loss, a partition, proposals, crashes, restarts, pauses, kills.
+ * - `spread`: the same actions on a world over three shards that exchange bytes; a world of one node has one shard.
  */
 export const WAYS = ["travel", "nemesis", "plain", "hands", "spread"] as const;
 export type Way = (typeof WAYS)[number];
 
 /** Plain data, so that it can be posted. */
 export interface EngineRun {
-  /** From 1: how a person names it. */
+  /** The number by which users refer to the run, from 1. */
   readonly number: number;
   readonly scenario: string;
   readonly way: Way;
@@ -36,7 +36,7 @@ const SECOND_US = 1_000_000;
 /** Nodes of the large world: enough for many links, few enough to be quick. */
 const LARGE_NODES = 12;
 const LARGE = "thousand-nodes";
-/** Times of different rounds, so that no two runs of a scenario end at the same moment. */
+/** Offset between the durations of successive rounds, so that no two runs of a scenario end at the same time. */
 const STEP_US = 137_000;
 
 export function runList(count = RUNS): readonly EngineRun[] {
@@ -44,7 +44,7 @@ export function runList(count = RUNS): readonly EngineRun[] {
   return Array.from({ length: count }, (_, i) => {
     const round = Math.floor(i / ids.length);
     const place = i % ids.length;
-    // Shifted by the place, so that a short list already has every way.
+    // Offset by the scenario's index, so that even a short list covers every mode.
     const way = WAYS[(round + place) % WAYS.length] as Way;
     return runOf({ number: i + 1, id: ids[place] as string, way, round });
   });
@@ -72,7 +72,7 @@ function runOf(plan: {
   };
 }
 
-/** A visitor's settings where learning matters, cheap ones where faults do; a village for the million. */
+/** Uses the defaults, or the cheaper campaign parameters for single-node scenarios, nemesis runs and odd rounds. */
 function parametersFor(scenario: Scenario, way: Way, round: number): Parameters {
   if (scenario.id === LARGE) return { processes: 20 };
   const isSmall = scenario.nodes === 1 || way === "nemesis" || round % 2 === 1;

@@ -12,16 +12,16 @@ import {
 import { measureSeeds, searchSeeds } from "../../host/experiments.ts";
 import { quantileOf } from "../bench/statistics.ts";
 
-/** What an experiment took. */
+/** The time that an experiment took. */
 export interface Taken {
   readonly ms: number;
-  /** Processor time of all threads, those of compiler and collector included; null where nobody can tell. */
+  /** CPU time of all threads, including the compiler and garbage collector; null if unavailable. */
   readonly cpuMs: number | null;
   /** Whether other programs left the machine alone, as far as one can tell. */
   readonly isCalm: boolean;
 }
 
-/** Begins to measure; the answer, asked for later, is what has been taken since. */
+/** Starts a measurement. The returned function gives the time used since. */
 export type Watch = () => () => Taken;
 
 export interface PoolRound {
@@ -34,20 +34,20 @@ export interface PoolPlan {
   readonly parameters?: Parameters;
   readonly seeds: number;
   readonly untilUs: number;
-  /** A seed search that finds nothing instead of the same run with many seeds. */
+  /** Whether to measure a seed search that finds nothing, instead of trials over many seeds. */
   readonly isHunt: boolean;
   readonly workers: number;
   readonly rounds: number;
 }
 
 export interface PoolSpeed {
-  /** One worker's time by several workers': the median of the rounds that count, and the range of their middle half. */
+  /** The speed-up over one worker: the median of the undisturbed rounds, and their interquartile range. */
   readonly ratio: number;
   readonly range: readonly [low: number, high: number];
   /** The same for the very first experiment, in which workers start and compile. */
   readonly firstRatio: number;
   readonly rounds: readonly PoolRound[];
-  /** Rounds left out because other programs used the machine; none are when all were disturbed. */
+  /** Number of rounds discarded because other programs used the CPU. If all were disturbed, none is discarded. */
   readonly disturbed: number;
   readonly isCalm: boolean;
   /** Whether both pools came to the same outcomes. */

@@ -3,7 +3,7 @@
 import { startExperimentWorker } from "../../host/start-experiment-worker.ts";
 import { measurePool, type PoolPlan, type PoolSpeed, type Taken } from "./pool-speed.ts";
 
-/** What the page hands over, and what it is given. */
+/** The worker's request and response types. */
 export type PoolOrder = PoolPlan;
 export type PoolAnswer = PoolSpeed;
 

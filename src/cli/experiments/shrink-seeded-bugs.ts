@@ -13,18 +13,18 @@ import { searchSeeds, shrinkFound } from "../../host/experiments.ts";
 
 export interface ShrunkBug {
   readonly id: string;
-  /** The seed that broke the defect's own invariant; null when none did. */
+  /** The seed that violated the seeded bug's invariant; null if none did. */
   readonly seed: number | null;
   readonly huntMs: number;
   readonly shrinkMs: number;
   readonly inputs: number;
   readonly inputsShrunk: number;
-  /** Runs that shrinking took, of all stories together. */
+  /** Number of runs used for shrinking, over all failing seeds. */
   readonly tries: number;
 }
 
 const SEEDS_MAX = 200;
-/** A script that stays longer is given up for that of a later seed: some seeds meet a bug by a detour. */
+/** If a shrunk script is longer than this, a later seed is tried, because some seeds reach a bug by a detour. */
 export const INPUTS_MAX = 10;
 /** How many failing seeds are shrunk at most. */
 const STORIES_MAX = 4;
@@ -52,7 +52,7 @@ export async function shrinkSeededBugs(
   }
 }
 
-/** Of the seeds from `first` on the first that breaks the defect's invariant, made small. */
+/** Finds the first seed from `first` on that violates the seeded bug's invariant, and shrinks it. */
 async function shrinkFirst(
   pool: ExperimentPool,
   { id, scenario, checker }: SeededBug,

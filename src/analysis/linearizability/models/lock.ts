@@ -1,16 +1,16 @@
 /**
- * The lock with fencing tokens: one holder at a time, and each holder's token is greater than all before it, so that
- * a resource can refuse one who only believes that it still holds the lock.
+ * A lock with fencing tokens: one holder at a time, and each holder's token is greater than all earlier ones, so that
+ * a resource can reject a client that wrongly believes it still holds the lock.
  *
  * | op | value | result |
  * |---|---|---|
- * | `acquire` | null | the token, or null when somebody holds it (the same client too) |
+ * | `acquire` | null | the token, or null when the lock is held (even by the same client) |
  * | `release` | the token | true, or false when the client does not hold it with this token |
- * | `expire` | the token | true: the holder, whoever it is, has it no longer |
+ * | `expire` | the token | true: the current holder loses the lock |
  * | `holder` | null | `{"client", "token"}`, or null when it is free |
  *
- * Which token comes next is the service's affair, as long as tokens grow. After an acquisition of unknown outcome the
- * token is known only to be greater than the last, until somebody names it.
+ * The service may choose any token, as long as tokens grow. After an acquisition of unknown outcome, the token is only
+ * known to be greater than the previous one, until an operation reveals it.
  */
 
 import type { Json } from "../../../engine/world/client-events.ts";
@@ -19,7 +19,7 @@ import { numberIn, type SequentialModel } from "../sequential-model.ts";
 
 export interface LockState {
   readonly holder: string | null;
-  /** The newest token, or the one it is greater than. */
+  /** The newest token if `isExact`, otherwise an exclusive lower bound for it. */
   readonly token: number;
   readonly isExact: boolean;
 }
@@ -57,7 +57,7 @@ function release(state: LockState, operation: Operation): LockState | undefined 
   const freed: LockState = { holder: null, token: value, isExact: true };
   if (!isCompleted(operation)) return isMine ? freed : state;
   if (result === true) return isMine ? freed : undefined;
-  // With a token that is not known, a refusal may always be right.
+  // If the exact token is unknown, a refusal is always possible.
   const mustBeMine = isMine && state.isExact;
   return result === false && !mustBeMine ? state : undefined;
 }

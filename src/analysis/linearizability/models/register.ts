@@ -35,7 +35,7 @@ function isObservation({ op, result }: Operation): boolean {
   return op === "read" || (op === "cas" && result === false);
 }
 
-/** A register has one value: what was there before a write is gone, so only one who looks can tell. */
+/** A write overwrites the value, so `first` can matter only to a following read or compare-and-set. */
 function unlocks(first: Operation, second: Operation): boolean {
   if (second.op === "write") return false;
   const left = first.op === "cas" ? pairOf(first.value)[1] : first.value;
