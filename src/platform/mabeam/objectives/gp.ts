@@ -31,7 +31,7 @@ import { standardised, tamed } from "./warp.ts";
 const STARTUP_TRIALS = 10;
 /** Fitting takes cubic time, so only this many of the best trials are used. */
 const KNOWN_MAX = 120;
-/** Candidates scored before gradient ascent: random ones, and ones near the best trials. The best of each kind is a start. */
+/** Candidates are drawn at random and near the best trials. Gradient ascent starts from the best few of each kind. */
 const FAR_LOOKS = 200;
 const NEAR_LOOKS = 100;
 const NEAR_TRIALS = 5;

@@ -31,7 +31,7 @@ import "./density-parts.css";
 
 /** Numbers are throttled to stay readable. The canvas is not. */
 const READ_INTERVAL_MS = 250;
-/** The zoom level, in pixels, after jumping to a cell from the table. */
+/** The size of a cell on screen after jumping to it from the table. */
 const GO_PX = 120;
 
 export function Lens(props: LensProps<"density">) {

@@ -1,8 +1,8 @@
 /**
- * Space-time: who did what when, and what could have known of it. Lines of nodes or processes, the messages between
- * them, the cones of the selected event and the relation of two.
+ * The space-time diagram: a line per node or process, the messages between them, the causal past and future of the selected
+ * event, and the happens-before relation of two events.
  *
- * The worker reads the traces and knows the clocks; the page draws what it was given wherever the camera is.
+ * The worker reads the traces and computes the vector clocks. The page draws that data under the current camera.
  */
 import { useCallback, useEffect, useRef, useState } from "react";
 import { useThrottled } from "../../charts/use-throttled.ts";
@@ -20,7 +20,7 @@ import { SpacetimeToolbar } from "./spacetime-toolbar.tsx";
 import "./spacetime.css";
 import "./spacetime-parts.css";
 
-/** Words and numbers change at most this often; the picture does not wait for it. */
+/** Text and numbers are throttled to stay readable. The canvas is not. */
 const READ_INTERVAL_MS = 200;
 const NARROW_PX = 720;
 
@@ -95,7 +95,7 @@ export function Lens(props: LensProps<"spacetime">) {
   );
 }
 
-/** The canvas controller of this lens; it follows a run that begins to play. */
+/** Creates the page's canvas controller, which enters follow mode when the run starts playing. */
 function useCanvasController(props: LensProps<"spacetime">, push: (change: Params) => void, axis: Axis) {
   const [canvasController] = useState(() => new CanvasController(props.assigns, push));
   const [isFollowing, setFollowing] = useState(true);
@@ -111,7 +111,7 @@ function useCanvasController(props: LensProps<"spacetime">, push: (change: Param
   return { canvasController, isFollowing };
 }
 
-/** What is selected anywhere is asked about, and an event is brought into view when the worker has found it. */
+/** Sends the selection to the worker, and scrolls a selected event into view once the worker has found it. */
 function useSelection(
   { selection, assigns }: LensProps<"spacetime">,
   canvasController: CanvasController,

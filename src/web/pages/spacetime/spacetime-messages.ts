@@ -24,7 +24,7 @@ export function lineName(line: SpacetimeLine | undefined): string {
   return line.isNode || line.label === line.id ? line.label : `${line.label} ${line.id}`;
 }
 
-/** Entries of a clock that say something: the line by its id, which alone is unique, and the newest event there. */
+/** The non-empty entries of a vector clock: each line's id (names are not unique) and its latest known event. */
 export function clockParts(
   clock: readonly number[],
   lines: readonly SpacetimeLine[],
@@ -41,7 +41,7 @@ function clockText(clock: readonly number[], lines: readonly SpacetimeLine[]): s
     .join(" · ");
 }
 
-/** What an event is to the selected one. */
+/** An event's causal relation to the selected one. */
 function relationTo(focus: SpacetimeFocus, event: SpacetimeEvent): SpacetimeRelation {
   if (event.at === focus.at) return "same";
   const seq = seqOf(event);
@@ -79,7 +79,7 @@ function byMessages(messages: number): string {
   return messages === 1 ? "via 1 message" : `via ${formatCount(messages)} messages`;
 }
 
-/** What stands beside the pointer, and what a screen reader hears of the mark under the keyboard. */
+/** The tooltip's lines, which screen readers also announce for the mark under the keyboard cursor. */
 export function pointLines(
   event: SpacetimeEvent,
   size: number,
@@ -108,7 +108,7 @@ export function keptWords({ from, to, chunks }: SpacetimeAssigns): string {
   return `${counted(to - from, "event")} since ${formatTime(firstUs)}`;
 }
 
-/** The kinds of marks, as the key names them. */
+/** The legend's name for each kind of mark. */
 export const MARK_WORDS: readonly (readonly [mark: number, words: string])[] = [
   [SPACETIME_MARK.send, "sent"],
   [SPACETIME_MARK.receive, "received"],

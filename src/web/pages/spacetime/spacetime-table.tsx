@@ -1,4 +1,4 @@
-/** The picture as a list: every kept event in order, with its line, its clock and what it is to the selected one. */
+/** The diagram as a table: every retained event in order, with its line, clock and relation to the selected one. */
 import { useState } from "react";
 import type { SpacetimeRow } from "../../../host/assigns/spacetime.ts";
 import type { SpacetimeAssigns } from "../../../host/assigns/views.ts";
@@ -13,7 +13,7 @@ export interface SpacetimeTableProps {
   readonly assigns: SpacetimeAssigns;
   readonly isNarrow: boolean;
   readonly onWindow: (from: number, count: number) => void;
-  /** Somebody reads: what is read must stay. */
+  /** Called when the user starts reading, so that the rows are held in place. */
   readonly onRead: () => void;
   readonly onPick: (id: string) => void;
 }

@@ -1,4 +1,4 @@
-/** The switches of the lens: what a line is, what the axis is, folding, zoom, the list, and back to the newest. */
+/** The space-time toolbar: line grouping, axis, folding, zoom, the table view, and a jump to the newest events. */
 
 import type { SpacetimeAssigns } from "../../../host/assigns/views.ts";
 import type { Params } from "../../state/ui-store.ts";

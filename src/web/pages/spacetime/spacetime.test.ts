@@ -1,4 +1,4 @@
-// The arithmetic of the picture: marks and folds, the camera, the scale, finding what is pointed at.
+// Tests of the diagram's geometry: marks and folds, the camera, the scale and hit testing.
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { spacetimeFixture } from "../../../dev/testkit/assigns/spacetime.ts";

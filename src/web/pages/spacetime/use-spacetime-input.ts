@@ -1,17 +1,17 @@
 /**
- * Pointer and keyboard input on the picture. Drag and wheel pan along the lines, wheel with control, pinch, + and − zoom; arrows
- * go from mark to mark, Enter selects, with Shift the second of two.
+ * Pointer and keyboard input for the diagram. Drag and wheel pan; Control-wheel, pinch, + and − zoom. Arrows move between
+ * marks, Enter selects, and Shift-Enter selects a second event.
  */
 import { type KeyboardEvent, type PointerEvent, type RefObject, useEffect, useRef } from "react";
 import type { CanvasController, Point } from "./canvas-controller.ts";
 import type { Step } from "./walk.ts";
 
-/** What the picture does with what is pointed at; marks are indices of the scene, -1 for none. */
+/** Callbacks for pointing and selecting. Marks are indices into the scene, or -1 for none. */
 export interface Gestures {
   readonly onPoint: (mark: number, by: "hand" | "keyboard") => void;
   readonly onPick: (mark: number, isSecond: boolean) => void;
   readonly onName: (line: string) => void;
-  /** Escape; true when it was of use. */
+  /** Returns true if Escape was handled. */
   readonly onEscape: () => boolean;
 }
 
@@ -19,7 +19,7 @@ const ZOOM_STEP = 1.6;
 const WHEEL_SPEED = 0.009;
 const WHEEL_UNIT_PX = [1, 30, 400];
 const WHEEL_STEP_MAX = 240;
-/** A press that moves less is a pick. */
+/** A press that moves less than this is a click, not a drag. */
 const SLOP_PX = 5;
 const NEAR_PX = { mouse: 9, pen: 12, touch: 20 } as const;
 const PAGE_SHARE = 0.8;
@@ -81,7 +81,7 @@ export function useSpacetimeInput(
   return { onPointerDown, onPointerMove, onPointerUp, onPointerCancel, onPointerLeave, onKeyDown };
 }
 
-/** Wheel events must be refused to the page, which React's own listeners cannot. */
+/** Uses a native listener, because React's wheel listeners are passive and cannot prevent the page from scrolling. */
 function useWheel(canvasController: CanvasController, frame: RefObject<HTMLElement | null>): void {
   useEffect(() => {
     const element = frame.current;
@@ -158,7 +158,7 @@ function cursorAlong(canvasController: CanvasController): number {
   return along >= 0 && along <= canvasController.layout.along ? along : canvasController.layout.along / 2;
 }
 
-/** True when the key was of use here. */
+/** Returns true if the key was handled. */
 function press(
   canvasController: CanvasController,
   gestures: Gestures,

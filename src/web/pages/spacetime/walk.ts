@@ -48,8 +48,8 @@ export function markAt(
 }
 
 /**
- * Where a step leads from a mark: along its line, or to another line: to the partner of a message in that direction, or
- * else to the nearest mark of the next line that has any. -1 when there is nothing.
+ * The mark that an arrow key leads to, or -1. Across lines, it prefers the other end of a message in that direction, then
+ * the nearest mark of the next non-empty line.
  */
 export function stepFrom(scene: Scene, mark: number, step: Step, axis: Axis): number {
   const line = scene.line[mark] as number;

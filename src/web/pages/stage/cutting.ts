@@ -14,7 +14,7 @@ import type { RingLayout } from "./ring-layout.ts";
 
 type Cluster = Pick<StageAssigns, "order" | "links">;
 
-/** Where each node stands, by id. */
+/** Each node's position, by id. */
 export function placesOf(
   order: readonly string[],
   ring: Pick<RingLayout, "points">,

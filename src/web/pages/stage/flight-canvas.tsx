@@ -31,7 +31,7 @@ export interface FlightCanvasProps {
   readonly drawTimeUs: () => number;
 }
 
-/** Pixels between a node's outline and the ends of its lanes: room for the double ring and the timer. */
+/** Pixels between a node's outline and the ends of its lanes, which leave room for the double ring and the timer. */
 const RIM = 11;
 const PIXEL_RATIO_MAX = 2;
 const FIRST_FRAME_US = 16_667;
@@ -80,7 +80,7 @@ export function FlightCanvas(props: FlightCanvasProps) {
   };
 
   useAnimationFrame(draw, playing);
-  // Not playing: one drawing per change of what is drawn.
+  // While paused, draw once per change.
   useEffect(() => {
     if (playing) return;
     const pending = requestAnimationFrame(draw);

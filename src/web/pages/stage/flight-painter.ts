@@ -86,7 +86,7 @@ function paintGlows(context: Context, scratch: FlightScratch, kind: number, colo
   }
 }
 
-/** The mark of the class where the message came in, so that a trail tells its class by shape too. */
+/** Draws the message class's shape at the receiving end, so that trails differ by more than colour. */
 function paintHeads(
   context: Context,
   scratch: FlightScratch,

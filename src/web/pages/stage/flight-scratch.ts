@@ -11,7 +11,7 @@ import { Lane } from "./lane.ts";
 
 /** What is drawn of a message. */
 export const MARK = { none: 0, dot: 1, trail: 2, cross: 3 } as const;
-/** Steps in which afterglow fades: enough to look smooth, few enough to batch. */
+/** The number of opacity levels of a fading trail: enough to look smooth, few enough to batch. */
 export const STRENGTH_BANDS = 6;
 
 export interface FlightFrame {
@@ -84,7 +84,7 @@ export class FlightScratch {
     this.y[i] = lane.yAt(share);
     this.unitX[i] = lane.unitX;
     this.unitY[i] = lane.unitY;
-    // A trail drains towards its receiver: it begins as the whole lane, so that the eye sees where it came from.
+    // A trail starts as the whole lane, to show the sender, and shrinks towards the receiver.
     this.length[i] = lane.length * (mark === MARK.trail ? strength : share);
   }
 

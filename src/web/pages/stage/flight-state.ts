@@ -26,10 +26,10 @@ export function trailStrength(timeUs: number, arriveAtUs: number, trailUs: numbe
   return Math.max(0, 1 - (timeUs - arriveAtUs) / trailUs);
 }
 
-/** The cross of a lost message stays this many trails: it is rarer and worth more than one that arrives. */
+/** A lost message's cross lasts this many trail durations, because losses are rarer and matter more. */
 export const LOST_TRAILS = 4;
 
-/** Strength of the cross of a lost message: 1 when it is lost half way, 0 some trails after it would have arrived. */
+/** The opacity of a lost message's cross: 1 at the halfway point, 0 `LOST_TRAILS` trail durations after it was due. */
 export function crossStrength(timeUs: number, sentAtUs: number, arriveAtUs: number, trailUs: number): number {
   const lostAtUs = (sentAtUs + arriveAtUs) / 2;
   const goneAtUs = arriveAtUs + LOST_TRAILS * trailUs;
@@ -37,7 +37,7 @@ export function crossStrength(timeUs: number, sentAtUs: number, arriveAtUs: numb
   return Math.max(0, 1 - (timeUs - lostAtUs) / (goneAtUs - lostAtUs));
 }
 
-/** Frames within which a whole flight cannot be followed by eye: such messages leave a trail. */
+/** A message that arrives within this many frames is too fast to follow, so it leaves a trail. */
 const QUICK_FRAMES = 6;
 
 /** Whether a flight passes too quickly to be seen when a frame covers `frameUs` of virtual time. */

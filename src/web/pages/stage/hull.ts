@@ -1,5 +1,5 @@
 /**
- * The outline round an island: convex hull of everything that belongs to its nodes, with rounded corners.
+ * The outline of one side of a partition (an island): the convex hull of its nodes and labels, with rounded corners.
  *
  * Source of the algorithm: Andrew's monotone chain (1979), O(n log n).
  * Invariants (hull.test.ts): every point lies inside or on the hull; the hull of the hull is the hull.
@@ -15,7 +15,7 @@ export function convexHull(points: readonly Point[]): readonly Point[] {
   return [...lower.slice(0, -1), ...upper.slice(0, -1)];
 }
 
-/** Corners of a regular polygon that wraps a circle: the points whose hull stands for the circle. */
+/** Approximates a circle by the corners of a circumscribed regular polygon. */
 export function aroundCircle(centre: Point, radius: number, corners = 16): readonly Point[] {
   const reach = radius / Math.cos(Math.PI / corners);
   return Array.from({ length: corners }, (_, corner) => {

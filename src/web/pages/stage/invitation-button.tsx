@@ -1,7 +1,7 @@
 /**
- * The one thing the front page suggests doing, as a button on the object it is about. It does not blink or loop.
+ * The button for the scenario's suggested action (the invitation), placed beside its target. It does not blink or loop.
  *
- * A thin line ties it to its object where it had to be set farther away.
+ * A thin line connects it to the target when it has to be placed farther away.
  */
 import { useLayoutEffect, useMemo, useRef, useState } from "react";
 import type { Invitation, StageAssigns } from "../../../host/assigns/views.ts";
@@ -19,7 +19,7 @@ export interface InvitationButtonProps {
 }
 
 const HEIGHT = 36;
-/** A finger needs more. */
+/** Touch targets need more height. */
 const HEIGHT_TOUCH = 44;
 const TIE_MIN_PX = 11;
 const NARROW_PX = 480;
@@ -70,14 +70,14 @@ export function InvitationButton({ invitation, stage, scene, act }: InvitationBu
   );
 }
 
-/** Kept while the processes stay the same: a button that was placed does not move because one became busy. */
+/** Memoised on the set of processes, so that the button does not move when one merely changes state. */
 function useAloneSlots(stage: StageAssigns, scene: StageScene) {
   const key = stage.order.map((id) => stage.nodes[id]?.processes.map(({ pid }) => pid).join(" ")).join("|");
   // biome-ignore lint/correctness/useExhaustiveDependencies: `key` stands for the part of the stage that matters.
   return useMemo(() => aloneSlots(stage, scene), [key, scene]);
 }
 
-/** The button's width: estimated until it stands there, then as the reader's font really makes it. */
+/** The button's width: an estimate until it is rendered, then measured in the actual font. */
 function useTextWidth(label: string, isNarrow: boolean) {
   const button = useRef<HTMLButtonElement>(null);
   const [measured, setMeasured] = useState(0);

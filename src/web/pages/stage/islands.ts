@@ -1,8 +1,8 @@
 /**
- * Islands: groups of nodes that can still reach each other while the network is cut.
+ * Islands: groups of nodes that can still reach each other during a network partition.
  *
- * A node that is down is not part of any island: it is drawn as down, and calling it "an island of its own" would
- * tell a crash as a partition. With one island or none there is nothing to outline.
+ * A node that is down belongs to no island, or a crash would look like a partition. With one island or none there is
+ * nothing to outline.
  */
 import type { StageAssigns } from "../../../host/assigns/views.ts";
 import { aroundCircle, convexHull, roundedPath } from "./hull.ts";
@@ -63,7 +63,7 @@ export function shapeIslands(
   });
 }
 
-/** Everything of one node that the outline must hold: its circle and its text. */
+/** The points that the outline must enclose for one node: its circle and its label. */
 function extentOf(index: number, ring: RingLayout): readonly Point[] {
   const centre = ring.points[index];
   if (centre === undefined) return [];

@@ -1,8 +1,8 @@
 /**
- * The way of messages from one node to another: a straight lane from rim to rim, keeping to its right, so that both
+ * The path of messages from one node to another: a straight lane from rim to rim, offset to the right so that the two
  * directions of a link stay apart.
  *
- * A class, because it is the scratch object of the draw loop: set once per message and frame, never allocated there.
+ * It is a mutable class, because the draw loop reuses one instance for every message to avoid allocation.
  * Invariant: the lane back runs parallel, at twice LANE_OFFSET, in the opposite direction.
  */
 

@@ -22,7 +22,7 @@ export interface LinkFigureProps {
   readonly tabbable: boolean;
 }
 
-/** Length of the stumps of a cut link, as a share of the free way between the nodes. */
+/** The length of a cut link's stubs, as a share of the gap between the nodes. */
 const STUMP_SHARE = 0.2;
 const BAR_PX = 6;
 

@@ -1,6 +1,6 @@
 /**
- * All links of the stage. In a large cluster the plain open ones are a single path: 1 225 elements would be drawn
- * slower than they can be told apart; cut, selected, hovered and focused ones always have their own element.
+ * All links of the topology. In a large cluster the healthy ones share a single path, because 1,225 elements would be slow
+ * and indistinguishable. Cut, selected, hovered and focused links always have their own element.
  */
 import { memo } from "react";
 import type { StageAssigns, StageLink } from "../../../host/assigns/views.ts";

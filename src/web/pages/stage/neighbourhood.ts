@@ -17,7 +17,7 @@ export interface ProcessPlace {
   readonly at: Point;
 }
 
-/** What is drawn, as far as moving needs it. */
+/** The drawn elements, as keyboard navigation needs them. */
 export interface Neighbourhood {
   readonly order: readonly string[];
   /** Drawn processes of each node, row by row. */
@@ -31,7 +31,7 @@ export interface LinkPlace {
   readonly other: string;
 }
 
-/** Where the focus is: a thing, and the node from which it was entered (a link belongs to two nodes). */
+/** The focused element, and the node from which it was entered (a link belongs to two nodes). */
 export interface Spot {
   readonly id: string;
   readonly home: string;
@@ -53,7 +53,7 @@ export function isMoveKey(key: string): key is MoveKey {
   return MOVE_KEYS.includes(key);
 }
 
-/** The spot a key leads to; null when it leads nowhere (the key is then left to whoever else wants it). */
+/** The spot that a key leads to, or null, in which case the key is left to other handlers. */
 export function moveFrom(spot: Spot, key: MoveKey, map: Neighbourhood): Spot | null {
   const node = map.order.indexOf(spot.id);
   if (node >= 0) return moveFromNode(node, key, map);

@@ -37,7 +37,7 @@ export interface NodeFigureProps {
   readonly selected: string | null;
   /** The thing in this node that holds the tab stop, else null. */
   readonly tabStop: string | null;
-  /** What the invitation is about if it is this node or one of its processes, else null. */
+  /** The target of the suggested action if it is this node or one of its processes, else null. */
   readonly invited: string | null;
 }
 
@@ -74,7 +74,7 @@ export const NodeFigure = memo(function NodeFigure(props: NodeFigureProps) {
   );
 });
 
-/** Siblings of their node, not children: a flat tree with levels is what screen readers follow best. */
+/** A node's processes are its siblings in the DOM, because screen readers handle a flat tree with levels best. */
 function Inhabitants(props: NodeFigureProps) {
   const { id, status, radius, selected, tabStop } = props;
   if (status === "down") return null;
@@ -112,7 +112,7 @@ function Inhabitants(props: NodeFigureProps) {
   );
 }
 
-/** Names over supervisors (on their stem) and under their children; to a screen reader the process itself says its name. */
+/** Draws names above supervisors and below their children. Hidden from screen readers, as each process has its own label. */
 function TreeNames({ tree }: { readonly tree: TreePlan }) {
   const r = tree.glyphRadius;
   const names = tree.places.map(({ process, at, labelChars, isParent }) => (

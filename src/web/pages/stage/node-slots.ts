@@ -8,11 +8,11 @@ import { planTree, type TreePlan } from "./tree-slots.ts";
 
 export interface DrawnSlots {
   readonly places: readonly (ProcessPlace & { readonly process: StageProcess })[];
-  /** Processes that are only counted, and where their number stands. */
+  /** The number of processes not drawn, and the position of their "+n" label. */
   readonly more: number;
   readonly moreAt: Point | null;
   readonly glyphRadius: number;
-  /** Set where the processes are laid out by their supervisor: then they also have names and stems. */
+  /** Set when processes are laid out as a supervision tree, with names and connecting lines. */
   readonly tree: TreePlan | null;
 }
 

@@ -18,7 +18,7 @@ export interface PlacingScene {
   readonly boxes: readonly Box[];
 }
 
-/** The first candidates, right and left, are where a reader looks; any other place costs a little. */
+/** The first two candidates, right and left, are preferred. Any other position has a small penalty. */
 const SIDES = 2;
 const UNUSUAL = 40;
 /** Clear space between a thing's halo and the box. */
@@ -36,7 +36,7 @@ export function placeBox(anchor: Disc, size: Size, scene: PlacingScene): Point {
     const moved = distance({ x: box.x + size.width / 2, y: box.y + size.height / 2 }, middle);
     const away = distance(middle, anchor.centre);
     const reach = (moved + away) * 0.3 + (preference < SIDES ? 0 : UNUSUAL);
-    // Most places are too far away, whatever they cover.
+    // Skip the overlap test when the distance alone costs more than the best so far.
     if (reach >= bestCost) return;
     const cost = reach + covered(box, scene) + discCover(box, anchor) * 3;
     if (cost < bestCost - 1e-9) {
@@ -47,7 +47,7 @@ export function placeBox(anchor: Disc, size: Size, scene: PlacingScene): Point {
   return best;
 }
 
-/** Middles to try, the preferred first: right, left, inwards, then all round, near before far. */
+/** Candidate centres, preferred first: right, left, inwards, then all round, near before far. */
 function candidates(anchor: Disc, size: Size, centre: Point): readonly Point[] {
   const { x, y } = anchor.centre;
   const gap = anchor.radius + GAP;

@@ -1,8 +1,7 @@
 /**
- * The plane of the stage: points, segments, and the three questions asked about them.
+ * Plane geometry for the topology: points, segments and boxes.
  *
- * Why its own file: cutting links, clicking a link and drawing islands all need the same few lines of geometry, and
- * each of them must agree with the others about what "crosses" means.
+ * Cutting links, clicking a link and drawing partitions share it, so that they agree on what "crosses" means.
  *
  * Invariant: touching counts as crossing, so a line drawn exactly through a node's end of a link cuts that link.
  */
@@ -54,7 +53,7 @@ export function distanceToSegment(point: Point, segment: Segment): number {
   return distance(point, { x: segment.a.x + share * dx, y: segment.a.y + share * dy });
 }
 
-/** Distance between two points. `Math.hypot` is made for numbers that no screen has, and slower. */
+/** Distance between two points. `Math.hypot` is slower, and screen coordinates do not need its overflow protection. */
 export function distance(a: Point, b: Point): number {
   return Math.sqrt((b.x - a.x) ** 2 + (b.y - a.y) ** 2);
 }

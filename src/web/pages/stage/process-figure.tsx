@@ -22,7 +22,7 @@ export interface ProcessFigureProps {
   readonly radius: number;
   readonly selected: boolean;
   readonly tabbable: boolean;
-  /** Whether the invitation is about this process. */
+  /** Whether this process is the target of the suggested action. */
   readonly invited: boolean;
 }
 

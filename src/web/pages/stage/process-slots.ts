@@ -14,7 +14,7 @@ import type { Point } from "./plane.ts";
 export const SLOTS_MAX = 36;
 const PITCH_MIN = 24;
 const PITCH_MAX = 34;
-/** A node that has the stage to itself has more room: this share of its radius. */
+/** In a single-node topology, the pitch may grow to this share of the node's radius. */
 const PITCH_SHARE = 0.2;
 /** Clear band between the node's outline (with its rings and timer) and the glyphs. */
 const RIM = 5;
@@ -41,7 +41,7 @@ export function planSlots(nodeRadius: number, wanted: number): SlotPlan {
 
 export interface DrawnProcesses<P> {
   readonly drawn: readonly P[];
-  /** How many are only counted; 0 when all are drawn. */
+  /** The number of processes not drawn. */
   readonly more: number;
 }
 

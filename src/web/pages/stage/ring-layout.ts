@@ -1,9 +1,8 @@
 /**
- * Where the nodes stand: on an ellipse that fits the container, first node on top, equal steps along the line.
+ * Places the nodes on an ellipse that fits the container, equally spaced, with the first on top.
  *
- * Why an ellipse and not a circle: a phone is tall and a lens is wide; the ring follows the space it gets, so that
- * nodes stay as large as possible. Positions depend only on the size and the number of nodes, never on the state of
- * the run: a node that crashes or changes role stays where the eye left it.
+ * An ellipse adapts to both a tall phone and a wide page, so nodes stay as large as possible. Positions depend only on the
+ * size and the number of nodes, never on the state of the run: a node that crashes or changes role does not move.
  *
  * Invariants (ring-layout.test.ts)
  * - No two nodes touch; every node with its label lies inside the container.
@@ -28,9 +27,9 @@ export interface RingLayout {
   readonly detail: NodeDetail;
   /** Centre of each node, in node order. */
   readonly points: readonly Point[];
-  /** Side of each node on which its text stands: away from the middle, where the messages fly. */
+  /** The side of each node that has its label: away from the centre, where the messages are drawn. */
   readonly labelSides: readonly LabelSide[];
-  /** How far the text stands aside from its node: in a tall container, away from the steep links above. */
+  /** Each label's sideways offset, which keeps it clear of steep links in a tall container. */
   readonly labelShifts: readonly number[];
   /** Unit vector of each node away from the ring's middle. */
   readonly outwards: readonly Point[];
@@ -47,12 +46,12 @@ const COUNT_RADIUS_MIN = 18;
 /** Half the width of the longest usual label, "term 12 · commit 4 321". */
 const LABEL_HALF_WIDTH = 66;
 const MARGIN = 10;
-/** Beyond that for nodes that are large enough to be selected with a ring around them. */
+/** Extra margin for the selection ring of larger nodes. */
 const RING_MARGIN = 4;
 /** Room for an island's outline and its caption beyond the labels. */
 const ISLAND_MARGIN = 30;
 const ASPECT_MAX = 1.75;
-/** The ring is at least this much wider than a node, so that links have a middle in which to be seen. */
+/** The minimum ratio of ring size to node size, so that links stay visible between the nodes. */
 const RING_TO_NODE_MIN = 1.95;
 const LABEL_SHIFT = 12;
 const FITTING_PASSES = 3;
@@ -73,7 +72,7 @@ export function layoutRing(size: Size, count: number): RingLayout {
   let low = NODE_RADIUS_MIN;
   let high = NODE_RADIUS_MAX;
   if (fits(size, count, high)) return ringWith(size, count, high);
-  // Before the container has been measured, not even the smallest do.
+  // Before the container has been measured, not even the smallest nodes fit.
   if (!fits(size, count, low)) return ringWith(size, count, low);
   while (high - low > 0.5) {
     const middle = (low + high) / 2;
@@ -83,7 +82,7 @@ export function layoutRing(size: Size, count: number): RingLayout {
   return ringWith(size, count, Math.floor(low * 2) / 2);
 }
 
-/** A node without others takes the whole container; its text stands above it. */
+/** A single node fills the container, with its label above it. */
 function aloneIn(size: Size): RingLayout {
   const across = size.width / 2 - 2 * MARGIN;
   const down = (size.height - labelHeight("processes")) / 2 - 2 * MARGIN;
@@ -168,7 +167,7 @@ function ringWith(size: Size, count: number, nodeRadius: number): RingLayout {
   };
 }
 
-/** The ellipse whose points, not whose outline, fill the container: a pentagon does not reach its circle's bottom. */
+/** Sizes the ellipse so that the node positions fill the container. Its outline may not: a pentagon stops short of its circle's bottom. */
 function ringFor(size: Size, count: number, nodeRadius: number): Ring {
   const half = roomFor(size, nodeRadius);
   const start = startAngle(size, count);
@@ -222,7 +221,7 @@ function unit(offset: Point): Point {
   return length === 0 ? { x: 0, y: 1 } : { x: offset.x / length, y: offset.y / length };
 }
 
-/** Keeps the noise of sin and cos out of divisions. */
+/** Rounds away the floating-point error of sin and cos before a division. */
 function round(value: number): number {
   return Math.round(value * 1e6) / 1e6;
 }
@@ -249,7 +248,7 @@ function placeOnEllipse(ring: Point, count: number, start: number): readonly Poi
   return points;
 }
 
-/** How far it is along the ellipse to each of its steps. Called some thirty times for a layout: it makes no points. */
+/** The cumulative arc length at each step of the ellipse. It runs about thirty times per layout, so it allocates no points. */
 function travelledAlong(ring: Point, start: number): Float64Array {
   const travelled = new Float64Array(STEPS + 1);
   let x = ring.x * Math.cos(start);

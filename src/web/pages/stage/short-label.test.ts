@@ -3,7 +3,7 @@ import { distance } from "./plane.ts";
 import { layoutRing } from "./ring-layout.ts";
 import { shortLabelBox } from "./short-label.ts";
 
-/** A leader that is invited or selected has a ring this far outside its edge. */
+/** A leader that is selected, or the target of the suggested action, has a ring this far outside its edge. */
 const RING = 11;
 
 describe("the name of a small node", () => {

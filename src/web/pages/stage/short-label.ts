@@ -1,7 +1,7 @@
 /** Where the name of a small node stands: straight outwards, clear of the rings a leader or a selected node has. */
 import type { Box, Point } from "./plane.ts";
 
-/** From the node's edge: the outermost ring and a little air. */
+/** The distance from the node's edge: the outermost ring plus a small gap. */
 const CLEARANCE = 14;
 const WIDTH = 24;
 const HEIGHT = 16;

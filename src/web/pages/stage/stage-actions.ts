@@ -60,7 +60,7 @@ export function nodeOf(id: string | null, stage: Stage): string | null {
   return named !== undefined && stage.nodes[named] !== undefined ? named : null;
 }
 
-/** The action an invitation stands for; null when it names something that cannot be done from the stage. */
+/** The suggested action as an `Action`, or null if the topology page cannot perform it. */
 export function invitedAction(invitation: Invitation): Action | null {
   const { kind, target } = invitation.action;
   switch (kind) {

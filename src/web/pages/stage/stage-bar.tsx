@@ -1,4 +1,4 @@
-/** The line above the stage: what there is to see in one sentence, and the switches of the view. */
+/** The bar above the topology: a one-sentence summary and the view's toggles. */
 
 import type { StageAssigns } from "../../../host/assigns/views.ts";
 import type { Action } from "../../../host/protocol.ts";

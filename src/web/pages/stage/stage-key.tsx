@@ -1,4 +1,4 @@
-/** The key of the picture: one entry per shape, in the colours of the theme. Shapes repeat those of flight-painter.ts. */
+/** The topology's legend: one entry per shape, in the theme's colours. The shapes match those of flight-painter.ts. */
 import { memo, type ReactNode } from "react";
 import { glyphOutline } from "../../widgets/glyph-shapes.ts";
 import { FLIGHTS_DRAWN_MAX } from "./traffic.ts";
@@ -89,7 +89,7 @@ export const StageKey = memo(function StageKey({
 }: {
   reducedMotion: boolean;
   crowded: boolean;
-  /** One node: no message travels, and there is room for the number of restarts. */
+  /** True for a single node, where no messages are drawn and there is room for restart counts. */
   isAlone: boolean;
   hasConsensus: boolean;
 }) {

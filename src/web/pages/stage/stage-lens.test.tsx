@@ -12,7 +12,7 @@ import { layoutRing } from "./ring-layout.ts";
 import { Lens } from "./stage-lens.tsx";
 
 const fixture = stageFixture();
-/** Where nothing is laid out the stage takes this size (use-container-size.ts). */
+/** Without layout, as in these tests, the topology falls back to this size (use-container-size.ts). */
 const ring = layoutRing({ width: 900, height: 600 }, 5);
 
 beforeEach(() => runStore.setState({ ...EMPTY_RUN, assigns: { run: runFixture() } }, true));

@@ -1,8 +1,8 @@
 /**
- * The stage: nodes on a ring, their processes, the links and the messages between them; and the same as a list.
+ * The topology page (the "stage"): nodes on a ring, their processes, links and messages, or the same as a list.
  *
- * This file holds what the parts share: the container size, the open menu, picture or list. What is drawn comes
- * from the assigns alone; what a person does leaves through `select` and `act`.
+ * This file holds the shared state: the container size, the open menu, and picture or list. Drawing depends only on the
+ * assigns, and user actions go out through `select` and `act`.
  */
 import { useRef, useState } from "react";
 import type { StageAssigns } from "../../../host/assigns/views.ts";
@@ -24,16 +24,16 @@ import { FLIGHTS_DRAWN_MAX, flightCount } from "./traffic.ts";
 import { useStageMenu } from "./use-stage-menu.ts";
 import "./stage-lens.css";
 
-/** Containers at least this wide show the key from the start, */
+/** The legend starts open in a container at least this wide, if `KEY_HEIGHT` also matches. */
 const KEY_WIDTH_MIN = 720;
-/** and where the page is so high that the nodes still show their processes above it. */
+/** At this height the nodes still have room to show their processes above the legend. */
 const KEY_HEIGHT = "(min-height: 800px)";
 
 export function Lens(props: LensProps<"stage">) {
   const { assigns: stage, selection, select, act } = props;
   const container = useRef<HTMLDivElement>(null);
   const measured = useContainerSize(container, stage.order.length > 0);
-  // Before that only one thing needs to be guessed: whether there is room for the key.
+  // Until the container is measured, the size only decides whether the legend fits.
   const size = measured ?? { width: document.documentElement.clientWidth, height: 1 };
   const scene = useStageScene(stage, size);
   const invitation = useRun((run) => run.invitation);

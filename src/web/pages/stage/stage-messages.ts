@@ -35,7 +35,7 @@ export function stageSummary(stage: StageAssigns): string {
 
 type RoleFacts = Pick<StageNode, "status" | "role" | "leadsLog">;
 
-/** First word beside a node's name: what it is, or why it is nothing; empty where nobody elects a leader. */
+/** The word beside a node's name: its role, or its status if it is not running. Without consensus there is no role. */
 export function roleWord(node: RoleFacts, hasConsensus: boolean): string {
   if (node.status === "down") return "down";
   if (!hasConsensus) return node.status === "paused" ? "paused" : "";
@@ -44,7 +44,7 @@ export function roleWord(node: RoleFacts, hasConsensus: boolean): string {
   return node.role === "unknown" ? "no role yet" : node.role;
 }
 
-/** Where a service elects a leader of its own, that of the log may be another node. */
+/** When a service elects its own leader, the log's leader may be a different node. */
 function leadsLogOnly({ status, role, leadsLog }: RoleFacts): boolean {
   return leadsLog && role !== "leader" && status !== "down";
 }
@@ -54,15 +54,15 @@ export function progressWords(
   node: Pick<StageNode, "status" | "term" | "commitIndex" | "processCount">,
   hasConsensus: boolean,
 ): string {
-  // A node that is down has no term to tell; what it wrote waits on its disk.
+  // A node that is down has no current term, but its disk contents survive.
   if (node.status === "down") return "disk retained";
   if (!hasConsensus) return counted(node.processCount, "process", "processes");
   return `term ${formatCount(node.term)} · commit ${formatCount(node.commitIndex)}`;
 }
 
 /**
- * Accessible name of a node. It begins with the text that stands beside the node, so that a person who speaks what
- * they see is understood (WCAG 2.5.3); then status, load and island.
+ * Accessible name of a node. It starts with the visible label, so that voice control works (WCAG 2.5.3), followed by
+ * status, load and partition.
  */
 export function nodeWords(node: StageNode, island: string | null, hasConsensus: boolean): string {
   const parts = [
@@ -79,7 +79,7 @@ export function nodeWords(node: StageNode, island: string | null, hasConsensus: 
   return parts.join(", ");
 }
 
-/** Accessible name of a process: what it is, how it is, what waits for it. */
+/** Accessible name of a process: its label, state and mailbox. */
 export function processWords(process: Omit<StageProcess, "supervisor">, node: string): string {
   const parts = [
     `${process.label} ${process.pid}`,
@@ -92,7 +92,7 @@ export function processWords(process: Omit<StageProcess, "supervisor">, node: st
   return parts.join(", ");
 }
 
-/** Accessible name and hover text of a link: whether messages pass, how late and how surely. */
+/** Accessible name and hover text of a link: whether it is cut, its latency and its loss rate. */
 export function linkWords(link: StageLink): string {
   const name = `link ${link.from} – ${link.to}`;
   if (link.cut) return `${name}: cut, all messages dropped`;

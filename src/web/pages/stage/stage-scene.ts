@@ -1,6 +1,6 @@
 /**
- * All that the picture is composed of, worked out from the assigns and the container size: one pure step between data and
- * elements. Parts that do not depend on the ever-changing fields keep their identity between frames.
+ * Computes the topology's layout from the assigns and the container size, as a pure step before rendering. Parts that do
+ * not depend on fast-changing fields keep their identity between frames.
  */
 import { useMemo } from "react";
 import type { StageAssigns } from "../../../host/assigns/views.ts";
@@ -76,12 +76,12 @@ export function boxBeside(
   }
   const home = ring.points[0];
   if (inside?.tree != null && home !== undefined) {
-    // A node that has the stage to itself is no obstacle: its processes and their names are.
+    // A single node fills the picture, so its processes and their names are the obstacles instead.
     const radius = inside.glyphRadius;
     const discs = inside.places.map(({ at }) => ({ centre: { x: home.x + at.x, y: home.y + at.y }, radius }));
     for (const { centre } of discs) {
       const x = centre.x - 2 * radius;
-      // Its name below, its stem above.
+      // Avoid the name below the process and the connecting line above it.
       boxes.push({ x, y: centre.y + radius, width: 4 * radius, height: 2 * NAME_HEIGHT });
       boxes.push({ x, y: centre.y - 5 * radius, width: 4 * radius, height: 4 * radius });
     }
@@ -93,14 +93,14 @@ export function boxBeside(
 
 const NAME_HEIGHT = 15;
 
-/** What is drawn inside a node that has the stage to itself; null when there are several. */
+/** The process slots of a single-node topology. Null when there are several nodes. */
 export function aloneSlots(stage: StageAssigns, scene: StageScene): DrawnSlots | null {
   const [id, ...others] = stage.order;
   const node = id === undefined || others.length > 0 ? undefined : stage.nodes[id];
   return node === undefined ? null : drawnSlots(node, scene.ring.nodeRadius, null);
 }
 
-/** Whether a line runs through the text beside a node: a tie that does so is better left out. */
+/** Whether a line crosses a node's label. A connector that does so is omitted. */
 export function crossesLabel(line: Segment, id: string, stage: StageAssigns, scene: StageScene): boolean {
   const index = stage.order.indexOf(id);
   const point = scene.ring.points[index];

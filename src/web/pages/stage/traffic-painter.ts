@@ -1,6 +1,6 @@
 /**
- * Draws traffic as weights of the edges, and as numbers where motion is not wanted. Runs when the assigns change,
- * not per frame, so it may make strings.
+ * Draws traffic as edge widths, and as numbers under reduced motion. It runs when the assigns change, not per frame, so it
+ * may allocate strings.
  */
 import type { FlightPalette } from "./flight-palette.ts";
 import { Lane } from "./lane.ts";

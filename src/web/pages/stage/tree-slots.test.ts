@@ -18,7 +18,7 @@ function process(
   };
 }
 
-/** A root over three supervisors with three workers each, the first process, and so many without a supervisor. */
+/** A root over three supervisors with three workers each, the first process, and `bare` unsupervised processes. */
 function basics(bare: number): StageProcess[] {
   const supervisors = [10, 20, 30];
   return [

@@ -1,10 +1,10 @@
 /**
- * Processes laid out by their supervisor, for a node that has the stage to itself: the root on top, under each
- * supervisor its children, and at the bottom, without a stem, those that nobody supervises.
+ * Lays out processes as a supervision tree in a single-node topology: the root on top, children under their supervisor
+ * and joined to it by a line (a stem), and unsupervised processes at the bottom.
  *
- * Why only there: a tree needs three times the container of plain rows (process-slots.ts), which many nodes must share.
+ * A tree needs three times the space of plain rows (process-slots.ts), so it is not used with several nodes.
  *
- * Of all that fits, the plan with the widest spacing is taken: pitch along a level times pitch between levels.
+ * Of the layouts that fit, the one with the largest product of horizontal and vertical pitch is chosen.
  *
  * Invariants (tree-slots.test.ts): every place lies inside the circle, no two places are closer than the smallest
  * target, every supervised process has one stem. Null when the circle is too small for that.
@@ -19,7 +19,7 @@ export interface TreePlace {
   readonly row: number;
   /** Longest name that fits there, in characters. */
   readonly labelChars: number;
-  /** Whether it supervises something that is drawn: then its name stands over it, else under it. */
+  /** Whether it has drawn children. A parent's name goes above it, and a leaf's below. */
   readonly isParent: boolean;
 }
 

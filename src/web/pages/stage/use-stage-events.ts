@@ -1,6 +1,6 @@
 /**
- * What pointer and keyboard do on the picture. One handler of each kind serves all things: the thing is found by its
- * data-entity or, for a thin link, by the distance to its line.
+ * Pointer and keyboard handling for the topology. Handlers are delegated: the target is found by its `data-entity` or, for
+ * a thin link, by the distance to its line.
  */
 import {
   type FocusEvent,
@@ -28,7 +28,7 @@ export interface StageEventsOptions {
   readonly focus: StageFocus;
   readonly select: (target: string | null) => void;
   readonly act: (action: Action) => void;
-  /** Opens the menu for a thing, or for the ground (null). */
+  /** Opens the menu for an entity, or for the background (null). */
   readonly openMenu: (target: string | null, at: Point) => void;
 }
 

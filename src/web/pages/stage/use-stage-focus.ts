@@ -17,7 +17,7 @@ export interface StageFocus {
   readonly move: (key: string) => boolean;
   /** Gives a thing the tab stop and the focus. */
   readonly focus: (id: string) => void;
-  /** Takes note of a focus that came by itself (Tab, pointer). */
+  /** Records a focus change made by the browser (Tab, pointer). */
   readonly noticeFocus: (id: string) => void;
 }
 
@@ -43,7 +43,7 @@ export function useStageFocus(options: StageFocusOptions): StageFocus {
     }
     const last = lastFocused.current;
     lastFocused.current = null;
-    // A person who leaves the picture leaves the thing there; only a thing that vanished hands its focus on.
+    // Move the focus only if the focused element vanished, not when the user left the picture.
     const hasVanished = last !== null && elementOf(picture.current, last) === null;
     if (hasVanished && document.activeElement === document.body && spotId !== null) {
       elementOf(picture.current, spotId)?.focus();
@@ -77,7 +77,7 @@ export function useStageFocus(options: StageFocusOptions): StageFocus {
   };
 }
 
-/** The wished spot while it is drawn, else its node, else the selected thing, else the first node. */
+/** The requested spot if it is drawn, else its node, else the selection, else the first node. */
 function currentSpot(wished: Spot | null, options: StageFocusOptions): Spot | null {
   const { stage, ring, selection } = options;
   const first = stage.order[0];

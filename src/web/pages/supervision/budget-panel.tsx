@@ -10,7 +10,7 @@ import { budgetWords, nextRestartWords } from "./row-messages.ts";
 
 export interface BudgetPanelProps {
   readonly supervisor: SupervisionRow;
-  /** Of this supervisor. */
+  /** The times that this supervisor gave up. */
   readonly giveUps: SupervisionFocus["giveUps"];
   readonly select: (target: string | null) => void;
   readonly drawTimeUs: () => number;

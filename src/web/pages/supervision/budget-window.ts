@@ -23,7 +23,7 @@ export function counting({ restartsUs, used }: RestartBudget): readonly number[]
   return used === 0 ? [] : restartsUs.slice(-used);
 }
 
-/** What the drawn strip spans, in µs before now: the window at its widest, and a little of what has left it. */
+/** The time span of the strip, in µs before now: the widest window plus a margin for expired restarts. */
 export function spanUs(periodS: number): number {
   return (periodS + 2) * SECOND_US;
 }

@@ -1,6 +1,6 @@
 /**
- * Below the tree: the row that is looked at, in full. What would follow from its end, what happened last, the restart
- * budget that decides, and its incarnations. On a phone it opens on demand.
+ * Details of the focused row, below the tree: a preview of its exit, the latest events, the restart intensity and its
+ * incarnations. On a phone it opens on demand.
  */
 
 import type { SupervisionAssigns, SupervisionRow } from "../../../host/assigns/views.ts";
@@ -14,7 +14,7 @@ import "./detail-panel.css";
 
 export interface DetailPanelProps {
   readonly assigns: SupervisionAssigns;
-  /** The row looked at. */
+  /** The id of the focused row. */
   readonly at: string | null;
   readonly reason: string;
   readonly setReason: (reason: string) => void;
@@ -31,7 +31,7 @@ export function DetailPanel(props: DetailPanelProps) {
   const row = at === null ? undefined : assigns.rows[at];
   if (row === undefined) return null;
   const parent = row.parent === null ? null : (assigns.rows[row.parent] ?? null);
-  // The worker answers one frame later; until then the old facts would be a lie.
+  // The worker answers one frame later. Until then, `assigns.focus` describes the previous row.
   const focus = assigns.focus?.row === row.id ? assigns.focus : null;
   const supervisor = budgetRow(row, parent);
   const { drawTimeUs, playing } = props;
@@ -68,7 +68,7 @@ export function DetailPanel(props: DetailPanelProps) {
   );
 }
 
-/** The supervisor whose budget matters: the row itself if it is one (also one that has ended), else its own. */
+/** The supervisor whose restart intensity is shown: the row itself if it is one (even an exited one), else its parent. */
 function budgetRow(row: SupervisionRow, parent: SupervisionRow | null): SupervisionRow | null {
   if (row.kind === "supervisor") return row;
   return parent?.kind === "supervisor" ? parent : null;

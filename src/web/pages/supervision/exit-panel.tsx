@@ -77,7 +77,7 @@ function ReasonChoice({ reason, setReason }: ReasonChoiceProps) {
           value={other}
           spellCheck={false}
           autoComplete="off"
-          // A press means it; the Tab key only passes by.
+          // A click selects the custom reason, but tabbing through the field does not.
           onPointerDown={() => setReason(other)}
           onChange={(event) => {
             setOther(event.currentTarget.value);

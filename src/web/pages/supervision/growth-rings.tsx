@@ -1,7 +1,7 @@
 /**
- * The incarnations of a process as the rings of a tree: one ring a restart, the newest outside and strongest, at most
- * six, the number beside it. A solid ring followed an end of its own, a dashed one stands for being taken along by a
- * sibling, its supervisor or its node.
+ * Draws a process's restarts as concentric rings: one per restart, at most six, the newest outermost and strongest, with
+ * the count beside them. A ring is solid after the process's own exit, and dashed when the exit of a sibling, its
+ * supervisor or its node caused the restart.
  *
  * A ring that is added while the row is on screen grows in within 200 ms; nothing moves otherwise.
  */

@@ -1,7 +1,7 @@
 /**
- * Processes without a living supervisor: what they are, what that means, and a way to end them.
+ * Lists the processes that have no living supervisor, with an explanation and a way to end them.
  *
- * They stand above the tree because they are the ones nobody else looks after.
+ * They appear above the tree because nothing else will restart or stop them.
  */
 import { useId, useState } from "react";
 import type { SupervisionAssigns } from "../../../host/assigns/views.ts";
@@ -17,7 +17,7 @@ export interface OrphanSectionProps {
   readonly act: (action: Action) => void;
 }
 
-/** More are counted until the person asks for them. */
+/** Beyond this many, only a count is shown until the user expands the list. */
 const SHOWN_MAX = 6;
 
 interface Orphan {

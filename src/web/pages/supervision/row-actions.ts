@@ -34,7 +34,7 @@ export function killAction(pid: string): RowAction {
   };
 }
 
-/** Ends a process as the forecast's reason says: `killed` by the signal, any other reason by itself. */
+/** The action for a previewed exit: a kill signal for `killed`, otherwise the process's own exit with that reason. */
 export function exitAction(pid: string, reason: string): Action {
   return reason === "killed"
     ? killAction(pid).action

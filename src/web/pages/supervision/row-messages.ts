@@ -94,7 +94,7 @@ export function restartsWords(restarts: number): string {
   return restarts === 0 ? "no restarts" : `${restarts} ${restarts === 1 ? "restart" : "restarts"}`;
 }
 
-/** "3 restarts, incarnation 4; of the latest, 2 after its own end, 1 taken along". */
+/** The restart count, and how many of the latest restarts followed the process's own exit or another's. */
 export function ringsWords(lives: number, rings: string): string {
   const words = restartsWords(lives - 1);
   if (lives === 1) return words;
@@ -115,7 +115,7 @@ interface MarkWords {
   readonly full: string;
 }
 
-/** What would become of a row. */
+/** The labels for an exit preview's effect on a row. */
 export const MARK_WORDS: Readonly<Record<PreviewMark, MarkWords>> = {
   ends: { short: "would exit", full: "gone" },
   stops: { short: "would stop", full: "stopped" },
@@ -129,7 +129,7 @@ export function exitWords({ reason }: Pick<ExitPreview, "reason">): string {
   return reason === "killed" ? "is killed" : `exits with ${reason}`;
 }
 
-/** What stands under the name of the row that is looked at. */
+/** The subtitle under the focused row's name. */
 export function roleWords(row: SupervisionRow, parent: SupervisionRow | null): string {
   const parts = [
     row.restart,

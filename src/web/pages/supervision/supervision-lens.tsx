@@ -1,7 +1,7 @@
 /**
- * Supervision: every node's tree of supervisors and children, what was restarted and why, and who has no supervisor.
+ * Supervision: each node's supervision tree, what was restarted and why, and the unsupervised processes.
  *
- * The lens keeps what belongs to looking (diagram or table, filter, collapsed rows); all facts come from the assigns.
+ * The page keeps only view state (diagram or table, filter, collapsed rows). All data comes from the assigns.
  */
 import { useMemo, useState } from "react";
 import { useWidth } from "../../charts/use-width.ts";
@@ -41,7 +41,7 @@ export function Lens(props: LensProps<"supervision">) {
   return <ChosenView key={useRun((run) => run.scenario)} {...props} />;
 }
 
-/** Processes come and go, so the first sight of the tree decides. Only a tree that was still starting can outgrow that. */
+/** Processes come and go, so the tree's initial size decides. Only a tree that was still starting can outgrow that. */
 function useFits(rows: number): boolean {
   const [fits, setFits] = useState<boolean | null>(null);
   // Seeking to a link's time replays the start, where the tree is still incomplete.
