@@ -125,4 +125,9 @@ test("extra arguments come before a child's own, once, on start and on restart",
   }) as readonly ["ok", Pid];
   world.perform((ctx) => ctx.exit(started[1], "kill") as undefined);
   expect(world.told("init")).toEqual(["a", "a"]);
+  // A restart must leave the supervisor its extra arguments.
+  world.perform((ctx) =>
+    dynamicSupervisor.startChild(ctx, "dyn", { id: "b", start: ["gen_server", "start_link", [{ id: "b" }]] }),
+  );
+  expect(world.told("init")).toEqual(["a", "a", "b"]);
 });
