@@ -58,6 +58,8 @@ function failureOf(lab: LabInfo, { id, failure }: ReportedStage): LabFailure | n
       seed: failure.seed,
       parameters: { stage: id },
       ...run,
+      // Replaying a journal validates each action.
+      inputs: run.inputs as unknown as LabFailure["run"]["inputs"],
       ...(events === undefined ? {} : { events }),
     },
   };

@@ -6,13 +6,13 @@ import { createTypeService } from "./type-service.ts";
 
 it("the editor offers every template, finds no type error in any, and knows the API", async () => {
   const service = createTypeService(await typeServiceFiles());
-  // These are for `--tree` and `mabeam elixir`.
-  const others = ["application.ex", "counter.exs"];
+  // These are for `--tree`, `mabeam elixir` and `mabeam lab`.
+  const others = ["application.ex", "counter.exs", "own-lab.ts"];
   const names = readdirSync("examples").filter(
     (name) => /\.(ts|py|exs?)$/.test(name) && !others.includes(name),
   );
   expect(Object.keys(TEMPLATE_TITLES).sort()).toEqual(names.sort());
-  for (const name of names.filter((one) => one.endsWith(".ts")))
+  for (const name of [...names, ...others].filter((one) => one.endsWith(".ts")))
     expect(service.problems(readFileSync(`examples/${name}`, "utf8")), name).toEqual([]);
   const text = 'import type { Context } from "mabeam-live";\n(ctx: Context) => [ctx.spend("x"), fetch];';
   expect(service.problems(text).map(({ from, to }) => text.slice(from, to))).toEqual(['"x"', "fetch"]);

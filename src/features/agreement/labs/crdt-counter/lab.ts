@@ -60,7 +60,7 @@ function* client(lab: LabClient) {
   const replica = lab.servers[lab.index] as string;
   yield* lab.sleep(lab.random.between(50, 150));
   while (lab.nowMs() < FAULTS_END_MS - TIMEOUT_MS) {
-    const sign = lab.parameters.subtracts && lab.random.fraction() < 0.4 ? -1 : 1;
+    const sign = lab.parameters["subtracts"] && lab.random.fraction() < 0.4 ? -1 : 1;
     // Adding only after an answered read keeps the additions with an unknown outcome few.
     if (yield* ask(lab, replica)) yield* ask(lab, replica, sign * lab.random.between(1, 20));
     yield* lab.sleep(lab.random.between(150, 250));

@@ -163,6 +163,7 @@ function repeatedAppend(history: LabHistory): string | undefined {
     if (twice === undefined) continue;
     return `The value ${twice} was appended to ${key} once, but the list that ${client} got at ${Math.round(returnMs)} ms has it more than once.`;
   }
+  return undefined;
 }
 
 /** The most common violation has a simpler explanation than the general search gives. */
@@ -176,6 +177,7 @@ function missingAppend(history: LabHistory): string | undefined {
     if (missing === undefined) continue;
     return `The append of ${missing.value} to ${key} was acknowledged at ${Math.round(missing.returnMs ?? 0)} ms, but the list that ${client} asked for at ${Math.round(callMs)} ms lacks it.`;
   }
+  return undefined;
 }
 
 function notLinearizable(history: LabHistory): string | undefined {
@@ -198,6 +200,7 @@ function stuckOperation(history: LabHistory): string | undefined {
     const { number, primary } = viewAt(history, fromMs + OPERATION_LIMIT_MS);
     return `${client} waited from ${Math.round(fromMs)} ms on for its ${op === "read" ? "get of" : "append to"} ${key}, and 1 s later it had no result and view ${number} had ${primary ?? "no server"} as its primary.`;
   }
+  return undefined;
 }
 
 function viewAt(history: LabHistory, timeMs: number): View {

@@ -86,7 +86,7 @@ function train(model: Vector, examples: readonly Example[]): Vector {
 }
 
 function updateOf(lab: Shared, model: Vector): Vector {
-  const attack = lab.parameters.attacks?.[lab.shared("poisoners").shuffle(TRAINERS).indexOf(lab.node)];
+  const attack = lab.parameters["attacks"]?.[lab.shared("poisoners").shuffle(TRAINERS).indexOf(lab.node)];
   const examples = examplesOf(lab, EXAMPLES);
   if (attack === "negate")
     return train(

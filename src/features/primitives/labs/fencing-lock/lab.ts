@@ -138,6 +138,7 @@ function tokenNotGreater(history: LabHistory): string | undefined {
     if (earlier === undefined) continue;
     return `${node} got token ${token} at ${Math.round(atMs)} ms, after ${earlier.node} had got token ${earlier.token}.`;
   }
+  return undefined;
 }
 
 function overlappingLeases(history: LabHistory): string | undefined {
@@ -147,14 +148,15 @@ function overlappingLeases(history: LabHistory): string | undefined {
     const release = releases.find(({ node, atMs }) => node === grant.node && atMs >= grant.atMs);
     return {
       ...grant,
-      endMs: Math.min(grant.askedMs + history.parameters.lease_ms, release?.atMs ?? Infinity),
+      endMs: Math.min(grant.askedMs + history.parameters["lease_ms"], release?.atMs ?? Infinity),
     };
   });
   for (const [i, second] of leases.entries()) {
     const first = leases.slice(0, i).find(({ endMs, atMs }) => second.atMs < endMs && atMs < second.endMs);
     if (first === undefined) continue;
-    return `${second.node} got the lock at ${Math.round(second.atMs)} ms, while ${first.node} held it with token ${first.token} and a lease until ${first.askedMs + history.parameters.lease_ms} ms.`;
+    return `${second.node} got the lock at ${Math.round(second.atMs)} ms, while ${first.node} held it with token ${first.token} and a lease until ${first.askedMs + history.parameters["lease_ms"]} ms.`;
   }
+  return undefined;
 }
 
 function wrongFencing(history: LabHistory): string | undefined {
@@ -170,6 +172,7 @@ function wrongFencing(history: LabHistory): string | undefined {
       return `The storage refused ${what}, although no write had carried a greater token.`;
     }
   }
+  return undefined;
 }
 
 function wrongRead(history: LabHistory): string | undefined {
@@ -188,6 +191,7 @@ function wrongRead(history: LabHistory): string | undefined {
     if (later !== undefined)
       return `${what}, after the storage had accepted ${later.written} with token ${later.token}.`;
   }
+  return undefined;
 }
 
 function tooFewHolders(history: LabHistory): string | undefined {

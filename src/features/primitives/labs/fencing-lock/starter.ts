@@ -19,7 +19,7 @@ const fencing = defineServer<State>("fencing", {
     // The lock, on n1. Your task: tokens and leases.
     if (request === "acquire")
       return state.isHeld ? reply("busy", state) : reply(["ok", 1], { ...state, isHeld: true });
-    if (request[0] === "release") return reply("ok", { ...state, isHeld: false });
+    if (request !== "read" && request[0] === "release") return reply("ok", { ...state, isHeld: false });
 
     // The storage, on n2. Your task: refuse outdated tokens.
     if (request === "read") return reply(["ok", state.value], state);

@@ -66,9 +66,9 @@ function rightDecision(lab: Shared, proposal: number): Decision {
 }
 
 function liarsAt(lab: Shared, proposal: number): readonly string[] {
-  if (!lab.parameters.hasLiars) return [];
+  if (!lab.parameters["hasLiars"]) return [];
   const voters = lab.shared("liars").shuffle(VOTERS);
-  return lab.parameters.swaps && proposal > PROPOSALS / 2 ? voters.slice(-4) : voters.slice(0, 4);
+  return lab.parameters["swaps"] && proposal > PROPOSALS / 2 ? voters.slice(-4) : voters.slice(0, 4);
 }
 
 /** Errors and lies come at fixed rates and in random order, so that no seed is much harder than another. */
@@ -108,7 +108,7 @@ function* proposer(lab: LabClient) {
 }
 
 function tooManyMistakes(history: LabHistory): string | undefined {
-  const allowed = history.parameters.mistakes as number;
+  const allowed = history.parameters["mistakes"] as number;
   const last = history.named<Decided & { liars: readonly string[] }>("mistake")[allowed]?.data;
   if (last === undefined) return undefined;
   const liars =

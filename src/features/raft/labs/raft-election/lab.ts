@@ -112,6 +112,7 @@ function twoLeaders(history: LabHistory): string | undefined {
     if (first !== server) return `${first} and ${server} both became leader of term ${term}.`;
     leaders.set(term, server);
   }
+  return undefined;
 }
 
 function decreasedTerm(history: LabHistory): string | undefined {
@@ -121,6 +122,7 @@ function decreasedTerm(history: LabHistory): string | undefined {
     if (term < before) return `The term of ${server} went back from ${before} to ${term} at ${atMs} ms.`;
     terms.set(server, term);
   }
+  return undefined;
 }
 
 function minorityLeader(history: LabHistory): string | undefined {
@@ -135,6 +137,7 @@ function minorityLeader(history: LabHistory): string | undefined {
       return `${server} became leader of term ${term} by ${atMs} ms, although it could reach only ${voters.size} of the ${history.servers.length} servers, itself included.`;
     }
   }
+  return undefined;
 }
 
 /** The majority whose members reach each other and nobody else, if there is one. */
@@ -163,6 +166,7 @@ function missingLeader(history: LabHistory): string | undefined {
     );
     return `After 2 s in which they could reach each other, the servers had no common leader at ${dueMs} ms: ${roles.join(", ")}.`;
   }
+  return undefined;
 }
 
 function needlessElection(history: LabHistory): string | undefined {

@@ -110,6 +110,7 @@ function repeatedAppend(history: LabHistory): string | undefined {
     if (twice === undefined) continue;
     return `The value ${twice} was appended to ${key} once, but the list that ${client} got at ${Math.round(returnMs)} ms has it more than once.`;
   }
+  return undefined;
 }
 
 /** The most common violation has a simpler explanation than the general search gives. */
@@ -123,6 +124,7 @@ function missingAppend(history: LabHistory): string | undefined {
     if (missing === undefined) continue;
     return `The append of ${missing.value} to ${key} was acknowledged at ${Math.round(missing.returnMs ?? 0)} ms, but the list that ${client} asked for at ${Math.round(callMs)} ms lacks it.`;
   }
+  return undefined;
 }
 
 function notLinearizable(history: LabHistory): string | undefined {
@@ -143,6 +145,7 @@ function stuckOperation({ operations, faults, nowMs }: LabHistory): string | und
     if (fromMs === undefined) continue;
     return `${client} tried every server from ${Math.round(fromMs)} ms on, but none completed its ${op === "read" ? "get of" : "append to"} ${key} within 2 s.`;
   }
+  return undefined;
 }
 
 function latestLeader(history: LabHistory): string {
