@@ -10,8 +10,8 @@ import { PLACEMENT } from "./placement-machine.ts";
 import { type Copy, DISTRIBUTED_SUPERVISOR, type SupervisionState } from "./supervision-state.ts";
 
 /**
- * Why a request failed. After `timeout` it may have been, or may still be, executed; retrying is safe. The log's errors
- * (`no_leader`, `no_server`, `overloaded`, `stale_sequence`) mean that it was not executed.
+ * Why a request failed. After `timeout` it may have been, or may still be, executed; retrying is safe. After `no_leader`,
+ * `no_server` and `overloaded` it was not executed; after `stale_sequence` and `session_expired` the outcome is unknown.
  */
 export type PlacementError =
   | "already_present"
