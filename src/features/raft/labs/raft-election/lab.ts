@@ -63,9 +63,8 @@ function* watchServers(lab: LabClient) {
       if (!answer.ok) continue;
       const [role, term] = Array.isArray(answer.value) ? answer.value : [];
       if (!["follower", "candidate", "leader"].includes(role) || !Number.isInteger(term)) {
-        lab.reject(
-          `${server} answered ${lab.show(answer.value)} instead of its role and term, such as ${lab.show(["follower", 0])}.`,
-        );
+        const [got, example] = [lab.show(answer.value), lab.show(["follower", 0])];
+        lab.reject(`${server} answered ${got} instead of its role and term, such as ${example}.`);
       }
       const text = `${role} ${term}`;
       const before = previous.get(server);
@@ -85,10 +84,8 @@ function periods(history: LabHistory): Period[] {
   const broken = new Set<string>();
   const lossy = new Set<string>();
   let fromMs = 0;
-  for (const { atMs, kind, target } of [
-    ...history.faults,
-    { atMs: history.nowMs, kind: "end", target: "" },
-  ]) {
+  const end = { atMs: history.nowMs, kind: "end", target: "" };
+  for (const { atMs, kind, target } of [...history.faults, end]) {
     if (atMs > fromMs) found.push({ fromMs, toMs: atMs, broken: new Set(broken), isLossy: lossy.size > 0 });
     fromMs = atMs;
     if (kind === "crash_node" || kind === "cut_link") broken.add(target);
