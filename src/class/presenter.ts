@@ -3,7 +3,7 @@
  *
  * Invariants
  * - A message is acknowledged only after its effect is stored, and a `seq` that was seen before has no effect.
- * - Changes are stored, sent and announced in batches, so the cost of a burst of answers does not grow with its size.
+ * - Changes are stored, sent and announced in batches, and a message causes work for its sender's phone only.
  */
 
 import { type Connection, connect } from "./connection.ts";
@@ -72,6 +72,9 @@ export class Presenter {
   readonly #members: Map<string, Member>;
   /** For each phone that is online, the JSON that it was sent last. */
   readonly #online = new Map<string, { shared?: string; own?: string }>();
+  /** The phones whose own state may have changed in this batch. */
+  #stale: Set<string> | "all" = new Set();
+  #sharedText = "";
   readonly #dismissals = new Map<string, Dismissal>();
   readonly #connection: Connection<FromPresenter>;
   #status: ClassView["status"] = "connecting";
@@ -123,6 +126,7 @@ export class Presenter {
     const state = change(this.stateOf(activity));
     if (state === this.stateOf(activity)) return;
     this.#class.states[activity] = state;
+    this.#stale = "all";
     this.#changed();
   }
 
@@ -192,6 +196,7 @@ export class Presenter {
       this.#members.set(id, member);
     }
     this.#online.set(id, {});
+    this.#markStale(id);
     this.#rosterChanged();
   }
 
@@ -212,11 +217,16 @@ export class Presenter {
     if (member === undefined || !this.#online.has(id)) return;
     if (!Number.isSafeInteger(seq) || (seq as number) <= member.ack) return;
     member.ack = seq as number;
-    this.#changed();
+    this.#markStale(id);
     const rules = this.#options.activities.find((one) => one.id === activity);
     const parsed = rules?.parse(message);
     if (rules !== undefined && parsed !== undefined)
-      this.update(rules.id, (state) => rules.receive(state, member.number, parsed));
+      this.#class.states[rules.id] = rules.receive(this.stateOf(rules.id), member.number, parsed);
+  }
+
+  #markStale(id: string): void {
+    if (this.#stale !== "all") this.#stale.add(id);
+    this.#changed();
   }
 
   #rosterChanged(): void {
@@ -241,7 +251,13 @@ export class Presenter {
       dismissal,
     }));
     this.#dismissals.clear();
-    for (const [student, sent] of this.#online) {
+    const stale =
+      this.#stale === "all" || sharedText !== this.#sharedText ? this.#online.keys() : this.#stale;
+    this.#stale = new Set();
+    this.#sharedText = sharedText;
+    for (const student of stale) {
+      const sent = this.#online.get(student);
+      if (sent === undefined) continue;
       const { number, nickname, ack } = this.#members.get(student) as Member;
       const activities = open.map(({ rules }) => [rules.id, rules.own(this.stateOf(rules.id), number)]);
       const own: OwnState = { number, nickname, ack, activities: Object.fromEntries(activities) };

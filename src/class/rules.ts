@@ -7,12 +7,12 @@ export interface ActivityRules<State = unknown, Message = unknown, Shared = unkn
   readonly initial: State;
   /** Validates what a phone sent, which may be anything. Undefined drops it. */
   parse(raw: unknown): Message | undefined;
-  /** Pure. The phone is acknowledged once the result is stored. */
+  /** Pure. Unless it changes `shared`, it may change `own` for this student only. The phone is acknowledged once the result is stored. */
   receive(state: State, student: number, message: Message): State;
   /** Pure. Called when the presenter removes a student. */
   remove?(state: State, student: number): State;
   /** What every phone gets. Null while the activity is closed: phones then do not show it. */
   shared(state: State): Shared | null;
-  /** What only this student gets. Called for every student after each change, so it must be cheap. */
+  /** What only this student gets. Called for every student after each change by the presenter, so it must be cheap. */
   own(state: State, student: number): Own;
 }

@@ -1,6 +1,6 @@
 /** The presenter's and the phones' own code, through the real relay. */
 
-import { describe, expect, it, onTestFinished } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { WebSocket } from "ws";
 import { newPhone, Phone, type PhoneState, type SavedPhone } from "../../class/phone.ts";
 import { Presenter, type SavedClass } from "../../class/presenter.ts";
@@ -134,6 +134,22 @@ describe("a class", () => {
     await ana.reaches("live");
     await attend(relay, ben.saved).reaches("removed");
     await attend(relay, newPhone(before.code, "")).reaches("locked");
+  });
+
+  it("works out a phone's state for the sender of a message only, and for all after the presenter's change", async () => {
+    const relay = await startRelay();
+    const { code, presenter } = await present(relay);
+    const ana = attend(relay, newPhone(code, ""));
+    await ana.reaches("live");
+    const ben = attend(relay, newPhone(code, ""));
+    await ben.reaches("live");
+    const own = vi.spyOn(LOG, "own");
+    onTestFinished(() => own.mockRestore());
+    ben.phone.send("log", "a");
+    await ben.drained();
+    expect(own.mock.calls.map(([, student]) => student)).toEqual([2]);
+    presenter.update("log", () => ["1x", "1y"]);
+    await until(() => expect([ana, ben].map(({ state }) => state?.own?.activities["log"])).toEqual([2, 0]));
   });
 
   it("takes its full size from one address, and no more", async () => {
