@@ -23,8 +23,8 @@ export interface ActivityContext<State> {
   readonly session: Session;
   state(): State;
   update(change: (state: State) => State): void;
-  /** Called after a batch of changes to any state or to the roster. Returns how to stop. */
-  subscribe(listener: () => void): () => void;
+  /** True while this tab is trying to reach the relay. Phones keep their messages meanwhile. */
+  isConnecting(): boolean;
   students(): readonly Student[];
 }
 

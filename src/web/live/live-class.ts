@@ -60,7 +60,7 @@ function createClass(session: Session, relay: SiteRelay, saved: SavedClass | und
     session,
     state: () => presenter.stateOf(id),
     update: (change) => presenter.update(id, change),
-    subscribe: store.subscribe,
+    isConnecting: () => store.getState().status === "connecting",
     students: () => presenter.students(),
   });
   const running = ACTIVITIES.map((activity) => ({ activity, context: contextOf(activity.id) }));

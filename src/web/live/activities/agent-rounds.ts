@@ -15,11 +15,14 @@ type Context = ActivityContext<AgentsState>;
 
 /** Votes are given in batches, which keeps the journal of a large class short. */
 const BATCH_EVERY_MS = 1_000;
-/** After the presenter's reload the phones come back one by one, so those that are online are not yet everybody. */
+/** A phone that reloads, or whose presenter did, is back by then. Until then it is waited for as if it were online. */
 const RECONNECT_MS = 5_000;
 
 interface Memory {
-  readonly startedMs: number;
+  /** When this tab was last without its relay, and so could not tell who is online. */
+  connectingMs: number;
+  /** When each student was last online. */
+  readonly seenMs: Map<number, number>;
   givenMs: number;
   /** `round:student`. The page's copy of the journal can lag behind. */
   readonly given: Set<string>;
@@ -28,12 +31,18 @@ interface Memory {
 }
 
 export function runRounds(context: Context): () => void {
-  const memory: Memory = { startedMs: performance.now(), givenMs: 0, given: new Set(), closedKey: null };
+  const memory: Memory = {
+    connectingMs: performance.now(),
+    seenMs: new Map(),
+    givenMs: 0,
+    given: new Set(),
+    closedKey: null,
+  };
   const stop = followRun(context, async (view, isSecond) => {
     if (view.motion === "seeking") return;
     const { held, agents, last } = view;
-    const holds =
-      agents.length > 0 && !isJournalFull(context) && context.students().some((one) => one.isOnline);
+    const present = presentStudents(context, memory);
+    const holds = agents.length > 0 && !isJournalFull(context) && present.length > 0;
     if (holds !== view.holds) await context.session.client.transport({ kind: "holds", isOn: holds });
     setFields(context, { agents, last });
     if (held === null) {
@@ -43,9 +52,9 @@ export function runRounds(context: Context): () => void {
     const key = keyOf(held);
     if (key === memory.closedKey) return;
     const isNew = context.state().round?.key !== key;
-    if (isNew || isSecond)
+    if (isNew || (isSecond && !context.isConnecting()))
       context.update((state) => (isNew ? opened(state, key, held) : counted(state, held)));
-    const isSettled = performance.now() - memory.startedMs > RECONNECT_MS && hasEverybodyVoted(context);
+    const isSettled = hasEverybodyVoted(context.state(), present);
     if (isSettled || (context.state().round?.leftSeconds ?? 0) <= 0) await closeRound(context, memory);
     else if (performance.now() - memory.givenMs >= BATCH_EVERY_MS) await giveVotes(context, memory);
   });
@@ -82,11 +91,21 @@ function counted(state: AgentsState, ballot: NonNullable<ClassroomAssigns["held"
   return { ...state, round: round && { ...round, ballot, leftSeconds: Math.max(0, round.leftSeconds - 1) } };
 }
 
-function hasEverybodyVoted(context: Context): boolean {
-  const state = context.state();
+/** Those who are online, or may be about to return. */
+function presentStudents(context: Context, memory: Memory): readonly number[] {
+  const nowMs = performance.now();
+  if (context.isConnecting()) memory.connectingMs = nowMs;
+  const students = context.students();
+  for (const { number, isOnline } of students) if (isOnline) memory.seenMs.set(number, nowMs);
+  return students
+    .map(({ number }) => number)
+    .filter((number) => nowMs - Math.max(memory.connectingMs, memory.seenMs.get(number) ?? 0) < RECONNECT_MS);
+}
+
+function hasEverybodyVoted(state: AgentsState, present: readonly number[]): boolean {
   const votes = state.round?.votes ?? {};
-  const awaited = context.students().filter(({ number, isOnline }) => isOnline && seatOf(state, number));
-  return Object.keys(votes).length > 0 && awaited.every(({ number }) => number in votes);
+  const isAwaited = (student: number): boolean => !(student in votes) && seatOf(state, student) !== undefined;
+  return !present.some(isAwaited) && Object.keys(votes).length > 0;
 }
 
 async function closeRound(context: Context, memory: Memory): Promise<void> {

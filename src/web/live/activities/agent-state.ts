@@ -7,6 +7,7 @@ import {
   type Choice,
   VOTE_WORDS,
 } from "../../../class/activities/agent.ts";
+import type { Student } from "../../../class/presenter.ts";
 import type { BallotAssigns, SeatAssigns } from "../../../host/assigns/classroom.ts";
 
 export interface Round {
@@ -46,6 +47,13 @@ export function agentOf({ agents }: AgentsState, student: number): string | null
 export function seatOf(state: AgentsState, student: number): SeatAssigns | undefined {
   const agent = agentOf(state, student);
   return state.round?.ballot.seats.find((seat) => seat.agent === agent && !seat.isDown);
+}
+
+/** Those who can vote in the open ballot, and those who have: a vote still counts after its student has left or was removed. */
+export function electorsOf(state: AgentsState, students: readonly Student[]): readonly number[] {
+  const able = students.filter(({ number, isOnline }) => isOnline && seatOf(state, number));
+  const voted = Object.keys(state.round?.votes ?? {}).map(Number);
+  return [...new Set([...able.map(({ number }) => number), ...voted])].sort((a, b) => a - b);
 }
 
 export function parseVote(raw: unknown): AgentMessage | undefined {

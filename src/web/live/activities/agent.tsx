@@ -9,6 +9,7 @@ import { endCountdown, runRounds, stopRounds } from "./agent-rounds.ts";
 import {
   type AgentsState,
   agentOf,
+  electorsOf,
   NO_ROUNDS,
   ownOfAgents,
   parseVote,
@@ -90,10 +91,10 @@ function BetweenRounds({ state: { last }, context: { session } }: PanelProps): R
 function OpenRound({ state, context, round }: PanelProps & { readonly round: Round }): ReactNode {
   const { ballot, votes, leftSeconds } = round;
   const voters = new Map<string, Voter[]>(state.agents.map((agent) => [agent, []]));
-  const students = context.students().filter(({ number, isOnline }) => isOnline || number in votes);
-  for (const { number } of students)
-    voters.get(agentOf(state, number) ?? "")?.push({ student: number, choice: votes[number] ?? null });
-  const voted = students.filter(({ number }) => number in votes).length;
+  const students = electorsOf(state, context.students());
+  for (const student of students)
+    voters.get(agentOf(state, student) ?? "")?.push({ student, choice: votes[student] ?? null });
+  const voted = Object.keys(votes).length;
   return (
     <>
       <p className="activity-title" role="status">

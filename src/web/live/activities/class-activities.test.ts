@@ -1,7 +1,7 @@
 // The rules that the presenter's tab applies to what phones send.
 
 import { describe, expect, it } from "vitest";
-import { agentOf, NO_ROUNDS, ownOfAgents, parseVote, receiveVote } from "./agent-state.ts";
+import { agentOf, electorsOf, NO_ROUNDS, ownOfAgents, parseVote, receiveVote } from "./agent-state.ts";
 import { NO_DRAWINGS, ownDrawing, parseDrawing, receiveDrawing, WALL_SIZE } from "./digit-state.ts";
 import { allowFaults, NO_FAULTS, ownOfFaults, parseFault, receiveFault } from "./fault-state.ts";
 
@@ -53,6 +53,12 @@ describe("votes", () => {
     expect(receiveVote(voted, 2, { round: 4, choice: "accept" })).toBe(voted);
     const over = { ...open, round: { ...round, leftSeconds: 0 } };
     expect(receiveVote(over, 3, { round: 4, choice: "accept" })).toBe(over);
+  });
+
+  it("are shown for a student who was removed after voting, and not awaited from one whose agent is down", () => {
+    const voted = receiveVote(open, 3, { round: 4, choice: "reject" });
+    const roster = [1, 2, 5].map((number) => ({ number, nickname: "", isOnline: number !== 5 }));
+    expect(electorsOf(voted, roster)).toEqual([1, 3]);
   });
 
   it.each([
