@@ -13,6 +13,8 @@ const SMALL = "#/run/platform?seed=42&speed=1&set=nodes:3;agentsPerNode:1;trialE
 let relay: RunningRelay;
 test.describe.configure({ mode: "default", timeout: 240_000 });
 test.beforeAll(async () => {
+  // The command line may have to be bundled first.
+  test.setTimeout(300_000);
   relay = await startRelay();
 });
 test.afterAll(() => relay.stop());
