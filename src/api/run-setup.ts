@@ -83,5 +83,5 @@ export function unknownDefect(name: string, known = SEEDED_BUGS.map(({ id }) => 
   if (CRITERION_DEFECT_NAMES.includes(name))
     return `a criterion catches the seeded bug "${name}", and no invariant; run mabeam roadmap --defect ${name}`;
   const nearest = nearestName(name, known);
-  return `there is no seeded bug "${name}"; did you mean ${nearest}? docs/planted-defects.md lists them all`;
+  return `there is no seeded bug "${name}"; did you mean ${nearest}? docs/seeded-bugs.md lists them all`;
 }

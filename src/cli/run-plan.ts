@@ -86,7 +86,7 @@ export const PLAN_USAGE = `  --seed N          whole number from 0 to 4294967295
   --faults FILE     a fault plan, e.g. "at 5 s: cut n1 from n2 for 3 s", one fault per line
   --with A,B        add features to the platform, e.g. federated,serving (docs/features.md); may be repeated
   --set NAME=VALUE  a parameter of the scenario; repeat the option, or separate several with commas
-  --defect NAME     enable a seeded bug (see docs/defects.md); may be repeated
+  --defect NAME     enable a seeded bug (see docs/seeded-bugs.md); may be repeated
   --allow-code      run the code and console entries in a journal. Like FILE.ts, code runs with your rights, without a sandbox
   --no-limits       accept a plan or journal above ${INPUT_LIMITS.inputs} inputs or ${INPUT_LIMITS.bytes / 1e6} MB (see docs/limits.md)`;
 

@@ -28,9 +28,9 @@ const USAGE = `usage: mabeam campaign [SCENARIO] [options]
 ${natsUsage(18)}
   --tree PATH     your supervision tree, with --flip ID, as for run
   --data FILE     your CSV file, with --target COLUMN, --types LIST, --decimal WORD and --header or --no-header, as for run
-  --plant NAME    enable a seeded bug (docs/defects.md): its checker must find it
+  --plant NAME    enable a seeded bug (docs/seeded-bugs.md): its checker must find it
   --plant all     each seeded bug in turn, plus a canary; prints which were found and how quickly
-  --page FILE     with --plant all: write the bug catalogue, docs/planted-defects.md
+  --page FILE     with --plant all: write the table of seeds, as in docs/seeded-bugs.md
   --save FILE     write the journal of the first failure, shrunk
   --json          one JSON object per seed (with --plant all: per bug) and a final one with the totals
 

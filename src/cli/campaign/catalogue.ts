@@ -5,7 +5,7 @@
  * A canary runs first: a world that violates an invariant without a seeded bug. If it is missed, the other results mean nothing.
  */
 
-import { writeFileSync } from "node:fs";
+import { readFileSync, statSync, writeFileSync } from "node:fs";
 import { SEEDED_BUGS } from "../../catalog/seeded-bugs.ts";
 import type { Block, BlockReport } from "./block.ts";
 import { pageText } from "./page.ts";
@@ -55,11 +55,7 @@ export async function proveCatalogue(plan: Plan): Promise<number> {
     return true;
   });
   const [canary, ...defects] = rows;
-  if (plan.page !== undefined)
-    writeFileSync(
-      plan.page,
-      pageText((id) => rows.find((row) => row.id === id)?.seed ?? null),
-    );
+  if (plan.page !== undefined) writePage(plan.page, rows);
   const found = defects.filter((row) => row.found).length;
   const share = found / SEEDED_BUGS.length;
   const seconds = Math.round((performance.now() - startedMs) / 100) / 10;
@@ -111,4 +107,11 @@ function cells(texts: readonly string[]): string {
 
 function percent(share: number): string {
   return `${Math.floor(share * 100)} %`;
+}
+
+function writePage(file: string, rows: readonly Row[]): void {
+  // A device such as /dev/stdout has no text to keep, and reading it would block.
+  const oldText = statSync(file, { throwIfNoEntry: false })?.isFile() ? readFileSync(file, "utf8") : "";
+  const seedOf = (id: string): number | null => rows.find((row) => row.id === id)?.seed ?? null;
+  writeFileSync(file, pageText(oldText, seedOf));
 }

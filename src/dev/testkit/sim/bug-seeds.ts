@@ -9,7 +9,7 @@ import { bugParameters, campaignSetup } from "../../../catalog/seeded-bug-setup.
 import { findSeededBug } from "../../../catalog/seeded-bugs.ts";
 import { optionsFor, scenarioNamed } from "./open-run.ts";
 
-export const PAGE: URL = new URL("../../../../docs/planted-defects.md", import.meta.url);
+export const PAGE: URL = new URL("../../../../docs/seeded-bugs.md", import.meta.url);
 const TRIES_MAX = 60;
 const SECOND = 1_000_000;
 
@@ -33,7 +33,7 @@ export function runThatFinds(id: string, from?: number): FoundDefect {
     const outcome = runSeed(options);
     if (outcome.violation?.checker === checker) return { options, outcome };
   }
-  throw new Error(`${checker} does not find ${id} with the seeds from ${first} on; see docs/defects.md`);
+  throw new Error(`${checker} does not find ${id} with the seeds from ${first} on; see docs/seeded-bugs.md`);
 }
 
 /** Undefined for a defect that is new. */

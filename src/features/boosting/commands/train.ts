@@ -45,7 +45,7 @@ FILE may be compressed with gzip, or be - for standard input; penguins.csv is bu
                       tuningTrials=0,treeDepth=4          fixed hyperparameters
                       classWeights=balanced               every class counts the same
                       linearFallback=false                always the trees
-  --defect NAME     enable a seeded bug (see docs/defects.md); may be repeated
+  --defect NAME     enable a seeded bug (see docs/seeded-bugs.md); may be repeated
   --json            print one JSON object
 
 Exit code 0 when trained, 1 when an invariant was violated, the training cannot finish or writing failed, 2 for a usage error
