@@ -18,7 +18,7 @@ export interface EverywherePlan {
   readonly budgetBytes: number;
 }
 
-/** Moves in one run; then the next seed has its turn, so that branches and memory stay small. */
+/** Moves per seed, limited so that branches and memory stay small. */
 const MOVES_PER_SEED = 200;
 const CHECKPOINT_EVERY_EVENTS = 1_000;
 const TOLD_MAX = 5;
@@ -40,7 +40,7 @@ export function travelEverywhere(plan: EverywherePlan): EverywhereResult {
   const reports: WanderReport[] = [];
   const differing: string[] = [];
   let moves = 0;
-  // Moves that make no sense where one is are not counted, so a few seeds more are needed than the total says.
+  // Impossible moves are not counted, so reaching the total may take a few extra seeds.
   for (let seed = plan.firstSeed; moves < plan.moves; seed++) {
     const report = wander({
       open: plan.open(seed),

@@ -47,7 +47,7 @@ const OPTIONS = {
   takesScenario: true,
   takesSeveral: isProjectPath,
 };
-/** As in the page: work between two checkpoints. */
+/** Work between two checkpoints, the same as in the page. */
 const CHECKPOINT_EVERY_MS = 40;
 const EVENTS_PER_SLICE = 256;
 
@@ -148,7 +148,7 @@ function openRun({ scenario, parameters }: Configured, seed: number, inputs: rea
   return new Run({ scenario, seed, parameters, inputs, resources: readResources(scenario, parameters) });
 }
 
-/** Random moves; a moment that comes up again must have the hash it had. */
+/** Makes random moves, and checks that a revisited moment has the same hash. */
 function move(timeline: Timeline, { seed, moves }: Plan, endUs: number) {
   const chance = createPrng(seed, 0, "travel", 0);
   const seen = new Map<number, string>();
@@ -158,7 +158,7 @@ function move(timeline: Timeline, { seed, moves }: Plan, endUs: number) {
   const progress = startProgress(moves, "moves");
   for (let i = 0; i < moves / 2; i++) {
     progress.update(2 * i);
-    // Tenths of seconds, so that moments do come up again.
+    // Seek to multiples of 100 ms, so that moments are revisited.
     const us = chance.nextBelow(Math.max(1, Math.floor(endUs / 100_000))) * 100_000 + 1;
     seeks.push(timed(() => go(timeline, { kind: "time", us })));
     const hash = timeline.run.world.hash();

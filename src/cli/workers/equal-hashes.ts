@@ -17,7 +17,7 @@ export interface SeedVerdict {
   readonly differing: readonly number[];
 }
 
-/** Lets the nemesis of campaigns inject faults, then replays what it did in one piece and in shards. */
+/** Runs the campaign nemesis, then replays its inputs both unsharded and sharded. */
 export function compareSeed(options: SeedOptions): SeedVerdict {
   const { inputs, untilUs } = runSeed(options);
   const { hash, events } = runWhole(options, inputs, untilUs);
@@ -34,7 +34,7 @@ export function compareSeed(options: SeedOptions): SeedVerdict {
   };
 }
 
-/** The reference: one world in one piece. */
+/** Runs the unsharded world, as the reference. */
 export function runWhole(
   options: Omit<SeedOptions, "faultsUs" | "healthyUs" | "meanGapUs">,
   inputs: readonly InputRecord[],

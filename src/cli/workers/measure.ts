@@ -9,9 +9,9 @@ import { startThread } from "./threads.ts";
 
 export interface LegSample {
   readonly wallMs: number;
-  /** Processor time of the busiest thread; undefined where the system does not say. */
+  /** CPU time of the busiest thread; undefined if the system does not report it. */
   readonly cpuMs: number | undefined;
-  /** Work of the busiest thread, by the wall clock; the rest it waited for others. */
+  /** Wall time that the busiest thread spent working rather than waiting for others. */
   readonly busyMs: number;
   readonly events: number;
   readonly rounds: number;

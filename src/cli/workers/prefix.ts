@@ -4,7 +4,7 @@ import { findScenario, withFeaturesOf } from "../../catalog/scenarios.ts";
 import type { WindowMetrics } from "../../engine/world/shards/mode.ts";
 import { openMember, type WorldOrder } from "../../engine/world/shards/order.ts";
 
-/** Half of the prefix warms the code up. Time is processor time: how busy the machine is changes no choice. */
+/** The first half of the prefix is a warm-up. It measures CPU time, so that load on the machine does not affect the choice. */
 export function measurePrefix(
   order: Omit<WorldOrder, "shards">,
   prefixUs: number,

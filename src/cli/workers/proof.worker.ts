@@ -1,6 +1,6 @@
 /**
- * In a browser: a worker that starts shards as workers of its own, runs the worlds it is asked for, and posts what came
- * of them. The page it is opened from is not cross-origin isolated.
+ * A browser worker that starts shards as nested workers, runs the requested worlds and posts the results. Its page is not
+ * cross-origin isolated.
  */
 
 import type { WorldOrder } from "../../engine/world/shards/order.ts";
@@ -19,7 +19,7 @@ export interface ProofAnswer {
   readonly events: number;
   readonly rounds: number;
   readonly wallMs: number;
-  /** Whether the browser would allow memory to be shared; the proof is that it need not. */
+  /** Whether shared memory is available. The test shows that it is not needed. */
   readonly isIsolated: boolean;
 }
 

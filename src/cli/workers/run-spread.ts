@@ -33,11 +33,11 @@ export async function runSpread(order: WorldOrder, untilUs: number): Promise<Spr
 
 export interface Choice {
   readonly shards: number;
-  /** The figures behind it, in words. */
+  /** An explanation of the choice, with its measurements. */
   readonly why: string;
 }
 
-/** Windows of the prefix. */
+/** Length of the measured prefix, in windows. */
 const PREFIX_WINDOWS = 300;
 
 /** Runs a prefix of the world on one worker, measures what an exchange costs here, and decides. */

@@ -19,7 +19,7 @@ function wireOf(port: ThreadPort): Wire {
   };
 }
 
-/** Linux tells the nanoseconds a thread has spent on a processor; elsewhere nobody does. */
+/** CPU time of this thread, which only Linux reports. */
 function threadTimeMs(): number | undefined {
   try {
     return Number(readFileSync("/proc/thread-self/schedstat", "utf8").split(" ")[0]) / 1e6;

@@ -1,4 +1,4 @@
-/** One worker against two, on the large world; and how busy a window must be for two to pay. */
+/** Measures the speed-up of two workers over one on the large world, and the load per window at which they break even. */
 
 import type { Parameters } from "../../engine/world/scenario.ts";
 import { breakEvenEvents } from "../../engine/world/shards/mode.ts";
@@ -25,31 +25,31 @@ export interface Leg {
 }
 
 export interface SpeedFigures {
-  /** The legs that count. */
+  /** The legs included in the result. */
   readonly legs: readonly Leg[];
-  /** One worker's time by several workers' time: the median of the legs, and the range their middle half lies in. */
+  /** The speed-up over one worker: the median over the legs, and their interquartile range. */
   readonly wallRatio: number;
   readonly wallRange: readonly [low: number, high: number];
   readonly cpuRatio: number | undefined;
   /** Legs left out because other programs used the machine. */
   readonly disturbed: number;
-  /** False when other programs disturbed every leg; then all of them count, for what they are worth. */
+  /** False when other programs disturbed every leg, in which case all legs are used. */
   readonly isCalm: boolean;
-  /** Where both worlds were compared in the end, and what they had come to. */
+  /** The virtual time at which both worlds were finally compared, and the hash there. */
   readonly reachedUs: number;
   readonly hash: string;
   readonly isEqual: boolean;
 }
 
 const WARM_US = 100_000;
-/** Legs that count, if others allow it. */
+/** Number of undisturbed legs to aim for. */
 const LEGS = 10;
-/** Legs are made until enough of them were calm, but no new one after this time. */
+/** Legs are repeated until enough are undisturbed, but none starts after this time. */
 const LATEST_MS = 30_000;
 
 /**
- * Plays one world twice, on one worker and on several, in turns and leg by leg: so each pair of times is of the same
- * events, and a leg during which somebody else used the machine can be left out.
+ * Runs one world on one worker and on several, in alternating legs. Each pair of times covers the same events, and a leg
+ * that other programs disturbed can be discarded.
  */
 export async function measureSpeed(plan: SpeedPlan): Promise<SpeedFigures> {
   const order = orderOf(plan);
@@ -76,7 +76,7 @@ function isCalmLeg({ alone, spread }: Leg): boolean {
   return isCalm(alone.others) && isCalm(spread.others);
 }
 
-/** On a machine that is never calm all legs count. */
+/** If every leg was disturbed, all are used. */
 function summaryOf(all: readonly Leg[]): Omit<SpeedFigures, "reachedUs" | "hash" | "isEqual"> {
   const calm = all.filter(isCalmLeg);
   const legs = calm.length === 0 ? all : calm;
@@ -99,11 +99,11 @@ const LADDER = [1, 4, 16, 64];
 const LADDER_SETTINGS = { farPercent: 20, wakeEveryMs: 200 };
 
 export interface BreakEven {
-  /** Worlds of rising load: events per window, and one worker's time by several workers'. */
+  /** For worlds of increasing load: the events per window, and the speed-up over one worker. */
   readonly ladder: readonly { readonly eventsPerWindow: number; readonly wallRatio: number }[];
-  /** Where the ratio passes one; undefined when it does not on the whole ladder. */
+  /** Events per window at which the speed-up exceeds 1; undefined if it never does. */
   readonly measuredEvents: number | undefined;
-  /** What is expected from the time of an event and of an exchange; what `run --workers auto` goes by. */
+  /** The break-even predicted from the costs of an event and an exchange, which `run --workers auto` uses. */
   readonly expectedEvents: number;
   readonly eventUs: number;
   readonly exchangeUs: number;
@@ -127,7 +127,7 @@ export async function measureBreakEven(plan: SpeedPlan): Promise<BreakEven> {
   return { ladder, measuredEvents: crossingOf(ladder), expectedEvents, eventUs, exchangeUs };
 }
 
-/** Events per window at which the ratio passes one, on a straight line between two steps of the ladder. */
+/** Events per window at which the speed-up crosses 1, interpolated linearly between two load levels. */
 function crossingOf(ladder: BreakEven["ladder"]): number | undefined {
   for (const [i, upper] of ladder.entries()) {
     const lower = ladder[i - 1];

@@ -8,8 +8,8 @@ import type { ShardWorker } from "../../host/shards.ts";
 const ENTRY = "shard.node-worker.js";
 
 /**
- * Space for young objects. All shards wait while one of them collects, and the collector's helpers take the processor
- * from the other shards; with more space it is called less often.
+ * Size of V8's young generation. All shards wait while one collects garbage, and the collector's helper threads take CPU
+ * from the others, so a larger size pays off by making collections rarer.
  */
 const YOUNG_MB = 192;
 
@@ -33,5 +33,5 @@ export function startThread(): ShardWorker {
   };
 }
 
-/** What measurements of spread worlds need of their host. */
+/** The thread factory and clock for measuring sharded worlds in Node. */
 export const THREADS: ModeHost = { startWorker: startThread, nowMs: () => performance.now() };

@@ -1,4 +1,4 @@
-/** `workers`: one world over several workers; that its hash stays the same, what it gains, and from when it pays. */
+/** `workers`: checks that sharding a world keeps its hash, and measures the speed-up and the break-even load. */
 
 import { availableParallelism } from "node:os";
 import { withSharedCode } from "../../analysis/campaign/shared-code.ts";
@@ -125,7 +125,7 @@ function scenariosOf(id: string | undefined): Result<readonly Scenario[]> {
   return small.ok ? ok([...SCENARIOS.filter(({ nodes }) => nodes > 1), small.value]) : small;
 }
 
-/** Nodes of the large world where hashes are compared: faults need few nodes, and many seeds need little time. */
+/** Node count of the large world when comparing hashes. Faults need few nodes, and each seed must run quickly. */
 const SMALL_NODES = 12;
 
 function compareScenario(

@@ -10,7 +10,7 @@ const SLICE_PROCESSES = 100_000;
 type Member = { readonly next: Pid; readonly seen: number };
 type Token = readonly ["ring", value: number, left: number];
 
-/** Hands a token on, counted up, and remembers its value. */
+/** Increments a token, passes it on and remembers its value. */
 const member: Module = {
   name: "member",
   functions: { start: (_ctx: Context, next: Pid) => enterLoop("member", { next, seen: 0 }) },
@@ -66,7 +66,7 @@ export const ringMillion: BenchCase = {
   unit: "hops",
   size: 3_000_000,
   quickSize: 300_000,
-  // A quick look has a tenth of the processes and of the way.
+  // The quick size has a tenth of the processes and of the hops.
   prepare: (size) => bigRingWorld(Math.min(MILLION, size / 3), size),
   population: { of: "processes", prepare: (population) => bigRingWorld(population, MILLION) },
 };

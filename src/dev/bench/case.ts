@@ -1,9 +1,9 @@
 /**
- * A benchmark case ("shape"): a small world that repeats one operation. The caller brings the clock.
+ * A benchmark case: a small world that repeats one operation. The caller does the timing.
  *
  * Invariants
- * - `prepare` builds everything up to the moment of measuring; `run` does the work and answers with the operations
- *   done. A prepared shape is run once, at one go or slice by slice.
+ * - `prepare` does all the setup; `run` does the work and returns the number of operations. A prepared case is run once,
+ *   in one go or slice by slice.
  * - `hash` is the running hash of all events of the world: the same size gives the same hash in every engine, in
  *   slices or not, and whether the trace keeps payloads or not.
  */
@@ -13,22 +13,22 @@ import { createCode, type Module, Node, sendFromOutside, type Term } from "../..
 import { OTP_MODULES } from "../../engine/otp/index.ts";
 
 export interface PreparedCase {
-  /** Does the work; the number of operations. */
+  /** Does the work and returns the number of operations. */
   run(): number;
-  /** Starts or goes on with the work for at most so many events; the number of events, fewer at the end. */
+  /** Runs at most `events` more events and returns how many ran, which is fewer at the end. */
   runSlice(events: number): number;
-  /** Events recorded so far, those of preparing included. */
+  /** Number of events recorded so far, including the setup. */
   events(): number;
-  /** Of everything that has happened, as 16 hexadecimal digits. */
+  /** Hash of all events so far, as 16 hexadecimal digits. */
   hash(): string;
 }
 
-/** Living things whose number a shape can be measured at, from a thousand to a million. */
+/** The entities whose count can be scaled, from a thousand to a million, to measure how a case's cost grows. */
 export interface Population {
   readonly of: "processes" | "timers" | "rows";
-  /** A world with so many of them. */
+  /** Prepares a world with that many of them. */
   readonly prepare: (population: number) => PreparedCase;
-  /** Where a shape cannot grow to a million. */
+  /** The largest population, for cases that cannot reach a million. */
   readonly max?: number;
 }
 
@@ -37,13 +37,13 @@ export interface BenchCase {
   readonly title: string;
   /** What an operation is, in the plural: figures are operations per second. */
   readonly unit: string;
-  /** Sizes for a measurement, and for a quick look. */
+  /** Sizes for a full measurement and for a quick run. */
   readonly size: number;
   readonly quickSize: number;
   readonly prepare: (size: number) => PreparedCase;
   /** True when each operation leaves a living process: then its bytes are measured too. */
   readonly leavesProcesses?: boolean;
-  /** Run in slices of so many events, of which the longest count. */
+  /** If set, the case runs in slices of this many events, and the longest slice times are reported. */
   readonly sliceEvents?: number;
   readonly population?: Population;
 }
@@ -53,15 +53,15 @@ export const MAIN = "main";
 
 /** What `preparedWorld` builds. */
 export interface WorldPlan {
-  /** The first one has the function `main`. */
+  /** The first module must define `main`. */
   readonly modules: readonly Module[];
   readonly args: readonly Term[];
   readonly operations: number;
-  /** Whether the trace keeps payloads; it does unless said. */
+  /** Whether the trace keeps payloads. Defaults to true. */
   readonly isTraced?: boolean;
 }
 
-/** A node on which `main` of the first module has come to rest, and the shape that sends it `go`. */
+/** Boots a node, runs the first module's `main` until it blocks, and returns a case that sends it `go`. */
 export function preparedWorld({ modules, args, operations, isTraced = true }: WorldPlan): PreparedCase {
   const node = new Node({ index: 0, seed: 1, code: createCode([...OTP_MODULES, ...modules]) });
   node.trace.recording = isTraced;

@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
 import { BENCH_CASES } from "./index.ts";
 
-/** What happens inside one turn leaves no event behind. */
+/** Cases whose operations happen inside one turn, and so record no events. */
 const SILENT = /^(table_|registry_(lookup|whereis|register)|process_registry_lookup|timers_cancelled)/;
 
 const shapes = BENCH_CASES.map((shape) => [shape.id, shape] as const);
 
-/** Small enough for a test, and still divisible by what the shapes divide by. */
+/** Small enough for a test, and still divisible by the cases' batch sizes. */
 const smallSize = (quickSize: number): number =>
   quickSize === 6_000 ? 300 : Math.max(1_000, quickSize / 100);
 
@@ -24,7 +24,7 @@ describe("benchmark shapes", () => {
     while (again.runSlice(100) === 100);
     expect(first.hash()).toBe(again.hash());
     if (SILENT.test(id)) return;
-    // Nothing is claimed to have been done that left no event.
+    // The reported operations must be backed by recorded events.
     expect(first.events() - eventsBefore).toBeGreaterThanOrEqual(
       id.startsWith("registry_") ? size / 10 : size,
     );

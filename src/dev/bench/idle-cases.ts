@@ -13,10 +13,10 @@ import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./case.t
 
 const MILLION = 1_000_000;
 const BIRTHS_PER_TURN = 1_000;
-/** Fewer, since each start is an answer that is kept for a restore until the next turn. */
+/** Lower, because each start adds a syscall result that is kept for replay until the next turn. */
 const STARTS_PER_TURN = 50;
 
-/** A process that is there, as a loop. */
+/** An idle loop process. */
 const idler: Module = {
   name: "idler",
   functions: {

@@ -54,7 +54,7 @@ export const pingPong: BenchCase = {
   prepare: (size) => preparedWorld({ modules: [ping, pong], args: [size / 2], operations: size }),
 };
 
-/** Twenty tuples of three, by key. */
+/** A map of twenty 3-tuples. */
 function payload(): Term {
   return Object.fromEntries(Array.from({ length: 20 }, (_, i) => [`k${i}`, ["a", i, 2 * i] as const]));
 }
@@ -86,7 +86,7 @@ export const pingPongPayload: BenchCase = {
   prepare: (size) => preparedWorld({ modules: [transport, pong], args: [size / 2], operations: size }),
 };
 
-/** A process that hands each number on to the next one, lessened by one, until it is 0. */
+/** A process that decrements each number and passes it to the next process, until it is 0. */
 const relay: Module = {
   name: "relay",
   functions: { start: () => enterLoop("relay", null) },

@@ -21,7 +21,7 @@ const PROCESSES = NODES * PROCESSES_PER_NODE;
 
 type Letter = readonly [from: Pid, left: number];
 
-/** Answers letters until nothing is left; on `go` writes the first one to its partner of the same name. */
+/** Replies to each message until the count runs out. On `go` it sends the first one to its partner of the same name. */
 const writer: Module = {
   name: "writer",
   functions: {

@@ -10,17 +10,17 @@ import {
 } from "../../engine/kernel/index.ts";
 import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./case.ts";
 
-/** Spawns in one turn: the BEAM, too, lets others run in between. */
+/** Spawns per turn, limited because the BEAM also lets other processes run in between. */
 const BIRTHS_PER_TURN = 100;
 
-/** Counts what comes. */
+/** Counts the messages that it receives. */
 const counter: Module = {
   name: "counter",
   functions: { start: () => enterLoop("counter", 0) },
   loop: { name: "counter", handle: (_ctx: Context, count: number) => count + 1 },
 };
 
-/** Spawns processes that send one word to the counter and end. */
+/** Spawns processes that send one message to the counter and exit. */
 const mayfly: Module = {
   name: "mayfly",
   functions: {
@@ -51,7 +51,7 @@ export const spawnExit: BenchCase = {
   population: { of: "processes", prepare: spawnExitWorld },
 };
 
-/** Spawns a process that ends at once, waits for its DOWN, and again. */
+/** Repeatedly spawns a process that exits at once, and waits for its DOWN. */
 const midwife: Module = {
   name: "midwife",
   functions: {

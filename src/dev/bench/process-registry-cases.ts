@@ -24,7 +24,7 @@ const KEYS: readonly string[] = Array.from({ length: NAMES }, (_, i) => `name-${
 
 const office = defineSupervisor("office", () => ["ok", [{}, [registryChild()]]]);
 
-/** Starts a registry; then either gives names to itself, or looks up names it has. */
+/** Starts a registry, then either registers names for itself or looks them up. */
 const clerk: Module = {
   name: "clerk",
   functions: {

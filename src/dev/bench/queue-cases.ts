@@ -13,7 +13,7 @@ import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./case.t
 
 const SENDERS = 1_000;
 const NOISE = 1_000;
-/** Rounds before a process hands over to itself: what it was answered meanwhile is kept for a restore. */
+/** Rounds between tail calls, which bound the syscall results that are kept for replay. */
 const ROUNDS_PER_TURN = 50;
 
 const sender: Module = {
@@ -28,7 +28,7 @@ const sender: Module = {
   },
 };
 
-/** Counts what comes; on `go` it tells its senders to begin. */
+/** Counts the messages that it receives. On `go` it tells its senders to begin. */
 const collector: Module = {
   name: "collector",
   functions: {

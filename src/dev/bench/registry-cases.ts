@@ -27,7 +27,7 @@ const registrar: Module = {
         for (let i = 0; i < names; i += NAMES_PER_HOLDER) ctx.spawn(["registrar", "hold", [i]]);
       return enterLoop(`registrar_${task}`, count);
     },
-    /** Who has a name does not matter to a lookup. */
+    /** The cost of a lookup does not depend on which process owns the name. */
     hold(ctx: Context, first: number) {
       for (let i = first; i < first + NAMES_PER_HOLDER; i++) registerKey(ctx, "names", i, i);
       return enterLoop("owners", 0);
@@ -92,7 +92,7 @@ export const registryWhereis: BenchCase = {
   prepare: (size) => registrarWorld([whereis(size / 3)], ["whereis", size, size / 3], size),
 };
 
-/** Owners with ten names each; `main` counts them, and kills them all when told to a second time. */
+/** Spawns owners with ten names each, and kills them all on the next `go`. */
 const owners: Module = {
   name: "owners",
   functions: {

@@ -4,7 +4,7 @@ import { type Blocking, type Context, type Module, type Pid, receive } from "../
 import { call, cast, defineServer, noreply, reply, started, startLink } from "../../engine/otp/index.ts";
 import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./case.ts";
 
-/** Calls a client makes before it hands over to itself: what it was answered meanwhile is kept for a restore. */
+/** Calls between a client's tail calls, which bound the syscall results that are kept for replay. */
 const CALLS_PER_TURN = 50;
 const CLIENTS = 100;
 const CASTS_PER_TURN = 1_024;
@@ -25,7 +25,7 @@ const middle = defineServer<Pid>("middle", {
 
 const isGo = (message: unknown): boolean => message === "go";
 
-/** Starts the servers, and on `go` so many clients that make so many calls each. */
+/** Starts the servers, and on `go` the given number of clients, each making the given number of calls. */
 const callers: Module = {
   name: "callers",
   functions: {

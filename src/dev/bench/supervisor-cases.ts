@@ -23,7 +23,7 @@ import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./case.t
 
 const FEW = 100;
 const MANY = 10_000;
-/** Kills in one turn: what was answered meanwhile is kept for a restore. */
+/** Kills per turn, limited to bound the syscall results that are kept for replay. */
 const KILLS_PER_TURN = 100;
 /** Longer than the supervisor's period, so that its list of recent restarts stays as short as in a calm system. */
 const REST_US = 2_000_000;
@@ -55,7 +55,7 @@ function* nextUp(): Blocking<Pid> {
 
 type Kills = readonly [at: number, left: number, restUs: number];
 
-/** Kills children in turn, waiting each time for the one that replaces it; rests after all of them, if told to. */
+/** Kills children in turn, waiting for each replacement. It can pause after each round. */
 const killer: Module = {
   name: "killer",
   functions: {
@@ -73,7 +73,7 @@ const killer: Module = {
         ctx.exit(pids[i] as Pid, "kill");
         next[i] = yield* nextUp();
       }
-      // Its end would take the supervisor and all children with it, which is another shape.
+      // Do not exit: that would shut down the supervisor and its children, which another case measures.
       if (left === round) yield* receive((message) => message === "never");
       if (restUs > 0) yield* receiveWithin(restUs);
       const nextAt = (at + round) % pids.length;
@@ -106,7 +106,7 @@ export const restartsMany: BenchCase = {
   population: { of: "processes", max: 100_000, prepare: (size) => restartWorld(size, size, 0) },
 };
 
-/** Kills the first of so many children under one_for_all. */
+/** Kills the first child of a one_for_all supervisor. */
 const saboteur: Module = {
   name: "saboteur",
   functions: {
@@ -134,7 +134,7 @@ export const restartsAll: BenchCase = {
   population: { of: "processes", max: 100_000, prepare: groupWorld },
 };
 
-/** Adds so many children to a supervisor one by one, then stops and deletes each. */
+/** Adds children to a supervisor one by one, then stops and deletes each. */
 const tinkerer: Module = {
   name: "tinkerer",
   functions: {
@@ -165,14 +165,14 @@ export const supervisedById: BenchCase = {
   population: { of: "processes", max: 100_000, prepare: byIdWorld },
 };
 
-/** Takes note of children that are up. */
+/** Counts the children that have started. */
 const dirtyProcesses: Module = {
   name: "roll",
   functions: { start: () => enterLoop("roll", 0) },
   loop: { name: "roll", handle: (_ctx: Context, count: number) => count + 1 },
 };
 
-/** Starts a supervisor of so many children, before or on `go`, and in the first case shuts it down then. */
+/** Starts a supervisor and its children on `go`, or starts them beforehand and shuts them down on `go`. */
 const owner: Module = {
   name: "owner",
   functions: {

@@ -1,19 +1,19 @@
 /**
  * Benchmarks of kernel tables by the kind of key. All work of a case is done in one turn of one process.
  *
- * Keys of a lookup are other objects than those that were put: tuples must be found by what is in them.
+ * Lookup keys are different objects from the inserted keys, so tuples must be compared structurally.
  */
 
 import { type Context, enterLoop, type Module, type TableKey, type Term } from "../../engine/kernel/index.ts";
 import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./case.ts";
 
 const ROWS = 100_000;
-/** Numbers go in these steps wherever they do in the BEAM's program. */
+/** The same stride as in the BEAM benchmark. */
 const STRIDE = 7919;
 
 type KeyKind = "integer" | "string" | "tuple";
 
-/** `count` keys of a kind, each a value of its own. */
+/** Creates `count` distinct keys of one kind. */
 function makeKeys(kind: KeyKind, count: number): readonly TableKey[] {
   const make: Record<KeyKind, (i: number) => Term> = {
     integer: (i) => i,
@@ -23,12 +23,12 @@ function makeKeys(kind: KeyKind, count: number): readonly TableKey[] {
   return Array.from({ length: count }, (_, i) => make[kind](i) as TableKey);
 }
 
-/** A stride that visits all rows in an order unlike that in which they were put. */
+/** Permutes the keys by a stride, so that rows are not visited in insertion order. */
 function shuffled(keys: readonly TableKey[]): readonly TableKey[] {
   return keys.map((_, i) => keys[(i * STRIDE) % keys.length] as TableKey);
 }
 
-/** The keys are handed over as an argument; what they are like does not matter to the process. */
+/** Receives the keys as an argument, so the same code serves every kind of key. */
 const clerk: Module = {
   name: "table_clerk",
   functions: {

@@ -1,4 +1,4 @@
-/** Benchmarks of links and monitors: many processes tied to one, and its exit. */
+/** Benchmarks of links and monitors: many processes link to and monitor one, which then exits. */
 
 import {
   type Context,
@@ -13,7 +13,7 @@ import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./case.t
 
 const BIRTHS_PER_TURN = 100;
 
-/** A process that others are tied to. */
+/** The process that the others link to and monitor. */
 const center: Module = {
   name: "center",
   functions: { start: () => enterLoop("center", null) },

@@ -4,7 +4,7 @@ import { lanesToHex } from "../../engine/base/index.ts";
 import { createCode, EVENT_KIND, Node } from "../../engine/kernel/index.ts";
 import type { BenchCase, PreparedCase } from "./case.ts";
 
-/** Peers and payloads of records that differ from one to the next. */
+/** Number of distinct peers and payloads that the records cycle through. */
 const PEERS = 1_000;
 
 function preparedTrace(size: number): PreparedCase {

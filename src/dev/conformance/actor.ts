@@ -1,4 +1,4 @@
-/** Actors: plain processes that carry out operations. Commands are no messages to them. */
+/** Actors: plain processes that execute a scenario's operations. Commands do not count as messages to them. */
 
 import {
   type Blocking,
@@ -28,7 +28,7 @@ export function actorModule(world: World): Module {
     return become(ACTOR, "wait", []);
   }
 
-  /** First process of the node: makes the actors of the scenario and stays out of the way. */
+  /** The node's root process: it spawns the scenario's actors and then idles. */
   function* root(ctx: Context, actors: readonly Term[]): Blocking<FunctionResult> {
     for (const actor of actors) {
       const { name, trap } = actor as { readonly name: string; readonly trap: boolean };

@@ -1,4 +1,4 @@
-/** Child specifications of the language as terms the supervisors take, mistakes included. */
+/** Converts the scenario language's child specifications, including invalid ones, to supervisor terms. */
 
 import type { Term } from "../../engine/kernel/index.ts";
 import { isRecord, type Json, type JsonRecord, list } from "./json.ts";
@@ -25,7 +25,7 @@ export function childSpec(world: World, path: string, child: JsonRecord, isSimpl
 
 const TUPLE_FIELDS = ["id", "start", "restart", "shutdown", "type", "modules"];
 
-/** A map of atoms is a record of ours; in the old tuple form, start and modules hold lists; anything else stays. */
+/** Converts a raw spec. A map with atom keys becomes a record, the legacy tuple form is converted by field, and the rest is kept. */
 function rawSpec(world: World, raw: Json | undefined): Term {
   if (isRecord(raw) && Array.isArray(raw["t"]) && raw["t"].length === TUPLE_FIELDS.length) {
     return raw["t"].map((part: Json, index) => fieldTerm(world, [TUPLE_FIELDS[index] as string, part]));
@@ -44,7 +44,7 @@ function fieldTerm(world: World, [key, value]: readonly [string, Json]): Term {
   return world.decode(value);
 }
 
-/** {M, F, A}: the argument list is an array for us. */
+/** Converts {M, F, A}, with the argument list as an array. */
 function startTerm(world: World, json: Json): Term {
   const parts = isRecord(json) && Array.isArray(json["t"]) ? (json["t"] as readonly Json[]) : undefined;
   if (parts === undefined || !Array.isArray(parts[2])) return world.decode(json);

@@ -1,4 +1,4 @@
-/** How operations are handed to an actor: a mark that no message of a scenario has. */
+/** Tags the commands sent to an actor with a marker that no scenario message uses. */
 
 import type { Term } from "../../engine/kernel/index.ts";
 import { isRecord, type Json, type Op } from "./json.ts";

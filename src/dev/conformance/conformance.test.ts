@@ -22,7 +22,7 @@ const SUITES: Readonly<Record<string, number>> = {
 
 const KNOWN_GAPS: readonly string[] = [];
 
-/** The trace hangs on who is quicker: a busy supervisor or who asks it; a child with no time to shut down or its killer. */
+/** Whether the trace depends on a race: between a busy supervisor and its caller, or a child with shutdown 0 and its killer. */
 function isRace({ id, scenario }: ConformanceCase, schedulers: number): boolean {
   return id === "supervisor/ggoao64" || (schedulers > 1 && /"shutdown":0\b/.test(JSON.stringify(scenario)));
 }

@@ -1,4 +1,4 @@
-/** What operations and the fixture server agree on: the server's name and the mark of a callback instruction. */
+/** Shared by operations and the fixture server: the server's name and the tag of a callback instruction. */
 
 import { isTagged, type Term } from "../../engine/kernel/index.ts";
 import { isRecord, type Json, type JsonRecord, record } from "./json.ts";

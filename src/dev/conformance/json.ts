@@ -1,4 +1,4 @@
-/** Words of the scenario language: JSON terms, operations, callback instructions (format: version recorded with OTP 25). */
+/** Types of the scenario language, in the format recorded with OTP 25: JSON terms, operations and callback instructions. */
 
 export type Json = null | boolean | number | string | readonly Json[] | JsonRecord;
 export type JsonRecord = { readonly [key: string]: Json | undefined };

@@ -1,4 +1,4 @@
-/** What an operation is, and how operations find what they mention. */
+/** The type of a scenario operation, and helpers that resolve its arguments. */
 
 import type { Address, Blocking, Context, Pid, Ref, Term } from "../../engine/kernel/index.ts";
 import { isRecord, type Json, type JsonRecord, type Op } from "./json.ts";
@@ -9,7 +9,7 @@ export interface Run {
   readonly world: World;
 }
 
-/** Answers the result as the trace shows it. */
+/** Returns the result in the form that the trace records. */
 export type Operation = (run: Run, op: Op) => Json | Blocking<Json>;
 export type OperationTable = Readonly<Record<string, Operation>>;
 
@@ -28,14 +28,14 @@ export function refOf({ world }: Run, label: Json | undefined): Ref {
   return ref;
 }
 
-/** TO: a label, `{"name"}` or `{"ref"}`. */
+/** Resolves a destination (TO in the scenario language): a label, `{"name"}` or `{"ref"}`. */
 export function addressOf(run: Run, to: Json | undefined): Address {
   if (isRecord(to) && typeof to["name"] === "string") return to["name"];
   if (isRecord(to) && to["ref"] !== undefined) return refOf(run, to["ref"]);
   return pidOf(run, to);
 }
 
-/** TO of a server: a label or a registered name. */
+/** Resolves a server destination: a label or a registered name. */
 export function serverOf(run: Run, to: Json | undefined): Pid | string {
   return isRecord(to) && typeof to["name"] === "string" ? to["name"] : pidOf(run, to);
 }

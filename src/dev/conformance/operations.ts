@@ -1,4 +1,4 @@
-/** Carrying out a list of operations in the process that runs, and logging what came of each. */
+/** Executes a list of operations in the current process and logs each result. */
 
 import { type Blocking, type Context, isBlocking, Raise } from "../../engine/kernel/index.ts";
 import { AGENT_OPERATIONS } from "./agent-operations.ts";

@@ -1,4 +1,4 @@
-/** Scenarios of our own, recorded from Erlang/OTP 25 and Elixir 1.14 (own-corpus/README.md): every one is answered equally. */
+/** Replays this project's own scenarios, recorded from Erlang/OTP 25 and Elixir 1.14 (own-corpus/README.md). All must match. */
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";

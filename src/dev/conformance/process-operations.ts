@@ -74,7 +74,7 @@ function* flush(run: Run): Blocking<Json> {
   }
 }
 
-/** Where monitors and timers may point: an alias is no place for them. */
+/** Resolves the target of a monitor or timer, which cannot be an alias. */
 function processOf(run: Run, to: Json | undefined) {
   const address = addressOf(run, to);
   return address instanceof Ref ? error("badarg") : address;

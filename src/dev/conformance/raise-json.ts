@@ -1,4 +1,4 @@
-/** `[CLASS, REASON]` of the language, raised. */
+/** Raises an exception given as `[CLASS, REASON]` in the scenario language. */
 
 import { Raise, type RaiseClass } from "../../engine/kernel/index.ts";
 import type { Json } from "./json.ts";

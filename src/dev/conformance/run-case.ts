@@ -1,4 +1,4 @@
-/** Runs one scenario on a fresh node and answers its trace. */
+/** Runs one scenario on a fresh node and returns its trace. */
 
 import { createCode, EVENT_KIND, Node, type NodeOptions, SIGNAL } from "../../engine/kernel/index.ts";
 import { OTP_MODULES } from "../../engine/otp/index.ts";
@@ -14,13 +14,13 @@ import { taskFixture } from "./task-fixture.ts";
 import { NODE_INDEX } from "./terms.ts";
 import { World } from "./world.ts";
 
-/** More events than any scenario causes: a run that goes on past it is caught in a circle. */
+/** More events than any scenario causes, so a run that exceeds it is in an infinite loop. */
 const EVENTS_MAX = 200_000;
 
-/** What a step waits for beyond its time when handlers cost some: far less than the millisecond that scenarios count in. */
+/** Extra time that a step waits when handlers have a cost. It is far below the scenarios' resolution of 1 ms. */
 const SLACK_US = 20;
 
-/** One scheduler on which nothing takes time, unless said. */
+/** Defaults to one scheduler and handlers that take no time. */
 export type Machine = Pick<NodeOptions, "schedulers" | "handlerCostUs">;
 
 export function runScenario(scenario: Scenario, machine: Machine = {}): ScenarioTrace {
@@ -60,7 +60,7 @@ export function runScenario(scenario: Scenario, machine: Machine = {}): Scenario
   return { steps: world.withoutFailedStarts(steps) };
 }
 
-/** Lets everything happen that is due up to a time, and notes who has ended. */
+/** Runs all events due up to `untilUs`, and logs process exits. */
 function settle(node: Node, world: World, untilUs: number): void {
   const slackUs = node.handlerCostUs > 0 ? SLACK_US : 0;
   for (let events = 0; node.nextTimeUs() <= Math.max(untilUs, node.nowUs + slackUs); events++) {

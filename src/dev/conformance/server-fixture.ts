@@ -16,7 +16,7 @@ import { runOperations } from "./operations.ts";
 import { raiseJson } from "./raise-json.ts";
 import type { World } from "./world.ts";
 
-/** How a server of a scenario is started: what it is called, what it does by itself, and how its `init` goes. */
+/** Start arguments of a scenario's server: its name, its scripted behaviour and the outcome of its `init`. */
 export type ServerArgs = {
   readonly label?: string;
   readonly path?: string;
@@ -26,7 +26,7 @@ export type ServerArgs = {
 };
 
 type State = { readonly spec: JsonRecord };
-/** A scenario may replace the state by a term of its own: a server without instructions. */
+/** A scenario may replace the state with an arbitrary term, which leaves the server without instructions. */
 function specOf(state: State): JsonRecord {
   return record(record(state as unknown as Json)["spec"]);
 }
@@ -76,7 +76,7 @@ function* runThenAnswer(ctx: Context, world: World, callback: Callback, state: S
   return answer(world, callback, state);
 }
 
-/** Plain when there is nothing to do but answer, so that both roads of the behaviour are travelled. */
+/** Returns a plain result when there are no operations, so that both the plain and the generator path are tested. */
 function perform(ctx: Context, world: World, callback: Callback, state: State): Term | Blocking<Term> {
   return ops(callback).length === 0
     ? answer(world, callback, state)

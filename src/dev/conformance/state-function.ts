@@ -1,4 +1,4 @@
-/** FN of the language: a function of one value, for agents and for update_value. */
+/** The scenario language's FN: a function of one value, for agents and for update_value. */
 
 import { type Blocking, type Context, error, receiveWithin, type Term } from "../../engine/kernel/index.ts";
 import { type JsonRecord, record } from "./json.ts";
@@ -6,7 +6,7 @@ import { timeUs } from "./operation.ts";
 import { raiseJson } from "./raise-json.ts";
 import type { World } from "./world.ts";
 
-/** Functions that need no wait. */
+/** Applies a function that does not block. */
 export function applyPlain(ctx: Context, world: World, fn: JsonRecord, value: Term): Term {
   switch (fn["f"]) {
     case "add":

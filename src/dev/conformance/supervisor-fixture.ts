@@ -14,7 +14,7 @@ const FIXTURE_SUPERVISOR = "fixture_supervisor";
 
 type SupArgs = { readonly path: string; readonly incarnation: number; readonly spec: JsonRecord };
 
-/** The outcome the scenario foresees for this incarnation: the last one stands for all later ones. */
+/** The scenario's outcome for this incarnation. The last outcome repeats for all later ones. */
 function outcomeOf(spec: JsonRecord, incarnation: number): JsonRecord {
   const outcomes = list(spec, "init");
   return record(outcomes[Math.min(incarnation, outcomes.length) - 1]);

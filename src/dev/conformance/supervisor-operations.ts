@@ -38,7 +38,7 @@ export function countsJson(counts: ChildCounts): Json {
   return [counts.specs, counts.active, counts.supervisors, counts.workers];
 }
 
-/** Start arguments are an array for a supervisor that takes them; for others they are a list, and no specification. */
+/** Start arguments are an array for a simple_one_for_one supervisor. Others get a list, which is an invalid child spec. */
 function argsTerm(run: Run, op: Op): Term {
   const { node } = run.world;
   const target = serverOf(run, op["sup"]);
@@ -87,7 +87,7 @@ export function listingJson(run: Run, [id, pid, type]: ChildListing): Json {
   return tuple(run.world.encode(id), run.world.encode(pid), type);
 }
 
-/** The tree as supervisors tell it, from the top down. */
+/** The supervision tree as reported by which_children, from the top down. */
 function* treeOf(run: Run, sup: ServerName): Blocking<Json> {
   const { ctx, world } = run;
   const rows = yield* supervisor.whichChildren(ctx, sup);

@@ -73,7 +73,7 @@ function* stream(run: Run, op: Op): Blocking<Json> {
   }
   const items = list(op, "items").map((item) => ({
     work: workOf(record(item)),
-    // The tasks of a stream have its shutdown.
+    // A stream's tasks inherit its shutdown option.
     options: taskOptions(run, { ...record(item), shutdown: options["shutdown"] }),
   }));
   const results = yield* taskStream(run.ctx, serverOf(run, op["sup"]), items, options);

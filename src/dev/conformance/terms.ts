@@ -26,7 +26,7 @@ export interface Naming {
 
 /** Marks JSON that travels as it is; Elixir sees maps with strings in them. */
 export const JSON_MARK = "$json";
-/** The node's name; no scenario has a word like it. */
+/** Gives the node a name that no scenario uses as an atom. */
 export const NODE_INDEX = 776;
 const NODE_NAME = `n${NODE_INDEX + 1}`;
 
@@ -95,7 +95,7 @@ function sortedMap(rows: readonly (readonly Json[])[]): Json {
   return { m: keyed.map(([, row]) => row) };
 }
 
-/** Entries of a registry: a list in Erlang. */
+/** Whether the term is a registry's entries, which are a list in Erlang. */
 function isEntries(term: Term | undefined): term is readonly Term[] {
   return (
     Array.isArray(term) &&

@@ -1,8 +1,8 @@
 /**
  * What a scenario knows about its processes: labels, reference labels, incarnations, and the trace being written.
  *
- * It lives beside the simulated node: the fixtures write into it, no simulated process learns anything from it that
- * the scenario does not say.
+ * It lives outside the simulated node. Fixtures write to it, and simulated processes read from it only what the scenario
+ * itself specifies.
  */
 
 import type { Node, Pid, Ref, Term } from "../../engine/kernel/index.ts";
@@ -56,7 +56,7 @@ export class World implements Naming {
     this.refLabels.set(ref, label);
   }
 
-  /** An event of this process, without the head that the common list needs. */
+  /** Logs an event of this process. The prefix that the common list needs is added here. */
   log(pid: Pid, event: TraceEvent): void {
     const lane = this.lanes.get(pid);
     if (lane === undefined) return;
@@ -134,7 +134,7 @@ export class World implements Naming {
   }
 }
 
-/** Raised by an operation that mentions a label nobody has: the result is the word, nothing else happens. */
+/** Thrown by an operation with an unknown or duplicate label. The operation has no effect, and `word` is its result. */
 export class Unlabelled {
   readonly word: "$nolabel" | "$noref" | "$duplabel";
 

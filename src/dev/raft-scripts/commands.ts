@@ -36,7 +36,7 @@ const numbers = (words: readonly string[] | undefined): readonly number[] => (wo
 const idsOf = (cluster: ScriptCluster, { positional }: ScriptLine): readonly number[] =>
   positional.length === 0 ? Array.from(cluster.servers.keys()) : numbers(positional);
 
-/** A command about one server, the first argument. */
+/** Builds a command whose first argument is a server id. */
 function about(
   act: (cluster: ScriptCluster, id: number, line: ScriptLine) => ScriptResult | undefined,
 ): Command {
@@ -94,7 +94,7 @@ const COMMANDS: Readonly<Record<string, Command>> = {
     return "ok";
   }),
   restart: about(restart),
-  // What is written is durable at once, and what is committed is applied at once: these have nothing to do.
+  // Writes are durable and commits are applied immediately, so these commands are no-ops.
   "append-thread": doesNothing,
   "apply-thread": doesNothing,
   "log-level": doesNothing,
@@ -164,8 +164,8 @@ const TRANSITIONS: Readonly<Record<string, Transition>> = {
 };
 
 /**
- * `v4 l5 r1` as input; nothing at all leaves a joint configuration. A change that cannot begin becomes an empty entry, as in the
- * libraries that scripts are recorded with, so that entries have the same places.
+ * Proposes a configuration change such as `v4 l5 r1`; empty input leaves a joint configuration. A change that cannot start
+ * becomes an empty entry, as in the libraries that the scripts were recorded with, so that log indexes match.
  */
 function proposeChange(cluster: ScriptCluster, id: number, { input, named }: ScriptLine): ScriptResult {
   const leader = leaderFor(cluster, id);

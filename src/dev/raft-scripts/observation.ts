@@ -1,4 +1,4 @@
-/** What can be observed after a command: every server, and every message under way. Plain JSON. */
+/** The observable state after a command, as plain JSON: every server and every message in flight. */
 
 import {
   type Configuration,

@@ -1,6 +1,6 @@
 /**
- * Scripts of commands end in the states they name. Those of the project are in `scripts/`; others, recorded from an established
- * library, are read where they lie beside the project, if they do.
+ * Runs Raft scripts and checks their expected states. The project's own are in `scripts/`. Scripts recorded from an
+ * established library are read from outside the project, if present.
  */
 
 import { existsSync, readFileSync } from "node:fs";
@@ -18,7 +18,7 @@ function linesOf(path: string): ReadonlyMap<string, readonly string[]> {
   return byFile;
 }
 
-/** Compares the cluster wherever the whole of it has come to rest. */
+/** Compares states at each point where the whole cluster has settled. */
 function expectSettled(lines: readonly string[], isMeant: (line: RecordedLine) => boolean): number {
   const run = new ScriptRun();
   let compared = 0;
@@ -42,7 +42,7 @@ describe("the project's scripts", () => {
 });
 
 const OUTSIDE = new URL("../../../../shared/conformance/raft/scripts.jsonl", import.meta.url).pathname;
-/** What this Raft does not have: two changes of members at once, without any check. */
+/** Scripts for a feature that this Raft lacks: two concurrent membership changes without validation. */
 const BEYOND = ["confchange_disable_validation"];
 
 describe.skipIf(!existsSync(OUTSIDE))(

@@ -31,7 +31,7 @@ export interface ScriptServer {
   reads: readonly ReadyRead[];
 }
 
-/** How new servers begin: with this configuration, as if from a snapshot at `index`. */
+/** The initial configuration of new servers, as if restored from a snapshot at `index`. */
 export interface Beginning {
   readonly voters: readonly number[];
   readonly learners: readonly number[];
@@ -56,14 +56,14 @@ export class ScriptCluster {
     this.restart(id, { term: 0, votedFor: null, log, snapshot }, index);
   }
 
-  /** Starts a server from what is on its disk. `lostIndex`: up to where its log had been durable, if more than it holds. */
+  /** Starts a server from its disk. `lostIndex` is how far its log had been durable, if entries have been lost. */
   restart(id: number, durable: Durable, commitIndex: number, lostIndex = 0): void {
     const server = this.servers.get(id) as ScriptServer;
     server.isUp = true;
     this.give(id, { kind: "restart", durable, commitIndex, lostIndex });
   }
 
-  /** Gives a server something to do. `settings` hold for this step only. */
+  /** Steps a server with one input. `settings` apply to this step only. */
   give(id: number, input: RaftInput, settings: Partial<RaftOptions> = {}): void {
     const server = this.servers.get(id);
     if (server === undefined || !server.isUp) return;

@@ -10,7 +10,7 @@
 
 import { err, ok, type Result } from "../../engine/base/index.ts";
 
-/** A command whose arguments have been taken apart: those in order, and those with a name. */
+/** A parsed command, with its positional and named arguments. */
 export interface ScriptLine {
   readonly command: string;
   readonly positional: readonly string[];
@@ -29,7 +29,7 @@ const ALIASES: Readonly<Record<string, string>> = {
   "process-apply-thread": "apply-thread",
 };
 
-/** Fields of the second spelling that stand for arguments in order. */
+/** Fields of the second spelling that map to positional arguments. */
 const IN_ORDER = ["id", "ids", "count", "to", "peer", "text", "tag", "at", "n"];
 
 export function readScriptLine(text: string): Result<ScriptLine> {

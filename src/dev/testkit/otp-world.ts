@@ -30,7 +30,7 @@ import {
 export type WorkerArgs = {
   readonly id: string;
   readonly trap?: boolean;
-  /** Its first and last start that fail, counted from 0. */
+  /** The range of its starts that fail, counted from 0. */
   readonly failing?: readonly [first: number, last: number];
   /** Virtual µs that `terminate` takes. */
   readonly slowUs?: number;
@@ -68,7 +68,7 @@ export interface OtpWorld {
   readonly log: readonly (readonly [event: string, data: Term])[];
   /** Handles everything that is due up to a virtual time; now, when none is given. */
   run(untilUs?: number): void;
-  /** Carries a script out in a process of its own, which stays; answers what the script did, if it is done. */
+  /** Runs a script in its own process, which stays alive. Returns the script's result if it has finished. */
   perform(script: (ctx: Context) => Blocking<Term> | Term): Term;
   /** Data of the events of one name, in order. */
   told(event: string): readonly Term[];

@@ -1,7 +1,4 @@
-/**
- * A session that does nothing but remember what it was asked, and a client likewise: for tests of the shell and of
- * the session itself.
- */
+/** A mock session and a mock client that record their calls, for tests of the shell and of the session. */
 import type { Client } from "../../host/client.ts";
 import type { Reply } from "../../host/protocol.ts";
 import type { Session } from "../../web/state/session.ts";
@@ -55,7 +52,7 @@ export function recordingSession(): Recorded<Session> {
   return { subject, calls };
 }
 
-/** A client whose worker accepts everything, except what `replies` says otherwise. */
+/** A client whose worker accepts every request, unless `replies` overrides it. */
 export function recordingClient(
   replies: Partial<Record<keyof Client, Reply<unknown>>> = {},
 ): Recorded<Client> {

@@ -28,7 +28,7 @@ installGerman(undefined);
 
 if (typeof document !== "undefined") {
   const { cleanup, configure } = await import("@testing-library/react");
-  // What is fetched on demand may take long on a busy machine.
+  // Lazily loaded modules may be slow on a busy machine.
   configure({ asyncUtilTimeout: 30_000 });
   afterEach(cleanup);
 }

@@ -12,7 +12,7 @@ export function assert(condition: unknown, message: string): asserts condition {
   if (!condition) throw new AssertionError(message);
 }
 
-/** The value, or a stop of the run when it is absent. */
+/** Returns the value, or stops the run if it is null or undefined. */
 export function ensure<T>(value: T | undefined | null, message: string): T {
   if (value === undefined || value === null) throw new AssertionError(message);
   return value;

@@ -49,7 +49,7 @@ describe("random streams", () => {
 
   test.each([0, 1, 250_000, 1_000_000])("a chance of %i ppm is a draw below a million", (ppm) => {
     const [chances, numbers] = [createPrng(3, "ppm"), createPrng(3, "ppm")];
-    // One word in 4,440 is drawn again, so this many see it happen.
+    // One word in 4,440 is rejected and redrawn, so this many draws cover that path.
     for (let i = 0; i < 30_000; i++) {
       expect(chances.nextChance(ppm)).toBe(numbers.nextBelow(1_000_000) < ppm);
     }

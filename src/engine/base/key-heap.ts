@@ -6,7 +6,7 @@
  */
 
 export class KeyHeap {
-  /** Place 1 is the final, places 2k and 2k + 1 lead to place k, and the second half are the keys themselves. */
+  /** The tree: index 1 is the root, 2k and 2k + 1 are the children of k, and the second half holds the leaves. */
   private readonly winners: Int32Array;
   private readonly priorities: Float64Array;
 

@@ -14,7 +14,7 @@ export interface Prng {
   nextUnit(): number;
   /** Uniform integer in 0 … bound−1, without modulo bias. `bound` is 1 … 2³². */
   nextBelow(bound: number): number;
-  /** True in `ppm` of a million cases; draws what `nextBelow(1_000_000)` does. */
+  /** True with a probability of `ppm` per million. It consumes the same draws as `nextBelow(1_000_000)`. */
   nextChance(ppm: number): boolean;
   /** Copy of the four words of state. */
   state(): Int32Array;

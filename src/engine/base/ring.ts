@@ -6,7 +6,7 @@
 
 export class Ring<T> {
   length = 0;
-  /** A power of two of them. */
+  /** The length is a power of two. */
   private slots: (T | undefined)[] = [undefined, undefined];
   private head = 0;
 
@@ -26,7 +26,7 @@ export class Ring<T> {
     return value;
   }
 
-  /** The value that has so many before it; there must be one. */
+  /** The value at `index`, counted from the oldest. It must exist. */
   at(index: number): T {
     return this.slots[(this.head + index) & (this.slots.length - 1)] as T;
   }
@@ -50,7 +50,7 @@ export class Ring<T> {
 
   private grow(): void {
     const { slots, head, length } = this;
-    // Twice in a row, all values follow each other from the head on.
+    // In two concatenated copies, the values are contiguous from the head on.
     this.slots = slots
       .concat(slots)
       .fill(undefined, 0, head)

@@ -19,7 +19,7 @@ import { type Address, isTagged, type Pid, type Term } from "./term.ts";
 import { EVENT_KIND } from "./trace.ts";
 import { settle, turn } from "./turn.ts";
 
-/** Occupied, held, or already in the queue: whatever comes has to wait. Limits alone keep nobody from running. */
+/** A process that is busy, queued or suspended cannot handle a message at once. Limits alone do not prevent it. */
 const OCCUPIED = STATUS.busy | STATUS.queued | STATUS.suspended;
 
 /** A message reaches a live process: run it now, or keep it. */
@@ -46,8 +46,8 @@ export function deliverMessage(
 }
 
 /**
- * The notice of an exit or a monitor. It is kept first, so that signals sent together with the one that caused it (exit
- * `shutdown`, then `kill`) are acted on before the receiver's code runs; when nothing is under way, it runs at once.
+ * Delivers an EXIT or DOWN message. It is queued first, so that signals sent together with its cause (exit `shutdown`, then
+ * `kill`) take effect before the receiver's code runs. If nothing else is pending, the receiver runs at once.
  */
 export function deliverNotice(node: Node, process: Process, body: Term, causeSeq: number): void {
   if (isQuiet(node)) {
@@ -64,7 +64,7 @@ export function deliverNotice(node: Node, process: Process, body: Term, causeSeq
   if ((status & OCCUPIED) === 0 && isWanted) node.makeReady(process);
 }
 
-/** Whether code that waits takes this message. */
+/** Whether a blocked frame's receive matches this message. */
 export function wants(node: Node, process: Process, frame: Frame, body: Term): boolean {
   if (frame.generator === undefined && frame.started) rebuildFrame(node, process, frame);
   const { waiting } = frame;
@@ -114,7 +114,7 @@ function takeMail(node: Node, process: Process, index: number): void {
   turn(node, process, EVENT_KIND.message, from, causeNode, causeSeq, body);
 }
 
-/** A spawned process takes its first turn after the signals that are under way: it may be dead before it runs. */
+/** A spawned process takes its first turn after the signals already queued, so it may be killed before it runs. */
 export function handleStart(node: Node, process: Process, causeSeq: number): void {
   const { frame } = process;
   if (frame === undefined || frame.started) return;
@@ -124,12 +124,12 @@ export function handleStart(node: Node, process: Process, causeSeq: number): voi
   else node.makeReady(process);
 }
 
-/** Nothing is under way and nobody waits for a turn. */
+/** Whether the arrival queue and the ready queue are both empty. */
 function isQuiet(node: Node): boolean {
   return node.arrivals.length === 0 && node.ready.length === 0;
 }
 
-/** An entry for the receive timeout of a process is due. */
+/** Handles a receive-timeout entry of the timed queue that is due. */
 export function receiveTimeout(
   node: Node,
   { pid }: Extract<Later, { readonly kind: "receive_timeout" }>,
@@ -139,7 +139,7 @@ export function receiveTimeout(
   if (process.frame !== undefined) timeOut(node, process, process.frame);
 }
 
-/** A timeout of 0 has come by, after the messages that were there before it. */
+/** Handles a timeout of 0, which is queued behind the messages that were already in flight. */
 export function handleReceiveTimeout(node: Node, process: Process, waitSerial: number): void {
   const { frame } = process;
   if (frame !== undefined && frame.waitSerial === waitSerial) timeOut(node, process, frame);
@@ -152,7 +152,7 @@ function timeOut(node: Node, process: Process, frame: Frame): void {
   else turn(node, process, EVENT_KIND.timed_out, undefined, node.index, frame.lastSeq, undefined);
 }
 
-/** The virtual time a turn has spent is over: its signals leave, and unfinished code goes on at once. */
+/** Ends a turn's virtual time: its signals are sent, and unfinished code resumes at once. */
 export function finishWork(node: Node, pid: Pid, busySerial: number): void {
   const process = node.find(pid);
   const parts = process?.rare;

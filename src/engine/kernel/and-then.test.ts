@@ -27,7 +27,7 @@ const ENDS: readonly Part[] = [
   },
 ];
 
-/** Each end at once, and after two waits. */
+/** Each way of ending, both immediately and after two waits. */
 const PARTS = ENDS.flatMap((end): Part[] => [
   end,
   function* (given) {
@@ -35,7 +35,7 @@ const PARTS = ENDS.flatMap((end): Part[] => [
   },
 ]);
 
-/** Its requests, and how it has ended. */
+/** Runs the code and returns its requests and how it ended. */
 function conversation(code: Blocking<unknown>): readonly unknown[] {
   const said: unknown[] = [];
   try {

@@ -12,8 +12,8 @@ import { Raise } from "./raise.ts";
 type MayWait<T> = T | Blocking<T>;
 
 /**
- * Blocking code that runs `first`, and then `follow` with its result; or `rescue`, when `first` has raised. Each of them may
- * wait. As of a generator, nothing runs before the first step.
+ * Blocking code that runs `first`, then `follow` with its result, or `rescue` if `first` raised. Each of them may block.
+ * As with a generator, nothing runs before the first step.
  */
 export function andThen<A, B>(
   first: () => MayWait<A>,
@@ -27,10 +27,10 @@ class Continuation<A, B> extends Steps<B> {
   private readonly first: () => MayWait<A>;
   private readonly follow: (result: A) => MayWait<B>;
   private readonly rescue: ((raised: Raise) => MayWait<B>) | undefined;
-  /** What waits of `first`, and of what follows it. */
+  /** The blocked code of `first`, and that of `follow` or `rescue`. */
   private head: Blocking<unknown> | undefined = undefined;
   private tail: Blocking<unknown> | undefined = undefined;
-  /** Of the later one of these: see `resume`. */
+  /** Whether the active one of these is a `Steps`; see `resume`. */
   private isSteps = false;
 
   constructor(

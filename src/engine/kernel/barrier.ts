@@ -22,7 +22,7 @@ export interface HeldSignal {
   readonly causeSeq: number;
 }
 
-/** A write by the running process: makes it, and sees to it that it becomes durable. */
+/** Performs a write for the running process, and schedules its sync. */
 export function writeToDisk(node: Node, key: string, value: Term, isDelete: boolean): void {
   const { disk } = node;
   if (disk.isDelayed) {
@@ -34,7 +34,7 @@ export function writeToDisk(node: Node, key: string, value: Term, isDelete: bool
   else disk.put(key, value);
 }
 
-/** Makes sure that the node looks for durable writes when the oldest pending one is due. */
+/** Schedules a sync event for when the oldest pending write is due. */
 export function armSync(node: Node): void {
   const { disk } = node;
   const dueUs = disk.pending[0]?.dueUs ?? Number.POSITIVE_INFINITY;
@@ -43,7 +43,7 @@ export function armSync(node: Node): void {
   node.at(Math.max(0, dueUs - node.nowUs), TIMED_CLASS.finish, { kind: "sync" });
 }
 
-/** Writes may have become durable: what waited for them leaves. */
+/** Handles a sync event: makes the due writes durable and releases the signals that waited for them. */
 export function finishSync(node: Node): void {
   const { disk } = node;
   if (disk.armedUs <= node.nowUs) disk.armedUs = Number.POSITIVE_INFINITY;

@@ -24,14 +24,14 @@ export const TIMEOUT = Symbol("timeout");
  * mailbox in order. The answer is the message, or `TIMEOUT` after `timeoutUs` of virtual time.
  */
 export interface Receive {
-  /** Only work has it. */
+  /** Always undefined, which distinguishes a `Receive` from `Work`. */
   readonly us?: undefined;
   readonly match?: ((message: Term) => boolean) | undefined;
   /** Instead of `match`: takes tuples that begin with this, and finds them without running code of the process. */
   readonly tag?: Term;
   /** Instead of `match`: takes `[ref, value]`, or the `DOWN` of this monitor. */
   readonly ref?: Ref | undefined;
-  /** The reference was made in this very turn: nothing that waits already can match, so the mailbox is not searched. */
+  /** The reference was created in this turn, so no queued message can match and the mailbox is not searched. */
   readonly isFresh?: boolean;
   readonly timeoutUs?: number | undefined;
 }
@@ -43,15 +43,15 @@ export interface Work {
 
 export type Request = Receive | Work;
 
-/** What a blocking piece of code is: it yields requests, is resumed with answers, and returns `T`. */
+/** Blocking code: it yields requests, is resumed with their results, and returns `T`. */
 export type Blocking<T> = Generator<Request, T, unknown>;
 
-/** Goes on as another function process: Erlang's tail call. Recorded answers are dropped. */
+/** Continues as another function process, like a tail call in Erlang. Recorded syscall results are dropped. */
 export interface Become {
   readonly become: Mfa;
 }
 
-/** Goes on as a loop process (OTP's gen_server:enter_loop). */
+/** Continues as a loop process (OTP's gen_server:enter_loop). */
 export interface EnterLoop {
   /** The module whose loop it is, or the loop itself. */
   readonly enterLoop: string | Loop;
@@ -62,7 +62,7 @@ export type FunctionResult = Become | EnterLoop | undefined;
 /** What `spawn` runs: a generator (or a plain function that needs no wait) returning a `FunctionResult`. */
 export type ProcessFunction = (ctx: Context, ...args: never[]) => unknown;
 
-/** `run(ctx, ...args)`, which takes a hundred instructions more than a call whose arguments are counted. */
+/** Equivalent to `run(ctx, ...args)`, but avoids the spread, which costs a hundred instructions. */
 export function apply(run: ProcessFunction, ctx: Context, args: readonly Term[]): unknown {
   const call = run as (ctx: Context, ...args: Term[]) => unknown;
   switch (args.length) {
@@ -85,11 +85,11 @@ export function apply(run: ProcessFunction, ctx: Context, args: readonly Term[])
 
 export interface Loop {
   readonly name: string;
-  /** Of a loop that runs one callback module: that module. */
+  /** The callback module, if the loop runs exactly one. */
   readonly module?: string;
   /** Handles one message: the next state, or a generator that returns it. Raise to end the process. */
   readonly handle: (ctx: Context, state: never, message: Term) => Term | Blocking<Term>;
-  /** Of a loop that itself stands for a part of its processes' state: all of that state, as it is hashed and measured. */
+  /** Rebuilds a process's full state for hashing and sizing, for loops that hold part of that state themselves. */
   readonly wholeState?: (state: Term, parent: Pid | undefined) => Term;
 }
 
@@ -113,18 +113,15 @@ export function enterLoop(loop: string | Loop, state: Term): EnterLoop {
 }
 
 /**
- * Blocking code written as an object instead of a generator: without a stack frame of its own that is kept, left and
- * entered at every wait. `next` answers with a request, and when it is given the answer, with the next one or the result.
- * Such objects are short-lived: each subclass must call `retainShape`.
+ * Blocking code written as an object, which avoids saving and resuming a generator's stack frame at every wait. `next` returns
+ * a request and, when given its result, the next request or the final value. Such objects are short-lived, so each subclass
+ * must call `retainShape`.
  */
 export abstract class Steps<T> {
   abstract next(answer?: unknown): IteratorResult<Request, T>;
 }
 
-/**
- * Blocking code that makes one request and returns its answer. What `function* (request) { return yield request; }` makes
- * does the same.
- */
+/** Blocking code that makes one request and returns its result, like `function* (request) { return yield request; }`. */
 class Wait<T> extends Steps<T> {
   private readonly request: Request;
   private isMade = false;
@@ -141,7 +138,7 @@ class Wait<T> extends Steps<T> {
   }
 }
 
-/** What all generators inherit from; steps do, too. */
+/** The prototype of all generators, which `Steps` inherits from too. */
 const generatorPrototype: Blocking<unknown> = Object.getPrototypeOf(
   Object.getPrototypeOf((function* () {})()),
 );
@@ -151,8 +148,8 @@ const nextOfGenerator = generatorPrototype.next as (this: Blocking<unknown>, ans
 type Step = IteratorResult<Request, unknown>;
 
 /**
- * Resumes blocking code with an answer. Every generator function has objects of its own kind: their method is not searched.
- * `isSteps` is `code instanceof Steps`, which its holder asks once: of a generator that walks five prototypes.
+ * Resumes blocking code with a result. Each generator function has its own object shape, so the shared `next` is called
+ * directly. The caller caches `isSteps` (`code instanceof Steps`), because on a generator that test walks five prototypes.
  */
 export function resume(code: Blocking<unknown>, isSteps: boolean, answer: unknown): Step {
   return isSteps === true ? code.next(answer) : nextOfGenerator.call(code, answer);
@@ -162,12 +159,12 @@ function blocking<T>(request: Request): Blocking<T> {
   return new Wait<T>(request) as unknown as Blocking<T>;
 }
 
-/** All receives have the same fields in the same order: the kernel looks at them with every message. */
+/** Gives all receives the same object shape, because the kernel reads them for every message. */
 function receiving({ match, tag, ref, timeoutUs }: Omit<Receive, "isFresh">): Receive {
   return { match, tag, ref, isFresh: ref !== undefined, timeoutUs };
 }
 
-/** One for all: a million processes may wait for whatever comes. */
+/** A shared instance, because a million processes may be waiting for any message. */
 const ANY_MESSAGE = receiving({});
 retainShape(new Wait(ANY_MESSAGE));
 
@@ -197,16 +194,16 @@ export function work(us: number): Blocking<void> {
 }
 
 /**
- * To be yielded: the wait for the answer to a request just made with `ctx.request`, or the DOWN of its receiver.
- * The answer is `[ref, value]`, a DOWN, or `TIMEOUT`.
+ * A request to yield that waits for the reply to the `ctx.request` just made, or for the DOWN of its receiver.
+ * The result is `[ref, value]`, a DOWN, or `TIMEOUT`.
  */
 export function untilAnswered(ref: Ref, timeoutUs: number): Receive {
   return receiving({ ref, timeoutUs });
 }
 
 /**
- * To be yielded: the wait for a message about something that began in this turn, a process just spawned for example. Nothing
- * that waits already can match, so the mailbox is not searched.
+ * A request to yield that waits for a message about something begun in this turn, such as a process just spawned. No queued
+ * message can match, so the mailbox is not searched.
  */
 export function untilEvent(match: (message: Term) => boolean, timeoutUs: number | undefined): Receive {
   if (timeoutUs !== undefined && !(timeoutUs >= 0)) error("timeout_value");
@@ -228,7 +225,7 @@ export function answerTo(ref: Ref): (message: Term) => boolean {
 function AnyGenerator(): void {}
 AnyGenerator.prototype = generatorPrototype;
 
-/** Whether what a handler returned is code that waits (a generator) and not its result. */
+/** Whether a handler returned blocking code (a generator) rather than its result. */
 export function isBlocking(value: unknown): value is Blocking<unknown> {
   return (
     value !== undefined &&
@@ -237,12 +234,12 @@ export function isBlocking(value: unknown): value is Blocking<unknown> {
   );
 }
 
-/** A function that processes are spawned with, found once. */
+/** A resolved spawn function, cached after its first lookup. */
 export interface Entry {
   readonly module: string;
   readonly fn: string;
   readonly run: ProcessFunction;
-  /** What people call its processes: `module:fn` unless they were given a label. */
+  /** The display name of its processes: `module:fn` unless they were given a label. */
   readonly label: string;
 }
 
@@ -271,7 +268,7 @@ export function withFallback(code: Code, find: (name: string) => Module | undefi
   return new OpenCode(code, code instanceof OpenCode ? (name) => code.get(name) ?? find(name) : find);
 }
 
-/** A name can come from a message, so those that every object inherits, such as `constructor`, are no functions. */
+/** Ignores inherited properties such as `constructor`, because the name can come from a message. */
 export function findFunction(code: Code, module: string, name: string): ProcessFunction | undefined {
   const functions = code.get(module)?.functions;
   if (functions === undefined || (name in Object.prototype && !Object.hasOwn(functions, name)))
@@ -279,7 +276,7 @@ export function findFunction(code: Code, module: string, name: string): ProcessF
   return functions[name];
 }
 
-/** Collects modules; two modules of one name are a mistake. */
+/** Builds the code from its modules. A duplicate module name is a programmer error. */
 export function createCode(modules: readonly Module[]): Code {
   const find = modules.find((module) => module.findModule !== undefined)?.findModule;
   const code = new Map<string, Module>();

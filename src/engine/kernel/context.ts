@@ -53,12 +53,12 @@ export interface Context {
   readonly code: Code;
   /** The node's monotonic clock, in µs: true virtual time unless the clock drifts. Timers run by it. */
   now(): number;
-  /** The time of day the node shows, in µs: `now` plus whatever its clock is off. Only for stamps and leases. */
+  /** The node's wall clock in µs: `now` plus its offset. Use it only for timestamps and leases. */
   systemTimeUs(): number;
   /** True when this seeded bug is enabled for the run (teaching, and tests of the checkers). */
   hasDefect(name: string): boolean;
 
-  /** Sends a message. Raises `badarg` for a local name nobody has; to a dead process it vanishes. */
+  /** Sends a message. Raises `badarg` for an unregistered local name. A message to a dead process is dropped. */
   send(to: Address, message: Term): void;
   /** Sends the message `["$gen_cast", request]`, stored compactly while in flight. */
   cast(to: Pid | RemoteName, request: Term): void;
@@ -106,7 +106,7 @@ export interface Context {
   sendAfter(us: number, to: Pid | string, message: Term): Ref;
   /** As `sendAfter`, delivering `["timeout", ref, message]`. */
   startTimer(us: number, to: Pid | string, message: Term): Ref;
-  /** Remaining time, or false when the timer has fired or never was. */
+  /** Returns the remaining time, or false if the timer has fired or does not exist. */
   cancelTimer(ref: Ref): number | false;
   readTimer(ref: Ref): number | false;
 
@@ -135,7 +135,7 @@ export interface Context {
   tableNames(): readonly string[];
   /** Undefined when there is no such table. */
   tableOwner(name: string): Pid | undefined;
-  /** Deletes the whole table. Whoever may write to it may do so. */
+  /** Deletes the whole table. Any process with write access may do so. */
   tableDrop(name: string): void;
   /** Raises `badarg` unless the caller owns the table and `to` is a live process of this node. */
   tableGiveAway(name: string, to: Pid): void;

@@ -11,7 +11,7 @@ const TAG = "$damaged";
 /** What `diskGet` answers for a record whose checksum does not fit. */
 export const DAMAGED: Term = [TAG];
 
-/** Whether a record read from disk is damaged. Code that reads what it must not guess asks this first. */
+/** Whether a record read from disk is damaged. Check this before using a record whose content matters. */
 export function isDamaged(record: Term): boolean {
   return Array.isArray(record) && record.length === 1 && record[0] === TAG;
 }

@@ -31,7 +31,7 @@ const KIND = {
 export const ORDER_FIELD = "$order";
 
 const remembered = new WeakMap<object, readonly [number, number]>();
-/** An object with fewer values and letters of keys in it that are not remembered themselves is digested again sooner than it is remembered. */
+/** Objects with fewer unmemoised values and key characters than this are cheaper to digest again than to memoise. */
 const VALUES_MIN = 24;
 const START = createLanes();
 
@@ -40,7 +40,7 @@ export function mixTerm(lanes: Lanes, term: Term): void {
   mixCounting(lanes, term);
 }
 
-/** Answers how many values have to be gone through the next time. */
+/** Folds in a term and returns how many values the next digest of it will have to visit. */
 function mixCounting(lanes: Lanes, term: Term): number {
   switch (typeof term) {
     case "string":
@@ -69,7 +69,7 @@ function mixCounting(lanes: Lanes, term: Term): number {
   return 1;
 }
 
-/** An object has a digest of its own, whatever stands before it: the lanes begin anew for it. */
+/** Digests an object in fresh lanes, so that its digest is independent of what precedes it and can be memoised. */
 function mixObject(lanes: Lanes, term: object): number {
   let own = remembered.get(term);
   let values = 1;

@@ -8,7 +8,7 @@
 const KEPT = 16;
 
 export class DirtyProcesses {
-  /** Notes so far. */
+  /** Total number of entries written. */
   count = 0;
   private readonly slots = new Int32Array(KEPT);
 
@@ -16,12 +16,12 @@ export class DirtyProcesses {
     this.slots[this.count++ & (KEPT - 1)] = slot;
   }
 
-  /** Anybody may have changed. */
+  /** Marks every process as dirty, by making readers miss entries. */
   noteAll(): void {
     this.count += KEPT + 1;
   }
 
-  /** The slot of a note, counted from 0; -1 when that is no longer known. */
+  /** The slot in the given entry, counted from 0; -1 if the entry has been overwritten. */
   slotAt(note: number): number {
     return this.count - note > KEPT ? -1 : (this.slots[note & (KEPT - 1)] as number);
   }

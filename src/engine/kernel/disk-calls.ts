@@ -10,7 +10,7 @@ import type { Node } from "./node.ts";
 import { error } from "./raise.ts";
 import type { Term } from "./term.ts";
 
-/** Writes, or deletes; raises `enospc` or `erofs` when the disk takes it not. */
+/** Writes or deletes a record. Raises `enospc` or `erofs` if the disk refuses. */
 export function writeOrRaise(node: Node, key: string, value: Term, isDelete: boolean): void {
   const noted = (node.frame ?? node.replayBuffer).noted();
   noted.writes++;

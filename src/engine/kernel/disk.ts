@@ -15,7 +15,7 @@
 import { DAMAGED } from "./damaged.ts";
 import type { Term } from "./term.ts";
 
-/** `full` takes no more values, `read_only` no changes at all, `stuck` takes them and never makes them durable. */
+/** `full` refuses writes but allows deletes, `read_only` refuses both, and `stuck` accepts them but never syncs. */
 export type DiskMode = "ok" | "full" | "read_only" | "stuck";
 
 /** What a node finds on its disk when it starts again after a crash. */
@@ -51,16 +51,16 @@ export class Disk {
   mode: DiskMode = "ok";
   /** Oldest first. */
   pending: readonly PendingWrite[] = NONE;
-  /** Delayed writes that have become durable, or were taken back, so far. */
+  /** Number of delayed writes that have become durable or were rolled back. */
   durable = 0;
-  /** When the node is going to look for writes that have become durable; Infinity: it is not. */
+  /** Time of the next scheduled sync event; Infinity if there is none. */
   armedUs = NEVER;
   #files: Map<string, Term>;
   #shared = false;
   /** The record that became durable last: the tail that a crash may damage. */
   #lastKey: string | undefined = undefined;
 
-  /** The record that was read last, until it is written: checkers ask for the same one after every step. */
+  /** Caches the last record read until it is written, because checkers read the same one after every step. */
   #readKey: string | undefined = undefined;
   #read: Term = undefined;
 
@@ -89,7 +89,7 @@ export class Disk {
     return this.#read;
   }
 
-  /** Writes that are durable at once, whatever the disk is like. */
+  /** Writes a record directly, regardless of the disk's mode and sync delay. */
   put(key: string, value: Term): void {
     this.#own(key).set(key, value);
     this.#lastKey = key;
@@ -110,7 +110,7 @@ export class Disk {
     return this.syncUs > 0 || this.mode === "stuck" || this.pending.length > 0;
   }
 
-  /** Remembers what `key` holds, as a write to it is about to be made that will be durable only later. */
+  /** Saves the current value of `key` before a delayed write, so that the write can be rolled back. */
   expect(key: string, nowUs: number): void {
     const last = this.pending.at(-1)?.dueUs ?? 0;
     const dueUs = this.mode === "stuck" ? NEVER : Math.max(last, nowUs + this.syncUs);
@@ -118,12 +118,12 @@ export class Disk {
     this.pending = [...this.pending, write];
   }
 
-  /** Number of the newest write: a signal sent now may leave when so many are durable. */
+  /** Number of the newest write. A signal sent now may leave once `durable` reaches it. */
   get written(): number {
     return this.durable + this.pending.length;
   }
 
-  /** Makes what is due durable. */
+  /** Makes the writes that are due durable. */
   settle(nowUs: number): void {
     let count = 0;
     while ((this.pending[count]?.dueUs ?? NEVER) <= nowUs) count++;
@@ -133,7 +133,7 @@ export class Disk {
     this.durable += count;
   }
 
-  /** Changes what the disk is like. Writes that were stuck are made again now. */
+  /** Changes the mode and the sync delay. Stuck writes are retried now. */
   become(mode: DiskMode, syncUs: number, nowUs: number): void {
     const wasStuck = this.mode === "stuck";
     this.mode = mode;
@@ -142,7 +142,7 @@ export class Disk {
     else if (wasStuck) this.pending = this.pending.map((write) => ({ ...write, dueUs: nowUs + syncUs }));
   }
 
-  /** What a crash has left is what is there now. `draw` gives a whole number from 0 below its argument. */
+  /** Applies the outcome of a crash to the disk. `draw` returns an integer in [0, bound). */
   recover(fate: StorageFate, draw: (bound: number) => number): void {
     const { pending } = this;
     this.armedUs = NEVER;
@@ -174,7 +174,7 @@ export class Disk {
     return Array.from(this.#files.keys()).at(-1);
   }
 
-  /** The files, for `key` to be written. */
+  /** Returns the files for writing `key`, copying them first if a snapshot shares them. */
   #own(key: string): Map<string, Term> {
     if (key === this.#readKey) this.#readKey = undefined;
     if (this.#shared) {

@@ -17,7 +17,7 @@ export function putDoubleWritten(ctx: Context, key: string, value: Term): void {
   ctx.diskPut(key, value);
 }
 
-/** What was written last, or what was there before when a crash has come between the copies; undefined: nothing. */
+/** Reads the last value written, or the previous one if a crash came between the copies; undefined if there is none. */
 export function getDoubleWritten(ctx: Context, key: string): Term {
   const value = ctx.diskGet(key);
   if (!isDamaged(value)) return value;

@@ -5,17 +5,17 @@
 
 import { DOUBLES, type EntryPool, ORDER, SEQ, WORDS } from "./entry-pool.ts";
 
-/** Up to so many rows, sorting by insertion is done before the engine's `sort` has begun. */
+/** Up to this many rows, insertion sort is faster than the built-in `sort`. */
 const FEW = 16;
 
 export class DueList {
   private readonly pool: EntryPool<unknown>;
   /** May be longer than the list: its capacity is reused. */
   private readonly rows: number[] = [];
-  /** Rows before it are done. */
+  /** Index of the next row to take. */
   private at = 0;
   private end = 0;
-  /** Rows that were added behind a later one. */
+  /** Number of rows that were added out of order. */
   private misplaced = 0;
 
   constructor(pool: EntryPool<unknown>) {
@@ -30,7 +30,7 @@ export class DueList {
     return this.end - this.at;
   }
 
-  /** The row that has so many before it. */
+  /** The row `count` positions after the first. */
   ahead(count: number): number {
     return this.rows[this.at + count] as number;
   }
@@ -45,7 +45,7 @@ export class DueList {
     this.end = 0;
   }
 
-  /** Fills the list after `clear`, in any order; `sort` ends that. */
+  /** Adds a row after `clear`, in any order. Call `sort` after the last one. */
   add(row: number): void {
     const { rows, end } = this;
     if (end > 0 && !this.isBefore(rows[end - 1] as number, row)) this.misplaced++;

@@ -14,7 +14,7 @@ export class Entries {
     this.code = code;
   }
 
-  /** The function of this name; a name that is not in the code is a mistake and stops the run. */
+  /** Looks up a function. An unknown name is a programmer error and stops the run. */
   get(module: string, fn: string): Entry {
     const { last } = this;
     if (last !== undefined && last.fn === fn && last.module === module) return last;
@@ -22,7 +22,7 @@ export class Entries {
     return this.last;
   }
 
-  /** The loop of this module; one that has none is a mistake. */
+  /** Looks up a module's loop. A module without one is a programmer error. */
   loop(module: string): Loop {
     if (this.lastWithLoop?.name !== module) this.lastWithLoop = this.code.get(module);
     return (
@@ -30,7 +30,7 @@ export class Entries {
     );
   }
 
-  /** An entry under another label: one for all who are spawned alike, one after the other. */
+  /** Returns the entry with another label. Consecutive spawns with the same function and label share one object. */
   labelled(entry: Entry, label: string): Entry {
     const last = this.lastLabelled;
     if (last !== undefined && last.label === label && last.fn === entry.fn && last.module === entry.module)

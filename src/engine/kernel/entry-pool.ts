@@ -67,14 +67,14 @@ export class EntryPool<T> {
     return entries;
   }
 
-  /** In the order in which they will be taken. */
+  /** The free rows, in the order in which they will be allocated. */
   freeRows(): number[] {
     const rows: number[] = [];
     for (let row = this.free; row !== NONE; row = this.words[row * WORDS + NEXT] as number) rows.push(row);
     return rows;
   }
 
-  /** Forgets all entries, and has so many rows: these are free, the others are to be filled by hand. */
+  /** Clears the pool and allocates `rows` rows. `freeRows` become the free list, and the caller fills the others. */
   reset(rows: number, freeRows: readonly number[]): void {
     this.items = [];
     while (this.items.length < rows) this.add();
@@ -93,7 +93,7 @@ export class EntryPool<T> {
     return row;
   }
 
-  /** Generously: memory that nobody has written to costs nothing. */
+  /** Grows fourfold, because memory that is never written costs nothing. */
   private grow(): void {
     const words = new Int32Array(this.words.length * 4);
     words.set(this.words);

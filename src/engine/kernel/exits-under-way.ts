@@ -9,7 +9,7 @@ import { Rows } from "./rows.ts";
 import { SIGNAL } from "./signal.ts";
 import type { Pid, Term } from "./term.ts";
 
-/** Signals in order, at places that count up for ever. */
+/** A read-only view of the arrival queue, by positions that only increase. */
 export interface Waiting {
   readonly firstPlace: number;
   readonly endPlace: number;
@@ -24,7 +24,7 @@ export class ExitsUnderWay {
   private readTo = 0;
   private lastPlace = -1;
 
-  /** Catches up with what has been sent and handled; whether an exit waits. */
+  /** Catches up with the signals sent and handled since the last call. Returns whether an exit signal is queued. */
   update(waiting: Waiting): boolean {
     const { firstPlace, endPlace } = waiting;
     if (this.lastPlace < firstPlace && this.byPair.size > 0) this.byPair = new Rows();
@@ -39,7 +39,7 @@ export class ExitsUnderWay {
     return this.lastPlace >= firstPlace;
   }
 
-  /** The notices of those from one process to another that wait, oldest first; after `update`. */
+  /** The queued exit notices from one process to another, oldest first. Call `update` first. */
   between(to: Pid, from: Pid, { firstPlace }: Waiting): Term[] {
     return (this.byPair.get([to, from]) ?? []).flatMap(({ place, notice }) =>
       place < firstPlace ? [] : [notice],

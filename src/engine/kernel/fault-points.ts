@@ -16,9 +16,9 @@ export type FaultPoint = (typeof FAULT_POINTS)[number];
 export interface ArmedFault {
   readonly module: string;
   readonly point: FaultPoint;
-  /** Only in the process with this serial; 0: in any of the node. */
+  /** Restricts the fault to the process with this serial; 0 means any process of the node. */
   readonly serial: number;
-  /** How often it is still going to fail. */
+  /** Number of failures remaining. */
   readonly left: number;
 }
 

@@ -25,7 +25,7 @@ export function hangFromOutside(node: Node, pid: Pid, inputSeq: number): void {
   process.status |= STATUS.suspended;
 }
 
-/** Puts `count` messages nobody has sent into the mailbox of a process: `["flood", 1]`, `["flood", 2]` … */
+/** Puts `count` synthetic messages into the mailbox of a process: `["flood", 1]`, `["flood", 2]` … */
 export function floodFromOutside(node: Node, pid: Pid, count: number, inputSeq: number): void {
   const process = aimedAt(node, pid, inputSeq, ["flood", count]);
   if (process === undefined) return;
@@ -80,7 +80,7 @@ export function failFromOutside(node: Node, fault: ArmedFault, inputSeq: number)
   return true;
 }
 
-/** No callback of this node is going to fail any more. */
+/** Disarms all injected callback failures on this node. */
 export function disarmFromOutside(node: Node, inputSeq: number): void {
   if (node.armedFaults.length === 0) return;
   noteInput(node, "disarm", inputSeq);
@@ -103,7 +103,7 @@ export function slowDown(node: Node, factor: number, inputSeq: number): void {
   node.slowness = factor;
 }
 
-/** Changes what the node's disk is like; also that of a node that is down. */
+/** Changes the mode and sync delay of the node's disk, even if the node is down. */
 export function setDisk(
   node: Node,
   { mode, syncUs }: { readonly mode: DiskMode; readonly syncUs: number },
@@ -116,13 +116,13 @@ export function setDisk(
   armSync(node);
 }
 
-/** What the crash of a node has left of its disk. To be called once, before the node is started again. */
+/** Applies the outcome of a crash to the node's disk. Call it once, before the node restarts. */
 export function recoverDisk(node: Node, fate: StorageFate): void {
   const draw = (bound: number): number => node.streams.get("disk", node.incarnation).nextBelow(bound);
   node.disk.recover(fate, draw);
 }
 
-/** The live process, and the input as the cause of what follows. */
+/** Finds the live process, and records the input as the cause of what follows. */
 function aimedAt(node: Node, pid: Pid, inputSeq: number, what: Term): Process | undefined {
   const process = node.find(pid);
   if (process === undefined) return undefined;

@@ -1,4 +1,4 @@
-// What a node makes of a bad disk, a bad clock and callbacks that fail on purpose.
+// Tests a node under disk faults, clock faults and injected callback failures.
 
 import { describe, expect, it, test } from "vitest";
 import { nodeLanes } from "../../dev/testkit/node-lanes.ts";
@@ -155,7 +155,7 @@ describe("a disk that takes time", () => {
 });
 
 describe("a disk that refuses", () => {
-  /** Tries to write and to delete, and says what came of it; waits in between, so that it is rebuilt from its answers. */
+  /** Tries to write and delete, and reports the results. It blocks in between, so that it is replayed after a restore. */
   function* main(ctx: Context) {
     for (const write of [() => ctx.diskPut("a", 1), () => ctx.diskDelete("a"), () => ctx.diskPut("b", 1)]) {
       try {

@@ -20,10 +20,10 @@ export class Frame {
   /** The function it runs; undefined for a handler, whose `input` is the state and the message. */
   readonly entry: Entry | undefined;
   readonly input: readonly Term[];
-  /** Shared while it is empty: add through `answer`. */
+  /** The recorded syscall results. The empty array is shared, so append through `answer`. */
   answers: readonly unknown[] = NO_ANSWERS;
   generator: Blocking<unknown> | undefined = undefined;
-  /** Of its code, asked once: see `resume`. */
+  /** Whether the generator is a `Steps`, cached for `resume`. */
   isSteps = false;
   waiting: Receive | undefined = undefined;
   started = false;
@@ -31,7 +31,7 @@ export class Frame {
   timedOut = false;
   /** Event in which it last ran: the cause of its timeout. */
   lastSeq = 0;
-  /** Matches a receive timeout of 0 under way; stale ones are ignored. */
+  /** Identifies the current wait, so that a queued timeout of 0 from an earlier wait is ignored. */
   waitSerial = 0;
   /** Use `noted` to add to them. */
   injectedFailures: InjectedFailures | undefined = undefined;

@@ -1,4 +1,4 @@
-/** The signals under way, against a list that is sorted anew each time. */
+/** Compares the inbound queue with a reference list that is sorted on every access. */
 
 import fc from "fast-check";
 import { expect, it } from "vitest";

@@ -39,7 +39,7 @@ retainShape(new InboundSignal(0, 0, 0, undefined as never));
 
 export class Inbound {
   size = 0;
-  /** When the next one arrives, if there is one. Never Infinity, for which engines would give it a box. */
+  /** Arrival time of the next signal, if there is one. It is never Infinity, which engines would have to box. */
   nextUs = 0;
   /** The first signal of each batch. */
   private batches: InboundSignal[] = [];
@@ -91,7 +91,7 @@ export class Inbound {
     this.nextUs = (batches[0] as InboundSignal).timeUs;
   }
 
-  /** This signal was the last of the earliest batch. */
+  /** Removes the earliest batch, whose last signal is `end`. */
   private dropBatch(end: InboundSignal): void {
     const { batches } = this;
     if (end === this.newest) this.newest = undefined;

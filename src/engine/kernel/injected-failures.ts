@@ -12,7 +12,7 @@ const NONE: readonly never[] = [];
 
 export class InjectedFailures {
   raised: readonly RaisedFault[] = NONE;
-  /** Writes to disk the frame has made, counted anew when it is rebuilt, and those that were refused: number and reason. */
+  /** The frame's disk write count, recounted during replay, and the refused writes with their number and reason. */
   writes = 0;
   refused: readonly (readonly [write: number, reason: Term])[] = NONE;
 }

@@ -69,7 +69,7 @@ function tellLinks(node: Node, process: Process, reason: Term): void {
       node.dispatch(SIGNAL.broken_link, peer, pid, notice, node.currentSeq);
 }
 
-/** Those who watch the dead process hear of it, in the order in which they began to. */
+/** Sends DOWN to the monitors of a dead process, in the order in which they were set. */
 function tellWatchers(node: Node, process: Process, reason: Term): void {
   const seq = node.currentSeq;
   const local = node.index;
@@ -85,7 +85,7 @@ function tellWatchers(node: Node, process: Process, reason: Term): void {
   }
 }
 
-/** Its own watches end. */
+/** Ends the monitors and aliases that the dead process owned. */
 function dropOwned(node: Node, process: Process): void {
   for (let entry = process.firstOwned; entry !== undefined; entry = process.firstOwned) {
     const { target } = entry;
@@ -95,7 +95,7 @@ function dropOwned(node: Node, process: Process): void {
   }
 }
 
-/** Senders it held back go on. */
+/** Resumes the senders that back-pressure had suspended. */
 function releaseSenders(node: Node, pids: readonly Pid[]): void {
   for (const pid of pids) {
     const sender = node.find(pid);
@@ -103,7 +103,7 @@ function releaseSenders(node: Node, pids: readonly Pid[]): void {
   }
 }
 
-/** Takes one hold off a suspended process and lets it go on when it was the last. */
+/** Releases one suspension of a process, and resumes it if that was the last. */
 export function release(node: Node, process: Process): void {
   const parts = process.parts();
   if (parts.suspensions === 0) return;
@@ -113,7 +113,7 @@ export function release(node: Node, process: Process): void {
   if ((process.status & STATUS.busy) === 0) node.makeReady(process);
 }
 
-/** Takes a process out of its node without telling anybody. */
+/** Removes a process from its node without notifying links or monitors. */
 export function bury(node: Node, process: Process): void {
   process.status |= STATUS.dead;
   node.slots[process.pid.slot] = undefined;

@@ -74,7 +74,7 @@ export function senderRelief(node: Node, process: Process): void {
   }
 }
 
-/** A message that is armed to be doubled goes to the end of the queue once more. */
+/** If duplication is armed for the process, queues a second copy of the message. */
 function doubleIfArmed(node: Node, process: Process, signal: Delivery): void {
   const { rare } = process;
   if (rare === undefined || rare.doubleNext === 0) return;
@@ -84,7 +84,7 @@ function doubleIfArmed(node: Node, process: Process, signal: Delivery): void {
   node.arrivals.push(SIGNAL.message, process.pid, from, body, seq);
 }
 
-/** Looks at the memory limit; true when the process is gone. */
+/** Enforces the memory limit. Returns true if it killed the process. */
 function isTooLarge(node: Node, process: Process, bytesMax: number): boolean {
   if (stateBytes(process.wholeState(process.state)) <= bytesMax) return false;
   const { index, currentSeq } = node;
@@ -93,7 +93,7 @@ function isTooLarge(node: Node, process: Process, bytesMax: number): boolean {
   return true;
 }
 
-/** Counts a turn against the limits of memory and reductions; true when the process has to rest or is gone. */
+/** Counts a turn against the memory and reduction limits. Returns true if the process is throttled or killed. */
 export function restIfSpent(node: Node, process: Process): boolean {
   const limits = process.limits;
   const bytesMax = limits?.stateBytesMax;

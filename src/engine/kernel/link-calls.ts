@@ -31,7 +31,7 @@ export function trapExit(process: Process, value: boolean): boolean {
   return before;
 }
 
-/** A notice that is there at once, before anything that is under way. */
+/** Puts a notice straight into the mailbox, ahead of any signals in flight. */
 function keepNotice(node: Node, process: Process, notice: Term): void {
   process.keep(undefined, notice, node.index, node.currentSeq, node.nowUs);
 }
@@ -45,7 +45,7 @@ export function isAlive(node: Node, process: Process, pid: Pid): boolean {
   );
 }
 
-/** Whether an exit signal of the caller is going to end the target: one that is under way, or leaves when the caller's time is spent. */
+/** Whether an exit signal from the caller, in flight or in its outbox, is going to kill the target. */
 function isDoomed(node: Node, process: Process, target: Process): boolean {
   const notices = node.arrivals.mayHoldExit ? node.arrivals.exitsBetween(target.pid, process.pid) : [];
   const outbox = (node.exitSentInSeq === node.currentSeq && process.rare?.outbox) || [];
@@ -108,7 +108,7 @@ export function request(node: Node, process: Process, to: Pid | RemoteName, tag:
 
 const NO_CONNECTION = "noconnection";
 
-/** Whether somebody lives on another node to which there is no connection. */
+/** Whether the destination is on another node to which there is no connection. */
 function isCutOff(node: Node, to: Pid | RemoteName): boolean {
   return to.node !== node.index && !node.connected.has(to.node);
 }
@@ -119,14 +119,14 @@ function tellCutOff(node: Node, process: Process, to: Pid | RemoteName, ref: Ref
   tell(node, process, SIGNAL.down, undefined, ["DOWN", ref, "process", object, NO_CONNECTION]);
 }
 
-/** A signal of its own node to the running process: under way at once, or when the time that it has spent has passed. */
+/** Sends the running process a signal from its own node: at once, or after the virtual time that it has spent. */
 // biome-ignore lint/complexity/useMaxParams: the parts of a signal
 function tell(node: Node, process: Process, kind: SignalKind, from: Pid | undefined, notice: Term): void {
   if (node.spentUs === 0) node.arrivals.push(kind, process.pid, from, notice, node.currentSeq);
   else process.sendLater(kind, process.pid, from, notice, node.currentSeq);
 }
 
-/** A monitor set together with the spawn: nothing can happen in between. */
+/** Sets a monitor atomically with the spawn. */
 export function watchDirectly(node: Node, watcher: Process, watched: Process): readonly [Pid, Ref] {
   const entry = openWatch(node, watcher, watched.pid, undefined);
   watch(watched, entry, undefined);

@@ -22,7 +22,7 @@ export function crashNode(node: Node, inputSeq: number): void {
   node.up = false;
   node.paused = false;
   node.names.clear();
-  // Those that outlive their owners are still there.
+  // Tables that outlive their owners still need deleting.
   node.tables.delete(Array.from(node.tables.values(), ({ name }) => name));
   node.watches.clear();
   node.connected.clear();
@@ -37,7 +37,7 @@ export function crashNode(node: Node, inputSeq: number): void {
   node.freeSchedulers = node.schedulers;
 }
 
-/** The nodes it is connected with, ascending. Mostly they were connected in that order, and a sort costs more than to see that. */
+/** The connected nodes in ascending order. They are usually sorted already, and checking that is cheaper than sorting. */
 export function peersOf(node: Node): number[] {
   const peers = Array.from(node.connected);
   const isSorted = peers.every((peer, i) => i === 0 || (peers[i - 1] as number) < peer);
@@ -70,7 +70,7 @@ export function peerDown(node: Node, peer: number, causeNode: number, causeSeq: 
   tellWatchers(node, ["nodedown", `n${peer + 1}`], seq);
 }
 
-/** The connection to `peer` is there (again). */
+/** The connection to `peer` is established or restored. */
 export function peerUp(node: Node, peer: number, causeNode: number, causeSeq: number): void {
   if (node.connected.has(peer)) return;
   node.connected.add(peer);
@@ -109,7 +109,7 @@ export function resumeFromOutside(node: Node, pid: Pid, inputSeq: number): boole
   return true;
 }
 
-/** A message from outside to a registered name; false when nobody has the name. */
+/** Sends a message from outside to a registered name. Returns false if the name is not registered. */
 export function sendFromOutside(node: Node, name: string, message: Term, inputSeq: number): boolean {
   const pid = node.names.get(name);
   if (pid === undefined) return false;

@@ -18,6 +18,6 @@ export interface NodeOptions {
   readonly transmit?: Transmit;
   /** Tells the sender of an input that a process has reported its outcome. */
   readonly acknowledge?: (inputSeq: number) => void;
-  /** Whether any term may reach any process by now. A JavaScript exception then ends only the process that threw it. */
+  /** Whether arbitrary terms can now reach any process. If so, a JavaScript exception ends only the process that threw it. */
   readonly containsErrors?: () => boolean;
 }

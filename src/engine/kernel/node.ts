@@ -45,7 +45,7 @@ import { Watches } from "./watch.ts";
 export class Node {
   readonly index: number;
   readonly name: string;
-  /** What it runs: `baseCode`, with patched copies of the modules whose callbacks are to fail. */
+  /** The running code: `baseCode`, with patched copies of the modules whose callbacks are to fail. */
   code: Code;
   readonly baseCode: Code;
   readonly handlerCostUs: number;
@@ -58,9 +58,9 @@ export class Node {
   readonly context: NodeContext;
   readonly acknowledge: NodeOptions["acknowledge"];
   readonly containsErrors: NodeOptions["containsErrors"];
-  /** Told of every domain event; an observer, it must not touch the node. */
+  /** An observer called for every domain event. It must not modify the node. */
   onEmit: ((event: string, data: Term, seq: number) => void) | undefined = undefined;
-  /** Told of every `ctx.reportOutcome`; also an observer. */
+  /** An observer called for every `ctx.reportOutcome`. */
   onOutcome: ((inputSeq: number, refusal: string | undefined) => void) | undefined = undefined;
   observations: Observations = {};
 
@@ -68,20 +68,20 @@ export class Node {
   up = false;
   /** The first process; when it ends, the node halts. */
   initPid: Pid | undefined = undefined;
-  /** Its first process has ended: whoever owns the node must take it down. */
+  /** Set when the first process has exited. The node's owner must then take it down. */
   halting = false;
-  /** Frozen as a whole (a long collector stall): nothing runs, what arrives waits. */
+  /** Whether the whole node is frozen, as in a long GC pause. Nothing runs, and arriving signals wait. */
   paused = false;
-  /** Its clock, when that is not true time. */
+  /** The node's clock, if it differs from true time. */
   clock: Clock | undefined = undefined;
-  /** How many times longer everything takes that costs time here. */
+  /** The factor by which all virtual work on this node is slowed. */
   slowness = 1;
   /** Signals to other nodes that wait until what was written before them is durable. */
   held: readonly HeldSignal[] = [];
   armedFaults: readonly ArmedFault[] = [];
   /** Modules that run as patched copies, sorted. */
   patched: readonly string[] = [];
-  /** Signals from other nodes that have reached it, and those that a crash has taken while they were under way. */
+  /** Counts of remote signals that were delivered, and that were lost in flight when this node crashed. */
   delivered = 0;
   lostInCrash = 0;
   incarnation = 0;
@@ -106,16 +106,16 @@ export class Node {
   readonly later = new TimingWheel<Later>();
   readonly timers = new TimerTable();
 
-  /** Whose code ran in the newest event, or still runs. No other state has changed in it. */
+  /** The process that ran, or is running, in the newest event. No other process's state changed in that event. */
   ran: Process | undefined = undefined;
   isRunning = false;
-  /** The event that it runs in, and the virtual time it has spent in it. */
+  /** The sequence number of the current event, and the virtual time that the running process has spent in it. */
   currentSeq = 0;
   spentUs = 0;
   /** The newest event in which exit/2 was called: a hint, and no part of the state. */
   exitSentInSeq = 0;
   readonly dirtyProcesses = new DirtyProcesses();
-  /** How far the answers of the running frame have been replayed; -1 while they are recorded. */
+  /** The replay position in the running frame's syscall results; -1 while they are being recorded. */
   replayCursor = -1;
   readonly replayBuffer: ReplayBuffer = REPLAY_BUFFER;
 
@@ -138,7 +138,7 @@ export class Node {
     this.context = new NodeContext(this);
   }
 
-  /** It has more processes than a processor's caches hold. */
+  /** Whether the node has more processes than fit in the CPU's caches. */
   get isCrowded(): boolean {
     return this.processCount > 50_000;
   }
@@ -227,7 +227,7 @@ export class Node {
     else this.dispatch(kind, to, process.pid, body, currentSeq);
   }
 
-  /** Puts a signal caused by an event of this node on its way: into its arrivals or to the network. */
+  /** Routes a signal caused by an event of this node to the local arrival queue or to the network. */
   // biome-ignore lint/complexity/useMaxParams: the hot path allocates no options object
   dispatch(kind: SignalKind, to: Address, from: Pid | undefined, body: Term, causeSeq: number): void {
     if (typeof to === "string" || to.node === this.index) this.arrivals.push(kind, to, from, body, causeSeq);

@@ -6,14 +6,14 @@
 import { Rows } from "./rows.ts";
 import { Pid } from "./term.ts";
 
-/** Nobody, one, or the keys of rows that are the holder's own. */
+/** Empty, a single pid, or the keys of a `Rows` map that the process owns. */
 export type PidSet = Pid | Rows<true> | undefined;
 
 export function hasPid(pids: PidSet, pid: Pid): boolean {
   return pids !== undefined && (pids === pid || (pids instanceof Rows && pids.has(pid)));
 }
 
-/** The set with this pid in it; the one given is used up. */
+/** Returns the set with this pid added. The argument may be mutated, so use only the result. */
 export function withPid(pids: PidSet, pid: Pid): PidSet {
   if (pids === undefined || pids === pid) return pid;
   if (!(pids instanceof Rows)) return withPid(withPid(new Rows(), pids), pid);
@@ -21,7 +21,7 @@ export function withPid(pids: PidSet, pid: Pid): PidSet {
   return pids;
 }
 
-/** The set without this pid; the one given is used up. */
+/** Returns the set with this pid removed. The argument may be mutated, so use only the result. */
 export function withoutPid(pids: PidSet, pid: Pid): PidSet {
   if (pids === pid) return undefined;
   if (pids instanceof Rows && pids.delete(pid) && pids.size === 0) return undefined;

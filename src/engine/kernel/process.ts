@@ -29,9 +29,9 @@ export const STATUS = {
   /** In the node's ready queue. */
   queued: 2,
   suspended: 4,
-  /** Has limits, or messages to be doubled, which are looked at with every message. */
+  /** Has limits or armed message duplication, which must be checked for every message. */
   limited: 8,
-  /** Its code is over; it ends when the time it has spent has passed. */
+  /** Its code has finished. It exits when the time that it has spent has passed. */
   ending: 16,
   dead: 32,
   /** Exit signals reach it as messages. */
@@ -44,7 +44,7 @@ export class ProcessParts {
   limits: Limits | undefined = undefined;
   /** Virtual time a handled message takes, when it is not the node's. */
   costUs: number | undefined = undefined;
-  /** Suspended by this many holders (a person, back-pressure). */
+  /** Number of suspensions in force, from a user or from back-pressure. */
   suspensions = 0;
   /** Matches the pending finish event. */
   busySerial = 0;
@@ -56,24 +56,24 @@ export class ProcessParts {
   heldSenders: Pid[] | undefined = undefined;
   windowStartUs = 0;
   windowCount = 0;
-  /** Receive timeout in force: when, and its place in the node's order. Infinity: none. */
+  /** The current receive timeout: its time (Infinity for none) and its sequence in the node's event order. */
   deadlineUs = Number.POSITIVE_INFINITY;
   deadlineSeq = 0;
-  /** When the one entry of its receive timeouts in the node's queue is due; Infinity: it has none. */
+  /** When its single receive-timeout entry in the timed queue is due; Infinity if it has none. */
   armedUs = Number.POSITIVE_INFINITY;
   armedSeq = 0;
   /** Handles nothing any more and ignores every exit signal but `kill`. */
   isHung = false;
   /** How many of the next messages reach it twice. */
   doubleNext = 0;
-  /** Its limits came from outside. */
+  /** Whether its limits were injected as a fault. */
   isPinched = false;
   /** Names of the tables it has made, which end with it. */
   tables: readonly string[] | undefined = undefined;
 }
 
 export class Process {
-  // First what every message touches, so that it lies in one line of the processor's cache.
+  // The fields that every message touches come first, so that they share a cache line.
   readonly pid: Pid;
   status = 0;
   loop: Loop | undefined = undefined;
@@ -83,11 +83,11 @@ export class Process {
   handled = 0;
   rare: ProcessParts | undefined = undefined;
   links: PidSet = undefined;
-  /** Oldest watch it holds, and oldest that others hold on it: heads of the lists of `watch.ts`. */
+  /** Heads of the lists in `watch.ts`: the watches that it owns, and those that others hold on it. */
   firstOwned: Watch | undefined = undefined;
   firstWatcher: Watch | undefined = undefined;
   readonly parent: Pid | undefined;
-  /** What it was spawned with, under its own label. */
+  /** The function that it was spawned with, and its label. */
   entry: Entry;
   readonly spawnedAtUs: number;
 
@@ -103,19 +103,19 @@ export class Process {
     return this.rare;
   }
 
-  /** Keeps it from being run until its node has released it as often. */
+  /** Suspends the process until its node has released it as many times. */
   suspend(): void {
     this.parts().suspensions++;
     this.status |= STATUS.suspended;
   }
 
-  /** Its code is over: it ends with this reason after the turn. */
+  /** Marks the process to exit with this reason after the turn. */
   end(reason: Term): void {
     this.status |= STATUS.ending;
     if (reason !== "normal") this.parts().exitReason = reason;
   }
 
-  /** A state of it, with what its loop stands for. */
+  /** Completes a state with the part that the process's loop holds; see `Loop.wholeState`. */
   wholeState(state: Term): Term {
     return this.loop?.wholeState?.(state, this.parent) ?? state;
   }
@@ -142,7 +142,7 @@ export class Process {
   get busyUs(): number {
     return this.rare?.busyUs ?? 0;
   }
-  /** Holders that keep it from running; a process that hangs holds itself. */
+  /** Number of suspensions in force. Being hung counts as one. */
   get suspensions(): number {
     const { rare } = this;
     return rare === undefined ? 0 : rare.suspensions + (rare.isHung ? 1 : 0);
@@ -203,7 +203,7 @@ export class Process {
     for (let one = this.firstWatcher; one !== undefined; one = one.nextWatcher) all.push(one);
     return all;
   }
-  /** Whom it monitors. */
+  /** The targets of its monitors. */
   monitored(): (Pid | string | RemoteName)[] {
     return this.owned().flatMap(({ target }) => target ?? []);
   }
@@ -242,6 +242,6 @@ export class Process {
   }
 }
 
-// Where a field has only ever held numbers and one was a double, V8 gives it a box in every object: 12 bytes, and a third
-// object for the collector. One process born at no time at all keeps `spawnedAtUs` a place for any value.
+// V8 boxes a field in every object if it has only held numbers and one was a double: 12 bytes, and a third object to
+// collect. Creating one process with an undefined `spawnedAtUs` keeps that field generic, which avoids the box.
 retainShape(new Process(new Pid(0, 0, 0), undefined, undefined as never, undefined as never));

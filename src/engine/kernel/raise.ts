@@ -13,7 +13,7 @@ export type RaiseClass = "exit" | "error" | "throw";
 /** Stands where Erlang would put a stack trace: host stacks differ between engines and must not enter a run. */
 export const STACK = "$stack";
 
-/** No `Error`: to take the host's stack, which nobody reads, would cost more than all the rest of a crash. */
+/** Not an `Error`, because capturing the unused host stack would cost more than the rest of a crash. */
 export class Raise {
   readonly class: RaiseClass;
   readonly reason: Term;
@@ -23,7 +23,7 @@ export class Raise {
     this.reason = reason;
   }
 
-  /** For one that was raised outside of any process, by mistake. */
+  /** Gives a readable message if one is raised outside any process by mistake. */
   toString(): string {
     return `${this.class}(${formatTerm(this.reason)})`;
   }

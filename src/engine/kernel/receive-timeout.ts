@@ -16,7 +16,7 @@ import { TIMED_CLASS, timedOrder } from "./timed-queue.ts";
 
 const NEVER = Number.POSITIVE_INFINITY;
 
-/** The process begins to wait for at most `timeoutUs`, counted from when the time it has spent is over. */
+/** Starts a receive timeout of `timeoutUs`, counted from the end of the time that the process has spent. */
 export function startDeadline(node: Node, process: Process, frame: Frame, timeoutUs: number): void {
   assert(timeoutUs >= 0, "a receive timeout is a time in µs, 0 or more");
   const { clock } = node;
@@ -31,12 +31,12 @@ export function startDeadline(node: Node, process: Process, frame: Frame, timeou
   if (parts.armedUs > parts.deadlineUs) arm(node, process, parts);
 }
 
-/** The wait is over. */
+/** Cancels the timeout when the wait ends. */
 export function endDeadline(process: Process): void {
   if (process.rare !== undefined) process.rare.deadlineUs = NEVER;
 }
 
-/** An entry of this process has come up: true when its deadline is reached. */
+/** Called when the process's timed-queue entry is due. Returns true if its deadline has been reached. */
 export function isDeadlineReached(node: Node, process: Process): boolean {
   const { rare } = process;
   const { poppedTimeUs, poppedSeq } = node.later;

@@ -4,10 +4,10 @@ import { Rows } from "./rows.ts";
 import { chainOf, hashOfKey, type TableKey } from "./table-key.ts";
 import { Pid, Ref } from "./term.ts";
 
-/** Pids, references and numbers with one hash, texts with one hash ("Aa", "BB"), and numbers of every kind. */
+/** Keys with colliding hashes (pids, references and numbers; "Aa" and "BB"), and numbers of every kind. */
 const scalar = fc.oneof(
   fc.nat(40),
-  // What is no key, but may be in a bad message.
+  // Invalid keys, which a malformed message may contain.
   fc.constantFrom(...([undefined, null, true, {}] as unknown as TableKey[])),
   fc.constantFrom<TableKey>(
     new Pid(0, 1, 0),

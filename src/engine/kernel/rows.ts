@@ -10,7 +10,7 @@
 
 import { chainOf, hashOfKey, isOwnHash, isSameKey, type TableKey } from "./table-key.ts";
 
-/** The cells of a row: its key, then these. A row is known by the place of its key. */
+/** Offsets of a row's cells after its key. A row is identified by the index of its key. */
 const VALUE = 1;
 const HASH = 2;
 const NEXT = 3;
@@ -43,7 +43,7 @@ export class Rows<V> {
     else this.insert(key, value, hash);
   }
 
-  /** False, and nothing changes, when there is such a row. */
+  /** Inserts only if the key is absent. Returns whether it did. */
   setNew(key: TableKey, value: V): boolean {
     const hash = hashOfKey(key);
     const isNew = this.find(key, hash) < 0;
@@ -106,7 +106,7 @@ export class Rows<V> {
     return row;
   }
 
-  /** Other keys may have the same hash: the first row from this one on in its chain that has the key, or -1. */
+  /** Resolves hash collisions: the first row in the chain, from `first` on, that has the key, or -1. */
   private confirm(key: TableKey, first: number): number {
     const { cells } = this;
     let row = first;

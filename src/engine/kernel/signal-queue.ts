@@ -17,9 +17,9 @@ import type { Address, Pid, Term } from "./term.ts";
 export const SIGNAL_STRIDE = 5;
 const BLOCK_SIGNALS = 128;
 const BLOCK = BLOCK_SIGNALS * SIGNAL_STRIDE;
-/** Copying it is the quickest way to an empty block. Spread, so that the engine knows it to be without holes. */
+/** Copying this is the quickest way to get an empty block. The spread makes it a packed array rather than a holey one. */
 const emptyBlock: readonly unknown[] = [...new Array<unknown>(BLOCK)];
-/** In so many of 1,024 events `front` is made anew, so that it is as young as the signals. */
+/** `front` is reallocated in this many of every 1,024 events, so that it stays in the GC's young generation with its contents. */
 const FRONT_RENEWALS = 8;
 
 class Arrival {

@@ -16,14 +16,14 @@ export const SIGNAL = {
   demonitor: 5,
   /** Body: the message its receiver gets, `["DOWN", reference, "process", object, reason]`. */
   down: 6,
-  /** Tokens of the node itself. */
+  /** Internal signals that the node sends to itself. */
   start: 7,
   receive_timeout: 8,
   /** A monitor and a message in one: the body is the message `[tag, [from, ref], request]`. */
   request: 9,
-  /** A link is broken. Body as of `exit`. */
+  /** A linked process exited or became unreachable. The body is the same as for `exit`. */
   broken_link: 10,
-  /** The message `["$gen_cast", body]`. The tuple is made on arrival: a burst that waits holds bare requests. */
+  /** The message `["$gen_cast", body]`. The tuple is built on arrival, so a queued burst holds only the bare requests. */
   cast: 11,
 } as const;
 

@@ -196,7 +196,7 @@ describe("asking whether a process is alive", () => {
     },
   });
 
-  // As OTP 25 answers.
+  // The expected results are those of OTP 25.
   test.each([
     { traps: false, reasons: ["kill"], after: false },
     { traps: true, reasons: ["kill"], after: false },

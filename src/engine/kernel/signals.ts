@@ -14,7 +14,7 @@ import { type Address, Pid, Ref, type Term } from "./term.ts";
 import { EVENT_KIND, type EventKind } from "./trace.ts";
 import { isElsewhere, type Watch, watch } from "./watch.ts";
 
-/** What the node does in the name of the receiver. */
+/** Handles a signal on behalf of its receiver. */
 // biome-ignore lint/complexity/useMaxParams: the hot path allocates no signal object
 export function actOn(
   node: Node,
@@ -52,7 +52,7 @@ const EVENT_OF: Partial<Record<SignalKind, EventKind>> = {
   [SIGNAL.demonitor]: EVENT_KIND.demonitor,
 };
 
-/** The process an address means now; using an alias that takes one reply ends the alias. */
+/** Resolves an address to a process. Using a one-reply alias deactivates it. */
 export function resolve(node: Node, kind: SignalKind, to: Exclude<Address, Pid>): Process | undefined {
   if (to instanceof Ref) return resolveAlias(node, kind, to);
   const pid = node.names.get(typeof to === "string" ? to : to.name);
@@ -112,7 +112,7 @@ function objectOf(node: Node, to: Address): Term {
   return [typeof to === "string" ? to : to.name, node.name];
 }
 
-/** A request has arrived, and with it the monitor of who asks. */
+/** Sets the caller's monitor that arrives with a request. */
 export function watchRequested(node: Node, process: Process, to: Address, request: Term): void {
   const asker = (request as readonly Term[])[1] as readonly [Pid, Ref];
   startWatching(node, process, asker[0], to, asker[1]);
@@ -155,7 +155,7 @@ function endByDown(node: Node, owner: Process, entry: Watch): void {
   entry.target = undefined;
 }
 
-/** Exit signals (reference manual, "Receiving Exit Signals"): who dies of what, and what a trapping process sees. */
+/** Handles an exit signal (reference manual, "Receiving Exit Signals"): it kills the process, becomes a message, or is ignored. */
 // biome-ignore lint/complexity/useMaxParams: the hot path allocates no signal object
 function receiveExit(node: Node, process: Process, isLink: boolean, notice: Term, seq: number): void {
   const reason = (notice as readonly Term[])[2] as Term;

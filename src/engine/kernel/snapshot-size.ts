@@ -17,7 +17,7 @@ const FRAME_BYTES = 160;
 const ENTRY_BYTES = 72;
 const ROW_BYTES = 48;
 
-/** Bytes that `snapshot` holds beside what it shares with `other`. Typed arrays in `seen` are counted already. */
+/** Bytes that `snapshot` holds, excluding what it shares with `other`. Typed arrays in `seen` are counted already. */
 export function snapshotBytes(
   snapshot: NodeSnapshot,
   other: NodeSnapshot | undefined,

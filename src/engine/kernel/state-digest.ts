@@ -42,7 +42,7 @@ export function mixNode(lanes: Lanes, node: Node): void {
   mixFaults(lanes, node);
 }
 
-/** What is under way to the node and what it has to do later, in the order in which it will come. */
+/** Folds in the signals in flight to the node and its timed queue, in event order. */
 function mixComing(lanes: Lanes, node: Node): void {
   const inbound = node.inbound
     .entries()
@@ -59,7 +59,7 @@ function mixComing(lanes: Lanes, node: Node): void {
   }
 }
 
-/** What is wrong with the node; a sound one adds nothing. */
+/** Folds in the node's injected faults. A healthy node adds nothing. */
 function mixFaults(lanes: Lanes, node: Node): void {
   const { clock, disk, slowness } = node;
   if (clock !== undefined) mixTerm(lanes, [clock.driftPpm, clock.offsetUs, clock.trueUs, clock.localUs]);

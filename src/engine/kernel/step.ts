@@ -25,12 +25,12 @@ import { type Address, Pid, type Term } from "./term.ts";
 import { EVENT_KIND } from "./trace.ts";
 import { advance, closeTurn, fail, openTurn, runHandler } from "./turn.ts";
 
-/** One less than a power of two. */
+/** Number of due timers to prefetch. It is also used as a mask, so it is one less than a power of two. */
 const TIMERS_AHEAD = 31;
 
 /**
- * Handles one event. False when there is none. The whole way of a message lies in this function: V8 inlines only so much into
- * one, and each call that is left costs a twentieth.
+ * Handles one event, or returns false if there is none. The whole message path is written out here, because V8's inlining
+ * budget is limited and each remaining call costs 5%.
  */
 export function stepNode(node: Node): boolean {
   const { arrivals } = node;
@@ -71,7 +71,7 @@ export function stepNode(node: Node): boolean {
     const { frame } = process;
     const isFree = (process.status & ~STATUS.trapping) === 0 && node.freeSchedulers > 0;
     if (isFree && (frame === undefined || wants(node, process, frame, body))) {
-      // `turn`, for a message.
+      // An inlined copy of `turn` for a message.
       let peerNode = node.index;
       let peer = 0;
       if (from !== undefined) ({ node: peerNode, serial: peer } = from);
@@ -94,8 +94,8 @@ export function stepNode(node: Node): boolean {
 }
 
 /**
- * Looks at the receivers of the next signals and at their states, and does nothing with them: so the processor fetches them
- * from memory side by side, instead of one in each event. Answers a count, without which the compiler would leave it out.
+ * Prefetches the receivers of the next signals and their states, so that the cache misses overlap instead of costing one per
+ * event. It returns a count only so that the compiler does not remove the reads.
  */
 function fetchReceivers(node: Node, block: readonly unknown[]): number {
   let tuples = 0;
@@ -106,7 +106,7 @@ function fetchReceivers(node: Node, block: readonly unknown[]): number {
   return tuples;
 }
 
-/** As `fetchReceivers`, of the next timers that are due. */
+/** Prefetches the next due timers, like `fetchReceivers`. */
 function fetchTimers({ later, timers }: Node): number {
   let count = 0;
   for (let i = 0; i < TIMERS_AHEAD; i++) {
@@ -116,7 +116,7 @@ function fetchTimers({ later, timers }: Node): number {
   return count;
 }
 
-/** False when nothing is due, ever. */
+/** Handles the next entry of the timed queue. Returns false if the queue is empty. */
 function doNextDue(node: Node): boolean {
   const item = node.later.pop();
   if (item === undefined) return false;

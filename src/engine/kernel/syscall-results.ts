@@ -9,7 +9,7 @@ import type { Node } from "./node.ts";
 import { error } from "./raise.ts";
 import type { Term } from "./term.ts";
 
-/** An answer that was an error. Other answers are kept as they are. */
+/** A recorded syscall result that was an error. Other results are stored unwrapped. */
 export class Refusal {
   readonly reason: Term;
 
@@ -18,12 +18,12 @@ export class Refusal {
   }
 }
 
-/** Whether the code that runs has run before: its calls do nothing, and answer with `replay`. */
+/** Whether the running code is being replayed. Its calls then have no effect and get their results from `replay`. */
 export function isReplaying(node: Node): boolean {
   return node.replayCursor >= 0;
 }
 
-/** What the call answered or raised the first time. */
+/** Returns or raises the next recorded result. */
 export function replay<T>(node: Node): T {
   const kept = node.frame?.answers[node.replayCursor++];
   return kept instanceof Refusal ? error(kept.reason) : (kept as T);

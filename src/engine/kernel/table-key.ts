@@ -12,11 +12,11 @@ import type { Pid, Ref } from "./term.ts";
 /** What a row of a table is found by: a scalar, or a tuple of such keys. */
 export type TableKey = string | number | Pid | Ref | readonly TableKey[];
 
-/** Engines keep numbers of 30 bits without a box, and add in floating point where a sum has ever had more. */
+/** Keeps sums within 30 bits: engines store those unboxed, and switch to floating point once a sum has exceeded that. */
 const SMALL = 0x1fff_ffff;
 const PRIME = 1_000_003;
 
-/** A small whole number from 0 is its own hash. All other keys have one below 0, which others may have too. */
+/** A small non-negative integer is its own hash. All other keys have a negative hash, which may collide. */
 export function hashOfKey(key: TableKey): number {
   return isOwnHash(key) ? key | 0 : sumOf(key) | ~SMALL;
 }
@@ -25,7 +25,7 @@ export function isOwnHash(key: TableKey): key is number {
   return typeof key === "number" && (key & SMALL) === key;
 }
 
-/** One of `chains`, a power of two. It depends on all bits: keys may as well count in steps of 1,024. */
+/** Maps a hash to one of `chains` buckets, a power of two. It uses all bits, because keys may increase in steps of 1,024. */
 export function chainOf(hash: number, chains: number): number {
   return (hash + (hash >> 7) + (hash >> 15) + (hash >> 23)) & (chains - 1);
 }
@@ -48,11 +48,11 @@ function sumOf(key: TableKey): number {
   if (typeof key === "string") return sumOfLetters(key);
   if (typeof key === "number") return (key | 0) === key ? key & SMALL : sumOfLetters(String(key));
   if (isTuple(key)) return sumOfTuple(key);
-  // A key may come out of a bad message: then it is like no other, and no reason to stop the run.
+  // A malformed message may supply an invalid key, which must not stop the run.
   return key === undefined || key === null ? 0 : ((Math.imul(key.node, PRIME) & SMALL) + key.serial) & SMALL;
 }
 
-/** Tuples that follow each other mostly begin alike. */
+/** Caches the hash of the last first element, because consecutive tuples usually share a tag. */
 const lastTag = { key: 0 as TableKey, sum: 0 };
 
 function sumOfTuple(key: readonly TableKey[]): number {

@@ -16,7 +16,7 @@ import { type ReadonlyRows, Rows } from "./rows.ts";
 import type { TableKey } from "./table-key.ts";
 import type { Pid, Term } from "./term.ts";
 
-/** It is sent `["ETS-TRANSFER", id, previous owner, data]` before anybody hears of the owner's exit. */
+/** A table's heir. It is sent `["ETS-TRANSFER", id, previous owner, data]` before any process learns of the owner's exit. */
 export type Heir = { readonly pid: Pid; readonly id: Term; readonly data: Term };
 
 export interface TableSnapshot {
@@ -32,12 +32,12 @@ export class Table {
   owner: Pid;
   heir: Heir | undefined;
   readonly access: "protected" | "public";
-  /** For observers: counts what is put. */
+  /** Number of writes, for observers. */
   puts = 0;
   private held: ReadonlyRows<Term>;
   /** The same rows, while no snapshot shares them. */
   private own: Rows<Term> | undefined = undefined;
-  /** Lists that only this table knows, by their key. */
+  /** By key, the lists that no reader has seen yet, which can grow in place. */
   private growing: Rows<Term[]> | undefined = undefined;
 
   constructor(from: TableSnapshot) {
@@ -68,7 +68,7 @@ export class Table {
     (this.own ?? this.unshare()).set(key, value);
   }
 
-  /** False, and nothing changes, when there is such a row. */
+  /** Inserts only if the key is absent. Returns whether it did. */
   putNew(key: TableKey, value: Term): boolean {
     const isNew =
       this.own === undefined

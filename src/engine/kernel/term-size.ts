@@ -8,7 +8,7 @@ import type { Term } from "./term.ts";
 const OBJECT_BYTES = 24;
 export const WORD_BYTES = 8;
 
-/** Big fields often lie in several places of one node (a state, its saved copy, a table): each is counted once. */
+/** Large objects already counted. One often appears several times in a node: in a state, its saved copy and a table. */
 export type Seen = Set<object>;
 
 /** Bytes of a state, roughly. */
@@ -16,7 +16,7 @@ export function stateBytes(state: Term): number {
   return termBytes(state, undefined, new Set());
 }
 
-/** Bytes of a term beside what it shares with `other`, the term that was in its place. */
+/** Bytes of a term, excluding what it shares with `other`, its previous value. */
 export function termBytes(term: Term, other: Term, seen: Seen): number {
   if (term === other || term === null || term === undefined) return 0;
   if (typeof term === "string") return OBJECT_BYTES + term.length;

@@ -85,7 +85,7 @@ const TEXT_LIMIT = 160;
 export function formatTerm(term: Term, limit = TEXT_LIMIT): string {
   hasMetElixir = false;
   const text = write(term, limit);
-  // Without a limit the text is a key, which nobody reads.
+  // Without a limit the text is used as a key, not shown, so it needs no Elixir formatting.
   const isElixir = hasMetElixir && Number.isFinite(limit);
   return cut((isElixir ? elixirPrinter?.print(term, limit) : undefined) ?? text, limit);
 }

@@ -10,7 +10,7 @@ import {
 } from "./timed-queue.ts";
 import { TimingWheel } from "./timing-wheel.ts";
 
-/** The plain reference: a list that is sorted whenever somebody looks. */
+/** The reference implementation: a list that is sorted on every read. */
 class SortedTimedQueue<T> implements TimedQueue<T> {
   poppedTimeUs = 0;
   poppedSeq = 0;

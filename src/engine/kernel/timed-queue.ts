@@ -10,7 +10,7 @@
  * - `peekTime` and `entries` never advance time; only `pop` and `cancel` remove entries.
  */
 
-/** Arrivals have their place in this order, and a queue of their own (`inbound.ts`). */
+/** Entry classes in canonical order. Arrivals take part in this order but have their own queue (`inbound.ts`). */
 export const TIMED_CLASS = { arrival: 0, timer: 1, finish: 2 } as const;
 
 /** Names an entry from its insertion until it is popped or cancelled; afterwards it may name another one. */
@@ -30,7 +30,7 @@ export interface TimedQueue<T> {
   /** Key of the entry popped last. */
   readonly poppedTimeUs: number;
   readonly poppedSeq: number;
-  /** Its handle, which names nothing any more. */
+  /** Handle of the entry popped last, which is no longer valid. */
   readonly poppedHandle: TimedHandle;
   insert(timeUs: number, order: number, seq: number, item: T): TimedHandle;
   /** The item behind a handle, or undefined when there is none (any more). */
@@ -46,7 +46,7 @@ export interface TimedQueue<T> {
   /** All entries in order. */
   entries(): TimedEntry<T>[];
   clear(): void;
-  /** What it takes, beside its entries, for a copy to give later entries the same handles. */
+  /** The free handles, which a copy needs in order to give later entries the same handles. */
   spareHandles(): TimedHandle[];
   /** Replaces the content by what `entries` and `spareHandles` gave; nothing is due before `nowUs`. */
   load(entries: readonly TimedEntry<T>[], spareHandles: readonly TimedHandle[], nowUs: number): void;

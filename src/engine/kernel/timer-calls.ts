@@ -48,7 +48,7 @@ export function readTimer(node: Node, ref: Ref): number | false {
   return to !== undefined && timeLeftUs(node, ref, to);
 }
 
-/** Of a pending timer, from the caller's present on; false when the process it is for has ended. */
+/** The time left on a pending timer, from the caller's current time; false if its destination process has exited. */
 function timeLeftUs(node: Node, ref: Ref, to: Pid | string): number | false {
   if (typeof to !== "string" && node.find(to) === undefined) return false;
   const leftUs = Math.max(0, node.later.timeAt(ref.slot) - node.nowUs - node.spentUs);

@@ -36,7 +36,7 @@ export class TimerTable {
     page[at] = serial;
   }
 
-  /** Whom the timer of this row and serial is for; undefined when it is gone. */
+  /** The destination of the timer with this handle and serial; undefined if it is no longer pending. */
   receiver(handle: TimedHandle, serial: number): Pid | string | undefined {
     if (handle < 0 || handle >> PAGE_BITS >= this.pages.length) return undefined;
     const page = this.pageOf(handle);
@@ -54,7 +54,7 @@ export class TimerTable {
     return this.pageOf(handle)[placeOf(handle) + 3] as number;
   }
 
-  /** Reads both ends of a row and the head of its page, so that the processor has them. The answer means nothing. */
+  /** Prefetches a row and its page header into the CPU cache. The result is meaningless. */
   fetch(handle: TimedHandle): boolean {
     const page = this.pageOf(handle);
     const at = placeOf(handle);

@@ -16,7 +16,7 @@ import { DOUBLES, NEXT, NONE, SEQ, SLOT, WORDS } from "./entry-pool.ts";
 import { compareTimed, type TimedEntry, type TimedHandle, type TimedQueue } from "./timed-queue.ts";
 import { WheelSlots } from "./wheel-slots.ts";
 
-/** Stands for the slot of entries whose time has come. */
+/** The pseudo-slot of entries that are in the due list. */
 const DUE = -1;
 
 export class TimingWheel<T> extends WheelSlots<T> implements TimedQueue<T> {
@@ -26,7 +26,7 @@ export class TimingWheel<T> extends WheelSlots<T> implements TimedQueue<T> {
   poppedHandle = NONE;
   /** Handles whose time is the cursor's. */
   readonly due = new DueList(this.pool);
-  /** The entry that waits outside, if it has an item, and the row that is kept for it. */
+  /** The newest entry, held outside the wheel (absent if the item is undefined), and the row reserved for it. */
   private newestItem: T | undefined = undefined;
   private newestUs = Number.POSITIVE_INFINITY;
   private newestOrder = 0;
@@ -108,7 +108,7 @@ export class TimingWheel<T> extends WheelSlots<T> implements TimedQueue<T> {
     this.nextUs = Number.NaN;
   }
 
-  /** Whether it would be alone in the earliest slot: then the cursor can go there, and nothing else has to move. */
+  /** Whether the newest entry would be alone in the earliest slot, so that the cursor can move there without a cascade. */
   private isNewestNext(): boolean {
     if (this.newestItem === undefined || this.newestUs >= this.nextUs || !this.due.isEmpty) return false;
     return this.isVacant || this.slotFor(this.newestUs) < this.earliestSlot();
@@ -176,7 +176,7 @@ export class TimingWheel<T> extends WheelSlots<T> implements TimedQueue<T> {
     return this.due.take();
   }
 
-  /** Puts a list of entries where they belong now that the cursor is among them: into `due`, or into lower levels. */
+  /** Redistributes a slot's entries into `due` or lower levels, after the cursor has entered that slot. */
   private cascade(first: number): void {
     const { pool, due, cursorUs } = this;
     due.clear();

@@ -44,7 +44,7 @@ export const EVENT_KIND = {
 
 export type EventKind = (typeof EVENT_KIND)[keyof typeof EVENT_KIND];
 
-/** Stands for the journal of inputs where a cause names a node. */
+/** The pseudo node index of a cause that is a journal input. */
 export const INPUT_NODE = 0xffff;
 
 /** An event's name: node and sequence. `seq` 0 means "no event". */
@@ -69,24 +69,24 @@ export interface TraceRecord {
 /** The newest records of a trace as they were at one moment. */
 export interface TraceTail {
   readonly seq: number;
-  /** Of each record all its words, oldest first. */
+  /** The words of each record, oldest first. */
   readonly words: Int32Array;
   readonly payloads: readonly Term[];
 }
 
 /** Small enough to stay in the processor's cache: a larger ring costs time at every event. */
 const DEFAULT_CAPACITY = 1 << 11;
-/** More slots than a trace has: engines need no check for overflow where they know how large a place can be. */
+/** Exceeds any trace's capacity. Masking with it bounds the index, so that engines can drop overflow checks. */
 const SLOT_MASK = 0xff_ffff;
-/** By a name of its own it makes `record` shorter, and so more often inlined. */
+/** The alias makes `record` shorter, so that it is inlined more often. */
 const imul = Math.imul;
 const WORDS = 6;
-/** A node's bits in the head; all of them stand for the journal. */
+/** Mask for a node index in the head. All ones means the journal. */
 const NODE_MASK = 0x1fff;
 const PAGE = 1 << 7;
 const EMPTY_PAGE: readonly Term[] = [...new Array<Term>(PAGE)];
 
-/** Whose events a trace keeps, and who knows when they happen. */
+/** The node that owns a trace and supplies the current time. */
 interface Home {
   readonly index: number;
   readonly nowUs: number;
@@ -104,7 +104,7 @@ export class Trace {
   /** Payloads in pages, and the page of the next record. */
   private readonly pages: Term[][];
   private page: Term[];
-  /** The running hash: two lanes of 31 bits, which engines keep without a box. */
+  /** The running hash: two lanes of 31 bits, which engines store unboxed. */
   private laneA = 0;
   private laneB = 0;
 
@@ -165,8 +165,8 @@ export class Trace {
   }
 
   /**
-   * Goes on from another moment: `seq` events that hashed to `hash`. Records beyond `knownSeq` are forgotten: those up
-   * to it belong to the history of both moments.
+   * Resets the trace to another moment, with `seq` events that hashed to `hash`. Records up to `knownSeq` are common to both
+   * moments and are kept; later ones are dropped.
    */
   resume(seq: number, hash: readonly [number, number], knownSeq = seq): void {
     const [keptFrom, keptTo] = [this.oldest(), Math.min(knownSeq, this.seq)];
@@ -193,7 +193,7 @@ export class Trace {
     return { seq, words, payloads };
   }
 
-  /** Puts records back into a trace that goes on from the moment of the tail. */
+  /** Restores saved records into a trace that has been resumed at the tail's moment. */
   putBack({ seq, words, payloads }: TraceTail): void {
     assert(seq === this.seq, "a tail belongs to a trace that has been resumed at its moment");
     for (const [i, payload] of payloads.entries()) {
@@ -230,7 +230,7 @@ export class Trace {
     return Math.max(1, this.seq - this.mask);
   }
 
-  /** 0 of a record that is not held. */
+  /** A record's head word, or 0 if the ring does not hold it. */
   private headOf(seq: number): number {
     return seq >= this.oldest() && seq <= this.seq
       ? (this.words[(seq & this.mask) * WORDS + 2] as number)
@@ -241,7 +241,7 @@ export class Trace {
     return this.pages[Math.floor(slot / PAGE)] as Term[];
   }
 
-  /** Goes on in a copy of the next record's page: the collector has to be told of each young message put into an old one. */
+  /** Switches to a fresh copy of the next page, because storing young messages in an old page triggers the GC's write barrier. */
   private turnPage(): void {
     const slot = (this.seq + 1) & this.mask;
     this.page = this.pageOf(slot).slice();

@@ -52,23 +52,23 @@ export function turn(
   closeTurn(node, process);
 }
 
-/** From here on the process runs, in the event `seq`. */
+/** Marks the process as running in the event `seq`. */
 export function openTurn(node: Node, process: Process, seq: number): void {
   process.handled++;
   node.ran = process;
   node.isRunning = true;
   node.currentSeq = seq;
-  // Written out: `?.` and `??` would also ask for null.
+  // Written out, because `?.` and `??` would also test for null.
   const { rare } = process;
   node.spentUs = rare === undefined || rare.costUs === undefined ? node.handlerCostUs : rare.costUs;
 }
 
-/** A loop takes a message. */
+/** Runs a loop's handler on a message. */
 export function runHandler(node: Node, process: Process, message: Term): void {
   const { state } = process;
   node.replayBuffer.begin();
   const result: unknown = (process.loop as Loop).handle(node.context, state as never, message);
-  // Unlike `===`, this is no call where both are the same.
+  // Unlike `===`, this needs no runtime call when both values are identical.
   if (Object.is(result, state)) return;
   if (isBlocking(result)) beginFrame(node, process, result, message);
   else process.state = result as Term;
@@ -87,7 +87,7 @@ export function closeTurn(node: Node, process: Process): void {
     settle(node, process, true);
 }
 
-/** Its code is over by an exception; should it still be busy, nothing may run or rebuild it again. */
+/** Ends a process that raised. Its frame is dropped, so that it cannot be run or replayed while it is still busy. */
 export function fail(node: Node, process: Process, raised: unknown): void {
   if (raised instanceof Raise) process.end(exitReasonOf(raised));
   else if (raised instanceof SelfExit) process.end(raised.reason);
@@ -97,7 +97,7 @@ export function fail(node: Node, process: Process, raised: unknown): void {
   process.frame = undefined;
 }
 
-/** A handler turns out to be one that waits. */
+/** Creates the frame for a handler that has returned blocking code. */
 function beginFrame(node: Node, process: Process, code: Blocking<unknown>, body: Term): void {
   const frame = new Frame(undefined, [process.state, body]);
   node.replayBuffer.handTo(frame);
@@ -119,8 +119,8 @@ export function advance(node: Node, process: Process, frame: Frame, answer: unkn
 }
 
 /**
- * The first turn of a function. In a crowd, a process that begins by waiting gives its generator up, which is two fifths of its bytes:
- * as after a restore, it is made again when a message comes.
+ * Runs a function's first turn. On a crowded node, a process that blocks at once drops its generator, which is two fifths of
+ * its memory. The generator is rebuilt when a message arrives, as after a restore.
  */
 function begin(node: Node, process: Process, frame: Frame): void {
   frame.start(node.currentSeq);
@@ -189,7 +189,7 @@ function occupy(node: Node, process: Process): void {
   node.at(spentUs, TIMED_CLASS.finish, { kind: "finish", pid: process.pid, busySerial: parts.busySerial });
 }
 
-/** After a turn: end, take the next message, or wait. `isAtOnce`: nothing can have come since the turn began. */
+/** After a turn: exit, take the next message, or wait. `isAtOnce` means that nothing can have arrived since the turn began. */
 export function settle(node: Node, process: Process, isAtOnce: boolean): void {
   const { status, frame } = process;
   if (status !== 0) {

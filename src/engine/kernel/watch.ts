@@ -21,7 +21,7 @@ const NOBODY = new Pid(0, 0, 0);
 export class Watch {
   ref: Ref;
   owner: Pid;
-  /** Whom the owner asked to monitor; undefined when this is only an alias. */
+  /** The monitor's target as the owner gave it; undefined when this is only an alias. */
   target: Pid | string | RemoteName | undefined = undefined;
   alias: AliasMode | undefined = undefined;
   /** The process on this node that is being watched, and what its DOWN names unless that is its pid. */
@@ -40,9 +40,9 @@ export class Watch {
 
 export class Watches {
   private slots: (Watch | undefined)[] = [];
-  /** Watches that are over, in a list through `nextOwned`. */
+  /** The free list of ended watches, linked through `nextOwned`. */
   private free: Watch | undefined = undefined;
-  /** Watches of processes elsewhere on processes here. */
+  /** Monitors that remote processes hold on local ones. */
   private readonly fromElsewhere = new Map<Ref, Watch>();
 
   /** The place the next watch will have; its reference carries it. */
@@ -57,7 +57,7 @@ export class Watches {
     return watch.target === undefined && watch.alias === undefined ? undefined : watch;
   }
 
-  /** A watch in the place of its reference (`nextSlot`, or any before `collectFree`), and at the end of its owner's list. */
+  /** Opens a watch in its reference's slot (`nextSlot`, or any before `collectFree`), and appends it to its owner's list. */
   open(owner: Process, ref: Ref, target: Watch["target"], alias: AliasMode | undefined): Watch {
     const watch = this.free ?? this.add(new Watch(ref, owner.pid));
     this.free = watch.nextOwned;
@@ -83,13 +83,13 @@ export class Watches {
     return watch;
   }
 
-  /** The owner's side is over: out of its list and place, and out of the watched process's list. */
+  /** Ends a watch: removes it from its owner's list, its slot and the watched process's list. */
   disown(owner: Process, watch: Watch): void {
     const { nextOwned: next, previousOwned: previous } = watch;
     const first = owner.firstOwned as Watch;
     if (first === watch) {
       owner.firstOwned = next;
-      // The new head takes over where the end is, unless it is the end.
+      // The new head inherits the pointer to the tail, unless it is the tail.
       if (next !== undefined) next.previousOwned = previous === next ? undefined : previous;
     } else {
       const before = previous as Watch;
@@ -124,7 +124,7 @@ export class Watches {
     this.fromElsewhere.clear();
   }
 
-  /** After places were taken by hand (`open` of restored watches): the others are free. */
+  /** Rebuilds the free list after restored watches have been opened in their original slots. */
   collectFree(): void {
     for (let slot = this.slots.length - 1; slot >= 0; slot--) {
       if (this.slots[slot] === undefined) this.release(this.add(new Watch(new Ref(0, 0, slot), NOBODY)));

@@ -11,22 +11,22 @@ import { EntryPool, NEXT, NONE, PREVIOUS, SLOT, WORDS } from "./entry-pool.ts";
 
 const LEVELS = 7;
 const SLOTS = 256;
-/** Of a slot's four words, and of its two doubles. */
+/** Offsets within a slot, which is viewed both as four words and as two doubles. */
 const FIRST = 0;
 const LAST = 1;
 const MIN_US = 1;
 /** Times are split in two parts of which each fits into 31 bits: bytes 0–2, and bytes 3–6. */
 const LOW_SPAN = 0x100_0000;
 
-/** A base, not a part: among a thousand nodes each object more is a wait for memory. */
+/** A base class rather than a field, because with a thousand nodes each extra object costs a cache miss. */
 export abstract class WheelSlots<T> {
   protected readonly pool = new EntryPool<T>();
-  /** Of each slot, in one line of the cache: the ends of its list, of which `LAST` is NONE while it is empty, and its earliest time. */
+  /** Per slot, within one cache line: the ends of its list (`LAST` is NONE while it is empty) and its earliest time. */
   private readonly ends = new Int32Array(LEVELS * SLOTS * 4).fill(NONE);
   private readonly times = new Float64Array(this.ends.buffer);
   /** One bit per slot that is not empty, eight words per level. */
   private readonly occupied = new Int32Array(LEVELS * (SLOTS / 32));
-  /** One bit for each two of those words, unless both are 0. */
+  /** One bit per pair of those words, set if either is non-zero. */
   private summary = 0;
   protected cursorUs = 0;
   private cursorHigh = 0;

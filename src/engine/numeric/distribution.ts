@@ -79,7 +79,7 @@ export function sampleDurationUs(distribution: Distribution, source: UniformSour
   const high = source.nextUint32();
   const low = source.nextUint32();
   if (distribution.kind === "shifted_exponential") {
-    // Drawn for every message between nodes. Unless it lies close to a half, a rough value rounds to the same.
+    // Fast path, since this is drawn for every remote message: a rough value rounds the same unless it is close to a half.
     const { shift, mean } = distribution;
     const roughUs = shift - mean * roughLn(~high);
     const wholeUs = (roughUs + 0.5) | 0;

@@ -1,4 +1,4 @@
-/** What observers read of a variables server without asking it: proposals with the stage of each agent. */
+/** Reads a variables server's state without messaging it: its proposals, with each agent's stage. */
 
 import type { Process } from "../../../engine/kernel/index.ts";
 import { serverStateOf } from "../../../engine/otp/index.ts";
@@ -22,7 +22,7 @@ export interface ElectorView {
   readonly weight: number;
   readonly stage: AgentStage;
   readonly decision: Decision | undefined;
-  /** Loss saved, in millionths of a nat. */
+  /** Reduction in loss, in millionths of a nat. */
   readonly score: number | undefined;
   readonly reason: string | undefined;
   readonly voteIndex: number | undefined;

@@ -1,7 +1,4 @@
-/**
- * What the nodes of a team run: consensus, the agent layer and learning agents over shares of the digits, as code and as
- * the configuration of each node.
- */
+/** The code and per-node configuration of a test team: consensus, the agent layer, and learning agents on shares of the digits. */
 import { readFileSync } from "node:fs";
 import {
   type Code,
@@ -37,9 +34,9 @@ export interface TeamOptions {
   readonly extra?: readonly Module[];
   /** Children of every node beside the usual ones. */
   readonly children?: readonly ChildSpec[];
-  /** State machine to replicate instead of the one of the defects. */
+  /** A state machine to replicate instead of the one that the seeded bugs select. */
   readonly machine?: string;
-  /** Arguments of the variables servers beside the variables. */
+  /** Extra arguments for the variables servers. */
   readonly variables?: Partial<VariablesArgs>;
 }
 

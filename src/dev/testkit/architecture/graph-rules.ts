@@ -66,7 +66,7 @@ export function checkUnused(architecture: Architecture, files: readonly SourceFi
     }));
 }
 
-/** Declarations of names, entries of worker threads, which the bundler finds by their ending, and labs, which are read as text. */
+/** Files used without an import: type declarations, worker entry points (found by suffix) and labs (read as text). */
 function isStartedByName(path: string): boolean {
   return (
     path.endsWith(".d.ts") || path.endsWith(".node-worker.ts") || /^src\/features\/[^/]+\/labs\//.test(path)

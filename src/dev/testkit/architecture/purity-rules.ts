@@ -1,8 +1,8 @@
 /**
- * What a pure layer may not say, because two engines, two machines or two moments would answer differently.
+ * Bans APIs in pure layers whose results vary between engines, machines or moments.
  *
- * The compiler already refuses the names of the browser and of Node there (tsconfig.pure.json); this is the rest,
- * and each message names the replacement. A name that the file declares itself is its own and is left alone.
+ * The compiler already rejects browser and Node globals there (tsconfig.pure.json). These rules cover the rest, and each
+ * message names the replacement. Names that the file declares itself are allowed.
  */
 import { type Architecture, rulesOf, type Violation } from "./layers.ts";
 import { isNode, nameOf, type SourceFile, type SyntaxNode, walk } from "./syntax.ts";
@@ -51,7 +51,7 @@ const BANNED_METHODS: Readonly<Record<string, string>> = {
   toLocaleLowerCase: "use toLowerCase",
 };
 
-/** All banned words of one file; none outside of pure layers. */
+/** Reports each use of a banned API in a file of a pure layer. */
 export function checkPurity(architecture: Architecture, file: SourceFile): Violation[] {
   if (rulesOf(architecture, file.path)?.isPure !== true) return [];
   const own = declaredNames(file.program);
@@ -109,7 +109,7 @@ function nameMessage(
   return instead === undefined ? undefined : `${name}: ${instead}`;
 }
 
-/** `x.name` and `{ name: … }`: the word names a field. In `{ name }` the value is a node of its own and is seen too. */
+/** Whether the identifier is a property name, as in `x.name` or `{ name: … }`. In `{ name }` the value is visited separately. */
 function isMerelyLabel(node: SyntaxNode, parent: SyntaxNode): boolean {
   if (parent["computed"] === true) return false;
   return parent["property"] === node || parent["key"] === node;
@@ -123,7 +123,7 @@ function callMessage(node: SyntaxNode): string | undefined {
   return instead === undefined ? undefined : `${method}: ${instead}`;
 }
 
-/** `**` is as inexact as Math.pow, except for a power of two and for integers without limit. */
+/** `**` is as inexact as Math.pow, except for powers of two and BigInts. */
 function powerMessage(node: SyntaxNode): string | undefined {
   if (node["operator"] !== "**" && node["operator"] !== "**=") return undefined;
   const exponent = literalIn(node["right"]);
@@ -132,7 +132,7 @@ function powerMessage(node: SyntaxNode): string | undefined {
   return "**: engines differ in the last bit; multiply, or use numeric's own power";
 }
 
-/** The value of a literal, a minus before it looked through. */
+/** The value of a literal, looking through a leading minus. */
 function literalIn(node: unknown): unknown {
   if (!isNode(node)) return undefined;
   return node.type === "UnaryExpression" && node["operator"] === "-"
@@ -140,7 +140,7 @@ function literalIn(node: unknown): unknown {
     : node["value"];
 }
 
-/** Every name that some declaration, parameter, pattern or import of the file bcycles in. */
+/** Every name that a declaration, parameter, pattern or import in the file introduces. */
 function declaredNames(program: SyntaxNode): ReadonlySet<string> {
   const names = new Set<string>();
   const addPattern = (pattern: unknown) => {

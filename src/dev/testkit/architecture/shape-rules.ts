@@ -1,6 +1,4 @@
-/**
- * The shape of a single file: its name, its length, its functions, its header, and nothing left lying about.
- */
+/** Per-file rules: its name, its length, function lengths, its header comment and leftover notes. */
 import { isTest, isTestkit, type Violation } from "./layers.ts";
 import { isNode, nameOf, type SourceFile, walk } from "./syntax.ts";
 
@@ -10,16 +8,16 @@ const FILE_LINES_MAX = 300;
 /** Longest function that can be seen at one look. Tests and their fixtures may be longer. */
 const FUNCTION_LINES_MAX = 70;
 
-/** Words that name no thing: a file called so collects whatever has no home. */
+/** Vague words that are banned in file names, because such files collect unrelated code. */
 const EMPTY_WORDS = new Set("util utils common helper helpers misc manager managers stuff".split(" "));
 
-/** Notes to self that a finished change does not carry. */
+/** Markers of unfinished work. */
 const LEFTOVER = /\b(TODO|FIXME|XXX|HACK)\b/;
 
-/** What test runners call their tests. */
+/** The test runner's functions for declaring tests. */
 const TEST_WORDS = new Set(["it", "test", "describe", "bench"]);
 
-/** All rules of shape over one file. */
+/** Checks one file against all of these rules. */
 export function checkShape(file: SourceFile): Violation[] {
   const violation = (rule: string, line: number, message: string): Violation => ({
     rule,
@@ -84,7 +82,7 @@ function longParts(file: SourceFile): [line: number, message: string][] {
   return found;
 }
 
-/** Tests say what they are about by themselves. */
+/** Test files need no header, because their titles describe them. */
 function hasHeader(file: SourceFile): boolean {
   if (isTest(file.path)) return true;
   const body = file.program["body"] as readonly { start: number }[];

@@ -1,8 +1,8 @@
 /**
- * Reads a source file into what the rules look at: its syntax tree, its comments and its imports.
+ * Parses a source file into what the rules inspect: its syntax tree, comments and imports.
  *
- * Why a real parser (the one Vite brings along): a search by patterns takes text in strings, in JSX and in regular
- * expressions for code. The tree is walked as plain data, so that no rule depends on the parser's own types.
+ * It uses Vite's parser, because pattern matching mistakes text in strings, JSX and regular expressions for code. The tree
+ * is walked as plain data, so that no rule depends on the parser's own types.
  */
 import { posix } from "node:path";
 import { parseSync } from "vite";
@@ -34,7 +34,7 @@ export interface Comment {
   readonly line: number;
 }
 
-/** A file, read. */
+/** A parsed source file. */
 export interface SourceFile {
   readonly path: string;
   readonly lineCount: number;
@@ -106,7 +106,7 @@ function importsOf(path: string, program: SyntaxNode, lineAt: (offset: number) =
   return edges;
 }
 
-/** The address that a node loads code from, if it is one that does. */
+/** The module specifier that a node loads, if any. */
 function specifierIn(node: SyntaxNode): string | undefined {
   if (node.type === "NewExpression" && nameOf(node["callee"]) === "URL") {
     const address = stringIn((node["arguments"] as unknown[])[0]);

@@ -1,4 +1,4 @@
-/** Assigns of the cluster lens for tests: n3 is paused and doubted, one of two jobs is on its way to another node. */
+/** Test assigns for the cluster page: n3 is paused and suspected, and one of two jobs is moving to another node. */
 
 import type { AssignsByView } from "../../../host/assigns/views.ts";
 

@@ -1,6 +1,6 @@
 /**
- * Assigns of the consensus lens for tests of the page: five servers after a cut three to two. n3 leads term 4 on the
- * larger side; n1 led term 3 and holds two entries that nobody else has.
+ * Test assigns for the consensus page: five servers after a 3–2 partition. n3 leads term 4 on the majority side; n1 led
+ * term 3 and holds two entries that no other server has.
  */
 import {
   CONSENSUS_CHUNK,

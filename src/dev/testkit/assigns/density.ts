@@ -1,6 +1,4 @@
-/**
- * A town of 60 places on one node, of which 57 live.
- */
+/** Test assigns for the density view: 60 slots on one node, of which 57 hold live processes. */
 import type { DensityAssigns } from "../../../host/assigns/views.ts";
 
 export function densityFixture(): DensityAssigns {

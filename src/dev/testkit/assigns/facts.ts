@@ -1,6 +1,5 @@
 /**
- * The story that all of these assigns tell: the learning cluster, seed 42, at t 12.345 s, two seconds after its leader n3
- * was crashed by hand.
+ * The run that all test assigns describe: the learning cluster, seed 42, at t 12.345 s, two seconds after a user crashed its leader n3.
  *
  * Invariant: every view takes nodes, leader and times from here.
  */

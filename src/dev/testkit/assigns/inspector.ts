@@ -1,6 +1,4 @@
-/**
- * The leader under the inspector.
- */
+/** Test assigns for the inspector, with the leader selected. */
 import type { InspectorAssigns } from "../../../host/assigns/views.ts";
 import { WHY_ASSIGNS } from "./events.ts";
 import { LEADER } from "./facts.ts";

@@ -1,6 +1,4 @@
-/**
- * The run itself: time, narration, invariants, what was done.
- */
+/** Test assigns for the run view: time, narration, invariants and inputs. */
 import type { RunAssigns } from "../../../host/assigns/views.ts";
 import { CRASH_AT_US, FIXTURE_NOW_US, LEADER } from "./facts.ts";
 

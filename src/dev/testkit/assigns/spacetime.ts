@@ -1,6 +1,6 @@
 /**
- * Assigns of the space-time lens for tests of the page: a small history written by hand into real traces, and looked at
- * by the real view, so that parameters are answered as the worker answers them.
+ * Test assigns for the space-time page: a small hand-written history in real traces, read by the real view, so that
+ * parameters behave as they do in the worker.
  *
  * n1 asks n2 and n3; n2 answers, the answer to n3's reply is lost; n3 does some work of its own meanwhile. Times are in
  * milliseconds after 1 s.

@@ -1,6 +1,4 @@
-/**
- * Cards of every kind, with a value and without, and lines with a gap where the node is down.
- */
+/** Test assigns for telemetry: cards of every kind, with and without a value, and series with a gap while a node is down. */
 import type { TelemetryAssigns } from "../../../host/assigns/views.ts";
 import { FIXTURE_NOW_US } from "./facts.ts";
 

@@ -1,4 +1,4 @@
-/** Types of parsers that come without their own: only what tests ask of them. */
+/** Minimal type declarations for the untyped parsers that tests use. */
 
 declare module "parse-prometheus-text-format" {
   export interface Family {

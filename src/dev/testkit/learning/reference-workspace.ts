@@ -1,7 +1,4 @@
-/**
- * What every workspace has to pass: beside the plain one, it finds the same bits. Whatever shape the network has, how long the batches
- * are, and also when the training diverges.
- */
+/** Checks that a workspace is bit-identical to the plain reference, for any network shape and batch size, and when training diverges. */
 
 import { createPrng } from "../../../engine/base/index.ts";
 import { adamStepOf } from "../../../platform/mabeam/learning/adam.ts";
@@ -26,7 +23,7 @@ export interface Problem {
   readonly seed: number;
 }
 
-/** Everything the workspace has said and holds at the end, bit by bit. NaN is NaN, whatever its payload. */
+/** The bits of all the workspace's outputs and of its final state. All NaNs count as equal. */
 export function traceOf(work: Workspace, problem: Problem): readonly string[] {
   const { shape, rows, batchSize, steps, learningRate, weightDecay, seed } = problem;
   const dataset = datasetOf(problem);
@@ -51,7 +48,7 @@ export function traceOf(work: Workspace, problem: Problem): readonly string[] {
   );
 }
 
-/** The same of the reference. */
+/** The same trace for the reference workspace. */
 export function plainTraceOf(problem: Problem): readonly string[] {
   return traceOf(new PlainWorkspace(problem.shape, problem.batchSize), problem);
 }

@@ -22,7 +22,7 @@ import type { SequentialModel } from "../../../analysis/linearizability/sequenti
 import type { Json } from "../../../engine/world/client-events.ts";
 import { createContents } from "./contents.ts";
 
-/** Content by list name, as numbers of the model; lists that are empty are not there. Names are in order. */
+/** Interned contents by list name, sorted by name. Empty lists are omitted. */
 export type ListsState = readonly (readonly [list: string, content: number])[];
 
 type Step = readonly [kind: "append" | "r", list: string, item: Json];
@@ -40,7 +40,7 @@ function isObservation({ value }: Operation): boolean {
   return Array.isArray(value) && (value as readonly Json[]).every((step) => isStep(step) && step[0] === "r");
 }
 
-/** Nobody has seen any of its items, so whatever comes after it does not look at its lists. */
+/** An unknown transaction can be dropped if no read has returned any item that it appended. */
 function explainsNothing({ value }: Operation, completed: readonly Operation[]): boolean {
   const items = new Set(
     stepsOf(value).flatMap(([kind, , item]) => (kind === "append" ? [canonical(item)] : [])),

@@ -1,15 +1,15 @@
 /**
- * The reference decider: tries every order of the operations, as the definition says. For histories of a few
- * operations, to hold the fast decider against.
+ * The reference linearizability checker: it tries every order of the operations, following the definition. Tests compare
+ * the fast checker with it on small histories.
  *
- * Invariant: shares with the fast one the models and nothing else.
+ * Invariant: it shares only the models with the fast checker.
  */
 
 import { isCompleted, type Operation } from "../../../analysis/linearizability/operation.ts";
 import type { SequentialModel } from "../../../analysis/linearizability/sequential-model.ts";
 import { assert } from "../../../engine/base/index.ts";
 
-/** Operations it takes: 8! orders is what a test can wait for. */
+/** Maximum history length: 8! orders is as many as a test can wait for. */
 const BRUTE_FORCE_MAX = 8;
 
 /** Whether some order of all completed and any of the unknown operations respects the times and the model. */

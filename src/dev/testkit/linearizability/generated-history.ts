@@ -7,13 +7,13 @@ import type { Operation } from "../../../analysis/linearizability/operation.ts";
 import type { Prng } from "../../../engine/base/index.ts";
 import type { Json } from "../../../engine/world/client-events.ts";
 
-/** What is asked. */
+/** A client's request. */
 export type Asked = Pick<Operation, "op" | "key" | "value">;
 
 export interface Service {
   /** What a client asks next; `number` is unique in the history. */
   readonly ask: (client: string, number: number) => Asked;
-  /** Carries it out at once; the answer. */
+  /** Executes the request atomically and returns the result. */
   readonly answer: (client: string, asked: Asked) => Json;
 }
 
@@ -47,7 +47,7 @@ export function generateHistory(service: Service, plan: GenerationPlan): readonl
       if (asked < operations)
         pending[i] = { asked: service.ask(client, ++asked), call: now, result: undefined };
     } else if (prng.nextBelow(1_000) < lostPerMille) {
-      // Whoever does not know an outcome goes on as a new session.
+      // A client whose response was lost continues as a new session.
       history.push({ client, ...mine.asked, result: null, call: mine.call });
       lives[i] = (lives[i] as number) + 1;
       pending[i] = undefined;

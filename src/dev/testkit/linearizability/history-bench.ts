@@ -1,6 +1,4 @@
-/**
- * What the decider is measured with: a history of registers, drawn once, and the decision about it. No clock inside.
- */
+/** A benchmark for the linearizability checker, on a register history that is generated once. The caller does the timing. */
 
 import { decide } from "../../../analysis/linearizability/decide.ts";
 import { createRegisterModel } from "../../../analysis/linearizability/models/register.ts";
@@ -12,7 +10,7 @@ import { generateHistory, type Service } from "./generated-history.ts";
 
 export interface HistoryBench {
   readonly history: readonly Operation[];
-  /** Decides the history; the steps it took. */
+  /** Checks the history and returns the number of steps taken. */
   run(): number;
 }
 

@@ -23,7 +23,7 @@ import { numberIn, type SequentialModel } from "../../../analysis/linearizabilit
 import type { Json } from "../../../engine/world/client-events.ts";
 import { type Contents, createContents } from "./contents.ts";
 
-/** The values of all versions, as a content. */
+/** The values of all versions, as an interned list. */
 export type VersionedState = number;
 
 function stepIn(contents: Contents, state: VersionedState, operation: Operation): VersionedState | undefined {

@@ -1,6 +1,6 @@
 /**
- * A gen_server for tests of single rules: every callback answers what the message says, and tells observers what it
- * sees. Its messages, for any callback: `["ret", result]` returns that result, `["later", us]` answers the call later.
+ * A gen_server for testing single rules: each callback returns what the message says, and reports what it sees. Any
+ * callback accepts `["ret", result]` to return that result, and `["later", us]` to reply to the call later.
  */
 
 import {
@@ -79,7 +79,7 @@ export function withActor(how: Term, script: (ctx: Context, server: Pid) => Gene
   );
 }
 
-/** Exit reason of a process that does this beside a running actor. */
+/** The exit reason of a process that runs `act` while the actor is running. */
 export const endOf = (act: (ctx: Context) => unknown, how: Term = null): Term => {
   const { ends } = play(
     {

@@ -49,7 +49,7 @@ export function family(flags: SupFlags, children: readonly ChildSpec[], options:
   return familyOf(() => ["ok", [flags, children]], options);
 }
 
-/** A supervisor whose `init` answers this term. */
+/** Starts a supervisor with the given `init`. */
 export function familyOf(init: (ctx: Context) => unknown, { modules = [], ...rest }: Begin = {}): Family {
   const world = otpWorld([defineSupervisor("top", init as never), ...modules], rest);
   const result = world.perform(function* (ctx) {
@@ -103,7 +103,7 @@ function watchEnd(world: OtpWorld): void {
   });
 }
 
-/** Workers of these ids that trap exits, as specifications. */
+/** Child specs for workers with these ids that trap exits. */
 export function workers(...ids: readonly string[]): readonly ChildSpec[] {
   return ids.map((id) => workerSpec({ id, trap: true }));
 }

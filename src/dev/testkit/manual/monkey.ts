@@ -144,7 +144,7 @@ const code = createCode([
   }),
 ]);
 
-/** A node on which the monkey is about to begin. */
+/** Boots a node on which the fuzzer is about to start. */
 export function withMonkey(played: Pranks, handlerCostUs = 0): Node {
   const node = new Node({ index: 0, seed: 1, code, handlerCostUs });
   node.boot(["t", "main", [played]], 0);

@@ -20,7 +20,7 @@ export interface MultiNodeFixture {
   readonly nodes: readonly Node[];
   readonly told: readonly Term[];
   run(untilUs: number): void;
-  /** The connection between two nodes is lost, with everything under way on it. */
+  /** Drops the connection between two nodes, with all signals in flight on it. */
   cut(a: number, b: number): void;
 }
 

@@ -20,20 +20,20 @@ export type Roles = Readonly<Record<string, (ctx: Context, ...args: never[]) => 
 
 export interface Played {
   readonly node: Node;
-  /** What the roles told, in order. */
+  /** What the processes reported with `tell`, in order. */
   readonly told: readonly Term[];
   /** Exit reasons by role (or label), in order of the deaths. */
   readonly ends: readonly (readonly [role: string, reason: Term])[];
 }
 
-/** The function of a role that plays begin with. */
+/** Roles that include `main`, the entry point. */
 type WithMain = Roles & { readonly main: (ctx: Context) => unknown };
 
 export function tell(ctx: Context, data: Term): void {
   ctx.emit("told", data);
 }
 
-/** Address of a role for `spawn`. */
+/** The MFA of a role, for `spawn`. */
 export function role(name: string, ...args: readonly Term[]): readonly [string, string, readonly Term[]] {
   return ["t", name, args];
 }
@@ -64,7 +64,7 @@ export function raisedBy(action: () => unknown): Term {
   }
 }
 
-/** Plays to the end of all events, or to `untilUs`. `modules` are there beside OTP's. */
+/** Runs until no events are left, or to `untilUs`. `modules` are loaded in addition to OTP's. */
 export function play(
   roles: WithMain,
   { modules = [], untilUs }: { readonly modules?: readonly Module[]; readonly untilUs?: number } = {},

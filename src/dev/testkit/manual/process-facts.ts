@@ -1,4 +1,4 @@
-/** What tests of rules read from a process: the one place that knows where a process keeps it. */
+/** Accessors for process internals, so that tests do not depend on where a process keeps them. */
 
 import type { Node, Pid, Process } from "../../../engine/kernel/index.ts";
 

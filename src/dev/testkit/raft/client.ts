@@ -1,4 +1,4 @@
-/** A client for tests: submits one command after another, and asks again with the same name when it is not sure. */
+/** A test client that submits commands one at a time, and retries with the same id when the outcome is unknown. */
 
 import { become, type Module, receiveWithin } from "../../../engine/kernel/index.ts";
 import { submit } from "../../../platform/foundation/consensus/index.ts";

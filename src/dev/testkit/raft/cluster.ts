@@ -31,7 +31,7 @@ import { listMachine } from "./list-machine.ts";
 export interface NetworkProfile {
   readonly minUs: number;
   readonly maxUs: number;
-  /** Of a thousand signals: lost, delivered twice, delayed a hundredfold. */
+  /** Signals per thousand that are lost, delivered twice, or delayed a hundredfold. */
   readonly lossPpt: number;
   readonly duplicatePpt: number;
   readonly tailPpt: number;
@@ -137,7 +137,7 @@ export class Cluster {
     this.#cuts.clear();
   }
 
-  /** Ends all trouble: every node up, nothing cut, a network that loses nothing. */
+  /** Heals all faults: restarts nodes, removes cuts and stops message loss. */
   calm(): void {
     this.heal();
     this.network = CALM_NETWORK;

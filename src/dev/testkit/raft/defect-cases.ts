@@ -9,7 +9,7 @@ export interface DefectCase {
   readonly defect: RaftDefect;
   /** Id of the checker that names the broken rule best; others may find it too. */
   readonly checker: string;
-  /** Storm in which it is found. */
+  /** The seed of the random-fault run that finds it. */
   readonly seed: number;
   readonly description: string;
 }

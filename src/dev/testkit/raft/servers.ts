@@ -27,12 +27,12 @@ export class Servers {
   readonly disks: Disk[] = [];
   /** Entries each server has handed out to be applied, since its last start. */
   readonly applied: LogEntry[][] = [];
-  /** The snapshot each server went on from last. */
+  /** The last snapshot that each server installed. */
   readonly installed: (Snapshot | undefined)[] = [];
   /** Messages under way, oldest first. */
   inTransit: Envelope[] = [];
   nowUs = 0;
-  /** What the next steps draw. */
+  /** The random value that the next steps use. */
   random = 0;
   /** Told of each step before its effects are carried out. */
   onStep: ((before: RaftState, after: RaftState, effects: Effects) => void) | undefined = undefined;
@@ -72,13 +72,13 @@ export class Servers {
     return this.give(id, { kind: "restart", ...(this.disks[id] as Disk) });
   }
 
-  /** A message from outside; the replies it causes. */
+  /** Delivers a message from outside and returns the replies. */
   receive(id: number, message: RaftMessage): readonly RaftMessage[] {
     const effects = this.give(id, { kind: "message", message });
     return effects.messages.map((envelope) => envelope.message);
   }
 
-  /** Delivers what is under way, and what that causes, where `passes`; the rest is lost. */
+  /** Delivers messages until none are in flight, dropping those that fail `passes`. */
   deliver(passes: (envelope: Envelope) => boolean = () => true): void {
     while (this.inTransit.length > 0) {
       const { to, message } = this.inTransit[0] as Envelope;

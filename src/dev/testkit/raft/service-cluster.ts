@@ -1,6 +1,6 @@
 /**
- * A cluster on each of whose nodes a service runs under a supervisor of its own, for the tests of that service: they start
- * processes that use it, cut, crash and restart nodes, and read what was told.
+ * A test cluster that runs one service under its own supervisor on each node. Tests start client processes, partition,
+ * crash and restart nodes, and read the emitted events.
  */
 import {
   type Context,
@@ -19,7 +19,7 @@ export interface ServiceOptions extends ClusterOptions {
   readonly children: readonly ChildSpec[];
   /** Restarts that the supervisor allows; OTP's default when not given. */
   readonly intensity?: number;
-  /** Process functions for `ask`; what they find out they emit. */
+  /** Process functions for `ask`, which emit their results. */
   readonly functions: object;
 }
 
@@ -46,7 +46,7 @@ export class ServiceCluster extends Cluster {
     readonly event: string;
     readonly data: Term;
   }[] = [];
-  /** The first breach that an observer has seen. */
+  /** The first violation that an observer has seen. */
   violation: string | undefined = undefined;
   readonly #tree: Term;
   #requests = 0;

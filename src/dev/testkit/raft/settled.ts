@@ -1,6 +1,6 @@
 /**
- * What a script says should be the case when a cluster has come to rest, and what is: leader, term, how far the log is committed
- * and how far it goes, its terms where both have entries, and the configuration.
+ * Pairs the recorded and actual state of a settled cluster: leader, term, commit index, last index, the terms of entries
+ * that both have, and the configuration.
  */
 
 import type { ObservedServer, ScriptAnswer } from "../../raft-scripts/index.ts";

@@ -13,7 +13,7 @@ import {
 } from "../../../platform/foundation/consensus/index.ts";
 import { Cluster, type ClusterOptions, type NetworkProfile } from "./cluster.ts";
 
-/** Told after every event; true ends the storm. */
+/** Observes every event of a storm, and ends the storm when `isOver` returns true. */
 export type StormObserver = (cluster: Cluster) => {
   readonly afterEvent: (node: Node) => void;
   readonly isOver: () => boolean;
@@ -35,7 +35,7 @@ function drawNetwork(prng: Prng): NetworkProfile {
   };
 }
 
-/** From a stream of its own. */
+/** Draws the compaction settings from a separate random stream. */
 function drawCompaction(seed: number): { readonly snapshotEntries: number; readonly keptEntries: number } {
   const prng = createPrng(seed, "storm compaction");
   return { snapshotEntries: pick(prng, [3, 20, 100, 512]), keptEntries: pick(prng, [0, 2, 16]) };
@@ -111,7 +111,7 @@ function bounce(cluster: Cluster, victims: ReadonlySet<Node>, downUs: number): v
   for (const node of victims) if (!node.up) cluster.boot(node);
 }
 
-/** Crashes the next server that gives its vote to another, for a moment: does it remember? */
+/** Briefly crashes the next server that votes for another, to test that it persists its vote. */
 function bounceVoter(cluster: Cluster): void {
   const voteOf = (node: Node): string => JSON.stringify(node.disk.get(META_KEY) ?? null);
   const before = cluster.nodes.map(voteOf);

@@ -1,6 +1,6 @@
 /**
- * A world for finding differences: every node writes to the others all the time, remembers pids and references by
- * identity, monitors and links across nodes, and now and then ends by itself, which takes its node down.
+ * A stress world for finding differences between sharded and unsharded runs. Every node messages the others, compares pids
+ * and references by identity, monitors and links across nodes, and occasionally exits, which takes its node down.
  */
 
 import fc from "fast-check";
@@ -40,7 +40,7 @@ function count(state: StormState, what: string): StormState {
   return { ...state, heard: { ...state.heard, [what]: (state.heard[what] ?? 0) + 1 } };
 }
 
-/** Which numbers came, and in what order: in one place, since a burst brings thousands. */
+/** Folds a number into an order-sensitive checksum, because a burst brings too many to store. */
 function add(state: StormState, what: string, number: number): StormState {
   return {
     ...state,
@@ -48,7 +48,7 @@ function add(state: StormState, what: string, number: number): StormState {
   };
 }
 
-/** One thing the lot decides on; each sends something to another node. */
+/** Performs one randomly chosen step, each of which sends something to another node. */
 function injection(ctx: Context, state: StormState, haltPerMille: number): StormState {
   const node = (ctx.node + ctx.drawBetween("to", 1, STORM_NODES - 1)) % STORM_NODES;
   const to = { name: "storm", node };
@@ -102,7 +102,7 @@ function storm(haltPerMille: number): Module {
         const [tag, first, second] = message as readonly Term[];
         if (isTagged(message, "echo")) {
           ctx.send(first as Pid, ["echoed", second]);
-          // Only if it is the very same object does it take one place.
+          // Deduplicates by identity, so a pid that was not interned would change the state.
           const known = state.known.filter((pid) => pid !== first);
           return count({ ...state, known: keep(known, first as Pid) }, "echo");
         }

@@ -1,4 +1,4 @@
-/** Any action of the catalogue with fields drawn at random: what plans, links and shards must all be able to take. */
+/** Arbitraries for every kind of action, with random fields. Plans, links and shards must accept all of them. */
 
 import fc from "fast-check";
 import type { Action } from "../../../engine/world/faults/action.ts";

@@ -13,7 +13,7 @@ export const PAGE: URL = new URL("../../../../docs/seeded-bugs.md", import.meta.
 const TRIES_MAX = 60;
 const SECOND = 1_000_000;
 
-/** The phases of a campaign for which seeds are told. */
+/** The campaign phases that the documented seeds assume. */
 export const PHASES = { faultsUs: 8 * SECOND, healthyUs: 4 * SECOND, meanGapUs: SECOND / 4 } as const;
 
 export interface FoundDefect {
@@ -21,7 +21,7 @@ export interface FoundDefect {
   readonly outcome: SeedOutcome;
 }
 
-/** The first run, from the seed of the page or from `from` on, in which the defect's own checker objects. */
+/** The first run, starting at the documented seed or at `from`, in which the seeded bug's own checker fails. */
 export function runThatFinds(id: string, from?: number): FoundDefect {
   const defect = findSeededBug(id);
   if (!defect.ok) throw new Error(defect.error);
@@ -36,7 +36,7 @@ export function runThatFinds(id: string, from?: number): FoundDefect {
   throw new Error(`${checker} does not find ${id} with the seeds from ${first} on; see docs/seeded-bugs.md`);
 }
 
-/** Undefined for a defect that is new. */
+/** The documented seed of a seeded bug; undefined if it is not listed yet. */
 export function seedOnPage(id: string): number | undefined {
   const row = readFileSync(PAGE, "utf8")
     .split("\n")

@@ -1,4 +1,4 @@
-/** A world under its scenario's checkers, without the rest of a run: for tests that send both through time together. */
+/** A world and its scenario's checkers without the rest of a run, for tests that snapshot and restore both together. */
 
 import type { RunOptions } from "../../../analysis/run/run.ts";
 import { type Checks, type ChecksCapture, createChecks } from "../../../engine/world/checks.ts";
@@ -31,7 +31,7 @@ export class CheckedWorld {
     this.checks.restore(checks);
   }
 
-  /** Handles events until so many have been handled in all, or nothing is left to happen. */
+  /** Runs until the total event count reaches `events`, or no events are left. */
   runToEvent(events: number): void {
     const { world } = this;
     while (world.events < events && world.step());

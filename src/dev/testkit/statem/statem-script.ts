@@ -1,9 +1,9 @@
 /**
- * A gen_statem that does what its events say, and a partner that talks to it and writes down what it sees.
+ * A gen_statem scripted by its events, and a partner process that talks to it and records what it sees.
  *
- * The content of an event is `[name, instruction]`; the machine tells its partner `[type, name, state, count]` of each
- * event and then returns what the instruction says. Results that set data count it up by one. Enter calls find their
- * instruction by state. `until` tells the first events of a count from later ones.
+ * The content of an event is `[name, instruction]`; the machine sends its partner `[type, name, state, count]` for each
+ * event and then returns what the instruction says. Results that set data increment the count. Enter calls find their
+ * instruction by state. `until` distinguishes the events before a given count from later ones.
  */
 
 import {
@@ -29,7 +29,7 @@ import {
 
 export interface Conversation {
   readonly name: string;
-  /** `state_functions` unless said. */
+  /** Defaults to `state_functions`. */
   readonly mode?: string | readonly string[];
   readonly trap?: boolean;
   readonly state: Term;
@@ -43,7 +43,7 @@ export interface Conversation {
 export const ms = (count: number): number => count * 1000;
 /** The address of a call that the partner has made, or will make. */
 export const from = (call: string): Term => ({ call });
-/** A moment so many ms after the step. */
+/** An absolute time, `afterMs` after the step. */
 export const at = (afterMs: number): Term => ({ afterUs: ms(afterMs) });
 
 type Data = {
@@ -165,7 +165,7 @@ function* take(ctx: Context, pid: Pid, step: readonly Term[]): Blocking<void> {
     for (const one of first as readonly Term[]) yield* take(ctx, pid, one as readonly Term[]);
 }
 
-/** Puts addresses and moments in their places. */
+/** Replaces the placeholders for call addresses and absolute times. */
 function fill(ctx: Context, calls: Calls, term: Term): Term {
   if (Array.isArray(term)) {
     const items = term as readonly Term[];
@@ -185,7 +185,7 @@ function fill(ctx: Context, calls: Calls, term: Term): Term {
   return Object.fromEntries(Object.entries(term).map(([key, value]) => [key, fill(ctx, calls, value)]));
 }
 
-/** What the partner has got, as the Erlang partner prints it. */
+/** Formats a received message as the Erlang partner prints it. */
 function seenOf(message: Term, calls: Calls): Term {
   if (isTagged(message, "EXIT")) return ["exit", message[2]];
   if (!isTagged(message, "seen")) {

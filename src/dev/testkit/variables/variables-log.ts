@@ -25,7 +25,7 @@ const DEPTH = { name: "depth", type: "integer", min: 1, max: 9, initial: 2 } as 
 export interface OpenOptions {
   /** New values by variable. */
   readonly changes?: Readonly<Record<string, Term>>;
-  /** Of all changes; the newest of each variable unless said. */
+  /** The base version for all changes. Defaults to each variable's newest. */
   readonly baseVersion?: number;
   readonly rule?: RuleName;
   readonly guard?: Guard;
