@@ -122,7 +122,21 @@ test("Teach starts from a lesson with its run, its measured answers and its expl
     .getByRole("textbox")
     .evaluateAll((boxes) => boxes.map((box) => (box as HTMLInputElement).value).join("\n"));
   expect(texts).toContain("* Wait, and keep their locks");
-  expect(texts).toMatch(/The locks were held for 6\.\d+\ss/);
+  expect(texts).toMatch(/The locks are held for 6\.\d+\ss/);
   await expect(page.getByRole("main")).toContainText("awaits the votes");
   expect(await axeFindings(page)).toEqual([]);
 });
+
+for (const [id, answer] of [
+  ["cap-theorem", /got no answer and \d+ read a stale value/],
+  ["two-phase-commit", /voted yes and cannot reach the coordinator/],
+  ["canary-release", /11 wrong.*10 wrong/],
+] as const) {
+  test(`the last picture of ${id} shows the answer`, async ({ page }) => {
+    await openPage(page, `#/?lesson=${id}`);
+    await panel(page).getByRole("button", { name: "Skip prediction" }).click();
+    await panel(page).getByRole("button", { name: "Show the result now" }).click();
+    await expect(panel(page).getByRole("heading", { name: "Why" })).toBeVisible({ timeout: 120_000 });
+    await expect(page.getByRole("main")).toContainText(answer, { timeout: 120_000 });
+  });
+}

@@ -19,6 +19,7 @@ function resultOf({ world }: Run, protocol: ProtocolName) {
   return {
     sold,
     counted,
+    countedOnFirst: Number(known[0]),
     left,
     oversold: Math.max(0, sold - stock),
     count: new Set(known).size > 1 ? "differ" : agreement,
@@ -39,7 +40,8 @@ function measureCounters(open: OpenRun): Measured {
     oversold: crdt.oversold,
     timedOut: crdt.left,
     lastWrite: lastWrite.counted < lastWrite.sold ? "fewer" : "all",
-    lost: lastWrite.sold - lastWrite.counted,
+    soldByLastWrite: lastWrite.sold,
+    countedByLastWrite: lastWrite.countedOnFirst,
     oversoldByRaft: raft.oversold,
     timedOutByRaft: raft.left,
   };

@@ -87,7 +87,8 @@ export const crdtCounterLesson: Lesson = {
     counted: { title: { en: "Value of the G-Counter" }, unit: "", band: [225, 295] },
     timedOut: { title: { en: "Customers without an answer, G-Counter" }, unit: "", band: [0, 0] },
     lastWrite: { title: { en: "What last write wins ends at" }, unit: "", band: { is: "fewer" } },
-    lost: { title: { en: "Sales that last write wins lost" }, unit: "", band: [80, 250] },
+    soldByLastWrite: { title: { en: "Sold with last write wins" }, unit: "", band: [250, 350] },
+    countedByLastWrite: { title: { en: "Counted on n1, last write wins" }, unit: "", band: [60, 160] },
     oversoldByRaft: { title: { en: "Oversold with Raft" }, unit: "", band: [0, 0] },
     timedOutByRaft: { title: { en: "Customers without an answer, Raft" }, unit: "", band: [25, 90] },
   },
@@ -103,7 +104,7 @@ export const crdtCounterLesson: Lesson = {
       en: "Such an invariant needs coordination. Raft oversold {oversoldByRaft} seats, but left {timedOutByRaft} customers without an answer, against {timedOut} with the G-Counter. A middle way is escrow: divide the seats among the offices beforehand, and coordinate only to move them.",
     },
     {
-      en: "Last write wins converges too, but of two concurrent increments it keeps one. Its count is {lost} short of the tickets that it sold.",
+      en: "Last write wins keeps only one of two concurrent increments. It has sold {soldByLastWrite} tickets, n1 counts {countedByLastWrite}, and so it is still selling. Its replicas would agree once the sales stop, but on a wrong number.",
     },
   ],
   misconceptions: [

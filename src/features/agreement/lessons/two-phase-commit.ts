@@ -21,7 +21,8 @@ const run: LessonRun = {
     { atUs: RESTART_US, action: { kind: "restart_node", target: "n2" } },
   ],
   fromUs: 2_000_000,
-  untilUs: END_US,
+  // The explanation stands beside the blocked participants. A variation plays the restart.
+  untilUs: RESTART_US - 100_000,
   speed: 0.5,
   lens: "two-phase-commit",
 };
@@ -44,7 +45,7 @@ export const twoPhaseCommitLesson: Lesson = {
   run,
   predict: { fromUs: PREPARED_US },
   captions: [
-    { atUs: 0, text: { en: "Sales take a few milliseconds each, with changing coordinators." } },
+    { atUs: 0, text: { en: "A sale takes a fraction of a second, and the coordinator changes with each." } },
     {
       atUs: PREPARED_US,
       text: {
@@ -55,12 +56,6 @@ export const twoPhaseCommitLesson: Lesson = {
       atUs: 5_500_000,
       text: {
         en: "The locks are still held, and customers time out. Raft goes on selling with four of five nodes.",
-      },
-    },
-    {
-      atUs: RESTART_US,
-      text: {
-        en: "n2 restarts, finds no decision on its disk and aborts the sale. Only now are the locks released.",
       },
     },
   ],
@@ -87,7 +82,7 @@ export const twoPhaseCommitLesson: Lesson = {
     {
       kind: "choice",
       figure: "outcome",
-      question: { en: "How does the interrupted sale end?" },
+      question: { en: "How does the interrupted sale end once n2 is back?" },
       options: [
         { id: "commit", text: { en: "It commits" } },
         { id: "abort", text: { en: "It aborts" } },
@@ -104,10 +99,10 @@ export const twoPhaseCommitLesson: Lesson = {
   seeds: [1, 2, 3, 4],
   explanation: [
     {
-      en: "A participant that has voted yes is in doubt: the coordinator may have committed, or may abort, and silence looks the same in both cases. Deciding alone could break atomicity, so it waits. The locks were held for {lockedFor}, until n2 was back.",
+      en: "A participant that has voted yes is in doubt: the coordinator may have committed, or may abort, and silence looks the same in both cases. Deciding alone could break atomicity, so it waits. The locks are held for {lockedFor}, until n2 is back.",
     },
     {
-      en: "Asking the other participants would not help here, because all four know equally little. The commit point is one write to the coordinator's disk. It had not happened, so the sale aborted; this recovery rule is called presumed abort.",
+      en: "Asking the other participants would not help here, because all four know equally little. The commit point is one write to the coordinator's disk. It has not happened, so n2 aborts the sale when it restarts; this recovery rule is called presumed abort.",
     },
     {
       en: "During the outage two-phase commit sold {sold} seats and Raft {soldByRaft}. Raft records each decision on a majority, so any majority can find it.",
@@ -174,8 +169,12 @@ export const twoPhaseCommitLesson: Lesson = {
   ],
   variations: [
     {
+      text: { en: "Play on: n2 restarts, finds no decision on its disk, and the locks are released." },
+      run: { ...run, fromUs: run.untilUs, untilUs: END_US, speed: 0.2 },
+    },
+    {
       text: { en: "The same crash under all five protocols. Which of them notice it at all?" },
-      run: { ...run, speed: 1, lens: "consensus" },
+      run: { ...run, untilUs: END_US, speed: 1, lens: "consensus" },
     },
     {
       text: { en: "n2 restarts after one second. How long are the locks held now?" },

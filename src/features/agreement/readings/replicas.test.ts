@@ -23,8 +23,8 @@ test("a crashed node has no counter and no transaction", () => {
   expect(nodes.map(readCommit)[0]).toMatchObject({ phase: "down", coordinator: null });
 });
 
-test("the run of the two-phase commit lesson leaves all four participants in doubt", () => {
-  const { nodes } = play({ ...twoPhaseCommitLesson.run, untilUs: 8_000_000 }).world;
+test("the run of the two-phase commit lesson ends with all four participants in doubt", () => {
+  const { nodes } = play(twoPhaseCommitLesson.run).world;
   expect(nodes.map((node) => readCommit(node).phase)).toEqual([
     "prepared",
     "down",

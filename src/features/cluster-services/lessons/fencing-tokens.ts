@@ -105,7 +105,7 @@ export const fencingTokensLesson: Lesson = {
       id: "the-lock-protects-the-resource",
       isBehind: ({ unfenced }) => unfenced === "none" || unfenced === "refused",
       text: {
-        en: "“Who has lost the lock cannot write.” The write goes straight to the resource, and a paused process does not notice its pause.",
+        en: "“A process that has lost the lock cannot write.” The write goes straight to the resource, and a paused process does not notice its pause.",
       },
       counterExample: {
         ...run,

@@ -83,7 +83,7 @@ export const modelPoisoningLesson: Lesson = {
   seeds: [1, 2],
   explanation: [
     {
-      en: "The mean fell from {cleanMean} to {mean}. With equal shards and similar updates, it is (8 − 2 × 10) ÷ 10 = −1.2 times an honest update, so every round trains backwards. The mean has a breakdown point of zero: one client that may scale its update can move it anywhere.",
+      en: "Under the mean, accuracy fell from {cleanMean} to {mean}. With equal shards and similar updates, the mean is (8 − 2 × 10) ÷ 10 = −1.2 times an honest update, so every round trains backwards. The mean has a breakdown point of zero: one client that may scale its update can move it anywhere.",
     },
     {
       en: "Multi-Krum reached {krum} under the same attack. It scores each update by its squared distances to its n − f − 2 nearest neighbours, and averages the n − f best. It needs neither the clients' data nor their identities.",

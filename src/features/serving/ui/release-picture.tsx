@@ -227,7 +227,7 @@ function Ended({
       </Label>
       <Label at={{ x: 12, y: 40 }} anchor="start" size={12} tone="bad">
         {wasStable
-          ? `Got all requests; ${verb.toLowerCase()}${livedText(version)}`
+          ? `All traffic; ${verb.toLowerCase()}${livedText(version)}`
           : `${verb}${livedText(version)}`}
       </Label>
       {rows.map(([name, share], row) => {

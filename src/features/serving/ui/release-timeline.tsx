@@ -96,7 +96,7 @@ function Releases({
   plot,
   isNarrow,
 }: ReleasesProps): ReactNode {
-  return flawed.map(({ version, flaw, deployedS, endedS, promotedS, percent, status }, index) => {
+  return flawed.map(({ version, flaw, deployedS, endedS, promotedS, percent, status, measured }, index) => {
     if (deployedS === null) return null;
     const [left, right] = [x(deployedS), x(endedS ?? nowS)];
     const room = x(flawed[index + 1]?.deployedS ?? Number.POSITIVE_INFINITY) - left;
@@ -106,9 +106,17 @@ function Releases({
     // Only one label fits where two releases are close together.
     const isLabelled =
       version === subject?.version || (!isNarrow && room > 150 && x(subject?.deployedS ?? 0) - left > 350);
+    const { requests = 0, error = null } = measured?.canary ?? {};
+    // Above half of the traffic, the columns reach the count.
+    const isCounted = flaw === "bad" && promotedS === null && (percent ?? 100) <= 50 && right - left > 60;
     return (
       <g key={version}>
         <Box at={{ x: left, y: TOP }} width={right - left} height={plot} radius={0} tone="bad" fill="tint" />
+        {isCounted && error !== null ? (
+          <Label at={{ x: (left + right) / 2, y: TOP + 12 }} size={12} tone="bad" isBold>
+            {`${Math.round(requests * error)} wrong`}
+          </Label>
+        ) : null}
         {isLabelled ? (
           <Label
             at={{ x: isLeft ? right : left, y: TOP - 10 }}
