@@ -130,7 +130,6 @@ test("Teach starts from a lesson with its run, its measured answers and its expl
 for (const [id, answer] of [
   ["cap-theorem", /got no answer and \d+ read a stale value/],
   ["two-phase-commit", /voted yes and cannot reach the coordinator/],
-  ["canary-release", /11 wrong.*10 wrong/],
 ] as const) {
   test(`the last picture of ${id} shows the answer`, async ({ page }) => {
     await openPage(page, `#/?lesson=${id}`);

@@ -108,15 +108,17 @@ function Releases({
       version === subject?.version || (!isNarrow && room > 150 && x(subject?.deployedS ?? 0) - left > 350);
     const { requests = 0, error = null } = measured?.canary ?? {};
     // Above half of the traffic, the columns reach the count.
-    const isCounted = flaw === "bad" && promotedS === null && (percent ?? 100) <= 50 && right - left > 60;
+    const isCounted = flaw === "bad" && promotedS === null && (percent ?? 100) <= 50 && right - left > 34;
     return (
       <g key={version}>
         <Box at={{ x: left, y: TOP }} width={right - left} height={plot} radius={0} tone="bad" fill="tint" />
-        {isCounted && error !== null ? (
-          <Label at={{ x: (left + right) / 2, y: TOP + 12 }} size={12} tone="bad" isBold>
-            {`${Math.round(requests * error)} wrong`}
-          </Label>
-        ) : null}
+        {isCounted && error !== null
+          ? [Math.round(requests * error), "wrong"].map((line, row) => (
+              <Label key={line} at={{ x: (left + right) / 2, y: TOP + 9 + 12 * row }} size={11} tone="bad">
+                {line}
+              </Label>
+            ))
+          : null}
         {isLabelled ? (
           <Label
             at={{ x: isLeft ? right : left, y: TOP - 10 }}
