@@ -95,7 +95,14 @@ function* boot(ctx: Context, setup: Setup): Blocking<undefined> {
   }
 }
 
+/** A solution can spawn any function of its node's code, and the reports of such a process would count as the lab's. */
+function requireNode(ctx: Context, nodes: readonly string[]): void {
+  if (!nodes.includes(ctx.nodeName))
+    fail(ctx, RUNS.id, `The solution started a process of the lab on ${ctx.nodeName}.`);
+}
+
 function* client(ctx: Context, setup: Setup): Blocking<undefined> {
+  requireNode(ctx, setup.layout.clients);
   try {
     yield* setup.lab.client(labClientOf(ctx, setup));
   } catch (thrown) {
@@ -106,13 +113,14 @@ function* client(ctx: Context, setup: Setup): Blocking<undefined> {
 
 function* service(ctx: Context, setup: Setup, name: string, state: Term): Blocking<Become> {
   const { lab, solver, layout, seed } = setup;
+  const { on, handle } = lab.services[name] as LabService;
+  requireNode(ctx, on === "servers" || on === "clients" ? layout[on] : [layout.labNode]);
   const message = yield* receive();
   const isCall = isTagged(message, "$gen_call") && Array.isArray(message[1]) && message[1][0] instanceof Pid;
   const from = isCall ? (message[1] as From) : undefined;
   const sent = isCall ? message[2] : isTagged(message, "$gen_cast") ? message[1] : message;
   const request = fromSolution(ctx, solver, sent);
   try {
-    const { handle } = lab.services[name] as LabService;
     const result = handle(labProcessOf(ctx, setup), request, state, from && `n${from[0].node + 1}`);
     if (!Array.isArray(result) || result.length !== 2) throw new Error("handle must return [reply, state]");
     if (from !== undefined) replyTo(ctx, from, solver.fromLab(result[0]));
@@ -123,6 +131,7 @@ function* service(ctx: Context, setup: Setup, name: string, state: Term): Blocki
 }
 
 function* clock(ctx: Context, { layout }: Setup): Blocking<undefined> {
+  requireNode(ctx, [layout.labNode]);
   report(ctx, { is: "started", stage: layout.stage });
   yield* sleepUs(inUs(layout.durationMs) - ctx.now());
   report(ctx, { is: "finished" });

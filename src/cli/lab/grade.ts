@@ -16,6 +16,7 @@ import { FULL_MARKS, type Report, reportAsJson, reportOfProblem } from "./report
 import { fileStems, type ResultsFolder, resultsFolder, writeResult } from "./results-folder.ts";
 
 interface Grade extends Pick<HandIn, "name" | "file"> {
+  readonly unchecked: readonly string[];
   readonly report: Report;
   readonly journals: readonly string[];
 }
@@ -80,7 +81,7 @@ async function gradeAll(
   const queue = handIns.entries();
   let finished = 0;
   const work = async (): Promise<void> => {
-    for (const [index, { name, file, solution }] of queue) {
+    for (const [index, { name, file, solution, unchecked = [] }] of queue) {
       const report = solution.ok
         ? await checkConfined(checking, solution.value)
         : reportOfProblem(lab.info, seeds, solution.error);
@@ -89,7 +90,7 @@ async function gradeAll(
         const path = join(results.folder, `${stems[index]}.${id}.json`);
         return writeResult(results, path, journalText(failure, lab, solution.value));
       });
-      grades[index] = { name, file, report, journals };
+      grades[index] = { name, file, unchecked, report, journals };
       const problem = report.error === null ? "" : ` (${report.error.message})`;
       process.stderr.write(`[${++finished}/${handIns.length}] ${name}: ${report.score}${problem}\n`);
     }
@@ -102,19 +103,21 @@ function statusOf({ score, error }: Report): string {
   return error?.kind ?? (score === FULL_MARKS ? "passed" : "failed");
 }
 
-function causeOf({ stages, error }: Report): string {
+function causeOf({ report: { stages, error }, unchecked }: Grade): string {
   const failed = stages.find(({ failure }) => failure !== null);
-  return error?.message ?? (failed === undefined ? "" : `${failed.id}: ${failed.failure?.cause}`);
+  const cause = error?.message ?? (failed && `${failed.id}: ${failed.failure?.cause}`);
+  if (cause === undefined) return "";
+  return unchecked.length === 0 ? cause : `${cause} (not checked: ${printable(unchecked.join(", "))})`;
 }
 
 function csvOf({ lab, seeds }: Checking, grades: readonly Grade[]): string {
   const stages = lab.info.stages.map(({ id }) => `stage_${id}`);
   const table = csvTable(
     ["name", "file", "score", "status", ...stages, "seed", "cause", "journals"],
-    grades.map(({ name, file, report, journals }) => [
-      ...[name, file, report.score, statusOf(report)],
-      ...report.stages.map(({ earned }) => earned),
-      ...[seeds.seed, causeOf(report), journals.join(" ")],
+    grades.map((row) => [
+      ...[row.name, row.file, row.report.score, statusOf(row.report)],
+      ...row.report.stages.map(({ earned }) => earned),
+      ...[seeds.seed, causeOf(row), row.journals.join(" ")],
     ]),
   );
   // Without a byte order mark, Excel garbles names outside ASCII.
@@ -126,11 +129,13 @@ function summaryOf({ lab, seeds }: Checking, grades: readonly Grade[], results: 
   const counts = [...new Set(statuses)].map(
     (status) => `${statuses.filter((other) => other === status).length} ${status}`,
   );
-  const unchecked = grades.filter(({ report }) => report.error !== null);
+  const doubtful = grades.filter(
+    ({ report, unchecked }) => report.error !== null || (unchecked.length > 0 && report.score < FULL_MARKS),
+  );
   return [
     `${lab.info.id}, seed ${seeds.seed}: ${counts.join(", ")}`,
-    ...(unchecked.length === 0 ? [] : ["These have 0 points without a result; look at them:"]),
-    ...unchecked.map(({ name, report }) => `  ${name}: ${causeOf(report)}`),
+    ...(doubtful.length === 0 ? [] : ["These have no result, or files that were not checked; look at them:"]),
+    ...doubtful.map((row) => `  ${row.name}: ${causeOf(row)}`),
     `grades:   ${printable(results.csv)}`,
     `journals: ${printable(results.folder)}`,
     `Repeat it with --seed ${seeds.seed}${seeds.seeds === undefined ? "" : ` --seeds ${seeds.seeds}`}.`,

@@ -81,6 +81,20 @@ it("chooses the edited file that names the lab, and does not guess between two",
   expect(outcomes()).toEqual({ a: "a/copy of mine.ts", b: "ambiguous", c: "c/starter.ts", d: "missing" });
 });
 
+it("names the source files that it leaves out, apart from starters, copies and project files", () => {
+  save({
+    "a/solution.ts": solution("a"),
+    "a/copy.ts": solution("a"),
+    "a/starter.ts": solution("starter"),
+    "a/lib/helper.ts": "export const one = 1;",
+    "a/mix.exs": "defmodule Project do end",
+    "b/starter.ts": solution("starter"),
+    "b/mine.ts": solution("b", "ecko"),
+  });
+  const unchecked = findHandIns(folder, LAB).handIns.map((handIn) => handIn.unchecked);
+  expect(unchecked).toEqual([["a/lib/helper.ts"], ["b/mine.ts"]]);
+});
+
 it("follows no symbolic link", () => {
   save({ "a/echo.ts": solution("a"), "d/notes.txt": "" });
   symlinkSync(join(folder, "a"), join(folder, "b"));

@@ -16,6 +16,8 @@ export interface HandIn {
   /** The path of the solution from the class's folder; empty if none was chosen. */
   readonly file: string;
   readonly solution: Result<UserCode, Problem>;
+  /** Other files of its sub-folder that may be the student's real solution, or a part of it. */
+  readonly unchecked?: readonly string[];
 }
 
 interface Entry {
@@ -33,6 +35,7 @@ const ENTRIES_MAX = 2_000;
 const SOURCES_MAX = 100;
 const SYSTEM_FILE = /^(\.|__MACOSX$|Thumbs\.db$|desktop\.ini$)/i;
 const DEPENDENCIES = ["node_modules", "deps", "_build"];
+const PROJECT_FILE = /(\/(mix|config|test_helper)\.exs|_test\.exs|\.(d|test|spec|config)\.m?[jt]s)$/i;
 
 /** Every entry of the folder is either a hand-in or listed as ignored. Throws if the folder cannot be read. */
 export function findHandIns(folder: string, lab: LabInfo): { handIns: HandIn[]; ignored: string[] } {
@@ -121,16 +124,27 @@ function handInOfFolder(folder: Entry, lab: LabInfo): Found | undefined {
   if (sources.length > SOURCES_MAX) return without("ambiguous", `more than ${SOURCES_MAX} source files`);
   if (sources.length === 0 && files.some(({ name }) => name === RECORD_FILE)) return undefined;
   const candidates = sources.map(read).filter((found) => !isLab(found));
-  return choose(candidates, lab) ?? noSolution(files);
+  const chosen = choose(candidates, lab) ?? noSolution(files);
+  if (!chosen.solution.ok) return chosen;
+  const others = candidates.filter(
+    (found) => found.solution.ok && textOf(found) !== textOf(chosen) && !isStarter(found, lab),
+  );
+  return { ...chosen, unchecked: others.map(({ file }) => file).filter((file) => !PROJECT_FILE.test(file)) };
+}
+
+function textOf({ solution }: Found): string {
+  return solution.ok ? solution.value.text.trim() : "";
+}
+
+function isStarter(found: Found, lab: LabInfo): boolean {
+  return Object.values(lab.starters).some((text) => text.trim() === textOf(found));
 }
 
 /** Prefers files that name the lab, then those that differ from its starters. It never guesses between two attempts. */
 function choose(candidates: readonly Found[], lab: LabInfo): Found | undefined {
-  const textOf = ({ solution }: Found): string => (solution.ok ? solution.value.text.trim() : "");
-  const starters = Object.values(lab.starters).map((text) => text.trim());
   const unread = candidates.find(({ solution }) => !solution.ok);
   const named = candidates.filter((found) => labIdIn(textOf(found)) === lab.id);
-  const edited = named.filter((found) => !starters.includes(textOf(found)));
+  const edited = named.filter((found) => !isStarter(found, lab));
   if (edited.length === 0 && unread !== undefined) return unread;
   const best = [edited, named.slice(0, 1)].find((some) => some.length > 0) ?? candidates;
   if (new Set(best.map(textOf)).size <= 1) return best[0];

@@ -81,6 +81,8 @@ it("grades a class, in which each bad hand-in costs only its own marks", async (
     "class/=1+1.ts": Buffer.from(`\uFEFF${REFERENCE.replaceAll("\n", "\r\n")}`, "utf16le"),
     "class/Zoë_1_assignsubmission_file/counter.ex": read("solutions/reference.ex"),
     "class/starter.ts": read("starter.ts"),
+    "class/split/starter.ts": read("starter.ts"),
+    "class/split/mine.ex": "defmodule Counter do end",
     "class/empty.ex": "",
     "class/syntax.ex": "defmodule Counter do",
     "class/throws.ts": 'throw new Error("\\u001b[2J");',
@@ -100,9 +102,10 @@ it("grades a class, in which each bad hand-in costs only its own marks", async (
     ...{ "'=1+1.ts": "passed", Zoë_1_assignsubmission_file: "passed", "starter.ts": "failed" },
     ...{ "empty.ex": "invalid", "syntax.ex": "invalid", "throws.ts": "invalid" },
     ...{ "buffers.ts": "memory", "floods.ts": "passed", "exits.ts": "invalid", "reads.ts": "invalid" },
-    ...{ "writes.ts": "passed", "connects.ts": "passed", "fetches.ts": "invalid" },
+    ...{ "writes.ts": "passed", "connects.ts": "passed", split: "failed", "fetches.ts": "invalid" },
   });
   expect([code, connections, existsSync(join(folder, "made.txt"))]).toEqual([0, 0, false]);
+  for (const text of [stdout, rows["split"]?.["cause"]]) expect(text).toContain("not checked: split/mine.ex");
   for (const unwanted of ["the secret", "\u001b", "xxx"]) expect(stdout + stderr).not.toContain(unwanted);
   expect(new Set(Object.values(rows).map((row) => row["seed"]))).toEqual(new Set(["7"]));
   expect(JSON.parse(read(join(folder, `${ID}-grades/mabeam-grading.json`)))).toMatchObject({

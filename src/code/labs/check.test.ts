@@ -117,6 +117,17 @@ describe("a solution that misbehaves", () => {
     expect(await verdictOf(echoLab(), typescriptEcho())).toBe("passed");
   });
 
+  it.each(['"client", [origin]', '"clock", [origin]', '"service", [origin, "sum", 0]'])(
+    "cannot run the lab's %s on its own node",
+    async (call) => {
+      const lab = echoLab("services: { sum: { handle: () => [1, 1] } }");
+      const body = `const origin = ["only", 1]; ctx.spawn(["mabeam_lab", ${call}]); return reply(request, state);`;
+      expect(await verdictOf(lab, typescriptEcho(body))).toBe(
+        "runs: The solution started a process of the lab on n1.",
+      );
+    },
+  );
+
   it("cannot read other nodes as an invariant does", async () => {
     const spy = elixirEcho("{:reply, MABEAM.Simulation.states(:echo), state}");
     expect(await verdictOf(echoLab(), spy)).toMatch(/^runs: .*invariant/);
