@@ -3,9 +3,12 @@
 import { outcomesOf } from "../analysis/run/input-outcomes.ts";
 import { readResources } from "../api/resources.ts";
 import { reportOf } from "../api/run-report.ts";
+import { isElixirFile } from "../elixir/project/files.ts";
 import { err, ok, type Result } from "../engine/base/index.ts";
+import { fileNameOf } from "../engine/world/attachments.ts";
 import { tryReading } from "../engine/world/console-errors.ts";
-import { ELIXIR_APPLICATION, TESTS_SCENARIO } from "../host/user-code.ts";
+import { labIn } from "../host/lab-files.ts";
+import { codeIn, ELIXIR_APPLICATION, TESTS_SCENARIO } from "../host/user-code.ts";
 import { printLog } from "./elixir-log.ts";
 import { withElapsedTime } from "./progress.ts";
 import {
@@ -81,11 +84,15 @@ function parseWorkers(text: string): Result<number | "auto"> {
   return err(`--workers takes a whole number from 1 to ${WORKERS_MAX}, or "auto"; got "${text}"`);
 }
 
+function hasElixirLog({ scenario, parameters }: Plan): boolean {
+  if (labIn(parameters) === undefined) return scenario.id === ELIXIR_APPLICATION;
+  return isElixirFile(fileNameOf(codeIn(parameters) ?? ""));
+}
+
 async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> {
   const run = openPlan(plan, { checks: !flags.has("no-checks"), isLean: true });
-  const isElixir = plan.scenario.id === ELIXIR_APPLICATION;
   const stream = flags.has("json") ? process.stderr : process.stdout;
-  const endLog = isElixir
+  const endLog = hasElixirLog(plan)
     ? await printLog(run, (line) => stream.write(line), flags.has("verbose"))
     : undefined;
   const startedMs = performance.now();
@@ -97,7 +104,7 @@ async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> 
   const hashMatches = plan.expectedHash === undefined ? undefined : plan.expectedHash === result.hash;
   const report = { ...result, ...(hashMatches === undefined ? {} : { hashMatchesJournal: hashMatches }) };
   const { world } = run;
-  const hasSummary = flags.has("summary") || (isElixir && !flags.has("json"));
+  const hasSummary = flags.has("summary") || (plan.scenario.id === ELIXIR_APPLICATION && !flags.has("json"));
   const hasScore =
     !flags.has("json") && world.scenario.trainedModel !== undefined && Boolean(plan.parameters["data"]);
   const read =

@@ -41,7 +41,7 @@ function rowsOf(csv: string): Record<string, Record<string, string>> {
 }
 
 it("checks on a fresh seed, repeats it, and saves a journal that replays to the violation", async () => {
-  save({ "starter.ex": read("starter.ex") });
+  save({ "starter.ex": `IO.puts("my output")\n${read("starter.ex")}` });
   const first = await mabeam(`lab check ${ID} starter.ex --json --save failure.json`);
   const { seed, score, stages } = JSON.parse(first.stdout);
   expect([first.code, score < 100]).toEqual([1, true]);
@@ -50,6 +50,7 @@ it("checks on a fresh seed, repeats it, and saves a journal that replays to the 
   expect(again.stdout).toContain(`seed ${seed}: ${score} of 100 points`);
   expect(again.stdout).toContain(cause);
   const replay = await mabeam("run --input failure.json --allow-code");
+  expect([again.stdout, replay.stdout].map((text) => text.includes("my output"))).toEqual([false, true]);
   expect(replay.stdout).toMatch(new RegExp(`BROKEN +${check}.*equal to the journal's hash`, "s"));
 });
 
