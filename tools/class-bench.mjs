@@ -1,7 +1,7 @@
-// `npm run bench:class -- [PHONES]`: simulated phones vote on a real presenter's page while its simulation runs.
+// `npm run bench:class -- [PHONES]`: simulated phones answer predictions and vote as agents on a real presenter's page.
 //
 // The phones run the join page's own code over `ws`, and the relay is `mabeam serve --class`. The k-th vote counts as shown at the
-// first paint with k answers. Exit code 1 if a goal is missed.
+// first paint with k votes. The run plays during the predictions; a ballot holds it. Exit code 1 if a goal is missed.
 import { spawn } from "node:child_process";
 import { cpus } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -13,11 +13,13 @@ import { root } from "./project.mjs";
 
 /** @typedef {import("playwright").Page} Page */
 /** @typedef {{ frames: number, shown: [answers: number, atMs: number][] }} Watched */
+/** @typedef {{ phone: Phone, state?: import("../src/class/phone.ts").PhoneState }} Student */
 
 const goals = { p95Ms: 250, framesPerSecond: 30, joinMs: 5_000 };
 const rounds = 3;
 /** All votes of a round fall into this time. */
 const votingMs = 3_000;
+const measuredSeconds = (rounds * votingMs) / 1_000;
 const warmUpMs = 5_000;
 /** Lighthouse's mobile profile, with a processor four times slower. */
 const slow4g = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 93_750 };
@@ -61,10 +63,8 @@ function watch({ forMs, answers }) {
   return new Promise((resolve) => {
     const onFrame = () => {
       if (Date.now() <= endMs) watched.frames++;
-      const count = Number.parseInt(
-        document.querySelector(".live-poll .lesson-hint")?.textContent ?? "0",
-        10,
-      );
+      const line = document.querySelector(".live-poll .lesson-hint, .live .activity-row > span");
+      const count = Number(/(\d+) of /.exec(line?.textContent ?? "")?.[1] ?? 0);
       const isDone = Date.now() > endMs + (count >= answers ? 0 : 30_000);
       // A timer set here fires after this frame's paint.
       setTimeout(() => {
@@ -77,27 +77,76 @@ function watch({ forMs, answers }) {
   });
 }
 
-/** @param {Page} page @param {readonly Phone[]} phones @param {number} round */
-async function vote(page, phones, round) {
-  await page.getByLabel("Question", { exact: true }).fill("Will the leader survive?");
-  await press(page, "Pause and ask");
-  await page.getByText(`0 of ${phones.length} answered`).waitFor();
-  await page.evaluate(() => window.mabeam?.session.transport({ kind: "play" }));
-  const watching = page.evaluate(watch, { forMs: votingMs, answers: phones.length });
+/** @param {Page} page @param {readonly Student[]} voters @param {string} activity @param {(i: number) => unknown} messageOf */
+async function timeVotes(page, voters, activity, messageOf) {
+  const watching = page.evaluate(watch, { forMs: votingMs, answers: voters.length });
   const sentMs = await Promise.all(
-    phones.map(async (phone, i) => {
+    voters.map(async ({ phone }, i) => {
       await sleep(Math.random() * votingMs);
-      phone.send("prediction", { round, guess: i % 2 });
+      phone.send(activity, messageOf(i));
       return Date.now();
     }),
   );
   const { frames, shown } = await watching;
-  await press(page, "Reveal and continue");
-  await press(page, "Next question");
   const delaysMs = sentMs
     .sort((a, b) => a - b)
     .map((atMs, k) => (shown.find(([count]) => count > k)?.[1] ?? Number.POSITIVE_INFINITY) - atMs);
   return { frames, delaysMs };
+}
+
+/** @param {Page} page @param {readonly Student[]} students @param {number} round */
+async function predict(page, students, round) {
+  await page.getByLabel("Question", { exact: true }).fill("Will the leader survive?");
+  await press(page, "Pause and ask");
+  await page.getByText(/^0 of \d+ answered/).waitFor();
+  await page.evaluate(() => window.mabeam?.session.transport({ kind: "play" }));
+  const result = await timeVotes(page, students, "prediction", (i) => ({ round, guess: i % 2 }));
+  await press(page, "Reveal and continue");
+  await press(page, "Next question");
+  return result;
+}
+
+/** @param {Student} student */
+function ballotOf({ state }) {
+  const shared = /** @type {import("../src/class/activities/agent.ts").AgentShared | undefined} */ (
+    state?.shared["agent"]
+  );
+  const own = /** @type {import("../src/class/activities/agent.ts").AgentOwn | undefined} */ (
+    state?.own?.activities["agent"]
+  );
+  return { round: shared?.open?.round, canVote: Boolean(own?.seat) };
+}
+
+/** @param {Page} page @param {readonly Student[]} students */
+async function holdBallot(page, students) {
+  const timer = page.locator(".live").getByRole("timer");
+  const propose = page.getByRole("button", { name: "Propose another learning rate", disabled: false });
+  // An agent may have a proposal of its own first.
+  await timer.or(propose).waitFor();
+  await propose.evaluateAll((buttons) => /** @type {HTMLElement | undefined} */ (buttons[0])?.click());
+  await timer.waitFor();
+  while (students.some((student) => ballotOf(student).round === undefined)) await sleep(20);
+  const ballots = students.map(ballotOf);
+  const voters = students.filter((_, i) => ballots[i]?.canVote);
+  const round = ballots[0]?.round;
+  const result = await timeVotes(page, voters, "agent", (i) => ({
+    round,
+    choice: i % 3 ? "accept" : "reject",
+  }));
+  await press(page, "Close now");
+  await timer.waitFor({ state: "detached" });
+  while (students.some((student) => ballotOf(student).round === round)) await sleep(20);
+  return result;
+}
+
+/** @param {(round: number) => ReturnType<typeof timeVotes>} play */
+async function overRounds(play) {
+  const results = [];
+  for (let round = 1; round <= rounds; round++) results.push(await play(round));
+  return {
+    delaysMs: results.flatMap(({ delaysMs }) => delaysMs).sort((a, b) => a - b),
+    rate: results.reduce((sum, { frames }) => sum + frames, 0) / measuredSeconds,
+  };
 }
 
 /** From scanning the code to being in the class. @param {import("playwright").Browser} browser @param {string} address */
@@ -111,13 +160,26 @@ async function timeJoin(browser, address) {
   await page.goto(address);
   await press(page, "Join");
   await page.getByText("Connected", { exact: true }).waitFor();
-  return performance.now() - startMs;
+  const joinMs = performance.now() - startMs;
+  await page.close();
+  return joinMs;
 }
 
 /** @param {string} url @param {string} code @param {number} i */
-function simulatedPhone(url, code, i) {
+function simulatedStudent(url, code, i) {
   const openSocket = () => /** @type {never} */ (new WebSocket(`${url.replace("http", "ws")}relay/phone`));
-  return new Phone({ openSocket, saved: newPhone(code, `Phone ${i}`), save() {}, onChange() {} });
+  /** @type {Student} */
+  const student = {
+    phone: new Phone({
+      openSocket,
+      saved: newPhone(code, `Phone ${i}`),
+      save() {},
+      onChange(state) {
+        student.state = state;
+      },
+    }),
+  };
+  return student;
 }
 
 /** @param {import("playwright").Browser} browser @param {string} url @param {number} count */
@@ -131,43 +193,57 @@ async function measure(browser, url, count) {
   await press(page, "Start a live class");
   const code = (await page.locator("dialog .live-code").innerText()).replace(" ", "");
   await press(page, "Go to the run");
-  const phones = Array.from({ length: count }, (_, i) => simulatedPhone(url, code, i));
+  const students = Array.from({ length: count }, (_, i) => simulatedStudent(url, code, i));
+  const phones = students.map(({ phone }) => phone);
   try {
     await page.getByText(`${count} online`).waitFor();
-    const results = [];
-    for (let round = 1; round <= rounds; round++) results.push(await vote(page, phones, round));
-    const seconds = (rounds * votingMs) / 1_000;
-    return {
-      delaysMs: results.flatMap(({ delaysMs }) => delaysMs).sort((a, b) => a - b),
-      rate: results.reduce((sum, { frames }) => sum + frames, 0) / seconds,
-      rateAlone: baseline.frames / seconds,
-      joinMs: await timeJoin(browser, `${url}join/#${code}`),
-    };
+    const predictions = await overRounds((round) => predict(page, students, round));
+    const joinMs = await timeJoin(browser, `${url}join/#${code}`);
+    // A ballot leaves the screen with its last vote, before that is painted. So one more student is there, and never votes.
+    const silent = simulatedStudent(url, code, count);
+    phones.push(silent.phone);
+    await page.getByRole("tab", { name: "Vote" }).click();
+    await page.getByLabel("Time to vote").selectOption("90");
+    await press(page, "Let students vote");
+    await sleep(warmUpMs);
+    const ballots = await overRounds(() => holdBallot(page, students));
+    return { predictions, ballots, joinMs, rateAlone: baseline.frames / measuredSeconds };
   } finally {
     for (const phone of phones) phone.close();
   }
 }
 
+/** @param {string} name @param {Awaited<ReturnType<typeof overRounds>>} result @returns {[text: string, isMet: boolean][]} */
+function linesOf(name, { delaysMs, rate }) {
+  const [p50, p95 = Number.NaN] = [0.5, 0.95].map(
+    (share) => delaysMs[Math.ceil(share * delaysMs.length) - 1],
+  );
+  return [
+    [
+      `${name}: ${delaysMs.length} votes, sent to shown: p50 ${p50} ms, p95 ${p95} ms (goal ${goals.p95Ms} ms)`,
+      p95 <= goals.p95Ms,
+    ],
+    [`${name}: ${rate.toFixed(1)} frames/s (goal ${goals.framesPerSecond})`, rate >= goals.framesPerSecond],
+  ];
+}
+
 const [given = "300", ...stray] = process.argv.slice(2);
-if (!/^[1-9]\d*$/.test(given) || Number(given) >= 500 || stray.length > 0) {
-  process.stderr.write("usage: npm run bench:class -- [PHONES]   (1 to 499, default 300)\n");
+if (!/^[1-9]\d*$/.test(given) || Number(given) >= 499 || stray.length > 0) {
+  process.stderr.write("usage: npm run bench:class -- [PHONES]   (1 to 498, default 300)\n");
   process.exit(2);
 }
 const browser = await chromium.launch({ executablePath: await findBrowser(), args: launchArguments() });
 const relay = startRelay();
 try {
-  const { delaysMs, rate, rateAlone, joinMs } = await measure(browser, await relay.url, Number(given));
-  const [p50 = 0, p95 = 0] = [0.5, 0.95].map((share) => delaysMs[Math.ceil(share * delaysMs.length) - 1]);
+  const { predictions, ballots, rateAlone, joinMs } = await measure(browser, await relay.url, Number(given));
   /** @type {[text: string, isMet: boolean][]} */
   const lines = [
-    [`vote sent to shown: p50 ${p50} ms, p95 ${p95} ms (goal ${goals.p95Ms} ms)`, p95 <= goals.p95Ms],
-    [
-      `frames/s: ${rate.toFixed(1)} (goal ${goals.framesPerSecond}); without a class ${rateAlone.toFixed(1)}, ratio ${(rate / rateAlone).toFixed(2)}`,
-      rate >= goals.framesPerSecond,
-    ],
+    ...linesOf("predictions", predictions),
+    ...linesOf("agents' ballots", ballots),
     [`join on a throttled phone: ${Math.round(joinMs)} ms (goal ${goals.joinMs} ms)`, joinMs <= goals.joinMs],
   ];
-  process.stdout.write(`${given} phones, ${delaysMs.length} votes; ${cpus().length} × ${cpus()[0]?.model}\n`);
+  process.stdout.write(`${given} phones; ${cpus().length} × ${cpus()[0]?.model}\n`);
+  process.stdout.write(`without a class: ${rateAlone.toFixed(1)} frames/s\n`);
   for (const [text, isMet] of lines) process.stdout.write(`${isMet ? "met   " : "MISSED"} ${text}\n`);
   process.exitCode = lines.every(([, isMet]) => isMet) ? 0 : 1;
 } finally {
