@@ -18,6 +18,7 @@ const button = (page: Page, name: string | RegExp) => page.getByRole("button", {
 const code = (page: Page) => page.getByRole("textbox", { name: /^Code of supervised|^Code of my/ });
 const status = (page: Page) => page.locator(".lab-footer").getByRole("status");
 const runBar = (page: Page) => page.getByRole("region", { name: "Lab run" });
+const picture = (page: Page) => page.getByRole("img", { name: /^The history/ });
 
 async function openLabs(page: Page, address: string, language?: string): Promise<void> {
   await page.goto(address.startsWith("http") ? address : `./${address}`);
@@ -60,7 +61,9 @@ for (const [language, extension] of [
     await expect(runBar(page)).toContainText(cause, PATIENT);
     const faults = runBar(page).getByRole("listitem");
     await expect(faults).toHaveCount(1);
-    await expect(page).toHaveURL(/lens=spacetime/);
+    await expect(page).toHaveURL(/lens=lab/);
+    await expect(picture(page)).toContainText("kill n1:counter");
+    expect(await axeFindings(page, ".history")).toEqual([]);
     expect(await axeFindings(page, ".lab-run")).toEqual([]);
     const atViolation = await waitForRun(page, (run) => !run.playing && run.nowUs > 0);
     await page.evaluate('mabeam.session.transport({ kind: "seek", us: 100_000 })');
@@ -85,7 +88,12 @@ test("a failing run's link and journal open for someone else, after approval", a
   await check(page, source("solutions/reference.ts").replace('ctx.diskPut("count", count + 1);', ""));
   const cause = await page.locator(".lab-cause").innerText();
   await button(page, "Open the failing run").click();
-  await expect(page).toHaveURL(/lens=spacetime/, PATIENT);
+  await expect(page).toHaveURL(/lens=lab/, PATIENT);
+  // The picture labels both replies that the sentence compares.
+  const replies = [...cause.matchAll(/(?:returned|told) (\d+)/g)].map(([, n]) => new RegExp(`→ ${n}$`));
+  expect(replies).toHaveLength(2);
+  for (const hasText of replies)
+    await expect(picture(page).locator(".history-label[data-cited=true]", { hasText })).toBeInViewport();
   const download = page.waitForEvent("download");
   await chooseFromMenu(page, "Share", /^Journal/);
   const journal = readFileSync(await (await download).path(), "utf8");

@@ -6,6 +6,8 @@ export interface RunOutline {
   readonly scenario: string;
   /** Its platform features; undefined unless it is built on the platform. */
   readonly features?: readonly { readonly id: string }[] | undefined;
+  /** It runs a solution of a lab. */
+  readonly isLab?: boolean;
 }
 
 /** The folder that has this scenario. */

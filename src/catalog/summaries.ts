@@ -24,6 +24,7 @@ export function providedBy(run: RunOutline): ReadonlySet<string> {
   // For a feature that a user's file brings, and that is therefore in no manifest.
   const ofFeatures = run.features?.map(({ id }) => `feature:${id}`) ?? [];
   const provided = new Set([...foldersOf(run), ...ofScenario, ...ofFeatures]);
+  if (run.isLab === true) provided.add("lab");
   // The loop also visits what it adds.
   for (const name of provided)
     for (const inherited of MANIFESTS.find(({ id }) => id === name)?.provides ?? []) provided.add(inherited);

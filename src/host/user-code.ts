@@ -35,6 +35,11 @@ export function programsIn(parameters: Parameters | undefined): readonly string[
     : [...referencesIn(parameters).filter((file) => isLabFile(fileNameOf(file))), code];
 }
 
+/** Whether the run's code is the solution of a lab. */
+export function isLabRun(parameters: Parameters | undefined): boolean {
+  return programsIn(parameters).length > 1;
+}
+
 /** Runs with the same key can share a worker. It is empty for those that need no sandbox. */
 export function sandboxKeyOf(parameters: Parameters | undefined): string {
   return codeIn(parameters) === undefined ? "" : referencesIn(parameters).toSorted().join();

@@ -10,7 +10,7 @@ import type { EventMessages } from "../../engine/world/messages.ts";
 import type { Pending, Solver } from "./lab.ts";
 
 export type Report =
-  | { readonly is: "started"; readonly stage: string }
+  | { readonly is: "started"; readonly stage: string; readonly servers: number }
   | { readonly is: "recorded"; readonly name: string; readonly data: Term }
   | ({ readonly is: "invoked"; readonly value: Term } & Pending)
   | ({ readonly is: "completed"; readonly result: Term } & Pending)

@@ -132,7 +132,7 @@ function* service(ctx: Context, setup: Setup, name: string, state: Term): Blocki
 
 function* clock(ctx: Context, { layout }: Setup): Blocking<undefined> {
   requireNode(ctx, [layout.labNode]);
-  report(ctx, { is: "started", stage: layout.stage });
+  report(ctx, { is: "started", stage: layout.stage, servers: layout.servers.length });
   yield* sleepUs(inUs(layout.durationMs) - ctx.now());
   report(ctx, { is: "finished" });
   return undefined;

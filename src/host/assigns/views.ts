@@ -18,6 +18,7 @@ import type { ConsoleAssigns } from "./console.ts";
 import type { DensityAssigns } from "./density.ts";
 import type { EventsAssigns } from "./events.ts";
 import type { InspectorAssigns } from "./inspector.ts";
+import type { LabAssigns } from "./lab.ts";
 import type { TelemetryAssigns, VariablesAssigns } from "./platform.ts";
 import type { SpacetimeAssigns } from "./spacetime.ts";
 import type { SupervisionAssigns } from "./supervision.ts";
@@ -288,6 +289,7 @@ export interface AssignsByView {
   readonly output: { readonly text: string };
   readonly events: EventsAssigns;
   readonly spacetime: SpacetimeAssigns;
+  readonly lab: LabAssigns;
   readonly inspector: InspectorAssigns;
   readonly console: ConsoleAssigns;
 }

@@ -20,8 +20,19 @@ const WORDS: Readonly<Record<string, string>> = {
 
 const CUTS = /^(cut_links?|partition|split)$/;
 
-export function faultSpansOf({ notes, world: { actions } }: Run): readonly FaultSpan[] {
-  const spans: (FaultSpan & { readonly end: Action | undefined })[] = [];
+interface FaultAction extends FaultSpan {
+  readonly action: Action;
+  /** The action that cures it. */
+  readonly end: Action | undefined;
+}
+
+export function faultSpansOf(run: Run): readonly FaultSpan[] {
+  return faultActionsOf(run, SPANS_MAX).map(({ label, fromUs, toUs }) => ({ label, fromUs, toUs }));
+}
+
+/** The newest `countMax` faults. */
+export function faultActionsOf({ notes, world: { actions } }: Run, countMax: number): readonly FaultAction[] {
+  const spans: FaultAction[] = [];
   for (const note of notes) {
     const { atUs, action } = note.record;
     const ended = spans.filter(({ toUs, end }) => toUs === null && end !== undefined && ends(action, end));
@@ -33,11 +44,12 @@ export function faultSpansOf({ notes, world: { actions } }: Run): readonly Fault
       label: labelOf(note, spec?.title),
       fromUs: atUs,
       toUs: end === undefined ? atUs : null,
+      action,
       end,
     });
-    if (spans.length > SPANS_MAX) spans.shift();
+    if (spans.length > countMax) spans.shift();
   }
-  return spans.map(({ end: _end, ...span }) => span);
+  return spans;
 }
 
 function ends(action: Action, end: Action): boolean {

@@ -66,7 +66,7 @@ export async function runDraft(session: Session, { fileName, text }: UserCode): 
   // Any other Elixir is a voting policy. Its scenario is the platform, which lacks that page without one.
   const first =
     LAB_PARAMETER in lab.value
-      ? "spacetime"
+      ? "lab"
       : (FIRST_PAGES.get(scenario) ?? (isElixirFile(fileName) ? "policy" : firstPageOf(scenario)));
   const pages = run?.scenario === scenario ? lensesOf(run) : [];
   const lens = pages.includes(shown) && pages.includes(first) ? shown : first;

@@ -1,6 +1,6 @@
 /** Why a stage failed, and the way into its shrunk run. */
 
-import { type ReactNode, useState } from "react";
+import { type ReactNode, useEffect, useRef, useState } from "react";
 import type { LabFailure } from "../../analysis/labs/results.ts";
 import { approvedParameters, type LabFiles } from "../../host/sandbox/lab-client.ts";
 import { useSession } from "../shell/session-context.tsx";
@@ -9,7 +9,7 @@ import type { Session } from "../state/session.ts";
 import { defaultAddress } from "../state/session-address.ts";
 import { Button } from "../widgets/button.tsx";
 
-async function openFailure(session: Session, { run }: LabFailure, files: LabFiles): Promise<void> {
+async function openFailure(session: Session, { run, kind }: LabFailure, files: LabFiles): Promise<void> {
   const { scenario, seed, inputs, untilUs: atUs } = run;
   const parameters = { ...run.parameters, ...approvedParameters(files) };
   const address = {
@@ -18,15 +18,17 @@ async function openFailure(session: Session, { run }: LabFailure, files: LabFile
     inputs,
     parameters,
     atUs,
-    lens: "spacetime",
+    // The history has no messages, so it cannot show where a budget went.
+    lens: kind === "budget" ? "spacetime" : "lab",
   } as const;
   if (!(await session.openLink(address, false))) return;
   uiStore.setState({ labs: null, lesson: null, editorOpen: false, teachOpen: false, breakOpen: false });
+  requestAnimationFrame(() => document.getElementById("page")?.focus());
 }
 
 function faultsOf({ episodes, episodesBeforeShrinking: before, seed }: LabFailure): string {
   if (episodes === 0) return `Seed ${seed} fails without any fault.`;
-  const faults = episodes === 1 ? "1 fault" : `${episodes} faults`;
+  const faults = episodes === 1 ? "1 fault episode" : `${episodes} fault episodes`;
   return `Seed ${seed} fails with ${faults}${before > episodes ? `, shrunk from ${before}` : ""}:`;
 }
 
@@ -39,17 +41,19 @@ interface FailureProps {
 export function FailureCard({ stage, failure, files }: FailureProps): ReactNode {
   const session = useSession();
   const [isOpening, setIsOpening] = useState(false);
+  const card = useRef<HTMLElement>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a long table of stages would hide each new cause
+  useEffect(() => void card.current?.scrollIntoView({ block: "nearest" }), [failure.cause]);
   const open = (): void => {
     if (isOpening) return;
     setIsOpening(true);
     void openFailure(session, failure, files).finally(() => setIsOpening(false));
   };
   return (
-    <section className="lab-failure" aria-label={`Failure in ${stage}`}>
-      <p className="lab-aside">
-        {stage} violates: {failure.title}
-      </p>
+    <section className="lab-failure" ref={card} aria-label={`Failure in ${stage}`}>
+      <p className="lab-aside">Stage “{stage}” failed.</p>
       <p className="lab-cause">{failure.cause}</p>
+      <p className="lab-aside">Required: {failure.title}</p>
       <Button onPress={open}>{isOpening ? "Opening…" : "Open the failing run"}</Button>
       <p className="lab-aside">{faultsOf(failure)}</p>
       {failure.faults.length > 0 && <p className="lab-faults data">{failure.faults.join("\n")}</p>}

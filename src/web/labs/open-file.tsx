@@ -12,7 +12,7 @@ import { openLabs } from "../state/open-labs.ts";
 import { addNotice } from "../state/ui-store.ts";
 import { Button } from "../widgets/button.tsx";
 import { LANGUAGES, openLab, solutionName } from "./lab-library.ts";
-import { changeProgress, keep, keptStore, recordOf } from "./storage.ts";
+import { keep, keepDraft, keptStore, recordOf } from "./storage.ts";
 
 const EXTENSIONS = [".ts", ".mts", ".js", ".mjs", ".ex", ".exs"];
 
@@ -20,8 +20,7 @@ const EXTENSIONS = [".ts", ".mts", ".js", ".mjs", ".ex", ".exs"];
 export function replaceDraft({ id }: LabInfo, language: LabLanguage, text: string, what: string): void {
   const name = `${id}.${language}`;
   const before = recordOf(keptStore.getState(), "draft", name);
-  keep("draft", name, { text });
-  changeProgress(id, { language });
+  keepDraft(id, language, text);
   if (before === undefined || before.text === text) return;
   const sentence = `${solutionName(id, language)} ${what}.`;
   // An earlier notice with the same words would undo to an older text.

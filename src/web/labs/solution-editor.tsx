@@ -10,7 +10,7 @@ import { saveFile } from "../shell/save-file.ts";
 import { Button } from "../widgets/button.tsx";
 import { LANGUAGES, solutionName } from "./lab-library.ts";
 import { OpenFileButton, replaceDraft } from "./open-file.tsx";
-import { changeProgress, keep } from "./storage.ts";
+import { changeProgress, keepDraft } from "./storage.ts";
 
 interface SolutionProps {
   readonly info: LabInfo;
@@ -82,7 +82,7 @@ export function SolutionEditor({ info, language, text, error, cause, onCheck }: 
         language={support}
         marks={marks}
         place={place}
-        onChange={(changed) => changed !== text && keep("draft", `${info.id}.${language}`, { text: changed })}
+        onChange={(changed) => changed !== text && keepDraft(info.id, language, changed)}
         onRun={onCheck}
       />
       {(error !== undefined || marks.length > 0) && (

@@ -3,6 +3,7 @@ import {
   changeProgress,
   discardUnreadable,
   keep,
+  keepDraft,
   keepResult,
   keptStore,
   progressOf,
@@ -52,6 +53,16 @@ describe("the labs' storage", () => {
       best: 60,
     });
     expect(recordOf(keptStore.getState(), "checked", "a.elixir")?.result.score).toBe(20);
+  });
+
+  it("reopens a lab in the language of its draft, and a new lab in the language of another", () => {
+    keepDraft("a", "elixir", "x");
+    changeProgress("b", { language: "typescript" });
+    reload();
+    expect(["a", "c"].map((id) => progressOf(keptStore.getState(), id).language)).toEqual([
+      "elixir",
+      "typescript",
+    ]);
   });
 
   it("holds a refused draft in memory and lists it, until it can be saved", () => {

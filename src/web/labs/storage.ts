@@ -175,6 +175,12 @@ export function changeProgress(id: string, change: Partial<Progress>): void {
   keep("progress", id, { ...progressOf(keptStore.getState(), id), ...change });
 }
 
+/** Also records the language, so that the lab reopens on this draft whatever is chosen in other labs. */
+export function keepDraft(id: string, language: LabLanguage, text: string): void {
+  keep("draft", `${id}.${language}`, { text });
+  if (recordOf(keptStore.getState(), "progress", id)?.language !== language) changeProgress(id, { language });
+}
+
 export function keepResult(id: string, language: LabLanguage, checked: Checked): void {
   const { best } = progressOf(keptStore.getState(), id);
   changeProgress(id, { best: Math.max(best ?? 0, checked.result.score) });

@@ -89,6 +89,13 @@ const SHARED_PAGES: readonly PageEntry[] = [
     page: "Decisions",
     position: 2,
   },
+  {
+    id: "lab",
+    title: "Lab history",
+    needs: ["lab"],
+    hint: "What a lab’s clients observed, with the faults and the violation",
+    page: "Overview",
+  },
 ];
 
 const FEATURE_PAGES = MANIFESTS.flatMap(({ id, pages = [] }) =>

@@ -80,7 +80,8 @@ test.each(SCENARIOS)("$id keeps its pages, and gains only the listed ones", ({ i
 
 test("every page is listed in some scenario", () => {
   const ofElixirPolicy = { scenario: "platform", features: [{ id: "elixir-policy" }] };
-  const runs = [...SCENARIOS.map(({ id }) => ({ scenario: id })), ofElixirPolicy];
+  const ofLab = { scenario: "lab-raft-store", isLab: true };
+  const runs = [...SCENARIOS.map(({ id }) => ({ scenario: id })), ofElixirPolicy, ofLab];
   expect(new Set(runs.flatMap((run) => lensesOf(run)))).toEqual(new Set(LENS_IDS));
 });
 

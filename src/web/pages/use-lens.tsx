@@ -22,6 +22,7 @@ const GENERIC_PAGES: PageLoaders = {
   events: () => import("./events/events-lens.tsx"),
   density: () => import("./density/density-lens.tsx"),
   spacetime: () => import("./spacetime/spacetime-lens.tsx"),
+  lab: () => import("./lab/lab-lens.tsx"),
 };
 
 const LOADERS: PageLoaders = Object.assign(

@@ -1,5 +1,6 @@
 /** Shows the Labs screen in front of the run, or else the bar above a lab's run. Both are fetched on first use. */
 import { lazy, type ReactNode, Suspense } from "react";
+import { isLabRun } from "../../host/user-code.ts";
 import { uiStore, useRun, useUi } from "../state/hooks.ts";
 import { addNotice } from "../state/ui-store.ts";
 
@@ -27,6 +28,6 @@ const LabRunBar = lazy(() =>
 
 export function LabsSlot(): ReactNode {
   const isOpen = useUi((state) => state.labs !== null);
-  const isLabRun = useRun((run) => run.parameters["lab"] !== undefined);
-  return <Suspense fallback={null}>{isOpen ? <LabsScreen /> : isLabRun && <LabRunBar />}</Suspense>;
+  const isLab = useRun((run) => isLabRun(run.parameters));
+  return <Suspense fallback={null}>{isOpen ? <LabsScreen /> : isLab && <LabRunBar />}</Suspense>;
 }

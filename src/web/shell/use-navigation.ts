@@ -1,12 +1,14 @@
 /** The pages of the open run. */
+import { isLabRun } from "../../host/user-code.ts";
 import { type NavigationPage, navigationOf } from "../pages/navigation-pages.ts";
 import { useRun, useUi } from "../state/hooks.ts";
 
 export function useNavigation(): readonly NavigationPage[] {
   const scenario = useRun((run) => run.scenario) ?? "";
   const features = useRun((run) => run.features) ?? undefined;
+  const isLab = useRun((run) => isLabRun(run.parameters)) === true;
   const open = useUi((state) => state.lens);
   // Rounded, so that the navigation is not rendered for every process that starts.
   const processes = useRun((run) => 1_000 * Math.floor(run.processes / 1_000)) ?? 0;
-  return navigationOf({ scenario, features }, open, processes);
+  return navigationOf({ scenario, features, isLab }, open, processes);
 }

@@ -14,7 +14,7 @@ import { SUMMARIES } from "../../catalog/summaries.ts";
 import type { InspectorAction } from "../../host/assigns/views.ts";
 import type { Client } from "../../host/client.ts";
 import type { Action, ExportFile, InputRecord, Reply, Transport } from "../../host/protocol.ts";
-import { codeIn } from "../../host/user-code.ts";
+import { codeIn, isLabRun } from "../../host/user-code.ts";
 import { firstPageOf, type LensId, lensesOf } from "../pages/index.ts";
 import { NOTHING_CARRIED } from "./carried.ts";
 import { compareHash } from "./compare-hash.ts";
@@ -259,6 +259,7 @@ function standing(address: Address): Pick<UiState, "display" | "lesson" | "labs"
 
 /** The features of a user's code are not known before it has run, so its page stays. */
 function lensThatApplies({ scenario, parameters, lens }: Address): LensId {
+  if (isLabRun(parameters)) return "lab";
   const added = String(parameters?.["with"] ?? "").match(/[\w-]+/g);
   const pages = lensesOf({ scenario, features: added?.map((id) => ({ id })) });
   return pages.includes(lens) || codeIn(parameters) !== undefined ? lens : firstPageOf(scenario);

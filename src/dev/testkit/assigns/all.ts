@@ -43,6 +43,7 @@ export function assignsFixture(nowUs: number = FIXTURE_NOW_US): AssignsByView {
     events: eventsFixture(),
     timeline: timelineFixture(nowUs),
     spacetime: spacetimeFixture(nowUs),
+    lab: { nowUs, lanes: [], observations: [], faults: [], violation: null },
     consensus: consensusFixture(),
     cluster: clusterFixture(),
     inspector: inspectorFixture(),

@@ -1,0 +1,37 @@
+/** The data of a lab's history page: what the lab has observed on each node, the faults, and the violation. */
+
+export interface LabLane {
+  readonly node: string;
+  readonly role: "server" | "client" | "lab";
+}
+
+/** An operation from its call to its return, or a record, which takes no time. */
+export interface LabObservation {
+  readonly id: string;
+  readonly node: string;
+  readonly fromUs: number;
+  /** Null while an operation has not returned. */
+  readonly toUs: number | null;
+  readonly text: string;
+  /** The violation's sentence refers to it. */
+  readonly isCited: boolean;
+}
+
+export interface LabFault {
+  readonly fromUs: number;
+  /** Null until it is repaired. */
+  readonly toUs: number | null;
+  readonly text: string;
+  /** The node that it strikes; null for a fault of links. */
+  readonly node: string | null;
+}
+
+export interface LabAssigns {
+  readonly nowUs: number;
+  /** Empty until a lab's stage has begun. */
+  readonly lanes: readonly LabLane[];
+  /** In the order of `fromUs`. */
+  readonly observations: readonly LabObservation[];
+  readonly faults: readonly LabFault[];
+  readonly violation: { readonly atUs: number; readonly text: string } | null;
+}
