@@ -53,12 +53,13 @@ for (const [language, extension] of [
     await expect(page.getByRole("row", { name: /^No faults/ })).toContainText(/passed \d+ \/ \d+/);
     await button(page, "The counter is killed 8 times in a second").click();
     const failure = page.getByRole("region", { name: /^Failure in/ });
-    await expect(failure).toContainText("fails with 1 fault, shrunk from 8");
+    await expect(failure).toContainText("fails with 1 fault episode, shrunk from 8");
     const cause = await failure.locator(".lab-cause").innerText();
     expect(await axeFindings(page)).toEqual([]);
 
     await button(page, "Open the failing run").click();
     await expect(runBar(page)).toContainText(cause, PATIENT);
+    await expect(page.locator("#page")).toBeFocused();
     const faults = runBar(page).getByRole("listitem");
     await expect(faults).toHaveCount(1);
     await expect(page).toHaveURL(/lens=lab/);
@@ -167,7 +168,7 @@ test("drafts and hints survive a reload, Reset can be undone, and the history ha
   await page.goBack();
   await expect(page.getByRole("main", { name: "Labs" })).toHaveCount(0);
   await page.keyboard.press("ControlOrMeta+k");
-  await page.getByRole("combobox").fill("supervised counter");
+  await page.getByRole("combobox", { name: "Command" }).fill("supervised counter");
   await page.getByRole("option", { name: /Keep a count/ }).click();
   await button(page, "Show hint 1 of 4").click(PATIENT);
   await upload(page, "mine.ex", Buffer.from("\uFEFF# größer\r\n", "utf16le"));

@@ -11,7 +11,7 @@
  */
 
 import { DEFAULT_SCENARIO, SUMMARIES } from "../../catalog/summaries.ts";
-import { CODE_PARAMETER } from "../../host/user-code.ts";
+import { programsIn } from "../../host/user-code.ts";
 import { firstPageOf } from "../pages/index.ts";
 import { NOTHING_CARRIED } from "./carried.ts";
 import { WHOLE_PAGE } from "./display.ts";
@@ -156,9 +156,11 @@ export function withoutDefaults(address: Address, { runStore }: SessionOptions):
   const { run } = runStore.getState().assigns;
   if (run?.scenario !== address.scenario || !showsOpenedRun(runStore.getState())) return address;
   const { parameters = {}, ...rest } = address;
+  // The specs come from the code and its lab, so a link cannot open without those files.
+  const programs: readonly unknown[] = programsIn(parameters);
   const changed = Object.entries(parameters).filter(
     ([name, value]) =>
-      name === CODE_PARAMETER || value !== run.parameterSpecs.find((spec) => spec.name === name)?.initial,
+      programs.includes(value) || value !== run.parameterSpecs.find((spec) => spec.name === name)?.initial,
   );
   return changed.length === 0 ? rest : { ...rest, parameters: Object.fromEntries(changed) };
 }
