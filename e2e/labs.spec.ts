@@ -169,7 +169,7 @@ test("drafts and hints survive a reload, Reset can be undone, and the history ha
   await expect(page.getByRole("main", { name: "Labs" })).toHaveCount(0);
   await page.keyboard.press("ControlOrMeta+k");
   await page.getByRole("combobox", { name: "Command" }).fill("supervised counter");
-  await page.getByRole("option", { name: /Keep a count/ }).click();
+  await page.getByRole("option", { name: "Lab Supervised counter" }).click();
   await button(page, "Show hint 1 of 4").click(PATIENT);
   await upload(page, "mine.ex", Buffer.from("\uFEFF# größer\r\n", "utf16le"));
   await expect(code(page)).toHaveText("# größer");
