@@ -40,7 +40,7 @@ cast(ctx, address("policy", "n1"), ["outcome", 17, "reject"]);
 ## The agents
 
 - An honest agent is wrong once in 14 proposals. No two are wrong on the same proposal.
-- From the second stage on, four agents are liars. On three proposals in four, they all vote for the wrong decision.
+- From the second stage on, four agents are liars. On half of the proposals all four vote for the wrong decision, and on the others three of them do.
 - In one stage, the three honest agents and one liar form a new coalition halfway through, and the other liars turn honest.
 
 ## Guarantees
@@ -71,14 +71,18 @@ function liarsAt(lab: Shared, proposal: number): readonly string[] {
   return lab.parameters["swaps"] && proposal > PROPOSALS / 2 ? voters.slice(-4) : voters.slice(0, 4);
 }
 
-/** Errors and lies come at fixed rates and in random order, so that no seed is much harder than another. */
+/**
+ * Errors and lies come at fixed rates and in random order, so that no seed is much harder than another.
+ * Three liars are as likely as four, so the count of the votes does not tell which side is right.
+ */
 function voteOf(lab: Shared, voter: string, proposal: number): Decision {
   const turn = <Item>(name: string, items: readonly Item[]) =>
     lab.shared(`${name} ${Math.floor((proposal - 1) / items.length)}`).shuffle(items)[
       (proposal - 1) % items.length
     ];
-  const isWrong = liarsAt(lab, proposal).includes(voter)
-    ? turn("lies", [true, true, true, false])
+  const liars = liarsAt(lab, proposal);
+  const isWrong = liars.includes(voter)
+    ? turn("truths", [...liars, ...liars.map(() => "nobody")]) !== voter
     : turn("errors", [...VOTERS, ...VOTERS.map(() => "nobody")]) === voter;
   const right = rightDecision(lab, proposal);
   return isWrong ? opposite(right) : right;
@@ -140,9 +144,9 @@ export default defineLab({
   summary: "Decide proposals correctly when most of the voters lie, by learning whom to trust.",
   task: TASK,
   hints: [
-    "No rule that counts all votes equally can beat four liars among seven. The outcomes tell you who was wrong, so keep the votes until the outcome arrives.",
+    "When the votes are four to three, either side can be the liars, so counting them is not enough. The outcomes tell you who was wrong, so keep the votes until the outcome arrives.",
     "Trusting only the best agent is not enough, because it errs once in 14 proposals. Give each agent a weight, follow the heavier side, and halve the weight of everyone who was wrong. This is the weighted majority algorithm.",
-    "After 20 halvings, a liar that has turned honest needs far too long to count again. Forget old errors: after each outcome, scale the weights to a mean of 1 and raise each to at least 0.1.",
+    "After 30 halvings, a liar that has turned honest needs far too long to count again. Forget old errors: after each outcome, scale the weights to a mean of 1 and raise each to at least 0.1.",
     "Ask with a short timeout, and leave the weight of a silent agent as it is. Write the weights to disk after each outcome, or every restart repeats the first mistakes.",
   ],
   server: "policy",
@@ -234,9 +238,9 @@ export default defineLab({
       parameters: { hasLiars: true, mistakes: MISTAKES.liars },
       faults: ({ random }) =>
         Array.from(
-          { length: 12 },
+          { length: 30 },
           (_, turn): LabEpisode => ({
-            atMs: 2000 + 1000 * turn + random.between(0, 150),
+            atMs: 2000 + 400 * turn + random.between(0, 150),
             forMs: 60,
             fault: `crash node ${CHAIR}`,
           }),

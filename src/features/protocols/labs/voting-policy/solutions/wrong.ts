@@ -8,6 +8,18 @@ export default [
     replace: [["do: weights[voter])", "do: 1)"]],
   },
   {
+    title: "learns nothing, and sides with any minority of two or more",
+    language: "typescript",
+    check: "few_mistakes",
+    replace: [
+      ["+= weights[voter] ?? 0", "+= 1"],
+      [
+        "support.accept > support.reject ?",
+        "support.accept > support.reject === Math.min(support.accept, support.reject) < 2 ?",
+      ],
+    ],
+  },
+  {
     title: "follows the agent with the best record",
     language: "typescript",
     check: "few_mistakes",
