@@ -17,9 +17,9 @@ GenServer.call({:views, config.lab}, {:ping, boot, acknowledged})   #=> %{number
 \`\`\`
 
 \`\`\`ts
-call(ctx, address("store", node), ["append", key, value, client, seq]); // => "ok" | ["error", reason]
-call(ctx, address("store", node), ["get", key]); // => ["ok", list] | ["error", reason]
-call(ctx, address("views", config.lab), ["ping", boot, acknowledged]); // => { number: 2, primary: "n1", backup: "n3" }
+yield* call(ctx, address("store", node), ["append", key, value, client, seq]); // => "ok" | ["error", reason]
+yield* call(ctx, address("store", node), ["get", key]); // => ["ok", list] | ["error", reason]
+yield* call(ctx, address("views", config.lab), ["ping", boot, acknowledged]); // => { number: 2, primary: "n1", backup: "n3" }
 \`\`\`
 
 A client has one operation open at a time. After an error, or 150 ms without an answer, it asks the view service for the
@@ -27,9 +27,10 @@ primary and sends the same request again. \`seq\` starts at 1 and grows with eac
 
 ## The view service
 
+- The first server to ping becomes the primary. Each change gives a view with the next number.
 - A server has failed if it has not pinged for 250 ms, or pings with a new \`boot\`, a random integer that it draws at its start.
-- A failed or missing backup is replaced by an idle server. If there is none, the view has no backup.
-- A failed primary is replaced by its backup, but only if it has **acknowledged** the view by pinging with the view's number.
+- A failed or missing backup is replaced by an idle server. If there is none, \`backup\` is \`nil\` (\`null\` in TypeScript), and the primary works alone.
+- A failed primary is replaced by its backup, but only if the primary had **acknowledged** the view by pinging with the view's number.
 
 ## Guarantees
 
@@ -44,7 +45,7 @@ restart. You need no disk: a primary crashes only when a new backup has had 600 
 
 ## Budget
 
-Your servers may send 200 messages a second and 10 for each operation, pings and answers included.`;
+Together, your servers may send 200 messages a second and 10 for each operation, pings and answers included.`;
 
 const HINTS = [
   "Whatever a client has been told must still be true if the backup takes over in the next instant. Forward each operation, and answer only when the backup has confirmed it.",

@@ -19,10 +19,10 @@ GenServer.call({:fencing, :n2}, :read)                   #=> {:ok, value}, nil a
 \`\`\`
 
 \`\`\`ts
-call(ctx, address("fencing", "n1"), "acquire"); // => ["ok", token] | "busy"
-call(ctx, address("fencing", "n1"), ["release", token]); // => "ok"
-call(ctx, address("fencing", "n2"), ["write", token, value]); // => "ok" | "stale"
-call(ctx, address("fencing", "n2"), "read"); // => ["ok", value], null at first
+yield* call(ctx, address("fencing", "n1"), "acquire"); // => ["ok", token] | "busy"
+yield* call(ctx, address("fencing", "n1"), ["release", token]); // => "ok"
+yield* call(ctx, address("fencing", "n2"), ["write", token, value]); // => "ok" | "stale"
+yield* call(ctx, address("fencing", "n2"), "read"); // => ["ok", value], null at first
 \`\`\`
 
 Answer at once: a client waits 50 ms, and asks again later if the lock is busy. A holder writes twice, reads and releases.
@@ -31,7 +31,7 @@ Answer at once: a client waits 50 ms, and asks again later if the lock is busy. 
 
 - The lock is granted only when the previous lease has ended or its holder has released it.
 - Each token is greater than all earlier ones.
-- The storage refuses a write if it has accepted one with a greater token, and accepts it otherwise.
+- The storage answers \`stale\` to a write if it has accepted one with a greater token, and accepts it otherwise.
 - A read returns the value of the latest accepted write.
 - Clients get their turns: at least 6 holders write in the last 1.2 s of a run, when nothing fails any more.
 
@@ -259,7 +259,7 @@ export default defineLab({
     {
       id: "writes_fenced",
       kind: "safety",
-      title: "Only outdated tokens are refused.",
+      title: "The storage refuses outdated tokens, and no others.",
       check: wrongFencing,
     },
     {

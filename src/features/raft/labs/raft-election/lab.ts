@@ -17,7 +17,7 @@ GenServer.call({:raft, node}, :status)
 \`\`\`
 
 \`\`\`ts
-call(ctx, address("raft", node), "status");
+yield* call(ctx, address("raft", node), "status");
 // => ["follower", term] | ["candidate", term] | ["leader", term]
 \`\`\`
 

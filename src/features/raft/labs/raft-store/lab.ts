@@ -19,9 +19,9 @@ GenServer.call({:store, node}, {:get, key})
 \`\`\`
 
 \`\`\`ts
-call(ctx, address("store", node), ["append", key, value, client, seq]);
+yield* call(ctx, address("store", node), ["append", key, value, client, seq]);
 // => "ok" | ["error", "not_leader"]
-call(ctx, address("store", node), ["get", key]);
+yield* call(ctx, address("store", node), ["get", key]);
 // => ["ok", list] | ["error", "not_leader"]
 \`\`\`
 

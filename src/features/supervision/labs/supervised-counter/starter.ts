@@ -10,7 +10,10 @@ const counter = defineServer<number>("counter", {
   },
 });
 
-// Your task: put the counter under a supervisor (defineSupervisor, supervisorChild), and keep its count on the disk.
+// Your task: put the counter under a supervisor, and keep its count on the disk. Import these from "mabeam-live":
+//   const root = defineSupervisor("root", () => ["ok", [{ intensity: 3, period: 5 }, [child]]]);
+//   supervisorChild(root)   starts it, as serverChild starts a server; list root in modules too
+// A supervisor gives up after more than `intensity` restarts within `period` seconds.
 export default defineSolution("supervised-counter", {
   modules: [counter],
   start: () => serverChild(counter),
