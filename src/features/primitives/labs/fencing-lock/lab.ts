@@ -26,6 +26,7 @@ yield* call(ctx, address("fencing", "n2"), "read"); // => ["ok", value], null at
 \`\`\`
 
 Answer at once: a client waits 50 ms, and asks again later if the lock is busy. A holder writes twice, reads and releases.
+If a write gets no answer, it reads and writes again.
 
 ## Guarantees
 
@@ -81,8 +82,10 @@ function* acquire(lab: LabClient) {
 
 /** Writes until the storage answers. Every attempt has a value of its own, so a read names the write that it saw. */
 function* write(lab: LabClient, token: number) {
-  while (true) {
+  for (let attempt = 0; ; attempt++) {
     yield* lab.sleep(lab.random.between(10, 25));
+    // A restarted storage is read before a new write can hide a lost value.
+    if (attempt > 0) yield* read(lab);
     const value = Math.floor(lab.nowMs()) * 10 + lab.index;
     const pending = lab.invoke("write", "storage", { token, value });
     const answer = yield* lab.call(STORAGE, ["write", token, value], 50);
@@ -166,7 +169,7 @@ function wrongFencing(history: LabHistory): string | undefined {
     const what = `${write.client}'s write with token ${write.token} at ${Math.round(write.returnMs ?? 0)} ms`;
     const fence = newer.findLast((other) => other.result === "ok" && isBefore(other, write));
     if (write.result === "ok" && fence !== undefined) {
-      return `The storage accepted ${what}, after it had accepted one with token ${fence.token}.`;
+      return `The storage accepted ${what}, after it had accepted one with token ${fence.token} at ${Math.round(fence.returnMs ?? 0)} ms.`;
     }
     if (write.result === "stale" && newer.every((other) => isBefore(write, other))) {
       return `The storage refused ${what}, although no write had carried a greater token.`;

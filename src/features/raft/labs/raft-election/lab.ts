@@ -103,11 +103,11 @@ function reachable(history: LabHistory, { broken }: Period, server: string): str
 }
 
 function twoLeaders(history: LabHistory): string | undefined {
-  const leaders = new Map<number, string>();
-  for (const { server, term } of statuses(history).filter(({ role }) => role === "leader")) {
-    const first = leaders.get(term) ?? server;
-    if (first !== server) return `${first} and ${server} both became leader of term ${term}.`;
-    leaders.set(term, server);
+  const leaders = statuses(history).filter(({ role }) => role === "leader");
+  for (const { server, term, atMs } of leaders) {
+    const first = leaders.find((other) => other.term === term);
+    if (first === undefined || first.server === server) continue;
+    return `${first.server} and ${server} both became leader of term ${term}: ${first.server} said so at ${first.atMs} ms, and ${server} at ${atMs} ms.`;
   }
   return undefined;
 }

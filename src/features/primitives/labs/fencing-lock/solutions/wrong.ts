@@ -32,6 +32,12 @@ export default [
     replace: [['diskPut("stored", stored)', 'diskPut("stored", { ...stored, token: 0 })']],
   },
   {
+    title: "writes the storage's token to disk, but not its value",
+    language: "typescript",
+    check: "reads_latest",
+    replace: [['diskPut("stored", stored)', 'diskPut("stored", { ...stored, value: null })']],
+  },
+  {
     title: "keeps the value of a refused write",
     language: "typescript",
     check: "reads_latest",
