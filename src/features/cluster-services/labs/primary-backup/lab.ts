@@ -2,8 +2,7 @@
 
 import { defineLab, type LabClient, type LabHistory, type Term } from "mabeam-live";
 
-const TASK = `Keep a key-value store on two of three servers, a **primary** and a **backup**, so that it survives the loss
-of either. The lab's **view service** decides who they are. You write the servers.
+const TASK = `Keep a key-value store on two of three servers, a **primary** and a **backup**, so that it survives the loss of either. The lab's **view service** decides who they are. You write the servers.
 
 ## Interface
 
@@ -22,8 +21,7 @@ yield* call(ctx, address("store", node), ["get", key]); // => ["ok", list] | ["e
 yield* call(ctx, address("views", config.lab), ["ping", boot, acknowledged]); // => { number: 2, primary: "n1", backup: "n3" }
 \`\`\`
 
-A client has one operation open at a time. After an error, or 150 ms without an answer, it asks the view service for the
-primary and sends the same request again. \`seq\` starts at 1 and grows with each new operation of that \`client\`.
+A client has one operation open at a time. After an error, or 150 ms without an answer, it asks the view service for the primary and sends the same request again. \`seq\` starts at 1 and grows with each new operation of that \`client\`.
 
 ## The view service
 
