@@ -57,6 +57,8 @@ test("a panel opened from a menu by keyboard takes the focus and gives it back; 
   await learn.press("ArrowDown");
   await expect(page.getByRole("menuitem", { name: "Lessons" })).toBeFocused();
   await page.keyboard.press("ArrowDown");
+  await expect(page.getByRole("menuitem", { name: "Labs" })).toBeFocused();
+  await page.keyboard.press("ArrowDown");
   await page.keyboard.press("Enter");
   await expect(page.getByRole("complementary", { name: "Teach" })).toBeFocused();
   await page.keyboard.press("Tab");
