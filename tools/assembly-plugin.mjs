@@ -1,15 +1,19 @@
 // Compiles AssemblyScript on import: `import code from "./x/index.ts?assembled"` is the WebAssembly module, in base64, so that it
 // comes with its chunk and needs neither a request nor an address of its own.
-import { readdir, readFile } from "node:fs/promises";
-import { dirname } from "node:path";
+import { existsSync } from "node:fs";
+import { mkdir, readdir, readFile, rename, writeFile } from "node:fs/promises";
+import { dirname, join, relative } from "node:path";
+import { fingerprint } from "./fingerprint.mjs";
+import { root } from "./project.mjs";
 
+const cache = join(root, "node_modules", ".cache", "mabeam-assembly");
 const query = "?assembled";
 
 /** SIMD for pairs of doubles; a stub runtime, since nothing is allocated; no fast math, as all engines must give the same bits. */
 const options = ["--enable", "simd", "-O3", "--runtime", "stub", "--noAssert"];
 
 /**
- * The newest compilation, by its sources. Each worker is a build of its own and asks for the same module.
+ * The newest compilation, by the fingerprint of its sources. Each worker is a build of its own and asks for the same module.
  *
  * @type {{ key: string, code: Promise<Uint8Array> } | undefined}
  */
@@ -27,12 +31,29 @@ export function assembled() {
         const entry = id.slice(0, -query.length);
         const files = await filesBeside(entry);
         for (const file of files) this.addWatchFile(file);
-        const key = JSON.stringify([entry, await Promise.all(files.map((file) => readFile(file, "utf8")))]);
-        if (last?.key !== key) last = { key, code: assemble(entry) };
+        const sources = [relative(root, dirname(entry)), "tools/assembly-plugin.mjs", "package-lock.json"];
+        const key = fingerprint(root, sources);
+        if (last?.key !== key) last = { key, code: assembleOnce(entry, join(cache, `${key}.wasm`)) };
         return `export default ${JSON.stringify(Buffer.from(await last.code).toString("base64"))};`;
       },
     },
   };
+}
+
+/**
+ * Keeps the module on disk, because the compiler takes seconds and every test run needs its output.
+ *
+ * @param {string} entry
+ * @param {string} file
+ */
+async function assembleOnce(entry, file) {
+  if (existsSync(file)) return readFile(file);
+  const code = await assemble(entry);
+  await mkdir(cache, { recursive: true });
+  // Written aside and moved into place, so that another process never reads half a module.
+  await writeFile(`${file}.${process.pid}`, code);
+  await rename(`${file}.${process.pid}`, file);
+  return code;
 }
 
 /**

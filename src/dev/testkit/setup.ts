@@ -4,8 +4,11 @@
 // pinned, so that a failure is the same failure everywhere; FAST_CHECK_SEED and FAST_CHECK_RUNS widen the search.
 // A test that asked for a DOM (`// @vitest-environment happy-dom` on its first line) gets an empty page each time.
 import fc from "fast-check";
-import { afterEach } from "vitest";
+import { afterEach, expect } from "vitest";
 import { installGerman } from "../../analysis/narration/translations.ts";
+import { computeInSimd } from "../../host/simd/compute-in-simd.ts";
+import { accumulateIn } from "../../platform/mabeam/boosting/index.ts";
+import { computeIn } from "../../platform/mabeam/learning/index.ts";
 
 const PINNED_SEED = 20_261_123;
 
@@ -25,6 +28,12 @@ fc.configureGlobal({
 
 // Test files share their modules, so without this a file would depend on which one ran before it.
 installGerman(undefined);
+
+// Runs train with SIMD, as they do in the product. The plain arithmetic is its reference, and keeps its own tests.
+if (/\/(mabeam\/(learning|boosting)|host\/simd)\//.test(expect.getState().testPath ?? "")) {
+  computeIn();
+  accumulateIn();
+} else await computeInSimd();
 
 if (typeof document !== "undefined") {
   const { cleanup, configure } = await import("@testing-library/react");
