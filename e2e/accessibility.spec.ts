@@ -6,11 +6,11 @@ import { axeFindings } from "./axe.ts";
 import { chooseFromMenu, closePopover, openPopover } from "./frame.ts";
 import { openPage, waitForRun } from "./page.ts";
 import {
-  LENS_PLACES,
   lookEverywhere,
   OTHER_PLACES,
   openAtRest,
   openPlatformAtRest,
+  PAGE_PLACES,
   PLATFORM_PLACES,
 } from "./places.ts";
 import { smallTargets } from "./targets.ts";
@@ -39,7 +39,7 @@ async function findingsInThemes(
 }
 
 const SWEEPS = [
-  ["lens", LENS_PLACES, openAtRest],
+  ["page", PAGE_PLACES, openAtRest],
   ["panel, menu and dialog", OTHER_PLACES, openAtRest],
   ["page of the platform", PLATFORM_PLACES, openPlatformAtRest],
 ] as const;

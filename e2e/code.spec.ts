@@ -77,10 +77,10 @@ test("a policy and an objective run on their pages, and a built-in scenario leav
   // Every view passes the validation of what leaves the sandbox.
   for (const link of await page.getByRole("navigation").getByRole("button").all()) {
     await link.click();
-    await expect(page.locator(".lens-waiting")).toHaveCount(0);
+    await expect(page.locator(".page-waiting")).toHaveCount(0);
     for (const tab of await page.locator(".page-tabs button").all()) {
       await tab.click();
-      await expect(page.locator(".lens-waiting")).toHaveCount(0);
+      await expect(page.locator(".page-waiting")).toHaveCount(0);
     }
   }
   // The alerts view is a script of its own, which the sandbox asks for.

@@ -6,8 +6,8 @@ import { openPage, waitForRun } from "./page.ts";
 
 test.setTimeout(180_000);
 
-async function openAtEight(page: Page, lens = "telemetry"): Promise<void> {
-  await openPage(page, `#/run/learning-cluster?seed=42&lens=${lens}&speed=max&until=8`);
+async function openAtEight(page: Page, pageId = "telemetry"): Promise<void> {
+  await openPage(page, `#/run/learning-cluster?seed=42&lens=${pageId}&speed=max&until=8`);
   await waitForRun(page, (run) => !run.playing && run.nowUs >= 8_000_000);
 }
 

@@ -24,7 +24,7 @@ interface ReleasedLink {
 /** Today's wording of a text in the fixtures. Add a row when a text is reworded; the fixtures never change. */
 const LATER_WORDING: Readonly<Record<string, string>> = {
   "Go on: Two halves of a cluster": "Continue: Raft under a network partition",
-  Lenses: "Pages",
+  Pages: "Pages",
   "Or from a link you gave to a class": "Or import a class link",
   "Take over": "Import",
   "Student by student": "Answers by student",
@@ -82,7 +82,7 @@ for (const release of ["0e92253", "504deaa5"])
           hasOutcome: outcome !== null,
           problemCount: notices.length,
         });
-      await expect(page.getByRole("navigation", { name: worded("Lenses") })).toBeVisible({
+      await expect(page.getByRole("navigation", { name: worded("Pages") })).toBeVisible({
         visible: lensRailVisible,
       });
       for (const text of texts) await expect(page.getByText(worded(text)).first()).toBeVisible();

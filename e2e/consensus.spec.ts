@@ -4,8 +4,8 @@ import { expect, type Page, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { openPage, readRun, waitForRun } from "./page.ts";
 
-async function openAt(page: Page, scenario: string, lens: string, seconds: number): Promise<void> {
-  await openPage(page, `#/run/${scenario}?lens=${lens}&speed=max&until=${seconds}`);
+async function openAt(page: Page, scenario: string, pageId: string, seconds: number): Promise<void> {
+  await openPage(page, `#/run/${scenario}?lens=${pageId}&speed=max&until=${seconds}`);
   await waitForRun(page, (run) => !run.playing && run.nowUs >= seconds * 1_000_000);
 }
 
@@ -82,8 +82,8 @@ test("a scenario without a replicated log says so, and on a phone the lanes fit"
   await page.getByRole("button", { name: "Open a Raft scenario" }).click();
   await expect(picture(page)).toBeVisible();
   const isWider = await page.evaluate(() => {
-    const lens = document.querySelector(".consensus-lens");
-    return lens === null || lens.scrollWidth > lens.clientWidth;
+    const element = document.querySelector(".consensus-page");
+    return element === null || element.scrollWidth > element.clientWidth;
   });
   expect(isWider).toBe(false);
 });

@@ -21,7 +21,7 @@ test.afterAll(() => {
   server.close();
 });
 
-test("in a frame of another page: lens, play, time, and the whole page one press away", async ({
+test("in a frame of another page: page, play, time, and the whole page one press away", async ({
   page,
   baseURL,
   context,

@@ -88,17 +88,17 @@ test("the replay page opens from a file, asks nothing of any network, and moves 
   expect(wrong).toEqual([]);
 });
 
-for (const lens of ["stage", "density", "telemetry"] as const) {
-  test(`a picture of the ${lens} page is one that a browser decodes, with something on it`, async ({
+for (const pageId of ["stage", "density", "telemetry"] as const) {
+  test(`a picture of the ${pageId} page is one that a browser decodes, with something on it`, async ({
     page,
   }, info) => {
     test.setTimeout(240_000);
-    await openPage(page, `#/run/learning-cluster?seed=7&lens=${lens}&t=6`);
+    await openPage(page, `#/run/learning-cluster?seed=7&lens=${pageId}&t=6`);
     await waitForRun(page, (run) => run.nowUs >= 6_000_000 && !run.playing);
-    await expect(page.locator(".lens-container > :not(.lens-waiting)").first()).toBeVisible();
-    const box = await page.locator(".lens-container").boundingBox();
+    await expect(page.locator(".page-container > :not(.page-waiting)").first()).toBeVisible();
+    const box = await page.locator(".page-container").boundingBox();
     for (const ending of ["PNG", "SVG"] as const) {
-      const path = info.outputPath(`${lens}.${ending.toLowerCase()}`);
+      const path = info.outputPath(`${pageId}.${ending.toLowerCase()}`);
       await exportFrom(page, new RegExp(`^Image, ${ending}`), path);
       const type = ending === "PNG" ? "image/png" : "image/svg+xml";
       const address = `data:${type};base64,${readFileSync(path).toString("base64")}`;

@@ -16,9 +16,9 @@ test("opens running, invites to kill the leader, and says what that did with the
   await expect(page.getByRole("button", { name: "Kill the leader" })).toHaveCount(0);
 });
 
-test("every lens opens by its digit, live, and a selection stays while lenses change", async ({ page }) => {
+test("every page opens by its digit, live, and a selection stays while pages change", async ({ page }) => {
   await openPage(page, "#/run/learning-cluster?sel=n3");
-  for (const [digit, title, lens] of [
+  for (const [digit, title, opened] of [
     ["2", "Processes", "Supervision"],
     ["3", "Processes", "Processes"],
     ["4", "Decisions", "Variables"],
@@ -27,7 +27,7 @@ test("every lens opens by its digit, live, and a selection stays while lenses ch
     ["1", "Cluster", "Topology"],
   ] as const) {
     await page.keyboard.press(digit);
-    await expect(page.getByRole("main", { name: `${lens} page` })).toBeVisible();
+    await expect(page.getByRole("main", { name: `${opened} page` })).toBeVisible();
     await expect(page.getByRole("navigation").locator("[aria-current=page]")).toHaveText(title);
     await expect(page.getByRole("heading", { name: "Node n3" })).toBeVisible();
   }

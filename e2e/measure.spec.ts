@@ -35,7 +35,7 @@ test("many seeds give a table with intervals, and each seed opens at the state t
   await expect(panel).toHaveCount(0);
 });
 
-test("a hunt finds a planted defect, and shrinks its inputs to ten or fewer", async ({ page }) => {
+test("a hunt finds a seeded bug, and shrinks its inputs to ten or fewer", async ({ page }) => {
   test.setTimeout(400_000);
   await openPage(page, "#/run/supervision-basics?seed=1&t=1");
   await chooseFromMenu(page, "Analyse", "Measure");

@@ -12,7 +12,7 @@ export interface Place {
 }
 
 /** In the order of their shortcut keys. */
-const LENSES = [
+const PAGE_IDS = [
   ["1", "Topology"],
   ["2", "Supervision"],
   ["3", "Processes"],
@@ -29,20 +29,20 @@ const LENSES = [
 
 const byKey = (key: string) => (page: Page) => page.keyboard.press(key);
 
-export const LENS_PLACES: readonly Place[] = LENSES.map(([key, name]) => ({
+export const PAGE_PLACES: readonly Place[] = PAGE_IDS.map(([key, name]) => ({
   name,
   open: byKey(key),
   sign: (page) =>
-    page.getByRole("main", { name: `${name} page` }).locator(".lens-container > :not(.lens-waiting)"),
+    page.getByRole("main", { name: `${name} page` }).locator(".page-container > :not(.page-waiting)"),
   leaveKey: "Shift",
 }));
 
-/** The platform's pages have no keys, so they are opened from the navigation. `lens` is the title of what opens. */
-const platformPage = (title: string, lens = title, tab?: string): Place => ({
-  name: lens,
+/** The platform's pages have no keys, so they are opened from the navigation. `opened` is the title of what opens. */
+const platformPage = (title: string, opened = title, tab?: string): Place => ({
+  name: opened,
   open: (page) => goTo(page, title, tab),
   sign: (page) =>
-    page.getByRole("main", { name: `${lens} page` }).locator(".lens-container > :not(.lens-waiting)"),
+    page.getByRole("main", { name: `${opened} page` }).locator(".page-container > :not(.page-waiting)"),
   leaveKey: "Shift",
 });
 

@@ -5,8 +5,8 @@ import { axeFindings } from "./axe.ts";
 import { headless } from "./headless.ts";
 import { openPage, waitForRun } from "./page.ts";
 
-async function openAt(page: Page, scenario: string, lens: string): Promise<void> {
-  await openPage(page, `#/run/${scenario}?lens=${lens}&speed=max&until=8`);
+async function openAt(page: Page, scenario: string, pageId: string): Promise<void> {
+  await openPage(page, `#/run/${scenario}?lens=${pageId}&speed=max&until=8`);
   await waitForRun(page, (run) => !run.playing && run.nowUs >= 8_000_000);
 }
 

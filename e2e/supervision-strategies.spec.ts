@@ -5,12 +5,12 @@ import { axeFindings } from "./axe.ts";
 import { headless } from "./headless.ts";
 import { openPage, waitForRun } from "./page.ts";
 
-const LENS = "#/run/supervision-strategies?lens=supervision";
+const NAVIGATION = "#/run/supervision-strategies?lens=supervision";
 const row = (page: Page, id: string) => page.locator(`[data-row="n1/root/${id}"]`);
 const part = (page: Page, name: string | RegExp) => page.getByRole("region", { name });
 
 async function openTable(page: Page, query: string): Promise<void> {
-  await openPage(page, `${LENS}&${query}`);
+  await openPage(page, `${NAVIGATION}&${query}`);
   await page.getByRole("button", { name: "Show as table" }).press("Enter");
 }
 
@@ -98,8 +98,8 @@ test("keys alone: down to a transient child, another reason, and the run still r
   expect(again.events).toBe(run.events);
 });
 
-test("the lens changes nothing: at 8 s the headless hash", async ({ page }) => {
-  await openPage(page, `${LENS}&speed=max&until=8`);
+test("the page changes nothing: at 8 s the headless hash", async ({ page }) => {
+  await openPage(page, `${NAVIGATION}&speed=max&until=8`);
   const run = await waitForRun(page, (now) => !now.playing && now.nowUs === 8_000_000);
   expect(run.hash).toBe(headless("run", "supervision-strategies", "--seed", "42", "--until", "8s")["hash"]);
 });
@@ -112,7 +112,7 @@ for (const theme of ["light", "dark"] as const) {
     test(`axe finds nothing, ${theme}, ${room}`, async ({ page }) => {
       await page.setViewportSize(size);
       await page.emulateMedia({ colorScheme: theme, reducedMotion: "reduce" });
-      await openPage(page, `${LENS}&speed=max&until=6`);
+      await openPage(page, `${NAVIGATION}&speed=max&until=6`);
       await waitForRun(page, (run) => !run.playing);
       if (room === "phone") await page.locator(".detail-toggle").click();
       await expect(page.getByRole("radio", { name: "killed" })).toBeVisible();

@@ -86,7 +86,7 @@ test("a link to a past moment of a branch opens there elsewhere, and the old fut
   expect(later.hash).toBe(whole.hash);
 });
 
-test("the browser's Back undoes the change of lens and leaves the moment alone", async ({ page }) => {
+test("the browser's Back undoes the change of page and leaves the moment alone", async ({ page }) => {
   await openPage(page, "#/run/supervision-basics?seed=1&t=2");
   await settled(page, ({ nowUs }) => nowUs === 2_000_000);
   // Wait until the page has written its own URL. Before that there is no history entry to go back to.
@@ -140,7 +140,7 @@ test("two hundred states of the address round-trip through the page", async ({ p
           resolve();
         });
       });
-    const lenses = ["stage", "supervision", "processes", "events", "telemetry"];
+    const pageIds = ["stage", "supervision", "processes", "events", "telemetry"];
     const failures: string[] = [];
     for (let i = 0; i < 200; i++) {
       const seed = 1 + below(1_000_000);
@@ -150,7 +150,7 @@ test("two hundred states of the address round-trip through the page", async ({ p
         { length: count },
         (_, at) => `${(at + 1) / 100}:suspend:n1.${2 + below(9)}`,
       ).join(";");
-      const wanted = `#/run/supervision-basics?seed=${seed}&lens=${lenses[below(5)]}&t=${us / 1e6}${count > 0 ? `&do=${inputs}` : ""}`;
+      const wanted = `#/run/supervision-basics?seed=${seed}&lens=${pageIds[below(5)]}&t=${us / 1e6}${count > 0 ? `&do=${inputs}` : ""}`;
       history.replaceState(null, "", wanted);
       await session.openAddressBar();
       await reached(seed, us);

@@ -8,14 +8,14 @@ import { openPage, waitForRun } from "./page.ts";
 test("trials are ranked and picked, and the trial of a killed agent is tried again", async ({ page }) => {
   await openPage(page, "#/run/tune-digits?seed=42&speed=max&until=8");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 8_000_000 && !playing);
-  const lens = page.getByRole("region", { name: "Variables", exact: true });
-  await expect(lens).toContainText("Sampler: TPE");
-  await expect(lens).toContainText(/failed\s*0/);
+  const region = page.getByRole("region", { name: "Variables", exact: true });
+  await expect(region).toContainText("Sampler: TPE");
+  await expect(region).toContainText(/failed\s*0/);
   expect(await axeFindings(page)).toEqual([]);
 
-  await lens.getByRole("slider", { name: "Trials, best first" }).focus();
+  await region.getByRole("slider", { name: "Trials, best first" }).focus();
   await page.keyboard.press("Home");
-  const agent = lens.getByRole("button", { name: /^agent_\d$/ });
+  const agent = region.getByRole("button", { name: /^agent_\d$/ });
   await expect(agent).toBeVisible();
   const name = await agent.innerText();
   await agent.click();
@@ -24,5 +24,5 @@ test("trials are ranked and picked, and the trial of a killed agent is tried aga
 
   await runUntil(page, "10");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 10_000_000 && !playing);
-  await expect(lens).toContainText(/failed\s*1/);
+  await expect(region).toContainText(/failed\s*1/);
 });

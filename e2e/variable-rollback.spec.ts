@@ -4,7 +4,7 @@ import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { openPage, waitForRun } from "./page.ts";
 
-test("the guard takes back what the agents had agreed on, and the lens says why", async ({ page }) => {
+test("the guard takes back what the agents had agreed on, and the page says why", async ({ page }) => {
   await openPage(page, "#/run/variable-rollback?speed=max&until=6");
   await waitForRun(page, (now) => !now.playing && now.nowUs === 6_000_000);
   const versions = page.getByRole("region", { name: "Versions of learning_rate" });

@@ -65,10 +65,10 @@ export const catalogLists = [
     item: ["SeededBug", "analysis/seeded-bug.ts"],
   },
   {
-    output: "criterion-defects.ts",
-    name: "CRITERION_DEFECT_LISTS",
-    file: "criteria/defects.ts",
-    exported: "CRITERION_DEFECTS",
+    output: "criterion-bugs.ts",
+    name: "CRITERION_BUG_LISTS",
+    file: "criteria/bugs.ts",
+    exported: "CRITERION_BUGS",
     type: "T",
     item: ["MeasuredBugs", "analysis/seeded-bug.ts"],
   },
@@ -95,7 +95,7 @@ export const catalogLists = [
     file: "ui/index.ts",
     exported: "PAGES",
     type: "T",
-    item: ["FeaturePages", "web/lens.ts"],
+    item: ["FeaturePages", "web/page.ts"],
     isKeyed: true,
   },
   {

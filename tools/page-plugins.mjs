@@ -150,7 +150,7 @@ export function withWorker(html, files, pageFiles) {
 
 /**
  * The scripts and style sheets of a page and of its extensions, without those of the first load. Its module is named
- * `<id>-lens` or `<id>-page`, and an extension's `<id>-extension`.
+ * `<id>-page`, and an extension's `<id>-extension`.
  *
  * @param {string} page its id
  * @param {readonly Output[]} outputs of the build
@@ -168,8 +168,8 @@ export function filesOfPage(page, outputs) {
       );
     return found;
   };
-  const chunk = outputs.find(({ name }) => name === `${page}-lens` || name === `${page}-page`);
-  if (chunk === undefined) throw new Error(`no chunk is named ${page}-lens or ${page}-page`);
+  const chunk = outputs.find(({ name }) => name === `${page}-page`);
+  if (chunk === undefined) throw new Error(`no chunk is named ${page}-page`);
   const firstLoad = withImports(outputs.find(({ isEntry }) => isEntry === true));
   const extensions = outputs.filter(
     ({ name, imports }) => name === `${page}-extension` && imports !== undefined,

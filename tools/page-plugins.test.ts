@@ -59,9 +59,9 @@ describe("style in the page", () => {
 
 describe("the beginning of the page", () => {
   const page = '<head><script type="module" crossorigin src="./a.js"></script></head>';
-  const files = ["assets/sim.worker-x_-1.js", "assets/stage-lens-1.js", "a.bin", "b.js"];
+  const files = ["assets/sim.worker-x_-1.js", "assets/stage-page-1.js", "a.bin", "b.js"];
   const [, code = ""] =
-    /<script>([\s\S]*)<\/script>/.exec(withWorker(page, files, ["assets/stage-lens-1.js"])) ?? [];
+    /<script>([\s\S]*)<\/script>/.exec(withWorker(page, files, ["assets/stage-page-1.js"])) ?? [];
 
   /** Runs the page's script; what it asks for is answered when the test says so. */
   function begin(hash: string) {
@@ -111,7 +111,7 @@ describe("the beginning of the page", () => {
     expect(log.slice(1)).toEqual([
       "worker ./assets/sim.worker-x_-1.js",
       "fetch ./a.bin",
-      "fetch ./assets/stage-lens-1.js",
+      "fetch ./assets/stage-page-1.js",
     ]);
     await answer("paint");
     expect(log.at(-1)).toBe("run ./a.js");
@@ -130,7 +130,7 @@ describe("the beginning of the page", () => {
       { fileName: "react.js" },
       { fileName: "parts.js", imports: ["react.js"], viteMetadata: { importedCss: new Set(["parts.css"]) } },
       { fileName: "o.js", name: "overview-page", imports: ["react.js", "parts.js"] },
-      { fileName: "s.js", name: "stage-lens" },
+      { fileName: "s.js", name: "stage-page" },
     ];
     expect(filesOfPage("overview", outputs)).toEqual(["o.js", "parts.js", "parts.css"]);
     const extension = { fileName: "x.js", name: "overview-extension", imports: ["parts.js"] };
@@ -140,7 +140,7 @@ describe("the beginning of the page", () => {
       "parts.css",
       "x.js",
     ]);
-    expect(() => filesOfPage("market", outputs)).toThrow("market-lens");
+    expect(() => filesOfPage("market", outputs)).toThrow("market-page");
   });
 
   test("a page without script or worker is refused", () => {

@@ -48,7 +48,7 @@ async function thumbnailOf(page) {
   const picture = page.locator(".topic .picture-container");
   const box = await ((await picture.count()) > 0
     ? picture.first()
-    : page.locator(".lens-container")
+    : page.locator(".page-container")
   ).boundingBox();
   if (box === null) throw new Error("The page is not drawn.");
   const clip = { ...box, height: Math.min(box.height, box.width / ASPECT), scale: WIDTH_PX / box.width };

@@ -52,7 +52,7 @@ export async function choose(page, scenario) {
   await page.waitForFunction(
     (id) =>
       /** @type {Handle} */ (window).mabeam?.runStore.getState().assigns.run?.scenario === id &&
-      document.querySelector(".lens-waiting") === null,
+      document.querySelector(".page-waiting") === null,
     scenario,
     WAIT,
   );

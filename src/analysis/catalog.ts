@@ -30,7 +30,7 @@ export interface ScenarioEntry extends ScenarioSummary {
   readonly preset?: Parameters;
 }
 
-/** A lens: one of the nine standard pages, a tab of one, or the page that a feature adds. */
+/** One of the nine standard pages, a tab of one, or the page that a feature adds. */
 export interface PageEntry {
   /** Also the name of its view, and the value of `lens` in a link. */
   readonly id: string;
@@ -49,9 +49,9 @@ export interface PageEntry {
   readonly page?: string;
   /** The tabs of a page are sorted by it. */
   readonly position?: number;
-  /** It opens over the first lens of its page, and has no tab. */
+  /** It opens over the first tab of its `page`, and has no tab itself. */
   readonly isDialog?: boolean;
-  /** It has no tab in a run that lists this other lens. */
+  /** It has no tab in a run that lists this other page. */
   readonly replacedBy?: string;
   /** It has a tab only in a run with at least so many processes. */
   readonly processesMin?: number;

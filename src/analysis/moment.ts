@@ -11,6 +11,6 @@ export interface NamedMoment {
   readonly seed: number;
   readonly atUs: number;
   /** The view in which it is seen best. */
-  readonly lens: string;
+  readonly page: string;
   readonly selection?: string;
 }

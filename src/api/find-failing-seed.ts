@@ -8,7 +8,7 @@ import { writePlan } from "../engine/world/faults/plan-text.ts";
 import { resolveParameters } from "../engine/world/scenario.ts";
 import { refuseUnknown, wholeNumber } from "./arguments.ts";
 import type { Scenario } from "./define-scenario.ts";
-import { defectsOf, firstOfSeeds, openScenario, orThrow } from "./options.ts";
+import { firstOfSeeds, openScenario, orThrow, seededBugsOf } from "./options.ts";
 import { readResources } from "./resources.ts";
 import type { RunOptions } from "./run-scenario.ts";
 
@@ -68,7 +68,7 @@ export async function findFailingSeed(
   const count = wholeNumber("seeds", options.seeds ?? 100, 1, SEEDS_MAX);
   const first = firstOfSeeds(options.firstSeed ?? 1, count);
   const opened = await openScenario(scenario, options.parameters);
-  const defects = defectsOf(options.defects);
+  const defects = seededBugsOf(options.defects);
   const order = { scenario: opened.id, parameters: options.parameters ?? {}, defects };
   orThrow(resolveParameters(opened, order.parameters));
   const resources = readResources(opened, order.parameters);

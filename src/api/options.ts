@@ -10,7 +10,7 @@ import { type Parameters, resolveParameters, type Scenario } from "../engine/wor
 import { loadSimd } from "../host/load-simd.ts";
 import { readResources } from "./resources.ts";
 import type { RunOptions } from "./run-scenario.ts";
-import { checkDefects, DEFAULT_SEED, DEFAULT_UNTIL_US, inputsOfPlan, parseDuration } from "./run-setup.ts";
+import { checkSeededBugs, DEFAULT_SEED, DEFAULT_UNTIL_US, inputsOfPlan, parseDuration } from "./run-setup.ts";
 
 export function orThrow<T>(result: Result<T>, prefix = ""): T {
   if (!result.ok) throw new Error(prefix + result.error);
@@ -38,9 +38,9 @@ export async function openScenario(
   );
 }
 
-export function defectsOf(defects: readonly string[] = []): readonly string[] {
+export function seededBugsOf(defects: readonly string[] = []): readonly string[] {
   if (!Array.isArray(defects)) throw new Error("defects must be an array of names");
-  return orThrow(checkDefects(defects));
+  return orThrow(checkSeededBugs(defects));
 }
 
 export interface Settings extends EngineOptions {
@@ -62,7 +62,7 @@ export function settingsOf(scenario: Scenario, options: RunOptions): Settings {
     ...setup,
     untilUs: orThrow(parseDuration(String(until)), "until: "),
     inputs: orThrow(inputsOfPlan(lines.join("\n"), setup, INPUT_LIMITS), "faults, "),
-    defects: defectsOf(options.defects),
+    defects: seededBugsOf(options.defects),
     resources: readResources(scenario, setup.parameters),
     knownActions: ALL_ACTIONS,
     isLean: true,

@@ -1,7 +1,7 @@
 /** Validation of a run's settings, shared by the public API and the command line so that both accept the same. */
 
 import { allActionsFor } from "../catalog/actions.ts";
-import { CRITERION_DEFECT_LISTS } from "../catalog/generated/criterion-defects.ts";
+import { CRITERION_BUG_LISTS } from "../catalog/generated/criterion-bugs.ts";
 import { SEEDED_BUGS } from "../catalog/seeded-bugs.ts";
 import { err, type InputLimits, nearestName, ok, type Result } from "../engine/base/index.ts";
 import { compilePlan } from "../engine/world/faults/plan.ts";
@@ -69,18 +69,18 @@ function lazyWorld({ scenario, seed, parameters }: RunSetup): () => World {
   };
 }
 
-const CRITERION_DEFECT_NAMES = CRITERION_DEFECT_LISTS.flatMap(Object.keys);
+const CRITERION_BUG_NAMES = CRITERION_BUG_LISTS.flatMap(Object.keys);
 
-/** An empty name selects nothing, so `--defect ""` replays a journal without its defects. */
-export function checkDefects(names: readonly string[]): Result<readonly string[]> {
-  const known = [...SEEDED_BUGS.map(({ id }) => id), ...CRITERION_DEFECT_NAMES];
+/** An empty name selects nothing, so `--defect ""` replays a journal without its seeded bugs. */
+export function checkSeededBugs(names: readonly string[]): Result<readonly string[]> {
+  const known = [...SEEDED_BUGS.map(({ id }) => id), ...CRITERION_BUG_NAMES];
   const wanted = [...new Set(names)].filter((name) => name !== "");
   const unknown = wanted.find((name) => !known.includes(name));
-  return unknown === undefined ? ok(wanted) : err(unknownDefect(unknown, known));
+  return unknown === undefined ? ok(wanted) : err(unknownSeededBug(unknown, known));
 }
 
-export function unknownDefect(name: string, known = SEEDED_BUGS.map(({ id }) => id)): string {
-  if (CRITERION_DEFECT_NAMES.includes(name))
+export function unknownSeededBug(name: string, known = SEEDED_BUGS.map(({ id }) => id)): string {
+  if (CRITERION_BUG_NAMES.includes(name))
     return `a criterion catches the seeded bug "${name}", and no invariant; run mabeam roadmap --defect ${name}`;
   const nearest = nearestName(name, known);
   return `there is no seeded bug "${name}"; did you mean ${nearest}? docs/seeded-bugs.md lists them all`;

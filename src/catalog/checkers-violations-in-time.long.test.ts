@@ -13,7 +13,7 @@ const ONE_OF_EACH_CHECKER = SEEDED_BUGS.filter(({ checker, scenario }, i) => {
 
 const OF_TODAY = todaysShare(ONE_OF_EACH_CHECKER, 3);
 
-describe("a planted defect", { timeout: 600_000 }, () => {
+describe("a seeded bug", { timeout: 600_000 }, () => {
   it.each(OF_TODAY)("$id: its violation comes and goes with time", ({ id }) => {
     const { options, outcome } = runThatFinds(id);
     const { inputs, events, violation } = outcome;

@@ -4,7 +4,7 @@ import type { Outcome } from "../analysis/run/input-outcomes.ts";
 import { Run, type RunOptions } from "../analysis/run/run.ts";
 import { readResources } from "../api/resources.ts";
 import {
-  checkDefects,
+  checkSeededBugs,
   DEFAULT_SEED,
   DEFAULT_UNTIL_US,
   inputsOfPlan,
@@ -117,7 +117,7 @@ export async function planOf(
   const configured = await configure(found.value, values, recorded);
   if (!configured.ok) return configured;
   const { parameters } = configured.value;
-  const defects = checkDefects(values.get("defect")?.split(",") ?? recorded?.defects ?? []);
+  const defects = checkSeededBugs(values.get("defect")?.split(",") ?? recorded?.defects ?? []);
   if (!defects.ok) return defects;
   const setup = { ...configured.value, seed: seed.value };
   const faults = readFaults(values.get("faults"), limits, setup);

@@ -30,7 +30,7 @@ async function compared(a: RunSpec, b: RunSpec, untilUs: number) {
   return { ...facts.value, pieces };
 }
 
-test("works in pieces and says in words where two seeds part, with the curves the lenses draw", async () => {
+test("works in pieces and says in words where two seeds part, with the curves the pages draw", async () => {
   const { content, rows, a, b, atUs, pieces } = await compared(A, { ...A, seed: 43 }, 2_000_000);
   expect(pieces).toBeGreaterThan(1);
   expect(atUs).toBe(2_000_000);
@@ -40,14 +40,14 @@ test("works in pieces and says in words where two seeds part, with the curves th
   expect(Object.keys(b.telemetry.series)).toEqual(Object.keys(a.telemetry.series));
 });
 
-test("a planted defect makes the difference, and its first violation is a figure", async () => {
+test("a seeded bug makes the difference, and its first violation is a figure", async () => {
   const b = { ...A, defects: ["raft_commit_without_quorum"] };
   const { course, rows } = await compared(A, b, 2_000_000);
   expect(course?.atUs).toBeGreaterThan(0);
   expect(rows.every((row) => row.a !== null || row.b !== null)).toBe(true);
 });
 
-test("shows B as a lens does at any moment, forwards and backwards, as a run of its own would be", async () => {
+test("shows B as a page does at any moment, forwards and backwards, as a run of its own would be", async () => {
   const compare = host();
   await compare.open(A, { ...A, seed: 43 });
   const lookAt = async (atUs: number) => {
@@ -82,7 +82,7 @@ test("refuses what it does not know with a sentence", async () => {
   expect(await compare.open({ ...A, scenario: "nowhere" }, A)).toMatchObject({ ok: false });
 });
 
-test("offers the parameters of the scenario and the defects its checkers find", async () => {
+test("offers the parameters of the scenario and the seeded bugs its checkers find", async () => {
   const reply = await host().variations("supervision-basics");
   if (!reply.ok) throw new Error(reply.error);
   expect(reply.value.defects.map(({ id }) => id)).toContain("supervisor_forgets_sibling");

@@ -26,7 +26,7 @@ import { CompareViewport } from "./compare-viewport.ts";
 import type { Driving } from "./live-view.ts";
 import { type LoadResource, openSpec } from "./open-spec.ts";
 import type { CarriedParameters, FeatureChange, Parameters, Reply } from "./protocol.ts";
-import { defectProblem, variationsOf } from "./variations.ts";
+import { bugProblem, variationsOf } from "./variations.ts";
 import { eventRow } from "./views/event-rows.ts";
 import { loadView } from "./views/index.ts";
 import { createTelemetryView } from "./views/telemetry-view.ts";
@@ -68,7 +68,7 @@ export class CompareHost implements CompareApi {
     this.#lockstep = undefined;
     this.#viewport = undefined;
     this.#b = b;
-    const problem = defectProblem([...(a.defects ?? []), ...(b.defects ?? [])]);
+    const problem = bugProblem([...(a.defects ?? []), ...(b.defects ?? [])]);
     if (problem !== undefined) return { ok: false, error: problem };
     const left = await openSpec(a, this.#options.loadResource);
     if (!left.ok) return left;

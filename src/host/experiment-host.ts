@@ -11,7 +11,7 @@ import { loadScenario } from "../catalog/load-scenario.ts";
 import { resourceNamesOf } from "../engine/world/attachments.ts";
 import type { Resources, Scenario } from "../engine/world/scenario.ts";
 import { prepareInputs } from "./load-console.ts";
-import { defectProblem } from "./variations.ts";
+import { bugProblem } from "./variations.ts";
 
 /** A request to the worker. Every reply about it carries the same `id`. */
 export interface ExperimentCall {
@@ -96,7 +96,7 @@ async function compute(
     const resources = await resourcesOf(resourceNamesOf(scenario.value, order.parameters ?? {}));
     return runFeatureJob({ id, ...order }, scenario.value, resources, options);
   }
-  const unknown = defectProblem(order.defects);
+  const unknown = bugProblem(order.defects);
   if (unknown !== undefined) return { ok: false, error: unknown };
   const resources = await resourcesOf(resourceNamesOf(scenario.value, order.parameters));
   const prepared = await prepareInputs(order.kind === "seed" ? (order.faults ?? []) : order.inputs);

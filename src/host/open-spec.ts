@@ -33,7 +33,7 @@ export async function openSpec(spec: RunSpec, loadResource: LoadResource): Promi
   const prepared = await prepareInputs(inputs.value);
   if (!prepared.ok) return prepared;
   const defects = spec.defects ?? [];
-  const unknown = defects.length === 0 ? undefined : (await import("./variations.ts")).defectProblem(defects);
+  const unknown = defects.length === 0 ? undefined : (await import("./variations.ts")).bugProblem(defects);
   if (unknown !== undefined) return { ok: false, error: unknown };
   const resources = await resourcesOf(resourceNamesOf(scenario, parameters.value), loadResource);
   if (!resources.ok) return resources;

@@ -8,10 +8,10 @@ import type { Variations } from "./compare-protocol.ts";
 import type { Reply } from "./protocol.ts";
 
 /** The first seeded bug that is not in the catalogue, as a sentence; undefined when all are. */
-export function defectProblem(defects: readonly string[]): string | undefined {
+export function bugProblem(defects: readonly string[]): string | undefined {
   for (const id of defects) {
-    const defect = findSeededBug(id);
-    if (!defect.ok) return defect.error;
+    const seededBug = findSeededBug(id);
+    if (!seededBug.ok) return seededBug.error;
   }
   return undefined;
 }

@@ -10,7 +10,7 @@ import { run } from "../project.mjs";
 /** The newest that runs on Node 20. */
 const LIGHTHOUSE = "lighthouse@12.8.2";
 const RUNS = 3;
-const LENSES = [
+const PAGE_IDS = [
   "stage",
   "supervision",
   "processes",
@@ -34,7 +34,7 @@ const LENSES = [
 export const PAGES = [
   { name: "landing page", hash: "" },
   { name: "lesson", hash: "#/?lesson=two-halves" },
-  ...LENSES.map((id) => ({ name: `lens=${id}`, hash: `#/run/learning-cluster?lens=${id}` })),
+  ...PAGE_IDS.map((id) => ({ name: `lens=${id}`, hash: `#/run/learning-cluster?lens=${id}` })),
 ];
 
 /**

@@ -25,7 +25,7 @@ export async function spacetimeGoals(executablePath, url) {
       const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
       await page.goto(url + FULL);
       await page.waitForFunction(isAtRest, 20_000_000, { timeout: 120_000 });
-      drawn.push(await openLens(page));
+      drawn.push(await showPage(page));
       rates.push(await pan(page));
       await page.close();
     }
@@ -44,7 +44,7 @@ export async function spacetimeGoals(executablePath, url) {
  *
  * @param {import("playwright").Page} page
  */
-async function openLens(page) {
+async function showPage(page) {
   // Install the listener before the press, because a later message to the browser could be overtaken by it.
   await page.evaluate((least) => {
     const drawn = new Promise((resolve) => {

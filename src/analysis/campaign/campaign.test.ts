@@ -3,36 +3,36 @@ import { SCENARIOS, withFeaturesOf } from "../../catalog/scenarios.ts";
 import { findSeededBug, SEEDED_BUGS } from "../../catalog/seeded-bugs.ts";
 import { runThatFinds } from "../../dev/testkit/sim/bug-seeds.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
-import { AGREEMENT_DEFECTS } from "../../features/agreement/model/index.ts";
-import * as auctionDefects from "../../features/market/auction/defects.ts";
-import * as exchangeDefects from "../../features/market/exchange/defects.ts";
-import * as studyDefects from "../../features/studies/model/defects.ts";
-import * as alertDefects from "../../platform/foundation/alerts/defects.ts";
-import { RAFT_DEFECTS } from "../../platform/foundation/consensus/index.ts";
-import { DETECTOR_DEFECTS } from "../../platform/foundation/detectors/index.ts";
-import { PLACEMENT_DEFECTS } from "../../platform/foundation/distributed-supervision/index.ts";
-import { ELECTION_DEFECTS } from "../../platform/foundation/election/index.ts";
-import { SWIM_DEFECTS } from "../../platform/foundation/membership/index.ts";
+import { AGREEMENT_BUGS } from "../../features/agreement/model/index.ts";
+import * as auctionBugs from "../../features/market/auction/bugs.ts";
+import * as exchangeBugs from "../../features/market/exchange/bugs.ts";
+import * as studyBugs from "../../features/studies/model/bugs.ts";
+import * as alertBugs from "../../platform/foundation/alerts/bugs.ts";
+import { RAFT_BUGS } from "../../platform/foundation/consensus/index.ts";
+import { DETECTOR_BUGS } from "../../platform/foundation/detectors/index.ts";
+import { PLACEMENT_BUGS } from "../../platform/foundation/distributed-supervision/index.ts";
+import { ELECTION_BUGS } from "../../platform/foundation/election/index.ts";
+import { SWIM_BUGS } from "../../platform/foundation/membership/index.ts";
 import { LOCK_IGNORES_LEASE } from "../../platform/foundation/primitives/index.ts";
 import { DEAD_HOLDERS, TWO_HOLDERS } from "../../platform/foundation/process-registry/index.ts";
 import { KEEPS_LOST_NAME, MISSES_CHANGE } from "../../platform/foundation/replicated-registry/index.ts";
 import {
   FORGETS_INCARNATION,
   KEEPS_OLD_VERSION,
-  MACHINE_DEFECTS,
+  MACHINE_BUGS,
   READS_COPY,
-} from "../../platform/mabeam/variables/defects.ts";
+} from "../../platform/mabeam/variables/bugs.ts";
 import { Nemesis } from "./nemesis.ts";
 import { replaySeed, runSeed, type SeedOptions } from "./seed-run.ts";
 import { shrink } from "./shrink.ts";
 
-const SHARED_DATA_DEFECTS = [
+const SHARED_DATA_BUGS = [
   "counter_merges_by_adding",
   "counter_forgets_on_restart",
   "counter_takes_last_heard",
 ] as const;
 
-const VARIABLE_DEFECTS = [...MACHINE_DEFECTS, KEEPS_OLD_VERSION, FORGETS_INCARNATION, READS_COPY] as const;
+const VARIABLE_BUGS = [...MACHINE_BUGS, KEEPS_OLD_VERSION, FORGETS_INCARNATION, READS_COPY] as const;
 
 const SECOND = 1_000_000;
 
@@ -42,24 +42,24 @@ function seedOf(scenario: string, seed: number, more: Partial<SeedOptions> = {})
   return { ...optionsFor(scenario, seed), defects: [], ...phases, ...more };
 }
 
-describe("the catalogue of planted defects", () => {
-  it("lists every defect that a module declares, once", () => {
+describe("the catalogue of seeded bugs", () => {
+  it("lists every seeded bug that a module declares, once", () => {
     const ids = SEEDED_BUGS.map(({ id }) => id);
-    const ofServices = [...DETECTOR_DEFECTS, ...SWIM_DEFECTS, ...ELECTION_DEFECTS, ...PLACEMENT_DEFECTS];
-    const ofShared = [...SHARED_DATA_DEFECTS, LOCK_IGNORES_LEASE];
+    const ofServices = [...DETECTOR_BUGS, ...SWIM_BUGS, ...ELECTION_BUGS, ...PLACEMENT_BUGS];
+    const ofShared = [...SHARED_DATA_BUGS, LOCK_IGNORES_LEASE];
     const declared = [
-      ...RAFT_DEFECTS,
-      ...VARIABLE_DEFECTS,
+      ...RAFT_BUGS,
+      ...VARIABLE_BUGS,
       TWO_HOLDERS,
       KEEPS_LOST_NAME,
       MISSES_CHANGE,
       ...ofServices,
       ...ofShared,
-      ...Object.values(auctionDefects),
-      ...Object.values(exchangeDefects),
-      ...Object.values(alertDefects),
-      ...Object.values(studyDefects),
-      ...AGREEMENT_DEFECTS,
+      ...Object.values(auctionBugs),
+      ...Object.values(exchangeBugs),
+      ...Object.values(alertBugs),
+      ...Object.values(studyBugs),
+      ...AGREEMENT_BUGS,
       DEAD_HOLDERS,
     ];
     expect(new Set(ids).size).toBe(ids.length);

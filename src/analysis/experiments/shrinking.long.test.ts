@@ -29,9 +29,9 @@ describe("shrinking", () => {
 
 /** Searches this seed, shrinks what is found, and sees it break again as it was told. */
 function inputsNeeded(id: string, seed: number): number {
-  const defect = findSeededBug(id);
-  if (!defect.ok) throw new Error(defect.error);
-  const { scenario, checker } = defect.value;
+  const seededBug = findSeededBug(id);
+  if (!seededBug.ok) throw new Error(seededBug.error);
+  const { scenario, checker } = seededBug.value;
   const { resources } = optionsFor(scenario, seed);
   const run = { scenario, seed, parameters: {}, defects: [id] };
   const hunted = inCatalog(searchSeed)({ kind: "seed", ...run }, resources);

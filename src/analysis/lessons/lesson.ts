@@ -33,7 +33,7 @@ export interface LessonRun {
   /** Virtual seconds per second while it plays; slow enough to follow. */
   readonly speed: number;
   /** The page that shows it best. */
-  readonly lens: string;
+  readonly page: string;
   readonly selection?: string;
 }
 
@@ -122,7 +122,7 @@ export type OpenRun = (run: Pick<LessonRun, "scenario" | "parameters" | "inputs"
 /** A search through the seeds of the lesson's run for one that breaks an invariant. */
 export interface LessonSeedSearch {
   /** Id of the seeded bug. */
-  readonly defect: string;
+  readonly seededBug: string;
   /** Id of the checker that must fail. */
   readonly checker: string;
   readonly strikes: FaultRate;
@@ -181,7 +181,7 @@ export interface Lesson {
   readonly setting: Text;
   readonly run: LessonRun;
   /** The time and page to show during predictions, if the run's own would reveal an answer. */
-  readonly predict?: Partial<Pick<LessonRun, "fromUs" | "lens">>;
+  readonly predict?: Partial<Pick<LessonRun, "fromUs" | "page">>;
   /** A value that nodes change during the run, shown beside it. `figure` holds the millisecond at which each does. */
   readonly nodeValues?: {
     readonly title: Text;

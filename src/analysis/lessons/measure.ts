@@ -54,8 +54,8 @@ export function lineOf(run: Run, chart: string, line: string): number {
 
 function searchesFrom(first: number, material: LessonMaterial): SearchSeeds {
   const { resources } = material;
-  return ({ scenario, defect, checker, strikes, count }) => {
-    const order = { scenario, defects: [defect], parameters: {} };
+  return ({ scenario, seededBug, checker, strikes, count }) => {
+    const order = { scenario, defects: [seededBug], parameters: {} };
     const base = scenarioIn(material, scenario);
     const { seeds, found } = searchSerially(base, { ...order, strikes, first, count, checker }, resources);
     if (found === null) return { seeds, found };

@@ -58,7 +58,7 @@ it.each([1, 2])(
   60_000,
 );
 
-it("shows reads that take the copy of a node for the truth: the defect read_from_copy", () => {
+it("shows reads that take the copy of a node for the truth: the seeded bug read_from_copy", () => {
   const verdicts = [1, 2, 3, 4].map((seed) => {
     return decide(record(seed, ["read_from_copy"]), createVersionedModel(MOMENTUM_INITIAL)).kind;
   });

@@ -46,7 +46,7 @@ describe("campaign", () => {
     ]);
   });
 
-  it("looks for a planted defect in the defect's own scenario, and stops when its checker has found it", async () => {
+  it("looks for a seeded bug in the seeded bug's own scenario, and stops when its checker has found it", async () => {
     const [code, lines] = await campaign("--plant", "supervisor_orphans_child", "--seeds", "20");
     expect(code).toBe(0);
     expect(lines.at(-2)).toMatchObject({
@@ -56,7 +56,7 @@ describe("campaign", () => {
     expect(lines.at(-1)).toMatchObject({ plant: "supervisor_orphans_child", found: true });
   });
 
-  it("fails when a planted defect is not found", async () => {
+  it("fails when a seeded bug is not found", async () => {
     const [code, lines] = await campaign(
       ...["--plant", "registry_two_holders", "--scenario", "supervision-basics", "--seeds", "1"],
     );
@@ -72,7 +72,7 @@ describe("campaign", () => {
     expect(out).toMatch(/supervisor_ignores_intensity found by restart_intensity$/m);
   });
 
-  it("refuses an unknown defect by naming the nearest one and the page that lists them", async () => {
+  it("refuses an unknown seeded bug by naming the nearest one and the page that lists them", async () => {
     expect(await campaignCommand.run(["--plant", "raft_small_qourum"])).toBe(2);
     expect(complaints).toMatch(/no seeded bug "raft_small_qourum"; did you mean raft_small_quorum\? docs/);
   });

@@ -2,7 +2,7 @@
 
 import { availableParallelism } from "node:os";
 import type { SeededBug } from "../../analysis/seeded-bug.ts";
-import { unknownDefect } from "../../api/run-setup.ts";
+import { unknownSeededBug } from "../../api/run-setup.ts";
 import { findScenario, SCENARIOS, withFeaturesOf } from "../../catalog/scenarios.ts";
 import { findSeededBug } from "../../catalog/seeded-bugs.ts";
 import { err, ok, type Result } from "../../engine/base/index.ts";
@@ -72,7 +72,7 @@ export async function planOf(options: ParsedOptions): Promise<Result<Plan>> {
   const { positional, values, flags } = withTreePaths(options);
   const name = values.get("plant");
   const plant = name === undefined || name === ALL ? undefined : findSeededBug(name);
-  if (plant?.ok === false) return err(unknownDefect(name ?? ""));
+  if (plant?.ok === false) return err(unknownSeededBug(name ?? ""));
   if (positional.length > 0 && values.has("scenario")) return err("give SCENARIO or --scenario, not both");
   // With a seeded bug, --with adds to the bug's own scenario.
   const implied = plant !== undefined && values.has("with") ? undefined : impliedScenario(values);

@@ -7,7 +7,7 @@ import { ALL_FORMATS } from "../../catalog/export-formats.ts";
 import { findScenario, SCENARIOS } from "../../catalog/scenarios.ts";
 import { SEEDED_BUGS } from "../../catalog/seeded-bugs.ts";
 import { RELEASES, readReleased, runCli } from "../../dev/testkit/released.ts";
-import { LENS_IDS } from "../../web/pages/index.ts";
+import { PAGE_IDS } from "../../web/pages/index.ts";
 import { VERBS } from "../../web/state/input-codec.ts";
 import { type Address, parseAddress } from "../../web/state/url-state.ts";
 
@@ -70,7 +70,7 @@ describe.each(RELEASES)("the surface of release %s", (release) => {
     ["defects", SEEDED_BUGS.map(({ id }) => id)],
     ["actionKinds", ALL_ACTIONS.specs.map(({ kind }) => kind)],
     ["planPhrases", PHRASES.map((words) => words.replace("}%", "} %"))],
-    ["lenses", LENS_IDS],
+    ["lenses", PAGE_IDS],
   ])("keeps all %s", (list, present) => {
     expect(missing(surface[list], present)).toEqual([]);
   });

@@ -15,7 +15,7 @@ describe("spare workers in threads", () => {
     expect(answer["rounds"]).toHaveLength(2);
   });
 
-  it("hunt for a planted defect and make its script small", () => {
+  it("hunt for a seeded bug and make its script small", () => {
     const { status, answer } = experiments("--shrink", "supervisor_orphans_child");
     expect(status).toBe(0);
     expect(answer["inputsShrunk"]).toBeLessThanOrEqual(answer["inputs"] as number);

@@ -1,7 +1,7 @@
 /** `experiments`: benchmarks the page's worker pool: the speed-up from a second worker, and the size and speed of shrinking. */
 
 import type { SeededBug } from "../../analysis/seeded-bug.ts";
-import { unknownDefect } from "../../api/run-setup.ts";
+import { unknownSeededBug } from "../../api/run-setup.ts";
 import { findScenario } from "../../catalog/scenarios.ts";
 import { findSeededBug, SEEDED_BUGS } from "../../catalog/seeded-bugs.ts";
 import { err, ok, type Result } from "../../engine/base/index.ts";
@@ -125,21 +125,21 @@ function timesText(rounds: readonly PoolRound[], pick: (round: PoolRound) => Tak
 }
 
 async function shrink({ flags }: ParsedOptions, name: string, workers: number): Promise<number> {
-  const defects = defectsOf(name);
+  const defects = seededBugsOf(name);
   if (!defects.ok) return fail(defects.error);
   let isFine = true;
-  for (const defect of defects.value) {
-    const row = await withElapsedTime(shrinkSeededBugs(startExperimentThread, workers, defect));
+  for (const seededBug of defects.value) {
+    const row = await withElapsedTime(shrinkSeededBugs(startExperimentThread, workers, seededBug));
     isFine &&= row.seed !== null && row.inputsShrunk <= INPUTS_MAX && row.shrinkMs < SHRINK_MS_MAX;
     process.stdout.write(flags.has("json") ? `${JSON.stringify(row)}\n` : shrinkText(row));
   }
   return isFine ? 0 : 1;
 }
 
-function defectsOf(name: string): Result<readonly SeededBug[]> {
+function seededBugsOf(name: string): Result<readonly SeededBug[]> {
   if (name === "all") return ok(SEEDED_BUGS);
   const found = findSeededBug(name);
-  return found.ok ? ok([found.value]) : err(unknownDefect(name));
+  return found.ok ? ok([found.value]) : err(unknownSeededBug(name));
 }
 
 function shrinkText({ id, seed, huntMs, shrinkMs, inputs, inputsShrunk, tries }: ShrunkBug): string {

@@ -32,14 +32,14 @@ const STORIES_MAX = 4;
 export async function shrinkSeededBugs(
   start: () => ExperimentWorker,
   workers: number,
-  defect: SeededBug,
+  seededBug: SeededBug,
 ): Promise<ShrunkBug> {
   const pool = createExperimentPool(start, workers);
   try {
-    let best = await shrinkFirst(pool, defect, 1);
+    let best = await shrinkFirst(pool, seededBug, 1);
     let last = best;
     for (let story = 1; story < STORIES_MAX && best.inputsShrunk > INPUTS_MAX; story++) {
-      last = await shrinkFirst(pool, defect, (last.seed as number) + 1);
+      last = await shrinkFirst(pool, seededBug, (last.seed as number) + 1);
       const { id, seed, huntMs, shrinkMs, tries } = last;
       const times = { huntMs: best.huntMs + huntMs, shrinkMs: best.shrinkMs + shrinkMs };
       const isShorter = seed !== null && last.inputsShrunk < best.inputsShrunk;

@@ -12,6 +12,6 @@ export const MOMENTS: readonly NamedMoment[] = [
     scenario: "wake-me",
     seed: 1,
     atUs: 255_000_000,
-    lens: "telemetry",
+    page: "telemetry",
   },
 ];

@@ -89,8 +89,8 @@ test.each([
   ["edge_ignores_battery", "edge_battery_budget"],
   ["edge_ignores_memory", "edge_memory_budget"],
   ["edge_sync_never_retried", "edge_catches_up"],
-])("%s is found by %s", (defect, checker) => {
-  const run = new Run({ ...optionsFor("edge", 1), defects: [defect], isLean: true });
+])("%s is found by %s", (seededBug, checker) => {
+  const run = new Run({ ...optionsFor("edge", 1), defects: [seededBug], isLean: true });
   run.advance(12_000_000, Number.POSITIVE_INFINITY);
   expect(run.checks.firstViolation?.checker).toBe(checker);
 });

@@ -175,8 +175,8 @@ test("the autoscaler waits for its window to scale down, and scales up when the 
 test.each([
   ["k8s_budget_counts_terminating", "k8s_budget_respected"],
   ["k8s_rollout_does_not_wait", "k8s_rollout_in_order"],
-])("%s is found by %s", (defect, checker) => {
-  const { run } = play("", 8, { nodes: 3, startupSeconds: 2, maintenance: true }, [defect]);
+])("%s is found by %s", (seededBug, checker) => {
+  const { run } = play("", 8, { nodes: 3, startupSeconds: 2, maintenance: true }, [seededBug]);
   expect(run.checks.firstViolation?.checker).toBe(checker);
 });
 

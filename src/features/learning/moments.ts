@@ -12,7 +12,7 @@ export const MOMENTS: readonly NamedMoment[] = [
     scenario: "partition-3-2",
     seed: 42,
     atUs: 8_000_000,
-    lens: "stage",
+    page: "stage",
   },
   {
     id: "nobody-moves-alone",
@@ -23,7 +23,7 @@ export const MOMENTS: readonly NamedMoment[] = [
     scenario: "learning-cluster",
     seed: 42,
     atUs: 2_248_000,
-    lens: "variables",
+    page: "variables",
     selection: "learning_rate",
   },
 ];

@@ -12,6 +12,6 @@ export const MOMENTS: readonly NamedMoment[] = [
     scenario: "bottleneck",
     seed: 42,
     atUs: 25_000_000,
-    lens: "queues",
+    page: "queues",
   },
 ];

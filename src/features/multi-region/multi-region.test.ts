@@ -169,8 +169,8 @@ test("every action ends as done, refused or skipped", () => {
 test.each([
   ["regions_ack_before_commit", "regions_acknowledged_is_committed"],
   ["regions_bills_stopped_agents", "regions_billed_only_while_running"],
-])("%s is found by %s", (defect, checker) => {
-  const run = new Run({ ...optionsFor("multi-region", 1), defects: [defect], isLean: true });
+])("%s is found by %s", (seededBug, checker) => {
+  const run = new Run({ ...optionsFor("multi-region", 1), defects: [seededBug], isLean: true });
   run.advance(5_000_000, ALL);
   expect(run.checks.firstViolation?.checker).toBe(checker);
 });

@@ -12,7 +12,7 @@ export const MOMENTS: readonly NamedMoment[] = [
     scenario: "gc-pause-leader",
     seed: 42,
     atUs: 5_000_300,
-    lens: "consensus",
+    page: "consensus",
   },
   {
     id: "deaf-leader",
@@ -23,7 +23,7 @@ export const MOMENTS: readonly NamedMoment[] = [
     scenario: "asymmetric-cut",
     seed: 42,
     atUs: 3_243_000,
-    lens: "stage",
+    page: "stage",
     selection: "n1",
   },
   {
@@ -35,7 +35,7 @@ export const MOMENTS: readonly NamedMoment[] = [
     scenario: "figure-8",
     seed: 42,
     atUs: 3_230_000,
-    lens: "consensus",
+    page: "consensus",
     selection: "n1",
   },
 ];

@@ -2,12 +2,12 @@
 
 import { expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
-import { checkDefects } from "../../api/run-setup.ts";
+import { checkSeededBugs } from "../../api/run-setup.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { resolveParameters } from "../../engine/world/scenario.ts";
 import { FLAGS, LAST_STAGE } from "../../platform/cluster/index.ts";
 import { CRITERIA } from "./criteria/all.ts";
-import { CRITERION_DEFECTS } from "./criteria/defects.ts";
+import { CRITERION_BUGS } from "./criteria/bugs.ts";
 import { isStandIn } from "./measure/tally.ts";
 import { STAGE_TITLES } from "./phases.ts";
 import { createRoadmapView } from "./view/roadmap-view.ts";
@@ -33,9 +33,9 @@ test("every criterion has a seeded bug, except at most four that say what stands
 });
 
 test("each seeded bug is named by a criterion, and an ordinary run takes it too", () => {
-  const names = Object.keys(CRITERION_DEFECTS);
+  const names = Object.keys(CRITERION_BUGS);
   expect(new Set(CRITERIA.flatMap(({ defects = [] }) => defects))).toEqual(new Set(names));
-  expect(checkDefects(names)).toEqual({ ok: true, value: names });
+  expect(checkSeededBugs(names)).toEqual({ ok: true, value: names });
 });
 
 test("a chosen bug is measured first, and changes only its own row", () => {

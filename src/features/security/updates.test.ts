@@ -3,7 +3,7 @@ import { outcomesOf } from "../../analysis/run/input-outcomes.ts";
 import { platformAfter } from "../../dev/testkit/sim/run-with-features.ts";
 import { ANSWER_RULES } from "../../platform/mabeam/rounds/index.ts";
 import { verifyAuditFile, writeAuditFile } from "../../platform/security/audit/index.ts";
-import { DEFECTS } from "./model/names.ts";
+import { BUGS } from "./model/names.ts";
 import { readSecured } from "./model/state.ts";
 import { readSecurity } from "./readings.ts";
 import { outcome } from "./text/outcome.ts";
@@ -77,7 +77,7 @@ test("an edited update, and that of an agent without the right, are left out of 
 });
 
 test("the invariant finds a coordinator that counts denied updates", () => {
-  expect(after(2.5, {}, { plan, defects: [DEFECTS.ignoresUpdateCheck] }).broken).toBe(
+  expect(after(2.5, {}, { plan, defects: [BUGS.ignoresUpdateCheck] }).broken).toBe(
     "security_updates_authentic",
   );
 });

@@ -12,7 +12,7 @@ export const MOMENTS: readonly NamedMoment[] = [
     scenario: "supervision-strategies",
     seed: 42,
     atUs: 5_401_000,
-    lens: "supervision",
+    page: "supervision",
   },
   {
     id: "nobody-noticed",
@@ -23,6 +23,6 @@ export const MOMENTS: readonly NamedMoment[] = [
     scenario: "who-noticed",
     seed: 42,
     atUs: 300_000_000,
-    lens: "telemetry",
+    page: "telemetry",
   },
 ];

@@ -203,7 +203,7 @@ describe("what happened last", () => {
     const { focus } = watched(6).look({ at: "n1/root/escalation/fragile/bystander" });
     expect(focus?.giveUps).toHaveLength(1);
   });
-  test("is told alike by a lens that is opened only afterwards", () => {
+  test("is told alike by a page that is opened only afterwards", () => {
     const row = "n1/root/escalation/fragile";
     const textsOf = (assigns: SupervisionAssigns) => assigns.focus?.last.map(({ text }) => text);
     const run = openRun("supervision-strategies", 42);
@@ -226,7 +226,7 @@ describe("what happened last", () => {
   });
 });
 
-test("looking changes nothing: the same hash with and without the lens", () => {
+test("looking changes nothing: the same hash with and without the page", () => {
   const { run } = watched(8);
   const alone = openRun("supervision-strategies", 42);
   alone.advance(8 * S, Number.POSITIVE_INFINITY);

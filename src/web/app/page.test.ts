@@ -69,20 +69,20 @@ describe("first live event", () => {
 describe("the still", () => {
   const setUp = () => {
     document.body.innerHTML =
-      '<div id="root"><main><div class="lens-waiting"></div></main></div><div id="still"></div>';
+      '<div id="root"><main><div class="page-waiting"></div></main></div><div id="still"></div>';
     const runStore = createRunStore();
     removePlaceholderWhenLive(runStore);
     return runStore;
   };
   const still = () => document.getElementById("still");
 
-  test("stands until the lens behind it is drawn", async () => {
+  test("stands until the page behind it is drawn", async () => {
     const runStore = setUp();
     runStore.setState({ connection: { kind: "live" }, assigns: { run: runFixture() } });
     document.querySelector("main")?.append(document.createElement("p"));
     await Promise.resolve();
     expect(still()).not.toBeNull();
-    document.querySelector(".lens-waiting")?.remove();
+    document.querySelector(".page-waiting")?.remove();
     await vi.waitFor(() => expect(still()).toBeNull());
   });
 

@@ -7,8 +7,8 @@ export function removePlaceholderWhenLive(runStore: RunStore): void {
   const isReady = (): boolean => {
     const { connection, assigns } = runStore.getState();
     if (connection.kind !== "connecting" && connection.kind !== "live") return true;
-    const lens = document.querySelector("main");
-    return assigns.run !== undefined && lens !== null && lens.querySelector(".lens-waiting") === null;
+    const page = document.querySelector("main");
+    return assigns.run !== undefined && page !== null && page.querySelector(".page-waiting") === null;
   };
   const observer = new MutationObserver(() => {
     if (!isReady()) return;

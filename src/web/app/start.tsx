@@ -9,7 +9,7 @@ import { ensure } from "../../engine/base/index.ts";
 import { type Client, createClient } from "../../host/client.ts";
 import { startSimWorker } from "../../host/start-worker.ts";
 import { codeIn } from "../../host/user-code.ts";
-import { prefetchLens } from "../pages/use-lens.tsx";
+import { prefetchPage } from "../pages/use-page.tsx";
 import { Shell } from "../shell/shell.tsx";
 import { createDrawClock } from "../state/draw-clock.ts";
 import { whenDrawn } from "../state/drawing.ts";
@@ -67,7 +67,7 @@ export async function startPage(element: HTMLElement | null): Promise<void> {
   saveOnLeaving(session.resumePoint);
   await nextTask();
   // Fetched while the worker starts. `begin` has set the page of the link.
-  prefetchLens(uiStore.getState().lens);
+  prefetchPage(uiStore.getState().lens);
   bar.onChange((isOwn) => void (isOwn ? session.navigate() : session.openAddressBar()));
   document.addEventListener("visibilitychange", () => session.setHidden(document.hidden));
   await nextTask();

@@ -38,7 +38,7 @@ export function ComparePanel() {
   const scenario = useRun((run) => run.scenario);
   const features = useRun((run) => run.parameters["with"]);
   const panel = usePanelFocus(close);
-  useCloseWithLens();
+  useCloseWithPage();
   const system = scenario === null ? null : `${scenario} ${features}`;
   useEffect(() => {
     if (system !== null) void comparison.learn();
@@ -164,7 +164,7 @@ function CompareBody({ comparison }: { readonly comparison: ComparisonActions })
 }
 
 /** Switching page closes the panel, except in side-by-side mode. */
-function useCloseWithLens(): void {
+function useCloseWithPage(): void {
   useEffect(
     () =>
       uiStore.subscribe((state, before) => {

@@ -55,7 +55,7 @@ describe("what may be different in B", () => {
     inputs: [{ atUs: 2_000_000, action: { kind: "crash_node", target: "n3" } as const }],
   };
 
-  test("is a parameter, the seed, an intervention or a planted defect", () => {
+  test("is a parameter, the seed, an intervention or a seeded bug", () => {
     const titles = choiceGroups(a, choices).flatMap(({ entries }) => entries.map(({ text }) => text));
     expect(titles).toEqual([
       "Learning rate",

@@ -7,8 +7,8 @@
 import { useCallback, useEffect, useState } from "react";
 import type { Action } from "../../host/protocol.ts";
 import { TabList, TabPanel, Tabs } from "../aria/tabs.tsx";
-import type { LensId } from "../pages/index.ts";
-import { LENSES } from "../pages/index.ts";
+import type { PageId } from "../pages/index.ts";
+import { PAGE_ENTRIES } from "../pages/index.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { compareStore, useCompare } from "../state/compare-store.ts";
 import { followViewport } from "../state/compare-viewport.ts";
@@ -16,7 +16,7 @@ import { runStore, uiStore, useRun, useRunState, useUi } from "../state/hooks.ts
 import { addNotice } from "../state/ui-store.ts";
 import { formatTime } from "../widgets/format.ts";
 import { PHONE, useMedia } from "../widgets/use-media.ts";
-import { LensPane } from "./lens-pane.tsx";
+import { PagePane } from "./page-pane.tsx";
 import type { ComparisonActions } from "./use-comparison.ts";
 import "./side-by-side.css";
 
@@ -37,7 +37,7 @@ export function SideBySide({ comparison }: { readonly comparison: ComparisonActi
       <div className="compare-sides">
         {SIDES.map((side) => (
           <section key={side} className="compare-side" aria-label={`Run ${nameOf(side)}`}>
-            <SideLens side={side} />
+            <SidePage side={side} />
           </section>
         ))}
       </div>
@@ -47,41 +47,41 @@ export function SideBySide({ comparison }: { readonly comparison: ComparisonActi
       <Tabs tab={shown} onChoose={setShown}>
         <TabList label="Run" tabs={TABS} />
         <TabPanel key={shown} id={shown} className="compare-side">
-          <SideLens side={shown} />
+          <SidePage side={shown} />
         </TabPanel>
       </Tabs>
     </div>
   );
 }
 
-function SideLens({ side }: { readonly side: Side }) {
-  const lens = useUi((state) => state.lens);
-  return side === "a" ? <LensOfA lens={lens} /> : <LensOfB lens={lens} />;
+function SidePage({ side }: { readonly side: Side }) {
+  const page = useUi((state) => state.lens);
+  return side === "a" ? <PageOfA page={page} /> : <PageOfB page={page} />;
 }
 
-function LensOfA({ lens }: { readonly lens: LensId }) {
+function PageOfA({ page }: { readonly page: PageId }) {
   const session = useSession();
-  const assigns = useRunState((state) => state.assigns[lens]) ?? null;
+  const assigns = useRunState((state) => state.assigns[page]) ?? null;
   const nowUs = useRun((run) => run.nowUs);
   const act = useCallback((action: Action) => void session.act(action), [session]);
   return (
     <>
-      <SideTitle side="a" lens={lens} atUs={nowUs} />
-      <div className="compare-lens">
-        <LensPane lens={lens} assigns={assigns} act={act} />
+      <SideTitle side="a" page={page} atUs={nowUs} />
+      <div className="compare-page">
+        <PagePane page={page} assigns={assigns} act={act} />
       </div>
     </>
   );
 }
 
-function LensOfB({ lens }: { readonly lens: LensId }) {
+function PageOfB({ page }: { readonly page: PageId }) {
   const sight = useCompare((state) => state.sight);
-  const current = sight?.lens === lens ? sight : null;
+  const current = sight?.page === page ? sight : null;
   return (
     <>
-      <SideTitle side="b" lens={lens} atUs={current?.atUs ?? null} />
-      <div className="compare-lens">
-        <LensPane lens={lens} assigns={current?.assigns ?? null} act={refuse} />
+      <SideTitle side="b" page={page} atUs={current?.atUs ?? null} />
+      <div className="compare-page">
+        <PagePane page={page} assigns={current?.assigns ?? null} act={refuse} />
       </div>
     </>
   );
@@ -92,14 +92,14 @@ const refuse = (): void =>
 
 interface SideTitleProps {
   readonly side: Side;
-  readonly lens: LensId;
+  readonly page: PageId;
   readonly atUs: number | null;
 }
 
-function SideTitle({ side, lens, atUs }: SideTitleProps) {
+function SideTitle({ side, page, atUs }: SideTitleProps) {
   return (
     <h3 className="compare-side-title">
-      <span data-side={side}>{side.toUpperCase()}</span> {LENSES[lens].title}{" "}
+      <span data-side={side}>{side.toUpperCase()}</span> {PAGE_ENTRIES[page].title}{" "}
       <span className="number">{atUs === null ? "" : formatTime(atUs)}</span>
     </h3>
   );

@@ -60,7 +60,7 @@ export function choiceGroups(
     {
       title: "With a seeded bug",
       entries: (choices?.defects ?? []).map(({ id, description }) => ({
-        id: `defect ${id}`,
+        id: `bug ${id}`,
         text: description,
       })),
     },
@@ -104,7 +104,7 @@ export function variationOf(
     return branches.find((branch) => branch.id === name) ?? "This branch no longer exists.";
   if (kind === "feature") return { kind: "features", features: toggled(addedFeatures(features ?? []), name) };
   if (kind === "input") return { kind: "without_input", index: Number(name) };
-  if (kind === "defect") return { kind: "defect", id: name };
+  if (kind === "bug") return { kind: "bug", id: name };
   const text = value.trim();
   if (text === "") return "Enter a value for the parameter.";
   if (text === "true" || text === "false") return { kind: "parameter", name, value: text === "true" };

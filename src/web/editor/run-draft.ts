@@ -17,7 +17,7 @@ import {
   TESTS_SCENARIO,
   type UserCode,
 } from "../../host/user-code.ts";
-import { firstPageOf, type LensId, lensesOf } from "../pages/index.ts";
+import { firstPageOf, type PageId, pagesOf } from "../pages/index.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { definesLab, placeOfLabFile } from "../state/lab-file.ts";
 import { openLabs } from "../state/open-labs.ts";
@@ -29,7 +29,7 @@ import { isLocked } from "../state/ui-store.ts";
 export type RunResult = { readonly reference: string; readonly error?: string };
 
 /** The pages that name an application's processes and a test's results. */
-const FIRST_PAGES: ReadonlyMap<string, LensId> = new Map([
+const FIRST_PAGES: ReadonlyMap<string, PageId> = new Map([
   [ELIXIR_APPLICATION, "supervision"],
   [TESTS_SCENARIO, "events"],
 ]);
@@ -68,7 +68,7 @@ export async function runDraft(session: Session, { fileName, text }: UserCode): 
     LAB_PARAMETER in lab.value
       ? "lab"
       : (FIRST_PAGES.get(scenario) ?? (isElixirFile(fileName) ? "policy" : firstPageOf(scenario)));
-  const pages = run?.scenario === scenario ? lensesOf(run) : [];
+  const pages = run?.scenario === scenario ? pagesOf(run) : [];
   const lens = pages.includes(shown) && pages.includes(first) ? shown : first;
   // An edit may have changed the parameters of the user's own scenario, but not those of a built-in one, such as its data.
   const isBuiltOn = run?.scenario === scenario && featureOf(scenario) !== undefined;

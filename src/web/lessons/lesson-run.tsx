@@ -1,7 +1,7 @@
 /** Opens a lesson's runs in the dashboard, detects that the user has left them, and shares the current step. */
 
 import type { Lesson, LessonRun } from "../../analysis/lessons/lesson.ts";
-import type { LensId } from "../pages/index.ts";
+import type { PageId } from "../pages/index.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { uiStore, useAssigns, useRun } from "../state/hooks.ts";
 import type { Session } from "../state/session.ts";
@@ -11,10 +11,10 @@ import { useLesson } from "./lesson-context.ts";
 
 /** Opens a lesson's run at its start time, paused or playing. */
 export function openLessonRun(session: Session, run: LessonRun, isPlaying: boolean): Promise<boolean> {
-  const { fromUs, inputs = [], lens, selection = null, parameters, defects, ...rest } = run;
+  const { fromUs, inputs = [], page, selection = null, parameters, defects, ...rest } = run;
   const { scenario, seed, untilUs, speed } = rest;
   const settings = { ...(parameters && { parameters }), ...(defects && { defects }) };
-  const place = { lens: lens as LensId, selection, atUs: fromUs, untilUs, speed, inputs };
+  const place = { lens: page as PageId, selection, atUs: fromUs, untilUs, speed, inputs };
   return session.openLink({ scenario, seed, ...settings, ...place }, isPlaying);
 }
 

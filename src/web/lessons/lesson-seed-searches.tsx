@@ -4,7 +4,7 @@ import type { LessonRun, LessonSeedSearch } from "../../analysis/lessons/lesson.
 import { useSession } from "../shell/session-context.tsx";
 import { experimentStore } from "../state/experiment-store.ts";
 import { uiStore, useRun } from "../state/hooks.ts";
-import { select, setLens } from "../state/ui-store.ts";
+import { select, setPage } from "../state/ui-store.ts";
 import { Button } from "../widgets/button.tsx";
 import { useLesson, useText } from "./lesson-context.ts";
 import { copyLessonLink, useIsAway } from "./lesson-run.tsx";
@@ -46,7 +46,7 @@ function FoundRun() {
   }
   const showCauses = (): void => {
     select(uiStore, broken.event);
-    setLens(uiStore, "events");
+    setPage(uiStore, "events");
   };
   return (
     <div className="lesson-misconception">

@@ -12,7 +12,13 @@ const open = (form: "whole" | "shrunk") => {
   closeOnPhone();
 };
 
-export function FoundRun({ found, defect }: { readonly found: SeedResult; readonly defect: string | null }) {
+export function FoundRun({
+  found,
+  seededBug,
+}: {
+  readonly found: SeedResult;
+  readonly seededBug: string | null;
+}) {
   const shrink = useStore(experimentStore, (state) => state.shrink);
   const { violation, seed, inputs } = found;
   if (violation === null) return null;
@@ -24,9 +30,9 @@ export function FoundRun({ found, defect }: { readonly found: SeedResult; readon
         {formatTime(violation.atUs)}{" "}
         {inputs.length === 0 ? "without any input" : `after ${writeInputs(inputs.length)}`}: {violation.text}.
       </p>
-      {defect === null ? null : (
+      {seededBug === null ? null : (
         <p className="measure-planted">
-          This run has a seeded bug: <span className="data">{defect}</span>.
+          This run has a seeded bug: <span className="data">{seededBug}</span>.
         </p>
       )}
       <div className="measure-buttons">

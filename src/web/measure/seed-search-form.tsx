@@ -5,7 +5,7 @@ import { experimentStore } from "../state/experiment-store.ts";
 import { useRun } from "../state/hooks.ts";
 import { parseSeed } from "../state/url-state.ts";
 import { formatCount } from "../widgets/format.ts";
-import { ANY, CheckerSelect, DefectSelect, FaultRateSelect, NONE } from "./seed-search-selects.tsx";
+import { ANY, BugSelect, CheckerSelect, FaultRateSelect, NONE } from "./seed-search-selects.tsx";
 
 const COUNTS = [100, 1_000, 10_000] as const;
 
@@ -14,22 +14,22 @@ export function SeedSearchForm() {
   const facade = useStore(experimentStore, (state) => state.facade);
   const isRunning = useStore(experimentStore, (state) => state.hunt?.status === "running");
   const { settings, change } = useSettings();
-  const { checker, defect: defectId, strikes, first, count } = settings;
+  const { checker, seededBug: bugId, strikes, first, count } = settings;
   const [problem, setProblem] = useState<string | null>(null);
-  const defect = facade?.defects.find((known) => known.id === defectId);
-  const scenario = useScenario(defectId, defect?.scenario);
+  const seededBug = facade?.defects.find((known) => known.id === bugId);
+  const scenario = useScenario(bugId, seededBug?.scenario);
   const submit = (event: FormEvent) => {
     event.preventDefault();
     const seed = parseSeed(first);
     if (typeof seed === "string") return setProblem(seed);
     setProblem(null);
     if (scenario === null) return;
-    const what = { checker: checker === ANY ? null : checker, defect: defect?.id ?? null, strikes };
+    const what = { checker: checker === ANY ? null : checker, seededBug: seededBug?.id ?? null, strikes };
     void experimentStore.getState().verbs?.hunt({ scenario, first: seed, count, ...what });
   };
   const plant = (chosen: string) => {
     const finds = facade?.defects.find((known) => known.id === chosen)?.checker;
-    change({ defect: chosen, checker: finds ?? ANY });
+    change({ seededBug: chosen, checker: finds ?? ANY });
   };
   return (
     <form className="measure-form" onSubmit={submit}>
@@ -38,8 +38,8 @@ export function SeedSearchForm() {
         invariants are checked after every event. Scenario: {scenario ?? "none open yet"}.
       </p>
       <CheckerSelect value={checker} onChange={(chosen) => change({ checker: chosen })} />
-      <DefectSelect value={defectId} onChange={plant} defects={facade?.defects ?? []} />
-      {defect === undefined ? null : <p className="measure-what">{defect.description}</p>}
+      <BugSelect value={bugId} onChange={plant} defects={facade?.defects ?? []} />
+      {seededBug === undefined ? null : <p className="measure-what">{seededBug.description}</p>}
       <FaultRateSelect value={strikes} onChange={(chosen) => change({ strikes: chosen })} />
       <label htmlFor={`${id}-first`}>First seed</label>
       <input
@@ -79,10 +79,16 @@ export function SeedSearchForm() {
 /** The form's settings start from the requested seed search. The panel is remounted for each request. */
 function useSettings() {
   const [settings, setSettings] = useState(() => {
-    const { checker, defect, strikes = "many", first = 1, count } = experimentStore.getState().wanted ?? {};
+    const {
+      checker,
+      seededBug,
+      strikes = "many",
+      first = 1,
+      count,
+    } = experimentStore.getState().wanted ?? {};
     return {
       checker: checker ?? ANY,
-      defect: defect ?? NONE,
+      seededBug: seededBug ?? NONE,
       strikes,
       first: String(first),
       count: count ?? COUNTS[0],
@@ -93,9 +99,9 @@ function useSettings() {
 }
 
 /** The scenario to search: the requested one until another seeded bug is chosen, else the seeded bug's, else the open one. */
-function useScenario(defect: string, ofDefect: string | undefined): string | null {
+function useScenario(seededBug: string, ofBug: string | undefined): string | null {
   const wanted = useStore(experimentStore, (state) => state.wanted);
   const open = useRun((run) => run.scenario);
-  const isWanted = wanted !== undefined && (wanted.defect ?? NONE) === defect;
-  return isWanted ? wanted.scenario : (ofDefect ?? open);
+  const isWanted = wanted !== undefined && (wanted.seededBug ?? NONE) === seededBug;
+  return isWanted ? wanted.scenario : (ofBug ?? open);
 }

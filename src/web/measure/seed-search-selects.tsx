@@ -37,7 +37,7 @@ export function CheckerSelect(props: ChoiceProps<string>) {
   );
 }
 
-export function DefectSelect({
+export function BugSelect({
   defects,
   ...props
 }: ChoiceProps<string> & { readonly defects: readonly SeededBug[] }) {

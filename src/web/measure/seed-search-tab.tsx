@@ -33,7 +33,7 @@ function SeedSearchOutcome({ hunt }: { readonly hunt: SeedSearchRun }) {
           These seeds prove nothing, because {whyInconclusive}.
         </p>
       )}
-      {found === null ? null : <FoundRun found={found} defect={request.defect} />}
+      {found === null ? null : <FoundRun found={found} seededBug={request.seededBug} />}
     </>
   );
 }

@@ -1,4 +1,4 @@
-/** The lenses: the generic ones and those that the features' manifests declare. */
+/** The pages: the generic ones and those that the features' manifests declare. */
 
 import type { PageEntry } from "../../analysis/catalog.ts";
 import type { RunOutline } from "../../catalog/folders.ts";
@@ -7,7 +7,7 @@ import { providedBy, SUMMARIES } from "../../catalog/summaries.ts";
 import type { ViewName } from "../../host/assigns/views.ts";
 
 /** The views that can be opened as a page; `run`, `timeline` and `inspector` are always mounted. */
-export type LensId = Exclude<ViewName, "run" | "timeline" | "inspector" | "output">;
+export type PageId = Exclude<ViewName, "run" | "timeline" | "inspector" | "output">;
 
 /** They apply to every scenario. */
 const GENERIC_PAGES: readonly PageEntry[] = [
@@ -106,23 +106,23 @@ const PAGES = [...GENERIC_PAGES, ...SHARED_PAGES, ...FEATURE_PAGES].sort(
   (a, b) => (a.position ?? 1) - (b.position ?? 1),
 );
 
-export const LENS_IDS = PAGES.map(({ id }) => id as LensId);
+export const PAGE_IDS = PAGES.map(({ id }) => id as PageId);
 
-export const LENSES = Object.fromEntries(PAGES.map((page) => [page.id, page])) as Readonly<
-  Record<LensId, PageEntry>
+export const PAGE_ENTRIES = Object.fromEntries(PAGES.map((page) => [page.id, page])) as Readonly<
+  Record<PageId, PageEntry>
 >;
 
 /** The page that a scenario opens on when the link names none. */
-export function firstPageOf(scenario: string): LensId {
+export function firstPageOf(scenario: string): PageId {
   const opensWith = SUMMARIES.find(({ id }) => id === scenario)?.opensWith;
-  return LENS_IDS.find((id) => id === opensWith) ?? "stage";
+  return PAGE_IDS.find((id) => id === opensWith) ?? "stage";
 }
 
-/** The lenses that have something to show in a run. A link or a key opens the others too. */
-export function lensesOf(run: RunOutline = { scenario: "" }): readonly LensId[] {
+/** The pages that have something to show in a run. A link or a key opens the others too. */
+export function pagesOf(run: RunOutline = { scenario: "" }): readonly PageId[] {
   const provided = providedBy(run);
   const first = firstPageOf(run.scenario);
-  return LENS_IDS.filter(
-    (id) => id === first || (LENSES[id].needs ?? []).every((need) => provided.has(need)),
+  return PAGE_IDS.filter(
+    (id) => id === first || (PAGE_ENTRIES[id].needs ?? []).every((need) => provided.has(need)),
   );
 }

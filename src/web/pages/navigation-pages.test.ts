@@ -1,9 +1,9 @@
-/** The nine pages, and where each released lens is now. */
+/** The nine pages, and where each released page is now. */
 
 import { expect, test } from "vitest";
 import { SCENARIOS } from "../../catalog/scenarios.ts";
 import { FEATURE_SUMMARIES } from "../../catalog/summaries.ts";
-import type { LensId } from "./index.ts";
+import type { PageId } from "./index.ts";
 import { navigationOf } from "./navigation-pages.ts";
 
 const NINE = "Overview,Agents,Decisions,Cluster,Raft log,Processes,Health,Events,Roadmap".split(",");
@@ -39,15 +39,15 @@ test.each(
     Roadmap: "roadmap registry bottlenecks tests",
   }),
 )("%s takes over the released page ids %s", (title, ids) => {
-  for (const id of ids.split(" ") as LensId[]) {
-    const pages = navigationOf({ scenario: "platform" }, id).filter(({ lenses }) => lenses.includes(id));
+  for (const id of ids.split(" ") as PageId[]) {
+    const pages = navigationOf({ scenario: "platform" }, id).filter(({ pageIds }) => pageIds.includes(id));
     expect(pages.map((page) => page.title)).toEqual([title]);
   }
 });
 
-test("a dialog, a replaced lens and the map of a small world have no tab", () => {
+test("a dialog, a replaced page and the map of a small world have no tab", () => {
   const tabs = (title: string, ...args: Parameters<typeof navigationOf>) =>
-    navigationOf(...args).find((page) => page.title === title)?.lenses;
+    navigationOf(...args).find((page) => page.title === title)?.pageIds;
   const platform = { scenario: "platform" };
   expect(tabs("Agents", platform)).toEqual(["agents"]);
   expect(tabs("Cluster", platform)).toEqual(["cluster"]);

@@ -1,14 +1,14 @@
-/** The pages of the navigation. A page has one or more lenses, which it shows as tabs. */
+/** The entries of the navigation. Each has one or more pages, which it shows as tabs. */
 
 import type { PageEntry } from "../../analysis/catalog.ts";
 import type { RunOutline } from "../../catalog/folders.ts";
-import { firstPageOf, LENS_IDS, LENSES, type LensId, lensesOf } from "./index.ts";
+import { firstPageOf, PAGE_ENTRIES, PAGE_IDS, type PageId, pagesOf } from "./index.ts";
 
 export interface NavigationPage {
   readonly title: string;
   readonly icon: string;
   /** It opens on the first. */
-  readonly lenses: readonly LensId[];
+  readonly pageIds: readonly PageId[];
   /** One of the nine, and not a page that a feature adds. */
   readonly isStandard: boolean;
 }
@@ -26,29 +26,29 @@ const STANDARD: ReadonlyMap<string, string> = new Map([
   ["Roadmap", "M5 17V3M5 4h10l-2.5 3L15 10H5"],
 ]);
 
-function pageTitleOf(id: LensId): string {
-  return LENSES[id].page ?? LENSES[id].title;
+function pageTitleOf(id: PageId): string {
+  return PAGE_ENTRIES[id].page ?? PAGE_ENTRIES[id].title;
 }
 
-/** A link or a key can open a lens that does not apply to the run. It is listed while it is `open`. */
+/** A link or a key can open a page that does not apply to the run. It is listed while it is `open`. */
 export function navigationOf(
   run: RunOutline,
-  open?: LensId,
+  open?: PageId,
   processes: number = 0,
 ): readonly NavigationPage[] {
-  const applicable: readonly string[] = lensesOf(run);
+  const applicable: readonly string[] = pagesOf(run);
   const isUseful = ({ id, isDialog, replacedBy = "", processesMin = 0 }: PageEntry): boolean =>
     applicable.includes(id) && !isDialog && !applicable.includes(replacedBy) && processes >= processesMin;
-  const listed = LENS_IDS.filter(
-    (id) => id === open || id === firstPageOf(run.scenario) || isUseful(LENSES[id]),
+  const listed = PAGE_IDS.filter(
+    (id) => id === open || id === firstPageOf(run.scenario) || isUseful(PAGE_ENTRIES[id]),
   );
   const own = pageTitleOf(firstPageOf(run.scenario));
   // Without the platform's overview, the scenario's own page is its overview.
   const overview = listed.includes("overview") || STANDARD.has(own) ? "Overview" : own;
-  const titleOf = (id: LensId): string => (pageTitleOf(id) === overview ? "Overview" : pageTitleOf(id));
+  const titleOf = (id: PageId): string => (pageTitleOf(id) === overview ? "Overview" : pageTitleOf(id));
   return [...new Set([...STANDARD.keys(), ...listed.map(titleOf)])].flatMap((title) => {
-    const lenses = listed.filter((id) => titleOf(id) === title);
-    const icon = STANDARD.get(title) ?? (lenses[0] && LENSES[lenses[0]].icon) ?? "";
-    return lenses.length === 0 ? [] : { title, icon, lenses, isStandard: STANDARD.has(title) };
+    const pageIds = listed.filter((id) => titleOf(id) === title);
+    const icon = STANDARD.get(title) ?? (pageIds[0] && PAGE_ENTRIES[pageIds[0]].icon) ?? "";
+    return pageIds.length === 0 ? [] : { title, icon, pageIds, isStandard: STANDARD.has(title) };
   });
 }

@@ -5,12 +5,12 @@ import { SUMMARIES } from "../../catalog/summaries.ts";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
 import type { AssignsByView } from "../../host/assigns/views.ts";
 import { createView, loadView, loadViewExtensions } from "../../host/views/index.ts";
-import { firstPageOf, LENS_IDS, type LensId, lensesOf } from "./index.ts";
+import { firstPageOf, PAGE_IDS, type PageId, pagesOf } from "./index.ts";
 
 const DRIVING = { playing: true, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
 
 /** For the pages that some scenarios leave empty. */
-const HAS_CONTENT: { readonly [V in LensId]?: (assigns: AssignsByView[V]) => boolean } = {
+const HAS_CONTENT: { readonly [V in PageId]?: (assigns: AssignsByView[V]) => boolean } = {
   variables: ({ order }) => order.length > 0,
   consensus: ({ hasConsensus }) => hasConsensus,
   queues: ({ order }) => order.length > 0,
@@ -20,17 +20,17 @@ const HAS_CONTENT: { readonly [V in LensId]?: (assigns: AssignsByView[V]) => boo
 };
 
 test.each(SUMMARIES)("$id", async ({ id, opensWith = "stage" }) => {
-  expect(LENS_IDS).toContain(opensWith);
+  expect(PAGE_IDS).toContain(opensWith);
   const run = openRun(id, 42);
   const outline = { scenario: id, features: run.world.scenario.features };
-  await Promise.all([loadViewExtensions(outline), ...LENS_IDS.map(loadView)]);
+  await Promise.all([loadViewExtensions(outline), ...PAGE_IDS.map(loadView)]);
   run.advance(2_000_000, 1_000_000);
-  for (const page of LENS_IDS) {
+  for (const page of PAGE_IDS) {
     const assigns = createView(page)?.render(run, DRIVING, {});
     expect(assigns, page).toBeDefined();
     const hasContent = HAS_CONTENT[page]?.(assigns as never);
     // A feature may fill its first page through an extension.
     if (hasContent !== undefined && page !== firstPageOf(id))
-      expect(lensesOf(outline).includes(page), page).toBe(hasContent);
+      expect(pagesOf(outline).includes(page), page).toBe(hasContent);
   }
 });

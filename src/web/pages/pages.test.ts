@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { MANIFESTS } from "../../catalog/generated/manifests.ts";
 import { SCENARIOS } from "../../catalog/scenarios.ts";
-import { LENS_IDS, lensesOf } from "./index.ts";
+import { PAGE_IDS, pagesOf } from "./index.ts";
 
 const GENERIC = ["stage", "supervision", "processes", "density", "telemetry", "events", "spacetime"];
 
@@ -69,28 +69,28 @@ const GAINED: Readonly<Record<string, readonly string[]>> = {
 };
 
 test.each(SCENARIOS)("$id keeps its pages, and gains only the listed ones", ({ id, features }) => {
-  const listed = lensesOf({ scenario: id, features });
+  const listed = pagesOf({ scenario: id, features });
   const inherited = features === undefined ? [] : (RELEASED["platform"]?.split(" ") ?? []);
   const expected = [...GENERIC, ...inherited, ...(GAINED[id] ?? []), ...(RELEASED[id]?.split(" ") ?? [])];
   if (id in RELEASED) expect(new Set(listed)).toEqual(new Set(expected));
   else expect(listed).toEqual(expect.arrayContaining(expected));
   // The search offers pages before the scenario's code is loaded.
-  expect(lensesOf({ scenario: id })).toEqual(listed);
+  expect(pagesOf({ scenario: id })).toEqual(listed);
 });
 
 test("every page is listed in some scenario", () => {
   const ofElixirPolicy = { scenario: "platform", features: [{ id: "elixir-policy" }] };
   const ofLab = { scenario: "lab-raft-store", isLab: true };
   const runs = [...SCENARIOS.map(({ id }) => ({ scenario: id })), ofElixirPolicy, ofLab];
-  expect(new Set(runs.flatMap((run) => lensesOf(run)))).toEqual(new Set(LENS_IDS));
+  expect(new Set(runs.flatMap((run) => pagesOf(run)))).toEqual(new Set(PAGE_IDS));
 });
 
 test("a platform feature adds its own pages and no others, also to a user's scenario", () => {
-  const ofPlatform = lensesOf({ scenario: "platform" });
+  const ofPlatform = pagesOf({ scenario: "platform" });
   for (const { platformFeature, pages = [] } of MANIFESTS) {
     if (platformFeature === undefined) continue;
-    const listed = lensesOf({ scenario: "mine", features: [{ id: "my-feature" }, platformFeature] });
+    const listed = pagesOf({ scenario: "mine", features: [{ id: "my-feature" }, platformFeature] });
     expect(new Set(listed)).toEqual(new Set([...ofPlatform, ...pages.map(({ id }) => id)]));
   }
-  expect(new Set(lensesOf({ scenario: "mine" }))).toEqual(new Set(GENERIC));
+  expect(new Set(pagesOf({ scenario: "mine" }))).toEqual(new Set(GENERIC));
 });

@@ -12,7 +12,7 @@ import { searchableScenario } from "../../catalog/gallery.ts";
 import { SUMMARIES } from "../../catalog/summaries.ts";
 import type { Level } from "../../host/assigns/views.ts";
 import { copyEmbedCode, copyLink } from "../menus/copy-link.ts";
-import { LENS_IDS, LENSES, lensesOf } from "../pages/index.ts";
+import { PAGE_ENTRIES, PAGE_IDS, pagesOf } from "../pages/index.ts";
 import { openElixirEditor } from "../shell/open-editor.ts";
 import { saveFile } from "../shell/save-file.ts";
 import { SHORTCUTS, type Shortcut } from "../shell/shortcuts.ts";
@@ -20,7 +20,7 @@ import { WHOLE_PAGE } from "../state/display.ts";
 import { incidentHash } from "../state/incident-place.ts";
 import type { RunStore } from "../state/run-store.ts";
 import type { Session } from "../state/session.ts";
-import { addNotice, select, setLens, type UiStore } from "../state/ui-store.ts";
+import { addNotice, select, setPage, type UiStore } from "../state/ui-store.ts";
 import { parseSeed, parseTime, SPEEDS } from "../state/url-state.ts";
 import { formatTime } from "../widgets/format.ts";
 
@@ -101,18 +101,18 @@ export function typedCommands(text: string): readonly Command[] {
 
 /** K, P, X and C are already listed as actions of the selection; Escape closes the palette itself. */
 function isCommand({ key, group }: Shortcut): boolean {
-  if (LENS_IDS.some((id) => LENSES[id].key === key)) return false;
+  if (PAGE_IDS.some((id) => PAGE_ENTRIES[id].key === key)) return false;
   return key !== "Escape" && key !== "/" && (group !== "Selection" || key === "u");
 }
 
 /** Every page. One that does not apply to the open scenario opens the first scenario that has it. */
 function pageCommands({ runStore }: CommandContext): readonly Command[] {
-  const here = lensesOf(runStore.getState().assigns.run);
-  return LENS_IDS.map((id): Command => {
-    const { title, hint, keywords, key } = LENSES[id];
+  const here = pagesOf(runStore.getState().assigns.run);
+  return PAGE_IDS.map((id): Command => {
+    const { title, hint, keywords, key } = PAGE_ENTRIES[id];
     const home = here.includes(id)
       ? undefined
-      : SUMMARIES.find((entry) => lensesOf({ scenario: entry.id }).includes(id));
+      : SUMMARIES.find((entry) => pagesOf({ scenario: entry.id }).includes(id));
     return {
       id: `page ${id}`,
       group: "Page",
@@ -123,7 +123,7 @@ function pageCommands({ runStore }: CommandContext): readonly Command[] {
       ...(key === undefined ? {} : { face: key }),
       async run({ session, uiStore }) {
         if (home !== undefined) await session.openRun({ scenario: home.id });
-        setLens(uiStore, id);
+        setPage(uiStore, id);
       },
     };
   });
@@ -190,7 +190,7 @@ function openCommands({ runStore }: CommandContext): readonly Command[] {
       async run({ session, uiStore }) {
         const parameters = { protocol: "pbft", protocolSafeguards: true };
         await session.openRun({ scenario: "platform", parameters });
-        setLens(uiStore, "coordination");
+        setPage(uiStore, "coordination");
       },
     },
     {

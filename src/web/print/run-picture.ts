@@ -1,7 +1,7 @@
 /** The open page as a printable image on white, or null if it cannot be captured. */
 
 import type { RunAssigns } from "../../host/assigns/views.ts";
-import { takePicture } from "../shell/lens-picture.ts";
+import { takePicture } from "../shell/page-picture.ts";
 import { pictureAddress, pictureFile } from "../state/picture-file.ts";
 
 export interface PrintedPicture {
@@ -11,8 +11,8 @@ export interface PrintedPicture {
 }
 
 export async function runPicture(run: RunAssigns): Promise<PrintedPicture | null> {
-  const part = document.querySelector<HTMLElement>(".lens-container");
-  if (part === null || part.querySelector(":scope > .lens-waiting") !== null) return null;
+  const part = document.querySelector<HTMLElement>(".page-container");
+  if (part === null || part.querySelector(":scope > .page-waiting") !== null) return null;
   const picture = takePicture(part, "light", run.scenarioTitle);
   const { width, height } = picture;
   const image = new Image(width, height);

@@ -1,6 +1,6 @@
 /** The help sheet: what this is, every shortcut from the one table, and the switch that turns single keys off. */
 import { useEffect, useId, useRef } from "react";
-import { LENS_IDS, LENSES } from "../pages/index.ts";
+import { PAGE_ENTRIES, PAGE_IDS } from "../pages/index.ts";
 import { uiStore, useUi } from "../state/hooks.ts";
 import { IconButton } from "../widgets/button.tsx";
 import type { GlyphKind, GlyphState } from "../widgets/glyph-shapes.ts";
@@ -57,10 +57,10 @@ export function HelpDialog() {
       </ul>
       <h3>Pages</h3>
       <dl className="help-list">
-        {LENS_IDS.map((id) => (
+        {PAGE_IDS.map((id) => (
           <div key={id}>
-            <dt>{LENSES[id].title}</dt>
-            <dd>{LENSES[id].hint}</dd>
+            <dt>{PAGE_ENTRIES[id].title}</dt>
+            <dd>{PAGE_ENTRIES[id].hint}</dd>
           </div>
         ))}
       </dl>

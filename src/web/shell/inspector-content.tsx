@@ -10,8 +10,8 @@ import { WhyChain } from "./why-chain.tsx";
 export function InspectorContent({ inspector }: { readonly inspector: InspectorAssigns }) {
   // The events page already shows this chain beside its log, except on a phone, where this sheet covers it.
   const isPhone = useMedia(PHONE);
-  const isEventsLens = useUi((state) => state.lens === "events");
-  const isToldBesides = isEventsLens && !isPhone && inspector.kind === "event";
+  const isEventsPage = useUi((state) => state.lens === "events");
+  const isToldBesides = isEventsPage && !isPhone && inspector.kind === "event";
   // A state that is one term, as an Elixir server's is, is short enough to stand before the facts.
   const first = inspector.sections.filter(
     ({ title, rows }) => title === "State" && rows.length === 1 && rows[0]?.detail === null,

@@ -9,7 +9,7 @@ import type { Language } from "../../analysis/lessons/lesson.ts";
 import { languageOf } from "../../analysis/narration/language.ts";
 import type { NarrationLine as Line } from "../../host/assigns/views.ts";
 import { uiStore, useRun, useUi } from "../state/hooks.ts";
-import { select, setLens, toggleConsole } from "../state/ui-store.ts";
+import { select, setPage, toggleConsole } from "../state/ui-store.ts";
 import { formatTime, unbroken } from "../widgets/format.ts";
 import { Icon } from "../widgets/icon.tsx";
 import { LevelSwitch } from "../widgets/level-switch.tsx";
@@ -132,7 +132,7 @@ export function EventLink({
   const show = () => {
     uiStore.setState({ narrationOpen: false });
     select(uiStore, event);
-    setLens(uiStore, "events");
+    setPage(uiStore, "events");
     onShown?.();
   };
   return (

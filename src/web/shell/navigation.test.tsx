@@ -1,4 +1,4 @@
-// The navigation lists the pages of the open scenario, and a page with several lenses has tabs.
+// The navigation lists the pages of the open scenario, and a page with several pages has tabs.
 // @vitest-environment happy-dom
 import { act, cleanup, fireEvent, render, screen, within } from "@testing-library/react";
 import { afterEach, expect, test } from "vitest";
@@ -48,7 +48,7 @@ test("a page that does not apply is listed while it is open", () => {
   expect(screen.getByRole("button", { current: "page" }).textContent).toBe("Raft log");
 });
 
-test("a tab opens another lens of the same page", () => {
+test("a tab opens another page of the same page", () => {
   show("learning-cluster");
   fireEvent.click(screen.getByRole("button", { name: "Events" }));
   fireEvent.click(screen.getByRole("button", { name: "Space-time" }));

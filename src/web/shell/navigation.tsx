@@ -1,10 +1,10 @@
 /** The pages that apply to the open run: a column at the left, on a phone a bar at the bottom. */
 import { type ReactNode, useEffect, useRef } from "react";
-import { LENSES } from "../pages/index.ts";
+import { PAGE_ENTRIES } from "../pages/index.ts";
 import type { NavigationPage } from "../pages/navigation-pages.ts";
-import { prefetchLens } from "../pages/use-lens.tsx";
+import { prefetchPage } from "../pages/use-page.tsx";
 import { uiStore, useUi } from "../state/hooks.ts";
-import { setLens } from "../state/ui-store.ts";
+import { setPage } from "../state/ui-store.ts";
 import { Icon } from "../widgets/icon.tsx";
 import { useNavigation } from "./use-navigation.ts";
 import "./navigation.css";
@@ -32,11 +32,11 @@ function PageList({ pages }: { readonly pages: readonly NavigationPage[] }): Rea
   );
 }
 
-function PageButton({ title, icon, lenses }: NavigationPage): ReactNode {
-  const [first = "stage"] = lenses;
-  const { hint, key } = LENSES[first];
-  const isCurrent = useUi((state) => lenses.includes(state.lens));
-  const prefetch = (): void => prefetchLens(first);
+function PageButton({ title, icon, pageIds }: NavigationPage): ReactNode {
+  const [first = "stage"] = pageIds;
+  const { hint, key } = PAGE_ENTRIES[first];
+  const isCurrent = useUi((state) => pageIds.includes(state.lens));
+  const prefetch = (): void => prefetchPage(first);
   const button = useRef<HTMLButtonElement>(null);
   // On a phone the bar scrolls.
   useEffect(() => {
@@ -52,7 +52,7 @@ function PageButton({ title, icon, lenses }: NavigationPage): ReactNode {
       title={key === undefined ? hint : `${hint} (${key})`}
       onPointerEnter={prefetch}
       onFocus={prefetch}
-      onClick={() => setLens(uiStore, first)}
+      onClick={() => setPage(uiStore, first)}
     >
       <Icon path={icon} size={18} />
       {title}

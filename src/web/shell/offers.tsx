@@ -51,7 +51,7 @@ interface OffersProps {
 
 export function Offers({ outcome, replay }: OffersProps) {
   const session = useSession();
-  const lens = useUi((state) => state.lens);
+  const page = useUi((state) => state.lens);
   const isInLesson = useUi((state) => state.lesson !== null);
   const language = languageOf(useUi((state) => state.level));
   // A lesson gives its own next step.
@@ -65,7 +65,7 @@ export function Offers({ outcome, replay }: OffersProps) {
   return (
     <section className="offers" aria-label={words.title} lang={language}>
       {replay ? offer(words.replay, replay) : offer(words.slow, () => void playSlowly(session, outcome.atUs))}
-      {lens === "spacetime" ? null : (
+      {page === "spacetime" ? null : (
         <span className="offer-elsewhere">
           {offer(words.diagram, () => uiStore.setState({ lens: "spacetime" }))}
         </span>

@@ -1,9 +1,9 @@
-/** The lenses of the open page, where it has several. Each has its own address, so they are not an ARIA tab list. */
+/** The tabs of the open page, where it has several. Each has its own address, so they are not an ARIA tab list. */
 import type { ReactNode } from "react";
-import { LENSES } from "../pages/index.ts";
-import { prefetchLens } from "../pages/use-lens.tsx";
+import { PAGE_ENTRIES } from "../pages/index.ts";
+import { prefetchPage } from "../pages/use-page.tsx";
 import { uiStore, useUi } from "../state/hooks.ts";
-import { setLens } from "../state/ui-store.ts";
+import { setPage } from "../state/ui-store.ts";
 import { useNavigation } from "./use-navigation.ts";
 import "./page-tabs.css";
 
@@ -14,22 +14,22 @@ function reveal(tab: HTMLElement | null): void {
 
 export function PageTabs(): ReactNode {
   const open = useUi((state) => state.lens);
-  const page = useNavigation().find(({ lenses }) => lenses.includes(open));
-  if (page === undefined || page.lenses.length < 2 || LENSES[open].isDialog) return null;
+  const page = useNavigation().find(({ pageIds }) => pageIds.includes(open));
+  if (page === undefined || page.pageIds.length < 2 || PAGE_ENTRIES[open].isDialog) return null;
   return (
     <ul className="page-tabs" aria-label={`Views of ${page.title}`}>
-      {page.lenses.map((id) => (
+      {page.pageIds.map((id) => (
         <li key={id}>
           <button
             ref={id === open ? reveal : undefined}
             type="button"
             aria-current={id === open}
-            aria-keyshortcuts={LENSES[id].key}
-            title={LENSES[id].hint}
-            onPointerEnter={() => prefetchLens(id)}
-            onClick={() => setLens(uiStore, id)}
+            aria-keyshortcuts={PAGE_ENTRIES[id].key}
+            title={PAGE_ENTRIES[id].hint}
+            onPointerEnter={() => prefetchPage(id)}
+            onClick={() => setPage(uiStore, id)}
           >
-            {LENSES[id].title}
+            {PAGE_ENTRIES[id].title}
           </button>
         </li>
       ))}

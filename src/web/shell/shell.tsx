@@ -17,10 +17,10 @@ import { Headline } from "./headline.tsx";
 import { HelpSheet } from "./help-sheet.tsx";
 import { Inspector } from "./inspector.tsx";
 import { LabsSlot } from "./labs-slot.tsx";
-import { LensArea } from "./lens-area.tsx";
 import { NarrationLine } from "./narration-line.tsx";
 import { Navigation } from "./navigation.tsx";
 import { Notices } from "./notices.tsx";
+import { PageArea } from "./page-area.tsx";
 import { PaletteSheet } from "./palette-sheet.tsx";
 import { SessionProvider } from "./session-context.tsx";
 import { TopBar } from "./top-bar.tsx";
@@ -50,7 +50,7 @@ function Frame() {
   }, [display.frame]);
   return (
     <div className="shell" data-off={partsOff(display).join(" ")}>
-      <button type="button" className="shell-skip" onClick={focusLens}>
+      <button type="button" className="shell-skip" onClick={focusPage}>
         Skip to main content
       </button>
       <TopBar />
@@ -58,7 +58,7 @@ function Frame() {
       <Headline />
       <LabsSlot />
       <DemoSlot />
-      <LensArea />
+      <PageArea />
       <CompareSlot />
       <ConsoleSlot />
       <Inspector />
@@ -84,7 +84,7 @@ function Frame() {
 }
 
 /** The skip link is a button, not an anchor, because the URL hash holds the run. */
-function focusLens(): void {
+function focusPage(): void {
   const compare = document.querySelector<HTMLElement>("main.compare");
   (compare ?? document.getElementById("page"))?.focus();
 }

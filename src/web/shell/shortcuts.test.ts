@@ -154,7 +154,7 @@ describe("why", () => {
 });
 
 describe("page", () => {
-  test("digits open lenses", () => {
+  test("digits open pages", () => {
     press("3");
     expect(uiStore.getState().lens).toBe("processes");
   });

@@ -9,13 +9,13 @@
 
 import type { Transport } from "../../host/protocol.ts";
 import { toggleMeasure } from "../measure/measure-slot.tsx";
-import { LENS_IDS, LENSES, type LensId } from "../pages/index.ts";
+import { PAGE_ENTRIES, PAGE_IDS, type PageId } from "../pages/index.ts";
 import { compareStore, toggleCompare, toggleGhosts } from "../state/compare-store.ts";
 import type { RunStore } from "../state/run-store.ts";
 import type { Session } from "../state/session.ts";
 import {
   select,
-  setLens,
+  setPage,
   toggleBreak,
   toggleConsole,
   toggleLessons,
@@ -83,11 +83,11 @@ const TIME: readonly Shortcut[] = [
   { ...sending("y", "Ctrl/⌘ Y", "Redo the intervention", { kind: "redo" }), ctrl: true },
 ];
 
-const LENS: readonly Shortcut[] = [
-  ...LENS_IDS.flatMap((id: LensId): Shortcut | [] => {
-    const { key, title } = LENSES[id];
+const NAVIGATION: readonly Shortcut[] = [
+  ...PAGE_IDS.flatMap((id: PageId): Shortcut | [] => {
+    const { key, title } = PAGE_ENTRIES[id];
     if (key === undefined) return [];
-    return { key, face: key, group: "Pages", text: title, run: ({ uiStore }) => setLens(uiStore, id) };
+    return { key, face: key, group: "Pages", text: title, run: ({ uiStore }) => setPage(uiStore, id) };
   }),
   { key: "/", face: "/", group: "Pages", text: "Filter the page", run: focusFilter },
 ];
@@ -190,7 +190,7 @@ const PAGE: readonly Shortcut[] = [
   },
 ];
 
-export const SHORTCUTS: readonly Shortcut[] = [...TIME, ...LENS, ...SELECTION, ...PAGE];
+export const SHORTCUTS: readonly Shortcut[] = [...TIME, ...NAVIGATION, ...SELECTION, ...PAGE];
 
 export interface KeyPress {
   readonly key: string;
@@ -246,7 +246,7 @@ function openWhy({ runStore, uiStore }: ShortcutContext): void {
   const event = selection?.includes("#") ? selection : (ofSelection ?? told);
   if (event === null || event === undefined) return;
   select(uiStore, event);
-  setLens(uiStore, "events");
+  setPage(uiStore, "events");
 }
 
 function changeSpeed({ session, runStore }: ShortcutContext, step: 1 | -1): void {

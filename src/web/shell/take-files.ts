@@ -1,7 +1,7 @@
 /** Sends dropped files where they belong: code to the editor or to the tree import, and a table or a model to the data dialog. */
 
 import { decodeBytes } from "../../engine/base/index.ts";
-import { lensesOf } from "../pages/index.ts";
+import { pagesOf } from "../pages/index.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { definesLab, placeOfLabFile } from "../state/lab-file.ts";
 import { FILE_BYTES_MAX } from "../state/link-files.ts";
@@ -9,7 +9,7 @@ import { openLabs } from "../state/open-labs.ts";
 import { itemOfEntry } from "../state/project-files.ts";
 import type { Session } from "../state/session.ts";
 import { importTree, TREE_PAGE } from "../state/tree-import.ts";
-import { addNotice, setLens } from "../state/ui-store.ts";
+import { addNotice, setPage } from "../state/ui-store.ts";
 import { withEditor } from "./open-editor.ts";
 
 export type Dropped = FileSystemEntry | File;
@@ -85,8 +85,8 @@ export async function takeFiles(
     return [];
   }
   // Without the scenario's preset, whose hyperparameters are chosen for the digits.
-  if (!lensesOf(runStore.getState().assigns.run).includes("data"))
+  if (!pagesOf(runStore.getState().assigns.run).includes("data"))
     await session.openRun({ scenario: "platform", parameters: {} });
-  setLens(uiStore, "data");
+  setPage(uiStore, "data");
   return hasModel ? files : files.slice(0, 1);
 }

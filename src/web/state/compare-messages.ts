@@ -39,7 +39,7 @@ export function specDifferences(
   for (const input of b.inputs) if (!has(a, input)) add(inputTitle(input), "omitted", "applied");
   const defects = new Set([...(a.defects ?? []), ...(b.defects ?? [])]);
   for (const id of defects) {
-    const title = choices?.defects.find((defect) => defect.id === id)?.description ?? id;
+    const title = choices?.defects.find((seededBug) => seededBug.id === id)?.description ?? id;
     const isIn = (run: RunSpec): string => ((run.defects ?? []).includes(id) ? "present" : "absent");
     add(`Seeded bug: ${title}`, isIn(a), isIn(b));
   }

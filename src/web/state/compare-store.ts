@@ -12,7 +12,7 @@ import { createStore, type StoreApi } from "zustand/vanilla";
 import type { AssignsByView } from "../../host/assigns/views.ts";
 import type { CompareFacts, RunSpec, Variations } from "../../host/compare-protocol.ts";
 import type { InputRecord } from "../../host/protocol.ts";
-import type { LensId } from "../pages/index.ts";
+import type { PageId } from "../pages/index.ts";
 
 /** The one thing that is different in B. */
 export type Variation =
@@ -22,7 +22,7 @@ export type Variation =
   | { readonly kind: "seed"; readonly seed: number }
   /** A without the intervention at this index. */
   | { readonly kind: "without_input"; readonly index: number }
-  | { readonly kind: "defect"; readonly id: string }
+  | { readonly kind: "bug"; readonly id: string }
   /** The interventions of another branch of the same run. */
   | {
       readonly kind: "branch";
@@ -58,9 +58,9 @@ export interface CompareState {
 
 /** Run B at one moment. The assigns are those of the page's view. */
 export interface Viewport {
-  readonly lens: LensId;
+  readonly page: PageId;
   readonly atUs: number;
-  readonly assigns: AssignsByView[LensId];
+  readonly assigns: AssignsByView[PageId];
 }
 
 export type CompareStore = StoreApi<CompareState>;
@@ -113,7 +113,7 @@ export function runWith(a: RunSpec, variation: Variation): RunSpec {
       return { ...a, seed: variation.seed };
     case "without_input":
       return { ...a, inputs: a.inputs.filter((_, index) => index !== variation.index) };
-    case "defect":
+    case "bug":
       return { ...a, defects: [...(a.defects ?? []).filter((id) => id !== variation.id), variation.id] };
     case "branch":
       return { ...a, inputs: variation.inputs };

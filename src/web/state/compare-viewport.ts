@@ -58,7 +58,7 @@ async function follow(options: ViewportOptions, memory: Memory): Promise<void> {
     const { assigns } = reply.value;
     if (assigns === null) continue;
     memory.shown = wanted;
-    options.store.setState({ sight: { lens: view, atUs: reply.value.atUs, assigns: assigns as never } });
+    options.store.setState({ sight: { page: view, atUs: reply.value.atUs, assigns: assigns as never } });
   }
   memory.isBusy = false;
 }

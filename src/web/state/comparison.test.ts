@@ -7,7 +7,7 @@ import { createCompareStore, runWith } from "./compare-store.ts";
 import { followViewport } from "./compare-viewport.ts";
 import { createComparison } from "./comparison.ts";
 import { createRunStore } from "./run-store.ts";
-import { createUiStore, setLens } from "./ui-store.ts";
+import { createUiStore, setPage } from "./ui-store.ts";
 
 const A: RunSpec = {
   scenario: "learning-cluster",
@@ -118,13 +118,13 @@ describe("B side by side", () => {
     expect(store.getState().b?.inputs).toEqual([]);
     await vi.advanceTimersByTimeAsync(1_000);
     expect(asked).toEqual([5_000_000]);
-    expect(store.getState().sight).toMatchObject({ lens: "stage", atUs: 5_000_000 });
+    expect(store.getState().sight).toMatchObject({ page: "stage", atUs: 5_000_000 });
     setRun({ nowUs: 6_000_000, seed: 42, events: 120 });
     await vi.advanceTimersByTimeAsync(1_000);
     expect(asked).toEqual([5_000_000, 6_000_000, 6_000_000, 6_000_000]);
-    setLens(uiStore, "variables");
+    setPage(uiStore, "variables");
     await vi.advanceTimersByTimeAsync(1);
-    expect(store.getState().sight?.lens).toBe("variables");
+    expect(store.getState().sight?.page).toBe("variables");
     end();
     setRun({ nowUs: 7_000_000, seed: 42, events: 130 });
     await vi.advanceTimersByTimeAsync(1_000);
@@ -143,10 +143,10 @@ describe("what differs, in words", () => {
       { title: "Learning rate at the start", a: "0.002", b: "0.02" },
     ]);
   });
-  test("names interventions and defects", () => {
+  test("names interventions and seeded bugs", () => {
     const without = runWith(A, { kind: "without_input", index: 0 });
-    const defective = runWith(without, { kind: "defect", id: "vote_counted_twice" });
-    expect(specDifferences(A, defective, choices).map(({ title, b }) => `${title} ${b}`)).toEqual([
+    const withBug = runWith(without, { kind: "bug", id: "vote_counted_twice" });
+    expect(specDifferences(A, withBug, choices).map(({ title, b }) => `${title} ${b}`)).toEqual([
       "t 1 s: crash node n1 omitted",
       "Seeded bug: A vote is counted twice. present",
     ]);

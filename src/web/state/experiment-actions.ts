@@ -143,11 +143,11 @@ async function hunt(
   { facade, isCurrent }: Turn,
   request: SeedSearchRequest,
 ): Promise<void> {
-  const { scenario, first, count, checker, defect, strikes } = request;
+  const { scenario, first, count, checker, seededBug, strikes } = request;
   const isOpenScenario = runStore.getState().assigns.run?.scenario === scenario;
   // The seeds in the seeded-bug catalogue are valid only with a campaign's parameters.
-  const parameters = isOpenScenario && defect === null ? (client.settings().parameters ?? {}) : {};
-  const defects = defect === null ? [] : [defect];
+  const parameters = isOpenScenario && seededBug === null ? (client.settings().parameters ?? {}) : {};
+  const defects = seededBug === null ? [] : [seededBug];
   const show = (status: "running" | "done" | "stopped", progress: SeedSearchProgress): void =>
     store.setState({ hunt: { status, request, progress } });
   store.setState({ shrink: null });
@@ -166,11 +166,11 @@ async function shrink({ store }: ExperimentOptions, { facade, isCurrent }: Turn)
   const { hunt: hunted } = store.getState();
   const found = hunted?.progress.found;
   if (hunted === null || found === null || found === undefined) return;
-  const { scenario, defect } = hunted.request;
+  const { scenario, seededBug } = hunted.request;
   const from = found.inputs.length;
   const start = { inputs: found.inputs, tries: 0 };
   store.setState({ shrink: { status: "running", from, progress: start, result: null } });
-  const plan = { scenario, defects: defect === null ? [] : [defect], found };
+  const plan = { scenario, defects: seededBug === null ? [] : [seededBug], found };
   const reply = await facade.shrinkFound(facade.pool, plan, (progress) => {
     if (isCurrent()) store.setState({ shrink: { status: "running", from, progress, result: null } });
   });
@@ -219,9 +219,9 @@ async function openFound(options: ExperimentOptions, form: "whole" | "shrunk"): 
   const { hunt: hunted, shrink: shrunk } = options.store.getState();
   const found: SeedResult | null = (form === "whole" ? hunted?.progress.found : shrunk?.result) ?? null;
   if (hunted === null || found === null || found.before === null) return;
-  const { scenario, defect } = hunted.request;
+  const { scenario, seededBug } = hunted.request;
   const { seed, parameters, inputs, before } = found;
-  const defects = defect === null ? [] : [defect];
+  const defects = seededBug === null ? [] : [seededBug];
   await open(options, { scenario, seed, parameters, inputs, defects, ...before });
 }
 

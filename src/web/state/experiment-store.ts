@@ -32,7 +32,7 @@ export interface SeedSearchRequest {
   /** The id of the checker that must report a violation; null for any. */
   readonly checker: string | null;
   /** A seeded bug to enable, so that the search finds something; null for the correct code. */
-  readonly defect: string | null;
+  readonly seededBug: string | null;
   /** How often random faults strike. */
   readonly strikes: FaultRate;
 }

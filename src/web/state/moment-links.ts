@@ -1,7 +1,7 @@
 /** Named moments as ordinary links into a run, which can be opened, copied and shared. */
 
 import { loadMoments } from "../../host/load-moments.ts";
-import { LENS_IDS } from "../pages/index.ts";
+import { PAGE_IDS } from "../pages/index.ts";
 import { incidentHash } from "./incident-place.ts";
 import { type Address, writeAddress } from "./url-state.ts";
 
@@ -22,11 +22,11 @@ const INCIDENT = {
 
 export async function loadMomentLinks(engineVersion: string | null): Promise<readonly MomentLink[]> {
   const moments = await loadMoments();
-  const links = moments.map(({ id, title, story, scenario, seed, atUs, lens, selection = null }) => {
+  const links = moments.map(({ id, title, story, scenario, seed, atUs, page, selection = null }) => {
     const address: Address = {
       scenario,
       seed,
-      lens: LENS_IDS.find((known) => known === lens) ?? "stage",
+      lens: PAGE_IDS.find((known) => known === page) ?? "stage",
       selection,
       atUs,
       untilUs: null,

@@ -41,7 +41,7 @@ describe("picture file", () => {
     expect(decodeURIComponent(pictureAddress(file).split(",").slice(1).join(","))).toBe(file);
   });
 
-  test("its name says which run, lens and moment", () => {
+  test("its name says which run, page and moment", () => {
     const run = { scenario: "partition-3-2", seed: 7, nowUs: 12_345_000 };
     expect(pictureName(run, "stage", "png")).toBe("mabeam-partition-3-2-seed-7-stage-t12.345s.png");
   });

@@ -42,11 +42,11 @@ export function pictureAddress(file: string): string {
 /** "mabeam-learning-cluster-seed-42-stage-t12.345s.png". */
 export function pictureName(
   run: { readonly scenario: string; readonly seed: number; readonly nowUs: number },
-  lens: string,
+  page: string,
   ending: "png" | "svg",
 ): string {
   const seconds = (run.nowUs / 1_000_000).toFixed(3);
-  return `mabeam-${run.scenario}-seed-${run.seed}-${lens}-t${seconds}s.${ending}`;
+  return `mabeam-${run.scenario}-seed-${run.seed}-${page}-t${seconds}s.${ending}`;
 }
 
 function escapeXml(text: string): string {

@@ -9,7 +9,7 @@ import { WHOLE_PAGE } from "./display.ts";
 import { INPUTS_MAX } from "./input-codec.ts";
 import { createRunStore } from "./run-store.ts";
 import { createSession, type Session } from "./session.ts";
-import { createUiStore, select, setLens, setParams } from "./ui-store.ts";
+import { createUiStore, select, setPage, setParams } from "./ui-store.ts";
 
 function setUp(hash = "", replies: Parameters<typeof recordingClient>[0] = {}) {
   const { subject: client, calls } = recordingClient(replies);
@@ -194,18 +194,18 @@ describe("begin", () => {
 });
 
 describe("views follow the screen", () => {
-  test("another lens leaves one view and mounts the other with its parameters", () => {
+  test("another page leaves one view and mounts the other with its parameters", () => {
     const { calls, uiStore, show } = setUp();
     show();
     setParams(uiStore, "processes", { sort: "mailbox" });
-    setLens(uiStore, "processes");
+    setPage(uiStore, "processes");
     expect(calls).toEqual([
       ["unmount", "stage"],
       ["mount", { view: "processes", params: { sort: "mailbox" } }],
     ]);
   });
 
-  test("new parameters of the open lens are mounted at once", () => {
+  test("new parameters of the open page are mounted at once", () => {
     const { calls, uiStore, show } = setUp();
     show();
     setParams(uiStore, "stage", { zoom: 2 });
@@ -223,7 +223,7 @@ describe("views follow the screen", () => {
 });
 
 describe("address bar", () => {
-  test("is written a moment after lens, selection or pause change, and not per frame", () => {
+  test("is written a moment after page, selection or pause change, and not per frame", () => {
     const { bar, uiStore, show } = setUp();
     show();
     vi.runAllTimers();
@@ -234,7 +234,7 @@ describe("address bar", () => {
     vi.runAllTimers();
     expect(bar.hash).toBe(first);
     select(uiStore, "n3");
-    setLens(uiStore, "events");
+    setPage(uiStore, "events");
     show({ playing: false, nowUs: 7_000_000 });
     expect(bar.hash).toBe(first);
     vi.runAllTimers();
@@ -244,7 +244,7 @@ describe("address bar", () => {
   test("does not say a moment that the run only passes on its way to another", () => {
     const { bar, uiStore, show } = setUp();
     show({ playing: false, nowUs: 300_000, seekPercent: 6 });
-    setLens(uiStore, "events");
+    setPage(uiStore, "events");
     vi.advanceTimersByTime(1_000);
     expect(bar.hash).toBe("");
     show({ nowUs: 5_000_300, seekPercent: null });
@@ -313,7 +313,7 @@ describe("what the link locks is refused in words, whoever asks", () => {
     await session.begin();
     await session.transport({ kind: "play" });
     expect(named(calls, "transport")).toHaveLength(1);
-    setLens(uiStore, "events");
+    setPage(uiStore, "events");
     expect(uiStore.getState().lens).toBe("stage");
     bar.hash = "#/run/learning-cluster?seed=3";
     await session.openAddressBar();
@@ -370,12 +370,12 @@ describe("journal", () => {
   test.each([
     ["kubernetes+serving", "pods"],
     ["serving", "overview"],
-  ])("with the features %s, imported on the Pods page, opens on %s", async (features, lens) => {
+  ])("with the features %s, imported on the Pods page, opens on %s", async (features, page) => {
     const { session, uiStore } = setUp("#/run/kubernetes");
     await session.begin();
     const parameters = { with: features };
     await session.importJournal(JSON.stringify({ ...journal, scenario: "platform", parameters }));
-    expect(uiStore.getState().lens).toBe(lens);
+    expect(uiStore.getState().lens).toBe(page);
   });
 
   test("a different state is not hidden", async () => {
@@ -433,7 +433,7 @@ test("an inspector's action is handed back unchanged", async () => {
 describe("the browser's history", () => {
   const tick = () => vi.advanceTimersByTime(300);
 
-  test("has an entry for another lens and another run, and none for time, selection and interventions", () => {
+  test("has an entry for another page and another run, and none for time, selection and interventions", () => {
     const { uiStore, show, bar } = setUp();
     show({ playing: false });
     tick();
@@ -442,7 +442,7 @@ describe("the browser's history", () => {
     select(uiStore, "n2");
     tick();
     expect(bar.entries).toBe(1);
-    setLens(uiStore, "events");
+    setPage(uiStore, "events");
     tick();
     expect(bar.entries).toBe(2);
     show({ seed: 7 });
@@ -450,11 +450,11 @@ describe("the browser's history", () => {
     expect(bar.entries).toBe(3);
   });
 
-  test("going back within a run changes lens and selection and leaves the moment alone", async () => {
+  test("going back within a run changes page and selection and leaves the moment alone", async () => {
     const { session, runStore, uiStore, show, calls, bar } = setUp();
     runStore.setState({ scenarios: FIXTURE_SCENARIOS });
     show({ playing: false });
-    setLens(uiStore, "events");
+    setPage(uiStore, "events");
     bar.hash = "#/run/learning-cluster?seed=42&lens=supervision&sel=n3&t=1";
     await session.navigate();
     expect(uiStore.getState()).toMatchObject({ lens: "supervision", selection: "n3" });
@@ -468,7 +468,7 @@ describe("the browser's history", () => {
     show({ playing: false });
     tick();
     const first = bar.hash;
-    setLens(uiStore, "events");
+    setPage(uiStore, "events");
     tick();
     bar.hash = first;
     await session.navigate();

@@ -15,7 +15,7 @@ import type { InspectorAction } from "../../host/assigns/views.ts";
 import type { Client } from "../../host/client.ts";
 import type { Action, ExportFile, InputRecord, Reply, Transport } from "../../host/protocol.ts";
 import { codeIn, isLabRun } from "../../host/user-code.ts";
-import { firstPageOf, type LensId, lensesOf } from "../pages/index.ts";
+import { firstPageOf, type PageId, pagesOf } from "../pages/index.ts";
 import { NOTHING_CARRIED } from "./carried.ts";
 import { compareHash } from "./compare-hash.ts";
 import { WHOLE_PAGE } from "./display.ts";
@@ -231,7 +231,7 @@ async function importJournal(
   const { untilUs, hash, ...run } = parsed.value;
   const { parameters: _replaced, defects: _planted, ...now } = currentAddress(options);
   const address = { ...now, ...run, selection: null, atUs: untilUs, untilUs: null };
-  const lens = prepareForInterleaving(run, uiStore) ? "events" : lensThatApplies(address);
+  const lens = prepareForInterleaving(run, uiStore) ? "events" : pageThatApplies(address);
   if (await open({ ...address, lens })) compareHash(runStore, uiStore, { untilUs, hash });
 }
 
@@ -258,10 +258,10 @@ function standing(address: Address): Pick<UiState, "display" | "lesson" | "labs"
 }
 
 /** The features of a user's code are not known before it has run, so its page stays. */
-function lensThatApplies({ scenario, parameters, lens }: Address): LensId {
+function pageThatApplies({ scenario, parameters, lens }: Address): PageId {
   if (isLabRun(parameters)) return "lab";
   const added = String(parameters?.["with"] ?? "").match(/[\w-]+/g);
-  const pages = lensesOf({ scenario, features: added?.map((id) => ({ id })) });
+  const pages = pagesOf({ scenario, features: added?.map((id) => ({ id })) });
   return pages.includes(lens) || codeIn(parameters) !== undefined ? lens : firstPageOf(scenario);
 }
 

@@ -1,7 +1,7 @@
 /** Starts the open run again with other features. As with other parameters, its interventions do not carry over. */
 
 import type { Reply } from "../../host/protocol.ts";
-import { firstPageOf, lensesOf } from "../pages/index.ts";
+import { firstPageOf, pagesOf } from "../pages/index.ts";
 import type { SessionOptions } from "./session.ts";
 import { currentAddress } from "./session-address.ts";
 import { addNotice } from "./ui-store.ts";
@@ -28,7 +28,7 @@ export async function setFeatures(
   const { parameters, resets } = reply.value;
   const now = currentAddress(options);
   const fixed = run.features?.filter(({ isFixed }) => isFixed) ?? [];
-  const pages = lensesOf({ scenario, features: [...fixed, ...features.map((id) => ({ id }))] });
+  const pages = pagesOf({ scenario, features: [...fixed, ...features.map((id) => ({ id }))] });
   const lens = pages.includes(now.lens) ? now.lens : firstPageOf(scenario);
   const isOpen = await open({
     ...now,

@@ -4,7 +4,7 @@ import { createStore } from "zustand/vanilla";
 import { runStore, uiStore } from "./hooks.ts";
 import type { Item } from "./project-files.ts";
 import type { Session } from "./session.ts";
-import { isLocked, setLens } from "./ui-store.ts";
+import { isLocked, setPage } from "./ui-store.ts";
 
 export const TREE_PAGE = "tree-editor";
 const TREE_SCENARIO = "own-tree";
@@ -16,6 +16,6 @@ export async function importTree(session: Session, items: readonly Item[]): Prom
   if (isLocked(uiStore, "scenario")) return;
   if (runStore.getState().assigns.run?.scenario !== TREE_SCENARIO)
     await session.openRun({ scenario: TREE_SCENARIO, parameters: {} });
-  setLens(uiStore, TREE_PAGE);
+  setPage(uiStore, TREE_PAGE);
   treeFiles.setState({ items });
 }

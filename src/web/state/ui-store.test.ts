@@ -7,18 +7,18 @@ import {
   INSPECTOR_WIDTH,
   select,
   setInspectorWidth,
-  setLens,
+  setPage,
   setParams,
   themeOf,
 } from "./ui-store.ts";
 
-describe("lens", () => {
+describe("the open page", () => {
   test("changing it keeps selection and parameters", () => {
     const store = createUiStore();
     select(store, "n3");
     setParams(store, "processes", { sort: "mailbox" });
-    setLens(store, "processes");
-    setLens(store, "stage");
+    setPage(store, "processes");
+    setPage(store, "stage");
     expect(store.getState()).toMatchObject({ selection: "n3", params: { processes: { sort: "mailbox" } } });
   });
 

@@ -16,7 +16,7 @@ import { CATALOGUE, type LessonPlace } from "./lesson-place.ts";
 
 export type ThemeChoice = "light" | "dark" | "system";
 
-import type { LensId } from "../pages/index.ts";
+import type { PageId } from "../pages/index.ts";
 
 export type Params = Readonly<Record<string, unknown>>;
 
@@ -59,9 +59,10 @@ export interface LineOffer {
 }
 
 export interface UiState {
-  readonly lens: LensId;
+  /** The open page. The name is public, through links and `window.mabeam`. */
+  readonly lens: PageId;
   /** The page that the user came from, to which a dialog returns. */
-  readonly lensBefore?: LensId;
+  readonly lensBefore?: PageId;
   readonly selection: string | null;
   readonly params: Readonly<Partial<Record<ViewName, Params>>>;
   /** False hides the inspector until the next selection. Without a selection it is closed either way. */
@@ -155,7 +156,7 @@ export function select(store: UiStore, target: string | null): void {
   store.setState(target === null ? { selection: null } : { selection: target, inspectorOpen: true });
 }
 
-export function setLens(store: UiStore, lens: LensId): void {
+export function setPage(store: UiStore, lens: PageId): void {
   const lensBefore = store.getState().lens;
   if (lens !== lensBefore && !isLocked(store, "lens")) store.setState({ lens, lensBefore });
 }

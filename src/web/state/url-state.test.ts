@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Action } from "../../host/protocol.ts";
-import { LENS_IDS } from "../pages/index.ts";
+import { PAGE_IDS } from "../pages/index.ts";
 import { type Display, LOCKS, PARTS, writeDisplay } from "./display.ts";
 import { parseInputs, type TimedAction, writeInputs } from "./input-codec.ts";
 import { type Address, parseAddress, parseSeed, SEED_MAX, writeAddress } from "./url-state.ts";
@@ -103,7 +103,7 @@ const address: fc.Arbitrary<Address> = fc
   .record({
     scenario: fc.constantFrom(...SCENARIOS),
     seed: fc.integer({ min: 0, max: SEED_MAX }),
-    lens: fc.constantFrom(...LENS_IDS),
+    lens: fc.constantFrom(...PAGE_IDS),
     selection: fc.oneof(fc.constant(null), node, pid, link, name, fc.constantFrom("n1#2041", "n3.17", "p5")),
     atUs: fc.oneof(fc.constant(null), timeUs),
     untilUs: fc.oneof(fc.constant(null), timeUs),
@@ -206,7 +206,7 @@ describe("what cannot be used is named, and the page opens all the same", () => 
     ["#/run/learning-cluster?t=1.2.3", "“1.2.3” is not a time for t"],
     ["#/run/learning-cluster?until=9999999", "seconds from 0 to 999999"],
     ["#/run/learning-cluster?speed=1000", "a number from 0.01 to 100, or max"],
-    ["#/run/learning-cluster?lens=tree", `There is no page “tree”; available pages: ${LENS_IDS.join(", ")}.`],
+    ["#/run/learning-cluster?lens=tree", `There is no page “tree”; available pages: ${PAGE_IDS.join(", ")}.`],
     ["#/run/learning-cluster?lock=sun", "“sun” is not a valid value for lock; valid values: time, speed"],
     ["#/run/learning-cluster?zoom=2", "Unknown URL parameter “zoom”"],
     ["#/run/learning-cluster?sel=%E0%A4", "is not a valid selection"],

@@ -16,7 +16,7 @@
 import { INPUT_LIMITS } from "../../engine/base/index.ts";
 import { ENGINES_WITH_SAME_MOMENTS } from "../../engine/world/engine.ts";
 import type { Parameters } from "../../host/protocol.ts";
-import { LENS_IDS, type LensId } from "../pages/index.ts";
+import { PAGE_IDS, type PageId } from "../pages/index.ts";
 import { CARRIED_KEYS, type Carried, NOTHING_CARRIED, parseCarried, writeCarried } from "./carried.ts";
 import { parseTarget, writeTarget } from "./codec-words.ts";
 import {
@@ -41,7 +41,8 @@ import { parseSeconds, TIME_MAX_S, writeSeconds } from "./virtual-time.ts";
 export interface Address {
   readonly scenario: string;
   readonly seed: number;
-  readonly lens: LensId;
+  /** The open page. The name is public, through links and `window.mabeam`. */
+  readonly lens: PageId;
   readonly selection: string | null;
   /** The moment to open at, paused; null plays from the start. */
   readonly atUs: number | null;
@@ -145,14 +146,14 @@ export function parseAddress(
   const address: Address = {
     scenario,
     seed: read("seed", parseSeed, fallback.seed),
-    lens: readLens(fields.get("lens"), fallback.lens, problems),
+    lens: readPageId(fields.get("lens"), fallback.lens, problems),
     selection: readSelection(fields.get("sel"), problems),
     atUs: read("t", (text) => parseTime("t", text), null),
     untilUs: read("until", (text) => parseTime("until", text), fallback.untilUs),
     speed: read("speed", parseSpeed, fallback.speed),
     inputs: readInputs(fields, problems),
     ...readParameters(fields, problems),
-    ...readDefects(fields.get("plant")),
+    ...readBugs(fields.get("plant")),
     ...(fields.has("file") && { files: fields.get("file")?.split(".") ?? [] }),
     ...readDisplay(fields, problems),
     ...parseCarried(fields),
@@ -231,16 +232,16 @@ function endsInError(
   const value = fields.get(lastKey) ?? "";
   if (lastKey === "do") return !parseInputs(value.slice(value.lastIndexOf(";") + 1)).ok;
   const words: readonly string[] =
-    { lens: LENS_IDS, step: LESSON_STEPS, lock: LOCKS, hide: PARTS }[lastKey] ?? [];
+    { lens: PAGE_IDS, step: LESSON_STEPS, lock: LOCKS, hide: PARTS }[lastKey] ?? [];
   const last = value.slice(value.lastIndexOf(",") + 1);
   return words.some((word) => word !== last && word.startsWith(last));
 }
 
-function readLens(text: string | undefined, fallback: LensId, problems: string[]): LensId {
+function readPageId(text: string | undefined, fallback: PageId, problems: string[]): PageId {
   if (text === undefined) return fallback;
-  const lens = LENS_IDS.find((id) => id === text);
-  if (lens !== undefined) return lens;
-  problems.push(`There is no page “${text}”; available pages: ${LENS_IDS.join(", ")}.`);
+  const page = PAGE_IDS.find((id) => id === text);
+  if (page !== undefined) return page;
+  problems.push(`There is no page “${text}”; available pages: ${PAGE_IDS.join(", ")}.`);
   return fallback;
 }
 
@@ -260,7 +261,7 @@ function readInputs(fields: ReadonlyMap<string, string>, problems: string[]): re
 }
 
 /** Parses `plant=raft_small_quorum;vote_counted_twice`. The worker validates the names. */
-function readDefects(text = ""): { readonly defects?: readonly string[] } {
+function readBugs(text = ""): { readonly defects?: readonly string[] } {
   const defects = text.split(";").flatMap((part) => decode(part) || []);
   return defects.length === 0 ? {} : { defects };
 }

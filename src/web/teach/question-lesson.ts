@@ -20,7 +20,7 @@ export function lessonOf({ title, questions }: Sheet): Lesson {
     title: same(title),
     question: nothing,
     setting: nothing,
-    run: { scenario: "", seed: 0, fromUs: 0, untilUs: 0, speed: 1, lens: "stage" },
+    run: { scenario: "", seed: 0, fromUs: 0, untilUs: 0, speed: 1, page: "stage" },
     captions: [],
     gates: questions.map(gateOf),
     figures: Object.fromEntries(questions.map((question, i) => [figureOf(i), figure(question)])),

@@ -16,16 +16,16 @@ const SECOND = 1_000_000;
 /** The campaign phases that the documented seeds assume. */
 export const PHASES = { faultsUs: 8 * SECOND, healthyUs: 4 * SECOND, meanGapUs: SECOND / 4 } as const;
 
-export interface FoundDefect {
+export interface FoundBug {
   readonly options: SeedOptions;
   readonly outcome: SeedOutcome;
 }
 
 /** The first run, starting at the documented seed or at `from`, in which the seeded bug's own checker fails. */
-export function runThatFinds(id: string, from?: number): FoundDefect {
-  const defect = findSeededBug(id);
-  if (!defect.ok) throw new Error(defect.error);
-  const { scenario, checker, seed: hint = 1 } = defect.value;
+export function runThatFinds(id: string, from?: number): FoundBug {
+  const seededBug = findSeededBug(id);
+  if (!seededBug.ok) throw new Error(seededBug.error);
+  const { scenario, checker, seed: hint = 1 } = seededBug.value;
   const first = from ?? seedOnPage(id) ?? hint;
   const { parameters, planned } = campaignSetup(scenarioNamed(scenario, bugParameters(scenario, [id])), [id]);
   for (let seed = first; seed < first + TRIES_MAX; seed++) {

@@ -10,7 +10,7 @@ import {
   findProposal,
   foldNotice,
   type Guard,
-  type MachineDefect,
+  type MachineBug,
   NO_VARIABLES,
   type Proposal,
   type RuleName,
@@ -35,10 +35,10 @@ export class VariablesLog {
   state: VariablesState = NO_VARIABLES;
   view: VariablesState = NO_VARIABLES;
   index = 0;
-  readonly #defect: MachineDefect | undefined;
+  readonly #seededBug: MachineBug | undefined;
 
-  constructor(agents = 0, defect?: MachineDefect) {
-    this.#defect = defect;
+  constructor(agents = 0, seededBug?: MachineBug) {
+    this.#seededBug = seededBug;
     this.put({ kind: "declare", spec: RATE });
     this.put({ kind: "declare", spec: DEPTH });
     for (let i = 0; i < agents; i++) this.up(i);
@@ -46,7 +46,7 @@ export class VariablesLog {
 
   put(command: Term | VariablesCommand) {
     const entry = { index: ++this.index, term: 1, command: command as Term };
-    const outcome = applyEntry(this.state, entry, this.#defect);
+    const outcome = applyEntry(this.state, entry, this.#seededBug);
     this.state = outcome.state;
     for (const notice of outcome.notices) this.view = foldNotice(this.view, notice);
     return outcome.answer;

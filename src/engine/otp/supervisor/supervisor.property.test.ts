@@ -89,8 +89,8 @@ test("whatever happens: no orphan, no dead child listed as running, no more rest
 
 test.each(["supervisor_orphans_child", "supervisor_ignores_intensity"])(
   "the same check finds %s",
-  (defect) => {
-    expect(fc.check(invariantsHold([defect]), { numRuns: 500, seed: 1, endOnFailure: true }).failed).toBe(
+  (seededBug) => {
+    expect(fc.check(invariantsHold([seededBug]), { numRuns: 500, seed: 1, endOnFailure: true }).failed).toBe(
       true,
     );
   },

@@ -4,7 +4,7 @@ import { type ReactNode, useRef, useState } from "react";
 import { decodeBytes } from "../../../engine/base/index.ts";
 import { attach } from "../../../host/attachments/attach.ts";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Card, Grid, Page } from "../../../web/parts/page.tsx";
 import { TimeSeries } from "../../../web/parts/time-series.tsx";
 import { type Rerun, useRerun } from "../../../web/parts/use-rerun.ts";
@@ -28,7 +28,7 @@ const COMPARED_SECONDS = { short: 12, long: 60 } as const;
 /** Several lookups happen in a second, and one takes longer than that to read. */
 const LOOKUP_SHOWN_MS = 3_000;
 
-export function Lens(props: LensProps<"agent-memory">): ReactNode {
+export function PageComponent(props: PageProps<"agent-memory">): ReactNode {
   const { data } = useThrottled(props.assigns);
   if (data !== null) return <Memory {...props} data={data} />;
   return (
@@ -44,7 +44,7 @@ function Memory({
   act,
   playing,
   drawTimeUs,
-}: LensProps<"agent-memory"> & { readonly data: MemoryData }): ReactNode {
+}: PageProps<"agent-memory"> & { readonly data: MemoryData }): ReactNode {
   const { timeS, trials, accuracy, usesMemory, imported, isRegression, summary } = data;
   const label = usesMemory ? `with ${imported === "" ? "" : "imported "}memory` : "without memory";
   const { rerun, baseline } = useRerun({ label, timeS, curves: { trials, accuracy } });
@@ -165,7 +165,7 @@ function Controls({
   );
 }
 
-interface Commands extends Pick<LensProps<"agent-memory">, "act">, Pick<Rerun, "rerun"> {
+interface Commands extends Pick<PageProps<"agent-memory">, "act">, Pick<Rerun, "rerun"> {
   readonly compare: (seconds: number) => void;
 }
 

@@ -10,7 +10,7 @@ const run: LessonRun = {
   fromUs: CUT_US - 1_000_000,
   untilUs: END_US,
   speed: 1,
-  lens: "counters",
+  page: "counters",
 };
 
 export const crdtCounterLesson: Lesson = {
@@ -165,7 +165,7 @@ export const crdtCounterLesson: Lesson = {
       text: {
         en: "The same run with latency and messages for all five protocols. What does coordination cost?",
       },
-      run: { ...run, lens: "consensus" },
+      run: { ...run, page: "consensus" },
     },
   ],
   elixir: {

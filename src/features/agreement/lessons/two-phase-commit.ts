@@ -24,7 +24,7 @@ const run: LessonRun = {
   // The explanation stands beside the blocked participants. A variation plays the restart.
   untilUs: RESTART_US - 100_000,
   speed: 0.5,
-  lens: "two-phase-commit",
+  page: "two-phase-commit",
 };
 
 export const twoPhaseCommitLesson: Lesson = {
@@ -174,7 +174,7 @@ export const twoPhaseCommitLesson: Lesson = {
     },
     {
       text: { en: "The same crash under all five protocols. Which of them notice it at all?" },
-      run: { ...run, untilUs: END_US, speed: 1, lens: "consensus" },
+      run: { ...run, untilUs: END_US, speed: 1, page: "consensus" },
     },
     {
       text: { en: "n2 restarts after one second. How long are the locks held now?" },

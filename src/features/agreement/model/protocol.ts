@@ -18,13 +18,13 @@ import type { Book } from "./ledger.ts";
 import type { ProtocolName } from "./protocol-names.ts";
 
 /** Seeded bugs of this module, to show that the checkers find them. */
-export const AGREEMENT_DEFECTS = [
+export const AGREEMENT_BUGS = [
   "agreement_silence_is_consent",
   "agreement_promise_forgotten",
   "agreement_leader_alone",
 ] as const;
 
-export type AgreementDefect = (typeof AGREEMENT_DEFECTS)[number];
+export type AgreementBug = (typeof AGREEMENT_BUGS)[number];
 
 /** Times are µs of virtual time. */
 export type AgreementConfig = {
@@ -37,7 +37,7 @@ export type AgreementConfig = {
   readonly beatUs: number;
   /** How long to wait for replies from other replicas. */
   readonly answerUs: number;
-  readonly defects: readonly AgreementDefect[];
+  readonly defects: readonly AgreementBug[];
 };
 
 export type AgreementInput =

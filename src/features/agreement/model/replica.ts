@@ -33,7 +33,7 @@ import { RAFT_LOG } from "./by-log.ts";
 import { settled } from "./ledger.ts";
 import { PAXOS } from "./paxos.ts";
 import {
-  AGREEMENT_DEFECTS,
+  AGREEMENT_BUGS,
   type AgreementConfig,
   type AgreementInput,
   type AgreementProtocol,
@@ -65,7 +65,7 @@ function officeBy<S extends Term>(protocol: AgreementProtocol<S>): Module {
   const { name } = protocol;
 
   function init(ctx: Context, options: ReplicaOptions): InitResult<ReplicaState<S>> {
-    const defects = AGREEMENT_DEFECTS.filter((defect) => ctx.hasDefect(defect));
+    const defects = AGREEMENT_BUGS.filter((seededBug) => ctx.hasDefect(seededBug));
     const config = { ...DEFAULTS, ...options, node: ctx.node, defects };
     const core = protocol.create(config, getDoubleWritten(ctx, name), ctx.now());
     const closed: ReplicaState<S> = {

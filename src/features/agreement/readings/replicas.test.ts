@@ -5,7 +5,7 @@ import { twoPhaseCommitLesson } from "../lessons/two-phase-commit.ts";
 import { readSales, soldBy } from "./box-offices.ts";
 import { readCommit, readCounters } from "./replicas.ts";
 
-const VIEWING = { fromUs: 0, speed: 1, lens: "counters" };
+const VIEWING = { fromUs: 0, speed: 1, page: "counters" };
 
 test("a replica's entries add up to its count, and each node's own entries to the tickets sold", () => {
   const { nodes } = play({ ...VIEWING, scenario: "last-seats", seed: 1, untilUs: 2_000_000 }).world;

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Page } from "../../../web/parts/page.tsx";
 import { onEllipse, type Point } from "../../../web/picture/geometry.ts";
 import { Link } from "../../../web/picture/links.tsx";
@@ -27,7 +27,12 @@ const COMPARED = [
   ["raft_log", "Raft"],
 ] as const;
 
-export function Lens({ assigns, act, playing, drawTimeUs }: LensProps<"two-phase-commit">): ReactNode {
+export function PageComponent({
+  assigns,
+  act,
+  playing,
+  drawTimeUs,
+}: PageProps<"two-phase-commit">): ReactNode {
   const data = useThrottled(assigns, 100);
   if (Object.keys(data.protocols).length === 0) return <NoSales />;
   const { names, replicas } = data;

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Page } from "../../../web/parts/page.tsx";
 import { Link } from "../../../web/picture/links.tsx";
 import { type Canvas, Picture } from "../../../web/picture/picture.tsx";
@@ -31,7 +31,7 @@ const LEGEND = [
   },
 ];
 
-export function Lens({ assigns, act, playing, drawTimeUs }: LensProps<"counters">): ReactNode {
+export function PageComponent({ assigns, act, playing, drawTimeUs }: PageProps<"counters">): ReactNode {
   const data = useThrottled(assigns, 100);
   if (Object.keys(data.protocols).length === 0) return <NoSales />;
   const outcome = outcomeOf(data);

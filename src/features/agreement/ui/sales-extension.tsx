@@ -1,7 +1,7 @@
 /** Shows the protocols side by side in place of the consensus page. */
 
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
-import type { ExtensionProps } from "../../../web/lens.ts";
+import type { ExtensionProps } from "../../../web/page.ts";
 import { Sales } from "./sales.tsx";
 
 export function Extension({ Base, ...props }: ExtensionProps<"consensus">) {

@@ -10,7 +10,7 @@ const run: LessonRun = {
   fromUs: 170_000_000,
   untilUs: 450_000_000,
   speed: 12,
-  lens: "telemetry",
+  page: "telemetry",
 };
 
 const x = { title: { en: "threshold in ms", de: "Schwelle in ms" }, values: THRESHOLDS } as const;

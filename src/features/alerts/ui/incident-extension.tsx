@@ -1,7 +1,7 @@
 /** During an incident, shows only what the player has looked at in place of the telemetry page. */
 
 import { useMemo } from "react";
-import type { ExtensionProps } from "../../../web/lens.ts";
+import type { ExtensionProps } from "../../../web/page.ts";
 import { useRun, useUi } from "../../../web/state/hooks.ts";
 import { incidentIn } from "../../../web/state/incident-place.ts";
 import { IncidentBoard } from "./incident/incident-board.tsx";

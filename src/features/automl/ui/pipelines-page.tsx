@@ -5,7 +5,7 @@ import { percentText } from "../../../engine/base/index.ts";
 import type { Action } from "../../../host/protocol.ts";
 import type { Metric } from "../../../platform/mabeam/learning/index.ts";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { TimeSeries } from "../../../web/parts/time-series.tsx";
@@ -80,7 +80,7 @@ function candidateColumns(
   ];
 }
 
-export function Lens(props: LensProps<"pipelines">): ReactNode {
+export function PageComponent(props: PageProps<"pipelines">): ReactNode {
   const { data } = useThrottled(props.assigns);
   if (data !== null) return <Pipelines {...props} data={data} />;
   return (
@@ -130,7 +130,7 @@ function Pipelines({
   act,
   playing,
   drawTimeUs,
-}: LensProps<"pipelines"> & { readonly data: PipelinesData }): ReactNode {
+}: PageProps<"pipelines"> & { readonly data: PipelinesData }): ReactNode {
   const { search, timeS, error } = data;
   const { metric, testScore, phase, settings } = search;
   const label = `${settings.selection}${testScore === null ? "" : `, test ${formatScore(testScore, metric)}`}`;

@@ -5,7 +5,7 @@ import { ChartFigure } from "../../../web/charts/chart-figure.tsx";
 import type { XyData } from "../../../web/charts/chart-types.ts";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import { XyChart } from "../../../web/charts/xy-chart.tsx";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
@@ -21,7 +21,7 @@ function textOf(value: number | string | boolean | null | undefined): string {
   return typeof value === "number" ? String(Number(value.toPrecision(4))) : String(value ?? "–");
 }
 
-export function Lens({ assigns, select, params, setParams }: LensProps<"trials">): ReactNode {
+export function PageComponent({ assigns, select, params, setParams }: PageProps<"trials">): ReactNode {
   const { study } = useThrottled(assigns);
   const isEditing = params["isEditing"] === true;
   const setEditing = (value: boolean): void => setParams({ ...params, isEditing: value });

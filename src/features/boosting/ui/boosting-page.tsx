@@ -2,13 +2,13 @@
 
 import type { ReactNode } from "react";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Card, Grid, Page, Section } from "../../../web/parts/page.tsx";
 import { type PlainColumn, PlainTable } from "../../../web/parts/plain-table.tsx";
 import { Topic } from "../../../web/picture/topic.tsx";
 import { ModelReportView } from "../../../web/report/model-report.tsx";
 import { uiStore, useRun } from "../../../web/state/hooks.ts";
-import { setLens } from "../../../web/state/ui-store.ts";
+import { setPage } from "../../../web/state/ui-store.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import { formatNumber } from "../../../web/widgets/format.ts";
@@ -36,7 +36,7 @@ const TRIAL_COLUMNS: readonly PlainColumn<BoostingData["trials"][number]>[] = [
   { title: "Outcome", cell: ({ outcome }) => spelled(outcome) },
 ];
 
-export function Lens(props: LensProps<"boosting">): ReactNode {
+export function PageComponent(props: PageProps<"boosting">): ReactNode {
   const { data } = useThrottled(props.assigns, PICTURE_INTERVAL_MS);
   if (data !== null) return <Boosting {...props} data={data} />;
   return (
@@ -47,7 +47,7 @@ export function Lens(props: LensProps<"boosting">): ReactNode {
   );
 }
 
-type Props = LensProps<"boosting"> & { readonly data: BoostingData };
+type Props = PageProps<"boosting"> & { readonly data: BoostingData };
 
 function Boosting(props: Props): ReactNode {
   const { data, act, playing, drawTimeUs } = props;
@@ -107,7 +107,7 @@ function Controls({ data, params, setParams }: Props): ReactNode {
           ))}
         </select>
       )}
-      <Button onPress={() => setLens(uiStore, "data")}>Use your own data</Button>
+      <Button onPress={() => setPage(uiStore, "data")}>Use your own data</Button>
     </>
   );
 }
@@ -116,7 +116,7 @@ function Variables({ data: { hyperparameters, trials } }: Pick<Props, "data">): 
   return (
     <Card
       title="Voted variables"
-      action={<Button onPress={() => setLens(uiStore, "variables")}>Propose a value</Button>}
+      action={<Button onPress={() => setPage(uiStore, "variables")}>Propose a value</Button>}
     >
       <dl className="boosting-variables">
         {VARIABLES.map(([field, title]) => (

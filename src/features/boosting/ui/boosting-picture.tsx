@@ -1,7 +1,7 @@
 /** The mechanism in four steps: the shards' histograms, their sum, the tree that grows from it, and the Raft log. */
 
 import type { ReactNode } from "react";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Flow, Link } from "../../../web/picture/links.tsx";
 import { type Canvas, type LegendEntry, Picture } from "../../../web/picture/picture.tsx";
 import { Box, Label } from "../../../web/picture/shapes.tsx";
@@ -14,7 +14,7 @@ import { isTakenOver, ShardCards } from "./shard-cards.tsx";
 import { TreeDrawing } from "./tree-drawing.tsx";
 import { conditionOf, fitted } from "./wording.ts";
 
-interface Props extends Pick<LensProps<"boosting">, "playing" | "drawTimeUs"> {
+interface Props extends Pick<PageProps<"boosting">, "playing" | "drawTimeUs"> {
   readonly data: BoostingData;
   readonly comparison: Comparison;
   readonly onKill: (shard: ShardRow) => void;

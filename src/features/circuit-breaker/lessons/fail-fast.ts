@@ -10,7 +10,7 @@ const run: LessonRun = {
   fromUs: 3_000_000,
   untilUs: 32_000_000,
   speed: 2,
-  lens: "telemetry",
+  page: "telemetry",
 };
 
 export const failFastLesson: Lesson = {

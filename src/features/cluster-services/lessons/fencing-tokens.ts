@@ -11,7 +11,7 @@ const run: LessonRun = {
   fromUs: 2_000_000,
   untilUs: END_US,
   speed: 0.4,
-  lens: "fencing",
+  page: "fencing",
 };
 
 export const fencingTokensLesson: Lesson = {

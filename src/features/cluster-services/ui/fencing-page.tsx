@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Page } from "../../../web/parts/page.tsx";
 import { TimeAxis } from "../../../web/picture/axes.tsx";
 import { Link } from "../../../web/picture/links.tsx";
@@ -23,7 +23,7 @@ const LEGEND = [
   { mark: <NodeShape at={{ x: 0, y: 0 }} radius={4} tone="accent" fill="solid" />, text: "write accepted" },
 ];
 
-export function Lens({ assigns, act, playing, drawTimeUs }: LensProps<"fencing">): ReactNode {
+export function PageComponent({ assigns, act, playing, drawTimeUs }: PageProps<"fencing">): ReactNode {
   const data = useThrottled(assigns, 100);
   if (!data.hasPress)
     return (

@@ -3,7 +3,7 @@
  * names, locks and counters. Two nodes may disagree.
  */
 
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import type { ClusterAssigns, ClusterNode } from "../view/cluster-assigns.ts";
 import { LeaderCell, OpinionCell, ShareCell } from "./cluster-cells.tsx";
 import "./cluster.css";
@@ -12,11 +12,11 @@ export function NodeViews({
   assigns,
   selection,
   select,
-}: Pick<LensProps<"cluster">, "assigns" | "selection" | "select">) {
+}: Pick<PageProps<"cluster">, "assigns" | "selection" | "select">) {
   const nodes = assigns.order.flatMap((id) => assigns.nodes[id] ?? []);
   const { alive, leader } = assigns.standing;
   return (
-    <div className="cluster-lens">
+    <div className="cluster-page">
       <ul className="cluster-standing" aria-label="Cluster status">
         {[alive, leader].map((text) => (text === null ? null : <li key={text}>{text}</li>))}
       </ul>

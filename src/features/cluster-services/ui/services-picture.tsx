@@ -1,7 +1,7 @@
 /** The nodes of a cluster without agents: who leads, who is suspected, and the jobs, names and locks on each. */
 
 import type { ReactNode } from "react";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Control } from "../../../web/picture/control.tsx";
 import { onEllipse, type Point } from "../../../web/picture/geometry.ts";
 import { Link } from "../../../web/picture/links.tsx";
@@ -23,7 +23,7 @@ const LINE_HEIGHT = 20;
 /** Of the font size. */
 const CHARACTER_WIDTH = 0.58;
 
-export function ServicesPicture({ assigns, select, playing, drawTimeUs }: LensProps<"cluster">): ReactNode {
+export function ServicesPicture({ assigns, select, playing, drawTimeUs }: PageProps<"cluster">): ReactNode {
   const { order, cuts } = assigns;
   const nodes = order.flatMap((id) => assigns.nodes[id] ?? []);
   const described = nodes.map((node) => [titleOf(node), ...linesOf(assigns, node).map(({ text }) => text)]);

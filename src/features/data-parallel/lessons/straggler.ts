@@ -9,7 +9,7 @@ const run: LessonRun = {
   fromUs: 2_000_000,
   untilUs: 12_000_000,
   speed: 1,
-  lens: "telemetry",
+  page: "telemetry",
 };
 
 export const stragglerLesson: Lesson = {
@@ -171,7 +171,7 @@ export const stragglerLesson: Lesson = {
         ...run,
         untilUs: 3_000_000,
         speed: 0.25,
-        lens: "stage",
+        page: "stage",
         look: {
           en: "On n1 seven workers are idle most of the time. Only the straggler is busy.",
           de: "Auf n1 warten sieben Worker, die meiste Zeit. Nur einer ist beschäftigt.",

@@ -11,7 +11,7 @@ const run: LessonRun = {
   fromUs: 500_000,
   untilUs: UNTIL_US,
   speed: 1,
-  lens: "compute-market",
+  page: "compute-market",
 };
 
 const DIRECTIONS: readonly Option[] = [

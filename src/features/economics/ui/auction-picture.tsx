@@ -1,7 +1,7 @@
 /** The last auction as sorted bids with their price and surplus, beside the running total of the agent that misreports. */
 
 import type { ReactNode } from "react";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Control } from "../../../web/picture/control.tsx";
 import { Link } from "../../../web/picture/links.tsx";
 import { type LegendEntry, Picture } from "../../../web/picture/picture.tsx";
@@ -15,7 +15,7 @@ import { auctionTitle, bundleText, ruleLines } from "./auction-text.ts";
 import { DataMark, SlotMark, Wanted } from "./bid-marks.tsx";
 import { SurplusPanel, signed } from "./surplus-panel.tsx";
 
-interface AuctionProps extends Pick<LensProps<"compute-market">, "playing" | "drawTimeUs"> {
+interface AuctionProps extends Pick<PageProps<"compute-market">, "playing" | "drawTimeUs"> {
   readonly data: ComputeMarketData;
   readonly toggleBid: (trader: TraderReading) => void;
 }

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import { percentText } from "../../../engine/base/index.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Form } from "../../../web/parts/form.tsx";
 import type { Field } from "../../../web/parts/form-fields.ts";
 import { Card, Grid, Page } from "../../../web/parts/page.tsx";
@@ -86,7 +86,7 @@ function statsOf({ progress, summary, moneySupply }: ComputeMarketData): readonl
   ];
 }
 
-interface RulesProps extends Pick<LensProps<"compute-market">, "act"> {
+interface RulesProps extends Pick<PageProps<"compute-market">, "act"> {
   readonly rules: ComputeMarketData["summary"]["rules"];
   readonly trader: TraderReading;
 }
@@ -127,7 +127,7 @@ function RulesForm({ rules, trader: { agent, bidPercent }, act }: RulesProps): R
   );
 }
 
-export function Lens(props: LensProps<"compute-market">): ReactNode {
+export function PageComponent(props: PageProps<"compute-market">): ReactNode {
   const {
     assigns: { data },
     act,
@@ -154,7 +154,7 @@ export function Lens(props: LensProps<"compute-market">): ReactNode {
   );
 }
 
-function MarketDetails(props: LensProps<"compute-market"> & { readonly data: ComputeMarketData }): ReactNode {
+function MarketDetails(props: PageProps<"compute-market"> & { readonly data: ComputeMarketData }): ReactNode {
   const { data, act, params, setParams } = props;
   const { summary, isRegression, timeS } = data;
   const { agents, rules, marketMaker } = summary;

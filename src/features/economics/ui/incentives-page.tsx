@@ -1,6 +1,6 @@
 /** The Incentives page: what cheating earns against each of the nine mechanisms, and what it earns without them. */
 import type { ReactNode } from "react";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Form } from "../../../web/parts/form.tsx";
 import type { Field } from "../../../web/parts/form-fields.ts";
 import { Card, Grid, Page } from "../../../web/parts/page.tsx";
@@ -16,7 +16,7 @@ import "./incentives.css";
 
 const TITLES = Object.fromEntries(MECHANISM_IDS.map((id) => [id, MECHANISM_TEXT[id].title]));
 
-interface FormProps extends Pick<LensProps<"incentives">, "act"> {
+interface FormProps extends Pick<PageProps<"incentives">, "act"> {
   readonly data: IncentivesData;
 }
 
@@ -57,7 +57,12 @@ function Mechanism({ row, note }: { readonly row: IncentiveReading; readonly not
   );
 }
 
-export function Lens({ assigns: { data }, act, playing, drawTimeUs }: LensProps<"incentives">): ReactNode {
+export function PageComponent({
+  assigns: { data },
+  act,
+  playing,
+  drawTimeUs,
+}: PageProps<"incentives">): ReactNode {
   if (data === null) return <NoEconomy />;
   const { label, actions } = nextStep(data);
   const onPress = (): void => {

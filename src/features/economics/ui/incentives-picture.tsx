@@ -1,7 +1,7 @@
 /** For each mechanism, what a cheat and an honest agent earn per round: with it on the left, and without it on the right. */
 
 import type { ReactNode } from "react";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Control } from "../../../web/picture/control.tsx";
 import { Link } from "../../../web/picture/links.tsx";
 import { type LegendEntry, Picture } from "../../../web/picture/picture.tsx";
@@ -14,7 +14,7 @@ import { toggleDeviation, turn } from "./incentives-outcome.ts";
 import { MECHANISM_TEXT } from "./mechanism-text.ts";
 import { signed } from "./surplus-panel.tsx";
 
-interface PictureProps extends Pick<LensProps<"incentives">, "playing" | "drawTimeUs" | "act"> {
+interface PictureProps extends Pick<PageProps<"incentives">, "playing" | "drawTimeUs" | "act"> {
   readonly data: IncentivesData;
 }
 

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import { percentText } from "../../../engine/base/index.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Form } from "../../../web/parts/form.tsx";
 import { Card, Grid, Page } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
@@ -121,7 +121,7 @@ function PredictionsAndContracts({ data }: { readonly data: MarketplaceData }): 
   );
 }
 
-interface ConductProps extends Pick<LensProps<"marketplace">, "act"> {
+interface ConductProps extends Pick<PageProps<"marketplace">, "act"> {
   readonly rules: MarketplaceData["summary"]["rules"];
   readonly trader: TraderReading;
 }
@@ -146,7 +146,12 @@ function ConductForm({ rules, trader, act }: ConductProps): ReactNode {
   );
 }
 
-export function Lens({ assigns: { data }, act, params, setParams }: LensProps<"marketplace">): ReactNode {
+export function PageComponent({
+  assigns: { data },
+  act,
+  params,
+  setParams,
+}: PageProps<"marketplace">): ReactNode {
   if (data === null) return <NoEconomy />;
   const { agents, rules } = data.summary;
   const trader = agents.find(({ agent }) => agent === params["agent"]) ?? agents[0];

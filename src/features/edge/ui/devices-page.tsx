@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useState } from "react";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Form } from "../../../web/parts/form.tsx";
 import type { Field } from "../../../web/parts/form-fields.ts";
 import { Card, Grid, Page } from "../../../web/parts/page.tsx";
@@ -132,7 +132,7 @@ function BudgetsForm(): ReactNode {
   );
 }
 
-export function Lens({ assigns: { data }, ...props }: LensProps<"devices">): ReactNode {
+export function PageComponent({ assigns: { data }, ...props }: PageProps<"devices">): ReactNode {
   if (data !== null) return <Devices data={data} {...props} />;
   return (
     <EmptyState
@@ -142,7 +142,7 @@ export function Lens({ assigns: { data }, ...props }: LensProps<"devices">): Rea
   );
 }
 
-type DevicesProps = Omit<LensProps<"devices">, "assigns"> & { readonly data: DevicesData };
+type DevicesProps = Omit<PageProps<"devices">, "assigns"> & { readonly data: DevicesData };
 
 /** A device that is cut off before its agent has started and got the settings could not train, so an early press waits. */
 function usePrimaryAction(data: DevicesData, act: DevicesProps["act"]): TopicAction {

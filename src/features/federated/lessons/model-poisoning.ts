@@ -12,7 +12,7 @@ const run: LessonRun = {
   fromUs: ATTACK_US - 1_000_000,
   untilUs: END_US,
   speed: 0.4,
-  lens: "federated",
+  page: "federated",
 };
 const twoAttackers: LessonRun = { ...run, inputs: [poison(2, ATTACK_US)], untilUs: ESCALATE_US, speed: 0.5 };
 

@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import { percentText } from "../../../engine/base/index.ts";
 import type { Action } from "../../../host/protocol.ts";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Form } from "../../../web/parts/form.tsx";
 import type { Field, FieldValue } from "../../../web/parts/form-fields.ts";
 import { Card, Grid, Page } from "../../../web/parts/page.tsx";
@@ -61,7 +61,7 @@ function actionFor([name, value]: readonly [string, FieldValue]): Action {
   return { kind: name === "poisoned" ? "poison_updates" : "delay_updates", target, agents: Number(value) };
 }
 
-export function Lens(props: LensProps<"federated">): ReactNode {
+export function PageComponent(props: PageProps<"federated">): ReactNode {
   const { data } = useThrottled(props.assigns);
   if (data !== null) return <Federation {...props} data={data} />;
   return (
@@ -77,7 +77,7 @@ function Federation({
   act,
   playing,
   drawTimeUs,
-}: LensProps<"federated"> & { readonly data: FederatedData }): ReactNode {
+}: PageProps<"federated"> & { readonly data: FederatedData }): ReactNode {
   const { timeS, isRegression, label, teamSize } = data;
   const { aggregator, poisoned, stragglers, dropoutPercent } = data.summary;
   const accuracy = data.accuracy.map(

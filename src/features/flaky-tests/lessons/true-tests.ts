@@ -10,7 +10,7 @@ const run: LessonRun = {
   fromUs: 1_000_000,
   untilUs: MINUTE_US,
   speed: 5,
-  lens: "telemetry",
+  page: "telemetry",
 };
 
 export const trueTestsLesson: Lesson = {

@@ -12,7 +12,7 @@ const run: LessonRun = {
   fromUs: PORT_US - 200_000,
   untilUs: END_US,
   speed: 1,
-  lens: "pods",
+  page: "pods",
 };
 const withPortProbe: LessonRun = {
   ...run,

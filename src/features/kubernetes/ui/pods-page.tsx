@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Card, Grid, Page } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { TimeSeries } from "../../../web/parts/time-series.tsx";
@@ -99,7 +99,14 @@ function Operations({ operations }: Pick<PodsData, "operations">): ReactNode {
   );
 }
 
-export function Lens({ assigns, selection, select, act, playing, drawTimeUs }: LensProps<"pods">): ReactNode {
+export function PageComponent({
+  assigns,
+  selection,
+  select,
+  act,
+  playing,
+  drawTimeUs,
+}: PageProps<"pods">): ReactNode {
   const { data } = useThrottled(assigns, 100);
   if (data === null) return <Page label="Pods">{null}</Page>;
   const { probe, label } = nextRollout(data);

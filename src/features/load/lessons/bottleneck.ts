@@ -10,7 +10,7 @@ const run: LessonRun = {
   fromUs: 2_000_000,
   untilUs: 32_000_000,
   speed: 2,
-  lens: "queues",
+  page: "queues",
 };
 
 export const bottleneckLesson: Lesson = {
@@ -31,7 +31,7 @@ export const bottleneckLesson: Lesson = {
     de: "Der Server bearbeitet einen Aufruf nach dem anderen, jeden in 2 ms. Die übrigen warten in seiner unbegrenzten Mailbox. Nach 5 s läuft ein Aufruf in den Timeout, wie bei GenServer.call.",
   },
   run,
-  predict: { fromUs: 1_000, lens: "stage" },
+  predict: { fromUs: 1_000, page: "stage" },
   captions: [
     {
       atUs: 0,

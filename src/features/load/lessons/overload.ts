@@ -10,7 +10,7 @@ const run: LessonRun = {
   fromUs: 2_000_000,
   untilUs: 20_000_000,
   speed: 1,
-  lens: "queues",
+  page: "queues",
 };
 
 /** The pids of the servers when the lesson begins. */
@@ -34,7 +34,7 @@ export const overloadLesson: Lesson = {
     de: "Vier Server erhalten dieselben 600 Nachrichten pro Sekunde und schaffen je 500. keep_all hat eine unbegrenzte Mailbox. Die anderen fassen 100: Ist sie voll, weist drop_newest neue Nachrichten ab, drop_oldest verwirft die älteste, und hold_source blockiert seinen Producer, bis Platz ist.",
   },
   run,
-  predict: { fromUs: 1_000, lens: "stage" },
+  predict: { fromUs: 1_000, page: "stage" },
   captions: [
     {
       atUs: 0,

@@ -9,10 +9,10 @@ const run: LessonRun = {
   fromUs: 2_000_000,
   untilUs: 12_000_000,
   speed: 1,
-  lens: "queues",
+  page: "queues",
 };
 /** The same run on the telemetry page, which charts what readers see. */
-const charts: LessonRun = { ...run, lens: "telemetry" };
+const charts: LessonRun = { ...run, page: "telemetry" };
 
 export const readElsewhereLesson: Lesson = {
   id: "read-elsewhere",
@@ -31,7 +31,7 @@ export const readElsewhereLesson: Lesson = {
     de: "Ein Server speichert einen Preis und erhält 600 Anfragen pro Sekunde: 95 % lesen, 5 % schreiben, jede braucht 2 ms. Drei Varianten bekommen dieselben Anfragen. Bei ask_server ist jeder Lesezugriff ein call. Bei read_table und read_versions lesen die Clients eine ETS-Tabelle, die der Server nach jedem Schreiben aktualisiert; geschrieben wird asynchron per cast.",
   },
   run,
-  predict: { fromUs: 1_000, lens: "stage" },
+  predict: { fromUs: 1_000, page: "stage" },
   captions: [
     {
       atUs: 0,

@@ -3,7 +3,7 @@ import { cleanup, fireEvent, render, screen, within } from "@testing-library/rea
 import { afterEach, expect, test, vi } from "vitest";
 import type { QueueLane, QueuesAssigns } from "../view/queues-assigns.ts";
 import { ageShare, isOverloaded, scaleOf } from "./queue-messages.ts";
-import { Lens } from "./queues-lens.tsx";
+import { PageComponent } from "./queues-page.tsx";
 
 afterEach(cleanup);
 
@@ -24,7 +24,7 @@ const LANE: QueueLane = {
   timedOut: 0,
 };
 
-function renderLens(assigns: QueuesAssigns, select = vi.fn()) {
+function renderPage(assigns: QueuesAssigns, select = vi.fn()) {
   const fixed = {
     params: {},
     setParams: vi.fn(),
@@ -32,12 +32,12 @@ function renderLens(assigns: QueuesAssigns, select = vi.fn()) {
     playing: true,
     theme: "light",
   } as const;
-  render(<Lens assigns={assigns} selection={null} select={select} act={vi.fn()} {...fixed} />);
+  render(<PageComponent assigns={assigns} selection={null} select={select} act={vi.fn()} {...fixed} />);
 }
 
 test("a lane says who waits, how long, and selects the server that is waited for", () => {
   const select = vi.fn();
-  renderLens({ order: ["counter"], lanes: { counter: LANE }, timeS: [], series: {} }, select);
+  renderPage({ order: ["counter"], lanes: { counter: LANE }, timeS: [], series: {} }, select);
   const lane = within(screen.getByRole("list", { name: "Servers" })).getByRole("listitem");
   expect(lane.textContent?.replaceAll("\u00a0", " ")).toContain("waiting2 500oldest4.20 sarrival rate600 /s");
   fireEvent.click(screen.getByRole("button", { name: "counter" }));
@@ -45,7 +45,7 @@ test("a lane says who waits, how long, and selects the server that is waited for
 });
 
 test("a run without lanes says where there are some", () => {
-  renderLens({ order: [], lanes: {}, timeS: [], series: {} });
+  renderPage({ order: [], lanes: {}, timeS: [], series: {} });
   expect(screen.getByRole("button", { name: "Open the GenServer bottleneck" })).toBeDefined();
 });
 

@@ -11,7 +11,7 @@ const run: LessonRun = {
   fromUs: ALL_READ_US,
   untilUs: 990_000,
   speed: 0.1,
-  lens: "spacetime",
+  page: "spacetime",
 };
 /** The same picture with X selected: its past and its future are lit. */
 const lit: LessonRun = { ...run, untilUs: ALL_READ_US + 1_000, selection: X };
@@ -164,7 +164,7 @@ export const lettersLesson: Lesson = {
         fromUs: 530_000,
         untilUs: 562_000,
         speed: 0.02,
-        lens: "events",
+        page: "events",
         look: {
           en: "According to their clocks, n3 receives the message before n2 sends it.",
           de: "Nach ihren Uhren empfängt n3 die Nachricht, bevor n2 sie sendet.",

@@ -10,7 +10,7 @@ import { getDoubleWritten, putDoubleWritten } from "../../../engine/kernel/index
 import { type CallResult, defineServer, reply, serverStateOf, started } from "../../../engine/otp/index.ts";
 import { TREASURY, transfersOf } from "./allowance.ts";
 import { type Accounts, type Book, openBook, type Posting, post } from "./book.ts";
-import { BOOKS_AGAIN, LOSES_PAYMENTS } from "./defects.ts";
+import { BOOKS_AGAIN, LOSES_PAYMENTS } from "./bugs.ts";
 import { LEDGER } from "./names.ts";
 
 export type RoundAward = { readonly agent: string; readonly units: number; readonly payment: number };

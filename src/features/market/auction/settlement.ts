@@ -7,7 +7,7 @@
 import type { Blocking, Context } from "../../../engine/kernel/index.ts";
 import { tryCall } from "../../../engine/otp/index.ts";
 import type { Accounts } from "./book.ts";
-import { CHARGES_WANTED, OVERSELLS } from "./defects.ts";
+import { CHARGES_WANTED, OVERSELLS } from "./bugs.ts";
 import type { Receipt, Settled } from "./ledger.ts";
 import { LEDGER } from "./names.ts";
 import { type ClosedRound, closeRound, type Lot, type OpenRound } from "./round.ts";

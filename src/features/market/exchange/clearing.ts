@@ -10,7 +10,7 @@
 import { assert } from "../../../engine/base/index.ts";
 import type { Context } from "../../../engine/kernel/index.ts";
 import { type Accounts, type Book, openBook, post } from "../auction/index.ts";
-import { JUMPS_QUEUE, MISSES_EQUAL_PRICE, SHORTS_SELLER } from "./defects.ts";
+import { JUMPS_QUEUE, MISSES_EQUAL_PRICE, SHORTS_SELLER } from "./bugs.ts";
 import type { Letter, NewOrder } from "./messages.ts";
 import { cancel, EMPTY_BOOK, enter, match, type Order, type OrderBook } from "./order-book.ts";
 

@@ -16,8 +16,8 @@ import {
 } from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, serverStateOf, started } from "../../../engine/otp/index.ts";
 import type { Accounts } from "../auction/index.ts";
+import { REPEATS_LETTER } from "./bugs.ts";
 import { type Clearing, carryOut, openClearing } from "./clearing.ts";
-import { REPEATS_LETTER } from "./defects.ts";
 import { type Account, type Letter, letterIn, type Shout, type Tick } from "./messages.ts";
 import { MATCHING_ENGINE } from "./names.ts";
 

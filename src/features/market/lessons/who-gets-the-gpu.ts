@@ -10,7 +10,7 @@ const run: LessonRun = {
   fromUs: 1_100_000,
   untilUs: 14_500_000,
   speed: 1,
-  lens: "market",
+  page: "market",
 };
 
 export const whoGetsTheGpuLesson: Lesson = {

@@ -1,6 +1,6 @@
 /** An exchange: how well it does, its order book beside the newest trades, and its traders. */
 import type { ReactNode } from "react";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { formatCount, formatNumber } from "../../../web/widgets/format.ts";
 import type { ExchangeAssigns, TradeRow } from "../view/market-assigns.ts";
@@ -9,7 +9,7 @@ import { OrderBook } from "./order-book.tsx";
 import { TraderTable } from "./trader-table.tsx";
 import "./exchange.css";
 
-export interface ExchangeProps extends Pick<LensProps<"market">, "selection" | "select" | "act"> {
+export interface ExchangeProps extends Pick<PageProps<"market">, "selection" | "select" | "act"> {
   readonly exchange: ExchangeAssigns;
 }
 

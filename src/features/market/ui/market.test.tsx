@@ -2,8 +2,8 @@
 import { cleanup, fireEvent, render, screen, within } from "@testing-library/react";
 import { afterEach, expect, test, vi } from "vitest";
 import type { MarketAgentRow, MarketAssigns, MarketRound } from "../view/market-assigns.ts";
-import { Lens } from "./market-lens.tsx";
 import { bidBands, roundSentence, shadesWith } from "./market-messages.ts";
+import { PageComponent } from "./market-page.tsx";
 
 afterEach(cleanup);
 
@@ -54,7 +54,7 @@ const MARKET: MarketAssigns = {
   exchange: null,
 };
 
-function renderLens(assigns: MarketAssigns) {
+function renderPage(assigns: MarketAssigns) {
   const [act, select] = [vi.fn(), vi.fn()];
   const fixed = {
     params: {},
@@ -63,12 +63,12 @@ function renderLens(assigns: MarketAssigns) {
     playing: true,
     theme: "light",
   } as const;
-  render(<Lens assigns={assigns} selection={null} select={select} act={act} {...fixed} />);
+  render(<PageComponent assigns={assigns} selection={null} select={select} act={act} {...fixed} />);
   return { act, select };
 }
 
 test("says how the round went, and changes the rule and what an agent says", () => {
-  const { act, select } = renderLens(MARKET);
+  const { act, select } = renderPage(MARKET);
   expect(screen.getByText(/^Round 7: 2 of 2 units allocated for 8.credits each\.$/)).toBeDefined();
   fireEvent.change(screen.getByRole("combobox", { name: "Rule" }), { target: { value: "equal_share" } });
   expect(act).toHaveBeenLastCalledWith({ kind: "set_rule", target: "n1:auctioneer", rule: "equal_share" });
@@ -80,13 +80,13 @@ test("says how the round went, and changes the rule and what an agent says", () 
 });
 
 test("an agent that is down cannot be told anything", () => {
-  renderLens(MARKET);
+  renderPage(MARKET);
   const row = screen.getByRole("row", { name: /agent_2 is down/ });
   expect(within(row).getByRole("combobox")).toHaveProperty("disabled", true);
 });
 
 test("the bids are there as a table", () => {
-  renderLens(MARKET);
+  renderPage(MARKET);
   fireEvent.click(screen.getByRole("button", { name: /^Show as table/ }));
   const rows = within(screen.getByRole("region", { name: /as a table$/ })).getAllByRole("row");
   expect(rows.map(({ textContent }) => textContent)).toEqual([
@@ -98,7 +98,7 @@ test("the bids are there as a table", () => {
 });
 
 test("a run without a market says where there is one", () => {
-  renderLens({ ...MARKET, rule: null, round: null });
+  renderPage({ ...MARKET, rule: null, round: null });
   expect(screen.getByText("No market is running")).toBeDefined();
 });
 
@@ -117,7 +117,7 @@ test("where hours are sold, it says who got which, and which were paid for nothi
     { agent: "agent_1", places: [0, 1], isWhole: true },
     { agent: "agent_2", places: [4], isWhole: false },
   ];
-  renderLens({ ...MARKET, round: { ...ROUND, bids: [], hours } });
+  renderPage({ ...MARKET, round: { ...ROUND, bids: [], hours } });
   const grid = within(screen.getByRole("figure", { name: "Allocation of hours" }));
   expect(grid.getByRole("row", { name: /^agent_1/ }).textContent).toBe("agent_1runsruns");
   expect(grid.getByRole("row", { name: /^agent_2/ }).textContent).toBe("agent_2unusable");

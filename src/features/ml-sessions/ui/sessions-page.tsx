@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { BarChart } from "../../../web/parts/bar-chart.tsx";
 import { Form } from "../../../web/parts/form.tsx";
 import type { Field } from "../../../web/parts/form-fields.ts";
@@ -101,14 +101,14 @@ const KIND_FIELDS: readonly Field[] = [
   { name: "kind", label: "Kind of session", type: "choice", choices: KINDS.map((kind) => TEXTS[kind].title) },
 ];
 
-export function Lens({
+export function PageComponent({
   assigns,
   act,
   params,
   setParams,
   playing,
   drawTimeUs,
-}: LensProps<"ml-sessions">): ReactNode {
+}: PageProps<"ml-sessions">): ReactNode {
   const { rows, shown, contest } = useThrottled(assigns);
   if (contest === null)
     return (

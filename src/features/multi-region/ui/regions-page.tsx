@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Card, Grid, Page } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
@@ -94,14 +94,14 @@ function Placements({ data: { placements, nodes } }: { readonly data: RegionsDat
   );
 }
 
-export function Lens({
+export function PageComponent({
   assigns,
   selection,
   select,
   act,
   playing,
   drawTimeUs,
-}: LensProps<"regions">): ReactNode {
+}: PageProps<"regions">): ReactNode {
   const { data } = useThrottled(assigns, 100);
   const parameters = useRun((run) => run.parameters);
   if (data === null || parameters === null) return <Page label="Regions">{null}</Page>;

@@ -3,7 +3,7 @@
 import type { ReactNode } from "react";
 import type { Result } from "../../../engine/base/index.ts";
 import { attach } from "../../../host/attachments/attach.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { PlainTable } from "../../../web/parts/plain-table.tsx";
 import { Details } from "../../../web/picture/topic.tsx";
@@ -16,7 +16,7 @@ import { preselected } from "./tree-outcome.ts";
 import { TreeTopic } from "./tree-topic.tsx";
 import "./tree-page.css";
 
-export function Lens({ assigns, act, params, setParams }: LensProps<"tree-editor">): ReactNode {
+export function PageComponent({ assigns, act, params, setParams }: PageProps<"tree-editor">): ReactNode {
   const { tree, impacts } = assigns;
   const session = useSession();
   const processes = processesOf(tree);

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useEffectEvent, useState } from "react";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { RestartPicture } from "../../../web/pages/supervision/restart-picture.tsx";
 import { Topic, type TopicAction } from "../../../web/picture/topic.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
@@ -10,7 +10,7 @@ import { reopenWith } from "../../../web/state/reopen-with.ts";
 import type { Placed } from "../model/tree.ts";
 import { forecastOf, shownRestart, treeLanes, treeOutcome } from "./tree-outcome.ts";
 
-interface TreeTopicProps extends Pick<LensProps<"tree-editor">, "assigns" | "act"> {
+interface TreeTopicProps extends Pick<PageProps<"tree-editor">, "assigns" | "act"> {
   readonly chosen: Placed;
   readonly choose: (id: string) => void;
 }

@@ -12,7 +12,7 @@ const run: LessonRun = {
   fromUs: 1_000,
   untilUs: END_US,
   speed: 0.05,
-  lens: "variables",
+  page: "variables",
 };
 
 const TEAMS: Readonly<Record<StrategyName, Text>> = {

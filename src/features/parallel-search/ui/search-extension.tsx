@@ -1,7 +1,7 @@
 /** Shows the teams' searches in place of the variables page. */
 
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
-import type { ExtensionProps } from "../../../web/lens.ts";
+import type { ExtensionProps } from "../../../web/page.ts";
 import { SearchView } from "./search-view.tsx";
 
 export function Extension({ Base, ...props }: ExtensionProps<"variables">) {

@@ -21,7 +21,7 @@ export function SearchView({ searches, select }: SearchProps) {
   const [isRevealed, setIsRevealed] = useState(false);
   const teams = Object.entries(searches);
   return (
-    <section className="variables-lens" aria-label="Variables">
+    <section className="variables-page" aria-label="Variables">
       <header className="search-header">
         <p>Each dot is one trial, with the earliest at the top. Larger, darker dots are better results.</p>
         <Button pressed={isRevealed} onPress={() => setIsRevealed(!isRevealed)}>

@@ -5,7 +5,7 @@ import { DISTRIBUTED_SYSTEMS_PATH } from "../../../analysis/lessons/paths.ts";
 
 function runWith(replicas: number, faulty: number, behaviour: string, untilUs = 2_000_000): LessonRun {
   const parameters = { replicas, faulty, behaviour };
-  return { scenario: "pbft", seed: 1, parameters, fromUs: 90_000, untilUs, speed: 0.25, lens: "pbft" };
+  return { scenario: "pbft", seed: 1, parameters, fromUs: 90_000, untilUs, speed: 0.25, page: "pbft" };
 }
 
 /** The run stops by itself at the violation, and the lesson goes on from there. */

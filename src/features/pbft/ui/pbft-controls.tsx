@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import { BEHAVIOURS } from "../../../platform/mabeam/pbft/index.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Form } from "../../../web/parts/form.tsx";
 import type { Field } from "../../../web/parts/form-fields.ts";
 import { Card, Grid } from "../../../web/parts/page.tsx";
@@ -38,7 +38,7 @@ export async function applyChange(session: Session, assigns: PbftAssigns, change
   await session.transport({ kind: "play" });
 }
 
-interface ControlsProps extends Pick<LensProps<"pbft">, "act" | "setParams"> {
+interface ControlsProps extends Pick<PageProps<"pbft">, "act" | "setParams"> {
   readonly replicas: number;
   readonly primary: string;
 }

@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import { percentText } from "../../../engine/base/index.ts";
 import { formatUs } from "../../../host/format.ts";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { MessageSequence } from "../../../web/parts/message-sequence.tsx";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
@@ -86,7 +86,7 @@ function statsOf({ summary, waitingS }: PbftAssigns): readonly Stat[] {
   ];
 }
 
-export function Lens(props: LensProps<"pbft">): ReactNode {
+export function PageComponent(props: PageProps<"pbft">): ReactNode {
   const current = useThrottled(props.assigns, 100);
   return (
     <Page label="PBFT">
@@ -105,7 +105,7 @@ export function Lens(props: LensProps<"pbft">): ReactNode {
   );
 }
 
-function Agreement({ assigns, setParams, playing, drawTimeUs }: LensProps<"pbft">): ReactNode {
+function Agreement({ assigns, setParams, playing, drawTimeUs }: PageProps<"pbft">): ReactNode {
   const session = useSession();
   const onChange = (change: Change): void => {
     setParams({});
@@ -119,7 +119,7 @@ function Agreement({ assigns, setParams, playing, drawTimeUs }: LensProps<"pbft"
   );
 }
 
-function Messages({ assigns, params, setParams }: LensProps<"pbft">): ReactNode {
+function Messages({ assigns, params, setParams }: PageProps<"pbft">): ReactNode {
   const { summary, requests, lanes, shown } = assigns;
   const isPinned = params["request"] !== undefined;
   return (
@@ -157,7 +157,7 @@ function Messages({ assigns, params, setParams }: LensProps<"pbft">): ReactNode 
   );
 }
 
-function Replicas({ assigns: { replicas }, selection, select }: LensProps<"pbft">): ReactNode {
+function Replicas({ assigns: { replicas }, selection, select }: PageProps<"pbft">): ReactNode {
   return (
     <Card title="Replicas" hint="replicas that have executed equally far must have the same history digest">
       <Table

@@ -1,7 +1,7 @@
 /** The replicas, coloured by the value that they back, inside the quorum that each value gathers. */
 import type { ReactNode } from "react";
 import { quorumSize, toleratedFaults } from "../../../platform/mabeam/pbft/index.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Control } from "../../../web/picture/control.tsx";
 import { betweenRims, type Point } from "../../../web/picture/geometry.ts";
 import { Flow, Link } from "../../../web/picture/links.tsx";
@@ -37,7 +37,7 @@ function describe(assigns: PbftAssigns): string {
   return [outcomeOf(assigns).text, ...sides].join(" ");
 }
 
-interface PictureProps extends Pick<LensProps<"pbft">, "assigns" | "playing" | "drawTimeUs"> {
+interface PictureProps extends Pick<PageProps<"pbft">, "assigns" | "playing" | "drawTimeUs"> {
   readonly onChange: (change: Change) => void;
 }
 

@@ -4,7 +4,7 @@ import { type ReactNode, useState } from "react";
 import { fileNameOf } from "../../../engine/world/attachments.ts";
 import type { AgentReading } from "../../../platform/cluster/index.ts";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { Details, TopicBar } from "../../../web/picture/topic.tsx";
@@ -71,7 +71,14 @@ const VOTE_COLUMNS: readonly Column<AgentVote>[] = [
   { title: "Outcome", value: ({ state }) => STATE_WORDS[state] },
 ];
 
-export function Lens({ assigns, act, selection, select, params, setParams }: LensProps<"agents">): ReactNode {
+export function PageComponent({
+  assigns,
+  act,
+  selection,
+  select,
+  params,
+  setParams,
+}: PageProps<"agents">): ReactNode {
   const { data } = useThrottled(assigns, undefined, assigns.data?.detail?.agent.agent);
   if (data === null) return <NoPlatform />;
   const { agents, nodesUp, detail, metric } = data;
@@ -146,7 +153,7 @@ function Predictions({ data }: { readonly data: AgentsData }): ReactNode {
   );
 }
 
-interface LifecycleProps extends Pick<LensProps<"agents">, "act" | "select"> {
+interface LifecycleProps extends Pick<PageProps<"agents">, "act" | "select"> {
   readonly detail: AgentDetail;
   readonly nodesUp: readonly string[];
 }

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import type { AlertRecord } from "../../../platform/cluster/index.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
@@ -50,7 +50,7 @@ const COLUMNS: readonly Column<AlertRecord>[] = [
   { title: "Raised by", value: ({ nodes }) => nodes.join(", ") },
 ];
 
-export function Lens(props: LensProps<"alerts">): ReactNode {
+export function PageComponent(props: PageProps<"alerts">): ReactNode {
   const { assigns, select } = props;
   if (assigns.data === null) return <NoPlatform />;
   const { rules, history } = assigns.data;

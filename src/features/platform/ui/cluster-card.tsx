@@ -2,7 +2,7 @@
 import { lazy, type ReactNode, Suspense, useCallback, useEffect, useRef, useState } from "react";
 import type { ClusterPictureData } from "../../../analysis/cluster/picture-data.ts";
 import { nodesText } from "../../../analysis/cluster/story-steps.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { ClusterPicture } from "../../../web/picture/cluster/cluster-picture.tsx";
 import { CutLayer } from "../../../web/picture/cluster/cut-layer.tsx";
@@ -24,9 +24,9 @@ const Menu = lazy(async () => ({ default: (await import("../../../web/aria/menu.
 /** Further cures are in the menu. */
 const CURES_SHOWN = 2;
 
-type ActProps = Pick<LensProps<"overview">, "act"> & { readonly picture: ClusterPictureData };
+type ActProps = Pick<PageProps<"overview">, "act"> & { readonly picture: ClusterPictureData };
 
-export function ClusterCard(props: LensProps<"overview"> & { readonly data: OverviewData }): ReactNode {
+export function ClusterCard(props: PageProps<"overview"> & { readonly data: OverviewData }): ReactNode {
   const { data, assigns, act, select, selection, playing, drawTimeUs } = props;
   const { picture, story } = data;
   const slowMotion = useStory(story);

@@ -5,8 +5,8 @@ import { useStore } from "zustand";
 import { fileNameOf } from "../../../engine/world/attachments.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
 import { TabList, TabPanel, Tabs } from "../../../web/aria/tabs.tsx";
-import type { LensProps } from "../../../web/lens.ts";
-import { firstPageOf, lensesOf } from "../../../web/pages/index.ts";
+import type { PageProps } from "../../../web/page.ts";
+import { firstPageOf, pagesOf } from "../../../web/pages/index.ts";
 import { type ModelTools, ModelToolsSlot } from "../../../web/pages/model-tools.ts";
 import { DropZone } from "../../../web/parts/drop-zone.tsx";
 import { Card } from "../../../web/parts/page.tsx";
@@ -16,7 +16,7 @@ import { runStore, uiStore, useRun } from "../../../web/state/hooks.ts";
 import { reopenWith } from "../../../web/state/reopen-with.ts";
 import { Button, IconButton } from "../../../web/widgets/button.tsx";
 import { Icon } from "../../../web/widgets/icon.tsx";
-import { Lens as Agents } from "./agents-page.tsx";
+import { PageComponent as Agents } from "./agents-page.tsx";
 import { DEFAULT_SETTINGS, openFile, openResource, openTab, useDraft } from "./data-draft.ts";
 import { DataPreview, Refusal, taskSentence } from "./data-preview.tsx";
 import { Digit } from "./digit.tsx";
@@ -33,9 +33,9 @@ const TABS = [
   ["predict", "3. Predict"],
 ] as const;
 
-type DialogProps = LensProps<"data">["assigns"] & { readonly tools: ModelTools };
+type DialogProps = PageProps<"data">["assigns"] & { readonly tools: ModelTools };
 
-export function Lens(props: LensProps<"data">): ReactNode {
+export function PageComponent(props: PageProps<"data">): ReactNode {
   const tools = use(ModelToolsSlot);
   return (
     <>
@@ -53,7 +53,7 @@ function Dialog(props: DialogProps): ReactNode {
   useInitialDraft(tools);
   const onClose = (): void => {
     const { lensBefore } = uiStore.getState();
-    const pages = lensesOf(runStore.getState().assigns.run);
+    const pages = pagesOf(runStore.getState().assigns.run);
     openPage(pages.find((page) => page === lensBefore && page !== "data") ?? "agents");
     document.getElementById("page")?.focus();
   };

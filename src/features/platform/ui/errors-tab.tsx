@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { ERRORS_KEPT } from "../../../platform/foundation/errors/index.ts";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import type { ErrorRow } from "../view/assigns.ts";
@@ -24,7 +24,7 @@ const COLUMNS: readonly Column<ErrorRow>[] = [
   { title: "Message", value: ({ message }) => message },
 ];
 
-export function ErrorsTab({ assigns, playing, select }: LensProps<"events">): ReactNode {
+export function ErrorsTab({ assigns, playing, select }: PageProps<"events">): ReactNode {
   const rows = useThrottled(assigns.errors ?? [], playing ? 1_000 : 0);
   return (
     <Page label="Errors" lead={`Each node keeps the newest ${ERRORS_KEPT} errors of each code.`}>

@@ -2,9 +2,9 @@
 
 import { type ReactNode, use } from "react";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
-import type { ExtensionProps, LensProps } from "../../../web/lens.ts";
+import type { ExtensionProps, PageProps } from "../../../web/page.ts";
 import { EventStoreSlot } from "../../../web/pages/events/event-store-slot.ts";
-import type { EventSource } from "../../../web/pages/events/events-lens.tsx";
+import type { EventSource } from "../../../web/pages/events/events-page.tsx";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
@@ -38,7 +38,7 @@ export function Extension({ Base, ...props }: ExtensionProps<"events">): ReactNo
   return <Base {...props} {...{ sources }} />;
 }
 
-function Store(props: LensProps<"events"> & { readonly store: StoreData }): ReactNode {
+function Store(props: PageProps<"events"> & { readonly store: StoreData }): ReactNode {
   const push = usePush(props);
   const intervalMs = props.playing ? READ_INTERVAL_MS : 0;
   const store = useThrottled(props.store, intervalMs, props.store.correlation);

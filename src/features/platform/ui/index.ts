@@ -1,6 +1,6 @@
 /** The platform's pages, loaded on demand. */
 
-import type { FeaturePages } from "../../../web/lens.ts";
+import type { FeaturePages } from "../../../web/page.ts";
 
 export const PAGES: FeaturePages = {
   pages: {

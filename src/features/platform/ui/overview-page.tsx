@@ -1,7 +1,7 @@
 /** The overview: four tiles, the cluster, and what it is learning. */
 
 import type { ReactNode } from "react";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Page } from "../../../web/parts/page.tsx";
 import { StatCards } from "../../../web/parts/stat-cards.tsx";
 import { useBaselines } from "../../../web/report/use-baselines.ts";
@@ -11,7 +11,7 @@ import { tilesOf } from "./overview-tiles.ts";
 import { NoPlatform } from "./page-elements.tsx";
 import "./overview.css";
 
-export function Lens(props: LensProps<"overview">): ReactNode {
+export function PageComponent(props: PageProps<"overview">): ReactNode {
   const { data, requests } = props.assigns;
   const baselines = useBaselines();
   if (data === null) return <NoPlatform />;

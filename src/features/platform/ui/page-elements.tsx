@@ -1,11 +1,11 @@
 /** What the platform's pages share: formats, the status label, navigation, and the notice for other scenarios. */
 
 import type { ReactNode } from "react";
-import type { LensId } from "../../../web/pages/index.ts";
+import type { PageId } from "../../../web/pages/index.ts";
 import type { Stat } from "../../../web/parts/stat-cards.tsx";
 import type { Column } from "../../../web/parts/table.tsx";
 import { uiStore } from "../../../web/state/hooks.ts";
-import { type Params, setLens, setParams } from "../../../web/state/ui-store.ts";
+import { type Params, setPage, setParams } from "../../../web/state/ui-store.ts";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import type { HealthFigure } from "../view/assigns.ts";
 import "./page-elements.css";
@@ -36,9 +36,9 @@ export function Status(props: { readonly tone: Stat["tone"]; readonly children: 
   );
 }
 
-export function openPage(page: LensId, params: Params = {}): void {
+export function openPage(page: PageId, params: Params = {}): void {
   setParams(uiStore, page, { ...uiStore.getState().params[page], ...params });
-  setLens(uiStore, page);
+  setPage(uiStore, page);
 }
 
 export function NoPlatform(): ReactNode {

@@ -9,7 +9,7 @@ import {
 } from "../../../analysis/promql/version.ts";
 import { decodeText } from "../../../engine/base/index.ts";
 import { PROMETHEUS_RULES, RULES_FILE_NAME } from "../../../platform/cluster/index.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Card, Section } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { saveFile } from "../../../web/shell/save-file.ts";
@@ -96,7 +96,7 @@ const METRIC_COLUMNS: readonly Column<MetricRow>[] = [
   { title: "Meaning", value: ({ help }) => help },
 ];
 
-export function PrometheusRules(props: LensProps<"alerts">): ReactNode {
+export function PrometheusRules(props: PageProps<"alerts">): ReactNode {
   const { draft, applied, version } = useRules();
   const [fileError, setFileError] = useState<string | null>(null);
   const input = useRef<HTMLInputElement>(null);

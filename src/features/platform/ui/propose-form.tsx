@@ -1,13 +1,13 @@
 /** The overview's form that proposes a value for a variable of any type. */
 import { type ReactNode, type SyntheticEvent, useEffect, useId, useState } from "react";
 import type { Forecast, VariableReading } from "../../../platform/cluster/index.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { parseJson, valueText } from "../../../web/pages/variables/variable-values.ts";
 import { type Field, parseField, rangeText } from "../../../web/parts/form-fields.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import type { Tuning } from "../view/tuning.ts";
 
-interface ProposeFormProps extends Pick<LensProps<"overview">, "act"> {
+interface ProposeFormProps extends Pick<PageProps<"overview">, "act"> {
   readonly tuning: Tuning;
   readonly push: (params: Readonly<Record<string, unknown>>) => void;
   /** Gets the change, if one was proposed. */

@@ -2,7 +2,7 @@
 import { type ReactNode, useState } from "react";
 import type { ConfigReading, ServiceRow } from "../../../platform/cluster/index.ts";
 import { checkUpdate } from "../../../platform/foundation/config/index.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Form, type FormProps } from "../../../web/parts/form.tsx";
 import type { Field } from "../../../web/parts/form-fields.ts";
 import { Card } from "../../../web/parts/page.tsx";
@@ -19,7 +19,7 @@ const DEPENDENCY_COLUMNS: readonly Column<ServiceRow>[] = [
   { title: "Depends on", value: ({ dependsOn }) => plainWords(dependsOn.join(", ")) || null },
 ];
 
-interface ServiceDetailsProps extends Pick<LensProps<"services">, "act" | "selection" | "select"> {
+interface ServiceDetailsProps extends Pick<PageProps<"services">, "act" | "selection" | "select"> {
   readonly data: ServicesData;
 }
 
@@ -57,7 +57,7 @@ export function ServiceDetails({ data, act, selection, select }: ServiceDetailsP
   );
 }
 
-type SettingsProps = Pick<ConfigReading, "settings"> & Pick<LensProps<"services">, "act">;
+type SettingsProps = Pick<ConfigReading, "settings"> & Pick<PageProps<"services">, "act">;
 
 function ConfigurationCard({ settings, act }: SettingsProps): ReactNode {
   const [isResetLast, setIsResetLast] = useState(false);

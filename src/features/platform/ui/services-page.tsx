@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import type { AlertRecord, ServiceRow } from "../../../platform/cluster/index.ts";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Page } from "../../../web/parts/page.tsx";
 import { TimeSeries } from "../../../web/parts/time-series.tsx";
 import { type TopicAction, TopicBar } from "../../../web/picture/topic.tsx";
@@ -15,7 +15,7 @@ import "./services-page.css";
 
 const CHART_HEIGHT = 84;
 
-export function Lens({ assigns, act, selection, select }: LensProps<"services">): ReactNode {
+export function PageComponent({ assigns, act, selection, select }: PageProps<"services">): ReactNode {
   const { data } = useThrottled(assigns);
   if (data === null) return <NoPlatform />;
   const chosen = data.services.find(({ pid }) => pid !== null && pid === selection);
@@ -44,7 +44,7 @@ export function Lens({ assigns, act, selection, select }: LensProps<"services">)
 function actionOf(
   { services, hung, nodes }: ServicesData,
   chosen: ServiceRow | undefined,
-  act: LensProps<"services">["act"],
+  act: PageProps<"services">["act"],
 ): TopicAction {
   const reachable = services.filter(
     ({ pid, node }) => pid !== null && nodes[Number(node.slice(1)) - 1] === "up",

@@ -2,7 +2,7 @@
 import type { CSSProperties, ReactNode } from "react";
 import type { StoredAgent, StoredHistory, StoredVariable } from "../../../platform/cluster/index.ts";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { type TopicAction, TopicBar } from "../../../web/picture/topic.tsx";
@@ -21,7 +21,7 @@ const DIFFERENCE_COLUMNS: readonly Column<StoredHistory["differences"][number]>[
   { title: "Live", value: ({ live }) => String(live) },
 ];
 
-export function Replay(props: LensProps<"events"> & { readonly replay: ReplayData }): ReactNode {
+export function Replay(props: PageProps<"events"> & { readonly replay: ReplayData }): ReactNode {
   const push = usePush(props);
   const { history, nowUs, untilS } = useThrottled(
     props.replay,
@@ -82,7 +82,7 @@ export function Replay(props: LensProps<"events"> & { readonly replay: ReplayDat
 }
 
 /** A crash shows what a replay cannot give back. */
-function actionOf({ agents }: StoredHistory, act: LensProps<"events">["act"]): TopicAction {
+function actionOf({ agents }: StoredHistory, act: PageProps<"events">["act"]): TopicAction {
   const target = agents.flatMap(({ live }) => /^running on (.+)/.exec(live)?.[1] ?? []).at(-1);
   if (target === undefined) return { label: "No agent is running", onPress: undefined };
   return { label: `Crash ${target} and lose its store`, onPress: () => act({ kind: "crash_node", target }) };

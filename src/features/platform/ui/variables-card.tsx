@@ -1,6 +1,6 @@
 /** The optimised variables, the form that proposes a value, and the newest proposal. */
 import { memo, type ReactNode, useRef, useState } from "react";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { valueText } from "../../../web/pages/variables/variable-values.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import type { Tuning } from "../view/tuning.ts";
@@ -8,7 +8,7 @@ import { Ballot } from "./ballot.tsx";
 import { ProposeForm } from "./propose-form.tsx";
 import "./variables-card.css";
 
-interface VariablesCardProps extends Pick<LensProps<"overview">, "act" | "select" | "playing"> {
+interface VariablesCardProps extends Pick<PageProps<"overview">, "act" | "select" | "playing"> {
   readonly tuning: Tuning;
   readonly push: (params: Readonly<Record<string, unknown>>) => void;
 }

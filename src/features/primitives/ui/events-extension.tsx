@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
-import type { ExtensionProps, LensProps } from "../../../web/lens.ts";
+import type { ExtensionProps, PageProps } from "../../../web/page.ts";
 import { EventStoreSlot } from "../../../web/pages/events/event-store-slot.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { Picture } from "../../../web/picture/picture.tsx";
@@ -20,7 +20,7 @@ export function Extension({ Base, ...props }: ExtensionProps<"events">): ReactNo
   );
 }
 
-function CausalOrderCard(props: LensProps<"events"> & { readonly order: CausalOrder }): ReactNode {
+function CausalOrderCard(props: PageProps<"events"> & { readonly order: CausalOrder }): ReactNode {
   const { playing, drawTimeUs } = props;
   const push = usePush(props);
   const order = useThrottled(props.order);

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Form } from "../../../web/parts/form.tsx";
 import type { Field } from "../../../web/parts/form-fields.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
@@ -26,7 +26,7 @@ import { PrimitivesPicture, SAFEGUARDS, WORDING } from "./primitives-picture.tsx
 const PAUSE_MS = 6_000;
 const FAULT_US = 12_000_000;
 
-export function Lens(props: LensProps<"primitives">): ReactNode {
+export function PageComponent(props: PageProps<"primitives">): ReactNode {
   const { data } = useThrottled(props.assigns);
   if (data !== null) return <Primitives {...props} data={data} />;
   return (
@@ -37,7 +37,7 @@ export function Lens(props: LensProps<"primitives">): ReactNode {
   );
 }
 
-function Primitives(props: LensProps<"primitives"> & { readonly data: PrimitivesData }): ReactNode {
+function Primitives(props: PageProps<"primitives"> & { readonly data: PrimitivesData }): ReactNode {
   const { data, act, playing, drawTimeUs } = props;
   const session = useSession();
   const push = usePush(props);

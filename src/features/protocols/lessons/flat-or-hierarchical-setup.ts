@@ -12,7 +12,7 @@ export const HIERARCHY: LessonRun = {
   fromUs: 1_400_000,
   untilUs: 2_600_000,
   speed: 0.25,
-  lens: "coordination",
+  page: "coordination",
 };
 
 /** With one cluster for everybody, the coordinator asks each agent itself. */

@@ -1,6 +1,6 @@
 /** The proposals tab of the Decisions page: one proposal's vote as a picture, with its messages below. */
 import type { ReactNode } from "react";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Grid, Page } from "../../../web/parts/page.tsx";
 import { Details, Topic } from "../../../web/picture/topic.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
@@ -14,7 +14,7 @@ import { ExplanationCard, ProposalPicker, ProposalsCard, SequenceCard } from "./
 import { OwnExperiments, ProtocolSettings } from "./settings.tsx";
 import "./decisions.css";
 
-export function Lens(props: LensProps<"coordination">): ReactNode {
+export function PageComponent(props: PageProps<"coordination">): ReactNode {
   const { assigns, act, params, setParams, playing, drawTimeUs } = props;
   const session = useSession();
   const { data } = assigns;

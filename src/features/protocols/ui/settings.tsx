@@ -1,7 +1,7 @@
 /** The forms below the picture: a proposal of the user's own, Byzantine agents, and the protocol with its settings. */
 import type { ReactNode } from "react";
 import { BALLOT_HANDLINGS } from "../../../platform/mabeam/protocols/index.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { parseBySpec } from "../../../web/pages/variables/variable-values.ts";
 import { Form } from "../../../web/parts/form.tsx";
 import type { Field } from "../../../web/parts/form-fields.ts";
@@ -21,7 +21,7 @@ interface DataProps {
   readonly data: CoordinationData;
 }
 
-type FormProps = DataProps & Pick<LensProps<"coordination">, "act">;
+type FormProps = DataProps & Pick<PageProps<"coordination">, "act">;
 
 /** The parameters that only this protocol reads. */
 const SETTINGS: Readonly<Partial<Record<CoordinationData["protocol"], readonly string[]>>> = {

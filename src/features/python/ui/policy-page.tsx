@@ -1,7 +1,7 @@
 /** The calls of the user's voting policy in Elixir. */
 
 import type { ReactNode } from "react";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Page } from "../../../web/parts/page.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import { Calls } from "./calls.tsx";
@@ -11,7 +11,7 @@ const LEAD = "Each agent measures a proposal, and then calls your vote(ballot, s
 const NONE =
   "This run has no voting policy in Elixir. The template opens in the editor, where you can change it.";
 
-export function Lens({ assigns: { calls } }: LensProps<"policy">): ReactNode {
+export function PageComponent({ assigns: { calls } }: PageProps<"policy">): ReactNode {
   return (
     <Page label="Voting policy" lead={calls === null ? NONE : LEAD}>
       {calls === null ? (

@@ -1,7 +1,7 @@
 /** The calls of the user's Python function, its latest traceback, and examples to start from. */
 
 import type { ReactNode } from "react";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Page } from "../../../web/parts/page.tsx";
 import { Calls } from "./calls.tsx";
 import { Examples } from "./examples.tsx";
@@ -11,7 +11,7 @@ const LEADS = {
   objective: "Each worker gets a point from the study, and calls objective(point, state) for its value.",
 };
 
-export function Lens({ assigns: { python } }: LensProps<"python">): ReactNode {
+export function PageComponent({ assigns: { python } }: PageProps<"python">): ReactNode {
   return (
     <Page
       label="Python"

@@ -12,7 +12,7 @@ const run: LessonRun = {
   fromUs: 500_000,
   untilUs: END_US,
   speed: 0.3,
-  lens: "client-history",
+  page: "client-history",
 };
 
 export const capTheoremLesson: Lesson = {
@@ -31,7 +31,7 @@ export const capTheoremLesson: Lesson = {
     en: "Five nodes replicate one register, and a client on each reads and writes it. Half of the calls are local reads of the node's own copy; the rest go through Raft, which is linearizable: once a write is acknowledged, no later read returns an older value. The partition lasts from 2 s to 6 s.",
   },
   run,
-  predict: { fromUs: 1_500_000, lens: "stage" },
+  predict: { fromUs: 1_500_000, page: "stage" },
   captions: [
     {
       atUs: 0,

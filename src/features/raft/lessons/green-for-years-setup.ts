@@ -3,7 +3,7 @@
 import type { LessonSeedSearch } from "../../../analysis/lessons/lesson.ts";
 
 export const SEEDED_BUG = "raft_small_quorum";
-const hunt = { defect: SEEDED_BUG, checker: "raft_commit_durable" } as const;
+const hunt = { seededBug: SEEDED_BUG, checker: "raft_commit_durable" } as const;
 export const CALM: LessonSeedSearch = { ...hunt, strikes: "none", count: 100 };
 export const A_FEW_FAULTS: LessonSeedSearch = { ...hunt, strikes: "few", count: 100 };
 export const MANY_FAULTS: LessonSeedSearch = { ...hunt, strikes: "many", count: 100 };

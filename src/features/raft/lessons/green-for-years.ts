@@ -14,7 +14,7 @@ const run: LessonRun = {
   fromUs: 1_900_000,
   untilUs: 8_000_000,
   speed: 1,
-  lens: "stage",
+  page: "stage",
 };
 
 const cut = (...group: readonly string[]): InputRecord => ({
@@ -202,7 +202,7 @@ export const greenForYearsLesson: Lesson = {
         fromUs: CUT_US,
         untilUs: 1_100_000,
         speed: 0.02,
-        lens: "spacetime",
+        page: "spacetime",
         look: {
           en: "Entries reach all four followers at the same time, before any of them has replied.",
           de: "Einträge erreichen alle vier Follower gleichzeitig, bevor einer geantwortet hat.",
@@ -248,7 +248,7 @@ export const greenForYearsLesson: Lesson = {
         en: "The same partition without the bug: which side commits now?",
         de: "Dieselbe Partition ohne den Bug: Welche Seite committet jetzt?",
       },
-      run: { ...aroundCut, defects: [], inputs: [cut("n1", "n2")], lens: "consensus" },
+      run: { ...aroundCut, defects: [], inputs: [cut("n1", "n2")], page: "consensus" },
     },
     {
       text: {
@@ -261,7 +261,7 @@ export const greenForYearsLesson: Lesson = {
         fromUs: 0,
         untilUs: 8_000_000,
         speed: 0.25,
-        lens: "consensus",
+        page: "consensus",
       },
     },
   ],

@@ -11,7 +11,7 @@ const run: LessonRun = {
   fromUs: 1_100_000,
   untilUs: END_US,
   speed: 0.2,
-  lens: "stage",
+  page: "stage",
 };
 
 export const sevenTrainersLesson: Lesson = {

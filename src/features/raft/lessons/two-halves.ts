@@ -22,7 +22,7 @@ const run: LessonRun = {
   fromUs: CUT_US - 20_000,
   untilUs: END_US,
   speed: 0.1,
-  lens: "stage",
+  page: "stage",
 };
 /** The same without the healing. */
 const unhealed: LessonRun = { ...run, inputs: [cut("n1", "n2")], untilUs: 1_900_000 };
@@ -182,7 +182,7 @@ export const twoHalvesLesson: Lesson = {
       },
       counterExample: {
         ...unhealed,
-        lens: "consensus",
+        page: "consensus",
         selection: "n1",
         look: {
           en: "The log of n1 grows, but its commit index does not advance.",
@@ -234,7 +234,7 @@ export const twoHalvesLesson: Lesson = {
         ...run,
         fromUs: HEAL_US - 20_000,
         untilUs: HEAL_US + 100_000,
-        lens: "consensus",
+        page: "consensus",
         selection: "n1",
         look: {
           en: "n1 truncates its log and adopts the new leader's entries.",

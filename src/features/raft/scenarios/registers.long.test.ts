@@ -144,13 +144,13 @@ describe("registers", { timeout: 60_000 }, () => {
     expect(judgeRegisters(history, 0).kind).toBe("violation");
   });
 
-  it("shows two majorities that overlap in nobody: the defect raft_small_quorum", () => {
+  it("shows two majorities that overlap in nobody: the seeded bug raft_small_quorum", () => {
     expect(findViolation({ defects: ["raft_small_quorum"] }, 10)).toMatch(
       /^violation: c\d+@.* cannot be linearized on r\d/,
     );
   });
 
-  it("shows commands that are performed twice: the defect raft_double_apply_on_retry", () => {
+  it("shows commands that are performed twice: the seeded bug raft_double_apply_on_retry", () => {
     const given = { inputs: LOSSES, parameters: { keys: 1, thinkMs: 20 } };
     expect(findViolation({ ...given, defects: ["raft_double_apply_on_retry"] }, 10)).toMatch(/^violation: /);
     expect(findViolation(given, 2)).toBeUndefined();

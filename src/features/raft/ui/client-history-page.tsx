@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Page } from "../../../web/parts/page.tsx";
 import { TimeAxis } from "../../../web/picture/axes.tsx";
 import { type Canvas, Picture } from "../../../web/picture/picture.tsx";
@@ -19,7 +19,7 @@ const LEGEND = [
   { mark: <Call outcome="stale" x={0} y={0} width={0} />, text: "stale read" },
 ];
 
-export function Lens({ assigns, act, playing, drawTimeUs }: LensProps<"client-history">): ReactNode {
+export function PageComponent({ assigns, act, playing, drawTimeUs }: PageProps<"client-history">): ReactNode {
   const history = useThrottled(assigns, 100);
   const outcome = outcomeOf(history);
   const group = history.nodes.slice(-2).map(({ name }) => name);

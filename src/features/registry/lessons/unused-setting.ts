@@ -10,7 +10,7 @@ const run: LessonRun = {
   fromUs: 3_000_000,
   untilUs: 12_000_000,
   speed: 1,
-  lens: "telemetry",
+  page: "telemetry",
 };
 
 export const unusedSettingLesson: Lesson = {
@@ -203,7 +203,7 @@ export const unusedSettingLesson: Lesson = {
         fromUs: 4_950_000,
         untilUs: 5_200_000,
         speed: 0.05,
-        lens: "events",
+        page: "events",
         look: {
           en: "50 ms after the change, n2 has all its names again.",
           de: "Eine Zwanzigstelsekunde nach der Änderung hat n2 alle Namen wieder.",

@@ -1,8 +1,8 @@
 /** The output of `roadmap`, as JSON and as a table. */
 
 import { CRITERIA } from "../criteria/all.ts";
+import { CRITERION_BUGS } from "../criteria/bugs.ts";
 import type { Configuration, Criterion } from "../criteria/criterion.ts";
-import { CRITERION_DEFECTS } from "../criteria/defects.ts";
 import type { Verdict } from "../measure/evaluate.ts";
 import { formatTarget, formatValue } from "../measure/format.ts";
 import { isStandIn, type Tally, tally } from "../measure/tally.ts";
@@ -74,7 +74,7 @@ function summaryLines({ stage, defects = [] }: Configuration, rows: readonly Row
     ...apart.map(({ criterion }) => `  ${criterion.id}: ${criterion.standIn}`),
     ...defects.map((name) => {
       const catchers = CRITERIA.filter((criterion) => criterion.defects?.includes(name)).map(({ id }) => id);
-      return `Seeded bug ${name} is on, which must fail ${catchers.join(", ")}. ${CRITERION_DEFECTS[name]}`;
+      return `Seeded bug ${name} is on, which must fail ${catchers.join(", ")}. ${CRITERION_BUGS[name]}`;
     }),
   ];
 }

@@ -105,7 +105,7 @@ export interface Criterion<Name extends string = string> {
   readonly target: Target;
   /** Each of these, switched off alone at the last stage, makes the criterion fail on seed 1. */
   readonly flags: readonly string[];
-  /** Names in `defects.ts`. Each of these, with all flags on, makes the criterion fail on seed 1. */
+  /** Names in `bugs.ts`. Each of these, with all flags on, makes the criterion fail on seed 1. */
   readonly defects?: readonly string[];
   /** For the kinds `static` and `model`: what cannot be measured, and what stands in for it. */
   readonly standIn?: string;

@@ -3,8 +3,8 @@
 import { err, nearestName, ok, type Result } from "../../../engine/base/index.ts";
 import { FLAGS } from "../../../platform/cluster/index.ts";
 import { CRITERIA } from "../criteria/all.ts";
+import { CRITERION_BUGS } from "../criteria/bugs.ts";
 import type { Configuration, Criterion } from "../criteria/criterion.ts";
-import { CRITERION_DEFECTS } from "../criteria/defects.ts";
 
 export interface RoadmapRequest {
   readonly criteria: readonly Criterion[];
@@ -27,7 +27,7 @@ export function readRequest({ stage, only, on, off, defects }: Asked): Result<Ro
     unknownAmong(
       "seeded bug",
       defects,
-      Object.keys(CRITERION_DEFECTS).map((id) => ({ id })),
+      Object.keys(CRITERION_BUGS).map((id) => ({ id })),
     );
   if (problem !== undefined) return err(problem);
   const both = on.find((id) => off.includes(id));

@@ -3,7 +3,7 @@
 import type { ReactNode } from "react";
 import type { CallsReading, HotCallReading } from "../../../platform/cluster/index.ts";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Page } from "../../../web/parts/page.tsx";
 import { Details } from "../../../web/picture/topic.tsx";
 import { formatDuration } from "../../../web/widgets/format.ts";
@@ -12,14 +12,14 @@ import { DataService } from "./data-service.tsx";
 import { Debt, NoPlatform } from "./debt.tsx";
 import { callsOutcome } from "./debt-outcomes.ts";
 
-type Act = Pick<LensProps<"bottlenecks">, "act">;
+type Act = Pick<PageProps<"bottlenecks">, "act">;
 
 /** A healthy server has younger messages all the time. */
 const BACKLOG_MS = 100;
 
 const WITH_BARRIER = "#/run/platform?seed=1&lens=bottlenecks&set=gossipBarrier:on";
 
-export function Lens({ assigns, act }: LensProps<"bottlenecks">): ReactNode {
+export function PageComponent({ assigns, act }: PageProps<"bottlenecks">): ReactNode {
   const { data } = useThrottled(assigns);
   if (data === null) return <NoPlatform />;
   return (

@@ -1,6 +1,6 @@
 /** The seeded bugs that a criterion must catch. Ticking one measures the criterion again with it. */
 import type { ReactNode } from "react";
-import { CRITERION_DEFECTS } from "../criteria/defects.ts";
+import { CRITERION_BUGS } from "../criteria/bugs.ts";
 import type { CriterionRow } from "../view/assigns.ts";
 import { chooseBug } from "./choices.ts";
 
@@ -23,7 +23,7 @@ export function CriterionBugs({
             onChange={() => chooseBug(row.id, name === chosen ? undefined : name)}
           />
           <span>
-            <code>{name}</code> {CRITERION_DEFECTS[name]}
+            <code>{name}</code> {CRITERION_BUGS[name]}
           </span>
         </label>
       ))}

@@ -1,7 +1,7 @@
 /** Opens a criterion's paired runs in Compare. */
 
 import type { ComparisonActions } from "../../../web/compare/use-comparison.ts";
-import type { LensId } from "../../../web/pages/index.ts";
+import type { PageId } from "../../../web/pages/index.ts";
 import { compareStore } from "../../../web/state/compare-store.ts";
 import { uiStore } from "../../../web/state/hooks.ts";
 import type { Session } from "../../../web/state/session.ts";
@@ -11,7 +11,7 @@ import type { CriterionRow, ShownRun } from "../view/assigns.ts";
 
 /** Seed 1 is the first sample of every criterion. */
 function addressOf({ scenario, parameters, inputs, atUs, page }: ShownRun): Address {
-  const lens = page as LensId;
+  const lens = page as PageId;
   return {
     scenario,
     seed: 1,

@@ -1,6 +1,6 @@
 /** The names in every node's registry. */
 import { type ReactNode, useState } from "react";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { FilterBox } from "../../../web/widgets/filter-box.tsx";
@@ -21,7 +21,7 @@ const COLUMNS: readonly Column<RegisteredName>[] = [
   { title: "Metadata", value: ({ metadata }) => metadata || null },
 ];
 
-interface Props extends Pick<LensProps<"registry">, "selection" | "select"> {
+interface Props extends Pick<PageProps<"registry">, "selection" | "select"> {
   readonly names: readonly RegisteredName[];
 }
 

@@ -5,7 +5,7 @@ import { percentText } from "../../../engine/base/index.ts";
 import { sumBy } from "../../../engine/numeric/index.ts";
 import { SWITCHABLE_BACKENDS } from "../../../platform/cluster/index.ts";
 import type { RegistryStatus } from "../../../platform/foundation/managed-registry/index.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Form } from "../../../web/parts/form.tsx";
 import { Card, Grid } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
@@ -16,7 +16,7 @@ import { counted } from "../../../web/widgets/words.ts";
 import type { RegistryData } from "../view/assigns.ts";
 
 type Row = RegistryData["backends"][number];
-type Props = Pick<LensProps<"registry">, "act" | "params" | "setParams"> & { readonly data: RegistryData };
+type Props = Pick<PageProps<"registry">, "act" | "params" | "setParams"> & { readonly data: RegistryData };
 
 const PHASES = {
   copying: "copying",

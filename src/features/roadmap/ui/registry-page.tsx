@@ -3,7 +3,7 @@
 import type { ReactNode } from "react";
 import { DRILL_TITLES, LEGACY_FAULTS, type LegacyFault } from "../../../platform/cluster/index.ts";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Page } from "../../../web/parts/page.tsx";
 import { Details } from "../../../web/picture/topic.tsx";
 import { Icon } from "../../../web/widgets/icon.tsx";
@@ -15,14 +15,14 @@ import { ReplicatedNames } from "./replicated-names.tsx";
 
 const FAULTS = Object.keys(LEGACY_FAULTS) as readonly LegacyFault[];
 
-export function Lens({
+export function PageComponent({
   assigns,
   act,
   params,
   setParams,
   selection,
   select,
-}: LensProps<"registry">): ReactNode {
+}: PageProps<"registry">): ReactNode {
   const { data } = useThrottled(assigns);
   if (data === null) return <NoPlatform />;
   const target = data.backends.find(({ status }) => status !== null)?.node;

@@ -1,7 +1,7 @@
 /** The Roadmap page: one crash before and after, the criteria as a chart, and the stage of the open run. */
 import { type ReactNode, useEffect, useMemo } from "react";
 import { useStore } from "zustand";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { Details } from "../../../web/picture/topic.tsx";
 import { uiStore, useRun } from "../../../web/state/hooks.ts";
@@ -27,7 +27,7 @@ const STAGE_PAIRS = STAGES.flatMap((before) =>
 /** The platform as it comes, once it has a leader and every agent trains. */
 const CRASH = { scenario: "platform", parameters: {}, inputs: [], crashUs: 3_000_000 };
 
-export function Lens({ assigns: { running, flags, report }, act }: LensProps<"roadmap">): ReactNode {
+export function PageComponent({ assigns: { running, flags, report }, act }: PageProps<"roadmap">): ReactNode {
   const chosen = useStore(choices);
   const slide = useTourSlide();
   const runSeed = useRun((run) => run.seed) ?? 1;

@@ -1,14 +1,14 @@
 /** Debt 2, unsupervised processes: those of each node, and the test suites, which leak them. */
 import type { CSSProperties, ReactNode } from "react";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Page } from "../../../web/parts/page.tsx";
 import type { TestsData } from "../view/assigns.ts";
 import { Debt, NoPlatform } from "./debt.tsx";
 import { supervisionOutcome, TEST_SERVER } from "./debt-outcomes.ts";
 import { TestSuites } from "./test-suites.tsx";
 
-export function Lens({ assigns, act }: LensProps<"tests">): ReactNode {
+export function PageComponent({ assigns, act }: PageProps<"tests">): ReactNode {
   const { data } = useThrottled(assigns);
   if (data === null) return <NoPlatform />;
   const outcome = supervisionOutcome(data);

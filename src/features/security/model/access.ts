@@ -3,7 +3,7 @@
 import type { Term } from "../../../engine/kernel/index.ts";
 import type { AuditRecord } from "../../../platform/security/audit/index.ts";
 import { isSignedBy, publicKeyOf } from "../../../platform/security/signatures/index.ts";
-import { DEFECTS, type Defect } from "./names.ts";
+import { BUGS, type SecurityBug } from "./names.ts";
 import { isPermitted } from "./policy.ts";
 import { type AccessRequest, isBody, statementOf } from "./requests.ts";
 import { type Authority, principalsOf, roleOf } from "./state.ts";
@@ -35,7 +35,11 @@ export function recordOf(
   return { principal, action, resources, detail, ...decision };
 }
 
-export function decide(state: Authority, request: AccessRequest, defect: Defect | undefined): Decision {
+export function decide(
+  state: Authority,
+  request: AccessRequest,
+  seededBug: SecurityBug | undefined,
+): Decision {
   const { principal, action, resources, credentials } = request;
   const { requiresSignatures } = state.security;
   const role = roleOf(state, principal);
@@ -43,7 +47,7 @@ export function decide(state: Authority, request: AccessRequest, defect: Defect 
     role === null
       ? "unknown principal"
       : requiresSignatures
-        ? whyNotAuthentic(state, request, defect)
+        ? whyNotAuthentic(state, request, seededBug)
         : undefined;
   if (doubt !== undefined)
     return { role, outcome: "denied", reason: doubt, signature: null, isAuthentic: false };
@@ -52,7 +56,7 @@ export function decide(state: Authority, request: AccessRequest, defect: Defect 
     signature: requiresSignatures ? (credentials?.signature ?? null) : null,
     isAuthentic: true,
   };
-  if (defect !== DEFECTS.skipsRoles && !isPermitted(role, action, resources))
+  if (seededBug !== BUGS.skipsRoles && !isPermitted(role, action, resources))
     return { ...known, outcome: "denied", reason: `${NOT_PERMITTED} ${role}` };
   return {
     ...known,
@@ -64,12 +68,12 @@ export function decide(state: Authority, request: AccessRequest, defect: Defect 
 function whyNotAuthentic(
   state: Authority,
   { principal, action, body, credentials }: AccessRequest,
-  defect: Defect | undefined,
+  seededBug: SecurityBug | undefined,
 ): string | undefined {
   if (credentials === undefined) return "not signed";
   const { nonce, publicKey, signature } = credentials;
   if (!isSignedBy(publicKey, statementOf(body, principal, nonce), signature)) return "invalid signature";
-  if (publicKey !== publicKeyOf(principal) && defect !== DEFECTS.trustsAttachedKey) {
+  if (publicKey !== publicKeyOf(principal) && seededBug !== BUGS.trustsAttachedKey) {
     const owner = principalsOf(state).find((one) => publicKeyOf(one) === publicKey);
     return `forged: signed with ${owner === undefined ? "an unknown" : `${owner}'s`} key`;
   }

@@ -18,9 +18,8 @@ import { type AuditEntry, appendEntry } from "../../../platform/security/audit/i
 import { type Decided, decide, isDecided, recordOf } from "./access.ts";
 import {
   ADMIN,
+  BUGS,
   CLUSTER,
-  DEFECTS,
-  type Defect,
   FORGE_UPDATES,
   FORGER,
   type PolicyChange,
@@ -28,6 +27,7 @@ import {
   ROLES,
   SECURITY,
   SEND_BALLOT,
+  type SecurityBug,
 } from "./names.ts";
 import { counted, type Policy } from "./policy.ts";
 import { type Body, bodyOf, requestOf } from "./requests.ts";
@@ -43,8 +43,8 @@ export function guarded(unguarded: StateMachine<TeamState>, policy: Policy): Sta
     name: inner.name,
     initial: { ...inner.initial, security: policy, audit: [] },
     apply(before, entry) {
-      const defect = Object.values(DEFECTS).find((id) => entry.hasDefect?.(id));
-      const turn: Turn = { state: before, entries: [], logIndex: entry.index, defect };
+      const seededBug = Object.values(BUGS).find((id) => entry.hasDefect?.(id));
+      const turn: Turn = { state: before, entries: [], logIndex: entry.index, seededBug };
       const applied = applyGuarded(turn, inner, entry);
       // A deferred request is submitted again, and audited then.
       if (applied.answer === DEFERRED) return { state: before, answer: DEFERRED, notices: [] };
@@ -62,7 +62,7 @@ interface Turn {
   /** What this log entry has added to the audit log; null for a change of the policy that is not audited. */
   readonly entries: (AuditEntry | null)[];
   readonly logIndex: number;
-  readonly defect: Defect | undefined;
+  readonly seededBug: SecurityBug | undefined;
 }
 
 function applyGuarded(turn: Turn, inner: Machine, entry: AppliedEntry): Applied<SecuredState> {
@@ -113,7 +113,7 @@ function admit(turn: Turn, command: Term): { readonly commands: readonly Term[];
   const request = requestOf(turn.state, command);
   if (request === undefined) return { commands: [command], reason: "" };
   const { body } = request;
-  const decision = decide(turn.state, request, turn.defect);
+  const decision = decide(turn.state, request, turn.seededBug);
   const { outcome, reason, isAuthentic } = decision;
   const ballots = outcome === "allowed" ? ballotsIn(turn, body) : [];
   const denied = ballots.filter((ballot) => ballot.outcome === "denied");
@@ -131,7 +131,7 @@ function admit(turn: Turn, command: Term): { readonly commands: readonly Term[];
 }
 
 /** Verifies the ballots in a session's result, so that the log need not take the coordinator's word for them. */
-function ballotsIn({ state, defect }: Turn, body: Body): readonly Decided[] {
+function ballotsIn({ state, seededBug }: Turn, body: Body): readonly Decided[] {
   const parsed = body["kind"] === "conclude" ? parseCommand(body) : undefined;
   if (!parsed?.ok || parsed.value.kind !== "conclude") return [];
   const { votes } = parsed.value;
@@ -140,7 +140,7 @@ function ballotsIn({ state, defect }: Turn, body: Body): readonly Decided[] {
   if (proposal?.state !== "open") return [];
   return votes.map((ballot) => {
     const request = ballotRequest(ballot, { proposal, agent: ballot.agent, values });
-    return recordOf(request, decide(state, request, defect));
+    return recordOf(request, decide(state, request, seededBug));
   });
 }
 
@@ -178,10 +178,10 @@ function applyAttack(turn: Turn): Applied<SecuredState> {
 }
 
 function audit(turn: Turn, decided: Decided): void {
-  const { state, logIndex, defect } = turn;
+  const { state, logIndex, seededBug } = turn;
   const whole = { logIndex, ...decided };
   const log =
-    defect === DEFECTS.unchained
+    seededBug === BUGS.unchained
       ? [...state.audit, ...appendEntry([], whole)]
       : appendEntry(state.audit, whole);
   turn.state = { ...state, audit: log, security: counted(state.security, decided) };

@@ -45,10 +45,10 @@ export type ConsoleRequest =
   | { readonly verb: typeof FORGE_UPDATES }
   | { readonly verb: (typeof AGENT_VERBS)[number]; readonly agent: string };
 
-export const DEFECTS = {
+export const BUGS = {
   trustsAttachedKey: "security_trusts_attached_key",
   skipsRoles: "security_skips_roles",
   unchained: "security_audit_unchained",
   ignoresUpdateCheck: "security_counts_denied_updates",
 } as const;
-export type Defect = (typeof DEFECTS)[keyof typeof DEFECTS];
+export type SecurityBug = (typeof BUGS)[keyof typeof BUGS];

@@ -9,7 +9,7 @@ import type { BallotRule } from "../../../platform/mabeam/protocols/index.ts";
 import type { AnswerRule } from "../../../platform/mabeam/rounds/index.ts";
 import { type Decided, decide, recordOf } from "./access.ts";
 import { localPolicy } from "./local-policy.ts";
-import { CONSOLE, DEFECTS, RECORD, SEND_BALLOT } from "./names.ts";
+import { BUGS, CONSOLE, RECORD, SEND_BALLOT } from "./names.ts";
 import type { AccessRequest } from "./requests.ts";
 import type { Authority } from "./state.ts";
 import { ballotRequest, updateRequest, withSignature } from "./statements.ts";
@@ -31,14 +31,14 @@ export const SIGNED_UPDATES: AnswerRule = {
   accepts(ctx, answer, protocol) {
     const decided = decideHere(ctx, updateRequest(answer, protocol), Object.values(localView(ctx).agents));
     report(ctx, decided);
-    return decided.outcome === "allowed" || ctx.hasDefect(DEFECTS.ignoresUpdateCheck);
+    return decided.outcome === "allowed" || ctx.hasDefect(BUGS.ignoresUpdateCheck);
   },
 };
 
 /** No replay needs to be found here: an agent's ballot or update counts once, and only for what it names. */
 function decideHere(ctx: Context, request: AccessRequest, roster: Authority["roster"]): Decided {
-  const defect = Object.values(DEFECTS).find((id) => ctx.hasDefect(id));
-  return recordOf(request, decide({ security: localPolicy(ctx), roster, audit: [] }, request, defect));
+  const seededBug = Object.values(BUGS).find((id) => ctx.hasDefect(id));
+  return recordOf(request, decide({ security: localPolicy(ctx), roster, audit: [] }, request, seededBug));
 }
 
 function report(ctx: Context, decided: Decided): void {

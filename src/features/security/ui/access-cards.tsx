@@ -1,7 +1,7 @@
 /** The roles with their permissions, and forms that try them out. */
 
 import type { ReactNode } from "react";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { parseBySpec } from "../../../web/pages/variables/variable-values.ts";
 import { Form } from "../../../web/parts/form.tsx";
 import type { Field } from "../../../web/parts/form-fields.ts";
@@ -53,7 +53,7 @@ export function RolesCard({ principals }: Pick<SecurityData, "principals">): Rea
   );
 }
 
-interface FormsProps extends Pick<LensProps<"security">, "act"> {
+interface FormsProps extends Pick<PageProps<"security">, "act"> {
   readonly data: SecurityData;
 }
 

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
@@ -70,7 +70,7 @@ function statsOf({
   ];
 }
 
-export function Lens({ assigns, act, playing, drawTimeUs }: LensProps<"security">): ReactNode {
+export function PageComponent({ assigns, act, playing, drawTimeUs }: PageProps<"security">): ReactNode {
   const { data } = useThrottled(assigns, 100);
   if (data === null)
     return (

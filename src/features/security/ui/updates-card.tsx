@@ -1,7 +1,7 @@
 /** Forged updates in the rounds of federated learning or AutoML, and what came of them. */
 
 import type { ReactNode } from "react";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
@@ -29,7 +29,7 @@ const COLUMNS: readonly Column<ForgedUpdatesReading>[] = [
   { title: "Round", value: (row) => `${row.protocol}, step ${row.step}`, widthPx: 230 },
 ];
 
-interface UpdatesProps extends Pick<LensProps<"security">, "act"> {
+interface UpdatesProps extends Pick<PageProps<"security">, "act"> {
   readonly attacks: readonly ForgedUpdatesReading[];
 }
 

@@ -23,7 +23,7 @@ const run: LessonRun = {
   fromUs: LARGE_US - 500_000,
   untilUs: END_US,
   speed: 1,
-  lens: "serving",
+  page: "serving",
 };
 
 export const canaryReleaseLesson: Lesson = {

@@ -1,6 +1,6 @@
 /** Puts the prediction card on the platform's overview. */
 import { type ReactNode, useMemo } from "react";
-import type { ExtensionProps } from "../../../web/lens.ts";
+import type { ExtensionProps } from "../../../web/page.ts";
 import { PredictionSlot } from "../../../web/pages/prediction-slot.ts";
 import { PredictionCard } from "./prediction-card.tsx";
 

@@ -9,7 +9,7 @@ import type { Action } from "../../../host/protocol.ts";
 import { pixelsOf, SIDE, type Stroke } from "../../../platform/drawing.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { uiStore } from "../../../web/state/hooks.ts";
-import { setLens } from "../../../web/state/ui-store.ts";
+import { setPage } from "../../../web/state/ui-store.ts";
 import type { PredictionAssigns, WatchedPrediction } from "../view/prediction.ts";
 import { DrawingPad } from "./drawing-pad.tsx";
 import { firstAnswerText, resultText, statusOf } from "./prediction-status.ts";
@@ -91,7 +91,7 @@ function DigitCard({ prediction, act, playing }: PredictionCardProps): ReactNode
       </div>
       <StatusLine {...{ watched, playing }}>
         {request === null ? (
-          <LinkButton onPress={() => setLens(uiStore, "data")}>
+          <LinkButton onPress={() => setPage(uiStore, "data")}>
             Use your own data: train a model and predict
           </LinkButton>
         ) : (

@@ -3,7 +3,7 @@
 import type { ReactNode } from "react";
 import { percentText } from "../../../engine/base/index.ts";
 import type { TableBaselines } from "../../../platform/mabeam/scoring/index.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Form } from "../../../web/parts/form.tsx";
 import type { Field, FieldValue } from "../../../web/parts/form-fields.ts";
 import { Card, Grid, Page } from "../../../web/parts/page.tsx";
@@ -100,7 +100,7 @@ function statsOf(
   ];
 }
 
-export function Lens({ assigns: { data }, ...props }: LensProps<"serving">): ReactNode {
+export function PageComponent({ assigns: { data }, ...props }: PageProps<"serving">): ReactNode {
   if (data !== null) return <Serving assigns={data} {...props} />;
   return (
     <EmptyState

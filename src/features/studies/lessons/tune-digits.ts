@@ -11,7 +11,7 @@ const run: LessonRun = {
   fromUs: 400_000,
   untilUs: 6_200_000,
   speed: 0.4,
-  lens: "variables",
+  page: "variables",
 };
 /** The same networks, each trained to its end. */
 const patient: LessonRun = { ...run, parameters: parametersOf("none"), untilUs: END_US, speed: 1 };

@@ -34,7 +34,7 @@ import {
   type Space,
   type TrialState,
 } from "../../../platform/mabeam/objectives/index.ts";
-import { COUNTS_LATE_REPORTS, PROPOSES_NEWEST } from "./defects.ts";
+import { COUNTS_LATE_REPORTS, PROPOSES_NEWEST } from "./bugs.ts";
 import { spaceOf } from "./digits-space.ts";
 import { STUDY } from "./names.ts";
 import { type PrunerName, shouldPrune } from "./pruners.ts";

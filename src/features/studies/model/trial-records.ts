@@ -1,7 +1,7 @@
 /** The trials on disk, a record each: written when one begins and when it ends, so that a study which crashes knows them all. */
 
 import { type Context, getDoubleWritten, putDoubleWritten } from "../../../engine/kernel/index.ts";
-import { FORGETS_RESULTS } from "./defects.ts";
+import { FORGETS_RESULTS } from "./bugs.ts";
 import { STUDY } from "./names.ts";
 import { reported, type StudyTrial, type TrialLog } from "./trial-log.ts";
 

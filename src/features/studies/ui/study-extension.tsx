@@ -1,8 +1,8 @@
 /** Shows the study on the variables page. */
 
 import { CHART_INTERVAL_MS, useThrottled } from "../../../web/charts/use-throttled.ts";
-import type { ExtensionProps, LensProps } from "../../../web/lens.ts";
-import { Agreement } from "../../../web/pages/variables/variables-lens.tsx";
+import type { ExtensionProps, PageProps } from "../../../web/page.ts";
+import { Agreement } from "../../../web/pages/variables/variables-page.tsx";
 import type { StudyRow } from "../view/study-assigns.ts";
 import { StudyPath } from "./study-path.tsx";
 import { StudyView } from "./study-view.tsx";
@@ -12,14 +12,14 @@ export function Extension({ Base, ...props }: ExtensionProps<"variables">) {
   const { study = null } = assigns;
   if (study === null) return <Base {...props} />;
   return (
-    <section className="variables-lens" aria-label="Variables">
+    <section className="variables-page" aria-label="Variables">
       <Study {...props} assigns={assigns} study={study} />
     </section>
   );
 }
 
 /** The trials of a study; where its best settings are put to the vote, the way there, and a choice of what is seen below. */
-function Study({ study, ...props }: LensProps<"variables"> & { readonly study: StudyRow }) {
+function Study({ study, ...props }: PageProps<"variables"> & { readonly study: StudyRow }) {
   const { assigns, select, params, setParams } = props;
   const picked = typeof params["trial"] === "number" ? params["trial"] : null;
   const isSearch = params["part"] !== "agreed" || assigns.order.length === 0;

@@ -4,7 +4,7 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from "@testing-library/react";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { studyFixture, variablesFixture } from "../../../dev/testkit/assigns/variables.ts";
-import { Lens } from "../../../web/pages/variables/variables-lens.tsx";
+import { PageComponent } from "../../../web/pages/variables/variables-page.tsx";
 import type { StudyRow } from "../view/study-assigns.ts";
 import { Extension } from "./study-extension.tsx";
 
@@ -17,7 +17,7 @@ function renderStudy(params: Readonly<Record<string, unknown>> = {}, assigns = s
   const calls = { select: vi.fn(), act: vi.fn(), setParams: vi.fn() };
   render(
     <Extension
-      Base={Lens}
+      Base={PageComponent}
       assigns={assigns}
       selection={null}
       params={params}
@@ -32,9 +32,9 @@ function renderStudy(params: Readonly<Record<string, unknown>> = {}, assigns = s
 
 test("says how far it is; who was stopped early comes after who was not", () => {
   renderStudy();
-  const lens = screen.getByRole("region", { name: "Variables" });
-  expect(lens.textContent).toContain("trials5 of 50");
-  expect(lens.textContent).toContain("best validation error3%");
+  const page = screen.getByRole("region", { name: "Variables" });
+  expect(page.textContent).toContain("trials5 of 50");
+  expect(page.textContent).toContain("best validation error3%");
   const rows = within(screen.getByRole("region", { name: "Best trials" })).getAllByRole("rowheader");
   expect(rows.map((row) => row.textContent)).toEqual(["2", "1", "3"]);
   const importances = screen.getByRole("figure", { name: "Hyperparameter importance" });

@@ -11,7 +11,7 @@ const run: LessonRun = {
   fromUs: 900_000,
   untilUs: END_US,
   speed: 0.5,
-  lens: "supervision",
+  page: "supervision",
 };
 
 /** `pids` are those of a, b and c when the lesson begins. */

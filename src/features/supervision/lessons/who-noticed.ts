@@ -9,7 +9,7 @@ const run: LessonRun = {
   fromUs: 1_000_000,
   untilUs: 300_000_000,
   speed: 20,
-  lens: "stage",
+  page: "stage",
 };
 
 export const whoNoticedLesson: Lesson = {
@@ -155,7 +155,7 @@ export const whoNoticedLesson: Lesson = {
       counterExample: {
         ...run,
         untilUs: 60_000_000,
-        lens: "telemetry",
+        page: "telemetry",
         look: {
           en: "Compare all crashes with detected crashes: the unsupervised workers have no line in the second chart.",
           de: "Vergleiche alle Abstürze mit den erkannten: Für die Worker ohne Supervisor fehlt im zweiten Diagramm die Linie.",
@@ -172,7 +172,7 @@ export const whoNoticedLesson: Lesson = {
       counterExample: {
         ...run,
         untilUs: 120_000_000,
-        lens: "telemetry",
+        page: "telemetry",
         look: {
           en: "After two minutes only a few are left.",
           de: "Nach zwei Minuten sind nur noch wenige übrig.",
@@ -189,7 +189,7 @@ export const whoNoticedLesson: Lesson = {
       counterExample: {
         ...run,
         untilUs: 240_000_000,
-        lens: "telemetry",
+        page: "telemetry",
         look: {
           en: "n2 has several times as many crashes, yet all nineteen workers are running.",
           de: "Auf n2 gibt es ein Mehrfaches an Abstürzen, und alle neunzehn sind bei der Arbeit.",
@@ -217,7 +217,7 @@ export const whoNoticedLesson: Lesson = {
         en: "View the same run as a supervision tree.",
         de: "Sieh dir denselben Lauf als Supervision-Baum an.",
       },
-      run: { ...run, lens: "supervision" },
+      run: { ...run, page: "supervision" },
     },
   ],
   elixir: {

@@ -1,7 +1,7 @@
 /** Sets the job rate. It acts when the thumb has come to rest, so that one drag is one entry in the journal. */
 
 import { type ReactNode, useEffect, useState } from "react";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import "./load-slider.css";
 
 const SLIDER_MAX = 80;
@@ -10,7 +10,7 @@ const REST_MS = 350;
 export function LoadSlider({
   rate,
   act,
-}: { readonly rate: number } & Pick<LensProps<"pools">, "act">): ReactNode {
+}: { readonly rate: number } & Pick<PageProps<"pools">, "act">): ReactNode {
   // `from` is the run's rate when it was moved. Once the run has another, the run's is shown again.
   const [draft, setDraft] = useState<{ readonly from: number; readonly rate: number } | null>(null);
   if (draft !== null && draft.from !== rate) setDraft(null);

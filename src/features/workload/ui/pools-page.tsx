@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Card, Grid, Page } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
@@ -85,7 +85,7 @@ function statsOf({ traffic, agents, variables }: Pools): readonly Stat[] {
   ];
 }
 
-export function Lens(props: LensProps<"pools">): ReactNode {
+export function PageComponent(props: PageProps<"pools">): ReactNode {
   const { assigns, act, params, setParams, playing, drawTimeUs } = props;
   const { data } = useThrottled(assigns, 100);
   const slow = useThrottled(assigns, 500).data;
@@ -115,7 +115,7 @@ export function Lens(props: LensProps<"pools">): ReactNode {
   );
 }
 
-function Measurements({ data, act }: { readonly data: Pools } & Pick<LensProps<"pools">, "act">): ReactNode {
+function Measurements({ data, act }: { readonly data: Pools } & Pick<PageProps<"pools">, "act">): ReactNode {
   const { timeS, rates, pools, latency } = data.history;
   const compare = (): void => act({ kind: "compare_strategies", target: "world" });
   return (

@@ -1,7 +1,7 @@
 /** Jobs flow through the load balancer into the queues of the agents in three pools. A click crashes or starts an agent. */
 
 import type { ReactNode } from "react";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Control } from "../../../web/picture/control.tsx";
 import type { Point } from "../../../web/picture/geometry.ts";
 import { Flow, Link } from "../../../web/picture/links.tsx";
@@ -15,7 +15,7 @@ import type { AgentQueue } from "../view/queues.ts";
 import { LoadTrends } from "./load-trends.tsx";
 import { sizeBefore } from "./pools-outcome.ts";
 
-interface PoolsProps extends Pick<LensProps<"pools">, "act" | "playing" | "drawTimeUs"> {
+interface PoolsProps extends Pick<PageProps<"pools">, "act" | "playing" | "drawTimeUs"> {
   readonly data: Pools;
 }
 

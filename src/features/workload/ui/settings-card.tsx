@@ -1,7 +1,7 @@
 /** The form for the load, the quotas and the variables that a user can pin. */
 
 import type { ReactNode } from "react";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Form } from "../../../web/parts/form.tsx";
 import type { Field, FieldValue } from "../../../web/parts/form-fields.ts";
 import { Card } from "../../../web/parts/page.tsx";
@@ -26,7 +26,7 @@ type Values = Readonly<Record<string, FieldValue>>;
 export function SettingsCard({
   data,
   act,
-}: { readonly data: Pools } & Pick<LensProps<"pools">, "act">): ReactNode {
+}: { readonly data: Pools } & Pick<PageProps<"pools">, "act">): ReactNode {
   const target = "world";
   const apply = (values: Values, changed: Values): void => {
     const { jobsPerSecond, strategy, topology, poolSize } = changed;

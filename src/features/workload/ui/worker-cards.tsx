@@ -1,7 +1,7 @@
 /** The agent directory with its query, and what a user can do to the selected agent. */
 
 import type { ReactNode } from "react";
-import type { LensProps } from "../../../web/lens.ts";
+import type { PageProps } from "../../../web/page.ts";
 import { Form } from "../../../web/parts/form.tsx";
 import type { Field } from "../../../web/parts/form-fields.ts";
 import { Card, Grid } from "../../../web/parts/page.tsx";
@@ -45,9 +45,9 @@ const POLICY_FIELDS: readonly Field[] = [
   { name: "policy", label: "Restart policy", type: "choice", choices: RESTART_POLICIES },
 ];
 
-type Act = Pick<LensProps<"pools">, "act">;
+type Act = Pick<PageProps<"pools">, "act">;
 
-interface WorkerCardsProps extends Act, Pick<LensProps<"pools">, "params" | "setParams"> {
+interface WorkerCardsProps extends Act, Pick<PageProps<"pools">, "params" | "setParams"> {
   readonly data: Pools;
   /** One more card for the row of forms. */
   readonly children: ReactNode;

@@ -19,7 +19,7 @@ import type { Parameters } from "../../../engine/world/scenario.ts";
 import { traceBegin, traceEnd } from "../../foundation/call-trace/index.ts";
 import { listAgents } from "../../mabeam/agents/index.ts";
 import type { ClusterExtension } from "../features/feature.ts";
-import { CALL_BUGS } from "./defects.ts";
+import { CALL_BUGS } from "./bugs.ts";
 import { hotCall, type Operation } from "./hot-call.ts";
 
 /** Name of the module, of the process and of its table. */

@@ -3,7 +3,7 @@
 import type { HealthCalls, WatchedAgent } from "../../foundation/health/index.ts";
 import { listAgents } from "../../mabeam/agents/index.ts";
 import { searchConditions } from "../foundation/search-watch.ts";
-import { CALL_BUGS } from "./defects.ts";
+import { CALL_BUGS } from "./bugs.ts";
 import { hotCall, type Operation, waitUnlessCured } from "./hot-call.ts";
 
 export const LIST_AGENTS: Operation<null, readonly WatchedAgent[]> = {

@@ -14,7 +14,7 @@ import { traceCall } from "../../foundation/call-trace/index.ts";
 import { isFlagOff } from "../../foundation/feature-flags/index.ts";
 import { feedEvent } from "../../foundation/telemetry/index.ts";
 import { HOT_CALLS, type HotCallId } from "../stages/call-flags.ts";
-import { CALL_BUGS } from "./defects.ts";
+import { CALL_BUGS } from "./bugs.ts";
 
 /** Work that runs inside the hot call's server while the flag is off, and in the caller once it is on. */
 export interface Operation<A, R> {

@@ -4,7 +4,7 @@ import type { Context, Term } from "../../../engine/kernel/index.ts";
 import { traceBegin } from "../../foundation/call-trace/index.ts";
 import { createEvent, type EventBuffer, holdEvent, offerEvent } from "../../foundation/event-store/index.ts";
 import { isFlagOff } from "../../foundation/feature-flags/index.ts";
-import { CALL_BUGS } from "../calls/defects.ts";
+import { CALL_BUGS } from "../calls/bugs.ts";
 import { recordHotCall } from "../calls/hot-call.ts";
 
 /** Events that wait in their source while the store is down; the oldest are dropped beyond that. */

@@ -37,7 +37,7 @@ import { record } from "../../foundation/telemetry/index.ts";
 import { publishTo } from "../../mabeam/comms/index.ts";
 import { localView } from "../../mabeam/coordination/index.ts";
 import { type Notice, variablesOf } from "../../mabeam/variables/index.ts";
-import { CALL_BUGS } from "../calls/defects.ts";
+import { CALL_BUGS } from "../calls/bugs.ts";
 import { hotCall, type Operation, waitUnlessCured } from "../calls/hot-call.ts";
 import { EVENT_BUFFER_CAPACITY, type Publication, publish } from "./publish.ts";
 import { AGENT_MANAGER, LIFECYCLE, type LifecycleRequest, ROSTER } from "./requests.ts";

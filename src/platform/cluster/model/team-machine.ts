@@ -23,7 +23,7 @@ import { nextStatus } from "../../mabeam/agents/index.ts";
 import {
   type ConclusionReview,
   createVariablesMachine,
-  MACHINE_DEFECTS,
+  MACHINE_BUGS,
   NO_VARIABLES,
   type OpenCommand,
   type VariableFunctions,
@@ -57,8 +57,8 @@ export interface TeamLayout {
 /** The machine and its variants with a seeded bug, under the names of the variables machines that they extend. */
 export function createTeamMachines(layout: TeamLayout): readonly Module[] {
   const initial = initialTeam(layout);
-  return [undefined, ...MACHINE_DEFECTS].map((defect) => {
-    const variables = createVariablesMachine(defect, layout);
+  return [undefined, ...MACHINE_BUGS].map((seededBug) => {
+    const variables = createVariablesMachine(seededBug, layout);
     const machine: StateMachine<TeamState> = {
       name: variables.name,
       initial,

@@ -14,7 +14,7 @@ import { recorder } from "../telemetry/index.ts";
 import { ALERTS, type AlertsPlan, type AlertsState } from "./alerts-state.ts";
 import { hangBells } from "./bell.ts";
 import { type Alert, type AlertBook, EMPTY_BOOK, type Judged, judge, silenced } from "./book.ts";
-import { CALLS_AGAIN, DROPS_ALERTS } from "./defects.ts";
+import { CALLS_AGAIN, DROPS_ALERTS } from "./bugs.ts";
 import { ALERT_EVENTS } from "./events.ts";
 import { type AlertRule, checkRules } from "./rule.ts";
 import { type AlertsSource, metricsSource } from "./source.ts";

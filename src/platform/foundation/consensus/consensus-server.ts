@@ -27,7 +27,7 @@ import type { Order, Proposal } from "./entry.ts";
 import { admit, handOn, proposeNew, sweep } from "./hand-on.ts";
 import type { MembershipChange } from "./membership.ts";
 import type { RaftMessage } from "./message.ts";
-import { completeConfig, RAFT_DEFECTS, refusalOf } from "./raft-config.ts";
+import { completeConfig, RAFT_BUGS, refusalOf } from "./raft-config.ts";
 import { createRaft, leaderOf, nextTickUs } from "./raft-state.ts";
 import type { ReadRequest, ReadyRead } from "./reading.ts";
 import { recover } from "./recovery.ts";
@@ -59,7 +59,7 @@ type Submission = readonly [
 
 function init(ctx: Context, args: ConsensusArgs): InitResult<ConsensusState> {
   const { machine, ...options } = args;
-  const defects = RAFT_DEFECTS.filter((defect) => ctx.hasDefect(defect));
+  const defects = RAFT_BUGS.filter((seededBug) => ctx.hasDefect(seededBug));
   const config = completeConfig({ ...options, id: ctx.node, defects });
   const refusal = refusalOf(config);
   if (refusal !== undefined) return stopInit(["bad_config", refusal]);

@@ -38,7 +38,7 @@ export { refusalIn } from "./ordering.ts";
 export { COMMAND_RULES, type CommandRule } from "./outgoing.ts";
 export { configurationAt, isVoter, quorumIndex } from "./quorum.ts";
 export type { RaftOptions } from "./raft-config.ts";
-export { RAFT_DEFECTS } from "./raft-config.ts";
+export { RAFT_BUGS } from "./raft-config.ts";
 export type { Durable, RaftState } from "./raft-state.ts";
 export { configurationBefore, createRaft, leaderOf, nextTickUs } from "./raft-state.ts";
 export type { RaftView } from "./raft-view.ts";

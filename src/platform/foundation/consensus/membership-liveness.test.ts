@@ -10,7 +10,7 @@ import { isVoter } from "./quorum.ts";
 import type { RaftOptions } from "./raft-config.ts";
 import type { RaftState } from "./raft-state.ts";
 
-const DEFECT = { defects: ["raft_leaving_server_never_campaigns"] } as const;
+const BUG = { defects: ["raft_leaving_server_never_campaigns"] } as const;
 const TICK_US = 50_000;
 
 function tick(servers: Servers, prng: Prng, passes?: (envelope: Envelope) => boolean): void {
@@ -56,12 +56,12 @@ describe.each(["removed", "learner"] as const)("a leader that is to become %s", 
 
   it("campaigns while it alone has the entry, and hands over afterwards", () => {
     expect(settledLeader(alone())?.configuration.voters).toEqual([1]);
-    expect(settledLeader(alone(DEFECT))).toBeUndefined();
+    expect(settledLeader(alone(BUG))).toBeUndefined();
   });
 
   it("campaigns while only leaving servers have the end of a joint configuration", () => {
     expect(settledLeader(joint())?.configuration).toMatchObject({ voters: [2, 3, 4], outgoing: [] });
-    expect(settledLeader(joint(DEFECT))).toBeUndefined();
+    expect(settledLeader(joint(BUG))).toBeUndefined();
   });
 
   it("does not count its own vote", () => {
@@ -115,6 +115,6 @@ describe("random removals, demotions and joint changes under loss and restarts",
   }, 60_000);
 
   it("do not when leaving servers never campaign", () => {
-    expect(seeds.some((seed) => !recovers(seed, DEFECT))).toBe(true);
+    expect(seeds.some((seed) => !recovers(seed, BUG))).toBe(true);
   }, 60_000);
 });

@@ -1,7 +1,7 @@
 /** The configuration of one Raft server, validated once on entry. Times are virtual microseconds. */
 
 /** Seeded bugs of this module, to show that the checkers find them. */
-export const RAFT_DEFECTS = [
+export const RAFT_BUGS = [
   "raft_small_quorum",
   "raft_vote_lost_on_restart",
   "raft_vote_ignores_log",
@@ -30,7 +30,7 @@ export const RAFT_DEFECTS = [
   "raft_pre_vote_elects",
 ] as const;
 
-export type RaftDefect = (typeof RAFT_DEFECTS)[number];
+export type RaftBug = (typeof RAFT_BUGS)[number];
 
 export type RaftConfig = {
   /** Number of this server: the index of its node. */
@@ -70,7 +70,7 @@ export type RaftConfig = {
   readonly snapshotEntries: number;
   /** Number of entries kept in the log although a snapshot covers them, for followers that lag slightly. */
   readonly keptEntries: number;
-  readonly defects: readonly RaftDefect[];
+  readonly defects: readonly RaftBug[];
 };
 
 /** Fields that have a default, and the default. */
@@ -89,7 +89,7 @@ const RAFT_DEFAULTS = {
   uncommittedEntriesMax: 1024,
   snapshotEntries: 512,
   keptEntries: 256,
-  defects: [] as readonly RaftDefect[],
+  defects: [] as readonly RaftBug[],
 } as const;
 
 /** A configuration in which the fields that have defaults are optional. */
@@ -124,7 +124,7 @@ export function refusalOf(config: RaftConfig): string | undefined {
   if (!isCount(config.uncommittedEntriesMax, 1)) return "uncommittedEntriesMax: a whole number from 1";
   if (!isCount(config.snapshotEntries, 1)) return "snapshotEntries: a whole number from 1";
   if (!isCount(config.keptEntries, 0)) return "keptEntries: a whole number from 0";
-  const unknown = config.defects.find((defect) => !RAFT_DEFECTS.includes(defect));
+  const unknown = config.defects.find((seededBug) => !RAFT_BUGS.includes(seededBug));
   return unknown === undefined ? undefined : `defects: there is no "${unknown}"`;
 }
 

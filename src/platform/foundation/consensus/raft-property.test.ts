@@ -8,7 +8,7 @@ import { expect, it } from "vitest";
 import { Servers } from "../../../dev/testkit/raft/servers.ts";
 import type { LogEntry } from "./entry.ts";
 import { entryAt, lastIndexOf, termAt } from "./log.ts";
-import type { RaftDefect } from "./raft-config.ts";
+import type { RaftBug } from "./raft-config.ts";
 import type { RaftState } from "./raft-state.ts";
 
 const SIZE = 3;
@@ -83,7 +83,7 @@ function tick(servers: Servers, id: number): number {
 }
 
 /** Runs many random histories; throws when a property is broken. Returns how much happened. */
-function search(numRuns: number, defects: readonly RaftDefect[]): { committed: number; terms: number } {
+function search(numRuns: number, defects: readonly RaftBug[]): { committed: number; terms: number } {
   let committed = 0;
   let terms = 0;
   fc.assert(
@@ -106,15 +106,15 @@ it("whatever the network does, the safety properties hold", { timeout: 30_000 },
   expect([committed > 300, terms > 100], "the runs do something").toEqual([true, true]);
 });
 
-it.each<RaftDefect>([
+it.each<RaftBug>([
   "raft_small_quorum",
   "raft_vote_ignores_log",
   "raft_commit_without_quorum",
   "raft_no_consistency_check",
-])("the same search finds %s", { timeout: 30_000 }, (defect) => {
+])("the same search finds %s", { timeout: 30_000 }, (seededBug) => {
   let cause: unknown;
   try {
-    search(400, [defect]);
+    search(400, [seededBug]);
   } catch (failure) {
     cause = (failure as Error).cause;
   }

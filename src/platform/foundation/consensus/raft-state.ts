@@ -13,13 +13,7 @@ import { assert } from "../../../engine/base/index.ts";
 import type { Configuration, ConfigurationAt, Snapshot } from "./entry.ts";
 import type { ClockReading } from "./lease.ts";
 import { EMPTY_LOG, type RaftLog } from "./log.ts";
-import {
-  completeConfig,
-  type RaftConfig,
-  type RaftDefect,
-  type RaftOptions,
-  refusalOf,
-} from "./raft-config.ts";
+import { completeConfig, type RaftBug, type RaftConfig, type RaftOptions, refusalOf } from "./raft-config.ts";
 import type { PendingRead } from "./reading.ts";
 
 export type Durable = {
@@ -135,8 +129,8 @@ export function configurationBefore({ config, durable }: RaftState): Configurati
   return { configuration, configurationIndex };
 }
 
-export function hasDefect(config: RaftConfig, defect: RaftDefect): boolean {
-  return config.defects.length > 0 && config.defects.includes(defect);
+export function hasDefect(config: RaftConfig, seededBug: RaftBug): boolean {
+  return config.defects.length > 0 && config.defects.includes(seededBug);
 }
 
 /** Who leads as far as this server knows. */

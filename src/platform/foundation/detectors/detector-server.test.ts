@@ -13,7 +13,7 @@ import { type DetectorView, readDetector, subscribeSuspicions } from "./detector
 import { detectorChild, FAILURE_DETECTOR, failureDetectorModule } from "./detector-server.ts";
 import { detectorViolationOf } from "./detector-violation.ts";
 import { DETECTOR_EVENTS } from "./events.ts";
-import { DETECTOR_DEFECTS } from "./peer.ts";
+import { DETECTOR_BUGS } from "./peer.ts";
 
 const BEAT_US = 100_000;
 const FIXED: DetectorPolicy = { kind: "fixed", timeoutUs: 350_000 };
@@ -143,11 +143,11 @@ describe("events", () => {
   });
 });
 
-describe("planted defects", () => {
+describe("planted seeded bugs", () => {
   const WILD = { minUs: 500, maxUs: 30_000, lossPpt: 50, duplicatePpt: 300, tailPpt: 20 };
 
-  it.each(DETECTOR_DEFECTS)("%s is found by the invariant", (defect) => {
-    const world = new World(phiPolicy(BEAT_US), { defects: [defect], network: WILD });
+  it.each(DETECTOR_BUGS)("%s is found by the invariant", (seededBug) => {
+    const world = new World(phiPolicy(BEAT_US), { defects: [seededBug], network: WILD });
     world.run(2_000_000);
     world.cut([2]);
     world.run(4_000_000);

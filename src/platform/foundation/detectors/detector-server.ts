@@ -29,8 +29,8 @@ import { recorder } from "../telemetry/index.ts";
 import { type DetectorPolicy, policyRefusal } from "./detector.ts";
 import { DETECTOR_EVENTS } from "./events.ts";
 import {
-  DETECTOR_DEFECTS,
-  type DetectorDefect,
+  DETECTOR_BUGS,
+  type DetectorBug,
   type HeartbeatNumber,
   newPeer,
   type Peer,
@@ -51,7 +51,7 @@ export type DetectorConfig = {
 export type DetectorState = {
   readonly heartbeatUs: number;
   readonly policy: DetectorPolicy;
-  readonly defects: readonly DetectorDefect[];
+  readonly defects: readonly DetectorBug[];
   readonly sequence: number;
   readonly peers: readonly Peer[];
   readonly subscribers: readonly { readonly pid: Pid; readonly ref: Ref }[];
@@ -73,7 +73,7 @@ function init(ctx: Context, config: DetectorConfig): InitResult<DetectorState> {
   const { heartbeatUs, policy } = config;
   const nodes = config.peers.filter((node) => node !== ctx.node).sort((a, b) => a - b);
   const peers = nodes.map((node) => newPeer(node, policy, ctx.now()));
-  const defects = DETECTOR_DEFECTS.filter((defect) => ctx.hasDefect(defect));
+  const defects = DETECTOR_BUGS.filter((seededBug) => ctx.hasDefect(seededBug));
   return started(beat(ctx, { heartbeatUs, policy, defects, sequence: 0, peers, subscribers: [] }));
 }
 

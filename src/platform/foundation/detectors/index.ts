@@ -6,4 +6,4 @@ export { readDetector, subscribeSuspicions } from "./detector-client.ts";
 export { detectorChild, FAILURE_DETECTOR, failureDetectorModule } from "./detector-server.ts";
 export { detectorViolationOf } from "./detector-violation.ts";
 export { DETECTOR_EVENTS } from "./events.ts";
-export { DETECTOR_DEFECTS } from "./peer.ts";
+export { DETECTOR_BUGS } from "./peer.ts";

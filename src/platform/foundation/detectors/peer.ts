@@ -26,13 +26,13 @@ export type Peer = {
 };
 
 /** Seeded bugs of this module, to show that the checkers find them. */
-export const DETECTOR_DEFECTS = [
+export const DETECTOR_BUGS = [
   "detector_counts_old_heartbeats",
   "detector_never_trusts_again",
   "detector_level_sticks",
 ] as const;
 
-export type DetectorDefect = (typeof DETECTOR_DEFECTS)[number];
+export type DetectorBug = (typeof DETECTOR_BUGS)[number];
 
 export function newPeer(node: number, policy: DetectorPolicy, nowUs: number): Peer {
   const arrivals = beginArrivals(policy, nowUs);
@@ -57,7 +57,7 @@ export function isNewer(a: HeartbeatNumber, b: HeartbeatNumber): boolean {
 export type Judging = {
   readonly policy: DetectorPolicy;
   readonly nowUs: number;
-  readonly defects: readonly DetectorDefect[];
+  readonly defects: readonly DetectorBug[];
 };
 
 /** Records a heartbeat. Returns the same peer if the heartbeat is ignored. */

@@ -536,7 +536,7 @@ describe("as data", { timeout: 60_000 }, () => {
   });
 });
 
-describe("planted defects", { timeout: 60_000 }, () => {
+describe("planted seeded bugs", { timeout: 60_000 }, () => {
   it("placement_ignores_lease is found by P2 or P3", () => {
     const world = settled({ defects: ["placement_ignores_lease"] });
     world.cut([0, 1]);

@@ -39,7 +39,7 @@ import { PLACEMENT } from "./placement-machine.ts";
 import {
   DISTRIBUTED_SUPERVISOR,
   isGrantedStill,
-  PLACEMENT_DEFECTS,
+  PLACEMENT_BUGS,
   SUPERVISION_DEFAULTS,
   type SupervisionConfig,
   type SupervisionState,
@@ -56,7 +56,7 @@ function init(ctx: Context, options: Partial<SupervisionConfig>): InitResult<Sup
   const isBootstrap = ctx.now() < (config.bootstrapUs ?? 0);
   const state: SupervisionState = {
     config,
-    defects: PLACEMENT_DEFECTS.filter((defect) => ctx.hasDefect(defect)),
+    defects: PLACEMENT_BUGS.filter((seededBug) => ctx.hasDefect(seededBug)),
     node: ctx.node,
     session: `${PLACEMENT} ${ctx.self.toString()} ${ctx.nodeIncarnation}`,
     sequence: 0,

@@ -12,7 +12,7 @@ export { readSupervision, startChild, whichChildren } from "./supervision-client
 export type { SupervisionConfig } from "./supervision-state.ts";
 export {
   DISTRIBUTED_SUPERVISOR,
-  PLACEMENT_DEFECTS,
+  PLACEMENT_BUGS,
 } from "./supervision-state.ts";
 export {
   DISTRIBUTED_SUPERVISION_MODULES,

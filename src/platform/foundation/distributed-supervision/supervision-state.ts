@@ -8,7 +8,7 @@ import { type NodeRecord, nodeOf, type PlacementState } from "./placement.ts";
 export const DISTRIBUTED_SUPERVISOR = "distributed_supervisor";
 
 /** Seeded bugs of this module, to show that the checkers find them. */
-export const PLACEMENT_DEFECTS = [
+export const PLACEMENT_BUGS = [
   "placement_ignores_lease",
   "placement_takes_over_early",
   "placement_releases_running",
@@ -16,7 +16,7 @@ export const PLACEMENT_DEFECTS = [
   "placement_keeps_fenced_copies",
 ] as const;
 
-export type PlacementDefect = (typeof PLACEMENT_DEFECTS)[number];
+export type PlacementBug = (typeof PLACEMENT_BUGS)[number];
 
 /** Times are µs of virtual time. */
 export type SupervisionConfig = {
@@ -81,7 +81,7 @@ export type Watched = { readonly record: NodeRecord; readonly sinceUs: number };
 
 export type SupervisionState = {
   readonly config: SupervisionConfig;
-  readonly defects: readonly PlacementDefect[];
+  readonly defects: readonly PlacementBug[];
   readonly node: number;
   /** The log session and sequence number of this server's commands. */
   readonly session: string;

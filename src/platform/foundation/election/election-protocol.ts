@@ -16,13 +16,13 @@
 import type { Term } from "../../../engine/kernel/index.ts";
 
 /** Seeded bugs of this module, to show that the checkers find them. */
-export const ELECTION_DEFECTS = [
+export const ELECTION_BUGS = [
   "election_term_reused",
   "election_vote_lost_on_restart",
   "election_lease_ignored",
 ] as const;
 
-export type ElectionDefect = (typeof ELECTION_DEFECTS)[number];
+export type ElectionBug = (typeof ELECTION_BUGS)[number];
 
 /** Times are µs of virtual time. */
 export type ElectionConfig = {
@@ -38,7 +38,7 @@ export type ElectionConfig = {
   readonly answerUs: number;
   /** How long a leader that has resigned does not stand again. */
   readonly abstainUs: number;
-  readonly defects: readonly ElectionDefect[];
+  readonly defects: readonly ElectionBug[];
 };
 
 /** The leader known to a node, and its term. Without a leader, `term` is the newest term known. */

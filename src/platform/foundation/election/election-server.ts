@@ -36,8 +36,8 @@ import { FAILURE_DETECTOR, subscribeSuspicions } from "../detectors/index.ts";
 import { recorder } from "../telemetry/index.ts";
 import { announce } from "./announce.ts";
 import {
+  ELECTION_BUGS,
   ELECTION_DEFAULTS,
-  ELECTION_DEFECTS,
   type ElectionConfig,
   type ElectionInput,
   electionRefusal,
@@ -65,7 +65,7 @@ export type ElectionOptions = {
 } & Partial<Omit<ElectionConfig, "node" | "members" | "defects">>;
 
 function init(ctx: Context, { protocol, ...options }: ElectionOptions): InitResult<ElectionState> {
-  const defects = ELECTION_DEFECTS.filter((defect) => ctx.hasDefect(defect));
+  const defects = ELECTION_BUGS.filter((seededBug) => ctx.hasDefect(seededBug));
   const members = options.members.slice().sort((a, b) => a - b);
   const config: ElectionConfig = { ...ELECTION_DEFAULTS, ...options, members, node: ctx.node, defects };
   const refusal = electionRefusal(config);

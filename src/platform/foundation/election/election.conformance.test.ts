@@ -377,9 +377,9 @@ describe("under a cut", { timeout: 60_000 }, () => {
   });
 });
 
-describe("planted defects", { timeout: 60_000 }, () => {
-  const stormy = (protocol: ProtocolName, defect: string): World => {
-    const world = settled(protocol, { defects: [defect] });
+describe("planted seeded bugs", { timeout: 60_000 }, () => {
+  const stormy = (protocol: ProtocolName, seededBug: string): World => {
+    const world = settled(protocol, { defects: [seededBug] });
     for (let round = 0; round < 6; round++) {
       const leader = world.running().find(({ isLeader }) => isLeader)?.node ?? 0;
       world.cut([leader]);

@@ -2,7 +2,7 @@
 
 export type { ElectionView } from "./election-client.ts";
 export { elected, readElection, readElectionOn, resign, subscribeLeader } from "./election-client.ts";
-export { ELECTION_DEFECTS } from "./election-protocol.ts";
+export { ELECTION_BUGS } from "./election-protocol.ts";
 export type { ElectionOptions } from "./election-server.ts";
 export { electionChild, electionModule } from "./election-server.ts";
 export { ELECTION, ELECTION_KEY } from "./election-state.ts";

@@ -5,4 +5,4 @@ export type { MembershipView } from "./membership-client.ts";
 export { leave, readMembership, subscribeMembers } from "./membership-client.ts";
 export { MEMBERSHIP, membershipChild, membershipModule } from "./membership-server.ts";
 export { incarnationViolationOf, membershipViolationOf } from "./membership-violation.ts";
-export { SWIM_DEFECTS } from "./swim-config.ts";
+export { SWIM_BUGS } from "./swim-config.ts";

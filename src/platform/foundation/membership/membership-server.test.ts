@@ -19,7 +19,7 @@ import {
   membershipModule,
 } from "./membership-server.ts";
 import { incarnationViolationOf, membershipViolationOf } from "./membership-violation.ts";
-import { completeSwimConfig, SWIM_DEFECTS } from "./swim-config.ts";
+import { completeSwimConfig, SWIM_BUGS } from "./swim-config.ts";
 import { detectionBoundUs } from "./testkit/detection-bound.ts";
 
 /** M3: `down` are nodes that have been down, or cut off from the view's node, for longer than `detectionBoundUs`. */
@@ -262,10 +262,10 @@ describe("as data", { timeout: 30_000 }, () => {
   });
 });
 
-describe("planted defects", { timeout: 30_000 }, () => {
-  const stormy = (defect: string): World => {
+describe("planted seeded bugs", { timeout: 30_000 }, () => {
+  const stormy = (seededBug: string): World => {
     const network = { minUs: 500, maxUs: 90_000, lossPpt: 300, duplicatePpt: 100, tailPpt: 30 };
-    const world = new World({ defects: [defect], network });
+    const world = new World({ defects: [seededBug], network });
     world.run(15_000_000);
     return world;
   };
@@ -287,6 +287,6 @@ describe("planted defects", { timeout: 30_000 }, () => {
     };
     expect(completeness([])).toBeUndefined();
     expect(completeness(["swim_forgets_suspicion"])).toMatch(/^M3/);
-    expect(SWIM_DEFECTS).toContain("swim_forgets_suspicion");
+    expect(SWIM_BUGS).toContain("swim_forgets_suspicion");
   });
 });

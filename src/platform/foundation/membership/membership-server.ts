@@ -35,7 +35,7 @@ import { recorder } from "../telemetry/index.ts";
 import { MEMBERSHIP_EVENTS } from "./events.ts";
 import { isPresent } from "./member.ts";
 import { swimStep } from "./swim.ts";
-import { completeSwimConfig, SWIM_DEFECTS, type SwimOptions, swimRefusal } from "./swim-config.ts";
+import { completeSwimConfig, SWIM_BUGS, type SwimOptions, swimRefusal } from "./swim-config.ts";
 import {
   createSwim,
   type MemberChange,
@@ -64,7 +64,7 @@ export type MembershipState = {
 const record = recorder(MEMBERSHIP_EVENTS);
 
 function init(ctx: Context, options: MembershipConfig): InitResult<MembershipState> {
-  const defects = SWIM_DEFECTS.filter((defect) => ctx.hasDefect(defect));
+  const defects = SWIM_BUGS.filter((seededBug) => ctx.hasDefect(seededBug));
   const config = completeSwimConfig({ ...options, node: ctx.node, defects });
   const refusal = swimRefusal(config);
   if (refusal !== undefined) return stopInit(["bad_config", refusal]);

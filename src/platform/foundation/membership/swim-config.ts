@@ -1,14 +1,14 @@
 /** The configuration of a SWIM member, validated once on entry. Times are virtual microseconds. */
 
 /** Seeded bugs of this module, to show that the checkers find them. */
-export const SWIM_DEFECTS = [
+export const SWIM_BUGS = [
   "swim_dead_not_final",
   "swim_raises_foreign_incarnation",
   "swim_forgets_suspicion",
   "swim_gives_up_the_dead",
 ] as const;
 
-export type SwimDefect = (typeof SWIM_DEFECTS)[number];
+export type SwimBug = (typeof SWIM_BUGS)[number];
 
 export type SwimConfig = {
   /** Index of this node. */
@@ -31,7 +31,7 @@ export type SwimConfig = {
   readonly syncPeriods: number;
   /** Lifeguard's local health (Dadgar et al. 2017): the most that an unhealthy member may slow its probes. 0 turns it off. */
   readonly localHealthMax: number;
-  readonly defects: readonly SwimDefect[];
+  readonly defects: readonly SwimBug[];
 };
 
 /** Fields that have a default, and the default. */
@@ -44,7 +44,7 @@ const SWIM_DEFAULTS = {
   sayingsMax: 8,
   syncPeriods: 5,
   localHealthMax: 0,
-  defects: [] as readonly SwimDefect[],
+  defects: [] as readonly SwimBug[],
 } as const;
 
 /** A configuration in which the fields that have defaults are optional. */

@@ -402,7 +402,7 @@ describe("observers", () => {
     expect(readHolders(node)).toEqual([]);
   });
 
-  test("with the planted defect two living processes are told that the name is theirs", () => {
+  test("with the seeded bug two living processes are told that the name is theirs", () => {
     const { answers, node } = build(
       function* (ctx, say) {
         for (const pid of [idle(ctx), idle(ctx)])

@@ -63,7 +63,7 @@ describe("a sound team", () => {
   }, 60_000);
 });
 
-describe("a planted defect", () => {
+describe("a seeded bug", () => {
   it("variable_version_skipped is a gap between versions (V5)", () => {
     const { team, violations } = watched({ defects: ["variable_version_skipped"] });
     proposeBetter(team);
@@ -135,7 +135,7 @@ function distorted(distort: (state: VariablesState) => VariablesState): readonly
   return [{ name: machine.name, callbacks: machine }];
 }
 
-describe("a state that no planted defect leads to", () => {
+describe("a state that no seeded bug leads to", () => {
   const run = (distort: (state: VariablesState) => VariablesState) => {
     const extra = distorted(distort);
     const { team, violations } = watched({ extra, machine: "variables_machine!distorted" });

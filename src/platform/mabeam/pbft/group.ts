@@ -1,6 +1,6 @@
 /** A replica group: its size, quorum and timeouts. Every replica of a group must be given the same one. */
 
-import { PBFT_DEFECTS } from "./names.ts";
+import { PBFT_BUGS } from "./names.ts";
 
 export type Group = {
   /** Covered by every tag, so that a message of one group cannot be replayed in another. */
@@ -45,14 +45,14 @@ export function createGroup(options: GroupOptions): Group {
     id,
     size,
     tolerated,
-    quorum: hasDefect?.(PBFT_DEFECTS.smallQuorum) ? tolerated + 1 : quorumSize(size),
+    quorum: hasDefect?.(PBFT_BUGS.smallQuorum) ? tolerated + 1 : quorumSize(size),
     viewTimeoutUs,
     retransmitUs: Math.ceil(viewTimeoutUs * 0.3),
     checkpointInterval,
-    checksTags: !hasDefect?.(PBFT_DEFECTS.noAuthentication),
-    carriesCertificates: !hasDefect?.(PBFT_DEFECTS.noCertificates),
-    ...(hasDefect?.(PBFT_DEFECTS.trustsProposals) && { trustsProposals: true }),
-    ...(hasDefect?.(PBFT_DEFECTS.noViewTimer) && { lacksViewTimer: true }),
+    checksTags: !hasDefect?.(PBFT_BUGS.noAuthentication),
+    carriesCertificates: !hasDefect?.(PBFT_BUGS.noCertificates),
+    ...(hasDefect?.(PBFT_BUGS.trustsProposals) && { trustsProposals: true }),
+    ...(hasDefect?.(PBFT_BUGS.noViewTimer) && { lacksViewTimer: true }),
   };
 }
 

@@ -11,7 +11,7 @@ export {
   toleratedFaults,
 } from "./group.ts";
 export { type ClientRequest, createRequest, digestOf, type Message, type Reply } from "./messages.ts";
-export { BEHAVIOURS, type Behaviour, PBFT_DEFECTS } from "./names.ts";
+export { BEHAVIOURS, type Behaviour, PBFT_BUGS } from "./names.ts";
 export { step } from "./replica.ts";
 export {
   createReplica,

@@ -3,7 +3,7 @@
 export const BEHAVIOURS = ["silent", "equivocating", "delayed", "forging", "colluding"] as const;
 export type Behaviour = (typeof BEHAVIOURS)[number];
 
-export const PBFT_DEFECTS = {
+export const PBFT_BUGS = {
   smallQuorum: "pbft_quorum_f_plus_one",
   noAuthentication: "pbft_tags_unchecked",
   noCertificates: "pbft_view_change_drops_certificates",

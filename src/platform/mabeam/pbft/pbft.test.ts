@@ -7,7 +7,7 @@ import {
   createRequest,
   lowWatermark,
   membersOf,
-  PBFT_DEFECTS,
+  PBFT_BUGS,
   quorumSize,
   step,
   stepWithFault,
@@ -26,10 +26,10 @@ function simulate({
   seed = 1,
   stormUs = 0,
   requests = 10,
-  defect = "",
+  seededBug = "",
   isCut = () => false,
 }) {
-  const group = createGroup({ id: "test", size, checkpointInterval: 4, hasDefect: (id) => id === defect });
+  const group = createGroup({ id: "test", size, checkpointInterval: 4, hasDefect: (id) => id === seededBug });
   const replicas = membersOf(group).map((self) => createReplica(group, self));
   const prng = createPrng(seed);
   const random = () => prng.nextUint32() / 2 ** 32;
@@ -128,10 +128,10 @@ test("a replica that missed more than the log holds catches up by state transfer
 test("a view change keeps a request that only one replica has committed", () => {
   const isCut = (to, { message }) =>
     message?.kind === "state-transfer" || (message?.kind === "commit" && message.view === 0 && to !== 3);
-  const proposalsOf = (defect) =>
-    simulate({ size: 4, requests: 1, isCut, defect }).replicas[2].newView.proposals;
+  const proposalsOf = (seededBug) =>
+    simulate({ size: 4, requests: 1, isCut, seededBug }).replicas[2].newView.proposals;
   expect(proposalsOf("")).toMatchObject([{ view: 1, sequence: 1, request: { operation: 1 } }]);
-  expect(proposalsOf(PBFT_DEFECTS.noCertificates)).toEqual([]);
+  expect(proposalsOf(PBFT_BUGS.noCertificates)).toEqual([]);
 });
 
 test("forged, misplaced and malformed messages are rejected and change nothing else", () => {

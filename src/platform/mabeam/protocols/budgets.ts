@@ -8,7 +8,7 @@
 
 import type { ConcludeCommand, VariablesState } from "../variables/index.ts";
 import { type AuctionResult, BID_MAX, bidOf, verdictByBids } from "./auction.ts";
-import { BURNS_REMAINDER, IGNORES_BUDGET } from "./defects.ts";
+import { BURNS_REMAINDER, IGNORES_BUDGET } from "./bugs.ts";
 
 /** Enough for one highest bid. A budget belongs to an agent's name, so a restart does not renew it. */
 export const INITIAL_BUDGET = BID_MAX;

@@ -15,7 +15,7 @@ import {
 } from "../pbft/index.ts";
 import type { ConcludeCommand, Proposal } from "../variables/index.ts";
 import { type Entry, entryOf, subjectOf, type TaggedEntry, tagOf } from "./ballot-tags.ts";
-import { SKIPS_BALLOT_TAGS } from "./defects.ts";
+import { SKIPS_BALLOT_TAGS } from "./bugs.ts";
 import type { Ballot, Values } from "./messages.ts";
 import type { Conclusion } from "./session.ts";
 

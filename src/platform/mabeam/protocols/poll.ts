@@ -3,7 +3,7 @@
 import type { Blocking, Context } from "../../../engine/kernel/index.ts";
 import { type Elector, tallyOf, VOTING_RULES, verdictOfTally } from "../variables/index.ts";
 import { receivedAnswer } from "./ballot-rules.ts";
-import { IGNORES_MISSING_VOTES } from "./defects.ts";
+import { IGNORES_MISSING_VOTES } from "./bugs.ts";
 import { type Answer, type Ballot, post, type Values } from "./messages.ts";
 import type { Conclusion, Session } from "./session.ts";
 

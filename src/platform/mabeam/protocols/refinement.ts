@@ -7,7 +7,7 @@
 import type { Blocking, Context } from "../../../engine/kernel/index.ts";
 import { median } from "../../../engine/numeric/index.ts";
 import { valuesAt } from "./amendment.ts";
-import { FORGETS_ROUNDS } from "./defects.ts";
+import { FORGETS_ROUNDS } from "./bugs.ts";
 import { keyOfValues, type Values, valuesOf } from "./messages.ts";
 import { ballotsOf, poll, vote } from "./poll.ts";
 import type { Conclusion, Session } from "./session.ts";

@@ -3,7 +3,7 @@
 import { err, ok } from "../../../engine/base/index.ts";
 import type { ConclusionReview } from "../variables/index.ts";
 import { settleAuction } from "./budgets.ts";
-import { SKIPS_CERTIFICATE } from "./defects.ts";
+import { SKIPS_CERTIFICATE } from "./bugs.ts";
 import type { PbftResult } from "./pbft-session.ts";
 import { groupOf, whyUncertified } from "./pbft-tally.ts";
 

@@ -3,7 +3,7 @@
 import type { Blocking, Context, Module } from "../../../engine/kernel/index.ts";
 import type { Proposal } from "../variables/index.ts";
 import { type AuctionResult, auction } from "./auction.ts";
-import { SILENCE_IS_CONSENT } from "./defects.ts";
+import { SILENCE_IS_CONSENT } from "./bugs.ts";
 import { type HierarchicalResult, hierarchical } from "./hierarchical.ts";
 import type { Ballot } from "./messages.ts";
 import { type NegotiationResult, negotiation } from "./negotiation.ts";

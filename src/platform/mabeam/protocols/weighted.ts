@@ -4,7 +4,7 @@ import type { Blocking, Context } from "../../../engine/kernel/index.ts";
 import { sum } from "../../../engine/numeric/index.ts";
 import { localView } from "../coordination/index.ts";
 import type { Proposal } from "../variables/index.ts";
-import { CAPS_IN_ONE_PASS } from "./defects.ts";
+import { CAPS_IN_ONE_PASS } from "./bugs.ts";
 import { valuesOf } from "./messages.ts";
 import { poll, vote } from "./poll.ts";
 import type { Conclusion, Session } from "./session.ts";

@@ -31,18 +31,18 @@ export function applyActivate(state: VariablesState, command: ActivateCommand, p
   const passed = changes.find(
     ({ variable, baseVersion }) => variableOf(state, variable)?.version !== baseVersion,
   );
-  if (passed !== undefined && place.defect !== "stale_base_accepted") {
+  if (passed !== undefined && place.seededBug !== "stale_base_accepted") {
     const version = variableOf(state, passed.variable)?.version;
     return refuse(state, "stale_version", `${passed.variable} is at version ${version}`);
   }
-  const step = place.defect === "variable_version_skipped" ? 2 : 1;
+  const step = place.seededBug === "variable_version_skipped" ? 2 : 1;
   const next = changes.map((change) => {
     const version = (variableOf(state, change.variable)?.version ?? 0) + step;
     return { ...change, version };
   });
   const active = { ...moved(proposal, "active", place.index), changes: next };
   const { index } = place;
-  const due = place.defect === "change_split" ? next.slice(0, 1) : next;
+  const due = place.seededBug === "change_split" ? next.slice(0, 1) : next;
   const versions = due.map(({ variable, version, value }) => {
     return { variable, record: { version, value, index, proposal: id, rollback: null, tick: command.tick } };
   });
@@ -73,8 +73,8 @@ export function applyRollback(state: VariablesState, command: RollbackCommand, p
   const { index } = place;
   const versions = changes.map((change) => {
     const { variable, baseVersion } = change;
-    const version = place.defect === "rollback_reuses_version" ? baseVersion : change.version + 1;
-    const value = place.defect === "rollback_keeps_value" ? change.value : change.baseValue;
+    const version = place.seededBug === "rollback_reuses_version" ? baseVersion : change.version + 1;
+    const value = place.seededBug === "rollback_keeps_value" ? change.value : change.baseValue;
     const rollback = { to: baseVersion, reason };
     return { variable, record: { version, value, index, proposal: id, rollback, tick: command.tick } };
   });
@@ -117,7 +117,7 @@ function withVersion(variable: Variable, record: VersionRecord): Variable {
 
 /** Other pending proposals on the same variables, whose base versions are now outdated. */
 function overtakenBy(state: VariablesState, by: Proposal, place: Place): readonly Proposal[] {
-  if (place.defect === "stale_base_accepted") return [];
+  if (place.seededBug === "stale_base_accepted") return [];
   return state.proposals
     .filter(({ id, state: is, changes }) => {
       const isTouched = changes.some(({ variable }) => changeOf(by, variable) !== undefined);

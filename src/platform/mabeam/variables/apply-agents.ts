@@ -46,7 +46,7 @@ function entered(state: VariablesState, agent: AgentRecord, place: Place): Outco
   const next = withAgent(state, agent);
   const event = agent.isUp ? "agent_up" : "agent_down";
   const outcome = settle(done(next, [{ event, agent }]), place);
-  return place.defect === "electorate_not_frozen" ? thawed(outcome) : outcome;
+  return place.seededBug === "electorate_not_frozen" ? thawed(outcome) : outcome;
 }
 
 /** A seeded bug: replaces the frozen electorate of open proposals with the agents that are up now. */

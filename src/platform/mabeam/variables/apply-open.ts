@@ -86,7 +86,7 @@ export function applyOpen(state: VariablesState, command: OpenCommand, place: Pl
   };
   if (!isVoted) return written(state, proposal, place);
   const opened = { ...withProposal(state, proposal), opened: proposal.number };
-  const isDoubleWritten = place.defect === "request_opens_two";
+  const isDoubleWritten = place.seededBug === "request_opens_two";
   const next = isDoubleWritten ? { ...opened, proposals: [...opened.proposals, proposal] } : opened;
   return done(next, [{ event: "opened", proposal }], ["ok", proposal.id]);
 }
@@ -117,7 +117,7 @@ function changeFor(
   const value = checkValue(variable.spec, wanted.value, functions.validate);
   if (!value.ok) return err(["invalid_value", value.error]);
   const refusal =
-    place.defect === "stale_base_accepted"
+    place.seededBug === "stale_base_accepted"
       ? undefined
       : timing(state, variable, { ...wanted, value: value.value });
   if (refusal !== undefined) return err(refusal);

@@ -30,7 +30,7 @@ export function applyVote(state: VariablesState, command: VoteCommand, place: Pl
   const earlier = proposal.votes.find(({ agent }) => agent === command.agent);
   if (earlier !== undefined && isSameVote(earlier, command)) return unchanged(state, ["ok", proposal.id]);
   const objection = objectionTo(proposal, command, earlier);
-  const isForgiven = objection?.[0] === "late_vote" && place.defect === "late_vote_counts";
+  const isForgiven = objection?.[0] === "late_vote" && place.seededBug === "late_vote_counts";
   if (objection !== undefined && !isForgiven) {
     const [kind, code, message] = objection;
     const evidence: Evidence = { kind, proposal: proposal.id, agent: command.agent, index: place.index };
@@ -67,7 +67,7 @@ function objectionTo(
 function counted(state: VariablesState, proposal: Proposal, command: VoteCommand, place: Place): Outcome {
   const { agent, incarnation, decision, score, reason } = command;
   const vote: Vote = { agent, incarnation, decision, score, reason, index: place.index };
-  const copies = place.defect === "vote_counted_twice" ? [vote, vote] : [vote];
+  const copies = place.seededBug === "vote_counted_twice" ? [vote, vote] : [vote];
   const voted = { ...proposal, votes: [...proposal.votes, ...copies] };
   const verdict = verdictOf(voted, place);
   const next = verdict === undefined ? voted : moved(voted, verdict, place.index);
@@ -79,7 +79,7 @@ function counted(state: VariablesState, proposal: Proposal, command: VoteCommand
 /** What the counted votes decide so far. */
 function verdictOf(proposal: Proposal, place: Place): "accepted" | "rejected" | undefined {
   if (
-    place.defect === "accept_without_majority" &&
+    place.seededBug === "accept_without_majority" &&
     proposal.votes.some((vote) => vote.decision === "accept")
   ) {
     return "accepted";

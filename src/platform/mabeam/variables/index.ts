@@ -5,6 +5,14 @@ export {
   VARIABLE_ACTIONS,
   variablesService,
 } from "./actions.ts";
+export type { MachineBug } from "./bugs.ts";
+export {
+  FORGETS_INCARNATION,
+  KEEPS_OLD_VERSION,
+  MACHINE_BUGS,
+  machineNameFor,
+  READS_COPY,
+} from "./bugs.ts";
 export type {
   ConcludeCommand,
   HealthCommand,
@@ -14,14 +22,6 @@ export type {
   WantedChange,
 } from "./command.ts";
 export { needsVote } from "./conflict-rules.ts";
-export type { MachineDefect } from "./defects.ts";
-export {
-  FORGETS_INCARNATION,
-  KEEPS_OLD_VERSION,
-  MACHINE_DEFECTS,
-  machineNameFor,
-  READS_COPY,
-} from "./defects.ts";
 export { VARIABLE_EVENTS } from "./events.ts";
 export type { Guard } from "./guard.ts";
 export { complainersOf, guardVerdict } from "./guard.ts";

@@ -1,8 +1,8 @@
 /** The result of applying a command: the next state, the answer to its client, and notices for the local subscribers. */
 
 import type { Result } from "../../../engine/base/index.ts";
+import type { MachineBug } from "./bugs.ts";
 import type { ConcludeCommand } from "./command.ts";
-import type { MachineDefect } from "./defects.ts";
 import type { Proposal, Vote } from "./proposal.ts";
 import type { AgentRecord, Evidence, Variable, VariablesState } from "./replicated-state.ts";
 import type { VariableFunctions } from "./variable-spec.ts";
@@ -80,7 +80,7 @@ export type ConclusionReview = (
 /** The context in which a command is applied: its log index, the seeded bug, and features' hooks. */
 export type Place = {
   readonly index: number;
-  readonly defect: MachineDefect | undefined;
+  readonly seededBug: MachineBug | undefined;
   /** By variable. */
   readonly functions?: ReadonlyMap<string, VariableFunctions> | undefined;
   readonly review?: ConclusionReview | undefined;

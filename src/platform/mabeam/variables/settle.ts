@@ -20,7 +20,7 @@ export function settle(outcome: Outcome, place: Place): Outcome {
   if (up.length === 0) return outcome;
   const settled = active
     .filter((proposal) => up.every((agent) => hasReached(agent, proposal)))
-    .filter((proposal) => place.defect === "guard_ignored" || isWatchOver(state, proposal, up))
+    .filter((proposal) => place.seededBug === "guard_ignored" || isWatchOver(state, proposal, up))
     .map((proposal) => moved(proposal, "settled", place.index));
   if (settled.length === 0) return outcome;
   for (const proposal of settled) state = withProposal(state, proposal);

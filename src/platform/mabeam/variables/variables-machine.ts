@@ -19,8 +19,8 @@ import { applyConclude } from "./apply-conclude.ts";
 import { applyDeclare, applyFreeze, applyOpen } from "./apply-open.ts";
 import { applyAck, applyHealth } from "./apply-reports.ts";
 import { applyVote } from "./apply-vote.ts";
+import { MACHINE_BUGS, type MachineBug, machineNameOf } from "./bugs.ts";
 import type { BatchCommand, VariablesCommand } from "./command.ts";
-import { MACHINE_DEFECTS, type MachineDefect, machineNameOf } from "./defects.ts";
 import { done, type Notice, type NoticeEvent, type Outcome, type Place, refuse } from "./outcome.ts";
 import { parseCommand } from "./parse-command.ts";
 import { NO_VARIABLES, type VariablesState } from "./replicated-state.ts";
@@ -29,14 +29,14 @@ import { NO_VARIABLES, type VariablesState } from "./replicated-state.ts";
 export function applyEntry(
   state: VariablesState,
   entry: AppliedEntry,
-  defect?: MachineDefect,
+  seededBug?: MachineBug,
   { functions, review }: Pick<Place, "functions" | "review"> = {},
 ): Outcome {
   const command = parseCommand(entry.command);
   if (!command.ok) return refuse(state, "malformed", command.error);
   return applyCommand(state, command.value, {
     index: entry.index,
-    defect,
+    seededBug,
     functions,
     review,
     hasDefect: entry.hasDefect,
@@ -102,18 +102,18 @@ function applyBatch(before: VariablesState, { commands }: BatchCommand, place: P
 
 /** Creates the machine, optionally with one seeded bug. */
 export function createVariablesMachine(
-  defect?: MachineDefect,
+  seededBug?: MachineBug,
   added?: Pick<Place, "functions" | "review">,
 ): StateMachine<VariablesState> {
   return {
-    name: machineNameOf(defect),
+    name: machineNameOf(seededBug),
     initial: NO_VARIABLES,
-    apply: (state, entry) => applyEntry(state, entry, defect, added),
+    apply: (state, entry) => applyEntry(state, entry, seededBug, added),
   };
 }
 
 /** The modules of the correct machine and of each seeded-bug variant. List them in a scenario's code. */
-export const VARIABLES_MACHINES: readonly Module[] = [undefined, ...MACHINE_DEFECTS].map((defect) => {
-  const machine = createVariablesMachine(defect);
+export const VARIABLES_MACHINES: readonly Module[] = [undefined, ...MACHINE_BUGS].map((seededBug) => {
+  const machine = createVariablesMachine(seededBug);
   return { name: machine.name, callbacks: machine };
 });

@@ -3,7 +3,7 @@ import type { ProcessRow } from "../../../host/assigns/views.ts";
 import { Button } from "../../widgets/button.tsx";
 import { formatCount } from "../../widgets/format.ts";
 import type { ProcessCursor } from "./process-cursor.ts";
-import type { ProcessActions } from "./processes-lens.tsx";
+import type { ProcessActions } from "./processes-page.tsx";
 
 export interface ProcessesFooterProps {
   readonly cursor: ProcessCursor | null;

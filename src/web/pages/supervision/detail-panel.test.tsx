@@ -3,8 +3,8 @@ import { cleanup, fireEvent, render, screen, within } from "@testing-library/rea
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { supervisionFixture } from "../../../dev/testkit/assigns/supervision.ts";
 import type { ExitPreview, SupervisionAssigns, SupervisionFocus } from "../../../host/assigns/views.ts";
-import type { LensProps } from "../../lens.ts";
-import { Lens } from "./supervision-lens.tsx";
+import type { PageProps } from "../../page.ts";
+import { PageComponent } from "./supervision-page.tsx";
 
 afterEach(cleanup);
 
@@ -58,8 +58,8 @@ const focus: SupervisionFocus = {
   giveUps: [{ atUs: 9_000_000, text: "gave up at restart 4 in 5 s", event: "n4#60" }],
 };
 
-function renderLens(over: Partial<SupervisionAssigns> = {}, more: Partial<LensProps<"supervision">> = {}) {
-  const given: LensProps<"supervision"> = {
+function renderPage(over: Partial<SupervisionAssigns> = {}, more: Partial<PageProps<"supervision">> = {}) {
+  const given: PageProps<"supervision"> = {
     assigns: { ...tree, preview: exit, focus, ...over },
     selection: "<n4.17>",
     select: vi.fn(),
@@ -71,7 +71,7 @@ function renderLens(over: Partial<SupervisionAssigns> = {}, more: Partial<LensPr
     theme: "light",
     ...more,
   };
-  render(<Lens {...given} />);
+  render(<PageComponent {...given} />);
   fireEvent.click(screen.getByText("Show as table"));
   return given;
 }
@@ -82,12 +82,12 @@ const rowOf = (id: string) => document.querySelector<HTMLElement>(`[data-row="${
 
 describe("looking at a row", () => {
   test("begins with the selected process, and asks the worker for it", () => {
-    const { setParams } = renderLens();
+    const { setParams } = renderPage();
     expect(details().getAttribute("aria-label")).toBe("Details of agent_07");
     expect(setParams).toHaveBeenLastCalledWith({ at: AT, hover: null, reason: "killed" });
   });
   test("moves with the keys", () => {
-    const { setParams } = renderLens();
+    const { setParams } = renderPage();
     rowOf(AT).focus();
     fireEvent.keyDown(rowOf(AT), { key: "ArrowUp" });
     expect(setParams).toHaveBeenLastCalledWith({ at: SUPERVISOR, hover: null, reason: "killed" });
@@ -95,7 +95,7 @@ describe("looking at a row", () => {
   });
   test("a pointer that rests foretells, a passing one does not", () => {
     vi.useFakeTimers();
-    const { setParams } = renderLens();
+    const { setParams } = renderPage();
     fireEvent.pointerOver(rowOf("n1/node_sup"), { pointerType: "mouse" });
     fireEvent.pointerOver(rowOf("n1/node_sup/consensus"), { pointerType: "mouse" });
     vi.advanceTimersByTime(50);
@@ -106,33 +106,33 @@ describe("looking at a row", () => {
     expect(asked.filter((id) => id !== "n2/node_sup")).toEqual([]);
   });
   test("shows nothing old while the worker has not answered", () => {
-    renderLens({ focus: { ...focus, row: "n1/node_sup" } });
+    renderPage({ focus: { ...focus, row: "n1/node_sup" } });
     expect(details().textContent).not.toContain("always restarted");
   });
 });
 
 describe("what if", () => {
   test("marks in words what would become of each row", () => {
-    renderLens();
+    renderPage();
     expect(rowOf(AT).textContent).toContain("running, would be: restarted");
     expect(rowOf(SUPERVISOR).textContent).toContain("would be: giving up, and restarted");
     expect(rowOf("n1/node_sup").textContent).not.toContain("would be");
   });
   test("kills by default", () => {
-    const { act } = renderLens();
+    const { act } = renderPage();
     expect(part("If agent_07 exits now").textContent).toContain("a permanent child is always restarted");
     fireEvent.click(within(part("If agent_07 exits now")).getByRole("button", { name: "Kill agent_07" }));
     expect(act).toHaveBeenCalledWith({ kind: "kill_process", target: "<n4.17>", reason: "kill" });
   });
   test("asks with another reason, and ends with just that", () => {
-    const { act, setParams } = renderLens();
+    const { act, setParams } = renderPage();
     fireEvent.click(screen.getByRole("radio", { name: "shutdown" }));
     expect(setParams).toHaveBeenLastCalledWith({ at: AT, hover: null, reason: "shutdown" });
     fireEvent.click(screen.getByRole("button", { name: "Exit agent_07 with shutdown" }));
     expect(act).toHaveBeenCalledWith({ kind: "exit_process", target: "<n4.17>", reason: "shutdown" });
   });
   test("says what is wrong with a reason, and does nothing with it", () => {
-    renderLens({ focus: { ...focus, exit: { ...exit, problem: '"Oops" is not an exit reason' } } });
+    renderPage({ focus: { ...focus, exit: { ...exit, problem: '"Oops" is not an exit reason' } } });
     expect(part("If agent_07 exits now").textContent).toContain("is not an exit reason");
     const buttons = within(part("If agent_07 exits now")).getAllByRole("button");
     expect(buttons.map((button) => (button as HTMLButtonElement).disabled)).toEqual([true]);
@@ -141,26 +141,26 @@ describe("what if", () => {
 
 describe("the past", () => {
   test("each step leads to its event", () => {
-    const { select } = renderLens();
+    const { select } = renderPage();
     fireEvent.click(screen.getByRole("button", { name: "agent_08 exited with reason killed" }));
     expect(select).toHaveBeenCalledWith("n4#77");
   });
   test("lists incarnations with reason, time lived and who took them along", () => {
-    renderLens();
+    renderPage();
     const lives = within(part("Incarnations of agent_07")).getAllByRole("listitem");
     expect(lives[0]?.textContent).toContain("alive");
     expect(lives[1]?.textContent).toContain("shutdown");
     expect(lives[1]?.textContent).toMatch(/lived 799\sms, stopped after a sibling exited/);
   });
   test("says when there is none", () => {
-    renderLens({ focus: { ...focus, last: [], incarnations: [] } });
+    renderPage({ focus: { ...focus, last: [], incarnations: [] } });
     expect(part("Last exit and restart").textContent).toContain("No exits under");
   });
 });
 
 describe("the budget over time", () => {
   test("stands in words beside the picture: used, next, and until when each restart counts", () => {
-    renderLens();
+    renderPage();
     const text = part("Restart intensity of agent_sup").textContent ?? "";
     expect(text).toContain("2 of 3 restarts used within 5 s, one left");
     expect(text).toContain("would make agent_sup give up");
@@ -171,21 +171,21 @@ describe("the budget over time", () => {
     const row = tree.rows[SUPERVISOR];
     if (row === undefined) throw new Error("no supervisor");
     const budget = { used: 1, max: 3, periodS: 5, restartsUs };
-    renderLens({ rows: { ...tree.rows, [SUPERVISOR]: { ...row, budget } } });
+    renderPage({ rows: { ...tree.rows, [SUPERVISOR]: { ...row, budget } } });
     const ticks = [...part("Restart intensity of agent_sup").querySelectorAll<SVGElement>(".budget-tick")];
     expect(ticks.map((tick) => tick.dataset["counts"])).toEqual(["false", "true"]);
     const [left = 0, right = 0] = ticks.map((tick) => Number(tick.getAttribute("x")));
     expect(left).toBeLessThan(right);
   });
   test("of a supervisor that is looked at itself: also when it gave up", () => {
-    const { select } = renderLens({ focus: { ...focus, row: SUPERVISOR } }, { selection: "<n4.16>" });
+    const { select } = renderPage({ focus: { ...focus, row: SUPERVISOR } }, { selection: "<n4.16>" });
     fireEvent.click(screen.getByRole("button", { name: "agent_sup gave up at restart 4 in 5 s" }));
     expect(select).toHaveBeenCalledWith("n4#60");
   });
 });
 
 test("the details can be put away", () => {
-  renderLens();
+  renderPage();
   const toggle = within(details()).getByRole("button", { expanded: true });
   fireEvent.click(toggle);
   expect(toggle.getAttribute("aria-expanded")).toBe("false");

@@ -1,7 +1,7 @@
 /** What the Processes page opens on: the last restart in one sentence, and the part of the tree that it touched. */
 import { type ReactNode, useEffect, useState } from "react";
 import { useThrottled } from "../../charts/use-throttled.ts";
-import type { LensProps } from "../../lens.ts";
+import type { PageProps } from "../../page.ts";
 import { Page } from "../../parts/page.tsx";
 import { Topic } from "../../picture/topic.tsx";
 import { Button } from "../../widgets/button.tsx";
@@ -12,7 +12,7 @@ import { rowAction, rowTarget } from "./row-actions.ts";
 import { MARK_WORDS } from "./row-messages.ts";
 import { ViewSwitch, type ViewSwitchProps } from "./view-switch.tsx";
 
-export function LastRestart(props: LensProps<"supervision"> & ViewSwitchProps): ReactNode {
+export function LastRestart(props: PageProps<"supervision"> & ViewSwitchProps): ReactNode {
   const { act, select, params, setParams } = props;
   const latest = useThrottled(props.assigns);
   const { rows, preview } = latest;

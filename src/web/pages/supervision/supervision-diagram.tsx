@@ -1,7 +1,7 @@
 /** The supervision trees as a diagram, with each process's state or what would become of it as a note. */
 import { type ReactNode, useEffect, useMemo, useState } from "react";
 import type { PreviewMark, SupervisionAssigns, SupervisionRow } from "../../../host/assigns/views.ts";
-import type { LensProps } from "../../lens.ts";
+import type { PageProps } from "../../page.ts";
 import { TreeDiagram, type TreeNode } from "../../parts/tree-diagram.tsx";
 import { StateGlyph } from "../../widgets/state-glyph.tsx";
 import { rowAction, rowTarget } from "./row-actions.ts";
@@ -10,7 +10,7 @@ import { HOVER_REST_MS } from "./tree-grid.tsx";
 import { glyphKind, glyphState } from "./tree-row.tsx";
 import { visibleRows } from "./visible-rows.ts";
 
-interface DiagramProps extends Pick<LensProps<"supervision">, "assigns" | "selection" | "select" | "act"> {
+interface DiagramProps extends Pick<PageProps<"supervision">, "assigns" | "selection" | "select" | "act"> {
   readonly filter: string;
   readonly preview: SupervisionAssigns["preview"];
   readonly empty: ReactNode;

@@ -4,9 +4,9 @@
  * Invariant: until the user moves to a row, the selected process is previewed, or else the first child with siblings.
  */
 import { useEffect, useState } from "react";
-import type { LensProps } from "../../lens.ts";
+import type { PageProps } from "../../page.ts";
 
-type Looking = Pick<LensProps<"supervision">, "assigns" | "selection" | "params" | "setParams">;
+type Looking = Pick<PageProps<"supervision">, "assigns" | "selection" | "params" | "setParams">;
 
 export function useLooking({ assigns, selection, params, setParams }: Looking) {
   const [moved, setMoved] = useState<string | null>(null);

@@ -2,7 +2,7 @@
 import { useId, useState } from "react";
 import type { ProposalRow, VariablesAssigns } from "../../../host/assigns/views.ts";
 import { uiStore, useRun } from "../../state/hooks.ts";
-import { setLens, setParams } from "../../state/ui-store.ts";
+import { setPage, setParams } from "../../state/ui-store.ts";
 import { Button } from "../../widgets/button.tsx";
 import { EmptyState } from "../../widgets/empty-state.tsx";
 import { useGlide } from "../../widgets/use-glide.ts";
@@ -70,7 +70,7 @@ export function ProposalList({ assigns, selection, select, filter, onFilter }: P
 
 function showVote(proposal: string): void {
   setParams(uiStore, "coordination", { proposal });
-  setLens(uiStore, "coordination");
+  setPage(uiStore, "coordination");
 }
 
 function NoProposals({ filter, onClear }: { readonly filter: string; readonly onClear: () => void }) {

@@ -5,7 +5,7 @@
 
 import { useId } from "react";
 import type { ProposalRow, VariableRow, VariablesAssigns, VersionRow } from "../../../host/assigns/views.ts";
-import type { LensProps } from "../../lens.ts";
+import type { PageProps } from "../../page.ts";
 import { Button } from "../../widgets/button.tsx";
 import { formatTime } from "../../widgets/format.ts";
 import { useGlide } from "../../widgets/use-glide.ts";
@@ -16,7 +16,7 @@ import "./rollout.css";
 /** As many as fit beside the charts; the inspector has them all. */
 const SHOWN = 6;
 
-export interface VersionListProps extends Pick<LensProps<"variables">, "select" | "act"> {
+export interface VersionListProps extends Pick<PageProps<"variables">, "select" | "act"> {
   readonly assigns: VariablesAssigns;
   readonly variable: VariableRow;
 }

@@ -1,7 +1,7 @@
 /** Gives the data dialog its Model and Predict tabs. */
 
 import type { ReactNode } from "react";
-import type { ExtensionProps } from "../../../../web/lens.ts";
+import type { ExtensionProps } from "../../../../web/page.ts";
 import { type ModelTools, ModelToolsSlot } from "../../../../web/pages/model-tools.ts";
 import { ModelTab } from "./model-tab.tsx";
 import { PredictTab } from "./predict-tab.tsx";

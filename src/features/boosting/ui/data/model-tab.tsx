@@ -7,7 +7,7 @@ import { ModelReportView } from "../../../../web/report/model-report.tsx";
 import { saveFile } from "../../../../web/shell/save-file.ts";
 import { useSession } from "../../../../web/shell/session-context.tsx";
 import { uiStore } from "../../../../web/state/hooks.ts";
-import { setLens } from "../../../../web/state/ui-store.ts";
+import { setPage } from "../../../../web/state/ui-store.ts";
 import { Button } from "../../../../web/widgets/button.tsx";
 import { EmptyState } from "../../../../web/widgets/empty-state.tsx";
 import { manifest } from "../../manifest.ts";
@@ -46,7 +46,7 @@ function Result({ trained, openTab }: Props & { readonly trained: TrainedModel }
   const watch = async (): Promise<void> => {
     const { levelMs } = manifest.scenarios[0].preset;
     await session.openRun({ ...order, parameters: { ...order.parameters, levelMs } });
-    setLens(uiStore, "boosting");
+    setPage(uiStore, "boosting");
   };
   const keepTrees = (): void => {
     void train({ ...order.parameters, linearFallback: false });

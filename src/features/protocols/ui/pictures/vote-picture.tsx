@@ -1,6 +1,6 @@
 /** The picture of the proposal in view, by protocol. */
 import type { ReactNode } from "react";
-import type { LensProps } from "../../../../web/lens.ts";
+import type { PageProps } from "../../../../web/page.ts";
 import { Link } from "../../../../web/picture/links.tsx";
 import { type Canvas, type LegendEntry, Picture } from "../../../../web/picture/picture.tsx";
 import { AgentShape, Badge, Box, Label } from "../../../../web/picture/shapes.tsx";
@@ -88,7 +88,7 @@ function describe(data: CoordinationData): string {
   return [outcomeOf(data).text, ...(votes ?? [])].join(" ");
 }
 
-interface VotePictureProps extends Pick<LensProps<"coordination">, "playing" | "drawTimeUs"> {
+interface VotePictureProps extends Pick<PageProps<"coordination">, "playing" | "drawTimeUs"> {
   readonly data: CoordinationData;
   readonly onExperiment: (experiment: Experiment) => void;
 }

@@ -78,7 +78,7 @@ describe("the registry checkers", () => {
     }
   });
 
-  test.each(BACKENDS)("find the planted defect on the %s backend", (backend) => {
+  test.each(BACKENDS)("find the seeded bug on the %s backend", (backend) => {
     const [oneHolder] = contest(backend, { defects: [TWO_HOLDERS] });
     expect(oneHolder?.violation?.text).toMatch(/^prod\/name-\d on n1 is registered to two live processes/);
     expect(oneHolder?.violation?.event?.seq).toBeGreaterThan(0);

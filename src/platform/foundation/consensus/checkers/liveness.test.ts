@@ -7,7 +7,7 @@ import { openRun, optionsFor, scenarioNamed } from "../../../../dev/testkit/sim/
 import type { Action, InputRecord } from "../../../../engine/world/input.ts";
 import { readLeader } from "../readings/cluster.ts";
 
-const DEFECT = ["raft_leaving_server_never_campaigns"];
+const BUG = ["raft_leaving_server_never_campaigns"];
 
 function at(ms: number, ...actions: readonly Action[]): readonly InputRecord[] {
   return actions.map((action) => ({ atUs: ms * 1_000, action }));
@@ -44,8 +44,8 @@ describe("when only the leaving servers have the end of a joint configuration", 
     expect(advance(run, 9).checks.firstViolation).toBeUndefined();
   });
 
-  it("the planted defect is found after the limit, and again after a restore in the middle of the stall", () => {
-    const run = advance(open(DEFECT), 6);
+  it("the seeded bug is found after the limit, and again after a restore in the middle of the stall", () => {
+    const run = advance(open(BUG), 6);
     const capture = run.capture();
     const found = advance(run, 9).checks.firstViolation;
     expect(found).toMatchObject({
@@ -58,9 +58,9 @@ describe("when only the leaving servers have the end of a joint configuration", 
     expect(advance(run, 9).checks.firstViolation).toEqual(found);
   });
 
-  it("faults outside the majority do not hide the defect", () => {
+  it("faults outside the majority do not hide the seeded bug", () => {
     const flap = at(4_500, { kind: "flap_link", target: "n5-n1", periodMs: 200, count: 30 });
-    expect(advance(open(DEFECT, flap), 9).checks.firstViolation?.checker).toBe("raft_liveness");
+    expect(advance(open(BUG, flap), 9).checks.firstViolation?.checker).toBe("raft_liveness");
   });
 });
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
+import { RAFT_BUG_CASES } from "../../../../dev/testkit/raft/bug-cases.ts";
 import { Cluster } from "../../../../dev/testkit/raft/cluster.ts";
-import { RAFT_DEFECT_CASES } from "../../../../dev/testkit/raft/defect-cases.ts";
 import { runStorm } from "../../../../dev/testkit/raft/storm.ts";
 import { EVENT_KIND, type Node, type Pid, type Process } from "../../../../engine/kernel/index.ts";
 import type { Checker } from "../../../../engine/world/checkers/checker.ts";
@@ -12,7 +12,7 @@ import {
   type LogEntry,
   leaderOf,
   META_KEY,
-  RAFT_DEFECTS,
+  RAFT_BUGS,
   type RaftState,
 } from "../index.ts";
 import { appendEntries, EMPTY_LOG } from "../log.ts";
@@ -74,18 +74,18 @@ describe("in storms", () => {
   );
 
   /** Storms have no membership changes or reads, so these seeded bugs are covered by campaign scenarios instead. */
-  const inCampaigns = RAFT_DEFECTS.slice(RAFT_DEFECTS.indexOf("raft_snapshot_not_applied") + 1);
+  const inCampaigns = RAFT_BUGS.slice(RAFT_BUGS.indexOf("raft_snapshot_not_applied") + 1);
   const beyondStorms = ["raft_removed_leader_stays", ...inCampaigns];
 
-  it("there is a case for every planted defect that a storm can meet", () => {
-    const met = RAFT_DEFECTS.filter((defect) => !beyondStorms.includes(defect));
-    expect(RAFT_DEFECT_CASES.map(({ defect }) => defect)).toEqual(met);
+  it("there is a case for every seeded bug that a storm can meet", () => {
+    const met = RAFT_BUGS.filter((seededBug) => !beyondStorms.includes(seededBug));
+    expect(RAFT_BUG_CASES.map(({ seededBug }) => seededBug)).toEqual(met);
   });
 
-  it.each(RAFT_DEFECT_CASES)(
-    "$checker finds $defect in storm $seed",
-    ({ defect, checker, seed }) => {
-      const { cluster, checks } = watchedStorm(seed, [defect]);
+  it.each(RAFT_BUG_CASES)(
+    "$checker finds $seededBug in storm $seed",
+    ({ seededBug, checker, seed }) => {
+      const { cluster, checks } = watchedStorm(seed, [seededBug]);
       expect(violators(checks)).toContain(checker);
       const found = checks.states().find(({ id }) => id === checker)?.violation;
       expect(found?.event?.seq).toBeGreaterThan(0);
@@ -323,11 +323,11 @@ describe("a checker that is told only of the news it names", () => {
     }),
   );
 
-  it.each(RAFT_DEFECT_CASES)(
-    "finds $defect at the same event as one that is told of all",
-    ({ defect, seed }) => {
+  it.each(RAFT_BUG_CASES)(
+    "finds $seededBug at the same event as one that is told of all",
+    ({ seededBug, seed }) => {
       const both: Checks[] = [];
-      runStorm(seed, [defect], (storm) => {
+      runStorm(seed, [seededBug], (storm) => {
         both.push(
           createChecks(RAFT_CHECKERS, { nodes: storm.nodes }),
           createChecks(toldOfAll, { nodes: storm.nodes }),

@@ -1,0 +1,143 @@
+/**
+ * All live processes as a zoomable heat map. A process keeps its position for life; colour shows the chosen metric, and intensity
+ * the number of processes.
+ *
+ * The worker aggregates at the viewport's resolution, and the page draws the last raster under the current camera.
+ */
+import { useCallback, useEffect, useId, useState } from "react";
+import {
+  DENSITY_MEASURES,
+  type DensityAssigns,
+  type DensityMeasure,
+  type DensityProbe,
+} from "../../../host/assigns/views.ts";
+import type { Action } from "../../../host/protocol.ts";
+import { useThrottled } from "../../charts/use-throttled.ts";
+import type { PageProps } from "../../page.ts";
+import { useRun } from "../../state/hooks.ts";
+import type { Params } from "../../state/ui-store.ts";
+import { Button, IconButton } from "../../widgets/button.tsx";
+import { formatCount } from "../../widgets/format.ts";
+import { Icon } from "../../widgets/icon.tsx";
+import { usePush } from "../../widgets/use-push.ts";
+import { CanvasController } from "./canvas-controller.ts";
+import { DensityCanvas } from "./density-canvas.tsx";
+import { DensityFigures } from "./density-figures.tsx";
+import { DensityLegend } from "./density-legend.tsx";
+import { MEASURE_HINT, MEASURE_TITLE } from "./density-messages.ts";
+import { DensityTable } from "./density-table.tsx";
+import "./density.css";
+import "./density-parts.css";
+
+/** Numbers are throttled to stay readable. The canvas is not. */
+const READ_INTERVAL_MS = 250;
+/** The size of a cell on screen after jumping to it from the table. */
+const GO_PX = 120;
+
+export function PageComponent(props: PageProps<"density">) {
+  const { assigns, params, selection } = props;
+  const read = useThrottled(assigns, READ_INTERVAL_MS, `${assigns.measure} ${assigns.raster.cell}`);
+  const push = usePush(props);
+  const [canvasController] = useState(() => new CanvasController(assigns, push));
+  useEffect(() => push({ follow: selection ?? "" }), [push, selection]);
+  const isTable = params["table"] === true;
+  const onGo = ({ x, y, cell }: DensityProbe) => {
+    canvasController.goTo({ x: x + cell / 2, y: y + cell / 2 }, GO_PX / cell);
+  };
+  const select = useCallback((pid: string) => props.select(pid), [props.select]);
+  return (
+    <section className="density-page" aria-label="Process map">
+      <Toolbar
+        density={read}
+        canvasController={canvasController}
+        isTable={isTable}
+        push={push}
+        act={props.act}
+      />
+      <div className="density-container" data-table={isTable || undefined}>
+        <DensityCanvas
+          canvasController={canvasController}
+          density={assigns}
+          theme={props.theme}
+          select={select}
+        />
+        {isTable ? <DensityTable density={read} onGo={onGo} /> : null}
+      </div>
+      <footer className="density-footer">
+        <DensityLegend density={read} />
+        <DensityFigures total={read.total} cell={read.raster.cell} />
+      </footer>
+    </section>
+  );
+}
+
+interface ToolbarProps {
+  readonly density: DensityAssigns;
+  readonly canvasController: CanvasController;
+  readonly isTable: boolean;
+  readonly push: (params: Params) => void;
+  readonly act: PageProps<"density">["act"];
+}
+
+function Toolbar({ density, canvasController, isTable, push, act }: ToolbarProps) {
+  const id = useId();
+  const hintId = useId();
+  return (
+    <header className="density-toolbar">
+      <span className="density-measure">
+        <label htmlFor={id}>Colour by</label>
+        <select
+          id={id}
+          value={density.measure}
+          aria-describedby={hintId}
+          title={MEASURE_HINT[density.measure]}
+          onChange={({ currentTarget: { value } }) => push({ measure: value as DensityMeasure })}
+        >
+          {DENSITY_MEASURES.map((measure) => (
+            <option key={measure} value={measure}>
+              {MEASURE_TITLE[measure]}
+            </option>
+          ))}
+        </select>
+        <span id={hintId} className="visually-hidden">
+          {MEASURE_HINT[density.measure]}
+        </span>
+      </span>
+      <span className="density-zoom">
+        <IconButton
+          label="Zoom in"
+          shortcut="+"
+          icon={<Icon name="plus" />}
+          onPress={() => canvasController.zoom(2)}
+        />
+        <IconButton
+          label="Zoom out"
+          shortcut="-"
+          icon={<Icon name="minus" />}
+          onPress={() => canvasController.zoom(0.5)}
+        />
+        <Button onPress={() => canvasController.fit()} shortcut="Home">
+          Fit
+        </Button>
+        <Button pressed={isTable} onPress={() => push({ table: !isTable })}>
+          Table
+        </Button>
+      </span>
+      <InvitationButton act={act} />
+      <p className="density-count">
+        <strong className="number">{formatCount(density.total)}</strong> processes alive
+      </p>
+    </header>
+  );
+}
+
+/** A button for the one-off action that the scenario suggests. */
+function InvitationButton({ act }: Pick<ToolbarProps, "act">) {
+  const invitation = useRun((run) => run.invitation);
+  if (invitation === null) return null;
+  return (
+    <Button variant="primary" onPress={() => act(invitation.action as Action)}>
+      {invitation.label}
+    </Button>
+  );
+}

@@ -1,0 +1,53 @@
+/** The run's charts on one time axis and cursor. The metrics of each subsystem are one click further. */
+import { useThrottled } from "../../charts/use-throttled.ts";
+import type { PageProps } from "../../page.ts";
+import { Grid, Page, Section } from "../../parts/page.tsx";
+import { StatCards } from "../../parts/stat-cards.tsx";
+import { Details } from "../../picture/topic.tsx";
+import { EmptyState } from "../../widgets/empty-state.tsx";
+import { AlertsPanel } from "./alerts-panel.tsx";
+import { metricStat } from "./metric-stat.ts";
+import { SeriesChart } from "./series-chart.tsx";
+
+export function PageComponent({ assigns, select, act }: PageProps<"telemetry">) {
+  const { subsystems, cards, timeS, series, alerts } = useThrottled(assigns);
+  const alertsPanel = alerts === null ? null : <AlertsPanel alerts={alerts} select={select} act={act} />;
+  // Where charts draw the thresholds of the rules, the alerts are the subject of the page.
+  const leadsWithAlerts = Object.values(series).some(({ limits }) => limits !== undefined);
+  return (
+    <Page label="Telemetry">
+      {leadsWithAlerts ? alertsPanel : null}
+      {subsystems.length === 0 ? (
+        <EmptyState
+          title="No metrics yet"
+          reason="Each node reports telemetry once per virtual second. Let the run play for a second."
+        />
+      ) : null}
+      <Grid columnMinPx={340}>
+        {subsystems
+          .flatMap(({ seriesIds }) => seriesIds.flatMap((id) => series[id] ?? []))
+          .map((one) => (
+            <SeriesChart key={one.id} series={one} timeS={timeS} />
+          ))}
+      </Grid>
+      {cards.length === 0 ? null : (
+        <Details title="All metrics">
+          <p className="part-hint">Sparklines show the last minute, for counters as a rate.</p>
+          {subsystems
+            .filter(({ cardIds }) => cardIds.length > 0)
+            .map(({ title, cardIds }) => (
+              <Section key={title} title={title}>
+                <StatCards
+                  label={`${title} metrics`}
+                  stats={cards.filter(({ id }) => cardIds.includes(id)).map(metricStat)}
+                />
+              </Section>
+            ))}
+        </Details>
+      )}
+      {leadsWithAlerts || alertsPanel === null ? null : (
+        <Details title="Alert thresholds">{alertsPanel}</Details>
+      )}
+    </Page>
+  );
+}

@@ -1,0 +1,89 @@
+/**
+ * The main area, which renders the open page from its assigns.
+ *
+ * Invariants: switching pages changes neither time nor selection; while a page is loading or has no assigns yet, a
+ * placeholder of the same size prevents layout shift; the first render is time-sliced.
+ */
+import { startTransition, useCallback, useLayoutEffect, useState } from "react";
+import type { AssignsByView } from "../../host/assigns/views.ts";
+import type { PageId } from "../pages/index.ts";
+import { PAGE_ENTRIES } from "../pages/index.ts";
+import { usePage } from "../pages/use-page.tsx";
+import { beginDrawing } from "../state/drawing.ts";
+import { uiStore, useRun, useRunState, useUi } from "../state/hooks.ts";
+import { type Params, select, setParams, themeOf } from "../state/ui-store.ts";
+import { AwaitedFile } from "./awaited-file.tsx";
+import { ConnectionPanel } from "./connection-panel.tsx";
+import { ErrorBoundary } from "./error-boundary.tsx";
+import { PageTabs } from "./page-tabs.tsx";
+import { useSession } from "./session-context.tsx";
+import "./page-area.css";
+
+const NO_PARAMS: Params = {};
+
+export function PageArea() {
+  const page = useUi((state) => state.lens);
+  const isTroubled = useRunState(({ connection: { kind } }) => kind !== "connecting" && kind !== "live");
+  const awaited = useUi((state) => state.notices.find(({ coversPage }) => coversPage));
+  const [attempt, setAttempt] = useState(0);
+  return (
+    <main className="page-area" id="page" tabIndex={-1} aria-labelledby="page-title">
+      <h2 id="page-title" className="visually-hidden">
+        {PAGE_ENTRIES[page].title} page
+      </h2>
+      <PageTabs />
+      <div className="page-container" inert={isTroubled}>
+        <ErrorBoundary
+          key={`${page} ${attempt}`}
+          title={`The ${PAGE_ENTRIES[page].title.toLowerCase()} page failed to render`}
+          onRetry={() => setAttempt(attempt + 1)}
+        >
+          {awaited === undefined ? <PageHost page={page} /> : <AwaitedFile notice={awaited} />}
+        </ErrorBoundary>
+      </div>
+      <ConnectionPanel />
+    </main>
+  );
+}
+
+function PageHost({ page }: { readonly page: PageId }) {
+  const session = useSession();
+  const assigns = useRunState((state) => state.assigns[page]);
+  const selection = useUi((state) => state.selection);
+  const params = useUi((state) => state.params[page]) ?? NO_PARAMS;
+  const theme = useUi(themeOf);
+  const playing = useRun((run) => run.playing) ?? false;
+  const PageComponent = usePage(page);
+  const onSelect = useCallback((target: string | null) => select(uiStore, target), []);
+  const onParams = useCallback((next: Params) => setParams(uiStore, page, next), [page]);
+  const act = useCallback((action: Parameters<typeof session.act>[0]) => void session.act(action), [session]);
+  const isLetIn = useTurn(page, assigns !== undefined && PageComponent !== undefined);
+  if (assigns === undefined || PageComponent === undefined || !isLetIn)
+    return <div className="page-waiting" />;
+  return (
+    <PageComponent
+      assigns={assigns as AssignsByView[PageId]}
+      selection={selection}
+      select={onSelect}
+      act={act}
+      params={params}
+      setParams={onParams}
+      drawTimeUs={session.drawTimeUs}
+      playing={playing}
+      theme={theme}
+    />
+  );
+}
+
+/** Whether the page may render. A ready page is enabled in a transition, so that React time-slices its render. */
+function useTurn(page: PageId, isReady: boolean): boolean {
+  const [drawn, setDrawn] = useState<PageId | null>(null);
+  const isDrawn = drawn === page;
+  useLayoutEffect(() => {
+    if (!isReady) setDrawn(null);
+    if (!isReady || isDrawn) return undefined;
+    startTransition(() => setDrawn(page));
+    return beginDrawing();
+  }, [page, isReady, isDrawn]);
+  return isDrawn;
+}
