@@ -11,6 +11,7 @@ import { assembled } from "./tools/assembly-plugin.mjs";
 import { chunkFileName, pageChunks, workerChunks } from "./tools/chunks.mjs";
 import { parserWithoutFiles, sandboxScripts, typeService, typescriptLicence } from "./tools/code-plugins.mjs";
 import { joinPage } from "./tools/join-plugin.mjs";
+import { manual } from "./tools/manual/plugin.mjs";
 import { contentSecurityPolicy, offline, styleInPage, workerAtOnce } from "./tools/page-plugins.mjs";
 import { pythonFiles } from "./tools/python-plugin.mjs";
 
@@ -34,6 +35,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     typescriptLicence(),
     pythonFiles(),
     joinPage(),
+    manual(),
     styleInPage(),
     workerAtOnce(firstPageOf(DEFAULT_SCENARIO.id)),
     contentSecurityPolicy(),

@@ -21,6 +21,7 @@ const sources = [
   ...["tools/assembly-plugin.mjs", "tools/chunks.mjs", "tools/page-plugins.mjs", "tools/service-worker.js"],
   ...["examples", "tools/code-plugins.mjs", "tools/declarations.mjs", "tools/python-plugin.mjs"],
   "tools/join-plugin.mjs",
+  ...["tools/manual", "docs", "README.md", "CHANGELOG.md", "CONTRIBUTING.md"],
 ];
 
 /** Whether dist/ is there and was built from these very sources. */

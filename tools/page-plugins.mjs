@@ -203,7 +203,8 @@ export function workerAtOnce(firstPage) {
 export function serviceWorkerFor(folder) {
   // A live class needs the network anyway, and the same address may have a relay one day and none the next.
   const uncached = ["sw.js", "index.html", "relay.json", "join/index.html"];
-  const files = filesOf(folder).filter((file) => !uncached.includes(file));
+  // The manual is left to the network, so that a change to it does not ask visitors to update.
+  const files = filesOf(folder).filter((file) => !uncached.includes(file) && !file.startsWith("manual/"));
   const hash = createHash("sha256");
   for (const file of [...files, "index.html"]) hash.update(file).update(readFileSync(join(folder, file)));
   const version = hash.digest("hex").slice(0, 16);

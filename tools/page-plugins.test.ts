@@ -170,6 +170,12 @@ describe("service worker of a folder", () => {
     expect(serviceWorkerFor(folder)).toContain('const files = [\n "./",\n "assets/a.js",\n "icon.svg"\n]');
   });
 
+  test("does not depend on the manual", () => {
+    const before = serviceWorkerFor(folder);
+    write("manual/index.html", "<p>");
+    expect(serviceWorkerFor(folder)).toBe(before);
+  });
+
   test("does not precache optional parts", () => {
     write("assets/optional.editor.b.js", "b");
     expect(serviceWorkerFor(folder)).toContain('const files = [\n "./",\n "assets/a.js",\n "icon.svg"\n]');

@@ -14,6 +14,7 @@ const portsTriedMax = 100;
 /** @type {Readonly<Record<string, string>>} */
 const contentTypes = {
   ".css": "text/css; charset=utf-8",
+  ".gif": "image/gif",
   ".html": "text/html; charset=utf-8",
   ".ico": "image/x-icon",
   ".js": "text/javascript; charset=utf-8",
@@ -29,6 +30,11 @@ const contentTypes = {
   ".webmanifest": "application/manifest+json; charset=utf-8",
   ".woff2": "font/woff2",
 };
+
+/** @param {string} file */
+export function contentTypeOf(file) {
+  return contentTypes[extname(file)] ?? "application/octet-stream";
+}
 
 /** Compression does not pay for smaller files. */
 const compressedBytesMin = 1_000;
@@ -75,7 +81,7 @@ async function answer(folder, request, response) {
   const file = fileFor(folder, request.url ?? "/");
   const found = file === undefined ? undefined : await stat(file).catch(() => undefined);
   if (file === undefined || found?.isFile() !== true) return refuse(response, 404, "There is no such file.");
-  const type = contentTypes[extname(file)] ?? "application/octet-stream";
+  const type = contentTypeOf(file);
   const compresses = isCompressed(type, found.size, request.headers["accept-encoding"]);
   response.writeHead(200, {
     "content-type": type,

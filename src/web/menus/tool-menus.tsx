@@ -86,6 +86,11 @@ const LEARN: MenuGroup = {
       run: () => uiStore.setState(({ display }) => ({ display: { ...display, frame: "present" } })),
     },
     {
+      title: "Manual",
+      description: "Guides and reference, in a new tab",
+      run: () => window.open("./manual/index.html", "_blank", "noopener"),
+    },
+    {
       title: "Help and keyboard",
       description: "Shortcuts, symbols and pages",
       shortcut: "?",

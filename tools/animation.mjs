@@ -1,0 +1,100 @@
+// `npm run animation`: plays the 3-minute demo on the built page, and writes a time lapse to docs/images/demo.gif.
+import { writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { join } from "node:path";
+import { findBrowser, launchArguments } from "./browser.mjs";
+import { dist, ensureBuilt } from "./build.mjs";
+import { ensureInstalled } from "./install.mjs";
+import { root } from "./project.mjs";
+import { serve } from "./static-server.mjs";
+import { openGallery } from "./topics.mjs";
+
+/** Each step is filmed until the page shows `until` and it has enough frames, which are then thinned to that number. */
+const STEPS = [
+  { frames: 1, until: /Draw a digit/ },
+  { frames: 8, until: /reads it as \d/ },
+  { frames: 0, until: /Correct it/ },
+  { frames: 20, until: /Predictions keep coming/ },
+  { frames: 1, until: /crashes, with 10 of 10 agents/ },
+  { frames: 10, until: /at stage 4 they restart/, skipsWait: true },
+];
+const SHOT_EVERY_MS = 700;
+const SHOTS_MAX = 200;
+const FRAME_MS = 350;
+const LAST_FRAME_MS = 1_800;
+const TRANSPARENT_INDEX = 127;
+
+/** @typedef {{ png: Buffer, delayMs: number }} Frame */
+
+await ensureInstalled();
+await ensureBuilt();
+const { chromium } = await import("playwright");
+const server = await serve(dist, { port: 0 });
+const browser = await chromium.launch({ executablePath: await findBrowser(), args: launchArguments() });
+try {
+  const viewport = { width: 1280, height: 720 };
+  const page = await browser.newPage({ viewport, deviceScaleFactor: 0.75, serviceWorkers: "block" });
+  page.setDefaultTimeout(120_000);
+  await openGallery(page, server.url);
+  await page.getByRole("button", { name: "3-minute demo" }).click();
+  await page.getByRole("button", { name: "Sample", exact: true }).click();
+  const frames = [];
+  for (const step of STEPS) {
+    frames.push(...(await film(page, step)));
+    await page.keyboard.press("PageDown");
+  }
+  await page.close();
+  writeFileSync(join(root, "docs/images/demo.gif"), encodeGif(frames));
+} finally {
+  await browser.close();
+  await server.close();
+}
+
+/**
+ * @param {import("playwright").Page} page
+ * @param {{ frames: number, until: RegExp, skipsWait?: boolean }} step
+ * @returns {Promise<Frame[]>}
+ */
+async function film(page, { frames, until, skipsWait = false }) {
+  const ending = page.getByText(until).first();
+  if (skipsWait) await ending.waitFor();
+  const shots = [];
+  let hasEnded = false;
+  while (!hasEnded || shots.length < frames) {
+    if (shots.length === SHOTS_MAX) throw new Error(`The demo never showed ${until}`);
+    hasEnded ||= await ending.isVisible();
+    await page.waitForTimeout(SHOT_EVERY_MS);
+    shots.push(await page.screenshot());
+  }
+  const slotOf = (/** @type {number} */ index) => Math.floor((index * frames) / shots.length);
+  return shots
+    .filter((_, index) => slotOf(index + 1) > slotOf(index))
+    .map((png, index) => ({ png, delayMs: index === frames - 1 ? LAST_FRAME_MS : FRAME_MS }));
+}
+
+/**
+ * Pixels that equal those of the previous frame are written as transparent, which keeps the file small.
+ *
+ * @param {readonly Frame[]} frames
+ * @returns {Uint8Array}
+ */
+function encodeGif(frames) {
+  const require = createRequire(import.meta.url);
+  const [{ PNG }, { GIFEncoder, quantize, applyPalette }] = ["pngjs", "gifenc"].map((name) => require(name));
+  const gif = GIFEncoder();
+  let previous = new Uint32Array();
+  for (const { png, delayMs } of frames) {
+    const { width, height, data } = PNG.sync.read(png);
+    const rgba = new Uint8Array(data);
+    const pixels = new Uint32Array(rgba.buffer);
+    const palette = quantize(rgba, TRANSPARENT_INDEX);
+    const indices = applyPalette(rgba, palette);
+    for (let i = 0; i < previous.length; i++) if (pixels[i] === previous[i]) indices[i] = TRANSPARENT_INDEX;
+    // Disposal method 1 leaves a frame in place under the next one.
+    const overlay = { transparent: true, transparentIndex: TRANSPARENT_INDEX, dispose: 1 };
+    gif.writeFrame(indices, width, height, { palette, delay: delayMs, ...overlay });
+    previous = pixels;
+  }
+  gif.finish();
+  return gif.bytes();
+}

@@ -1,0 +1,72 @@
+// The HTML around an article of the manual: header, navigation and the list of its sections.
+import { withPolicy } from "../page-plugins.mjs";
+import { escapeHtml } from "./markdown.mjs";
+
+/**
+ * @typedef {{ title: string, pages: { title: string, address: string }[] }} Section
+ * @typedef {object} Page
+ * @property {import("./markdown.mjs").Article} article
+ * @property {string} address its path in the manual's folder
+ * @property {readonly Section[]} sections
+ * @property {(address: string) => string} linkTo makes such a path relative to this page
+ */
+
+/** Applies the theme that was chosen in the dashboard (src/web/app/preferences.ts), or else the system's. */
+const THEME_SCRIPT = `let choice;
+try { choice = JSON.parse(localStorage.getItem("mabeam.preferences")).themeChoice; } catch {}
+const isDark = choice === "dark" || (choice !== "light" && matchMedia("(prefers-color-scheme: dark)").matches);
+document.documentElement.dataset.theme = isDark ? "dark" : "light";`;
+
+const SCROLL_SCRIPT = `const contents = document.getElementById("manual:contents");
+contents.scrollTop = (contents.querySelector("[aria-current]")?.offsetTop ?? 0) - contents.clientHeight / 2;`;
+
+/**
+ * The ids of the frame contain a colon, which the id of a heading never does.
+ *
+ * @param {Page} page
+ * @returns {string}
+ */
+export function layout(page) {
+  const { article, linkTo } = page;
+  return withPolicy(`<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8" />
+<meta name="viewport" content="width=device-width, initial-scale=1" />
+<title>${escapeHtml(article.headings[0]?.text ?? page.address)} · MABEAM Live manual</title>
+<link rel="icon" href="${linkTo("../icon.svg")}" type="image/svg+xml" />
+<link rel="stylesheet" href="${linkTo("manual.css")}" />
+<script>${THEME_SCRIPT}</script>
+</head>
+<body>
+<header>
+<a class="brand" href="${linkTo("index.html")}">MABEAM Live manual</a>
+<a href="#manual:contents">Contents</a>
+<a href="${linkTo("..")}/">Dashboard</a>
+</header>
+<main>
+${article.html}</main>
+<nav id="manual:contents" aria-label="Contents" tabindex="-1">
+${navigation(page)}
+</nav>
+<script>${SCROLL_SCRIPT}</script>
+</body>
+</html>
+`);
+}
+
+/** @param {Page} page */
+function navigation({ article, address, sections, linkTo }) {
+  const list = (/** @type {string[]} */ items) =>
+    `<ul>${items.map((item) => `<li>${item}</li>`).join("")}</ul>`;
+  const outline = article.headings
+    .filter(({ depth }) => depth === 2)
+    .map(({ id, text }) => `<a href="#${id}">${escapeHtml(text)}</a>`);
+  const entry = (/** @type {Section["pages"][number]} */ other) =>
+    other.address === address
+      ? `<a href="${linkTo(address)}" aria-current="page">${escapeHtml(other.title)}</a>${list(outline)}`
+      : `<a href="${linkTo(other.address)}">${escapeHtml(other.title)}</a>`;
+  return sections
+    .map(({ title, pages }) => `<h2>${escapeHtml(title)}</h2>${list(pages.map(entry))}`)
+    .join("\n");
+}

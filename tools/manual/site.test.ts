@@ -1,0 +1,65 @@
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { root } from "../project.mjs";
+import { buildManual } from "./site.mjs";
+
+function manualOf(sources: Record<string, string>) {
+  const folder = mkdtempSync(join(tmpdir(), "mabeam-site-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  for (const [path, text] of Object.entries({ "README.md": "# Home", ...sources })) {
+    mkdirSync(dirname(join(folder, "repo", path)), { recursive: true });
+    writeFileSync(join(folder, "repo", path), text);
+  }
+  return buildManual(join(folder, "repo"));
+}
+
+describe("the project's manual", () => {
+  const { files, brokenLinks } = buildManual(root);
+
+  test("has no broken link or anchor", () => expect(brokenLinks).toEqual([]));
+
+  test("lists every page of docs/ in the README's table, and so in the navigation", () => {
+    const pages = readdirSync(join(root, "docs")).filter((name) => name.endsWith(".md"));
+    const isListed = (name: string) =>
+      String(files.get(name.replace(/md$/, "html"))).includes('aria-current="page"');
+    expect(pages.filter((name) => !isListed(name))).toEqual([]);
+  });
+
+  test("refers only to its own files and the dashboard, under a sub-path", () => {
+    const site = "file:///course/app/";
+    const outside = new Set<string>();
+    for (const [path, content] of files)
+      for (const [, href = ""] of String(content).matchAll(/ (?:href|src)="(?!https?:|data:)([^"#]+)/g)) {
+        const url = new URL(href, `${site}manual/${path}`).href;
+        if (!files.has(url.replace(`${site}manual/`, ""))) outside.add(url);
+      }
+    expect([...outside].sort()).toEqual([site, `${site}icon.svg`, `${site}manual/manual.css`]);
+  });
+});
+
+test("reports missing files and anchors, also in files outside docs/", () => {
+  const { brokenLinks } = manualOf({
+    "docs/a.md": "# A\n## `run --json`\n[1](#run---json) [2](#no) [3](b.md) [4](../src/README.md#why)",
+    "src/README.md": "# Why?\n[5](../docs/a.md#gone)",
+  });
+  expect(brokenLinks).toEqual(["docs/a.md: #no", "docs/a.md: b.md", "src/README.md: ../docs/a.md#gone"]);
+});
+
+test("shows linked folders, code and placeholders as text", () => {
+  const { files } = manualOf({ "docs/a.md": "# A\nSee <id> in [it](../.config/)", ".config/x.ts": "a<b>()" });
+  expect(files.get("a.html")).toContain('See &#60;id&#62; in <a href="config.html">');
+  expect(files.get("config.html")).toContain('href="config/x.ts.html"');
+  expect(files.get("config/x.ts.html")).toContain("a&#60;b&#62;()");
+});
+
+test("publishes neither a lab's solution nor a file outside the repository", () => {
+  const { files, brokenLinks } = manualOf({
+    "docs/a.md": "[1](../lab/solutions/reference.ts) [2](../../notes.md)",
+    "lab/solutions/reference.ts": "",
+    "../notes.md": "",
+  });
+  expect([...files.keys()]).toEqual(["index.html", "a.html"]);
+  expect(brokenLinks).toHaveLength(2);
+});
