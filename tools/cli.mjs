@@ -37,6 +37,7 @@ if (!existsSync(join(folder, "main.js"))) {
   );
   process.exit(1);
 }
-process.setSourceMapsEnabled(true);
+// Reading the source maps doubles the start-up time, and stack traces are printed only on request.
+process.setSourceMapsEnabled(process.env["MABEAM_DEBUG"] !== undefined);
 const { main } = await import(pathToFileURL(join(folder, "main.js")).href);
 process.exitCode = await main(process.argv.slice(2));
