@@ -24,7 +24,16 @@ import {
 } from "../../engine/kernel/index.ts";
 import { type From, replyTo } from "../../engine/otp/index.ts";
 import { report } from "./events.ts";
-import { INTERFACE, inUs, type Lab, type LabService, RUNS, type Solver, stageOf } from "./lab.ts";
+import {
+  INTERFACE,
+  inUs,
+  type Lab,
+  type LabService,
+  type Layout,
+  RUNS,
+  type Solver,
+  stageOf,
+} from "./lab.ts";
 import { fail, fromSolution, labClientOf, labProcessOf, type Setup, sleepUs } from "./lab-process.ts";
 
 export const LAB_MODULE = "mabeam_lab";
@@ -65,7 +74,7 @@ function* startSolution(ctx: Context, { lab, solver, layout }: Setup): Blocking<
 
 function startOwnProcesses(ctx: Context, { lab, layout, seed }: Setup): Pid[] {
   const spawn = (label: string, name: string, args: readonly Term[]): Pid => {
-    const pid = ctx.spawn([LAB_MODULE, name, [[layout.stage, seed], ...args]], { link: true, label });
+    const pid = ctx.spawn([LAB_MODULE, name, [seed, ...args]], { link: true, label });
     ctx.register(label, pid);
     return pid;
   };
@@ -124,7 +133,7 @@ function* service(ctx: Context, setup: Setup, name: string, state: Term): Blocki
     const result = handle(labProcessOf(ctx, setup), request, state, from && `n${from[0].node + 1}`);
     if (!Array.isArray(result) || result.length !== 2) throw new Error("handle must return [reply, state]");
     if (from !== undefined) replyTo(ctx, from, solver.fromLab(result[0]));
-    return become(LAB_MODULE, "service", [[layout.stage, seed], name, result[1]]);
+    return become(LAB_MODULE, "service", [seed, name, result[1]]);
   } catch (thrown) {
     return failOnError(ctx, thrown, `handle ${solver.format(sent)} in ${name}`);
   }
@@ -138,24 +147,19 @@ function* clock(ctx: Context, { layout }: Setup): Blocking<undefined> {
   return undefined;
 }
 
-/** The first argument of each function. */
-type Origin = readonly [stage: string, seed: number | null];
+type Seed = Setup["seed"];
 
-export function labModuleOf(lab: Lab, solver: Solver): Module {
-  const setupOf = ([stage, seed]: Origin): Setup => ({
-    lab,
-    solver,
-    seed,
-    layout: stageOf(lab, stage).layout,
-  });
+/** The layout is not an argument of these functions, or a solution could pass one in which its node is a client's. */
+export function labModuleOf(lab: Lab, solver: Solver, layout: Layout): Module {
+  const setupOf = (seed: Seed): Setup => ({ lab, solver, seed, layout });
   return {
     name: LAB_MODULE,
     functions: {
-      boot: (ctx: Context, origin: Origin) => boot(ctx, setupOf(origin)),
-      client: (ctx: Context, origin: Origin) => client(ctx, setupOf(origin)),
-      clock: (ctx: Context, origin: Origin) => clock(ctx, setupOf(origin)),
-      service: (ctx: Context, origin: Origin, name: string, state: Term) =>
-        service(ctx, setupOf(origin), name, state),
+      boot: (ctx: Context, seed: Seed) => boot(ctx, setupOf(seed)),
+      client: (ctx: Context, seed: Seed) => client(ctx, setupOf(seed)),
+      clock: (ctx: Context, seed: Seed) => clock(ctx, setupOf(seed)),
+      service: (ctx: Context, seed: Seed, name: string, state: Term) =>
+        service(ctx, setupOf(seed), name, state),
     },
   };
 }

@@ -1,6 +1,6 @@
 /** Makes a scenario of a lab and a solution. The stage is a parameter, and faults are inputs like any others. */
 
-import { createCode } from "../../engine/kernel/index.ts";
+import { createCode, type Module } from "../../engine/kernel/index.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
 import { checkersOf } from "./checkers.ts";
 import { messagesOf } from "./events.ts";
@@ -11,7 +11,9 @@ import { LAB_MODULE, labModuleOf } from "./processes.ts";
 export function sessionOf(lab: Lab, solver: Solver): LabSession {
   const { id, title, summary } = lab.info;
   const first = lab.stages[0] as Stage;
-  const code = [...createCode([...solver.modules, labModuleOf(lab, solver)]).values()];
+  const modulesOf = ({ layout }: Stage): Module[] => [...solver.modules, labModuleOf(lab, solver, layout)];
+  // A name that is taken twice is reported now, and not in the first run.
+  createCode(modulesOf(first));
   const messages = solver.scenario?.messages;
   const scenario: Scenario = {
     ...solver.scenario,
@@ -30,11 +32,11 @@ export function sessionOf(lab: Lab, solver: Solver): LabSession {
     resources: [],
     checkers: checkersOf(lab, solver),
     messages: { ...messages, en: { ...messages?.en, ...messagesOf(solver) } },
-    code: () => code,
+    code: ({ stage = first.id }) => modulesOf(stageOf(lab, stage)),
     boot(node, { stage = first.id }, seed) {
       // A solution could read the seed from its node's first process, and compute the lab's secrets.
       const isServer = node < stageOf(lab, stage).layout.servers.length;
-      return [LAB_MODULE, "boot", [[stage, isServer ? null : seed]]];
+      return [LAB_MODULE, "boot", [isServer ? null : seed]];
     },
   };
   return { lab, solver, scenario };

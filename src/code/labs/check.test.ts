@@ -117,16 +117,25 @@ describe("a solution that misbehaves", () => {
     expect(await verdictOf(echoLab(), typescriptEcho())).toBe("passed");
   });
 
-  it.each(['"client", [origin]', '"clock", [origin]', '"service", [origin, "sum", 0]'])(
-    "cannot run the lab's %s on its own node",
-    async (call) => {
-      const lab = echoLab("services: { sum: { handle: () => [1, 1] } }");
-      const body = `const origin = ["only", 1]; ctx.spawn(["mabeam_lab", ${call}]); return reply(request, state);`;
-      expect(await verdictOf(lab, typescriptEcho(body))).toBe(
-        "runs: The solution started a process of the lab on n1.",
-      );
-    },
-  );
+  it.each([
+    ['"client", [origin]', "n2"],
+    ['"clock", [origin]', "n3"],
+    ['"service", [origin, "sum", 0]', "n3"],
+  ])("cannot run the lab's %s on its own node, even if another stage has it there", async (call, node) => {
+    const stages =
+      '[...stage({ id: "small", servers: 1, points: 50 }), ...stage({ servers: 3, points: 50 })]';
+    const lab = echoLab(`services: { sum: { handle: () => [1, 1] } }, stages: ${stages}`);
+    const spawn = `const origin = ["small", 1]; if (config.node === "${node}") ctx.spawn(["mabeam_lab", ${call}]);`;
+    const solution = edited(
+      typescriptEcho(),
+      "=> started(config)",
+      `=> { ${spawn} return started(config); }`,
+    );
+    expect((await check(lab, solution)).stages.map(({ failure }) => failure?.cause)).toEqual([
+      undefined,
+      `The solution started a process of the lab on ${node}.`,
+    ]);
+  });
 
   it("cannot read other nodes as an invariant does", async () => {
     const spy = elixirEcho("{:reply, MABEAM.Simulation.states(:echo), state}");
