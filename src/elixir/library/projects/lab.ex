@@ -21,7 +21,9 @@ defmodule MABEAM.Disk do
 
   defp name(key) when is_atom(key), do: Atom.to_string(key)
   defp name(key) when is_binary(key), do: key
-  defp name(key), do: raise(ArgumentError, "a key of MABEAM.Disk is an atom or a string, got: #{inspect(key)}")
+
+  defp name(key),
+    do: raise(ArgumentError, "a key of MABEAM.Disk is an atom or a string, such as inspect(key), got: #{inspect(key)}")
 end
 
 # Runs a solution. project/solution.ts calls `find/1` at compile time, and `start/3` in a node's first process.

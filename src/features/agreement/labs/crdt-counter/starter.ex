@@ -2,7 +2,7 @@
 #
 #   GenServer.cast({:counter, peer}, message)    sends to handle_cast on another node
 #   Process.send_after(self(), message, 100)     sends to handle_info in 100 ms
-#   MABEAM.Disk.get(key, default), put(key, v)   the disk, which survives a crash
+#   MABEAM.Disk.get(key, default), put(key, v)   the disk, which survives a crash; a key is an atom or a string
 defmodule Counter do
   use GenServer
   use MABEAM.Lab, id: "crdt-counter"

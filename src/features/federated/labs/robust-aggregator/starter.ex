@@ -1,7 +1,7 @@
 # This aggregator learns from the first trainer only. You will need:
 #
 #   GenServer.multi_call(nodes, :trainer, request, 20)   gives {[{node, reply}], silent_nodes}
-#   MABEAM.Disk.get(key, default), put(key, value)       the disk, which survives a crash
+#   MABEAM.Disk.get(key, default), put(key, value)       the disk, which survives a crash; a key is an atom or a string
 defmodule Aggregator do
   use GenServer
   use MABEAM.Lab, id: "robust-aggregator"

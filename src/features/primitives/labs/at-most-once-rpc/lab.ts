@@ -43,7 +43,7 @@ yield* call(ctx, "ledger", ["charge", 120]); // => receipt, an integer
 
 ## Faults
 
-Between n1 and the stubs, messages are lost, duplicated and reordered, and links are cut. Any of the three nodes can crash at any moment, and restarts with only its disk.
+Between n1 and the stubs, messages are lost, duplicated and reordered, and links are cut. Any of the three nodes can crash at any moment, and restarts with only its disk. A key on the disk is a string (in Elixir also an atom), not a tuple.
 Faults end after 3 s, and the run after 10 s. Shops wait that long for an answer, and never repeat a call.
 `;
 

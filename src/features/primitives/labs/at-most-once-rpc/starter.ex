@@ -3,7 +3,7 @@
 #   GenServer.cast({:rpc, :n1}, message)         sends to handle_cast on another node
 #   GenServer.reply(from, answer)                answers a call later, after {:noreply, state}
 #   Process.send_after(self(), message, 100)     sends to handle_info in 100 ms
-#   MABEAM.Disk.get(key, default), put(key, v)   the disk, which survives a crash
+#   MABEAM.Disk.get(key, default), put(key, v)   the disk, which survives a crash; a key is an atom or a string
 defmodule RPC do
   use GenServer
   use MABEAM.Lab, id: "at-most-once-rpc"

@@ -8,6 +8,7 @@ defmodule Fencing do
 
   # System.monotonic_time(:millisecond) is the clock; it may be negative.
   # MABEAM.Disk.put(key, value) and MABEAM.Disk.get(key, default) keep data across a crash.
+  # A key is an atom or a string; a value is any term.
   @impl true
   def init(config), do: {:ok, %{lease_ms: config.lease_ms, held?: false, value: nil}}
 

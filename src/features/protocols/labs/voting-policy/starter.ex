@@ -1,7 +1,7 @@
 # This policy believes the first agent, whatever it says. You will need:
 #
 #   GenServer.multi_call(nodes, :voter, request, 20)   gives {[{node, reply}], silent_nodes}
-#   MABEAM.Disk.get(key, default), put(key, value)     the disk, which survives a crash
+#   MABEAM.Disk.get(key, default), put(key, value)     the disk, which survives a crash; a key is an atom or a string
 defmodule Policy do
   use GenServer
   use MABEAM.Lab, id: "voting-policy"

@@ -8,6 +8,7 @@ defmodule Raft do
   def start_link(config), do: GenServer.start_link(__MODULE__, config, name: :raft)
 
   # MABEAM.Disk.put(key, value) and MABEAM.Disk.get(key, default) keep data across a crash.
+  # A key is an atom or a string; a value is any term.
   @impl true
   def init(config), do: {:ok, reset_timer(%Raft{peers: config.peers})}
 

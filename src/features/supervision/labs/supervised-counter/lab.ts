@@ -22,7 +22,7 @@ ctx.diskGet("count"); // 3, or undefined if nothing was written
 \`\`\`
 
 \`\`\`elixir
-MABEAM.Disk.put(:count, 3)
+MABEAM.Disk.put(:count, 3) # a key is an atom or a string, not a tuple
 MABEAM.Disk.get(:count, 0) # 3, or the default if nothing was written
 \`\`\`
 
