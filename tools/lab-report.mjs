@@ -1,4 +1,4 @@
-// `node tools/lab-report.mjs LAB [SEEDS] [TITLE]`: for each solution of a built-in lab whose title contains TITLE, how many
+// `node tools/lab-report.mjs LAB [SEEDS] [TITLE] [STAGE,…]`: for each solution of a built-in lab whose title contains TITLE, how many
 // seeds fail each stage and why, and the CPU time of a run.
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";

@@ -1,7 +1,7 @@
 /** The part of lab-report.mjs that is bundled: how often each solution fails each stage, why, and what a run costs. */
 
 import { runSeed } from "../src/analysis/labs/check.ts";
-import type { LabSession } from "../src/analysis/labs/lab.ts";
+import { type LabSession, stageOf } from "../src/analysis/labs/lab.ts";
 import { LABS } from "../src/catalog/labs.ts";
 import { loadLab, loadSolution } from "../src/code/labs/load-lab.ts";
 import { labFileOf, mistakesOf, referencesOf, startersOf } from "../src/code/labs/testkit/solutions.ts";
@@ -21,14 +21,15 @@ function reportOfStage(session: LabSession, stage: string, seeds: number): strin
   return `  ${stage}: ${ms.toFixed(0)} ms, ${events} events${lines.join("")}`;
 }
 
-export async function report(id = "", seeds = "20", filter = ""): Promise<void> {
+export async function report(id = "", seeds = "20", filter = "", stageIds = ""): Promise<void> {
   const entry = LABS.find((one) => one.id === id);
   if (entry === undefined) throw new Error(`give one of: ${LABS.map((one) => one.id).join(", ")}`);
   const lab = loadLab(labFileOf(entry));
+  const stages = stageIds === "" ? lab.stages : stageIds.split(",").map((one) => stageOf(lab, one));
   const solutions = [...referencesOf(entry), ...startersOf(entry), ...mistakesOf(entry)];
   for (const solution of solutions.filter(({ title }) => title.includes(filter))) {
     console.log(solution.title);
     const session = await loadSolution(lab, solution);
-    for (const stage of lab.stages) console.log(reportOfStage(session, stage.id, Number(seeds)));
+    for (const stage of stages) console.log(reportOfStage(session, stage.id, Number(seeds)));
   }
 }

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "vitest";
 import { runSeed } from "../../analysis/labs/check.ts";
-import type { LabSession } from "../../analysis/labs/lab.ts";
+import { type LabSession, stageOf } from "../../analysis/labs/lab.ts";
 import { labIdIn } from "../../host/lab-files.ts";
 import { loadLab, loadSolution } from "./load-lab.ts";
 import { checkSolution } from "./testkit/check-solution.ts";
@@ -15,19 +15,13 @@ import {
   TESTED_LABS,
 } from "./testkit/solutions.ts";
 
-/** The check that fails first in each stage, the last stage first. It runs a check's seeds, but shrinks nothing. */
-function* failedChecks(session: LabSession): Generator<string | undefined> {
-  for (const { id, seeds } of session.lab.stages.toReversed()) {
-    let check: string | undefined;
-    for (let seed = 1; seed <= seeds && check === undefined; seed++)
-      check = runSeed(session, id, seed).violation?.check;
-    yield check;
+/** The check that fails first in a stage. It runs a check's seeds, but shrinks nothing. */
+function failedCheck(session: LabSession, stage: string): string | undefined {
+  for (let seed = 1; seed <= stageOf(session.lab, stage).seeds; seed++) {
+    const { violation } = runSeed(session, stage, seed);
+    if (violation !== undefined) return violation.check;
   }
-}
-
-function failsWith(session: LabSession, isWanted: (check: string) => boolean): boolean {
-  for (const check of failedChecks(session)) if (check !== undefined && isWanted(check)) return true;
-  return false;
+  return undefined;
 }
 
 describe.each(TESTED_LABS)("$id", (entry) => {
@@ -53,14 +47,16 @@ describe.each(TESTED_LABS)("$id", (entry) => {
 
   it.each(startersOf(entry))("$title loads, names the lab and fails", async (solution) => {
     expect(labIdIn(solution.text)).toBe(entry.id);
-    expect(failsWith(await loadSolution(lab, solution), () => true)).toBe(true);
+    const session = await loadSolution(lab, solution);
+    expect(lab.stages.findLast(({ id }) => failedCheck(session, id) !== undefined)).toBeDefined();
   });
 
   it.each(idleSolutionsOf(lab))("$title fails every stage", async (solution) => {
-    expect([...failedChecks(await loadSolution(lab, solution))]).not.toContain(undefined);
+    const session = await loadSolution(lab, solution);
+    expect(lab.stages.map(({ id }) => failedCheck(session, id))).not.toContain(undefined);
   });
 
-  it.each(mistakes)("a solution that $title fails $check", async (mistake) => {
-    expect(failsWith(await loadSolution(lab, mistake), (check) => check === mistake.check)).toBe(true);
+  it.each(mistakes)("a solution that $title fails $check in $stage", async (mistake) => {
+    expect(failedCheck(await loadSolution(lab, mistake), mistake.stage)).toBe(mistake.check);
   });
 });

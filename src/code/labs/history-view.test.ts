@@ -21,7 +21,8 @@ async function historyOf(id: string, title: string) {
     title,
   );
   const lab = labFileOf(entry);
-  const { stages } = checkSolution(await loadSolution(loadLab(lab), solution), { seed: 1, seeds: 4 });
+  const options = { seed: 1, stages: [solution.stage] };
+  const { stages } = checkSolution(await loadSolution(loadLab(lab), solution), options);
   const failure = ensure(
     stages.find((one) => one.failure?.check === solution.check)?.failure ?? undefined,
     "it fails",

@@ -31,7 +31,7 @@ describe.each(TESTED_LABS)("$id", (entry) => {
       const session = await loadSolution(lab, solution);
       const options = { seed: 1_000 * (SEEDS[0] ?? 1) };
       let failure = null;
-      for (const { id } of lab.stages.toReversed())
+      for (const id of new Set([solution.stage, ...lab.stages.map((stage) => stage.id)]))
         failure ??= checkSolution(session, { ...options, stages: [id] }).stages[0]?.failure;
       expect(failure).not.toBeNull();
       const { check, cause, atUs, run } = failure;

@@ -15,7 +15,8 @@ export interface TestedSolution extends UserCode {
 interface Mistake {
   readonly title: string;
   readonly language: LabLanguage;
-  /** The check that must catch it. */
+  /** The stage and the check that must catch it. */
+  readonly stage: string;
   readonly check: string;
   readonly replace: readonly (readonly [string, string])[];
 }

@@ -174,7 +174,7 @@ function missingAppend(history: LabHistory): string | undefined {
         append.key === key && (append.returnMs ?? callMs) < callMs && !list.includes(append.value as number),
     );
     if (missing === undefined) continue;
-    return `The append of ${missing.value} to ${key} was acknowledged at ${Math.round(missing.returnMs ?? 0)} ms, but the list that ${client} asked for at ${Math.round(callMs)} ms lacks it.`;
+    return `${missing.client}'s append of ${missing.value} to ${key} was acknowledged at ${Math.round(missing.returnMs ?? 0)} ms, but the list that ${client} asked for at ${Math.round(callMs)} ms lacks it.`;
   }
   return undefined;
 }

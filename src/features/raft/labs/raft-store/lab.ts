@@ -38,7 +38,7 @@ the next server. \`seq\` starts at 1 and grows with each new operation of that \
 
 A message takes 1 to 3 ms. Links lose, duplicate and reorder messages. Partitions separate servers from each other,
 while clients still reach all of them. Nodes crash and restart, at times all at once, and only the disk survives.
-No fault keeps a majority apart for long.
+A duplicate can be 400 ms late. No fault keeps a majority apart for long.
 
 ## Budget
 
@@ -48,7 +48,7 @@ const HINTS = [
   "Work in steps: elect a leader, replicate entries, advance the commit index, apply. Follow figure 2 to the letter. The leader keeps each caller with the index of its entry, and replies when it applies that entry.",
   "A leader that was cut off does not know that it has been replaced, so its memory may be out of date. The simplest safe read goes through the log like an append.",
   "A retried append can be in the log twice. Keep each client's highest applied seq in the state machine, where every server has it, and skip an append that is not newer. Forget the waiting callers when you step down: another entry may take their index.",
-  "Replies can be late or duplicated, so let a follower say up to which index its log matches. It shortens its log only at a conflict. When it rejects, let it name an index to go back to, and resend at once.",
+  "Replies can be late or duplicated, so let a follower say up to which index its log matches. It shortens its log only at a conflict. When it rejects, let it name an index to go back to, and resend at once unless you have already gone back that far.",
   "Write the term, the vote and the log to disk before you send anything that depends on them. Vote only for a candidate whose last term, and then last index, is at least yours. Commit an index when a majority has it and its entry is of the current term.",
 ];
 
@@ -82,6 +82,7 @@ function* useStore(lab: LabClient) {
     const op = lab.random.fraction() < appendShare ? "append" : "get";
     const value = lab.index * 100 + seq;
     const pending = op === "get" ? lab.invoke("read", key) : lab.invoke(op, key, value);
+    if (lab.parameters["startsAnywhere"]) tries = lab.random.between(1, lab.servers.length);
     while (true) {
       const server = lab.servers[tries % lab.servers.length] ?? "n1";
       const answer = yield* lab.call(server, op === "get" ? [op, key] : [op, key, value, lab.node, seq], 150);
@@ -122,7 +123,7 @@ function missingAppend(history: LabHistory): string | undefined {
         append.key === key && (append.returnMs ?? callMs) < callMs && !list.includes(append.value as number),
     );
     if (missing === undefined) continue;
-    return `The append of ${missing.value} to ${key} was acknowledged at ${Math.round(missing.returnMs ?? 0)} ms, but the list that ${client} asked for at ${Math.round(callMs)} ms lacks it.`;
+    return `${missing.client}'s append of ${missing.value} to ${key} was acknowledged at ${Math.round(missing.returnMs ?? 0)} ms, but the list that ${client} asked for at ${Math.round(callMs)} ms lacks it.`;
   }
   return undefined;
 }
@@ -152,19 +153,34 @@ function latestLeader(history: LabHistory): string {
   return history.named<string>("served by").at(-1)?.data ?? "n1";
 }
 
-/** Cuts two of five servers off from the others. */
+/** Cuts the largest minority of the servers off from the others. */
 function isolate(history: LabHistory, side: "with leader" | "without leader"): string {
   const leader = latestLeader(history);
   const others = history.servers.filter((server) => server !== leader);
   const order = side === "with leader" ? [leader, ...others] : [...others, leader];
-  const links = order
-    .slice(0, 2)
-    .flatMap((inside) => order.slice(2).map((outside) => `${inside}-${outside}`));
+  const majority = order.splice(others.length / 2);
+  const links = order.flatMap((inside) => majority.map((outside) => `${inside}-${outside}`));
   return `cut the links ${links.join(" ")}`;
 }
 
 function crashLeader(history: LabHistory): string {
   return `crash node ${latestLeader(history)}`;
+}
+
+/** Loses what the leader and its peers send each other from now on. Messages on their way still arrive. */
+function silenceLeader(history: LabHistory): string[] {
+  const leader = latestLeader(history);
+  return history.servers.filter((peer) => peer !== leader).map((peer) => `${leader}-${peer} loses 100%`);
+}
+
+/** Deposes each leader after its first append. One that is cut off returns with the longest log, of an old term. */
+function depose(history: LabHistory, turn: number): string | undefined {
+  const earlier = history.faults.filter(({ text }) => /^(cut|crash)/.test(text));
+  // An append that timed out before may be in the old leader's log too, which would hide its loss.
+  const sinceMs = Math.max(earlier.at(-1)?.atMs ?? 0, history.nowMs - 150);
+  const hasAppended = history.operations.some(({ result, callMs }) => result === "ok" && callMs > sinceMs);
+  if (earlier.length !== turn || !hasAppended) return undefined;
+  return turn % 2 === 0 ? isolate(history, "with leader") : crashLeader(history);
 }
 
 export default defineLab({
@@ -201,11 +217,11 @@ export default defineLab({
     },
   ],
   stages: [
-    { id: "no-faults", title: "No faults", points: 15, seeds: 2 },
+    { id: "no-faults", title: "No faults", points: 10, seeds: 2 },
     {
       id: "unreliable-network",
       title: "Lost, duplicated and reordered messages",
-      points: 25,
+      points: 20,
       seeds: 6,
       durationMs: 4700,
       faults: ({ links, servers, clients }) => [
@@ -220,7 +236,7 @@ export default defineLab({
     {
       id: "partitions",
       title: "Partitions",
-      points: 30,
+      points: 20,
       seeds: 5,
       servers: 5,
       durationMs: 6500,
@@ -238,7 +254,7 @@ export default defineLab({
     {
       id: "crashes",
       title: "Crashes and restarts",
-      points: 30,
+      points: 20,
       seeds: 5,
       durationMs: 7000,
       faults: ({ random, servers }) => [
@@ -250,6 +266,35 @@ export default defineLab({
           fault: servers.map((server) => `crash node ${server}`),
         },
       ],
+    },
+    {
+      id: "late-messages",
+      title: "Late messages from a deposed leader",
+      points: 15,
+      seeds: 5,
+      durationMs: 7500,
+      parameters: { startsAnywhere: true },
+      faults: ({ links, servers }) => {
+        const fault = links(servers).map((link) => `disturb ${link}, copies 50%, replay within 400 ms`);
+        return [500, 2100, 3700].flatMap((atMs) => [
+          { atMs, forMs: 300, fault },
+          { atMs: atMs + 300, forMs: 1250, fault: silenceLeader },
+        ]);
+      },
+    },
+    {
+      id: "leader-changes",
+      title: "One leader after another",
+      points: 15,
+      seeds: 5,
+      durationMs: 7500,
+      faults: () =>
+        [600, 700, 1400, 1500, 2200, 2300, 3000].map((atMs, turn) => ({
+          atMs,
+          waitMs: 4500 - atMs,
+          forMs: 800,
+          fault: (history) => depose(history, turn),
+        })),
     },
   ],
 });

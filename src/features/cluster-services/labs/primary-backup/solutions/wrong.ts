@@ -4,6 +4,7 @@ export default [
   {
     title: "answers reads without asking the backup",
     language: "typescript",
+    stage: "partitions",
     check: "linearizable",
     replace: [
       [
@@ -15,18 +16,21 @@ export default [
   {
     title: "answers although the backup did not",
     language: "typescript",
+    stage: "lost-messages",
     check: "linearizable",
     replace: [["if (!isForwarded)", "if (false)"]],
   },
   {
     title: "gives a new backup no data",
     language: "elixir",
+    stage: "failover",
     check: "linearizable",
     replace: [["{:transfer, state.data}", "{:transfer, %Store.Data{}}"]],
   },
   {
     title: "acknowledges a view before the backup has the data",
     language: "typescript",
+    stage: "partitions",
     check: "linearizable",
     replace: [
       [
@@ -38,18 +42,21 @@ export default [
   {
     title: "applies a repeated append again",
     language: "typescript",
+    stage: "partitions",
     check: "appended_once",
     replace: [["if (seq <= (data.lastSeq[client] ?? 0)) return data;", ""]],
   },
   {
     title: "never acknowledges a view, so the primary is fixed",
     language: "typescript",
+    stage: "failover",
     check: "operations_finish",
     replace: [["acknowledged: state.view.number", "acknowledged: 0"]],
   },
   {
     title: "pings every 5 ms",
     language: "typescript",
+    stage: "no-faults",
     check: "message_budget",
     replace: [["PING_US = 50_000", "PING_US = 5_000"]],
   },

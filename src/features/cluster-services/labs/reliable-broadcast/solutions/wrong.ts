@@ -4,18 +4,21 @@ export default [
   {
     title: "does not relay the messages of others",
     language: "elixir",
+    stage: "sender-crashes",
     check: "agreement",
     replace: [[" |> enqueue(fresh)", ""]],
   },
   {
     title: "delivers copies again",
     language: "elixir",
+    stage: "no-faults",
     check: "integrity",
     replace: [["deliver(fresh)", "deliver(messages)"]],
   },
   {
     title: "sends each message only once",
     language: "typescript",
+    stage: "lossy-links",
     check: "agreement",
     replace: [
       [
@@ -27,6 +30,7 @@ export default [
   {
     title: "does not deliver its own messages",
     language: "typescript",
+    stage: "no-faults",
     check: "validity",
     replace: [
       ["yield* deliver(ctx, [message], state)", "{ ...state, delivered: [...state.delivered, message] }"],
@@ -35,6 +39,7 @@ export default [
   {
     title: "repeats every message for ever",
     language: "typescript",
+    stage: "no-faults",
     check: "message_budget",
     replace: [
       ['cast(ctx, address("broadcast", peer), ["ack", state.config.node, messages]);', ""],

@@ -130,9 +130,14 @@ defmodule Store do
   end
 
   defp handle(%{role: :leader} = state, from, {:rejected, index}) do
-    state = put_in(state.next_index[from], index + 1)
-    send_entries(state, from)
-    state
+    # Resending on a repeated rejection would multiply the messages.
+    if index + 1 < state.next_index[from] do
+      state = put_in(state.next_index[from], index + 1)
+      send_entries(state, from)
+      state
+    else
+      state
+    end
   end
 
   defp handle(state, _from, _message), do: state

@@ -182,7 +182,8 @@ function handle(ctx: Context, state: State, message: Message): State {
     case "accepted":
       return state.role === "leader" ? countCopy(ctx, state, from, message.index) : state;
     case "rejected": {
-      if (state.role !== "leader") return state;
+      // Resending on a repeated rejection would multiply the messages.
+      if (state.role !== "leader" || message.index + 1 >= (state.nextIndex[from] ?? 1)) return state;
       const next = { ...state, nextIndex: { ...state.nextIndex, [from]: message.index + 1 } };
       sendEntries(ctx, next, from);
       return next;

@@ -4,6 +4,7 @@ export default [
   {
     title: "answers reads from the leader's memory",
     language: "typescript",
+    stage: "partitions",
     check: "linearizable",
     replace: [
       [
@@ -15,12 +16,14 @@ export default [
   {
     title: "writes the term and the vote to disk, but not the log",
     language: "elixir",
+    stage: "crashes",
     check: "linearizable",
     replace: [["{state.term, state.voted_for, state.log}", "{state.term, state.voted_for, %{}}"]],
   },
   {
     title: "acknowledges an append before it is committed",
     language: "typescript",
+    stage: "partitions",
     check: "linearizable",
     replace: [
       [
@@ -32,24 +35,56 @@ export default [
   {
     title: "votes for a candidate whose log is behind",
     language: "typescript",
+    stage: "partitions",
     check: "linearizable",
     replace: [["if (!isUpToDate(state, message.lastIndex, message.lastTerm)) return state;", ""]],
   },
   {
+    title: "checks that the previous entry exists, but not its term",
+    language: "typescript",
+    stage: "leader-changes",
+    check: "linearizable",
+    replace: [["termAt(state, prevIndex) !== prevTerm", "prevIndex > state.log.length"]],
+  },
+  {
+    title: "votes by the length of the log alone",
+    language: "typescript",
+    stage: "leader-changes",
+    check: "linearizable",
+    replace: [["lastTerm > ownTerm || (lastTerm === ownTerm && lastIndex", "(lastIndex"]],
+  },
+  {
+    title: "truncates its log on a late message",
+    language: "typescript",
+    stage: "late-messages",
+    check: "linearizable",
+    replace: [["const next = isKnown", "const next = entries.length === 0"]],
+  },
+  {
+    title: "keeps its callers after stepping down",
+    language: "typescript",
+    stage: "late-messages",
+    check: "interface",
+    replace: [["votedFor: null, waiting: {} }", "votedFor: null }"]],
+  },
+  {
     title: "applies a repeated append again",
     language: "typescript",
+    stage: "unreliable-network",
     check: "appended_once",
     replace: [["if (seq <= (state.lastSeq[client] ?? 0)) return next;", ""]],
   },
   {
     title: "lets only n1 stand for election",
     language: "typescript",
+    stage: "partitions",
     check: "operations_finish",
     replace: [["if (timer !== state.timer)", 'if (timer !== state.timer || state.node !== "n1")']],
   },
   {
     title: "sends a heartbeat every 4 ms",
     language: "typescript",
+    stage: "no-faults",
     check: "message_budget",
     replace: [["HEARTBEAT_US = 50_000", "HEARTBEAT_US = 4_000"]],
   },

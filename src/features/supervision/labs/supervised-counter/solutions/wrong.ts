@@ -4,12 +4,14 @@ export default [
   {
     title: "keeps the count only in the process",
     language: "typescript",
+    stage: "process-crash",
     check: "no_lost_increment",
     replace: [['ctx.diskPut("count", count + 1);', ""]],
   },
   {
     title: "saves the count only in terminate",
     language: "elixir",
+    stage: "process-crash",
     check: "no_lost_increment",
     replace: [
       ["MABEAM.Disk.put(:count, count + 1)", ""],
@@ -22,6 +24,7 @@ export default [
   {
     title: "keeps the count in memory that outlives the process, but not the node",
     language: "elixir",
+    stage: "node-crash",
     check: "no_lost_increment",
     replace: [
       ["MABEAM.Disk.get", ":persistent_term.get"],
@@ -31,6 +34,7 @@ export default [
   {
     title: "reserves counts in blocks of 10, and skips the rest of a block after a restart",
     language: "typescript",
+    stage: "process-crash",
     check: "no_extra_increment",
     replace: [
       ['ctx.diskPut("count", count + 1);', 'if (count % 10 === 0) ctx.diskPut("count", count + 10);'],
@@ -39,18 +43,21 @@ export default [
   {
     title: "keeps the default restart intensity",
     language: "elixir",
+    stage: "crash-loop",
     check: "runs",
     replace: [[", max_restarts: 20, max_seconds: 1", ""]],
   },
   {
     title: "makes the counter a temporary child",
     language: "typescript",
+    stage: "process-crash",
     check: "keeps_answering",
     replace: [["serverChild(counter)", 'serverChild(counter, null, { restart: "temporary" })']],
   },
   {
     title: "copies each count to the other nodes",
     language: "elixir",
+    stage: "no-faults",
     check: "only_replies",
     replace: [
       [
