@@ -11,10 +11,10 @@ import { openGallery } from "./topics.mjs";
 
 /** Each step is filmed until the page shows `until` and it has enough frames, which are then thinned to that number. */
 const STEPS = [
-  { frames: 1, until: /Draw a digit/ },
-  { frames: 8, until: /reads it as \d/ },
+  { frames: 0, until: /Draw a digit/ },
+  { frames: 8, until: /reads it as 2/ },
   { frames: 0, until: /Correct it/ },
-  { frames: 20, until: /Predictions keep coming/ },
+  { frames: 20, until: /agents restarted on.*Predictions keep coming/ },
   { frames: 1, until: /crashes, with 10 of 10 agents/ },
   { frames: 10, until: /at stage 4 they restart/, skipsWait: true },
 ];
@@ -33,11 +33,13 @@ const server = await serve(dist, { port: 0 });
 const browser = await chromium.launch({ executablePath: await findBrowser(), args: launchArguments() });
 try {
   const viewport = { width: 1280, height: 720 };
-  const page = await browser.newPage({ viewport, deviceScaleFactor: 0.75, serviceWorkers: "block" });
+  const page = await browser.newPage({ viewport, deviceScaleFactor: 0.6, serviceWorkers: "block" });
   page.setDefaultTimeout(120_000);
   await openGallery(page, server.url);
   await page.getByRole("button", { name: "3-minute demo" }).click();
-  await page.getByRole("button", { name: "Sample", exact: true }).click();
+  await page.getByText("Draw one digit").waitFor();
+  // A real click would leave the presenter's pointer ring in every frame.
+  await page.getByRole("button", { name: "Sample", exact: true }).dispatchEvent("click");
   const frames = [];
   for (const step of STEPS) {
     frames.push(...(await film(page, step)));
