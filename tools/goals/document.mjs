@@ -1,6 +1,7 @@
-// Updates the tables of docs/goals.md. A new measurement replaces the old row.
+// Updates the tables of docs/benchmarks.md. A new measurement replaces the old row.
 
 const NO = "**no**";
+const HEADINGS = { Goals: "## The page", Pages: "## Lighthouse" };
 
 /**
  * The document with these rows in their tables, and the machine they were measured on.
@@ -12,7 +13,7 @@ const NO = "**no**";
  */
 export function renewed(text, rows, machine) {
   const filled = rows.reduce(withRow, text);
-  return filled.replace(/^Measured on .*$/m, `Measured on ${machine}.`);
+  return filled.replace(/^Last run on .*$/m, `Last run on ${machine}.`);
 }
 
 /**
@@ -22,8 +23,8 @@ export function renewed(text, rows, machine) {
 function withRow(text, { table, name, cells, holds }) {
   const line = `| ${[name, ...cells, holds ? "yes" : NO].join(" | ")} |`;
   const lines = text.split("\n");
-  const heading = lines.indexOf(`## ${table}`);
-  if (heading < 0) throw new Error(`docs/goals.md has no heading "## ${table}"`);
+  const heading = lines.indexOf(HEADINGS[table]);
+  if (heading < 0) throw new Error(`docs/benchmarks.md has no heading "${HEADINGS[table]}"`);
   const first = lines.findIndex((other, i) => i > heading && other.startsWith("| -"));
   const end = lines.findIndex((other, i) => i > first && !other.startsWith("|"));
   const place = lines.findIndex((other, i) => i > first && i < end && other.startsWith(`| ${name} |`));

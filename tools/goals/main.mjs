@@ -1,6 +1,6 @@
 // `npm run goals`: measures the app's speed, size and quality goals, prints the results and writes them to
-// docs/goals.md. `-- --only WORD` measures only goals with that word in their name and keeps the other rows, so that
-// a shared machine can measure them one at a time.
+// docs/benchmarks.md. `-- --only A,B` measures only goals with such a word in their name and keeps the other rows, so
+// that a shared machine can measure them one at a time.
 //
 // Invariant: a missed goal is recorded as missed, and the exit code is then 1.
 import { readFileSync, writeFileSync } from "node:fs";
@@ -29,7 +29,7 @@ import { spacetimeGoals } from "./spacetime.mjs";
  * @typedef {{ name: string, measure: () => Promise<readonly Row[]> }} Measurement
  */
 
-const file = join(root, "docs/goals.md");
+const file = join(root, "docs/benchmarks.md");
 
 await ensureInstalled();
 process.exitCode = isBuilt() ? 0 : await build();
@@ -48,7 +48,9 @@ function wordAfter(option) {
 async function measureAll(word) {
   const browser = await findBrowser();
   const server = await serve(dist, { port: 0 });
-  const wanted = measurements(browser, server.url).filter(({ name }) => name.toLowerCase().includes(word));
+  const wanted = measurements(browser, server.url).filter(({ name }) =>
+    word.split(",").some((part) => name.toLowerCase().includes(part)),
+  );
   let isMissed = wanted.length === 0;
   if (isMissed) process.stdout.write(`Nothing here is called "${word}".\n`);
   try {
@@ -76,7 +78,7 @@ async function measureAll(word) {
  */
 function measurements(browser, url) {
   return [
-    { name: "Weight", measure: async () => budgets(weigh(dist)).map(weightRow) },
+    { name: "Weight", measure: async () => weightRows() },
     { name: "Live", measure: () => liveGoals(browser, url) },
     { name: "Space-time", measure: () => spacetimeGoals(browser, url) },
     { name: "Crowd", measure: () => crowdGoals(browser, url) },
@@ -89,6 +91,15 @@ function measurements(browser, url) {
       measure: async () => [await measurePage(browser, url, page)],
     })),
   ];
+}
+
+/** All features have the same budget, so the largest stands for them. */
+function weightRows() {
+  const all = budgets(weigh(dist));
+  const features = all.filter(({ title }) => title.startsWith("Feature "));
+  const largest = features.reduce((a, b) => (b.bytes > a.bytes ? b : a));
+  const others = all.filter((budget) => !features.includes(budget));
+  return [...others, { ...largest, title: "Largest feature" }].map(weightRow);
 }
 
 /**

@@ -24,11 +24,14 @@ export async function pictureGoals(executablePath, url) {
       await primaryButton(page).click();
       const rates = [];
       for (let i = 0; i < ROUNDS; i++) rates.push(await framesWhile(page, () => page.waitForTimeout(100)));
-      rows.push(
-        framesRow(id === "platform" ? "Overview, during a crash" : `Picture of \`${id}\``, rates, FRAMES_MIN),
-      );
+      rows.push(framesRow(id === "platform" ? "Overview, during a crash" : id, rates, FRAMES_MIN));
     }
-    return rows;
+    const topics = rows.slice(1);
+    const rateOf = (/** @type {import("./main.mjs").Row} */ row) => Number.parseInt(row.cells[1] ?? "", 10);
+    const slowest = topics.reduce((a, b) => (rateOf(b) < rateOf(a) ? b : a));
+    const [limit = "", rate] = slowest.cells;
+    const summary = { name: "Slowest picture of a topic", cells: [limit, `${rate} (${slowest.name})`] };
+    return [...rows.slice(0, 1), { ...slowest, ...summary, holds: topics.every(({ holds }) => holds) }];
   } finally {
     await browser.close();
   }
