@@ -25,7 +25,7 @@ export interface SimdCode {
   /** Weights and biases together. */
   readonly length: WebAssembly.Global;
   readonly batch: WebAssembly.Global;
-  readonly predicted: WebAssembly.Global;
+  prediction(): number;
   reserve(inputs: number, hidden: number, outputs: number, capacity: number): number;
   lossOf(dataset: number, row: number): number;
   sumGradient(dataset: number, count: number): number;
@@ -62,7 +62,7 @@ export class SimdWorkspace implements Workspace {
   }
 
   get predicted(): number {
-    return this.#code.predicted.value;
+    return this.#code.prediction();
   }
 
   sumGradient(dataset: Dataset, batch: Uint32Array): number {

@@ -39,30 +39,37 @@ export function beginBatch(length: i32): void {
 export function backward(label: i32, at: i32): void {
   const own = output + doubles(label);
   store<f64>(own, load<f64>(own) - 1);
-  addTo(gradient + (outputBias - weights), output, 1);
+  // The biases are the weights of a unit that is always 1.
+  throughUnit(gradient + (outputBias - weights), outputBias, 1);
   const run = doubles(outputs);
   const deltas = delta + doubles(at * units);
   memory.fill(deltas, 0, doubles(units));
   for (let n: usize = 0; n < <usize>activeCount; n++) {
     const unit = <usize>load<i32>(active + (n << INTEGER));
     const skip = outputWeights - weights + unit * run;
-    addTo(gradient + skip, output, load<f64>(lit + (n << DOUBLE)));
-    let back: f64 = 0;
-    for (let k: usize = 0; k < run; k += 8) back += load<f64>(output + k) * load<f64>(weights + skip + k);
+    const back = inline.always(throughUnit(gradient + skip, weights + skip, load<f64>(lit + (n << DOUBLE))));
     store<f64>(deltas + (unit << DOUBLE), back);
     const bias = gradient + (hiddenBias - weights) + (unit << DOUBLE);
     store<f64>(bias, load<f64>(bias) + back);
   }
 }
 
-/** sums[k] += factor · errors[k] for every output. */
-function addTo(sums: usize, errors: usize, factor: f64): void {
-  const x = f64x2.splat(factor);
+/** Adds activation · errors[k] to sums[k] for every output, and returns Σ errors[k] · outgoing[k]. */
+function throughUnit(sums: usize, outgoing: usize, activation: f64): f64 {
+  const x = f64x2.splat(activation);
+  const errors = output;
   const run = doubles(outputs);
+  let back: f64 = 0;
   let k: usize = 0;
-  for (; k + 16 <= run; k += 16)
-    v128.store(sums + k, f64x2.add(v128.load(sums + k), f64x2.mul(x, v128.load(errors + k))));
-  if (k < run) store<f64>(sums + k, load<f64>(sums + k) + factor * load<f64>(errors + k));
+  for (; k + 16 <= run; k += 16) {
+    const pair = v128.load(errors + k);
+    const products = f64x2.mul(pair, v128.load(outgoing + k));
+    v128.store(sums + k, f64x2.add(v128.load(sums + k), f64x2.mul(x, pair)));
+    back = back + f64x2.extract_lane(products, 0) + f64x2.extract_lane(products, 1);
+  }
+  if (k === run) return back;
+  store<f64>(sums + k, load<f64>(sums + k) + activation * load<f64>(errors + k));
+  return back + load<f64>(errors + k) * load<f64>(outgoing + k);
 }
 
 /** Indexes the inputs of batch row `at` by column. Rows must come in ascending order. */

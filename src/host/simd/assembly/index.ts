@@ -14,7 +14,7 @@ import { softmaxLoss } from "./loss";
 import { batch, DOUBLE, gradient, INTEGER, length, squares, velocity, weights } from "./places";
 
 export { addRows, drainCells, placeBins, placeHistogram } from "./histogram";
-export { predicted } from "./loss";
+export { prediction } from "./loss";
 export { batch, length, reserve, squares, velocity, weights } from "./places";
 
 /** The cross-entropy of one row under the model, in nats. */

@@ -7,23 +7,26 @@ const LN2_LOW: f64 = 1.9082149292705877e-10;
 const UNDERFLOW_BELOW: f64 = -745.1332191019412;
 const EXPONENT_BIAS: i32 = 1023;
 
+let predicted: i32 = 0;
+
 /** The class with the largest output of the newest row; the first one on a tie. */
-export let predicted: i32 = 0;
+export function prediction(): i32 {
+  return predicted;
+}
 
 /** Turns the outputs into probabilities in place and returns the cross-entropy of the right class, in nats. */
 export function softmaxLoss(label: i32): f64 {
   const end = output + ((<usize>outputs) << DOUBLE);
-  let max = load<f64>(output);
-  let largest = max;
-  predicted = 0;
+  // The maximum is found without a branch, which would be unpredictable. A NaN among the outputs reaches the sum anyway.
+  let largest = v128.load64_splat(output);
+  let best: i32 = 0;
   for (let k: i32 = 1; k < outputs; k++) {
-    const x = load<f64>(output + ((<usize>k) << DOUBLE));
-    max = Math.max(max, x);
-    if (x > largest) {
-      largest = x;
-      predicted = k;
-    }
+    const x = v128.load64_splat(output + ((<usize>k) << DOUBLE));
+    best += (k - best) & i32x4.extract_lane(f64x2.gt(x, largest), 0);
+    largest = f64x2.pmax(largest, x);
   }
+  predicted = best;
+  const max = f64x2.extract_lane(largest, 0);
   const ofLabel = load<f64>(output + ((<usize>label) << DOUBLE)) - max;
   for (let at = output; at < end; at += 16) v128.store(at, exp(f64x2.sub(v128.load(at), f64x2.splat(max))));
   let sum: f64 = 0;
@@ -60,13 +63,22 @@ function exp(x: v128): v128 {
   const r = f64x2.sub(high, low);
   const lost = f64x2.sub(f64x2.sub(high, r), low);
   let sum = v128.load64_splat(SERIES);
-  for (let at = SERIES + 8; at < SERIES + 13 * 8; at += 8)
-    sum = f64x2.add(f64x2.mul(sum, r), v128.load64_splat(at));
+  sum = inline.always(fourTerms(sum, r, SERIES + 8));
+  sum = inline.always(fourTerms(sum, r, SERIES + 40));
+  sum = inline.always(fourTerms(sum, r, SERIES + 72));
   const y = f64x2.add(one, f64x2.add(r, f64x2.add(lost, f64x2.mul(f64x2.mul(r, r), sum))));
   // 2ᵏ⁺¹⁰⁰, which is never subnormal. Adding 2⁵² puts an integer into the low bits of a double.
   const power = i64x2.shl(f64x2.add(k, f64x2.splat(powerOfTwo(52) + <f64>(EXPONENT_BIAS + 100))), 52);
   const result = f64x2.mul(f64x2.mul(y, power), f64x2.splat(powerOfTwo(-100)));
   return v128.andnot(result, f64x2.lt(x, f64x2.splat(UNDERFLOW_BELOW)));
+}
+
+/** Four steps of Horner's rule, with the coefficients at this address. */
+function fourTerms(sum: v128, r: v128, at: usize): v128 {
+  const first = f64x2.add(f64x2.mul(sum, r), v128.load64_splat(at));
+  const second = f64x2.add(f64x2.mul(first, r), v128.load64_splat(at, 8));
+  const third = f64x2.add(f64x2.mul(second, r), v128.load64_splat(at, 16));
+  return f64x2.add(f64x2.mul(third, r), v128.load64_splat(at, 24));
 }
 
 /** ln x for x ≥ 1. The softmax sum is in that range, because one of its terms is e⁰. */
