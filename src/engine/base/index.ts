@@ -13,6 +13,7 @@ export {
 export { KeyHeap } from "./key-heap.ts";
 export type { Lanes } from "./lanes.ts";
 export { createLanes, lanesToHex, mix, mixNumber, mixString } from "./lanes.ts";
+export { memoizeByName, memoizeByObject, prefixed } from "./memoize.ts";
 export { editDistance, nearestName } from "./nearest-name.ts";
 export { parseJson } from "./parse-json.ts";
 export { percentText } from "./percent.ts";

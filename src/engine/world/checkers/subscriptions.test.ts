@@ -45,6 +45,20 @@ it("runs exactly the checkers whose detectors report a change, also beyond the f
   expect(concernedBy()).toEqual([DETECTORS]);
 });
 
+it("runs a checker only for the bits that it subscribes to", () => {
+  let found = 0;
+  const detector: ChangeDetector = { after: "turn", lookAt: () => found };
+  const subscriptions = new Subscriptions(
+    [1, 2, 3].map((changeBits) => [{ detector, changeBits }]),
+    [node],
+  );
+  const concerned = [1, 2, 4, 3, 1].map((changeBits) => {
+    found = changeBits;
+    return subscriptions.concernedBy(node).join();
+  });
+  expect(concerned).toEqual(["0,2", "1,2", "", "0,1,2", "0,2"]);
+});
+
 it("leaves no change of an earlier event in any detector", () => {
   const { detectors, concernedBy } = subscribed({ server: "server" });
   concernedBy(1, 40, 65);

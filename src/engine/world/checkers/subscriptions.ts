@@ -5,7 +5,6 @@
  * Invariants: a detector runs at most once per event, before any checker; no checker sees a change from an earlier event.
  */
 
-import { assert } from "../../base/index.ts";
 import { type Node, Rows } from "../../kernel/index.ts";
 
 /**
@@ -36,9 +35,11 @@ export interface Subscription {
   readonly changeBits: number;
 }
 
-/** A detector, the union of its subscribed bits, and their offset in the combined mask. */
-interface Post extends Subscription {
-  readonly shift: number;
+/** The checkers to run for the changes found so far. Few combinations occur, so each is computed once. */
+interface Selection {
+  readonly checkers: readonly number[];
+  /** The selections after one more change: by the detector's index, then by its change bits. */
+  readonly next: (Rows<Selection> | undefined)[];
 }
 
 /** Per node: the last dirty count seen, when a timed detector is due, and the detectors that await quiescence. */
@@ -48,7 +49,7 @@ interface Round {
   waiting: number;
 }
 
-const BITS_MAX = 31;
+const DETECTORS_MAX = 31;
 
 /** Is told what a detector has thrown. If it returns, the other detectors still run. */
 type OnError = (error: unknown, node: Node, detector: ChangeDetector) => void;
@@ -59,54 +60,48 @@ const rethrow: OnError = (error) => {
 
 type OfCheckers = readonly (readonly Subscription[] | undefined)[];
 
-/** Sets of `Post`s are represented as bit masks. The detectors whose bits do not fit go into a second `Subscriptions`. */
+/** Sets of detectors are represented as bit masks. Those that do not fit go into a second `Subscriptions`. */
 export class Subscriptions {
   private readonly overflow: Subscriptions | undefined;
-  /** Each checker's subscription mask; undefined for a checker that runs after every event. */
-  private readonly masks: readonly (number | undefined)[];
-  private readonly posts: readonly Post[];
+  /** Undefined for a checker that runs after every event. */
+  private readonly ofCheckers: OfCheckers;
+  private readonly detectors: readonly ChangeDetector[];
   private readonly ofTurn: number;
   private readonly onDirty: number;
   private readonly ofRest: number;
-  private readonly ofServers: readonly { readonly server: string; readonly posts: number }[];
+  private readonly ofServers: ReadonlyMap<string, number>;
   private readonly timed: readonly ChangeDetector[];
   private readonly rounds: readonly Round[];
-  /** The checkers to run, memoised by change mask: there are few combinations. */
-  private readonly known = new Rows<readonly number[]>();
-  private readonly unfiltered: readonly number[];
+  private readonly unfiltered: Selection;
   /** The detectors that currently hold a change. */
   private finders = 0;
   private readonly onError: OnError;
 
   constructor(all: OfCheckers, nodes: readonly Node[], onError = rethrow) {
     this.onError = onError;
-    const posts = postsOf(all.flatMap((subscriptions) => subscriptions ?? []));
-    const detectors = posts.map(({ detector }) => detector);
+    const wanted = new Set(
+      all.flatMap((subscriptions) => subscriptions?.map(({ detector }) => detector) ?? []),
+    );
+    const detectors = [...wanted].slice(0, DETECTORS_MAX);
     const fits = ({ detector }: Subscription): boolean => detectors.includes(detector);
-    const ofCheckers = all.map((subscriptions) => subscriptions?.filter(fits));
     const rest = all.map((subscriptions) => subscriptions?.filter((one) => !fits(one)) ?? []);
     this.overflow = rest.some(({ length }) => length > 0)
       ? new Subscriptions(rest, nodes, onError)
       : undefined;
-    const bitsOf = ({ detector, changeBits }: Subscription): number =>
-      changeBits << (posts[detectors.indexOf(detector)] as Post).shift;
     const those = (is: (after: Occasion) => unknown): number =>
       detectors.reduce((set, { after }, i) => (is(after) ? set | (1 << i) : set), 0);
-    this.masks = ofCheckers.map((subscriptions) =>
-      subscriptions?.reduce((mask, subscription) => mask | bitsOf(subscription), 0),
-    );
-    this.posts = posts;
+    this.ofCheckers = all;
+    this.detectors = detectors;
     this.ofTurn = those((after) => after === "turn");
     this.onDirty = those((after) => (typeof after === "object" ? after.orDirty : after === "dirty"));
     this.ofRest = those((after) => after === "rest");
     const servers = new Set(detectors.flatMap(({ after }) => serverOf(after) ?? []));
-    this.ofServers = Array.from(servers, (server) => ({
-      server,
-      posts: those((after) => serverOf(after) === server),
-    }));
+    this.ofServers = new Map(
+      Array.from(servers, (server) => [server, those((after) => serverOf(after) === server)]),
+    );
     this.timed = detectors.filter(({ dueUs }) => dueUs !== undefined);
     this.rounds = nodes.map(() => ({ count: -1, dueUs: Number.POSITIVE_INFINITY, waiting: 0 }));
-    this.unfiltered = this.behind(0);
+    this.unfiltered = { checkers: [...all.keys()].filter((i) => all[i] === undefined), next: [] };
   }
 
   /** The indices of the checkers to run for the latest event in `node`. Call once per event. */
@@ -134,7 +129,7 @@ export class Subscriptions {
       asked |= round.waiting;
       round.waiting = 0;
     }
-    return asked === 0 ? this.unfiltered : this.ask(asked, node, round);
+    return asked === 0 ? this.unfiltered.checkers : this.ask(asked, node, round);
   }
 
   /** Call after the world is restored to another moment. */
@@ -145,27 +140,28 @@ export class Subscriptions {
 
   private clearChanges(): void {
     for (; this.finders !== 0; this.finders &= this.finders - 1)
-      this.firstOf(this.finders).detector.change = undefined;
+      (this.detectors[lowestBit(this.finders)] as ChangeDetector).change = undefined;
   }
 
   private ask(asked: number, node: Node, round: Round): readonly number[] {
     this.clearChanges();
-    let open = 0;
+    let selection = this.unfiltered;
     for (let left = asked; left !== 0; left &= left - 1) {
-      const post = this.firstOf(left);
+      const index = lowestBit(left);
+      const detector = this.detectors[index] as ChangeDetector;
       let changeBits = 0;
       try {
-        changeBits = post.detector.lookAt(node);
+        changeBits = detector.lookAt(node);
       } catch (error) {
-        this.onError(error, node, post.detector);
+        this.onError(error, node, detector);
       }
       if (changeBits === AGAIN) round.waiting |= left & -left;
       else if (changeBits !== 0) {
         this.finders |= left & -left;
-        open |= (changeBits & post.changeBits) << post.shift;
+        selection = selection.next[index]?.get(changeBits) ?? this.extend(selection, index, changeBits);
       }
     }
-    return open === 0 ? this.unfiltered : (this.known.get(open) ?? this.behind(open));
+    return selection.checkers;
   }
 
   private firstDueUs(node: Node): number {
@@ -180,20 +176,26 @@ export class Subscriptions {
     return us;
   }
 
-  private firstOf(posts: number): Post {
-    return this.posts[31 - Math.clz32(posts & -posts)] as Post;
-  }
-
   private ofServer(name: string | undefined): number {
     if (name === undefined) return 0;
-    return this.ofServers.find(({ server }) => server === name)?.posts ?? 0;
+    return this.ofServers.get(name) ?? 0;
   }
 
-  private behind(open: number): readonly number[] {
-    const places = this.masks.flatMap((mask, i) => (mask === undefined || (mask & open) !== 0 ? [i] : []));
-    this.known.set(open, places);
-    return places;
+  private extend(before: Selection, index: number, changeBits: number): Selection {
+    const matches = (one: Subscription): boolean =>
+      one.detector === this.detectors[index] && (one.changeBits & changeBits) !== 0;
+    const checkers = [...this.ofCheckers.keys()].filter(
+      (i) => before.checkers.includes(i) || this.ofCheckers[i]?.some(matches),
+    );
+    const selection = { checkers, next: [] };
+    before.next[index] ??= new Rows();
+    before.next[index].set(changeBits, selection);
+    return selection;
   }
+}
+
+function lowestBit(set: number): number {
+  return 31 - Math.clz32(set & -set);
 }
 
 function serverOf(after: Occasion): string | undefined {
@@ -203,19 +205,4 @@ function serverOf(after: Occasion): string | undefined {
 /** Everything sent at this instant has arrived, and nobody waits for a scheduler. */
 function isAtRest({ arrivals, ready }: Node): boolean {
   return arrivals.length === 0 && ready.length === 0;
-}
-
-/** As many of the detectors as have room for their bits. */
-function postsOf(subscriptions: readonly Subscription[]): readonly Post[] {
-  const wanted = new Map<ChangeDetector, number>();
-  for (const { detector, changeBits } of subscriptions)
-    wanted.set(detector, (wanted.get(detector) ?? 0) | changeBits);
-  let bits = 0;
-  return Array.from(wanted).flatMap(([detector, changeBits]) => {
-    const shift = bits;
-    const width = 32 - Math.clz32(changeBits);
-    assert(width <= BITS_MAX, `a change detector has at most ${BITS_MAX} bits`);
-    bits += width;
-    return bits <= BITS_MAX ? [{ detector, changeBits, shift }] : [];
-  });
 }

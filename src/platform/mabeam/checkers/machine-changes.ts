@@ -33,9 +33,10 @@ function lookAgain(node: Node, last: SeenMachine | undefined): Seen<SeenMachine,
 }
 
 function changeOf(before: VariablesState | undefined, after: VariablesState): MachineChange {
-  const known = new Set(before?.proposals);
   const proposals =
-    before?.proposals === after.proposals ? [] : after.proposals.filter((proposal) => !known.has(proposal));
+    before?.proposals === after.proposals
+      ? []
+      : after.proposals.filter((proposal) => !before?.proposals.includes(proposal));
   const variables =
     before?.variables === after.variables
       ? []

@@ -5,8 +5,7 @@ import type { Checker, WorldView } from "../../../engine/world/checkers/checker.
 import type { Memory } from "../../../engine/world/checkers/memory/memory.ts";
 import { turnsOf } from "../../../engine/world/checkers/turns.ts";
 import { watch } from "../../../engine/world/checkers/watch.ts";
-import type { AgentView } from "../agents/index.ts";
-import { joinAgentChanges } from "./agents-at.ts";
+import { type AgentVersions, joinAgentChanges } from "./agents-at.ts";
 import { joinMachineChanges, type MachineChange } from "./machine-changes.ts";
 
 /** A checker's callbacks, each returning a violation or undefined, and the state that they keep. */
@@ -14,8 +13,8 @@ export interface Inspection {
   readonly memory: readonly Memory[];
   /** The variables of the node's server have changed. */
   readonly ofChange?: (change: MachineChange, node: Node) => string | undefined;
-  /** The process of an agent has changed. */
-  readonly ofAgent?: (agent: AgentView) => string | undefined;
+  /** An agent has other versions, or has run since a variable or proposal changed. */
+  readonly ofAgent?: (agent: AgentVersions) => string | undefined;
   /** The server of this name has run in a node. Calls `compared` when there was something to compare. */
   readonly ofServer?: {
     readonly name: string;
@@ -55,6 +54,7 @@ export function variablesChecker(
           const change = changes.change;
           if (change !== undefined && ofChange !== undefined) {
             compared();
+            if (change.variables.length > 0 || change.proposals.length > 0) agents?.recheck();
             const text = ofChange(change, node);
             if (text !== undefined) return text;
           }

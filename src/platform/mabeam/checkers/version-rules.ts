@@ -1,9 +1,10 @@
 /** V5 and V8: the versions of a variable follow each other without gap, and are the same everywhere. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
+import { serverStateOf } from "../../../engine/otp/index.ts";
 import { AppendMap } from "../../../engine/world/checkers/memory/append-map.ts";
 import { SmallMap } from "../../../engine/world/checkers/memory/small-map.ts";
-import { readAgent } from "../agents/index.ts";
+import { LEARNER, type LearnerState } from "../agents/index.ts";
 import { changeOf, findProposal, type VariableValue, variableOf } from "../variables/index.ts";
 import type { MachineChange } from "./machine-changes.ts";
 import { firstProblem, variablesChecker } from "./variables-checker.ts";
@@ -137,9 +138,10 @@ function usedVersion(
   for (const node of nodes) {
     const pid = node.names.get(agent);
     const process = pid === undefined ? undefined : node.find(pid);
-    const view = process === undefined ? undefined : readAgent(process);
-    if (view?.incarnation !== incarnation) continue;
-    return view.applied.find((value) => value.variable === variable)?.version ?? 0;
+    const server = process && serverStateOf(process);
+    if (server?.module !== LEARNER) continue;
+    const state = server.state as LearnerState;
+    if (state.incarnation === incarnation) return state.learnt.applied[variable]?.version ?? 0;
   }
   return undefined;
 }

@@ -1,9 +1,41 @@
 /** V2 and V3: whose votes count, and that a decision is what the rule says of them. */
 
-import { needsVote, tallyOf, VOTING_RULES, variableOf, verdictOfTally } from "../variables/index.ts";
+import { memoizeByObject } from "../../../engine/base/index.ts";
+import {
+  needsVote,
+  type Proposal,
+  tallyOf,
+  VOTING_RULES,
+  variableOf,
+  verdictOfTally,
+} from "../variables/index.ts";
 import { firstProblem, variablesChecker } from "./variables-checker.ts";
 
 const SOURCE = "Agreement on variables, invariant";
+
+/** Memoised, like the recount below, because the replicas of a proposal are usually one object. */
+const wrongVoteIn = memoizeByObject(({ votes, electorate }: Proposal): string | null => {
+  const voters = new Set<string>();
+  const electors = new Map(electorate.map(({ agent, incarnation }) => [agent, incarnation]));
+  for (const { agent, incarnation } of votes) {
+    if (voters.has(agent)) return `two votes of ${agent} on`;
+    voters.add(agent);
+    if (electors.get(agent) !== incarnation) return `a vote of ${agent}, which is not in the electorate of`;
+  }
+  return null;
+});
+
+const wrongDecisionOf = memoizeByObject(
+  ({ rule, electorate, votes, transitions }: Proposal): string | null => {
+    const decided = transitions.find(({ state }) => state === "accepted" || state === "rejected");
+    if (decided === undefined) return null;
+    const counted = votes.filter(({ index }) => index <= decided.index);
+    const verdict = verdictOfTally(VOTING_RULES[rule], tallyOf(electorate, counted));
+    if (verdict === decided.state) return null;
+    const accepts = counted.filter(({ decision }) => decision === "accept").length;
+    return `${decided.state} with ${accepts} of ${electorate.length} in favour: by ${rule} it is ${verdict ?? "undecided"}`;
+  },
+);
 
 /** V2. */
 export const votesCountOnce = variablesChecker(
@@ -16,16 +48,9 @@ export const votesCountOnce = variablesChecker(
   () => ({
     memory: [],
     ofChange: ({ proposals }, node) =>
-      firstProblem(proposals, ({ number, votes, electorate }) => {
-        const voters = new Set<string>();
-        const electors = new Map(electorate.map(({ agent, incarnation }) => [agent, incarnation]));
-        return firstProblem(votes, ({ agent, incarnation }) => {
-          if (voters.has(agent)) return `${node.name} counts two votes of ${agent} on proposal ${number}`;
-          voters.add(agent);
-          return electors.get(agent) === incarnation
-            ? undefined
-            : `${node.name} counts a vote of ${agent}, which is not in the electorate of proposal ${number}`;
-        });
+      firstProblem(proposals, (proposal) => {
+        const wrong = wrongVoteIn(proposal);
+        return wrong === null ? undefined : `${node.name} counts ${wrong} proposal ${proposal.number}`;
       }),
   }),
 );
@@ -48,18 +73,13 @@ export const decisionFollowsRule = variablesChecker(
   () => ({
     memory: [],
     ofChange: ({ after, proposals }, node) =>
-      firstProblem(proposals, ({ number, changes, rule, protocol, electorate, votes, transitions }) => {
+      firstProblem(proposals, (proposal) => {
+        const { number, changes, protocol } = proposal;
         if (protocol !== undefined) return undefined;
         if (!changes.some(({ variable }) => needsVote(variableOf(after, variable)?.spec ?? {})))
           return undefined;
-        const decided = transitions.find(({ state }) => state === "accepted" || state === "rejected");
-        if (decided === undefined) return undefined;
-        const counted = votes.filter(({ index }) => index <= decided.index);
-        const verdict = verdictOfTally(VOTING_RULES[rule], tallyOf(electorate, counted));
-        if (verdict === decided.state) return undefined;
-        const accepts = counted.filter(({ decision }) => decision === "accept").length;
-        const said = `${accepts} of ${electorate.length} in favour`;
-        return `${node.name} holds proposal ${number} as ${decided.state} with ${said}: by ${rule} it is ${verdict ?? "undecided"}`;
+        const wrong = wrongDecisionOf(proposal);
+        return wrong === null ? undefined : `${node.name} holds proposal ${number} as ${wrong}`;
       }),
   }),
 );

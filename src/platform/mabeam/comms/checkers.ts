@@ -1,12 +1,17 @@
-/** The invariants of the Comms hub. They look after each of its turns, and so need no change detector. */
+/** The invariants of the Comms hub. They look after each of its turns. */
 
 import type { Node, Pid, Process } from "../../../engine/kernel/index.ts";
 import { serverStateOf } from "../../../engine/otp/index.ts";
 import type { Checker } from "../../../engine/world/checkers/checker.ts";
 import { SmallMap } from "../../../engine/world/checkers/memory/small-map.ts";
+import type { Subscription } from "../../../engine/world/checkers/subscriptions.ts";
 import { watch } from "../../../engine/world/checkers/watch.ts";
 import type { HubState } from "./hub.ts";
 import { COMMS } from "./protocol.ts";
+
+const HUB_TURNS: readonly Subscription[] = [
+  { detector: { after: { server: COMMS }, lookAt: () => 1 }, changeBits: 1 },
+];
 
 /** The hub's state, if it has just had a turn. */
 function hubAfterTurn({ ran }: Node): HubState | undefined {
@@ -19,7 +24,8 @@ function problemOf({ jobs, received, answered, runningMax, queuedMax }: HubState
   const running = jobs.filter(({ helper }) => helper !== null).length;
   if (running > runningMax || jobs.length > runningMax + queuedMax)
     return `runs ${running} requests and queues ${jobs.length - running}, beyond its limits`;
-  const keys = jobs.flatMap(({ key }) => key ?? []);
+  if (jobs.length < 2) return undefined;
+  const keys = jobs.map(({ key }) => key).filter((key) => key != null);
   return new Set(keys).size < keys.length ? "runs two requests with the same key" : undefined;
 }
 
@@ -30,6 +36,7 @@ export const commsAnswersAll: Checker = {
   create: () =>
     watch({
       memory: [],
+      subscriptions: HUB_TURNS,
       appliesTo: (node) => (hubAfterTurn(node)?.received ?? 0) > 0,
       look(node, compared) {
         const hub = hubAfterTurn(node);
@@ -50,6 +57,7 @@ export const subscribersAreAlive: Checker = {
     const noticed = new SmallMap<number, { readonly pid: Pid; readonly atUs: number } | undefined>();
     return watch({
       memory: [noticed],
+      subscriptions: HUB_TURNS,
       appliesTo: (node) => (hubAfterTurn(node)?.subscriptions.length ?? 0) > 0,
       look(node, compared) {
         const hub = hubAfterTurn(node);

@@ -83,7 +83,9 @@ function watchLiveness(world: WorldView, host: RaftHost): RunningChecker {
     blame: (node) => node.currentSeq,
     look({ nowUs }, compared) {
       const { network, inputs = [] } = world;
-      const servers = world.nodes.flatMap((node) => serverOn(node, host) ?? []);
+      const servers = world.nodes
+        .map((node) => serverOn(node, host))
+        .filter((server) => server !== undefined);
       if (servers.length === 0) return undefined;
       dueUs.value = nowUs + Math.min(...servers.map(({ raft }) => raft.config.heartbeatUs));
       if (network === undefined) return undefined;

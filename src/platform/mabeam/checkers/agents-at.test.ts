@@ -1,0 +1,30 @@
+import { expect, it } from "vitest";
+import { Team } from "../../../dev/testkit/agents/team.ts";
+import { createChecks } from "../../../engine/world/checks.ts";
+import { variablesChecker } from "./variables-checker.ts";
+
+const SECOND = 1_000_000;
+
+it("checks a working agent again after a rewind, a proposal or a new version, and not in between", () => {
+  const learner = { stepsPerTask: 1, batchSize: 4, evaluateEveryTasks: 1_000, trialEveryTasks: 0 };
+  const team = new Team({ seed: 4, nodes: 3, agentsPerNode: 1, learner, initialRate: 0.0005 });
+  const checked = new Set<string>();
+  const spy = variablesChecker({ id: "spy", title: "", source: "" }, () => ({
+    memory: [],
+    ofChange: () => undefined,
+    ofAgent: ({ agent, applied }) => void checked.add(`${agent} v${applied[0]?.version}`),
+  }));
+  const checks = createChecks([spy], { nodes: team.nodes });
+  team.observer = (node) => checks.afterEvent(node);
+  const checkedNext = (): readonly string[] => {
+    checked.clear();
+    team.run(team.nowUs + 3 * SECOND);
+    return [...checked].filter((text) => text.startsWith("agent-2"));
+  };
+  expect(checkedNext()).toContain("agent-2 v1");
+  expect(checkedNext()).toEqual([]);
+  checks.restore(checks.capture());
+  expect(checkedNext()).toEqual(["agent-2 v1"]);
+  team.propose(0, "learning_rate", 0.01);
+  expect(checkedNext()).toEqual(["agent-2 v1", "agent-2 v2"]);
+});
