@@ -43,7 +43,7 @@ interface Placed {
 /** The newest `count` of a log. */
 function factsOf(node: Node, log: ObservationLog, count: number): Placed[] {
   const placed: Placed[] = [];
-  for (const [atUs, facts] of [...(node.observations[log.name] ?? [])].reverse()) {
+  for (const [atUs, facts] of [...(node.observations.read()[log.name] ?? [])].reverse()) {
     if (placed.length >= count) break;
     for (const fact of facts.slice(-count) as ConsoleFact[]) placed.push({ atUs, node, fact });
   }

@@ -26,7 +26,7 @@ import { Inbound } from "./inbound.ts";
 import type { Later } from "./later.ts";
 import { spawnProcess } from "./lifecycle.ts";
 import type { NodeOptions } from "./node-options.ts";
-import type { Observations } from "./observations.ts";
+import { ObservationStore } from "./observations.ts";
 import { type Process, STATUS } from "./process.ts";
 import { NodeContext } from "./process-context.ts";
 import { REPLAY_BUFFER, type ReplayBuffer } from "./replay-buffer.ts";
@@ -62,7 +62,7 @@ export class Node {
   onEmit: ((event: string, data: Term, seq: number) => void) | undefined = undefined;
   /** An observer called for every `ctx.reportOutcome`. */
   onOutcome: ((inputSeq: number, refusal: string | undefined) => void) | undefined = undefined;
-  observations: Observations = {};
+  observations = new ObservationStore();
 
   nowUs = 0;
   up = false;

@@ -2,7 +2,7 @@
  * Facts that processes leave for observers with `ctx.observe`. They outlive the process and its node, and are rewound with
  * the run. Simulated code cannot read them, so they are neither traced nor hashed.
  *
- * Invariant: immutable, so a snapshot is one reference.
+ * Invariant: what a reader or a snapshot has been given never changes, so a snapshot is one reference.
  */
 
 import type { Term } from "./term.ts";
@@ -15,23 +15,51 @@ export interface ObservationLog {
 
 export type Observations = Readonly<Record<string, ReadonlyMap<number, readonly Term[]>>>;
 
-export function withObservation(
-  all: Observations,
-  log: ObservationLog,
-  key: number,
-  fact: Term,
-): Observations {
-  const facts = new Map(all[log.name]);
-  facts.set(key, [...(facts.get(key) ?? []), fact]);
-  if (facts.size > log.keysKept) facts.delete(Math.min(...facts.keys()));
-  return { ...all, [log.name]: facts };
+/** Facts are written far more often than read, so a log is copied on the first write after a read and then grows in place. */
+export class ObservationStore {
+  private all: Observations;
+  /** By name, the logs that no reader has seen, each with the list that was last written. */
+  private readonly unshared = new Map<
+    string,
+    { readonly facts: Map<number, readonly Term[]>; last: Term[] }
+  >();
+
+  constructor(all: Observations = {}) {
+    this.all = all;
+  }
+
+  read(): Observations {
+    if (this.unshared.size > 0) this.unshared.clear();
+    return this.all;
+  }
+
+  add({ name, keysKept }: ObservationLog, key: number, fact: Term): void {
+    let log = this.unshared.get(name);
+    if (log === undefined) {
+      log = { facts: new Map(this.all[name]), last: [] };
+      this.unshared.set(name, log);
+      this.all = { ...this.all, [name]: log.facts };
+    }
+    const { facts } = log;
+    if (facts.get(key) !== log.last) {
+      log.last = facts.get(key)?.slice() ?? [];
+      facts.set(key, log.last);
+    }
+    log.last.push(fact);
+    if (facts.size <= keysKept) return;
+    let oldest = key;
+    for (const other of facts.keys()) oldest = Math.min(oldest, other);
+    facts.delete(oldest);
+  }
 }
 
 /** What all nodes have observed under a key, node by node and oldest first. */
 export function readObservations<Fact>(
-  nodes: readonly { readonly observations: Observations }[],
+  nodes: readonly { readonly observations: ObservationStore }[],
   log: ObservationLog,
   key: number,
 ): readonly Fact[] {
-  return nodes.flatMap(({ observations }) => (observations[log.name]?.get(key) ?? []) as readonly Fact[]);
+  return nodes.flatMap(
+    ({ observations }) => (observations.read()[log.name]?.get(key) ?? []) as readonly Fact[],
+  );
 }

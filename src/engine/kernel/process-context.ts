@@ -11,7 +11,7 @@ import { writeOrRaise } from "./disk-calls.ts";
 import { spawnProcess } from "./lifecycle.ts";
 import * as links from "./link-calls.ts";
 import { peersOf } from "./node-control.ts";
-import { type ObservationLog, withObservation } from "./observations.ts";
+import type { ObservationLog } from "./observations.ts";
 import type { AliasMode } from "./process.ts";
 import { type ProcessInfoItem, processInfo } from "./process-info.ts";
 import { SIGNAL } from "./signal.ts";
@@ -234,8 +234,7 @@ export class NodeContext extends TableContext implements Context {
   }
   observe(log: ObservationLog, key: number | "now", fact: Term): void {
     const node = this.home;
-    if (!isReplaying(node))
-      node.observations = withObservation(node.observations, log, key === "now" ? node.nowUs : key, fact);
+    if (!isReplaying(node)) node.observations.add(log, key === "now" ? node.nowUs : key, fact);
   }
   connectedNodes(): readonly number[] {
     const node = this.home;

@@ -13,7 +13,7 @@ import { type ArmedFault, patchModules } from "./fault-points.ts";
 import type { Incoming } from "./inbound.ts";
 import { type Later, TIMER } from "./later.ts";
 import type { Node } from "./node.ts";
-import type { Observations } from "./observations.ts";
+import { ObservationStore, type Observations } from "./observations.ts";
 import { copyPids } from "./pid-set.ts";
 import { Process, ProcessParts } from "./process.ts";
 import type { StreamsSnapshot } from "./streams.ts";
@@ -99,7 +99,7 @@ export function takeSnapshot(node: Node): NodeSnapshot {
     streams: node.streams.snapshot(),
     hash: node.trace.hash(),
     traceSeq: node.trace.seq,
-    observations: node.observations,
+    observations: node.observations.read(),
   };
 }
 
@@ -123,7 +123,7 @@ export function restoreSnapshot(node: Node, snapshot: NodeSnapshot, knownSeq = s
   node.disk = new Disk(snapshot.disk);
   node.clock = snapshot.clock;
   node.held = snapshot.held;
-  node.observations = snapshot.observations;
+  node.observations = new ObservationStore(snapshot.observations);
   node.armedFaults = snapshot.armedFaults;
   if (node.patched !== snapshot.patched) patchModules(node, snapshot.patched);
   node.connected = new Set(snapshot.connected);

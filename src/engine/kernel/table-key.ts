@@ -7,6 +7,7 @@
  * Invariant: equal keys have equal hashes. The hash affects only lookup, never anything that a process can observe.
  */
 
+import { memoizeByName } from "../base/index.ts";
 import type { Pid, Ref } from "./term.ts";
 
 /** What a row of a table is found by: a scalar, or a tuple of such keys. */
@@ -44,8 +45,12 @@ function isAlike(a: readonly TableKey[], b: readonly TableKey[]): boolean {
 
 const isTuple = Array.isArray as (key: TableKey) => key is readonly TableKey[];
 
+/** From this length on, looking up the sum of a key that recurs is faster than computing it. */
+const LONG_KEY = 13;
+const sumOfLongKey = memoizeByName(sumOfLetters);
+
 function sumOf(key: TableKey): number {
-  if (typeof key === "string") return sumOfLetters(key);
+  if (typeof key === "string") return key.length < LONG_KEY ? sumOfLetters(key) : sumOfLongKey(key);
   if (typeof key === "number") return (key | 0) === key ? key & SMALL : sumOfLetters(String(key));
   if (isTuple(key)) return sumOfTuple(key);
   // A malformed message may supply an invalid key, which must not stop the run.

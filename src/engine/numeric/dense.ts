@@ -39,3 +39,10 @@ export function isBounded(a: Float64Array | Float32Array, limit: number): boolea
   for (let i = 0; i < a.length; i++) if (!(Math.abs(a[i] as number) <= limit)) return false;
   return true;
 }
+
+/** Whether two arrays hold the same numbers. 0 and −0 differ. */
+export function isSameVector(a: Float32Array | Uint8Array, b: Float32Array | Uint8Array): boolean {
+  if (a.length !== b.length) return false;
+  for (let i = 0; i < a.length; i++) if (!Object.is(a[i], b[i])) return false;
+  return true;
+}

@@ -9,7 +9,7 @@ export {
 } from "./cholesky.ts";
 export type { Interval } from "./confidence.ts";
 export { meanInterval, meanIntervalOfMoments, studentT975 } from "./confidence.ts";
-export { dot, euclideanNorm, interpolate, isBounded } from "./dense.ts";
+export { dot, euclideanNorm, interpolate, isBounded, isSameVector } from "./dense.ts";
 export type { Distribution } from "./distribution.ts";
 export { meanOf, quantileOf, sample, sampleDurationUs } from "./distribution.ts";
 export { exp, power } from "./exp.ts";

@@ -18,7 +18,7 @@ export const HOLD_MARGIN_US = 20_000;
 
 function factsIn<Fact>(nodes: readonly Node[], log: ObservationLog): (readonly [key: number, fact: Fact])[] {
   return nodes
-    .flatMap(({ observations }) => [...(observations[log.name] ?? [])])
+    .flatMap(({ observations }) => [...(observations.read()[log.name] ?? [])])
     .flatMap(([key, facts]) => facts.map((fact) => [key, fact as Fact] as const))
     .sort(([a], [b]) => a - b);
 }

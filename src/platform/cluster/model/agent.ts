@@ -190,7 +190,8 @@ function* tick(ctx: Context, before: AgentState): Blocking<AgentState> {
   noteAttempt(ctx, "inputs", state.data.tasks > 0 && optionsOf(state) !== undefined);
   stayEnrolled(ctx, state);
   subscribeTo(ctx, rosterTopic(state.spec.id));
-  const next = yield* refreshStatus(ctx, { ...state, events: syncEvents(ctx, state.events) });
+  const events = syncEvents(ctx, state.events);
+  const next = yield* refreshStatus(ctx, events === state.events ? state : { ...state, events });
   return searchVariables(ctx, yield* beginTask(ctx, next));
 }
 

@@ -19,8 +19,8 @@ export function queueJob(ctx: Context, state: AgentState, flops: number, result:
   const leftUs = virtualDurationUs(flops, state.spec.config.flopsPerSecond);
   const firstHeld = state.jobs.findIndex(isHeld);
   const at = firstHeld < 0 ? state.jobs.length : firstHeld;
-  const next = { ...state, jobs: state.jobs.toSpliced(at, 0, { leftUs, result }) };
-  return at === 0 ? spendSlice(ctx, next) : next;
+  const jobs = state.jobs.toSpliced(at, 0, { leftUs, result });
+  return { ...state, jobs: at === 0 ? spendSlice(ctx, jobs) : jobs };
 }
 
 /** A held job does not run, and later ones pass it. */
@@ -34,15 +34,17 @@ export function continueJobs(
   state: AgentState,
   finish: (ctx: Context, state: AgentState, result: JobResult) => AgentState,
 ): AgentState {
-  const [job, ...jobs] = state.jobs;
-  return spendSlice(ctx, job?.leftUs === 0 ? finish(ctx, { ...state, jobs }, job.result) : state);
+  const job = state.jobs[0];
+  const next = job?.leftUs === 0 ? finish(ctx, { ...state, jobs: state.jobs.slice(1) }, job.result) : state;
+  const jobs = spendSlice(ctx, next.jobs);
+  return jobs === next.jobs ? next : { ...next, jobs };
 }
 
-function spendSlice(ctx: Context, state: AgentState): AgentState {
-  const [job, ...rest] = state.jobs;
-  if (job === undefined || isHeld(job)) return state;
+function spendSlice(ctx: Context, jobs: readonly Job[]): readonly Job[] {
+  const job = jobs[0];
+  if (job === undefined || isHeld(job)) return jobs;
   const sliceUs = Math.min(SLICE_US, job.leftUs);
   ctx.spend(sliceUs);
   ctx.send(ctx.self, SLICE_OVER);
-  return { ...state, jobs: [{ ...job, leftUs: job.leftUs - sliceUs }, ...rest] };
+  return jobs.with(0, { ...job, leftUs: job.leftUs - sliceUs });
 }

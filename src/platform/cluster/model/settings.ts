@@ -5,6 +5,7 @@
  * With `configPush` the server also pushes each change, and the agent acts on it without waiting for its next task.
  */
 
+import { memoizeByObject } from "../../../engine/base/index.ts";
 import type { Context } from "../../../engine/kernel/index.ts";
 import {
   type ConfigSchema,
@@ -72,9 +73,10 @@ export function validationPauseUs({ validateEveryMs }: AgentSettings, teamSize: 
   return 1_000 * Math.max(validateEveryMs, Math.min(stretchedMs, VALIDATION_SCHEDULE.lastMs));
 }
 
-export function agentSettingsIn(all: Settings): AgentSettings {
-  return Object.fromEntries(Object.entries(PATHS).map(([key, path]) => [key, all[path]])) as AgentSettings;
-}
+export const agentSettingsIn = memoizeByObject(
+  (all: Settings) =>
+    Object.fromEntries(Object.entries(PATHS).map(([key, path]) => [key, all[path]])) as AgentSettings,
+);
 
 export function changedSettings(
   before: AgentSettings,
@@ -88,7 +90,9 @@ export function changedSettings(
 
 function withSettings(state: AgentState, settings: AgentSettings): AgentState {
   const { spec } = state;
-  const config = { ...spec.config, trialEveryTasks: trialPauseTasks(settings, spec.teamSize) };
+  const trialEveryTasks = trialPauseTasks(settings, spec.teamSize);
+  if (settings === state.settings && trialEveryTasks === spec.config.trialEveryTasks) return state;
+  const config = { ...spec.config, trialEveryTasks };
   return { ...state, spec: { ...spec, config }, settings };
 }
 

@@ -11,11 +11,10 @@ import { record } from "../../foundation/telemetry/index.ts";
 import { endTask, getDataset, optionsOf, takeModel } from "../../mabeam/agents/index.ts";
 import {
   averageWithPeer,
-  emptyPredictions,
-  evaluate,
   flopsOfForward,
   type StepOptions,
   trainSteps,
+  validationOf,
 } from "../../mabeam/learning/index.ts";
 import type { AgentState, Track } from "./agent-state.ts";
 import { queueJob } from "./jobs.ts";
@@ -44,7 +43,7 @@ export function startTask(ctx: Context, state: AgentState): AgentState {
     const outcome =
       steps === 0
         ? { model, cursor, diverged: false as const, lossMean: learnt.lastLoss ?? 0, flops: 0 }
-        : trainSteps(model, dataset, { ...settings, steps, cursor }, createPrng("task", seed));
+        : trainSteps(model, dataset, { steps, cursor, ...settings }, createPrng("task", seed));
     return {
       outcome: isEchoed ? { ...outcome, cursor } : outcome,
       steps,
@@ -56,7 +55,10 @@ export function startTask(ctx: Context, state: AgentState): AgentState {
   const control = { model: twin.outcome.model, cursor: twin.outcome.cursor, examples: twin.examples };
   const next: AgentState = {
     ...state,
-    spec: { ...spec, config: { ...spec.config, stepsPerTask: own.steps } },
+    spec:
+      own.steps === spec.config.stepsPerTask
+        ? spec
+        : { ...spec, config: { ...spec.config, stepsPerTask: own.steps } },
     training: own.outcome,
     pending: { examples: own.examples, control },
     gossip: null,
@@ -107,14 +109,14 @@ export function validate(ctx: Context, state: AgentState): AgentState {
   const { spec, learnt } = state;
   const { tasks } = learnt;
   const heldOut = getDataset(ctx, spec.config.heldOut);
-  const predictions = emptyPredictions(heldOut);
-  const { accuracy, loss, rows } = evaluate(learnt.model, heldOut, predictions);
-  const controlAccuracy = evaluate(learnt.control.model, heldOut).accuracy;
+  const { evaluation, predictions } = validationOf(learnt.model, heldOut);
+  const { accuracy, loss, rows } = evaluation;
+  const controlAccuracy = validationOf(learnt.control.model, heldOut).evaluation.accuracy;
   record(ctx, "agent.evaluated", { agent: spec.id, accuracy, loss, tasks, rows });
   const next: AgentState = {
     ...state,
     learnt: { ...learnt, lastAccuracy: accuracy, validationLoss: loss, controlAccuracy },
-    predictions,
+    predictions: predictions.slice(),
     validatedUs: ctx.now(),
   };
   const report = { accuracy, loss, controlAccuracy, tasks, ...(heldOut.targets && { metric: "r2" }) };

@@ -1,5 +1,6 @@
 /** The parameters that choose the network, its optimiser, and how agents train and validate it. */
 
+import { memoizeByObject } from "../../../engine/base/index.ts";
 import type { ParameterSpec, Parameters } from "../../../engine/world/scenario.ts";
 import type { NetworkSettings } from "../../mabeam/agents/index.ts";
 import { DIGITS_SHAPE, OPTIMISERS } from "../../mabeam/learning/index.ts";
@@ -33,9 +34,7 @@ export const TRAINING_PARAMETERS: readonly ParameterSpec[] = SPECS.map((spec) =>
 }));
 
 /** Also of boot arguments, which lack the defaults. */
-export function trainingOf(parameters: object): Training {
-  return { ...DEFAULTS, ...parameters };
-}
+export const trainingOf = memoizeByObject((parameters: object): Training => ({ ...DEFAULTS, ...parameters }));
 
 /** The initial optimiser and width, if they are variables. Choosing another initial value makes them so. */
 export function networkOf(parameters: object): NetworkSettings | undefined {

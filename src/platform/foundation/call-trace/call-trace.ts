@@ -7,6 +7,7 @@
  * Invariant: spans are observations, so they change neither a run nor its hash.
  */
 
+import { memoizeByName } from "../../../engine/base/index.ts";
 import type { Context, Node, ObservationLog, Term } from "../../../engine/kernel/index.ts";
 import { isFlagOff } from "../feature-flags/index.ts";
 
@@ -29,9 +30,7 @@ export type TracedCall = {
 type End = { readonly key: string; readonly atUs: number };
 type Fact = End | (TracedCall & { readonly key?: string });
 
-function logOf(call: string): ObservationLog {
-  return { name: `call/${call}`, keysKept: INTERVALS_KEPT };
-}
+const logOf = memoizeByName((call): ObservationLog => ({ name: `call/${call}`, keysKept: INTERVALS_KEPT }));
 
 function note(ctx: Context, call: string, nowUs: number, fact: Fact): void {
   ctx.observe(logOf(call), Math.floor(nowUs / INTERVAL_US), fact);
@@ -41,10 +40,11 @@ function note(ctx: Context, call: string, nowUs: number, fact: Fact): void {
 export function traceCall(
   ctx: Context,
   call: string,
-  span: Pick<TracedCall, "startUs" | "isFailed" | "argument" | "answer">,
+  { startUs, isFailed, argument, answer }: Pick<TracedCall, "startUs" | "isFailed" | "argument" | "answer">,
 ): void {
   const endUs = ctx.now();
-  note(ctx, call, endUs, { ...span, node: ctx.node, isBlocking: isFlagOff(ctx, call), endUs });
+  const isBlocking = isFlagOff(ctx, call);
+  note(ctx, call, endUs, { node: ctx.node, isBlocking, startUs, endUs, isFailed, argument, answer });
 }
 
 export function traceBegin(ctx: Context, call: string, key: string): void {
@@ -60,7 +60,7 @@ export function traceEnd(ctx: Context, call: string, key: string): void {
 
 /** The recent operations of all nodes, in the order of their beginning. */
 export function readCallTrace(nodes: readonly Node[], call: string): readonly TracedCall[] {
-  const logs = nodes.flatMap(({ observations }) => observations[logOf(call).name] ?? []);
+  const logs = nodes.flatMap(({ observations }) => observations.read()[logOf(call).name] ?? []);
   // Before this, some node may have forgotten an end, and the span would look lost.
   const completeFromUs = Math.max(
     0,

@@ -39,7 +39,7 @@ export function readErrors(nodes: readonly Node[]): readonly ErrorReading[] {
   const all = (Object.keys(ERROR_CODES) as ErrorName[]).flatMap((type) => {
     const kind = classOf(type);
     return nodes.flatMap(({ name: node, observations }) =>
-      [...(observations[logName(type)] ?? [])].flatMap(([atUs, reports]) =>
+      [...(observations.read()[logName(type)] ?? [])].flatMap(([atUs, reports]) =>
         reports.map((report, at) => {
           return {
             id: `error.${kind.code}.${node}.${atUs}.${at}`,

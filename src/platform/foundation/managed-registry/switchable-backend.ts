@@ -4,6 +4,7 @@
  * Invariant: while two backends are written, only the server writes, so both see the same writes in the same order.
  */
 
+import { prefixed } from "../../../engine/base/index.ts";
 import type { Blocking, Context, Term } from "../../../engine/kernel/index.ts";
 import { cast, sameTerm } from "../../../engine/otp/index.ts";
 import {
@@ -68,10 +69,14 @@ function isReadable(backend: RegistryBackend<Term>, states: States): boolean {
   return backend.isDirect || backend.name in states;
 }
 
+const operationsOf = prefixed("operations/");
+const arrivalsOf = prefixed("arrivals/");
+const requestsOf = prefixed("requests/");
+
 /** The legacy stores are the registry's own, so what they answer has not arrived at a backend. */
 function countOperation(ctx: Context, { active }: Route, arrival: Access | undefined): void {
-  increment(ctx, `operations/${active}`);
-  if (arrival !== undefined && active !== "legacy") increment(ctx, `arrivals/${arrival}`);
+  increment(ctx, operationsOf(active));
+  if (arrival !== undefined && active !== "legacy") increment(ctx, arrivalsOf(arrival));
 }
 
 /** Counts the operation. Undefined while there is no route, or the entries are in the server and this is another process. */
@@ -189,7 +194,7 @@ export function createSwitchableBackend(
         return route !== undefined && backendNamed(ctx.code, route.active).isDirect;
       },
       countRequest(ctx, access) {
-        if (getRoute(ctx) !== undefined) increment(ctx, `requests/${access}`);
+        if (getRoute(ctx) !== undefined) increment(ctx, requestsOf(access));
       },
       refusesInsert,
       insertInCaller: (ctx, entry) => insertInCaller(ctx, policy, entry),

@@ -4,10 +4,14 @@
  * The table is public and owned by the services' supervisor. On a node without it, writes are dropped and reads are empty.
  */
 
+import { prefixed } from "../../../engine/base/index.ts";
 import type { Context, Node, Pid, Term } from "../../../engine/kernel/index.ts";
 
 const TABLE = "services";
 const RESTART_TIMES_KEPT = 16;
+
+const restartsRow = prefixed("restarts/");
+const unresponsiveRow = prefixed("unresponsive/");
 
 type Restarts = { readonly count: number; readonly timesUs: readonly number[] };
 
@@ -29,32 +33,32 @@ export function readKeptOnNode(node: Node, key: string): Term {
 }
 
 export function noteStart(ctx: Context, service: string): void {
-  const before = keptOnNode(ctx, `restarts/${service}`) as Restarts | undefined;
+  const before = keptOnNode(ctx, restartsRow(service)) as Restarts | undefined;
   const restarts: Restarts =
     before === undefined
       ? { count: 0, timesUs: [] }
       : { count: before.count + 1, timesUs: [...before.timesUs, ctx.now()].slice(-RESTART_TIMES_KEPT) };
-  keepOnNode(ctx, `restarts/${service}`, restarts);
+  keepOnNode(ctx, restartsRow(service), restarts);
 }
 
 /** When the service was restarted, oldest first; the newest 16. */
 export function recentRestartsUs(ctx: Context, service: string): readonly number[] {
-  return (keptOnNode(ctx, `restarts/${service}`) as Restarts | undefined)?.timesUs ?? [];
+  return (keptOnNode(ctx, restartsRow(service)) as Restarts | undefined)?.timesUs ?? [];
 }
 
 export function readRestarts(node: Node, service: string): number {
-  return (readKeptOnNode(node, `restarts/${service}`) as Restarts | undefined)?.count ?? 0;
+  return (readKeptOnNode(node, restartsRow(service)) as Restarts | undefined)?.count ?? 0;
 }
 
 /** The mark names a process, so a restart clears it. Null clears it too. Returns whether anything changed. */
 export function markUnresponsive(ctx: Context, service: string, pid: Pid | null): boolean {
-  if ((keptOnNode(ctx, `unresponsive/${service}`) ?? null) === pid) return false;
-  keepOnNode(ctx, `unresponsive/${service}`, pid);
+  if ((keptOnNode(ctx, unresponsiveRow(service)) ?? null) === pid) return false;
+  keepOnNode(ctx, unresponsiveRow(service), pid);
   return true;
 }
 
 export function isUnresponsive(ctx: Context, service: string, pid: Pid): boolean {
-  return keptOnNode(ctx, `unresponsive/${service}`) === pid;
+  return keptOnNode(ctx, unresponsiveRow(service)) === pid;
 }
 
 /** Adds 1 to a counter that, unlike a metric, survives the restart of any one process. */

@@ -8,6 +8,7 @@
  * series, `labels/ID` how many series a metric has, `open/ID` the start times of open spans.
  */
 
+import { memoizeByName, memoizeByObject, prefixed } from "../../../engine/base/index.ts";
 import { type Context, formatTerm, type Term } from "../../../engine/kernel/index.ts";
 import {
   type MetricDefinition,
@@ -46,12 +47,32 @@ const OTHER = "other";
 
 type Fields = { readonly [name: string]: Term };
 
+/** A series' labels and row key. They are built once for each combination of label values, not for each event. */
+interface SeriesName {
+  readonly labels: Labels;
+  readonly row: string;
+  /** Adds the value of the metric's next label. */
+  withLabel(value: string): SeriesName;
+}
+
+function seriesName(definition: MetricDefinition, values: readonly string[]): SeriesName {
+  const labels: Labels = Object.fromEntries(values.map((value, i) => [definition.labels?.[i], value]));
+  return {
+    labels,
+    row: SERIES_ROW + seriesKey(definition.id, labels),
+    withLabel: memoizeByName((value) => seriesName(definition, [...values, value])),
+  };
+}
+
+const unlabelled = memoizeByObject((definition: MetricDefinition) => seriesName(definition, []));
+const eventRow = prefixed(EVENT_ROW);
+
 /** Feeds every metric of an event. Never raises: what cannot be used is counted. */
 export function feedEvent(ctx: Context, event: string, data: Term): void {
   if (!ctx.tableExists(METRICS_TABLE)) return;
-  const rules = ctx.tableGet(METRICS_TABLE, EVENT_ROW + event) as EventRules | undefined;
+  const rules = ctx.tableGet(METRICS_TABLE, eventRow(event)) as EventRules | undefined;
   if (rules === undefined) {
-    feedSeries(ctx, UNKNOWN_EVENTS, { event }, 1);
+    feedSeries(ctx, UNKNOWN_EVENTS, unlabelled(UNKNOWN_EVENTS).withLabel(event), 1);
     return;
   }
   for (const definition of rules.feeds) feedMetric(ctx, definition, fieldsOf(data));
@@ -63,7 +84,8 @@ export function seriesHere(ctx: Context): readonly Series[] {
   if (!ctx.tableExists(METRICS_TABLE)) return [];
   return ctx
     .tableEntries(METRICS_TABLE)
-    .flatMap(([key, row]) => (String(key).startsWith(SERIES_ROW) ? [row as Series] : []));
+    .filter(([key]) => String(key).startsWith(SERIES_ROW))
+    .map(([, row]) => row as Series);
 }
 
 function fieldsOf(data: Term): Fields {
@@ -79,11 +101,12 @@ function feedMetric(ctx: Context, definition: MetricDefinition, fields: Fields):
     since === undefined ? (field === undefined ? 1 : fields[field]) : endSpan(ctx, definition, fields);
   if (given === undefined && since !== undefined) return;
   if (!isUsable(definition, given)) {
-    feedSeries(ctx, UNUSABLE_VALUES, { metric: id }, 1);
+    feedSeries(ctx, UNUSABLE_VALUES, unlabelled(UNUSABLE_VALUES).withLabel(id), 1);
     return;
   }
-  const labels = (definition.labels ?? []).map((name) => [name, labelText(fields[name])] as const);
-  feedSeries(ctx, definition, Object.fromEntries(labels), given / divideBy);
+  let name = unlabelled(definition);
+  for (const label of definition.labels ?? []) name = name.withLabel(labelText(fields[label]));
+  feedSeries(ctx, definition, name, given / divideBy);
 }
 
 function beginSpan(ctx: Context, { id, since }: MetricDefinition, fields: Fields): void {
@@ -114,22 +137,18 @@ function labelText(value: Term): string {
   return typeof value === "string" ? value.slice(0, LABEL_LENGTH_MAX) : formatTerm(value, LABEL_LENGTH_MAX);
 }
 
-function feedSeries(ctx: Context, definition: MetricDefinition, labels: Labels, value: number): void {
-  const isKnown = ctx.tableHas(METRICS_TABLE, rowOf(definition, labels));
-  if (isKnown || makeRoom(ctx, definition)) add(ctx, definition, labels, value);
-  else add(ctx, definition, Object.fromEntries(Object.keys(labels).map((name) => [name, OTHER])), value);
-}
-
-function add(ctx: Context, definition: MetricDefinition, labels: Labels, value: number): void {
-  const row = rowOf(definition, labels);
+function feedSeries(ctx: Context, definition: MetricDefinition, name: SeriesName, value: number): void {
+  const hasRoom = ctx.tableHas(METRICS_TABLE, name.row) || makeRoom(ctx, definition);
+  const { row, labels } = hasRoom
+    ? name
+    : seriesName(
+        definition,
+        (definition.labels ?? []).map(() => OTHER),
+      );
   const before = ctx.hasDefect(OVERWRITES_SERIES)
     ? undefined
     : (ctx.tableGet(METRICS_TABLE, row) as Series | undefined);
   ctx.tablePut(METRICS_TABLE, row, fedSeries(definition, labels, before, [value, ctx.now()]));
-}
-
-function rowOf({ id }: MetricDefinition, labels: Labels): string {
-  return SERIES_ROW + seriesKey(id, labels);
 }
 
 /** Reserves room for a new series. False if the metric is at its series limit and none has expired. */

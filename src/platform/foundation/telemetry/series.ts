@@ -43,11 +43,12 @@ export function fedSeries(
   const { id: metric, kind } = definition;
   if (kind === "histogram") {
     const histogram = recordValue(before?.histogram ?? EMPTY_HISTOGRAM, value);
-    const series = { metric, labels, value: 0, count, histogram, updatedUs: nowUs };
     const powersOfTwo = isPowerOfTwo(value)
       ? addCounts(before?.powersOfTwo, { [value]: 1 })
       : before?.powersOfTwo;
-    return powersOfTwo === undefined ? series : { ...series, powersOfTwo };
+    return powersOfTwo === undefined
+      ? { metric, labels, value: 0, count, histogram, updatedUs: nowUs }
+      : { metric, labels, value: 0, count, histogram, updatedUs: nowUs, powersOfTwo };
   }
   const next = kind === "counter" ? (before?.value ?? 0) + value : value;
   return { metric, labels, value: next, count, histogram: undefined, updatedUs: nowUs };

@@ -5,6 +5,8 @@ import type { Context, Term } from "../../../engine/kernel/index.ts";
 import type { AgentVote, AppliedValue } from "../coordination/index.ts";
 import {
   initModel,
+  isSameShape,
+  type Model,
   OPTIMISERS,
   type PackedModel,
   packModel,
@@ -80,11 +82,16 @@ export function newLearnt(ctx: Context, spec: AgentSpec, incarnation: number): S
   };
 }
 
+/** The latest initial weights, which every agent of a team asks for. */
+let drawn: { readonly modelName: string; readonly model: Model } | undefined;
+
 export function initialModelOf({
   shape,
   modelName,
 }: Pick<LearnerConfig, "shape" | "modelName">): PackedModel {
-  return packModel(initModel(shape, createPrng("initial model", modelName)));
+  if (drawn?.modelName !== modelName || !isSameShape(drawn.model.shape, shape))
+    drawn = { modelName, model: initModel(shape, createPrng("initial model", modelName)) };
+  return packModel(drawn.model);
 }
 
 /** Variables that set how an agent trains, and the training option each one is. */
@@ -102,15 +109,17 @@ export function optionsOf(state: LearnerState): StepOptions | undefined {
   const learningRate = applied["learning_rate"]?.value;
   if (typeof learningRate !== "number") return undefined;
   const { momentum, batchSize, network } = state.spec.config;
-  return {
-    ...(network && {
-      optimiser: OPTIMISERS.find((one) => one === applied["optimiser"]?.value) ?? network.optimiser,
-      hiddenUnits: numberOr(applied["hidden_units"], network.hiddenUnits),
-    }),
+  const options = {
     learningRate,
     weightDecay: numberOr(applied["weight_decay"], 0),
     momentum: numberOr(applied["momentum"], momentum),
     batchSize: numberOr(applied["batch_size"], batchSize),
+  };
+  if (network === undefined) return options;
+  return {
+    optimiser: OPTIMISERS.find((one) => one === applied["optimiser"]?.value) ?? network.optimiser,
+    hiddenUnits: numberOr(applied["hidden_units"], network.hiddenUnits),
+    ...options,
   };
 }
 

@@ -41,7 +41,8 @@ export function readAgent(process: Process): AgentView | undefined {
     lastAccuracy,
     applied: Object.keys(applied)
       .sort()
-      .flatMap((name) => applied[name] ?? []),
+      .map((name) => applied[name])
+      .filter((value) => value != null),
     voteCount: votes.length,
     gossipPeer: gossip?.peer ?? null,
   };

@@ -84,7 +84,8 @@ function accept(ctx: Context, before: HubState, submission: Submission, from: Fr
   }
   if (jobs.length >= runningMax + queuedMax) return answer(ctx, state, [from], err("overloaded"));
   const timer = ctx.startTimer(leftUs, ctx.self, "deadline");
-  return { ...state, jobs: [...jobs, { ...submission, timer, callers: [from], helper: null }] };
+  const { work, key, deadlineUs } = submission;
+  return { ...state, jobs: [...jobs, { work, key, deadlineUs, timer, callers: [from], helper: null }] };
 }
 
 function answer(ctx: Context, state: HubState, callers: readonly From[], outcome: Outcome): HubState {

@@ -5,6 +5,7 @@
  * with uncommitted votes, a crash between decision and Activate) is simply derived again. All these commands are idempotent.
  */
 
+import { memoizeByObject } from "../../../engine/base/index.ts";
 import type { Term } from "../../../engine/kernel/index.ts";
 import {
   type AgentRecord,
@@ -32,19 +33,22 @@ export type Duty = {
 /** Everything this server wants to bring into the log now. `clockUs`: time of day on the node. */
 export function dutiesOf(state: CoordinatorState, node: number, clockUs = 0): readonly Duty[] {
   const running = state.view.proposals.filter((proposal) => !isTerminal(proposal.state));
-  const ofAgents = state.locals.flatMap((local) => agentDuties(state, local, running));
-  return [
-    ...ofAgents,
-    ...vanishedHere(state, node),
-    ...(state.isLeader ? leaderDuties(state, running, clockUs) : []),
-  ];
+  const ofAgents: Duty[] = [];
+  for (const local of state.locals) ofAgents.push(...agentDuties(state, local, running));
+  return [...ofAgents, ...serverDuties(state, node, clockUs)];
 }
 
-/** The server's own duties and, at a tick, those of all its agents as one. One batch is under way at a time. */
-export function batched(duties: readonly Duty[], isTick: boolean): readonly Duty[] {
-  const commands = duties.flatMap(({ agent, command }) => (agent === null ? [] : [command]));
+/** The duties that go into the server's own session. */
+export function serverDuties(state: CoordinatorState, node: number, clockUs: number): readonly Duty[] {
+  return [...vanishedHere(state, node), ...(state.isLeader ? leaderDuties(state, clockUs) : [])];
+}
+
+/** The server's own duties and those of all its agents as one. One batch is under way at a time. */
+export function batched(duties: readonly Duty[]): readonly Duty[] {
   const rest = duties.filter(({ agent }) => agent === null);
-  return isTick && commands.length > 0 ? [...rest, own("batch", { kind: "batch", commands })] : rest;
+  if (rest.length === duties.length) return rest;
+  const commands = duties.filter(({ agent }) => agent !== null).map(({ command }) => command);
+  return [...rest, own("batch", { kind: "batch", commands })];
 }
 
 function agentDuties(
@@ -85,9 +89,14 @@ function agentDuties(
 /** True when the agent is an elector of an open proposal and the log holds no vote of it. */
 export function mayStillVote(proposal: Proposal, { agent, incarnation }: LocalAgent): boolean {
   const { state, electorate, votes } = proposal;
-  if (state !== "open" || votes.some((vote) => vote.agent === agent)) return false;
-  return electorate.some((elector) => elector.agent === agent && elector.incarnation === incarnation);
+  if (state !== "open" || byAgent(votes).has(agent)) return false;
+  return byAgent(electorate).get(agent)?.incarnation === incarnation;
 }
+
+const byAgent = memoizeByObject(
+  (list: readonly Pick<AgentRecord, "agent" | "incarnation">[]) =>
+    new Map(list.map((one) => [one.agent, one])),
+);
 
 /** Whether the log has all versions that the agent uses. This is nearly always true, so the check avoids building any commands. */
 function isAcknowledged(known: AgentRecord, { applied }: LocalAgent): boolean {
@@ -113,9 +122,7 @@ function missingReports(proposal: Proposal, local: LocalAgent): readonly AgentHe
   if (proposal.state !== "active" || proposal.guard === null || local.health.length === 0) return [];
   return local.health.filter(({ agent, incarnation, variable, version, report }) => {
     const isMeant = changeOf(proposal, variable)?.version === version;
-    const isElector = proposal.electorate.some(
-      (elector) => elector.agent === agent && elector.incarnation === incarnation,
-    );
+    const isElector = byAgent(proposal.electorate).get(agent)?.incarnation === incarnation;
     return (
       isMeant && isElector && !proposal.health.some((one) => one.agent === agent && one.report === report)
     );
@@ -125,22 +132,23 @@ function missingReports(proposal: Proposal, local: LocalAgent): readonly AgentHe
 /** Agents the log believes to be up on this node although they are not. */
 function vanishedHere({ view, locals, tick }: CoordinatorState, node: number): readonly Duty[] {
   if (tick < SILENCE_TICKS) return [];
-  return downDuties(view, (agent) => {
-    return agent.node === node && !locals.some((local) => local.agent === agent.agent);
-  });
+  const here = byNode(agentsUp(view))[node] ?? [];
+  return downDuties(here.filter(({ agent }) => !locals.some((local) => local.agent === agent)));
 }
 
-function leaderDuties(
-  state: CoordinatorState,
-  running: readonly Proposal[],
-  clockUs: number,
-): readonly Duty[] {
+const byNode = memoizeByObject((agents: readonly AgentRecord[]) => {
+  const lists: AgentRecord[][] = [];
+  for (const agent of agents) lists[agent.node] = [...(lists[agent.node] ?? []), agent];
+  return lists;
+});
+
+function leaderDuties(state: CoordinatorState, clockUs: number): readonly Duty[] {
   const tick = switchTick(state, clockUs);
   const { view, args, openTicks, silentTicks, term } = state;
   const duties: Duty[] = args.specs
     .filter(({ name }) => variableOf(view, name) === undefined)
     .map((spec) => own(`declare:${spec.name}`, { kind: "declare", spec: spec as Term }));
-  for (const proposal of running) {
+  for (const proposal of view.proposals) {
     const { id, state: is, deadlineTicks } = proposal;
     if (is === "accepted") duties.push(own(`activate:${id}`, { kind: "activate", proposal: id, tick }));
     if (is === "active" && isCurrent(view, proposal) && guardVerdict(proposal, agentsUp(view)) === "bad") {
@@ -150,7 +158,10 @@ function leaderDuties(
       duties.push(own(`expire:${id}`, { kind: "expire", proposal: id, term }));
     }
   }
-  return [...duties, ...downDuties(view, ({ node }) => (silentTicks[node] ?? 0) >= SILENCE_TICKS)];
+  return [
+    ...duties,
+    ...downDuties(agentsUp(view).filter(({ node }) => (silentTicks[node] ?? 0) >= SILENCE_TICKS)),
+  ];
 }
 
 /** True while no newer version has superseded any of the proposal's changes. */
@@ -158,15 +169,10 @@ function isCurrent(view: VariablesState, { changes }: Proposal): boolean {
   return changes.every(({ variable, version }) => variableOf(view, variable)?.version === version);
 }
 
-function downDuties(
-  view: VariablesState,
-  isGone: (agent: { readonly agent: string; readonly node: number }) => boolean,
-): readonly Duty[] {
-  return agentsUp(view)
-    .filter(isGone)
-    .map(({ agent, incarnation }) => {
-      return own(`down:${agent}:${incarnation}`, { kind: "agent_down", agent, incarnation });
-    });
+function downDuties(gone: readonly AgentRecord[]): readonly Duty[] {
+  return gone.map(({ agent, incarnation }) => {
+    return own(`down:${agent}:${incarnation}`, { kind: "agent_down", agent, incarnation });
+  });
 }
 
 function own(key: string, command: VariablesCommand): Duty {

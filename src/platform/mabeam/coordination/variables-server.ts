@@ -37,7 +37,7 @@ import {
   VARIABLES_TABLE,
   type VariablesArgs,
 } from "./coordinator-state.ts";
-import { batched, dutiesOf } from "./duties.ts";
+import { batched, dutiesOf, serverDuties } from "./duties.ts";
 import {
   type AgentApplied,
   type AgentAway,
@@ -123,8 +123,14 @@ function handleInfo(ctx: Context, message: Term, state: CoordinatorState): Norep
 /** Does all work that is due: messages the agents and submits commands. */
 function act(ctx: Context, state: CoordinatorState, isTick = false): CoordinatorState {
   const told = tellAgents(ctx, state);
-  const duties = dutiesOf(told, ctx.node, ctx.systemTimeUs());
-  return pursue(ctx, told, state.args.isBatching === true ? batched(duties, isTick) : duties);
+  const clockUs = ctx.systemTimeUs();
+  if (state.args.isBatching !== true) return pursue(ctx, told, dutiesOf(told, ctx.node, clockUs));
+  // The agents' duties wait for the next tick's batch.
+  return pursue(
+    ctx,
+    told,
+    isTick ? batched(dutiesOf(told, ctx.node, clockUs)) : serverDuties(told, ctx.node, clockUs),
+  );
 }
 
 function connected(ctx: Context, state: CoordinatorState): CoordinatorState {

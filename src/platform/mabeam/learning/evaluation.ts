@@ -1,6 +1,7 @@
 /** Measuring a model on rows it was not trained on. */
 
 import { assert } from "../../../engine/base/index.ts";
+import { isSameVector } from "../../../engine/numeric/index.ts";
 import type { Dataset } from "./dataset.ts";
 import type { Model, PackedModel } from "./model.ts";
 import { checkFit } from "./training.ts";
@@ -43,6 +44,28 @@ export function evaluate(
   }
   const accuracy = targets === undefined ? correct / rows : rSquared(squaredError, targets);
   return { rows, correct, accuracy, loss: lossSum / rows };
+}
+
+interface Validation {
+  readonly weights: Float32Array;
+  readonly evaluation: Evaluation;
+  readonly predictions: Uint8Array | Float32Array;
+}
+
+const lastValidations = new WeakMap<Dataset, Validation>();
+
+/**
+ * As `evaluate`, but it reuses the dataset's last result for equal weights. All agents start with the same weights, and
+ * a control model equals its agent's until a variable changes.
+ */
+export function validationOf(model: PackedModel, dataset: Dataset): Validation {
+  const { weights } = model;
+  const last = lastValidations.get(dataset);
+  if (last !== undefined && isSameVector(last.weights, weights)) return last;
+  const predictions = emptyPredictions(dataset);
+  const validation = { weights, evaluation: evaluate(model, dataset, predictions), predictions };
+  lastValidations.set(dataset, validation);
+  return validation;
 }
 
 function rSquared(squaredError: number, targets: Float32Array): number {

@@ -11,7 +11,7 @@ export type { Dataset, Target } from "./dataset.ts";
 export { shard, takeRows } from "./dataset.ts";
 export { decodeDigits, PIXEL_MAX, splitDigits } from "./digits-format.ts";
 export { digitsOf } from "./digits-module.ts";
-export { emptyPredictions, evaluate } from "./evaluation.ts";
+export { emptyPredictions, evaluate, validationOf } from "./evaluation.ts";
 export type {
   ColumnRule,
   Frame,
@@ -38,6 +38,7 @@ export {
   averageWeights,
   DIGITS_SHAPE,
   initModel,
+  isSameShape,
   packModel,
   WEIGHT_MAX,
   weightCount,

@@ -61,7 +61,7 @@ export function trainSteps<M extends Model | PackedModel>(
 ): Training<M> {
   assert(options.cursor.order.length === dataset.rows, "the cursor belongs to a dataset of this size");
   const drawn = drawRows(options.cursor, options.steps * options.batchSize, source);
-  return { ...trainOnRows(model, dataset, drawn.rows, options), cursor: drawn.cursor };
+  return Object.assign(trainOnRows(model, dataset, drawn.rows, options), { cursor: drawn.cursor });
 }
 
 /** Trains on the given rows, `batchSize` at a time; their number is a multiple of it. */
@@ -72,7 +72,7 @@ export function trainOnRows<M extends Model | PackedModel>(
   options: StepOptions,
 ): Outcome & { readonly model: M } {
   const { work, outcome, adamSteps } = trainCopy(model, dataset, rows, options);
-  return { ...outcome, model: outcome.diverged ? model : modelLike(model, work, adamSteps) };
+  return Object.assign(outcome, { model: outcome.diverged ? model : modelLike(model, work, adamSteps) });
 }
 
 /** A workspace whose model has been trained. After a divergence that model is of no use. */

@@ -5,6 +5,7 @@
  * evidence. Proposals that still run are never dropped.
  */
 
+import { memoizeByObject } from "../../../engine/base/index.ts";
 import { isTerminal, type Proposal } from "./proposal.ts";
 import type { VariableMetric, VariableSpec, VariableValue } from "./variable-spec.ts";
 
@@ -112,8 +113,12 @@ export function withEvidence(state: VariablesState, evidence: Evidence): Variabl
 
 /** Agents that are up, in order of their names: the electorate of a proposal opened now. */
 export function agentsUp(state: Pick<VariablesState, "agents">): readonly AgentRecord[] {
-  return agentsOf(state).filter(({ isUp }) => isUp);
+  return upAmong(state.agents);
 }
+
+const upAmong = memoizeByObject((agents: VariablesState["agents"]) =>
+  sorted(agents).filter(({ isUp }) => isUp),
+);
 
 /** All known agents in order of their names. */
 export function agentsOf({ agents }: Pick<VariablesState, "agents">): readonly AgentRecord[] {
@@ -126,17 +131,11 @@ export function variablesOf({ variables }: Pick<VariablesState, "variables">): r
 }
 
 /** A cache of sorted lists: every node asks for them at every tick, and the records rarely change. */
-const known = new WeakMap<object, readonly unknown[]>();
-
-function sorted<T>(records: Readonly<Record<string, T>>): readonly T[] {
-  const before = known.get(records) as readonly T[] | undefined;
-  if (before !== undefined) return before;
-  const list = Object.keys(records)
+const sorted = memoizeByObject(<T>(records: Readonly<Record<string, T>>): readonly T[] =>
+  Object.keys(records)
     .sort()
-    .map((name) => records[name] as T);
-  known.set(records, list);
-  return list;
-}
+    .map((name) => records[name] as T),
+);
 
 /** Drops the oldest finished proposals over the limit. */
 function trimmed(proposals: readonly Proposal[]): readonly Proposal[] {
