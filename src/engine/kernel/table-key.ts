@@ -46,7 +46,7 @@ function isAlike(a: readonly TableKey[], b: readonly TableKey[]): boolean {
 const isTuple = Array.isArray as (key: TableKey) => key is readonly TableKey[];
 
 /** From this length on, looking up the sum of a key that recurs is faster than computing it. */
-const LONG_KEY = 13;
+const LONG_KEY = 32;
 const sumOfLongKey = memoizeByName(sumOfLetters);
 
 function sumOf(key: TableKey): number {

@@ -116,6 +116,7 @@ export function validate(ctx: Context, state: AgentState): AgentState {
   const next: AgentState = {
     ...state,
     learnt: { ...learnt, lastAccuracy: accuracy, validationLoss: loss, controlAccuracy },
+    // A copy, because the memory of a process counts a shared array only once.
     predictions: predictions.slice(),
     validatedUs: ctx.now(),
   };
