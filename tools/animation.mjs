@@ -9,14 +9,14 @@ import { root } from "./project.mjs";
 import { serve } from "./static-server.mjs";
 import { openGallery } from "./topics.mjs";
 
-/** Each step is filmed until the page shows `until` and it has enough frames, which are then thinned to that number. */
+/** Each step is filmed between two texts on the page, for at least `frames` shots, and then thinned to that number. */
 const STEPS = [
-  { frames: 0, until: /Draw a digit/ },
-  { frames: 8, until: /reads it as 2/ },
+  { frames: 0, until: /accuracy is \d/ },
+  { frames: 8, from: /reads it as/, until: /reads it as 2/ },
   { frames: 0, until: /Correct it/ },
-  { frames: 20, until: /agents restarted on.*Predictions keep coming/ },
+  { frames: 14, until: /agents restarted on.*Predictions keep coming/ },
   { frames: 1, until: /crashes, with 10 of 10 agents/ },
-  { frames: 10, until: /at stage 4 they restart/, skipsWait: true },
+  { frames: 10, from: /at stage 4 they restart/, until: /Recovered in/ },
 ];
 const SHOT_EVERY_MS = 700;
 const SHOTS_MAX = 200;
@@ -37,9 +37,8 @@ try {
   page.setDefaultTimeout(120_000);
   await openGallery(page, server.url);
   await page.getByRole("button", { name: "3-minute demo" }).click();
-  await page.getByText("Draw one digit").waitFor();
   // A real click would leave the presenter's pointer ring in every frame.
-  await page.getByRole("button", { name: "Sample", exact: true }).dispatchEvent("click");
+  await page.getByRole("button", { name: "Take over" }).dispatchEvent("click");
   const frames = [];
   for (const step of STEPS) {
     frames.push(...(await film(page, step)));
@@ -54,12 +53,12 @@ try {
 
 /**
  * @param {import("playwright").Page} page
- * @param {{ frames: number, until: RegExp, skipsWait?: boolean }} step
+ * @param {{ frames: number, from?: RegExp, until: RegExp }} step
  * @returns {Promise<Frame[]>}
  */
-async function film(page, { frames, until, skipsWait = false }) {
+async function film(page, { frames, from, until }) {
   const ending = page.getByText(until).first();
-  if (skipsWait) await ending.waitFor();
+  if (from !== undefined) await page.getByText(from).first().waitFor();
   const shots = [];
   let hasEnded = false;
   while (!hasEnded || shots.length < frames) {
