@@ -92,7 +92,7 @@ test("Start from a lesson keeps the draft, also over a reload, and Restore bring
   await page.keyboard.press("e");
   const panel = page.getByRole("complementary", { name: "Teach" });
   await panel.getByLabel("Title").fill("Mine");
-  await panel.getByRole("button", { name: /^Ask at/ }).click();
+  await panel.getByRole("button", { name: /^Add a question at/ }).click();
   await panel.getByRole("textbox", { name: "Question 1" }).fill("Who leads?");
   await panel.getByLabel(/^Start from a lesson/).selectOption({ index: 1 });
   await expect(panel.getByLabel("Title")).not.toHaveValue("Mine", { timeout: 120_000 });

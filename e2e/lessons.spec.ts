@@ -76,6 +76,23 @@ test("on a phone picture and questions share the page", async ({ page }) => {
   expect(isWider).toBe(false);
 });
 
+test("on a phone the whole picture shows while a lesson runs, and when its panel is collapsed", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openPage(page, "#/?lesson=cap-theorem");
+  const picture = page.locator(".topic > .picture");
+  await panel(page).getByRole("button", { name: "Skip prediction" }).click();
+  await expect(picture).toBeInViewport({ ratio: 0.99, timeout: 60_000 });
+  await panel(page)
+    .getByRole("button", { name: /^Pause/ })
+    .click();
+  await panel(page).getByRole("button", { name: "Show the result now" }).click();
+  await expect(panel(page).getByRole("heading", { name: "Why" })).toBeVisible({ timeout: 120_000 });
+  await panel(page).getByRole("button", { name: "Collapse" }).click();
+  await expect(picture).toBeInViewport({ ratio: 0.99 });
+});
+
 test("the prediction screen shows no answer, and the run shows each node's batch size", async ({ page }) => {
   await openPage(page, "#/?lesson=seven-trainers");
   await expect(page.getByRole("main")).toContainText("7 nodes up");

@@ -26,6 +26,8 @@ test("the lesson measures what was guessed", async ({ page }) => {
   await lesson.getByRole("button", { name: "Run it" }).click();
   await lesson.getByRole("button", { name: "Show the result now" }).click();
   await expect(lesson.getByRole("region", { name: /What is its utilisation/ })).toContainText("Not quite");
-  await expect(lesson.getByRole("region", { name: /What is the p99 staleness/ })).toContainText("Correct");
+  await expect(lesson.getByRole("region", { name: /What is the p99 staleness/ })).toContainText(
+    "Close enough",
+  );
   await expect(lesson.getByText(/The server still has to maintain the table/)).toBeVisible();
 });

@@ -63,7 +63,7 @@ test("kill the leader, undo, a lesson with a wrong prediction, and the same fram
   const wait = lesson.getByRole("region", { name: /how long after/ });
   await expect(wait.getByText(/\d\sms too high/)).toBeVisible();
   await expect(lesson.getByText(/“The leader decides.”/)).toBeVisible();
-  await expect(lesson.getByText(/Measuring in background workers/)).toBeHidden({ timeout: 200_000 });
+  await expect(lesson.getByText(/Measuring the answers/)).toBeHidden({ timeout: 200_000 });
 
   await page.getByRole("treeitem", { name: /^n3\b/ }).getByText("n3").click();
   await lesson.getByRole("button", { name: "Copy link with my prediction" }).click();

@@ -20,14 +20,14 @@ async function placeQuestions(page: Page): Promise<string> {
   await page.keyboard.press("e");
   const panel = bench(page);
   await panel.getByLabel("Title").fill("Two halves");
-  await panel.getByRole("button", { name: "Ask at t 5.000 s" }).click();
+  await panel.getByRole("button", { name: "Add a question at t 5.000 s" }).click();
   await panel.getByRole("textbox", { name: "Question 1" }).fill("Who leads, if n5 is cut off?");
   await panel.getByRole("textbox", { name: /^Answers/ }).fill("n5\n* one of the other three\nnobody");
   await page.keyboard.press("Escape");
   await page.keyboard.press("Shift+ArrowRight");
   await waitForRun(page, (run) => run.nowUs === 5_100_000);
   await page.keyboard.press("e");
-  await panel.getByRole("button", { name: "Ask at t 5.100 s" }).click();
+  await panel.getByRole("button", { name: "Add a question at t 5.100 s" }).click();
   await panel.getByRole("combobox", { name: "Type of question 2" }).selectOption("number");
   await panel.getByRole("textbox", { name: "Question 2" }).fill("How many votes does it take?");
   await panel.getByLabel("To", { exact: true }).fill("5");
@@ -116,12 +116,12 @@ test("with an explanation, a student predicts, watches the run, and then reads w
   await waitForRun(page, (run) => !run.playing && run.nowUs === 1_000_000);
   await page.keyboard.press("e");
   const panel = bench(page);
-  await panel.getByRole("button", { name: "Ask at t 1.000 s" }).click();
+  await panel.getByRole("button", { name: "Add a question at t 1.000 s" }).click();
   await panel.getByRole("textbox", { name: "Question 1" }).fill("How many nodes make a quorum?");
   await panel.getByRole("textbox", { name: /^Answers/ }).fill("two\n* three");
   await panel.getByRole("textbox", { name: /^Explanation/ }).fill("Any two <b>majorities</b> overlap.");
   await expect(panel.getByText("Shown at t 4.000 s")).toBeVisible();
-  await panel.getByRole("button", { name: "Ask at t 1.000 s" }).click();
+  await panel.getByRole("button", { name: "Add a question at t 1.000 s" }).click();
   await panel.getByRole("textbox", { name: "Question 2" }).fill("Are you sure?");
   await panel
     .getByRole("textbox", { name: /^Answers/ })
@@ -141,7 +141,7 @@ test("with an explanation, a student predicts, watches the run, and then reads w
   await asked.getByRole("button", { name: "I do not know" }).click();
   await expect(asked.getByText("Any two <b>majorities</b> overlap.")).toBeVisible({ timeout: 60_000 });
   await waitForRun(student, (run) => !run.playing && run.nowUs === 4_000_000);
-  await expect(asked.getByText("Right answer: three")).toBeVisible();
+  await expect(asked.getByText("Correct answer: three")).toBeVisible();
   await expect(student.getByText("the stop time must be later")).toHaveCount(0);
   expect(await axeFindings(student)).toEqual([]);
   await asked.getByRole("button", { name: "Continue" }).click();

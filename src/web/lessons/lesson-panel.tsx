@@ -4,7 +4,7 @@
  * Invariants: the focus goes to the panel when it opens and back to where it was when it closes; Escape closes it. The
  * position in a lesson is kept in the URL and, until the lesson is finished, in local storage.
  */
-import { type ReactNode, useCallback, useMemo } from "react";
+import { type ReactNode, useCallback, useMemo, useState } from "react";
 import { useStore } from "zustand";
 import type { Language } from "../../analysis/lessons/lesson.ts";
 import type { LessonFacade } from "../../host/lesson-facade.ts";
@@ -17,6 +17,7 @@ import { LessonContext } from "./lesson-context.ts";
 import { LessonList } from "./lesson-list.tsx";
 import { LessonPlayer } from "./lesson-player.tsx";
 import { LANGUAGE_NAMES, MESSAGES } from "./messages.ts";
+import { CollapseButton } from "./phone-controls.tsx";
 import { progressStore } from "./progress.ts";
 import { languageOfLesson, textIn } from "./text.ts";
 import { type FacadeState, useFacade } from "./use-measured.ts";
@@ -31,15 +32,25 @@ export function LessonPanel() {
   const facade = useFacade();
   const panel = usePanelFocus(close);
   const messages = MESSAGES[language];
+  const [isCollapsed, setIsCollapsed] = useState(false);
+  const showAll = (): void => {
+    setIsCollapsed(false);
+    uiStore.setState({ lesson: CATALOGUE });
+  };
+  const size = isCollapsed ? "bar" : place.step === "run" ? "caption" : "full";
   return (
-    <aside className="lesson" ref={panel} tabIndex={-1} lang={language} aria-label={messages.lessons}>
+    <aside
+      className="lesson"
+      data-size={size}
+      ref={panel}
+      tabIndex={-1}
+      lang={language}
+      aria-label={messages.lessons}
+    >
       <header className="lesson-header">
-        {place.id === null ? (
-          <h2>{messages.lessons}</h2>
-        ) : (
-          <Button onPress={() => uiStore.setState({ lesson: CATALOGUE })}>{messages.all}</Button>
-        )}
+        {place.id === null ? <h2>{messages.lessons}</h2> : <Button onPress={showAll}>{messages.all}</Button>}
         <LanguageSwitch language={language} label={messages.language} />
+        <CollapseButton language={language} isCollapsed={isCollapsed} onChange={setIsCollapsed} />
         <IconButton label={messages.close} shortcut="Esc" icon={<Icon name="close" />} onPress={close} />
       </header>
       <div className="lesson-body">

@@ -15,6 +15,7 @@ import { LessonExplanation } from "./lesson-explanation.tsx";
 import { openLessonRun, runToPredict, useIsAway, WayBack } from "./lesson-run.tsx";
 import { LessonSeedSearches } from "./lesson-seed-searches.tsx";
 import { NodeValues } from "./node-values.tsx";
+import { PhoneTransport } from "./phone-controls.tsx";
 import { type Measurement, useMeasured } from "./use-measured.ts";
 
 const STEPS = ["predict", "run", "explain"] as const;
@@ -53,7 +54,7 @@ export function LessonPlayer({ facade }: { readonly facade: LessonFacade }) {
       <h3 ref={heading} tabIndex={-1} className="lesson-question">
         {text(lesson.question)}
       </h3>
-      {shown === "predict" ? <Predict /> : null}
+      {shown === "predict" ? <Predict /> : <PhoneTransport />}
       {step === "run" ? <Running measurement={measurement} /> : null}
       {step === "explain" ? <NodeValues figures={measurement.figures} /> : null}
       {step === "explain" ? <LessonExplanation facade={facade} measurement={measurement} /> : null}

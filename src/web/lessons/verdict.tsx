@@ -22,12 +22,13 @@ export function Verdict({ gate, figure, stated, gradeOf }: VerdictProps) {
   const guess = readGuess(gate, place.guesses[gate.figure]);
   const grade = guess === undefined ? null : gradeOf(gate, guess, stated.value);
   const state = grade === null ? "none" : grade.isRight ? "right" : "wrong";
+  const right = grade?.error === 0 ? messages.right : messages.near;
   return (
     <section className="lesson-verdict" data-state={state} aria-label={text(gate.question)}>
       <h4>{text(gate.question)}</h4>
       <p className="lesson-verdict-grade">
         {state === "none" ? null : <Icon name={state === "right" ? "check" : "alert"} size={18} />}
-        <strong>{{ none: messages.noGuess, right: messages.right, wrong: messages.wrong }[state]}</strong>
+        <strong>{{ none: messages.noGuess, right, wrong: messages.wrong }[state]}</strong>
         {grade === null ? null : <ErrorText gate={gate} unit={figure.unit} error={grade.error} />}
       </p>
       {gate.kind === "number" ? (
@@ -93,7 +94,7 @@ function OptionsVerdict({ gate, guess, measured }: OptionsVerdictProps) {
         {gate.options.map(({ id, text: name }) => (
           <tr key={id} data-wrong={guess !== undefined && isIn(guess, id) !== isIn(measured, id)}>
             <th scope="row">{text(name)}</th>
-            <td>{isIn(guess, id) ? "✓" : "–"}</td>
+            <td>{isIn(guess, id) ? (isIn(measured, id) ? "✓" : "✗") : "–"}</td>
             <td>{isIn(measured, id) ? "✓" : "–"}</td>
           </tr>
         ))}

@@ -4,8 +4,9 @@
  *
  * Invariant: a damaged link says which question is damaged and shows the others; it never yields an unreadable code.
  */
-import { useMemo } from "react";
+import { useMemo, useState } from "react";
 import { useStore } from "zustand";
+import { CollapseButton } from "../lessons/phone-controls.tsx";
 import { progressStore } from "../lessons/progress.ts";
 import { NOTHING_CARRIED } from "../state/carried.ts";
 import { uiStore, useUi } from "../state/hooks.ts";
@@ -24,12 +25,19 @@ export function ClassPanel() {
   const ask = useUi((state) => state.carried.ask) ?? "";
   const read = useMemo(() => readSheet(ask), [ask]);
   const whole = useMemo(() => (read.ok ? wholeSheet(read.value) : read), [read]);
+  const [isCollapsed, setIsCollapsed] = useState(false);
   const words = CLASS_WORDS[language];
   const title = (read.ok && read.value.title) || words.class;
   return (
-    <aside className="lesson class" lang={language} aria-label={words.class}>
+    <aside
+      className="lesson class"
+      data-size={isCollapsed ? "bar" : "full"}
+      lang={language}
+      aria-label={words.class}
+    >
       <header className="lesson-header">
         <h2>{title}</h2>
+        <CollapseButton language={language} isCollapsed={isCollapsed} onChange={setIsCollapsed} />
         <IconButton label={words.hide} icon={<Icon name="close" />} onPress={() => putAside(words)} />
       </header>
       <div className="lesson-body">

@@ -5,8 +5,8 @@ import type { Gate, Language } from "../../analysis/lessons/lesson.ts";
 import { GateField } from "../lessons/gate-field.tsx";
 import { LessonContext } from "../lessons/lesson-context.ts";
 import { MESSAGES } from "../lessons/messages.ts";
+import { PhoneTransport } from "../lessons/phone-controls.tsx";
 import { useSession } from "../shell/session-context.tsx";
-import { PlayControls, VirtualTime } from "../shell/transport-bar.tsx";
 import { runStore, useRun } from "../state/hooks.ts";
 import type { LessonPlace } from "../state/lesson-place.ts";
 import { type Sheet, sheetSeal } from "../state/teach/sheet.ts";
@@ -46,10 +46,7 @@ export function ClassQuestions({ sheet, language }: Props) {
   };
   return (
     <LessonContext value={context}>
-      <div className="class-transport">
-        <PlayControls />
-        <VirtualTime />
-      </div>
+      <PhoneTransport />
       {step === undefined || question === undefined || gate === undefined ? (
         <ClassCode id={id} sheet={sheet} gates={lesson.gates} work={work} words={words} />
       ) : (

@@ -27,10 +27,10 @@ export function QuestionForm({ place, draft, nowUs }: Props) {
         <span className="bench-place">{`${place + 1} · ${formatTime(atUs)}`}</span>
         <Button
           disabled={atUs === nowUs}
-          hint="Ask at the current time"
+          hint={`Move this question to ${formatTime(nowUs)}`}
           onPress={() => change({ atUs: nowUs })}
         >
-          Ask now
+          Move here
         </Button>
         <select
           aria-label={`Type of question ${place + 1}`}
@@ -96,7 +96,7 @@ function ExplanationFields({ place, draft, nowUs }: Props) {
             hint="Go to where the run shows the answer, and press this"
             onPress={() => changeQuestion(place, { explainAtUs: nowUs })}
           >
-            Explain now
+            Explain here
           </Button>
         </div>
       )}

@@ -60,7 +60,7 @@ export function QuestionsTab() {
       </ol>
       <div className="lesson-verbs">
         <Button variant="primary" disabled={isFull} onPress={add}>
-          {`Ask at ${formatTime(nowUs)}`}
+          {`Add a question at ${formatTime(nowUs)}`}
         </Button>
         {questions.length === 0 ? null : (
           <Button onPress={() => benchStore.setState({ tab: "link" })}>Get the link</Button>

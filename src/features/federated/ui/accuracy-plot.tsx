@@ -1,4 +1,4 @@
-/** The global model's accuracy so far, beside that of the plain mean, with the last change of attack or rule. */
+/** The global model's accuracy so far, beside that of the plain mean, with each change of attack or rule. */
 
 import type { ReactNode } from "react";
 import { TimeAxis, ValueAxis } from "../../../web/picture/axes.tsx";
@@ -7,6 +7,7 @@ import { Link } from "../../../web/picture/links.tsx";
 import { scoreText } from "../../../web/picture/score.ts";
 import { Label } from "../../../web/picture/shapes.tsx";
 import type { FederatedData } from "../view/federated-view.ts";
+import { placeLabels } from "./marker-labels.ts";
 import { RULES } from "./outcome.ts";
 
 interface Props {
@@ -30,7 +31,7 @@ export function AccuracyPlot({ data, at, width, height }: Props): ReactNode {
         value === null ? [] : `${xOf(timeS[i] ?? 0).toFixed(1)},${yOf(value).toFixed(1)}`,
       )
       .join(" ");
-  const marker = markers.at(-1);
+  const marks = markers.map(({ atS, label }) => ({ x: xOf(atS), label }));
   return (
     <g transform={translate(at)}>
       <Label at={{ x: 0, y: 9 }} anchor="start" isBold>
@@ -42,23 +43,14 @@ export function AccuracyPlot({ data, at, width, height }: Props): ReactNode {
         texts={isRegression ? ["0", "1"] : ["0%", "100%"]}
       />
       <TimeAxis left={left} right={width} y={bottom} fromS={0} toS={endS} />
-      {marker === undefined ? null : (
-        <>
-          <Link
-            from={{ x: xOf(marker.atS), y: top - 4 }}
-            to={{ x: xOf(marker.atS), y: bottom }}
-            tone="neutral"
-            isDashed
-          />
-          <Label
-            at={{ x: Math.min(width - 66, Math.max(left + 40, xOf(marker.atS))), y: top - 13 }}
-            size={11}
-            isBold
-          >
-            {marker.label}
-          </Label>
-        </>
-      )}
+      {marks.map(({ x }) => (
+        <Link key={x} from={{ x, y: top - 4 }} to={{ x, y: bottom }} tone="neutral" isDashed />
+      ))}
+      {placeLabels(marks, left - 36, width).map(({ x, label }) => (
+        <Label key={x} at={{ x, y: top - 13 }} size={11} isBold>
+          {label}
+        </Label>
+      ))}
       {lines.map(({ name, values, tone, dashes }, i) => (
         <g key={name} data-tone={tone}>
           <polyline

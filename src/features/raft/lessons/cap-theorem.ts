@@ -100,10 +100,10 @@ export const capTheoremLesson: Lesson = {
       en: "A node that is cut off cannot know whether the other side has written. It must either withhold its answer or risk an old one. That is the CAP theorem: during a partition, no system is both linearizable and available on every running node.",
     },
     {
-      en: "Raft chooses consistency. All {refused} calls through it on n4 and n5 went unanswered, while the majority answered {majority} of its own. In a second run without local reads, the checker finds the whole history {strict}.",
+      en: "Raft chooses consistency. From 2 s to 6 s, all {refused} calls through it on n4 and n5 went unanswered, while the majority answered {majority} of its own. The unanswered calls at the very start came before the first election. In a second run without local reads, the checker finds the whole history {strict}.",
     },
     {
-      en: "Local reads choose availability: n4 and n5 answered {available} of them, and {stale} were stale. So the choice is made for each operation, not once for a database.",
+      en: "Local reads choose availability: n4 and n5 answered {available} of them, and {stale} were stale. So the choice is made for each operation, not once for a database. The invariants stay green, because local reads never promised to be linearizable.",
     },
     {
       en: "Even in a run without a partition the history was {healthy}: a client can hear of a commit before a follower does. Without a partition, consistency still costs latency; PACELC is the name for both trade-offs together.",
