@@ -5,7 +5,7 @@ import { expect, type Page, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { chooseFromMenu } from "./frame.ts";
 import { headless } from "./headless.ts";
-import { joinClass, type RunningRelay, startClass, startRelay } from "./live-class.ts";
+import { joinClass, openPhone, type RunningRelay, startClass, startRelay } from "./live-class.ts";
 import { openPage, waitForRun } from "./page.ts";
 
 const SMALL = "#/run/platform?seed=42&speed=1&set=nodes:3;agentsPerNode:1;trialEveryTasks:0";
@@ -52,7 +52,7 @@ test("students overturn a proposal, draw and crash a node, and the class replays
   await propose(page);
   await expect(ada.getByText("Proposal 1: learning_rate 0.04 → 0.08")).toBeVisible();
   await expect(ada.locator(".agent-measurement b")).toHaveText([/^\d\.\d+$/, /^\d\.\d+$/]);
-  await expect(ada.getByRole("timer")).toContainText("the agent votes for by itself");
+  await expect(ada.getByRole("timer")).toContainText("If nobody votes, the agent votes “for”.");
   await press(ada, "Vote against");
   await expect(page.locator('[data-student="1"]')).toHaveAttribute("data-vote", "reject");
   expect([await axeFindings(ada), await axeFindings(page, ".live")]).toEqual([[], []]);
@@ -64,7 +64,7 @@ test("students overturn a proposal, draw and crash a node, and the class replays
   await press(bob, "Vote against");
   await expect(ada.getByText("was rejected: 1 for, 2 against")).toBeVisible({ timeout: 60_000 });
   await expect(ada.getByText("You voted against, and agent_01 voted against.")).toBeVisible();
-  await expect(page.locator(".class-ballot td:last-child")).toHaveText(["students", "students", "timeout"]);
+  await expect(page.locator(".class-ballot td:last-child")).toHaveText(["students", "students", "itself"]);
 
   await openTab(page, "Draw");
   await press(page, "Let students draw");
@@ -153,4 +153,60 @@ test("an agent votes by itself when the countdown ends, and another scenario end
   await expect(phone.getByText("Waiting for a run with agents.")).toBeVisible();
   await press(page, "Let students vote");
   await expect(phone.getByRole("heading", { name: "You are agent_01" })).toBeVisible({ timeout: 60_000 });
+});
+
+/** Presses Tab once for each name, and expects the control of that name to get the focus. */
+async function tabThrough(page: Page, ...names: readonly (string | RegExp)[]): Promise<void> {
+  for (const name of names) {
+    await page.keyboard.press("Tab");
+    await expect(page.locator(":focus")).toHaveAccessibleName(name);
+  }
+}
+
+async function pressByKeys(page: Page, ...names: readonly (string | RegExp)[]): Promise<void> {
+  await tabThrough(page, ...names);
+  await page.keyboard.press("Enter");
+}
+
+test("both sides predict and vote by keys, and keep the focus when a control goes", async ({
+  page,
+  browser,
+}) => {
+  const code = await startClass(page, relay.url, `${SMALL};with:classroom`);
+  await tabThrough(page, "QR code", "Collapse", "Predict", "Question");
+  await page.keyboard.insertText("Will it pass?");
+  await pressByKeys(page, /^Answers/, "Pause and ask");
+  const content = panelOf(page).locator(".lesson-content");
+  await expect(content).toBeFocused();
+  await pressByKeys(page, "Reveal and continue", "Reveal only", "Discard", "Hide the tally");
+
+  const phone = await openPhone(browser, `${relay.url}join/#${code}`);
+  await pressByKeys(phone, "Class code", /^Nickname/, "Join");
+  await expect(phone.getByText("Will it pass?")).toBeVisible();
+  await pressByKeys(phone, "Yes", "No");
+  await expect(content).toContainText("1 of 1 answered");
+  await expect(content.getByRole("img")).toHaveCount(0);
+  await pressByKeys(page, "Reveal with a correct answer");
+  await pressByKeys(page, "Yes", "No");
+  await expect(content.getByRole("img", { name: "Yes: 0, No: 1" })).toBeVisible();
+  await expect(phone.getByText("✓ Correct")).toBeVisible();
+  await expect(phone.getByRole("region", { name: "Predict" })).toBeFocused();
+
+  await page.keyboard.press("Shift+Tab");
+  await page.keyboard.press("ArrowRight");
+  await content.getByLabel("Time to vote").selectOption("90");
+  await pressByKeys(page, "Let students vote");
+  await expect(phone.getByText("You are agent_01")).toBeVisible({ timeout: 60_000 });
+  await expect(content.getByRole("button", { name: /^Propose/ })).toBeEnabled();
+  await pressByKeys(page, /^Propose/);
+  await expect(content.getByRole("timer")).toBeVisible({ timeout: 60_000 });
+  await tabThrough(page, "Close now", /^Time to vote/, "Stop voting");
+  await panelOf(page).getByRole("tab", { name: "Vote" }).press("End");
+  await expect(panelOf(page)).toContainText(/Waiting for votes, \d+ s/);
+  await pressByKeys(page, "Lock class", "End class", "Remove student 1", "Show");
+  await expect(content.getByRole("timer")).toBeVisible();
+
+  await pressByKeys(phone, "Vote for", "Vote against");
+  await expect(phone.getByText("You voted against, and agent_01")).toBeVisible({ timeout: 60_000 });
+  await expect(phone.getByRole("region", { name: "Vote" })).toBeFocused();
 });

@@ -158,6 +158,7 @@ test("the presenter locks the class, removes a student and ends it; nicknames st
   await button(late, "Join").click();
   await expect(late.getByText("This class is locked")).toBeVisible();
   await button(page, "Remove student 1").click();
+  await button(page, "Remove for the rest of the class").click();
   await expect(markup.getByText("You were removed")).toBeVisible();
   await button(page, "Unlock class").click();
   await markup.reload();

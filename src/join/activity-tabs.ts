@@ -37,7 +37,7 @@ export function activityTabs(send: (activity: string, message: unknown) => void)
   };
   const open = ({ id, title, mount }: AnyPhoneActivity): Mounted => {
     const tab = tabs.appendChild(element("button", { onclick: () => choose(id) }, title));
-    const section = root.appendChild(element("section", { ariaLabel: title }));
+    const section = root.appendChild(element("section", { ariaLabel: title, tabIndex: -1 }));
     const made = { tab, section, update: mount(section, (message) => send(id, message)) };
     mounted.set(id, made);
     choose(id);

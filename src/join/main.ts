@@ -1,5 +1,6 @@
 /** The join page: a form for the class code, then the class. The code is kept in the address, so a reload rejoins. */
 
+import { keepFocus } from "../class/keep-focus.ts";
 import { newPhone, type SavedPhone } from "../class/phone.ts";
 import { readCode } from "../class/protocol.ts";
 import { fetchRelay } from "../class/site.ts";
@@ -13,7 +14,7 @@ const NO_RELAY = "This site has no relay, so it cannot hold a live class.";
 const UNREACHABLE = "The server cannot be reached. Check your network and try again.";
 const WRONG_CODE = "There is no class with this code. Check it against the presenter’s screen.";
 
-const main = element("main");
+const main = element("main", { tabIndex: -1 });
 const loadRelay = () => fetchRelay(new URL("..", location.href)).catch(() => undefined);
 let relay = loadRelay();
 let stop: (() => void) | undefined;
@@ -56,5 +57,6 @@ const followTheme = (): void => {
 dark.addEventListener("change", followTheme);
 followTheme();
 document.body.append(main);
+keepFocus(main, "section[tabindex]:not([hidden])");
 addEventListener("hashchange", openAddress);
 openAddress();

@@ -22,6 +22,7 @@ export interface FaultMessage {
 export interface FaultShared {
   readonly round: number;
   readonly nodes: readonly string[];
+  readonly leader: string | null;
   /** Why nobody can inject a fault now. */
   readonly blockedBy: string | null;
 }

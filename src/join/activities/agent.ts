@@ -54,8 +54,8 @@ export const agentScreen = definePhoneActivity<AgentShared, AgentOwn, AgentMessa
         button.setAttribute("aria-pressed", String(choice === CHOICES[at]));
         button.disabled = choice !== null;
       }
-      const alone = own.seat?.own ? `votes ${VOTE_WORDS[own.seat.own]}` : "votes";
-      const fallback = choice === null ? ` Without students, the agent ${alone} by itself.` : "";
+      const alone = own.seat?.own ? `votes “${VOTE_WORDS[own.seat.own]}”` : "decides";
+      const fallback = choice === null ? ` If nobody votes, the agent ${alone}.` : "";
       setText(countdown, `${open?.leftSeconds} s left.${fallback}`);
       setText(status, open === null ? "" : statusText(own, choice));
       last.hidden = closed === null;
@@ -102,9 +102,16 @@ function measurement(
     );
   };
   const caption = `${open.metric} that your agent measured (${open.isMaximized ? "higher" : "lower"} is better)`;
+  const gain = (measured.proposed - measured.current) * (open.isMaximized ? 1 : -1);
+  const doubt = element(
+    "p",
+    { className: "hint" },
+    "A gain may be noise. This one does not convince your agent.",
+  );
   return [
     element("p", { className: "hint" }, caption),
     bar("Current", measured.current),
     bar("Proposed", measured.proposed),
+    ...(gain > 0 && own === "reject" ? [doubt] : []),
   ];
 }

@@ -14,6 +14,9 @@ import { element, setText } from "../element.ts";
 import { createPad } from "./digit-pad.ts";
 import "./digit.css";
 
+const HANDWRITING =
+  "The agents know only the handwriting of their training data, where most 7s have a crossbar.";
+
 export const digitScreen = definePhoneActivity<DigitShared, DigitOwn, DigitMessage>({
   id: "digit",
   title: "Draw",
@@ -39,6 +42,7 @@ export const digitScreen = definePhoneActivity<DigitShared, DigitOwn, DigitMessa
       ...pad.elements,
       element("div", { className: "row" }, element("button", { onclick: pad.clear }, "Clear"), sendButton),
       result,
+      element("p", { className: "hint" }, HANDWRITING),
     );
     return ({ shared, own, pending }) => {
       const pixels = pending.at(-1)?.pixels ?? own?.pixels;

@@ -28,10 +28,11 @@ export const faultScreen = definePhoneActivity<FaultShared, FaultOwn, FaultMessa
       for (const [at, fault] of FAULTS.entries())
         buttons[at]?.replaceChildren(`${FAULT_TITLES[fault]} ${name}`);
     };
+    const leader = element("p", { className: "hint" });
     const status = element("p", { className: "hint" });
     const outcome = element("div", { className: "verdict", role: "status" });
     const faults = element("div", { className: "fault-kinds" }, ...buttons);
-    root.append(element("h2", {}, "Inject a fault"), picker, faults, status, outcome);
+    root.append(element("h2", {}, "Inject a fault"), picker, faults, leader, status, outcome);
     return ({ shared, own, pending }) => {
       round = shared.round;
       if (listed !== shared.nodes.join()) {
@@ -43,6 +44,8 @@ export const faultScreen = definePhoneActivity<FaultShared, FaultOwn, FaultMessa
       }
       const waiting = own.waitSeconds > 0 ? `Your next fault in ${own.waitSeconds} s.` : shared.blockedBy;
       const blocked = pending.length > 0 ? "Sending…" : waiting;
+      leader.hidden = !shared.leader;
+      setText(leader, `${shared.leader} is the leader.`);
       faults.hidden = listed === "";
       for (const button of buttons) button.disabled = blocked !== null;
       setText(status, blocked ?? `A fault lasts ${FAULT_SECONDS} s of the run's time.`);

@@ -99,7 +99,7 @@ function numberField(question: Asked & { kind: "number" }, guess: Guess | null, 
 }
 
 function verdict({ shared: { result }, own: { isRight } }: View): HTMLElement {
-  const title = isRight === null ? "The question is closed" : isRight ? "✓ Correct" : "✗ Not this time";
+  const title = isRight === null ? "The question is closed" : isRight ? "✓ Correct" : "✗ Not quite";
   return element(
     "div",
     { className: isRight === true ? "verdict right" : "verdict", role: "status" },

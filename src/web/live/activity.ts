@@ -14,6 +14,8 @@ export interface Activity<State, Message, Shared, Own> extends ActivityRules<Sta
   start?(context: ActivityContext<State>): () => void;
   /** Awaited when the presenter ends the class, to give the inputs that are still due. */
   finish?(context: ActivityContext<State>): Promise<void>;
+  /** What the presenter must know while its panel is out of sight, such as that it holds the run. */
+  notice?(state: State): string | null;
   /** Its controls in the class panel. Only the chosen activity's are mounted. */
   readonly Panel: ComponentType<{ readonly state: State; readonly context: ActivityContext<State> }>;
 }

@@ -1,6 +1,7 @@
 /** The presenter's panel beside the running simulation: the class code, the activities and the roster. */
 import { useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
+import { keepFocus } from "../../class/keep-focus.ts";
 import { spacedCode } from "../../class/protocol.ts";
 import { TabList, TabPanel, Tabs } from "../aria/tabs.tsx";
 import { useSession } from "../shell/session-context.tsx";
@@ -48,6 +49,11 @@ function Panel({ live }: { readonly live: LiveClass }) {
   const [showsCode, setShowsCode] = useState(code === null);
   const activity = ACTIVITIES.find(({ id }) => id === tab);
   const panel = useRef<HTMLElement>(null);
+  useEffect(() => keepFocus(panel.current as HTMLElement, ".lesson-content"), []);
+  const show = (id: string): void => {
+    setTab(id);
+    setIsCompact(false);
+  };
   const hideCode = (): void => {
     setShowsCode(false);
     panel.current?.focus();
@@ -73,14 +79,19 @@ function Panel({ live }: { readonly live: LiveClass }) {
         <Tabs tab={tab} onChoose={setTab}>
           <TabList label="Live class" tabs={TABS} />
           <TabPanel key={tab} id={tab} className="lesson-body">
-            {activity === undefined ? (
-              <Roster live={live} />
-            ) : (
-              <ActivityPanel live={live} activity={activity} />
-            )}
+            <div className="lesson-content" tabIndex={-1}>
+              {activity === undefined ? (
+                <Roster live={live} />
+              ) : (
+                <ActivityPanel live={live} activity={activity} />
+              )}
+            </div>
           </TabPanel>
         </Tabs>
       )}
+      {ACTIVITIES.filter(({ id }) => !isOver && (isCompact || id !== tab)).map((one) => (
+        <Notice key={one.id} live={live} activity={one} onShow={() => show(one.id)} />
+      ))}
       {showsCode && code !== null ? (
         <JoinDialog relay={live.relay} code={code} online={online} onClose={hideCode} />
       ) : null}
@@ -88,7 +99,25 @@ function Panel({ live }: { readonly live: LiveClass }) {
   );
 }
 
-function ActivityPanel({ live, activity }: { readonly live: LiveClass; readonly activity: AnyActivity }) {
+interface ActivityProps {
+  readonly live: LiveClass;
+  readonly activity: AnyActivity;
+}
+
+function Notice({ live, activity, onShow }: ActivityProps & { readonly onShow: () => void }) {
+  const text = useStore(live.store, ({ states }) => activity.notice?.(states[activity.id]));
+  if (!text) return null;
+  return (
+    <p className="live-notice">
+      <b>{text}</b>
+      <Button variant="primary" onPress={onShow}>
+        Show
+      </Button>
+    </p>
+  );
+}
+
+function ActivityPanel({ live, activity }: ActivityProps) {
   const state = useStore(live.store, (view) => view.states[activity.id]);
   // A panel may read the roster from its context.
   useStore(live.store, (view) => view.students);

@@ -35,18 +35,26 @@ export function Roster({ live }: { readonly live: LiveClass }) {
   );
 }
 
-const Row = memo(({ number, nickname, isOnline, presenter }: Student & { readonly presenter: Presenter }) => (
-  <li>
-    <span className="number lesson-hint">{number}</span>
-    <bdi>{nickname || `Student ${number}`}</bdi>
-    <span className="lesson-hint">{isOnline ? "" : "offline"}</span>
-    <button
-      type="button"
-      className="button"
-      aria-label={`Remove student ${number}`}
-      onClick={() => presenter.remove(number)}
-    >
-      Remove
-    </button>
-  </li>
-));
+const Row = memo(({ number, nickname, isOnline, presenter }: Student & { readonly presenter: Presenter }) => {
+  const [isRemoving, setIsRemoving] = useState(false);
+  return (
+    <li>
+      <span className="number lesson-hint">{number}</span>
+      <bdi>{nickname || `Student ${number}`}</bdi>
+      <span className="lesson-hint">{isOnline ? "" : "offline"}</span>
+      <button
+        type="button"
+        className="button"
+        aria-label={`${isRemoving ? "Keep" : "Remove"} student ${number}`}
+        onClick={() => setIsRemoving(!isRemoving)}
+      >
+        {isRemoving ? "Keep" : "Remove"}
+      </button>
+      {isRemoving ? (
+        <Button variant="danger" onPress={() => presenter.remove(number)}>
+          Remove for the rest of the class
+        </Button>
+      ) : null}
+    </li>
+  );
+});

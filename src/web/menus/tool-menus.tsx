@@ -75,7 +75,7 @@ const LEARN: MenuGroup = {
     },
     {
       title: "Teach",
-      description: "Questions for a class, their answers, and talks",
+      description: "Quizzes, talks, and a live class with phones",
       shortcut: "E",
       run: () => toggleTeach(uiStore),
     },

@@ -19,8 +19,8 @@ beforeEach(() => {
   };
 });
 
-/** A ballot of 20 s, of which 6 have passed. Student 1 has just voted; student 2 has not. */
-async function ballot(journal = []) {
+/** A ballot of 20 s, of which 6 have passed. Of students 1 and 2, `voters` have just voted. */
+async function ballot(journal = [], voters = [1]) {
   const tab = { state: { ...NO_ROUNDS, isOpen: true }, online: [1, 2], isConnecting: false, isClosed: false };
   const client = {
     inputs: () => journal,
@@ -44,7 +44,7 @@ async function ballot(journal = []) {
     tab.state = receiveVote(tab.state, student, { round: 1, choice: "reject" });
   };
   await vi.advanceTimersByTimeAsync(6_000);
-  vote(1);
+  voters.forEach(vote);
   return Object.assign(tab, { vote, voters: () => journal.map(({ action }) => action.students) });
 }
 
@@ -77,6 +77,13 @@ it("does not wait for a student who has left", async () => {
   const tab = await ballot();
   tab.online = [1];
   await expectClosedWith(tab, 5_500, [1]);
+});
+
+it("lets the run go when the last student has left without a vote", async () => {
+  const tab = await ballot([], []);
+  tab.online = [];
+  await expectOpenFor(tab, 4_000);
+  await expectClosedWith(tab, 1_500, []);
 });
 
 it("stands still while the presenter has no relay, and until the phones are back", async () => {

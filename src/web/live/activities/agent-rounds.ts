@@ -52,9 +52,11 @@ export function runRounds(context: Context): () => void {
     const key = keyOf(held);
     if (key === memory.closedKey) return;
     const isNew = context.state().round?.key !== key;
+    // The presenter has paused here by hand, and there is nobody to ask.
+    if (isNew && !view.holds && present.length === 0) return;
     if (isNew || (isSecond && !context.isConnecting()))
       context.update((state) => (isNew ? opened(state, key, held) : counted(state, held)));
-    const isSettled = hasEverybodyVoted(context.state(), present);
+    const isSettled = present.length === 0 || hasEverybodyVoted(context.state(), present);
     if (isSettled || (context.state().round?.leftSeconds ?? 0) <= 0) await closeRound(context, memory);
     else if (performance.now() - memory.givenMs >= BATCH_EVERY_MS) await giveVotes(context, memory);
   });

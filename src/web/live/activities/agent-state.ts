@@ -76,7 +76,11 @@ export function resultText({ outcome, seats }: BallotAssigns): string {
   if (outcome === "open") return "is being counted";
   if (outcome === "expired") return "ended without a decision";
   const count = (choice: Choice): number => seats.filter(({ cast }) => cast === choice).length;
-  return `was ${outcome}: ${count("accept")} for, ${count("reject")} against`;
+  const late = seats.filter(
+    ({ cast, isCounted }) => cast !== null && cast !== "abstain" && !isCounted,
+  ).length;
+  const note = late === 0 ? "" : ` (${late} of them after the decision)`;
+  return `was ${outcome}: ${count("accept")} for, ${count("reject")} against${note}`;
 }
 
 export function sharedOfAgents({ isOpen, round, last }: AgentsState): AgentShared | null {

@@ -124,5 +124,6 @@ export const agentActivity = defineActivity({
   own: ownOfAgents,
   start: runRounds,
   finish: stopRounds,
+  notice: ({ round }) => round && `Waiting for votes, ${round.leftSeconds} s`,
   Panel: AgentPanel,
 });

@@ -50,7 +50,7 @@ export function AskForm({ context }: Props) {
           <textarea name="text" rows={2} maxLength={400} placeholder="Will the cluster elect a new leader?" />
         </label>
         <label className="bench-field">
-          Answers, one per line; * marks a correct one
+          Answers, one per line; mark a correct one with *, or at the reveal
           <textarea name="options" rows={3} maxLength={1_000} placeholder={"Yes\nNo"} />
         </label>
         {problem === "" ? null : <p role="alert">{problem}</p>}

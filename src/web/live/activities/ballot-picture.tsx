@@ -34,7 +34,7 @@ function rowOf(seat: SeatAssigns, voters: readonly Voter[], isHeld: boolean) {
   if (seat.isDown) return { seat, voters, decision, by: "down" } as const;
   if (decision === null)
     return { seat, voters, decision, by: isHeld ? (isTie ? "tie" : "waiting") : "no vote" } as const;
-  return { seat, voters, decision, by: majority !== null ? "students" : isTie ? "tie" : "timeout" } as const;
+  return { seat, voters, decision, by: majority !== null ? "students" : isTie ? "tie" : "itself" } as const;
 }
 
 export function BallotPicture({ ballot, voters }: BallotPictureProps): ReactNode {

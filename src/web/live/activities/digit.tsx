@@ -31,7 +31,7 @@ const Tile = memo(function Tile({ drawing, name }: { readonly drawing: Drawing; 
           ))}
       </svg>
       <span aria-hidden="true">
-        <b>{answer?.digit ?? "?"}</b> {answer?.answered ? `${answer.agreed}/${answer.answered}` : ""}
+        <b>{answer?.digit ?? "?"}</b> {answer?.answered ? `${answer.agreed} of ${answer.answered}` : ""}
       </span>
     </li>
   );

@@ -9,6 +9,7 @@ import {
   type FaultShared,
 } from "../../../class/activities/fault.ts";
 import type { Action } from "../../../host/protocol.ts";
+import { runStore } from "../../state/hooks.ts";
 import type { ActivityContext } from "../activity.ts";
 import { followRun, setFields, whyNoInput } from "./follow-run.ts";
 
@@ -35,6 +36,7 @@ export interface FaultsState {
   readonly isOpen: boolean;
   readonly round: number;
   readonly nodes: readonly string[];
+  readonly leader: string | null;
   /** Why the run takes no input now. */
   readonly blockedBy: string | null;
   readonly classSeconds: number;
@@ -49,6 +51,7 @@ export const NO_FAULTS: FaultsState = {
   isOpen: false,
   round: 0,
   nodes: [],
+  leader: null,
   blockedBy: null,
   classSeconds: 0,
   studentSeconds: {},
@@ -95,11 +98,12 @@ export function sharedOfFaults({
   isOpen,
   round,
   nodes,
+  leader,
   blockedBy,
   classSeconds,
 }: FaultsState): FaultShared | null {
   const cooldown = classSeconds > 0 ? `The class's next fault in ${classSeconds} s.` : null;
-  return isOpen ? { round, nodes, blockedBy: blockedBy ?? cooldown } : null;
+  return isOpen ? { round, nodes, leader, blockedBy: blockedBy ?? cooldown } : null;
 }
 
 export function ownOfFaults(
@@ -122,7 +126,8 @@ function changeNewest(context: Context, fields: Partial<Injection>): void {
 export function runFaults(context: Context): () => void {
   return followRun(context, async (view, isSecond) => {
     const blockedBy = whyNoInput(context, view);
-    setFields(context, { nodes: view.nodes.slice(0, NODES_MAX), blockedBy });
+    const leader = runStore.getState().assigns.run?.leader ?? null;
+    setFields(context, { nodes: view.nodes.slice(0, NODES_MAX), leader, blockedBy });
     const { classSeconds, studentSeconds, injections } = context.state();
     if (isSecond && blockedBy === null) {
       const left = Object.entries(studentSeconds).flatMap(([student, s]) =>

@@ -68,9 +68,10 @@ export function isJournalFull<State>({ session }: ActivityContext<State>): boole
 /** Why a drawing or a fault cannot enter the run now. In the past it would open a branch behind the presenter's back. */
 export function whyNoInput<State>(
   context: ActivityContext<State>,
-  { motion }: ClassroomAssigns,
+  { motion, held }: ClassroomAssigns,
 ): string | null {
   if (isJournalFull(context)) return "This run's journal is full; the presenter has to start a new run.";
   if (motion === "playing") return null;
+  if (held) return "The run is waiting for the class to vote.";
   return motion === "paused" ? "The run is paused." : "The presenter is showing an earlier moment.";
 }

@@ -27,6 +27,8 @@ export interface PredictionState {
   /** By student. */
   readonly guesses: Readonly<Record<number, Guess>>;
   readonly isRevealed: boolean;
+  /** Until the reveal, so that students do not follow the majority. It holds for later questions too. */
+  readonly hidesTally?: boolean;
   /** Tallies that are not in the journal yet. */
   readonly unrecorded: readonly Tally[];
 }

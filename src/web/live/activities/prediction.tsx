@@ -45,7 +45,7 @@ function PredictionPanel({ state, context }: Props) {
 
 function Poll({
   question,
-  state: { guesses, isRevealed, hide },
+  state: { guesses, isRevealed, hide, hidesTally },
   context,
 }: Props & { readonly question: Question }) {
   const answers = Object.values(guesses);
@@ -54,14 +54,19 @@ function Poll({
     await reveal(context);
     await context.session.transport({ kind: "play" });
   };
+  const revealAs = (right: number): void => {
+    if (question.kind === "one")
+      context.update((state) => ({ ...state, question: { ...question, right: [right] } }));
+    void revealAndPlay();
+  };
   const rightAnswer = rightAnswerText(question);
   return (
     <section className="live-poll" data-hide={isRevealed ? "" : hide.join(" ")}>
-      <h3 className="lesson-question" tabIndex={-1} ref={takeLostFocus}>
-        {question.text}
-      </h3>
+      <h3 className="lesson-question">{question.text}</h3>
       <p className="lesson-hint">{`${answers.length} of ${Math.max(answers.length, context.students().length)} answered`}</p>
-      <HistogramBars bars={labelledBars(isRevealed ? question : withoutRight(question), answers)} />
+      {hidesTally && !isRevealed ? null : (
+        <HistogramBars bars={labelledBars(isRevealed ? question : withoutRight(question), answers)} />
+      )}
       {isRevealed && rightAnswer !== "" ? <p>{`Correct answer: ${rightAnswer}`}</p> : null}
       {isRevealed && question.explanation ? <p>{question.explanation}</p> : null}
       <div className="lesson-verbs">
@@ -70,7 +75,24 @@ function Poll({
         </Button>
         {isRevealed ? null : <Button onPress={() => void reveal(context)}>Reveal only</Button>}
         {isRevealed ? null : <Button onPress={close}>Discard</Button>}
+        {isRevealed ? null : (
+          <Button onPress={() => context.update((state) => ({ ...state, hidesTally: !hidesTally }))}>
+            {hidesTally ? "Show the tally" : "Hide the tally"}
+          </Button>
+        )}
       </div>
+      {!isRevealed && question.kind === "one" && rightAnswer === "" ? (
+        <details className="lesson-path">
+          <summary>Reveal with a correct answer</summary>
+          <div className="lesson-verbs">
+            {[...question.options.entries()].map(([at, option]) => (
+              <Button key={at} onPress={() => revealAs(at)}>
+                {option}
+              </Button>
+            ))}
+          </div>
+        </details>
+      ) : null}
     </section>
   );
 }
@@ -78,9 +100,4 @@ function Poll({
 /** The class sees this screen, and the ranges of a number are cut at the right answer. */
 function withoutRight(question: Question): Question {
   return question.kind === "number" ? { ...question, right: null } : { ...question, right: [] };
-}
-
-/** The button that asked the question is gone, and the focus with it. */
-function takeLostFocus(heading: HTMLElement | null): void {
-  if (document.activeElement === document.body) heading?.focus();
 }

@@ -3,7 +3,7 @@
 import type { ReactNode } from "react";
 import { DEFAULT_SCENARIO } from "../../../catalog/summaries.ts";
 import { addedFeatures } from "../../state/feature-choices.ts";
-import { runStore, useRun } from "../../state/hooks.ts";
+import { runStore, useAssigns, useRun } from "../../state/hooks.ts";
 import type { Session } from "../../state/session.ts";
 import { Button } from "../../widgets/button.tsx";
 
@@ -14,6 +14,8 @@ const NOTES = {
   needs_feature: "This restarts the run with the Classroom feature.",
   needs_platform: "This opens the multi-agent platform with the Classroom feature.",
 } as const;
+
+const NEW_JOURNAL = "Share this run first to keep its tallies and faults.";
 
 type Readiness = keyof typeof NOTES;
 
@@ -40,6 +42,8 @@ interface StartButtonProps {
 }
 
 export function StartButton({ session, readiness, onStart, children }: StartButtonProps): ReactNode {
+  const hasInputs = useAssigns("timeline", ({ inputs }) => inputs.length > 0);
+  const note = readiness && NOTES[readiness];
   const start = (): void => {
     onStart();
     if (readiness !== null) prepare(session, readiness);
@@ -49,7 +53,7 @@ export function StartButton({ session, readiness, onStart, children }: StartButt
       <Button variant="primary" disabled={readiness === null} onPress={start}>
         {children}
       </Button>
-      {readiness !== null && NOTES[readiness] ? <p className="activity-note">{NOTES[readiness]}</p> : null}
+      {note ? <p className="activity-note">{hasInputs ? `${note} ${NEW_JOURNAL}` : note}</p> : null}
     </>
   );
 }
