@@ -1,4 +1,4 @@
-/** A ballot as the class sees it: a row for each agent, with a mark for each of its students and who decided its vote. */
+/** A ballot as the class sees it: a row for each agent, with its students' votes and who decided its vote. */
 
 import type { ReactNode } from "react";
 import type { Choice } from "../../../class/activities/agent.ts";
@@ -11,6 +11,8 @@ export interface Voter {
 
 const DECISIONS = { accept: "For", reject: "Against", abstain: "Abstains" } as const;
 const MARKS = { accept: "✓", reject: "✕", abstain: "–" } as const;
+/** A larger group gets a bar: hundreds of marks are too small to read, and slow to paint at every vote. */
+const MARKS_MAX = 6;
 
 interface BallotPictureProps {
   readonly ballot: BallotAssigns;
@@ -74,8 +76,16 @@ export function BallotPicture({ ballot, voters }: BallotPictureProps): ReactNode
 function Marks({ voters }: { readonly voters: readonly Voter[] }): ReactNode {
   const count = (wanted: Choice | null): number => voters.filter(({ choice }) => choice === wanted).length;
   const label = `${count("accept")} for, ${count("reject")} against, ${count(null)} not voted`;
+  const share = (choice: Choice) => ({ width: `${(100 * count(choice)) / voters.length}%` });
+  if (voters.length > MARKS_MAX)
+    return (
+      <span className="class-ballot-bar" role="img" aria-label={label} title={label}>
+        <i data-vote="accept" style={share("accept")} />
+        <i data-vote="reject" style={share("reject")} />
+      </span>
+    );
   return (
-    <span className="class-ballot-marks" role="img" aria-label={label} data-is-crowded={voters.length > 6}>
+    <span className="class-ballot-marks" role="img" aria-label={label}>
       {voters.map(({ student, choice }) => (
         <i key={student} data-student={student} data-vote={choice ?? "none"}>
           {choice === null ? "" : MARKS[choice]}
