@@ -37,7 +37,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     joinPage(),
     manual(),
     styleInPage(),
-    workerAtOnce(firstPageOf(DEFAULT_SCENARIO.id)),
+    workerAtOnce(DEFAULT_SCENARIO.id, firstPageOf(DEFAULT_SCENARIO.id)),
     contentSecurityPolicy(),
     offline(),
   ],

@@ -1,41 +1,84 @@
 // How the built page is split into files.
 //
 // Every file costs a request, and many small files compress worse than one, so code that is wanted at the same moment
-// is grouped. Features are left to the bundler, which splits them at their dynamic imports.
+// is grouped, above all that of the landing page (e2e/start-up.spec.ts limits its requests). Other features are left
+// to the bundler, which splits them at their dynamic imports.
 //
 // Invariant: the first group that matches takes a module, with all of its imports that no earlier group has taken.
 
 /** @typedef {{ name: string, test?: RegExp, tags?: "$initial"[] }} Group */
 
+/** @param {readonly RegExp[]} patterns */
+function anyOf(...patterns) {
+  return new RegExp(patterns.map(({ source }) => source).join("|"));
+}
+
 /** @type {Group[]} */
 export const workerChunks = [
   { name: "engine", tags: ["$initial"], test: /\/src\/(?!host\/sim\.worker)/ },
-  // Code that nearly every scenario needs.
+  // Code that nearly every scenario needs. The inspector is mounted in every run.
   {
     name: "runtime",
-    test: /\/src\/(engine\/(base|kernel|otp|world\/checkers)\/|analysis\/(catalog|run\/invitations)\.|platform\/cluster\/features\/summary\.)/,
+    test: anyOf(
+      /\/src\/engine\/(base|kernel|world\/checkers)\//,
+      /\/src\/engine\/otp\/(gen-server|registry|supervisor|task)\//,
+      /\/src\/analysis\/(catalog|run\/(invitations|proposers))\./,
+      /\/src\/platform\/cluster\/features\/summary\./,
+      /\/src\/host\/views\/(inspect|why-|scenario-series)/,
+      /\/src\/catalog\/load-features\.|\/node_modules\/valibot\//,
+    ),
   },
-  // What the default scenario needs for its first event.
+  // The shared services, and the small modules that the landing run shares with other features.
   {
     name: "services",
-    test: /\/src\/platform\/(foundation|mabeam\/(agents|checkers|comms|coordination|learning|pbft|protocols|variables))\//,
+    test: anyOf(
+      /\/src\/platform\/foundation\//,
+      /\/src\/platform\/mabeam\/(agents|checkers|comms|coordination|learning|pbft|protocols|variables)\//,
+      /\/src\/(analysis\/exports\/scrape|host\/simd\/compute-in-simd)\./,
+    ),
   },
-  // The running platform. By its name it counts towards the budget of features/platform.
-  { name: "feature.platform.cluster", test: /\/src\/platform\/cluster\// },
-  // The default scenario scrapes its metrics, and must not load the rule evaluator for that.
-  { name: "scrape", test: /\/src\/analysis\/exports\/scrape\./ },
-  { name: "inspector", test: /\/src\/host\/views\/(inspect|why-)/ },
+  // The running platform, with the views that every run of it loads.
+  {
+    name: "run",
+    test: anyOf(
+      /\/src\/platform\/cluster\//,
+      /\/src\/features\/platform\/scenarios\//,
+      /\/src\/features\/platform\/view\/(overview-view|foundation-views|cluster-extension|inspect-agent)\./,
+    ),
+  },
+  { name: "landing", test: /\/src\/features\/serving\/(feature|view\/overview-extension)\./ },
   // Wanted by pool workers only.
   { name: "experiments", test: /\/src\/analysis\/(campaign|experiments|lessons|compare)\// },
   { name: "promql", test: /\/src\/analysis\/promql\// },
 ];
 
+/**
+ * The files, without their hashes, that the worker needs for its first event. The page requests them all at once, because
+ * the worker would discover them one round trip at a time. Each list adds to the one before.
+ */
+export const workerStartFiles = {
+  everyRun: ["engine", "runtime"],
+  defaultScenario: ["services", "feature.platform.run", "digits"],
+  landing: ["feature.serving.landing"],
+};
+
 /** @type {Group[]} */
 export const pageChunks = [
   { name: "page", tags: ["$initial"] },
-  { name: "glyph-shapes", test: /\/glyph-shapes\.ts$/ },
-  { name: "widgets", test: /\/src\/web\/(widgets\/(?!why-)|charts\/use-)/ },
-  { name: "charts", test: /\/src\/web\/charts\/(?!plots\/)/ },
+  // The shared parts that the landing page is made of. Most other pages use them too.
+  {
+    name: "parts",
+    test: anyOf(
+      /\/src\/web\/(widgets\/(?!why-)|charts\/(?!plots\/)|picture\/cluster\/)/,
+      /\/src\/web\/picture\/(picture|score)\./,
+      /\/src\/web\/parts\/(form|form-fields|page|stat-cards|time-series)\./,
+      /\/src\/web\/report\/(score-series|use-baselines)\./,
+      /\/src\/web\/pages\/(prediction-slot|stage\/(plane|use-cut-drag)|variables\/variable-values)\./,
+      /\/src\/(web\/state\/slow-motion|platform\/drawing|engine\/base\/percent|analysis\/cluster\/story-steps)\./,
+    ),
+  },
+  { name: "overview-page", test: /\/src\/features\/platform\/ui\/overview-page\./ },
+  { name: "overview-extension", test: /\/src\/features\/serving\/ui\/overview-extension\./ },
   // Small packages that several libraries use. Inside one library's chunk they would make the others load it.
   { name: "vendor-shared", test: /\/node_modules\/(clsx|use-sync-external-store)\// },
   { name: "vendor-aria", test: /\/node_modules\/react-aria-components\// },

@@ -5,6 +5,7 @@
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, relative, sep } from "node:path";
+import { workerStartFiles } from "./chunks.mjs";
 
 const serviceWorker = new URL("./service-worker.js", import.meta.url);
 
@@ -113,24 +114,29 @@ export function styleInPage() {
  *
  * @param {string} html
  * @param {readonly string[]} files of the build
- * @param {readonly string[]} pageFiles those of the first page, fetched early when the link names nothing else
+ * @param {{ scenario: string, pageFiles: readonly string[] }} landing the default scenario, and the files of its first page
  * @returns {string}
  */
-export function withWorker(html, files, pageFiles) {
+export function withWorker(html, files, { scenario, pageFiles }) {
   const file = files.find((name) => /\bsim\.worker-[\w-]+\.js$/.test(name));
   const [script, entry] = /<script type="module"[^>]* src="([^"]+)"[^>]*><\/script>/.exec(html) ?? [];
   if (file === undefined || script === undefined)
     throw new Error("the page has no script, or no worker to start");
-  const landingFiles = [...files.filter((name) => name.endsWith(".bin")), ...pageFiles].map(
-    (name) => `./${name}`,
-  );
+  /** @type {(names: readonly string[], others?: readonly string[]) => string} */
+  const prefetch = (names, others = []) => {
+    const paths = [...names.map((name) => hashedFile(name, files)), ...others];
+    return `${JSON.stringify(paths.map((path) => `./${path}`))}.forEach(prefetch);`;
+  };
   const lines = [
     "var earlyWorker;",
     "const whole = (response) => response.arrayBuffer();",
+    "const prefetch = (file) => fetch(file).then(whole).catch(() => {});",
     "const startOthers = () => {",
     `  earlyWorker = new Worker("./${file}", { type: "module", name: "simulation" });`,
     "  earlyWorker.onerror = () => { earlyWorker = undefined; };",
-    `  if (location.hash === "") for (const file of ${JSON.stringify(landingFiles)}) fetch(file).then(whole).catch(() => {});`,
+    `  ${prefetch(workerStartFiles.everyRun)}`,
+    `  if (["", "#/run/${scenario}"].includes(location.hash.split("?")[0])) ${prefetch(workerStartFiles.defaultScenario)}`,
+    `  if (location.hash === "") ${prefetch(workerStartFiles.landing, pageFiles)}`,
     "};",
     `const fetched = fetch("${entry}").then((response) => { startOthers(); return whole(response); }).catch(() => {});`,
     "const painted = new Promise((resolve) => {",
@@ -142,6 +148,17 @@ export function withWorker(html, files, pageFiles) {
     '  .catch(() => { document.getElementById("still-sentence").textContent = "The program of this page did not arrive. Reload to try again."; });',
   ];
   return html.replace(script, () => `<script>${lines.join("\n")}</script>`);
+}
+
+/**
+ * @param {string} name of an asset, without hash and extension
+ * @param {readonly string[]} files of the build
+ */
+function hashedFile(name, files) {
+  const [file, ...others] = files.filter((path) => path.replace(/-[\w-]{8}\.\w+$/, "") === `assets/${name}`);
+  if (file === undefined || others.length > 0)
+    throw new Error(`the build must have exactly one file named ${name} (see tools/chunks.mjs)`);
+  return file;
 }
 
 /**
@@ -179,17 +196,18 @@ export function filesOfPage(page, outputs) {
 }
 
 /**
- * @param {string} firstPage the id of the page that the default scenario opens on
+ * @param {string} scenario the id of the default scenario
+ * @param {string} firstPage the id of the page that it opens on
  * @returns {import("vite").Plugin}
  */
-export function workerAtOnce(firstPage) {
+export function workerAtOnce(scenario, firstPage) {
   return {
     name: "worker-at-once",
     apply: "build",
     transformIndexHtml: {
       order: "post",
       handler: (html, { bundle = {} }) =>
-        withWorker(html, Object.keys(bundle), filesOfPage(firstPage, Object.values(bundle))),
+        withWorker(html, Object.keys(bundle), { scenario, pageFiles: filesOfPage(firstPage, Object.values(bundle)) }),
     },
   };
 }
