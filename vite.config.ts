@@ -48,6 +48,8 @@ export default defineConfig(({ isSsrBuild }) => ({
       optimization,
       checks,
       output: {
+        // Annotations such as @__PURE__ are of use only to a bundler.
+        comments: { annotation: false, jsdoc: false },
         entryFileNames: chunkFileName,
         chunkFileNames: chunkFileName,
         codeSplitting: { groups: workerChunks },

@@ -3,23 +3,11 @@
 //
 // Invariants: no retries (a test that passes at the second try is a bug to look at), no test is left out by `.only`.
 import { defineConfig } from "playwright/test";
-import { findBrowser, launchArguments } from "../tools/browser.mjs";
+import { findBrowser, launchArguments, withoutCostlyFeatures } from "../tools/browser.mjs";
 
 const servedByHand = "http://localhost:4179/";
 const baseUrl = process.env["E2E_BASE_URL"] ?? servedByHand;
 const executablePath = process.env["CHROMIUM_PATH"] ?? (await findBrowser());
-
-const DISABLED_FEATURES = [
-  // Chromium renders its address bar's popups for every new window, even headless: over a second of CPU per test.
-  ...["WebUIOmniboxPopup", "WebUIOmniboxAimPopup", "WebUIOmniboxFullPopup", "PreloadTopChromeWebUI"],
-  ...["InitialWebUI", "WebUIReloadButton"],
-  // Only the last --disable-features counts, so Playwright's own list is repeated.
-  ...["AimEnabled", "AvoidCorsURLLoaderRestartOnRedirect", "AvoidUnnecessaryBeforeUnloadCheckSync"],
-  ...["DestroyProfileOnBrowserClose", "HttpsFirstBalancedModeAutoEnable", "HttpsUpgrades", "LensOverlay"],
-  ...["MediaRouter", "NetworkTimeServiceQuerying", "OptimizationHints", "PaintHolding", "PreconnectToSearch"],
-  ...["TcpPortRandomizationWin", "ThirdPartyStoragePartitioning"],
-  ...["msEdgeUpdateLaunchServicesPreferredVersion", "msForceBrowserSignIn"],
-];
 
 export default defineConfig({
   testDir: ".",
@@ -43,7 +31,7 @@ export default defineConfig({
     serviceWorkers: "block",
     launchOptions: {
       executablePath,
-      args: [...launchArguments(), `--disable-features=${DISABLED_FEATURES.join(",")}`],
+      args: [...launchArguments(), withoutCostlyFeatures],
     },
   },
   projects: [{ name: "chromium" }],

@@ -18,6 +18,21 @@ const quietArguments = [
   "--no-first-run",
 ];
 
+const costlyFeatures = [
+  // Chromium renders its address bar's popups for every new window, even headless: over a second of CPU per test.
+  ...["WebUIOmniboxPopup", "WebUIOmniboxAimPopup", "WebUIOmniboxFullPopup", "PreloadTopChromeWebUI"],
+  ...["InitialWebUI", "WebUIReloadButton"],
+  // Only the last --disable-features counts, so Playwright's own list is repeated.
+  ...["AimEnabled", "AvoidCorsURLLoaderRestartOnRedirect", "AvoidUnnecessaryBeforeUnloadCheckSync"],
+  ...["DestroyProfileOnBrowserClose", "HttpsFirstBalancedModeAutoEnable", "HttpsUpgrades", "LensOverlay"],
+  ...["MediaRouter", "NetworkTimeServiceQuerying", "OptimizationHints", "PaintHolding", "PreconnectToSearch"],
+  ...["TcpPortRandomizationWin", "ThirdPartyStoragePartitioning"],
+  ...["msEdgeUpdateLaunchServicesPreferredVersion", "msForceBrowserSignIn"],
+];
+
+/** An option for tests and measurements, which open many windows. */
+export const withoutCostlyFeatures = `--disable-features=${costlyFeatures.join(",")}`;
+
 /** Time limit of Playwright's own download; without a network it would retry for many minutes. */
 const downloadTimeoutMs = 240_000;
 

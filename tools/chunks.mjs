@@ -20,8 +20,8 @@ export const workerChunks = [
   {
     name: "runtime",
     test: anyOf(
-      /\/src\/engine\/(base|kernel|world\/checkers)\//,
-      /\/src\/engine\/otp\/(gen-server|registry|supervisor|task)\//,
+      /\/src\/engine\/(base\/|kernel\/|world\/(checkers\/|root\.))/,
+      /\/src\/engine\/otp\/((gen-server|registry|supervisor|task)\/|(core|platform)-modules\.)/,
       /\/src\/analysis\/(catalog|run\/(invitations|proposers))\./,
       /\/src\/platform\/cluster\/features\/summary\./,
       /\/src\/host\/views\/(inspect|why-|scenario-series)/,
@@ -32,9 +32,9 @@ export const workerChunks = [
   {
     name: "services",
     test: anyOf(
-      /\/src\/platform\/foundation\//,
+      /\/src\/platform\/foundation\/(?!election\/)/,
       /\/src\/platform\/mabeam\/(agents|checkers|comms|coordination|learning|pbft|protocols|variables)\//,
-      /\/src\/(analysis\/exports\/scrape|host\/simd\/compute-in-simd)\./,
+      /\/src\/(analysis\/exports\/(scrape|prometheus-names)|host\/simd\/compute-in-simd)\./,
     ),
   },
   // The running platform, with the views that every run of it loads.

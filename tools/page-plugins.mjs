@@ -207,7 +207,10 @@ export function workerAtOnce(scenario, firstPage) {
     transformIndexHtml: {
       order: "post",
       handler: (html, { bundle = {} }) =>
-        withWorker(html, Object.keys(bundle), { scenario, pageFiles: filesOfPage(firstPage, Object.values(bundle)) }),
+        withWorker(html, Object.keys(bundle), {
+          scenario,
+          pageFiles: filesOfPage(firstPage, Object.values(bundle)),
+        }),
     },
   };
 }

@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { workerStartFiles } from "./chunks.mjs";
 import {
   filesOfPage,
   relayOfBuild,
@@ -59,9 +60,11 @@ describe("style in the page", () => {
 
 describe("the beginning of the page", () => {
   const page = '<head><script type="module" crossorigin src="./a.js"></script></head>';
-  const files = ["assets/sim.worker-x_-1.js", "assets/stage-page-1.js", "a.bin", "b.js"];
-  const [, code = ""] =
-    /<script>([\s\S]*)<\/script>/.exec(withWorker(page, files, ["assets/stage-page-1.js"])) ?? [];
+  const hashed = (name: string) => `assets/${name}-Ab_-1234.js`;
+  const fetches = (names: readonly string[]) => names.map((name) => `fetch ./${hashed(name)}`);
+  const files = ["assets/sim.worker-x_-1.js", "b.js", ...Object.values(workerStartFiles).flat().map(hashed)];
+  const landing = { scenario: "platform", pageFiles: ["assets/stage-page-1.js"] };
+  const [, code = ""] = /<script>([\s\S]*)<\/script>/.exec(withWorker(page, files, landing)) ?? [];
 
   /** Runs the page's script; what it asks for is answered when the test says so. */
   function begin(hash: string) {
@@ -110,18 +113,26 @@ describe("the beginning of the page", () => {
     await answer("./a.js");
     expect(log.slice(1)).toEqual([
       "worker ./assets/sim.worker-x_-1.js",
-      "fetch ./a.bin",
+      ...fetches(Object.values(workerStartFiles).flat()),
       "fetch ./assets/stage-page-1.js",
     ]);
     await answer("paint");
     expect(log.at(-1)).toBe("run ./a.js");
   });
 
-  test("a link fetches nothing that it may not want", async () => {
-    const { log, answer } = begin("#/run/million");
+  test.each([
+    ["#/run/million", workerStartFiles.everyRun],
+    ["#/run/platform?seed=7", [...workerStartFiles.everyRun, ...workerStartFiles.defaultScenario]],
+  ])("the link %s fetches nothing that it may not want", async (hash, wanted) => {
+    const { log, answer } = begin(hash);
     await answer("paint");
     await answer("./a.js");
-    expect(log).toEqual(["fetch ./a.js", "worker ./assets/sim.worker-x_-1.js", "run ./a.js"]);
+    expect(log).toEqual([
+      "fetch ./a.js",
+      "worker ./assets/sim.worker-x_-1.js",
+      ...fetches(wanted),
+      "run ./a.js",
+    ]);
   });
 
   test("the files of a page are its chunk, styles and imports, without the first load", () => {
@@ -144,8 +155,9 @@ describe("the beginning of the page", () => {
   });
 
   test("a page without script or worker is refused", () => {
-    expect(() => withWorker(page, ["a.js"], [])).toThrow("no worker");
-    expect(() => withWorker("<head></head>", files, [])).toThrow("no script");
+    expect(() => withWorker(page, ["a.js"], landing)).toThrow("no worker");
+    expect(() => withWorker("<head></head>", files, landing)).toThrow("no script");
+    expect(() => withWorker(page, files.slice(0, -1), landing)).toThrow("exactly one file named");
   });
 });
 

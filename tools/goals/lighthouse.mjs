@@ -10,32 +10,25 @@ import { run } from "../project.mjs";
 /** The newest that runs on Node 20. */
 const LIGHTHOUSE = "lighthouse@12.8.2";
 const RUNS = 3;
-const PAGE_IDS = [
-  "stage",
-  "supervision",
-  "processes",
-  "variables",
-  "telemetry",
-  "events",
-  "density",
-  "spacetime",
-  "consensus",
-  "queues",
-  "market",
-  "cluster",
-];
+
+// Imported dynamically, because Node can read TypeScript only once the hooks are registered.
+await import("../typescript.mjs");
+const { navigationOf } = await import("../../src/web/pages/navigation-pages.ts");
+const { defaultAddress, LANDING_RUN } = await import("../../src/web/state/session-address.ts");
+const { writeAddress } = await import("../../src/web/state/url-state.ts");
 
 /**
- * What is measured, by the address after the page's own.
+ * The nine pages of the landing run. The first is opened without a link, as a new visitor does.
  *
  * @typedef {{ name: string, hash: string }} Page
  * @type {readonly Page[]}
  */
-export const PAGES = [
-  { name: "landing page", hash: "" },
-  { name: "lesson", hash: "#/?lesson=two-halves" },
-  ...PAGE_IDS.map((id) => ({ name: `lens=${id}`, hash: `#/run/learning-cluster?lens=${id}` })),
-];
+export const PAGES = navigationOf(LANDING_RUN)
+  .filter(({ isStandard }) => isStandard)
+  .map(({ title, pageIds: [lens = "stage"] }, index) => ({
+    name: title,
+    hash: index === 0 ? "" : writeAddress({ ...defaultAddress([]), ...LANDING_RUN, lens }),
+  }));
 
 /**
  * The columns, in the order of the table: what of which report, its limit, and how it is written.

@@ -1,6 +1,6 @@
 // Measures the time to the first live event, and the input latency while a thousand processes run.
 import { chromium, devices } from "playwright";
-import { launchArguments } from "../browser.mjs";
+import { launchArguments, withoutCostlyFeatures } from "../browser.mjs";
 import { slowLine } from "./slow-line.mjs";
 
 const VISITS = 5;
@@ -33,13 +33,13 @@ const KEYS = [
  * @returns {Promise<readonly import("./main.mjs").Row[]>}
  */
 export async function liveGoals(executablePath, url) {
-  const browser = await chromium.launch({ executablePath, args: launchArguments() });
-  const line = await slowLine({ port: Number(new URL(url).port), ...PHONE });
+  const browser = await chromium.launch({
+    executablePath,
+    args: [...launchArguments(), withoutCostlyFeatures],
+  });
   try {
-    const phone = await median(() =>
-      firstLiveEvent(browser, `http://localhost:${line.port}/`, PHONE.slowdown),
-    );
-    const desktop = await median(() => firstLiveEvent(browser, url, 1));
+    const [phone = Number.NaN] = await startUpTimes(browser, [url], "phone");
+    const [desktop = Number.NaN] = await startUpTimes(browser, [url], "desktop");
     const answer = await slowestAnswer(browser, url + THOUSAND);
     return [
       row("First live event, phone", phone, 2_500),
@@ -47,7 +47,6 @@ export async function liveGoals(executablePath, url) {
       row("Response to a click, 1,000 processes", answer, 100),
     ];
   } finally {
-    line.close();
     await browser.close();
   }
 }
@@ -62,11 +61,36 @@ function row(name, ms, limitMs) {
   return { table: "Goals", name, cells: [`≤ ${limitMs} ms`, `${Math.round(ms)} ms`], holds: ms <= limitMs };
 }
 
-/** @param {() => Promise<number>} measure */
-async function median(measure) {
-  const values = [];
-  for (let i = 0; i < VISITS; i++) values.push(await measure());
-  return values.sort((a, b) => a - b)[VISITS >> 1] ?? Number.NaN;
+/**
+ * The median time to the first live event at each address, in ms. The visits alternate, so that other load on the machine
+ * affects all addresses alike.
+ *
+ * @param {import("playwright").Browser} browser
+ * @param {readonly string[]} urls of servers on this machine
+ * @param {"phone" | "desktop"} device
+ * @returns {Promise<number[]>}
+ */
+export async function startUpTimes(browser, urls, device) {
+  const sites = urls.map((url) => ({ url, timesMs: /** @type {number[]} */ ([]) }));
+  for (let visit = 0; visit < VISITS; visit++)
+    for (const { url, timesMs } of sites)
+      timesMs.push(await (device === "phone" ? visitByPhone(browser, url) : firstLiveEvent(browser, url, 1)));
+  return sites.map(({ timesMs }) => timesMs.sort((a, b) => a - b)[VISITS >> 1] ?? Number.NaN);
+}
+
+/**
+ * Each visit gets a line of its own, since the bytes that an earlier one left queued would delay it.
+ *
+ * @param {import("playwright").Browser} browser
+ * @param {string} url
+ */
+async function visitByPhone(browser, url) {
+  const line = await slowLine({ port: Number(new URL(url).port), ...PHONE });
+  try {
+    return await firstLiveEvent(browser, `http://localhost:${line.port}/`, PHONE.slowdown);
+  } finally {
+    line.close();
+  }
 }
 
 /**
@@ -88,6 +112,9 @@ async function firstLiveEvent(browser, url, slowdown) {
   await page.goto(url);
   const mark = await page.waitForFunction(
     () => performance.getEntriesByName("first-live-event")[0]?.startTime,
+    undefined,
+    // By default it polls in every frame, which takes time from the page.
+    { polling: 250 },
   );
   const ms = Number(await mark.jsonValue());
   await context.close();
