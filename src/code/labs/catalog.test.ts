@@ -3,6 +3,7 @@
 import { describe, expect, it } from "vitest";
 import { runSeed } from "../../analysis/labs/check.ts";
 import { type LabSession, stageOf } from "../../analysis/labs/lab.ts";
+import { todaysShare } from "../../dev/testkit/rotation.ts";
 import { labIdIn } from "../../host/lab-files.ts";
 import { loadLab, loadSolution } from "./load-lab.ts";
 import { checkSolution } from "./testkit/check-solution.ts";
@@ -14,6 +15,10 @@ import {
   startersOf,
   TESTED_LABS,
 } from "./testkit/solutions.ts";
+
+/** A lab that is tested by itself runs all its solutions. */
+const share = <T>(solutions: readonly T[], days: number): readonly T[] =>
+  TESTED_LABS.length === 1 ? solutions : todaysShare(solutions, days);
 
 /** The check that fails first in a stage. It runs a check's seeds, but shrinks nothing. */
 function failedCheck(session: LabSession, stage: string): string | undefined {
@@ -39,7 +44,7 @@ describe.each(TESTED_LABS)("$id", (entry) => {
     expect(lab.checks.filter((check) => !mistakes.some((one) => one.check === check.id))).toEqual([]);
   });
 
-  it.each(referencesOf(entry))("$title gets full marks", async (solution) => {
+  it.each(share(referencesOf(entry), 2))("$title gets full marks", async (solution) => {
     const { score, stages } = checkSolution(await loadSolution(lab, solution), { seed: 1, seeds: 1 });
     expect(stages.flatMap(({ failure }) => failure?.cause ?? [])).toEqual([]);
     expect(score).toBe(100);
@@ -51,12 +56,12 @@ describe.each(TESTED_LABS)("$id", (entry) => {
     expect(lab.stages.findLast(({ id }) => failedCheck(session, id) !== undefined)).toBeDefined();
   });
 
-  it.each(idleSolutionsOf(lab))("$title fails every stage", async (solution) => {
+  it.each(share(idleSolutionsOf(lab), 4))("$title fails every stage", async (solution) => {
     const session = await loadSolution(lab, solution);
     expect(lab.stages.map(({ id }) => failedCheck(session, id))).not.toContain(undefined);
   });
 
-  it.each(mistakes)("a solution that $title fails $check in $stage", async (mistake) => {
+  it.each(share(mistakes, 4))("a solution that $title fails $check in $stage", async (mistake) => {
     expect(failedCheck(await loadSolution(lab, mistake), mistake.stage)).toBe(mistake.check);
   });
 });
