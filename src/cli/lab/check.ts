@@ -59,6 +59,10 @@ function stageLines({ title, points, earned, seeds, budget, failure }: StageResu
   if (failure === null)
     return [`  passed ${marks}  ${title} (${seeds} ${seeds === 1 ? "seed" : "seeds"}${usage})`];
   const { check: id, kind, seed, atUs, cause, faults } = failure;
-  const details = [cause, `${kind} check ${id}, seed ${seed}, at ${atUs / 1e6} s`, ...faults];
+  const details = [
+    cause,
+    `check "${id}" (${kind}), seed ${seed}, at ${Math.round(atUs / 1_000)} ms`,
+    ...faults,
+  ];
   return [`  FAILED ${marks}  ${title}`, ...details.map((detail) => `      ${detail}`)];
 }

@@ -6,6 +6,7 @@ import { fail, type ParsedOptions, wholeNumbers } from "../subcommand.ts";
 import { starterPaths } from "./open-lab.ts";
 
 const LANGUAGES: readonly LabLanguage[] = ["typescript", "elixir"];
+const BY_EXTENSION: Readonly<Record<string, LabLanguage>> = { ts: "typescript", ex: "elixir" };
 
 function print(text: string): number {
   process.stdout.write(`${text.trimEnd()}\n`);
@@ -32,7 +33,8 @@ export function show(lab: LabInfo, { values }: ParsedOptions): number {
   const starter = values.get("starter");
   if (starter !== undefined) {
     const offered = LANGUAGES.filter((language) => lab.starters[language] !== undefined);
-    const text = Object.entries(lab.starters).find(([language]) => language === starter)?.[1];
+    const wanted = BY_EXTENSION[starter] ?? starter;
+    const text = Object.entries(lab.starters).find(([language]) => language === wanted)?.[1];
     if (text !== undefined) return print(text);
     return fail(`--starter: this lab has ${offered.join(" and ") || "no starter"}; got "${starter}"`);
   }

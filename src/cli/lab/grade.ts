@@ -40,7 +40,8 @@ export async function grade(checking: Checking, folder: string, options: ParsedO
     note(
       "this system gives no network namespace, so the network is blocked only inside Node (docs/grading.md)",
     );
-  process.stderr.write(`${lab.info.id}, seed ${seeds.seed}: grading ${handIns.length}\n`);
+  const noun = handIns.length === 1 ? "hand-in" : "hand-ins";
+  process.stderr.write(`${lab.info.id}, seed ${seeds.seed}: grading ${handIns.length} ${noun}\n`);
 
   // The record comes first, so that an interrupted grading can be repeated.
   const settings = settingsOf(checking);
@@ -92,7 +93,7 @@ async function gradeAll(
       });
       grades[index] = { name, file, unchecked, report, journals };
       const problem = report.error === null ? "" : ` (${report.error.message})`;
-      process.stderr.write(`[${++finished}/${handIns.length}] ${name}: ${report.score}${problem}\n`);
+      process.stderr.write(`[${++finished}/${handIns.length}] ${name}: ${report.score} points${problem}\n`);
     }
   };
   await Promise.all(Array.from({ length: jobs }, work));
@@ -108,6 +109,11 @@ function causeOf({ report: { stages, error }, unchecked }: Grade): string {
   const cause = error?.message ?? (failed && `${failed.id}: ${failed.failure?.cause}`);
   if (cause === undefined) return "";
   return unchecked.length === 0 ? cause : `${cause} (not checked: ${printable(unchecked.join(", "))})`;
+}
+
+function namedCauseOf(row: Grade): string {
+  const cause = causeOf(row);
+  return cause.startsWith(`${row.name}:`) ? cause : `${row.name}: ${cause}`;
 }
 
 function csvOf({ lab, seeds }: Checking, grades: readonly Grade[]): string {
@@ -135,7 +141,7 @@ function summaryOf({ lab, seeds }: Checking, grades: readonly Grade[], results: 
   return [
     `${lab.info.id}, seed ${seeds.seed}: ${counts.join(", ")}`,
     ...(doubtful.length === 0 ? [] : ["These have no result, or files that were not checked; look at them:"]),
-    ...doubtful.map((row) => `  ${row.name}: ${causeOf(row)}`),
+    ...doubtful.map((row) => `  ${namedCauseOf(row)}`),
     `grades:   ${printable(results.csv)}`,
     `journals: ${printable(results.folder)}`,
     `Repeat it with --seed ${seeds.seed}${seeds.seeds === undefined ? "" : ` --seeds ${seeds.seeds}`}.`,

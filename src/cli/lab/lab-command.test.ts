@@ -33,6 +33,7 @@ it("shows the task without hints, then one hint or a starter", async () => {
   expect(task).not.toContain(first);
   expect((await lab(`show ${ID} --hint 2`)).stdout).not.toContain(first);
   expect((await lab(`show ${ID} --starter elixir`)).stdout).toBe(readFileSync(STARTER, "utf8"));
+  expect((await lab("show 1 --starter ex")).stdout).toBe(readFileSync(STARTER, "utf8"));
 });
 
 it.each([
@@ -43,6 +44,7 @@ it.each([
   [`show ${ID} --hint 99`, "--hint must be"],
   [`show ${ID} --starter go`, "typescript and elixir"],
   [`check ${ID}`, "FILE is missing"],
+  [`check ${STARTER}`, "ID or FILE is missing"],
   [`check ${ID} absent.ts`, "cannot read"],
   [`check ${ID} README.md`, "a solution is a .ts"],
   [`check ${ID} examples`, "mabeam lab grade"],

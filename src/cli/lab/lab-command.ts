@@ -8,7 +8,7 @@ import { check } from "./check.ts";
 import type { Checking } from "./check-confined.ts";
 import { list, show } from "./describe.ts";
 import { grade } from "./grade.ts";
-import { openLab } from "./open-lab.ts";
+import { listedLab, openLab } from "./open-lab.ts";
 import { FULL_MARKS } from "./report.ts";
 
 const TIMEOUT_S = 300;
@@ -22,7 +22,7 @@ const USAGE = `usage: mabeam lab list [--json]
        mabeam lab check ID FILE [--save JOURNAL] [options]
        mabeam lab grade ID FOLDER [--out PATH] [--jobs N] [options]
 
-ID is a lab of "mabeam lab list", or the path of your own lab file (.ts).
+ID is an id or number of "mabeam lab list", or the path of your own lab file (.ts).
 
   list    the labs; with --json, also the paths of their starters
   show    the task, one hint or a starter
@@ -58,7 +58,7 @@ const VERBS = new Map([
 
 export const labCommand: Subcommand = {
   name: "lab",
-  summary: "lists the labs, checks a solution, or grades a class",
+  summary: "list the labs, check a solution, or grade a class",
   usage: USAGE,
   async run([verb = "", ...args]) {
     const spec = VERBS.get(verb);
@@ -74,8 +74,11 @@ export const labCommand: Subcommand = {
     const form = `usage: mabeam lab ${[verb, ...spec.words].join(" ")}`;
     if (positional.length > spec.words.length)
       return fail(`unexpected argument "${positional[spec.words.length]}"; ${form}`);
-    if (positional.length < spec.words.length)
-      return fail(`${spec.words[positional.length]} is missing; ${form}`);
+    if (positional.length < spec.words.length) {
+      const isLab = positional.some((word) => listedLab(word) !== undefined);
+      const missing = isLab ? spec.words[1] : positional.length === 0 ? "ID" : spec.words.join(" or ");
+      return fail(`${missing} is missing; ${form}`);
+    }
     if (verb === "list") return list(options.value);
 
     const [id = "", path = ""] = positional;

@@ -1,8 +1,9 @@
-/** A lab by its id, or from a teacher's file. */
+/** A lab by its id or number, or from a teacher's file. */
 
 import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { LabInfo } from "../../analysis/labs/results.ts";
+import type { LabEntry } from "../../catalog/lab-entry.ts";
 import { LABS } from "../../catalog/labs.ts";
 import { CodeError } from "../../code/code-error.ts";
 import { loadLab } from "../../code/labs/load-lab.ts";
@@ -19,10 +20,14 @@ export interface OpenLab {
   readonly file: UserCode;
 }
 
+export function listedLab(name: string): LabEntry | undefined {
+  return LABS.find(({ id, order }) => id === name || String(order) === name);
+}
+
 export async function openLab(name: string): Promise<Result<OpenLab>> {
-  const listed = LABS.find(({ id }) => id === name);
+  const listed = listedLab(name);
   if (listed !== undefined) {
-    const file = { fileName: labFileName(name), text: await listed.lab() };
+    const file = { fileName: labFileName(listed.id), text: await listed.lab() };
     const [typescript, elixir] = [await listed.starters.typescript(), await listed.starters.elixir()];
     return ok({ info: { ...loadLab(file).info, starters: { typescript, elixir } }, file });
   }
