@@ -53,9 +53,13 @@ for (const [language, extension] of [
     await expect(page.getByRole("row", { name: /^No faults/ })).toContainText(/passed \d+ \/ \d+/);
     await button(page, "The counter is killed 8 times in a second").click();
     const failure = page.getByRole("region", { name: /^Failure in/ });
-    await expect(failure).toContainText("fails with 1 fault episode, shrunk from 8");
+    await expect(failure).toContainText("fails with 1 fault, shrunk from 8");
     const cause = await failure.locator(".lab-cause").innerText();
     expect(await axeFindings(page)).toEqual([]);
+
+    await button(page, "Go to the hints").press("Enter");
+    await page.keyboard.press("Tab");
+    await expect(button(page, "Show hint 1 of 4")).toBeFocused();
 
     await button(page, "Open the failing run").click();
     await expect(runBar(page)).toContainText(cause, PATIENT);
@@ -78,6 +82,8 @@ for (const [language, extension] of [
     await expect(status(page)).toHaveText("Score 100 of 100. Full marks.");
     await page.reload();
     await expect(status(page)).toHaveText("Score 100 of 100. Full marks.", PATIENT);
+    await button(page, "Next lab").click();
+    await expect(page.getByRole("heading", { name: /^Lab 2/ })).toBeFocused();
     await button(page, "All labs").click();
     await expect(page.getByRole("link", { name: /Supervised counter/ })).toContainText("100 / 100");
     expect(await axeFindings(page)).toEqual([]);

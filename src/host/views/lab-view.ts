@@ -52,7 +52,7 @@ function observationsOf(run: Run, events: readonly DomainEvent[], lanes: readonl
     const id = `${node}#${seq}`;
     const instant = { id, node, fromUs: atUs, toUs: atUs, isCited: false };
     const shown = shownIn(run, event);
-    if (report.is === "failed") found.set(id, { ...instant, text: "failed" });
+    if (report.is === "failed") found.set(id, { ...instant, text: report.text });
     else if (report.is === "recorded") {
       const server = (report.data as { server?: unknown } | null)?.server;
       const lane = lanes.find((one) => one.node === server)?.node ?? node;

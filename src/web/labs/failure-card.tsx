@@ -28,7 +28,7 @@ async function openFailure(session: Session, { run, kind }: LabFailure, files: L
 
 function faultsOf({ episodes, episodesBeforeShrinking: before, seed }: LabFailure): string {
   if (episodes === 0) return `Seed ${seed} fails without any fault.`;
-  const faults = episodes === 1 ? "1 fault episode" : `${episodes} fault episodes`;
+  const faults = episodes === 1 ? "1 fault" : `${episodes} faults`;
   return `Seed ${seed} fails with ${faults}${before > episodes ? `, shrunk from ${before}` : ""}:`;
 }
 
@@ -36,9 +36,11 @@ interface FailureProps {
   readonly stage: string;
   readonly failure: LabFailure;
   readonly files: LabFiles;
+  /** Undefined if the lab has no hints. */
+  readonly onHints: (() => void) | undefined;
 }
 
-export function FailureCard({ stage, failure, files }: FailureProps): ReactNode {
+export function FailureCard({ stage, failure, files, onHints }: FailureProps): ReactNode {
   const session = useSession();
   const [isOpening, setIsOpening] = useState(false);
   const card = useRef<HTMLElement>(null);
@@ -54,7 +56,10 @@ export function FailureCard({ stage, failure, files }: FailureProps): ReactNode 
       <p className="lab-aside">Stage “{stage}” failed.</p>
       <p className="lab-cause">{failure.cause}</p>
       <p className="lab-aside">Required: {failure.title}</p>
-      <Button onPress={open}>{isOpening ? "Opening…" : "Open the failing run"}</Button>
+      <div className="lab-actions">
+        <Button onPress={open}>{isOpening ? "Opening…" : "Open the failing run"}</Button>
+        {onHints && <Button onPress={onHints}>Go to the hints</Button>}
+      </div>
       <p className="lab-aside">{faultsOf(failure)}</p>
       {failure.faults.length > 0 && <p className="lab-faults data">{failure.faults.join("\n")}</p>}
     </section>

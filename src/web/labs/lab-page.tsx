@@ -2,8 +2,10 @@
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
-import type { LabInfo, LabLanguage, LabResult } from "../../analysis/labs/results.ts";
+import type { LabInfo, LabLanguage, LabResult, StageResult } from "../../analysis/labs/results.ts";
+import { LABS } from "../../catalog/labs.ts";
 import type { Result } from "../../engine/base/index.ts";
+import { openLabs } from "../state/open-labs.ts";
 import { Button } from "../widgets/button.tsx";
 import { FailureCard } from "./failure-card.tsx";
 import { hashOf } from "./known-labs.ts";
@@ -13,6 +15,10 @@ import { StageTable } from "./stage-table.tsx";
 import { changeProgress, keptStore, progressOf, recordOf } from "./storage.ts";
 import { TaskText } from "./task-text.tsx";
 import { type CheckState, useCheck } from "./use-check.ts";
+
+const HINTS_ID = "lab-hints";
+
+const goToHints = (): void => document.getElementById(HINTS_ID)?.focus();
 
 export function LabPage({ id }: { readonly id: string }): ReactNode {
   const [lab, setLab] = useState<Result<OpenLab>>();
@@ -38,6 +44,11 @@ function useWork({ file, info }: OpenLab) {
   return { ...progress, language, text, checked: checked?.lab === labHash ? checked : undefined };
 }
 
+function shownFailure(result: LabResult | undefined, chosen: string | undefined): StageResult | undefined {
+  const failed = result?.stages.filter(({ failure }) => failure !== null) ?? [];
+  return failed.find(({ id }) => id === chosen) ?? failed[0];
+}
+
 function Workspace({ lab }: { readonly lab: OpenLab }): ReactNode {
   const { info } = lab;
   const { language, text, hints, best, checked } = useWork(lab);
@@ -48,8 +59,7 @@ function Workspace({ lab }: { readonly lab: OpenLab }): ReactNode {
   const isRunning = state.kind === "running";
   const progress = isRunning ? state.progress : undefined;
   const result = isRunning || state.kind === "stopped" ? undefined : checked?.result;
-  const failed = result?.stages.filter(({ failure }) => failure !== null) ?? [];
-  const shown = failed.find(({ id }) => id === chosen) ?? failed[0];
+  const shown = shownFailure(result, chosen);
   const isCurrent = checked?.code === text;
   const start = (): void => {
     choose(undefined);
@@ -76,6 +86,7 @@ function Workspace({ lab }: { readonly lab: OpenLab }): ReactNode {
               stage={shown.title}
               failure={shown.failure}
               files={{ lab: lab.file, solution: { fileName, text: checked.code } }}
+              onHints={info.hints.length > 0 ? goToHints : undefined}
             />
           )}
           <h2>Task</h2>
@@ -96,7 +107,7 @@ function Workspace({ lab }: { readonly lab: OpenLab }): ReactNode {
         <p role="status" data-full={result?.score === 100 && isCurrent}>
           {statusOf(state, info) ?? scoreOf(result, isCurrent)}
         </p>
-        {best !== null && <span className="lab-aside number">Best {best}</span>}
+        {best !== null && <Best id={info.id} score={best} />}
         <Button
           variant={isRunning ? "plain" : "primary"}
           hint="Ctrl+Enter in the editor"
@@ -106,6 +117,17 @@ function Workspace({ lab }: { readonly lab: OpenLab }): ReactNode {
         </Button>
       </footer>
     </div>
+  );
+}
+
+/** The best score so far. Full marks in a built-in lab lead on to the next. */
+function Best({ id, score }: { readonly id: string; readonly score: number }): ReactNode {
+  const next = LABS.find((_, index) => LABS[index - 1]?.id === id);
+  return (
+    <>
+      <span className="lab-aside number">Best {score}</span>
+      {score === 100 && next && <Button onPress={() => openLabs({ id: next.id })}>Next lab</Button>}
+    </>
   );
 }
 
@@ -141,7 +163,9 @@ function Hints(props: {
   if (info.hints.length === 0) return null;
   return (
     <>
-      <h2>Hints</h2>
+      <h2 id={HINTS_ID} tabIndex={-1}>
+        Hints
+      </h2>
       <ol className="lab-hints" ref={list} aria-label="Hints">
         {info.hints.slice(0, open).map((hint) => (
           <li key={hint} tabIndex={-1}>

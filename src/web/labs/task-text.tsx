@@ -1,7 +1,6 @@
 /** A task or a hint. Its text only ever becomes text nodes. */
 
 // biome-ignore-all lint/suspicious/noArrayIndexKey: the parts of one text have no other identity
-// biome-ignore-all lint/a11y/noNoninteractiveTabindex: wide code scrolls, also by keys
 import type { ReactNode } from "react";
 import type { LabLanguage } from "../../analysis/labs/results.ts";
 import { type Block, blocksOf, spansOf } from "./markup.ts";
@@ -24,7 +23,7 @@ function BlockView({ block }: { readonly block: Block }): ReactNode {
     case "heading":
       return <h3>{inline(block.text)}</h3>;
     case "code":
-      return <pre tabIndex={0}>{block.text}</pre>;
+      return <pre>{block.text}</pre>;
     case "table": {
       const [head = [], ...rows] = block.rows;
       return (

@@ -61,6 +61,7 @@ export function PageComponent({ assigns: live, params, setParams, playing }: Pag
   const { ref, width } = useWidth<HTMLDivElement>();
   const isWhole = params["whole"] === true;
   const range = rangeOf(assigns, isWhole);
+  const zoomed = rangeOf(assigns, false);
   const hasBegun = assigns.lanes.length > 0;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, also by keys
@@ -71,7 +72,7 @@ export function PageComponent({ assigns: live, params, setParams, playing }: Pag
             What the lab observed: a bar is an operation from call to return, a dot an event.
             {assigns.observations.some(({ isCited }) => isCited) && " The violation refers to the red ones."}
           </p>
-          {rangeOf(assigns, false).fromUs > 0 && (
+          {(zoomed.fromUs > 0 || zoomed.toUs < assigns.nowUs) && (
             <Button pressed={isWhole} onPress={() => setParams({ ...params, whole: !isWhole })}>
               Whole run
             </Button>

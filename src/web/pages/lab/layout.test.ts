@@ -22,6 +22,12 @@ it("zooms to the cited observations, and keeps the last fault in view", () => {
   expect(rangeOf(history, true).fromUs).toBe(0);
 });
 
+it("keeps every fault in view if only one observation is cited", () => {
+  const faults = [200_000, 900_000].map((us) => ({ fromUs: us, toUs: us, text: "", node: null }));
+  const range = rangeOf({ ...history, observations: observations.slice(0, 191), faults }, false);
+  expect(faults.map((fault) => isIn(range, fault))).toEqual([true, true]);
+});
+
 it("gives a phone's little room to the cited observations, with their results", () => {
   const labels = labelsOf(observations, scaleOf(rangeOf(history, true), 50, 350));
   expect(labels.map(({ text, side }) => [text.slice(-5), side])).toEqual([

@@ -35,7 +35,9 @@ const GAP_PX = 8;
 export function rangeOf({ nowUs, observations, faults, violation }: LabAssigns, isWhole: boolean): Range {
   const first = observations.findIndex(({ isCited }) => isCited);
   if (isWhole || violation === null || first < 0) return { fromUs: 0, toUs: Math.max(nowUs, SPAN_MIN_US) };
-  const fault = faults.findLast(({ fromUs }) => fromUs <= violation.atUs);
+  const before = faults.filter(({ fromUs }) => fromUs <= violation.atUs);
+  // A single observation shows no contradiction, so all the faults that led to it stay in view.
+  const fault = before.at(first === observations.findLastIndex(({ isCited }) => isCited) ? 0 : -1);
   const startUs = Math.min(
     observations[Math.max(0, first - CONTEXT)]?.fromUs ?? 0,
     fault?.toUs ?? violation.atUs,
