@@ -37,7 +37,7 @@ function watchRuns(world: WorldView, log: LabLog): RunningChecker {
       const { failure, isFinished } = log.status;
       if (isFinished === true) return undefined;
       compared();
-      if (failure?.check === RUNS.id) return failure.text;
+      if (failure?.check === RUNS.id) return log.explain(failure.text);
       if (node.up !== wereUp.value[node.index]) {
         wereUp.value = wereUp.value.with(node.index, node.up);
         if (world.inputs?.some(({ atUs }) => atUs === world.nowUs) !== true)
@@ -55,7 +55,7 @@ function watchInterface(log: LabLog): RunningChecker {
       log.update();
       const { failure, isFinished } = log.status;
       if (isFinished !== true) compared();
-      return failure?.check === INTERFACE.id ? failure.text : undefined;
+      return failure?.check === INTERFACE.id ? log.explain(failure.text) : undefined;
     },
   });
 }
@@ -101,7 +101,7 @@ function watchCheck(check: LabCheck, log: LabLog): RunningChecker {
       if (layout === undefined || due === judged.value) return undefined;
       judged.value = due;
       compared();
-      return evaluate(check, log.history(layout));
+      return log.explain(evaluate(check, log.history(layout)));
     },
   });
 }

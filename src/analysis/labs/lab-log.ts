@@ -20,6 +20,7 @@ import {
   stageOf,
 } from "./lab.ts";
 import { whyNotLinearizable } from "./linearizable.ts";
+import { type SupervisorNotes, withEvent, withNotes } from "./supervisor-notes.ts";
 
 interface Entry {
   readonly report: Report;
@@ -44,13 +45,14 @@ export class LabLog {
   readonly #eventsRead = new Cell(0);
   readonly #entries = new AppendList<Entry>();
   readonly #status = new Cell<Status>({});
+  readonly #notes = new Cell<SupervisorNotes>({});
   #cache: (Observations & { readonly last: Entry | undefined }) | undefined;
 
   constructor(world: WorldView, lab: Lab, solver: Solver) {
     this.#world = world;
     this.#lab = lab;
     this.#solver = solver;
-    this.memory = [this.#eventsRead, this.#entries, this.#status];
+    this.memory = [this.#eventsRead, this.#entries, this.#status, this.#notes];
   }
 
   /** The number of records, invocations and completions. */
@@ -69,6 +71,7 @@ export class LabLog {
     for (const event of emitted.since(this.#eventsRead.value)) {
       const report = reportIn(event);
       const { status } = this;
+      if (report === undefined) this.#notes.value = withEvent(this.#notes.value, event);
       if (report === undefined || status.isFinished === true) continue;
       if (report.is === "started")
         this.#status.value = { ...status, layout: stageOf(this.#lab, report.stage).layout };
@@ -77,6 +80,11 @@ export class LabLog {
       else this.#entries.push({ report, node: `n${event.node + 1}`, atMs: event.atUs / 1_000 });
     }
     this.#eventsRead.value = emitted.count;
+  }
+
+  /** The cause of a failure, with the crashes that may lie behind it. */
+  explain(cause: string | undefined): string | undefined {
+    return cause && withNotes(cause, this.#notes.value, this.#solver);
   }
 
   history(layout: Layout): LabHistory {

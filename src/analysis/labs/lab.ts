@@ -220,7 +220,8 @@ export function nodesOf({ servers, clients, labNode }: Layout): readonly string[
 /** The index of a node such as "n2". */
 export function indexOfNode(name: string): number {
   if (/^n[1-9]\d*$/.test(name)) return Number(name.slice(1)) - 1;
-  throw new Error(`a node is named like "n1"; got ${JSON.stringify(name)}`);
+  const advice = typeof name === "number" ? ". This node's name is ctx.nodeName" : "";
+  throw new Error(`a node is named like "n1"; got ${JSON.stringify(name)}${advice}`);
 }
 
 export const inUs = (ms: number): number => Math.round(ms * 1_000);

@@ -35,6 +35,7 @@ import {
   stageOf,
 } from "./lab.ts";
 import { fail, fromSolution, labClientOf, labProcessOf, type Setup, sleepUs } from "./lab-process.ts";
+import { rootCauseOf } from "./supervisor-notes.ts";
 
 export const LAB_MODULE = "mabeam_lab";
 
@@ -55,7 +56,7 @@ function* startSolution(ctx: Context, { lab, solver, layout }: Setup): Blocking<
     const [module, name, args] = solver.start(config);
     const started = apply(findFunction(ctx.code, module, name) ?? error("undef"), ctx, args);
     const result = (yield* started as Blocking<Term>) as Term;
-    if (isTagged(result, "error")) return notStarted(solver.format(result[1]));
+    if (isTagged(result, "error")) return notStarted(solver.format(rootCauseOf(result[1])));
     if (!isTagged(result, "ok") || !(result[1] instanceof Pid))
       return notStarted(`its start function returned ${solver.format(result)}`);
     ctx.link(result[1]);

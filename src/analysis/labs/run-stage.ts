@@ -126,6 +126,9 @@ function play(
     // Hashing refuses state that is not plain data, as it would in any other run of the solution.
     return ended(first && { check: first.checker, cause: first.text }, world.hash());
   } catch (thrown) {
+    // A callback that failed may have left such state behind, and its own error says more.
+    const first = run.checks.firstViolation;
+    if (first?.checker === RUNS.id) return ended({ check: RUNS.id, cause: first.text });
     const message = thrown instanceof Error ? thrown.message : "the code threw something that is no Error";
     return ended({ check: RUNS.id, cause: `The run stopped with an error: ${message}` });
   }

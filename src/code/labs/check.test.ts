@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { checkSteps, runSeed } from "../../analysis/labs/check.ts";
+import type { UserCode } from "../../host/user-code.ts";
 import { loadLab, loadSolution } from "./load-lab.ts";
 import { openFailure, replayOf } from "./testkit/replay.ts";
 import { check, echoLab, edited, elixirEcho, typescriptEcho, verdictOf } from "./testkit/small-lab.ts";
@@ -65,6 +66,12 @@ describe("examples/own-lab.ts", () => {
 });
 
 describe("a solution that misbehaves", () => {
+  const supervised = (solution: UserCode): UserCode =>
+    edited(
+      solution,
+      "def start_link(config), do: ",
+      "def start_link(config), do: Supervisor.start_link([%{id: 1, start: {Echo, :child, [config]}}], strategy: :one_for_one, max_restarts: 2); def child(config), do: ",
+    );
   const forged = 'ctx.emit("lab.recorded", { is: "recorded", name: "echoed", data: request });';
   it.each([
     [
@@ -73,6 +80,21 @@ describe("a solution that misbehaves", () => {
       /^runs: The solution threw an error on n1: echo.ts:5: TypeError/,
     ],
     ["raises", elixirEcho("request.a"), /^runs: .*top process on n1 exited.*echo.ex:7/],
+    [
+      "raises under a supervisor",
+      supervised(elixirEcho("{:reply, div(request * (request - 1), request - 1), state}")),
+      /^answers: Some did not come back. Earlier, a supervised process on n1 crashed: .*ArithmeticError.*echo.ex:7/,
+    ],
+    [
+      "restarts too often",
+      supervised(elixirEcho("Process.exit(self(), :kill)")),
+      /^runs: .*:shutdown. A supervisor on n1 exceeded its restart intensity .* of 2 in 5 s.$/,
+    ],
+    [
+      "raises while its supervisor starts",
+      supervised(edited(elixirEcho(), "{:ok, config}", 'raise("no")')),
+      /^runs: The solution could not start on n\d: [^{]*RuntimeError[^{]*echo.ex:5\W*$/,
+    ],
     ["loops", typescriptEcho("for (;;);"), /^runs: .*echo.ts:5: endless loop/],
     ["recurses", elixirEcho("spin(0)"), /^runs: .*endless loop.*echo.ex:9/],
     [
@@ -108,6 +130,10 @@ describe("a solution that misbehaves", () => {
   });
 
   it.each([
+    [
+      'ctx.diskPut("a", call(ctx, "other", 1)); return noreply(state);',
+      /^runs: .*echo.ts:5: .*without yield/,
+    ],
     ["throw { odd: true };", /^runs: The run stopped with an error/],
     ['ctx.spawn(["absent", "run", []], { link: true }); return noreply(state);', /^runs: .*(absent|undef)/],
     ["return reply(request, { ...state, callback: () => 1 });", /^runs: .*keep state plain data/],

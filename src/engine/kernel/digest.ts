@@ -103,7 +103,7 @@ function mixParts(lanes: Lanes, term: object): number {
 function mixRecord(lanes: Lanes, record: { readonly [key: string]: Term }): number {
   if (Object.getPrototypeOf(record) !== Object.prototype)
     mistake(
-      `a ${record.constructor?.name ?? "strange object"} cannot be part of a term: use plain records and arrays`,
+      `a ${record.constructor?.name || "strange object"} cannot be part of a term: use plain records and arrays`,
     );
   const keys = Object.keys(record).sort();
   if (ORDER_FIELD in record) keys.splice(keys.indexOf(ORDER_FIELD), 1);

@@ -106,7 +106,7 @@ function writeField(to: ByteWriter, field: TypedField): void {
 function writeRecord(to: ByteWriter, record: { readonly [key: string]: Term }, identities: Identities): void {
   assert(
     Object.getPrototypeOf(record) === Object.prototype,
-    `a ${record.constructor?.name ?? "strange object"} cannot be sent to another node: use plain records and arrays`,
+    `a ${record.constructor?.name || "strange object"} cannot be sent to another node: use plain records and arrays`,
   );
   const keys = Object.keys(record);
   to.byte(TAG.record);

@@ -1,5 +1,6 @@
 # This module runs on n1 as the server, and on n2 and n3 as a stub. You will need:
 #
+#   config.node                                  this node's name, such as :n2
 #   GenServer.cast({:rpc, :n1}, message)         sends to handle_cast on another node
 #   GenServer.reply(from, answer)                answers a call later, after {:noreply, state}
 #   Process.send_after(self(), message, 100)     sends to handle_info in 100 ms

@@ -13,6 +13,7 @@ import {
 type State = { readonly config: LabConfig };
 
 // You will also need these. Import the functions from "mabeam-live".
+//   state.config.node                            this node's name, such as "n2"
 //   cast(ctx, address("rpc", "n1"), message)     sends to handleCast on another node
 //   yield* call(ctx, server, request)            waits for a reply, in a generator: *handleCast(…) {…}
 //   replyTo(ctx, from, answer)                   answers a call later, after noreply(state)

@@ -2,7 +2,8 @@
 defmodule Counter do
   use GenServer
 
-  def start_link(_config), do: GenServer.start_link(__MODULE__, nil, name: :counter)
+  def start_link(_config),
+    do: GenServer.start_link(__MODULE__, nil, name: :counter)
 
   @impl true
   def init(nil), do: {:ok, 0}
@@ -15,6 +16,7 @@ end
 defmodule Solution do
   use MABEAM.Lab, id: "supervised-counter"
 
-  # Your task: put the counter under a Supervisor, and keep its count on the disk.
+  # Your task: put the counter under a Supervisor,
+  # and keep its count on the disk.
   def start_link(config), do: Counter.start_link(config)
 end
