@@ -56,7 +56,7 @@ export function FailureCard({ stage, failure, files, onHints }: FailureProps): R
       <p className="lab-aside">Stage “{stage}” failed.</p>
       <p className="lab-cause">{failure.cause}</p>
       <p className="lab-aside">Required: {failure.title}</p>
-      <div className="lab-actions">
+      <div className="lab-failure-actions">
         <Button onPress={open}>{isOpening ? "Opening…" : "Open the failing run"}</Button>
         {onHints && <Button onPress={onHints}>Go to the hints</Button>}
       </div>
