@@ -3,6 +3,7 @@
 import { expect, test } from "vitest";
 import { runSeed } from "../../../analysis/campaign/seed-run.ts";
 import { Run } from "../../../analysis/run/run.ts";
+import { todaysSeeds } from "../../../dev/testkit/rotation.ts";
 import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
 import type { Action } from "../../../engine/world/input.ts";
@@ -32,7 +33,7 @@ function play(steps: readonly (readonly [number, Action])[], untilSecond: number
 const calm = play([], 28);
 const services = readServices(calm.nodes).flatMap(({ node, name }) => (node === "n1" ? [name] : []));
 
-test.each([1, 2, 3])("without faults no alert fires (seed %i)", (seed) => {
+test.each(todaysSeeds(3, 3))("without faults no alert fires (seed %i)", (seed) => {
   expect(play([], 20, seed)).toMatchObject({ health: 1, history: [] });
 });
 
@@ -80,7 +81,7 @@ test("a partition raises no_leader once, and every alert resolves after the heal
   expect([health, history.filter(({ resolvedAtUs }) => resolvedAtUs === null)]).toEqual([1, []]);
 });
 
-test.each([1, 2, 3, 4, 5, 6, 7, 8])(
+test.each(todaysSeeds(8, 4))(
   "after random faults health returns and all alerts resolve (seed %i)",
   (seed) => {
     const options = optionsFor("platform", seed);

@@ -5,6 +5,7 @@ import { isCompleted, type Operation } from "../../../analysis/linearizability/o
 import { recordHistory } from "../../../analysis/linearizability/recorded-run.ts";
 import { verdictText } from "../../../analysis/linearizability/verdict.ts";
 import { Run } from "../../../analysis/run/run.ts";
+import { todaysSeeds } from "../../../dev/testkit/rotation.ts";
 import { openRun } from "../../../dev/testkit/sim/open-run.ts";
 import type { DomainEvent } from "../../../engine/world/domain-log.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
@@ -81,7 +82,7 @@ describe("registers", { timeout: 60_000 }, () => {
     expect(history.some(({ op, result }) => op === "cas" && result === true)).toBe(true);
   });
 
-  it.each([1, 2, 3, 4])(
+  it.each(todaysSeeds(4, 2))(
     "is linearizable under a partition and a crash, seed %i, and no invariant breaks",
     (seed) => {
       const run = openRegisters(seed, { checks: true });
@@ -104,7 +105,7 @@ describe("registers", { timeout: 60_000 }, () => {
     }
   });
 
-  it.each([1, 2, 3])("torn-write keeps every promise to its clients, seed %i", (seed) => {
+  it.each(todaysSeeds(3, 3))("torn-write keeps every promise to its clients, seed %i", (seed) => {
     const run = openRun("torn-write", seed);
     const history = recordHistory(run, 11 * SECOND);
     expect(run.checks.firstViolation).toBeUndefined();
