@@ -202,6 +202,19 @@ test("code that never returns is stopped by the heartbeat, and the open run stay
   await waitFor(page, "supervision-basics");
 });
 
+test("a sandbox that is slow to start is not taken for an endless loop", async ({ page }) => {
+  await page.clock.install();
+  await openEditor(page);
+  const held = [];
+  await page.route("**/sandbox.html", (route) => void held.push(route));
+  await run(page);
+  await expect.poll(() => held.length).toBe(1);
+  await page.clock.runFor(20_000);
+  await expect(sandboxes(page)).toHaveCount(1);
+  await held[0].continue();
+  await waitFor(page, "counter");
+});
+
 test.describe("offline", () => {
   test.use({ serviceWorkers: "allow" });
 

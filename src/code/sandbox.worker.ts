@@ -83,6 +83,7 @@ async function scenarioOf(start: SandboxStart, onBooted: () => void): Promise<Sc
 
 /** Returns the id of what was loaded. */
 async function loadAndServe(start: SandboxStart, port: MessagePort, onBooted: () => void): Promise<string> {
+  if (start.python === undefined && !isElixirFile(fileNameOf(start.code))) onBooted();
   const lab = labOf(start);
   if (start.role === "lab")
     return serveLab(fileOf(start, lab ?? start.code), fileOf(start, start.code), port);

@@ -21,7 +21,7 @@ export interface SandboxStart {
 export type ExtraScript = "elixir" | "alerts";
 
 export type SandboxStatus =
-  /** Python has started, and the user's code is about to run. */
+  /** The engine, and Python if needed, have started, and the user's code is about to run. */
   | { readonly kind: "booted" }
   | { readonly kind: "loaded"; readonly scenario: string }
   | { readonly kind: "failed"; readonly message: string }

@@ -24,7 +24,7 @@ const SILENCE_MAX: Readonly<Record<SandboxRole, number>> = {
   lab: 15,
 };
 
-/** Starting Python, or compiling an Elixir project, blocks for some seconds, and much longer on a slow device. */
+/** Starting the engine or Python, or compiling an Elixir project, blocks for some seconds, and much longer on a slow device. */
 const BOOT_SILENCE_MAX = 120;
 
 export class Sandbox extends EventTarget {
@@ -40,8 +40,8 @@ export class Sandbox extends EventTarget {
   #settle: (loaded: Reply<string>) => void = () => undefined;
   #heartbeat: ReturnType<typeof setInterval> | undefined;
   #silence = 0;
-  /** The language that is still starting. */
-  #booting: "Python" | "Elixir" | undefined;
+  /** What is still starting, and so cannot be blamed on the user's code. */
+  #booting: "Python" | "Elixir" | "The sandbox" | undefined;
   #isEnded = false;
 
   constructor(role: SandboxRole, parameters: Parameters) {
@@ -49,7 +49,7 @@ export class Sandbox extends EventTarget {
     this.#role = role;
     this.#code = ensure(codeIn(parameters), "a sandbox is for a run with code");
     const fileName = fileNameOf(this.#code);
-    this.#booting = isPython(fileName) ? "Python" : isElixirFile(fileName) ? "Elixir" : undefined;
+    this.#booting = isPython(fileName) ? "Python" : isElixirFile(fileName) ? "Elixir" : "The sandbox";
     this.loaded = new Promise((resolve) => {
       this.#settle = resolve;
     });
@@ -68,7 +68,7 @@ export class Sandbox extends EventTarget {
       if (data.kind === "failed") this.#fail(data.message);
       return true;
     });
-    const part = this.#booting ?? "The sandbox";
+    const part = this.#booting;
     this.#start(parameters).catch((error: unknown) =>
       this.#fail(`${part} could not be loaded; it needs the network on first use. ${String(error)}`),
     );
