@@ -1,0 +1,85 @@
+// What is tried in each browser. A task rejects if the page does not get to the expected result.
+import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { root } from "../project.mjs";
+import { KEYS } from "./webdriver.mjs";
+
+/** @typedef {import("./webdriver.mjs").Tab} Tab */
+
+const RUN = "mabeam.runStore.getState().assigns.run";
+const PAUSED = "#/run/supervision-basics?t=0.1";
+const SOLUTIONS = "src/features/supervision/labs/supervised-counter/solutions";
+
+/** @type {Readonly<Record<string, (tab: Tab) => Promise<void>>>} */
+export const TASKS = {
+  async landing(tab) {
+    await tab.open("");
+    await tab.waitFor(`${RUN}.leader`, /^n\d$/);
+    const leader = await tab.evaluate(`${RUN}.leader`);
+    await tab.click(`//button[contains(., "Crash the leader")]`);
+    await tab.waitFor(`${RUN}.leader`, new RegExp(`^(?!${leader})n\\d$`));
+  },
+
+  async demo(tab) {
+    await tab.open(PAUSED);
+    await tab.clickButton("3-minute demo");
+    await tab.waitForText(".demo-caption", /Draw one digit/);
+    await tab.clickButton("Sample");
+    for (const caption of [/reads it as \d/, /./, /crashed.*Predictions keep coming/, /10 of 10 agents/]) {
+      await tab.press(KEYS.pageDown);
+      await tab.waitForText(".demo-caption", caption);
+    }
+    await tab.press(KEYS.pageDown);
+    await tab.waitForText(".demo-replay .topic-outcome", /stage 0 they stay dead; at stage 4 they restart/);
+  },
+
+  async editor(tab) {
+    await tab.open(PAUSED);
+    await tab.clickButton("Edit code");
+    await tab.waitForText(".editor", /No type errors/);
+    await runAndCompareWithNode(tab, "examples/gen-server.ts");
+    await replaceCode(tab, 'export const count: number = "one";');
+    await tab.waitForText(".editor", /1 type error/);
+  },
+
+  async elixir(tab) {
+    await tab.open(PAUSED);
+    await tab.clickButton("Edit code");
+    await tab.click(`//option[contains(@value, "supervised-app")]`);
+    await tab.waitForText(".cm-content", /defmodule/);
+    await runAndCompareWithNode(tab, "examples/supervised-app.ex");
+  },
+
+  async lab(tab) {
+    await tab.open("#/labs/supervised-counter");
+    await tab.clickButton("Elixir");
+    await tab.clickButton("Check");
+    await tab.waitForText(".lab-footer", /Score 10 of 100/);
+    await tab.clickButton("Open the failing run");
+    await tab.waitForText(".history", /kill n1:counter/);
+    await tab.clickButton("Back to the code");
+    await replaceCode(tab, readFileSync(join(root, SOLUTIONS, "reference.ex"), "utf8"));
+    await tab.clickButton("Check");
+    await tab.waitForText(".lab-footer", /Score 100 of 100/);
+  },
+};
+
+/** @type {(tab: Tab, file: string) => Promise<void>} */
+async function runAndCompareWithNode(tab, file) {
+  const args = ["tools/cli.mjs", "run", file, "--until", "1s", "--json"];
+  const { hash } = JSON.parse(execFileSync(process.execPath, args, { cwd: root, encoding: "utf8" }));
+  await tab.clickButton("Run");
+  await tab.waitForText(".editor", /This is the code of the open run/);
+  await tab.evaluate('mabeam.session.transport({ kind: "seek", us: 1e6 })');
+  await tab.waitFor(`[${RUN}.hashAtUs, ${RUN}.hash]`, new RegExp(`^1000000,${hash}$`));
+}
+
+/** @type {(tab: Tab, code: string) => Promise<void>} */
+async function replaceCode(tab, code) {
+  await tab.click(`//*[@class="cm-scroller"]`);
+  await tab.press(KEYS.control, "a");
+  // Typing would add closing brackets, and Firefox empties the data of a ClipboardEvent that a script makes.
+  const paste = `Object.assign(new Event("paste"), { clipboardData: { getData: () => arguments[0] } })`;
+  await tab.evaluate(`document.activeElement.dispatchEvent(${paste})`, code);
+}
