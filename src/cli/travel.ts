@@ -33,7 +33,7 @@ const USAGE = `usage: mabeam travel SCENARIO [options]
   --until TIME  how far to run first (default 600s)
   --events N    run at least N events first, however long that takes
   --moves N     random moves (default 400): half seeks, half single steps back
-  --budget MB   memory budget for checkpoints (default 64; 256 for platform)
+  --budget MB   memory budget for checkpoints (default 64; 128 for platform)
   --every-kind  not timed: seek, step, step back, act, fork, undo, redo and branch switch at random, 200 moves per
                 seed from --seed on; every revisited point must have the same hash (--until defaults to 3s)
   --json        one JSON object
@@ -113,7 +113,7 @@ function travel(plan: Plan) {
   const { scenario, seed, budgetBytes } = plan;
   const run = openRun(plan, seed, []);
   const meter = (): number => performance.now();
-  const timeline = new Timeline({ run, meter, interval: CHECKPOINT_EVERY_MS, budgetBytes });
+  const timeline = new Timeline({ run, meter, interval: CHECKPOINT_EVERY_MS, budgetBytes, trimsTrace: true });
   const startMs = meter();
   const progress = startProgress(plan.untilUs / 1e6, "virtual s");
   run.onDomainEvent = ({ atUs }) => progress.update(Math.min(atUs, plan.untilUs) / 1e6);

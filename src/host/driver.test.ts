@@ -51,3 +51,34 @@ describe("a violation", () => {
     expect(driver.run.world.nowUs).toBe(3_000_000);
   });
 });
+
+test("a run keeps 24 MB of checkpoints after 15 minutes without a command, and more again after one", () => {
+  let nowMs = 0;
+  const run = openRun("supervision-basics", 1);
+  const capture = run.capture.bind(run);
+  const ballast = new ArrayBuffer(4e6);
+  run.capture = () => {
+    nowMs += 1;
+    return { ...capture(), traces: [{ seq: 0, words: new Int32Array(ballast), payloads: [] }] };
+  };
+  run.onDomainEvent = () => {
+    nowMs += 100;
+  };
+  const driver = new Driver({
+    run,
+    clock: () => nowMs++,
+    speed: 1e3,
+    playing: true,
+    seekUs: 0,
+    untilUs: undefined,
+  });
+  const megabytesAfterPlaying = (): number => {
+    for (const endMs = nowMs + 8_000; nowMs < endMs; ) driver.tick();
+    return driver.timeline.recording().bytes / 2 ** 20;
+  };
+  expect(megabytesAfterPlaying()).toBeGreaterThan(48);
+  nowMs += 15 * 60_000;
+  expect(megabytesAfterPlaying()).toBeLessThanOrEqual(24);
+  driver.command({ kind: "play" });
+  expect(megabytesAfterPlaying()).toBeGreaterThan(48);
+});

@@ -19,10 +19,12 @@ import type { Driving } from "./live-view.ts";
 import { createMeter, createRate, type Meter, type Rate } from "./meter.ts";
 import { createPacer, EVENTS_PER_SLICE, FRAME_BUDGET_MS, type Pacer } from "./pacing.ts";
 import type { BranchesRequest, Reply, Transport } from "./protocol.ts";
-import { regrowth, type Seek, seekOf } from "./seek-commands.ts";
+import { type Going, percentOf, regrowth, type Seek, seekOf } from "./seek-commands.ts";
 
-/** Time budget of a tick that seeks. It can be long because nothing is animated meanwhile. */
-const SEEK_BUDGET_MS = 80;
+/** A seek's ticks start short, so that a drag of the timeline gets frames, and grow, so that a long seek loses little time. */
+const SEEK_BUDGET = { firstMs: 16, growth: 1.2, maxMs: 80 };
+/** A run that has had no command or action for this long keeps fewer checkpoints. */
+const UNATTENDED_AFTER_MS = 15 * 60_000;
 /** Work between two checkpoints. With rendering, a seek then takes half the delay that still feels instant. */
 const CHECKPOINT_EVERY_MS = 40;
 
@@ -40,11 +42,6 @@ export interface DriverOptions {
 const ON_THE_WAY = "Still seeking; try again when the seek has finished.";
 const REGROWING = "The run and its branches are being restored; try again when that has finished.";
 
-/** A seek in progress. */
-interface Going extends Seek {
-  readonly fromUs: number;
-}
-
 export class Driver {
   readonly timeline: Timeline;
   readonly #clock: () => number;
@@ -57,14 +54,19 @@ export class Driver {
   #legs: Iterator<Seek> | undefined;
   #wantsToPlay: boolean;
   #holds = false;
+  #seekBudgetMs = SEEK_BUDGET.maxMs;
+  #usedAtMs: number;
 
   constructor(options: DriverOptions) {
     this.#clock = options.clock;
+    this.#usedAtMs = options.clock();
     this.#meter = createMeter(options.clock);
     this.timeline = new Timeline({
       run: options.run,
       meter: () => this.#meter.read(),
       interval: CHECKPOINT_EVERY_MS,
+      trimsTrace: true,
+      isUnattended: () => this.#clock() - this.#usedAtMs > UNATTENDED_AFTER_MS,
     });
     this.#pacer = createPacer(options.speed);
     this.#rate = createRate(options.clock);
@@ -99,12 +101,14 @@ export class Driver {
   /** Executes a playback command. Returns the reason if it is refused. */
   command(transport: Transport): string | undefined {
     if (this.#legs !== undefined) return REGROWING;
+    this.#usedAtMs = this.#clock();
     return this.#meter.measure(() => this.#command(transport));
   }
 
   /** Applies an input now, for `forUs` if given. In the past it opens a branch. A paused run advances until it takes effect. */
   act(action: Action, forUs?: number): Reply<InputRecord> {
     if (this.#going !== undefined) return { ok: false, error: ON_THE_WAY };
+    this.#usedAtMs = this.#clock();
     const applied = this.timeline.act(action);
     if (applied.ok && forUs !== undefined) this.#endAfter(applied.value, forUs);
     if (applied.ok && !this.#pacer.playing) {
@@ -129,7 +133,7 @@ export class Driver {
       ...(slowMotion !== undefined && { slowMotion }),
       ...(this.#holds && { holds: true }),
       untilUs: Number.isFinite(this.#untilUs) ? this.#untilUs : null,
-      seekPercent: this.#going === undefined ? null : this.#percent(this.#going),
+      seekPercent: this.#going === undefined ? null : percentOf(this.timeline, this.#going),
       eventsPerSecond: playing ? this.#rate.perSecond() : 0,
     };
   }
@@ -190,6 +194,7 @@ export class Driver {
     if (!seeking.ok) return seeking.error;
     this.#pacer.stop();
     this.#wantsToPlay = playsOn;
+    this.#seekBudgetMs = SEEK_BUDGET.firstMs;
     this.#going = seeking.value === undefined ? undefined : { ...seeking.value, fromUs };
     if (this.#going === undefined) this.#rest();
     return undefined;
@@ -199,10 +204,11 @@ export class Driver {
     const { run, timeline } = this;
     const { target, onArrival } = going;
     let isThere = false;
-    this.#slice(SEEK_BUDGET_MS, (events) => {
+    this.#slice(this.#seekBudgetMs, (events) => {
       isThere = timeline.goTowards(target, events);
       return isThere || run.stopped || this.#isOutOfReach(target) ? 0 : events;
     });
+    this.#seekBudgetMs = Math.min(SEEK_BUDGET.maxMs, SEEK_BUDGET.growth * this.#seekBudgetMs);
     if (this.#legs !== undefined && run.stopped) run.goOn();
     const goesOn = !isThere && !run.stopped && !this.#isOutOfReach(target);
     if (goesOn) return true;
@@ -225,18 +231,6 @@ export class Driver {
   #isOutOfReach(target: Target): boolean {
     const isOver = !Number.isFinite(this.run.world.nextTimeUs()) && target.kind !== "time";
     return isOver || (target.kind === "event" && !this.timeline.isPast);
-  }
-
-  #percent({ target, fromUs }: Going): number {
-    const toUs =
-      target.kind === "time"
-        ? target.us
-        : target.kind === "moment"
-          ? target.moment.nowUs
-          : this.timeline.branch.frontier.nowUs;
-    const { nowUs } = this.run.world;
-    const startUs = toUs > fromUs ? fromUs : 0;
-    return Math.max(0, Math.min(99, Math.floor((100 * (nowUs - startUs)) / Math.max(1, toUs - startUs))));
   }
 
   #play(): void {

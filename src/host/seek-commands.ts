@@ -14,6 +14,11 @@ export interface Seek {
   readonly onArrival?: () => void;
 }
 
+/** A seek in progress. */
+export interface Going extends Seek {
+  readonly fromUs: number;
+}
+
 type Answer = Reply<Seek | undefined>;
 
 const NAME_LENGTH_MAX = 80;
@@ -77,6 +82,18 @@ export function* regrowth(
   const target: Target = { kind: "time", us: seekUs };
   timeline.seek(target);
   yield { target };
+}
+
+export function percentOf(timeline: Timeline, { target, fromUs }: Going): number {
+  const toUs =
+    target.kind === "time"
+      ? target.us
+      : target.kind === "moment"
+        ? target.moment.nowUs
+        : timeline.branch.frontier.nowUs;
+  const { nowUs } = timeline.run.world;
+  const startUs = toUs > fromUs ? fromUs : 0;
+  return Math.max(0, Math.min(99, Math.floor((100 * (nowUs - startUs)) / Math.max(1, toUs - startUs))));
 }
 
 function goTo(timeline: Timeline, target: Target): Answer {

@@ -15,6 +15,7 @@ import { serve } from "../static-server.mjs";
 import { axeGoal } from "./axe.mjs";
 import { crowdGoals } from "./crowd.mjs";
 import { renewed } from "./document.mjs";
+import { dragGoals } from "./drag.mjs";
 import { measurePage, PAGES } from "./lighthouse.mjs";
 import { liveGoals } from "./live.mjs";
 import { memoryGoals } from "./memory.mjs";
@@ -85,6 +86,7 @@ function measurements(browser, url) {
     { name: "PBFT", measure: () => pbftGoals(browser, url) },
     { name: "Pictures", measure: () => pictureGoals(browser, url) },
     { name: "Memory", measure: () => memoryGoals(browser, url) },
+    { name: "Drag", measure: () => dragGoals(browser, url) },
     { name: "Axe", measure: async () => [await axeGoal()] },
     ...PAGES.map((page) => ({
       name: `Page: ${page.name}`,

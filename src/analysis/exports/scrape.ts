@@ -9,6 +9,7 @@ import type { World } from "../../engine/world/world.ts";
 import { readConditions } from "../../platform/foundation/health/index.ts";
 import { bucketsOf } from "./histogram-buckets.ts";
 import { type MetricRow, uniqueSeriesByNode } from "./metric-rows.ts";
+import { type PackedNumbers, packNumbers, unpackNumbers } from "./packed-numbers.ts";
 import type { Naming } from "./prometheus-names.ts";
 
 export type LabelPair = readonly [name: string, value: string];
@@ -25,7 +26,7 @@ export interface Metric {
 export interface Scrape {
   readonly metrics: readonly Metric[];
   /** In the order of `metrics`: one value each, or a histogram's buckets, count and sum. */
-  readonly values: Float64Array;
+  readonly values: PackedNumbers;
 }
 
 export interface ScrapedSeries {
@@ -38,7 +39,7 @@ export interface ScrapedSeries {
 type Reading = readonly [Metric, ...values: number[]];
 
 /** The metrics of each world's last scrape, which the next one shares. */
-const known = new WeakMap<World, ReadonlyMap<string, Metric>>();
+const known = new WeakMap<World, { byKey: ReadonlyMap<string, Metric>; metrics: readonly Metric[] }>();
 
 export function scrape(world: World, naming: Naming): Scrape {
   const readings = [
@@ -47,21 +48,25 @@ export function scrape(world: World, naming: Naming): Scrape {
   ];
   const [before, now] = [known.get(world), new Map<string, Metric>()];
   const values: number[] = [];
-  const metrics = readings.map(([metric, ...own]) => {
+  const listed = readings.map(([metric, ...own]) => {
     const key = `${metric.name}\n${metric.labels.join("\n")}`;
-    const shared = before?.get(key) ?? metric;
+    const shared = before?.byKey.get(key) ?? metric;
     now.set(key, shared);
     values.push(...own);
     return shared;
   });
-  known.set(world, now);
-  return { metrics, values: Float64Array.from(values) };
+  const isSame =
+    before?.metrics.length === listed.length && listed.every((one, i) => one === before.metrics[i]);
+  const metrics = isSame ? before.metrics : listed;
+  known.set(world, { byKey: now, metrics });
+  return { metrics, values: packNumbers(values) };
 }
 
 export function seriesOf(
-  { metrics, values }: Scrape,
+  { metrics, values: packed }: Scrape,
   isWanted: (name: string) => boolean = () => true,
 ): readonly ScrapedSeries[] {
+  const values = unpackNumbers(packed);
   const series: ScrapedSeries[] = [];
   let at = 0;
   for (const metric of metrics) {

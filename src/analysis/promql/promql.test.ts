@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { EMPTY_HISTOGRAM } from "../../engine/numeric/index.ts";
 import { bucketsOf } from "../exports/histogram-buckets.ts";
+import { packNumbers } from "../exports/packed-numbers.ts";
 import { RuleEvaluator } from "./evaluator.ts";
 import { readRules as readRulesFor } from "./rules-file.ts";
 
@@ -76,7 +77,7 @@ describe("the evaluator", () => {
         type: "gauge",
         labels: [["node", `n${i + 1}`]],
       }));
-      evaluator.step(second * 1_000, { metrics, values: Float64Array.from(row) });
+      evaluator.step(second * 1_000, { metrics, values: packNumbers(row) });
     }
     return evaluator;
   }
@@ -197,7 +198,7 @@ describe("a matcher of buckets", () => {
       readRules(fileOf({ alert: "A", expr: `h_bucket{${matcher}}` }), version).value,
     );
     const metrics = [{ name: "h", help: "", type: "histogram", labels: [], bounds: ownBounds }];
-    evaluator.step(0, { metrics, values: new Float64Array(ownBounds.length + 2) });
+    evaluator.step(0, { metrics, values: packNumbers(new Array(ownBounds.length + 2).fill(0)) });
     return {
       les: evaluator.history.map(({ labels }) => labels.le),
       warnings: evaluator.statuses()[0].warnings,

@@ -66,6 +66,8 @@ export class Run {
   hashAtUs = 0;
   /** Hashes at whole seconds, by time, which a replay of the same inputs need not compute again. */
   knownHashes: Map<number, string> | undefined = undefined;
+  /** Finds the sample of a second that is being replayed. */
+  knownSample: ((atUs: number) => Sample | undefined) | undefined = undefined;
   #samples: readonly Sample[];
   readonly #notes = new AppendLog<InputNote>();
   readonly #skipped = new AppendLog<SkippedInput>();
@@ -265,7 +267,9 @@ export class Run {
     if (untilUs < this.#sampleDueUs) return;
     this.#sampleDueUs = untilUs + SECOND_US;
     if (this.#isLean) return;
-    const sample = tryReading(this.world, () => takeSample(this.world, this.scoreboard.accuracy()));
+    const sample =
+      this.knownSample?.(untilUs) ??
+      tryReading(this.world, () => takeSample(this.world, this.scoreboard.accuracy()));
     if (sample !== undefined)
       this.#samples = [...this.#samples.toSpliced(1, this.#samples.length < SAMPLES_MAX ? 0 : 1), sample];
     this.#hashSecond(untilUs);

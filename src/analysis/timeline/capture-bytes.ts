@@ -13,27 +13,40 @@ const WORD_BYTES = 8;
 const OBJECT_BYTES = 32;
 const MAP_ENTRY_BYTES = 40;
 const TYPED_ARRAY_BYTES = 100;
-/** Averages: walking thousands of events and samples would cost more than taking the checkpoint. */
+/** An average: walking thousands of events would cost more than taking the checkpoint. */
 const EVENT_BYTES = 160;
-const SAMPLE_BYTES = 320;
 
+/** Samples and domain events. Evicting a checkpoint seldom frees them, because the next one holds them too. */
+export function historyBytes({ domain, samples }: RunCapture, previous: RunCapture | undefined): number {
+  const events = domain.chunks.reduce((sum, chunk) => sum + chunk.length, domain.tail.length);
+  const newEvents = Math.min(events, domain.count - (previous?.domain.count ?? 0));
+  const newSamples =
+    samples.length - 1 - samples.findLastIndex(({ atUs }) => atUs <= (previous?.world.nowUs ?? -1));
+  const newest = samples.at(-1);
+  // Scrapes share their list of metrics.
+  const sampleBytes = reachableBytes([newest], new Set([newest?.scrape?.metrics ?? []]));
+  const listed = domain.chunks.length + domain.tail.length + samples.length;
+  return EVENT_BYTES * newEvents + sampleBytes * newSamples + WORD_BYTES * listed;
+}
+
+/** Everything but the history. */
 export function captureBytes(capture: RunCapture, previous: RunCapture | undefined): number {
-  const { world, domain, samples } = capture;
+  const { world } = capture;
   let bytes = FIXED_BYTES;
   // Messages carry models by reference, so nodes and trace records share them.
   const seen = new Set<object>();
   for (const [i, node] of world.nodes.entries()) bytes += snapshotBytes(node, previous?.world.nodes[i], seen);
 
-  const events = domain.chunks.reduce((sum, chunk) => sum + chunk.length, domain.tail.length);
-  bytes += EVENT_BYTES * Math.min(events, domain.count - (previous?.domain.count ?? 0));
-  bytes += WORD_BYTES * (domain.chunks.length + domain.tail.length + samples.length);
-  bytes += SAMPLE_BYTES * samples.filter(({ atUs }) => atUs > (previous?.world.nowUs ?? -1)).length;
   if (capture.inputEffects !== previous?.inputEffects) bytes += WORD_BYTES * capture.inputEffects.length;
 
   // A trace record often holds the present state of a process, which the snapshot has counted.
   for (const node of world.nodes) for (const process of node.slots) markFields(process?.state, seen);
-  reachableBytes([previous?.scoreboard, previous?.checks], seen);
-  return bytes + reachableBytes([capture.traces, capture.flights, capture.scoreboard, capture.checks], seen);
+  if (previous !== undefined) reachableBytes(observersOf(previous), seen);
+  return bytes + reachableBytes([capture.traces, capture.flights, observersOf(capture)], seen);
+}
+
+function observersOf({ scoreboard, checks, world }: RunCapture): object {
+  return [scoreboard, checks, world.nodes.map(({ observations }) => observations)];
 }
 
 function markFields(value: unknown, seen: Set<object>): void {

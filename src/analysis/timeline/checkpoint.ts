@@ -18,6 +18,8 @@ export interface Checkpoint extends Moment {
   readonly capture: RunCapture;
   /** Estimated size in bytes, excluding what it shares with the previous checkpoint. */
   readonly bytes: number;
+  /** The part of `bytes` that is not samples and domain events. */
+  readonly stateBytes: number;
 }
 
 export function momentOf(run: Run): Moment {
@@ -40,10 +42,11 @@ export function markPlace(run: Run, work: number): Checkpoint {
     traceSeqs: world.nodes.map((node) => node.trace.seq),
     capture,
     bytes: 0,
+    stateBytes: 0,
   };
 }
 
-/** The same checkpoint with its size beyond `previous`; `guessBytes` may stand in for a measurement. */
+/** The same checkpoint with its size beyond `previous`; `guessBytes` may stand in for a measurement of `stateBytes`. */
 export type Weigh = (
   checkpoint: Checkpoint,
   previous: Checkpoint | undefined,

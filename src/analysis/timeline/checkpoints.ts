@@ -38,6 +38,10 @@ export class Checkpoints {
     return this.#line.findLast(isEarlyEnough);
   }
 
+  earliest(isLateEnough: (checkpoint: Checkpoint) => boolean): Checkpoint | undefined {
+    return this.#line.find(isLateEnough);
+  }
+
   /** The one before `checkpoint`. */
   previous(checkpoint: Moment): Checkpoint | undefined {
     return this.#line.findLast((other) => isBefore(other, checkpoint));
@@ -59,14 +63,19 @@ export class Checkpoints {
   }
 
   giveUp(at: number, weigh: Weigh): void {
-    const [gone] = this.#line.splice(at, 1);
-    const after = this.#line[at];
-    this.#bytes -= gone?.bytes ?? 0;
-    if (after === undefined) return;
-    // The sizes mostly overlap: most state that changed before the evicted checkpoint has changed again since.
-    const sizes = [after.bytes, gone?.bytes ?? 0];
-    const reweighed = weigh(after, this.#line[at - 1], Math.max(...sizes) + Math.min(...sizes) / 8);
-    this.#bytes += reweighed.bytes - after.bytes;
-    this.#line[at] = reweighed;
+    const [before, gone, after] = this.#line.slice(at - 1, at + 2) as [Checkpoint, Checkpoint, Checkpoint];
+    const reweighed = weigh(after, before, mergedStateBytes(before, gone, after));
+    this.#line.splice(at, 2, reweighed);
+    this.#bytes += reweighed.bytes - after.bytes - gone.bytes;
   }
+}
+
+/** Most state that changed in one gap changes again in the next, so a checkpoint grows only this much when its gap doubles. */
+const GROWTH_PER_DOUBLING = 0.125;
+
+/** Estimates the size of `after` once the checkpoint between it and `before` is gone. */
+function mergedStateBytes(before: Checkpoint, gone: Checkpoint, after: Checkpoint): number {
+  const gaps = [gone.steps - before.steps, after.steps - gone.steps];
+  const widening = Math.min(...gaps) / Math.max(1, ...gaps);
+  return Math.max(gone.stateBytes, after.stateBytes) * (1 + GROWTH_PER_DOUBLING * widening);
 }

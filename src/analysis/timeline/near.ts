@@ -5,11 +5,16 @@
  * Invariant: at most `NEAR_MAX`, of one branch, in time order; they do not count against the budget.
  */
 
-import type { Run } from "../run/run.ts";
+import { type Run, SECOND_US } from "../run/run.ts";
 import type { Branch } from "./branch.ts";
 import { type Checkpoint, isBefore, markPlace, momentOf } from "./checkpoint.ts";
 
 const NEAR_MAX = 6;
+
+/** Whether a replay is in its last second or last eighth. Temporary checkpoints before that would be replaced unused. */
+export function isApproaching(fromUs: number, nowUs: number, targetUs: number): boolean {
+  return targetUs - nowUs <= Math.max(SECOND_US, (targetUs - fromUs) / 8);
+}
 
 export class Near {
   #branch: Branch | undefined;

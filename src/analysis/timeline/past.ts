@@ -1,6 +1,7 @@
 /** Finds checkpoints in a branch's past: its own, and those of its ancestors up to each fork. */
 
 import { ensure } from "../../engine/base/index.ts";
+import type { Sample } from "../run/samples.ts";
 import { type Branch, lineOf } from "./branch.ts";
 import { type Checkpoint, isBefore, type Moment } from "./checkpoint.ts";
 
@@ -19,6 +20,12 @@ export function nearestIn(
     fork = fork === undefined || isBefore(own, fork) ? own : fork;
   }
   return undefined;
+}
+
+/** The sample of a whole second, if the branch's next checkpoint holds it. */
+export function sampleAt({ checkpoints }: Branch, atUs: number): Sample | undefined {
+  const next = checkpoints.earliest(({ nowUs }) => nowUs > atUs);
+  return next?.capture.samples.findLast((sample) => sample.atUs === atUs);
 }
 
 /** The checkpoint in which the run begins. */

@@ -12,9 +12,10 @@
 
 import type { Run } from "../run/run.ts";
 import type { Branch } from "./branch.ts";
-import { captureBytes } from "./capture-bytes.ts";
+import { captureBytes, historyBytes } from "./capture-bytes.ts";
 import { type Checkpoint, isBefore, markPlace, momentOf, type Weigh } from "./checkpoint.ts";
 import { Near } from "./near.ts";
+import { TraceTrimmer } from "./trace-trimmer.ts";
 
 export interface RecorderOptions {
   /** Work done so far, in any unit; only differences count. */
@@ -22,6 +23,10 @@ export interface RecorderOptions {
   /** Work between two checkpoints. */
   readonly interval: number;
   readonly budgetBytes: number;
+  /** See `TraceTrimmer`. Not for a run whose payloads are compared with another's. */
+  readonly trimsTrace?: boolean;
+  /** While this holds, the budget is at most `UNATTENDED_BUDGET_BYTES`. */
+  readonly isUnattended?: () => boolean;
 }
 
 export interface Recording {
@@ -44,6 +49,9 @@ const COSTS_KEPT = 4;
 const ROOM_SHARE = 0.75;
 
 export const BUDGET_BYTES = 64 * 1024 * 1024;
+const UNATTENDED_BUDGET_BYTES = 24 * 1024 * 1024;
+/** Intervals between two checkpoints of an unattended run. */
+const UNATTENDED_SPACING = 25;
 
 export function budgetOf({ world }: Run): number {
   return world.scenario.checkpointBudgetBytes ?? BUDGET_BYTES;
@@ -54,6 +62,7 @@ export class Recorder {
   readonly #options: RecorderOptions;
   readonly #branches: readonly Branch[];
   readonly #near = new Near();
+  readonly #trimmer: TraceTrimmer | undefined;
   #thinned = 0;
   #off: string | null = null;
   /** The meter reading at the last restore, and the work of the restored checkpoint. */
@@ -71,6 +80,7 @@ export class Recorder {
     this.#run = run;
     this.#branches = branches;
     this.#options = options;
+    this.#trimmer = options.trimsTrace ? new TraceTrimmer(run.world) : undefined;
     this.#since = options.meter();
   }
 
@@ -78,15 +88,19 @@ export class Recorder {
   resume(checkpoint: Checkpoint): void {
     this.#since = this.#options.meter();
     this.#workThen = checkpoint.work;
+    this.#trimmer?.resume();
   }
 
   /** Takes a checkpoint if enough has been done since the last one. */
   afterWork(branch: Branch, previous: Checkpoint | undefined): void {
-    const { interval, budgetBytes } = this.#options;
-    const work = this.#work();
-    if (work - (previous?.work ?? 0) < Math.max(interval, COST_SHARE * this.#cost())) return;
+    const { interval } = this.#options;
+    const gap = this.#work() - (previous?.work ?? 0);
+    if (gap < Math.max(interval, COST_SHARE * this.#cost())) return;
+    this.#trimmer?.trim();
+    // Most new checkpoints are soon evicted, and stay in memory until the next full garbage collection.
+    if (this.#options.isUnattended?.() && gap < UNATTENDED_SPACING * interval) return;
     const isKnown = isBefore(momentOf(this.#run), branch.frontier);
-    if (isKnown && this.#bytes() > ROOM_SHARE * budgetBytes) return;
+    if (isKnown && this.#bytes() > ROOM_SHARE * this.#budgetBytes()) return;
     this.take(branch, previous);
   }
 
@@ -109,7 +123,7 @@ export class Recorder {
     const checkpoint = markPlace(this.#run, this.#work());
     this.#costs = [this.#options.meter() - startedAt, ...this.#costs].slice(0, COSTS_KEPT);
     const weighed = this.#weigh(checkpoint, previous, this.#newestBytes);
-    this.#newestBytes = previous === undefined ? undefined : weighed.bytes;
+    this.#newestBytes = previous === undefined ? undefined : weighed.stateBytes;
     branch.checkpoints.add(weighed);
     this.#keepWithinBudget();
   }
@@ -117,10 +131,16 @@ export class Recorder {
   readonly #weigh: Weigh = (checkpoint, previous, guessBytes) => {
     const { meter } = this.#options;
     const startedAt = meter();
-    if (guessBytes !== undefined && startedAt < this.#weighFrom) return { ...checkpoint, bytes: guessBytes };
-    const bytes = captureBytes(checkpoint.capture, previous?.capture);
-    this.#weighFrom = startedAt + COST_SHARE * (meter() - startedAt);
-    return { ...checkpoint, bytes };
+    let stateBytes = guessBytes;
+    if (stateBytes === undefined || startedAt >= this.#weighFrom) {
+      stateBytes = captureBytes(checkpoint.capture, previous?.capture);
+      this.#weighFrom = startedAt + COST_SHARE * (meter() - startedAt);
+    }
+    return {
+      ...checkpoint,
+      stateBytes,
+      bytes: stateBytes + historyBytes(checkpoint.capture, previous?.capture),
+    };
   };
 
   #cost(): number {
@@ -147,12 +167,17 @@ export class Recorder {
     return this.#off !== null;
   }
 
+  #budgetBytes(): number {
+    const { budgetBytes, isUnattended } = this.#options;
+    return isUnattended?.() ? Math.min(budgetBytes, UNATTENDED_BUDGET_BYTES) : budgetBytes;
+  }
+
   #bytes(): number {
     return this.#branches.reduce((sum, branch) => sum + branch.checkpoints.bytes, 0);
   }
 
   #keepWithinBudget(): void {
-    while (this.#bytes() > this.#options.budgetBytes) {
+    while (this.#bytes() > this.#budgetBytes()) {
       const candidates = this.#branches.flatMap(({ checkpoints }) => {
         const cheapest = checkpoints.cheapest();
         return cheapest === undefined ? [] : [{ checkpoints, ...cheapest }];

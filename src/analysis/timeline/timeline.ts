@@ -19,17 +19,14 @@ import { type Branch, commonSeqs, makeBranch } from "./branch.ts";
 import { type Checkpoint, isBefore, type Moment, momentOf } from "./checkpoint.ts";
 import { pushFrontier } from "./frontier.ts";
 import { startOfLast } from "./joined-inputs.ts";
-import { firstOf, nearestIn } from "./past.ts";
-import { budgetOf, Recorder, type Recording } from "./recorder.ts";
+import { isApproaching } from "./near.ts";
+import { firstOf, nearestIn, sampleAt } from "./past.ts";
+import { budgetOf, Recorder, type RecorderOptions, type Recording } from "./recorder.ts";
 import { goTowards, isAhead, isBehind, isReached, type Target } from "./target.ts";
 
-export interface TimelineOptions {
+/** By default, work is counted in events. */
+export interface TimelineOptions extends Partial<RecorderOptions> {
   readonly run: Run;
-  /** Work done so far in any unit; only differences count. Defaults to the event count. */
-  readonly meter?: () => number;
-  /** Work between two checkpoints, in the unit of the meter. */
-  readonly interval?: number;
-  readonly budgetBytes?: number;
 }
 
 const INTERVAL_EVENTS = 2_000;
@@ -46,15 +43,18 @@ export class Timeline {
   jumps = 0;
   #branch: Branch;
   #undone: { readonly branch: Branch; readonly moment: Moment }[] = [];
+  /** The target time while `goTowards` runs, else 0. */
+  #seekUs = 0;
   readonly #recorder: Recorder;
 
-  constructor({ run, meter, interval = INTERVAL_EVENTS, budgetBytes = budgetOf(run) }: TimelineOptions) {
+  constructor({ run, interval = INTERVAL_EVENTS, budgetBytes = budgetOf(run), ...more }: TimelineOptions) {
     this.run = run;
     this.#branch = makeBranch(run, "main", "main", undefined);
     run.knownHashes = this.#branch.hashes;
     this.branches.push(this.#branch);
-    const work = meter ?? (() => run.world.events);
-    this.#recorder = new Recorder(run, this.branches, { meter: work, interval, budgetBytes });
+    run.knownSample = (atUs) => sampleAt(this.#branch, atUs);
+    const meter = more.meter ?? (() => run.world.events);
+    this.#recorder = new Recorder(run, this.branches, { ...more, meter, interval, budgetBytes });
     this.#recorder.take(this.#branch, undefined);
   }
 
@@ -103,9 +103,11 @@ export class Timeline {
 
   /** Goes on towards the target for at most `maxEvents`; true when it is reached. */
   goTowards(target: Target, maxEvents: number): boolean {
+    this.#seekUs = target.kind === "time" ? target.us : 0;
     if (target.kind === "time") this.advance(target.us, maxEvents);
     goTowards(target, this.run, target.kind === "time" ? 1 : maxEvents);
     this.#afterWork();
+    this.#seekUs = 0;
     return isReached(target, this.run);
   }
 
@@ -257,7 +259,8 @@ export class Timeline {
     pushFrontier(this.#branch, this.run);
     const previous = nearestIn(this.#branch, (one) => !isBefore(now, one));
     this.#recorder.afterWork(this.#branch, previous);
-    if (isReplay) this.#recorder.afterReplay(this.#branch, previous);
+    if (isReplay && isApproaching(previous?.nowUs ?? 0, now.nowUs, this.#seekUs))
+      this.#recorder.afterReplay(this.#branch, previous);
   }
 
   /** The latest regular or temporary checkpoint that satisfies the predicate. */

@@ -203,6 +203,14 @@ export class Trace {
     }
   }
 
+  /** Replaces the payload of each record after `afterSeq`. Payloads are not hashed. */
+  mapPayloads(afterSeq: number, map: (payload: Term) => Term): void {
+    for (let seq = Math.max(afterSeq + 1, this.oldest()); seq <= this.seq; seq++) {
+      const page = this.pageOf(seq & this.mask);
+      page[seq % PAGE] = map(page[seq % PAGE]);
+    }
+  }
+
   /** The record of event `seq`, or undefined when the ring no longer holds it. */
   read(seq: number): TraceRecord | undefined {
     const head = this.headOf(seq);

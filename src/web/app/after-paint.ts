@@ -1,5 +1,7 @@
 /** Waiting for the browser to have painted the present state of the page; a hidden page does not paint. */
 
+import { scrubbingStore } from "../state/scrubbing.ts";
+
 export function afterPaint(callback: () => void): void {
   requestAnimationFrame(() => setTimeout(callback, 0));
 }
@@ -11,9 +13,14 @@ const SLOW_MS = 40;
 
 /**
  * Waits for the paint, then for as long again as it took, so that rendering uses at most half of the main thread. On a
- * slow machine it waits twice as long, to leave time for input.
+ * slow machine it waits twice as long, to leave time for input. During a drag of the timeline it waits only until
+ * painting begins, so that the worker prepares the next frame meanwhile.
  */
 export function afterPaintAndPause(callback: () => void): void {
+  if (scrubbingStore.getState()) {
+    requestAnimationFrame(callback);
+    return;
+  }
   const startedMs = performance.now();
   afterPaint(() => {
     const tookMs = performance.now() - startedMs;

@@ -2,8 +2,10 @@
  * The box that a plot is drawn in. The plots, and recharts with them, are fetched only after the first live event; until
  * then the box is empty and has its final size, so nothing moves when they arrive.
  */
-import { type ReactNode, useEffect, useState } from "react";
+import { memo, type ReactNode, useEffect, useState } from "react";
+import { useStore } from "zustand";
 import { useRun } from "../state/hooks.ts";
+import { scrubbingStore } from "../state/scrubbing.ts";
 import type * as Plots from "./plots/index.ts";
 import { useWidth } from "./use-width.ts";
 import "./chart.css";
@@ -16,15 +18,26 @@ interface LazyPlotProps {
 export function LazyPlot({ height, children }: LazyPlotProps): ReactNode {
   const { ref, width } = useWidth<HTMLDivElement>();
   const plots = usePlots();
+  const isScrubbing = useStore(scrubbingStore);
   return (
     <div className="chart-plot" ref={ref} style={{ height }}>
       {plots === "failed" ? (
         <p>The chart could not be loaded. Check the connection and reload the page.</p>
       ) : null}
-      {typeof plots === "object" && width > 0 ? <div aria-hidden="true">{children(plots, width)}</div> : null}
+      {typeof plots === "object" && width > 0 ? (
+        <Plot isFrozen={isScrubbing}>{children(plots, width)}</Plot>
+      ) : null}
     </div>
   );
 }
+
+/** Plots are the slowest part of a page to render, so a frozen one keeps its last picture. */
+const Plot = memo(
+  ({ children }: { readonly isFrozen: boolean; readonly children: ReactNode }) => (
+    <div aria-hidden="true">{children}</div>
+  ),
+  (_, { isFrozen }) => isFrozen,
+);
 
 /** Each plot mounts in a task of its own, so that a page with a dozen of them stays responsive. */
 let lastTurn: Promise<void> = Promise.resolve();

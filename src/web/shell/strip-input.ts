@@ -7,6 +7,7 @@
  */
 import { type KeyboardEvent, type PointerEvent, useRef } from "react";
 import type { TimelineAssigns } from "../../host/assigns/views.ts";
+import { scrubbingStore } from "../state/scrubbing.ts";
 import type { Session } from "../state/session.ts";
 import type { Place, Probe, StripScene } from "./strip-scene.ts";
 import type { Seeker } from "./strip-seek.ts";
@@ -61,7 +62,9 @@ export function useStripInput({ session, timeline, scene, seeker }: StripInput) 
   const onDrag = (event: PointerEvent<HTMLElement>, us: number) => {
     if (drag.current === null) return;
     drag.current.isMoving ||= Math.abs(event.clientX - drag.current.x) >= DRAG_PX_MIN;
-    if (drag.current.isMoving) seek(Math.min(us, timeline()?.frontierUs ?? 0));
+    if (!drag.current.isMoving) return;
+    scrubbingStore.setState(true);
+    seek(Math.min(us, timeline()?.frontierUs ?? 0));
   };
   const endDrag = () => {
     drag.current = null;

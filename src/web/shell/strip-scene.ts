@@ -58,6 +58,7 @@ export function createStripScene(elements: StripElements, store: RunStore, lanes
   let pending = 0;
   let painter: typeof paintStrip | null = null;
   let paintedMs = Number.NEGATIVE_INFINITY;
+  let painted: TimelineAssigns | undefined;
   let spokenSecond = -1;
   let width = slider.clientWidth;
   const layOut = createLayout();
@@ -75,6 +76,7 @@ export function createStripScene(elements: StripElements, store: RunStore, lanes
       return;
     }
     paintedMs = timeMs;
+    painted = facts;
     lanes = layLanes(facts, lanesMax);
     const { axis, marks } = layOut(facts, width);
     painter(canvas, { timeline: facts, axis, marks, lanes });
@@ -88,15 +90,13 @@ export function createStripScene(elements: StripElements, store: RunStore, lanes
   });
   const speak = (facts: TimelineAssigns, atUs: number, isMoved: boolean): void => {
     const second = Math.floor(atUs / US_PER_S);
-    const isFocused = document.activeElement === slider;
-    if (isPlaying() && !isMoved && (isFocused || second === spokenSecond)) return;
+    if (isPlaying() && !isMoved && (document.activeElement === slider || second === spokenSecond)) return;
     spokenSecond = second;
     describe(slider, facts, atUs);
   };
   const probeAt = (place: Place): Probe | null => {
     const facts = timeline();
-    if (facts === undefined) return null;
-    return probeOf({ ...layOut(facts, width), lanes }, facts.frontierUs, place);
+    return facts === undefined ? null : probeOf({ ...layOut(facts, width), lanes }, facts.frontierUs, place);
   };
   return {
     refresh(wantedUs) {
@@ -105,7 +105,7 @@ export function createStripScene(elements: StripElements, store: RunStore, lanes
       const atUs = wantedUs ?? facts.nowUs;
       now.style.transform = `translateX(${xOf(layOut(facts, width).axis, atUs).toFixed(1)}px)`;
       speak(facts, atUs, wantedUs !== null);
-      schedule();
+      if (facts !== painted) schedule();
     },
     repaint() {
       width = slider.clientWidth;

@@ -6,6 +6,7 @@
  */
 import { useEffect, useMemo, useRef } from "react";
 import { runStore, useAssigns, useUi } from "../state/hooks.ts";
+import { scrubbingStore } from "../state/scrubbing.ts";
 import { themeOf } from "../state/ui-store.ts";
 import { PHONE, useMedia } from "../widgets/use-media.ts";
 import { useSession } from "./session-context.tsx";
@@ -33,7 +34,10 @@ export function StripSlider() {
     () =>
       createSeeker(
         (us) => session.transport({ kind: "seek", us }),
-        () => scene.current?.refresh(null),
+        () => {
+          scrubbingStore.setState(false);
+          scene.current?.refresh(null);
+        },
       ),
     [session],
   );

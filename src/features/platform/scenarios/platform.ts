@@ -85,8 +85,8 @@ const WITHOUT_FEATURES: Scenario = {
     { name: "optimiser", example: "adam", existsWith: hasNetworkVariables },
     { name: "hidden_units", example: 64, existsWith: hasNetworkVariables },
   ],
-  // A checkpoint holds about 2 MB of models that no other one shares.
-  checkpointBudgetBytes: 256 * 1024 * 1024,
+  // A checkpoint holds about 1 MB of models that no other one shares.
+  checkpointBudgetBytes: 128 * 1024 * 1024,
   laterProcesses: [
     ...Array.from({ length: MEMBERS_MAX }, (_, index) => agentName(index)),
     "lookup_storm",

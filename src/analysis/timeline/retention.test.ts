@@ -1,0 +1,49 @@
+/** What a timeline keeps alive, and what a replay reuses. */
+
+import { expect, test } from "vitest";
+import { openRun } from "../../dev/testkit/sim/open-run.ts";
+import { formatTerm, type Term } from "../../engine/kernel/index.ts";
+import type { Run } from "../run/run.ts";
+import { historyBytes, reachableBytes } from "./capture-bytes.ts";
+import { Timeline } from "./timeline.ts";
+
+const ALL = Number.POSITIVE_INFINITY;
+
+function payloadsOf({ world }: Run): readonly Term[] {
+  return world.nodes.flatMap(({ trace }) => trace.tail(ALL).payloads);
+}
+
+test("a trimmed trace reads as before without its models, and the hash stays", () => {
+  const [plain, run] = [openRun("learning-cluster", 1), openRun("learning-cluster", 1)];
+  plain.advance(3e6, ALL);
+  new Timeline({ run, interval: 1, trimsTrace: true }).advance(3e6, ALL);
+  const [before, after] = [payloadsOf(plain), payloadsOf(run)];
+  expect(after.map((one) => formatTerm(one))).toEqual(before.map((one) => formatTerm(one)));
+  expect(reachableBytes(after, new Set())).toBeLessThan(reachableBytes(before, new Set()) - 50_000);
+  expect(run.world.hash()).toBe(plain.world.hash());
+});
+
+test("a replay reuses the samples of its own branch only", () => {
+  const run = openRun("supervision-basics", 1);
+  const timeline = new Timeline({ run, interval: 100 });
+  const sampleAfterReplay = (act: () => void) => {
+    timeline.seek({ kind: "time", us: 1.5e6 });
+    timeline.advance(1.5e6, ALL);
+    act();
+    timeline.advance(3e6, ALL);
+    return run.samples[3];
+  };
+  timeline.advance(10e6, ALL);
+  const first = run.samples[3];
+  expect(sampleAfterReplay(() => {})).toBe(first);
+  expect(sampleAfterReplay(() => timeline.act({ kind: "pause_node", target: "n1" }))).not.toEqual(first);
+});
+
+test("the budget counts the scrapes in samples", () => {
+  const run = openRun("platform", 1);
+  run.advance(1e6, ALL);
+  const capture = run.capture();
+  const bare = { ...capture, samples: capture.samples.map(({ scrape: _, ...sample }) => sample) };
+  const values = run.samples[1]?.scrape?.values.codes.length ?? ALL;
+  expect(historyBytes(capture, undefined) - historyBytes(bare, undefined)).toBeGreaterThan(values);
+});
