@@ -23,25 +23,25 @@ function PageList({ pages }: { readonly pages: readonly NavigationPage[] }): Rea
   if (pages.length === 0) return null;
   return (
     <ul>
-      {pages.map((page) => (
+      {pages.map((page, place) => (
         <li key={page.title}>
-          <PageButton {...page} />
+          <PageButton {...page} place={place} />
         </li>
       ))}
     </ul>
   );
 }
 
-function PageButton({ title, icon, pageIds }: NavigationPage): ReactNode {
+function PageButton({ title, icon, pageIds, place }: NavigationPage & { readonly place: number }): ReactNode {
   const [first = "stage"] = pageIds;
   const { hint, key } = PAGE_ENTRIES[first];
   const isCurrent = useUi((state) => pageIds.includes(state.lens));
   const prefetch = (): void => prefetchPage(first);
   const button = useRef<HTMLButtonElement>(null);
-  // On a phone the bar scrolls.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: on a phone the bar scrolls, and pages that appear move this one
   useEffect(() => {
     if (isCurrent) button.current?.scrollIntoView({ block: "nearest", inline: "nearest" });
-  }, [isCurrent]);
+  }, [isCurrent, place]);
   return (
     <button
       ref={button}
