@@ -112,7 +112,11 @@ export class Sandbox extends EventTarget {
     const start: SandboxStart = { script, role: this.#role, code: this.#code, resources, python };
     const ports = [this.#channel.port2, this.#status.port2];
     const frame = Object.assign(this.#frame, { src: "./sandbox.html", hidden: true, title: "Sandbox" });
-    frame.addEventListener("load", () => frame.contentWindow?.postMessage(start, "/", ports), { once: true });
+    const send = (): void => {
+      // This must not be a tail call: WebKit would not name this window as the source, which the frame checks.
+      frame.contentWindow?.postMessage(start, "/", ports);
+    };
+    frame.addEventListener("load", send, { once: true });
     document.body.append(frame);
     this.#heartbeat = setInterval(() => this.#beat(), HEARTBEAT_MS);
   }
