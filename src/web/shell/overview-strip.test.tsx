@@ -167,6 +167,14 @@ describe("by hand", () => {
     expect(seeks(calls)).toEqual([20, 24, 40]);
   });
 
+  test("a drag that begins in the future follows the pointer into the past", async () => {
+    const calls = await show();
+    pointer("pointerDown", 40);
+    pointer("pointerMove", 8);
+    await pace();
+    expect(seeks(calls)).toEqual([40, 8]);
+  });
+
   test("the tip names the moment, the mark there, and what a press beyond would do", async () => {
     await show();
     const tip = () => plain(document.querySelector(".strip-tip")?.textContent ?? null);

@@ -45,8 +45,8 @@ export interface StripInput {
 }
 
 export function useStripInput({ session, timeline, scene, seeker }: StripInput) {
-  /** Where the pointer went down within the simulated range, and whether it has moved since. */
-  const drag = useRef<{ readonly x: number; isMoving: boolean } | null>(null);
+  /** Where the pointer went down, whether that was within the simulated range, and whether it has moved since. */
+  const drag = useRef<{ readonly x: number; readonly isKnown: boolean; isMoving: boolean } | null>(null);
   const seek = (us: number) => {
     seeker.seek(us);
     scene()?.refresh(us);
@@ -55,12 +55,14 @@ export function useStripInput({ session, timeline, scene, seeker }: StripInput) 
     const { lane, mark, us, isKnown } = probe;
     if (lane !== null && event.pointerType !== "touch")
       return void session.transport({ kind: "branch", id: lane.id, us: Math.min(us, lane.toUs) });
-    drag.current = isKnown ? { x: event.clientX, isMoving: false } : null;
-    if (isKnown) event.currentTarget.setPointerCapture(event.pointerId);
+    drag.current = { x: event.clientX, isKnown, isMoving: false };
+    event.currentTarget.setPointerCapture(event.pointerId);
     seek(mark?.mark.atUs ?? us);
   };
-  const onDrag = (event: PointerEvent<HTMLElement>, us: number) => {
+  const onDrag = (event: PointerEvent<HTMLElement>, { us, isKnown }: Probe) => {
     if (drag.current === null) return;
+    // A slip of the pointer must not cut short a seek into the future.
+    if (!drag.current.isKnown && !drag.current.isMoving && !isKnown) return;
     drag.current.isMoving ||= Math.abs(event.clientX - drag.current.x) >= DRAG_PX_MIN;
     if (!drag.current.isMoving) return;
     scrubbingStore.setState(true);
@@ -86,7 +88,7 @@ export function useStripInput({ session, timeline, scene, seeker }: StripInput) 
       const place = placeOf(event);
       const probe = scene()?.probe(place) ?? null;
       scene()?.pointAt(place);
-      if (probe !== null) onDrag(event, probe.us);
+      if (probe !== null) onDrag(event, probe);
     },
     onPointerUp: endDrag,
     onPointerCancel: endDrag,
