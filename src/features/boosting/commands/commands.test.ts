@@ -142,6 +142,7 @@ describe("train", { timeout: 60_000 }, () => {
     expect(await cli("train band.csv --target y --out link.csv")).toEqual(
       refusal("would overwrite band.csv"),
     );
+    expect(await cli("train band.csv --target y --out model.onnx")).toEqual(refusal("use --onnx"));
     expect(await cli("train band.csv --target nope")).toEqual(refusal("nope"));
     expect(await cli("train absent.csv --target y")).toEqual(refusal("absent.csv: cannot read"));
     expect(await cli("train band.csv --target y --set treeDepth=99")).toEqual(refusal("treeDepth"));

@@ -98,6 +98,8 @@ function outputsOf(values: ParsedOptions["values"], inputs: readonly string[]): 
     if (outputs.has(path.value)) return err(`--${option} names the same file as another option`);
     if (format === "mlflow" && !/\.zip$/i.test(path.value))
       return err("--mlflow writes a zip; give a name that ends in .zip");
+    if (format === "model" && /\.onnx$/i.test(path.value))
+      return err("--out writes JSON; use --onnx for an ONNX file");
     outputs.set(path.value, format);
   }
   return ok(outputs);
