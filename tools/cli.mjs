@@ -37,7 +37,7 @@ if (!existsSync(join(folder, "main.js"))) {
   );
   process.exit(1);
 }
-// Reading the source maps doubles the start-up time, and stack traces are printed only on request.
+// Reading the source maps doubles the start-up time, so it is done only on request.
 process.setSourceMapsEnabled(process.env["MABEAM_DEBUG"] !== undefined);
 const { main } = await import(pathToFileURL(join(folder, "main.js")).href);
 process.exitCode = await main(process.argv.slice(2));

@@ -9,6 +9,8 @@ import { KIND_NAMES } from "../narration/describe-record.ts";
 
 const WORDS_MAX = 2;
 const LENGTH_MAX = 40;
+/** What `TraceTrimmer` leaves of a vector, which is no more a word than the vector was. */
+const TRIMMED_VECTOR = /^Float\d+Array\[/;
 
 export function eventName(record: TraceRecord): string {
   const { kind, payload } = record;
@@ -39,15 +41,19 @@ export function emittedName({ kind, payload }: TraceRecord): string | undefined 
 
 function messageName(message: Term): string | undefined {
   const body = withoutEnvelope(message);
-  if (typeof body === "string") return body.slice(0, LENGTH_MAX);
+  if (isWord(body)) return body.slice(0, LENGTH_MAX);
   if (!Array.isArray(body)) return kindField(body);
   const words: string[] = [];
   for (const item of body.slice(0, WORDS_MAX)) {
-    const word = typeof item === "string" ? item : kindField(item);
+    const word = isWord(item) ? item : kindField(item);
     if (word === undefined) break;
     words.push(word);
   }
   return words.length === 0 ? undefined : words.join(" ").slice(0, LENGTH_MAX);
+}
+
+function isWord(term: Term): term is string {
+  return typeof term === "string" && !TRIMMED_VECTOR.test(term);
 }
 
 /** Unwraps the payload of a gen_server cast, call or reply. */

@@ -1,6 +1,7 @@
 /**
  * Releases the models that trace records refer to. A full trace would keep thousands of them alive, although a view shows only
- * a vector's type and length. Each long vector is replaced by that text, so a record reads as before.
+ * a vector's type and length. Each long vector is replaced by that text, so a record reads as before, except that
+ * Elixir's `inspect` no longer lists the numbers.
  *
  * Invariant: payloads are copied, never changed, because the run may still use them.
  */
