@@ -8,6 +8,7 @@ import { uiStore } from "../state/hooks.ts";
 import type { Session } from "../state/session.ts";
 import { defaultAddress } from "../state/session-address.ts";
 import { Button } from "../widgets/button.tsx";
+import { closeLabs } from "./close-labs.ts";
 
 async function openFailure(session: Session, { run, kind }: LabFailure, files: LabFiles): Promise<void> {
   const { scenario, seed, inputs, untilUs: atUs } = run;
@@ -22,8 +23,8 @@ async function openFailure(session: Session, { run, kind }: LabFailure, files: L
     lens: kind === "budget" ? "spacetime" : "lab",
   } as const;
   if (!(await session.openLink(address, false))) return;
-  uiStore.setState({ labs: null, lesson: null, editorOpen: false, teachOpen: false, breakOpen: false });
-  requestAnimationFrame(() => document.getElementById("page")?.focus());
+  uiStore.setState({ lesson: null, editorOpen: false, teachOpen: false, breakOpen: false });
+  closeLabs();
 }
 
 function faultsOf({ episodes, episodesBeforeShrinking: before, seed }: LabFailure): string {

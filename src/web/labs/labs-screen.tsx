@@ -5,7 +5,7 @@ import { useStore } from "zustand";
 import { LABS } from "../../catalog/labs.ts";
 import { keepParts } from "../../host/keep-offline.ts";
 import { useSession } from "../shell/session-context.tsx";
-import { uiStore, useRun, useUi } from "../state/hooks.ts";
+import { useRun, useUi } from "../state/hooks.ts";
 import { placeOfLabFile } from "../state/lab-file.ts";
 import { LAB_LIST, type LabPlace, writeLabPlace } from "../state/lab-place.ts";
 import { withEndCheck } from "../state/link-fields.ts";
@@ -13,6 +13,7 @@ import { openLabs } from "../state/open-labs.ts";
 import { addNotice } from "../state/ui-store.ts";
 import { Button, IconButton } from "../widgets/button.tsx";
 import { Icon } from "../widgets/icon.tsx";
+import { closeLabs } from "./close-labs.ts";
 import { LabList } from "./lab-list.tsx";
 import { LabPage } from "./lab-page.tsx";
 import { LabReview } from "./lab-review.tsx";
@@ -62,10 +63,6 @@ export function LabsScreen(): ReactNode {
   useEffect(() => keepParts("labs", "editor", "types", "sandbox", "sandbox_elixir"), []);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each place starts at its title
   useEffect(() => heading.current?.focus(), [id, file]);
-  const close = (): void => {
-    uiStore.setState({ labs: null });
-    requestAnimationFrame(() => document.getElementById("page")?.focus());
-  };
   const drop = (event: DragEvent): void => {
     if (event.dataTransfer.files.length === 0) return;
     // Before CodeMirror, which would insert the file as text.
@@ -84,7 +81,7 @@ export function LabsScreen(): ReactNode {
           {title}
         </h1>
         {file === undefined && <Button onPress={() => void copyLink(place)}>Copy link</Button>}
-        <IconButton label="Close the labs" icon={<Icon name="close" />} onPress={close} />
+        <IconButton label="Close the labs" icon={<Icon name="close" />} onPress={closeLabs} />
       </header>
       <StorageNote />
       {file !== undefined ? (

@@ -29,5 +29,10 @@ const LabRunBar = lazy(() =>
 export function LabsSlot(): ReactNode {
   const isOpen = useUi((state) => state.labs !== null);
   const isLab = useRun((run) => isLabRun(run.parameters));
-  return <Suspense fallback={null}>{isOpen ? <LabsScreen /> : isLab && <LabRunBar />}</Suspense>;
+  // In a shared boundary, the closed screen would stay in the document and hide the page until the bar has loaded.
+  return (
+    <Suspense key={isOpen ? "screen" : "bar"} fallback={null}>
+      {isOpen ? <LabsScreen /> : isLab && <LabRunBar />}
+    </Suspense>
+  );
 }
