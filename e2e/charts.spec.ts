@@ -2,7 +2,7 @@
 
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
-import { openPage } from "./page.ts";
+import { openPage, waitForRun } from "./page.ts";
 
 test("recharts is fetched once, after the first live event", async ({ page }) => {
   await openPage(page, "#/run/learning-cluster?lens=telemetry");
@@ -31,6 +31,19 @@ test("Telemetry opens on a chart, and the pointer moves the cursor of all charts
   await expect(other).toContainText("latest");
   await expect(other.locator(".recharts-tooltip-cursor")).toHaveCount(0);
   expect(await axeFindings(page)).toEqual([]);
+});
+
+test("on a phone, a plot below the screen is fetched and drawn only when it is scrolled to", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const fetched: string[] = [];
+  page.on("request", (request) => fetched.push(request.url()));
+  await openPage(page, "");
+  await waitForRun(page, (run) => run.nowUs > 3_000_000);
+  expect(fetched.filter((url) => url.includes("vendor-charts"))).toEqual([]);
+  await page.locator(".chart-plot").first().scrollIntoViewIfNeeded();
+  await expect(page.locator(".recharts-line-curve").first()).toBeAttached();
 });
 
 test("without recharts a chart says so, and its table still works", async ({ page }) => {

@@ -1,11 +1,12 @@
 /**
- * The box that a plot is drawn in. The plots, and recharts with them, are fetched only after the first live event; until
- * then the box is empty and has its final size, so nothing moves when they arrive.
+ * The box that a plot is drawn in. The plots, and recharts with them, are fetched only after the first live event and when
+ * the box is on the screen; until then it is empty and has its final size, so nothing moves when they arrive.
  */
 import { memo, type ReactNode, useEffect, useState } from "react";
 import { useStore } from "zustand";
 import { useRun } from "../state/hooks.ts";
 import { scrubbingStore } from "../state/scrubbing.ts";
+import { useIsOnScreen } from "../widgets/use-is-on-screen.ts";
 import type * as Plots from "./plots/index.ts";
 import { useWidth } from "./use-width.ts";
 import "./chart.css";
@@ -17,7 +18,8 @@ interface LazyPlotProps {
 
 export function LazyPlot({ height, children }: LazyPlotProps): ReactNode {
   const { ref, width } = useWidth<HTMLDivElement>();
-  const plots = usePlots();
+  const isOnScreen = useIsOnScreen(ref);
+  const plots = usePlots(isOnScreen);
   const isScrubbing = useStore(scrubbingStore);
   return (
     <div className="chart-plot" ref={ref} style={{ height }}>
@@ -25,7 +27,7 @@ export function LazyPlot({ height, children }: LazyPlotProps): ReactNode {
         <p>The chart could not be loaded. Check the connection and reload the page.</p>
       ) : null}
       {typeof plots === "object" && width > 0 ? (
-        <Plot isFrozen={isScrubbing}>{children(plots, width)}</Plot>
+        <Plot isFrozen={isScrubbing || !isOnScreen}>{children(plots, width)}</Plot>
       ) : null}
     </div>
   );
@@ -42,12 +44,12 @@ const Plot = memo(
 /** Each plot mounts in a task of its own, so that a page with a dozen of them stays responsive. */
 let lastTurn: Promise<void> = Promise.resolve();
 
-function usePlots(): typeof Plots | "loading" | "failed" {
+function usePlots(isOnScreen: boolean): typeof Plots | "loading" | "failed" {
   const [plots, setPlots] = useState<typeof Plots | "loading" | "failed">("loading");
   // A run that is paused before its first event has no first live event to wait for.
   const isStarting = useRun((run) => run.events === 0 && run.playing) === true;
   useEffect(() => {
-    if (isStarting) return undefined;
+    if (isStarting || !isOnScreen) return undefined;
     let isMounted = true;
     lastTurn = lastTurn.then(async () => {
       if (!isMounted) return;
@@ -58,6 +60,6 @@ function usePlots(): typeof Plots | "loading" | "failed" {
     return () => {
       isMounted = false;
     };
-  }, [isStarting]);
+  }, [isStarting, isOnScreen]);
   return plots;
 }
