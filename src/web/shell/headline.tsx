@@ -17,6 +17,8 @@ const LINE_CHARS = 80;
 
 const ICONS = { neutral: "info", pending: "clock", good: "check", warning: "alert", bad: "alert" } as const;
 
+const PAUSED = { en: "Paused: press Play to go on.", de: "Pausiert: Weiter geht es mit Play." } as const;
+
 const Offers = lazy(async () => ({ default: (await import("./offers.tsx")).Offers }));
 
 export function Headline() {
@@ -26,7 +28,11 @@ export function Headline() {
   const own = useStore(pageOutcome);
   const told = language === "en" && own?.id === general?.id ? own : null;
   const outcome = general && told ? { ...general, ...told } : general;
-  const text = outcome?.text ?? headline;
+  const isPaused = useRun((run) => !run.playing && run.seekPercent === null);
+  const isInLesson = useUi((state) => state.lesson !== null);
+  // A lesson gives its own next step.
+  const hint = outcome?.pending && isPaused && !isInLesson ? PAUSED[language] : "";
+  const text = (outcome?.text ?? headline) + hint;
   const [opened, setOpened] = useState("");
   const isWhole = opened === text;
   const section = useRef<HTMLElement>(null);
@@ -46,7 +52,7 @@ export function Headline() {
         </p>
       ) : (
         <>
-          <OutcomeSentence outcome={outcome} />
+          <OutcomeSentence {...{ outcome, hint }} />
           {outcome.pending && told === null ? null : (
             <Suspense fallback={null}>
               <Offers outcome={outcome} replay={told?.replay} />
@@ -86,13 +92,14 @@ function useIsClipped(section: RefObject<HTMLElement | null>, text: string): boo
   return isClipped;
 }
 
-function OutcomeSentence({ outcome }: { readonly outcome: Outcome }) {
+function OutcomeSentence({ outcome, hint }: { readonly outcome: Outcome; readonly hint: string }) {
   return (
     <p className="headline-outcome" data-pending={outcome.pending} data-tone={outcome.tone} role="status">
       <Icon name={ICONS[outcome.tone]} size={18} />
       <span>
         <span className="headline-time data">{formatTime(outcome.eventAtUs ?? outcome.atUs)}</span>{" "}
         {unbroken(outcome.text)}
+        {hint === "" ? null : <b> {hint}</b>}
       </span>
     </p>
   );

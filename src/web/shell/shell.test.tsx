@@ -62,6 +62,17 @@ describe("first contact", () => {
     expect(screen.getByText(/New leader n1 after 203 ms/)).toBeDefined();
   });
 
+  test("an intervention whose outcome waits for a paused run says to press Play", () => {
+    const { outcome } = runFixture();
+    const hint = () => screen.queryByText("Paused: press Play to go on.");
+    show({ playing: false, outcome: { ...outcome, pending: true } });
+    expect(hint()).not.toBeNull();
+    update({ playing: true });
+    expect(hint()).toBeNull();
+    update({ playing: false, outcome: { ...outcome, pending: false } });
+    expect(hint()).toBeNull();
+  });
+
   test("what has happened can be seen again slowly, from just before it", async () => {
     const calls = show();
     const { outcome } = runFixture();
