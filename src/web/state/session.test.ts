@@ -59,6 +59,24 @@ test("opening a run dismisses the refusals of the run before, and keeps the prob
   expect(texts(uiStore)).toEqual([]);
 });
 
+test("an action during a seek is given on arrival, and dropped if another run opens first", async () => {
+  const { session, calls, runStore, show } = setUp();
+  const crash = { kind: "crash_node", target: "n1" };
+  runStore.setState({ connection: { kind: "live" } });
+  show({ seekPercent: 10 });
+  const kept = session.act(crash);
+  show({ seekPercent: 90 });
+  expect(named(calls, "act")).toEqual([]);
+  show({ seekPercent: null });
+  expect(await kept).toBe(true);
+  show({ seekPercent: 10 });
+  const dropped = session.act({ kind: "crash_node", target: "n2" });
+  runStore.setState({ opened: { scenario: "pbft", seed: 1 } });
+  show({ seekPercent: null });
+  expect(await dropped).toBe(false);
+  expect(named(calls, "act")).toEqual([crash]);
+});
+
 test("opening another run closes Why? and keeps the filter of the events", async () => {
   const { session, uiStore } = setUp("#/run/partition-3-2?lens=events");
   await session.begin();

@@ -16,6 +16,7 @@ import type { Client } from "../../host/client.ts";
 import type { Action, ExportFile, InputRecord, Reply, Transport } from "../../host/protocol.ts";
 import { codeIn, isLabRun } from "../../host/user-code.ts";
 import { firstPageOf, type PageId, pagesOf } from "../pages/index.ts";
+import { afterSeek } from "./after-seek.ts";
 import { NOTHING_CARRIED } from "./carried.ts";
 import { compareHash } from "./compare-hash.ts";
 import { WHOLE_PAGE } from "./display.ts";
@@ -128,7 +129,7 @@ export function createSession(options: SessionOptions): Session {
     },
     setFeatures: async (features) =>
       (await import("./set-features.ts")).setFeatures(options, features, { open, report }),
-    act: async (action, forUs) => report(await client.act(action, forUs)),
+    act: (action, forUs) => afterSeek(runStore, async () => report(await client.act(action, forUs))),
     plan: async (coming) => report(await client.plan(coming)),
     actFromInspector: (entry) => session.act(entry.action as unknown as Action),
     transport: async (command) => void report(await client.transport(command)),
