@@ -8,6 +8,7 @@ import { TimeAxis } from "../../../web/picture/axes.tsx";
 import { type Canvas, Picture } from "../../../web/picture/picture.tsx";
 import { Badge, Box, Label } from "../../../web/picture/shapes.tsx";
 import { Topic, type TopicOutcome } from "../../../web/picture/topic.tsx";
+import { useRun } from "../../../web/state/hooks.ts";
 import type { ClientCall } from "../model/client-calls.ts";
 import type { ClientHistory } from "../view/client-history-view.ts";
 
@@ -17,6 +18,7 @@ const LEGEND = [
   { mark: <Call outcome="answered" x={-2} y={0} width={4} />, text: "answered" },
   { mark: <Call outcome="unanswered" x={-9} y={0} width={18} />, text: "no answer" },
   { mark: <Call outcome="stale" x={0} y={0} width={0} />, text: "stale read" },
+  { mark: <FaultBand x={-9} y={-9} width={18} height={18} />, text: "partition or other fault" },
 ];
 
 export function PageComponent({ assigns, act, playing, drawTimeUs }: PageProps<"client-history">): ReactNode {
@@ -96,6 +98,7 @@ function Lanes({ history, canvas }: { readonly history: ClientHistory; readonly 
           ))}
         </g>
       ))}
+      <Faults {...{ history, xOf, bottom }} />
       {calls.map(({ node, isLocal, callUs, returnUs, outcome }) => (
         <Call
           key={`${node} ${callUs} ${returnUs}`}
@@ -108,6 +111,28 @@ function Lanes({ history, canvas }: { readonly history: ClientHistory; readonly 
       <TimeAxis {...{ left, right }} y={bottom} fromS={fromUs / 1e6} toS={toUs / 1e6} />
     </>
   );
+}
+
+interface FaultsProps {
+  readonly history: ClientHistory;
+  readonly xOf: (us: number) => number;
+  readonly bottom: number;
+}
+
+/** A band behind the calls for as long as each fault lasts, as in the charts. */
+function Faults({ history: { fromUs, toUs }, xOf, bottom }: FaultsProps): ReactNode {
+  const faults = useRun((run) => run.faults) ?? [];
+  const nowUs = useRun((run) => run.nowUs) ?? toUs;
+  return faults.map((fault) => {
+    const endUs = Math.min(fault.toUs ?? nowUs, toUs);
+    if (endUs <= Math.max(fault.fromUs, fromUs)) return null;
+    const [x, width] = [xOf(fault.fromUs), xOf(endUs) - xOf(fault.fromUs)];
+    return <FaultBand key={`${fault.fromUs} ${fault.label}`} {...{ x, width }} y={0} height={bottom - 5} />;
+  });
+}
+
+function FaultBand(box: Readonly<Record<"x" | "y" | "width" | "height", number>>): ReactNode {
+  return <rect {...box} fill="var(--danger)" fillOpacity={0.1} />;
 }
 
 type CallProps = Pick<ClientCall, "outcome"> & Readonly<Record<"x" | "y" | "width", number>>;
