@@ -19,15 +19,17 @@ afterEach(() => {
 
 test("the Labs screen is gone when the page takes the focus, although the lab run's bar is still loading", async () => {
   openLabs();
-  let wasCovered;
+  let wasCovered: boolean | undefined;
   render(
     <SessionProvider session={recordingSession().subject}>
       <LabsSlot />
-      {/* biome-ignore lint/correctness/useUniqueElementIds: the shell's own id */}
-      <main id="page" tabIndex={-1} onFocus={() => (wasCovered = document.querySelector(".labs") !== null)} />
+      <main id="page" tabIndex={-1} />
     </SessionProvider>,
   );
   await screen.findByRole("main", { name: "Labs" });
+  document.getElementById("page")?.addEventListener("focus", () => {
+    wasCovered = document.querySelector(".labs") !== null;
+  });
   const parameters = { lab: `a.lab.ts@${"0".repeat(32)}`, code: `a.ts@${"1".repeat(32)}` };
   expect(isLabRun(parameters)).toBe(true);
   act(() => runStore.setState({ assigns: { run: { ...runFixture(), playing: false, parameters } } }));

@@ -20,8 +20,9 @@ import { afterSeek } from "./after-seek.ts";
 import { NOTHING_CARRIED } from "./carried.ts";
 import { compareHash } from "./compare-hash.ts";
 import { WHOLE_PAGE } from "./display.ts";
+import { followViews } from "./follow-views.ts";
 import { openAddress } from "./open-address.ts";
-import { dropAllViews, dropView, type RunStore } from "./run-store.ts";
+import { dropAllViews, type RunStore } from "./run-store.ts";
 import {
   CATALOG_IDS,
   currentAddress,
@@ -96,7 +97,7 @@ export function createSession(options: SessionOptions): Session {
     dismissRunProblems(uiStore);
     return openAddress(options, address, report, isPlaying);
   };
-  const stopViews = followViews(options);
+  const stopViews = followViews(client, runStore, uiStore);
   const follower = followAddress(options);
 
   const openRunOfBar = async (): Promise<void> => {
@@ -279,23 +280,4 @@ function waitWhileHidden({ client, runStore, uiStore }: SessionOptions): (hidden
       addNotice(uiStore, "info", "The run was paused while this tab was hidden.");
     }
   };
-}
-
-/** Keeps the mounted views in sync with the UI store. Returns an unsubscribe function. */
-function followViews({ client, runStore, uiStore }: SessionOptions): () => void {
-  const isLive = (): boolean => runStore.getState().assigns.run !== undefined;
-  return uiStore.subscribe((state: UiState, before: UiState) => {
-    if (!isLive()) return;
-    const { lens, selection, level } = state;
-    if (lens !== before.lens) {
-      dropView(runStore, before.lens);
-      void client.unmount(before.lens);
-    }
-    if (lens !== before.lens || state.params[lens] !== before.params[lens])
-      void client.mount({ view: lens, params: state.params[lens] ?? {} });
-    if (level !== before.level) void client.mount({ view: "run", params: { level } });
-    const own = state.params.inspector;
-    if (selection !== before.selection || level !== before.level || own !== before.params.inspector)
-      void client.mount({ view: "inspector", params: { ...own, target: selection, level } });
-  });
 }

@@ -1,0 +1,24 @@
+/** Keeps the worker's mounted views in sync with the UI store. */
+
+import type { Client } from "../../host/client.ts";
+import { dropView, type RunStore } from "./run-store.ts";
+import type { UiState, UiStore } from "./ui-store.ts";
+
+/** Returns an unsubscribe function. */
+export function followViews(client: Client, runStore: RunStore, uiStore: UiStore): () => void {
+  const isLive = (): boolean => runStore.getState().assigns.run !== undefined;
+  return uiStore.subscribe((state: UiState, before: UiState) => {
+    if (!isLive()) return;
+    const { lens, selection, level } = state;
+    if (lens !== before.lens) {
+      dropView(runStore, before.lens);
+      void client.unmount(before.lens);
+    }
+    if (lens !== before.lens || state.params[lens] !== before.params[lens])
+      void client.mount({ view: lens, params: state.params[lens] ?? {} });
+    if (level !== before.level) void client.mount({ view: "run", params: { level } });
+    const own = state.params.inspector;
+    if (selection !== before.selection || level !== before.level || own !== before.params.inspector)
+      void client.mount({ view: "inspector", params: { ...own, target: selection, level } });
+  });
+}
