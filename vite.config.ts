@@ -14,6 +14,7 @@ import { joinPage } from "./tools/join-plugin.mjs";
 import { manual } from "./tools/manual/plugin.mjs";
 import { contentSecurityPolicy, offline, styleInPage, workerAtOnce } from "./tools/page-plugins.mjs";
 import { pythonFiles } from "./tools/python-plugin.mjs";
+import { ByEnvironment } from "./tools/test-order.mjs";
 
 /** The engine: plain TypeScript, without styles, pictures or JSX. */
 const engine =
@@ -85,6 +86,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     pool: "threads",
     // Reading the code again for every file took more time than most tests do. Nothing here keeps state between files.
     isolate: false,
+    sequence: { sequencer: ByEnvironment },
     // The default leaves one core unused, which is half of a small machine.
     maxWorkers: "100%",
     // The engine's modules are read by Node itself, which takes a third less time where worlds are run.

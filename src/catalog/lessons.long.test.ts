@@ -1,5 +1,6 @@
 // Every lesson at all of its reference seeds: each figure lies in its band, and so does each mean or median.
-// Every run that a lesson offers is played to its end. The lessons from number 21 on take turns, a third of them each day.
+// Every run that a lesson offers is played to its end. The lessons from number 21 on take turns, a third of them each day;
+// the others are measured at their own seed only.
 
 import { expect, it } from "vitest";
 import { stateFigures } from "../analysis/lessons/figures.ts";
@@ -11,6 +12,13 @@ import { LESSONS } from "./lessons.ts";
 
 const ROTATED = LESSONS.filter(({ number }) => number >= 21);
 const TODAY = [...LESSONS.filter((lesson) => !ROTATED.includes(lesson)), ...todaysShare(ROTATED, 3)];
+
+it.each(LESSONS.filter((lesson) => !TODAY.includes(lesson)))(
+  "$id states figures that hold at its own seed",
+  async (lesson) => {
+    expect(outsideBands(lesson, await measureAt(lesson, [lesson.run.seed]))).toEqual([]);
+  },
+);
 
 it.each(TODAY)(
   "$id states figures that hold at every reference seed",

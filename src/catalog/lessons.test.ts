@@ -1,12 +1,12 @@
-// Every lesson of the catalog, without a screen: its figures at its own seed, its pick targets and its texts.
-// lessons.long.test.ts measures the other reference seeds and plays the counter-examples.
+// Every lesson of the catalog, without a screen: its pick targets and its texts.
+// lessons.long.test.ts measures its figures and plays the counter-examples.
 
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { LANGUAGES, type Text } from "../analysis/lessons/lesson.ts";
 import { pathsOf } from "../analysis/lessons/paths.ts";
-import { measureAt, measureOf, outsideBands, play } from "../dev/testkit/sim/measure-lesson.ts";
+import { measureOf, play } from "../dev/testkit/sim/measure-lesson.ts";
 import { findProcess } from "../engine/world/find-process.ts";
 import { MEASURE_LOADERS } from "./generated/lesson-measures.ts";
 import { FEATURE_LESSONS } from "./generated/lessons.ts";
@@ -20,10 +20,6 @@ function textsIn(value: unknown, place: string): readonly (readonly [string, Tex
 }
 
 describe.each(LESSONS.map((lesson) => [lesson.id, lesson] as const))("%s", (_id, lesson) => {
-  it("states figures that hold at its own seed", { timeout: 60_000 }, async () => {
-    expect(outsideBands(lesson, await measureAt(lesson, [lesson.run.seed]))).toEqual([]);
-  });
-
   it("starts from its first seed, and has a check for each of at least three counter-examples", async () => {
     const { counterExamples } = await measureOf(lesson);
     expect(lesson.seeds[0]).toBe(lesson.run.seed);

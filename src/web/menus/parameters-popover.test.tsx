@@ -85,11 +85,13 @@ test("reset only drops the edits when the run has the defaults", () => {
 });
 
 test("every parameter that is not chosen with a file has a control that shows its default", () => {
+  // Presets of the platform share most of their parameters.
+  const seen = new Set<string>();
   for (const { id, parameters } of SCENARIOS) {
-    show(parameters);
-    for (const { title, initial } of parameters.filter(
-      (spec) => !belongsToFile(spec) && spec.name !== "with",
-    )) {
+    const unseen = parameters.filter((spec) => !seen.has(JSON.stringify(spec)));
+    for (const spec of unseen) seen.add(JSON.stringify(spec));
+    show(unseen);
+    for (const { title, initial } of unseen.filter((spec) => !belongsToFile(spec) && spec.name !== "with")) {
       const control = screen.getByLabelText<HTMLInputElement>(title);
       expect(typeof initial === "boolean" ? control.checked : control.value, `${id}: ${title}`).toBe(
         typeof initial === "boolean" ? initial : String(initial),

@@ -52,7 +52,7 @@ export function readSource(path: string, text: string): SourceFile {
   const parsed = parseSync(path, text);
   const lineStarts = [0];
   for (let at = text.indexOf("\n"); at >= 0; at = text.indexOf("\n", at + 1)) lineStarts.push(at + 1);
-  const lineAt = (offset: number) => lineStarts.filter((start) => start <= offset).length;
+  const lineAt = (offset: number) => lineStarts.findLastIndex((start) => start <= offset) + 1;
   const program = parsed.program as unknown as SyntaxNode;
   return {
     path,
@@ -72,7 +72,8 @@ export function walk(
   parent?: SyntaxNode,
 ): void {
   visit(node, parent);
-  for (const value of Object.values(node)) {
+  for (const field in node) {
+    const value = node[field];
     if (Array.isArray(value)) {
       for (const child of value) if (isNode(child)) walk(child, visit, node);
     } else if (isNode(value)) walk(value, visit, node);
