@@ -316,3 +316,14 @@ test("a tree of thousands draws only what is in sight, and keeps the focused row
   expect(focusedRow()).toBe("n5/node_sup/worker_4999");
   expect(grid().getAttribute("aria-rowcount")).toBe(String(order.length + 1));
 });
+
+test("a run that is still starting its tree shows neither view, unless it is paused", () => {
+  const at = (run) => act(() => runStore.setState({ assigns: { run: { ...runFixture(), ...run } } }));
+  at({ nowUs: 150, playing: true });
+  const { container } = render(<PageComponent {...props()} />);
+  expect(container.textContent).toBe("");
+  at({ nowUs: 150, playing: false });
+  expect(container.textContent).not.toBe("");
+  at({ nowUs: 150, playing: true });
+  expect(container.textContent).not.toBe("");
+});

@@ -36,16 +36,23 @@ const NONE: ReadonlySet<string> = new Set();
 
 /** A tree of more rows does not fit the screen, so the page opens on the part that was restarted last. */
 const WHOLE_ROWS_MAX = 60;
+/** By then the supervisors have started most of their children. */
+const START_US = 10_000;
 
 export function PageComponent(props: PageProps<"supervision">) {
   return <ChosenView key={useRun((run) => run.scenario)} {...props} />;
 }
 
-/** Processes come and go, so the tree's initial size decides. Only a tree that was still starting can outgrow that. */
-function useFits(rows: number): boolean {
+/**
+ * Processes come and go, so the tree's initial size decides. Only a tree that was still starting can outgrow that. Null in the
+ * first moments of a playing run, so that the page does not show one view and then jump to the other.
+ */
+function useFits(rows: number): boolean | null {
   const [fits, setFits] = useState<boolean | null>(null);
   // Seeking to a link's time replays the start, where the tree is still incomplete.
   const isSeeking = useRun((run) => run.seekPercent !== null) ?? false;
+  const isStarting = useRun((run) => run.playing && run.nowUs < START_US) ?? false;
+  if (fits === null && isStarting) return null;
   if (fits === null && rows > 0 && !isSeeking) setFits(rows <= WHOLE_ROWS_MAX);
   if (fits === true && rows > 2 * WHOLE_ROWS_MAX) setFits(false);
   return fits ?? rows <= WHOLE_ROWS_MAX;
@@ -54,6 +61,7 @@ function useFits(rows: number): boolean {
 function ChosenView(props: PageProps<"supervision">) {
   const [wantsWhole, setWantsWhole] = useState<boolean | null>(null);
   const fits = useFits(props.assigns.order.length);
+  if (fits === null) return <div className="page-waiting" />;
   return (wantsWhole ?? fits) ? (
     <WholeTree {...props} onLeave={() => setWantsWhole(false)} takesFocus={wantsWhole !== null} />
   ) : (
