@@ -1,20 +1,13 @@
 /**
- * Finds the agents whose versions need checking, once per event, for all checkers to share.
+ * Finds out whether the agent that has just had its turn needs its versions checked, once per event, for all checkers to share.
  *
- * Invariant: an agent whose process has changed is left out only if the checkers have already passed the same versions
+ * Invariant: an agent in its node's directory is left out only if the checkers have already passed the same versions
  * and have learnt nothing since.
  */
 
 import type { Node } from "../../../engine/kernel/index.ts";
 import { serverModuleOf, serverStateOf } from "../../../engine/otp/index.ts";
-import type { WorldView } from "../../../engine/world/checkers/checker.ts";
-import {
-  type Captured,
-  captureAll,
-  type Memory,
-  restoreAll,
-} from "../../../engine/world/checkers/memory/memory.ts";
-import { SmallMap } from "../../../engine/world/checkers/memory/small-map.ts";
+import type { Captured, Memory } from "../../../engine/world/checkers/memory/memory.ts";
 import { oneForEachWorld } from "../../../engine/world/checkers/shared-reader.ts";
 import type { ChangeDetector, Subscription } from "../../../engine/world/checkers/subscriptions.ts";
 import {
@@ -31,32 +24,17 @@ export type AgentVersions = Pick<AgentView, "agent" | "incarnation" | "applied">
 class AgentChanges implements ChangeDetector, Memory {
   readonly after = "turn";
   readonly subscription: Subscription = { detector: this, changeBits: 1 };
-  /** In the order of the agents' names. */
-  change: readonly AgentVersions[] | undefined = undefined;
-  /** For each node, the last seen state of each agent's process, by the agent's name. */
-  private readonly seen: readonly SmallMap<string, unknown>[];
+  change: AgentVersions | undefined = undefined;
   /** What was last reported of each agent, on any node. It only saves work, so it is not captured. */
   private readonly reported = new Map<string, { readonly incarnation: number; readonly applied: object }>();
 
-  constructor({ nodes }: WorldView) {
-    this.seen = nodes.map(() => new SmallMap());
-  }
-
-  lookAt(node: Node): number {
-    if (!node.up || node.ran === undefined || serverModuleOf(node.ran) !== LEARNER) return 0;
-    const seen = this.seen[node.index] as SmallMap<string, unknown>;
-    const changed: AgentVersions[] = [];
-    for (const row of node.tables.get(AGENT_DIRECTORY)?.rows.values() ?? []) {
-      const { spec, pid } = row as unknown as AgentEntry;
-      const process = pid === null ? undefined : node.find(pid);
-      if (process === undefined || seen.get(spec.id) === process.state) continue;
-      seen.set(spec.id, process.state);
-      const server = serverStateOf(process);
-      if (server?.module === LEARNER && this.isNew(server.state as LearnerState))
-        changed.push(readAgent(process) as AgentView);
-    }
-    if (changed.length === 0) return 0;
-    this.change = changed.sort((a, b) => (a.agent < b.agent ? -1 : 1));
+  lookAt({ up, ran, tables }: Node): number {
+    if (!up || ran === undefined || !ran.alive || serverModuleOf(ran) !== LEARNER) return 0;
+    const state = serverStateOf(ran)?.state as LearnerState | undefined;
+    if (state === undefined) return 0;
+    const entry = tables.get(AGENT_DIRECTORY)?.rows.get(state.spec.id) as AgentEntry | undefined;
+    if (entry?.pid !== ran.pid || !this.isNew(state)) return 0;
+    this.change = readAgent(ran);
     return 1;
   }
 
@@ -67,20 +45,19 @@ class AgentChanges implements ChangeDetector, Memory {
     return true;
   }
 
-  /** Reports each agent again at its next change, even with the same versions. */
+  /** Reports each agent again at its next turn, even with the same versions. */
   recheck(): void {
     if (this.reported.size > 0) this.reported.clear();
   }
 
   capture(): Captured {
-    return captureAll(this.seen);
+    return null;
   }
 
-  restore(captured: readonly Captured[]): void {
-    restoreAll(this.seen, captured);
+  restore(): void {
     this.recheck();
   }
 }
 
 /** The reader shared by the checkers of a world. */
-export const joinAgentChanges = oneForEachWorld((world) => new AgentChanges(world));
+export const joinAgentChanges = oneForEachWorld(() => new AgentChanges());

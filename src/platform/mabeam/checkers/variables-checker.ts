@@ -60,7 +60,7 @@ export function variablesChecker(
           }
           const moved = agents?.change;
           if (moved !== undefined && ofAgent !== undefined) {
-            const text = firstProblem(moved, ofAgent);
+            const text = ofAgent(moved);
             if (text !== undefined) return text;
           }
           return node.up && turns?.change === true ? ofServer?.look(node, compared) : undefined;
