@@ -52,7 +52,7 @@ describe("a violation", () => {
   });
 });
 
-test("a run keeps 24 MB of checkpoints after 15 minutes without a command, and more again after one", () => {
+test("a run keeps 24 MB of checkpoints after 5 minutes without a command, and more again after one", () => {
   let nowMs = 0;
   const run = openRun("supervision-basics", 1);
   const capture = run.capture.bind(run);
@@ -77,7 +77,7 @@ test("a run keeps 24 MB of checkpoints after 15 minutes without a command, and m
     return driver.timeline.recording().bytes / 2 ** 20;
   };
   expect(megabytesAfterPlaying()).toBeGreaterThan(48);
-  nowMs += 15 * 60_000;
+  nowMs += 5 * 60_000;
   expect(megabytesAfterPlaying()).toBeLessThanOrEqual(24);
   driver.command({ kind: "play" });
   expect(megabytesAfterPlaying()).toBeGreaterThan(48);

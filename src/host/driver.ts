@@ -24,7 +24,7 @@ import { type Going, percentOf, regrowth, type Seek, seekOf } from "./seek-comma
 /** A seek's ticks start short, so that a drag of the timeline gets frames, and grow, so that a long seek loses little time. */
 const SEEK_BUDGET = { firstMs: 16, growth: 1.2, maxMs: 80 };
 /** A run that has had no command or action for this long keeps fewer checkpoints. */
-const UNATTENDED_AFTER_MS = 15 * 60_000;
+const UNATTENDED_AFTER_MS = 5 * 60_000;
 /** Work between two checkpoints. With rendering, a seek then takes half the delay that still feels instant. */
 const CHECKPOINT_EVERY_MS = 40;
 

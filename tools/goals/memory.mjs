@@ -7,7 +7,7 @@ const LIMIT_MB = 500;
 const LEVEL_LIMIT_MB = 400;
 /** Garbage collection alone moves the figure by about this much. */
 const GROWTH_LIMIT_MB = 50;
-/** The second half must lie after the 15 minutes from which a run keeps fewer checkpoints. */
+/** The second half must lie after the 5 minutes from which a run keeps fewer checkpoints. */
 const VIRTUAL_SECONDS = Number(process.env["MEMORY_GOAL_SECONDS"] ?? 2_000);
 const SAMPLE_EVERY_MS = 2_000;
 

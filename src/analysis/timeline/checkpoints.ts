@@ -24,6 +24,12 @@ export class Checkpoints {
     return this.#line.at(-1);
   }
 
+  /** The mean work between two neighbours. */
+  meanGap(): number {
+    const spanned = (this.#line.at(-1)?.work ?? 0) - (this.#line[0]?.work ?? 0);
+    return spanned / Math.max(1, this.#line.length - 1);
+  }
+
   /** Inserts a checkpoint in time order, keeping only one per moment. */
   add(checkpoint: Checkpoint): void {
     const at = this.#line.findLastIndex((other) => !isBefore(checkpoint, other)) + 1;

@@ -59,7 +59,7 @@ test("a replay shows the hashes of the first run without computing them, and a b
   expect(run.hash).not.toBe(shown);
 });
 
-test("checkpoints stay dense, and within their budget, when measuring their size is expensive", () => {
+function recordWithExpensiveMeasuring(budgetBytes: number) {
   const run = openRun();
   let paused = 0;
   const capture = run.capture.bind(run);
@@ -77,11 +77,27 @@ test("checkpoints stay dense, and within their budget, when measuring their size
     run,
     meter: () => run.world.events + paused,
     interval: 100,
-    budgetBytes: 200_000,
+    budgetBytes,
   });
   while (run.world.events < 5_000) timeline.advance(Number.POSITIVE_INFINITY, 100);
-  const { checkpoints, thinned, bytes } = timeline.recording();
-  expect(checkpoints + thinned).toBeGreaterThan(40);
-  expect(paused).toBeLessThanOrEqual(3_000);
-  expect(bytes).toBeLessThanOrEqual(200_000);
+  return { ...timeline.recording(), paused };
+}
+
+test("checkpoints stay dense, and within their budget, when measuring their size is expensive", () => {
+  const [roomy, tight] = [recordWithExpensiveMeasuring(1e9), recordWithExpensiveMeasuring(200_000)];
+  expect(roomy.checkpoints).toBeGreaterThan(40);
+  expect(Math.max(roomy.paused, tight.paused)).toBeLessThanOrEqual(3_000);
+  expect(tight.thinned).toBeGreaterThan(0);
+  expect(tight.bytes).toBeLessThanOrEqual(200_000);
+});
+
+test("at the budget, few checkpoints are taken only to be evicted, and the newest is still recent", () => {
+  const run = openRun();
+  const timeline = new Timeline({ run, interval: 20, budgetBytes: 200_000 });
+  while (run.world.events < 20_000) timeline.advance(Number.POSITIVE_INFINITY, 20);
+  const { checkpoints, thinned } = timeline.recording();
+  expect(thinned).toBeGreaterThan(0);
+  expect(thinned).toBeLessThan(250);
+  const sinceNewest = run.world.events - timeline.branch.checkpoints.last().events;
+  expect(sinceNewest).toBeLessThan(run.world.events / checkpoints / 3);
 });

@@ -50,8 +50,10 @@ const ROOM_SHARE = 0.75;
 
 export const BUDGET_BYTES = 64 * 1024 * 1024;
 const UNATTENDED_BUDGET_BYTES = 24 * 1024 * 1024;
-/** Intervals between two checkpoints of an unattended run. */
-const UNATTENDED_SPACING = 25;
+/** Intervals between two checkpoints of an unattended run, and the most for any run. */
+const SPACING_MAX = 25;
+/** At the budget, new checkpoints are at most this much denser than old ones, so that the latest moments stay quick to reach. */
+const RECENT_DENSITY = 4;
 
 export function budgetOf({ world }: Run): number {
   return world.scenario.checkpointBudgetBytes ?? BUDGET_BYTES;
@@ -97,8 +99,7 @@ export class Recorder {
     const gap = this.#work() - (previous?.work ?? 0);
     if (gap < Math.max(interval, COST_SHARE * this.#cost())) return;
     this.#trimmer?.trim();
-    // Most new checkpoints are soon evicted, and stay in memory until the next full garbage collection.
-    if (this.#options.isUnattended?.() && gap < UNATTENDED_SPACING * interval) return;
+    if (gap < this.#spacing(branch)) return;
     const isKnown = isBefore(momentOf(this.#run), branch.frontier);
     if (isKnown && this.#bytes() > ROOM_SHARE * this.#budgetBytes()) return;
     this.take(branch, previous);
@@ -142,6 +143,17 @@ export class Recorder {
       bytes: stateBytes + historyBytes(checkpoint.capture, previous?.capture),
     };
   };
+
+  /**
+   * At the budget, a checkpoint that is much closer to the last one than the others are would soon be evicted, and stay in
+   * memory until the next full garbage collection.
+   */
+  #spacing({ checkpoints }: Branch): number {
+    const { interval, isUnattended } = this.#options;
+    if (isUnattended?.()) return SPACING_MAX * interval;
+    const hasRoom = this.#bytes() + 2 * (this.#newestBytes ?? 0) <= this.#budgetBytes();
+    return hasRoom ? 0 : Math.min(checkpoints.meanGap() / RECENT_DENSITY, SPACING_MAX * interval);
+  }
 
   #cost(): number {
     return this.#costs.length === 0 ? 0 : Math.min(...this.#costs);

@@ -23,6 +23,19 @@ test("a trimmed trace reads as before without its models, and the hash stays", (
   expect(run.world.hash()).toBe(plain.world.hash());
 });
 
+test("recorded flights lose their models too, and their receivers do not", () => {
+  const [plain, run] = [openRun("learning-cluster", 1), openRun("learning-cluster", 1)];
+  for (const { world } of [plain, run]) world.flights.recording = true;
+  plain.advance(3e6, ALL);
+  const timeline = new Timeline({ run, interval: 1, trimsTrace: true });
+  while (run.world.nowUs < 3e6) timeline.advance(3e6, 20);
+  const [before, after] = [plain, run].map(({ world }) => world.flights.since(0));
+  const texts = (flights) => flights.map(({ id, signal }) => `${id} ${formatTerm(signal.body)}`);
+  expect(texts(after)).toEqual(texts(before));
+  expect(reachableBytes(after, new Set())).toBeLessThan(reachableBytes(before, new Set()) - 50_000);
+  expect(run.world.hash()).toBe(plain.world.hash());
+});
+
 test("a replay reuses the samples of its own branch only", () => {
   const run = openRun("supervision-basics", 1);
   const timeline = new Timeline({ run, interval: 100 });

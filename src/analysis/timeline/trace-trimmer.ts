@@ -1,5 +1,5 @@
 /**
- * Releases the models that trace records refer to. A full trace would keep thousands of them alive, although a view shows only
+ * Releases the models that trace records and recorded flights refer to. A full trace would keep thousands of them alive, although a view shows only
  * a vector's type and length. Each long vector is replaced by that text, so a record reads as before, except that
  * Elixir's `inspect` no longer lists the numbers.
  *
@@ -17,6 +17,8 @@ export class TraceTrimmer {
   readonly #world: World;
   /** Per node the newest record that has been trimmed. */
   #seqs: readonly number[] = [];
+  /** The first flight that has not been trimmed. */
+  #flightId = 0;
   #valuesLeft = 0;
 
   constructor(world: World) {
@@ -26,16 +28,23 @@ export class TraceTrimmer {
   /** Trims the records that were added since the last call of either method. */
   trim(): void {
     for (const { trace, index } of this.#world.nodes)
-      trace.mapPayloads(this.#seqs[index] ?? 0, (payload) => {
-        this.#valuesLeft = VALUES_MAX;
-        return this.#withoutVectors(payload);
-      });
+      trace.mapPayloads(this.#seqs[index] ?? 0, (payload) => this.#trimmed(payload));
+    this.#world.flights.mapSignals(this.#flightId, (signal) => {
+      const body = this.#trimmed(signal.body);
+      return body === signal.body ? signal : { ...signal, body };
+    });
     this.resume();
   }
 
   /** Must be called after the world is restored. */
   resume(): void {
     this.#seqs = this.#world.nodes.map(({ trace }) => trace.seq);
+    this.#flightId = this.#world.flights.count;
+  }
+
+  #trimmed(payload: Term): Term {
+    this.#valuesLeft = VALUES_MAX;
+    return this.#withoutVectors(payload);
   }
 
   #withoutVectors(term: Term): Term {

@@ -42,6 +42,21 @@ export class Flights {
     return found;
   }
 
+  /** The number of the next flight. */
+  get count(): number {
+    return this.#count;
+  }
+
+  /** Replaces the signal of each flight from `fromId` on. */
+  mapSignals(fromId: number, map: (signal: RemoteSignal) => RemoteSignal): void {
+    for (let id = Math.max(fromId, this.#count - CAPACITY); id < this.#count; id++) {
+      const flight = this.#ring[id % CAPACITY];
+      if (flight === undefined) continue;
+      const signal = map(flight.signal);
+      if (signal !== flight.signal) this.#ring[id % CAPACITY] = { ...flight, signal };
+    }
+  }
+
   /** The flights still in transit or delivered since `sinceUs`, and the number of the next flight. */
   capture(sinceUs: number): FlightsCapture {
     return { flights: this.since(sinceUs), count: this.#count };
