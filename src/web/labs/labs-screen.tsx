@@ -5,7 +5,7 @@ import { useStore } from "zustand";
 import { LABS } from "../../catalog/labs.ts";
 import { keepParts } from "../../host/keep-offline.ts";
 import { useSession } from "../shell/session-context.tsx";
-import { useRun, useUi } from "../state/hooks.ts";
+import { uiStore, useRun, useUi } from "../state/hooks.ts";
 import { placeOfLabFile } from "../state/lab-file.ts";
 import { LAB_LIST, type LabPlace, writeLabPlace } from "../state/lab-place.ts";
 import { withEndCheck } from "../state/link-fields.ts";
