@@ -27,18 +27,24 @@ export function LazyPlot({ height, children }: LazyPlotProps): ReactNode {
         <p>The chart could not be loaded. Check the connection and reload the page.</p>
       ) : null}
       {typeof plots === "object" && width > 0 ? (
-        <Plot isFrozen={isScrubbing || !isOnScreen}>{children(plots, width)}</Plot>
+        <Plot isFrozen={isScrubbing || !isOnScreen} width={width}>
+          {children(plots, width)}
+        </Plot>
       ) : null}
     </div>
   );
 }
 
-/** Plots are the slowest part of a page to render, so a frozen one keeps its last picture. */
+interface PlotProps {
+  readonly isFrozen: boolean;
+  readonly width: number;
+  readonly children: ReactNode;
+}
+
+/** Plots are the slowest part of a page to render, so a frozen one keeps its last picture unless that no longer fits. */
 const Plot = memo(
-  ({ children }: { readonly isFrozen: boolean; readonly children: ReactNode }) => (
-    <div aria-hidden="true">{children}</div>
-  ),
-  (_, { isFrozen }) => isFrozen,
+  ({ children }: PlotProps) => <div aria-hidden="true">{children}</div>,
+  (before, { isFrozen, width }) => isFrozen && width === before.width,
 );
 
 /** Each plot mounts in a task of its own, so that a page with a dozen of them stays responsive. */
