@@ -16,7 +16,7 @@ function anyOf(...patterns) {
 /** @type {Group[]} */
 export const workerChunks = [
   { name: "engine", tags: ["$initial"], test: /\/src\/(?!host\/sim\.worker)/ },
-  // Code that nearly every scenario needs. The inspector is mounted in every run.
+  // Code that nearly every scenario needs.
   {
     name: "runtime",
     test: anyOf(
@@ -24,7 +24,7 @@ export const workerChunks = [
       /\/src\/engine\/otp\/((gen-server|registry|supervisor|task)\/|(core|platform)-modules\.)/,
       /\/src\/analysis\/(catalog|run\/(invitations|proposers))\./,
       /\/src\/platform\/cluster\/features\/summary\./,
-      /\/src\/host\/views\/(inspect|why-|scenario-series)/,
+      /\/src\/host\/views\/scenario-series\./,
       /\/src\/catalog\/load-features\.|\/node_modules\/valibot\//,
     ),
   },
@@ -37,16 +37,17 @@ export const workerChunks = [
       /\/src\/(analysis\/exports\/(scrape|prometheus-names)|host\/simd\/compute-in-simd)\./,
     ),
   },
-  // The running platform, with the views that every run of it loads.
+  // The running platform, with its first view.
   {
     name: "run",
     test: anyOf(
       /\/src\/platform\/cluster\//,
       /\/src\/features\/platform\/scenarios\//,
-      /\/src\/features\/platform\/view\/(overview-view|foundation-views|cluster-extension|inspect-agent)\./,
+      /\/src\/features\/platform\/view\/overview-view\./,
     ),
   },
   { name: "landing", test: /\/src\/features\/serving\/(feature|view\/overview-extension)\./ },
+  { name: "inspector", test: /\/src\/host\/views\/(inspect|why-)/ },
   // Wanted by pool workers only.
   { name: "experiments", test: /\/src\/analysis\/(campaign|experiments|lessons|compare)\// },
   { name: "promql", test: /\/src\/analysis\/promql\// },

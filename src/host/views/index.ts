@@ -38,8 +38,11 @@ const loaded = new Map<ViewName, Create>([
   ["timeline", createTimelineView],
 ]);
 
-/** By feature, then by view. */
-const extensions = new Map<string, ReadonlyMap<string, () => ViewExtension<ViewName>>>();
+/** The views that are loaded or being fetched. */
+const wantedViews = new Set<ViewName>(loaded.keys());
+
+/** By feature of any run so far, then by view. An extension is fetched once both its feature and its view are wanted. */
+const extensions = new Map<string, Map<string, () => ViewExtension<ViewName>>>();
 
 /** A new view; undefined while its code has not been fetched. */
 export function createView(name: ViewName): LiveView<ViewName> | undefined {
@@ -61,18 +64,28 @@ export function createView(name: ViewName): LiveView<ViewName> | undefined {
   };
 }
 
-/** Fetches the code of a view; undefined when it is there already. */
+/** Fetches the code of a view, with what features add to it; undefined when it is there already. */
 export function loadView(name: ViewName): Promise<void> | undefined {
-  if (loaded.has(name)) return undefined;
-  return LOADERS[name]?.().then((create) => void loaded.set(name, create));
+  const load = LOADERS[name];
+  if (loaded.has(name) || load === undefined) return undefined;
+  wantedViews.add(name);
+  const loading = Promise.all([load(), loadExtensions([...extensions.keys()], [name])]);
+  return loading.then(([create]) => void loaded.set(name, create));
 }
 
-/** Fetches what the features of a run add to views. Called before it is opened. */
+/** Fetches what the features of a run add to the views in use. Called before it is opened. */
 export async function loadViewExtensions(run: RunOutline): Promise<void> {
-  const loading = foldersOf(run).map(async (folder) => {
-    const loaders = Object.entries(FEATURE_VIEWS[folder]?.extensions ?? {});
-    const entries = await Promise.all(loaders.map(async ([name, load]) => [name, await load()] as const));
-    extensions.set(folder, new Map(entries));
-  });
+  const folders = foldersOf(run);
+  for (const folder of folders) if (!extensions.has(folder)) extensions.set(folder, new Map());
+  await loadExtensions(folders, [...wantedViews]);
+}
+
+async function loadExtensions(folders: readonly string[], views: readonly ViewName[]): Promise<void> {
+  const loading = folders.flatMap((folder) =>
+    views.map(async (name) => {
+      const load = FEATURE_VIEWS[folder]?.extensions?.[name];
+      if (load !== undefined) extensions.get(folder)?.set(name, await load());
+    }),
+  );
   await Promise.all(loading);
 }

@@ -17,6 +17,8 @@ export function followViews(client: Client, runStore: RunStore, uiStore: UiStore
     if (lens !== before.lens || state.params[lens] !== before.params[lens])
       void client.mount({ view: lens, params: state.params[lens] ?? {} });
     if (level !== before.level) void client.mount({ view: "run", params: { level } });
+    // The inspector's code is not fetched until something is selected.
+    if (selection === null && before.selection === null) return;
     const own = state.params.inspector;
     if (selection !== before.selection || level !== before.level || own !== before.params.inspector)
       void client.mount({ view: "inspector", params: { ...own, target: selection, level } });

@@ -62,7 +62,7 @@ export async function openAddress(
     { view: "run", params: { level } },
     { view: lens, params: params[lens] ?? {} },
     { view: "timeline", params: {} },
-    { view: "inspector", params: { target: selection, level } },
+    ...(selection === null ? [] : [{ view: "inspector", params: { target: selection, level } } as const]),
   ];
   if (!report(await client.open(request, views)))
     return (code !== undefined || address.parameters?.["with"] !== undefined) && showAnother();
