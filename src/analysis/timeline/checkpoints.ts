@@ -58,11 +58,11 @@ export class Checkpoints {
     return this.#line.find((other) => isBefore(moment, other));
   }
 
-  /** The best candidate for eviction: its index and the gap in work it would leave. Undefined when none can be evicted. */
+  /** The best candidate for eviction: its index and the gap it would leave. Undefined when none can be evicted. */
   cheapest(): { readonly at: number; readonly gap: number } | undefined {
     let best: { readonly at: number; readonly gap: number } | undefined;
     for (let at = 1; at < this.#line.length - 1; at++) {
-      const gap = (this.#line[at + 1] as Checkpoint).work - (this.#line[at - 1] as Checkpoint).work;
+      const gap = replayCost(this.#line[at - 1] as Checkpoint, this.#line[at + 1] as Checkpoint);
       if (best === undefined || gap < best.gap) best = { at, gap };
     }
     return best;
@@ -74,6 +74,14 @@ export class Checkpoints {
     this.#line.splice(at, 2, reweighed);
     this.#bytes += reweighed.bytes - after.bytes - gone.bytes;
   }
+}
+
+/**
+ * Only for comparing gaps. Measured work includes JIT warm-up and garbage collection, which a replay does not repeat, and
+ * steps differ in cost, so this is the geometric mean of both.
+ */
+function replayCost(from: Checkpoint, to: Checkpoint): number {
+  return Math.sqrt((to.work - from.work) * (to.steps - from.steps));
 }
 
 /** Most state that changed in one gap changes again in the next, so a checkpoint grows only this much when its gap doubles. */
