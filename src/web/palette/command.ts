@@ -102,7 +102,7 @@ export function typedCommands(text: string): readonly Command[] {
 /** K, P, X and C are already listed as actions of the selection; Escape closes the palette itself. */
 function isCommand({ key, group }: Shortcut): boolean {
   if (PAGE_IDS.some((id) => PAGE_ENTRIES[id].key === key)) return false;
-  return key !== "Escape" && key !== "/" && (group !== "Selection" || key === "u");
+  return !["Escape", "/", "s"].includes(key) && (group !== "Selection" || key === "u");
 }
 
 /** Every page. One that does not apply to the open scenario opens the first scenario that has it. */

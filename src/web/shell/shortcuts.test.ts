@@ -202,6 +202,12 @@ describe("where a key does not act", () => {
     expect(mayRun(entry("k"), element("<button>x</button>"))).toBe(true);
   });
 
+  test("a paused run can be resumed from a focused button", () => {
+    expect(mayRun(entry(" "), element('<button aria-disabled="true">x</button>'))).toBe(true);
+    expect(mayRun(entry("s"), element("<button>x</button>"))).toBe(true);
+    expect(entry("s").run).toBe(entry(" ").run);
+  });
+
   test("arrows on a control that uses them", () => {
     expect(mayRun(entry("ArrowRight"), element('<div role="separator"></div>'))).toBe(false);
     expect(mayRun(entry("ArrowRight"), element("<main></main>"))).toBe(true);

@@ -54,6 +54,7 @@ const MARK_IMPORTANCE = 2;
 
 const TIME: readonly Shortcut[] = [
   { key: " ", face: "Space", group: "Time", text: "Play or pause", run: togglePlay },
+  { key: "s", face: "S", group: "Time", text: "Play or pause, also on a focused button", run: togglePlay },
   sending("ArrowLeft", "←", "Step back", { kind: "step_event_back" }),
   sending("ArrowRight", "→", "Step forward", { kind: "step_event" }),
   {

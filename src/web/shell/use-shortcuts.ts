@@ -60,7 +60,8 @@ export function mayRun(shortcut: Shortcut, target: EventTarget | null): boolean 
   if (helpOpen && shortcut.key !== "?") return false;
   if (!(target instanceof Element)) return true;
   if (target.matches(TYPING)) return false;
-  if (shortcut.key === " ") return target.closest(PRESSABLE) === null;
+  if (shortcut.key === " ")
+    return target.closest(PRESSABLE) === null || target.matches("[aria-disabled=true]");
   if (shortcut.key.startsWith("Arrow")) return target.closest(USES_ARROWS) === null;
   return true;
 }

@@ -74,3 +74,12 @@ test("skipping to the end still opens the run and crashes its leader, and closin
   director.close();
   expect(run.speed).toBe(1);
 });
+
+test.each([
+  ["draw", true],
+  ["rewind", false],
+])("closed at the step %s, the run plays: %s", async (step, playing) => {
+  await enter("draw", step);
+  director.close();
+  expect(run.playing).toBe(playing);
+});

@@ -71,6 +71,8 @@ export function createDirector(session: Session): Director {
       isClosed = true;
       slowMotion.close();
       void session.transport({ kind: "speed", speed: 1 });
+      // Left paused before anything has happened, the dashboard would look hung.
+      if (nowUs() === START_US) void session.transport({ kind: "play" });
     },
   };
 }
