@@ -100,7 +100,7 @@ function* boot(ctx: Context, setup: Setup): Blocking<undefined> {
     if (isOwn ? reason === "normal" : pid !== top) continue;
     const text = isOwn
       ? `A process of the lab on ${ctx.nodeName} was ended: ${solver.format(reason)}`
-      : `The solution's top process on ${ctx.nodeName} exited, and nothing restarts it: ${solver.format(reason)}`;
+      : `The solution's top process on ${ctx.nodeName} exited, and nothing restarts it. Reason: ${solver.format(reason)}`;
     report(ctx, { is: "failed", check: RUNS.id, text });
   }
 }

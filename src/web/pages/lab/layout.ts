@@ -28,7 +28,7 @@ const SPAN_MIN_US = 20_000;
 /** So many observations before the first cited one stay in view. */
 const CONTEXT = 3;
 const CHARACTER_PX = 7.3;
-const CHARACTERS_MAX = 72;
+const CHARACTERS_MAX = 96;
 const GAP_PX = 8;
 
 /** Covers the cited observations, the last fault before the violation, and the violation. */
