@@ -7,6 +7,7 @@ import type { MountRequest, OpenRequest, Reply } from "../../host/protocol.ts";
 import { approveCode, isApproved } from "../../host/sandbox/approval.ts";
 import { codeIn, programsIn } from "../../host/user-code.ts";
 import { firstPageOf } from "../pages/index.ts";
+import { countOpenRequest } from "./run-store.ts";
 import type { SessionOptions } from "./session.ts";
 import type { UiState, UiStore } from "./ui-store.ts";
 import type { Address } from "./url-state.ts";
@@ -64,6 +65,7 @@ export async function openAddress(
     { view: "timeline", params: {} },
     ...(selection === null ? [] : [{ view: "inspector", params: { target: selection, level } } as const]),
   ];
+  countOpenRequest(runStore);
   if (!report(await client.open(request, views)))
     return (code !== undefined || address.parameters?.["with"] !== undefined) && showAnother();
   uiStore.setState((now) => ({ lens, selection, params: withoutQuestion(now.params, selection) }));

@@ -2,7 +2,7 @@
 
 import type { Client } from "../../host/client.ts";
 import type { InputRecord, Parameters, Reply } from "../../host/protocol.ts";
-import type { RunStore } from "./run-store.ts";
+import { countOpenRequest, type RunStore } from "./run-store.ts";
 import type { UiStore } from "./ui-store.ts";
 import { writeSeconds } from "./virtual-time.ts";
 
@@ -37,6 +37,7 @@ export async function openMoment(
   const { client, runStore, uiStore } = page;
   const { scenario, seed, parameters, defects, inputs, atUs } = moment;
   const before = runStore.getState().assigns.run;
+  countOpenRequest(runStore);
   const reply = await client.open({
     scenario,
     seed,

@@ -36,6 +36,8 @@ export interface RunState {
   readonly code?: string | undefined;
   /** The run that was opened last. Until its first frame arrives, the assigns are those of the run before. */
   readonly opened?: { readonly scenario: string; readonly seed: number; readonly with?: unknown };
+  /** Counts the requests to open a run. `opened` changes only when the worker has answered. */
+  readonly openRequests: number;
   /** The first live event has been painted, so optional code may be fetched. */
   readonly hasBeenLive: boolean;
 }
@@ -47,6 +49,7 @@ export const EMPTY_RUN: RunState = {
   scenarios: [],
   engineVersion: null,
   assigns: {},
+  openRequests: 0,
   hasBeenLive: false,
 };
 
@@ -72,6 +75,11 @@ export function dropView(store: RunStore, view: ViewName): void {
   const assigns = { ...store.getState().assigns };
   delete assigns[view];
   store.setState({ assigns });
+}
+
+/** Call before asking the worker for another run, so that actions held for the current one are dropped. */
+export function countOpenRequest(store: RunStore): void {
+  store.setState(({ openRequests }) => ({ openRequests: openRequests + 1 }));
 }
 
 /** Forgets all assigns: the next worker starts from nothing. */

@@ -59,7 +59,7 @@ test("opening a run dismisses the refusals of the run before, and keeps the prob
   expect(texts(uiStore)).toEqual([]);
 });
 
-test("an action during a seek is given on arrival, and dropped if another run opens first", async () => {
+test("an action during a seek is given on arrival", async () => {
   const { session, calls, runStore, show } = setUp();
   const crash = { kind: "crash_node", target: "n1" };
   runStore.setState({ connection: { kind: "live" } });
@@ -69,11 +69,6 @@ test("an action during a seek is given on arrival, and dropped if another run op
   expect(named(calls, "act")).toEqual([]);
   show({ seekPercent: null });
   expect(await kept).toBe(true);
-  show({ seekPercent: 10 });
-  const dropped = session.act({ kind: "crash_node", target: "n2" });
-  runStore.setState({ opened: { scenario: "pbft", seed: 1 } });
-  show({ seekPercent: null });
-  expect(await dropped).toBe(false);
   expect(named(calls, "act")).toEqual([crash]);
 });
 

@@ -22,7 +22,7 @@ import { compareHash } from "./compare-hash.ts";
 import { WHOLE_PAGE } from "./display.ts";
 import { followViews } from "./follow-views.ts";
 import { openAddress } from "./open-address.ts";
-import { dropAllViews, type RunStore } from "./run-store.ts";
+import { countOpenRequest, dropAllViews, type RunStore } from "./run-store.ts";
 import {
   CATALOG_IDS,
   currentAddress,
@@ -163,6 +163,7 @@ async function reopen(
   session: Session,
   untilUs?: number,
 ): Promise<void> {
+  countOpenRequest(runStore);
   dropAllViews(runStore);
   runStore.setState({ connection: { kind: "connecting" } });
   const reply = await client.reopen(untilUs);

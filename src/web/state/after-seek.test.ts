@@ -1,0 +1,54 @@
+import { expect, test, vi } from "vitest";
+import { runFixture } from "../../dev/testkit/assigns/run.ts";
+import { recordingClient } from "../../dev/testkit/session-fixture.ts";
+import { afterSeek } from "./after-seek.ts";
+import { openMoment } from "./open-moment.ts";
+import { createRunStore } from "./run-store.ts";
+import { createSession } from "./session.ts";
+import { createUiStore } from "./ui-store.ts";
+
+const MOMENT = { scenario: "pbft", seed: 7, parameters: {}, defects: [], inputs: [], atUs: 0, hash: "" };
+
+test.each([
+  ["another seed", ({ session }) => session.openRun({ seed: 7 })],
+  ["a new worker", ({ session }) => session.reopen()],
+  ["a moment of an experiment", (page) => openMoment(page, MOMENT, () => undefined)],
+])(
+  "a held action is dropped when %s is requested, before the worker has answered",
+  async (_name, request) => {
+    const { subject, calls } = recordingClient();
+    const unanswered = vi.fn(() => new Promise<never>(() => undefined));
+    const page = {
+      client: { ...subject, open: unanswered, reopen: unanswered },
+      runStore: createRunStore(),
+      uiStore: createUiStore(),
+    };
+    const session = createSession({
+      ...page,
+      drawTimeUs: () => 0,
+      readHash: () => "",
+      writeHash: () => undefined,
+    });
+    const show = (run) =>
+      page.runStore.setState({ assigns: { run: { ...runFixture(), inputs: [], ...run } } });
+    page.runStore.setState({ connection: { kind: "live" } });
+    show({ seekPercent: 10 });
+    const held = session.act({ kind: "crash_node", target: "n2" });
+    void request({ ...page, session });
+    await vi.waitFor(() => expect(unanswered).toHaveBeenCalled());
+    show({ seed: 7, seekPercent: null });
+    session.end();
+    expect(await held).toBe(false);
+    expect(calls.filter(([name]) => name === "act")).toEqual([]);
+  },
+);
+
+test("a held action does not wait for a worker that was lost during the seek", () => {
+  const runStore = createRunStore();
+  runStore.setState({ connection: { kind: "live" }, assigns: { run: { ...runFixture(), seekPercent: 10 } } });
+  const act = vi.fn(async () => false);
+  void afterSeek(runStore, act);
+  expect(act).not.toHaveBeenCalled();
+  runStore.setState({ connection: { kind: "lost", cause: "It died.", lastEvents: [] } });
+  expect(act).toHaveBeenCalledOnce();
+});
