@@ -99,7 +99,7 @@ export function typedCommands(text: string): readonly Command[] {
   return commands;
 }
 
-/** K, P, X and C are already listed as actions of the selection; Escape closes the palette itself. */
+/** K, P, X and C are already listed as actions of the selection, and S as Space; Escape closes the palette itself. */
 function isCommand({ key, group }: Shortcut): boolean {
   if (PAGE_IDS.some((id) => PAGE_ENTRIES[id].key === key)) return false;
   return !["Escape", "/", "s"].includes(key) && (group !== "Selection" || key === "u");

@@ -26,10 +26,10 @@ afterEach(() => {
 });
 
 describe("what it offers", () => {
-  test("every shortcut of the table, but for the keys that need the field or the selection", () => {
+  test("every shortcut of the table, but for the second key to play and the keys that need the field or the selection", () => {
     const offered = new Set(commandsOf(context).map(({ face }) => face));
     const missing = SHORTCUTS.filter(({ face }) => !offered.has(face)).map(({ face }) => face);
-    expect(missing).toEqual(["/", "K", "P", "X", "C", "Esc"]);
+    expect(missing).toEqual(["S", "/", "K", "P", "X", "C", "Esc"]);
   });
 
   test("the actions of the selected thing, first and with its name", () => {
