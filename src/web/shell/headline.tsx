@@ -32,11 +32,11 @@ export function Headline() {
   const isInLesson = useUi((state) => state.lesson !== null);
   // A lesson gives its own next step.
   const hint = outcome?.pending && isPaused && !isInLesson ? PAUSED[language] : "";
-  const text = (outcome?.text ?? headline) + hint;
+  const text = outcome?.text ?? headline;
   const [opened, setOpened] = useState("");
   const isWhole = opened === text;
   const section = useRef<HTMLElement>(null);
-  const isClipped = useIsClipped(section, text);
+  const isClipped = useIsClipped(section, text + hint);
   return (
     <section
       ref={section}

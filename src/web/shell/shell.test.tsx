@@ -8,6 +8,7 @@ import { runFixture } from "../../dev/testkit/assigns/run.ts";
 import { recordingSession } from "../../dev/testkit/session-fixture.ts";
 import type { RunAssigns } from "../../host/assigns/views.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
+import { CATALOGUE } from "../state/lesson-place.ts";
 import { EMPTY_RUN } from "../state/run-store.ts";
 import { INITIAL_UI, select } from "../state/ui-store.ts";
 import { Shell } from "./shell.tsx";
@@ -70,6 +71,16 @@ describe("first contact", () => {
     update({ playing: true });
     expect(hint()).toBeNull();
     update({ playing: false, outcome: { ...outcome, pending: false } });
+    expect(hint()).toBeNull();
+  });
+
+  test("nobody is told to press Play during a seek or in a lesson", () => {
+    const hint = () => screen.queryByText("Paused: press Play to go on.");
+    show({ playing: false, seekPercent: 40, outcome: { ...runFixture().outcome, pending: true } });
+    expect(hint()).toBeNull();
+    update({ seekPercent: null });
+    expect(hint()).not.toBeNull();
+    act(() => uiStore.setState({ lesson: CATALOGUE }));
     expect(hint()).toBeNull();
   });
 
