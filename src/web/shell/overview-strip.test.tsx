@@ -1,6 +1,6 @@
 // Tests the overview strip with pointer, keyboard and screen reader.
 // @vitest-environment happy-dom
-import { act, fireEvent, render, screen, within } from "@testing-library/react";
+import { act, cleanup, fireEvent, render, screen, within } from "@testing-library/react";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { runFixture } from "../../dev/testkit/assigns/run.ts";
 import { timelineFixture } from "../../dev/testkit/assigns/timeline.ts";
@@ -8,6 +8,7 @@ import { recordingSession } from "../../dev/testkit/session-fixture.ts";
 import type { TimelineAssigns } from "../../host/assigns/views.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { EMPTY_RUN } from "../state/run-store.ts";
+import { scrubbingStore } from "../state/scrubbing.ts";
 import type { Session } from "../state/session.ts";
 import { INITIAL_UI } from "../state/ui-store.ts";
 import { NarrationLine } from "./narration-line.tsx";
@@ -143,6 +144,15 @@ describe("by hand", () => {
     await pace();
     await pace();
     expect(seeks(calls)).toEqual([20, 12, 8]);
+  });
+
+  test("charts do not stay frozen when the strip is removed during a drag", async () => {
+    await show();
+    pointer("pointerDown", 20);
+    pointer("pointerMove", 12);
+    expect(scrubbingStore.getState()).toBe(true);
+    cleanup();
+    expect(scrubbingStore.getState()).toBe(false);
   });
 
   test("a press on a mark goes to exactly its moment, with an unsteady hand too", async () => {

@@ -60,6 +60,7 @@ export function StripSlider() {
       stop();
       resize.disconnect();
       scene.current = null;
+      scrubbingStore.setState(false);
     };
   }, [seeker, lanesMax]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: another theme means other colours under the same names.
