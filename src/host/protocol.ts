@@ -116,6 +116,10 @@ export interface CarriedParameters {
 }
 
 /** A page mounts its view with parameters (filters, sort, selection …). */
+/** The refusal of a mount whose code could not be fetched. */
+export const VIEW_NOT_FETCHED =
+  "Part of the page could not be loaded. Check the connection and reload the page.";
+
 export interface MountRequest {
   readonly view: ViewName;
   readonly params: Readonly<Record<string, unknown>>;

@@ -39,6 +39,7 @@ import type {
   Transport,
   WorkerApi,
 } from "./protocol.ts";
+import { VIEW_NOT_FETCHED } from "./protocol.ts";
 import { createTicker, type HostOptions, type Ticker } from "./ticker.ts";
 import { codeIn } from "./user-code.ts";
 import { loadView } from "./views/index.ts";
@@ -75,7 +76,7 @@ export class RunHost implements WorkerApi {
   async open(request: OpenRequest, views: readonly MountRequest[] = []): Promise<Reply> {
     const { branches } = request;
     const inputs = branches?.plans[0]?.inputs ?? request.inputs;
-    // Fetched beside the scenario; a failure is reported when the view is mounted.
+    // Fetched beside the scenario; after a failure, mounting tries again.
     for (const { view } of views) loadView(view)?.catch(() => undefined);
     for (const view of views) loadLanguage(view)?.catch(() => undefined);
     const run = await openSpec({ ...request, inputs }, this.#options.loadResource);
@@ -127,9 +128,9 @@ export class RunHost implements WorkerApi {
     this.#ticker.wake();
     const loading = [loadView(request.view), loadLanguage(request)].filter((one) => one !== undefined);
     if (loading.length === 0) return DONE;
-    await Promise.all(loading);
+    const results = await Promise.allSettled(loading);
     this.#ticker.wake();
-    return DONE;
+    return results.some(({ status }) => status === "rejected") ? refuse(VIEW_NOT_FETCHED) : DONE;
   }
 
   async unmount(view: ViewName): Promise<Reply> {

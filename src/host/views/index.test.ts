@@ -3,13 +3,17 @@
 import { beforeEach, expect, test, vi } from "vitest";
 
 const fetched = vi.hoisted(() => []);
+const network = vi.hoisted(() => ({ isUp: true }));
 vi.mock("../../catalog/generated/views.ts", () => ({
   FEATURE_VIEWS: {
     platform: {
       views: { overview: async () => () => ({ render: () => ({ own: 1 }) }) },
       extensions: {
         async overview() {
+          if (!network.isUp) throw new Error("Failed to fetch");
           fetched.push("overview");
+          // The extension arrives later than the view's own code.
+          await new Promise((resolve) => setTimeout(resolve));
           return () => () => ({ added: 2 });
         },
       },
@@ -20,6 +24,7 @@ vi.mock("../../catalog/generated/views.ts", () => ({
 beforeEach(() => {
   vi.resetModules();
   fetched.length = 0;
+  network.isUp = true;
 });
 
 test.each([
@@ -33,4 +38,12 @@ test.each([
   await steps[second]();
   const run = { world: { scenario: { id: "platform" } } };
   expect(createView("overview").render(run)).toEqual({ own: 1, added: 2 });
+});
+
+test("a view that could not be fetched does not stop the same scenario from opening again", async () => {
+  const { loadView, loadViewExtensions } = await import("./index.ts");
+  await loadViewExtensions({ scenario: "platform" });
+  network.isUp = false;
+  await expect(loadView("overview")).rejects.toThrow();
+  await expect(loadViewExtensions({ scenario: "platform" })).resolves.toBeUndefined();
 });

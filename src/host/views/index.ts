@@ -70,7 +70,14 @@ export function loadView(name: ViewName): Promise<void> | undefined {
   if (loaded.has(name) || load === undefined) return undefined;
   wantedViews.add(name);
   const loading = Promise.all([load(), loadExtensions([...extensions.keys()], [name])]);
-  return loading.then(([create]) => void loaded.set(name, create));
+  return loading.then(
+    ([create]) => void loaded.set(name, create),
+    (error: unknown) => {
+      // Otherwise every later run would fail to open on this view's extensions.
+      wantedViews.delete(name);
+      throw error;
+    },
+  );
 }
 
 /** Fetches what the features of a run add to the views in use. Called before it is opened. */

@@ -6,7 +6,7 @@
  */
 
 import type { InspectorAssigns } from "../../host/assigns/views.ts";
-import type { RunStore } from "../state/run-store.ts";
+import { isSameRunAs, type RunStore } from "../state/run-store.ts";
 import type { Session } from "../state/session.ts";
 import { addNotice, type UiStore } from "../state/ui-store.ts";
 
@@ -17,22 +17,32 @@ interface Context {
 }
 
 export function pressInspectorAction(context: Context, key: string): void {
-  const { runStore, uiStore } = context;
+  const { uiStore } = context;
   const { selection } = uiStore.getState();
   if (selection === null) {
     addNotice(uiStore, "info", `${key} acts on the selection: select a node, a process or a link first.`);
     return;
   }
-  const inspector = runStore.getState().assigns.inspector;
-  if (inspector?.target === selection) {
-    press(context, inspector, key);
+  withInspector(context, (inspector) => press(context, inspector, key));
+}
+
+/** Calls `use` once the inspector shows the selection, unless the selection or the run changes first. */
+export function withInspector(
+  { runStore, uiStore }: Context,
+  use: (inspector: InspectorAssigns) => void,
+): void {
+  const { selection } = uiStore.getState();
+  const before = runStore.getState();
+  if (before.assigns.inspector?.target === selection) {
+    use(before.assigns.inspector);
     return;
   }
-  const stop = runStore.subscribe(({ assigns }) => {
-    const isStale = uiStore.getState().selection !== selection;
-    if (!isStale && assigns.inspector?.target !== selection) return;
+  const stop = runStore.subscribe((state) => {
+    const { inspector } = state.assigns;
+    const isStale = uiStore.getState().selection !== selection || !isSameRunAs(before, state);
+    if (!isStale && inspector?.target !== selection) return;
     stop();
-    if (!isStale && assigns.inspector !== undefined) press(context, assigns.inspector, key);
+    if (!isStale && inspector !== undefined) use(inspector);
   });
 }
 

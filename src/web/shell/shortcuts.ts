@@ -23,7 +23,7 @@ import {
   type UiStore,
 } from "../state/ui-store.ts";
 import { SPEEDS } from "../state/url-state.ts";
-import { pressInspectorAction } from "./inspector-action.ts";
+import { pressInspectorAction, withInspector } from "./inspector-action.ts";
 
 export interface ShortcutContext {
   readonly session: Session;
@@ -237,17 +237,22 @@ function pressing(key: string, text: string): Shortcut {
 }
 
 /** The causes of the selected event, else of the last thing that happened to the selection or in the narration. */
-function openWhy({ runStore, uiStore }: ShortcutContext): void {
+function openWhy(context: ShortcutContext): void {
+  const { runStore, uiStore } = context;
+  const explain = (ofSelection?: string | null): void => {
+    const told = runStore
+      .getState()
+      .assigns.run?.narration.findLast(
+        ({ event, importance }) => event !== null && importance >= MARK_IMPORTANCE,
+      );
+    const event = ofSelection ?? told?.event;
+    if (event === null || event === undefined) return;
+    select(uiStore, event);
+    setPage(uiStore, "events");
+  };
   const { selection } = uiStore.getState();
-  const { run, inspector } = runStore.getState().assigns;
-  const ofSelection = inspector?.target === selection ? inspector?.why?.event : undefined;
-  const told = run?.narration.findLast(
-    ({ event, importance }) => event !== null && importance >= MARK_IMPORTANCE,
-  )?.event;
-  const event = selection?.includes("#") ? selection : (ofSelection ?? told);
-  if (event === null || event === undefined) return;
-  select(uiStore, event);
-  setPage(uiStore, "events");
+  if (selection === null || selection.includes("#")) explain(selection);
+  else withInspector(context, ({ why }) => explain(why?.event));
 }
 
 function changeSpeed({ session, runStore }: ShortcutContext, step: 1 | -1): void {

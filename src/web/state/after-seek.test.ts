@@ -3,7 +3,7 @@ import { runFixture } from "../../dev/testkit/assigns/run.ts";
 import { recordingClient } from "../../dev/testkit/session-fixture.ts";
 import { afterSeek } from "./after-seek.ts";
 import { openMoment } from "./open-moment.ts";
-import { createRunStore } from "./run-store.ts";
+import { countOpenRequest, createRunStore } from "./run-store.ts";
 import { createSession } from "./session.ts";
 import { createUiStore } from "./ui-store.ts";
 
@@ -51,4 +51,15 @@ test("a held action does not wait for a worker that was lost during the seek", (
   expect(act).not.toHaveBeenCalled();
   runStore.setState({ connection: { kind: "lost", cause: "It died.", lastEvents: [] } });
   expect(act).toHaveBeenCalledOnce();
+});
+
+test("an action held between the request for a run and the answer does not reach the new run", async () => {
+  const runStore = createRunStore();
+  runStore.setState({ connection: { kind: "live" }, assigns: { run: { ...runFixture(), seekPercent: 10 } } });
+  countOpenRequest(runStore);
+  const act = vi.fn(async () => true);
+  const held = afterSeek(runStore, act);
+  runStore.setState({ opened: { scenario: "pbft", seed: 7 } });
+  runStore.setState({ assigns: { run: { ...runFixture(), seed: 7, seekPercent: null } } });
+  expect(await held).toBe(false);
 });

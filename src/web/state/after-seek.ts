@@ -1,6 +1,6 @@
 /** Holds back an action during a seek, because the worker refuses inputs until it has arrived. */
 
-import type { RunState, RunStore } from "./run-store.ts";
+import { isSameRunAs, type RunState, type RunStore } from "./run-store.ts";
 
 const isSeeking = ({ assigns, connection }: RunState): boolean =>
   connection.kind === "live" && assigns.run?.seekPercent != null;
@@ -11,7 +11,7 @@ export function afterSeek(runStore: RunStore, act: () => Promise<boolean>): Prom
   if (!isSeeking(before)) return act();
   return new Promise((resolve) => {
     const stop = runStore.subscribe((state) => {
-      const isSameRun = state.openRequests === before.openRequests;
+      const isSameRun = isSameRunAs(before, state);
       if (isSameRun && isSeeking(state)) return;
       stop();
       resolve(isSameRun && act());

@@ -82,6 +82,11 @@ export function countOpenRequest(store: RunStore): void {
   store.setState(({ openRequests }) => ({ openRequests: openRequests + 1 }));
 }
 
+/** False once another run has been requested, or an earlier request has been answered. */
+export function isSameRunAs(before: RunState, now: RunState): boolean {
+  return now.openRequests === before.openRequests && now.opened === before.opened;
+}
+
 /** Forgets all assigns: the next worker starts from nothing. */
 export function dropAllViews(store: RunStore): void {
   store.setState({ assigns: {} });

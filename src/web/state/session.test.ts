@@ -225,6 +225,18 @@ describe("views follow the screen", () => {
     expect(calls).toEqual([["mount", { view: "stage", params: { zoom: 2 } }]]);
   });
 
+  test("the inspector is mounted only once something is selected, and is told when that ends", async () => {
+    const { session, calls, uiStore, show } = setUp();
+    await session.begin();
+    expect(calls.find(([name]) => name === "open")?.[2].map(({ view }) => view)).not.toContain("inspector");
+    show();
+    uiStore.setState({ level: "novice" });
+    select(uiStore, "n3");
+    select(uiStore, null);
+    const mounts = named(calls, "mount").filter(({ view }) => view === "inspector");
+    expect(mounts.map(({ params }) => params.target)).toEqual(["n3", null]);
+  });
+
   test("a selection asks the inspector about its target", () => {
     const { calls, uiStore, show } = setUp();
     show();

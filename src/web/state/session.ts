@@ -3,8 +3,8 @@
  * worker's views in step with the screen.
  *
  * Invariants
- * - Exactly the views on the screen are mounted: run, timeline, the open page, and the inspector (also while its
- *   panel is closed, because the keys K, P, X and C trigger its actions).
+ * - Exactly the views on the screen are mounted: run, timeline, the open page, and from the first selection on
+ *   the inspector (also while its panel is closed, because the keys K, P, X and C trigger its actions).
  * - Every refusal of the worker becomes a notice in plain words; nothing fails silently. Opening a run dismisses those
  *   of the run before.
  * - The address bar is written when page, selection, pause, step or intervention change, never per frame.
