@@ -81,5 +81,14 @@ test.each([
 ])("closed at the step %s, the run plays: %s", async (step, playing) => {
   await enter("draw", step);
   director.close();
+  await enter();
   expect(run.playing).toBe(playing);
+});
+
+test("closed while its run is still opening, the run plays", async () => {
+  change({ nowUs: 9_000_000, playing: true });
+  director.enter("draw");
+  director.close();
+  await enter();
+  expect(run).toMatchObject({ nowUs: 600_000, playing: true });
 });

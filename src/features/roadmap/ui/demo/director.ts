@@ -45,7 +45,7 @@ export function createDirector(session: Session): Director {
     storyIn: (state) => state.assigns.overview?.data?.story,
     isAutomatic: () => true,
   });
-  let [queue, newest, isClosed] = [Promise.resolve(), 0, false];
+  let [queue, newest, isClosed, isOpening] = [Promise.resolve(), 0, false, false];
   const until = async (isReached: () => boolean): Promise<void> => {
     for (let poll = 0; poll < POLLS_MAX && !isClosed && !isReached(); poll++) await wait(POLL_MS);
   };
@@ -63,16 +63,18 @@ export function createDirector(session: Session): Director {
       const turn = ++newest;
       const isCurrent = (): boolean => turn === newest && !isClosed;
       // The first step opens the run that the others need.
-      queue = queue.then(() =>
-        isCurrent() || step === "draw" ? carryOut(step, commands, isCurrent) : undefined,
-      );
+      isOpening ||= step === "draw";
+      queue = queue.then(async () => {
+        if (isCurrent() || step === "draw") await carryOut(step, commands, isCurrent);
+        if (step === "draw") isOpening = false;
+      });
     },
     close() {
       isClosed = true;
       slowMotion.close();
       void session.transport({ kind: "speed", speed: 1 });
       // Left paused before anything has happened, the dashboard would look hung.
-      if (nowUs() === START_US) void session.transport({ kind: "play" });
+      if (isOpening || nowUs() === START_US) void queue.then(() => session.transport({ kind: "play" }));
     },
   };
 }
