@@ -81,7 +81,8 @@ export class Checkpoints {
  * steps differ in cost, so this is the geometric mean of both.
  */
 function replayCost(from: Checkpoint, to: Checkpoint): number {
-  return Math.sqrt((to.work - from.work) * (to.steps - from.steps));
+  // A checkpoint taken during a slower replay can have more work than its successor.
+  return Math.sqrt(Math.max(0, to.work - from.work) * (to.steps - from.steps));
 }
 
 /** Most state that changed in one gap changes again in the next, so a checkpoint grows only this much when its gap doubles. */
