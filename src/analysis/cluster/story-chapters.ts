@@ -69,8 +69,9 @@ export function restart(telling: Telling): Chapter {
   const { note, picture } = telling;
   const event = restartOf(telling);
   const steps = [step("recovery", event, "Restart", ({ node }) => `Restarted on n${node + 1}`)];
-  if (event !== undefined)
-    return { steps, text: `Its supervisor restarted it ${after(telling, event)}.`, tone: "good" };
+  const deed =
+    event?.name === "otp.child_restarted" ? "Its supervisor restarted it" : "The cluster started a new copy";
+  if (event !== undefined) return { steps, text: `${deed} ${after(telling, event)}.`, tone: "good" };
   return picture.nowUs - note.record.atUs < RESTART_US
     ? { steps, text: "It has not been restarted yet.", tone: "warning", phase: "recovery" }
     : { steps, text: "Nothing has restarted it.", tone: "bad" };

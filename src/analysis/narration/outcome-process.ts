@@ -1,4 +1,4 @@
-/** The outcome of killing a process: its supervisor restarts it, leaves it, or gives up. */
+/** The outcome of killing a process: its supervisor restarts it, leaves it, or gives up, or the cluster places it again. */
 
 import { formatTerm, Pid } from "../../engine/kernel/index.ts";
 import { readSupervisor } from "../../engine/otp/index.ts";
@@ -28,6 +28,14 @@ export function processKilled(
     const [count, intensity] = [textOf(restarted, "restartsInWindow"), textOf(restarted, "intensity")];
     const [pid, period] = [textOf(restarted, "pid"), textOf(restarted, "period")];
     return final(say("restarted", { name, when, pid, count, intensity, period }), "good");
+  }
+  // A placed child is temporary to its local supervisor.
+  const copy = events.find(
+    (event) => event.name === "placement.copy_started" && textOf(event, "id") === name,
+  );
+  if (copy !== undefined) {
+    const time = spanText(copy.atUs - note.record.atUs);
+    return final(say("placed_again", { name, node: `n${copy.node + 1}`, time }), "good");
   }
   const gone = events.find(
     (event) => event.name === "otp.child_terminated" && textOf(event, "pid") === target,

@@ -109,6 +109,11 @@ describe("a process that is killed", () => {
     );
   });
 
+  test("that is an agent is started again by the cluster, although its supervisor leaves it", () => {
+    const run = having("platform", 2_000_000, kill("agent_01"), 800_000);
+    expect(told(run)).toMatch(/^agent_01 exited, and the cluster started a new copy on n1 .+ms later\.$/);
+  });
+
   test("is not blamed for a supervisor elsewhere that gives up", () => {
     const run = having("supervision-strategies", 5_300_000, kill("temporary"), 500_000);
     expect(run.inputEffects.some(({ name }) => name === "otp.restart_intensity_reached")).toBe(true);

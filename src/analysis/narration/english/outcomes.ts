@@ -27,6 +27,7 @@ export const OUTCOMES = {
   later: "{time} later",
   gave_up: "Restart intensity exceeded: supervisor {name} gave up and exited with reason shutdown.",
   not_restarted: "{name} exited with reason {reason}, and its supervisor does not restart it.",
+  placed_again: "{name} exited, and the cluster started a new copy on {node} {time} later.",
   dead: "{name} has exited. Exit signals are on their way to its linked processes…",
   dead_alone: "{name} has exited. It has no supervisor, so it is not restarted.",
   restart_delayed: "{name} has exited. Its supervisor waits {delay} before restarting it…",

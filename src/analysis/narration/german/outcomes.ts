@@ -29,6 +29,7 @@ export const GERMAN_OUTCOMES: OutcomeMessages = {
   later: "{time} später",
   gave_up: "Restart-Intensität überschritten: Supervisor {name} gab auf und endete mit shutdown.",
   not_restarted: "{name} endete mit {reason}, und sein Supervisor startet ihn nicht wieder.",
+  placed_again: "{name} endete, und der Cluster startete {time} später eine neue Kopie auf {node}.",
   dead: "{name} wurde beendet. Die gelinkten Prozesse erhalten gerade das Exit-Signal…",
   dead_alone: "{name} wurde beendet. Ohne Supervisor gibt es keinen Neustart.",
   restart_delayed: "{name} wurde beendet. Der Supervisor wartet {delay}, bevor er ihn neu startet…",

@@ -129,6 +129,7 @@ test("a hung service is found by its health check, and restarted once it is kill
 test("a killed agent is marked as restarted", () => {
   inject({ kind: "kill_process", target: "n1:agent_01", reason: "kill" }, 800);
   expect(labels()).toEqual(["agent_01 killed", "Restarted on n1"]);
+  expect(story().text).toContain("The cluster started a new copy after");
   expect(picture().agents[0]).toMatchObject({ isRestarted: true, movedFrom: null });
 });
 
