@@ -46,7 +46,7 @@ export function ElectionPanel({ assigns }: { readonly assigns: ConsensusAssigns 
       ) : (
         <>
           <p>
-            {election.title}. <span className="number">{formatTime(election.startedUs)}</span>
+            {election.title}. Began at <span className="number">{formatTime(election.startedUs)}</span>
           </p>
           {election.rounds.length === 0 ? (
             <p className="panel-hint">Its messages are no longer in the trace; rewind to see them.</p>

@@ -27,6 +27,7 @@ export function LastRestart(props: PageProps<"supervision"> & ViewSwitchProps): 
     .map((id) => rows[id])
     .find((row) => row && rowTarget(row) !== null && lanes.some(({ id }) => id === row.id));
   const at = chosen?.id ?? null;
+  const name = lanes.find(({ id }) => id === at)?.label;
   useEffect(() => {
     if (params["at"] !== at || params["hover"]) setParams({ at });
   }, [params, setParams, at]);
@@ -41,14 +42,14 @@ export function LastRestart(props: PageProps<"supervision"> & ViewSwitchProps): 
       <Topic
         outcome={supervisionOutcome({ ...latest, restart }, lanes)}
         action={{
-          label: `Crash ${chosen?.label ?? "a process"}`,
+          label: `Crash ${name ?? "a process"}`,
           onPress: chosen && (() => crash(chosen.id)),
         }}
         controls={
           <>
             <ViewSwitch {...props} label="Whole tree" />
             <Button disabled={chosen === undefined} onPress={() => chosen && select(rowTarget(chosen))}>
-              Inspect {chosen?.label}
+              Inspect {name}
             </Button>
           </>
         }
