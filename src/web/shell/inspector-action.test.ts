@@ -47,7 +47,7 @@ test("U does not explain an unrelated event while the inspector is fetched", () 
   const [runStore, uiStore] = [createRunStore(), createUiStore()];
   runStore.setState({ assigns: { run: { ...runFixture(), narration: [{ event: "n5#9", importance: 3 }] } } });
   select(uiStore, "n1");
-  shortcutFor({ key: "u", shiftKey: false }).run({ runStore, uiStore });
+  void shortcutFor({ key: "u", shiftKey: false }).run({ runStore, uiStore });
   expect(uiStore.getState().selection).toBe("n1");
   runStore.setState({
     assigns: { inspector: { ...inspectorFixture(), target: "n1", why: { event: "n1#4" } } },

@@ -14,6 +14,9 @@ import { type Lanes, laneY, STRIP } from "./strip-lanes.ts";
 import { type DrawnMark, MARK_STYLES } from "./strip-marks.ts";
 
 export interface StripPicture {
+  /** Of the canvas, in CSS pixels. */
+  readonly width: number;
+  readonly height: number;
   readonly timeline: TimelineAssigns;
   readonly axis: Axis;
   readonly marks: readonly DrawnMark[];
@@ -28,7 +31,7 @@ export function paintStrip(canvas: HTMLCanvasElement, picture: StripPicture): vo
   const context = canvas.getContext("2d");
   if (context === null) return;
   const ratio = window.devicePixelRatio || 1;
-  const { clientWidth: width, clientHeight: height } = canvas;
+  const { width, height } = picture;
   if (canvas.width !== Math.round(width * ratio) || canvas.height !== Math.round(height * ratio)) {
     canvas.width = Math.round(width * ratio);
     canvas.height = Math.round(height * ratio);

@@ -5,7 +5,7 @@
  * Invariants
  * - The playhead follows every frame; the canvas is painted at most every `PAINT_EVERY_MS` while the run plays.
  * - During a drag, the playhead follows the pointer.
- * - The width is read on resize only, because reading it every frame would force a layout during rendering.
+ * - The size is read on resize only, because reading it every frame would force a layout during rendering.
  * - Playback does not make the focused slider speak: its value text changes only on pause or when the user moves it.
  */
 
@@ -50,7 +50,6 @@ export interface Probe {
 const PAINT_EVERY_MS = 80;
 const EDGE_PX = 10;
 const REACH_PX = 8;
-const TIP_WIDTH_MAX = 320;
 const US_PER_S = 1_000_000;
 
 export function createStripScene(elements: StripElements, store: RunStore, lanesMax: number): StripScene {
@@ -60,7 +59,7 @@ export function createStripScene(elements: StripElements, store: RunStore, lanes
   let paintedMs = Number.NEGATIVE_INFINITY;
   let painted: TimelineAssigns | undefined;
   let spokenSecond = -1;
-  let width = slider.clientWidth;
+  let { clientWidth: width, clientHeight: height } = canvas;
   const layOut = createLayout();
   let lanes: Lanes = { lanes: [], more: 0 };
 
@@ -79,7 +78,7 @@ export function createStripScene(elements: StripElements, store: RunStore, lanes
     painted = facts;
     lanes = layLanes(facts, lanesMax);
     const { axis, marks } = layOut(facts, width);
-    painter(canvas, { timeline: facts, axis, marks, lanes });
+    painter(canvas, { timeline: facts, axis, marks, lanes, width, height });
   };
   const schedule = (): void => {
     if (pending === 0) pending = requestAnimationFrame(paint);
@@ -108,7 +107,7 @@ export function createStripScene(elements: StripElements, store: RunStore, lanes
       if (facts !== painted) schedule();
     },
     repaint() {
-      width = slider.clientWidth;
+      ({ clientWidth: width, clientHeight: height } = canvas);
       paintedMs = Number.NEGATIVE_INFINITY;
       schedule();
     },
@@ -118,8 +117,8 @@ export function createStripScene(elements: StripElements, store: RunStore, lanes
       tip.hidden = probe === null;
       if (place === null || probe === null) return;
       tip.textContent = tipWords(probe);
-      const room = Math.max(0, slider.clientWidth - Math.min(TIP_WIDTH_MAX, tip.offsetWidth));
-      tip.style.left = `${Math.min(room, Math.max(0, place.x - 12))}px`;
+      // 100% is the tip's own width.
+      tip.style.transform = `translateX(clamp(0px, ${place.x - 12}px, ${width}px - 100%))`;
     },
   };
 }
