@@ -54,6 +54,22 @@ it("the requests of an added feature are drawn more often than their share of al
   expect(seedsWithOwn(parameters)).toBeGreaterThan(Math.max(35, 1.5 * seedsWithOwn({})));
 });
 
+it("a drawn outage does not recur, so none begins after the heal", () => {
+  const { world } = openRun("edge", 1, { isLean: true, checks: false });
+  const counts = Array.from({ length: 200 }, (_, seed) => {
+    const drawer = new RequestDrawer(
+      { seed, scenario: world.scenario, parameters: world.parameters },
+      8e6,
+      250e3,
+    );
+    return drawer.nextUs < Infinity ? drawer.injection(world)[0].arm(world)() : [];
+  })
+    .flat()
+    .filter(({ kind }) => kind === "intermittent_coverage")
+    .map(({ count }) => count);
+  expect(new Set(counts)).toEqual(new Set([1]));
+});
+
 it("a campaign fails a request that is never answered", () => {
   const options = optionsFor("letters", 1);
   const mute = {

@@ -72,6 +72,8 @@ export const ACTIONS: readonly ActionSpec[] = [
       numberField("count", "Outages", [1, 3, 1_000], { whole: true }),
     ],
     phrases: [{ words: "give {target} {count} outages of {offlineMs} ms, {onlineMs} ms apart" }],
+    // Further outages would begin after a campaign has healed the network, when the cluster must converge.
+    samples: [{ count: 1 }],
     apply(world, action, inputSeq) {
       const { target, offlineMs, onlineMs, count } = action;
       const after = (ms: number): number => world.nowUs + Math.round(ms * 1_000);
