@@ -47,8 +47,8 @@ const Plot = memo(
   (before, { isFrozen, width }) => isFrozen && width === before.width,
 );
 
-/** Each plot mounts in a task of its own, so that a page with a dozen of them stays responsive. */
-let lastTurn: Promise<void> = Promise.resolve();
+/** Each plot mounts in a task of its own, so that a page with a dozen of them stays responsive. One that is removed ends its turn. */
+let lastTurn: Promise<unknown> = Promise.resolve();
 
 function usePlots(isOnScreen: boolean): typeof Plots | "loading" | "failed" {
   const [plots, setPlots] = useState<typeof Plots | "loading" | "failed">("loading");
@@ -56,16 +56,16 @@ function usePlots(isOnScreen: boolean): typeof Plots | "loading" | "failed" {
   const isStarting = useRun((run) => run.events === 0 && run.playing) === true;
   useEffect(() => {
     if (isStarting || !isOnScreen) return undefined;
-    let isMounted = true;
-    lastTurn = lastTurn.then(async () => {
-      if (!isMounted) return;
+    const wanted = new AbortController();
+    const cancelled = new Promise((resolve) => wanted.signal.addEventListener("abort", resolve));
+    const load = async (): Promise<void> => {
+      if (wanted.signal.aborted) return;
       await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
       const loaded = await import("./plots/index.ts").catch(() => "failed" as const);
-      if (isMounted) setPlots(loaded);
-    });
-    return () => {
-      isMounted = false;
+      if (!wanted.signal.aborted) setPlots(loaded);
     };
+    lastTurn = lastTurn.then(() => Promise.race([load(), cancelled]));
+    return () => wanted.abort();
   }, [isStarting, isOnScreen]);
   return plots;
 }
