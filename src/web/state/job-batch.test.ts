@@ -1,20 +1,18 @@
 import { beforeEach, expect, it, vi } from "vitest";
 import { createJobBatch } from "./job-batch.ts";
 
-const workers = vi.hoisted(() => []);
+const workers = [];
 
-vi.mock("../../host/start-experiment-worker.ts", () => ({
-  startExperimentWorker() {
-    const worker = { isEnded: false, id: 0, hear: undefined };
-    workers.push(worker);
-    return {
-      post: ({ id }) => Object.assign(worker, { id }),
-      listen: (hear) => Object.assign(worker, { hear }),
-      onDeath() {},
-      end: () => Object.assign(worker, { isEnded: true }),
-    };
-  },
-}));
+function startWorker() {
+  const worker = { isEnded: false, id: 0, hear: undefined };
+  workers.push(worker);
+  return {
+    post: ({ id }) => Object.assign(worker, { id }),
+    listen: (hear) => Object.assign(worker, { hear }),
+    onDeath() {},
+    end: () => Object.assign(worker, { isEnded: true }),
+  };
+}
 
 beforeEach(() => {
   workers.length = 0;
@@ -26,7 +24,7 @@ const jobs = (...keys: string[]) => keys.map((key) => ({ key, title: `Job ${key}
 const finish = ({ id, hear }, result) => hear({ kind: "done", id, outcome: { result } });
 
 it("keeps the results of the other jobs when one fails, and then ends its workers", async () => {
-  const { store, start } = createJobBatch();
+  const { store, start } = createJobBatch(startWorker);
   const done = start(jobs("a", "b"));
   expect(store.getState().isRunning).toBe(true);
   workers[0].hear({ kind: "failed", id: workers[0].id, error: "no such run" });
@@ -41,7 +39,7 @@ it("keeps the results of the other jobs when one fails, and then ends its worker
 });
 
 it("a batch that is replaced reports no failure, and does not stop its successor", async () => {
-  const { store, start } = createJobBatch();
+  const { store, start } = createJobBatch(startWorker);
   const [first, second] = [start(jobs("a")), start(jobs("b"))];
   await first;
   expect(workers.map(({ isEnded }) => isEnded)).toEqual([true, false]);

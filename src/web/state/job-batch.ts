@@ -26,7 +26,9 @@ interface JobBatch<R> {
   stop(): void;
 }
 
-export function createJobBatch<R>(): JobBatch<R> {
+export function createJobBatch<R>(
+  startWorker: typeof startExperimentWorker = startExperimentWorker,
+): JobBatch<R> {
   const store = createStore<BatchState<R>>(() => ({ results: {}, isRunning: false, problem: null }));
   let current: ExperimentPool | undefined;
   function stop(): void {
@@ -37,7 +39,7 @@ export function createJobBatch<R>(): JobBatch<R> {
   }
   async function start(jobs: readonly BatchJob[]): Promise<void> {
     stop();
-    const pool = createExperimentPool(startExperimentWorker, poolSizeFor(navigator.hardwareConcurrency ?? 1));
+    const pool = createExperimentPool(startWorker, poolSizeFor(navigator.hardwareConcurrency ?? 1));
     current = pool;
     store.setState({ isRunning: true, problem: null });
     await Promise.all(
