@@ -130,12 +130,14 @@ function nodeLost(telling: Telling, isCrash: boolean): Plot {
   const { target } = note.record.action;
   const index = picture.nodes.findIndex(({ name }) => name === target);
   const who = index === note.leaderNode ? `The leader's machine, ${target},` : target;
+  // Without this, the election that an earlier fault caused would read as this fault's effect.
+  const when = note.leaderNode === undefined ? " while the cluster had no leader" : "";
   const wait = isCrash
     ? `${target} is declared lost`
     : "its lease ends, because a frozen node stays connected";
   return {
     label: `${target} ${isCrash ? "crashed" : "paused"}`,
-    sentence: `${who} ${isCrash ? "crashed" : "is paused"}.`,
+    sentence: `${who} ${isCrash ? "crashed" : "is paused"}${when}.`,
     chapters: [election(telling), failover(telling, [index], wait)],
   };
 }

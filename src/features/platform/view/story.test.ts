@@ -104,6 +104,16 @@ test("without a majority the story says that nobody can be elected", () => {
   expect(story()).toMatchObject({ tone: "bad", phase: null, text: expect.stringContaining("No majority") });
 });
 
+test("a crash during an election is not told as its cause", () => {
+  const follower = `n${((leader + 1) % 3) + 1}`;
+  inject({ kind: "crash_node", target: follower }, 10);
+  expect(story().text).toContain(`${follower} crashed.`);
+  run.restore(start);
+  inject({ kind: "crash_node", target: name }, 10);
+  inject({ kind: "crash_node", target: follower }, 10);
+  expect(story().text).toContain(`${follower} crashed while the cluster had no leader.`);
+});
+
 test("without distributed supervision the story promises no failover", () => {
   const early = new Run({ ...optionsFor("platform", 7, { ...LIGHT, stage: 3 }), checks: false });
   early.advance(1_500_000, Number.POSITIVE_INFINITY);
