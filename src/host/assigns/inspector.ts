@@ -36,6 +36,8 @@ export interface InspectorSection {
 
 export interface InspectorAction {
   readonly label: string;
+  /** Shown as a tooltip. */
+  readonly hint?: string;
   readonly key: string | null;
   readonly danger: boolean;
   readonly action: { readonly kind: string; readonly target: string; readonly [field: string]: unknown };

@@ -42,6 +42,7 @@ function Actions({ inspector }: { readonly inspector: InspectorAssigns }) {
           key={entry.label}
           variant={entry.danger ? "danger" : "plain"}
           shortcut={entry.key}
+          {...(entry.hint && { hint: entry.hint })}
           onPress={() => void session.actFromInspector(entry)}
         >
           {entry.label}

@@ -3,6 +3,7 @@
  * A name outlasts restarts and moves. The target `NAME.state` shows the plain process.
  */
 
+import type { ActionSet } from "../../../engine/world/faults/action-set.ts";
 import type { InspectorAction, InspectorAssigns, InspectorSection } from "../../../host/assigns/views.ts";
 import { textParam, type ViewExtension } from "../../../host/live-view.ts";
 import { inspectProcess } from "../../../host/views/inspect-process.ts";
@@ -33,7 +34,9 @@ export function createInspectorExtension(): ViewExtension<"inspector"> {
       gone: null,
       facts: factsOf(agent, readMetric(nodes)),
       sections: [votesSection(recentVotes(nodes, agent.agent)), appliedSection(agent)],
-      actions: [...lifecycleActions(agent), ...faultActions(process)],
+      actions: [...lifecycleActions(agent), ...faultActions(process)].map((entry) =>
+        explained(entry, run.world.actions),
+      ),
       why: process?.why ?? null,
     };
   };
@@ -82,4 +85,11 @@ function lifecycleActions({ agent, status }: AgentReading): readonly InspectorAc
 /** Suspending the process is a fault and suspending the agent is a request, so the labels must differ. */
 function faultActions(process: InspectorAssigns | null): readonly InspectorAction[] {
   return (process?.actions ?? []).map((entry) => ({ ...entry, label: `${entry.label} process` }));
+}
+
+/** Kill and Crash share one action kind, whose description fits only Kill. */
+function explained(entry: InspectorAction, actions: ActionSet): InspectorAction {
+  const { kind } = entry.action;
+  const hint = kind === "kill_process" ? undefined : actions.find(kind)?.what;
+  return hint === undefined ? entry : { ...entry, hint };
 }

@@ -115,6 +115,15 @@ describe("three seconds after the user's proposal", () => {
     expect(titles("n1")).toBeUndefined();
   });
 
+  test("the inspector says how suspending an agent differs from suspending its process", () => {
+    const { actions } = createInspectorExtension()(run, { target: "agent_01" }, context);
+    expect(Object.fromEntries(actions.map(({ label, hint }) => [label, hint]))).toMatchObject({
+      Suspend: expect.stringContaining("neither trains nor votes"),
+      "Suspend process": expect.stringContaining("wait in its mailbox"),
+      "Crash process": undefined,
+    });
+  });
+
   test("while playing, a page reads ten times a second; at once after a pause or new parameters", () => {
     let [nowMs, reads] = [0, 0];
     const read = createPacedReading(
