@@ -83,7 +83,8 @@ function captionOf(
   const cause = causeOf(own, parent);
   if (startStep !== null) return cause;
   if (isRunning) return `${cause}; starting again`;
-  return restart === "temporary" ? `${cause}; temporary, so never restarted` : `${cause}; not restarted`;
+  const outcome = restart === "temporary" ? "temporary, so its supervisor leaves it down" : "not restarted";
+  return `${cause}; ${outcome}`;
 }
 
 function causeOf(own: readonly RestartStep[], parent: Lane | undefined): string {

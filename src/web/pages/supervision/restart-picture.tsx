@@ -96,7 +96,7 @@ export function RestartPicture(props: RestartPictureProps): ReactNode {
 const POLICIES: Readonly<Record<string, string>> = {
   dynamic: "starts children on demand",
   permanent: "",
-  temporary: "temporary: never restarted",
+  temporary: "temporary: its supervisor leaves it down",
   transient: "transient: restarted if it crashes",
 };
 

@@ -62,7 +62,7 @@ export function restartHint(restart: string): string {
     case "transient":
       return "transient: restarted only after an abnormal exit";
     case "temporary":
-      return "temporary: never restarted";
+      return "temporary: its supervisor never restarts it";
     default:
       return restart;
   }
