@@ -112,6 +112,12 @@ export const PAGE_ENTRIES = Object.fromEntries(PAGES.map((page) => [page.id, pag
   Record<PageId, PageEntry>
 >;
 
+/** A page's name, after that of its entry in the navigation if it is a tab. */
+export function pathOf(id: PageId): string {
+  const { title, page = title } = PAGE_ENTRIES[id];
+  return page === title ? title : `${page} › ${title}`;
+}
+
 /** The page that a scenario opens on when the link names none. */
 export function firstPageOf(scenario: string): PageId {
   const opensWith = SUMMARIES.find(({ id }) => id === scenario)?.opensWith;

@@ -1,6 +1,6 @@
 /** The help sheet: what this is, every shortcut from the one table, and the switch that turns single keys off. */
 import { useEffect, useId, useRef } from "react";
-import { PAGE_ENTRIES, PAGE_IDS } from "../pages/index.ts";
+import { PAGE_ENTRIES, PAGE_IDS, pathOf } from "../pages/index.ts";
 import { uiStore, useUi } from "../state/hooks.ts";
 import { IconButton } from "../widgets/button.tsx";
 import type { GlyphKind, GlyphState } from "../widgets/glyph-shapes.ts";
@@ -57,9 +57,9 @@ export function HelpDialog() {
       </ul>
       <h3>Pages</h3>
       <dl className="help-list">
-        {PAGE_IDS.map((id) => (
+        {PAGE_IDS.toSorted((a, b) => pathOf(a).localeCompare(pathOf(b))).map((id) => (
           <div key={id}>
-            <dt>{PAGE_ENTRIES[id].title}</dt>
+            <dt>{pathOf(id)}</dt>
             <dd>{PAGE_ENTRIES[id].hint}</dd>
           </div>
         ))}

@@ -37,6 +37,13 @@ test("no two entries share a key, and each is written in the help sheet", () => 
   for (const entry of SHORTCUTS) expect(entry.text.length).toBeGreaterThan(3);
 });
 
+test("the help lists the pages' keys in order, and says under which entry a tab is", () => {
+  const listed = SHORTCUTS.filter(({ group }) => group === "Pages").map(
+    ({ face, text }) => `${face} ${text}`,
+  );
+  expect(listed.slice(1, 4)).toEqual(["1 Cluster › Topology", "2 Processes › Supervision", "3 Processes"]);
+});
+
 test("the keys of the design are all there", () => {
   const faces = SHORTCUTS.map((entry) => entry.face);
   for (const face of ["Space", "←", "→", "Shift ←", "Shift →", ",", ".", "[", "]", "F", "Ctrl/⌘ Z"])

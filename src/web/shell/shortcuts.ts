@@ -9,7 +9,7 @@
 
 import type { Transport } from "../../host/protocol.ts";
 import { toggleMeasure } from "../measure/measure-slot.tsx";
-import { PAGE_ENTRIES, PAGE_IDS, type PageId } from "../pages/index.ts";
+import { PAGE_ENTRIES, PAGE_IDS, type PageId, pathOf } from "../pages/index.ts";
 import { compareStore, toggleCompare, toggleGhosts } from "../state/compare-store.ts";
 import type { RunStore } from "../state/run-store.ts";
 import type { Session } from "../state/session.ts";
@@ -86,10 +86,10 @@ const TIME: readonly Shortcut[] = [
 
 const NAVIGATION: readonly Shortcut[] = [
   ...PAGE_IDS.flatMap((id: PageId): Shortcut | [] => {
-    const { key, title } = PAGE_ENTRIES[id];
+    const { key } = PAGE_ENTRIES[id];
     if (key === undefined) return [];
-    return { key, face: key, group: "Pages", text: title, run: ({ uiStore }) => setPage(uiStore, id) };
-  }),
+    return { key, face: key, group: "Pages", text: pathOf(id), run: ({ uiStore }) => setPage(uiStore, id) };
+  }).sort((a, b) => (a.key < b.key ? -1 : 1)),
   { key: "/", face: "/", group: "Pages", text: "Filter the page", run: focusFilter },
 ];
 
