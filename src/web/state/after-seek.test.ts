@@ -47,7 +47,7 @@ test("a held action does not wait for a worker that was lost during the seek", (
   const runStore = createRunStore();
   runStore.setState({ connection: { kind: "live" }, assigns: { run: { ...runFixture(), seekPercent: 10 } } });
   const act = vi.fn(async () => false);
-  void afterSeek(runStore, act);
+  void afterSeek({ runStore, uiStore: createUiStore() }, act);
   expect(act).not.toHaveBeenCalled();
   runStore.setState({ connection: { kind: "lost", cause: "It died.", lastEvents: [] } });
   expect(act).toHaveBeenCalledOnce();
@@ -58,7 +58,7 @@ test("an action held between the request for a run and the answer does not reach
   runStore.setState({ connection: { kind: "live" }, assigns: { run: { ...runFixture(), seekPercent: 10 } } });
   countOpenRequest(runStore);
   const act = vi.fn(async () => true);
-  const held = afterSeek(runStore, act);
+  const held = afterSeek({ runStore, uiStore: createUiStore() }, act);
   runStore.setState({ opened: { scenario: "pbft", seed: 7 } });
   runStore.setState({ assigns: { run: { ...runFixture(), seed: 7, seekPercent: null } } });
   expect(await held).toBe(false);

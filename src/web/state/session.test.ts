@@ -59,16 +59,18 @@ test("opening a run dismisses the refusals of the run before, and keeps the prob
   expect(texts(uiStore)).toEqual([]);
 });
 
-test("an action during a seek is given on arrival", async () => {
-  const { session, calls, runStore, show } = setUp();
+test("an action during a seek is given on arrival, and a notice says so until then", async () => {
+  const { session, calls, runStore, uiStore, show } = setUp();
   const crash = { kind: "crash_node", target: "n1" };
   runStore.setState({ connection: { kind: "live" } });
   show({ seekPercent: 10 });
   const kept = session.act(crash);
   show({ seekPercent: 90 });
   expect(named(calls, "act")).toEqual([]);
+  expect(texts(uiStore)).toEqual([expect.stringContaining("will be applied")]);
   show({ seekPercent: null });
   expect(await kept).toBe(true);
+  expect(texts(uiStore)).toEqual([]);
   expect(named(calls, "act")).toEqual([crash]);
 });
 

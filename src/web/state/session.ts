@@ -130,7 +130,7 @@ export function createSession(options: SessionOptions): Session {
     },
     setFeatures: async (features) =>
       (await import("./set-features.ts")).setFeatures(options, features, { open, report }),
-    act: (action, forUs) => afterSeek(runStore, async () => report(await client.act(action, forUs))),
+    act: (action, forUs) => afterSeek(options, async () => report(await client.act(action, forUs))),
     plan: async (coming) => report(await client.plan(coming)),
     actFromInspector: (entry) => session.act(entry.action as unknown as Action),
     transport: async (command) => void report(await client.transport(command)),
