@@ -108,22 +108,24 @@ export function PageComponent({
           <ConfusionMatrix predictions={detail.predictions} />
         </Details>
       ) : null}
-      <Details title="Recent votes">
-        <Card
-          title={`Votes of ${detail?.agent.agent ?? "the agent"}`}
-          hint="it trains with both values and compares its validation loss"
-        >
-          <Table
-            label="Recent votes"
-            columns={VOTE_COLUMNS}
-            rows={detail?.votes ?? []}
-            rowId={({ id }) => id}
-            selected={selection}
-            onSelect={({ id }) => select(id)}
-            empty="The agent has not been asked yet."
-          />
-        </Card>
-      </Details>
+      {detail === null ? null : (
+        <Details title="Recent votes">
+          <Card
+            title={`Votes of ${detail.agent.agent}`}
+            hint="it trains with both values and compares its validation loss"
+          >
+            <Table
+              label="Recent votes"
+              columns={VOTE_COLUMNS}
+              rows={detail.votes}
+              rowId={({ id }) => id}
+              selected={selection}
+              onSelect={({ id }) => select(id)}
+              empty="The agent has not been asked yet."
+            />
+          </Card>
+        </Details>
+      )}
     </Page>
   );
 }
