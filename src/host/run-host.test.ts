@@ -1,7 +1,8 @@
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { openHost } from "../dev/testkit/host-fixture.ts";
-import { type OpenRequest, PROTOCOL_VERSION } from "./protocol.ts";
+import { type OpenRequest, PROTOCOL_VERSION, VIEW_NOT_FETCHED } from "./protocol.ts";
 import { RunHost } from "./run-host.ts";
+import * as views from "./views/index.ts";
 
 const BASICS: OpenRequest = {
   scenario: "supervision-basics",
@@ -38,6 +39,16 @@ describe("run host", () => {
     expect(texts()).toContain("neu gestartet");
     expect(texts()).not.toContain("restarted");
     expect(page.run().headline).toMatch(/^Drei Supervisoren führen/);
+  });
+
+  test("refuses to mount a view whose code cannot be fetched", async () => {
+    const { host } = await opened();
+    const load = vi.spyOn(views, "loadView").mockRejectedValue(new Error("Failed to fetch"));
+    onTestFinished(() => load.mockRestore());
+    expect(await host.mount({ view: "inspector", params: {} })).toEqual({
+      ok: false,
+      error: VIEW_NOT_FETCHED,
+    });
   });
 
   test("agrees on the version, and refuses another in words", async () => {

@@ -114,6 +114,14 @@ describe("a process that is killed", () => {
     expect(told(run)).toMatch(/^agent_01 exited, and the cluster started a new copy on n1 .+ms later\.$/);
   });
 
+  test("is not credited with the new copy of another agent", () => {
+    const run = having("platform", 2_000_000, kill("agent_01"), 800_000);
+    const events = run.inputEffects.map((event) =>
+      event.name === "placement.copy_started" ? { ...event, data: { ...event.data, id: "agent_02" } } : event,
+    );
+    expect(outcomeOf(run.world, run.notes.at(-1), events).text).not.toContain("new copy");
+  });
+
   test("is not blamed for a supervisor elsewhere that gives up", () => {
     const run = having("supervision-strategies", 5_300_000, kill("temporary"), 500_000);
     expect(run.inputEffects.some(({ name }) => name === "otp.restart_intensity_reached")).toBe(true);

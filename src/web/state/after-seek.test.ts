@@ -5,7 +5,7 @@ import { afterSeek } from "./after-seek.ts";
 import { openMoment } from "./open-moment.ts";
 import { countOpenRequest, createRunStore } from "./run-store.ts";
 import { createSession } from "./session.ts";
-import { createUiStore } from "./ui-store.ts";
+import { addNotice, createUiStore } from "./ui-store.ts";
 
 const MOMENT = { scenario: "pbft", seed: 7, parameters: {}, defects: [], inputs: [], atUs: 0, hash: "" };
 
@@ -62,4 +62,15 @@ test("an action held between the request for a run and the answer does not reach
   runStore.setState({ opened: { scenario: "pbft", seed: 7 } });
   runStore.setState({ assigns: { run: { ...runFixture(), seed: 7, seekPercent: null } } });
   expect(await held).toBe(false);
+});
+
+test("dropped actions take their one notice with them, and leave the others", () => {
+  const [runStore, uiStore] = [createRunStore(), createUiStore()];
+  const texts = () => uiStore.getState().notices.map(({ text }) => text);
+  runStore.setState({ connection: { kind: "live" }, assigns: { run: { ...runFixture(), seekPercent: 10 } } });
+  addNotice(uiStore, "problem", "Another notice.");
+  for (const act of [vi.fn(), vi.fn()]) void afterSeek({ runStore, uiStore }, act);
+  expect(texts()).toEqual(["Another notice.", expect.stringContaining("will be applied")]);
+  countOpenRequest(runStore);
+  expect(texts()).toEqual(["Another notice."]);
 });

@@ -112,6 +112,9 @@ test("a crash during an election is not told as its cause", () => {
   inject({ kind: "crash_node", target: name }, 10);
   inject({ kind: "crash_node", target: follower }, 10);
   expect(story().text).toContain(`${follower} crashed while the cluster had no leader.`);
+  run.restore(start);
+  inject({ kind: "crash_node", target: name }, 10);
+  expect(story().text).toContain(`${name}, crashed.`);
 });
 
 test("without distributed supervision the story promises no failover", () => {
@@ -134,6 +137,7 @@ test("a hung service is found by its health check, and restarted once it is kill
   expect(labels()).toEqual(["config_server hangs", "Health check failed", "Monitor kills it", "Restart"]);
   inject({ kind: "kill_process", target: "n1:config_server", reason: "kill" }, 100);
   expect([labels(), story().tone]).toEqual([["config_server killed", "Restarted on n1"], "good"]);
+  expect(story().text).toContain("Its supervisor restarted it after");
 });
 
 test("a killed agent is marked as restarted", () => {
