@@ -9,7 +9,7 @@
  */
 
 import type { Node } from "../../engine/kernel/index.ts";
-import { describeAction } from "../../engine/world/input.ts";
+import { type Action, describeAction } from "../../engine/world/input.ts";
 import { readTree } from "../../engine/world/read-tree.ts";
 import { readTraffic } from "../../engine/world/traffic.ts";
 import type { World } from "../../engine/world/world.ts";
@@ -87,12 +87,22 @@ function complaintsOf(world: World): readonly Complaint[] {
 /** Every user's request ends as done or refused. A backlog is no fault while it shrinks. */
 export function unansweredIn(run: Run): readonly Complaint[] {
   const pending = outcomesOf(run).filter(({ status }) => status === "pending");
+  if (pending[0] !== undefined && awaitsVote(pending[0].action, run.world)) return [];
   return pending.slice(0, 1).map(({ number, atUs, action }) => ({
     checker: "converges_requests",
     key: `${number} of ${pending.length}`,
     graceUs: ANSWER_US,
     text: `"${describeAction(action, run.world.actions)}" at ${atUs / 1e6} s is neither done nor refused`,
   }));
+}
+
+/** The log defers a migration, and the requests behind it, while the agent owes a vote. `converges_proposals` bounds that wait. */
+function awaitsVote({ kind, target }: Action, { nodes }: World): boolean {
+  if (kind !== "migrate_agent") return false;
+  const isTarget = ({ agent }: { readonly agent: string }): boolean => agent === target;
+  return readVariables(nodes).proposals.some(
+    ({ state, electorate, votes }) => state === "open" && electorate.some(isTarget) && !votes.some(isTarget),
+  );
 }
 
 /** Every signal that was sent is delivered, lost or in flight. */

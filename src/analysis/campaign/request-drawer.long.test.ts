@@ -1,6 +1,8 @@
 import { expect, it } from "vitest";
 import { SCENARIOS } from "../../catalog/scenarios.ts";
 import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { outcomesOf } from "../run/input-outcomes.ts";
+import { Run } from "../run/run.ts";
 import { RequestDrawer, requestsOf } from "./request-drawer.ts";
 import { replaySeed, runSeed } from "./seed-run.ts";
 
@@ -93,6 +95,23 @@ it("a campaign fails a request that is never answered", () => {
     ).violation;
   expect(violationWith(true)).toMatchObject({ checker: "converges_requests" });
   expect(violationWith(false)).toBeUndefined();
+});
+
+it("a migration may wait for its agent's vote, and ends with the proposal", () => {
+  const options = { ...optionsFor("weighted-voting", 20), defects: [], faultsUs: 8e6, healthyUs: 6e6 };
+  const faults = [
+    { atUs: 566_381, action: { kind: "crash_node", target: "n2", storage: "lost_unsynced" } },
+    { atUs: 1_554_879, action: { kind: "crash_node", target: "n3", storage: "corrupt" } },
+    { atUs: 1_742_498, action: { kind: "migrate_agent", target: "agent_01", to: ["n3"] } },
+  ];
+  const { violation, inputs } = replaySeed(options, faults);
+  expect(violation).toBeUndefined();
+  const run = new Run({ ...options, inputs });
+  const pendingAt = (us: number) => {
+    run.advance(us, Infinity);
+    return outcomesOf(run).find(({ status }) => status === "pending")?.action.kind;
+  };
+  expect([pendingAt(12e6), pendingAt(13e6)]).toEqual(["migrate_agent", undefined]);
 });
 
 it("a campaign gives requests in some seeds, and faults alone in the others", () => {
