@@ -48,3 +48,21 @@ test("a drawn digit is answered, the leader dies, and the same crash replays bes
   await expect(page.getByRole("button", { name: "3-minute demo" })).toBeFocused();
   await expect(page).toHaveURL(new RegExp(`:kill:${leader}`));
 });
+
+test("after the demo, the run that it replaced comes back with its interventions", async ({ page }) => {
+  await openPage(page, "");
+  await page.getByRole("button", { name: "Crash the leader's machine" }).click(SLOW);
+  await expect(page).toHaveURL(/:kill:n\d/);
+  await page.keyboard.press("s");
+  await waitForRun(page, (run) => !run.playing);
+  const before = await readRun(page);
+  await page.getByRole("button", { name: "3-minute demo" }).click();
+  await expect(page.locator(".demo-caption")).toContainText("Draw one digit", SLOW);
+  await expect(page).not.toHaveURL(/:kill:n\d/);
+  await page.keyboard.press("Escape");
+  await page.getByRole("button", { name: "Back to my run" }).click();
+  await expect(page).toHaveURL(/:kill:n\d/, SLOW);
+  await expect.poll(() => readRun(page), SLOW).toMatchObject({ nowUs: before?.nowUs, hash: before?.hash });
+  await expect(page.getByRole("navigation", { name: "Pages" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Back to my run" })).toHaveCount(0);
+});

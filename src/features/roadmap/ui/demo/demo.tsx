@@ -15,6 +15,7 @@ import { useRecordings } from "../replay/use-recordings.ts";
 import { captionOf } from "./captions.ts";
 import { crashIn, createDirector, type Director } from "./director.ts";
 import { NotesWindow, useNotesPlace } from "./notes-window.tsx";
+import { rememberRun } from "./replaced-run.ts";
 import { STEPS, type StepId } from "./steps.ts";
 import { type Pace, usePace } from "./use-pace.ts";
 import "./demo.css";
@@ -37,6 +38,7 @@ export function Demo(): ReactNode {
   const { id, title, notes, spotlight, subject, seconds } = STEPS[index] ?? STEPS[0];
   const director = useRef<Director>(null);
   const bar = useRef<HTMLElement>(null);
+  useEffect(() => rememberRun(session), [session]);
   useEffect(() => {
     director.current = createDirector(session);
     bar.current?.focus();
@@ -112,7 +114,7 @@ function Controls({
         onPress={() => turn(1)}
       />
       <IconButton
-        label="End the demo and keep the run"
+        label="End the demo and keep its run"
         shortcut="Esc"
         icon={<Icon name="close" />}
         onPress={end}
