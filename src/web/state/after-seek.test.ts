@@ -74,3 +74,15 @@ test("dropped actions take their one notice with them, and leave the others", ()
   countOpenRequest(runStore);
   expect(texts()).toEqual(["Another notice."]);
 });
+
+test("the notice's button cancels every waiting action", async () => {
+  const [runStore, uiStore] = [createRunStore(), createUiStore()];
+  runStore.setState({ connection: { kind: "live" }, assigns: { run: { ...runFixture(), seekPercent: 10 } } });
+  const act = vi.fn(async () => true);
+  const held = [afterSeek({ runStore, uiStore }, act), afterSeek({ runStore, uiStore }, act)];
+  uiStore.getState().notices[0].action.press();
+  expect(uiStore.getState().notices).toEqual([]);
+  runStore.setState({ assigns: { run: { ...runFixture(), seekPercent: null } } });
+  expect(await Promise.all(held)).toEqual([false, false]);
+  expect(act).not.toHaveBeenCalled();
+});
