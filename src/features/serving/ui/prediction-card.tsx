@@ -15,6 +15,7 @@ import { DrawingPad } from "./drawing-pad.tsx";
 import { firstAnswerText, resultText, statusOf } from "./prediction-status.ts";
 import { RowInput } from "./row-input.tsx";
 import "./prediction-card.css";
+import "./prediction-card-narrow.css";
 
 interface PredictionCardProps {
   readonly prediction: PredictionAssigns;
