@@ -113,6 +113,8 @@ function plotOf(telling: Telling, action: Action): Plot | undefined {
         ...opening(`${process} killed`, restart(telling), election(telling)),
         sentence: `${process} was killed.`,
       };
+    case "exit_process":
+      return opening(`${process} exited`, restart(telling), election(telling));
     case "hang_process":
     case "suspend_process":
       return opening(`${process} hangs`, election(telling), hang(telling));
@@ -130,14 +132,17 @@ function nodeLost(telling: Telling, isCrash: boolean): Plot {
   const { target } = note.record.action;
   const index = picture.nodes.findIndex(({ name }) => name === target);
   const who = index === note.leaderNode ? `The leader's machine, ${target},` : target;
-  // Without this, the election that an earlier fault caused would read as this fault's effect.
+  // Without these, the effects of an earlier fault would read as this one's.
   const when = note.leaderNode === undefined ? " while the cluster had no leader" : "";
+  const others = picture.nodes.flatMap(({ status }, node) => (status !== "up" && node !== index ? node : []));
+  const also =
+    others.length === 0 ? "" : ` ${nodesText(others)} ${others.length === 1 ? "is" : "are"} also out.`;
   const wait = isCrash
     ? `${target} is declared lost`
     : "its lease ends, because a frozen node stays connected";
   return {
     label: `${target} ${isCrash ? "crashed" : "paused"}`,
-    sentence: `${who} ${isCrash ? "crashed" : "is paused"}${when}.`,
+    sentence: `${who} ${isCrash ? "crashed" : "was paused"}${when}.${also}`,
     chapters: [election(telling), failover(telling, [index], wait)],
   };
 }

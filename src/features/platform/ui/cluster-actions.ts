@@ -53,7 +53,7 @@ export function otherFaults(
     },
     {
       title: "Kill an agent",
-      description: "Its supervisor has to restart it",
+      description: "The cluster has to start a new copy",
       action:
         agent &&
         on(agent.node, (name) => ({ kind: "kill_process", target: `${name}:${agent.name}`, reason: "kill" })),

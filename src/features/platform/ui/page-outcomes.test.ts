@@ -76,7 +76,9 @@ test("Processes, opened after a crash, draws that part of the tree", () => {
   );
   expect(lanes.length).toBeLessThan(10);
   after(1, { kind: "kill_process", target: "n2:agent_02", reason: "kill" });
-  expect(lastRestart().text).toMatch(/^agent_02 on n2 crashed .* was asked to start a new one/);
+  expect(lastRestart().text).toMatch(
+    /^agent_02 on n2 crashed .* the distributed supervisor had placed_children start/,
+  );
 });
 
 test("Health tells a hang at once, then its effect, then the recovery", () => {

@@ -26,11 +26,12 @@ export function createInspectorExtension(): ViewExtension<"inspector"> {
     if (agent === undefined) return {};
     const process = agent.pid === null ? null : inspectProcess({ run, driving, params, timeline }, agent.pid);
     if (process !== null && target.endsWith(RAW)) return { ...process, target };
+    const isSuspended = process?.actions.some(({ action }) => action.kind === "resume_process");
     return {
       target,
       kind: "process",
       title: agent.agent,
-      subtitle: `agent, ${agent.status}`,
+      subtitle: `agent, ${agent.status}${isSuspended ? "; its process is suspended" : ""}`,
       gone: null,
       facts: factsOf(agent, readMetric(nodes)),
       sections: [votesSection(recentVotes(nodes, agent.agent)), appliedSection(agent)],

@@ -111,7 +111,7 @@ test("a crash during an election is not told as its cause", () => {
   run.restore(start);
   inject({ kind: "crash_node", target: name }, 10);
   inject({ kind: "crash_node", target: follower }, 10);
-  expect(story().text).toContain(`${follower} crashed while the cluster had no leader.`);
+  expect(story().text).toContain(`${follower} crashed while the cluster had no leader. ${name} is also out.`);
   run.restore(start);
   inject({ kind: "crash_node", target: name }, 10);
   expect(story().text).toContain(`${name}, crashed.`);
@@ -138,6 +138,11 @@ test("a hung service is found by its health check, and restarted once it is kill
   inject({ kind: "kill_process", target: "n1:config_server", reason: "kill" }, 100);
   expect([labels(), story().tone]).toEqual([["config_server killed", "Restarted on n1"], "good"]);
   expect(story().text).toContain("Its supervisor restarted it after");
+});
+
+test("an agent that exits is told like one that is killed", () => {
+  inject({ kind: "exit_process", target: "n1:agent_01", reason: "normal" }, 800);
+  expect(story().text).toMatch(/^agent_01 exited\. The cluster started a new copy after/);
 });
 
 test("a killed agent is marked as restarted", () => {

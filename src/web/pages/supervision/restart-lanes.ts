@@ -126,10 +126,11 @@ export function restartOutcome(lanes: readonly Lane[], restart: Restart, place =
     return first.isRunning
       ? { tone: "pending", text: `${crash}, and ${chief} is starting it again.` }
       : { tone: "warning", text: `${crash}, and ${chief} has not restarted it.${loss}` };
+  const asker = chief === "placed_children" ? "the distributed supervisor" : "another process";
   if (restart.steps.findLast(isRestart)?.budget === null)
     return {
       tone: "good",
-      text: `${crash}. It is temporary, but ${chief} was asked to start a new one, which ran ${formatDuration(restart.tookUs)} later.`,
+      text: `${crash}. It is temporary, but ${asker} had ${chief} start a new one, which ran ${formatDuration(restart.tookUs)} later.`,
     };
   const back = others.filter(({ startStep }) => startStep !== null);
   const whom = back.length === 0 ? "only it" : `it together with ${namesOf(back)}`;
