@@ -37,7 +37,7 @@ test("panels open beside Compare, and Measure gives way to what is opened after 
 test("on a phone the menu closes when a panel is chosen in it", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openAtRest(page);
-  const more = page.getByRole("button", { name: "About this run" });
+  const more = page.getByRole("button", { name: "Menu" });
   await more.click();
   await page.getByRole("menuitem", { name: "Compare" }).click();
   await expect(compare(page)).toBeVisible();

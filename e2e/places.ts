@@ -110,7 +110,7 @@ const menu = (name: string): Place => ({
   open: (page) =>
     page
       .getByRole("banner")
-      .getByRole("button", { name: new RegExp(`^(${name}|About this run)$`) })
+      .getByRole("button", { name: new RegExp(`^(${name}|Menu)$`) })
       .click(),
   sign: (page) => page.getByRole("menu"),
   leaveKey: "Escape",

@@ -115,11 +115,11 @@ export interface CarriedParameters {
   readonly resets: readonly string[];
 }
 
-/** A page mounts its view with parameters (filters, sort, selection …). */
 /** The refusal of a mount whose code could not be fetched. */
 export const VIEW_NOT_FETCHED =
   "Part of the page could not be loaded. Check the connection and reload the page.";
 
+/** A page mounts its view with parameters (filters, sort, selection …). */
 export interface MountRequest {
   readonly view: ViewName;
   readonly params: Readonly<Record<string, unknown>>;

@@ -55,7 +55,7 @@ export function HelpDialog() {
           </li>
         ))}
       </ul>
-      <h3>Pages</h3>
+      <h3>What the pages show</h3>
       <dl className="help-list">
         {PAGE_IDS.toSorted((a, b) => pathOf(a).localeCompare(pathOf(b))).map((id) => (
           <div key={id}>

@@ -94,7 +94,7 @@ const NAVIGATION: readonly Shortcut[] = [
 ];
 
 const SELECTION: readonly Shortcut[] = [
-  pressing("k", "Kill the selected process or node"),
+  pressing("k", "Kill the selected process, or a node’s consensus process"),
   pressing("p", "Pause, suspend or resume it"),
   pressing("x", "Crash the selected node, or restart it"),
   pressing("c", "Cut or heal the selected link, or isolate the node"),

@@ -36,7 +36,7 @@ export function TopBar(): ReactNode {
       </PopoverButton>
       <div className="top-bar-tools">
         {isNarrow ? (
-          <PopoverButton label="About this run" overlay="allTools" isMenu={true} className="icon-button">
+          <PopoverButton label="Menu" overlay="allTools" isMenu={true} className="icon-button">
             <Icon name="menu" />
           </PopoverButton>
         ) : (
