@@ -13,6 +13,7 @@ import { type Action, describeAction } from "../../engine/world/input.ts";
 import { readTree } from "../../engine/world/read-tree.ts";
 import { readTraffic } from "../../engine/world/traffic.ts";
 import type { World } from "../../engine/world/world.ts";
+import { wouldForfeitVote } from "../../platform/cluster/index.ts";
 import { readServices } from "../../platform/foundation/checkers/index.ts";
 import { isVoter, readLeader, readServer } from "../../platform/foundation/consensus/index.ts";
 import { readAgent, readDirectory } from "../../platform/mabeam/agents/index.ts";
@@ -28,6 +29,8 @@ export interface Complaint {
   readonly key: string;
   /** How long the complaint may persist in a healthy world, in µs. */
   readonly graceUs: number;
+  /** The system waits by design, so the time since the last check does not count. */
+  readonly isPaused?: boolean;
   readonly text: string;
 }
 
@@ -49,16 +52,19 @@ export class Convergence {
   /** Checkers that were overdue, but that the scenario is configured to break. */
   readonly expectedFailures = new Set<string>();
   #sinceUs = new Map<string, number>();
+  #lookedUs = 0;
 
   /** Checks the world and returns the first overdue complaint. */
   look(world: World, more: readonly Complaint[] = []): Complaint | undefined {
     const { nowUs } = world;
     const before = this.#sinceUs;
+    const passedUs = nowUs - this.#lookedUs;
+    this.#lookedUs = nowUs;
     this.#sinceUs = new Map();
     let worst: Complaint | undefined;
     for (const complaint of [...complaintsOf(world), ...more]) {
       const key = `${complaint.checker} ${complaint.key}`;
-      const sinceUs = before.get(key) ?? nowUs;
+      const sinceUs = Math.min(nowUs, (before.get(key) ?? nowUs) + (complaint.isPaused ? passedUs : 0));
       this.#sinceUs.set(key, sinceUs);
       if (nowUs - sinceUs <= complaint.graceUs) continue;
       if (world.scenario.whyExpected?.(complaint.checker, world.nodes) === undefined) worst ??= complaint;
@@ -87,22 +93,20 @@ function complaintsOf(world: World): readonly Complaint[] {
 /** Every user's request ends as done or refused. A backlog is no fault while it shrinks. */
 export function unansweredIn(run: Run): readonly Complaint[] {
   const pending = outcomesOf(run).filter(({ status }) => status === "pending");
-  if (pending[0] !== undefined && awaitsVote(pending[0].action, run.world)) return [];
   return pending.slice(0, 1).map(({ number, atUs, action }) => ({
     checker: "converges_requests",
     key: `${number} of ${pending.length}`,
     graceUs: ANSWER_US,
+    isPaused: awaitsVote(action, run.world),
     text: `"${describeAction(action, run.world.actions)}" at ${atUs / 1e6} s is neither done nor refused`,
   }));
 }
 
 /** The log defers a migration, and the requests behind it, while the agent owes a vote. `converges_proposals` bounds that wait. */
-function awaitsVote({ kind, target }: Action, { nodes }: World): boolean {
-  if (kind !== "migrate_agent") return false;
-  const isTarget = ({ agent }: { readonly agent: string }): boolean => agent === target;
-  return readVariables(nodes).proposals.some(
-    ({ state, electorate, votes }) => state === "open" && electorate.some(isTarget) && !votes.some(isTarget),
-  );
+function awaitsVote(action: Action, { nodes }: World): boolean {
+  if (action.kind !== "migrate_agent") return false;
+  const node = nodes.findIndex(({ name }) => name === action.to[0]);
+  return wouldForfeitVote(readVariables(nodes), { agent: action.target, node });
 }
 
 /** Every signal that was sent is delivered, lost or in flight. */

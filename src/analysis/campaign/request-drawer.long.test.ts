@@ -1,8 +1,11 @@
 import { expect, it } from "vitest";
 import { SCENARIOS } from "../../catalog/scenarios.ts";
 import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { giveInput } from "../../engine/world/give-input.ts";
+import { readVariables } from "../../platform/mabeam/variables/index.ts";
 import { outcomesOf } from "../run/input-outcomes.ts";
 import { Run } from "../run/run.ts";
+import { Convergence, unansweredIn } from "./convergence.ts";
 import { RequestDrawer, requestsOf } from "./request-drawer.ts";
 import { replaySeed, runSeed } from "./seed-run.ts";
 
@@ -112,6 +115,47 @@ it("a migration may wait for its agent's vote, and ends with the proposal", () =
     return outcomesOf(run).find(({ status }) => status === "pending")?.action.kind;
   };
   expect([pendingAt(12e6), pendingAt(13e6)]).toEqual(["migrate_agent", undefined]);
+});
+
+it("only a migration whose agent owes a vote on an open proposal is exempt", () => {
+  const run = openRun("platform", 42, { checks: false });
+  run.advance(1_000_000, Infinity);
+  const owing = "agent_01";
+  giveInput(run.world, { kind: "suspend_process", target: `n1:${owing}` });
+  giveInput(run.world, { kind: "propose", target: "batch_size", value: 128 });
+  const stepUntil = (isReached) => {
+    while (!readVariables(run.world.nodes).proposals.some(isReached) && run.world.nowUs < 20e6)
+      run.advance(run.world.nowUs + 1_000, Infinity);
+    return readVariables(run.world.nodes).proposals.find(isReached);
+  };
+  const isExempt = (...actions) => {
+    const notes = actions.map((action, number) => ({ number, record: { atUs: 0, action } }));
+    const reports = { about: () => undefined };
+    return unansweredIn({ world: run.world, notes, skipped: [], reports })[0].isPaused;
+  };
+  const migrate = (target) => ({ kind: "migrate_agent", target, to: ["n2"] });
+  const { id, votes } = stepUntil(({ state, votes }) => state === "open" && votes.length > 0);
+  const stop = { kind: "stop_agent", target: owing };
+  expect(isExempt(migrate(owing), stop)).toBe(true);
+  expect(isExempt(stop, migrate(owing))).toBe(false);
+  expect(isExempt(migrate(votes[0].agent))).toBe(false);
+  expect(isExempt(migrate("agent_99"))).toBe(false);
+  expect(isExempt({ ...migrate(owing), to: ["n1"] })).toBe(false);
+  const ended = stepUntil((one) => one.id === id && one.state !== "open");
+  expect(ended.votes.map(({ agent }) => agent)).not.toContain(owing);
+  expect(isExempt(migrate(owing))).toBe(false);
+});
+
+it("a wait by design pauses a complaint's clock, and does not reset it", () => {
+  const run = openRun("letters", 1);
+  const convergence = new Convergence();
+  const isOverdue = [false, false, true, true, false, false].map((isPaused, second) => {
+    run.advance((second + 1) * 1e6, Infinity);
+    return (
+      convergence.look(run.world, [{ checker: "c", key: "", graceUs: 2e6, text: "", isPaused }]) !== undefined
+    );
+  });
+  expect(isOverdue).toEqual([false, false, false, false, false, true]);
 });
 
 it("a campaign gives requests in some seeds, and faults alone in the others", () => {

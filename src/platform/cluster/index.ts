@@ -53,6 +53,7 @@ export { stateOn } from "./foundation/read-health.ts";
 export { FOUNDATION_SERVICES } from "./foundation/supervisor.ts";
 export type { AgentState, Evaluation, RoleWork } from "./model/agent-state.ts";
 export { resumesFromReplica } from "./model/checkers.ts";
+export { wouldForfeitVote } from "./model/deferrals.ts";
 export { PLATFORM_EVENTS } from "./model/events.ts";
 export { MAX_LEARNING_RATE } from "./model/hyperparameters.ts";
 export { publishAsAgent } from "./model/publish.ts";

@@ -2,7 +2,7 @@
 
 import { childOf } from "../../foundation/distributed-supervision/index.ts";
 import { nextStatus } from "../../mabeam/agents/index.ts";
-import { agentOf, agentsUp } from "../../mabeam/variables/index.ts";
+import { agentOf, agentsUp, type VariablesState } from "../../mabeam/variables/index.ts";
 import type { LifecycleRequest } from "./requests.ts";
 import { memberOf, statusOf, type TeamState } from "./roster.ts";
 
@@ -17,7 +17,10 @@ export function isPremature(state: TeamState, request: LifecycleRequest): boolea
 }
 
 /** Only the incarnation in the electorate may vote, and a move ends it. */
-function wouldForfeitVote(state: TeamState, { agent, node }: { agent: string; node: number }): boolean {
+export function wouldForfeitVote(
+  state: VariablesState,
+  { agent, node }: { agent: string; node: number },
+): boolean {
   const running = agentOf(state, agent);
   if (running?.isUp !== true || running.node === node) return false;
   return state.proposals.some(
