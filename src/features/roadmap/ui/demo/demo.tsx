@@ -113,12 +113,7 @@ function Controls({
         icon={<Icon name="chevronRight" />}
         onPress={() => turn(1)}
       />
-      <IconButton
-        label="End the demo and keep its run"
-        shortcut="Esc"
-        icon={<Icon name="close" />}
-        onPress={end}
-      />
+      <IconButton label="End the demo" shortcut="Esc" icon={<Icon name="close" />} onPress={end} />
     </div>
   );
 }
