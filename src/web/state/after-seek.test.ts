@@ -75,11 +75,13 @@ test("dropped actions take their one notice with them, and leave the others", ()
   expect(texts()).toEqual(["Another notice."]);
 });
 
-test("the notice's button cancels every waiting action", async () => {
+test("the notice's button cancels every waiting action, also one whose notice was dismissed", async () => {
   const [runStore, uiStore] = [createRunStore(), createUiStore()];
   runStore.setState({ connection: { kind: "live" }, assigns: { run: { ...runFixture(), seekPercent: 10 } } });
   const act = vi.fn(async () => true);
-  const held = [afterSeek({ runStore, uiStore }, act), afterSeek({ runStore, uiStore }, act)];
+  const held = [afterSeek({ runStore, uiStore }, act)];
+  uiStore.setState({ notices: [] });
+  held.push(afterSeek({ runStore, uiStore }, act));
   uiStore.getState().notices[0].action.press();
   expect(uiStore.getState().notices).toEqual([]);
   runStore.setState({ assigns: { run: { ...runFixture(), seekPercent: null } } });

@@ -1,12 +1,19 @@
 /** Holds back an action during a seek, because the worker refuses inputs until it has arrived. */
 
 import { isSameRunAs, type RunState, type RunStore } from "./run-store.ts";
-import { addNotice, dismissNotice, type Notice, type UiStore } from "./ui-store.ts";
+import { addNotice, dismissNotice, type UiStore } from "./ui-store.ts";
 
 const isSeeking = ({ assigns, connection }: RunState): boolean =>
   connection.kind === "live" && assigns.run?.seekPercent != null;
 
 const WAITING = "Your action will be applied where the replay stops.";
+
+/** Each function ends the wait of one action. They all share one notice. */
+const waiting = new Set<(isWanted: boolean) => void>();
+
+function cancelAll(): void {
+  for (const end of waiting) end(false);
+}
 
 /** Calls `act` at once, or when the seek has ended. Resolves to false, without the call, if the user cancels or opens a run first. */
 export function afterSeek(
@@ -18,25 +25,15 @@ export function afterSeek(
   return new Promise((resolve) => {
     const end = (isWanted: boolean): void => {
       stop();
-      removeNotice(uiStore);
+      waiting.delete(end);
+      for (const { id, text } of uiStore.getState().notices) if (text === WAITING) dismissNotice(uiStore, id);
       resolve(isWanted && act());
     };
     const stop = runStore.subscribe((state) => {
       const isSameRun = isSameRunAs(before, state);
       if (!isSameRun || !isSeeking(state)) end(isSameRun);
     });
-    // All waiting actions share one notice, whose button cancels them all.
-    const earlier = removeNotice(uiStore);
-    const press = (): void => {
-      earlier?.action?.press();
-      end(false);
-    };
-    addNotice(uiStore, "info", WAITING, { label: "Cancel", press });
+    waiting.add(end);
+    addNotice(uiStore, "info", WAITING, { label: "Cancel", press: cancelAll });
   });
-}
-
-function removeNotice(uiStore: UiStore): Notice | undefined {
-  const notice = uiStore.getState().notices.find(({ text }) => text === WAITING);
-  if (notice !== undefined) dismissNotice(uiStore, notice.id);
-  return notice;
 }
