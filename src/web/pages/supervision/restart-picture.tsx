@@ -68,7 +68,7 @@ export function RestartPicture(props: RestartPictureProps): ReactNode {
                   {lane.label}
                 </label>
               </span>
-              <small>{policyOf(lane)}</small>
+              <small title={policyOf(lane)}>{policyOf(lane)}</small>
             </div>
             <Lifeline
               key={restart?.id}
