@@ -137,13 +137,17 @@ function nodeLost(telling: Telling, isCrash: boolean): Plot {
   const others = picture.nodes.flatMap(({ status }, node) => (status !== "up" && node !== index ? node : []));
   const also =
     others.length === 0 ? "" : ` ${nodesText(others)} ${others.length === 1 ? "is" : "are"} also out.`;
+  const isStranding = (node: number): boolean =>
+    picture.nodes[node]?.status === "down" &&
+    picture.agents.some((one) => one.node === node && one.status !== "stopped");
+  const absent = [index, ...(isCrash ? others.filter(isStranding) : [])];
   const wait = isCrash
-    ? `${target} is declared lost`
+    ? `${nodesText(absent)} ${absent.length === 1 ? "is" : "are"} declared lost`
     : "its lease ends, because a frozen node stays connected";
   return {
     label: `${target} ${isCrash ? "crashed" : "paused"}`,
     sentence: `${who} ${isCrash ? "crashed" : "was paused"}${when}.${also}`,
-    chapters: [election(telling), failover(telling, [index], wait)],
+    chapters: [election(telling), failover(telling, absent, wait)],
   };
 }
 

@@ -31,7 +31,7 @@ export function createInspectorExtension(): ViewExtension<"inspector"> {
       target,
       kind: "process",
       title: agent.agent,
-      subtitle: `agent, ${agent.status}${isSuspended ? "; its process is suspended" : ""}`,
+      subtitle: `agent, ${agent.status}${isSuspended ? "; its process handles no messages" : ""}`,
       gone: null,
       facts: factsOf(agent, readMetric(nodes)),
       sections: [votesSection(recentVotes(nodes, agent.agent)), appliedSection(agent)],

@@ -9,6 +9,7 @@ import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
 import type { Action } from "../../../engine/world/input.ts";
 import { faultSpansOf } from "../../../host/views/fault-spans.ts";
+import { createInspectorExtension } from "./inspect-agent.ts";
 
 const LIGHT = { nodes: 3, agentsPerNode: 1, taskEveryMs: 2_000, trialEveryTasks: 0 };
 
@@ -143,6 +144,37 @@ test("a hung service is found by its health check, and restarted once it is kill
 test("an agent that exits is told like one that is killed", () => {
   inject({ kind: "exit_process", target: "n1:agent_01", reason: "normal" }, 800);
   expect(story().text).toMatch(/^agent_01 exited\. The cluster started a new copy after/);
+});
+
+test("after two crashes the story counts the agents of both nodes", () => {
+  const five = new Run({ ...optionsFor("platform", 7, { ...LIGHT, nodes: 5 }), checks: false });
+  five.advance(1_500_000, Number.POSITIVE_INFINITY);
+  const [first, second] = [0, 1, 2]
+    .filter((node) => node !== readClusterPicture(five).leader)
+    .map((node) => `n${node + 1}`);
+  for (const target of [first, second]) giveInput(five.world, { kind: "crash_node", target });
+  five.advance(1_600_000, Number.POSITIVE_INFINITY);
+  expect(readStory(five, readClusterPicture(five))?.text).toContain(
+    `2 agents will move only when ${first} and ${second} are declared lost.`,
+  );
+});
+
+test("an earlier pause is told as an outage, until the node is resumed", () => {
+  inject({ kind: "pause_node", target: "n1" }, 10);
+  expect(story().text).not.toContain("also out");
+  inject({ kind: "crash_node", target: "n2" }, 10);
+  expect(story().text).toContain(". n1 is also out.");
+  inject({ kind: "resume_node", target: "n1" }, 10);
+  inject({ kind: "crash_node", target: "n3" }, 10);
+  expect(story().text).toContain(". n2 is also out.");
+});
+
+test("an agent's inspector mentions its process only while that is suspended", () => {
+  const subtitle = () =>
+    createInspectorExtension()(run, { target: "agent_01" }, { driving: { playing: false } }).subtitle;
+  expect(subtitle()).toBe("agent, running");
+  inject({ kind: "suspend_process", target: "n1:agent_01" }, 10);
+  expect(subtitle()).toBe("agent, running; its process handles no messages");
 });
 
 test("a killed agent is marked as restarted", () => {
