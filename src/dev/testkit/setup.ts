@@ -4,7 +4,7 @@
 // pinned, so that a failure is the same failure everywhere; FAST_CHECK_SEED and FAST_CHECK_RUNS widen the search.
 // A test that asked for a DOM (`// @vitest-environment happy-dom` on its first line) gets an empty page each time.
 import fc from "fast-check";
-import { afterEach, expect } from "vitest";
+import { afterAll, afterEach, expect, vi } from "vitest";
 import { installGerman } from "../../analysis/narration/translations.ts";
 import { computeInSimd } from "../../host/simd/compute-in-simd.ts";
 import { accumulateIn } from "../../platform/mabeam/boosting/index.ts";
@@ -28,6 +28,9 @@ fc.configureGlobal({
 
 // Test files share their modules, so without this a file would depend on which one ran before it.
 installGerman(undefined);
+
+// An import that a file's teardown interrupts fails, and stays failed in the shared module cache.
+afterAll(() => vi.dynamicImportSettled());
 
 // Runs train with SIMD, as they do in the product. The plain arithmetic is its reference, and keeps its own tests.
 if (/\/(mabeam\/(learning|boosting)|host\/simd)\//.test(expect.getState().testPath ?? "")) {

@@ -61,6 +61,7 @@ function usePlots(isOnScreen: boolean): typeof Plots | "loading" | "failed" {
     const load = async (): Promise<void> => {
       if (wanted.signal.aborted) return;
       await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+      if (wanted.signal.aborted) return;
       const loaded = await import("./plots/index.ts").catch(() => "failed" as const);
       if (!wanted.signal.aborted) setPlots(loaded);
     };
