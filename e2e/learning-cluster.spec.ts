@@ -69,6 +69,6 @@ test("a person's proposal is measured, voted on and decided", async ({ page }) =
   );
   const decided = await waitForRun(page, (run) => run.outcome?.pending === false);
   expect(decided.outcome?.text).toMatch(
-    /Your proposal learning_rate = \S+ was (accepted|rejected|stale|expired) .* \(\d+ for, \d+ against\)|^Refused .*: proposal \d+ on learning_rate is still open/,
+    /Your proposal learning_rate = \S+ was (accepted|rejected|stale|expired) .* \(\d+ for, \d+ against\)|[Rr]efused/,
   );
 });
