@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { expect, type Page, test } from "playwright/test";
-import { journalOfFailure } from "../src/host/lab-files.ts";
+import { journalOfFailure } from "../src/teaching/labs/host/lab-files.ts";
 import { axeFindings } from "./axe.ts";
 import { chooseFromMenu } from "./frame.ts";
 import { openPage, readRun, waitForRun } from "./page.ts";
@@ -13,7 +13,7 @@ test.setTimeout(300_000);
 
 const LAB = "#/labs/supervised-counter";
 const source = (name: string): string =>
-  readFileSync(`src/features/supervision/labs/supervised-counter/${name}`, "utf8");
+  readFileSync(`src/scenarios/otp/supervision/labs/supervised-counter/${name}`, "utf8");
 const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true });
 const code = (page: Page) => page.getByRole("textbox", { name: /^Code of supervised|^Code of my/ });
 const status = (page: Page) => page.locator(".lab-footer").getByRole("status");

@@ -130,9 +130,9 @@ const architecture: Architecture = {
   packages: Object.fromEntries(MANIFESTS.map(({ id, npm = [] }) => [`src/features/${id}/`, npm])),
   entryPoints: [
     "src/web/app/main.tsx",
-    "src/join/main.ts",
+    "src/teaching/class/phone/main.ts",
     "src/host/sim.worker.ts",
-    "src/code/sandbox.worker.ts",
+    "src/user-code/sandbox.worker.ts",
     "src/cli/main.ts",
     "src/index.ts",
     "src/api/otp.ts",
@@ -179,8 +179,8 @@ const cleanTree: Readonly<Record<string, string>> = {
   "src/engine/kernel/clock.test.ts": `import { it } from "vitest";\nimport { clock } from "./clock.ts";\nit("x", () => clock);`,
   "src/cli/main.ts": `// Main.\nimport "../engine/kernel/index.ts";\nimport "../catalog/all.ts";`,
   "src/catalog/all.ts": `// All.\nimport "../features/serving/index.ts";`,
-  "src/features/market/index.ts": `// Index.\nexport { a } from "./auction.ts";`,
-  "src/features/market/auction.ts": "// Auction.\nexport const a = 1;",
+  "src/scenarios/ml/auctions/index.ts": `// Index.\nexport { a } from "./auction.ts";`,
+  "src/scenarios/ml/auctions/auction.ts": "// Auction.\nexport const a = 1;",
   "src/features/serving/index.ts": `// Index.\nimport { a } from "../market/index.ts";\nexport const b = a;`,
   "src/dev/testkit/setup.ts": "// Setup.\nexport {};",
 };
@@ -229,7 +229,7 @@ describe("the checker", () => {
     ["layers", "src/host/views.ts", `import "../features/market/index.ts";`],
     ["layers", "src/engine/world/world.ts", `import "../../platform/foundation/consensus/index.ts";`],
     ["layers", "src/catalog/more.ts", `import "./generated/commands.ts";`],
-    ["layers", "src/features/market/auction.ts", `import "./commands/index.ts";\nexport const a = 1;`],
+    ["layers", "src/scenarios/ml/auctions/auction.ts", `import "./commands/index.ts";\nexport const a = 1;`],
     ["re-export", "src/engine/kernel/index.ts", `export { assert } from "../base/index.ts";`],
     ["npm", "src/engine/kernel/clock.ts", `import { a } from "lodash";\nexport const clock = a;`],
     ["npm", "src/engine/kernel/clock.ts", `import { a } from "node:fs";\nexport const clock = a;`],
@@ -251,7 +251,10 @@ describe("the checker", () => {
   it("allows a package in the feature that declares it, and in no other", () => {
     const code = `// Bids.\nimport "lodash";`;
     const sources = new Map(["market", "serving"].map((id) => [`src/features/${id}/bids.ts`, code]));
-    const found = checkTree({ ...architecture, packages: { "src/features/market/": ["lodash"] } }, sources);
+    const found = checkTree(
+      { ...architecture, packages: { "src/scenarios/ml/auctions/": ["lodash"] } },
+      sources,
+    );
     expect(found.map(({ rule, path }) => `${rule} ${path}`)).toEqual(["npm src/features/serving/bids.ts"]);
   });
 
@@ -314,7 +317,7 @@ describe("the checker", () => {
 
   it("finds modules that know each other, also where no two files do", () => {
     const changes = {
-      "src/features/market/auction.ts": `// Auction.\nimport { c } from "../serving/index.ts";\nexport const a = c;`,
+      "src/scenarios/ml/auctions/auction.ts": `// Auction.\nimport { c } from "../serving/index.ts";\nexport const a = c;`,
       "src/features/serving/index.ts": `// Index.\nexport { b } from "./b.ts";\nexport { c } from "./c.ts";`,
       "src/features/serving/b.ts": "// B.\nexport const b = 1;",
       "src/features/serving/c.ts": `// C.\nexport const c = 1;`,
@@ -322,7 +325,7 @@ describe("the checker", () => {
     expect(violationsWith(changes)).toEqual([]);
     const tied = `// Server.\nimport { d } from "../market/index.ts";\nexport const b = d;`;
     const found = violationsWith({ ...changes, "src/features/serving/b.ts": tied });
-    expect(found).toContain("module-cycles src/features/market/");
+    expect(found).toContain("module-cycles src/scenarios/ml/auctions/");
   });
 
   it("lets two files name each other's types", () => {

@@ -7,13 +7,13 @@ import { cpus } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import { chromium } from "playwright";
 import { WebSocket } from "ws";
-import { newPhone, Phone } from "../src/class/phone.ts";
+import { newPhone, Phone } from "../src/teaching/class/model/phone.ts";
 import { findBrowser, launchArguments } from "./browser.mjs";
 import { root } from "./project.mjs";
 
 /** @typedef {import("playwright").Page} Page */
 /** @typedef {{ frames: number, shown: [answers: number, atMs: number][] }} Watched */
-/** @typedef {{ phone: Phone, state?: import("../src/class/phone.ts").PhoneState }} Student */
+/** @typedef {{ phone: Phone, state?: import("../src/teaching/class/model/phone.ts").PhoneState }} Student */
 
 const goals = { p95Ms: 250, framesPerSecond: 30, joinMs: 5_000 };
 const rounds = 3;
@@ -108,10 +108,11 @@ async function predict(page, students, round) {
 
 /** @param {Student} student */
 function ballotOf({ state }) {
-  const shared = /** @type {import("../src/class/activities/agent.ts").AgentShared | undefined} */ (
-    state?.shared["agent"]
-  );
-  const own = /** @type {import("../src/class/activities/agent.ts").AgentOwn | undefined} */ (
+  const shared =
+    /** @type {import("../src/teaching/class/model/activities/agent.ts").AgentShared | undefined} */ (
+      state?.shared["agent"]
+    );
+  const own = /** @type {import("../src/teaching/class/model/activities/agent.ts").AgentOwn | undefined} */ (
     state?.own?.activities["agent"]
   );
   return { round: shared?.open?.round, canVote: Boolean(own?.seat) };

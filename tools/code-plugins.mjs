@@ -141,7 +141,7 @@ function factoriesOf(chunks) {
 }
 
 /**
- * A script that runs the first of its chunks. Their `linker` is declared in src/code/sandbox.worker.ts.
+ * A script that runs the first of its chunks. Their `linker` is declared in src/user-code/sandbox.worker.ts.
  *
  * @param {readonly Chunk[]} chunks
  */
@@ -189,7 +189,7 @@ async function buildSandbox(rolldownOptions, minify) {
       minify,
       target: "es2022",
       reportCompressedSize: false,
-      lib: { entry: join(root, "src/code/sandbox.worker.ts"), formats: ["cjs"] },
+      lib: { entry: join(root, "src/user-code/sandbox.worker.ts"), formats: ["cjs"] },
       rolldownOptions: {
         ...rolldownOptions,
         output: {

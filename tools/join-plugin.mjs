@@ -18,14 +18,19 @@ async function buildJoinPage() {
       // Students bring older phones than presenters bring laptops.
       target: ["es2020", "safari15"],
       reportCompressedSize: false,
-      lib: { entry: join(root, "src/join/main.ts"), formats: ["iife"], name: "join", cssFileName: "join" },
+      lib: {
+        entry: join(root, "src/teaching/class/phone/main.ts"),
+        formats: ["iife"],
+        name: "join",
+        cssFileName: "join",
+      },
       rolldownOptions: { checks: { bundlerTimings: false } },
     },
   });
   const outputs = [built].flat().flatMap((result) => ("output" in result ? result.output : []));
   const script = outputs.map((output) => (output.type === "chunk" ? output.code : "")).join("");
   const style = outputs.map((output) => (output.type === "asset" ? String(output.source) : "")).join("");
-  const html = readFileSync(join(root, "src/join/index.html"), "utf8")
+  const html = readFileSync(join(root, "src/teaching/class/phone/index.html"), "utf8")
     .replace("<!-- style -->", () => `<style>${style.trim()}</style>`)
     .replace("<!-- script -->", () => `<script>${script.trim()}</script>`);
   return withPolicy(html, relayOfBuild());

@@ -1,10 +1,15 @@
 /** The part of lab-report.mjs that is bundled: how often each solution fails each stage, why, and what a run costs. */
 
-import { runSeed } from "../src/analysis/labs/check.ts";
-import { type LabSession, stageOf } from "../src/analysis/labs/lab.ts";
 import { LABS } from "../src/catalog/labs.ts";
-import { loadLab, loadSolution } from "../src/code/labs/load-lab.ts";
-import { labFileOf, mistakesOf, referencesOf, startersOf } from "../src/code/labs/testkit/solutions.ts";
+import { loadLab, loadSolution } from "../src/teaching/labs/loader/load-lab.ts";
+import {
+  labFileOf,
+  mistakesOf,
+  referencesOf,
+  startersOf,
+} from "../src/teaching/labs/loader/testkit/solutions.ts";
+import { runSeed } from "../src/teaching/labs/model/check.ts";
+import { type LabSession, stageOf } from "../src/teaching/labs/model/lab.ts";
 
 function reportOfStage(session: LabSession, stage: string, seeds: number): string {
   const start = process.cpuUsage().user;

@@ -1,7 +1,7 @@
 /** Public API: labs that grade themselves, and their solutions. docs/writing-labs.md is the guide. */
 
-import * as labs from "../analysis/labs/lab.ts";
 import type { RemoteName } from "../engine/kernel/index.ts";
+import * as labs from "../teaching/labs/model/lab.ts";
 import { refuseUnknown } from "./arguments.ts";
 import { type LabDefinition, labOf } from "./lab-definition.ts";
 import type { Module } from "./processes.ts";

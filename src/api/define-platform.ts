@@ -3,7 +3,7 @@
 import { FEATURE_SUMMARIES } from "../catalog/summaries.ts";
 import { nearestName } from "../engine/base/index.ts";
 import { resolveParameters } from "../engine/world/scenario.ts";
-import { platformPreset } from "../features/platform/index.ts";
+import { platformPreset } from "../features/dashboard/index.ts";
 import { adaptScenario, type PlatformFeature, votingPolicyModule } from "../platform/cluster/index.ts";
 import { refuseUnknown } from "./arguments.ts";
 import type { Checker } from "./define-checker.ts";

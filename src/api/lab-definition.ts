@@ -1,6 +1,7 @@
 /** Checks the argument of `defineLab` and fills in its defaults. Every mistake is named with its place. */
 
-import { drawEpisodes, planOfFault, startUsOf } from "../analysis/labs/episodes.ts";
+import type { Term } from "../engine/kernel/index.ts";
+import { drawEpisodes, planOfFault, startUsOf } from "../teaching/labs/model/episodes.ts";
 import {
   type FaultPlanner,
   INTERFACE,
@@ -11,9 +12,8 @@ import {
   type LabService,
   RUNS,
   type Stage,
-} from "../analysis/labs/lab.ts";
-import type { Budget, LabInfo } from "../analysis/labs/results.ts";
-import type { Term } from "../engine/kernel/index.ts";
+} from "../teaching/labs/model/lab.ts";
+import type { Budget, LabInfo } from "../teaching/labs/model/results.ts";
 import { refuseUnknown, wholeNumber } from "./arguments.ts";
 
 /** A stage's values replace the lab's. */

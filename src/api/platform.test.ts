@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { storedEventRow } from "../features/platform/view/rows.ts";
+import { storedEventRow } from "../features/dashboard/view/rows.ts";
 import {
   type Blocking,
   type Context,

@@ -1,7 +1,7 @@
 /** Loads the simulation code of a lesson on demand: one feature's measures, and no lesson text. */
 
-import type { LessonMeasure } from "../analysis/lessons/lesson.ts";
 import { err, ok, type Result } from "../engine/base/index.ts";
+import type { LessonMeasure } from "../teaching/lessons/model/lesson.ts";
 import { MEASURE_LOADERS } from "./generated/lesson-measures.ts";
 
 export async function loadMeasure(feature: string, id: string): Promise<Result<LessonMeasure>> {

@@ -4,10 +4,10 @@
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { LANGUAGES, type Text } from "../analysis/lessons/lesson.ts";
-import { pathsOf } from "../analysis/lessons/paths.ts";
 import { measureOf, play } from "../dev/testkit/sim/measure-lesson.ts";
 import { findProcess } from "../engine/world/find-process.ts";
+import { LANGUAGES, type Text } from "../teaching/lessons/model/lesson.ts";
+import { pathsOf } from "../teaching/lessons/model/paths.ts";
 import { MEASURE_LOADERS } from "./generated/lesson-measures.ts";
 import { FEATURE_LESSONS } from "./generated/lessons.ts";
 import { LESSONS } from "./lessons.ts";

@@ -1,6 +1,6 @@
 /** The text and data of all lessons. Their simulation code is loaded by `lesson-measures.ts`. */
 
-import type { Lesson } from "../analysis/lessons/lesson.ts";
+import type { Lesson } from "../teaching/lessons/model/lesson.ts";
 import { FEATURE_LESSONS } from "./generated/lessons.ts";
 
 /** In curriculum order. */

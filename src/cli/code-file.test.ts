@@ -3,10 +3,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, afterEach, expect, it, vi } from "vitest";
 import { provideScenario } from "../catalog/load-scenario.ts";
-import { check, echoLab, elixirEcho } from "../code/labs/testkit/small-lab.ts";
-import { loadCode } from "../code/load.ts";
-import { journalOfFailure } from "../host/lab-files.ts";
 import { runScenario } from "../index.ts";
+import { journalOfFailure } from "../teaching/labs/host/lab-files.ts";
+import { check, echoLab, elixirEcho } from "../teaching/labs/loader/testkit/small-lab.ts";
+import { loadCode } from "../user-code/load.ts";
 import { main } from "./main.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-code-"));
@@ -160,7 +160,7 @@ it("optimise calls the objective once for each trial, and five more times to che
 });
 
 it("run SOLUTION finds its built-in lab, and takes a stage and faults", async () => {
-  const starter = "src/features/supervision/labs/supervised-counter/starter.ts";
+  const starter = "src/scenarios/otp/supervision/labs/supervised-counter/starter.ts";
   const args = ["run", starter, "--until", "3s", "--set", "stage=node-crash"];
   expect((await cli(...args)).code).toBe(0);
   expect(await cli(...args, "--faults", fileOf("crash.txt", "at 1 s: crash n1 for 100 ms"))).toMatchObject({

@@ -4,20 +4,20 @@ import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
 import { attachText, hasResource, readResource } from "../api/resources.ts";
 import { LABS } from "../catalog/labs.ts";
 import { findScenario } from "../catalog/scenarios.ts";
-import { checkCode } from "../code/check.ts";
-import { CodeError } from "../code/code-error.ts";
-import { installScenario } from "../code/install.ts";
-import { loadLab, loadSolution } from "../code/labs/load-lab.ts";
-import { loadCode } from "../code/load.ts";
-import { loadPython } from "../code/python/load-python.ts";
 import { bundleOf } from "../elixir/project/bundle.ts";
 import { isElixirFile, isErlangFile } from "../elixir/project/files.ts";
 import { decodeBytes, err, ok, type Result } from "../engine/base/index.ts";
 import { fileNameOf } from "../engine/world/attachments.ts";
 import type { Journal } from "../engine/world/journal.ts";
 import type { Scenario } from "../engine/world/scenario.ts";
-import { LAB_PARAMETER, labFileName, labIdIn, labIn } from "../host/lab-files.ts";
 import { codeIn, isPython, type UserCode } from "../host/user-code.ts";
+import { LAB_PARAMETER, labFileName, labIdIn, labIn } from "../teaching/labs/host/lab-files.ts";
+import { loadLab, loadSolution } from "../teaching/labs/loader/load-lab.ts";
+import { checkCode } from "../user-code/check.ts";
+import { CodeError } from "../user-code/code-error.ts";
+import { installScenario } from "../user-code/install.ts";
+import { loadCode } from "../user-code/load.ts";
+import { loadPython } from "../user-code/python/load-python.ts";
 import { readProject } from "./elixir-project.ts";
 import { attachEmbedded, attachFile } from "./file-parameters.ts";
 import { namesFolder } from "./files.ts";
@@ -139,7 +139,7 @@ async function load(
 ): Promise<Scenario> {
   if (lab !== undefined) return (await loadSolution(loadLab(codeOf(lab)), code)).scenario;
   if (isElixirFile(code.fileName))
-    return (await import("../code/elixir/load-elixir.ts")).scenarioOfElixir(code);
+    return (await import("../user-code/elixir/load-elixir.ts")).scenarioOfElixir(code);
   return isPython(code.fileName) ? loadPython(code, pythonThread) : loadTypeScript(code);
 }
 

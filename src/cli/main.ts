@@ -4,33 +4,33 @@
  */
 
 import { COMMAND_LISTS } from "../catalog/generated/commands.ts";
+import { benchCommand } from "../dev/commands/bench/bench.ts";
+import { conformanceCommand } from "../dev/commands/conformance-command.ts";
+import { enginesCommand } from "../dev/commands/engines/engines.ts";
+import { experimentsCommand } from "../dev/commands/experiments/experiments.ts";
+import { raftCommand } from "../dev/commands/raft.ts";
+import { speedCommand } from "../dev/commands/speed.ts";
+import { travelCommand } from "../dev/commands/travel.ts";
+import { workersCommand } from "../dev/commands/workers/workers.ts";
 import { nearestName } from "../engine/base/index.ts";
 import { ENGINE_VERSION } from "../engine/world/engine.ts";
 import { loadSimd } from "../host/load-simd.ts";
+import { labCommand } from "../teaching/labs/commands/lab-command.ts";
 import { alertsCommand } from "./alerts.ts";
-import { benchCommand } from "./bench/bench.ts";
 import { campaignCommand } from "./campaign/campaign.ts";
 import { NeedsCheckout } from "./checkout.ts";
-import { conformanceCommand } from "./conformance-command.ts";
 import { elixirCommand } from "./elixir.ts";
-import { enginesCommand } from "./engines/engines.ts";
 import { testCommand } from "./ex-unit/test-command.ts";
-import { experimentsCommand } from "./experiments/experiments.ts";
 import { exportCommand } from "./export.ts";
 import { historyCommand } from "./history.ts";
 import { iexCommand } from "./iex/iex.ts";
-import { labCommand } from "./lab/lab-command.ts";
 import { listCommand } from "./list.ts";
 import { VERSION } from "./nats/job.ts";
 import { workerCommand } from "./nats/worker-command.ts";
 import { optimiseCommand } from "./optimise.ts";
-import { raftCommand } from "./raft.ts";
 import { runCommand } from "./run.ts";
 import { serveCommand } from "./serve.ts";
-import { speedCommand } from "./speed.ts";
 import { fail, messageOf, type Subcommand } from "./subcommand.ts";
-import { travelCommand } from "./travel.ts";
-import { workersCommand } from "./workers/workers.ts";
 
 const OF_FEATURES = COMMAND_LISTS.flat();
 

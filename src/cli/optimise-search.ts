@@ -1,6 +1,5 @@
 /** The searches of `optimise`, one for each sampler and seed: in this thread, or on workers. */
 
-import { FatalCodeError } from "../code/code-error.ts";
 import { ensure } from "../engine/base/index.ts";
 import {
   type Found,
@@ -11,6 +10,7 @@ import {
   type Sampler,
   search,
 } from "../platform/mabeam/objectives/index.ts";
+import { FatalCodeError } from "../user-code/code-error.ts";
 import type { NatsServer } from "./nats/options.ts";
 import { runOnWorkers } from "./nats/remote.ts";
 import { startProgress } from "./progress.ts";

@@ -36,10 +36,10 @@ import {
   parseSeed,
 } from "../engine/world/journal.ts";
 import type { Parameters, Scenario } from "../engine/world/scenario.ts";
-import { labIn } from "../host/lab-files.ts";
 import { prepareInputs } from "../host/load-console.ts";
 import { codeIn } from "../host/user-code.ts";
 import { featureIdsIn, WITH_PARAMETER } from "../platform/cluster/index.ts";
+import { labIn } from "../teaching/labs/host/lab-files.ts";
 import { isCodeFile, isProjectPath, scenarioOfFile, scenarioOfJournal } from "./code-file.ts";
 import { FILE_OPTIONS } from "./file-parameters.ts";
 import { readBytes } from "./files.ts";

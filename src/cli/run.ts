@@ -7,8 +7,8 @@ import { isElixirFile } from "../elixir/project/files.ts";
 import { err, ok, type Result } from "../engine/base/index.ts";
 import { fileNameOf } from "../engine/world/attachments.ts";
 import { tryReading } from "../engine/world/console-errors.ts";
-import { labIn } from "../host/lab-files.ts";
 import { codeIn, ELIXIR_APPLICATION, TESTS_SCENARIO } from "../host/user-code.ts";
+import { labIn } from "../teaching/labs/host/lab-files.ts";
 import { printLog } from "./elixir-log.ts";
 import { withElapsedTime } from "./progress.ts";
 import {

@@ -1,9 +1,9 @@
 /** `serve`: the dashboard on a local web server. */
 
 import { resolve } from "node:path";
+import type { ServerExtension } from "../teaching/class/relay/class-site.ts";
 import { loadTool } from "./browser/load-tool.ts";
 import { isCheckout } from "./checkout.ts";
-import type { ServerExtension } from "./class/class-site.ts";
 import { fail, messageOf, parseOptions, type Subcommand, wholeNumbers } from "./subcommand.ts";
 
 const USAGE = `usage: mabeam serve [options]
@@ -45,7 +45,9 @@ export const serveCommand: Subcommand = {
     if (wrong !== undefined)
       return fail(`--origin needs a site's address, like https://example.org; got "${wrong}"`);
     const extension = flags.has("class")
-      ? (await import("./class/class-site.ts")).classSite(origins.map((origin) => new URL(origin).origin))
+      ? (await import("../teaching/class/relay/class-site.ts")).classSite(
+          origins.map((origin) => new URL(origin).origin),
+        )
       : undefined;
     if (isCheckout()) await (await loadTool<PageBuilder>("tools/build.mjs")).ensureBuilt();
     const { serveUntilStopped } = await loadTool<StaticServer>("tools/static-server.mjs");

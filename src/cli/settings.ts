@@ -5,9 +5,9 @@ import { withFeaturesOf } from "../catalog/scenarios.ts";
 import { err, ok, type Result } from "../engine/base/index.ts";
 import type { Journal } from "../engine/world/journal.ts";
 import { type Parameters, resolveParameters, type Scenario } from "../engine/world/scenario.ts";
-import { LAB_PARAMETER, labIn } from "../host/lab-files.ts";
 import { CODE_PARAMETER } from "../host/user-code.ts";
 import { featureIdsIn, WITH_PARAMETER } from "../platform/cluster/index.ts";
+import { LAB_PARAMETER, labIn } from "../teaching/labs/host/lab-files.ts";
 import { attachEmbedded, attachSettings, FILE_OPTIONS, fileProblem } from "./file-parameters.ts";
 import { type ParsedOptions, parseNumber } from "./subcommand.ts";
 

@@ -89,7 +89,8 @@ async function compute(
   options: ExperimentHostOptions,
   { load, resourcesOf }: Data,
 ): Promise<Computed> {
-  if (order.kind === "lesson") return (await import("./lesson-trial.ts")).measureOrder(order, load);
+  if (order.kind === "lesson")
+    return (await import("../teaching/lessons/host/lesson-trial.ts")).measureOrder(order, load);
   const scenario = await loadScenario(order.scenario, order.parameters);
   if (!scenario.ok) return scenario;
   if (order.kind === "job") {

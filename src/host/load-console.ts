@@ -8,7 +8,7 @@ let loading: Promise<Result<ConsoleRuntime>> | undefined;
 
 async function load(): Promise<Result<ConsoleRuntime>> {
   try {
-    const runtime = await (await import("../elixir-platform/index.ts")).loadPlatformConsole();
+    const runtime = await (await import("../elixir/platform/index.ts")).loadPlatformConsole();
     installConsole(runtime);
     return ok(runtime);
   } catch (error) {

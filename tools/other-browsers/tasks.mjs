@@ -9,7 +9,7 @@ import { KEYS } from "./webdriver.mjs";
 
 const RUN = "mabeam.runStore.getState().assigns.run";
 const PAUSED = "#/run/supervision-basics?t=0.1";
-const SOLUTIONS = "src/features/supervision/labs/supervised-counter/solutions";
+const SOLUTIONS = "src/scenarios/otp/supervision/labs/supervised-counter/solutions";
 
 /** @type {Readonly<Record<string, (tab: Tab) => Promise<void>>>} */
 export const TASKS = {

@@ -3,10 +3,6 @@ import { SCENARIOS, withFeaturesOf } from "../../catalog/scenarios.ts";
 import { findSeededBug, SEEDED_BUGS } from "../../catalog/seeded-bugs.ts";
 import { runThatFinds } from "../../dev/testkit/sim/bug-seeds.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
-import { AGREEMENT_BUGS } from "../../features/agreement/model/index.ts";
-import * as auctionBugs from "../../features/market/auction/bugs.ts";
-import * as exchangeBugs from "../../features/market/exchange/bugs.ts";
-import * as studyBugs from "../../features/studies/model/bugs.ts";
 import * as alertBugs from "../../platform/foundation/alerts/bugs.ts";
 import { RAFT_BUGS } from "../../platform/foundation/consensus/index.ts";
 import { DETECTOR_BUGS } from "../../platform/foundation/detectors/index.ts";
@@ -22,6 +18,10 @@ import {
   MACHINE_BUGS,
   READS_COPY,
 } from "../../platform/mabeam/variables/bugs.ts";
+import { AGREEMENT_BUGS } from "../../scenarios/distributed/replication/model/index.ts";
+import * as auctionBugs from "../../scenarios/ml/auctions/auction/bugs.ts";
+import * as exchangeBugs from "../../scenarios/ml/auctions/exchange/bugs.ts";
+import * as studyBugs from "../../scenarios/ml/studies/model/bugs.ts";
 import { Nemesis } from "./nemesis.ts";
 import { replaySeed, runSeed, type SeedOptions } from "./seed-run.ts";
 import { shrink } from "./shrink.ts";

@@ -7,8 +7,8 @@
 import type { FirstViolation } from "../../engine/world/checks.ts";
 import type { InputRecord } from "../../engine/world/input.ts";
 import type { Parameters } from "../../engine/world/scenario.ts";
+import type { Measured } from "../../teaching/lessons/model/lesson.ts";
 import type { IdleChecker } from "../campaign/idle-checkers.ts";
-import type { Measured } from "../lessons/lesson.ts";
 import type { Figures } from "./metric-list.ts";
 
 /** Identifies a reproducible run, without a point in time. */

@@ -5,9 +5,9 @@ import { createVersionedModel } from "../../dev/testkit/linearizability/versione
 import { openRun, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
 import type { InputRecord } from "../../engine/world/input.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
-import { clusterBoot, variableSpecs } from "../../features/learning/scenarios/cluster.ts";
-import { MOMENTUM } from "../../features/learning/scenarios/variable-rollback.ts";
 import { variableClientChild } from "../../platform/mabeam/coordination/variable-client.ts";
+import { clusterBoot, variableSpecs } from "../../scenarios/ml/learning/scenarios/cluster.ts";
+import { MOMENTUM } from "../../scenarios/ml/learning/scenarios/variable-rollback.ts";
 import { decide } from "./decide.ts";
 import { recordHistory } from "./recorded-run.ts";
 import { verdictText } from "./verdict.ts";

@@ -3,7 +3,7 @@
  * loading it.
  */
 
-import type { Language } from "../lessons/lesson.ts";
+import type { Language } from "../../teaching/lessons/model/lesson.ts";
 
 export type Level = "novice" | "operator" | "raw" | "novice_de" | "operator_de";
 

@@ -11,7 +11,7 @@ import { describeAction } from "../../engine/world/input.ts";
 import type { OutcomeTone } from "../../engine/world/messages.ts";
 import type { World } from "../../engine/world/world.ts";
 import { readConfiguration } from "../../platform/foundation/consensus/index.ts";
-import type { Language } from "../lessons/lesson.ts";
+import type { Language } from "../../teaching/lessons/model/lesson.ts";
 import type { InputNote } from "../run/input-note.ts";
 import type { Outcome } from "../run/input-outcomes.ts";
 import { describeInput } from "./action-descriptions.ts";

@@ -1,6 +1,6 @@
 /** Fills the sentences about outcomes in the reader's language. The English template decides which values are required. */
 
-import type { Language } from "../lessons/lesson.ts";
+import type { Language } from "../../teaching/lessons/model/lesson.ts";
 import { OUTCOMES } from "./english/outcomes.ts";
 import { germanFigures } from "./german/figures.ts";
 import { germanText } from "./translations.ts";

@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
 import { resolveParameters } from "../../engine/world/scenario.ts";
-import { supervisionBasics as scenario } from "../../features/supervision/scenarios/supervision-basics.ts";
+import { supervisionBasics as scenario } from "../../scenarios/otp/supervision/scenarios/supervision-basics.ts";
 import { Run } from "../run/run.ts";
 import { Recorder } from "./recorder.ts";
 import { Timeline } from "./timeline.ts";

@@ -4,21 +4,21 @@ import { ACTIONS as of_agent_memory } from "../../features/agent-memory/actions.
 import { ACTIONS as of_automl } from "../../features/automl/actions.ts";
 import { ACTIONS as of_boosting } from "../../features/boosting/actions.ts";
 import { ACTIONS as of_classroom } from "../../features/classroom/actions.ts";
-import { ACTIONS as of_cluster_services } from "../../features/cluster-services/actions.ts";
-import { ACTIONS as of_economics } from "../../features/economics/actions.ts";
+import { ACTIONS as of_cluster_services } from "../../scenarios/distributed/cluster-services/actions.ts";
+import { ACTIONS as of_economics } from "../../features/compute-market/actions.ts";
 import { ACTIONS as of_edge } from "../../features/edge/actions.ts";
 import { ACTIONS as of_federated } from "../../features/federated/actions.ts";
 import { ACTIONS as of_kubernetes } from "../../features/kubernetes/actions.ts";
-import { ACTIONS as of_market } from "../../features/market/actions.ts";
+import { ACTIONS as of_market } from "../../scenarios/ml/auctions/actions.ts";
 import { ACTIONS as of_ml_sessions } from "../../features/ml-sessions/actions.ts";
 import { ACTIONS as of_multi_region } from "../../features/multi-region/actions.ts";
-import { ACTIONS as of_pbft } from "../../features/pbft/actions.ts";
-import { ACTIONS as of_platform } from "../../features/platform/actions.ts";
+import { ACTIONS as of_pbft } from "../../scenarios/distributed/pbft/actions.ts";
+import { ACTIONS as of_platform } from "../../features/dashboard/actions.ts";
 import { ACTIONS as of_primitives } from "../../features/primitives/actions.ts";
-import { ACTIONS as of_rate_limiting } from "../../features/rate-limiting/actions.ts";
+import { ACTIONS as of_rate_limiting } from "../../scenarios/resilience/rate-limiting/actions.ts";
 import { ACTIONS as of_security } from "../../features/security/actions.ts";
 import { ACTIONS as of_serving } from "../../features/serving/actions.ts";
-import { ACTIONS as of_workload } from "../../features/workload/actions.ts";
+import { ACTIONS as of_workload } from "../../features/agent-pools/actions.ts";
 
 export const ACTION_LISTS: ReadonlyArray<readonly ActionSpec[]> = [
   of_agent_memory,

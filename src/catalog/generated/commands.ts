@@ -2,7 +2,7 @@
 import type { Subcommand } from "../../cli/subcommand.ts";
 import { COMMANDS as of_boosting } from "../../features/boosting/commands/index.ts";
 import { COMMANDS as of_kubernetes } from "../../features/kubernetes/commands/index.ts";
-import { COMMANDS as of_learning } from "../../features/learning/commands/index.ts";
+import { COMMANDS as of_learning } from "../../scenarios/ml/learning/commands/index.ts";
 import { COMMANDS as of_roadmap } from "../../features/roadmap/commands/index.ts";
 import { COMMANDS as of_security } from "../../features/security/commands/index.ts";
 

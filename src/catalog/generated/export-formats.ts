@@ -2,7 +2,7 @@
 import type { FeatureFormat } from "../../analysis/exports/formats.ts";
 import { FORMATS as of_agent_memory } from "../../features/agent-memory/exports/formats.ts";
 import { FORMATS as of_boosting } from "../../features/boosting/exports/formats.ts";
-import { FORMATS as of_studies } from "../../features/studies/exports/formats.ts";
+import { FORMATS as of_studies } from "../../scenarios/ml/studies/exports/formats.ts";
 
 export const FEATURE_FORMATS: Readonly<Record<string, readonly FeatureFormat[]>> = {
   "agent-memory": of_agent_memory,

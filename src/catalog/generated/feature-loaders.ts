@@ -6,7 +6,7 @@ export const FEATURE_LOADERS: Readonly<Record<string, () => Promise<PlatformFeat
   "automl": async () => (await import("../../features/automl/feature.ts")).FEATURE,
   "boosting": async () => (await import("../../features/boosting/feature.ts")).FEATURE,
   "classroom": async () => (await import("../../features/classroom/feature.ts")).FEATURE,
-  "economics": async () => (await import("../../features/economics/feature.ts")).FEATURE,
+  "economics": async () => (await import("../../features/compute-market/feature.ts")).FEATURE,
   "edge": async () => (await import("../../features/edge/feature.ts")).FEATURE,
   "federated": async () => (await import("../../features/federated/feature.ts")).FEATURE,
   "kubernetes": async () => (await import("../../features/kubernetes/feature.ts")).FEATURE,
@@ -15,5 +15,5 @@ export const FEATURE_LOADERS: Readonly<Record<string, () => Promise<PlatformFeat
   "primitives": async () => (await import("../../features/primitives/feature.ts")).FEATURE,
   "security": async () => (await import("../../features/security/feature.ts")).FEATURE,
   "serving": async () => (await import("../../features/serving/feature.ts")).FEATURE,
-  "workload": async () => (await import("../../features/workload/feature.ts")).FEATURE,
+  "workload": async () => (await import("../../features/agent-pools/feature.ts")).FEATURE,
 };

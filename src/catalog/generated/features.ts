@@ -4,7 +4,7 @@ import { FEATURE as of_agent_memory } from "../../features/agent-memory/feature.
 import { FEATURE as of_automl } from "../../features/automl/feature.ts";
 import { FEATURE as of_boosting } from "../../features/boosting/feature.ts";
 import { FEATURE as of_classroom } from "../../features/classroom/feature.ts";
-import { FEATURE as of_economics } from "../../features/economics/feature.ts";
+import { FEATURE as of_economics } from "../../features/compute-market/feature.ts";
 import { FEATURE as of_edge } from "../../features/edge/feature.ts";
 import { FEATURE as of_federated } from "../../features/federated/feature.ts";
 import { FEATURE as of_kubernetes } from "../../features/kubernetes/feature.ts";
@@ -13,7 +13,7 @@ import { FEATURE as of_multi_region } from "../../features/multi-region/feature.
 import { FEATURE as of_primitives } from "../../features/primitives/feature.ts";
 import { FEATURE as of_security } from "../../features/security/feature.ts";
 import { FEATURE as of_serving } from "../../features/serving/feature.ts";
-import { FEATURE as of_workload } from "../../features/workload/feature.ts";
+import { FEATURE as of_workload } from "../../features/agent-pools/feature.ts";
 
 export const PLATFORM_FEATURES: ReadonlyArray<PlatformFeature> = [
   of_agent_memory,

@@ -2,12 +2,12 @@
 
 import { Run } from "../../analysis/run/run.ts";
 import { attachText, readResources } from "../../api/resources.ts";
-import { testScenario } from "../../code/elixir/test-scenario.ts";
-import { installScenario } from "../../code/install.ts";
 import { type LoggedOperation, OPERATION_EVENT, TEST_EVENTS, type TestSuite } from "../../elixir/index.ts";
 import { assert } from "../../engine/base/index.ts";
 import { type Journal, journalOf } from "../../engine/world/journal.ts";
 import { CODE_PARAMETER, type UserCode } from "../../host/user-code.ts";
+import { testScenario } from "../../user-code/elixir/test-scenario.ts";
+import { installScenario } from "../../user-code/install.ts";
 
 export interface FailingRun {
   readonly journal: Journal;

@@ -3,7 +3,6 @@
 import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
-import { compileTests } from "../../code/elixir/test-scenario.ts";
 import {
   CompileError,
   type Filters,
@@ -14,6 +13,7 @@ import {
 import { bundleOf, filesOfBundle } from "../../elixir/project/bundle.ts";
 import { err, ok, type Result } from "../../engine/base/index.ts";
 import type { UserCode } from "../../host/user-code.ts";
+import { compileTests } from "../../user-code/elixir/test-scenario.ts";
 import { userPath } from "../files.ts";
 import { note } from "../subcommand.ts";
 import { failingRun } from "./failing-run.ts";

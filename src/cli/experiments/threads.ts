@@ -1,10 +1,10 @@
 /** Node worker threads for the experiment pool, and their resource use. */
 
 import { Worker } from "node:worker_threads";
+import { isCalm, watchNeighbours } from "../../dev/commands/bench/neighbours.ts";
+import type { Taken } from "../../dev/commands/experiments/pool-speed.ts";
 import type { ExperimentAnswer } from "../../host/experiment-host.ts";
 import type { ExperimentWorker } from "../../host/experiment-pool.ts";
-import { isCalm, watchNeighbours } from "../bench/neighbours.ts";
-import type { Taken } from "./pool-speed.ts";
 
 /** Beside the bundle of the program; see `entries` in tools/cli.mjs. */
 const ENTRY = "experiment.node-worker.js";

@@ -43,7 +43,11 @@ export const workerCommand: Subcommand = {
     if (!numbers.ok) return fail(numbers.error);
     const { threads } = numbers.value;
     if (flags.has("benchmark"))
-      return (await import("./benchmark.ts")).benchmark(server.value, threads, flags.has("json"));
+      return (await import("../../dev/commands/nats-benchmark.ts")).benchmark(
+        server.value,
+        threads,
+        flags.has("json"),
+      );
     const allowsCode = flags.has("allow-code");
     const { startWorker } = await import("./take-jobs.ts");
     const worker = await startWorker(server.value, { version: VERSION, threads, allowsCode, onJob: logJob });

@@ -3,9 +3,9 @@
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { workerData } from "node:worker_threads";
-import { startInterpreter } from "../../code/python/interpreter.ts";
-import type { Interpreter } from "../../code/python/protocol.ts";
 import { err, ok, type Result } from "../../engine/base/index.ts";
+import { startInterpreter } from "../../user-code/python/interpreter.ts";
+import type { Interpreter } from "../../user-code/python/protocol.ts";
 import type { ThreadData } from "./python-thread.ts";
 
 const { folder, port, signal } = workerData as ThreadData;

@@ -9,7 +9,7 @@ import { giveInput } from "../../engine/world/give-input.ts";
 import { taskOf } from "../../platform/cluster/index.ts";
 import { readRounds } from "../../platform/mabeam/rounds/index.ts";
 import { readTableTask } from "../../platform/mabeam/tables/index.ts";
-import { platformPreset } from "../platform/index.ts";
+import { platformPreset } from "../dashboard/index.ts";
 import { FEATURE } from "./feature.ts";
 import { AUTOML } from "./model/names.ts";
 import { fitPipeline, fullSplitOf, measure } from "./model/pipeline.ts";

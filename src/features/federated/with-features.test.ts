@@ -6,7 +6,7 @@ import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { openOnTable } from "../../dev/testkit/sim/run-on-table.ts";
 import { giveInput } from "../../engine/world/give-input.ts";
 import { readAgentStates, readProposals } from "../../platform/cluster/index.ts";
-import { platformPreset } from "../platform/index.ts";
+import { platformPreset } from "../dashboard/index.ts";
 import { FEATURE } from "./feature.ts";
 
 const QUICK = { nodes: 3, agentsPerNode: 1, roundMs: 200, stragglers: 0, dropoutPercent: 0 };

@@ -14,7 +14,7 @@ import {
   takePlatformSample,
 } from "../../platform/cluster/index.ts";
 import type { ProtocolName } from "../../platform/mabeam/protocols/index.ts";
-import { platform } from "../platform/index.ts";
+import { platform } from "../dashboard/index.ts";
 
 export interface ComparisonJob extends RunOrder {
   readonly protocol: ProtocolName;

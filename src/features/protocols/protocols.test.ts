@@ -13,7 +13,7 @@ import {
   readVariableValues,
   votingPolicyModule,
 } from "../../platform/cluster/index.ts";
-import { platform } from "../platform/index.ts";
+import { platform } from "../dashboard/index.ts";
 import { runComparisonJob } from "./compare.ts";
 import { createCoordinationView } from "./view/coordination-view.ts";
 

@@ -5,7 +5,7 @@ import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../engine/world/fault-script.ts";
 import { readProposals, readTeam } from "../../platform/cluster/index.ts";
-import { platform } from "../platform/index.ts";
+import { platform } from "../dashboard/index.ts";
 
 const SMALL = { nodes: 2, agentsPerNode: 2, trialEveryTasks: 0, protocolSafeguards: true };
 

@@ -6,7 +6,7 @@ import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../engine/world/fault-script.ts";
 import { readVariableValues } from "../../platform/cluster/index.ts";
 import { PROTOCOLS } from "../../platform/mabeam/protocols/index.ts";
-import { platform } from "../platform/index.ts";
+import { platform } from "../dashboard/index.ts";
 import { createCoordinationView } from "./view/coordination-view.ts";
 
 const TEAM = { nodes: 4, agentsPerNode: 1, trialEveryTasks: 0, protocolRounds: 2, clusterSize: 2 };

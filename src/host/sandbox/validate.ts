@@ -5,9 +5,9 @@
 
 import * as v from "valibot";
 import { ALL_FORMATS } from "../../catalog/export-formats.ts";
+import { LAB_ANSWER } from "../../teaching/labs/host/lab-protocol.ts";
 import { applyPatch, type Patch } from "../diff.ts";
 import type { PortMessage } from "../protocol.ts";
-import { LAB_ANSWER } from "./lab-protocol.ts";
 import type { SandboxRole, SandboxStatus } from "./protocol.ts";
 
 const DEPTH_MAX = 100;

@@ -22,7 +22,7 @@ const HOST_VIEWS: ViewLoaders = {
   output: async () => (await import("./output-view.ts")).createOutputView,
   events: async () => (await import("./events-view.ts")).createEventsView,
   spacetime: async () => (await import("./spacetime-view.ts")).createSpacetimeView,
-  lab: async () => (await import("./lab-view.ts")).createLabView,
+  lab: async () => (await import("../../teaching/labs/host/lab-view.ts")).createLabView,
   inspector: async () => (await import("./inspector-view.ts")).createInspectorView,
   console: async () => (await import("../console/console-view.ts")).createConsoleView,
 };

@@ -6,7 +6,6 @@
  * view asks for it.
  */
 
-import type { Language } from "../../analysis/lessons/lesson.ts";
 import { describeInput } from "../../analysis/narration/action-descriptions.ts";
 import { tellEnd } from "../../analysis/narration/chain-ends.ts";
 import { foldChain, foldOf } from "../../analysis/narration/fold-chain.ts";
@@ -16,6 +15,7 @@ import type { Run } from "../../analysis/run/run.ts";
 import { CauseFinder, type FoundChain } from "../../analysis/timeline/cause-finder.ts";
 import type { Timeline } from "../../analysis/timeline/timeline.ts";
 import type { EventId, TraceRecord } from "../../engine/kernel/index.ts";
+import type { Language } from "../../teaching/lessons/model/lesson.ts";
 import type { WhyStory } from "../assigns/events.ts";
 import type { EventRow, WhyAssigns } from "../assigns/views.ts";
 import type { Driving, ViewParams } from "../live-view.ts";

@@ -6,9 +6,7 @@ import { err, ok, type Result } from "../../engine/base/index.ts";
 import { fileNameOf } from "../../engine/world/attachments.ts";
 import { belongsToFile, type Parameters } from "../../engine/world/scenario.ts";
 import { attach } from "../../host/attachments/attach.ts";
-import { LAB_PARAMETER, labFileName, labIdIn } from "../../host/lab-files.ts";
 import { approveCode } from "../../host/sandbox/approval.ts";
-import { approvedParameters } from "../../host/sandbox/lab-client.ts";
 import { prepareSandbox } from "../../host/sandbox/prepare.ts";
 import {
   CODE_PARAMETER,
@@ -17,6 +15,8 @@ import {
   TESTS_SCENARIO,
   type UserCode,
 } from "../../host/user-code.ts";
+import { approvedParameters } from "../../teaching/labs/host/lab-client.ts";
+import { LAB_PARAMETER, labFileName, labIdIn } from "../../teaching/labs/host/lab-files.ts";
 import { firstPageOf, type PageId, pagesOf } from "../pages/index.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { definesLab, placeOfLabFile } from "../state/lab-file.ts";
@@ -40,7 +40,7 @@ async function labOf(solution: UserCode): Promise<Result<Parameters>> {
   if (id === undefined) return ok({});
   const open = runStore.getState().assigns.run?.parameters ?? {};
   if (fileNameOf(String(open[LAB_PARAMETER])) === labFileName(id)) return ok(open);
-  const library = await import("../labs/lab-library.ts").catch(() => undefined);
+  const library = await import("../../teaching/labs/ui/lab-library.ts").catch(() => undefined);
   const lab = (await library?.labFileOf(id)) ?? err("The labs need the network on first use.");
   return lab.ok ? ok(approvedParameters({ lab: lab.value, solution })) : lab;
 }

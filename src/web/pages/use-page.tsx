@@ -14,7 +14,7 @@ import type { PageId } from "./index.ts";
 export type AnyPage = ComponentType<PageProps<PageId>>;
 
 const GENERIC_PAGES: PageLoaders = {
-  stage: () => import("./stage/stage-page.tsx"),
+  stage: () => import("./topology/stage-page.tsx"),
   supervision: () => import("./supervision/supervision-page.tsx"),
   processes: () => import("./processes/processes-page.tsx"),
   variables: () => import("./variables/variables-page.tsx"),
@@ -22,7 +22,7 @@ const GENERIC_PAGES: PageLoaders = {
   events: () => import("./events/events-page.tsx"),
   density: () => import("./density/density-page.tsx"),
   spacetime: () => import("./spacetime/spacetime-page.tsx"),
-  lab: () => import("./lab/lab-page.tsx"),
+  lab: () => import("../../teaching/labs/ui/history/lab-page.tsx"),
 };
 
 const LOADERS: PageLoaders = Object.assign(

@@ -2,9 +2,9 @@
 import { useEffect, useMemo, useState } from "react";
 import { LABS } from "../../catalog/labs.ts";
 import type { FaultFacade } from "../../host/fault-facade.ts";
-import type { LessonFacade } from "../../host/lesson-facade.ts";
 import { loadFaults } from "../../host/load-faults.ts";
-import { loadLessons } from "../../host/load-lessons.ts";
+import type { LessonFacade } from "../../teaching/lessons/host/lesson-facade.ts";
+import { loadLessons } from "../../teaching/lessons/host/load-lessons.ts";
 import { useGlossary } from "../glossary/use-glossary.ts";
 import { openLabs } from "../state/open-labs.ts";
 import { type Command, wordCommands } from "./command.ts";

@@ -2,10 +2,10 @@
 
 import type { ReactNode } from "react";
 import type { RunAssigns } from "../../host/assigns/views.ts";
+import { QrCode } from "../../teaching/class/ui/teach/qr-code.tsx";
 import { countOf } from "../shell/invariant-state.ts";
 import type { Address } from "../state/url-state.ts";
 import { writeSeconds } from "../state/virtual-time.ts";
-import { QrCode } from "../teach/qr-code.tsx";
 import type { KeyFigure } from "./key-figures.ts";
 import type { PrintedPicture } from "./run-picture.ts";
 import "./print.css";

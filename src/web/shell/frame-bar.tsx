@@ -12,7 +12,9 @@ import { Icon } from "../widgets/icon.tsx";
 import { useSession } from "./session-context.tsx";
 import { PlayControls, VirtualTime } from "./transport-bar.tsx";
 
-const TalkBar = lazy(async () => ({ default: (await import("../teach/talk-bar.tsx")).TalkBar }));
+const TalkBar = lazy(async () => ({
+  default: (await import("../../teaching/class/ui/teach/talk-bar.tsx")).TalkBar,
+}));
 const SlideStory = lazy(async () => ({ default: (await import("./slide-story.tsx")).SlideStory }));
 
 export function FrameBar({ frame }: { readonly frame: Exclude<Display["frame"], "page"> }) {

@@ -5,7 +5,7 @@ import { uiStore, useRun, useUi } from "../state/hooks.ts";
 import { addNotice } from "../state/ui-store.ts";
 
 function load(): Promise<{ default: () => ReactNode }> {
-  return import("../labs/labs-screen.tsx").then(
+  return import("../../teaching/labs/ui/labs-screen.tsx").then(
     ({ LabsScreen: Screen }) => ({ default: Screen }),
     () => {
       uiStore.setState({ labs: null });
@@ -19,7 +19,7 @@ function load(): Promise<{ default: () => ReactNode }> {
 let LabsScreen = lazy(load);
 
 const LabRunBar = lazy(() =>
-  import("../labs/lab-run-bar.tsx").then(
+  import("../../teaching/labs/ui/lab-run-bar.tsx").then(
     ({ LabRunBar: Bar }) => ({ default: Bar }),
     // The ordinary headline stays.
     () => ({ default: (): ReactNode => null }),

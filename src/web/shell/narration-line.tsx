@@ -5,9 +5,9 @@
  * not announced, and the history can still be read.
  */
 import { lazy, Suspense } from "react";
-import type { Language } from "../../analysis/lessons/lesson.ts";
 import { languageOf } from "../../analysis/narration/language.ts";
 import type { NarrationLine as Line } from "../../host/assigns/views.ts";
+import type { Language } from "../../teaching/lessons/model/lesson.ts";
 import { uiStore, useRun, useUi } from "../state/hooks.ts";
 import { select, setPage, toggleConsole } from "../state/ui-store.ts";
 import { formatTime, unbroken } from "../widgets/format.ts";

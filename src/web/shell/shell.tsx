@@ -1,15 +1,15 @@
 /** The shell's layout. It renders once; state that changes per frame is read by the small components that show it. */
 import { lazy, Suspense, useEffect } from "react";
-import { BreakSlot } from "../break/break-slot.tsx";
+import { LiveSlot } from "../../teaching/class/ui/live/live-slot.tsx";
+import { TeachSlot } from "../../teaching/class/ui/teach/teach-slot.tsx";
+import { LessonSlot } from "../../teaching/lessons/ui/lesson-slot.tsx";
 import { CompareSlot } from "../compare/compare-slot.tsx";
+import { BreakSlot } from "../faults/break-slot.tsx";
 import { GlossarySheet } from "../glossary/glossary-sheet.tsx";
-import { LessonSlot } from "../lessons/lesson-slot.tsx";
-import { LiveSlot } from "../live/live-slot.tsx";
 import { MeasureSlot } from "../measure/measure-slot.tsx";
 import { partsOff } from "../state/display.ts";
 import { useUi } from "../state/hooks.ts";
 import type { Session } from "../state/session.ts";
-import { TeachSlot } from "../teach/teach-slot.tsx";
 import { ConsoleSlot } from "./console-slot.tsx";
 import { DemoSlot } from "./demo-slot.tsx";
 import { EditorSlot } from "./editor-slot.tsx";

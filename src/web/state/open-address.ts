@@ -81,7 +81,7 @@ function withoutQuestion(params: UiState["params"], selection: string | null): U
 
 /** A built-in lab, or one in the user's list, needs no approval. */
 async function approveIfKnown(lab: string): Promise<boolean> {
-  const known = await import("../labs/known-labs.ts").catch(() => undefined);
+  const known = await import("../../teaching/labs/ui/known-labs.ts").catch(() => undefined);
   if (await known?.isKnownLab(lab)) approveCode(lab);
   return isApproved(lab);
 }

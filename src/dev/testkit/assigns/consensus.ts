@@ -6,7 +6,7 @@ import {
   CONSENSUS_CHUNK,
   type ConsensusAssigns,
   type ConsensusServer,
-} from "../../../features/raft/view/consensus-assigns.ts";
+} from "../../../scenarios/distributed/raft/view/consensus-assigns.ts";
 
 const NAMES = ["n1", "n2", "n3", "n4", "n5"];
 

@@ -2,8 +2,8 @@
  * Four variables of four types, and a proposal in every state.
  */
 
-import type { TrialRow } from "../../../features/studies/view/study-assigns.ts";
 import type { ProposalRow, VariablesAssigns } from "../../../host/assigns/views.ts";
+import type { TrialRow } from "../../../scenarios/ml/studies/view/study-assigns.ts";
 import { FIXTURE_NOW_US } from "./facts.ts";
 
 export function variablesFixture(): VariablesAssigns {

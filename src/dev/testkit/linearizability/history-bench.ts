@@ -5,7 +5,10 @@ import { createRegisterModel } from "../../../analysis/linearizability/models/re
 import type { Operation } from "../../../analysis/linearizability/operation.ts";
 import { assert, createPrng } from "../../../engine/base/index.ts";
 import type { Json } from "../../../engine/world/client-events.ts";
-import { applyToRegisters, type Registers } from "../../../features/raft/model/register-machine.ts";
+import {
+  applyToRegisters,
+  type Registers,
+} from "../../../scenarios/distributed/raft/model/register-machine.ts";
 import { generateHistory, type Service } from "./generated-history.ts";
 
 export interface HistoryBench {

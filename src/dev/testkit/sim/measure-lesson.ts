@@ -1,6 +1,10 @@
 /** Measures a lesson of the catalog as a pool worker does, and compares its figures with their bands. */
 
-import { scenariosOf } from "../../../analysis/lessons/figures.ts";
+import { Run } from "../../../analysis/run/run.ts";
+import { loadMeasure } from "../../../catalog/lesson-measures.ts";
+import { featureOfLesson } from "../../../catalog/lessons.ts";
+import { SCENARIOS } from "../../../catalog/scenarios.ts";
+import { scenariosOf } from "../../../teaching/lessons/model/figures.ts";
 import type {
   Figure,
   FigureValue,
@@ -8,12 +12,8 @@ import type {
   LessonMeasure,
   LessonRun,
   Measured,
-} from "../../../analysis/lessons/lesson.ts";
-import { measureLesson } from "../../../analysis/lessons/measure.ts";
-import { Run } from "../../../analysis/run/run.ts";
-import { loadMeasure } from "../../../catalog/lesson-measures.ts";
-import { featureOfLesson } from "../../../catalog/lessons.ts";
-import { SCENARIOS } from "../../../catalog/scenarios.ts";
+} from "../../../teaching/lessons/model/lesson.ts";
+import { measureLesson } from "../../../teaching/lessons/model/measure.ts";
 import { optionsFor } from "./open-run.ts";
 
 export async function measureOf({ id }: Lesson): Promise<LessonMeasure> {

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { runSeed } from "../../../analysis/campaign/seed-run.ts";
 import { STORM, stormInputs } from "../../../dev/testkit/shards/storm.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { thousandNodes } from "../../../features/scale/scenarios/thousand-nodes.ts";
+import { thousandNodes } from "../../../scenarios/otp/scale/scenarios/thousand-nodes.ts";
 import type { InputRecord } from "../input.ts";
 import { World, type WorldOptions } from "../world.ts";
 import { runShardsInProcess } from "./in-process.ts";

@@ -3,7 +3,7 @@
 import { summaryIn } from "../../../analysis/catalog.ts";
 import type { Scenario } from "../../../engine/world/scenario.ts";
 import { adaptScenario } from "../../../platform/cluster/index.ts";
-import { platformPreset } from "../../platform/index.ts";
+import { platformPreset } from "../../dashboard/index.ts";
 import { FEATURE } from "../feature.ts";
 import { manifest } from "../manifest.ts";
 

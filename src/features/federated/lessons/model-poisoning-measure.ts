@@ -1,8 +1,8 @@
 /** Measures lesson 25: validation accuracy under the mean and under Multi-Krum, before and during each attack. */
 
-import type { LessonMeasure, Measured, OpenRun } from "../../../analysis/lessons/lesson.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { ensure } from "../../../engine/base/index.ts";
+import type { LessonMeasure, Measured, OpenRun } from "../../../teaching/lessons/model/lesson.ts";
 import { summarizeFederation } from "../readings.ts";
 import { ATTACK_US, ATTACKS, END_US, ESCALATE_US, PARAMETERS } from "./model-poisoning-setup.ts";
 

@@ -1,7 +1,7 @@
 /** Lesson 25, poisoning in federated learning: how much can two of ten clients do to an average? */
 
-import type { Lesson, LessonRun } from "../../../analysis/lessons/lesson.ts";
-import { LEARNING_AGENTS_PATH } from "../../../analysis/lessons/paths.ts";
+import type { Lesson, LessonRun } from "../../../teaching/lessons/model/lesson.ts";
+import { LEARNING_AGENTS_PATH } from "../../../teaching/lessons/model/paths.ts";
 import { ATTACK_US, ATTACKS, END_US, ESCALATE_US, PARAMETERS, poison } from "./model-poisoning-setup.ts";
 
 const run: LessonRun = {

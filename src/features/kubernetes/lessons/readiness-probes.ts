@@ -1,7 +1,7 @@
 /** Lesson 27, readiness probes against quorum: a rolling update waits for Ready, whatever that has been made to mean. */
 
-import type { Lesson, LessonRun } from "../../../analysis/lessons/lesson.ts";
-import { DISTRIBUTED_SYSTEMS_PATH, OPERATIONS_PATH } from "../../../analysis/lessons/paths.ts";
+import type { Lesson, LessonRun } from "../../../teaching/lessons/model/lesson.ts";
+import { DISTRIBUTED_SYSTEMS_PATH, OPERATIONS_PATH } from "../../../teaching/lessons/model/paths.ts";
 import { END_US, PARAMETERS, PORT_US, RAFT_US, ROLLOUTS, rollOut } from "./readiness-probes-setup.ts";
 
 const run: LessonRun = {

@@ -2,7 +2,7 @@
 
 import { summaryIn } from "../../../analysis/catalog.ts";
 import type { Scenario } from "../../../engine/world/scenario.ts";
-import { platformPreset } from "../../platform/index.ts";
+import { platformPreset } from "../../dashboard/index.ts";
 import { FEATURE } from "../feature.ts";
 import { manifest } from "../manifest.ts";
 

@@ -1,6 +1,6 @@
 /** The runs of the lesson on flat and hierarchical consensus: 15 agents decide one proposal in three ways. */
 
-import type { LessonRun } from "../../../analysis/lessons/lesson.ts";
+import type { LessonRun } from "../../../teaching/lessons/model/lesson.ts";
 
 const TEAM = { nodes: 5, agentsPerNode: 3, trialEveryTasks: 0 };
 

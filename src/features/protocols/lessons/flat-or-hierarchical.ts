@@ -1,7 +1,7 @@
 /** Lesson 19: what does a hierarchy of representatives save against a flat vote, and what does it cost? */
 
-import type { Lesson } from "../../../analysis/lessons/lesson.ts";
-import { DISTRIBUTED_SYSTEMS_PATH } from "../../../analysis/lessons/paths.ts";
+import type { Lesson } from "../../../teaching/lessons/model/lesson.ts";
+import { DISTRIBUTED_SYSTEMS_PATH } from "../../../teaching/lessons/model/paths.ts";
 import { ALL_TO_ALL, HIERARCHY, STAR } from "./flat-or-hierarchical-setup.ts";
 
 function withSilent(run: Lesson["run"], agents: readonly string[]): Lesson["run"] {

@@ -3,7 +3,7 @@
 import { summaryIn } from "../../../analysis/catalog.ts";
 import { scriptOf } from "../../../engine/world/fault-script.ts";
 import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
-import { platform, platformPreset } from "../../platform/index.ts";
+import { platform, platformPreset } from "../../dashboard/index.ts";
 import { manifest } from "../manifest.ts";
 
 function configure(

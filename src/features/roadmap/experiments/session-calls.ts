@@ -5,8 +5,8 @@ import type { Node } from "../../../engine/kernel/index.ts";
 import { sameTerm } from "../../../engine/otp/index.ts";
 import { readCalls } from "../../../platform/cluster/index.ts";
 import { readVariables } from "../../../platform/mabeam/variables/index.ts";
-import { allReputations, SCENARIOS as ECONOMICS, economyIn, pricesOf } from "../../economics/index.ts";
-import { SCENARIOS as WORKLOAD } from "../../workload/index.ts";
+import { SCENARIOS as WORKLOAD } from "../../agent-pools/index.ts";
+import { allReputations, SCENARIOS as ECONOMICS, economyIn, pricesOf } from "../../compute-market/index.ts";
 import type { Experiment, ObservedRun, Readings } from "../criteria/criterion.ts";
 import {
   callsBetween,

@@ -7,7 +7,7 @@ import { assert, ensure } from "../../../engine/base/index.ts";
 import type { DomainEvent } from "../../../engine/world/domain-log.ts";
 import { scriptOf } from "../../../engine/world/fault-script.ts";
 import type { Resources } from "../../../engine/world/scenario.ts";
-import { platform } from "../../platform/index.ts";
+import { platform } from "../../dashboard/index.ts";
 import { CRITERIA } from "../criteria/all.ts";
 import type { Configuration, ObservedRun, OpenOptions, Readings, RunSetup } from "../criteria/criterion.ts";
 import { parametersOf } from "./configuration.ts";

@@ -4,7 +4,7 @@ import { SECOND_US } from "../../../analysis/run/run.ts";
 import { scriptOf } from "../../../engine/world/fault-script.ts";
 import { type LiveView, numberParam, type ViewParams } from "../../../host/live-view.ts";
 import { FLAGS, LAST_STAGE, readStage } from "../../../platform/cluster/index.ts";
-import { platform } from "../../platform/index.ts";
+import { platform } from "../../dashboard/index.ts";
 import { CRITERIA } from "../criteria/all.ts";
 import type { Configuration, Criterion, ShownAt } from "../criteria/criterion.ts";
 import { HEADLINES } from "../criteria/headlines.ts";

@@ -3,7 +3,7 @@
 import { summaryIn } from "../../../analysis/catalog.ts";
 import { scriptOf } from "../../../engine/world/fault-script.ts";
 import type { Scenario } from "../../../engine/world/scenario.ts";
-import { platformPreset } from "../../platform/index.ts";
+import { platformPreset } from "../../dashboard/index.ts";
 import { ACTIONS } from "../actions.ts";
 import { FEATURE } from "../feature.ts";
 import { manifest } from "../manifest.ts";

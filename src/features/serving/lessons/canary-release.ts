@@ -1,7 +1,7 @@
 /** Lesson 26, canary releases: a smaller share of the traffic slows the harm down, and the verdict with it. */
 
-import type { Lesson, LessonRun } from "../../../analysis/lessons/lesson.ts";
-import { LEARNING_AGENTS_PATH, OPERATIONS_PATH } from "../../../analysis/lessons/paths.ts";
+import type { Lesson, LessonRun } from "../../../teaching/lessons/model/lesson.ts";
+import { LEARNING_AGENTS_PATH, OPERATIONS_PATH } from "../../../teaching/lessons/model/paths.ts";
 import {
   canary,
   DIRECT_US,

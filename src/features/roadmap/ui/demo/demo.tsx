@@ -2,11 +2,11 @@
 
 import { type ReactNode, useEffect, useRef } from "react";
 import type { InputRecord } from "../../../../host/protocol.ts";
+import { Spotlight } from "../../../../teaching/class/ui/teach/spotlight.tsx";
 import { useThrottled } from "../../../../web/charts/use-throttled.ts";
 import { useSession } from "../../../../web/shell/session-context.tsx";
 import { uiStore, useAssigns, useRunState } from "../../../../web/state/hooks.ts";
 import { LANDING_RUN } from "../../../../web/state/session-address.ts";
-import { Spotlight } from "../../../../web/teach/spotlight.tsx";
 import { Button, IconButton } from "../../../../web/widgets/button.tsx";
 import { Icon } from "../../../../web/widgets/icon.tsx";
 import { CrashReplay } from "../replay/crash-replay.tsx";

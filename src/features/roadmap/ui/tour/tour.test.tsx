@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { cleanup, render } from "@testing-library/react";
 import { afterEach, beforeAll, expect, test } from "vitest";
 import { ensure } from "../../../../engine/base/index.ts";
-import { platform } from "../../../platform/index.ts";
+import { platform } from "../../../dashboard/index.ts";
 import { record } from "../../replay/record.ts";
 import { recordingJobsOf } from "../replay/pair-order.ts";
 import type { Pair } from "../replay/scene.ts";

@@ -1,8 +1,8 @@
 /** The tour: five slides of one cluster before and after, and the measured result. It covers the page and leaves the open run alone. */
 import { type ReactNode, useEffect, useMemo, useRef } from "react";
+import { Spotlight } from "../../../../teaching/class/ui/teach/spotlight.tsx";
 import { NOTHING_CARRIED } from "../../../../web/state/carried.ts";
 import { uiStore, useUi } from "../../../../web/state/hooks.ts";
-import { Spotlight } from "../../../../web/teach/spotlight.tsx";
 import { IconButton } from "../../../../web/widgets/button.tsx";
 import { Icon } from "../../../../web/widgets/icon.tsx";
 import type { CriterionRow, Measurement } from "../../view/assigns.ts";

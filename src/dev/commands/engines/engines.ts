@@ -1,0 +1,138 @@
+/** `engines`: the same runs in Node, Chromium, Firefox and WebKit; their hashes must be the same. */
+
+import { withElapsedTime } from "../../../cli/progress.ts";
+import {
+  fail,
+  type ParsedOptions,
+  parseOptions,
+  type Subcommand,
+  wholeNumbers,
+} from "../../../cli/subcommand.ts";
+import { err, ok, type Result } from "../../../engine/base/index.ts";
+import { type Comparison, compare, type EngineOutcome, renderComparison } from "./comparison.ts";
+import type { RunAnswer } from "./perform.ts";
+import { ENGINE_NAMES, type EngineName, findPlace, type Place } from "./places.ts";
+import { type EngineRun, RUNS, runList } from "./run-list.ts";
+
+const USAGE = `usage: mabeam engines [options]
+
+  --runs N         the first N runs of the list (default ${RUNS}); the list is unbounded
+  --only N,N       only the runs with these numbers
+  --engine NAMES   node, chromium, firefox, webkit, several separated by commas, or all (default): those installed;
+                   a named engine is required, even alongside all, as in chromium,all
+  --json           print one JSON object, {version: 1, ...}
+
+The list is fixed: every scenario in turn, with its defaults, under random faults, with interventions, over several
+shards, and with rewinds and branches. Engines agree when the final hash, the event count and all
+intermediate hashes match. FIREFOX_PATH, CHROMIUM_PATH and WEBKIT_PATH override the executables.
+
+Exit code 0 when all are equal, 1 when not, or when a named engine is not installed, 2 for a usage error.`;
+
+const OPTIONS = { values: ["runs"], lists: ["only", "engine"], flags: ["json"] };
+const RUNS_MAX = 100_000;
+
+interface Plan {
+  readonly runs: readonly EngineRun[];
+  readonly engines: readonly EngineName[];
+  /** Engines that were requested by name, and so must be installed. */
+  readonly needed: readonly EngineName[];
+}
+
+export const enginesCommand: Subcommand = {
+  name: "engines",
+  summary: "check that Node, Chromium, Firefox and WebKit give identical hashes",
+  usage: USAGE,
+  async run(args) {
+    const parsed = parseOptions(args, OPTIONS);
+    const plan = parsed.ok ? planOf(parsed.value) : parsed;
+    if (!plan.ok) return fail(plan.error);
+    // Exit explicitly on a signal, so that the exit handlers stop the browsers.
+    for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, () => process.exit(130));
+    const comparison = await withElapsedTime(runEverywhere(plan.value));
+    const isJson = parsed.ok && parsed.value.flags.has("json");
+    process.stdout.write(isJson ? `${JSON.stringify(asJson(comparison))}\n` : renderComparison(comparison));
+    return isGood(comparison, plan.value) ? 0 : 1;
+  },
+};
+
+export function planOf({ values }: ParsedOptions): Result<Plan> {
+  const only = values.get("only")?.split(",").map(Number);
+  if (only?.some((number) => !(Number.isInteger(number) && number <= RUNS_MAX)))
+    return err(`--only takes whole numbers from 1 to ${RUNS_MAX}; got "${values.get("only")}"`);
+  const counts = wholeNumbers(values, {
+    runs: { initial: Math.max(RUNS, ...(only ?? [])), min: 1, max: RUNS_MAX },
+  });
+  if (!counts.ok) return counts;
+  const count = counts.value.runs;
+  const list = runList(count);
+  const unknown = only?.find((number) => !list.some((run) => run.number === number));
+  if (unknown !== undefined) return err(`--only takes numbers from 1 to ${count}; got ${unknown}`);
+  const names = (values.get("engine") ?? "all").split(",");
+  const wrong = names.find((name) => name !== "all" && !ENGINE_NAMES.some((known) => known === name));
+  if (wrong !== undefined)
+    return err(`there is no engine "${wrong}"; known: ${ENGINE_NAMES.join(", ")}, all`);
+  const needed = ENGINE_NAMES.filter((name) => names.includes(name));
+  return ok({
+    runs: only === undefined ? list : list.filter(({ number }) => only.includes(number)),
+    engines: names.includes("all") ? ENGINE_NAMES : needed,
+    needed,
+  });
+}
+
+/** Runs all engines concurrently, which cannot affect their hashes. */
+async function runEverywhere({ runs, engines }: Plan): Promise<Comparison> {
+  const places: Place[] = [];
+  const missing: EngineName[] = [];
+  for (const name of engines) {
+    const place = await findPlace(name, runs);
+    if (place === undefined) missing.push(name);
+    else places.push(place);
+  }
+  const outcomes = await Promise.all(places.map((place) => performAll(place, runs)));
+  return compare(runs, outcomes, missing);
+}
+
+async function performAll(place: Place, runs: readonly EngineRun[]): Promise<EngineOutcome> {
+  const answers = new Map<number, RunAnswer>();
+  const startedMs = performance.now();
+  const outcome = (): Omit<EngineOutcome, "failure"> => ({
+    name: place.name,
+    title: place.title(),
+    answers,
+    wallMs: performance.now() - startedMs,
+  });
+  try {
+    for (const run of runs) answers.set(run.number, await place.perform(run));
+    return outcome();
+  } catch (error) {
+    return { ...outcome(), failure: error instanceof Error ? error.message : String(error) };
+  } finally {
+    await place.close();
+  }
+}
+
+function isGood({ differing, wrong, missing, outcomes }: Comparison, { needed }: Plan): boolean {
+  const isThere = !missing.some((name) => needed.includes(name));
+  return isThere && outcomes.length > 0 && differing.length === 0 && wrong.length === 0;
+}
+
+function asJson({ runs, outcomes, missing, differing, wrong }: Comparison): object {
+  return {
+    version: 1,
+    runs: runs.length,
+    equal: runs.length - differing.length,
+    differing: differing.map(({ number }) => number),
+    wrong: wrong.map(({ number }) => number),
+    missing,
+    engines: outcomes.map(({ name, title, answers, wallMs, failure }) => ({
+      name,
+      title,
+      wallMs: Math.round(wallMs),
+      ...(failure === undefined ? {} : { failure }),
+      runs: runs.map((run) => {
+        const answer = answers.get(run.number);
+        return { ...run, hash: answer?.hashes.at(-1) ?? null, ...answer };
+      }),
+    })),
+  };
+}

@@ -1,0 +1,106 @@
+/**
+ * Measures the speed-up of a multi-worker pool over a single worker, alternating the same seeds between them so that noise
+ * affects both. Workers are reused, as in the page; start-up time is reported separately.
+ */
+
+import type { Parameters } from "../../../engine/world/scenario.ts";
+import {
+  createExperimentPool,
+  type ExperimentPool,
+  type ExperimentWorker,
+} from "../../../host/experiment-pool.ts";
+import { measureSeeds, searchSeeds } from "../../../host/experiments.ts";
+import { quantileOf } from "../bench/statistics.ts";
+
+/** The time that an experiment took. */
+export interface Taken {
+  readonly ms: number;
+  /** CPU time of all threads, including the compiler and garbage collector; null if unavailable. */
+  readonly cpuMs: number | null;
+  /** Whether other programs left the machine alone, as far as one can tell. */
+  readonly isCalm: boolean;
+}
+
+/** Starts a measurement. The returned function gives the time used since. */
+export type Watch = () => () => Taken;
+
+export interface PoolRound {
+  readonly alone: Taken;
+  readonly shared: Taken;
+}
+
+export interface PoolPlan {
+  readonly scenario: string;
+  readonly parameters?: Parameters;
+  readonly seeds: number;
+  readonly untilUs: number;
+  /** Whether to measure a seed search that finds nothing, instead of trials over many seeds. */
+  readonly isHunt: boolean;
+  readonly workers: number;
+  readonly rounds: number;
+}
+
+export interface PoolSpeed {
+  /** The speed-up over one worker: the median of the undisturbed rounds, and their interquartile range. */
+  readonly ratio: number;
+  readonly range: readonly [low: number, high: number];
+  /** The same for the very first experiment, in which workers start and compile. */
+  readonly firstRatio: number;
+  readonly rounds: readonly PoolRound[];
+  /** Number of rounds discarded because other programs used the CPU. If all were disturbed, none is discarded. */
+  readonly disturbed: number;
+  readonly isCalm: boolean;
+  /** Whether both pools came to the same outcomes. */
+  readonly isEqual: boolean;
+}
+
+export async function measurePool(
+  start: () => ExperimentWorker,
+  watch: Watch,
+  plan: PoolPlan,
+): Promise<PoolSpeed> {
+  const alone = createExperimentPool(start, 1);
+  const shared = createExperimentPool(start, plan.workers);
+  const answers = new Set<string>();
+  const time = async (pool: ExperimentPool): Promise<Taken> => {
+    const taken = watch();
+    answers.add(JSON.stringify(await work(pool, plan)));
+    return taken();
+  };
+  try {
+    const play = async (): Promise<PoolRound> => ({ alone: await time(alone), shared: await time(shared) });
+    const first = await play();
+    const rounds: PoolRound[] = [];
+    while (rounds.length < plan.rounds) rounds.push(await play());
+    return { ...summaryOf(rounds), firstRatio: ratioOf(first), isEqual: answers.size === 1 };
+  } finally {
+    alone.rest();
+    shared.rest();
+  }
+}
+
+/** An experiment as the page makes it; what comes out does not depend on the pool. */
+function work(pool: ExperimentPool, plan: PoolPlan): Promise<unknown> {
+  const { scenario, parameters = {}, seeds, untilUs, isHunt } = plan;
+  const run = { scenario, parameters, defects: [] };
+  const ignore = (): void => undefined;
+  if (isHunt) return searchSeeds(pool, { ...run, first: 1, count: seeds, checker: null }, ignore);
+  const all = Array.from({ length: seeds }, (_, i) => i + 1);
+  return measureSeeds(pool, { ...run, inputs: [], untilUs, seeds: all }, ignore);
+}
+
+function summaryOf(rounds: readonly PoolRound[]): Omit<PoolSpeed, "firstRatio" | "isEqual"> {
+  const calm = rounds.filter(({ alone, shared }) => alone.isCalm && shared.isCalm);
+  const ratios = (calm.length === 0 ? rounds : calm).map(ratioOf);
+  return {
+    ratio: quantileOf(ratios, 0.5),
+    range: [quantileOf(ratios, 0.25), quantileOf(ratios, 0.75)],
+    rounds,
+    disturbed: calm.length === 0 ? 0 : rounds.length - calm.length,
+    isCalm: calm.length > 0,
+  };
+}
+
+function ratioOf({ alone, shared }: PoolRound): number {
+  return alone.ms / shared.ms;
+}

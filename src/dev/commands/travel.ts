@@ -1,0 +1,207 @@
+/**
+ * `travel`: benchmarks time travel. It runs a scenario to its end, then times random seeks and single steps back, and checks that
+ * every revisited moment has the same hash. With `--every-kind` it makes every kind of move and times nothing.
+ */
+
+import { Run } from "../../analysis/run/run.ts";
+import { BUDGET_BYTES } from "../../analysis/timeline/recorder.ts";
+import type { Target } from "../../analysis/timeline/target.ts";
+import { Timeline } from "../../analysis/timeline/timeline.ts";
+import { readResources } from "../../api/resources.ts";
+import { findScenario } from "../../catalog/scenarios.ts";
+import { isCodeFile, isProjectPath, scenarioOfFile } from "../../cli/code-file.ts";
+import { startProgress } from "../../cli/progress.ts";
+import { type Configured, configure, impliedScenario } from "../../cli/settings.ts";
+import {
+  durationOption,
+  fail,
+  noteUnused,
+  parseOptions,
+  type Subcommand,
+  wholeNumbers,
+} from "../../cli/subcommand.ts";
+import { createPrng } from "../../engine/base/index.ts";
+import type { InputRecord } from "../../engine/world/input.ts";
+import { SEED_MAX } from "../../engine/world/journal.ts";
+import { everywhereText, travelEverywhere } from "./travel-everywhere.ts";
+
+const USAGE = `usage: mabeam travel SCENARIO [options]
+
+  --seed N      default 42
+  --with A,B    add features to the platform
+  --set K=V     a parameter of the scenario
+  --until TIME  how far to run first (default 600s)
+  --events N    run at least N events first, however long that takes
+  --moves N     random moves (default 400): half seeks, half single steps back
+  --budget MB   memory budget for checkpoints (default 64; 128 for platform)
+  --every-kind  not timed: seek, step, step back, act, fork, undo, redo and branch switch at random, 200 moves per
+                seed from --seed on; every revisited point must have the same hash (--until defaults to 3s)
+  --json        one JSON object
+
+Exit code 0 when the hash after all moves is unchanged, 1 otherwise.`;
+
+const OPTIONS = {
+  values: ["seed", "until", "events", "moves", "budget"],
+  lists: ["with", "set"],
+  flags: ["json", "every-kind"],
+  takesScenario: true,
+  takesSeveral: isProjectPath,
+};
+/** Work between two checkpoints, the same as in the page. */
+const CHECKPOINT_EVERY_MS = 40;
+const EVENTS_PER_SLICE = 256;
+
+interface Plan extends Configured {
+  readonly seed: number;
+  readonly untilUs: number;
+  readonly events: number;
+  readonly moves: number;
+  readonly budgetBytes: number;
+}
+
+export const travelCommand: Subcommand = {
+  name: "travel",
+  summary: "benchmark time travel (seek, step back) and check that it preserves the state hash",
+  usage: USAGE,
+  async run(args) {
+    const parsed = parseOptions(args, OPTIONS);
+    if (!parsed.ok) return fail(parsed.error);
+    const { values, flags, positional } = parsed.value;
+    const [id = impliedScenario(values) ?? "learning-cluster", ...others] = positional;
+    const found = isCodeFile(id) ? await scenarioOfFile([id, ...others], values) : findScenario(id);
+    const configured = found.ok ? await configure(found.value, values) : found;
+    if (!configured.ok) return fail(configured.error);
+    const { scenario } = configured.value;
+    const until = durationOption(values, "until", flags.has("every-kind") ? "3s" : "600s", 1);
+    if (!until.ok) return fail(until.error);
+    const counts = wholeNumbers(values, {
+      seed: { initial: 42, min: 0, max: SEED_MAX },
+      events: { initial: 0, min: 0 },
+      moves: { initial: 400, min: 0 },
+      budget: { initial: (scenario.checkpointBudgetBytes ?? BUDGET_BYTES) / 1024 / 1024, min: 0 },
+    });
+    if (!counts.ok) return fail(counts.error);
+    const { seed, events, moves, budget } = counts.value;
+    const budgetBytes = budget * 1024 * 1024;
+    if (flags.has("every-kind")) {
+      noteUnused(parsed.value, ["events"], "with --every-kind");
+      const all = travelEverywhere({
+        scenario: scenario.id,
+        open: (seedNow) => (inputs) => openRun(configured.value, seedNow, inputs),
+        firstSeed: seed,
+        moves,
+        untilUs: until.value,
+        budgetBytes,
+      });
+      process.stdout.write(flags.has("json") ? `${JSON.stringify(all)}\n` : everywhereText(all));
+      return all.differing.length === 0 ? 0 : 1;
+    }
+    const result = travel({
+      ...configured.value,
+      seed,
+      untilUs: until.value,
+      events,
+      moves,
+      budgetBytes,
+    });
+    process.stdout.write(flags.has("json") ? `${JSON.stringify(result)}\n` : report(result));
+    return result.isSame ? 0 : 1;
+  },
+};
+
+function travel(plan: Plan) {
+  const { scenario, seed, budgetBytes } = plan;
+  const run = openRun(plan, seed, []);
+  const meter = (): number => performance.now();
+  const timeline = new Timeline({ run, meter, interval: CHECKPOINT_EVERY_MS, budgetBytes, trimsTrace: true });
+  const startMs = meter();
+  const progress = startProgress(plan.untilUs / 1e6, "virtual s");
+  run.onDomainEvent = ({ atUs }) => progress.update(Math.min(atUs, plan.untilUs) / 1e6);
+  timeline.advance(plan.untilUs, Number.POSITIVE_INFINITY);
+  run.onDomainEvent = undefined;
+  progress.clear();
+  while (run.world.events < plan.events && !run.stopped && Number.isFinite(run.world.nextTimeUs()))
+    timeline.advance(run.world.nowUs + 1_000_000, Number.POSITIVE_INFINITY);
+  const runMs = meter() - startMs;
+  const endUs = run.world.nowUs;
+  const hash = run.world.hash();
+  const { seeks, steps, differing } = move(timeline, plan, endUs);
+  const recording = timeline.recording();
+  go(timeline, { kind: "time", us: endUs });
+  return {
+    scenario: scenario.id,
+    seed,
+    events: run.world.events,
+    virtualS: endUs / 1e6,
+    runMs: Math.round(runMs),
+    checkpoints: recording.checkpoints,
+    checkpointMb: round1(recording.bytes / 1024 / 1024),
+    thinned: recording.thinned,
+    seekMs: quantiles(seeks),
+    stepBackMs: quantiles(steps),
+    differing,
+    isSame: run.world.hash() === hash && differing === 0,
+  };
+}
+
+function openRun({ scenario, parameters }: Configured, seed: number, inputs: readonly InputRecord[]): Run {
+  return new Run({ scenario, seed, parameters, inputs, resources: readResources(scenario, parameters) });
+}
+
+/** Makes random moves, and checks that a revisited moment has the same hash. */
+function move(timeline: Timeline, { seed, moves }: Plan, endUs: number) {
+  const chance = createPrng(seed, 0, "travel", 0);
+  const seen = new Map<number, string>();
+  const seeks: number[] = [];
+  const steps: number[] = [];
+  let differing = 0;
+  const progress = startProgress(moves, "moves");
+  for (let i = 0; i < moves / 2; i++) {
+    progress.update(2 * i);
+    // Seek to multiples of 100 ms, so that moments are revisited.
+    const us = chance.nextBelow(Math.max(1, Math.floor(endUs / 100_000))) * 100_000 + 1;
+    seeks.push(timed(() => go(timeline, { kind: "time", us })));
+    const hash = timeline.run.world.hash();
+    if ((seen.get(us) ?? hash) !== hash) differing++;
+    seen.set(us, hash);
+    steps.push(timed(() => timeline.stepBack()));
+  }
+  progress.clear();
+  return { seeks, steps, differing };
+}
+
+function go(timeline: Timeline, target: Target): void {
+  timeline.seek(target);
+  while (!timeline.goTowards(target, EVENTS_PER_SLICE) && !timeline.run.stopped);
+}
+
+function timed(work: () => unknown): number {
+  const startMs = performance.now();
+  work();
+  return performance.now() - startMs;
+}
+
+function quantiles(values: number[]) {
+  const sorted = values.sort((a, b) => a - b);
+  const at = (share: number): number =>
+    round1(sorted[Math.min(sorted.length - 1, Math.floor(share * sorted.length))] ?? 0);
+  return { p50: at(0.5), p95: at(0.95), max: at(1) };
+}
+
+function round1(value: number): number {
+  return Math.round(10 * value) / 10;
+}
+
+function report(result: ReturnType<typeof travel>): string {
+  const { seekMs, stepBackMs } = result;
+  return [
+    `${result.scenario}, seed ${result.seed}: ${result.events} events in ${result.virtualS} s, run in ${result.runMs} ms`,
+    `checkpoints  ${result.checkpoints}, ${result.checkpointMb} MB, ${result.thinned} thinned`,
+    `seek         median ${seekMs.p50} ms, p95 ${seekMs.p95} ms, longest ${seekMs.max} ms`,
+    `step back    median ${stepBackMs.p50} ms, p95 ${stepBackMs.p95} ms, longest ${stepBackMs.max} ms`,
+    result.isSame
+      ? "the hash is the same after all moves"
+      : `DIFFERENT after the moves (${result.differing} on the way)`,
+    "",
+  ].join("\n");
+}

@@ -1,0 +1,134 @@
+/**
+ * shared-press: five printers on five nodes share one press. They start each sheet together (a barrier), print one after the
+ * other (a lock with a lease), and count their sheets without coordination (a mergeable counter). The locks, the barriers
+ * and the placement of the cluster's jobs are three state machines on one replicated log.
+ */
+
+import { summaryIn } from "../../../../analysis/catalog.ts";
+import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../../../engine/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
+import { scriptOf } from "../../../../engine/world/fault-script.ts";
+import { ROOT } from "../../../../engine/world/root.ts";
+import type { Parameters, Scenario } from "../../../../engine/world/scenario.ts";
+import {
+  LOCK_CHECKERS,
+  PLACEMENT_CHECKERS,
+  SHARED_DATA_CHECKERS,
+} from "../../../../platform/foundation/checkers/index.ts";
+import {
+  CONSENSUS,
+  CONSENSUS_ACTIONS,
+  consensusModule,
+  RAFT_CHECKERS,
+} from "../../../../platform/foundation/consensus/index.ts";
+import {
+  DISTRIBUTED_SUPERVISION_MODULES,
+  distributedSupervisionChild,
+  PLACEMENT,
+  PLACEMENT_MACHINE,
+} from "../../../../platform/foundation/distributed-supervision/index.ts";
+import {
+  BARRIER_MACHINE,
+  composeMachines,
+  LOCK_MACHINE,
+  primitivesChild,
+  primitivesModule,
+} from "../../../../platform/foundation/primitives/index.ts";
+import { sharedDataChild, sharedDataModule } from "../../../../platform/foundation/shared-data/index.ts";
+import { manifest } from "../manifest.ts";
+import { CLUSTER_JOB_MODULES, JOBS, jobDescriberChild } from "../model/cluster-jobs.ts";
+import { PRESS_MODULES, pressChildren } from "../model/press.ts";
+import { pressIsFenced } from "../model/press-checker.ts";
+import { pressIn, recordPress } from "../model/press-record.ts";
+
+const NODES = [0, 1, 2, 3, 4];
+
+const machine = composeMachines("shared_machines", [
+  LOCK_MACHINE as never,
+  BARRIER_MACHINE as never,
+  PLACEMENT_MACHINE as never,
+]);
+
+const logServer: ChildSpec = {
+  id: CONSENSUS,
+  start: [
+    "gen_server",
+    "start_link",
+    [CONSENSUS, { machine: machine.name, members: NODES }, { name: CONSENSUS }],
+  ],
+};
+
+const pressRoot = defineSupervisor("press_root", (ctx, parameters: Parameters) => {
+  const printers = {
+    parties: NODES.length,
+    thinkUs: Math.round(Number(parameters["thinkMs"]) * 1_000),
+    printUs: Math.round(Number(parameters["printMs"]) * 1_000),
+  };
+  return [
+    "ok",
+    [
+      { strategy: "one_for_one", intensity: 30, period: 10 },
+      [
+        logServer,
+        primitivesChild(),
+        sharedDataChild({ nodes: NODES, gossipUs: 200_000 }),
+        distributedSupervisionChild({ statePath: [PLACEMENT] }),
+        jobDescriberChild(),
+        ...pressChildren(ctx.node, printers, parameters["fencing"] !== false),
+      ],
+    ],
+  ];
+});
+
+export const sharedPress: Scenario = {
+  ...summaryIn(manifest, "shared-press"),
+  recordsHistory: true,
+  nodes: NODES.length,
+  link: { latencyUs: { kind: "shifted_exponential", shift: 2_000, mean: 3_000 }, minUs: 2_000, lossPpm: 0 },
+  schedulers: 2,
+  handlerCostUs: 20,
+  parameters: [
+    { name: "thinkMs", title: "Pause between sheets (ms)", initial: 200, min: 1, max: 60_000 },
+    { name: "printMs", title: "Time to print a sheet (ms)", initial: 100, min: 1, max: 60_000 },
+    { name: "fencing", title: "The press checks fencing tokens", initial: true },
+  ],
+  // Long turns, so that faults occur in the middle of one.
+  campaignParameters: { thinkMs: 50, printMs: 1_500 },
+  laterProcesses: JOBS,
+  resources: [],
+  actions: CONSENSUS_ACTIONS,
+  checkers: [
+    ...LOCK_CHECKERS,
+    pressIsFenced,
+    ...SHARED_DATA_CHECKERS,
+    ...PLACEMENT_CHECKERS,
+    ...RAFT_CHECKERS,
+    ...SUPERVISION_CHECKERS,
+  ],
+  code: () => [
+    ...PLATFORM_MODULES,
+    ROOT,
+    pressRoot,
+    consensusModule,
+    { name: machine.name, callbacks: machine },
+    primitivesModule,
+    sharedDataModule,
+    ...DISTRIBUTED_SUPERVISION_MODULES,
+    ...CLUSTER_JOB_MODULES,
+    ...PRESS_MODULES,
+  ],
+  whyExpected: (checker, nodes) =>
+    checker === pressIsFenced.id && pressIn(nodes)?.isUnfenced
+      ? "the press does not check tokens"
+      : undefined,
+  measure: recordPress,
+  // Boot arguments are hashed, so the default is left out of them.
+  boot: (_node, { fencing, ...rest }) => [
+    "root",
+    "start",
+    ["press_root", fencing === false ? { ...rest, fencing } : rest],
+  ],
+  script: scriptOf(`
+    at 3 s: pause n3 for 5 s
+  `),
+};

@@ -1,0 +1,53 @@
+/** The Cluster page's sentence: what has happened to the nodes, and what runs where as a result. */
+
+import type { TopicOutcome } from "../../../../web/picture/topic.tsx";
+import { listed } from "../../../../web/widgets/words.ts";
+import type { ClusterAssigns, PlatformCluster } from "../view/cluster-assigns.ts";
+
+export function clusterOutcome(assigns: ClusterAssigns): TopicOutcome {
+  return assigns.platform ? agentsOutcome(assigns.platform) : servicesOutcome(assigns);
+}
+
+function agentsOutcome({ placement, word, cause }: PlatformCluster): TopicOutcome {
+  const { instances, running, agents, stale, waiting } = placement;
+  if (word === "Starting")
+    return { tone: "pending", text: "The nodes are electing a leader and starting their agents." };
+  const moved = instances.filter(({ state, node, home }) => state !== "stale" && node !== home).length;
+  const more = [
+    moved > 0 && `${moved} of them away from home`,
+    waiting.length > 0 && `${waiting.length} waiting to run again`,
+  ].filter((part) => part !== false);
+  const copies = stale === 1 ? "1 stale copy is" : `${stale} stale copies are`;
+  const sentences = [
+    cause !== null && `${cause.replace(/^no /, "No ").replace(/_(?!\d)/g, " ")}.`,
+    `${[`${running} of ${agents} agents are running`, ...more].join(", ")}.`,
+    stale > 0 && `${copies} fenced: still training, but unable to vote or save.`,
+  ];
+  const tone = word === "Critical" ? "bad" : cause !== null || stale > 0 ? "warning" : "neutral";
+  return { tone, text: sentences.filter((one) => one !== false).join(" ") };
+}
+
+function servicesOutcome({ nodes, cuts, standing, sections, jobs }: ClusterAssigns): TopicOutcome {
+  const stopped = Object.values(nodes).filter(({ status }) => status !== "up");
+  const doubled = sections.flatMap(({ rows }) =>
+    rows.flatMap(({ id, cells }) => {
+      const claimants = Object.keys(cells).filter((node) => cells[node]?.isHere);
+      return claimants.length > 1 ? `${listed(claimants)} each claim ${id}.` : [];
+    }),
+  );
+  const stale = jobs.flatMap(({ node, copies }) => Object.keys(copies).filter((one) => one !== node)).length;
+  const troubles = [
+    ...(cuts.length > 0
+      ? [cuts.length === 1 ? `The link ${cuts[0]} is cut.` : `${cuts.length} links are cut.`]
+      : []),
+    ...stopped.map(({ id, status }) => `${id} is ${status}.`),
+    ...doubled.slice(0, 2),
+  ];
+  const facts = [standing.leader, standing.jobs, stale > 0 ? `Stale copies: ${stale}.` : null];
+  const known = facts.filter((one) => one !== null);
+  const text = [...troubles, ...(known.length > 0 ? known : [standing.alive ?? ""])].join(" ").trim();
+  return {
+    tone: troubles.length + stale > 0 ? "warning" : "neutral",
+    text: text || "All nodes are up and connected.",
+  };
+}

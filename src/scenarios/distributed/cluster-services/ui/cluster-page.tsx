@@ -1,0 +1,55 @@
+/** The Cluster page: the nodes with their agents or jobs and any stale copies, and below it what each node believes. */
+
+import type { ReactNode } from "react";
+import { useThrottled } from "../../../../web/charts/use-throttled.ts";
+import type { PageProps } from "../../../../web/page.ts";
+import { Page } from "../../../../web/parts/page.tsx";
+import { ClusterPicture } from "../../../../web/picture/cluster/cluster-picture.tsx";
+import { Details, Topic } from "../../../../web/picture/topic.tsx";
+import { EmptyState } from "../../../../web/widgets/empty-state.tsx";
+import { clusterAction } from "./cluster-action.ts";
+import { clusterOutcome } from "./cluster-outcome.ts";
+import { NodeViews } from "./node-views.tsx";
+import { ServicesPicture } from "./services-picture.tsx";
+
+export function PageComponent(props: PageProps<"cluster">): ReactNode {
+  const { selection, select, act, playing, drawTimeUs } = props;
+  const assigns = useThrottled(props.assigns, 100);
+  if (!assigns.hasServices && !assigns.platform) return <NoServices />;
+  const { label, action } = clusterAction(assigns);
+  return (
+    <Page label="Cluster">
+      <Topic outcome={clusterOutcome(assigns)} action={{ label, onPress: () => act(action) }}>
+        {assigns.platform ? (
+          <ClusterPicture
+            data={assigns.platform.picture}
+            onNode={select}
+            onAgent={select}
+            {...{ selection, playing, drawTimeUs }}
+          />
+        ) : (
+          <ServicesPicture {...props} assigns={assigns} />
+        )}
+      </Topic>
+      <Details title="What each node believes">
+        <NodeViews {...{ assigns, selection, select }} />
+      </Details>
+    </Page>
+  );
+}
+
+/** The address of a scenario that has these services, with this page open. */
+const SCENARIO_WITH_SERVICES = "#/run/cluster-services?lens=cluster";
+
+function NoServices(): ReactNode {
+  const open = (): void => {
+    location.hash = SCENARIO_WITH_SERVICES;
+  };
+  return (
+    <EmptyState
+      title="This scenario runs no cluster services"
+      reason="It has no membership protocol, leader election or job failover to show."
+      action={{ label: "Open the failover scenario", onPress: open }}
+    />
+  );
+}

@@ -1,0 +1,123 @@
+/** The view of the cluster page: membership, leadership and job placement, according to each node's services. */
+
+import type { Run } from "../../../../analysis/run/run.ts";
+import type { Node } from "../../../../engine/kernel/index.ts";
+import type { LiveView } from "../../../../host/live-view.ts";
+import { readServices, type ServicesReading } from "../../../../platform/foundation/checkers/index.ts";
+import type {
+  ClusterAssigns,
+  ClusterJob,
+  ClusterMemberStatus,
+  ClusterNode,
+  ClusterOpinion,
+} from "./cluster-assigns.ts";
+import { standingOf } from "./cluster-messages.ts";
+import { sectionsOf } from "./cluster-sections.ts";
+
+/** Before this time, the services may not have started yet. */
+const EARLY_US = 100_000;
+const LEVELS = 10;
+
+/** A node with what its services know. */
+interface Watched {
+  readonly node: Node;
+  readonly services: ServicesReading;
+}
+
+export function createClusterView(): LiveView<"cluster"> {
+  let hasServices = false;
+  const locks = new Set<string>();
+  return {
+    name: "cluster",
+    render(run) {
+      const watched = run.world.nodes.map((node) => ({ node, services: readServices(node) }));
+      hasServices ||= watched.some(({ services }) =>
+        Object.values(services).some((one) => one !== undefined),
+      );
+      const sharers = watched.map(({ node, services }) => ({ name: node.name, services }));
+      const sections = sectionsOf(sharers, locks);
+      return { ...render(run, watched, hasServices || run.world.nowUs < EARLY_US), sections };
+    },
+  };
+}
+
+function render(
+  run: Run,
+  watched: readonly Watched[],
+  hasServices: boolean,
+): Omit<ClusterAssigns, "sections"> {
+  const nodes: Record<string, ClusterNode> = {};
+  if (hasServices) for (const one of watched) nodes[one.node.name] = nodeOf(one, watched);
+  const { scenario, network, nodes: all } = run.world;
+  const hasAgents = scenario.features !== undefined;
+  const jobs = hasAgents ? [] : jobsOf(watched);
+  const order = hasServices ? run.world.nodes.map(({ name }) => name) : [];
+  const cuts = all.flatMap((a) =>
+    all.flatMap((b) => (a.index < b.index && network.isCut(a.index, b.index) ? `${a.name}-${b.name}` : [])),
+  );
+  const standing = standingOf(Object.values(nodes), jobs);
+  return {
+    hasServices,
+    order,
+    nodes,
+    jobs,
+    cuts,
+    standing: hasAgents ? { ...standing, jobs: null } : standing,
+  };
+}
+
+function nodeOf({ node, services }: Watched, watched: readonly Watched[]): ClusterNode {
+  const opinions: Record<string, ClusterOpinion> = {};
+  for (const other of watched) {
+    const opinion = other.node === node ? undefined : opinionOf(other.services, node.index);
+    if (opinion !== undefined) opinions[other.node.name] = opinion;
+  }
+  const { election, supervision } = services;
+  return {
+    id: node.name,
+    status: node.up ? (node.paused ? "paused" : "up") : "down",
+    opinions,
+    election:
+      election === undefined
+        ? null
+        : { leader: nameOf(election.leader), term: election.term, phase: election.phase },
+    hasLease: supervision?.hasLease ?? null,
+  };
+}
+
+function opinionOf({ membership, detector }: ServicesReading, of: number): ClusterOpinion | undefined {
+  if (membership === undefined && detector === undefined) return undefined;
+  const member: ClusterMemberStatus =
+    membership?.members.find(({ node }) => node === of)?.status ?? "unknown";
+  const peer = detector?.peers.find(({ node }) => node === of);
+  const suspicion = peer === undefined ? null : Math.min(LEVELS, Math.floor(peer.level * LEVELS));
+  return { member, suspicion };
+}
+
+function nameOf(node: number | null): string | null {
+  return node === null ? null : `n${node + 1}`;
+}
+
+/** Each job with its newest placement and all of its running copies. */
+function jobsOf(watched: readonly Watched[]): readonly ClusterJob[] {
+  const jobs = new Map<string, ClusterJob>();
+  for (const { services } of watched) {
+    for (const { id, node, epoch } of services.supervision?.children ?? []) {
+      const known = jobs.get(id);
+      if (known === undefined || epoch > known.epoch)
+        jobs.set(id, { id, node: nameOf(node), epoch, copies: {} });
+    }
+  }
+  return Array.from(jobs.values())
+    .sort((a, b) => (a.id < b.id ? -1 : 1))
+    .map((job) => ({ ...job, copies: copiesOf(job.id, watched) }));
+}
+
+function copiesOf(id: string, watched: readonly Watched[]): ClusterJob["copies"] {
+  const copies: Record<string, "starting" | "running" | "stopping"> = {};
+  for (const { node, services } of watched) {
+    const phase = services.supervision?.copies.find((copy) => copy.id === id)?.phase;
+    if (phase !== undefined && phase !== "finished" && phase !== "failed") copies[node.name] = phase;
+  }
+  return copies;
+}

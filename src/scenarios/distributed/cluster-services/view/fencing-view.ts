@@ -1,0 +1,66 @@
+/** Who has held the press's lock lately, and what the press did with each write. */
+
+import type { Invoked } from "../../../../engine/world/client-events.ts";
+import type { DomainEvent } from "../../../../engine/world/domain-log.ts";
+import type { LiveView } from "../../../../host/live-view.ts";
+import { type Pause, type PressWrite, pressRecordIn } from "../model/press-record.ts";
+
+/** From the grant until the printer gives the lock back, which may be long after its lease expired. */
+export interface Holding {
+  readonly node: number;
+  readonly token: number;
+  readonly fromUs: number;
+  untilUs?: number;
+  expiredUs?: number;
+}
+
+export interface FencingAssigns {
+  readonly hasPress: boolean;
+  readonly nowUs: number;
+  readonly names: readonly string[];
+  readonly holdings: readonly Holding[];
+  readonly pauses: readonly Pause[];
+  readonly writes: readonly PressWrite[];
+  readonly refusals: readonly Omit<PressWrite, "isStale">[];
+}
+
+declare module "../../../../host/assigns/views.ts" {
+  interface AssignsByView {
+    readonly fencing: FencingAssigns;
+  }
+}
+
+function locksIn(events: readonly DomainEvent[]): Pick<FencingAssigns, "holdings" | "refusals"> {
+  const holdings = new Map<unknown, Holding>();
+  const refusals = [];
+  for (const { name, data, node, atUs } of events) {
+    if (!/^(lock|press|client)\./.test(name)) continue;
+    const { token, cause, value } = data as Invoked & { readonly token: number; readonly cause?: string };
+    if (name === "lock.acquired") holdings.set(token, { node, token, fromUs: atUs });
+    if (name === "press.refused") refusals.push({ atUs, token });
+    const holding = holdings.get(name === "client.invoked" ? value : token);
+    if (holding === undefined) continue;
+    if (name === "client.invoked" || cause === "released") holding.untilUs ??= atUs;
+    if (cause === "expired") holding.expiredUs ??= atUs;
+  }
+  return { holdings: [...holdings.values()], refusals };
+}
+
+export function createFencingView(): LiveView<"fencing"> {
+  return {
+    name: "fencing",
+    render({ world, domain }) {
+      const { state, writes, pauses } = pressRecordIn(world);
+      const hasPress = state !== undefined;
+      const names = world.nodes.map(({ name }) => name);
+      return {
+        hasPress,
+        nowUs: world.nowUs,
+        names,
+        writes,
+        pauses,
+        ...locksIn(hasPress ? domain.since(0) : []),
+      };
+    },
+  };
+}

@@ -1,0 +1,10 @@
+/** The worker's side of this feature's page, loaded on demand. */
+
+import type { FeatureViews } from "../../../../host/live-view.ts";
+
+export const VIEWS: FeatureViews = {
+  views: {
+    cluster: async () => (await import("./cluster-view.ts")).createClusterView,
+    fencing: async () => (await import("./fencing-view.ts")).createFencingView,
+  },
+};

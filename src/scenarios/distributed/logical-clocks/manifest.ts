@@ -1,0 +1,21 @@
+/** What the catalog lists of this feature before its code is loaded. */
+
+import type { FeatureManifest } from "../../../analysis/catalog.ts";
+
+export const manifest = {
+  id: "logical-clocks",
+  title: "Logical clocks",
+  scenarios: [
+    {
+      id: "letters",
+      title: "Logical clocks and clock skew",
+      group: "Distributed systems",
+      summary:
+        "Three nodes exchange messages stamped with their local time. Skew a clock and compare timestamp order with causal order.",
+      keywords: ["Lamport clock", "vector clock", "happens-before", "causality", "concurrent events"],
+      position: 370,
+      defaultSpeed: 0.05,
+      opensWith: "spacetime",
+    },
+  ],
+} as const satisfies FeatureManifest;

@@ -1,0 +1,150 @@
+/** The Client history page: every call of the register clients on a time axis, by node and by the way it was served. */
+
+import type { ReactNode } from "react";
+import { useThrottled } from "../../../../web/charts/use-throttled.ts";
+import type { PageProps } from "../../../../web/page.ts";
+import { Page } from "../../../../web/parts/page.tsx";
+import { TimeAxis } from "../../../../web/picture/axes.tsx";
+import { type Canvas, Picture } from "../../../../web/picture/picture.tsx";
+import { Badge, Box, Label } from "../../../../web/picture/shapes.tsx";
+import { Topic, type TopicOutcome } from "../../../../web/picture/topic.tsx";
+import { useRun } from "../../../../web/state/hooks.ts";
+import type { ClientCall } from "../model/client-calls.ts";
+import type { ClientHistory } from "../view/client-history-view.ts";
+
+const target = "network";
+
+const LEGEND = [
+  { mark: <Call outcome="answered" x={-2} y={0} width={4} />, text: "answered" },
+  { mark: <Call outcome="unanswered" x={-9} y={0} width={18} />, text: "no answer" },
+  { mark: <Call outcome="stale" x={0} y={0} width={0} />, text: "stale read" },
+  { mark: <FaultBand x={-9} y={-9} width={18} height={18} />, text: "partition or other fault" },
+];
+
+export function PageComponent({ assigns, act, playing, drawTimeUs }: PageProps<"client-history">): ReactNode {
+  const history = useThrottled(assigns, 100);
+  const outcome = outcomeOf(history);
+  const group = history.nodes.slice(-2).map(({ name }) => name);
+  const action = history.nodes.some(({ isCutOff }) => isCutOff)
+    ? { label: "Heal the partition", onPress: () => act({ kind: "heal_all", target }) }
+    : { label: `Cut off ${group.join(" and ")}`, onPress: () => act({ kind: "partition", target, group }) };
+  return (
+    <Page label="Client history">
+      <Topic {...{ outcome, action }}>
+        <Picture
+          label="Calls by node"
+          description={outcome.text}
+          legend={LEGEND}
+          wide={{ width: 760, height: 420 }}
+          {...{ playing, drawTimeUs }}
+        >
+          {(canvas) => <Lanes {...{ history, canvas }} />}
+        </Picture>
+      </Topic>
+    </Page>
+  );
+}
+
+function outcomeOf({ calls }: ClientHistory): TopicOutcome {
+  if (calls.length === 0) return { tone: "pending", text: "No client has finished a call yet." };
+  const count = (wanted: ClientCall["outcome"]): number =>
+    calls.filter(({ outcome }) => outcome === wanted).length;
+  const [stale, unanswered] = [count("stale"), count("unanswered")];
+  const text = `Of these ${calls.length} calls, ${unanswered || "none"} got no answer and ${stale || "none"} read a stale value.`;
+  if (stale > 0) return { tone: "bad", text: `${text} The history is not linearizable.` };
+  return unanswered > 0
+    ? { tone: "warning", text }
+    : {
+        tone: "neutral",
+        text: `All of these ${calls.length} calls were answered, and no read is provably stale.`,
+      };
+}
+
+function Lanes({ history, canvas }: { readonly history: ClientHistory; readonly canvas: Canvas }): ReactNode {
+  const { fromUs, toUs, nodes, calls } = history;
+  const [left, right, bottom] = [canvas.isNarrow ? 104 : 136, canvas.width - 10, canvas.height - 20];
+  const pitch = bottom / nodes.length;
+  const xOf = (us: number): number => left + ((right - left) * Math.max(0, us - fromUs)) / (toUs - fromUs);
+  const yOf = (node: number, isLocal: boolean): number => (node + (isLocal ? 0.66 : 0.26)) * pitch;
+  return (
+    <>
+      {nodes.map(({ name, isCutOff }, node) => (
+        <g key={name}>
+          <Box
+            at={{ x: 1, y: node * pitch + 1 }}
+            width={canvas.width - 2}
+            height={pitch - 7}
+            tone={isCutOff ? "warning" : "quiet"}
+            fill={isCutOff ? "dashed" : "plain"}
+          />
+          <Label at={{ x: 8, y: yOf(node, false) }} anchor="start" size={15} isBold>
+            {name}
+          </Label>
+          {isCutOff ? (
+            <Label at={{ x: 8, y: yOf(node, true) }} anchor="start" size={11} tone="warning">
+              cut off
+            </Label>
+          ) : null}
+          {[false, true].map((isLocal) => (
+            <Label
+              key={String(isLocal)}
+              at={{ x: left - 8, y: yOf(node, isLocal) }}
+              anchor="end"
+              size={canvas.isNarrow ? 11 : 13}
+              tone="quiet"
+            >
+              {isLocal ? "local read" : "via Raft"}
+            </Label>
+          ))}
+        </g>
+      ))}
+      <Faults {...{ history, xOf, bottom }} />
+      {calls.map(({ node, isLocal, callUs, returnUs, outcome }) => (
+        <Call
+          key={`${node} ${callUs} ${returnUs}`}
+          outcome={outcome}
+          x={xOf(callUs)}
+          y={yOf(node, isLocal)}
+          width={xOf(returnUs) - xOf(callUs)}
+        />
+      ))}
+      <TimeAxis {...{ left, right }} y={bottom} fromS={fromUs / 1e6} toS={toUs / 1e6} />
+    </>
+  );
+}
+
+interface FaultsProps {
+  readonly history: ClientHistory;
+  readonly xOf: (us: number) => number;
+  readonly bottom: number;
+}
+
+/** A band behind the calls for as long as each fault lasts, as in the charts. */
+function Faults({ history: { fromUs, toUs }, xOf, bottom }: FaultsProps): ReactNode {
+  const faults = useRun((run) => run.faults) ?? [];
+  const nowUs = useRun((run) => run.nowUs) ?? toUs;
+  return faults.map((fault) => {
+    const endUs = Math.min(fault.toUs ?? nowUs, toUs);
+    if (endUs <= Math.max(fault.fromUs, fromUs)) return null;
+    const [x, width] = [xOf(fault.fromUs), xOf(endUs) - xOf(fault.fromUs)];
+    return <FaultBand key={`${fault.fromUs} ${fault.label}`} {...{ x, width }} y={0} height={bottom - 5} />;
+  });
+}
+
+function FaultBand(box: Readonly<Record<"x" | "y" | "width" | "height", number>>): ReactNode {
+  return <rect {...box} fill="var(--danger)" fillOpacity={0.1} />;
+}
+
+type CallProps = Pick<ClientCall, "outcome"> & Readonly<Record<"x" | "y" | "width", number>>;
+
+function Call({ outcome, x, y, width }: CallProps): ReactNode {
+  if (outcome === "stale") return <Badge at={{ x, y }} sign="cross" radius={7} />;
+  const look =
+    outcome === "answered"
+      ? ({ tone: "accent", fill: "solid" } as const)
+      : ({ tone: "warning", fill: "tint" } as const);
+  const height = outcome === "answered" ? 8 : 16;
+  return (
+    <Box at={{ x, y: y - height / 2 }} width={Math.max(2, width)} height={height} radius={1} {...look} />
+  );
+}

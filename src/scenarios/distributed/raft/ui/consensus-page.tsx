@@ -1,0 +1,207 @@
+/**
+ * The consensus page: all servers' logs as lanes on one axis, which side has a quorum, the leader of each term, and the last
+ * election. The worker reads the servers and writes the text; the page draws it and reports user actions.
+ */
+import { type KeyboardEvent, useState } from "react";
+import type { Action } from "../../../../host/protocol.ts";
+import { useThrottled } from "../../../../web/charts/use-throttled.ts";
+import type { PageProps } from "../../../../web/page.ts";
+import { useSession } from "../../../../web/shell/session-context.tsx";
+import { useUi } from "../../../../web/state/hooks.ts";
+import type { Params } from "../../../../web/state/ui-store.ts";
+import { EmptyState } from "../../../../web/widgets/empty-state.tsx";
+import { formatTime } from "../../../../web/widgets/format.ts";
+import { usePush } from "../../../../web/widgets/use-push.ts";
+import { nodeIn } from "./consensus-messages.ts";
+import { ConsensusTables } from "./consensus-tables.tsx";
+import { ConsensusToolbar } from "./consensus-toolbar.tsx";
+import { cellAt } from "./lane-cells.ts";
+import { LaneKey } from "./lane-key.tsx";
+import type { Place } from "./lane-layout.ts";
+import { Lanes } from "./lanes.tsx";
+import { ALIGN_TIMERS, campaignOrder, transferOrder } from "./orders.ts";
+import { ElectionPanel, EntryPanel, SidesPanel } from "./panels.tsx";
+import { ServerPanel } from "./server-panel.tsx";
+import { TermStrip } from "./term-strip.tsx";
+import "./consensus.css";
+import "./consensus-parts.css";
+
+/** Text is updated at most this often. The canvas is not throttled. */
+const READ_INTERVAL_MS = 200;
+const SCENARIO_WITH_CONSENSUS = "#/run/learning-cluster?lens=consensus";
+
+export function PageComponent(props: PageProps<"consensus">) {
+  const { assigns, params, selection, act } = props;
+  const session = useSession();
+  const push = usePush(props);
+  const [isProposing, setProposing] = useState(false);
+  const { entry: detail, leader, term, cuts } = assigns;
+  const isTable = params["table"] === true;
+  const urgent = `${detail?.index}.${detail?.term} ${isTable} ${assigns.rows === null} ${cuts.length} ${leader} ${term}`;
+  const read = useThrottled(assigns, READ_INTERVAL_MS, urgent);
+  const entry = typeof params["entry"] === "string" ? params["entry"] : "";
+  const askedFrom = Number(params["from"]) || 0;
+  const selected = nodeIn(selection);
+  const server = read.servers[selected ?? ""] ?? read.servers[read.leader ?? read.order[0] ?? ""];
+  const go = (us: number) => void session.transport({ kind: "seek", us: Math.max(0, us) });
+  const rewind = () => {
+    if (assigns.election !== null) go(assigns.election.startedUs - 1);
+  };
+  const onKeyDown = useOrderKeys({ props, server: server?.id ?? null, rewind, setProposing });
+  if (!assigns.hasConsensus || assigns.order.length === 0)
+    return <NoConsensus mayCome={assigns.hasConsensus} />;
+  const { onEntry, onServer } = choosing(props, push);
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveElementInteractions: the shortcuts must work wherever the focus is within this section.
+    <section className="consensus-page" aria-label="Consensus" onKeyDown={onKeyDown}>
+      <ConsensusToolbar
+        assigns={read}
+        isTable={isTable}
+        isFollowing={askedFrom < 1}
+        isProposing={isProposing}
+        setProposing={setProposing}
+        push={push}
+        act={act}
+        onRewind={rewind}
+      />
+      <Story assigns={read} />
+      <TermStrip assigns={read} onGo={go} />
+      <div className="consensus-picture">
+        <Lanes
+          assigns={assigns}
+          askedFrom={askedFrom}
+          theme={props.theme}
+          selected={server?.id ?? null}
+          entry={entry}
+          drawTimeUs={props.drawTimeUs}
+          push={push}
+          onServer={onServer}
+          onEntry={onEntry}
+        />
+      </div>
+      <LaneKey />
+      {isTable ? (
+        <ConsensusTables assigns={read} onServer={onServer} onEntry={(wanted) => push({ entry: wanted })} />
+      ) : null}
+      <div className="consensus-panels">
+        <SidesPanel assigns={read} />
+        <ElectionPanel assigns={read} />
+        <Detail
+          assigns={read}
+          server={server}
+          isSelected={selected === server?.id}
+          act={act}
+          onClose={() => push({ entry: "" })}
+        />
+      </div>
+    </section>
+  );
+}
+
+type Assigns = PageProps<"consensus">["assigns"];
+
+/** What a click on an entry or a server selects. */
+function choosing({ assigns, select }: PageProps<"consensus">, push: (change: Params) => void) {
+  return {
+    onEntry({ lane, index }: Place) {
+      const owner = assigns.servers[assigns.order[lane] ?? ""];
+      if (owner === undefined) return;
+      const cell = cellAt(owner, index);
+      select(owner.id);
+      push({ entry: cell === undefined ? "" : `${index}.${cell.term}` });
+    },
+    onServer(id: string) {
+      push({ entry: "" });
+      select(id);
+    },
+  };
+}
+
+/** The cluster's status, or why nothing can be committed, and the latest event. */
+function Story({ assigns: { why, standing, news } }: { readonly assigns: Assigns }) {
+  return (
+    <div className="consensus-story" aria-live="polite">
+      {why === null ? (
+        <p className="consensus-standing">{standing}</p>
+      ) : (
+        <p className="consensus-why">{why}</p>
+      )}
+      {news === null ? null : (
+        <p className="consensus-news">
+          <span className="number">{formatTime(news.atUs)}</span> {news.text}
+        </p>
+      )}
+    </div>
+  );
+}
+
+interface DetailProps extends Pick<PageProps<"consensus">, "assigns" | "act"> {
+  readonly server: Assigns["servers"][string] | undefined;
+  readonly isSelected: boolean;
+  readonly onClose: () => void;
+}
+
+/** Details of the selected entry, or else of the server in focus. */
+function Detail({ assigns, server, isSelected, act, onClose }: DetailProps) {
+  if (assigns.entry !== null) return <EntryPanel entry={assigns.entry} onClose={onClose} />;
+  if (server === undefined) return null;
+  return <ServerPanel assigns={assigns} server={server} isSelected={isSelected} act={act} />;
+}
+
+function NoConsensus({ mayCome }: { readonly mayCome: boolean }) {
+  const open = () => {
+    location.hash = SCENARIO_WITH_CONSENSUS;
+  };
+  return (
+    <section className="consensus-page" aria-label="Consensus">
+      {mayCome ? (
+        <EmptyState
+          title="No Raft server is running yet"
+          reason="The nodes are still starting; their logs appear here in a moment."
+        />
+      ) : (
+        <EmptyState
+          title="This scenario has no replicated log"
+          reason="There is no leader, term or log to show. Open a Raft scenario to see them."
+          action={{ label: "Open a Raft scenario", onPress: open }}
+        />
+      )}
+    </section>
+  );
+}
+
+interface OrderKeys {
+  readonly props: PageProps<"consensus">;
+  readonly server: string | null;
+  readonly rewind: () => void;
+  readonly setProposing: (isProposing: boolean) => void;
+}
+
+/** This page's single-key shortcuts. They work while it has the focus, and obey the global shortcut setting. */
+function useOrderKeys({ props, server, rewind, setProposing }: OrderKeys) {
+  const isEnabled = useUi((state) => state.keyboardEnabled);
+  const { assigns, act } = props;
+  const order = (action: Action | null) => {
+    if (assigns.canOrder && action !== null) act(action);
+  };
+  const keys: Readonly<Record<string, () => void>> = {
+    e: rewind,
+    a: () => order(ALIGN_TIMERS),
+    h: () => {
+      if (assigns.cuts.length > 0) act({ kind: "heal_all", target: "network" });
+    },
+    o: () => setProposing(assigns.variables.length > 0),
+    v: () => order(server === null || server === assigns.leader ? null : campaignOrder(server)),
+    l: () => order(server === null || server === assigns.leader ? null : transferOrder(server)),
+  };
+  return (event: KeyboardEvent) => {
+    const isTyping =
+      event.target instanceof HTMLElement && event.target.closest("input, select, textarea") !== null;
+    if (!isEnabled || isTyping || event.ctrlKey || event.metaKey || event.altKey) return;
+    const press = Object.hasOwn(keys, event.key.toLowerCase()) ? keys[event.key.toLowerCase()] : undefined;
+    if (press === undefined) return;
+    press();
+    event.preventDefault();
+    event.stopPropagation();
+  };
+}

@@ -1,0 +1,10 @@
+/** The worker's side of this feature's page, loaded on demand. */
+
+import type { FeatureViews } from "../../../../host/live-view.ts";
+
+export const VIEWS: FeatureViews = {
+  views: {
+    consensus: async () => (await import("./consensus-view.ts")).createConsensusView,
+    "client-history": async () => (await import("./client-history-view.ts")).createClientHistoryView,
+  },
+};

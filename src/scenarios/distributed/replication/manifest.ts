@@ -1,0 +1,46 @@
+/** What the catalog lists of this feature before its code is loaded. */
+
+import type { FeatureManifest } from "../../../analysis/catalog.ts";
+
+export const manifest = {
+  id: "agreement",
+  title: "Replication protocols under partition",
+  scenarios: [
+    {
+      id: "last-seats",
+      title: "CAP: 2PC, Paxos, Raft, CRDT and LWW",
+      subtitle: "The last seats",
+      group: "Distributed systems",
+      summary:
+        "Five box offices sell the same seats under five replication protocols. A partition at 12 s shows which stay available and which oversell.",
+      keywords: [
+        "CRDT",
+        "two-phase commit",
+        "CAP theorem",
+        "Paxos",
+        "last-writer-wins",
+        "eventual consistency",
+        "availability",
+      ],
+      position: 290,
+      defaultSpeed: 1,
+      opensWith: "consensus",
+    },
+  ],
+  pages: [
+    {
+      id: "two-phase-commit",
+      title: "2PC locks",
+      hint: "The coordinator, and the participants that are locked",
+      page: "Raft log",
+      position: 3,
+    },
+    {
+      id: "counters",
+      title: "CRDT counters",
+      hint: "Each replica's count against the tickets sold",
+      page: "Raft log",
+      position: 4,
+    },
+  ],
+} as const satisfies FeatureManifest;

@@ -1,0 +1,194 @@
+/** The CRDT counters page: what each replica has counted, against the tickets that were really sold and the seats there are. */
+
+import type { ReactNode } from "react";
+import { useThrottled } from "../../../../web/charts/use-throttled.ts";
+import type { PageProps } from "../../../../web/page.ts";
+import { Page } from "../../../../web/parts/page.tsx";
+import { Link } from "../../../../web/picture/links.tsx";
+import { type Canvas, Picture } from "../../../../web/picture/picture.tsx";
+import { Box, Label } from "../../../../web/picture/shapes.tsx";
+import { Topic, type TopicOutcome } from "../../../../web/picture/topic.tsx";
+import type { CounterAssigns } from "../view/replica-views.ts";
+import { NoSales } from "./no-sales.tsx";
+
+const target = "network";
+const PITCH = 29;
+const BAR = 21;
+const LEFT = 50;
+
+const LEGEND = [
+  {
+    mark: <Box at={{ x: -9, y: -7 }} width={18} height={14} radius={2} tone="accent" fill="solid" />,
+    text: "its own sales",
+  },
+  {
+    mark: <Box at={{ x: -9, y: -7 }} width={18} height={14} radius={2} tone="accent" fill="tint" />,
+    text: "learned by gossip",
+  },
+  {
+    mark: <Box at={{ x: -9, y: -7 }} width={18} height={14} radius={2} tone="bad" fill="solid" />,
+    text: "oversold",
+  },
+];
+
+export function PageComponent({ assigns, act, playing, drawTimeUs }: PageProps<"counters">): ReactNode {
+  const data = useThrottled(assigns, 100);
+  if (Object.keys(data.protocols).length === 0) return <NoSales />;
+  const outcome = outcomeOf(data);
+  const group = data.names.slice(-2);
+  const action = data.cuts.some((cut) => cut.length > 0)
+    ? { label: "Heal the partition", onPress: () => act({ kind: "heal_all", target }) }
+    : { label: `Cut off ${group.join(" and ")}`, onPress: () => act({ kind: "partition", target, group }) };
+  return (
+    <Page label="CRDT counters">
+      <Topic {...{ outcome, action }}>
+        <Picture
+          label="Counts on each replica"
+          description={outcome.text}
+          legend={LEGEND}
+          wide={{ width: 720, height: 440 }}
+          {...{ playing, drawTimeUs }}
+        >
+          {(canvas) => <Counts {...{ data, canvas }} />}
+        </Picture>
+      </Topic>
+    </Page>
+  );
+}
+
+function outcomeOf({ protocols, stock }: CounterAssigns): TopicOutcome {
+  const { sold = 0, tooMany = 0, known = [] } = protocols["merged_counters"] ?? {};
+  const counts = known.filter((count) => count !== null);
+  if (counts.length === 0) return { tone: "pending", text: "No replica is running." };
+  const [low, high] = [Math.min(...counts), Math.max(...counts)];
+  const counted =
+    low === high
+      ? `Every G-Counter replica counts ${low}.`
+      : `The G-Counter replicas count from ${low} to ${high}.`;
+  const sale = `Tickets sold: ${sold} for ${stock} seats${tooMany > 0 ? `, ${tooMany} too many` : ""}.`;
+  return { tone: tooMany > 0 ? "bad" : "neutral", text: `${sale} ${counted}` };
+}
+
+interface Part {
+  readonly id: string;
+  readonly count: number;
+  readonly tone: "accent" | "second" | "neutral" | "bad";
+  readonly fill: "solid" | "tint";
+}
+
+/** A row without `parts` is a heading. */
+interface Row {
+  readonly name: string;
+  readonly parts?: readonly Part[];
+  readonly note?: string;
+}
+
+function rowsOf({ names, counters, cuts, protocols, stock }: CounterAssigns): readonly Row[] {
+  const soldBy = (protocol: string): Row => {
+    const { sold = 0, tooMany = 0 } = protocols[protocol] ?? {};
+    const seated: Part = { id: "seated", count: Math.min(sold, stock), tone: "neutral", fill: "tint" };
+    return { name: "sold", parts: [seated, { id: "over", count: tooMany, tone: "bad", fill: "solid" }] };
+  };
+  const noteOf = (node: number): string => {
+    if (counters[node] === null) return "down";
+    return 2 * (cuts[node]?.length ?? 0) >= names.length ? "cut off" : "";
+  };
+  const lastWrites = [0, names.length - 1].map((node): Row => {
+    const count = protocols["last_write_wins"]?.known[node] ?? 0;
+    return {
+      name: names[node] ?? "",
+      note: noteOf(node),
+      parts: [{ id: "all", count, tone: "second", fill: "tint" }],
+    };
+  });
+  return [
+    { name: "G-Counter: one entry for each node" },
+    ...names.map(
+      (name, node): Row => ({
+        name,
+        note: noteOf(node),
+        parts: (counters[node] ?? []).map((count, of) => ({
+          id: `${of}`,
+          count,
+          tone: "accent",
+          fill: of === node ? "solid" : "tint",
+        })),
+      }),
+    ),
+    soldBy("merged_counters"),
+    { name: "Last write wins: one number" },
+    ...lastWrites,
+    soldBy("last_write_wins"),
+    { name: "Raft: a majority for each sale" },
+    soldBy("raft_log"),
+  ];
+}
+
+const totalOf = (parts: readonly Part[] = []): number => parts.reduce((sum, { count }) => sum + count, 0);
+
+function Counts({ data, canvas }: { readonly data: CounterAssigns; readonly canvas: Canvas }): ReactNode {
+  const rows = rowsOf(data);
+  const unit =
+    (canvas.width - LEFT - 70) / Math.max(1, 1.4 * data.stock, ...rows.map(({ parts }) => totalOf(parts)));
+  const limit = LEFT + unit * data.stock;
+  let [y, section] = [0, ""];
+  return (
+    <>
+      <Link from={{ x: limit, y: 22 }} to={{ x: limit, y: canvas.height - 4 }} isDashed />
+      <Label at={{ x: limit, y: 11 }} tone="quiet">{`${data.stock} seats`}</Label>
+      {rows.map((row) => {
+        if (row.parts === undefined) section = row.name;
+        y += row.parts === undefined ? PITCH + 7 : PITCH;
+        return <Count key={section + row.name} {...{ row, y, unit }} />;
+      })}
+    </>
+  );
+}
+
+function Count({
+  row: { name, parts, note = "" },
+  y,
+  unit,
+}: {
+  readonly row: Row;
+  readonly y: number;
+  readonly unit: number;
+}): ReactNode {
+  if (parts === undefined)
+    return (
+      <Label at={{ x: 4, y }} anchor="start" size={14} isBold>
+        {name}
+      </Label>
+    );
+  return (
+    <>
+      <Label at={{ x: LEFT - 8, y }} anchor="end">
+        {name}
+      </Label>
+      {parts.map(({ id, count, ...look }, index) => (
+        <Box
+          key={id}
+          at={{ x: LEFT + unit * totalOf(parts.slice(0, index)), y: y - BAR / 2 }}
+          width={unit * count}
+          height={BAR}
+          radius={2}
+          {...look}
+        >
+          {unit * count < 24 || parts.length === 1 ? null : (
+            <Label at={{ x: (unit * count) / 2, y: BAR / 2 }} size={12}>
+              {count}
+            </Label>
+          )}
+        </Box>
+      ))}
+      <Label
+        at={{ x: LEFT + unit * totalOf(parts) + 6, y }}
+        anchor="start"
+        tone={note === "" ? undefined : "warning"}
+        isBold
+      >
+        {parts.length === 0 ? note : `${totalOf(parts)} ${note}`}
+      </Label>
+    </>
+  );
+}

@@ -1,0 +1,11 @@
+/** The pages of this feature, and what it adds to the consensus page, loaded on demand. */
+
+import type { FeaturePages } from "../../../../web/page.ts";
+
+export const PAGES: FeaturePages = {
+  pages: {
+    "two-phase-commit": () => import("./commit-page.tsx"),
+    counters: () => import("./counters-page.tsx"),
+  },
+  extensions: { consensus: () => import("./sales-extension.tsx") },
+};

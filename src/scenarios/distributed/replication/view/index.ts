@@ -1,0 +1,11 @@
+/** The views of this feature, and what it adds to the consensus view, loaded on demand. */
+
+import type { FeatureViews } from "../../../../host/live-view.ts";
+
+export const VIEWS: FeatureViews = {
+  views: {
+    "two-phase-commit": async () => (await import("./replica-views.ts")).createCommitView,
+    counters: async () => (await import("./replica-views.ts")).createCountersView,
+  },
+  extensions: { consensus: async () => (await import("./sales-extension.ts")).createSalesExtension },
+};

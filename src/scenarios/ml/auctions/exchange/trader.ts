@@ -1,0 +1,113 @@
+/**
+ * A trader: buys or sells future GPU hours when its jobs or the prices change. It has one request outstanding and resends it
+ * until answered, so no order is lost. The exchange holds its assets; it keeps only its jobs and gains.
+ */
+
+import {
+  type Context,
+  isDamaged,
+  isTagged,
+  type Process,
+  type Term,
+} from "../../../../engine/kernel/index.ts";
+import { defineServer, noreply, serverStateOf, started } from "../../../../engine/otp/index.ts";
+import type { Letter, Tick } from "./messages.ts";
+import { TRADER } from "./names.ts";
+import { reconsider } from "./quoting.ts";
+import { drawBeyond, FIRST_HOPES, type Hopes, learn, type Strategy } from "./strategies.ts";
+import { drawWorkload, gainOf, periodAt, type Workload } from "./workload.ts";
+
+export type TraderPlan = {
+  readonly name: string;
+  /** Where the matching engine is. */
+  readonly exchange: { readonly name: string; readonly node: number };
+  readonly strategy: Strategy;
+};
+
+type Remembered = {
+  readonly strategy: Strategy;
+  /** Null before it has heard from the exchange. */
+  readonly workload: Workload | null;
+  /** The trader's gain from trading over all finished periods, in credits. */
+  readonly gained: number;
+};
+
+export type TraderState = Remembered & {
+  readonly name: string;
+  readonly exchange: TraderPlan["exchange"];
+  readonly hopes: Hopes;
+  /** The latest update received from the exchange. */
+  readonly tick: Tick | null;
+  /** The outstanding request, if any. */
+  readonly letter: Letter | null;
+  /** The highest request number seen so far. It is kept separately because an update from the exchange may be stale. */
+  readonly written: number;
+};
+
+/** The range of the pause between two decisions, in µs. */
+const PAUSE_US = [60_000, 300_000] as const;
+
+export const traderModule = defineServer<TraderState>(TRADER, {
+  init(ctx, { name, exchange, strategy }: TraderPlan) {
+    const saved = ctx.diskGet(name);
+    const fresh: Remembered = { strategy, workload: null, gained: 0 };
+    const known = saved === undefined || isDamaged(saved) ? fresh : (saved as Remembered);
+    thinkLater(ctx);
+    return started({ ...known, name, exchange, hopes: FIRST_HOPES, tick: null, letter: null, written: 0 });
+  },
+  handleCast(ctx, message: Term, state) {
+    return noreply(isTagged(message, "tick") ? hear(ctx, state, message[1] as Tick) : state);
+  },
+  handleInfo(ctx, message, state) {
+    if (isTagged(message, "set_strategy")) return noreply(withStrategy(ctx, state, message[1] as Strategy));
+    if (!isTagged(message, "think")) return noreply(state);
+    thinkLater(ctx);
+    if (state.letter !== null) ctx.cast(state.exchange, ["letter", state.letter]);
+    return noreply(state.letter === null ? think(ctx, upToDate(ctx, state)) : state);
+  },
+});
+
+function thinkLater(ctx: Context): void {
+  ctx.sendAfter(ctx.drawBetween("pause", ...PAUSE_US), ctx.self, ["think"]);
+}
+
+function hear(ctx: Context, state: TraderState, tick: Tick): TraderState {
+  const { shout, account } = tick;
+  const hopes = shout === null ? state.hopes : learn(state.hopes, shout, drawBeyond(ctx));
+  const isAnswered = state.letter !== null && account.letter >= state.letter.number;
+  const written = Math.max(state.written, account.letter);
+  return upToDate(ctx, { ...state, hopes, tick, letter: isAnswered ? null : state.letter, written });
+}
+
+/** Draws new jobs if a new period has begun. */
+function upToDate(ctx: Context, state: TraderState): TraderState {
+  const { name, strategy, workload, tick } = state;
+  if (tick === null || workload?.period === periodAt(ctx.now())) return state;
+  const gained = state.gained + (workload === null ? 0 : gainOf(workload, tick.account));
+  const next: Remembered = { strategy, workload: drawWorkload(ctx, name, tick.account), gained };
+  ctx.diskPut(name, next);
+  return { ...state, ...next };
+}
+
+function withStrategy(ctx: Context, state: TraderState, strategy: Strategy): TraderState {
+  const { name, workload, gained } = state;
+  ctx.emit("exchange.strategy_changed", { trader: name, strategy });
+  ctx.diskPut(name, { strategy, workload, gained });
+  return { ...state, strategy };
+}
+
+function think(ctx: Context, state: TraderState): TraderState {
+  const { name, exchange, tick, workload, strategy, hopes, written } = state;
+  const greeting: Letter = { trader: name, number: 0, cancels: [], order: null };
+  const next =
+    tick === null || workload === null
+      ? { hopes, letter: greeting }
+      : reconsider(ctx, { name, strategy, hopes, tick, workload, written });
+  if (next.letter !== null) ctx.cast(exchange, ["letter", next.letter]);
+  return { ...state, ...next };
+}
+
+export function readTrader(process: Process): TraderState | undefined {
+  const server = serverStateOf(process);
+  return server?.module === TRADER ? (server.state as unknown as TraderState) : undefined;
+}

@@ -1,0 +1,20 @@
+/**
+ * all-or-nothing: every second, the market of who-gets-the-gpu sells the eight hours of a night. Each agent has one long
+ * training job, which needs several consecutive hours.
+ */
+
+import { summaryIn } from "../../../../analysis/catalog.ts";
+import type { Scenario } from "../../../../engine/world/scenario.ts";
+import { PACKAGE_RULES } from "../auction/index.ts";
+import { manifest } from "../manifest.ts";
+import { whoGetsTheGpu } from "./who-gets-the-gpu.ts";
+
+export const allOrNothing: Scenario = {
+  ...whoGetsTheGpu,
+  ...summaryIn(manifest, "all-or-nothing"),
+  parameters: [
+    { name: "mechanism", title: "Auction format", initial: "hour_by_hour", choices: PACKAGE_RULES },
+    ...whoGetsTheGpu.parameters.filter(({ name }) => name === "lie"),
+  ],
+  charts: (whoGetsTheGpu.charts ?? []).filter(({ id }) => id !== "fairness"),
+};

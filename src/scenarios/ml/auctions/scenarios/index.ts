@@ -1,0 +1,14 @@
+/** The scenarios of this feature. */
+
+import { type Scenario, withMessages } from "../../../../engine/world/scenario.ts";
+import { de } from "../text/de.ts";
+import { en } from "../text/en.ts";
+import { allOrNothing } from "./all-or-nothing.ts";
+import { openAllHours } from "./open-all-hours.ts";
+import { whoGetsTheGpu } from "./who-gets-the-gpu.ts";
+
+export const SCENARIOS: readonly Scenario[] = withMessages({ en, de }, [
+  whoGetsTheGpu,
+  allOrNothing,
+  openAllHours,
+]);

@@ -1,0 +1,105 @@
+/** The market page's text about rules and rounds. Every number in a sentence comes from the round's data. */
+
+import { formatCount, formatNumber } from "../../../../web/widgets/format.ts";
+import type { MarketRound, UnitBid } from "../view/market-assigns.ts";
+
+interface RuleWords {
+  readonly name: string;
+  /** Describes the rule's allocation and payments. */
+  readonly what: string;
+}
+
+const RULES: Readonly<Record<string, RuleWords>> = {
+  equal_share: { name: "Equal share", what: "Every agent gets the same amount, free of charge." },
+  first_come: {
+    name: "First come, first served",
+    what: "Agents take all they want in arrival order, free of charge.",
+  },
+  pay_as_bid: { name: "Pay as bid", what: "The highest bids win, and each winner pays its own bid." },
+  uniform_price: {
+    name: "Uniform price",
+    what: "The highest bids win, and all pay the highest losing bid.",
+  },
+  vcg: { name: "VCG", what: "The highest bids win, and each winner pays the loss it causes the others." },
+  english: { name: "English auction", what: "The price rises until demand meets supply." },
+  dutch: {
+    name: "Dutch auction",
+    what: "The price falls, and each unit goes to the first bidder to accept.",
+  },
+  hour_by_hour: {
+    name: "Separate auctions",
+    what: "Each hour is sold in its own second-price auction. A bidder that misses one hour still pays for the others.",
+  },
+  together: {
+    name: "Combinatorial (VCG)",
+    what: "Bidders win whole bundles, chosen to maximise total value. Each pays the loss it causes the others.",
+  },
+};
+
+export function ruleWords(rule: string): RuleWords {
+  return RULES[rule] ?? { name: rule, what: "" };
+}
+
+/** Explanations of the reasons for which a round can be void. */
+const VOID: Readonly<Record<string, string>> = {
+  no_answer: "the ledger did not answer in time",
+  too_late: "it reached the ledger too late",
+  had_its_turn: "its round number was already used",
+  overdrawn: "an account would have been overdrawn",
+};
+
+/** How the round went, in one sentence. */
+export function roundSentence(round: MarketRound): string {
+  const { number, sold, supply, price, revenue, voidReason } = round;
+  if (voidReason !== null)
+    return `Round ${number} is void: ${VOID[voidReason] ?? voidReason}. Nothing is allocated or paid.`;
+  const paid =
+    price !== null
+      ? `for ${formatNumber(price, "credits")} each`
+      : revenue > 0
+        ? `for ${formatNumber(revenue / sold, "credits")} on average`
+        : "free of charge";
+  return `Round ${number}: ${formatCount(sold)} of ${formatCount(supply)} units allocated ${paid}.`;
+}
+
+export function percentText(share: number | null): string {
+  return formatNumber(share === null ? null : 100 * share, "%");
+}
+
+export function shadeText(percent: number): string {
+  return percent === 0 ? "truthful" : `shade by ${percent}%`;
+}
+
+/** The shading percentages on offer, including the agent's current one. */
+export function shadesWith(percent: number): readonly number[] {
+  return [...new Set([0, 10, 20, 30, 50, percent])].sort((a, b) => a - b);
+}
+
+export interface BidBand {
+  readonly from: number;
+  readonly to: number;
+  readonly wanted: number;
+  readonly won: number;
+}
+
+const BAND = 10;
+
+/** The bids grouped by value, highest first, for the table that stands in for the chart. */
+export function bidBands(bids: readonly UnitBid[]): readonly BidBand[] {
+  const bands = new Map<number, BidBand>();
+  for (const { credits, won } of bids) {
+    const from = Math.floor((credits - 1) / BAND) * BAND + 1;
+    const { wanted, won: before } = bands.get(from) ?? { wanted: 0, won: 0 };
+    bands.set(from, { from, to: from + BAND - 1, wanted: wanted + 1, won: before + (won ? 1 : 0) });
+  }
+  return [...bands.values()].sort((a, b) => b.from - a.from);
+}
+
+const STRATEGIES: Readonly<Record<string, string>> = {
+  zero_intelligence: "zero intelligence",
+  zip: "ZIP (adaptive)",
+};
+
+export function strategyText(strategy: string): string {
+  return STRATEGIES[strategy] ?? strategy;
+}

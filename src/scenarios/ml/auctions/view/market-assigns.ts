@@ -1,0 +1,140 @@
+/** Assigns of the market page. Conventions: host/assigns/views.ts. */
+
+import type { MetricSeries } from "../../../../host/assigns/platform.ts";
+
+/** An auction's rule, bids, allocation and efficiency, or else the state of an exchange. */
+export interface MarketAssigns {
+  /** The rule for the next round; null in a run without a market, and while its auctioneer is down. */
+  readonly rule: string | null;
+  readonly rules: readonly string[];
+  /** The auctioneer as an action target: `n1:auctioneer`. */
+  readonly target: string;
+  readonly order: readonly string[];
+  readonly agents: Readonly<Record<string, MarketAgentRow>>;
+  /** The latest finished round; null before there is one. */
+  readonly round: MarketRound | null;
+  /** Prices as they are, or were, called; empty under rules with sealed bids. */
+  readonly path: MarketPath;
+  /** Shared time axis of all series, in virtual seconds. */
+  readonly timeS: readonly number[];
+  readonly series: Readonly<Record<string, MetricSeries>>;
+  /** Null in a run without one. */
+  readonly exchange: ExchangeAssigns | null;
+}
+
+export interface MarketAgentRow {
+  readonly name: string;
+  readonly node: string;
+  /** Null while it is down. */
+  readonly pid: string | null;
+  /** The agent as an action target: `n2:agent_1`. */
+  readonly target: string;
+  /** The percentage by which it shades its bids. */
+  readonly shadePercent: number;
+  /** Credits on its account; null while the ledger is down. */
+  readonly balance: number | null;
+  /** Units wanted in the latest round. This and the next two fields are null if it did not bid. */
+  readonly wanted: number | null;
+  readonly units: number | null;
+  readonly payment: number | null;
+  /** Since the start: value of the jobs it ran less what it paid. */
+  readonly surplus: number | null;
+}
+
+export interface MarketRound {
+  readonly number: number;
+  readonly rule: string;
+  readonly supply: number;
+  readonly sold: number;
+  readonly revenue: number;
+  /** The uniform price per unit; null if the rule has none. */
+  readonly price: number | null;
+  /** Why the round is void; null if it was posted to the ledger. */
+  readonly voidReason: string | null;
+  /** Value made as a share of the best possible; null when that is not known. */
+  readonly efficiency: number | null;
+  readonly jainIndex: number | null;
+  /** Every unit that somebody wanted, the highest bid first. */
+  readonly bids: readonly UnitBid[];
+  /** In a package auction, the hours that each agent won; otherwise null. */
+  readonly hours: readonly HoursRow[] | null;
+}
+
+export interface HoursRow {
+  readonly agent: string;
+  /** The indexes of the hours, from 0. */
+  readonly places: readonly number[];
+  /** Whether its training can run in them: otherwise it has paid for nothing. */
+  readonly isWhole: boolean;
+}
+
+/** `agent` is an index into `order`. */
+export interface UnitBid {
+  readonly agent: number;
+  readonly credits: number;
+  readonly won: boolean;
+}
+
+export interface MarketPath {
+  readonly timeS: readonly number[];
+  readonly prices: readonly number[];
+  /** Units wanted at each price. */
+  readonly wanted: readonly number[];
+}
+
+/** An exchange: its order book, its trades, and the equilibrium price, which its traders do not know. */
+export interface ExchangeAssigns {
+  /** The matching engine as an action target: `n1:matching_engine`. */
+  readonly target: string;
+  /** Null while it is down. */
+  readonly pid: string | null;
+  /** The best price first. */
+  readonly bids: readonly PriceLevel[];
+  readonly asks: readonly PriceLevel[];
+  /** The newest first. */
+  readonly trades: readonly TradeRow[];
+  /** Since the start. */
+  readonly orderCount: number;
+  readonly tradeCount: number;
+  /** Trader requests that the engine has not answered yet. */
+  readonly unanswered: number;
+  /** The price per unit at which demand equals supply. */
+  readonly competitivePrice: number | null;
+  /** The gains from trade since the jobs changed, as a fraction of the maximum possible. */
+  readonly gainShare: number | null;
+  /** Until the jobs change again. */
+  readonly newJobsInS: number;
+  readonly order: readonly string[];
+  readonly traders: Readonly<Record<string, TraderRow>>;
+  readonly strategies: readonly string[];
+}
+
+export interface PriceLevel {
+  readonly price: number;
+  readonly units: number;
+}
+
+export interface TradeRow extends PriceLevel {
+  readonly id: number;
+  readonly atUs: number;
+  readonly buyer: string;
+  readonly seller: string;
+}
+
+export interface TraderRow {
+  readonly name: string;
+  /** Null while it is down. */
+  readonly pid: string | null;
+  readonly target: string;
+  readonly strategy: string | null;
+  readonly units: number;
+  readonly credits: number;
+  /** The trader's gain from trading since the start, in credits. */
+  readonly gained: number | null;
+}
+
+declare module "../../../../host/assigns/views.ts" {
+  interface AssignsByView {
+    readonly market: MarketAssigns;
+  }
+}

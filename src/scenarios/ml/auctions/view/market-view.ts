@@ -1,0 +1,145 @@
+/**
+ * The view of the market page: the latest round's bids and allocation, the agents, and the series over all rounds.
+ *
+ * A finished round never changes, so its assigns are computed once.
+ */
+
+import type { Run } from "../../../../analysis/run/run.ts";
+import type { Sample } from "../../../../analysis/run/samples.ts";
+import type { LiveView } from "../../../../host/live-view.ts";
+import { scenarioSeries, shownSamples, timeOf } from "../../../../host/views/scenario-series.ts";
+import {
+  hoursWanted,
+  isPackageRule,
+  isPackages,
+  placesOf,
+  rulesLike,
+  unitsWon,
+  worthOf,
+} from "../auction/index.ts";
+import { figuresOf, type MarketReading, pricePath, readMarket } from "../readings/market.ts";
+import { exchangeViewer } from "./exchange-view.ts";
+import type {
+  HoursRow,
+  MarketAgentRow,
+  MarketAssigns,
+  MarketPath,
+  MarketRound,
+  UnitBid,
+} from "./market-assigns.ts";
+
+type Curves = Pick<MarketAssigns, "timeS" | "series">;
+type Closed = MarketReading["closed"];
+
+const NO_PATH: MarketPath = { timeS: [], prices: [], wanted: [] };
+const NO_ROUNDS = { rule: null, rules: [], target: "", order: [], agents: {}, round: null, path: NO_PATH };
+
+export function createMarketView(): LiveView<"market"> {
+  let sampled: Sample | undefined;
+  let curves: Curves = { timeS: [], series: {} };
+  let closed: Closed = null;
+  let bids: readonly UnitBid[] = [];
+  const viewExchange = exchangeViewer();
+  return {
+    name: "market",
+    render(run) {
+      if (run.samples.at(-1) !== sampled) {
+        sampled = run.samples.at(-1);
+        curves = curvesOf(run);
+      }
+      const exchange = viewExchange(run);
+      const market = readMarket(run.world.nodes);
+      if (market === undefined) return { ...NO_ROUNDS, ...curves, exchange };
+      const order = market.seats.map(({ name }) => name);
+      if (market.closed !== closed) {
+        closed = market.closed;
+        bids = closed === null ? [] : bidsOf(closed, order);
+      }
+      return {
+        rule: market.rule,
+        rules: rulesLike(market.rule),
+        target: `${market.node}:${market.name}`,
+        order,
+        agents: Object.fromEntries(order.map((name) => [name, agentOf(market, name)])),
+        round: closed === null ? null : roundOf(market, closed, bids),
+        path: pathOf(market),
+        ...curves,
+        exchange,
+      };
+    },
+  };
+}
+
+function curvesOf(run: Run): Curves {
+  const shown = shownSamples(run.samples);
+  return { timeS: timeOf(shown), series: scenarioSeries(run, shown) };
+}
+
+function agentOf({ agents, seats, closed, ledger }: MarketReading, name: string): MarketAgentRow {
+  const node = `n${(seats.find((seat) => seat.name === name)?.node ?? 0) + 1}`;
+  const agent = agents.find((one) => one.name === name);
+  const at = closed?.bidders.indexOf(name) ?? -1;
+  const award = closed?.voidReason === null ? closed.awards[at] : undefined;
+  const demand = closed?.demands[at];
+  return {
+    name,
+    node,
+    pid: agent?.pid ?? null,
+    target: `${node}:${name}`,
+    shadePercent: agent?.shadePercent ?? 0,
+    balance: ledger?.book.accounts[name] ?? null,
+    wanted: demand === undefined ? null : isPackages(demand) ? hoursWanted(demand) : demand.length,
+    units: award === undefined || closed === null ? null : (unitsWon(closed)[at] ?? 0),
+    payment: award?.payment ?? null,
+    surplus: agent?.gains.surplus ?? null,
+  };
+}
+
+function roundOf(market: MarketReading, closed: NonNullable<Closed>, bids: readonly UnitBid[]): MarketRound {
+  const { round, rule, supply, awards, price, voidReason } = closed;
+  const figures = figuresOf(market);
+  const isVoid = voidReason !== null;
+  return {
+    number: round,
+    rule,
+    supply,
+    sold: isVoid ? 0 : unitsWon(closed).reduce((sum, units) => sum + units, 0),
+    revenue: isVoid ? 0 : awards.reduce((sum, { payment }) => sum + payment, 0),
+    price: isVoid ? null : price,
+    voidReason,
+    efficiency: figures?.efficiency ?? null,
+    jainIndex: figures?.jainIndex ?? null,
+    bids,
+    hours: isPackageRule(rule) ? hoursOf(market, closed) : null,
+  };
+}
+
+function hoursOf({ agents }: MarketReading, { round, bidders, awards, voidReason }: NonNullable<Closed>) {
+  return bidders.map((name, at): HoursRow => {
+    const units = voidReason === null ? (awards[at]?.units ?? 0) : 0;
+    const finished = agents.find((agent) => agent.name === name)?.finished;
+    const isWhole = finished?.round === round && worthOf(finished.jobs, units) > 0;
+    return { agent: name, places: placesOf(units), isWhole };
+  });
+}
+
+/** Lists the bids unit by unit. An agent's winning units are its highest-valued ones. */
+function bidsOf({ bidders, demands, awards, voidReason }: NonNullable<Closed>, order: readonly string[]) {
+  const bids = demands.flatMap((demand, bidder) => {
+    if (isPackages(demand)) return [];
+    const units = voidReason === null ? (awards[bidder]?.units ?? 0) : 0;
+    const agent = order.indexOf(bidders[bidder] ?? "");
+    return demand.map((credits, i): UnitBid => ({ agent, credits, won: i < units }));
+  });
+  return bids.sort((a, b) => b.credits - a.credits || Number(b.won) - Number(a.won) || a.agent - b.agent);
+}
+
+function pathOf(market: MarketReading): MarketPath {
+  const path = pricePath(market);
+  if (path.length === 0) return NO_PATH;
+  return {
+    timeS: path.map(({ atUs }) => atUs / 1_000_000),
+    prices: path.map(({ price }) => price),
+    wanted: path.map(({ wanted }) => wanted),
+  };
+}

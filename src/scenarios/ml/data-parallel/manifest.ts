@@ -1,0 +1,22 @@
+/** What the catalog lists of this feature before its code is loaded. */
+
+import type { FeatureManifest } from "../../../analysis/catalog.ts";
+
+export const manifest = {
+  id: "data-parallel",
+  title: "Data-parallel training",
+  scenarios: [
+    {
+      id: "straggler",
+      title: "Stragglers in data-parallel SGD",
+      subtitle: "The slowest of eight",
+      group: "Multi-agent ML",
+      summary:
+        "One of eight workers is four times slower. Compare synchronous SGD, backup workers and asynchronous SGD.",
+      keywords: ["straggler", "parameter server", "data parallelism", "stale gradient", "asynchronous SGD"],
+      position: 140,
+      defaultSpeed: 1,
+      opensWith: "telemetry",
+    },
+  ],
+} as const satisfies FeatureManifest;

@@ -1,0 +1,12 @@
+/** Domain events of data-parallel training. */
+
+import type { DomainEvent } from "../../../../engine/otp/index.ts";
+
+export const TRAINING_EVENTS = {
+  "training.measured": {
+    description: "the shared model was evaluated on validation data",
+    importance: 1,
+    measurements: ["updates", "loss", "accuracy", "staleness"],
+    metadata: ["way"],
+  },
+} as const satisfies Readonly<Record<string, DomainEvent>>;

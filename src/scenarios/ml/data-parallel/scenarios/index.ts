@@ -1,0 +1,9 @@
+/** The scenarios of this feature. */
+
+import { type Scenario, withMessages } from "../../../../engine/world/scenario.ts";
+import { de } from "../text/de.ts";
+import { en } from "../text/en.ts";
+import { labels } from "../text/labels.ts";
+import { straggler } from "./straggler.ts";
+
+export const SCENARIOS: readonly Scenario[] = withMessages({ en, de, labels }, [straggler]);

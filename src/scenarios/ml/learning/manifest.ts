@@ -1,0 +1,42 @@
+/** What the catalog lists of this feature before its code is loaded. */
+
+import type { FeatureManifest } from "../../../analysis/catalog.ts";
+
+export const manifest = {
+  id: "learning",
+  title: "Learning cluster",
+  provides: ["variables", "raft"],
+  scenarios: [
+    {
+      id: "learning-cluster",
+      title: "Distributed training with Raft voting",
+      group: "Multi-agent ML",
+      summary:
+        "Ten agents on five nodes train a digit classifier and vote on the learning rate. Kill the leader or partition the network.",
+      keywords: ["learning rate", "agent", "proposal", "consensus", "leader election"],
+      position: 10,
+      defaultSpeed: 0.5,
+    },
+    {
+      id: "partition-3-2",
+      title: "Network partition during training",
+      group: "Raft consensus",
+      summary:
+        "At 6 s a partition separates n1 and n2 from n3, n4 and n5; it heals at 14 s. Only the majority can commit proposals.",
+      keywords: ["netsplit", "quorum", "majority", "minority"],
+      position: 200,
+      defaultSpeed: 0.5,
+    },
+    {
+      id: "variable-rollback",
+      title: "Automatic hyperparameter rollback",
+      group: "Multi-agent ML",
+      summary:
+        "At 2 s a much larger learning rate is proposed. It wins the vote, then degrades training, and the rollback guard reverts it.",
+      keywords: ["rollback", "guard", "regression", "learning rate"],
+      position: 210,
+      defaultSpeed: 0.5,
+      opensWith: "variables",
+    },
+  ],
+} as const satisfies FeatureManifest;

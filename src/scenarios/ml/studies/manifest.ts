@@ -1,0 +1,42 @@
+/** What the catalog lists of this feature before its code is loaded. */
+
+import type { FeatureManifest } from "../../../analysis/catalog.ts";
+
+export const manifest = {
+  id: "studies",
+  title: "Hyperparameter optimisation",
+  scenarios: [
+    {
+      id: "tune-digits",
+      title: "Hyperparameter optimisation (TPE)",
+      group: "Multi-agent ML",
+      summary:
+        "Six agents run the trials of a study on a digit classifier. A sampler suggests hyperparameters and a pruner stops poor trials early.",
+      keywords: [
+        "hyperparameter",
+        "TPE",
+        "Optuna",
+        "tuning",
+        "pruner",
+        "sampler",
+        "Bayesian optimisation",
+        "HPO",
+      ],
+      position: 180,
+      defaultSpeed: 1,
+      opensWith: "variables",
+    },
+    {
+      id: "tune-together",
+      title: "Tune, then roll out by vote",
+      group: "Multi-agent ML",
+      summary:
+        "Ten agents train with too small a learning rate while four others run a study. The best trial's hyperparameters go to a vote.",
+      keywords: ["rollout", "tuning", "study", "proposal", "voting"],
+      position: 190,
+      defaultSpeed: 0.5,
+      opensWith: "variables",
+      provides: ["raft"],
+    },
+  ],
+} as const satisfies FeatureManifest;

@@ -1,0 +1,62 @@
+/** What the catalog lists of this feature before its code is loaded. */
+
+import type { FeatureManifest } from "../../../analysis/catalog.ts";
+
+export const manifest = {
+  id: "supervision",
+  title: "Supervision",
+  scenarios: [
+    {
+      id: "supervision-basics",
+      title: "Supervision basics",
+      group: "OTP and supervision",
+      summary:
+        "Three supervisors run the same workers under one_for_one, one_for_all and rest_for_one. Crash b in each and compare.",
+      keywords: ["supervisor", "supervision tree", "restart", "OTP"],
+      position: 30,
+      defaultSpeed: 1,
+    },
+    {
+      id: "supervision-strategies",
+      title: "Supervision strategies",
+      group: "OTP and supervision",
+      summary:
+        "Every restart strategy, restart type and shutdown option in one tree. Predict which children restart with b, then crash it.",
+      keywords: [
+        "one_for_one",
+        "one_for_all",
+        "rest_for_one",
+        "DynamicSupervisor",
+        "permanent",
+        "transient",
+        "temporary",
+        "child spec",
+      ],
+      position: 40,
+      defaultSpeed: 1,
+      opensWith: "supervision",
+    },
+    {
+      id: "who-noticed",
+      title: "Supervised and unsupervised processes",
+      subtitle: "Who noticed?",
+      group: "OTP and supervision",
+      summary:
+        "Nineteen workers crash at random, unsupervised on n1 and supervised on n2. How many are alive after five minutes?",
+      keywords: ["spawn", "link", "silent failure", "supervisor"],
+      position: 50,
+      defaultSpeed: 10,
+    },
+    {
+      id: "let-it-crash",
+      title: "Let it crash: restart intensity",
+      group: "OTP and supervision",
+      summary:
+        "Workers a, b and c run under three strategies, next to a worker that crashes after every restart. See when a supervisor gives up.",
+      keywords: ["max_restarts", "escalation", "crash loop", "supervisor"],
+      position: 60,
+      defaultSpeed: 0.5,
+      opensWith: "supervision",
+    },
+  ],
+} as const satisfies FeatureManifest;

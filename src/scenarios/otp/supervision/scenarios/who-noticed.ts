@@ -1,0 +1,162 @@
+/**
+ * who-noticed: nineteen background workers that crash now and then, on each of two nodes. On the first they are merely spawned,
+ * as in the original Foundation; on the second they are supervised. Same code, same crashes: what is left after five minutes?
+ */
+
+import { summaryIn } from "../../../../analysis/catalog.ts";
+import { type Blocking, type Context, type Module, Raise } from "../../../../engine/kernel/index.ts";
+import { sampleDurationUs } from "../../../../engine/numeric/index.ts";
+import {
+  defineServer,
+  defineSupervisor,
+  noreply,
+  PLATFORM_MODULES,
+  start,
+  started,
+} from "../../../../engine/otp/index.ts";
+import { intensityKept, permanentChildrenRun } from "../../../../engine/world/checkers/supervision/index.ts";
+import { ROOT } from "../../../../engine/world/root.ts";
+import type { Scenario, ScenarioChart } from "../../../../engine/world/scenario.ts";
+import {
+  addToMeter,
+  meterChild,
+  meterModule,
+  meterOf,
+} from "../../../../platform/foundation/telemetry/index.ts";
+import { manifest } from "../manifest.ts";
+
+/** The nineteen places at which the Foundation spawned a process and forgot it. */
+const DUTIES = [
+  "health_checks",
+  "service_monitor",
+  "health_loop",
+  "dependency_loop",
+  "heavy_work",
+  "leader_news",
+  "propose_asker",
+  "propose_acceptor",
+  "election_asker",
+  "election_voter",
+  "commit_asker",
+  "commit_acceptor",
+  "test_cleaner",
+  "protocol_runner",
+  "async_request",
+  "load_stand_in",
+  "name_keeper",
+  "stop_keeper",
+  "barrier_wait",
+] as const;
+
+const CARE = ["merely spawned", "supervised"] as const;
+type Care = (typeof CARE)[number];
+
+const CHARTS: readonly ScenarioChart[] = [
+  { id: "alive", title: "Workers alive", unit: "", kind: "level", read: meterOf("alive") },
+  { id: "crashed", title: "Total crashes", unit: "", kind: "level", read: meterOf("crashed") },
+  {
+    id: "noticed",
+    title: "Crashes detected",
+    unit: "",
+    kind: "level",
+    read: meterOf("noticed"),
+  },
+];
+
+type Duty = { readonly name: string; readonly care: Care; readonly meanLifeUs: number };
+
+/** Works until it crashes, after an exponentially distributed (memoryless) time. */
+const worker = defineServer<Duty>("background_worker", {
+  init(ctx, duty: Duty) {
+    const source = { nextUint32: () => ctx.draw(`life of ${duty.name}`) };
+    const lifeUs = sampleDurationUs({ kind: "exponential", mean: duty.meanLifeUs }, source);
+    ctx.sendAfter(lifeUs, ctx.self, "mistake");
+    addToMeter(ctx, "alive", duty.care);
+    // A restart implies that the crash was noticed.
+    if (addToMeter(ctx, "starts", duty.name) > 1) addToMeter(ctx, "noticed", duty.care);
+    return started(duty);
+  },
+  handleInfo(ctx, message, duty) {
+    if (message !== "mistake") return noreply(duty);
+    const { care } = duty;
+    addToMeter(ctx, "alive", care, -1);
+    addToMeter(ctx, "crashed", care);
+    throw new Raise("error", "no_connection");
+  },
+});
+
+type Team = { readonly care: Care; readonly meanLifeUs: number };
+
+/** Spawns the workers without linking to them. */
+const spawner = defineServer<number>("bare_spawner", {
+  *init(ctx: Context, team: Team): Blocking<ReturnType<typeof started<number>>> {
+    for (const name of DUTIES) yield* start(ctx, "background_worker", { name, ...team }, { label: name });
+    return started(DUTIES.length);
+  },
+  handleInfo: (_ctx, _message, state) => noreply(state),
+});
+
+const workersSupervisor = defineSupervisor("workers_sup", (_ctx, team: Team) => [
+  "ok",
+  [
+    { strategy: "one_for_one", intensity: DUTIES.length, period: 10 },
+    DUTIES.map((name) => ({
+      id: name,
+      start: ["gen_server", "start_link", ["background_worker", { name, ...team }, {}]] as const,
+    })),
+  ],
+]);
+
+const rootSupervisor = defineSupervisor("noticed_root", (_ctx, team: Team) => [
+  "ok",
+  [
+    { strategy: "one_for_one" },
+    [
+      meterChild(),
+      team.care === "supervised"
+        ? {
+            id: "workers_sup",
+            type: "supervisor" as const,
+            shutdown: "infinity" as const,
+            start: ["supervisor", "start_link", ["workers_sup", team, {}]] as const,
+          }
+        : { id: "spawner", start: ["gen_server", "start_link", ["bare_spawner", team, {}]] as const },
+    ],
+  ],
+]);
+
+const MODULES: readonly Module[] = [
+  ...PLATFORM_MODULES,
+  ROOT,
+  rootSupervisor,
+  workersSupervisor,
+  spawner,
+  worker,
+  meterModule,
+];
+
+export const whoNoticed: Scenario = {
+  ...summaryIn(manifest, "who-noticed"),
+  nodes: CARE.length,
+  link: { latencyUs: { kind: "constant", value: 1_000 }, minUs: 1_000, lossPpm: 0 },
+  schedulers: 4,
+  handlerCostUs: 20,
+  parameters: [
+    { name: "meanLifeS", title: "Mean time to crash (s)", initial: 60, min: 1, max: 3_600 },
+    { name: "adopted", title: "Supervise the workers on n1 too", initial: false },
+  ],
+  campaignParameters: { meanLifeS: 30 },
+  resources: [],
+  charts: CHARTS,
+  // The orphan checker is left out, because this scenario is about unsupervised processes.
+  checkers: [permanentChildrenRun, intensityKept],
+  code: () => MODULES,
+  boot(node, { meanLifeS, adopted }) {
+    const care = adopted === true ? "supervised" : (CARE[node] ?? "supervised");
+    return [
+      "root",
+      "start",
+      ["noticed_root", { care, meanLifeUs: Math.round(Number(meanLifeS) * 1_000_000) }],
+    ];
+  },
+};

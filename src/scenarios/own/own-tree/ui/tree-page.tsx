@@ -1,0 +1,58 @@
+/** The user's supervision tree: its picture, and below it the import, the editor and what a crash of each process does. */
+
+import type { ReactNode } from "react";
+import type { Result } from "../../../../engine/base/index.ts";
+import { attach } from "../../../../host/attachments/attach.ts";
+import type { PageProps } from "../../../../web/page.ts";
+import { Card, Page } from "../../../../web/parts/page.tsx";
+import { PlainTable } from "../../../../web/parts/plain-table.tsx";
+import { Details } from "../../../../web/picture/topic.tsx";
+import { useSession } from "../../../../web/shell/session-context.tsx";
+import { processesOf, type Tree } from "../model/tree.ts";
+import { crashesText, listText } from "./impact-text.ts";
+import { ImportCard } from "./import-card.tsx";
+import { ProcessEditor } from "./process-editor.tsx";
+import { preselected } from "./tree-outcome.ts";
+import { TreeTopic } from "./tree-topic.tsx";
+import "./tree-page.css";
+
+export function PageComponent({ assigns, act, params, setParams }: PageProps<"tree-editor">): ReactNode {
+  const { tree, impacts } = assigns;
+  const session = useSession();
+  const processes = processesOf(tree);
+  const find = (wanted: unknown) => processes.find(({ spec }) => spec.id === wanted);
+  const chosen = find(params["chosen"]) ?? find(preselected(assigns)) ?? { spec: tree, parent: undefined };
+  const { id } = chosen.spec;
+  const choose = (chosenId: string): void => setParams({ ...params, chosen: chosenId });
+  const apply = (changed: Result<Tree>, chosenId = id): string | undefined => {
+    if (!changed.ok) return changed.error;
+    choose(chosenId);
+    void session.openRun({ parameters: { tree: attach("tree.json", JSON.stringify(changed.value)) } });
+    return undefined;
+  };
+  return (
+    <Page label="Tree editor">
+      <TreeTopic {...{ assigns, act, chosen, choose }} />
+      <ImportCard tree={tree} apply={apply} />
+      <Details title="Edit the selected process">
+        <ProcessEditor key={id} tree={tree} placed={chosen} apply={apply} />
+      </Details>
+      <Details title="Crash impact of every process">
+        <Card title="Crash impact" hint="Measured by killing each process again as soon as it is back">
+          <div className="own-tree-impacts">
+            <PlainTable
+              rows={impacts}
+              rowId={(row) => row.id}
+              columns={[
+                { title: "Process", cell: (row) => row.id },
+                { title: "Crashes until shutdown", cell: crashesText },
+                { title: "One crash restarts", cell: (row) => listText(row.restarts) },
+                { title: "One crash stops for good", cell: (row) => listText(row.stops) },
+              ]}
+            />
+          </div>
+        </Card>
+      </Details>
+    </Page>
+  );
+}

@@ -1,0 +1,48 @@
+/** What the catalog lists of this feature before its code is loaded. */
+
+import type { FeatureManifest } from "../../../analysis/catalog.ts";
+
+export const manifest = {
+  id: "python",
+  title: "Python bridge",
+  scenarios: [
+    {
+      id: "python-policy",
+      title: "Voting policy in Python",
+      group: "Bring your own",
+      summary: "Write the rule by which the platform's agents vote in Python, and run it in this tab.",
+      keywords: ["Python", "Pyodide"],
+      position: 186,
+      defaultSpeed: 1,
+      opensWith: "python",
+      provides: ["platform"],
+    },
+    {
+      id: "python-objective",
+      title: "Objective in Python",
+      group: "Bring your own",
+      summary:
+        "Optimise a Python function. When it raises or never returns, a supervisor restarts its worker.",
+      keywords: ["Python", "traceback"],
+      position: 187,
+      defaultSpeed: 1,
+      opensWith: "python",
+      provides: ["objective"],
+    },
+  ],
+  pages: [
+    {
+      id: "python",
+      title: "Python",
+      hint: "Calls of your Python function, with their state and tracebacks",
+      icon: "M4 6l4 4-4 4M10 14h6",
+    },
+    {
+      id: "policy",
+      title: "Voting policy",
+      needs: ["feature:elixir-policy"],
+      hint: "Calls of your Elixir function",
+      icon: "M4 6l4 4-4 4M10 14h6",
+    },
+  ],
+} as const satisfies FeatureManifest;

@@ -1,0 +1,34 @@
+/** What the catalog lists of this feature before its code is loaded. */
+
+import type { FeatureManifest } from "../../../analysis/catalog.ts";
+
+export const manifest = {
+  id: "alerts",
+  title: "Alerts and incidents",
+  scenarios: [
+    {
+      id: "wake-me",
+      title: "Alert rules and false alarms",
+      subtitle: "Wake me when it matters",
+      group: "Monitoring and alerts",
+      summary:
+        "Servers slow down without reporting errors. Compare alert rules by detection time and false alarms.",
+      keywords: ["alert", "threshold", "p99", "tail latency", "monitoring", "false positive"],
+      position: 120,
+      defaultSpeed: 20,
+      opensWith: "telemetry",
+    },
+    {
+      id: "on-call",
+      title: "Incident diagnosis",
+      subtitle: "On call",
+      group: "Monitoring and alerts",
+      summary:
+        "A dispatcher and four servers run normally until latency rises. Use the telemetry to find the fault and the affected server.",
+      keywords: ["incident", "root cause", "on-call", "troubleshooting", "SRE"],
+      position: 130,
+      defaultSpeed: 5,
+      opensWith: "telemetry",
+    },
+  ],
+} as const satisfies FeatureManifest;

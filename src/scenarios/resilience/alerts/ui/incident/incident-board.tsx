@@ -1,0 +1,151 @@
+/**
+ * The incident exercise, shown in place of the page: waiting for the alert, limited inspections, the answer and the score.
+ *
+ * Invariants: only the inspections that the player made are requested from the worker; time advances only when the player
+ * lets it, and never goes back.
+ */
+import { useEffect, useMemo, useRef, useState } from "react";
+import { useStore } from "zustand";
+import { progressStore } from "../../../../../teaching/lessons/ui/progress.ts";
+import { useSession } from "../../../../../web/shell/session-context.tsx";
+import { runStore, useRun } from "../../../../../web/state/hooks.ts";
+import type { IncidentPlace } from "../../../../../web/state/incident-place.ts";
+import { Button } from "../../../../../web/widgets/button.tsx";
+import { formatTime } from "../../../../../web/widgets/format.ts";
+import type { IncidentAssigns } from "../../view/incident-assigns.ts";
+import { AnswerForm } from "./answer-form.tsx";
+import { goOnIn, IncidentContext, leaveIncident, useIncident } from "./incident-context.ts";
+import { LookCards } from "./look-cards.tsx";
+import { filled, WORDS } from "./messages.ts";
+import { copyText, linkTo } from "./share.ts";
+import { VerdictPanel } from "./verdict-panel.tsx";
+import "./incident.css";
+
+const WAIT_US = 10_000_000;
+const SECOND_US = 1_000_000;
+
+export interface IncidentBoardProps {
+  readonly place: IncidentPlace;
+  readonly incident: IncidentAssigns | null;
+  readonly setParams: (params: Readonly<Record<string, unknown>>) => void;
+}
+
+export function IncidentBoard({ place, incident, setParams }: IncidentBoardProps) {
+  const language = useStore(progressStore, (state) => state.language);
+  const words = WORDS[language];
+  const context = useMemo(() => ({ place, words }), [place, words]);
+  useEffect(() => {
+    const { looks, answer, lostS } = place;
+    setParams({ looks: looks.join(), answer: answer ?? "", lostS });
+  }, [place, setParams]);
+  useEffect(() => () => setParams({}), [setParams]);
+  // Keeps the last incident with an alert: rewinding to the alert passes times before it, and after the answer any time is allowed.
+  const [called, setCalled] = useState(incident);
+  const isOver = place.answer !== null && called?.verdict != null;
+  if (incident?.call && incident !== called && !isOver) setCalled(incident);
+  const { call = null, verdict = null } = called ?? {};
+  return (
+    <IncidentContext value={context}>
+      <section className="incident" aria-label={`${words.incident} ${place.seed}`} lang={language}>
+        <header className="incident-header">
+          <h3>{`${words.incident} ${place.seed}`}</h3>
+          <Button onPress={() => void copyText(linkTo(place.seed), words)}>{words.copyLink}</Button>
+        </header>
+        {called === null || call === null ? <Quiet /> : null}
+        {called !== null && call !== null && verdict === null ? (
+          <OpenIncident incident={called} call={call} />
+        ) : null}
+        {call !== null && verdict !== null ? <VerdictPanel verdict={verdict} call={call} /> : null}
+      </section>
+    </IncidentContext>
+  );
+}
+
+function Quiet() {
+  const { words } = useIncident();
+  const session = useSession();
+  const isResting = useRun((run) => !run.playing && run.seekPercent === null) ?? false;
+  const nowUs = useRun((run) => run.nowUs);
+  return (
+    <>
+      <p role="status">{words.quiet}</p>
+      <p>{words.soon}</p>
+      <p>{words.rules}</p>
+      <p className="incident-clock data">{formatTime(nowUs)}</p>
+      <div className="incident-verbs">
+        {isResting ? (
+          <Button variant="primary" onPress={() => void session.transport({ kind: "play" })}>
+            {words.play}
+          </Button>
+        ) : null}
+        <Button onPress={leaveIncident}>{words.leave}</Button>
+      </div>
+    </>
+  );
+}
+
+type Call = NonNullable<IncidentAssigns["call"]>;
+
+function OpenIncident({ incident, call }: { readonly incident: IncidentAssigns; readonly call: Call }) {
+  const { place, words } = useIncident();
+  const [restUs, letPass] = useRest(call.atUs);
+  const heading = useRef<HTMLParagraphElement>(null);
+  const isThere = restUs !== null;
+  useEffect(() => {
+    if (isThere) heading.current?.focus();
+  }, [isThere]);
+  if (restUs === null) return null;
+  const lostS = Math.round((restUs - call.atUs) / SECOND_US);
+  const left = incident.looksMax - place.looks.length;
+  return (
+    <>
+      <p className="incident-call" role="alert" ref={heading} tabIndex={-1}>
+        <strong>{words.called}</strong> {filled(words.measured, { ...call })}
+      </p>
+      <p>{filled(words.still, { time: formatTime(restUs) })}</p>
+      <div className="incident-budget" role="status">
+        <p>
+          {words.left}: <strong>{left}</strong>
+          <span aria-hidden="true" className="incident-dots">
+            {"●".repeat(left)}
+            {"○".repeat(place.looks.length)}
+          </span>
+        </p>
+        <p>
+          {words.lost}: <strong>{lostS} s</strong>
+        </p>
+        <Button onPress={letPass} hint={words.waitHint}>
+          {words.wait}
+          <span className="incident-cost">−10</span>
+        </Button>
+      </div>
+      <LookCards incident={incident} left={left} />
+      <AnswerForm servers={incident.servers} give={(answer) => goOnIn(place, { answer, lostS })} />
+      <p className="incident-hint">{words.rules}</p>
+    </>
+  );
+}
+
+/**
+ * Keeps the run paused at the alert, or at the later time to which the player has advanced. Returns that time (null until the
+ * run first gets there) and a function that advances it.
+ */
+function useRest(calledUs: number): readonly [restUs: number | null, letPass: () => void] {
+  const session = useSession();
+  const [restUs, setRestUs] = useState<number | null>(null);
+  const isPlaying = useRun((run) => run.playing) ?? false;
+  const isGoing = useRun((run) => run.seekPercent !== null) ?? true;
+  useEffect(() => {
+    if (isGoing) return;
+    // A player who returns to an incident resumes at the time at which they left it.
+    const nowUs = runStore.getState().assigns.run?.nowUs ?? 0;
+    if (restUs === null) setRestUs(isPlaying ? calledUs : Math.max(calledUs, nowUs));
+    else if (isPlaying) void session.goOn(restUs, true);
+  }, [isPlaying, isGoing, restUs, calledUs, session]);
+  const letPass = (): void => {
+    const laterUs = (restUs ?? calledUs) + WAIT_US;
+    setRestUs(laterUs);
+    void session.goOn(laterUs, true);
+  };
+  return [restUs, letPass];
+}

@@ -1,0 +1,54 @@
+/** What the catalog lists of this feature before its code is loaded. */
+
+import type { FeatureManifest } from "../../../analysis/catalog.ts";
+
+export const manifest = {
+  id: "load",
+  title: "Load and backpressure",
+  scenarios: [
+    {
+      id: "bottleneck",
+      title: "GenServer bottleneck",
+      group: "Load and resilience",
+      summary:
+        "One GenServer can handle 500 calls/s and receives 600. Its mailbox grows until callers time out.",
+      keywords: ["GenServer", "mailbox", "call timeout", "queueing", "throughput", "Little's law"],
+      position: 80,
+      defaultSpeed: 2,
+      opensWith: "queues",
+    },
+    {
+      id: "read-elsewhere",
+      title: "ETS reads and CQRS",
+      group: "OTP and supervision",
+      summary:
+        "Clients read a price 600 times a second, through GenServer calls or from an ETS table. Table reads are fast but can be stale.",
+      keywords: ["ETS", "CQRS", "read-your-writes", "cache", "stale read"],
+      position: 90,
+      defaultSpeed: 1,
+      opensWith: "telemetry",
+    },
+    {
+      id: "overload",
+      title: "Backpressure and load shedding",
+      subtitle: "Say no early",
+      group: "Load and resilience",
+      summary:
+        "Four overloaded servers: one has an unbounded mailbox, two shed load and one applies backpressure to its producer.",
+      keywords: ["backpressure", "load shedding", "overload", "bounded queue", "GenStage", "demand"],
+      position: 100,
+      defaultSpeed: 1,
+      opensWith: "queues",
+    },
+  ],
+  pages: [
+    {
+      id: "queues",
+      title: "Queues",
+      hint: "Mailbox length, waiting time, timeouts and dropped messages",
+      keywords: ["mailbox", "queue length", "latency", "load shedding"],
+      key: "0",
+      icon: "M3 6v8M6 6v8M9 6v8M12.5 10a2.5 2.5 0 1 0 5 0 2.5 2.5 0 1 0-5 0z",
+    },
+  ],
+} as const satisfies FeatureManifest;

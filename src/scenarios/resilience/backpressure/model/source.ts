@@ -1,0 +1,106 @@
+/**
+ * The gen_server that sends a lane's calls. It is open loop: it does not wait for the previous reply.
+ *
+ * Each call is a request with its own alias and timer. When the timer fires, removing the monitor shows whether the reply has
+ * arrived, so no list of open calls is needed. A source that was blocked does not catch up afterwards.
+ */
+
+import { resumePrng } from "../../../../engine/base/index.ts";
+import { type Context, isTagged, Ref } from "../../../../engine/kernel/index.ts";
+import { type Distribution, sampleDurationUs } from "../../../../engine/numeric/index.ts";
+import { cast, defineServer, noreply, started } from "../../../../engine/otp/index.ts";
+import { emptyLane, inSystem, type Lane, type LanePlan, withSent } from "./lane.ts";
+import { readLane, writeLane } from "./lane-table.ts";
+import type { Job } from "./station.ts";
+
+export const SOURCE = "load_source";
+
+const SECOND_US = 1_000_000;
+/** A source that is later than this for its next call counts as having been blocked. */
+const HELD_US = 10_000;
+
+export type SourceArgs = {
+  readonly plan: LanePlan;
+  /** The state of the random stream for Poisson arrivals. */
+  readonly words: Int32Array;
+};
+
+type State = SourceArgs & {
+  /** When the next call is due. Fractional, so that the rate is exact. */
+  readonly dueUs: number;
+  /** The queue length at which the next event is emitted. */
+  readonly tellAt: number;
+  readonly wasHeld: boolean;
+};
+
+const TELL_FROM = 100;
+
+export const sourceModule = defineServer<State>(SOURCE, {
+  init(ctx, args: SourceArgs) {
+    const { plan } = args;
+    if (readLane(ctx, plan.name) === undefined) writeLane(ctx, emptyLane(plan, ctx.now()));
+    return started(
+      scheduled(ctx, { ...args, dueUs: ctx.now(), tellAt: TELL_FROM, wasHeld: false }, ctx.now()),
+    );
+  },
+  handleInfo(ctx, message, state) {
+    if (message === "next") return noreply(sent(ctx, state));
+    const lane = readLane(ctx, state.plan.name);
+    if (lane === undefined) return noreply(state);
+    if (isTagged(message, "give_up")) giveUp(ctx, lane, message as readonly ["give_up", Ref, number]);
+    else if (Array.isArray(message) && message[0] instanceof Ref)
+      writeLane(ctx, { ...lane, answered: lane.answered + 1 });
+    return noreply(state);
+  },
+});
+
+function sent(ctx: Context, state: State): State {
+  const nowUs = ctx.now();
+  const { plan } = state;
+  const heldUs = nowUs - state.dueUs;
+  const isHeld = heldUs > HELD_US;
+  if (isHeld && !state.wasHeld) ctx.emit("load.source_held", { lane: plan.name, heldUs: Math.round(heldUs) });
+  const lane = withSent(readLane(ctx, plan.name) ?? emptyLane(plan, nowUs), nowUs);
+  writeLane(ctx, lane);
+  ask(ctx, plan, [lane.sent, nowUs]);
+  const waiting = inSystem(lane);
+  const isNews = waiting >= state.tellAt;
+  if (isNews) ctx.emit("load.backlog_grew", { lane: plan.name, waiting });
+  const tellAt = isNews ? state.tellAt * 10 : state.tellAt;
+  return scheduled(ctx, { ...state, tellAt, wasHeld: state.wasHeld || isHeld }, isHeld ? nowUs : state.dueUs);
+}
+
+function ask(ctx: Context, { name, timeoutUs }: LanePlan, job: Job): void {
+  if (timeoutUs === 0) {
+    cast(ctx, name, job);
+    return;
+  }
+  const ref = ctx.request({ name, node: ctx.node }, "$gen_call", job);
+  ctx.sendAfter(timeoutUs, ctx.self, ["give_up", ref, job[1]]);
+}
+
+function giveUp(ctx: Context, lane: Lane, [, ref, sentUs]: readonly ["give_up", Ref, number]): void {
+  if (!ctx.demonitor(ref)) return;
+  const nowUs = ctx.now();
+  if (lane.timedOut === 0) {
+    const waiting = inSystem(lane);
+    ctx.emit("load.call_timed_out", { lane: lane.plan.name, sentUs, waitedUs: nowUs - sentUs, waiting });
+  }
+  const firstDoomed = lane.firstDoomed ?? { sentUs, timedOutUs: nowUs };
+  writeLane(ctx, { ...lane, timedOut: lane.timedOut + 1, firstDoomed });
+}
+
+/** Sets the timer for the next call, relative to when the last one was due. */
+function scheduled(ctx: Context, state: State, fromUs: number): State {
+  const meanUs = SECOND_US / state.plan.ratePerSecond;
+  const [gapUs, words] = state.plan.byChance ? drawn(state.words, meanUs) : [meanUs, state.words];
+  const dueUs = fromUs + gapUs;
+  ctx.sendAfter(Math.max(0, Math.round(dueUs) - ctx.now()), ctx.self, "next");
+  return { ...state, dueUs, words };
+}
+
+function drawn(words: Int32Array, meanUs: number): readonly [gapUs: number, words: Int32Array] {
+  const prng = resumePrng(words.slice());
+  const gap: Distribution = { kind: "exponential", mean: meanUs };
+  return [sampleDurationUs(gap, prng), prng.state()];
+}

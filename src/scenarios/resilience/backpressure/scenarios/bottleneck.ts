@@ -1,0 +1,35 @@
+/**
+ * bottleneck: one process to serve them all. It needs 2 ms for a call, so it can never do more than 500 a second; by
+ * default 600 come. Nothing looks wrong until callers begin to give up, half a minute later.
+ */
+
+import { summaryIn } from "../../../../analysis/catalog.ts";
+import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
+import type { Scenario } from "../../../../engine/world/scenario.ts";
+import { manifest } from "../manifest.ts";
+import { bootLanes, LANES_NODE } from "./lanes.ts";
+
+export const bottleneck: Scenario = {
+  ...summaryIn(manifest, "bottleneck"),
+  ...LANES_NODE,
+  parameters: [
+    { name: "callsPerSecond", title: "Calls per second", initial: 600, min: 1, max: 2_000 },
+    { name: "serviceMs", title: "Service time (ms)", initial: 2, min: 0.1, max: 1_000 },
+    { name: "timeoutMs", title: "Call timeout (ms)", initial: 5_000, min: 1, max: 60_000 },
+    { name: "byChance", title: "Poisson arrivals", initial: false },
+  ],
+  campaignParameters: { callsPerSecond: 300, timeoutMs: 200 },
+  checkers: SUPERVISION_CHECKERS,
+  boot: (_node, { callsPerSecond, serviceMs, timeoutMs, byChance }) =>
+    bootLanes([
+      {
+        name: "counter",
+        ratePerSecond: Number(callsPerSecond),
+        serviceUs: Math.round(Number(serviceMs) * 1_000),
+        byChance: byChance === true,
+        policy: "unbounded",
+        waitingMax: 0,
+        timeoutUs: Math.round(Number(timeoutMs) * 1_000),
+      },
+    ]),
+};

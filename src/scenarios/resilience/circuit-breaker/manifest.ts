@@ -1,0 +1,22 @@
+/** What the catalog lists of this feature before its code is loaded. */
+
+import type { FeatureManifest } from "../../../analysis/catalog.ts";
+
+export const manifest = {
+  id: "circuit-breaker",
+  title: "Circuit breaker",
+  scenarios: [
+    {
+      id: "fail-fast",
+      title: "Circuit breaker, timeout and retry",
+      subtitle: "Fail fast",
+      group: "Load and resilience",
+      summary:
+        "Three shops depend on a review service that hangs at 5 s. One waits for the timeout, one retries and one uses a circuit breaker.",
+      keywords: ["circuit breaker", "fallback", "retry storm", "cascading failure", "graceful degradation"],
+      position: 110,
+      defaultSpeed: 1,
+      opensWith: "telemetry",
+    },
+  ],
+} as const satisfies FeatureManifest;

@@ -1,0 +1,62 @@
+/** The join page: a form for the class code, then the class. The code is kept in the address, so a reload rejoins. */
+
+import { keepFocus } from "../model/keep-focus.ts";
+import { newPhone, type SavedPhone } from "../model/phone.ts";
+import { readCode } from "../model/protocol.ts";
+import { fetchRelay } from "../model/site.ts";
+import { type Exit, showClass } from "./class-screen.ts";
+import { element } from "./element.ts";
+import { joinForm } from "./join-form.ts";
+import { readSaved } from "./storage.ts";
+import "./join.css";
+
+const NO_RELAY = "This site has no relay, so it cannot hold a live class.";
+const UNREACHABLE = "The server cannot be reached. Check your network and try again.";
+const WRONG_CODE = "There is no class with this code. Check it against the presenter’s screen.";
+
+const main = element("main", { tabIndex: -1 });
+const loadRelay = () => fetchRelay(new URL("..", location.href)).catch(() => undefined);
+let relay = loadRelay();
+let stop: (() => void) | undefined;
+
+function showForm(code: string, nickname = "", problem = ""): void {
+  stop?.();
+  const form = joinForm({ code, nickname, problem }, (typed, name) => {
+    void join(readSaved(typed) ?? newPhone(typed, name));
+  });
+  main.replaceChildren(form);
+  if (code === "" || problem !== "") form.querySelector("input")?.focus();
+}
+
+async function join(saved: SavedPhone): Promise<void> {
+  const { code, nickname } = saved;
+  if ((await relay) === undefined) relay = loadRelay();
+  const found = await relay;
+  if (!found) return showForm(code, nickname, found === null ? NO_RELAY : UNREACHABLE);
+  history.replaceState(null, "", `#${code}`);
+  stop?.();
+  stop = showClass(main, found.url, saved, (exit: Exit) => {
+    if (exit === "retry") return void join(readSaved(code) ?? saved);
+    history.replaceState(null, "", location.pathname);
+    if (exit === "unknown") showForm(code, nickname, WRONG_CODE);
+    else showForm("", nickname);
+  });
+}
+
+function openAddress(): void {
+  const code = readCode(location.hash.slice(1));
+  const saved = code === undefined ? undefined : readSaved(code);
+  if (saved === undefined) showForm(code ?? "");
+  else void join(saved);
+}
+
+const dark = matchMedia("(prefers-color-scheme: dark)");
+const followTheme = (): void => {
+  document.documentElement.dataset["theme"] = dark.matches ? "dark" : "light";
+};
+dark.addEventListener("change", followTheme);
+followTheme();
+document.body.append(main);
+keepFocus(main, "section[tabindex]:not([hidden])");
+addEventListener("hashchange", openAddress);
+openAddress();

@@ -1,0 +1,103 @@
+/** Predictions: the presenter asks, the run pauses, the tally grows, and after the reveal the run goes on. */
+import type { Question } from "../../../../../web/state/teach/sheet.ts";
+import { Button } from "../../../../../web/widgets/button.tsx";
+import { HistogramBars } from "../../teach/histogram.tsx";
+import { type ActivityContext, defineActivity } from "../activity.ts";
+import { RecordedTallies } from "../recorded-tallies.tsx";
+import { labelledBars } from "../tally.ts";
+import { AskForm } from "./ask-form.tsx";
+import { PREDICTION_RULES, type PredictionState, revealed, rightAnswerText } from "./prediction-rules.ts";
+import { keepRecording, recordTallies } from "./record-tallies.ts";
+
+interface Props {
+  readonly state: PredictionState;
+  readonly context: ActivityContext<PredictionState>;
+}
+
+export const prediction = defineActivity({
+  ...PREDICTION_RULES,
+  title: "Predict",
+  start: keepRecording,
+  finish: reveal,
+  Panel: PredictionPanel,
+});
+
+function reveal(context: Props["context"]): Promise<void> {
+  context.update(revealed);
+  return recordTallies(context);
+}
+
+function PredictionPanel({ state, context }: Props) {
+  const { question, round, isRevealed } = state;
+  return (
+    <>
+      {question === null ? (
+        <AskForm context={context} />
+      ) : (
+        <Poll question={question} state={state} context={context} />
+      )}
+      {question === null || isRevealed ? (
+        <RecordedTallies except={question === null ? undefined : round} />
+      ) : null}
+    </>
+  );
+}
+
+function Poll({
+  question,
+  state: { guesses, isRevealed, hide, hidesTally },
+  context,
+}: Props & { readonly question: Question }) {
+  const answers = Object.values(guesses);
+  const close = (): void => context.update((state) => ({ ...state, question: null, guesses: {} }));
+  const revealAndPlay = async (): Promise<void> => {
+    await reveal(context);
+    await context.session.transport({ kind: "play" });
+  };
+  const revealAs = (right: number): void => {
+    if (question.kind === "one")
+      context.update((state) => ({ ...state, question: { ...question, right: [right] } }));
+    void revealAndPlay();
+  };
+  const rightAnswer = rightAnswerText(question);
+  return (
+    <section className="live-poll" data-hide={isRevealed ? "" : hide.join(" ")}>
+      <h3 className="lesson-question">{question.text}</h3>
+      <p className="lesson-hint">{`${answers.length} of ${Math.max(answers.length, context.students().length)} answered`}</p>
+      {hidesTally && !isRevealed ? null : (
+        <HistogramBars bars={labelledBars(isRevealed ? question : withoutRight(question), answers)} />
+      )}
+      {isRevealed && rightAnswer !== "" ? <p>{`Correct answer: ${rightAnswer}`}</p> : null}
+      {isRevealed && question.explanation ? <p>{question.explanation}</p> : null}
+      <div className="lesson-verbs">
+        <Button variant="primary" onPress={isRevealed ? close : () => void revealAndPlay()}>
+          {isRevealed ? "Next question" : "Reveal and continue"}
+        </Button>
+        {isRevealed ? null : <Button onPress={() => void reveal(context)}>Reveal only</Button>}
+        {isRevealed ? null : <Button onPress={close}>Discard</Button>}
+        {isRevealed ? null : (
+          <Button onPress={() => context.update((state) => ({ ...state, hidesTally: !hidesTally }))}>
+            {hidesTally ? "Show the tally" : "Hide the tally"}
+          </Button>
+        )}
+      </div>
+      {!isRevealed && question.kind === "one" && rightAnswer === "" ? (
+        <details className="lesson-path">
+          <summary>Reveal with a correct answer</summary>
+          <div className="lesson-verbs">
+            {[...question.options.entries()].map(([at, option]) => (
+              <Button key={at} onPress={() => revealAs(at)}>
+                {option}
+              </Button>
+            ))}
+          </div>
+        </details>
+      ) : null}
+    </section>
+  );
+}
+
+/** The class sees this screen, and the ranges of a number are cut at the right answer. */
+function withoutRight(question: Question): Question {
+  return question.kind === "number" ? { ...question, right: null } : { ...question, right: [] };
+}

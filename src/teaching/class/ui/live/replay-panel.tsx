@@ -1,0 +1,24 @@
+/** The answers of a class that is over, beside its run. */
+import { useState } from "react";
+import { Button } from "../../../../web/widgets/button.tsx";
+import { RecordedTallies } from "./recorded-tallies.tsx";
+import "../../../lessons/ui/lessons.css";
+import "../teach/bench.css";
+import "./live.css";
+
+export function ReplayPanel() {
+  const [isCompact, setIsCompact] = useState(false);
+  return (
+    <aside className="live bench" data-compact={isCompact} aria-label="Class answers">
+      <header className="live-header">
+        <h2>Class answers</h2>
+        <Button onPress={() => setIsCompact(!isCompact)}>{isCompact ? "Expand" : "Collapse"}</Button>
+      </header>
+      {isCompact ? null : (
+        <div className="lesson-body">
+          <RecordedTallies />
+        </div>
+      )}
+    </aside>
+  );
+}

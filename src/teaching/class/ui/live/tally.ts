@@ -1,0 +1,43 @@
+/**
+ * A class's answers to one question as a journal input. It holds counts only, so it names nobody, and is as long for 300 students
+ * as for three. `counts` has a line for each answer: `12 n1`, or `40* n2` for a correct one.
+ */
+
+import type { ActionOf } from "../../../../engine/world/faults/action.ts";
+import { type Bar, barsOf } from "../../../../web/state/teach/class-list.ts";
+import type { Answer } from "../../../../web/state/teach/result-code.ts";
+import type { Question } from "../../../../web/state/teach/sheet.ts";
+
+export type Tally = ActionOf<"class_tally">;
+
+/** Links may come from anywhere. */
+const BARS_MAX = 30;
+
+export function labelledBars(question: Question, answers: readonly Answer[]): readonly Bar[] {
+  const unit =
+    question.kind === "number" && question.unit !== "" ? ` ${question.unit}`.replace(" %", "%") : "";
+  return barsOf(question, answers).map((bar) => ({ ...bar, label: bar.label + unit }));
+}
+
+export function tallyOf(round: number, question: Question, answers: readonly Answer[]): Tally {
+  const lines = labelledBars(question, answers).map(
+    ({ count, isRight, label }) => `${count}${isRight ? "*" : ""} ${label}`,
+  );
+  return {
+    kind: "class_tally",
+    target: "network",
+    round,
+    // A link cannot hold half a surrogate pair.
+    question: question.text.toWellFormed(),
+    students: answers.length,
+    counts: lines.join("\n").toWellFormed(),
+  };
+}
+
+export function barsOfTally({ counts }: Tally): readonly Bar[] {
+  const lines = String(counts).split("\n", BARS_MAX);
+  return lines.flatMap((line) => {
+    const [, count, star, label] = /^(\d{1,7})(\*?) (.*)$/s.exec(line) ?? [];
+    return label === undefined ? [] : { label, count: Number(count), isRight: star === "*" };
+  });
+}

@@ -1,0 +1,96 @@
+/** Reads pasted result codes and tallies them by question. Nothing leaves the browser. */
+import { useMemo } from "react";
+import { useStore } from "zustand";
+import { type ClassList, readClass } from "../../../../web/state/teach/class-list.ts";
+import { readSheet, type Sheet, wholeSheet } from "../../../../web/state/teach/sheet.ts";
+import { type Bench, benchStore } from "./bench-store.ts";
+import { ClassTable } from "./class-table.tsx";
+import { sheetOf } from "./draft.ts";
+import { Histogram } from "./histogram.tsx";
+
+export function AnswersTab() {
+  const bench = useStore(benchStore);
+  const { pasted } = bench;
+  const found = useMemo(() => fittingSheet(bench), [bench]);
+  return (
+    <>
+      <label className="bench-field">
+        Paste your students’ result codes, or a chat log that contains them
+        <textarea
+          rows={6}
+          className="data"
+          spellCheck={false}
+          value={pasted}
+          placeholder={"Ana: 1K7Q-3D0R-9XB2\nBen: 1K7Q-8M1C-0PQA"}
+          onChange={(event) => benchStore.setState({ pasted: event.currentTarget.value })}
+        />
+      </label>
+      {found === null ? (
+        <p role="status">Add questions first: a result code can only be read with its questions.</p>
+      ) : (
+        <Results {...found} isEmpty={pasted.trim() === ""} />
+      )}
+    </>
+  );
+}
+
+interface Found {
+  readonly sheet: Sheet;
+  readonly list: ClassList;
+}
+
+/** Picks the sheet that most of the codes belong to, among the current draft and all sheets sent earlier. */
+function fittingSheet(bench: Bench): Found | null {
+  const now = sheetOf(bench);
+  const sent = bench.sent.toReversed().flatMap((ask) => {
+    const read = readSheet(ask);
+    const whole = read.ok ? wholeSheet(read.value) : read;
+    return whole.ok ? [whole.value] : [];
+  });
+  const found = [...(now.ok ? [now.value] : []), ...sent].map((sheet) => ({
+    sheet,
+    list: readClass(sheet, bench.pasted),
+  }));
+  const most = Math.max(...found.map(({ list }) => list.students.length));
+  return found.find(({ list }) => list.students.length === most) ?? null;
+}
+
+function Results({ sheet, list, isEmpty }: Found & { readonly isEmpty: boolean }) {
+  const { students, misread, repeated } = list;
+  if (isEmpty) return null;
+  return (
+    <>
+      <p role="status" className="bench-count">
+        {`${sheet.title || "Questions"}: ${students.length} ${students.length === 1 ? "code" : "codes"} read`}
+        {repeated === 0 ? "" : `, ${repeated} sent twice`}
+        {misread.length === 0 ? "." : `, ${misread.length} unreadable:`}
+      </p>
+      {misread.length === 0 ? null : (
+        <ul className="bench-misread">
+          {misread.map(({ line, text, why }, i) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: a line can hold several unreadable codes.
+            <li key={i}>
+              {`Line ${line}, `}
+              <q>{text.length > 60 ? `${text.slice(0, 60)}…` : text}</q>
+              {`: ${why}.`}
+            </li>
+          ))}
+        </ul>
+      )}
+      {students.length === 0 ? null : (
+        <>
+          {sheet.questions.map((question, i) => (
+            <Histogram
+              // biome-ignore lint/suspicious/noArrayIndexKey: questions have no other name than their place.
+              key={i}
+              place={i}
+              question={question}
+              answers={students.map(({ answers }) => answers[i] ?? null)}
+            />
+          ))}
+          <ClassTable sheet={sheet} students={students} />
+        </>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,52 @@
+/**
+ * The teacher's panel: questions placed on moments of the run, a link for the class, and the answers. It is not modal.
+ *
+ * Invariants: focus moves to the panel when it opens and returns when it closes; Escape closes it.
+ */
+import { useStore } from "zustand";
+import { TabList, TabPanel, Tabs } from "../../../../web/aria/tabs.tsx";
+import { uiStore } from "../../../../web/state/hooks.ts";
+import { IconButton } from "../../../../web/widgets/button.tsx";
+import { Icon } from "../../../../web/widgets/icon.tsx";
+import { usePanelFocus } from "../../../../web/widgets/panel-focus.ts";
+import { LiveTab } from "../live/live-tab.tsx";
+import { AnswersTab } from "./answers-tab.tsx";
+import { type BenchTab, benchStore } from "./bench-store.ts";
+import { LinkTab } from "./link-tab.tsx";
+import { QuestionsTab } from "./questions-tab.tsx";
+import { TalkTab } from "./talk-tab.tsx";
+import "../../../lessons/ui/lessons.css";
+import "./bench.css";
+
+const TABS: readonly (readonly [BenchTab, string])[] = [
+  ["questions", "Questions"],
+  ["link", "Link"],
+  ["answers", "Answers"],
+  ["live", "Live"],
+  ["talk", "Talk"],
+];
+
+const chooseTab = (tab: BenchTab) => benchStore.setState({ tab });
+const close = () => uiStore.setState({ teachOpen: false });
+
+export function BenchPanel() {
+  const tab = useStore(benchStore, (state) => state.tab);
+  const panel = usePanelFocus(close);
+  return (
+    <aside className="lesson bench" ref={panel} tabIndex={-1} aria-label="Teach">
+      <Tabs tab={tab} onChoose={chooseTab}>
+        <header className="lesson-header">
+          <TabList label="Teach" tabs={TABS} />
+          <IconButton label="Close Teach" shortcut="Esc" icon={<Icon name="close" />} onPress={close} />
+        </header>
+        <TabPanel key={tab} id={tab} className="lesson-body">
+          {tab === "questions" ? <QuestionsTab /> : null}
+          {tab === "link" ? <LinkTab /> : null}
+          {tab === "answers" ? <AnswersTab /> : null}
+          {tab === "live" ? <LiveTab /> : null}
+          {tab === "talk" ? <TalkTab /> : null}
+        </TabPanel>
+      </Tabs>
+    </aside>
+  );
+}

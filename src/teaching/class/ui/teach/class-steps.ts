@@ -1,0 +1,24 @@
+/** The order in which a student meets a sheet's questions and explanations. */
+
+import type { Sheet } from "../../../../web/state/teach/sheet.ts";
+import type { Work } from "./class-work.ts";
+
+export interface ClassStep {
+  readonly kind: "question" | "explanation";
+  /** Of the question. */
+  readonly place: number;
+  readonly atUs: number;
+}
+
+/** Undefined at the end. Within one moment, questions come first, so that no explanation gives their answers away. */
+export function nextStep(
+  { questions }: Sheet,
+  { done, explained = [] }: Pick<Work, "done" | "explained">,
+): ClassStep | undefined {
+  const asked = questions[done];
+  const steps: ClassStep[] = asked === undefined ? [] : [{ kind: "question", place: done, atUs: asked.atUs }];
+  for (const [place, { explainAtUs }] of questions.slice(0, done).entries())
+    if (explainAtUs !== undefined && !explained.includes(place))
+      steps.push({ kind: "explanation", place, atUs: explainAtUs });
+  return steps.sort((a, b) => a.atUs - b.atUs)[0];
+}

@@ -1,0 +1,53 @@
+/** Who answered what, one student to a row; can be copied into a spreadsheet. */
+
+import { tabSeparated } from "../../../../engine/base/index.ts";
+import { PlainTable } from "../../../../web/parts/plain-table.tsx";
+import { uiStore } from "../../../../web/state/hooks.ts";
+import type { Student } from "../../../../web/state/teach/class-list.ts";
+import type { Sheet } from "../../../../web/state/teach/sheet.ts";
+import { addNotice } from "../../../../web/state/ui-store.ts";
+import { Button } from "../../../../web/widgets/button.tsx";
+import { answerText } from "./given-answer.tsx";
+
+interface Props {
+  readonly sheet: Sheet;
+  readonly students: readonly Student[];
+}
+
+export function ClassTable({ sheet, students }: Props) {
+  const rows = students.map(({ line, name, answers }) => ({
+    line,
+    cells: [name, ...sheet.questions.map((question, i) => answerText(question, answers[i] ?? null) ?? "")],
+  }));
+  const head = ["Name", ...sheet.questions.map(({ text }) => text)];
+  const copy = async (): Promise<void> => {
+    const text = tabSeparated([head, ...rows.map(({ cells }) => cells)]);
+    try {
+      await navigator.clipboard.writeText(text);
+      addNotice(uiStore, "info", "Copied. Paste it into a spreadsheet.");
+    } catch {
+      addNotice(uiStore, "problem", "The browser blocked clipboard access. Select the table instead.");
+    }
+  };
+  return (
+    <details className="lesson-part">
+      <summary>Answers by student</summary>
+      <div className="bench-scroll">
+        <PlainTable
+          className="bench-table"
+          rows={rows}
+          rowId={(_row, index) => index}
+          columns={[
+            { title: "Name", cell: ({ line, cells }) => cells[0] || `line ${line}` },
+            ...sheet.questions.map(({ text }, i) => ({
+              title: `Question ${i + 1}`,
+              hint: text,
+              cell: ({ cells }: (typeof rows)[number]) => cells[i + 1] || "–",
+            })),
+          ]}
+        />
+      </div>
+      <Button onPress={() => void copy()}>Copy for a spreadsheet</Button>
+    </details>
+  );
+}

@@ -1,0 +1,82 @@
+// Tests the conversion between form and question, and the messages for incomplete forms.
+import { expect, test } from "vitest";
+import { LESSONS } from "../../../../catalog/lessons.ts";
+import { benchStore, EMPTY_BENCH, parseBench, replaceDraft } from "./bench-store.ts";
+import { draftOf, homeworkOf, NEW_QUESTION, questionOf, sheetOf } from "./draft.ts";
+
+const draft = (change: object) => ({ ...NEW_QUESTION, atUs: 3e6, text: "Who leads?", ...change });
+
+test("the questions of every lesson can be taken over, edited, and say the same", () => {
+  const drafts = LESSONS.flatMap((lesson) => homeworkOf(lesson, {}, "en").questions);
+  expect(drafts.length).toBeGreaterThan(LESSONS.length);
+  for (const one of drafts) {
+    const question = questionOf(one);
+    if (!question.ok) throw new Error(`${one.text}: ${question.error}`);
+    expect(questionOf(draftOf(question.value))).toEqual(question);
+  }
+});
+
+test("homework keeps the premise, takes the measured answers and names what it leaves out", () => {
+  const lesson = LESSONS.find(({ id }) => id === "bottleneck");
+  if (lesson === undefined) throw new Error("no such lesson");
+  const figure = lesson.gates[1]?.figure ?? "";
+  const homework = homeworkOf(lesson, { [figure]: { value: 25.012, interval: null } }, "en");
+  expect(sheetOf(homework)).toMatchObject({
+    value: {
+      intro: expect.stringContaining("time out after 5 s"),
+      questions: [{ right: { value: 25 } }, {}],
+    },
+  });
+  expect(homework.leftOut).toEqual([lesson.gates[0]?.question.en]);
+});
+
+test.each([
+  [{ text: " " }, "enter the question text."],
+  [{ options: "n1" }, "enter at least two answers, one per line."],
+  [{ kind: "number", min: "5", max: "1" }, "enter an ascending range with at most 10,000 steps."],
+  [{ kind: "number", right: "many" }, "“many” is not a number."],
+])("%o lacks something", (change, error) => {
+  expect(questionOf(draft(change))).toEqual({ ok: false, error });
+});
+
+test("questions are asked in the order of their moments, stars mark the right answers", () => {
+  const late = draft({ atUs: 9e6, kind: "number", max: "0,5", step: "0,1", right: "0,2" });
+  const early = draft({ options: "n1\n* n2\n\n n3 " });
+  const sheet = sheetOf({ title: " T ", questions: [late, early] });
+  expect(sheet).toMatchObject({
+    ok: true,
+    value: {
+      title: "T",
+      questions: [
+        { options: ["n1", "n2", "n3"], right: [1] },
+        { max: 0.5, right: { value: 0.2, tolerance: 0 } },
+      ],
+    },
+  });
+});
+
+test("a bench with rubbish in it keeps what can be read", () => {
+  expect(parseBench("{")).toEqual(EMPTY_BENCH);
+  expect(parseBench(null)).toEqual(EMPTY_BENCH);
+  const stored = JSON.stringify({ ...EMPTY_BENCH, title: "Kept", questions: 7, sent: ["x"] });
+  expect(parseBench(stored)).toEqual({ ...EMPTY_BENCH, title: "Kept", sent: ["x"] });
+});
+
+test("a replaced draft is kept with its run, once, and an empty one is not", () => {
+  const [mine, lesson] = ["Mine", "Lesson"].map((title) => ({ title, questions: [draft({ text: title })] }));
+  benchStore.setState(EMPTY_BENCH);
+  replaceDraft(mine, "#/empty");
+  replaceDraft(lesson, "#/mine");
+  replaceDraft(lesson, "#/lesson");
+  expect(parseBench(JSON.stringify(benchStore.getState()))).toMatchObject({
+    ...lesson,
+    earlier: [{ draft: mine, hash: "#/mine" }],
+  });
+});
+
+test("a lesson without German is taken over in English, numbers included", () => {
+  const lesson = LESSONS.find(({ id }) => id === "two-phase-commit");
+  if (lesson === undefined) throw new Error("no such lesson");
+  const figures = { lockedFor: { value: 6.03, interval: null } };
+  expect(homeworkOf(lesson, figures, "de")).toEqual(homeworkOf(lesson, figures, "en"));
+});

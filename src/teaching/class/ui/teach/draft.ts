@@ -1,0 +1,151 @@
+/** Converts between a question and its form fields. An incomplete form gives a message that says what is missing. */
+
+import { isRange, OPTIONS_MAX, type Question, type Sheet } from "../../../../web/state/teach/sheet.ts";
+import type { Stated } from "../../../lessons/model/figures.ts";
+import type { Lesson } from "../../../lessons/model/lesson.ts";
+import { withFigures } from "../../../lessons/ui/quantity.ts";
+import { languageOfLesson, textIn } from "../../../lessons/ui/text.ts";
+import type { Bench, DraftQuestion } from "./bench-store.ts";
+
+export const NEW_QUESTION: Omit<DraftQuestion, "atUs"> = {
+  kind: "one",
+  text: "",
+  options: "",
+  min: "0",
+  max: "100",
+  step: "1",
+  unit: "",
+  right: "",
+  tolerance: "0",
+};
+
+type Made<T> = { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: string };
+
+/** Builds the sheet in time order, or returns the error of the first incomplete question. */
+export function sheetOf({
+  title,
+  intro = "",
+  questions,
+}: Pick<Bench, "title" | "questions"> & Partial<Pick<Bench, "intro">>): Made<Sheet> {
+  const made: Question[] = [];
+  for (const [i, draft] of questions.entries()) {
+    const question = questionOf(draft);
+    if (!question.ok) return { ok: false, error: `Question ${i + 1}: ${question.error}` };
+    made.push(question.value);
+  }
+  if (made.length === 0) return { ok: false, error: "Add a question first." };
+  const given = intro.trim() === "" ? {} : { intro: intro.trim() };
+  return {
+    ok: true,
+    value: { title: title.trim(), ...given, questions: made.sort((a, b) => a.atUs - b.atUs) },
+  };
+}
+
+/** How long students watch between a question and its explanation, unless the teacher chooses a moment. */
+const WATCH_US = 3_000_000;
+
+export function explainAtUsOf({ atUs, explainAtUs }: DraftQuestion): number {
+  return explainAtUs === undefined || explainAtUs < atUs ? atUs + WATCH_US : explainAtUs;
+}
+
+export function questionOf(draft: DraftQuestion): Made<Question> {
+  const asked = askedOf(draft);
+  const explanation = draft.explanation?.trim();
+  if (!asked.ok || !explanation) return asked;
+  return { ok: true, value: { ...asked.value, explanation, explainAtUs: explainAtUsOf(draft) } };
+}
+
+function askedOf(draft: DraftQuestion): Made<Question> {
+  const { kind, atUs } = draft;
+  const text = draft.text.trim();
+  if (text === "") return { ok: false, error: "enter the question text." };
+  if (kind === "number") return numberOf(draft, text);
+  const lines = draft.options.split("\n").flatMap((line) => line.trim() || []);
+  const options = lines.map((line) => line.replace(/^\*\s*/, "").trim()).filter(Boolean);
+  if (options.length < 2) return { ok: false, error: "enter at least two answers, one per line." };
+  if (options.length > OPTIONS_MAX)
+    return { ok: false, error: `at most ${OPTIONS_MAX} answers are allowed.` };
+  const right = lines.flatMap((line, i) => (line.startsWith("*") ? i : []));
+  return { ok: true, value: { kind, atUs, text, options, right } };
+}
+
+function numberOf(draft: DraftQuestion, text: string): Made<Question> {
+  const [min, max, step] = [draft.min, draft.max, draft.step].map(toNumber);
+  if (min === undefined || max === undefined || step === undefined || !isRange({ min, max, step }))
+    return { ok: false, error: "enter an ascending range with at most 10,000 steps." };
+  const value = toNumber(draft.right);
+  const tolerance = toNumber(draft.tolerance) ?? 0;
+  if (draft.right.trim() !== "" && value === undefined)
+    return { ok: false, error: `“${draft.right}” is not a number.` };
+  const right = value === undefined ? null : { value, tolerance };
+  const { atUs, unit } = draft;
+  return { ok: true, value: { kind: "number", atUs, text, min, max, step, unit: unit.trim(), right } };
+}
+
+/** With a point or a comma; undefined where it is no number. */
+function toNumber(text: string): number | undefined {
+  const value = text.trim() === "" ? Number.NaN : Number(text.trim().replace(",", "."));
+  return Number.isFinite(value) ? value : undefined;
+}
+
+/** A question as it can be edited again. */
+export function draftOf(question: Question): DraftQuestion {
+  const { kind, atUs, text, explanation, explainAtUs = atUs } = question;
+  const head = { ...NEW_QUESTION, kind, atUs, text, ...(explanation && { explanation, explainAtUs }) };
+  if (kind !== "number") {
+    const options = question.options.map((option, i) => `${question.right.includes(i) ? "* " : ""}${option}`);
+    return { ...head, options: options.join("\n") };
+  }
+  const [min, max, step] = [question.min, question.max, question.step].map(String) as [
+    string,
+    string,
+    string,
+  ];
+  const { unit, right } = question;
+  const solution = right === null ? {} : { right: String(right.value), tolerance: String(right.tolerance) };
+  return { ...head, min, max, step, unit, ...solution };
+}
+
+export interface Homework extends Pick<Bench, "title" | "intro" | "questions"> {
+  /** Questions that ask for a drawn curve, which a result code cannot hold. */
+  readonly leftOut: readonly string[];
+}
+
+/** Converts a lesson to editable questions. The measured `figures` are the answers, and the last question gets the explanation. */
+export function homeworkOf(
+  lesson: Lesson,
+  figures: Readonly<Record<string, Stated>>,
+  wanted: "en" | "de",
+): Homework {
+  const language = languageOfLesson(lesson, wanted);
+  const questions = lesson.gates.flatMap((gate): DraftQuestion[] => {
+    if (gate.kind === "curve") return [];
+    const head = {
+      ...NEW_QUESTION,
+      atUs: lesson.predict?.fromUs ?? lesson.run.fromUs,
+      text: textIn(gate.question, language),
+    };
+    const measured = figures[gate.figure]?.value ?? [];
+    if (gate.kind !== "number") {
+      const right = [measured].flat();
+      const options = gate.options.map(
+        ({ id, text }) => `${right.includes(id) ? "* " : ""}${textIn(text, language)}`,
+      );
+      return [{ ...head, kind: gate.kind === "pick" ? "some" : "one", options: options.join("\n") }];
+    }
+    const [min, max, step] = [gate.min, gate.max, gate.step].map(String) as [string, string, string];
+    const right = typeof measured === "number" ? String(Number(measured.toPrecision(3))) : "";
+    const unit = lesson.figures[gate.figure]?.unit ?? "";
+    return [{ ...head, kind: "number", min, max, step, unit, right, tolerance: String(gate.tolerance) }];
+  });
+  const paragraphs = lesson.explanation.map((text) =>
+    withFigures(textIn(text, language), lesson, figures, language),
+  );
+  const explained = { explanation: paragraphs.join("\n\n"), explainAtUs: lesson.run.untilUs };
+  return {
+    title: textIn(lesson.title, language),
+    intro: `${textIn(lesson.question, language)} ${textIn(lesson.setting, language)}`,
+    questions: questions.map((one) => (one === questions.at(-1) ? { ...one, ...explained } : one)),
+    leftOut: lesson.gates.flatMap((gate) => (gate.kind === "curve" ? textIn(gate.question, language) : [])),
+  };
+}

@@ -1,0 +1,130 @@
+/** The class link and its QR code, with the options that lock or hide parts of the dashboard. */
+import { lazy, Suspense } from "react";
+import { useStore } from "zustand";
+import { useSession } from "../../../../web/shell/session-context.tsx";
+import { LOCKS, type Lock, PARTS, type Part } from "../../../../web/state/display.ts";
+import { runStore, uiStore, useRun } from "../../../../web/state/hooks.ts";
+import { addNotice } from "../../../../web/state/ui-store.ts";
+import { LINK_LENGTH_MAX } from "../../../../web/state/url-state.ts";
+import { Button } from "../../../../web/widgets/button.tsx";
+import { type Bench, benchStore, remember } from "./bench-store.ts";
+import { classHash } from "./class-link.ts";
+import { sheetOf } from "./draft.ts";
+
+const QrCode = lazy(async () => ({ default: (await import("./qr-code.tsx")).QrCode }));
+
+const LOCK_NAMES: Readonly<Record<Lock, string>> = {
+  time: "Time travel",
+  speed: "Speed",
+  faults: "Interventions",
+  seed: "Seed",
+  scenario: "Other scenarios",
+  lens: "Other pages",
+  tools: "Panels and menus",
+};
+const PART_NAMES: Readonly<Record<Part, string>> = {
+  rail: "Navigation",
+  headline: "Headline",
+  inspector: "Inspector",
+  narration: "Narration",
+  strip: "Timeline",
+  transport: "Transport",
+  figures: "Run statistics",
+  seed: "Seed",
+  tools: "Top bar",
+};
+
+export function LinkTab() {
+  const bench = useStore(benchStore);
+  const session = useSession();
+  const scenario = useRun((run) => run.scenarioTitle) ?? "";
+  const sheet = sheetOf(bench);
+  const hash = sheet.ok ? classHash(session.linkHash(), sheet.value, bench, runStore) : null;
+  return (
+    <>
+      <Boxes title="Lock for students" names={LOCK_NAMES} all={LOCKS} part="lock" bench={bench} />
+      <details>
+        <summary>Hide parts of the page</summary>
+        <Boxes title="Hide from students" names={PART_NAMES} all={PARTS} part="hide" bench={bench} />
+      </details>
+      {sheet.ok && hash !== null ? (
+        <>
+          <p className="lesson-hint">
+            {`Opens “${scenario}” with your interventions and plays to the first question.`}
+          </p>
+          <p>{NOT_FOR_MARKS}</p>
+          <ReadyLink hash={hash} />
+        </>
+      ) : (
+        <p role="status">{sheet.ok ? "No run is open yet." : sheet.error}</p>
+      )}
+    </>
+  );
+}
+
+function ReadyLink({ hash }: { readonly hash: string }) {
+  const link = `${location.href.split("#")[0] ?? ""}${hash}`;
+  const keep = (): void => remember(/[&?]ask=([^&]*)/.exec(hash)?.[1] ?? "");
+  const copy = async (): Promise<void> => {
+    keep();
+    try {
+      await navigator.clipboard.writeText(link);
+      addNotice(uiStore, "info", "Copied. Give this link to your class.");
+    } catch {
+      addNotice(uiStore, "problem", `The browser blocked clipboard access. The link is ${link}`);
+    }
+  };
+  return (
+    <>
+      <div className="lesson-verbs">
+        <Button variant="primary" onPress={() => void copy()}>
+          Copy the link
+        </Button>
+        <a className="button" href={link} target="_blank" rel="noreferrer" onClick={keep}>
+          Try it as a student
+        </a>
+      </div>
+      {hash.length > LINK_LENGTH_MAX ? <p role="status">{TOO_LONG}</p> : null}
+      {/^(localhost|127\.|\[::1\])/.test(location.hostname) ? (
+        <p className="lesson-hint">{ONLY_HERE}</p>
+      ) : null}
+      <Suspense fallback={null}>
+        <QrCode text={link} label="Class link" onShown={keep} />
+      </Suspense>
+    </>
+  );
+}
+
+const NOT_FOR_MARKS =
+  "For practice, not for grading: the correct answers can be read in the link, and students can answer again after seeing them.";
+const TOO_LONG =
+  "Some mail and chat apps may truncate a link this long. Use fewer or shorter questions, or put the link on a web page.";
+const ONLY_HERE =
+  "This link points to your own machine. To share it with a class, host the app; see Deployment under Learn → Manual.";
+
+interface BoxesProps<T extends string> {
+  readonly title: string;
+  readonly names: Readonly<Record<T, string>>;
+  readonly all: readonly T[];
+  readonly part: "lock" | "hide";
+  readonly bench: Bench;
+}
+
+function Boxes<T extends string>({ title, names, all, part, bench }: BoxesProps<T>) {
+  const chosen = bench[part] as readonly string[];
+  const toggle = (name: T): void => {
+    const next = all.filter((one) => (one === name ? !chosen.includes(one) : chosen.includes(one)));
+    benchStore.setState({ [part]: next });
+  };
+  return (
+    <fieldset className="bench-boxes">
+      <legend>{title}</legend>
+      {all.map((name) => (
+        <label key={name}>
+          <input type="checkbox" checked={chosen.includes(name)} onChange={() => toggle(name)} />
+          {names[name]}
+        </label>
+      ))}
+    </fieldset>
+  );
+}

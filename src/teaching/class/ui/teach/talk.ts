@@ -1,0 +1,41 @@
+/**
+ * Navigates a talk: each slide opens as a link, and the presentation display is kept.
+ *
+ * Invariant: the current slide is in the URL, so reloading or sharing returns to it.
+ */
+
+import { WHOLE_PAGE } from "../../../../web/state/display.ts";
+import { runStore, uiStore } from "../../../../web/state/hooks.ts";
+import { withEndCheck } from "../../../../web/state/link-fields.ts";
+import { addressOfHash, changedHash } from "../../../../web/state/run-spec.ts";
+import type { RunStore } from "../../../../web/state/run-store.ts";
+import type { Session } from "../../../../web/state/session.ts";
+import { type Slide, writeDeck } from "../../../../web/state/teach/deck.ts";
+
+const PRESENTING = { ...WHOLE_PAGE, frame: "present" } as const;
+
+/** The link to a talk: it opens the first slide and carries all the others. Null while no run is open. */
+export function talkHash(talk: readonly Slide[], store: RunStore): string | null {
+  const carried = { deck: writeDeck(talk), slide: "1" };
+  const link = changedHash(talk[0]?.hash ?? "", { display: PRESENTING, carried }, store);
+  return link === null ? null : withEndCheck(link);
+}
+
+export async function beginTalk(session: Session, talk: readonly Slide[]): Promise<void> {
+  uiStore.setState({ display: PRESENTING, carried: { deck: writeDeck(talk) }, teachOpen: false });
+  await showSlide(session, talk, 0);
+}
+
+/** Opens a slide, paused. The caller skips damaged slides. */
+export async function showSlide(
+  session: Session,
+  talk: readonly (Slide | null)[],
+  place: number,
+): Promise<void> {
+  const address = addressOfHash(talk[place]?.hash ?? "", runStore);
+  if (address === null) return;
+  const { display: _display, lesson: _lesson, carried: _carried, ...run } = address;
+  const { deck = "" } = uiStore.getState().carried;
+  uiStore.setState({ carried: { deck, slide: String(place + 1) } });
+  await session.openLink({ ...run, atUs: run.atUs ?? 0 }, false);
+}

@@ -1,0 +1,42 @@
+/** The program of the confined process: checks one hand-in, and writes the lines of `protocol.ts`. */
+
+import { readFileSync, writeSync } from "node:fs";
+import process from "node:process";
+import { lockDown } from "../../../cli/confine/lock-down.ts";
+import { isElixirFile } from "../../../elixir/project/files.ts";
+import { loadLab, loadSolution } from "../loader/load-lab.ts";
+import { checkSteps } from "../model/check.ts";
+import type { CheckRequest, ChildMessage } from "./protocol.ts";
+
+const MESSAGE_LENGTH_MAX = 2_000;
+
+function send(message: { readonly type: ChildMessage["type"] } & Record<string, unknown>): void {
+  const bytes = new TextEncoder().encode(`${JSON.stringify(message)}\n`);
+  for (let written = 0; written < bytes.length; ) written += writeSync(1, bytes, written);
+}
+
+async function check({ lab, solution, ...seeds }: CheckRequest): Promise<void> {
+  const steps = checkSteps(await loadSolution(loadLab(lab), solution), seeds);
+  for (let step = steps.next(); ; step = steps.next()) {
+    if (step.done === true) return send({ type: "result", stages: step.value.stages });
+    const { done, total, stage, phase } = step.value;
+    send({ type: "progress", done, total, stage, phase });
+  }
+}
+
+const request: CheckRequest = JSON.parse(readFileSync(0, "utf8"));
+// The parser needs Node's globals to start.
+if (isElixirFile(request.solution.fileName)) await (await import("../../../elixir/load.ts")).loadElixir();
+lockDown();
+// The limit on a single run starts here, so that a slow start of Node is not held against the hand-in.
+send({ type: "started" });
+// A hand-in's stray promise must not end the process while it is still loading.
+process.on("unhandledRejection", () => undefined);
+try {
+  await check(request);
+} catch (error) {
+  const message = String(error instanceof Error ? error.message : error);
+  send({ type: "error", message: message.slice(0, MESSAGE_LENGTH_MAX) });
+}
+// Callbacks that the hand-in has left behind never run.
+process.exit(0);

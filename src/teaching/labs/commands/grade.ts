@@ -1,0 +1,149 @@
+/** `mabeam lab grade`: checks every hand-in of a folder on the same seeds, and writes a CSV file and journals. */
+
+import { availableParallelism, totalmem } from "node:os";
+import { join } from "node:path";
+import { csvTable } from "../../../analysis/exports/csv.ts";
+import { hasNetworkNamespace } from "../../../cli/confine/command.ts";
+import { isFolder, userPath } from "../../../cli/files.ts";
+import { VERSION } from "../../../cli/nats/job.ts";
+import { fail, note, type ParsedOptions, wholeNumbers } from "../../../cli/subcommand.ts";
+import { ENGINE_VERSION } from "../../../engine/world/engine.ts";
+import { attachmentOf } from "../../../host/attachments/reference.ts";
+import { type Checking, checkConfined, journalText } from "./check-confined.ts";
+import { findHandIns, type HandIn, RECORD_FILE } from "./hand-ins.ts";
+import { printable } from "./printable.ts";
+import { FULL_MARKS, type Report, reportAsJson, reportOfProblem } from "./report.ts";
+import { fileStems, type ResultsFolder, resultsFolder, writeResult } from "./results-folder.ts";
+
+interface Grade extends Pick<HandIn, "name" | "file"> {
+  readonly unchecked: readonly string[];
+  readonly report: Report;
+  readonly journals: readonly string[];
+}
+
+const JOBS_MAX = 256;
+
+export async function grade(checking: Checking, folder: string, options: ParsedOptions): Promise<number> {
+  const { lab, seeds, limits } = checking;
+  const fitting = Math.floor(totalmem() / 2 ** 21 / limits.memoryMb);
+  const initial = Math.max(1, Math.min(availableParallelism(), fitting, JOBS_MAX));
+  const numbers = wholeNumbers(options.values, { jobs: { initial, min: 1, max: JOBS_MAX } });
+  if (!numbers.ok) return fail(numbers.error);
+  if (!isFolder(userPath(folder)))
+    return fail(`${folder} is not a folder. Unpack an archive first; "mabeam lab check" takes one file`);
+  const results = resultsFolder(options.values.get("out"), lab.info.id);
+  if (!results.ok) return fail(results.error);
+  const { handIns, ignored } = findHandIns(userPath(folder), lab.info);
+  for (const name of ignored) note(`ignored ${name}, which is not a hand-in`);
+  if (handIns.length === 0) return fail(`${folder} holds no hand-ins`);
+  if (!hasNetworkNamespace())
+    note(
+      "this system gives no network namespace, so the network is blocked only inside Node (docs/grading.md)",
+    );
+  const noun = handIns.length === 1 ? "hand-in" : "hand-ins";
+  process.stderr.write(`${lab.info.id}, seed ${seeds.seed}: grading ${handIns.length} ${noun}\n`);
+
+  // The record comes first, so that an interrupted grading can be repeated.
+  const settings = settingsOf(checking);
+  const { csv, folder: journals } = results.value;
+  writeResult(results.value, join(journals, RECORD_FILE), `${JSON.stringify(settings, null, 2)}\n`);
+  const grades = await gradeAll(checking, handIns, results.value, numbers.value.jobs);
+  writeResult(results.value, csv, csvOf(checking, grades));
+
+  const rows = grades.map(({ report, ...rest }) => ({ ...rest, ...reportAsJson(report) }));
+  const json = { ...settings, csv, handIns: rows, ignored };
+  const text = options.flags.has("json") ? JSON.stringify(json) : summaryOf(checking, grades, results.value);
+  process.stdout.write(`${text}\n`);
+  return 0;
+}
+
+function settingsOf({ lab, seeds, limits }: Checking): object {
+  return {
+    lab: lab.info.id,
+    labFile: attachmentOf(lab.file.fileName, lab.file.text).reference,
+    version: VERSION,
+    engine: ENGINE_VERSION,
+    seed: seeds.seed,
+    seedsPerStage: Object.fromEntries(lab.info.stages.map((stage) => [stage.id, seeds.seeds ?? stage.seeds])),
+    ...limits,
+    networkNamespace: hasNetworkNamespace(),
+  };
+}
+
+async function gradeAll(
+  checking: Checking,
+  handIns: readonly HandIn[],
+  results: ResultsFolder,
+  jobs: number,
+): Promise<readonly Grade[]> {
+  const { lab, seeds } = checking;
+  const stems = fileStems(handIns.map(({ name }) => name));
+  const grades: Grade[] = [];
+  const queue = handIns.entries();
+  let finished = 0;
+  const work = async (): Promise<void> => {
+    for (const [index, { name, file, solution, unchecked = [] }] of queue) {
+      const report = solution.ok
+        ? await checkConfined(checking, solution.value)
+        : reportOfProblem(lab.info, seeds, solution.error);
+      const journals = report.stages.flatMap(({ id, failure }) => {
+        if (failure === null || !solution.ok) return [];
+        const path = join(results.folder, `${stems[index]}.${id}.json`);
+        return writeResult(results, path, journalText(failure, lab, solution.value));
+      });
+      grades[index] = { name, file, unchecked, report, journals };
+      const problem = report.error === null ? "" : ` (${report.error.message})`;
+      process.stderr.write(`[${++finished}/${handIns.length}] ${name}: ${report.score} points${problem}\n`);
+    }
+  };
+  await Promise.all(Array.from({ length: jobs }, work));
+  return grades;
+}
+
+function statusOf({ score, error }: Report): string {
+  return error?.kind ?? (score === FULL_MARKS ? "passed" : "failed");
+}
+
+function causeOf({ report: { stages, error }, unchecked }: Grade): string {
+  const failed = stages.find(({ failure }) => failure !== null);
+  const cause = error?.message ?? (failed && `${failed.id}: ${failed.failure?.cause}`);
+  if (cause === undefined) return "";
+  return unchecked.length === 0 ? cause : `${cause} (not checked: ${printable(unchecked.join(", "))})`;
+}
+
+function namedCauseOf(row: Grade): string {
+  const cause = causeOf(row);
+  return cause.startsWith(`${row.name}:`) ? cause : `${row.name}: ${cause}`;
+}
+
+function csvOf({ lab, seeds }: Checking, grades: readonly Grade[]): string {
+  const stages = lab.info.stages.map(({ id }) => `stage_${id}`);
+  const table = csvTable(
+    ["name", "file", "score", "status", ...stages, "seed", "cause", "journals"],
+    grades.map((row) => [
+      ...[row.name, row.file, row.report.score, statusOf(row.report)],
+      ...row.report.stages.map(({ earned }) => earned),
+      ...[seeds.seed, causeOf(row), row.journals.join(" ")],
+    ]),
+  );
+  // Without a byte order mark, Excel garbles names outside ASCII.
+  return /\P{ASCII}/u.test(table) ? `\uFEFF${table}` : table;
+}
+
+function summaryOf({ lab, seeds }: Checking, grades: readonly Grade[], results: ResultsFolder): string {
+  const statuses = grades.map(({ report }) => statusOf(report));
+  const counts = [...new Set(statuses)].map(
+    (status) => `${statuses.filter((other) => other === status).length} ${status}`,
+  );
+  const doubtful = grades.filter(
+    ({ report, unchecked }) => report.error !== null || (unchecked.length > 0 && report.score < FULL_MARKS),
+  );
+  return [
+    `${lab.info.id}, seed ${seeds.seed}: ${counts.join(", ")}`,
+    ...(doubtful.length === 0 ? [] : ["These have no result, or files that were not checked; look at them:"]),
+    ...doubtful.map((row) => `  ${namedCauseOf(row)}`),
+    `grades:   ${printable(results.csv)}`,
+    `journals: ${printable(results.folder)}`,
+    `Repeat it with --seed ${seeds.seed}${seeds.seeds === undefined ? "" : ` --seeds ${seeds.seeds}`}.`,
+  ].join("\n");
+}

@@ -1,0 +1,76 @@
+/** The result of a hand-in. Titles, points and the score come from the lab, whatever the confined process claims. */
+
+import { ENGINE_VERSION } from "../../../engine/world/engine.ts";
+import { JOURNAL_VERSION } from "../../../engine/world/journal.ts";
+import type { LabFailure, LabInfo, StageResult } from "../model/results.ts";
+import type { ReportedStage, Seeds } from "./protocol.ts";
+
+/** Why a hand-in has no results. The kinds are part of the JSON and CSV formats. */
+export interface Problem {
+  readonly kind: "invalid" | "timeout" | "memory" | "crashed" | "unreadable" | "missing" | "ambiguous";
+  readonly message: string;
+}
+
+export interface Report {
+  readonly score: number;
+  readonly stages: readonly StageResult[];
+  readonly error: Problem | null;
+}
+
+export const FULL_MARKS = 100;
+
+export function reportOfProblem(lab: LabInfo, { seeds }: Seeds, error: Problem): Report {
+  const nothing = { earned: 0, passed: false, seedsPassed: 0, budget: null, failure: null };
+  const stages = lab.stages.map((stage) => ({ ...stage, seeds: seeds ?? stage.seeds, ...nothing }));
+  return { score: 0, stages, error };
+}
+
+/** Undefined unless every stage of the lab either passed all its seeds or failed one of the lab's checks. */
+export function reportOf(lab: LabInfo, plan: Seeds, reported: readonly ReportedStage[]): Report | undefined {
+  const stages: StageResult[] = [];
+  for (const [index, stage] of lab.stages.entries()) {
+    const claim = reported[index];
+    if (claim?.id !== stage.id) return undefined;
+    const { seedsPassed, budget } = claim;
+    const seeds = plan.seeds ?? stage.seeds;
+    const failure = failureOf(lab, claim);
+    const passed = failure === null;
+    if (failure === undefined || (passed ? seedsPassed !== seeds : seedsPassed >= seeds)) return undefined;
+    stages.push({ ...stage, seeds, earned: passed ? stage.points : 0, passed, seedsPassed, budget, failure });
+  }
+  const earned = stages.reduce((sum, stage) => sum + stage.earned, 0);
+  return { score: stages.every(({ passed }) => passed) ? FULL_MARKS : earned, stages, error: null };
+}
+
+function failureOf(lab: LabInfo, { id, failure }: ReportedStage): LabFailure | null | undefined {
+  if (failure === null) return null;
+  const check = lab.checks.find((known) => known.id === failure.check);
+  if (check === undefined) return undefined;
+  const { events, ...run } = failure.run;
+  return {
+    ...failure,
+    kind: check.kind,
+    title: check.title,
+    run: {
+      journal: JOURNAL_VERSION,
+      engine: ENGINE_VERSION,
+      scenario: `lab-${lab.id}`,
+      seed: failure.seed,
+      parameters: { stage: id },
+      ...run,
+      // Replaying a journal validates each action.
+      inputs: run.inputs as unknown as LabFailure["run"]["inputs"],
+      ...(events === undefined ? {} : { events }),
+    },
+  };
+}
+
+/** For `--json`. A failure's run is left to its journal. */
+export function reportAsJson({ score, stages, error }: Report): object {
+  const withoutRun = ({ run: _run, ...failure }: LabFailure): object => failure;
+  return {
+    score,
+    stages: stages.map((stage) => ({ ...stage, failure: stage.failure && withoutRun(stage.failure) })),
+    error,
+  };
+}

@@ -1,0 +1,27 @@
+/** A solution or a lab as a file. */
+
+import { readBytes } from "../../../cli/files.ts";
+import { decodeText, ok, type Result } from "../../../engine/base/index.ts";
+import { fileNameOf } from "../../../engine/world/attachments.ts";
+import { attachmentOf } from "../../../host/attachments/reference.ts";
+import type { UserCode } from "../../../host/user-code.ts";
+
+export const SOURCE_BYTES_MAX = 1_000_000;
+export const SOLUTION_EXTENSIONS = ".ts, .js, .ex or .exs";
+
+export function isSolutionName(name: string): boolean {
+  return /\.(m?[jt]s|exs?)$/i.test(name);
+}
+
+export function readSource(path: string): Result<UserCode> {
+  const bytes = readBytes(path, SOURCE_BYTES_MAX);
+  return bytes.ok
+    ? ok(sourceOf(path, bytes.value))
+    : { ...bytes, error: bytes.error.replace(/ \(--no-limits.*/, "") };
+}
+
+/** The name is the one that a journal records, since it can change a run. There, `.lab.ts` marks the lab. */
+export function sourceOf(path: string, bytes: Uint8Array): UserCode {
+  const fileName = fileNameOf(attachmentOf(path, "").reference).replace(/\.(lab\.ts)$/i, "_$1");
+  return { fileName, text: decodeText(bytes) };
+}

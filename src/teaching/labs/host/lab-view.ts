@@ -1,0 +1,102 @@
+/** The history of a lab's run, as its checks see it, with the observations that a violation refers to. */
+
+import type { Run } from "../../../analysis/run/run.ts";
+import type { DomainEvent } from "../../../engine/world/domain-log.ts";
+import { writePhrase } from "../../../engine/world/faults/phrases.ts";
+import type { LabAssigns, LabFault, LabLane, LabObservation } from "../../../host/assigns/lab.ts";
+import type { LiveView } from "../../../host/live-view.ts";
+import { faultActionsOf } from "../../../host/views/fault-spans.ts";
+import { reportIn } from "../model/events.ts";
+
+const FAULTS_MAX = 200;
+
+/** Matches "at 40 ms" and "at 40, 52 and 90 ms", but not a duration such as "within 40 ms". */
+const MOMENTS = /(?<!within |[\d.])\d[\d.]*(?:(?:, | and )\d[\d.]*)* ms\b/g;
+
+export function createLabView(): LiveView<"lab"> {
+  return {
+    name: "lab",
+    render(run) {
+      const events = run.domain.withArchive();
+      const lanes = lanesOf(run, events);
+      const first = run.checks.firstViolation;
+      const violation = first ? { atUs: first.atUs, text: first.text } : null;
+      const observations = cite(observationsOf(run, events, lanes), violation);
+      return { nowUs: run.world.nowUs, lanes, observations, faults: faultsOf(run), violation };
+    },
+  };
+}
+
+function lanesOf({ world: { nodes } }: Run, events: readonly DomainEvent[]): readonly LabLane[] {
+  const started = events.map(reportIn).find((report) => report?.is === "started");
+  if (started === undefined) return [];
+  return nodes.map(({ name, index }) => ({
+    node: name,
+    role: index < started.servers ? "server" : index < nodes.length - 1 ? "client" : "lab",
+  }));
+}
+
+/** The event's term as the solution's language writes it, after a space; empty if it has none. */
+function shownIn({ world }: Run, event: DomainEvent): string {
+  const message = world.scenario.messages?.en?.[event.name];
+  return typeof message === "object" ? String(message.fields?.(event)["shown"] ?? "") : "";
+}
+
+function observationsOf(run: Run, events: readonly DomainEvent[], lanes: readonly LabLane[]) {
+  const found = new Map<string, LabObservation>();
+  for (const event of events) {
+    const report = reportIn(event);
+    if (report === undefined) continue;
+    const { atUs, seq } = event;
+    const node = `n${event.node + 1}`;
+    const id = `${node}#${seq}`;
+    const instant = { id, node, fromUs: atUs, toUs: atUs, isCited: false };
+    const shown = shownIn(run, event);
+    if (report.is === "failed") found.set(id, { ...instant, text: report.text });
+    else if (report.is === "recorded") {
+      const server = (report.data as { server?: unknown } | null)?.server;
+      const lane = lanes.find((one) => one.node === server)?.node ?? node;
+      found.set(id, { ...instant, node: lane, text: report.name + shown });
+    } else if (report.is === "invoked")
+      found.set(report.id, { ...instant, toUs: null, text: `${report.op} ${report.key}${shown}` });
+    else if (report.is === "completed") {
+      const call = found.get(report.id);
+      if (call?.toUs === null)
+        found.set(report.id, { ...call, toUs: atUs, text: `${call.text} →${shown || " done"}` });
+    }
+  }
+  return [...found.values()];
+}
+
+/** A check returns only a sentence, so the observations are found by the times and nodes in it. */
+function cite(all: readonly LabObservation[], violation: LabAssigns["violation"]): readonly LabObservation[] {
+  if (violation === null) return all;
+  const named: readonly string[] = violation.text.match(/\bn\d+\b/g) ?? [];
+  const timesMs = violation.text.match(MOMENTS)?.flatMap((times) => times.match(/[\d.]+/g) ?? []) ?? [];
+  const cited = new Set(all.filter(({ toUs }) => toUs === violation.atUs));
+  for (const ms of timesMs) {
+    const isThen = (us: number | null): boolean =>
+      us !== null && Math.round(us / 1_000) === Math.round(Number(ms));
+    const then = all.filter(({ fromUs, toUs }) => isThen(fromUs) || isThen(toUs));
+    const onNamedNodes = then.filter(({ node }) => named.includes(node));
+    for (const one of onNamedNodes.length > 0 ? onNamedNodes : then) cited.add(one);
+  }
+  return all.map((one) => (cited.has(one) ? { ...one, isCited: true } : one));
+}
+
+/** One episode can disturb many links, and is listed once. */
+function faultsOf(run: Run): readonly LabFault[] {
+  const episodes = new Map<string, LabFault & { readonly count: number }>();
+  for (const { action, fromUs, toUs, label } of faultActionsOf(run, FAULTS_MAX)) {
+    const spec = run.world.actions.find(action.kind);
+    const node = /^n\d+(?=$|:)/.exec(action.target)?.[0] ?? null;
+    const key = `${action.kind} ${node} ${fromUs} ${toUs}`;
+    const text = spec === undefined ? label : writePhrase(action, spec);
+    const first = episodes.get(key) ?? { fromUs, toUs, text, node, count: 0 };
+    episodes.set(key, { ...first, count: first.count + 1 });
+  }
+  return [...episodes.values()].map(({ count, text, ...fault }) => ({
+    ...fault,
+    text: count > 1 ? `${text} (and ${count - 1} more)` : text,
+  }));
+}

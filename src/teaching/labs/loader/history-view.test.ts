@@ -1,0 +1,57 @@
+/** The history page of a failing run singles out what the violation's sentence refers to. */
+
+import { expect, it } from "vitest";
+import { LABS } from "../../../catalog/labs.ts";
+import { ensure } from "../../../engine/base/index.ts";
+import { createLabView } from "../host/lab-view.ts";
+import { loadLab, loadSolution } from "./load-lab.ts";
+import { checkSolution } from "./testkit/check-solution.ts";
+import { openFailure } from "./testkit/replay.ts";
+import { labFileOf, mistakesOf } from "./testkit/solutions.ts";
+
+const DRIVING = { playing: false, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
+
+async function historyOf(id: string, title: string) {
+  const entry = ensure(
+    LABS.find((lab) => lab.id === id),
+    id,
+  );
+  const solution = ensure(
+    mistakesOf(entry).find((one) => one.title.includes(title)),
+    title,
+  );
+  const lab = labFileOf(entry);
+  const options = { seed: 1, stages: [solution.stage] };
+  const { stages } = checkSolution(await loadSolution(loadLab(lab), solution), options);
+  const failure = ensure(
+    stages.find((one) => one.failure?.check === solution.check)?.failure ?? undefined,
+    "it fails",
+  );
+  const run = await openFailure(failure, { lab, solution });
+  run.advanceTo(failure.run.untilUs, failure.run.events ?? 0, failure.run.hash);
+  const history = createLabView().render(run, DRIVING, {});
+  return { ...history, cause: failure.cause, cited: history.observations.filter(({ isCited }) => isCited) };
+}
+
+it("cites the two replies around a lost count, with the kill between them", async () => {
+  const { lanes, cited, faults, cause, violation } = await historyOf(
+    "supervised-counter",
+    "only in the process",
+  );
+  expect(lanes.map(({ role }) => role)).toEqual(["server", "client", "client", "lab"]);
+  expect(violation?.text).toBe(cause);
+  const [, client, result, other, higher] =
+    /(n\d)'s \w+ returned (\d+), although (n\d) had been told (\d+)/.exec(cause) ?? [];
+  expect(cited.map(({ node, text }) => [node, text.split(" → ")[1]])).toEqual([
+    [other, higher],
+    [client, result],
+  ]);
+  expect(faults).toMatchObject([{ node: "n1", text: "kill n1:counter" }]);
+  expect(faults[0]?.fromUs).toBeGreaterThan(cited[0]?.fromUs ?? Number.NaN);
+  expect(faults[0]?.fromUs).toBeLessThan(cited[1]?.toUs ?? Number.NaN);
+});
+
+it("draws a record about a server on that server's lane", async () => {
+  const { cited, cause } = await historyOf("raft-election", "writes nothing to disk");
+  expect([...new Set(cited.map(({ node }) => node))]).toEqual(cause.match(/n\d/g));
+});

@@ -1,0 +1,58 @@
+/**
+ * Loads a lab's file, and a solution in either language.
+ *
+ * Both run with the rights of the calling thread. In the page, only the sandbox may import this module.
+ */
+
+import type { Solution } from "../../../api/define-lab.ts";
+import { isElixirFile } from "../../../elixir/project/files.ts";
+import type { UserCode } from "../../../host/user-code.ts";
+import { CodeError } from "../../../user-code/code-error.ts";
+import { evaluateCode } from "../../../user-code/load.ts";
+import type { Lab, LabSession, Solver } from "../model/lab.ts";
+import { sessionOf } from "../model/session.ts";
+import { typescriptSolver } from "./typescript-solver.ts";
+
+/** Throws a `CodeError`. */
+export function loadLab(file: UserCode): Lab {
+  const lab = evaluateCode(file) as Lab | undefined;
+  if (typeof lab?.client === "function" && lab.info !== undefined) return lab;
+  throw new CodeError(file.fileName, undefined, "a lab's file must end with export default defineLab({ … })");
+}
+
+async function solverOf(
+  file: UserCode,
+  id: string,
+): Promise<{ readonly lab: string; readonly solver: Solver }> {
+  if (isElixirFile(file.fileName))
+    return (await import("../../../user-code/elixir/load-elixir.ts")).solutionOfElixir(file, id);
+  const refuse = (problem: string): never => {
+    throw new CodeError(file.fileName, undefined, problem);
+  };
+  if (!/\.m?[jt]s$/i.test(file.fileName)) refuse("a solution is a TypeScript (.ts) or an Elixir (.ex) file");
+  const solution = evaluateCode(file) as Solution | undefined;
+  if (
+    typeof solution?.lab !== "string" ||
+    typeof solution.start !== "function" ||
+    !Array.isArray(solution.modules)
+  )
+    return refuse(`a solution must end with export default defineSolution("${id}", { modules, start })`);
+  return { lab: solution.lab, solver: typescriptSolver(solution) };
+}
+
+/** Rejects with a `CodeError`. */
+export async function loadSolution(lab: Lab, file: UserCode): Promise<LabSession> {
+  const { id } = lab.info;
+  const solution = await solverOf(file, id);
+  if (solution.lab !== id)
+    throw new CodeError(
+      file.fileName,
+      undefined,
+      `this is a solution of the lab "${solution.lab}", not of "${id}"`,
+    );
+  try {
+    return sessionOf(lab, solution.solver);
+  } catch (error) {
+    throw new CodeError(file.fileName, undefined, (error as Error).message);
+  }
+}

@@ -1,0 +1,85 @@
+/** The solutions of a built-in lab that its tests check: the references, and those that must fail. */
+
+import { readFileSync } from "node:fs";
+import type { LabEntry } from "../../../../catalog/lab-entry.ts";
+import { LABS } from "../../../../catalog/labs.ts";
+import type { UserCode } from "../../../../host/user-code.ts";
+import { labFileName } from "../../host/lab-files.ts";
+import type { Lab } from "../../model/lab.ts";
+import type { LabLanguage } from "../../model/results.ts";
+
+export interface TestedSolution extends UserCode {
+  readonly title: string;
+}
+
+interface Mistake {
+  readonly title: string;
+  readonly language: LabLanguage;
+  /** The stage and the check that must catch it. */
+  readonly stage: string;
+  readonly check: string;
+  readonly replace: readonly (readonly [string, string])[];
+}
+
+const EXTENSIONS: Readonly<Record<LabLanguage, string>> = { typescript: "ts", elixir: "ex" };
+const LANGUAGES = Object.keys(EXTENSIONS) as LabLanguage[];
+const MISTAKES = import.meta.glob<readonly Mistake[]>("../../../../features/*/labs/*/solutions/wrong.ts", {
+  eager: true,
+  import: "default",
+});
+
+/** All labs, or the one that the environment variable LAB names. */
+export const TESTED_LABS: readonly LabEntry[] = LABS.filter(({ id }) => id === (process.env["LAB"] ?? id));
+
+export function labFileOf({ id, folder }: LabEntry): UserCode {
+  return { fileName: labFileName(id), text: readFileSync(`${folder}/lab.ts`, "utf8") };
+}
+
+function read({ folder }: LabEntry, path: string, language: LabLanguage): TestedSolution {
+  const file = `${path}.${EXTENSIONS[language]}`;
+  const fileName = file.replace(/.*\//, "");
+  return { title: fileName, fileName, text: readFileSync(`${folder}/${file}`, "utf8") };
+}
+
+export const referencesOf = (entry: LabEntry): TestedSolution[] =>
+  LANGUAGES.map((language) => read(entry, "solutions/reference", language));
+
+export const startersOf = (entry: LabEntry): TestedSolution[] =>
+  LANGUAGES.map((language) => read(entry, "starter", language));
+
+export function mistakesOf(entry: LabEntry): (TestedSolution & Mistake)[] {
+  const mistakes = MISTAKES[`${entry.folder.replace("src/", "../../../")}/solutions/wrong.ts`] ?? [];
+  return mistakes.map((mistake) => {
+    const reference = read(entry, "solutions/reference", mistake.language);
+    const text = mistake.replace.reduce((source, [old, replacement]) => {
+      const parts = source.split(old);
+      if (parts.length === 2) return parts.join(replacement);
+      throw new Error(
+        `${entry.id}, "${mistake.title}": the reference has this ${parts.length - 1} times: ${old}`,
+      );
+    }, reference.text);
+    return { ...reference, ...mistake, text };
+  });
+}
+
+/** In each language, a server that never replies and one that replies `ok` to everything. */
+export function idleSolutionsOf({ info: { id, server } }: Lab): TestedSolution[] {
+  const typescript = (result: string): string => `
+    import { defineServer, defineSolution, noreply, reply, serverChild, started } from "mabeam-live";
+    const idle = defineServer("${server}", { init: () => started(0), handleCall: () => ${result}, handleCast: () => noreply(0) });
+    export default defineSolution("${id}", { modules: [idle], start: () => serverChild(idle) });`;
+  const elixir = (result: string): string => `defmodule Idle do
+      use GenServer
+      use MABEAM.Lab, id: "${id}"
+      def start_link(_), do: GenServer.start_link(__MODULE__, 0, name: :${server})
+      def init(state), do: {:ok, state}
+      def handle_call(_, _, _), do: ${result}
+      def handle_cast(_, _), do: {:noreply, 0}
+    end`;
+  return [
+    { title: "silent.ts", text: typescript("noreply(0)") },
+    { title: "always-ok.ts", text: typescript('reply("ok", 0)') },
+    { title: "silent.ex", text: elixir("{:noreply, 0}") },
+    { title: "always-ok.ex", text: elixir("{:reply, :ok, 0}") },
+  ].map((solution) => ({ ...solution, fileName: solution.title }));
+}

@@ -1,0 +1,114 @@
+/** Checks a solution: runs each stage on its seeds, shrinks the first failure of each, and adds up the points. */
+
+import { ensure } from "../../../engine/base/index.ts";
+import { ENGINE_VERSION } from "../../../engine/world/engine.ts";
+import { CORE_ACTIONS } from "../../../engine/world/faults/core-actions.ts";
+import { writeFault } from "../../../engine/world/faults/plan-text.ts";
+import { JOURNAL_VERSION } from "../../../engine/world/journal.ts";
+import { tightest } from "./checkers.ts";
+import { type LabSession, stageOf } from "./lab.ts";
+import type { Budget, LabFailure, LabProgress, LabResult, StageResult } from "./results.ts";
+import { failsWith, inputsOf, type Job, type Outcome, runDrawn, runGiven } from "./run-stage.ts";
+
+export { runSeed } from "./run-stage.ts";
+
+export interface CheckOptions {
+  /** The first seed of each stage. */
+  readonly seed: number;
+  /** Seeds for each stage, instead of the lab's own numbers. */
+  readonly seeds?: number | undefined;
+  /** The ids of the stages to run; default: all. */
+  readonly stages?: readonly string[] | undefined;
+}
+
+const SHRINK_TRIES_MAX = 40;
+
+/**
+ * Delta debugging: drops all episodes, then halves, quarters and so on, while the same check fails. A fault goes together
+ * with its repair, so no run is left with a fault that never ends. Yields after each try.
+ */
+function* shrink(job: Job, failing: Outcome): Generator<undefined, Outcome> {
+  const check = failing.violation?.check ?? "";
+  let { episodes } = failing;
+  let tries = 0;
+  for (let size = episodes.length; size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
+    for (let end = episodes.length; end > 0 && tries++ < SHRINK_TRIES_MAX; end -= size) {
+      const start = Math.max(0, end - size);
+      const fewer = episodes.toSpliced(start, end - start);
+      if (failsWith(job, fewer, check)) episodes = fewer;
+      yield;
+    }
+  }
+  const shrunk = episodes === failing.episodes ? failing : runGiven(job, episodes);
+  return shrunk.violation?.check === check ? shrunk : failing;
+}
+
+function failureOf({ session, stage, seed }: Job, shrunk: Outcome, before: Outcome): LabFailure {
+  const { world, episodes, hash } = shrunk;
+  const { check, cause } = ensure(shrunk.violation, "only a failing run is shrunk");
+  const { kind, title } = ensure(
+    session.lab.info.checks.find(({ id }) => id === check),
+    "each checker is a check of the lab",
+  );
+  const faults = episodes.flat().sort((a, b) => a.atUs - b.atUs);
+  return {
+    check,
+    kind,
+    title,
+    cause,
+    seed,
+    atUs: world.nowUs,
+    faults: faults.map((fault) => writeFault(fault, CORE_ACTIONS)),
+    episodes: episodes.length,
+    episodesBeforeShrinking: before.episodes.length,
+    run: {
+      journal: JOURNAL_VERSION,
+      engine: ENGINE_VERSION,
+      scenario: session.scenario.id,
+      seed,
+      parameters: { stage: stage.id },
+      inputs: inputsOf(episodes),
+      untilUs: world.nowUs,
+      // The event that threw has not been counted.
+      events: world.events + Number(hash === ""),
+      hash,
+    },
+  };
+}
+
+/** Yields before each run, so that a caller can show progress or give up. */
+export function* checkSteps(session: LabSession, options: CheckOptions): Generator<LabProgress, LabResult> {
+  const { lab } = session;
+  const chosen = options.stages?.map((id) => stageOf(lab, id)) ?? lab.stages;
+  const total = chosen.reduce((sum, { seeds }) => sum + (options.seeds ?? seeds), 0);
+  let stages: readonly StageResult[] = [];
+  for (const stage of chosen) {
+    const { id, title, points } = stage;
+    const seeds = options.seeds ?? stage.seeds;
+    const before = stages.reduce((sum, result) => sum + result.seeds, 0);
+    let seedsPassed = 0;
+    let budget: Budget | null = null;
+    let failure: LabFailure | null = null;
+    while (seedsPassed < seeds && failure === null) {
+      const progress = { done: before + seedsPassed, total, stage: id, seedsPassed, stages };
+      yield { ...progress, phase: "running" };
+      const job = { session, stage, seed: (options.seed + seedsPassed) >>> 0 };
+      const outcome = runDrawn(job);
+      budget = tightest([budget, outcome.budget]);
+      if (outcome.violation === undefined) seedsPassed++;
+      else {
+        const tries = shrink(job, outcome);
+        let step = tries.next();
+        for (; step.done !== true; step = tries.next()) yield { ...progress, phase: "shrinking" };
+        failure = failureOf(job, step.value, outcome);
+      }
+    }
+    const passed = failure === null;
+    stages = [
+      ...stages,
+      { id, title, points, earned: passed ? points : 0, passed, seeds, seedsPassed, budget, failure },
+    ];
+  }
+  const score = stages.reduce((sum, { earned }) => sum + earned, 0);
+  return { lab: lab.info.id, seed: options.seed, score, stages };
+}

@@ -1,0 +1,49 @@
+/**
+ * The events through which a lab's processes tell the checks what they have observed.
+ *
+ * Invariant: an event counts only if `report` made its data, so a solution gains nothing by emitting one of the same name.
+ */
+
+import type { Context, Term } from "../../../engine/kernel/index.ts";
+import type { DomainEvent } from "../../../engine/world/domain-log.ts";
+import type { EventMessages } from "../../../engine/world/messages.ts";
+import type { Pending, Solver } from "./lab.ts";
+
+export type Report =
+  | { readonly is: "started"; readonly stage: string; readonly servers: number }
+  | { readonly is: "recorded"; readonly name: string; readonly data: Term }
+  | ({ readonly is: "invoked"; readonly value: Term } & Pending)
+  | ({ readonly is: "completed"; readonly result: Term } & Pending)
+  | { readonly is: "failed"; readonly check: string; readonly text: string }
+  | { readonly is: "finished" };
+
+const GENUINE = new WeakSet<object>();
+
+export function report(ctx: Context, data: Report): void {
+  GENUINE.add(data);
+  ctx.emit(`lab.${data.is}`, data);
+}
+
+export function reportIn({ data }: DomainEvent): Report | undefined {
+  return GENUINE.has(data as object) ? (data as Report) : undefined;
+}
+
+export function messagesOf({ format, fromLab }: Solver): EventMessages {
+  const showing = (field: string) => (event: DomainEvent) => {
+    const data = event.data as Readonly<Record<string, Term>> | undefined;
+    const term = data?.[field] ?? null;
+    return { ...data, shown: term === null ? "" : ` ${format(fromLab(term))}` };
+  };
+  return {
+    "lab.started": "The stage {stage} has begun.",
+    "lab.recorded": { operator: "{node}: {name}{shown}", importance: 1, fields: showing("data") },
+    "lab.invoked": { operator: "{node} invoked {op} {key}{shown}", fields: showing("value") },
+    "lab.completed": {
+      operator: "{node}: {op} {key} returned{shown}",
+      importance: 1,
+      fields: showing("result"),
+    },
+    "lab.failed": { operator: "{text}", importance: 3 },
+    "lab.finished": "The stage has ended, and its progress and budget checks have run.",
+  };
+}

@@ -1,0 +1,161 @@
+/** Collects what a lab's processes report during one run, and makes the history that checks and aimed faults read. */
+
+import type { Term } from "../../../engine/kernel/index.ts";
+import type { WorldView } from "../../../engine/world/checkers/checker.ts";
+import { AppendList } from "../../../engine/world/checkers/memory/append-list.ts";
+import { Cell, type Memory } from "../../../engine/world/checkers/memory/memory.ts";
+import { CORE_ACTIONS } from "../../../engine/world/faults/core-actions.ts";
+import { writePhrase } from "../../../engine/world/faults/phrases.ts";
+import { type Report, reportIn } from "./events.ts";
+import {
+  type AppliedFault,
+  indexOfNode,
+  type Lab,
+  type LabHistory,
+  type LabOperation,
+  type LabRecord,
+  type Layout,
+  nodesOf,
+  type Solver,
+  stageOf,
+} from "./lab.ts";
+import { whyNotLinearizable } from "./linearizable.ts";
+import { type SupervisorNotes, withEvent, withNotes } from "./supervisor-notes.ts";
+
+interface Entry {
+  readonly report: Report;
+  readonly node: string;
+  readonly atMs: number;
+}
+
+type Observations = Pick<LabHistory, "records" | "operations">;
+
+interface Status {
+  readonly layout?: Layout;
+  /** The first one. */
+  readonly failure?: { readonly check: string; readonly text: string };
+  readonly isFinished?: boolean;
+}
+
+export class LabLog {
+  readonly memory: readonly Memory[];
+  readonly #world: WorldView;
+  readonly #lab: Lab;
+  readonly #solver: Solver;
+  readonly #eventsRead = new Cell(0);
+  readonly #entries = new AppendList<Entry>();
+  readonly #status = new Cell<Status>({});
+  readonly #notes = new Cell<SupervisorNotes>({});
+  #cache: (Observations & { readonly last: Entry | undefined }) | undefined;
+
+  constructor(world: WorldView, lab: Lab, solver: Solver) {
+    this.#world = world;
+    this.#lab = lab;
+    this.#solver = solver;
+    this.memory = [this.#eventsRead, this.#entries, this.#status, this.#notes];
+  }
+
+  /** The number of records, invocations and completions. */
+  get length(): number {
+    return this.#entries.length;
+  }
+
+  get status(): Status {
+    return this.#status.value;
+  }
+
+  /** Reads the events that are new. Those after the end of the stage do not count. */
+  update(): void {
+    const { emitted } = this.#world;
+    if (emitted === undefined || emitted.count === this.#eventsRead.value) return;
+    for (const event of emitted.since(this.#eventsRead.value)) {
+      const report = reportIn(event);
+      const { status } = this;
+      if (report === undefined) this.#notes.value = withEvent(this.#notes.value, event);
+      if (report === undefined || status.isFinished === true) continue;
+      if (report.is === "started")
+        this.#status.value = { ...status, layout: stageOf(this.#lab, report.stage).layout };
+      else if (report.is === "failed") this.#status.value = { failure: report, ...status };
+      else if (report.is === "finished") this.#status.value = { ...status, isFinished: true };
+      else this.#entries.push({ report, node: `n${event.node + 1}`, atMs: event.atUs / 1_000 });
+    }
+    this.#eventsRead.value = emitted.count;
+  }
+
+  /** The cause of a failure, with the crashes that may lie behind it. */
+  explain(cause: string | undefined): string | undefined {
+    return cause && withNotes(cause, this.#notes.value, this.#solver);
+  }
+
+  history(layout: Layout): LabHistory {
+    const { nodes, nowUs } = this.#world;
+    const { records, operations } = this.#cachedObservations();
+    const faults = this.#faults();
+    const show = (term: Term): string => this.#solver.format(this.#solver.fromLab(term));
+    return {
+      ...layout,
+      nowMs: nowUs / 1_000,
+      records,
+      named: (name) => records.filter((record) => record.name === name),
+      operations,
+      whyNotLinearizable: (model) => whyNotLinearizable(operations, show, model),
+      faults,
+      quietSinceMs: faults.at(-1)?.atMs ?? 0,
+      isUp: (node) => nodes[indexOfNode(node)]?.up === true,
+      messages: this.#sent(layout.servers.length, nodesOf(layout).length),
+      peerMessages: this.#sent(layout.servers.length, layout.servers.length),
+      show,
+    };
+  }
+
+  /** All checks read the same, and the last entry identifies it on every branch of a run. */
+  #cachedObservations(): Observations {
+    const last = this.#entries.at(this.length - 1);
+    if (this.#cache === undefined || this.#cache.last !== last)
+      this.#cache = { last, ...this.#observations() };
+    return this.#cache;
+  }
+
+  #observations(): Observations {
+    const records: LabRecord[] = [];
+    const operations = new Map<string, LabOperation>();
+    for (let i = 0; i < this.length; i++) {
+      const { report, node, atMs } = this.#entries.at(i) as Entry;
+      if (report.is === "recorded") records.push({ name: report.name, node, atMs, data: report.data });
+      else if (report.is === "invoked") {
+        const { id, op, key, value } = report;
+        operations.set(id, { client: node, op, key, value, result: null, callMs: atMs, returnMs: undefined });
+      } else if (report.is === "completed") {
+        const invoked = operations.get(report.id);
+        if (invoked !== undefined && invoked.returnMs === undefined)
+          operations.set(report.id, { ...invoked, result: report.result, returnMs: atMs });
+      }
+    }
+    return { records, operations: [...operations.values()] };
+  }
+
+  #faults(): AppliedFault[] {
+    const { inputs = [], nowUs } = this.#world;
+    return inputs
+      .filter(({ atUs }) => atUs <= nowUs)
+      .sort((a, b) => a.atUs - b.atUs)
+      .map(({ atUs, action }) => {
+        const spec = CORE_ACTIONS.find(action.kind);
+        const { kind, target } = action;
+        return {
+          atMs: atUs / 1_000,
+          kind,
+          target,
+          text: spec === undefined ? kind : writePhrase(action, spec),
+        };
+      });
+  }
+
+  /** From the first `senders` nodes to the first `receivers`. */
+  #sent(senders: number, receivers: number): number {
+    let sent = 0;
+    for (let from = 0; from < senders; from++)
+      for (let to = 0; to < receivers; to++) sent += this.#world.network?.peek(from, to).sent ?? 0;
+    return sent;
+  }
+}

@@ -1,0 +1,93 @@
+/** A lab's description and the results of checking a solution, as plain data that crosses threads and goes into JSON. */
+
+import type { Journal } from "../../../engine/world/journal.ts";
+
+export type LabLanguage = "typescript" | "elixir";
+export type CheckKind = "safety" | "progress" | "budget";
+
+export interface CheckInfo {
+  readonly id: string;
+  readonly kind: CheckKind;
+  readonly title: string;
+}
+
+export interface StageInfo {
+  readonly id: string;
+  readonly title: string;
+  readonly points: number;
+  /** How many seeds a solution must pass. */
+  readonly seeds: number;
+}
+
+export interface LabInfo {
+  readonly id: string;
+  /** Its place in a course. */
+  readonly order: number | undefined;
+  readonly title: string;
+  readonly summary: string;
+  /** Markdown. */
+  readonly task: string;
+  readonly hints: readonly string[];
+  /** The registered name at which clients call a solution. */
+  readonly server: string;
+  /** Empty for a built-in lab, whose starters are files. */
+  readonly starters: Readonly<Partial<Record<LabLanguage, string>>>;
+  /** The built-in ones come first. */
+  readonly checks: readonly CheckInfo[];
+  readonly stages: readonly StageInfo[];
+}
+
+/** A failing run, after shrinking. */
+export interface LabFailure {
+  readonly check: string;
+  readonly kind: CheckKind;
+  /** Of the check. */
+  readonly title: string;
+  /** One sentence. */
+  readonly cause: string;
+  readonly seed: number;
+  readonly atUs: number;
+  /** As lines of a fault plan. */
+  readonly faults: readonly string[];
+  readonly episodes: number;
+  readonly episodesBeforeShrinking: number;
+  /** It ends at the violation. `journalOfFailure` adds the two files. */
+  readonly run: Journal;
+}
+
+export interface Budget {
+  readonly used: number;
+  readonly allowed: number;
+}
+
+export interface StageResult extends StageInfo {
+  /** All of `points`, or none. */
+  readonly earned: number;
+  readonly passed: boolean;
+  /** A stage ends at its first failing seed. */
+  readonly seedsPassed: number;
+  /** Of the seed that used the largest share; null if no run reached its end, or the lab measures none. */
+  readonly budget: Budget | null;
+  readonly failure: LabFailure | null;
+}
+
+export interface LabResult {
+  readonly lab: string;
+  /** The first seed of each stage; the others follow it. */
+  readonly seed: number;
+  /** From 0 to 100. */
+  readonly score: number;
+  readonly stages: readonly StageResult[];
+}
+
+export interface LabProgress {
+  /** Seeds that were run or skipped, of all stages. */
+  readonly done: number;
+  readonly total: number;
+  readonly stage: string;
+  /** Of this stage. */
+  readonly seedsPassed: number;
+  readonly phase: "running" | "shrinking";
+  /** Those that are finished. */
+  readonly stages: readonly StageResult[];
+}

@@ -1,0 +1,143 @@
+/** A lab's history on a time axis: a row for each fault, a lane for each node, and a line at the violation. */
+
+import type { ReactNode } from "react";
+import type { LabAssigns, LabFault, LabLane, LabObservation } from "../../../../host/assigns/lab.ts";
+import { centred, isIn, labelsOf, type Range, type Scale, scaleOf, ticksOf } from "./layout.ts";
+
+const GUTTER_PX = 52;
+const TOP_PX = 22;
+const FAULT_PX = 30;
+const LANE_PX = 64;
+const EMPTY_LANE_PX = 32;
+const LABEL_OFFSET_PX = 20;
+const FAULT_ROWS_MAX = 6;
+
+function FaultRow({ fault, scale, nowUs }: { fault: LabFault; scale: Scale; nowUs: number }): ReactNode {
+  const [from, to] = [scale.xOf(fault.fromUs), scale.xOf(fault.toUs ?? nowUs)];
+  const { text, left, width } = centred(fault.text, (from + to) / 2, scale);
+  return (
+    <g className="history-fault">
+      <rect x={from - 2} y={18} width={to - from + 4} height={7} rx={2} />
+      <text x={left + width / 2} y={9}>
+        {text}
+      </text>
+    </g>
+  );
+}
+
+function Mark({ observation, scale }: { observation: LabObservation; scale: Scale }): ReactNode {
+  const { fromUs, toUs, text, isCited } = observation;
+  const from = scale.xOf(fromUs);
+  // An operation that never returns would hide all later ones.
+  const to = toUs === null ? (isCited ? scale.right : from + 8) : scale.xOf(toUs);
+  const radius = isCited ? 6 : 4;
+  return (
+    <rect
+      className="history-mark"
+      data-cited={isCited}
+      data-open={toUs === null}
+      x={from - radius}
+      y={-radius}
+      width={to - from + 2 * radius}
+      height={2 * radius}
+      rx={fromUs === toUs ? radius : 1}
+    >
+      <title>{text}</title>
+    </rect>
+  );
+}
+
+interface LaneProps {
+  readonly lane: LabLane;
+  readonly observations: readonly LabObservation[];
+  readonly faults: readonly LabFault[];
+  readonly scale: Scale;
+  readonly nowUs: number;
+}
+
+function Lane({ lane: { node, role }, observations, faults, scale, nowUs }: LaneProps): ReactNode {
+  return (
+    <>
+      <text className="history-node" y={-6}>
+        {node}
+      </text>
+      <text className="history-role" y={8}>
+        {role}
+      </text>
+      <line className="history-line" x1={scale.left} x2={scale.xOf(nowUs)} />
+      {faults.map(({ fromUs, toUs, text }) => {
+        const [from, to] = [scale.xOf(fromUs), scale.xOf(toUs ?? nowUs)];
+        const box = { x: from - 2, y: -9, width: to - from + 4, height: 18 };
+        return <rect key={`${fromUs} ${text}`} className="history-struck" {...box} />;
+      })}
+      {observations
+        .toSorted((a, b) => Number(a.isCited) - Number(b.isCited))
+        .map((one) => (
+          <Mark key={one.id} observation={one} scale={scale} />
+        ))}
+      {labelsOf(observations, scale).map(({ observation, text, left, width, anchor, side }) => (
+        <g key={observation.id} className="history-label" data-cited={observation.isCited}>
+          <line x1={anchor} x2={anchor} y1={side * 4} y2={side * 12} />
+          <rect x={left} y={side * LABEL_OFFSET_PX - 9} width={width} height={18} rx={3} />
+          <text x={left + width / 2} y={side * LABEL_OFFSET_PX}>
+            {text}
+          </text>
+        </g>
+      ))}
+    </>
+  );
+}
+
+export function HistoryPicture(props: { assigns: LabAssigns; range: Range; width: number }): ReactNode {
+  const { assigns, range, width } = props;
+  const { nowUs, violation } = assigns;
+  const scale = scaleOf(range, GUTTER_PX, width - 10);
+  const faults = assigns.faults.filter((fault) => isIn(range, fault));
+  const rows = faults.slice(-FAULT_ROWS_MAX);
+  let bottom = TOP_PX + rows.length * FAULT_PX;
+  const lanes = assigns.lanes.flatMap((lane) => {
+    const observations = assigns.observations.filter((one) => one.node === lane.node && isIn(range, one));
+    if (lane.role === "lab" && observations.length === 0) return [];
+    const height = observations.length === 0 ? EMPTY_LANE_PX : LANE_PX;
+    bottom += height;
+    return { lane, observations, y: bottom - height / 2 };
+  });
+  const label = "The history on a time axis. The table below lists the same observations.";
+  return (
+    <svg className="history-picture" width={width} height={bottom + 22} role="img" aria-label={label}>
+      {ticksOf(range, scale).map((us) => (
+        <g key={us} className="history-tick" transform={`translate(${scale.xOf(us)})`}>
+          <line y1={TOP_PX} y2={bottom} />
+          <text y={bottom + 12} textAnchor={scale.xOf(us) > width - 30 ? "end" : "middle"}>
+            {us / 1_000} ms
+          </text>
+        </g>
+      ))}
+      {violation && (
+        <g className="history-violation" transform={`translate(${scale.xOf(violation.atUs)})`}>
+          <line y2={bottom} />
+          <text x={-6} y={9}>
+            Violation at {Math.round(violation.atUs / 1_000)} ms
+          </text>
+        </g>
+      )}
+      {rows.map((fault, index) => (
+        <g key={`${fault.fromUs} ${fault.text}`} transform={`translate(0 ${TOP_PX + index * FAULT_PX})`}>
+          <text className="history-role" y={20}>
+            fault
+          </text>
+          <FaultRow fault={fault} scale={scale} nowUs={nowUs} />
+        </g>
+      ))}
+      {lanes.map(({ y, ...lane }) => (
+        <g key={lane.lane.node} transform={`translate(0 ${y})`}>
+          <Lane
+            {...lane}
+            {...{ scale, nowUs }}
+            faults={faults.filter(({ node }) => node === lane.lane.node)}
+          />
+        </g>
+      ))}
+    </svg>
+  );
+}

@@ -1,0 +1,90 @@
+/** Chooses the time range of a lab's history, and places the labels that fit. */
+
+import type { LabAssigns, LabObservation } from "../../../../host/assigns/lab.ts";
+
+export interface Range {
+  readonly fromUs: number;
+  readonly toUs: number;
+}
+
+/** The time axis in pixels. */
+export interface Scale {
+  readonly left: number;
+  readonly right: number;
+  readonly xOf: (us: number) => number;
+}
+
+export interface PlacedLabel {
+  readonly observation: LabObservation;
+  readonly text: string;
+  readonly left: number;
+  readonly width: number;
+  /** The x of what it labels. */
+  readonly anchor: number;
+  readonly side: -1 | 1;
+}
+
+const SPAN_MIN_US = 20_000;
+/** So many observations before the first cited one stay in view. */
+const CONTEXT = 3;
+const CHARACTER_PX = 7.3;
+const CHARACTERS_MAX = 96;
+const GAP_PX = 8;
+
+/** Covers the cited observations, the last fault before the violation, and the violation. */
+export function rangeOf({ nowUs, observations, faults, violation }: LabAssigns, isWhole: boolean): Range {
+  const first = observations.findIndex(({ isCited }) => isCited);
+  if (isWhole || violation === null || first < 0) return { fromUs: 0, toUs: Math.max(nowUs, SPAN_MIN_US) };
+  const before = faults.filter(({ fromUs }) => fromUs <= violation.atUs);
+  // A single observation shows no contradiction, so all the faults that led to it stay in view.
+  const fault = before.at(first === observations.findLastIndex(({ isCited }) => isCited) ? 0 : -1);
+  const startUs = Math.min(
+    observations[Math.max(0, first - CONTEXT)]?.fromUs ?? 0,
+    fault?.toUs ?? violation.atUs,
+    violation.atUs - SPAN_MIN_US,
+  );
+  return { fromUs: Math.max(0, startUs - (violation.atUs - startUs) / 10), toUs: violation.atUs };
+}
+
+export function isIn({ fromUs, toUs }: Range, span: { fromUs: number; toUs: number | null }): boolean {
+  return span.fromUs <= toUs && (span.toUs ?? toUs) >= fromUs;
+}
+
+export function scaleOf({ fromUs, toUs }: Range, left: number, right: number): Scale {
+  const xOf = (us: number): number =>
+    left + (right - left) * Math.min(1, Math.max(0, (us - fromUs) / (toUs - fromUs)));
+  return { left, right, xOf };
+}
+
+/** Round milliseconds, at least 90 pixels apart. */
+export function ticksOf({ fromUs, toUs }: Range, { left, right }: Scale): readonly number[] {
+  const leastUs = Math.max(1_000, (90 * (toUs - fromUs)) / (right - left));
+  const power = 10 ** Math.floor(Math.log10(leastUs));
+  const stepUs = power * ([1, 2, 5].find((factor) => factor * power >= leastUs) ?? 10);
+  const first = Math.ceil(fromUs / stepUs);
+  return Array.from({ length: Math.floor(toUs / stepUs) - first + 1 }, (_, i) => (first + i) * stepUs);
+}
+
+/** Centres a text on `anchor` as far as the plot allows. A long one loses its middle, since a result is at the end. */
+export function centred(whole: string, anchor: number, { left, right }: Scale) {
+  const room = Math.min(CHARACTERS_MAX, Math.floor((right - left - GAP_PX) / CHARACTER_PX));
+  const half = Math.floor((room - 1) / 2);
+  const text = whole.length <= room ? whole : `${whole.slice(0, half)}…${whole.slice(-half)}`;
+  const width = text.length * CHARACTER_PX + GAP_PX;
+  return { text, width, left: Math.max(left, Math.min(right - width, anchor - width / 2)) };
+}
+
+/** Labels one lane, above and below its line: the cited observations first, then the newest, without overlaps. */
+export function labelsOf(lane: readonly LabObservation[], scale: Scale): readonly PlacedLabel[] {
+  const placed: PlacedLabel[] = [];
+  for (const observation of lane.toReversed().sort((a, b) => Number(b.isCited) - Number(a.isCited))) {
+    const { fromUs, toUs, text } = observation;
+    const anchor = scale.xOf(toUs ?? fromUs);
+    const box = centred(toUs === null ? `${text} → ?` : text, anchor, scale);
+    const overlaps = ({ left, width }: PlacedLabel): boolean =>
+      left < box.left + box.width + GAP_PX && box.left < left + width + GAP_PX;
+    const side = ([-1, 1] as const).find((one) => !placed.some((at) => at.side === one && overlaps(at)));
+    if (side !== undefined) placed.push({ ...box, observation, anchor, side });
+  }
+  return placed;
+}

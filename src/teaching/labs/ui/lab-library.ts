@@ -1,0 +1,79 @@
+/** The labs that this browser has: the built-in ones, and those that the user has added from a file or a link. */
+
+import { LABS } from "../../../catalog/labs.ts";
+import { err, ok, type Result } from "../../../engine/base/index.ts";
+import type { UserCode } from "../../../host/user-code.ts";
+import { describeLab } from "../host/lab-client.ts";
+import { labFileName } from "../host/lab-files.ts";
+import type { LabInfo, LabLanguage } from "../model/results.ts";
+import { keep, keptStore, recordOf } from "./storage.ts";
+
+export interface OpenLab {
+  readonly file: UserCode;
+  readonly info: LabInfo;
+}
+
+export const LANGUAGES: Readonly<
+  Record<LabLanguage, { readonly title: string; readonly extension: string }>
+> = {
+  elixir: { title: "Elixir", extension: "ex" },
+  typescript: { title: "TypeScript", extension: "ts" },
+};
+
+const OFFLINE = "This lab needs the network on first use. Reload when you are online.";
+
+/** By the lab file's text. */
+const described = new Map<string, LabInfo>();
+
+function isBuiltIn(id: string): boolean {
+  return LABS.some((lab) => lab.id === id);
+}
+
+export function solutionName(id: string, language: LabLanguage): string {
+  return `${id}.${LANGUAGES[language].extension}`;
+}
+
+export async function labFileOf(id: string): Promise<Result<UserCode>> {
+  const builtIn = LABS.find((lab) => lab.id === id);
+  const text =
+    builtIn === undefined
+      ? recordOf(keptStore.getState(), "file", id)?.text
+      : await builtIn.lab().catch(() => undefined);
+  if (text !== undefined) return ok({ fileName: labFileName(id), text });
+  return err(
+    builtIn
+      ? OFFLINE
+      : `There is no lab “${id}” in this browser. If it is your teacher’s, open its file or link.`,
+  );
+}
+
+async function describe(file: UserCode): Promise<Result<LabInfo>> {
+  const known = described.get(file.text);
+  const info = known === undefined ? await describeLab(file) : ok(known);
+  if (info.ok) described.set(file.text, info.value);
+  return info;
+}
+
+export async function openLab(id: string): Promise<Result<OpenLab>> {
+  const file = await labFileOf(id);
+  if (!file.ok) return file;
+  const info = await describe(file.value);
+  if (!info.ok) return info;
+  const starters = LABS.find((lab) => lab.id === id)?.starters;
+  if (starters === undefined) return ok({ file: file.value, info: info.value });
+  return Promise.all([starters.elixir(), starters.typescript()]).then(
+    ([elixir, typescript]) =>
+      ok({ file: file.value, info: { ...info.value, starters: { elixir, typescript } } }),
+    () => err(OFFLINE),
+  );
+}
+
+/** Runs an approved lab file and adds it to the list, in place of an earlier version. Returns its id. */
+export async function addLab(file: UserCode): Promise<Result<string>> {
+  const info = await describe(file);
+  if (!info.ok) return info;
+  const { id, title, summary } = info.value;
+  if (isBuiltIn(id)) return err(`“${id}” is the id of a built-in lab. Give this lab another id.`);
+  keep("file", id, { title, summary, text: file.text });
+  return ok(id);
+}

@@ -1,0 +1,183 @@
+/** One lab: the stages with the last Check, the task and its hints beside the editor, and Check. */
+
+import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
+import { useStore } from "zustand";
+import { LABS } from "../../../catalog/labs.ts";
+import type { Result } from "../../../engine/base/index.ts";
+import { openLabs } from "../../../web/state/open-labs.ts";
+import { Button } from "../../../web/widgets/button.tsx";
+import type { LabInfo, LabLanguage, LabResult, StageResult } from "../model/results.ts";
+import { FailureCard } from "./failure-card.tsx";
+import { hashOf } from "./known-labs.ts";
+import { type OpenLab, openLab, solutionName } from "./lab-library.ts";
+import { languagesOf, SolutionEditor } from "./solution-editor.tsx";
+import { StageTable } from "./stage-table.tsx";
+import { changeProgress, keptStore, progressOf, recordOf } from "./storage.ts";
+import { TaskText } from "./task-text.tsx";
+import { type CheckState, useCheck } from "./use-check.ts";
+
+const HINTS_ID = "lab-hints";
+
+const goToHints = (): void => document.getElementById(HINTS_ID)?.focus();
+
+export function LabPage({ id }: { readonly id: string }): ReactNode {
+  const [lab, setLab] = useState<Result<OpenLab>>();
+  useEffect(() => void openLab(id).then(setLab), [id]);
+  if (lab?.ok) return <Workspace lab={lab.value} />;
+  return (
+    <p className="labs-message" key={lab?.error} role={lab === undefined ? "status" : "alert"}>
+      {lab?.error ?? "Loading the lab…"}
+    </p>
+  );
+}
+
+/** The draft in the chosen language, and its last Check against this version of the lab. */
+function useWork({ file, info }: OpenLab) {
+  const kept = useStore(keptStore);
+  const labHash = useMemo(() => hashOf(file.text), [file]);
+  const progress = progressOf(kept, info.id);
+  const languages = languagesOf(info);
+  const language = languages.includes(progress.language) ? progress.language : (languages[0] ?? "typescript");
+  const name = `${info.id}.${language}`;
+  const text = recordOf(kept, "draft", name)?.text ?? info.starters[language] ?? "";
+  const checked = recordOf(kept, "checked", name);
+  return { ...progress, language, text, checked: checked?.lab === labHash ? checked : undefined };
+}
+
+function shownFailure(result: LabResult | undefined, chosen: string | undefined): StageResult | undefined {
+  const failed = result?.stages.filter(({ failure }) => failure !== null) ?? [];
+  return failed.find(({ id }) => id === chosen) ?? failed[0];
+}
+
+function Workspace({ lab }: { readonly lab: OpenLab }): ReactNode {
+  const { info } = lab;
+  const { language, text, hints, best, checked } = useWork(lab);
+  const { state, check, cancel } = useCheck(lab, language);
+  const [chosen, choose] = useState<string>();
+  const top = useRef<HTMLParagraphElement>(null);
+  const fileName = solutionName(info.id, language);
+  const isRunning = state.kind === "running";
+  const progress = isRunning ? state.progress : undefined;
+  const result = isRunning || state.kind === "stopped" ? undefined : checked?.result;
+  const shown = shownFailure(result, chosen);
+  const isCurrent = checked?.code === text;
+  const start = (): void => {
+    choose(undefined);
+    top.current?.scrollIntoView({ block: "nearest" });
+    void check({ fileName, text });
+  };
+  return (
+    <div className="lab">
+      <div className="lab-columns">
+        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, also by keys */}
+        <section className="lab-task" aria-label="Task and results" tabIndex={0}>
+          <p className="lab-summary" ref={top}>
+            {info.summary}
+          </p>
+          <StageTable
+            info={info}
+            results={progress?.stages ?? result?.stages ?? []}
+            progress={progress}
+            selected={shown?.id}
+            onSelect={choose}
+          />
+          {shown?.failure && checked && (
+            <FailureCard
+              stage={shown.title}
+              failure={shown.failure}
+              files={{ lab: lab.file, solution: { fileName, text: checked.code } }}
+              onHints={info.hints.length > 0 ? goToHints : undefined}
+            />
+          )}
+          <h2>Task</h2>
+          <TaskText text={info.task} language={language} />
+          <Hints info={info} language={language} open={hints} />
+        </section>
+        <SolutionEditor
+          key={language}
+          info={info}
+          language={language}
+          text={text}
+          error={state.kind === "stopped" && state.code === text ? state.error : undefined}
+          cause={isCurrent ? shown?.failure?.cause : undefined}
+          onCheck={start}
+        />
+      </div>
+      <footer className="lab-footer">
+        <p role="status" data-full={result?.score === 100 && isCurrent}>
+          {statusOf(state, info) ?? scoreOf(result, isCurrent)}
+        </p>
+        {best !== null && <Best id={info.id} score={best} />}
+        <Button
+          variant={isRunning ? "plain" : "primary"}
+          hint="Ctrl+Enter in the editor"
+          onPress={isRunning ? cancel : start}
+        >
+          {isRunning ? "Cancel" : "Check"}
+        </Button>
+      </footer>
+    </div>
+  );
+}
+
+/** The best score so far. Full marks in a built-in lab lead on to the next. */
+function Best({ id, score }: { readonly id: string; readonly score: number }): ReactNode {
+  const next = LABS.find((_, index) => LABS[index - 1]?.id === id);
+  return (
+    <>
+      <span className="lab-aside number">Best {score}</span>
+      {score === 100 && next && <Button onPress={() => openLabs({ id: next.id })}>Next lab</Button>}
+    </>
+  );
+}
+
+function statusOf(state: CheckState, { stages }: LabInfo): string | undefined {
+  if (state.kind === "cancelled") return "Check cancelled.";
+  if (state.kind === "stopped") return "Not scored: the code did not run to the end.";
+  if (state.kind !== "running") return undefined;
+  const title = stages.find(({ id }) => id === state.progress?.stage)?.title;
+  if (title === undefined) return "Compiling…";
+  return state.progress?.phase === "shrinking" ? `Shrinking a failure: ${title}…` : `Checking: ${title}…`;
+}
+
+function scoreOf(result: LabResult | undefined, isCurrent: boolean): string {
+  if (result === undefined) return "Check runs every stage on fresh seeds.";
+  const passed = result.stages.filter((stage) => stage.passed).length;
+  const stages =
+    passed === result.stages.length ? "Full marks." : `${passed} of ${result.stages.length} stages passed.`;
+  return `Score ${result.score} of 100. ${isCurrent ? stages : "The code has changed since."}`;
+}
+
+function Hints(props: {
+  readonly info: LabInfo;
+  readonly language: LabLanguage;
+  readonly open: number;
+}): ReactNode {
+  const { info, language, open } = props;
+  const list = useRef<HTMLOListElement>(null);
+  const reveal = (): void => {
+    changeProgress(info.id, { hints: open + 1 });
+    // The button goes with the last hint, so the focus moves to what it has opened.
+    requestAnimationFrame(() => (list.current?.lastElementChild as HTMLElement | null)?.focus());
+  };
+  if (info.hints.length === 0) return null;
+  return (
+    <>
+      <h2 id={HINTS_ID} tabIndex={-1}>
+        Hints
+      </h2>
+      <ol className="lab-hints" ref={list} aria-label="Hints">
+        {info.hints.slice(0, open).map((hint) => (
+          <li key={hint} tabIndex={-1}>
+            <TaskText text={hint} language={language} />
+          </li>
+        ))}
+      </ol>
+      {open < info.hints.length && (
+        <Button onPress={reveal}>
+          Show hint {open + 1} of {info.hints.length}
+        </Button>
+      )}
+    </>
+  );
+}

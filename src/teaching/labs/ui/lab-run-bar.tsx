@@ -1,0 +1,97 @@
+/** Takes the headline's place above a lab's run: the violation, the faults that led to it, and the way back to the code. */
+
+import { type ReactNode, useState } from "react";
+import { isElixirFile } from "../../../elixir/project/files.ts";
+import { decodeBytes } from "../../../engine/base/index.ts";
+import { fileNameOf } from "../../../engine/world/attachments.ts";
+import type { RunAssigns } from "../../../host/assigns/views.ts";
+import { storedBytes } from "../../../host/attachments/store.ts";
+import { useSession } from "../../../web/shell/session-context.tsx";
+import { useRunState } from "../../../web/state/hooks.ts";
+import { placeOfLabFile } from "../../../web/state/lab-file.ts";
+import { openLabs } from "../../../web/state/open-labs.ts";
+import { Button } from "../../../web/widgets/button.tsx";
+import { formatTime } from "../../../web/widgets/format.ts";
+import { Icon } from "../../../web/widgets/icon.tsx";
+import { LAB_PARAMETER } from "../host/lab-files.ts";
+import { labIdOf } from "./known-labs.ts";
+import { labFileOf } from "./lab-library.ts";
+import { changeProgress, keptStore, recordOf } from "./storage.ts";
+import "./lab-run-bar.css";
+
+interface Violation {
+  readonly atUs: number;
+  readonly text: string;
+  readonly faults: RunAssigns["inputs"];
+}
+
+const textOf = (reference: string): string => decodeBytes(storedBytes(reference) ?? new Uint8Array());
+
+/** The last violation of this run, which is remembered while the run is rewound to before it. */
+function useViolation(run: RunAssigns): Violation | undefined {
+  const [last, setLast] = useState<Violation>();
+  const now = Object.values(run.invariants).find(({ violation }) => violation !== null)?.violation;
+  if (now && (now.atUs !== last?.atUs || now.text !== last.text)) setLast({ ...now, faults: run.inputs });
+  // Other faults have led past it.
+  if (!now && last !== undefined && run.nowUs > last.atUs && run.seekPercent === null) setLast(undefined);
+  return last;
+}
+
+function BackButton({ lab, code }: { readonly lab: string; readonly code: string }): ReactNode {
+  const id = labIdOf(lab);
+  const language = isElixirFile(fileNameOf(code)) ? "elixir" : "typescript";
+  // The code of someone else's run is in the editor, and must not replace the user's draft.
+  const isOwn = recordOf(keptStore.getState(), "checked", `${id}.${language}`)?.code === textOf(code);
+  const back = async (): Promise<void> => {
+    if (isOwn) changeProgress(id, { language });
+    openLabs((await labFileOf(id)).ok ? { id } : placeOfLabFile(textOf(lab), id));
+  };
+  return (
+    <Button variant="primary" onPress={() => void back()}>
+      {isOwn ? "Back to the code" : "Open the lab"}
+    </Button>
+  );
+}
+
+function Bar({ run, code }: { readonly run: RunAssigns; readonly code: string }): ReactNode {
+  const session = useSession();
+  const violation = useViolation(run);
+  const faults = violation?.faults ?? run.inputs;
+  const moment = (atUs: number): ReactNode => (
+    <button
+      type="button"
+      className="data"
+      title="Go to this moment"
+      onClick={() => void session.transport({ kind: "seek", us: atUs })}
+    >
+      {formatTime(atUs)}
+    </button>
+  );
+  return (
+    <section className="lab-run" aria-label="Lab run" data-failed={violation !== undefined}>
+      <Icon name={violation === undefined ? "info" : "alert"} size={18} />
+      <div>
+        <p role="status">
+          {violation && moment(violation.atUs)} {violation?.text ?? run.headline}
+        </p>
+        {faults.length > 0 && (
+          <ol aria-label="Faults">
+            {faults.map(({ id, atUs, text }) => (
+              <li key={id}>
+                {moment(atUs)} {text}
+              </li>
+            ))}
+          </ol>
+        )}
+      </div>
+      <BackButton lab={String(run.parameters[LAB_PARAMETER])} code={code} />
+    </section>
+  );
+}
+
+export function LabRunBar(): ReactNode {
+  const run = useRunState((state) => state.assigns.run);
+  const code = useRunState((state) => state.code);
+  if (run === undefined || code === undefined) return null;
+  return <Bar key={JSON.stringify([run.seed, run.parameters])} run={run} code={code} />;
+}

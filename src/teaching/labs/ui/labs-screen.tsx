@@ -1,0 +1,96 @@
+/** The Labs screen, in front of the paused run: the list, one lab, or a lab file that waits for approval. */
+
+import { type DragEvent, type ReactNode, useEffect, useRef } from "react";
+import { useStore } from "zustand";
+import { LABS } from "../../../catalog/labs.ts";
+import { keepParts } from "../../../host/keep-offline.ts";
+import { useSession } from "../../../web/shell/session-context.tsx";
+import { uiStore, useRun, useUi } from "../../../web/state/hooks.ts";
+import { placeOfLabFile } from "../../../web/state/lab-file.ts";
+import { LAB_LIST, type LabPlace, writeLabPlace } from "../../../web/state/lab-place.ts";
+import { withEndCheck } from "../../../web/state/link-fields.ts";
+import { openLabs } from "../../../web/state/open-labs.ts";
+import { addNotice } from "../../../web/state/ui-store.ts";
+import { Button, IconButton } from "../../../web/widgets/button.tsx";
+import { Icon } from "../../../web/widgets/icon.tsx";
+import { closeLabs } from "./close-labs.ts";
+import { LabList } from "./lab-list.tsx";
+import { LabPage } from "./lab-page.tsx";
+import { LabReview } from "./lab-review.tsx";
+import { takeLabFiles } from "./open-file.tsx";
+import { type Kept, keptStore, recordOf } from "./storage.ts";
+import { StorageNote } from "./storage-note.tsx";
+import "../../../web/editor/editor.css";
+import "./labs.css";
+import "./lab-page.css";
+
+function titleOf({ id, file }: LabPlace, kept: Kept): string {
+  if (file !== undefined) return "Add this lab?";
+  const builtIn = LABS.find((lab) => lab.id === id);
+  if (builtIn !== undefined) return `Lab ${builtIn.order}: ${builtIn.title}`;
+  return recordOf(kept, "file", id ?? "")?.title ?? "Labs";
+}
+
+/** The link to an added lab carries its file. */
+async function copyLink({ id }: LabPlace): Promise<void> {
+  const added = recordOf(keptStore.getState(), "file", id ?? "");
+  const hash = added ? withEndCheck(writeLabPlace(placeOfLabFile(added.text, id))) : writeLabPlace({ id });
+  const link = new URL(hash, location.href).href;
+  try {
+    await navigator.clipboard.writeText(link);
+    const note = added ? " It contains the lab file, so some mail and chat apps may truncate it." : "";
+    addNotice(uiStore, "info", `Link copied, without your code.${note}`);
+  } catch {
+    const other = added ? "Hand out the lab file instead." : `The link is ${link}`;
+    addNotice(uiStore, "problem", `The browser blocked clipboard access. ${other}`);
+  }
+}
+
+function usePausedRun(): void {
+  const session = useSession();
+  const isPlaying = useRun((run) => run.playing);
+  useEffect(() => {
+    if (isPlaying) void session.transport({ kind: "pause" });
+  }, [session, isPlaying]);
+}
+
+export function LabsScreen(): ReactNode {
+  const place = useUi((state) => state.labs) ?? LAB_LIST;
+  const { id, file } = place;
+  const title = useStore(keptStore, (kept) => titleOf(place, kept));
+  const heading = useRef<HTMLHeadingElement>(null);
+  usePausedRun();
+  useEffect(() => keepParts("labs", "editor", "types", "sandbox", "sandbox_elixir"), []);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each place starts at its title
+  useEffect(() => heading.current?.focus(), [id, file]);
+  const drop = (event: DragEvent): void => {
+    if (event.dataTransfer.files.length === 0) return;
+    // Before CodeMirror, which would insert the file as text.
+    event.preventDefault();
+    void takeLabFiles([...event.dataTransfer.files], id ?? undefined);
+  };
+  return (
+    <main className="labs" aria-label="Labs" onDropCapture={drop}>
+      <header className="labs-header">
+        {(id !== null || file !== undefined) && (
+          <Button onPress={() => openLabs()}>
+            <Icon name="chevronLeft" /> All labs
+          </Button>
+        )}
+        <h1 ref={heading} tabIndex={-1}>
+          {title}
+        </h1>
+        {file === undefined && <Button onPress={() => void copyLink(place)}>Copy link</Button>}
+        <IconButton label="Close the labs" icon={<Icon name="close" />} onPress={closeLabs} />
+      </header>
+      <StorageNote />
+      {file !== undefined ? (
+        <LabReview key={file} packed={file} />
+      ) : id === null ? (
+        <LabList />
+      ) : (
+        <LabPage key={id} id={id} />
+      )}
+    </main>
+  );
+}

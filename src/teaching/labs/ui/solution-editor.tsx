@@ -1,0 +1,96 @@
+/** The student's code, with the language choice, Reset, Open and Download. */
+
+import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
+import { CodeView, type Place } from "../../../web/editor/code-view.tsx";
+import { errorLinesOf } from "../../../web/editor/error-places.ts";
+import { ErrorText } from "../../../web/editor/error-text.tsx";
+import { useLanguage } from "../../../web/editor/use-language.ts";
+import { saveFile } from "../../../web/shell/save-file.ts";
+import { Button } from "../../../web/widgets/button.tsx";
+import type { LabInfo, LabLanguage } from "../model/results.ts";
+import { LANGUAGES, solutionName } from "./lab-library.ts";
+import { OpenFileButton, replaceDraft } from "./open-file.tsx";
+import { changeProgress, keepDraft } from "./storage.ts";
+
+interface SolutionProps {
+  readonly info: LabInfo;
+  readonly language: LabLanguage;
+  readonly text: string;
+  /** Why this very text could not be checked. */
+  readonly error: string | undefined;
+  /** Why this very text failed, which may name a line. */
+  readonly cause: string | undefined;
+  readonly onCheck: () => void;
+}
+
+export function languagesOf({ starters }: LabInfo): readonly LabLanguage[] {
+  return (Object.keys(LANGUAGES) as LabLanguage[]).filter((language) => starters[language] !== undefined);
+}
+
+function Toolbar({ info, language, text }: Pick<SolutionProps, "info" | "language" | "text">): ReactNode {
+  const starter = info.starters[language] ?? "";
+  const fileName = solutionName(info.id, language);
+  return (
+    <div className="editor-bar">
+      <fieldset className="lab-languages" aria-label="Language">
+        {languagesOf(info).map((one) => (
+          <Button
+            key={one}
+            pressed={one === language}
+            onPress={() => changeProgress(info.id, { language: one })}
+          >
+            {LANGUAGES[one].title}
+          </Button>
+        ))}
+      </fieldset>
+      <Button
+        disabled={text === starter}
+        onPress={() => replaceDraft(info, language, starter, "was reset to the starter")}
+      >
+        Reset
+      </Button>
+      <OpenFileButton label="Open file…" info={info} />
+      <Button onPress={() => saveFile(fileName, new Blob([text], { type: "text/plain" }))}>Download</Button>
+    </div>
+  );
+}
+
+export function SolutionEditor({ info, language, text, error, cause, onCheck }: SolutionProps): ReactNode {
+  const fileName = solutionName(info.id, language);
+  const { language: support, languageStatus } = useLanguage(fileName);
+  const [place, setPlace] = useState<Place>();
+  const problem = error ?? cause;
+  const lines = useMemo(
+    () => (problem === undefined ? [] : errorLinesOf({ fileName, text }, problem)),
+    [fileName, text, problem],
+  );
+  const marks = useMemo(
+    () => lines.flatMap((line) => (line.place?.label.startsWith(`${fileName}:`) ? line.place : [])),
+    [lines, fileName],
+  );
+  const end = useRef<HTMLParagraphElement>(null);
+  useEffect(() => {
+    if (error !== undefined) end.current?.scrollIntoView({ block: "nearest" });
+  }, [error]);
+  return (
+    <section className="lab-editor" aria-label="Your solution">
+      <Toolbar info={info} language={language} text={text} />
+      <CodeView
+        key={fileName}
+        text={text}
+        label={`Code of ${fileName}`}
+        language={support}
+        marks={marks}
+        place={place}
+        onChange={(changed) => changed !== text && keepDraft(info.id, language, changed)}
+        onRun={onCheck}
+      />
+      {(error !== undefined || marks.length > 0) && (
+        <ErrorText lines={lines} goTo={(line) => setPlace({ line })} />
+      )}
+      <p className="editor-note lab-aside" ref={end}>
+        {languageStatus}
+      </p>
+    </section>
+  );
+}

@@ -1,0 +1,111 @@
+/** The picture of a Check: a row for each stage with a square for each seed, and its safety, progress and message budget. */
+
+import type { ReactNode } from "react";
+import { Icon } from "../../../web/widgets/icon.tsx";
+import type { LabFailure, LabInfo, LabProgress, StageResult } from "../model/results.ts";
+
+/** Beyond so many seeds, a square stands for several. */
+const SQUARES_MAX = 20;
+
+interface StageTableProps {
+  readonly info: LabInfo;
+  readonly results: readonly StageResult[];
+  readonly progress: LabProgress | undefined;
+  /** The failed stage whose cause is shown. */
+  readonly selected: string | undefined;
+  readonly onSelect: (stage: string) => void;
+}
+
+function Seeds(props: {
+  readonly seeds: number;
+  readonly passed: number;
+  readonly next: "failed" | "running" | "open";
+}): ReactNode {
+  const { seeds, passed, next } = props;
+  const squares = Math.min(seeds, SQUARES_MAX);
+  const full = Math.floor((passed * squares) / seeds);
+  const label = `${passed} of ${seeds} seeds passed${next === "failed" ? ", then one failed" : ""}`;
+  return (
+    <span className="lab-seeds" role="img" aria-label={label} title={label}>
+      {Array.from({ length: squares }, (_, index) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: a square is its position
+        <i key={index} data-state={index < full ? "passed" : index === full ? next : "open"} />
+      ))}
+    </span>
+  );
+}
+
+/** A stage stops at its first failure, so its other checks are undecided. */
+function Verdict({
+  result,
+  kind,
+}: {
+  readonly result: StageResult | undefined;
+  readonly kind: LabFailure["kind"];
+}): ReactNode {
+  const state = result?.passed ? "passed" : result?.failure?.kind === kind ? "failed" : "undecided";
+  const budget = kind === "budget" ? result?.budget : null;
+  return (
+    <td>
+      <span className="lab-verdict" data-state={state}>
+        {state !== "undecided" && <Icon name={state === "passed" ? "check" : "close"} />}
+        <span className="visually-hidden">{state} </span>
+        {budget ? (
+          <span className="number">
+            {budget.used.toLocaleString("en")} / {budget.allowed.toLocaleString("en")}
+          </span>
+        ) : (
+          state === "undecided" && <span aria-hidden="true">–</span>
+        )}
+      </span>
+    </td>
+  );
+}
+
+export function StageTable({ info, results, progress, selected, onSelect }: StageTableProps): ReactNode {
+  const hasBudget = info.checks.some(({ kind }) => kind === "budget");
+  return (
+    <table className="lab-stages" aria-label="Stages">
+      <thead>
+        <tr>
+          <th>Stage and seeds</th>
+          <th>Safety</th>
+          <th>Progress</th>
+          {hasBudget && (
+            <th title="Used and allowed, on the seed that came closest to its budget">Messages</th>
+          )}
+          <th>Points</th>
+        </tr>
+      </thead>
+      <tbody>
+        {info.stages.map(({ id, title, points, seeds }) => {
+          const result = results.find((one) => one.id === id);
+          const running = result === undefined && progress?.stage === id ? progress : undefined;
+          const hasFailed = result?.passed === false || running?.phase === "shrinking";
+          return (
+            <tr key={id} data-selected={id === selected}>
+              <th scope="row">
+                {result?.failure && progress === undefined ? (
+                  <button type="button" aria-pressed={id === selected} onClick={() => onSelect(id)}>
+                    {title}
+                  </button>
+                ) : (
+                  title
+                )}
+                <Seeds
+                  seeds={seeds}
+                  passed={(result ?? running)?.seedsPassed ?? 0}
+                  next={hasFailed ? "failed" : running ? "running" : "open"}
+                />
+              </th>
+              <Verdict result={result} kind="safety" />
+              <Verdict result={result} kind="progress" />
+              {hasBudget && <Verdict result={result} kind="budget" />}
+              <td className="number">{result === undefined ? points : `${result.earned} / ${points}`}</td>
+            </tr>
+          );
+        })}
+      </tbody>
+    </table>
+  );
+}

@@ -1,0 +1,191 @@
+/**
+ * What the labs keep in this browser (docs/formats.md). Each record has a key of its own, so that two tabs overwrite
+ * each other only in the same record.
+ *
+ * Invariants
+ * - A record that the storage refuses stays in memory and is listed as unsaved.
+ * - A record that cannot be read is set aside before it is overwritten, and is listed until the user discards it.
+ */
+
+import { createStore } from "zustand/vanilla";
+import { readKept, writeKept } from "../../../web/state/kept-text.ts";
+import { isLabResult } from "../host/lab-protocol.ts";
+import type { LabLanguage, LabResult } from "../model/results.ts";
+
+const PREFIX = "mabeam.labs.";
+const SET_ASIDE = "unreadable.";
+const VERSION = 1;
+
+export interface Progress {
+  readonly language: LabLanguage;
+  /** How many are open. */
+  readonly hints: number;
+  readonly best: number | null;
+}
+
+/** The last Check in one language. */
+export interface Checked {
+  /** The solution as it was then, which its failing runs need. */
+  readonly code: string;
+  /** The content hash of the lab file. */
+  readonly lab: string;
+  readonly result: LabResult;
+}
+
+/** A teacher's lab that the user has approved. */
+export interface AddedLab {
+  readonly title: string;
+  readonly summary: string;
+  readonly text: string;
+}
+
+interface Records {
+  readonly draft: { readonly text: string };
+  readonly progress: Progress;
+  readonly checked: Checked;
+  readonly file: AddedLab;
+}
+
+type Kind = keyof Records;
+type Fields = Readonly<Record<string, unknown>>;
+
+const areTexts = (...values: readonly unknown[]): boolean =>
+  values.every((value) => typeof value === "string");
+
+const IS_VALID: Readonly<Record<Kind, (fields: Fields) => boolean>> = {
+  draft: ({ text }) => areTexts(text),
+  progress: ({ language, hints, best }) =>
+    (language === "elixir" || language === "typescript") &&
+    Number.isSafeInteger(hints) &&
+    (hints as number) >= 0 &&
+    (best === null || typeof best === "number"),
+  checked: ({ code, lab, result }) => areTexts(code, lab) && isLabResult(result),
+  file: ({ title, summary, text }) => areTexts(title, summary, text),
+};
+
+/** All keys are without the prefix. */
+export interface Kept {
+  readonly records: Readonly<Record<string, Fields>>;
+  readonly unsaved: readonly string[];
+  /** Texts that are damaged, or of another version. */
+  readonly unreadable: Readonly<Record<string, string>>;
+}
+
+function parse(key: string, text: string): Fields | undefined {
+  try {
+    const fields = JSON.parse(text) as Fields;
+    return fields["version"] === VERSION && IS_VALID[key.split(".")[0] as Kind](fields) ? fields : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function storedKeys(): readonly string[] {
+  try {
+    return Object.keys(localStorage).flatMap((key) =>
+      key.startsWith(PREFIX) ? key.slice(PREFIX.length) : [],
+    );
+  } catch {
+    return [];
+  }
+}
+
+function remove(key: string): void {
+  try {
+    localStorage.removeItem(PREFIX + key);
+  } catch {
+    // Without storage it was never saved.
+  }
+}
+
+export const keptStore = createStore<Kept>(() => ({ records: {}, unsaved: [], unreadable: {} }));
+
+/** Reads the storage again, which another tab may have changed. */
+export function readStorage(): void {
+  const before = keptStore.getState();
+  const records: Record<string, Fields> = {};
+  const unreadable: Record<string, string> = {};
+  for (const key of storedKeys().toSorted()) {
+    const text = readKept(PREFIX + key) ?? "";
+    const fields = parse(key, text);
+    if (fields === undefined) unreadable[key] = text;
+    else records[key] = fields;
+  }
+  for (const key of before.unsaved) records[key] = before.records[key] ?? {};
+  keptStore.setState({ records, unreadable });
+}
+
+export function recordOf<K extends Kind>(kept: Kept, kind: K, name: string): Records[K] | undefined {
+  return kept.records[`${kind}.${name}`] as Records[K] | undefined;
+}
+
+export function namesOf({ records }: Kept, kind: Kind): readonly string[] {
+  return Object.keys(records).flatMap((key) =>
+    key.startsWith(`${kind}.`) ? key.slice(kind.length + 1) : [],
+  );
+}
+
+function write(key: string, text: string): boolean {
+  writeKept(PREFIX + key, text);
+  return readKept(PREFIX + key) === text;
+}
+
+/** Moves an unreadable text out of the way. False if there is no room for that. */
+function setAside(key: string): boolean {
+  const { [key]: text, ...others } = keptStore.getState().unreadable;
+  if (text === undefined) return true;
+  let aside = SET_ASIDE + key;
+  while (Object.hasOwn(others, aside)) aside = SET_ASIDE + aside;
+  if (!write(aside, text)) return false;
+  keptStore.setState({ unreadable: { ...others, [aside]: text } });
+  return true;
+}
+
+export function keep<K extends Kind>(kind: K, name: string, record: Records[K]): void {
+  const key = `${kind}.${name}`;
+  const fields: Fields = Object.fromEntries([["version", VERSION], ...Object.entries(record)]);
+  const isSaved = setAside(key) && write(key, JSON.stringify(fields));
+  keptStore.setState(({ records, unsaved }) => ({
+    records: { ...records, [key]: fields },
+    unsaved: [...unsaved.filter((other) => other !== key), ...(isSaved ? [] : [key])],
+  }));
+}
+
+export function forget(kind: Kind, name: string): void {
+  const key = `${kind}.${name}`;
+  remove(key);
+  keptStore.setState(({ unsaved }) => ({ unsaved: unsaved.filter((other) => other !== key) }));
+  readStorage();
+}
+
+export function discardUnreadable(): void {
+  for (const key of Object.keys(keptStore.getState().unreadable)) remove(key);
+  readStorage();
+}
+
+const NO_PROGRESS: Progress = { language: "elixir", hints: 0, best: null };
+
+/** A lab that has not been opened yet starts in the language of another. */
+export function progressOf(kept: Kept, id: string): Progress {
+  const other = recordOf(kept, "progress", namesOf(kept, "progress").at(-1) ?? "");
+  return recordOf(kept, "progress", id) ?? { ...NO_PROGRESS, ...(other && { language: other.language }) };
+}
+
+export function changeProgress(id: string, change: Partial<Progress>): void {
+  keep("progress", id, { ...progressOf(keptStore.getState(), id), ...change });
+}
+
+/** Also records the language, so that the lab reopens on this draft whatever is chosen in other labs. */
+export function keepDraft(id: string, language: LabLanguage, text: string): void {
+  keep("draft", `${id}.${language}`, { text });
+  if (recordOf(keptStore.getState(), "progress", id)?.language !== language) changeProgress(id, { language });
+}
+
+export function keepResult(id: string, language: LabLanguage, checked: Checked): void {
+  const { best } = progressOf(keptStore.getState(), id);
+  changeProgress(id, { best: Math.max(best ?? 0, checked.result.score) });
+  keep("checked", `${id}.${language}`, checked);
+}
+
+readStorage();
+globalThis.addEventListener?.("storage", readStorage);

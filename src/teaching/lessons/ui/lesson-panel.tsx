@@ -1,0 +1,116 @@
+/**
+ * The lesson panel: the catalogue, or an open lesson. Not modal: the run stays visible and usable.
+ *
+ * Invariants: the focus goes to the panel when it opens and back to where it was when it closes; Escape closes it. The
+ * position in a lesson is kept in the URL and, until the lesson is finished, in local storage.
+ */
+import { type ReactNode, useCallback, useMemo, useState } from "react";
+import { useStore } from "zustand";
+import { uiStore, useUi } from "../../../web/state/hooks.ts";
+import { CATALOGUE, type LessonPlace } from "../../../web/state/lesson-place.ts";
+import { Button, IconButton } from "../../../web/widgets/button.tsx";
+import { Icon } from "../../../web/widgets/icon.tsx";
+import { usePanelFocus } from "../../../web/widgets/panel-focus.ts";
+import type { LessonFacade } from "../host/lesson-facade.ts";
+import type { Language } from "../model/lesson.ts";
+import { LessonContext } from "./lesson-context.ts";
+import { LessonList } from "./lesson-list.tsx";
+import { LessonPlayer } from "./lesson-player.tsx";
+import { LANGUAGE_NAMES, MESSAGES } from "./messages.ts";
+import { CollapseButton } from "./phone-controls.tsx";
+import { progressStore } from "./progress.ts";
+import { languageOfLesson, textIn } from "./text.ts";
+import { type FacadeState, useFacade } from "./use-measured.ts";
+import "./lessons.css";
+import "./verdict.css";
+
+const close = () => uiStore.setState({ lesson: null });
+
+export function LessonPanel() {
+  const language = useStore(progressStore, (state) => state.language);
+  const place = useUi((state) => state.lesson) ?? CATALOGUE;
+  const facade = useFacade();
+  const panel = usePanelFocus(close);
+  const messages = MESSAGES[language];
+  const [isCollapsed, setIsCollapsed] = useState(false);
+  const showAll = (): void => {
+    setIsCollapsed(false);
+    uiStore.setState({ lesson: CATALOGUE });
+  };
+  const size = isCollapsed ? "bar" : place.step === "run" ? "caption" : "full";
+  return (
+    <aside
+      className="lesson"
+      data-size={size}
+      ref={panel}
+      tabIndex={-1}
+      lang={language}
+      aria-label={messages.lessons}
+    >
+      <header className="lesson-header">
+        {place.id === null ? <h2>{messages.lessons}</h2> : <Button onPress={showAll}>{messages.all}</Button>}
+        <LanguageSwitch language={language} label={messages.language} />
+        <CollapseButton language={language} isCollapsed={isCollapsed} onChange={setIsCollapsed} />
+        <IconButton label={messages.close} shortcut="Esc" icon={<Icon name="close" />} onPress={close} />
+      </header>
+      <div className="lesson-body">
+        <Content facade={facade} place={place} language={language} />
+      </div>
+    </aside>
+  );
+}
+
+interface ContentProps {
+  readonly facade: FacadeState;
+  readonly place: LessonPlace;
+  readonly language: Language;
+}
+
+function Content({ facade, place, language }: ContentProps): ReactNode {
+  const messages = MESSAGES[language];
+  if (facade === "fetching" || facade === "failed") return <p role="status">{messages[facade]}</p>;
+  if (place.id === null) return <LessonList facade={facade} language={language} />;
+  return <OpenLesson facade={facade} place={place} language={language} />;
+}
+
+function OpenLesson({ facade, place, language: wanted }: ContentProps & { readonly facade: LessonFacade }) {
+  const lesson = facade.lessons.find(({ id }) => id === place.id);
+  const language = lesson === undefined ? wanted : languageOfLesson(lesson, wanted);
+  const messages = MESSAGES[language];
+  const go = useCallback((change: Partial<LessonPlace>) => {
+    const open = { ...(uiStore.getState().lesson ?? CATALOGUE), ...change };
+    uiStore.setState({ lesson: open });
+    progressStore.setState({ open });
+  }, []);
+  const context = useMemo(
+    () => (lesson === undefined ? null : { lesson, language, messages, place, go }),
+    [lesson, language, messages, place, go],
+  );
+  if (context === null) return <p role="status">{messages.unknown}</p>;
+  return (
+    <LessonContext value={context}>
+      {language === wanted ? null : <p className="lesson-hint">{MESSAGES[wanted].onlyEnglish}</p>}
+      <div className="lesson-content" lang={language}>
+        <p className="lesson-title">{`${messages.lesson} ${context.lesson.number} · ${textIn(context.lesson.title, language)}`}</p>
+        <LessonPlayer key={context.lesson.id} facade={facade} />
+      </div>
+    </LessonContext>
+  );
+}
+
+function LanguageSwitch({ language, label }: { readonly language: Language; readonly label: string }) {
+  return (
+    <select
+      className="lesson-language"
+      aria-label={label}
+      value={language}
+      onChange={(event) => progressStore.setState({ language: event.currentTarget.value as Language })}
+    >
+      {Object.entries(LANGUAGE_NAMES).map(([id, name]) => (
+        <option key={id} value={id}>
+          {name}
+        </option>
+      ))}
+    </select>
+  );
+}

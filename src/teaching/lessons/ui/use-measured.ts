@@ -1,0 +1,62 @@
+/** Hooks that load the lessons, and have pool workers measure the figures of the open one. */
+import { useEffect, useState } from "react";
+import type { LessonFacade, LessonMeasurement } from "../host/lesson-facade.ts";
+import { loadLessons } from "../host/load-lessons.ts";
+import type { Lesson } from "../model/lesson.ts";
+
+export type GradeOf = LessonFacade["grade"];
+
+let loading: Promise<LessonFacade> | undefined;
+
+export type FacadeState = LessonFacade | "fetching" | "failed";
+
+export function useFacade(): FacadeState {
+  const [facade, setFacade] = useState<FacadeState>("fetching");
+  useEffect(() => {
+    let isWanted = true;
+    const show = (state: FacadeState): void => {
+      if (isWanted) setFacade(state);
+    };
+    loading ??= loadLessons();
+    loading.then(show, () => {
+      loading = undefined;
+      show("failed");
+    });
+    return () => {
+      isWanted = false;
+    };
+  }, []);
+  return facade;
+}
+
+export interface Measurement extends LessonMeasurement {
+  readonly error: string | null;
+}
+
+const NOTHING_YET: Measurement = { done: 0, of: 1, figures: null, error: null };
+/** Kept for the life of the page: a lesson measures the same figures each time. */
+const complete = new Map<string, Measurement>();
+
+/** Begins when the lesson runs, so that the answer is there when the run ends. */
+export function useMeasured(facade: LessonFacade, lesson: Lesson, isWanted: boolean): Measurement {
+  const [state, setState] = useState(NOTHING_YET);
+  const known = complete.get(lesson.id);
+  const isNeeded = isWanted && known === undefined;
+  useEffect(() => {
+    if (!isNeeded) return undefined;
+    let isCurrent = true;
+    const show = (progress: LessonMeasurement): void => {
+      const measurement = { ...progress, error: null };
+      if (progress.done === progress.of) complete.set(lesson.id, measurement);
+      if (isCurrent) setState(measurement);
+    };
+    void facade.measure(lesson, show).then((reply) => {
+      if (isCurrent && !reply.ok) setState((before) => ({ ...before, error: reply.error }));
+    });
+    return () => {
+      isCurrent = false;
+      facade.rest();
+    };
+  }, [facade, lesson, isNeeded]);
+  return known ?? state;
+}

@@ -1,0 +1,70 @@
+/** Loads a user's Elixir file or project bundle as a scenario. What it contains decides which kind. */
+
+import { CompileError, type Elixir, loadElixir, policyOf, solutionOf } from "../../elixir/index.ts";
+import { filesOfBundle, type ProjectFile } from "../../elixir/project/bundle.ts";
+import { isTestBundle, whyTooLarge } from "../../elixir/project/files.ts";
+import type { Scenario } from "../../engine/world/scenario.ts";
+import type { UserCode } from "../../host/user-code.ts";
+import type { Solver } from "../../teaching/labs/model/lab.ts";
+import { CodeError, needsItsLab } from "../code-error.ts";
+import { applicationScenario, processNamesOf } from "./application-scenario.ts";
+import { messagesOf } from "./application-views.ts";
+import { elixirPolicyScenario } from "./policy-scenario.ts";
+import { compileTests, testScenario } from "./test-scenario.ts";
+
+/** Its message begins with the place of the first problem: a file of the bundle, and that file's own line. */
+function codeErrorOf({ kind, message, problems: [first] }: CompileError, fileName: string): CodeError {
+  const place = `${first?.file}:${first?.line}: `;
+  const text = kind === "unsupported" ? message : message.replace(place, "");
+  return new CodeError(first?.file ?? fileName, first?.line || undefined, text);
+}
+
+async function withElixir<T>(
+  { fileName, text }: UserCode,
+  use: (elixir: Elixir, files: readonly ProjectFile[]) => T,
+): Promise<T> {
+  const files = filesOfBundle(fileName, text);
+  const size = files.reduce((sum, file) => sum + file.text.length, 0);
+  const problem = whyTooLarge(files.length, size);
+  if (problem !== undefined) throw new CodeError(fileName, undefined, problem);
+  const elixir = await loadElixir();
+  try {
+    return use(elixir, files);
+  } catch (error) {
+    throw error instanceof CompileError ? codeErrorOf(error, fileName) : error;
+  }
+}
+
+/** Rejects with a `CodeError`. */
+export function scenarioOfElixir(code: UserCode): Promise<Scenario> {
+  const { fileName } = code;
+  return withElixir(code, (elixir, files) => {
+    if (isTestBundle(files)) return testScenario(compileTests(elixir, files), fileName);
+    const project = elixir.compileProject(files);
+    const lab = solutionOf(project, fileName)?.lab;
+    if (lab !== undefined) throw new CodeError(fileName, undefined, needsItsLab(lab));
+    const policy = policyOf(project, files);
+    if (policy !== undefined) return elixirPolicyScenario(policy, fileName);
+    return applicationScenario(project, fileName);
+  });
+}
+
+/** A solution, and the lab that it names. `expected` is for the message if it names none. Rejects with a `CodeError`. */
+export function solutionOfElixir(
+  code: UserCode,
+  expected: string,
+): Promise<{ readonly lab: string; readonly solver: Solver }> {
+  return withElixir(code, (elixir, files) => {
+    const project = elixir.compileProject(files);
+    const solution = solutionOf(project, code.fileName);
+    if (solution === undefined)
+      throw new CodeError(
+        code.fileName,
+        undefined,
+        `one module of a solution must have use MABEAM.Lab, id: "${expected}"`,
+      );
+    const loadNotes = project.warnings.map(({ file, line, message }) => `${file}:${line}: ${message}`);
+    const scenario = { ...processNamesOf(project), messages: messagesOf(project.program), loadNotes };
+    return { lab: solution.lab, solver: { ...solution, scenario } };
+  });
+}

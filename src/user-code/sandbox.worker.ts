@@ -1,0 +1,120 @@
+/**
+ * The program of a sandbox (host/sandbox/README.md): loads the user's file, then serves one role as an ordinary worker
+ * would. A sandbox can fetch nothing, so this is built as one script, and the page hands over two more on first use.
+ */
+
+import { expose } from "comlink";
+import { isElixirFile } from "../elixir/project/files.ts";
+import { decodeBytes, ensure } from "../engine/base/index.ts";
+import { fileNameOf } from "../engine/world/attachments.ts";
+import type { Scenario } from "../engine/world/scenario.ts";
+import { CompareHost } from "../host/compare-host.ts";
+import { serveExperiments } from "../host/experiment-host.ts";
+import { loadSimd } from "../host/load-simd.ts";
+import type { Reply } from "../host/protocol.ts";
+import { RunHost } from "../host/run-host.ts";
+import type { ExtraScript, SandboxSignal, SandboxStart, SandboxStatus } from "../host/sandbox/protocol.ts";
+import { serveShard, type Wire } from "../host/shard-server.ts";
+import type { UserCode } from "../host/user-code.ts";
+import { isLabFile } from "../host/user-code.ts";
+import { loadLab, loadSolution } from "../teaching/labs/loader/load-lab.ts";
+import { serveLab } from "../teaching/labs/loader/serve-lab.ts";
+import { checkCode } from "./check.ts";
+import { installScenario } from "./install.ts";
+import { loadCode } from "./load.ts";
+import { startInSandbox } from "./python/in-sandbox.ts";
+import { loadPython } from "./python/load-python.ts";
+
+/** Joins the scripts (tools/code-plugins.mjs). It calls `fetch` before the first `import()` of an extra script's code. */
+declare const linker: { fetch: (name: ExtraScript) => Promise<string> };
+
+const clock = (): number => performance.now();
+
+function wireOf(port: MessagePort): Wire {
+  return {
+    post: (message, transfer) => port.postMessage(message, Array.from(transfer)),
+    listen: (hear) => {
+      port.onmessage = ({ data }: MessageEvent<unknown>) => hear(data);
+    },
+  };
+}
+
+function serve({ role, resources }: SandboxStart, port: MessagePort): void {
+  const loadResource = async (name: string): Promise<Uint8Array> =>
+    ensure(
+      Object.hasOwn(resources, name) ? resources[name] : undefined,
+      "the sandbox was not given this file",
+    );
+  const defer = (callback: () => void, delayMs: number): void => void setTimeout(callback, delayMs);
+  if (role === "simulation") expose(new RunHost({ clock, loadResource, defer }), port);
+  else if (role === "compare") expose(new CompareHost({ clock, loadResource }), port);
+  else if (role === "shard") serveShard({ wire: wireOf(port), nowMs: clock, wireOf });
+  else {
+    const compute = serveExperiments({
+      post: (answer) => port.postMessage(answer),
+      loadResource,
+      nowMs: clock,
+    });
+    port.onmessage = ({ data }) => void compute(data);
+  }
+}
+
+/** The reference of the lab, if the code is a solution. */
+function labOf({ code, resources }: SandboxStart): string | undefined {
+  return Object.keys(resources).find((name) => name !== code && isLabFile(fileNameOf(name)));
+}
+
+function fileOf({ resources }: SandboxStart, reference: string): UserCode {
+  const text = decodeBytes(ensure(resources[reference], "the code is among the resources"));
+  return { fileName: fileNameOf(reference), text };
+}
+
+async function scenarioOf(start: SandboxStart, onBooted: () => void): Promise<Scenario> {
+  const code = fileOf(start, start.code);
+  const lab = labOf(start);
+  if (lab !== undefined) return (await loadSolution(loadLab(fileOf(start, lab)), code)).scenario;
+  if (isElixirFile(code.fileName)) return (await import("./elixir/load-elixir.ts")).scenarioOfElixir(code);
+  // The other roles start only for a run on the screen, whose file has been checked.
+  if (start.python === undefined) return start.role === "simulation" ? checkCode(code) : loadCode(code);
+  const interpreter = await startInSandbox(start.python);
+  onBooted();
+  return loadPython(code, interpreter);
+}
+
+/** Returns the id of what was loaded. */
+async function loadAndServe(start: SandboxStart, port: MessagePort, onBooted: () => void): Promise<string> {
+  if (start.python === undefined && !isElixirFile(fileNameOf(start.code))) onBooted();
+  const lab = labOf(start);
+  if (start.role === "lab")
+    return serveLab(fileOf(start, lab ?? start.code), fileOf(start, start.code), port);
+  const { id } = installScenario(await scenarioOf(start, onBooted), "", lab);
+  void loadSimd();
+  serve(start, port);
+  return id;
+}
+
+self.onmessage = async ({ data: start, ports }: MessageEvent<SandboxStart>) => {
+  self.onmessage = null;
+  const [port, statusPort] = ports as [MessagePort, MessagePort];
+  const report = (status: SandboxStatus): void => statusPort.postMessage(status);
+  self.addEventListener("error", ({ message }) => report({ kind: "failed", message }));
+  let isLoaded = false;
+  const awaited = new Map<ExtraScript, (script: Reply<string>) => void>();
+  statusPort.onmessage = ({ data: signal }: MessageEvent<SandboxSignal>) => {
+    if (signal !== "ping") awaited.get(signal.name)?.(signal.script);
+    // A boot which waits for ever counts as silence.
+    else if (isLoaded) report({ kind: "alive" });
+  };
+  linker.fetch = (name) =>
+    new Promise((resolve, reject) => {
+      awaited.set(name, (script) => (script.ok ? resolve(script.value) : reject(new Error(script.error))));
+      report({ kind: "needs", name });
+    });
+  try {
+    const id = await loadAndServe(start, port, () => report({ kind: "booted" }));
+    isLoaded = true;
+    report({ kind: "loaded", scenario: id });
+  } catch (error) {
+    report({ kind: "failed", message: error instanceof Error ? error.message : String(error) });
+  }
+};
