@@ -18,7 +18,7 @@ import { ByEnvironment } from "./tools/test-order.mjs";
 
 /** The engine: plain TypeScript, without styles, pictures or JSX. */
 const engine =
-  /\/src\/(?!.*\/(ui|view|commands|testkit)\/|elixir\/(index|load|load-tree)\.)(engine|elixir|platform|analysis|features|dev)\/.*(?<!\.test)\.ts$/;
+  /\/src\/(?!.*\/(ui|view|commands|testkit)\/|elixir\/(index|load|load-tree|platform\/.*)\.)(engine|elixir|platform|analysis|features|scenarios|teaching\/(labs|lessons)\/model|dev)\/.*(?<!\.test)\.ts$/;
 
 /** Inlining constants saves about 1 kB and is about 5% faster in Firefox. */
 const optimization = { inlineConst: { mode: "all" } } as const;

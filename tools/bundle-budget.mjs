@@ -8,7 +8,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { optionalParts } from "./chunks.mjs";
-import { root } from "./project.mjs";
+import { topicFolders } from "./topic-folders.mjs";
 
 /** JavaScript of the first load, gzipped. 1 kB = 1000 bytes. */
 export const firstLoadBytesMax = 250_000;
@@ -134,7 +134,7 @@ function weighFolders(assets) {
  * @param {readonly { id: string, bytesMax: number }[]} [parts] the optional ones
  * @returns {{ title: string, bytes: number, bytesMax: number }[]}
  */
-export function budgets(weights, features = readdirSync(join(root, "src/features")), parts = optionalParts) {
+export function budgets(weights, features = [...topicFolders().keys()], parts = optionalParts) {
   /** @param {(weight: Weight) => boolean} isMeant */
   const sum = (isMeant) =>
     weights.filter(isMeant).reduce((total, weight) => total + weight.gzipBytes, 0) ||

@@ -104,7 +104,7 @@ export const catalogLists = [
     file: "lessons/index.ts",
     exported: "LESSONS",
     type: "readonly T[]",
-    item: ["Lesson", "analysis/lessons/lesson.ts"],
+    item: ["Lesson", "teaching/lessons/model/lesson.ts"],
     isKeyed: true,
   },
   {
@@ -113,7 +113,7 @@ export const catalogLists = [
     file: "lessons/measures.ts",
     exported: "MEASURES",
     type: "readonly T[]",
-    item: ["LessonMeasure", "analysis/lessons/lesson.ts"],
+    item: ["LessonMeasure", "teaching/lessons/model/lesson.ts"],
     isLazy: true,
   },
   {

@@ -6,6 +6,8 @@
 //
 // Invariant: the first group that matches takes a module, with all of its imports that no earlier group has taken.
 
+import { topicOf } from "./topic-folders.mjs";
+
 /** @typedef {{ name: string, test?: RegExp, tags?: "$initial"[] }} Group */
 
 /** @param {readonly RegExp[]} patterns */
@@ -42,14 +44,14 @@ export const workerChunks = [
     name: "run",
     test: anyOf(
       /\/src\/platform\/cluster\//,
-      /\/src\/features\/platform\/scenarios\//,
-      /\/src\/features\/platform\/view\/overview-view\./,
+      /\/src\/features\/dashboard\/scenarios\//,
+      /\/src\/features\/dashboard\/view\/overview-view\./,
     ),
   },
   { name: "landing", test: /\/src\/features\/serving\/(feature|view\/overview-extension)\./ },
   { name: "inspector", test: /\/src\/host\/views\/(inspect|why-)/ },
   // Wanted by pool workers only.
-  { name: "experiments", test: /\/src\/analysis\/(campaign|experiments|lessons|compare)\// },
+  { name: "experiments", test: /\/src\/(analysis\/(campaign|experiments|compare)|teaching\/lessons\/model)\// },
   { name: "promql", test: /\/src\/analysis\/promql\// },
 ];
 
@@ -59,7 +61,7 @@ export const workerChunks = [
  */
 export const workerStartFiles = {
   everyRun: ["engine", "runtime"],
-  defaultScenario: ["services", "feature.platform.run", "digits"],
+  defaultScenario: ["services", "feature.dashboard.run", "digits"],
   landing: ["feature.serving.landing"],
 };
 
@@ -74,11 +76,11 @@ export const pageChunks = [
       /\/src\/web\/picture\/(picture|score)\./,
       /\/src\/web\/parts\/(form|form-fields|page|stat-cards|time-series)\./,
       /\/src\/web\/report\/(score-series|use-baselines)\./,
-      /\/src\/web\/pages\/(prediction-slot|stage\/(plane|use-cut-drag)|variables\/variable-values)\./,
+      /\/src\/web\/pages\/(prediction-slot|topology\/(plane|use-cut-drag)|variables\/variable-values)\./,
       /\/src\/(web\/state\/slow-motion|platform\/drawing|engine\/base\/percent|analysis\/cluster\/story-steps)\./,
     ),
   },
-  { name: "overview-page", test: /\/src\/features\/platform\/ui\/overview-page\./ },
+  { name: "overview-page", test: /\/src\/features\/dashboard\/ui\/overview-page\./ },
   { name: "overview-extension", test: /\/src\/features\/serving\/ui\/overview-extension\./ },
   // Small packages that several libraries use. Inside one library's chunk they would make the others load it.
   { name: "vendor-shared", test: /\/node_modules\/(clsx|use-sync-external-store)\// },
@@ -87,7 +89,7 @@ export const pageChunks = [
   // Added as soon as the shell is drawn.
   { name: "strip", test: /\/src\/web\/shell\/(strip-|offers|trouble-)/ },
   { name: "why", test: /\/src\/web\/(widgets\/why-|shell\/(inspector-|why-))/ },
-  { name: "frame", test: /\/src\/web\/(shell\/frame-|teach\/talk-bar)/ },
+  { name: "frame", test: /\/src\/(web\/shell\/frame-|teaching\/class\/ui\/teach\/talk-bar)/ },
 ];
 
 /**
@@ -107,11 +109,11 @@ export const optionalParts = [
   // For ordinary workers. The few modules of src/elixir/ that the page and the views import must stay precached.
   {
     id: "elixir",
-    test: /\/src\/elixir\/(compiler|natives|library)\/|\/src\/elixir-platform\/|\/web-tree-sitter\//,
+    test: /\/src\/elixir\/(compiler|natives|library|platform)\/|\/web-tree-sitter\//,
     bytesMax: 800_000,
   },
   // The screens, and the texts of the built-in labs.
-  { id: "labs", test: /\/src\/web\/labs\/|\/labs\/[^/]+\/(lab|starter)\.\w+\?raw/, bytesMax: 100_000 },
+  { id: "labs", test: /\/src\/teaching\/labs\/ui\/(?!history\/)|\/labs\/[^/]+\/(lab|starter)\.\w+\?raw/, bytesMax: 100_000 },
   { id: "console", test: /\/src\/web\/console\//, bytesMax: 15_000 },
   // Not chunks, but a folder of files (tools/python-plugin.mjs).
   { id: "python", bytesMax: 6_600_000 },
@@ -127,7 +129,7 @@ export const optionalParts = [
 export function chunkFileName({ moduleIds }) {
   const part = optionalParts.find(({ test }) => moduleIds.some((id) => test?.test(id)));
   if (part !== undefined) return `assets/optional.${part.id}.[name]-[hash].js`;
-  const features = new Set(moduleIds.flatMap((id) => /\/src\/features\/([^/]+)\//.exec(id)?.[1] ?? []));
+  const features = new Set(moduleIds.flatMap((id) => topicOf(id) ?? []));
   return features.size === 1
     ? `assets/feature.${[...features][0]}.[name]-[hash].js`
     : "assets/[name]-[hash].js";

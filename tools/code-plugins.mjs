@@ -1,4 +1,5 @@
 // The generated modules that users' code needs in the page: the sandbox's scripts, and the type service's declarations.
+import { topicOf } from "./topic-folders.mjs";
 import { readFileSync } from "node:fs";
 import { createRequire, isBuiltin } from "node:module";
 import { dirname, join } from "node:path";
@@ -32,13 +33,13 @@ const builtInLoaders = new Map([
 
 /** Features whose views show only their own scenarios, on which no user's file can build. */
 const viewsOfBuiltInScenarios = [
-  "agreement",
   "alerts",
-  "load",
-  "market",
+  "auctions",
+  "backpressure",
   "own-tree",
   "pbft",
   "rate-limiting",
+  "replication",
 ];
 
 /**
@@ -49,7 +50,7 @@ const viewsOfBuiltInScenarios = [
 const withoutBuiltInScenarios = {
   name: "without-built-in-scenarios",
   load(id) {
-    if (viewsOfBuiltInScenarios.some((feature) => id.endsWith(`/src/features/${feature}/view/index.ts`)))
+    if (id.endsWith("/view/index.ts") && viewsOfBuiltInScenarios.includes(topicOf(id) ?? ""))
       return "export const VIEWS = {};";
     // The roadmap's jobs always run the built-in platform, and so in ordinary workers.
     if (id.endsWith("/src/features/roadmap/jobs.ts")) return "export const JOB_RUNNER = undefined;";

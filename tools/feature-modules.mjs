@@ -1,4 +1,5 @@
 // Finds the platform modules that a feature's code runs on, by following its imports.
+import { topicFolders } from "./topic-folders.mjs";
 import { readdirSync, readFileSync } from "node:fs";
 import { posix } from "node:path";
 import { root } from "./project.mjs";
@@ -15,7 +16,7 @@ const MODULE = /^src\/platform\/(cluster|[^/]+\/[^/]+)\//;
  * @returns {readonly string[]}
  */
 export function platformModulesOf(feature) {
-  const folder = `src/features/${feature}`;
+  const folder = `src/${topicFolders().get(feature)}`;
   const own = readdirSync(`${root}/${folder}`, { recursive: true, encoding: "utf8" })
     .filter((name) => /(?<!\.test)\.tsx?$/.test(name))
     .map((name) => `${folder}/${name.replaceAll("\\", "/")}`);
@@ -23,7 +24,7 @@ export function platformModulesOf(feature) {
   for (const file of reached)
     for (const [, specifier = ""] of readFileSync(`${root}/${file}`, "utf8").matchAll(IMPORT)) {
       const imported = posix.join(posix.dirname(file), specifier);
-      if (/^src\/(platform|features)\//.test(imported)) reached.add(imported);
+      if (/^src\/(platform|features|scenarios)\//.test(imported)) reached.add(imported);
     }
   return [...new Set([...reached].flatMap((file) => MODULE.exec(file)?.[0] ?? []))].sort();
 }

@@ -22,7 +22,7 @@ import { root } from "./project.mjs";
 const bundlesKeptMax = 8;
 
 /** The starters and the lab itself, as a model for a teacher's own. The solutions beside them stay out. */
-const labFile = /^features[\\/][^\\/]+[\\/]labs[\\/][^\\/]+[\\/](lab\.ts|starter\.(ts|ex))$/;
+const labFile = /^(features|scenarios)[\\/].+[\\/]labs[\\/][^\\/]+[\\/](lab\.ts|starter\.(ts|ex))$/;
 
 const src = join(root, "src");
 const cache = join(root, "node_modules", ".cache", "mabeam-cli");

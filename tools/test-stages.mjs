@@ -2,7 +2,8 @@
 //
 // The long suite has the files named `*.long.test.*`, and every browser spec that `shortSpecs` does not name. Each test is
 // in exactly one of the two suites.
-import { existsSync, readdirSync } from "node:fs";
+import { topicFolders } from "./topic-folders.mjs";
+import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { build, checkBudget, isBuilt } from "./build.mjs";
 import { runSpecs } from "./e2e.mjs";
@@ -78,10 +79,10 @@ export function chooseStages({ long, features }) {
  * @returns {readonly Stage[]}
  */
 function featureStages(feature) {
-  const features = join(root, "src/features");
-  if (!existsSync(join(features, feature, "manifest.ts")))
-    throw new Error(`There is no feature "${feature}". Choose one of: ${readdirSync(features).join(", ")}`);
-  const files = [`src/features/${feature}/`, ...platformModulesOf(feature), ...perScenarioTests];
+  const features = topicFolders();
+  if (!features.has(feature))
+    throw new Error(`There is no feature "${feature}". Choose one of: ${[...features.keys()].join(", ")}`);
+  const files = [`src/${features.get(feature)}/`, ...platformModulesOf(feature), ...perScenarioTests];
   return [[feature, (file) => vitest(file, [...files, ...withoutLong], { MABEAM_FEATURE: feature })]];
 }
 

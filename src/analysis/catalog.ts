@@ -24,7 +24,7 @@ export interface ScenarioEntry extends ScenarioSummary {
   readonly group: ScenarioGroup;
   /** Menus are sorted by it, across all features. The lowest is the default scenario. */
   readonly position: number;
-  /** What it has for pages to show, besides what its manifest provides. A preset provides "platform". */
+  /** What it has for pages to show, besides what its manifest provides. A preset provides "dashboard". */
   readonly provides?: readonly string[];
   /** Parameters that it gets when it is chosen on the page. Links and the command line keep the released defaults. */
   readonly preset?: Parameters;

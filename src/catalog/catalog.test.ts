@@ -1,4 +1,4 @@
-import { readdirSync } from "node:fs";
+import { topicFolders } from "../../tools/topic-folders.mjs";
 import { expect, it } from "vitest";
 import { MANIFESTS } from "./generated/manifests.ts";
 import { SCENARIO_LISTS } from "./generated/scenarios.ts";
@@ -7,7 +7,7 @@ import { findScenario } from "./scenarios.ts";
 import { SUMMARIES } from "./summaries.ts";
 
 it("every feature has a manifest of plain data, named like its folder", () => {
-  expect(MANIFESTS.map(({ id }) => id)).toEqual(readdirSync("src/features").sort());
+  expect(MANIFESTS.map(({ id }) => id)).toEqual([...topicFolders().keys()]);
   expect(JSON.parse(JSON.stringify(MANIFESTS))).toEqual(MANIFESTS);
 });
 

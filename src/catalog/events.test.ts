@@ -67,7 +67,7 @@ describe("the foundation of a node", () => {
 
 /** Every events.ts of the layers that emit, found by its name. */
 const declared = Object.entries(
-  import.meta.glob<Record<string, Catalogue>>("../{engine/otp,platform,features}/**/events.ts", {
+  import.meta.glob<Record<string, Catalogue>>("../{engine/otp,platform,features,scenarios}/**/events.ts", {
     eager: true,
   }),
 );

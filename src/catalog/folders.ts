@@ -1,4 +1,4 @@
-/** Which folders of `features/` a run is made of. Workers use this instead of the manifests, which they do not load. */
+/** Which folders of `features/` and `scenarios/` a run is made of. Workers use this instead of the manifests, which they do not load. */
 
 import { PLATFORM_FEATURE_FOLDERS, SCENARIO_FOLDERS } from "./generated/folders.ts";
 
@@ -15,8 +15,8 @@ export function featureOf(scenario: string): string | undefined {
   return SCENARIO_FOLDERS.get(scenario);
 }
 
-/** The platform first and the scenario's own folder last. A user's scenario or feature has none. */
+/** The dashboard first and the scenario's own folder last. A user's scenario or feature has none. */
 export function foldersOf({ scenario, features }: RunOutline): readonly string[] {
-  const ofPlatform = features && ["platform", ...features.map(({ id }) => PLATFORM_FEATURE_FOLDERS.get(id))];
+  const ofPlatform = features && ["dashboard", ...features.map(({ id }) => PLATFORM_FEATURE_FOLDERS.get(id))];
   return [...new Set([...(ofPlatform ?? []), featureOf(scenario)])].filter((id) => id !== undefined);
 }

@@ -1,6 +1,7 @@
 // Each scenario's hash at every second, with an excerpt that a reviewer can read: the first event of each kind.
 // `npm run golden` rewrites the files; commit a difference only if you know what caused it.
 
+import { topicFolders } from "../../tools/topic-folders.mjs";
 import { createHash } from "node:crypto";
 import { expect, test } from "vitest";
 import { SECOND_US } from "../analysis/run/run.ts";
@@ -33,6 +34,6 @@ test.each(SCENARIO_IDS)("golden trace of %s, seed 42", async (id) => {
     lines.push(`${second}.000000  ──  hash ${run.hash}  ${run.world.events} events, ${domain}`);
   }
   await expect(`${lines.join("\n")}\n`).toMatchFileSnapshot(
-    `../features/${featureOf(id)}/scenarios/${id}.trace.txt`,
+    `../${topicFolders().get(featureOf(id))}/scenarios/${id}.trace.txt`,
   );
 });

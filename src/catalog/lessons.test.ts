@@ -1,6 +1,7 @@
 // Every lesson of the catalog, without a screen: its pick targets and its texts.
 // lessons.long.test.ts measures its figures and plays the counter-examples.
 
+import { topicFolders } from "../../tools/topic-folders.mjs";
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";
@@ -99,7 +100,7 @@ function importedBy(entry: string): readonly string[] {
 it.each(Object.entries(FEATURE_LESSONS))(
   "%s keeps lesson text and simulation code apart",
   async (feature, lessons) => {
-    const folder = `src/features/${feature}/lessons`;
+    const folder = `src/${topicFolders().get(feature)}/lessons`;
     const measures = (await MEASURE_LOADERS[feature]?.()) ?? [];
     expect(measures.map(({ id }) => id).sort()).toEqual(lessons.map(({ id }) => id).sort());
     const forPage = importedBy(`${folder}/index.ts`);

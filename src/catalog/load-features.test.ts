@@ -7,7 +7,7 @@ afterEach(() => vi.restoreAllMocks());
 
 it.each([
   ["", [], []],
-  ["serving+agent-pools", ["serving", "workload"], ["agent-pools", "serving"]],
+  ["serving+agent-pools", ["agent-pools", "serving"], ["agent-pools", "serving"]],
   ["serving+nope", [], undefined],
 ])('with "%s" fetches the folders %j and no others', async (list, folders, ids) => {
   const loaders = Object.keys(FEATURE_LOADERS).map((folder) => [folder, vi.spyOn(FEATURE_LOADERS, folder)]);

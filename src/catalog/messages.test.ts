@@ -1,6 +1,7 @@
 // Every declared event has a sentence that uses only its declared fields. Events are found by the name of their
 // catalogue (`export const …_EVENTS`), so a new feature is covered without a change here.
 
+import { topicFolders } from "../../tools/topic-folders.mjs";
 import { readdirSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { describe, expect, test } from "vitest";
@@ -50,7 +51,7 @@ const features = await Promise.all(
         headlines: Object.assign({}, ...scenarios.map((one) => one.messages?.de?.headlines)),
       },
     };
-    return { id, scenarios, messages, events: await declaredIn(`src/features/${id}`) };
+    return { id, scenarios, messages, events: await declaredIn(`src/${topicFolders().get(id)}`) };
   }),
 );
 const declared: Catalogue = Object.assign({}, platform, ...features.map(({ events }) => events));

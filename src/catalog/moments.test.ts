@@ -1,5 +1,6 @@
 // The claims of moments are checked in each feature's own moments.test.ts.
 
+import { topicFolders } from "../../tools/topic-folders.mjs";
 import { existsSync } from "node:fs";
 import { expect, test } from "vitest";
 import { MANIFESTS } from "./generated/manifests.ts";
@@ -7,7 +8,7 @@ import { MOMENTS } from "./moments.ts";
 
 test("a feature with moments tests them", () => {
   const has = (file: string) =>
-    MANIFESTS.map(({ id }) => id).filter((id) => existsSync(`src/features/${id}/${file}`));
+    MANIFESTS.map(({ id }) => id).filter((id) => existsSync(`src/${topicFolders().get(id)}/${file}`));
   expect(has("moments.test.ts")).toEqual(has("moments.ts"));
 });
 

@@ -10,10 +10,10 @@ export const SUMMARIES: readonly ScenarioEntry[] = MANIFESTS.flatMap(({ scenario
   (a, b) => a.position - b.position,
 );
 
-/** The features that can be added to the platform. */
+/** The features that can be added to the platform. A campaign's seed draws them by position, and `agent-pools` was released last. */
 export const FEATURE_SUMMARIES: readonly FeatureSummary[] = MANIFESTS.flatMap(
   ({ platformFeature }) => platformFeature ?? [],
-);
+).sort((a, b) => Number(a.id === "agent-pools") - Number(b.id === "agent-pools"));
 
 /** What the page opens when the link names nothing. */
 export const DEFAULT_SCENARIO: ScenarioEntry = ensure(SUMMARIES[0], "the catalog has no scenario");

@@ -3,10 +3,11 @@ import type { PlatformFeature } from "../../platform/cluster/index.ts";
 
 export const FEATURE_LOADERS: Readonly<Record<string, () => Promise<PlatformFeature>>> = {
   "agent-memory": async () => (await import("../../features/agent-memory/feature.ts")).FEATURE,
+  "agent-pools": async () => (await import("../../features/agent-pools/feature.ts")).FEATURE,
   "automl": async () => (await import("../../features/automl/feature.ts")).FEATURE,
   "boosting": async () => (await import("../../features/boosting/feature.ts")).FEATURE,
   "classroom": async () => (await import("../../features/classroom/feature.ts")).FEATURE,
-  "economics": async () => (await import("../../features/compute-market/feature.ts")).FEATURE,
+  "compute-market": async () => (await import("../../features/compute-market/feature.ts")).FEATURE,
   "edge": async () => (await import("../../features/edge/feature.ts")).FEATURE,
   "federated": async () => (await import("../../features/federated/feature.ts")).FEATURE,
   "kubernetes": async () => (await import("../../features/kubernetes/feature.ts")).FEATURE,
@@ -15,5 +16,4 @@ export const FEATURE_LOADERS: Readonly<Record<string, () => Promise<PlatformFeat
   "primitives": async () => (await import("../../features/primitives/feature.ts")).FEATURE,
   "security": async () => (await import("../../features/security/feature.ts")).FEATURE,
   "serving": async () => (await import("../../features/serving/feature.ts")).FEATURE,
-  "workload": async () => (await import("../../features/agent-pools/feature.ts")).FEATURE,
 };

@@ -22,7 +22,7 @@ export const manifest = {
       position: 24,
       defaultSpeed: 4,
       opensWith: "agent-memory",
-      provides: ["platform"],
+      provides: ["dashboard"],
       // A large team with good initial values, so that many agents soon try the same changes in vain.
       preset: { nodes: 1, agentsPerNode: 10, trialEveryTasks: 1, learningRate: 0.1, batchSize: 16 },
     },

@@ -3,7 +3,7 @@
 import type { FeatureManifest } from "../../analysis/catalog.ts";
 
 export const manifest = {
-  id: "workload",
+  id: "agent-pools",
   title: "Agent pools",
   platformFeature: {
     id: "agent-pools",
@@ -21,7 +21,7 @@ export const manifest = {
       position: 16,
       defaultSpeed: 1,
       opensWith: "pools",
-      provides: ["platform"],
+      provides: ["dashboard"],
       preset: { jobsPerSecond: 8, swingPercent: 0, firstPoolSize: 1 },
     },
   ],

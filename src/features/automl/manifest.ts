@@ -17,7 +17,7 @@ export const manifest = {
       position: 23,
       defaultSpeed: 2,
       opensWith: "pipelines",
-      provides: ["platform"],
+      provides: ["dashboard"],
       preset: {
         searchStrategy: "evolution",
         randomBaseline: true,

@@ -17,7 +17,7 @@ export const manifest = {
       position: 23.5,
       defaultSpeed: 1,
       opensWith: "boosting",
-      provides: ["platform"],
+      provides: ["dashboard"],
       preset: { levelMs: 400 },
     },
   ],

@@ -3,7 +3,7 @@
 import type { FeatureManifest } from "../../analysis/catalog.ts";
 
 export const manifest = {
-  id: "economics",
+  id: "compute-market",
   title: "Agent economics",
   platformFeature: {
     id: "compute-market",
@@ -22,7 +22,7 @@ export const manifest = {
       defaultSpeed: 1,
       opensWith: "compute-market",
       preset: { incentives: "on" },
-      provides: ["platform"],
+      provides: ["dashboard"],
     },
   ],
   pages: [

@@ -22,7 +22,7 @@ export const manifest = {
       position: 94,
       defaultSpeed: 1,
       opensWith: "devices",
-      provides: ["platform"],
+      provides: ["dashboard"],
       preset: { outages: 0, chargeMilliwatts: 80 },
     },
   ],

@@ -21,7 +21,7 @@ export const manifest = {
       position: 21,
       defaultSpeed: 2,
       opensWith: "federated",
-      provides: ["platform"],
+      provides: ["dashboard"],
       preset: { aggregator: "multi_krum", meanBaseline: true, stragglers: 0, dropoutPercent: 0 },
     },
   ],

@@ -22,7 +22,7 @@ export const manifest = {
       position: 92,
       defaultSpeed: 1,
       opensWith: "pods",
-      provides: ["platform"],
+      provides: ["dashboard"],
       preset: { nodes: 5 },
     },
   ],

@@ -21,7 +21,7 @@ export const manifest = {
       position: 17,
       defaultSpeed: 1,
       opensWith: "ml-sessions",
-      provides: ["platform"],
+      provides: ["dashboard"],
       preset: { demoSessions: 0, warmUpMs: 4_000, trialEveryTasks: 0 },
     },
   ],

@@ -20,7 +20,7 @@ export const manifest = {
       position: 93,
       defaultSpeed: 1,
       opensWith: "regions",
-      provides: ["platform"],
+      provides: ["dashboard"],
       preset: { placement: "virginia_a/ohio_a/oregon_a/virginia_b/ohio_b" },
     },
   ],

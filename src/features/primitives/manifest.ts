@@ -21,7 +21,7 @@ export const manifest = {
       position: 18,
       defaultSpeed: 1,
       opensWith: "primitives",
-      provides: ["platform"],
+      provides: ["dashboard"],
       preset: { tasksPerMinute: 90 },
     },
   ],

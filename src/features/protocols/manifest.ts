@@ -6,7 +6,7 @@ const shared = {
   group: "Agent coordination",
   defaultSpeed: 1,
   opensWith: "coordination",
-  provides: ["platform"],
+  provides: ["dashboard"],
   preset: { protocolSafeguards: true },
 } as const;
 
@@ -51,7 +51,7 @@ export const manifest = {
     {
       id: "coordination",
       title: "Proposals",
-      needs: ["platform"],
+      needs: ["dashboard"],
       hint: "Each proposal with its vote and its messages, and all protocols compared",
       keywords: ["coordination", "coordinator", "protocol", "vote", "quorum", "Byzantine"],
       page: "Decisions",

@@ -21,7 +21,7 @@ export const manifest = {
       position: 96,
       defaultSpeed: 1,
       opensWith: "security",
-      provides: ["platform"],
+      provides: ["dashboard"],
     },
   ],
   pages: [

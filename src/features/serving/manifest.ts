@@ -23,7 +23,7 @@ export const manifest = {
       defaultSpeed: 1,
       opensWith: "serving",
       preset: { canaryTest: "sequential" },
-      provides: ["platform"],
+      provides: ["dashboard"],
     },
   ],
   pages: [

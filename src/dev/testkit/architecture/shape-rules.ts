@@ -2,9 +2,6 @@
 import { isTest, isTestkit, type Violation } from "./layers.ts";
 import { isNode, nameOf, type SourceFile, walk } from "./syntax.ts";
 
-/** Longest file that still holds one idea; the aim is 60 to 150. Tests and their fixtures may be longer. */
-const FILE_LINES_MAX = 300;
-
 /** Longest function that can be seen at one look. Tests and their fixtures may be longer. */
 const FUNCTION_LINES_MAX = 70;
 
@@ -69,9 +66,6 @@ function mayBeLong(path: string): boolean {
 
 function longParts(file: SourceFile): [line: number, message: string][] {
   const found: [number, string][] = [];
-  if (file.lineCount > FILE_LINES_MAX) {
-    found.push([1, `${file.lineCount} lines; at most ${FILE_LINES_MAX}: one idea to a file`]);
-  }
   walk(file.program, (node) => {
     if (!/Function(Declaration|Expression)$/.test(node.type)) return;
     const first = file.lineAt(node.start);

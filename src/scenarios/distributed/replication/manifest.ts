@@ -3,7 +3,7 @@
 import type { FeatureManifest } from "../../../analysis/catalog.ts";
 
 export const manifest = {
-  id: "agreement",
+  id: "replication",
   title: "Replication protocols under partition",
   scenarios: [
     {

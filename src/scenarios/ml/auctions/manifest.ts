@@ -3,7 +3,7 @@
 import type { FeatureManifest } from "../../../analysis/catalog.ts";
 
 export const manifest = {
-  id: "market",
+  id: "auctions",
   title: "Auctions and exchanges",
   scenarios: [
     {

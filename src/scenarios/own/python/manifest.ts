@@ -15,7 +15,7 @@ export const manifest = {
       position: 186,
       defaultSpeed: 1,
       opensWith: "python",
-      provides: ["platform"],
+      provides: ["dashboard"],
     },
     {
       id: "python-objective",

@@ -3,7 +3,7 @@
 import type { FeatureManifest } from "../../../analysis/catalog.ts";
 
 export const manifest = {
-  id: "load",
+  id: "backpressure",
   title: "Load and backpressure",
   scenarios: [
     {

@@ -29,7 +29,7 @@ test("each spotlight finds one element, which holds the drawing pad, and the cra
   const run = new Run({ scenario, seed: LANDING_RUN.seed, parameters, resources: { digits } });
   run.advance(600_000, Number.POSITIVE_INFINITY);
   const assigns = createView("overview").render(run, { playing: false }, {});
-  const { PageComponent } = await FEATURE_PAGES.platform.pages.overview();
+  const { PageComponent } = await FEATURE_PAGES.dashboard.pages.overview();
   const { Extension } = await FEATURE_PAGES.serving.extensions.overview();
   const props = {
     assigns,

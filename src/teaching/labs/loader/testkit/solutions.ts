@@ -23,7 +23,7 @@ interface Mistake {
 
 const EXTENSIONS: Readonly<Record<LabLanguage, string>> = { typescript: "ts", elixir: "ex" };
 const LANGUAGES = Object.keys(EXTENSIONS) as LabLanguage[];
-const MISTAKES = import.meta.glob<readonly Mistake[]>("../../../../features/*/labs/*/solutions/wrong.ts", {
+const MISTAKES = import.meta.glob<readonly Mistake[]>("../../../../{features,scenarios/*}/*/labs/*/solutions/wrong.ts", {
   eager: true,
   import: "default",
 });
@@ -48,7 +48,7 @@ export const startersOf = (entry: LabEntry): TestedSolution[] =>
   LANGUAGES.map((language) => read(entry, "starter", language));
 
 export function mistakesOf(entry: LabEntry): (TestedSolution & Mistake)[] {
-  const mistakes = MISTAKES[`${entry.folder.replace("src/", "../../../")}/solutions/wrong.ts`] ?? [];
+  const mistakes = MISTAKES[`${entry.folder.replace("src/", "../../../../")}/solutions/wrong.ts`] ?? [];
   return mistakes.map((mistake) => {
     const reference = read(entry, "solutions/reference", mistake.language);
     const text = mistake.replace.reduce((source, [old, replacement]) => {
