@@ -9,7 +9,7 @@ import { resolveParameters } from "../engine/world/scenario.ts";
 import { refuseUnknown, wholeNumber } from "./arguments.ts";
 import type { Scenario } from "./define-scenario.ts";
 import { firstOfSeeds, openScenario, orThrow, seededBugsOf } from "./options.ts";
-import { readResources } from "./resources.ts";
+import { readResources } from "../host/node/resources.ts";
 import type { RunOptions } from "./run-scenario.ts";
 
 const SEEDS_MAX = 1_000_000;

@@ -10,7 +10,7 @@ import { resolveTarget, whyImpossible } from "../engine/world/impossible-action.
 import type { Action, InputRecord } from "../engine/world/input.ts";
 import type { Parameters, Scenario } from "../engine/world/scenario.ts";
 import { World } from "../engine/world/world.ts";
-import { readResources } from "./resources.ts";
+import { readResources } from "../host/node/resources.ts";
 
 export const DEFAULT_SEED = 42;
 export const DEFAULT_UNTIL_US = 60_000_000;

@@ -6,7 +6,7 @@ import { Run } from "../analysis/run/run.ts";
 import { optionsFor } from "../dev/testkit/sim/open-run.ts";
 import { whyInConflict } from "../platform/cluster/index.ts";
 import { FEATURE_SUMMARIES } from "./summaries.ts";
-import { installTableReader } from "./table-reader.ts";
+import { installTableReader } from "../host/table-reader.ts";
 
 installTableReader();
 

@@ -19,7 +19,7 @@ export function providedScenario(id: string): Scenario | undefined {
 
 /** Give the parameters of a run that is about to open: the CSV reader and further features are fetched only if they name them. */
 export async function loadScenario(id: string, parameters: Parameters = {}): Promise<Result<Scenario>> {
-  if (parameters["data"]) (await import("./table-reader.ts")).installTableReader();
+  if (parameters["data"]) (await import("../host/table-reader.ts")).installTableReader();
   const scenario =
     providedScenario(id) ??
     (await SCENARIO_LOADERS[featureOf(id) ?? ""]?.())?.find((known) => known.id === id);

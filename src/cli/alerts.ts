@@ -10,10 +10,10 @@ import { outcomesOf } from "../analysis/run/input-outcomes.ts";
 import { SECOND_US } from "../analysis/run/run.ts";
 import { decodeText, err, type Result } from "../engine/base/index.ts";
 import { PROMETHEUS_RULES } from "../platform/cluster/index.ts";
-import { readBytes } from "./files.ts";
-import { startProgress } from "./progress.ts";
+import { readBytes } from "../host/node/files.ts";
+import { startProgress } from "../host/node/progress.ts";
 import { notesOf, openPlan, PLAN_USAGE, planOf, planOptions, type RunPlan } from "./run-plan.ts";
-import { fail, note, parseOptions, type Subcommand } from "./subcommand.ts";
+import { fail, note, parseOptions, type Subcommand } from "../host/node/subcommand.ts";
 
 const USAGE = `usage: mabeam alerts [SCENARIO] [options]
 

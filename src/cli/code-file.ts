@@ -1,7 +1,7 @@
 /** A user's TypeScript or Python file, or Elixir project, on the command line. There is no sandbox here: the file runs with the user's own rights. */
 
 import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
-import { attachText, hasResource, readResource } from "../api/resources.ts";
+import { attachText, hasResource, readResource } from "../host/node/resources.ts";
 import { LABS } from "../catalog/labs.ts";
 import { findScenario } from "../catalog/scenarios.ts";
 import { bundleOf } from "../elixir/project/bundle.ts";
@@ -20,10 +20,10 @@ import { loadCode } from "../user-code/load.ts";
 import { loadPython } from "../user-code/python/load-python.ts";
 import { readProject } from "./elixir-project.ts";
 import { attachEmbedded, attachFile } from "./file-parameters.ts";
-import { namesFolder } from "./files.ts";
+import { namesFolder } from "../host/node/files.ts";
 import { pythonThread } from "./python/python-thread.ts";
 import { parseSettings } from "./settings.ts";
-import { note, type ParsedOptions } from "./subcommand.ts";
+import { note, type ParsedOptions } from "../host/node/subcommand.ts";
 
 const INHERITED = "mabeam:code";
 

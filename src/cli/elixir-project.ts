@@ -13,8 +13,8 @@ import {
   whyTooLarge,
 } from "../elixir/project/files.ts";
 import { decodeBytes, err, ok, type Result } from "../engine/base/index.ts";
-import { isFolder, readBytes, userPath } from "./files.ts";
-import { messageOf } from "./subcommand.ts";
+import { isFolder, readBytes, userPath } from "../host/node/files.ts";
+import { messageOf } from "../host/node/subcommand.ts";
 
 /** A home folder that was named by mistake is refused before it has been searched. */
 const ENTRIES_MAX = 100_000;

@@ -2,8 +2,8 @@
 
 import { writeSync } from "node:fs";
 import { decodeBytes, err, INPUT_LIMITS, ok, type Result } from "../engine/base/index.ts";
-import { readBytes } from "./files.ts";
-import { fail, parseOptions, type Subcommand, wholeNumbers } from "./subcommand.ts";
+import { readBytes } from "../host/node/files.ts";
+import { fail, parseOptions, type Subcommand, wholeNumbers } from "../host/node/subcommand.ts";
 
 const USAGE = `usage: mabeam elixir FILE.exs [--seed N]
        mabeam elixir -e EXPRESSION

@@ -11,9 +11,9 @@ import { ALL_FORMATS } from "../catalog/export-formats.ts";
 import { loadFeatureFormat } from "../catalog/load-format.ts";
 import { err, ok, type Result } from "../engine/base/index.ts";
 import { exportOf } from "../host/run-export.ts";
-import { isFolder, namesFolder, outputFolder, outputPath, userPath } from "./files.ts";
+import { isFolder, namesFolder, outputFolder, outputPath, userPath } from "../host/node/files.ts";
 import { notesOf, openPlan, PLAN_USAGE, planOf, planOptions, runPlan } from "./run-plan.ts";
-import { fail, messageOf, note, type ParsedOptions, parseOptions, type Subcommand } from "./subcommand.ts";
+import { fail, messageOf, note, type ParsedOptions, parseOptions, type Subcommand } from "../host/node/subcommand.ts";
 
 const FORMAT_IDS = ALL_FORMATS.map(({ id }) => id);
 const FORMATS = ALL_FORMATS.map(({ id, opensIn }) => `  ${id.padEnd(24)}${opensIn}`).join("\n");

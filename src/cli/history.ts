@@ -13,9 +13,9 @@ import { err, ok, type Result } from "../engine/base/index.ts";
 import type { Scenario } from "../engine/world/scenario.ts";
 import { askInPage } from "./browser/workers-in-page.ts";
 import type { Judged, JudgeOrder } from "./history.worker.ts";
-import { startProgress } from "./progress.ts";
+import { startProgress } from "../host/node/progress.ts";
 import { notesOf, openPlan, PLAN_USAGE, planOf, planOptions } from "./run-plan.ts";
-import { durationOption, fail, note, noteUnused, parseOptions, type Subcommand } from "./subcommand.ts";
+import { durationOption, fail, note, noteUnused, parseOptions, type Subcommand } from "../host/node/subcommand.ts";
 
 const SCENARIOS_WITH_CLIENTS = SCENARIOS.filter(({ recordsHistory }) => recordsHistory === true);
 const NAMES = SCENARIOS_WITH_CLIENTS.map(({ id }) => id).join(", ");

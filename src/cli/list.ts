@@ -3,7 +3,7 @@
 import type { ScenarioEntry } from "../analysis/catalog.ts";
 import { byTopic, findScenarios, RECOMMENDED } from "../catalog/gallery.ts";
 import { featuresText, listFeatures, listParameters } from "./list-features.ts";
-import { fail, parseOptions, type Subcommand } from "./subcommand.ts";
+import { fail, parseOptions, type Subcommand } from "../host/node/subcommand.ts";
 
 const USAGE = `usage: mabeam list [TEXT] [options]
        mabeam list [SCENARIO] --with A,B [--json]

@@ -30,7 +30,7 @@ import { workerCommand } from "./nats/worker-command.ts";
 import { optimiseCommand } from "./optimise.ts";
 import { runCommand } from "./run.ts";
 import { serveCommand } from "./serve.ts";
-import { fail, messageOf, type Subcommand } from "./subcommand.ts";
+import { fail, messageOf, type Subcommand } from "../host/node/subcommand.ts";
 
 const OF_FEATURES = COMMAND_LISTS.flat();
 

@@ -8,7 +8,7 @@ import { isPython } from "../host/user-code.ts";
 import type { Objective, Point } from "../platform/mabeam/objectives/index.ts";
 import { scenarioOfFile } from "./code-file.ts";
 import type { SamplerResult, SearchResult } from "./optimise-search.ts";
-import { note } from "./subcommand.ts";
+import { note } from "../host/node/subcommand.ts";
 
 /** The problem as a minimisation with the optimum 0, so that the regret of a search is its best value. */
 export interface OwnObjective extends Objective {

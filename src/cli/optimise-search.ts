@@ -11,10 +11,10 @@ import {
   search,
 } from "../platform/mabeam/objectives/index.ts";
 import { FatalCodeError } from "../user-code/code-error.ts";
-import type { NatsServer } from "./nats/options.ts";
+import type { NatsServer } from "../host/node/nats-options.ts";
 import { runOnWorkers } from "./nats/remote.ts";
-import { startProgress } from "./progress.ts";
-import { messageOf } from "./subcommand.ts";
+import { startProgress } from "../host/node/progress.ts";
+import { messageOf } from "../host/node/subcommand.ts";
 
 export interface SearchJob {
   readonly objective: string;

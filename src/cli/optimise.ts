@@ -3,13 +3,13 @@
 import { err, ok, type Result } from "../engine/base/index.ts";
 import { type Found, OBJECTIVES, type Objective, SAMPLERS } from "../platform/mabeam/objectives/index.ts";
 import { isCodeFile } from "./code-file.ts";
-import { outputPath } from "./files.ts";
-import { NATS_OPTIONS, natsServerOf, natsUsage } from "./nats/options.ts";
+import { outputPath } from "../host/node/files.ts";
+import { NATS_OPTIONS, natsServerOf, natsUsage } from "../host/node/nats-options.ts";
 import { writeTrials } from "./optimise-csv.ts";
 import { type OwnObjective, ownObjective, reportOwn } from "./optimise-file.ts";
 import { holdToGates } from "./optimise-gates.ts";
 import { runSearches, type SearchPlan } from "./optimise-search.ts";
-import { fail, noteUnused, parseOptions, type Subcommand, wholeNumbers } from "./subcommand.ts";
+import { fail, noteUnused, parseOptions, type Subcommand, wholeNumbers } from "../host/node/subcommand.ts";
 
 const USAGE = `usage: mabeam optimise [options]
 

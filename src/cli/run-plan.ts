@@ -2,7 +2,7 @@
 
 import type { Outcome } from "../analysis/run/input-outcomes.ts";
 import { Run, type RunOptions } from "../analysis/run/run.ts";
-import { readResources } from "../api/resources.ts";
+import { readResources } from "../host/node/resources.ts";
 import {
   checkSeededBugs,
   DEFAULT_SEED,
@@ -42,10 +42,10 @@ import { featureIdsIn, WITH_PARAMETER } from "../platform/cluster/index.ts";
 import { labIn } from "../teaching/labs/host/lab-files.ts";
 import { isCodeFile, isProjectPath, scenarioOfFile, scenarioOfJournal } from "./code-file.ts";
 import { FILE_OPTIONS } from "./file-parameters.ts";
-import { readBytes } from "./files.ts";
-import { startProgress } from "./progress.ts";
+import { readBytes } from "../host/node/files.ts";
+import { startProgress } from "../host/node/progress.ts";
 import { configure, impliedScenario } from "./settings.ts";
-import { durationOption, type OptionSpec, type ParsedOptions } from "./subcommand.ts";
+import { durationOption, type OptionSpec, type ParsedOptions } from "../host/node/subcommand.ts";
 import { withTreePaths } from "./tree-option.ts";
 
 export interface RunPlan extends RunSetup {

@@ -1,7 +1,7 @@
 /** `run SCENARIO`: one run at full speed; prints its result, as text or JSON. */
 
 import { outcomesOf } from "../analysis/run/input-outcomes.ts";
-import { readResources } from "../api/resources.ts";
+import { readResources } from "../host/node/resources.ts";
 import { reportOf } from "../api/run-report.ts";
 import { isElixirFile } from "../elixir/project/files.ts";
 import { err, ok, type Result } from "../engine/base/index.ts";
@@ -10,7 +10,7 @@ import { tryReading } from "../engine/world/console-errors.ts";
 import { codeIn, ELIXIR_APPLICATION, TESTS_SCENARIO } from "../host/user-code.ts";
 import { labIn } from "../teaching/labs/host/lab-files.ts";
 import { printLog } from "./elixir-log.ts";
-import { withElapsedTime } from "./progress.ts";
+import { withElapsedTime } from "../host/node/progress.ts";
 import {
   impossibleInputs,
   notesOf,
@@ -23,7 +23,7 @@ import {
 } from "./run-plan.ts";
 import { runText } from "./run-text.ts";
 import { runName } from "./settings.ts";
-import { fail, note, type ParsedOptions, parseOptions, type Subcommand } from "./subcommand.ts";
+import { fail, note, type ParsedOptions, parseOptions, type Subcommand } from "../host/node/subcommand.ts";
 import { tableResultLines } from "./summary-text.ts";
 import { chooseByPrefix, runSpread } from "./workers/run-spread.ts";
 

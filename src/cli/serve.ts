@@ -4,7 +4,7 @@ import { resolve } from "node:path";
 import type { ServerExtension } from "../teaching/class/relay/class-site.ts";
 import { loadTool } from "./browser/load-tool.ts";
 import { isCheckout } from "./checkout.ts";
-import { fail, messageOf, parseOptions, type Subcommand, wholeNumbers } from "./subcommand.ts";
+import { fail, messageOf, parseOptions, type Subcommand, wholeNumbers } from "../host/node/subcommand.ts";
 
 const USAGE = `usage: mabeam serve [options]
 

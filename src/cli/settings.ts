@@ -9,7 +9,7 @@ import { CODE_PARAMETER } from "../host/user-code.ts";
 import { featureIdsIn, WITH_PARAMETER } from "../platform/cluster/index.ts";
 import { LAB_PARAMETER, labIn } from "../teaching/labs/host/lab-files.ts";
 import { attachEmbedded, attachSettings, FILE_OPTIONS, fileProblem } from "./file-parameters.ts";
-import { type ParsedOptions, parseNumber } from "./subcommand.ts";
+import { type ParsedOptions, parseNumber } from "../host/node/subcommand.ts";
 
 type Values = ParsedOptions["values"];
 

@@ -2,7 +2,7 @@
 // It is bundled with the sources, takes its job as JSON, and prints one line of JSON.
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import { readResources } from "../../src/api/resources.ts";
+import { readResources } from "../../src/host/node/resources.ts";
 import { openPlan, planOf } from "../../src/cli/run-plan.ts";
 import { readTask } from "../../src/features/boosting/model/task.ts";
 import { readBoosting, readPhase } from "../../src/features/boosting/readings.ts";

@@ -5,7 +5,7 @@
 import { runSeed, type SeedOptions, type SeedOutcome } from "../../analysis/campaign/seed-run.ts";
 import { withSharedCode } from "../../analysis/campaign/shared-code.ts";
 import { type Shrunk, shrink } from "../../analysis/campaign/shrink.ts";
-import { readResources } from "../../api/resources.ts";
+import { readResources } from "../../host/node/resources.ts";
 import { findScenario, withFeaturesOf } from "../../catalog/scenarios.ts";
 import { bugParameters, type CampaignSetup, campaignSetup } from "../../catalog/seeded-bug-setup.ts";
 import { ok, type Result } from "../../engine/base/index.ts";

@@ -2,9 +2,9 @@
 
 import { writeFileSync } from "node:fs";
 import { describeIdle, IdleCheckers } from "../../analysis/campaign/idle-checkers.ts";
-import { natsUsage } from "../nats/options.ts";
-import { startProgress } from "../progress.ts";
-import { fail, noteUnused, parseOptions, type Subcommand } from "../subcommand.ts";
+import { natsUsage } from "../../host/node/nats-options.ts";
+import { startProgress } from "../../host/node/progress.ts";
+import { fail, noteUnused, parseOptions, type Subcommand } from "../../host/node/subcommand.ts";
 import type { Block, SeedReport } from "./block.ts";
 import { proveCatalogue } from "./catalogue.ts";
 import { coverageOf, coverageText, type Drawn } from "./draw.ts";

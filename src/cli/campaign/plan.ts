@@ -11,10 +11,10 @@ import type { Parameters } from "../../engine/world/scenario.ts";
 import { WITH_PARAMETER } from "../../platform/cluster/index.ts";
 import { isCodeFile, isProjectPath, scenarioOfFile } from "../code-file.ts";
 import { attachSettings, FILE_OPTIONS } from "../file-parameters.ts";
-import { outputPath } from "../files.ts";
-import { NATS_OPTIONS, type NatsServer, natsServerOf } from "../nats/options.ts";
+import { outputPath } from "../../host/node/files.ts";
+import { NATS_OPTIONS, type NatsServer, natsServerOf } from "../../host/node/nats-options.ts";
 import { impliedScenario, settingsOf } from "../settings.ts";
-import { durationOption, type ParsedOptions, wholeNumbers } from "../subcommand.ts";
+import { durationOption, type ParsedOptions, wholeNumbers } from "../../host/node/subcommand.ts";
 import { withTreePaths } from "../tree-option.ts";
 import { type Block, setupOf } from "./block.ts";
 

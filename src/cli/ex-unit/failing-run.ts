@@ -1,7 +1,7 @@
 /** Runs a failing seed again as a scenario, for its journal and the list of its shared operations. */
 
 import { Run } from "../../analysis/run/run.ts";
-import { attachText, readResources } from "../../api/resources.ts";
+import { attachText, readResources } from "../../host/node/resources.ts";
 import { type LoggedOperation, OPERATION_EVENT, TEST_EVENTS, type TestSuite } from "../../elixir/index.ts";
 import { assert } from "../../engine/base/index.ts";
 import { type Journal, journalOf } from "../../engine/world/journal.ts";

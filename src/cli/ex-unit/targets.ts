@@ -14,7 +14,7 @@ import {
 } from "../../elixir/project/files.ts";
 import { err, ok, type Result } from "../../engine/base/index.ts";
 import { readProject } from "../elixir-project.ts";
-import { isFolder, userPath } from "../files.ts";
+import { isFolder, userPath } from "../../host/node/files.ts";
 
 interface Choice {
   /** Absolute. */

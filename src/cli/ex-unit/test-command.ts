@@ -1,8 +1,8 @@
 /** `mabeam test`: runs ExUnit tests under many seeded schedules. */
 
 import { SEED_MAX } from "../../engine/world/journal.ts";
-import { namesFolder, outputPath } from "../files.ts";
-import { fail, parseOptions, type Subcommand, wholeNumbers } from "../subcommand.ts";
+import { namesFolder, outputPath } from "../../host/node/files.ts";
+import { fail, parseOptions, type Subcommand, wholeNumbers } from "../../host/node/subcommand.ts";
 import { countOf, failureText, summaryText, type TestResult } from "./report.ts";
 import { targetsOf } from "./targets.ts";
 

@@ -9,7 +9,7 @@ import { nodeIndexOf } from "../../engine/world/input.ts";
 import { journalOf } from "../../engine/world/journal.ts";
 import { loadConsole } from "../../host/load-console.ts";
 import { readLeader, readServer } from "../../platform/foundation/consensus/index.ts";
-import { outputPath } from "../files.ts";
+import { outputPath } from "../../host/node/files.ts";
 import { notesOf, openPlan, PLAN_USAGE, planOf, planOptions, type RunPlan, runPlan } from "../run-plan.ts";
 import { impliedScenario, runName } from "../settings.ts";
 import {
@@ -19,7 +19,7 @@ import {
   type ParsedOptions,
   parseOptions,
   type Subcommand,
-} from "../subcommand.ts";
+} from "../../host/node/subcommand.ts";
 import { readPiped, readTerminal } from "./read-entries.ts";
 import type { Write } from "./session.ts";
 

@@ -5,7 +5,7 @@ import type { Readable, Writable } from "node:stream";
 import { isIncomplete } from "../../analysis/console/incomplete.ts";
 import { nextEntryNumber } from "../../analysis/console/transcript.ts";
 import { consoleRuntime, ENTRY_LENGTH_MAX } from "../../engine/world/console.ts";
-import { readLines } from "../files.ts";
+import { readLines } from "../../host/node/files.ts";
 import type { Session, Write } from "./session.ts";
 
 const TOO_LONG = `an entry may have ${ENTRY_LENGTH_MAX} characters`;

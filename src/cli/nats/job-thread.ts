@@ -2,7 +2,7 @@
 
 import { Worker } from "node:worker_threads";
 import { err, type Result } from "../../engine/base/index.ts";
-import { messageOf } from "../subcommand.ts";
+import { messageOf } from "../../host/node/subcommand.ts";
 import type { JobFiles, RemoteJob } from "./job.ts";
 
 /** Beside the bundle of the program. */

@@ -15,7 +15,7 @@ import {
   type StreamConfig,
 } from "@nats-io/jetstream";
 import { nanos } from "@nats-io/nats-core";
-import { messageOf } from "../subcommand.ts";
+import { messageOf } from "../../host/node/subcommand.ts";
 import type { Connection } from "./connect.ts";
 import { describeStream, SizeLimitError } from "./refusals.ts";
 

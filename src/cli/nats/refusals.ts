@@ -3,7 +3,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { StreamConfig } from "@nats-io/jetstream";
 import { type NatsConnection, PermissionViolationError } from "@nats-io/nats-core";
-import { messageOf } from "../subcommand.ts";
+import { messageOf } from "../../host/node/subcommand.ts";
 
 /** A refusal may pass: a full queue drains, and a cluster elects a new leader for a stream. */
 export const REFUSED_FOR_MS = 6_000;

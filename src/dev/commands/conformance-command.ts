@@ -1,8 +1,8 @@
 /** `conformance`: scenarios as JSON lines on standard input, traces as JSON lines on standard output. */
 
 import { once } from "node:events";
-import { readLines } from "../../cli/files.ts";
-import { fail, parseOptions, type Subcommand } from "../../cli/subcommand.ts";
+import { readLines } from "../../host/node/files.ts";
+import { fail, parseOptions, type Subcommand } from "../../host/node/subcommand.ts";
 import { answerLine } from "./conformance.ts";
 
 const USAGE = `usage: mabeam conformance < scenarios.jsonl

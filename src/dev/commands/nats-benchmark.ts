@@ -4,7 +4,7 @@ import type { Block, BlockReport } from "../../cli/campaign/block.ts";
 import { employ } from "../../cli/campaign/thread-pool.ts";
 import { handOut } from "../../cli/nats/hand-out.ts";
 import { VERSION } from "../../cli/nats/job.ts";
-import type { NatsServer } from "../../cli/nats/options.ts";
+import type { NatsServer } from "../../host/node/nats-options.ts";
 import { startWorker } from "../../cli/nats/take-jobs.ts";
 import { quantileOf } from "./bench/statistics.ts";
 

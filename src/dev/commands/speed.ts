@@ -6,10 +6,10 @@
  */
 
 import type { Run } from "../../analysis/run/run.ts";
-import { startProgress } from "../../cli/progress.ts";
+import { startProgress } from "../../host/node/progress.ts";
 import { openPlan, planOf } from "../../cli/run-plan.ts";
 import { runName } from "../../cli/settings.ts";
-import { fail, parseOptions, type Subcommand } from "../../cli/subcommand.ts";
+import { fail, parseOptions, type Subcommand } from "../../host/node/subcommand.ts";
 import { quantileOf } from "./bench/statistics.ts";
 
 const USAGE = `usage: mabeam speed SCENARIO [options]

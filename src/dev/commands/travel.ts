@@ -7,10 +7,10 @@ import { Run } from "../../analysis/run/run.ts";
 import { BUDGET_BYTES } from "../../analysis/timeline/recorder.ts";
 import type { Target } from "../../analysis/timeline/target.ts";
 import { Timeline } from "../../analysis/timeline/timeline.ts";
-import { readResources } from "../../api/resources.ts";
+import { readResources } from "../../host/node/resources.ts";
 import { findScenario } from "../../catalog/scenarios.ts";
 import { isCodeFile, isProjectPath, scenarioOfFile } from "../../cli/code-file.ts";
-import { startProgress } from "../../cli/progress.ts";
+import { startProgress } from "../../host/node/progress.ts";
 import { type Configured, configure, impliedScenario } from "../../cli/settings.ts";
 import {
   durationOption,
@@ -19,7 +19,7 @@ import {
   parseOptions,
   type Subcommand,
   wholeNumbers,
-} from "../../cli/subcommand.ts";
+} from "../../host/node/subcommand.ts";
 import { createPrng } from "../../engine/base/index.ts";
 import type { InputRecord } from "../../engine/world/input.ts";
 import { SEED_MAX } from "../../engine/world/journal.ts";

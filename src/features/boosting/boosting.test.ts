@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
-import { installTableReader } from "../../catalog/table-reader.ts";
+import { installTableReader } from "../../host/table-reader.ts";
 import { optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
 import { createPrng, ok } from "../../engine/base/index.ts";
 import { scriptOf } from "../../engine/world/fault-script.ts";

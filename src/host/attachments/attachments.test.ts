@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { attachText, readResources } from "../../api/resources.ts";
+import { attachText, readResources } from "../node/resources.ts";
 import { ALL_ACTIONS } from "../../catalog/actions.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { INPUT_LIMITS } from "../../engine/base/index.ts";

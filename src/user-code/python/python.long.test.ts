@@ -4,7 +4,7 @@ import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, describe, expect, it, type MockInstance, vi } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
-import { readResources } from "../../api/resources.ts";
+import { readResources } from "../../host/node/resources.ts";
 import { resolveParameters } from "../../engine/world/scenario.ts";
 import { startInterpreter } from "./interpreter.ts";
 import { loadPython } from "./load-python.ts";

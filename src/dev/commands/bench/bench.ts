@@ -1,6 +1,6 @@
 /** `bench`: operations per second of each benchmark case in Node and browsers, beside the BEAM on the same machine. */
 
-import { fail, type Subcommand } from "../../../cli/subcommand.ts";
+import { fail, type Subcommand } from "../../../host/node/subcommand.ts";
 import { type Beam, startBeam } from "./beam.ts";
 import { browserEngine } from "./browser-engine.ts";
 import type { Engine } from "./engine.ts";

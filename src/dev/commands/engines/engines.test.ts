@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { readResources } from "../../../api/resources.ts";
+import { readResources } from "../../../host/node/resources.ts";
 import { SCENARIOS } from "../../../catalog/scenarios.ts";
-import { parseOptions } from "../../../cli/subcommand.ts";
+import { parseOptions } from "../../../host/node/subcommand.ts";
 import { compare, type EngineOutcome, renderComparison } from "./comparison.ts";
 import { planOf } from "./engines.ts";
 import { perform, type RunAnswer } from "./perform.ts";

@@ -1,13 +1,13 @@
 /** `engines`: the same runs in Node, Chromium, Firefox and WebKit; their hashes must be the same. */
 
-import { withElapsedTime } from "../../../cli/progress.ts";
+import { withElapsedTime } from "../../../host/node/progress.ts";
 import {
   fail,
   type ParsedOptions,
   parseOptions,
   type Subcommand,
   wholeNumbers,
-} from "../../../cli/subcommand.ts";
+} from "../../../host/node/subcommand.ts";
 import { err, ok, type Result } from "../../../engine/base/index.ts";
 import { type Comparison, compare, type EngineOutcome, renderComparison } from "./comparison.ts";
 import type { RunAnswer } from "./perform.ts";

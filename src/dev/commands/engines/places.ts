@@ -1,7 +1,7 @@
 /** The engines that runs are compared in: this Node process, and browsers. */
 
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { readResources } from "../../../api/resources.ts";
+import { readResources } from "../../../host/node/resources.ts";
 import {
   BROWSER_NAMES,
   type BrowserName,

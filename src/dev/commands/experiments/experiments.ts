@@ -6,7 +6,7 @@ import { findScenario } from "../../../catalog/scenarios.ts";
 import { findSeededBug, SEEDED_BUGS } from "../../../catalog/seeded-bugs.ts";
 import { askInPage } from "../../../cli/browser/workers-in-page.ts";
 import { startExperimentThread, watchProcess } from "../../../cli/experiments/threads.ts";
-import { withElapsedTime } from "../../../cli/progress.ts";
+import { withElapsedTime } from "../../../host/node/progress.ts";
 import { configure, impliedScenario } from "../../../cli/settings.ts";
 import {
   durationOption,
@@ -16,7 +16,7 @@ import {
   parseOptions,
   type Subcommand,
   wholeNumbers,
-} from "../../../cli/subcommand.ts";
+} from "../../../host/node/subcommand.ts";
 import { err, ok, type Result } from "../../../engine/base/index.ts";
 import { WITH_PARAMETER } from "../../../platform/cluster/index.ts";
 import type { PoolAnswer, PoolOrder } from "./pool.worker.ts";

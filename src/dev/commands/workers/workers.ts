@@ -2,10 +2,10 @@
 
 import { availableParallelism } from "node:os";
 import { withSharedCode } from "../../../analysis/campaign/shared-code.ts";
-import { readResources } from "../../../api/resources.ts";
+import { readResources } from "../../../host/node/resources.ts";
 import { findScenario, SCENARIOS } from "../../../catalog/scenarios.ts";
 import { askInPage } from "../../../cli/browser/workers-in-page.ts";
-import { startProgress, withElapsedTime } from "../../../cli/progress.ts";
+import { startProgress, withElapsedTime } from "../../../host/node/progress.ts";
 import { parseSettings } from "../../../cli/settings.ts";
 import {
   durationOption,
@@ -15,7 +15,7 @@ import {
   parseOptions,
   type Subcommand,
   wholeNumbers,
-} from "../../../cli/subcommand.ts";
+} from "../../../host/node/subcommand.ts";
 import { ok, type Result } from "../../../engine/base/index.ts";
 import { SEED_MAX } from "../../../engine/world/journal.ts";
 import { resolveParameters, type Scenario } from "../../../engine/world/scenario.ts";

@@ -1,6 +1,6 @@
 /** `predict MODEL FILE`: the rows of a CSV file with a model's predictions. */
 
-import { fail, note, type ParsedOptions, parseOptions, type Subcommand } from "../../../cli/subcommand.ts";
+import { fail, note, type ParsedOptions, parseOptions, type Subcommand } from "../../../host/node/subcommand.ts";
 import { err, ok, type Result } from "../../../engine/base/index.ts";
 import type { NewFileOptions } from "../../../platform/mabeam/tables/index.ts";
 import { MODEL_BYTES_MAX } from "../model-file/model-file.ts";

@@ -14,9 +14,9 @@ import { dirname, join } from "node:path";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { createGunzip } from "node:zlib";
-import { hasResource, readResource } from "../../../api/resources.ts";
-import { outputPath, userPath } from "../../../cli/files.ts";
-import { messageOf } from "../../../cli/subcommand.ts";
+import { hasResource, readResource } from "../../../host/node/resources.ts";
+import { outputPath, userPath } from "../../../host/node/files.ts";
+import { messageOf } from "../../../host/node/subcommand.ts";
 import { err, ok, type Result } from "../../../engine/base/index.ts";
 
 const STANDARD_INPUT = "-";

@@ -1,7 +1,7 @@
 /** Runs a training to its end, and shows its progress on standard error. */
 
 import type { Run } from "../../../analysis/run/run.ts";
-import { startLine } from "../../../cli/progress.ts";
+import { startLine } from "../../../host/node/progress.ts";
 import type { BoostingReading } from "../readings.ts";
 import { progressText, runToEnd } from "../run-to-end.ts";
 

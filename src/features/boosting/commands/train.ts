@@ -3,11 +3,11 @@
 import { basename } from "node:path";
 import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
 import { type Run, SECOND_US } from "../../../analysis/run/run.ts";
-import { attachText } from "../../../api/resources.ts";
+import { attachText } from "../../../host/node/resources.ts";
 import { loadFeatureFormat } from "../../../catalog/load-format.ts";
 import { notesOf, openPlan, planOf, type RunPlan } from "../../../cli/run-plan.ts";
 import { parseSettings } from "../../../cli/settings.ts";
-import { fail, note, type ParsedOptions, parseOptions, type Subcommand } from "../../../cli/subcommand.ts";
+import { fail, note, type ParsedOptions, parseOptions, type Subcommand } from "../../../host/node/subcommand.ts";
 import {
   ATTACHMENT_BYTES_MAX,
   decodeBytes,

@@ -2,7 +2,7 @@
 
 import { findScenario } from "../../../catalog/scenarios.ts";
 import { parseSettings } from "../../../cli/settings.ts";
-import { fail, parseOptions, type Subcommand } from "../../../cli/subcommand.ts";
+import { fail, parseOptions, type Subcommand } from "../../../host/node/subcommand.ts";
 import { resolveParameters } from "../../../engine/world/scenario.ts";
 import { manifestsOf, PLACEHOLDER_IMAGE } from "../manifests.ts";
 import { settingsOf } from "../model/settings.ts";

@@ -1,8 +1,8 @@
 /** `roadmap`: measures the roadmap's success criteria on the platform at one stage. */
 
 import { availableParallelism } from "node:os";
-import { NATS_OPTIONS, natsServerOf, natsUsage } from "../../../cli/nats/options.ts";
-import { fail, noteUnused, parseOptions, type Subcommand, wholeNumbers } from "../../../cli/subcommand.ts";
+import { NATS_OPTIONS, natsServerOf, natsUsage } from "../../../host/node/nats-options.ts";
+import { fail, noteUnused, parseOptions, type Subcommand, wholeNumbers } from "../../../host/node/subcommand.ts";
 import { ensure } from "../../../engine/base/index.ts";
 import { LAST_STAGE } from "../../../platform/cluster/index.ts";
 import { evaluate, planJobs } from "../measure/evaluate.ts";

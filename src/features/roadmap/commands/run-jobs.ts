@@ -2,10 +2,10 @@
 
 import type { JobOutcome } from "../../../analysis/experiments/order.ts";
 import { startExperimentThread } from "../../../cli/experiments/threads.ts";
-import type { NatsServer } from "../../../cli/nats/options.ts";
+import type { NatsServer } from "../../../host/node/nats-options.ts";
 import { runOnWorkers } from "../../../cli/nats/remote.ts";
-import { startProgress } from "../../../cli/progress.ts";
-import { note } from "../../../cli/subcommand.ts";
+import { startProgress } from "../../../host/node/progress.ts";
+import { note } from "../../../host/node/subcommand.ts";
 import { createExperimentPool } from "../../../host/experiment-pool.ts";
 import type { Readings } from "../criteria/criterion.ts";
 import { jobKey, type Results } from "../measure/evaluate.ts";

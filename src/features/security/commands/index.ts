@@ -2,9 +2,9 @@
 
 import { writeFileSync } from "node:fs";
 import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
-import { outputPath, readBytes } from "../../../cli/files.ts";
+import { outputPath, readBytes } from "../../../host/node/files.ts";
 import { notesOf, openPlan, PLAN_USAGE, planOf, planOptions, runPlan } from "../../../cli/run-plan.ts";
-import { fail, note, parseOptions, type Subcommand } from "../../../cli/subcommand.ts";
+import { fail, note, parseOptions, type Subcommand } from "../../../host/node/subcommand.ts";
 import { decodeBytes } from "../../../engine/base/index.ts";
 import {
   AUDIT_FILE_BYTES_MAX,

@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
-import { attachText } from "../../../api/resources.ts";
+import { attachText } from "../../../host/node/resources.ts";
 import { inputsOfPlan, targetCheck } from "../../../api/run-setup.ts";
 import { ALL_ACTIONS } from "../../../catalog/actions.ts";
 import { INPUT_LIMITS } from "../../../engine/base/index.ts";

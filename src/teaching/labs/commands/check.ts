@@ -1,9 +1,9 @@
 /** `mabeam lab check`: checks one solution, and prints its score. */
 
 import { existsSync, writeFileSync } from "node:fs";
-import { isFolder, outputPath, userPath } from "../../../cli/files.ts";
-import { startLine } from "../../../cli/progress.ts";
-import { fail, note, type ParsedOptions } from "../../../cli/subcommand.ts";
+import { isFolder, outputPath, userPath } from "../../../host/node/files.ts";
+import { startLine } from "../../../host/node/progress.ts";
+import { fail, note, type ParsedOptions } from "../../../host/node/subcommand.ts";
 import type { StageResult } from "../model/results.ts";
 import { type Checking, checkConfined, journalText } from "./check-confined.ts";
 import { printable } from "./printable.ts";

@@ -1,7 +1,7 @@
 /** `mabeam lab list` and `mabeam lab show`. */
 
 import { LABS } from "../../../catalog/labs.ts";
-import { fail, type ParsedOptions, wholeNumbers } from "../../../cli/subcommand.ts";
+import { fail, type ParsedOptions, wholeNumbers } from "../../../host/node/subcommand.ts";
 import type { LabInfo, LabLanguage } from "../model/results.ts";
 import { starterPaths } from "./open-lab.ts";
 

@@ -7,7 +7,7 @@ import {
   parseOptions,
   type Subcommand,
   wholeNumbers,
-} from "../../../cli/subcommand.ts";
+} from "../../../host/node/subcommand.ts";
 import { ok, type Result } from "../../../engine/base/index.ts";
 import { SEED_MAX } from "../../../engine/world/journal.ts";
 import { check } from "./check.ts";

@@ -1,6 +1,6 @@
 /** A solution or a lab as a file. */
 
-import { readBytes } from "../../../cli/files.ts";
+import { readBytes } from "../../../host/node/files.ts";
 import { decodeText, ok, type Result } from "../../../engine/base/index.ts";
 import { fileNameOf } from "../../../engine/world/attachments.ts";
 import { attachmentOf } from "../../../host/attachments/reference.ts";

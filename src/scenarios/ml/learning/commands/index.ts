@@ -5,9 +5,9 @@
  */
 
 import { Run } from "../../../../analysis/run/run.ts";
-import { readResources } from "../../../../api/resources.ts";
+import { readResources } from "../../../../host/node/resources.ts";
 import { findScenario } from "../../../../catalog/scenarios.ts";
-import { startProgress } from "../../../../cli/progress.ts";
+import { startProgress } from "../../../../host/node/progress.ts";
 import { type Configured, configure, impliedScenario } from "../../../../cli/settings.ts";
 import {
   durationOption,
@@ -16,7 +16,7 @@ import {
   parseOptions,
   type Subcommand,
   wholeNumbers,
-} from "../../../../cli/subcommand.ts";
+} from "../../../../host/node/subcommand.ts";
 import { SEED_MAX } from "../../../../engine/world/journal.ts";
 import { type Parameters, resolveParameters } from "../../../../engine/world/scenario.ts";
 import { readVariables, variableOf } from "../../../../platform/mabeam/variables/index.ts";

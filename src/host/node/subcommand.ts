@@ -1,8 +1,8 @@
 /** The interface of a CLI subcommand, and option parsing. */
 
 import { parseArgs } from "node:util";
-import { parseDuration } from "../api/run-setup.ts";
-import { err, nearestName, ok, type Result } from "../engine/base/index.ts";
+import { parseDuration } from "../../api/run-setup.ts";
+import { err, nearestName, ok, type Result } from "../../engine/base/index.ts";
 
 export interface Subcommand {
   readonly name: string;

@@ -1,8 +1,8 @@
 /** The command-line options for a NATS server. Invariant: no message made here contains a password or token. */
 
 import { err, ok, type Result } from "../../engine/base/index.ts";
-import { readBytes } from "../files.ts";
-import type { ParsedOptions } from "../subcommand.ts";
+import { readBytes } from "./files.ts";
+import type { ParsedOptions } from "./subcommand.ts";
 
 /** Each with the environment variable that stands in for it, as in the `nats` command. */
 const FILES = {

@@ -5,10 +5,10 @@
 
 import { readFileSync } from "node:fs";
 import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
-import { installTableReader } from "../catalog/table-reader.ts";
-import { contentHashOf, isReference, resourceNamesOf } from "../engine/world/attachments.ts";
-import type { Parameters, Resources, Scenario } from "../engine/world/scenario.ts";
-import { attachmentOf } from "../host/attachments/reference.ts";
+import { installTableReader } from "../table-reader.ts";
+import { contentHashOf, isReference, resourceNamesOf } from "../../engine/world/attachments.ts";
+import type { Parameters, Resources, Scenario } from "../../engine/world/scenario.ts";
+import { attachmentOf } from "../attachments/reference.ts";
 
 /** Paths below src/. */
 const FILES: Readonly<Record<string, string>> = {

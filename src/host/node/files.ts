@@ -14,7 +14,7 @@ import {
 } from "node:fs";
 import { dirname, join, resolve, sep } from "node:path";
 import { TextDecoder } from "node:util";
-import { decodeBytes, err, ok, type Result, tooManyBytes, utf16Of } from "../engine/base/index.ts";
+import { decodeBytes, err, ok, type Result, tooManyBytes, utf16Of } from "../../engine/base/index.ts";
 import { messageOf } from "./subcommand.ts";
 
 const CHUNK_BYTES = 65_536;
