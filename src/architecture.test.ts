@@ -1,10 +1,11 @@
 /**
- * The rules of the codebase: who may import what, what deterministic code may not use, how long a file may be. The
+ * The rules of the codebase: who may import what, what deterministic code may not use, how long a function may be. The
  * table below is the one place where the layers are written down; docs/ARCHITECTURE.md explains them.
  */
 
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
+import { topicFolders } from "../tools/topic-folders.mjs";
 import { MANIFESTS } from "./catalog/generated/manifests.ts";
 import { checkTree, renderViolation } from "./dev/testkit/architecture/check-tree.ts";
 import type { Architecture, Layer } from "./dev/testkit/architecture/layers.ts";
@@ -17,6 +18,19 @@ const toOtp = ["base", "numeric", "kernel", "otp"];
 const engine = [...toOtp, "world"];
 const platform = [...engine, "foundation", "mabeam", "tables", "security", "cluster", "drawing"];
 const analysis = [...platform, "analysis", "promql"];
+const models = [...analysis, "teaching model"];
+const belowCli = [
+  ...models,
+  "catalog",
+  "host",
+  "node host",
+  "api",
+  "user code",
+  "elixir loader",
+  "elixir files",
+];
+/** A standalone scenario has the shape and the rules of a feature. */
+const topic = "(features|scenarios/[^/]+)/[^/]+";
 const screen = ["qr", "react", "react-aria-components", "react-dom", "recharts", "zustand"];
 
 const editor = [
@@ -43,6 +57,12 @@ const architecture: Architecture = {
     ),
     // The page reads and writes bundles without loading the compiler.
     "elixir files": layer("elixir/project/(bundle|files)\\.ts$", []),
+    "platform console": layer(
+      "elixir/platform/index\\.ts$",
+      [...analysis, "elixir", "elixir loader", "elixir platform"],
+      [],
+    ),
+    "elixir platform": layer("elixir/platform/", [...analysis, "elixir"]),
     elixir: layer("elixir/", [...engine, "elixir files"]),
     // The phones of a live class load it too, without the rest of the platform.
     drawing: layer("platform/drawing\\.ts$", []),
@@ -59,75 +79,65 @@ const architecture: Architecture = {
       npm: ["@lezer/common", "@prometheus-io/lezer-promql", "re2js", "yaml"],
     },
     analysis: layer("analysis/", platform),
-    "platform console": layer(
-      "elixir-platform/index\\.ts$",
-      [...analysis, "elixir", "elixir loader", "elixir platform"],
-      [],
-    ),
-    "elixir platform": layer("elixir-platform/", [...analysis, "elixir"]),
+    "teaching model": layer("teaching/(labs|lessons)/model/", analysis),
     "feature ui": layer(
-      "features/[^/]+/ui/",
-      [...analysis, "feature", "feature view", "host", "web", "elixir files"],
+      `${topic}/ui/`,
+      [...models, "feature", "feature view", "host", "web", "elixir files"],
       screen,
     ),
-    "feature view": layer("features/[^/]+/view/", [...analysis, "feature", "host"], []),
+    "feature view": layer(`${topic}/view/`, [...models, "feature", "host"], []),
     "feature commands": layer(
-      "features/[^/]+/commands/",
-      [...analysis, "feature", "catalog", "host", "api", "cli"],
+      `${topic}/commands/`,
+      [...analysis, "feature", "host", "node host"],
       ["node:*"],
     ),
     // Nothing but tests may import a solution, so none reaches the page or the package.
-    "lab solution": layer("features/[^/]+/labs/[^/]+/solutions/", [], ["mabeam-live"]),
+    "lab solution": layer(`${topic}/labs/[^/]+/solutions/`, [], ["mabeam-live"]),
     // These are read as text, and the loader of users' code keeps them deterministic.
-    lab: layer("features/[^/]+/labs/", [], ["mabeam-live"]),
-    feature: layer("features/", analysis),
+    lab: layer(`${topic}/labs/`, [], ["mabeam-live"]),
+    feature: layer(`${topic}/`, models),
     // The page must not reach the command line through the catalog.
-    "command catalog": layer("catalog/generated/commands\\.ts", ["feature commands", "cli"], []),
+    "command catalog": layer("catalog/generated/commands\\.ts", ["feature commands", "node host"], []),
     catalog: layer(
       "catalog/",
-      [...analysis, "feature", "feature view", "feature ui", "lab", "host", "web"],
+      [...models, "feature", "feature view", "feature ui", "lab", "host", "web"],
       [],
     ),
+    "node host": layer("host/node/", [...analysis, "host"], ["node:*"]),
     host: layer(
-      "host/",
-      [...analysis, "catalog", "platform console", "elixir loader", "elixir files"],
+      "(teaching/[^/]+/)?host/",
+      [...models, "catalog", "platform console", "elixir loader", "elixir files"],
       ["comlink", "fflate", "@noble/hashes", "valibot", "virtual:*"],
     ),
-    class: layer("class/", [], []),
-    join: layer("join/", ["class", "drawing"], []),
-    web: layer("web/", [...analysis, "catalog", "host", "class", "elixir files"], [...screen, ...editor]),
-    dev: layer("dev/", [...analysis, "feature"]),
-    api: layer(
-      "(api/|index\\.ts$)",
-      [...analysis, "feature", "catalog", "host"],
-      ["node:fs", "node:worker_threads"],
+    class: layer("teaching/class/model/", [], []),
+    phone: layer("teaching/class/phone/", ["class", "drawing"], []),
+    web: layer(
+      "(web|teaching/[^/]+/ui)/",
+      [...models, "catalog", "host", "class", "elixir files"],
+      [...screen, ...editor],
     ),
-    code: layer(
-      "code/",
-      [...analysis, "feature", "catalog", "host", "api", "elixir loader", "elixir files"],
+    api: layer("(api/|index\\.ts$)", [...models, "catalog", "host", "node host"], []),
+    "user code": layer(
+      "(user-code|teaching/labs/loader)/",
+      [...models, "catalog", "host", "api", "elixir loader", "elixir files"],
       ["@lezer/*", "comlink", "sucrase"],
     ),
-    cli: layer(
-      "cli/",
-      [
-        ...analysis,
-        "catalog",
-        "command catalog",
-        "host",
-        "dev",
-        "api",
-        "code",
-        "class",
-        "elixir loader",
-        "elixir files",
-      ],
-      ["node:*", "@nats-io/*", "valibot", "ws"],
-    ),
+    cli: {
+      ...layer(
+        "(cli|teaching/[^/]+/(commands|relay))/",
+        [...belowCli, "command catalog", "class"],
+        ["node:*", "@nats-io/*", "valibot", "ws"],
+      ),
+      lazyImports: ["dev commands"],
+    },
+    "dev commands": layer("dev/commands/", [...belowCli, "cli", "dev"], ["node:*"]),
+    dev: layer("dev/", analysis),
   },
-  modules:
-    /^src\/(engine\/(base|numeric|kernel|otp)|platform\/cluster|platform\/[^/]+\/[^/]+|features\/[^/]+)\//,
+  modules: new RegExp(
+    `^src/(engine/(base|numeric|kernel|otp)|platform/cluster|platform/[^/]+/[^/]+|${topic})/`,
+  ),
   catalog: /^src\/catalog\//,
-  packages: Object.fromEntries(MANIFESTS.map(({ id, npm = [] }) => [`src/features/${id}/`, npm])),
+  packages: Object.fromEntries(MANIFESTS.map(({ id, npm = [] }) => [`src/${topicFolders().get(id)}/`, npm])),
   entryPoints: [
     "src/web/app/main.tsx",
     "src/teaching/class/phone/main.ts",
@@ -179,8 +189,8 @@ const cleanTree: Readonly<Record<string, string>> = {
   "src/engine/kernel/clock.test.ts": `import { it } from "vitest";\nimport { clock } from "./clock.ts";\nit("x", () => clock);`,
   "src/cli/main.ts": `// Main.\nimport "../engine/kernel/index.ts";\nimport "../catalog/all.ts";`,
   "src/catalog/all.ts": `// All.\nimport "../features/serving/index.ts";`,
-  "src/scenarios/ml/auctions/index.ts": `// Index.\nexport { a } from "./auction.ts";`,
-  "src/scenarios/ml/auctions/auction.ts": "// Auction.\nexport const a = 1;",
+  "src/features/market/index.ts": `// Index.\nexport { a } from "./auction.ts";`,
+  "src/features/market/auction.ts": "// Auction.\nexport const a = 1;",
   "src/features/serving/index.ts": `// Index.\nimport { a } from "../market/index.ts";\nexport const b = a;`,
   "src/dev/testkit/setup.ts": "// Setup.\nexport {};",
 };
@@ -229,7 +239,18 @@ describe("the checker", () => {
     ["layers", "src/host/views.ts", `import "../features/market/index.ts";`],
     ["layers", "src/engine/world/world.ts", `import "../../platform/foundation/consensus/index.ts";`],
     ["layers", "src/catalog/more.ts", `import "./generated/commands.ts";`],
-    ["layers", "src/scenarios/ml/auctions/auction.ts", `import "./commands/index.ts";\nexport const a = 1;`],
+    ["layers", "src/features/market/auction.ts", `import "./commands/index.ts";\nexport const a = 1;`],
+    ["layers", "src/api/more.ts", `import "../features/market/index.ts";`],
+    ["layers", "src/user-code/more.ts", `import "../scenarios/own/python/index.ts";`],
+    ["layers", "src/teaching/labs/ui/more.ts", `import "../../../features/market/index.ts";`],
+    ["layers", "src/analysis/campaign.ts", `import "../teaching/lessons/model/lesson.ts";`],
+    ["layers", "src/features/market/commands/index.ts", `import "../../../cli/main.ts";`],
+    ["layers", "src/scenarios/ml/learning/commands/index.ts", `import "../../../../catalog/all.ts";`],
+    ["layers", "src/host/node/more.ts", `import "../../catalog/all.ts";`],
+    ["layers", "src/cli/more.ts", `import "../dev/commands/raft.ts";`],
+    ["layers", "src/cli/more.ts", `import("../dev/bench/index.ts");`],
+    ["layers", "src/web/more.ts", `import("../dev/commands/raft.ts");`],
+    ["entry-points", "src/scenarios/ml/studies/more.ts", `import "../learning/manifest.ts";`],
     ["re-export", "src/engine/kernel/index.ts", `export { assert } from "../base/index.ts";`],
     ["npm", "src/engine/kernel/clock.ts", `import { a } from "lodash";\nexport const clock = a;`],
     ["npm", "src/engine/kernel/clock.ts", `import { a } from "node:fs";\nexport const clock = a;`],
@@ -251,10 +272,7 @@ describe("the checker", () => {
   it("allows a package in the feature that declares it, and in no other", () => {
     const code = `// Bids.\nimport "lodash";`;
     const sources = new Map(["market", "serving"].map((id) => [`src/features/${id}/bids.ts`, code]));
-    const found = checkTree(
-      { ...architecture, packages: { "src/scenarios/ml/auctions/": ["lodash"] } },
-      sources,
-    );
+    const found = checkTree({ ...architecture, packages: { "src/features/market/": ["lodash"] } }, sources);
     expect(found.map(({ rule, path }) => `${rule} ${path}`)).toEqual(["npm src/features/serving/bids.ts"]);
   });
 
@@ -317,7 +335,7 @@ describe("the checker", () => {
 
   it("finds modules that know each other, also where no two files do", () => {
     const changes = {
-      "src/scenarios/ml/auctions/auction.ts": `// Auction.\nimport { c } from "../serving/index.ts";\nexport const a = c;`,
+      "src/features/market/auction.ts": `// Auction.\nimport { c } from "../serving/index.ts";\nexport const a = c;`,
       "src/features/serving/index.ts": `// Index.\nexport { b } from "./b.ts";\nexport { c } from "./c.ts";`,
       "src/features/serving/b.ts": "// B.\nexport const b = 1;",
       "src/features/serving/c.ts": `// C.\nexport const c = 1;`,
@@ -325,7 +343,7 @@ describe("the checker", () => {
     expect(violationsWith(changes)).toEqual([]);
     const tied = `// Server.\nimport { d } from "../market/index.ts";\nexport const b = d;`;
     const found = violationsWith({ ...changes, "src/features/serving/b.ts": tied });
-    expect(found).toContain("module-cycles src/scenarios/ml/auctions/");
+    expect(found).toContain("module-cycles src/features/market/");
   });
 
   it("lets two files name each other's types", () => {
@@ -398,7 +416,6 @@ describe("the checker", () => {
 
   const lines = (count: number) => Array.from({ length: count }, (_, line) => `x(${line});`).join("\n");
   it.each([
-    ["length", inKernel(lines(300))],
     ["length", inKernel(`const long = () => {\n${lines(70)}\n};`)],
     ["length", inKernel(`class C { method() {\n${lines(70)}\n} }`)],
     ["header", { "src/engine/kernel/clock.ts": "export const clock = 1;\n// Too late." }],
@@ -409,8 +426,8 @@ describe("the checker", () => {
     expect(violationsWith(changes)).toEqual([`${rule} src/engine/kernel/clock.ts`]);
   });
 
-  it("allows a file of 300 lines and a function of 70", () => {
-    expect(violationsWith(inKernel(lines(298)))).toEqual([]);
+  it("allows a long file, and a function of 70 lines", () => {
+    expect(violationsWith(inKernel(lines(1000)))).toEqual([]);
     expect(violationsWith(inKernel(`const long = () => {\n${lines(68)}\n};`))).toEqual([]);
   });
 

@@ -131,7 +131,7 @@ export const catalogLists = [
     file: "commands/index.ts",
     exported: "COMMANDS",
     type: "readonly T[]",
-    item: ["Subcommand", "cli/subcommand.ts"],
+    item: ["FeatureCommand", "host/node/feature-command.ts"],
   },
   {
     output: "export-formats.ts",

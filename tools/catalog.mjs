@@ -1,12 +1,13 @@
 // `npm run catalog`: writes src/catalog/generated/ from the folders in src/features/ and src/scenarios/.
 //
 // The lists are files, not `import.meta.glob`, because tests and the package load the source without Vite.
-import { foldersIn, topicFolders } from "./topic-folders.mjs";
+
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { catalogLists } from "./catalog-lists.mjs";
 import { root } from "./project.mjs";
+import { foldersIn, topicFolders } from "./topic-folders.mjs";
 
 export const generatedFolder = join(root, "src/catalog/generated");
 const folders = topicFolders();
@@ -44,7 +45,7 @@ async function renderLabs(features) {
   const labs = features.flatMap((feature) => {
     const parent = fileOf(feature, "labs");
     return (existsSync(parent) ? foldersIn(`${folders.get(feature)}/labs`) : []).map((path) => {
-const id = basename(path);
+      const id = basename(path);
       const text = readFileSync(join(parent, id, "lab.ts"), "utf8");
       const head = LAB_HEAD.exec(text);
       if (head?.[1] !== id)

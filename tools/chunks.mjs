@@ -51,7 +51,10 @@ export const workerChunks = [
   { name: "landing", test: /\/src\/features\/serving\/(feature|view\/overview-extension)\./ },
   { name: "inspector", test: /\/src\/host\/views\/(inspect|why-)/ },
   // Wanted by pool workers only.
-  { name: "experiments", test: /\/src\/(analysis\/(campaign|experiments|compare)|teaching\/lessons\/model)\// },
+  {
+    name: "experiments",
+    test: /\/src\/(analysis\/(campaign|experiments|compare)|teaching\/lessons\/model)\//,
+  },
   { name: "promql", test: /\/src\/analysis\/promql\// },
 ];
 
@@ -113,7 +116,11 @@ export const optionalParts = [
     bytesMax: 800_000,
   },
   // The screens, and the texts of the built-in labs.
-  { id: "labs", test: /\/src\/teaching\/labs\/ui\/(?!history\/)|\/labs\/[^/]+\/(lab|starter)\.\w+\?raw/, bytesMax: 100_000 },
+  {
+    id: "labs",
+    test: /\/src\/teaching\/labs\/ui\/(?!history\/)|\/labs\/[^/]+\/(lab|starter)\.\w+\?raw/,
+    bytesMax: 100_000,
+  },
   { id: "console", test: /\/src\/web\/console\//, bytesMax: 15_000 },
   // Not chunks, but a folder of files (tools/python-plugin.mjs).
   { id: "python", bytesMax: 6_600_000 },

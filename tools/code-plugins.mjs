@@ -1,11 +1,12 @@
 // The generated modules that users' code needs in the page: the sandbox's scripts, and the type service's declarations.
-import { topicOf } from "./topic-folders.mjs";
+
 import { readFileSync } from "node:fs";
 import { createRequire, isBuiltin } from "node:module";
 import { dirname, join } from "node:path";
 import { assembled } from "./assembly-plugin.mjs";
 import { apiDeclarations } from "./declarations.mjs";
 import { root } from "./project.mjs";
+import { topicOf } from "./topic-folders.mjs";
 
 /**
  * @param {string} id

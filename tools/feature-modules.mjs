@@ -1,8 +1,9 @@
 // Finds the platform modules that a feature's code runs on, by following its imports.
-import { topicFolders } from "./topic-folders.mjs";
+
 import { readdirSync, readFileSync } from "node:fs";
 import { posix } from "node:path";
 import { root } from "./project.mjs";
+import { topicFolders } from "./topic-folders.mjs";
 
 /** Imports and re-exports, static or dynamic. Those of types alone bring no behaviour. */
 const IMPORT = /(?:^(?:import|export) (?!type )[^;]*?from |\bimport\()"(\.[^"]*\.tsx?)"/gm;

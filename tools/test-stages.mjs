@@ -2,7 +2,7 @@
 //
 // The long suite has the files named `*.long.test.*`, and every browser spec that `shortSpecs` does not name. Each test is
 // in exactly one of the two suites.
-import { topicFolders } from "./topic-folders.mjs";
+
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { build, checkBudget, isBuilt } from "./build.mjs";
@@ -12,6 +12,7 @@ import { platformModulesOf } from "./feature-modules.mjs";
 import { installed, root, run } from "./project.mjs";
 import { pathWithTestPrograms } from "./test-programs.mjs";
 import { countPlaywright, countStage, countVitest, readReport } from "./test-report.mjs";
+import { topicFolders } from "./topic-folders.mjs";
 
 /** @typedef {import("./test-report.mjs").Count} Count */
 /** @typedef {readonly [name: string, run: (reportFile: string) => Promise<Count>]} Stage */

@@ -1,9 +1,9 @@
 /** Public API: the built-in multi-agent platform with the user's features and voting policy. */
 
+import { platformPreset } from "../catalog/builders/platform.ts";
 import { FEATURE_SUMMARIES } from "../catalog/summaries.ts";
 import { nearestName } from "../engine/base/index.ts";
 import { resolveParameters } from "../engine/world/scenario.ts";
-import { platformPreset } from "../features/dashboard/index.ts";
 import { adaptScenario, type PlatformFeature, votingPolicyModule } from "../platform/cluster/index.ts";
 import { refuseUnknown } from "./arguments.ts";
 import type { Checker } from "./define-checker.ts";

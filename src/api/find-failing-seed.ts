@@ -6,10 +6,10 @@ import { ensure } from "../engine/base/index.ts";
 import { planOfInputs } from "../engine/world/faults/plan.ts";
 import { writePlan } from "../engine/world/faults/plan-text.ts";
 import { resolveParameters } from "../engine/world/scenario.ts";
+import { readResources } from "../host/node/resources.ts";
 import { refuseUnknown, wholeNumber } from "./arguments.ts";
 import type { Scenario } from "./define-scenario.ts";
 import { firstOfSeeds, openScenario, orThrow, seededBugsOf } from "./options.ts";
-import { readResources } from "../host/node/resources.ts";
 import type { RunOptions } from "./run-scenario.ts";
 
 const SEEDS_MAX = 1_000_000;

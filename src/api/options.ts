@@ -8,9 +8,10 @@ import type { InputRecord } from "../engine/world/input.ts";
 import { parseSeed } from "../engine/world/journal.ts";
 import { type Parameters, resolveParameters, type Scenario } from "../engine/world/scenario.ts";
 import { loadSimd } from "../host/load-simd.ts";
+import { parseDuration } from "../host/node/duration.ts";
 import { readResources } from "../host/node/resources.ts";
 import type { RunOptions } from "./run-scenario.ts";
-import { checkSeededBugs, DEFAULT_SEED, DEFAULT_UNTIL_US, inputsOfPlan, parseDuration } from "./run-setup.ts";
+import { checkSeededBugs, DEFAULT_SEED, DEFAULT_UNTIL_US, inputsOfPlan } from "./run-setup.ts";
 
 export function orThrow<T>(result: Result<T>, prefix = ""): T {
   if (!result.ok) throw new Error(prefix + result.error);

@@ -4,9 +4,9 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { Run } from "../analysis/run/run.ts";
 import { optionsFor } from "../dev/testkit/sim/open-run.ts";
+import { installTableReader } from "../host/table-reader.ts";
 import { whyInConflict } from "../platform/cluster/index.ts";
 import { FEATURE_SUMMARIES } from "./summaries.ts";
-import { installTableReader } from "../host/table-reader.ts";
 
 installTableReader();
 

@@ -1,7 +1,8 @@
 // The glossary: no word belongs to two terms, and the pieces of a sentence concatenate back to it.
+
 import { describe, expect, it } from "vitest";
 import { createFinder, formsOf } from "../analysis/glossary/find-terms.ts";
-import { LANGUAGES } from "../teaching/lessons/model/lesson.ts";
+import { LANGUAGES } from "../analysis/narration/language.ts";
 import { GLOSSARY } from "./glossary.ts";
 
 describe.each(LANGUAGES)("in %s", (language) => {

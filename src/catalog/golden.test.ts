@@ -1,9 +1,9 @@
 // Each scenario's hash at every second, with an excerpt that a reviewer can read: the first event of each kind.
 // `npm run golden` rewrites the files; commit a difference only if you know what caused it.
 
-import { topicFolders } from "../../tools/topic-folders.mjs";
 import { createHash } from "node:crypto";
 import { expect, test } from "vitest";
+import { topicFolders } from "../../tools/topic-folders.mjs";
 import { SECOND_US } from "../analysis/run/run.ts";
 import { openRun } from "../dev/testkit/sim/open-run.ts";
 import { SCENARIO_IDS } from "../dev/testkit/sim/under-test.ts";

@@ -3,11 +3,11 @@
 // the others are measured at their own seed only.
 
 import { expect, it } from "vitest";
+import type { FigureValue } from "../analysis/experiments/order.ts";
 import { todaysShare } from "../dev/testkit/rotation.ts";
 import { isInside, measureAt, measureOf, outsideBands, play } from "../dev/testkit/sim/measure-lesson.ts";
 import { stateFigures } from "../teaching/lessons/model/figures.ts";
 import { grade } from "../teaching/lessons/model/grade.ts";
-import type { FigureValue } from "../teaching/lessons/model/lesson.ts";
 import { LESSONS } from "./lessons.ts";
 
 const ROTATED = LESSONS.filter(({ number }) => number >= 21);

@@ -1,13 +1,14 @@
 // Every lesson of the catalog, without a screen: its pick targets and its texts.
 // lessons.long.test.ts measures its figures and plays the counter-examples.
 
-import { topicFolders } from "../../tools/topic-folders.mjs";
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";
+import { topicFolders } from "../../tools/topic-folders.mjs";
+import { LANGUAGES } from "../analysis/narration/language.ts";
 import { measureOf, play } from "../dev/testkit/sim/measure-lesson.ts";
 import { findProcess } from "../engine/world/find-process.ts";
-import { LANGUAGES, type Text } from "../teaching/lessons/model/lesson.ts";
+import type { Text } from "../teaching/lessons/model/lesson.ts";
 import { pathsOf } from "../teaching/lessons/model/paths.ts";
 import { MEASURE_LOADERS } from "./generated/lesson-measures.ts";
 import { FEATURE_LESSONS } from "./generated/lessons.ts";

@@ -1,10 +1,10 @@
 // Every declared event has a sentence that uses only its declared fields. Events are found by the name of their
 // catalogue (`export const …_EVENTS`), so a new feature is covered without a change here.
 
-import { topicFolders } from "../../tools/topic-folders.mjs";
 import { readdirSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { describe, expect, test } from "vitest";
+import { topicFolders } from "../../tools/topic-folders.mjs";
 import { PLATFORM_MESSAGES } from "../analysis/narration/english/index.ts";
 import { GERMAN } from "../analysis/narration/german/index.ts";
 import { LEVELS } from "../analysis/narration/language.ts";

@@ -1,8 +1,8 @@
 // The claims of moments are checked in each feature's own moments.test.ts.
 
-import { topicFolders } from "../../tools/topic-folders.mjs";
 import { existsSync } from "node:fs";
 import { expect, test } from "vitest";
+import { topicFolders } from "../../tools/topic-folders.mjs";
 import { MANIFESTS } from "./generated/manifests.ts";
 import { MOMENTS } from "./moments.ts";
 

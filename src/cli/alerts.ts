@@ -9,11 +9,12 @@ import { DEFAULT_VERSION, PROMETHEUS_VERSIONS, type PrometheusVersion } from "..
 import { outcomesOf } from "../analysis/run/input-outcomes.ts";
 import { SECOND_US } from "../analysis/run/run.ts";
 import { decodeText, err, type Result } from "../engine/base/index.ts";
-import { PROMETHEUS_RULES } from "../platform/cluster/index.ts";
 import { readBytes } from "../host/node/files.ts";
 import { startProgress } from "../host/node/progress.ts";
-import { notesOf, openPlan, PLAN_USAGE, planOf, planOptions, type RunPlan } from "./run-plan.ts";
+import { PLAN_USAGE, type RunPlan } from "../host/node/run-options.ts";
 import { fail, note, parseOptions, type Subcommand } from "../host/node/subcommand.ts";
+import { PROMETHEUS_RULES } from "../platform/cluster/index.ts";
+import { notesOf, openPlan, planOf, planOptions } from "./run-plan.ts";
 
 const USAGE = `usage: mabeam alerts [SCENARIO] [options]
 

@@ -1,7 +1,6 @@
 /** A user's TypeScript or Python file, or Elixir project, on the command line. There is no sandbox here: the file runs with the user's own rights. */
 
 import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
-import { attachText, hasResource, readResource } from "../host/node/resources.ts";
 import { LABS } from "../catalog/labs.ts";
 import { findScenario } from "../catalog/scenarios.ts";
 import { bundleOf } from "../elixir/project/bundle.ts";
@@ -10,6 +9,10 @@ import { decodeBytes, err, ok, type Result } from "../engine/base/index.ts";
 import { fileNameOf } from "../engine/world/attachments.ts";
 import type { Journal } from "../engine/world/journal.ts";
 import type { Scenario } from "../engine/world/scenario.ts";
+import { namesFolder } from "../host/node/files.ts";
+import { attachText, hasResource, readResource } from "../host/node/resources.ts";
+import { parseSettings } from "../host/node/run-options.ts";
+import { note, type ParsedOptions } from "../host/node/subcommand.ts";
 import { codeIn, isPython, type UserCode } from "../host/user-code.ts";
 import { LAB_PARAMETER, labFileName, labIdIn, labIn } from "../teaching/labs/host/lab-files.ts";
 import { loadLab, loadSolution } from "../teaching/labs/loader/load-lab.ts";
@@ -20,10 +23,7 @@ import { loadCode } from "../user-code/load.ts";
 import { loadPython } from "../user-code/python/load-python.ts";
 import { readProject } from "./elixir-project.ts";
 import { attachEmbedded, attachFile } from "./file-parameters.ts";
-import { namesFolder } from "../host/node/files.ts";
 import { pythonThread } from "./python/python-thread.ts";
-import { parseSettings } from "./settings.ts";
-import { note, type ParsedOptions } from "../host/node/subcommand.ts";
 
 const INHERITED = "mabeam:code";
 

@@ -10,10 +10,18 @@ import type { Run } from "../analysis/run/run.ts";
 import { ALL_FORMATS } from "../catalog/export-formats.ts";
 import { loadFeatureFormat } from "../catalog/load-format.ts";
 import { err, ok, type Result } from "../engine/base/index.ts";
-import { exportOf } from "../host/run-export.ts";
 import { isFolder, namesFolder, outputFolder, outputPath, userPath } from "../host/node/files.ts";
-import { notesOf, openPlan, PLAN_USAGE, planOf, planOptions, runPlan } from "./run-plan.ts";
-import { fail, messageOf, note, type ParsedOptions, parseOptions, type Subcommand } from "../host/node/subcommand.ts";
+import { PLAN_USAGE } from "../host/node/run-options.ts";
+import {
+  fail,
+  messageOf,
+  note,
+  type ParsedOptions,
+  parseOptions,
+  type Subcommand,
+} from "../host/node/subcommand.ts";
+import { exportOf } from "../host/run-export.ts";
+import { notesOf, openPlan, planOf, planOptions, runPlan } from "./run-plan.ts";
 
 const FORMAT_IDS = ALL_FORMATS.map(({ id }) => id);
 const FORMATS = ALL_FORMATS.map(({ id, opensIn }) => `  ${id.padEnd(24)}${opensIn}`).join("\n");

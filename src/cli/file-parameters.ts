@@ -1,10 +1,10 @@
 /** File parameters on the command line: paths become references, and a journal's embedded files are unpacked. */
 
-import { attachText, hasResource, readResources } from "../host/node/resources.ts";
 import { ATTACHMENT_BYTES_MAX, decodeBytes, err, ok, type Result } from "../engine/base/index.ts";
 import { type Attachments, fileNameOf, isReference } from "../engine/world/attachments.ts";
 import type { Parameters, Scenario } from "../engine/world/scenario.ts";
 import { readBytes } from "../host/node/files.ts";
+import { attachText, hasResource, readResources } from "../host/node/resources.ts";
 import { attachTree } from "./tree-option.ts";
 
 /** Options that set the parameter of their name, which is a file or describes one, each with the scenario that it implies. */

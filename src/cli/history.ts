@@ -11,11 +11,19 @@ import { outcomesOf } from "../analysis/run/input-outcomes.ts";
 import { SCENARIOS } from "../catalog/scenarios.ts";
 import { err, ok, type Result } from "../engine/base/index.ts";
 import type { Scenario } from "../engine/world/scenario.ts";
+import { startProgress } from "../host/node/progress.ts";
+import { PLAN_USAGE } from "../host/node/run-options.ts";
+import {
+  durationOption,
+  fail,
+  note,
+  noteUnused,
+  parseOptions,
+  type Subcommand,
+} from "../host/node/subcommand.ts";
 import { askInPage } from "./browser/workers-in-page.ts";
 import type { Judged, JudgeOrder } from "./history.worker.ts";
-import { startProgress } from "../host/node/progress.ts";
-import { notesOf, openPlan, PLAN_USAGE, planOf, planOptions } from "./run-plan.ts";
-import { durationOption, fail, note, noteUnused, parseOptions, type Subcommand } from "../host/node/subcommand.ts";
+import { notesOf, openPlan, planOf, planOptions } from "./run-plan.ts";
 
 const SCENARIOS_WITH_CLIENTS = SCENARIOS.filter(({ recordsHistory }) => recordsHistory === true);
 const NAMES = SCENARIOS_WITH_CLIENTS.map(({ id }) => id).join(", ");

@@ -3,9 +3,9 @@
 import { findScenario } from "../catalog/scenarios.ts";
 import { FEATURE_SUMMARIES } from "../catalog/summaries.ts";
 import type { ParameterSpec } from "../engine/world/scenario.ts";
+import { fail, noteUnused, type ParsedOptions } from "../host/node/subcommand.ts";
 import { type FeatureSummary, WITH_PARAMETER, whyInConflict } from "../platform/cluster/index.ts";
 import { configure } from "./settings.ts";
-import { fail, noteUnused, type ParsedOptions } from "../host/node/subcommand.ts";
 
 const FEATURES = FEATURE_SUMMARIES.toSorted((a, b) => (a.id < b.id ? -1 : 1)).map((feature) => {
   const { id, title, summary } = feature;

@@ -2,8 +2,8 @@
 
 import type { ScenarioEntry } from "../analysis/catalog.ts";
 import { byTopic, findScenarios, RECOMMENDED } from "../catalog/gallery.ts";
-import { featuresText, listFeatures, listParameters } from "./list-features.ts";
 import { fail, parseOptions, type Subcommand } from "../host/node/subcommand.ts";
+import { featuresText, listFeatures, listParameters } from "./list-features.ts";
 
 const USAGE = `usage: mabeam list [TEXT] [options]
        mabeam list [SCENARIO] --with A,B [--json]

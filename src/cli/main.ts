@@ -4,21 +4,15 @@
  */
 
 import { COMMAND_LISTS } from "../catalog/generated/commands.ts";
-import { benchCommand } from "../dev/commands/bench/bench.ts";
-import { conformanceCommand } from "../dev/commands/conformance-command.ts";
-import { enginesCommand } from "../dev/commands/engines/engines.ts";
-import { experimentsCommand } from "../dev/commands/experiments/experiments.ts";
-import { raftCommand } from "../dev/commands/raft.ts";
-import { speedCommand } from "../dev/commands/speed.ts";
-import { travelCommand } from "../dev/commands/travel.ts";
-import { workersCommand } from "../dev/commands/workers/workers.ts";
 import { nearestName } from "../engine/base/index.ts";
 import { ENGINE_VERSION } from "../engine/world/engine.ts";
 import { loadSimd } from "../host/load-simd.ts";
+import { type CommandBody, fail, messageOf, type Subcommand } from "../host/node/subcommand.ts";
 import { labCommand } from "../teaching/labs/commands/lab-command.ts";
 import { alertsCommand } from "./alerts.ts";
 import { campaignCommand } from "./campaign/campaign.ts";
 import { NeedsCheckout } from "./checkout.ts";
+import { COMMAND_CONTEXT } from "./command-context.ts";
 import { elixirCommand } from "./elixir.ts";
 import { testCommand } from "./ex-unit/test-command.ts";
 import { exportCommand } from "./export.ts";
@@ -30,16 +24,23 @@ import { workerCommand } from "./nats/worker-command.ts";
 import { optimiseCommand } from "./optimise.ts";
 import { runCommand } from "./run.ts";
 import { serveCommand } from "./serve.ts";
-import { fail, messageOf, type Subcommand } from "../host/node/subcommand.ts";
 
-const OF_FEATURES = COMMAND_LISTS.flat();
-
-function withFollowers(subcommand: Subcommand): readonly Subcommand[] {
-  const followers = OF_FEATURES.filter(({ listedAfter }) => listedAfter === subcommand.name);
-  return [subcommand, ...followers.flatMap(withFollowers)];
+interface Entry extends Pick<Subcommand, "name" | "summary"> {
+  readonly load: () => Promise<CommandBody>;
 }
 
-const FOR_USERS: readonly Subcommand[] = [
+const OF_FEATURES = COMMAND_LISTS.flat().map((command) => ({
+  ...command,
+  run: (args: readonly string[]) => command.run(args, COMMAND_CONTEXT),
+}));
+
+function withFollowers(subcommand: Subcommand): readonly Entry[] {
+  const { name, summary } = subcommand;
+  const followers = OF_FEATURES.filter(({ listedAfter }) => listedAfter === name);
+  return [{ name, summary, load: async () => subcommand }, ...followers.flatMap(withFollowers)];
+}
+
+const FOR_USERS: readonly Entry[] = [
   listCommand,
   runCommand,
   iexCommand,
@@ -56,18 +57,51 @@ const FOR_USERS: readonly Subcommand[] = [
   ...OF_FEATURES.filter(({ listedAfter }) => listedAfter === undefined),
 ].flatMap(withFollowers);
 
-const FOR_CONTRIBUTORS: readonly Subcommand[] = [
-  conformanceCommand,
-  raftCommand,
-  benchCommand,
-  speedCommand,
-  experimentsCommand,
-  workersCommand,
-  enginesCommand,
-  travelCommand,
+/** Loaded on demand, so that the product does not depend on `dev/`. */
+const FOR_CONTRIBUTORS: readonly Entry[] = [
+  {
+    name: "conformance",
+    summary: "run OTP scenarios from standard input and write their traces",
+    load: async () => (await import("../dev/commands/conformance-command.ts")).conformanceCommand,
+  },
+  {
+    name: "raft",
+    summary: "drive a Raft cluster from a script, one command at a time",
+    load: async () => (await import("../dev/commands/raft.ts")).raftCommand,
+  },
+  {
+    name: "bench",
+    summary: "benchmark messages, calls, spawns, restarts, timers and ETS tables against the BEAM",
+    load: async () => (await import("../dev/commands/bench/bench.ts")).benchCommand,
+  },
+  {
+    name: "speed",
+    summary: "measure a scenario's speed against real time, with and without invariant checks",
+    load: async () => (await import("../dev/commands/speed.ts")).speedCommand,
+  },
+  {
+    name: "experiments",
+    summary: "benchmark the background worker pool, or the shrinking of seeded bugs",
+    load: async () => (await import("../dev/commands/experiments/experiments.ts")).experimentsCommand,
+  },
+  {
+    name: "workers",
+    summary: "shard one simulation across workers: check hashes, measure speedup and break-even",
+    load: async () => (await import("../dev/commands/workers/workers.ts")).workersCommand,
+  },
+  {
+    name: "engines",
+    summary: "check that Node, Chromium, Firefox and WebKit give identical hashes",
+    load: async () => (await import("../dev/commands/engines/engines.ts")).enginesCommand,
+  },
+  {
+    name: "travel",
+    summary: "benchmark time travel (seek, step back) and check that it preserves the state hash",
+    load: async () => (await import("../dev/commands/travel.ts")).travelCommand,
+  },
 ];
 
-export const SUBCOMMANDS: readonly Subcommand[] = [...FOR_USERS, ...FOR_CONTRIBUTORS];
+export const SUBCOMMANDS: readonly Entry[] = [...FOR_USERS, ...FOR_CONTRIBUTORS];
 
 /** For a subcommand that was waiting to write when its reader left. */
 const EXIT_SIGPIPE = 141;
@@ -78,8 +112,8 @@ export async function main(argv: readonly string[]): Promise<number> {
     process.stdout.write(`mabeam ${VERSION} (engine ${ENGINE_VERSION})\n`);
     return 0;
   }
-  const subcommand = SUBCOMMANDS.find((candidate) => candidate.name === name);
-  if (subcommand === undefined) {
+  const entry = SUBCOMMANDS.find((candidate) => candidate.name === name);
+  if (entry === undefined) {
     const wantsHelp = name === undefined || ["--help", "-h", "help"].includes(name);
     if (!wantsHelp) {
       const nearest = nearestName(
@@ -91,6 +125,7 @@ export async function main(argv: readonly string[]): Promise<number> {
     process.stdout.write(overview());
     return wantsHelp ? 0 : 2;
   }
+  const subcommand = await entry.load();
   if (args.includes("--help") || args.includes("-h")) {
     process.stdout.write(`${subcommand.usage}\n`);
     return 0;
@@ -108,7 +143,7 @@ export async function main(argv: readonly string[]): Promise<number> {
 }
 
 function overview(): string {
-  const table = (subcommands: readonly Subcommand[]): string =>
+  const table = (subcommands: readonly Entry[]): string =>
     subcommands.map(({ name, summary }) => `  ${name.padEnd(14)}${summary}`).join("\n");
   return `usage: mabeam SUBCOMMAND [options]
        mabeam --version

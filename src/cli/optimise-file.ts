@@ -4,11 +4,11 @@ import type { ObjectiveScenario } from "../api/define-objective.ts";
 import { err, ok, type Result } from "../engine/base/index.ts";
 import { quantiles } from "../engine/numeric/index.ts";
 import type { Scenario } from "../engine/world/scenario.ts";
+import { note } from "../host/node/subcommand.ts";
 import { isPython } from "../host/user-code.ts";
 import type { Objective, Point } from "../platform/mabeam/objectives/index.ts";
 import { scenarioOfFile } from "./code-file.ts";
 import type { SamplerResult, SearchResult } from "./optimise-search.ts";
-import { note } from "../host/node/subcommand.ts";
 
 /** The problem as a minimisation with the optimum 0, so that the regret of a search is its best value. */
 export interface OwnObjective extends Objective {

@@ -1,6 +1,9 @@
 /** The searches of `optimise`, one for each sampler and seed: in this thread, or on workers. */
 
 import { ensure } from "../engine/base/index.ts";
+import type { NatsServer } from "../host/node/nats-options.ts";
+import { startProgress } from "../host/node/progress.ts";
+import { messageOf } from "../host/node/subcommand.ts";
 import {
   type Found,
   OBJECTIVES,
@@ -11,10 +14,7 @@ import {
   search,
 } from "../platform/mabeam/objectives/index.ts";
 import { FatalCodeError } from "../user-code/code-error.ts";
-import type { NatsServer } from "../host/node/nats-options.ts";
 import { runOnWorkers } from "./nats/remote.ts";
-import { startProgress } from "../host/node/progress.ts";
-import { messageOf } from "../host/node/subcommand.ts";
 
 export interface SearchJob {
   readonly objective: string;

@@ -1,15 +1,15 @@
 /** `optimise`: samplers on objectives with a known optimum; the best found after each trial, over many seeds. */
 
 import { err, ok, type Result } from "../engine/base/index.ts";
-import { type Found, OBJECTIVES, type Objective, SAMPLERS } from "../platform/mabeam/objectives/index.ts";
-import { isCodeFile } from "./code-file.ts";
 import { outputPath } from "../host/node/files.ts";
 import { NATS_OPTIONS, natsServerOf, natsUsage } from "../host/node/nats-options.ts";
+import { fail, noteUnused, parseOptions, type Subcommand, wholeNumbers } from "../host/node/subcommand.ts";
+import { type Found, OBJECTIVES, type Objective, SAMPLERS } from "../platform/mabeam/objectives/index.ts";
+import { isCodeFile } from "./code-file.ts";
 import { writeTrials } from "./optimise-csv.ts";
 import { type OwnObjective, ownObjective, reportOwn } from "./optimise-file.ts";
 import { holdToGates } from "./optimise-gates.ts";
 import { runSearches, type SearchPlan } from "./optimise-search.ts";
-import { fail, noteUnused, parseOptions, type Subcommand, wholeNumbers } from "../host/node/subcommand.ts";
 
 const USAGE = `usage: mabeam optimise [options]
 

@@ -2,7 +2,6 @@
 
 import type { Outcome } from "../analysis/run/input-outcomes.ts";
 import { Run, type RunOptions } from "../analysis/run/run.ts";
-import { readResources } from "../host/node/resources.ts";
 import {
   checkSeededBugs,
   DEFAULT_SEED,
@@ -37,28 +36,18 @@ import {
 } from "../engine/world/journal.ts";
 import type { Parameters, Scenario } from "../engine/world/scenario.ts";
 import { prepareInputs } from "../host/load-console.ts";
+import { readBytes } from "../host/node/files.ts";
+import { startProgress } from "../host/node/progress.ts";
+import { readResources } from "../host/node/resources.ts";
+import type { RunPlan } from "../host/node/run-options.ts";
+import { durationOption, type OptionSpec, type ParsedOptions } from "../host/node/subcommand.ts";
 import { codeIn } from "../host/user-code.ts";
 import { featureIdsIn, WITH_PARAMETER } from "../platform/cluster/index.ts";
 import { labIn } from "../teaching/labs/host/lab-files.ts";
 import { isCodeFile, isProjectPath, scenarioOfFile, scenarioOfJournal } from "./code-file.ts";
 import { FILE_OPTIONS } from "./file-parameters.ts";
-import { readBytes } from "../host/node/files.ts";
-import { startProgress } from "../host/node/progress.ts";
 import { configure, impliedScenario } from "./settings.ts";
-import { durationOption, type OptionSpec, type ParsedOptions } from "../host/node/subcommand.ts";
 import { withTreePaths } from "./tree-option.ts";
-
-export interface RunPlan extends RunSetup {
-  readonly untilUs: number;
-  readonly inputs: readonly InputRecord[];
-  readonly defects: readonly string[];
-  /** The journal's hash, where the run ends at the very moment the journal does. */
-  readonly expectedHash: string | undefined;
-  /** The event count at which the journal was written. */
-  readonly events: number | undefined;
-  /** Set when another engine made the journal, whose hash may then differ. */
-  readonly engineNote: string | undefined;
-}
 
 /** The options that `planOf` reads, together with those of a subcommand. */
 export function planOptions(own: Pick<OptionSpec, "values" | "flags">): OptionSpec {
@@ -70,25 +59,6 @@ export function planOptions(own: Pick<OptionSpec, "values" | "flags">): OptionSp
     takesSeveral: isProjectPath,
   };
 }
-
-/** The help text for those options. */
-export const PLAN_USAGE = `  --seed N          whole number from 0 to 4294967295 (default 42)
-  --until TIME      virtual time to reach, e.g. 60s, 1500ms, 2min (default 60s, or the journal's)
-  --input FILE      replay a journal exported from the page; SCENARIO may be left out
-  --tree PATH       your supervision tree: JSON, Elixir files or a project folder (docs/your-tree.md); may be repeated,
-                    and SCENARIO may be left out
-  --flip ID         with --tree: take the opposite of an assumption, by the id that its note gives; may be repeated
-  --data FILE       a CSV file for the agents of platform to learn from (docs/your-data.md); penguins.csv is built in
-  --target COLUMN   the column to predict, in any letter case
-  --types LIST      corrected column types, e.g. "zip:category,price:number,notes:ignore"
-  --decimal WORD    point or comma, for a file that leaves open what 1,234 means
-  --header          the first row names the columns; --no-header says that it is data (default: detected)
-  --faults FILE     a fault plan, e.g. "at 5 s: cut n1 from n2 for 3 s", one fault per line
-  --with A,B        add features to the platform, e.g. federated,serving (docs/features.md); may be repeated
-  --set NAME=VALUE  a parameter of the scenario; repeat the option, or separate several with commas
-  --defect NAME     enable a seeded bug (see docs/seeded-bugs.md); may be repeated
-  --allow-code      run the code and console entries in a journal. Like FILE.ts, code runs with your rights, without a sandbox
-  --no-limits       accept a plan or journal above ${INPUT_LIMITS.inputs} inputs or ${INPUT_LIMITS.bytes / 1e6} MB (see docs/limits.md)`;
 
 /** Virtual time between two progress updates. */
 const SLICE_US = 100_000;

@@ -1,29 +1,28 @@
 /** `run SCENARIO`: one run at full speed; prints its result, as text or JSON. */
 
 import { outcomesOf } from "../analysis/run/input-outcomes.ts";
-import { readResources } from "../host/node/resources.ts";
 import { reportOf } from "../api/run-report.ts";
 import { isElixirFile } from "../elixir/project/files.ts";
 import { err, ok, type Result } from "../engine/base/index.ts";
 import { fileNameOf } from "../engine/world/attachments.ts";
 import { tryReading } from "../engine/world/console-errors.ts";
+import { withElapsedTime } from "../host/node/progress.ts";
+import { readResources } from "../host/node/resources.ts";
+import { PLAN_USAGE, type RunPlan } from "../host/node/run-options.ts";
+import { fail, note, type ParsedOptions, parseOptions, type Subcommand } from "../host/node/subcommand.ts";
 import { codeIn, ELIXIR_APPLICATION, TESTS_SCENARIO } from "../host/user-code.ts";
 import { labIn } from "../teaching/labs/host/lab-files.ts";
 import { printLog } from "./elixir-log.ts";
-import { withElapsedTime } from "../host/node/progress.ts";
 import {
   impossibleInputs,
   notesOf,
   openPlan,
-  PLAN_USAGE,
   planOf as planOfRun,
   planOptions,
-  type RunPlan,
   runPlan,
 } from "./run-plan.ts";
 import { runText } from "./run-text.ts";
 import { runName } from "./settings.ts";
-import { fail, note, type ParsedOptions, parseOptions, type Subcommand } from "../host/node/subcommand.ts";
 import { tableResultLines } from "./summary-text.ts";
 import { chooseByPrefix, runSpread } from "./workers/run-spread.ts";
 

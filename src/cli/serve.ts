@@ -1,10 +1,10 @@
 /** `serve`: the dashboard on a local web server. */
 
 import { resolve } from "node:path";
+import { fail, messageOf, parseOptions, type Subcommand, wholeNumbers } from "../host/node/subcommand.ts";
 import type { ServerExtension } from "../teaching/class/relay/class-site.ts";
 import { loadTool } from "./browser/load-tool.ts";
 import { isCheckout } from "./checkout.ts";
-import { fail, messageOf, parseOptions, type Subcommand, wholeNumbers } from "../host/node/subcommand.ts";
 
 const USAGE = `usage: mabeam serve [options]
 

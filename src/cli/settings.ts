@@ -5,19 +5,14 @@ import { withFeaturesOf } from "../catalog/scenarios.ts";
 import { err, ok, type Result } from "../engine/base/index.ts";
 import type { Journal } from "../engine/world/journal.ts";
 import { type Parameters, resolveParameters, type Scenario } from "../engine/world/scenario.ts";
+import { type Configured, parseSettings } from "../host/node/run-options.ts";
+import type { ParsedOptions } from "../host/node/subcommand.ts";
 import { CODE_PARAMETER } from "../host/user-code.ts";
 import { featureIdsIn, WITH_PARAMETER } from "../platform/cluster/index.ts";
 import { LAB_PARAMETER, labIn } from "../teaching/labs/host/lab-files.ts";
 import { attachEmbedded, attachSettings, FILE_OPTIONS, fileProblem } from "./file-parameters.ts";
-import { type ParsedOptions, parseNumber } from "../host/node/subcommand.ts";
 
 type Values = ParsedOptions["values"];
-
-/** A scenario with its features, and parameters that it has accepted. */
-export interface Configured {
-  readonly scenario: Scenario;
-  readonly parameters: Parameters;
-}
 
 export function impliedScenario(values: Values): string | undefined {
   const ofFile = Object.entries(FILE_OPTIONS).find(([name]) => values.has(name))?.[1];
@@ -106,23 +101,4 @@ function whyFeatureIsMissing(scenario: Scenario, given: Parameters): string | un
 
 function hasParameter({ parameters = [] }: Partial<Pick<Scenario, "parameters">>, name: string): boolean {
   return parameters.some((spec) => spec.name === name);
-}
-
-/** The value of `--set`: NAME=VALUE pairs separated by commas. */
-export function parseSettings(text: string | undefined): Result<Parameters> {
-  const settings = new Map<string, number | string | boolean>();
-  // The commas of a list of features do not end the pair.
-  const joined = text?.replace(/(?<=^|,)with=[^=]*(?=,|$)/g, (pair) => pair.replaceAll(",", "+"));
-  for (const part of joined?.split(",") ?? []) {
-    const [, name, word] = /^([^=]+)=(.*)$/s.exec(part)?.map((piece) => piece.trim()) ?? [];
-    if (name === undefined || word === undefined)
-      return err(`--set takes NAME=VALUE, as in learningRate=0.05; got "${part}"`);
-    const number = parseNumber(word);
-    const value =
-      word === "true" || word === "false" ? word === "true" : Number.isFinite(number) ? number : word;
-    const earlier = settings.get(name) ?? value;
-    if (earlier !== value) return err(`--set gives ${name} twice, as ${earlier} and ${value}`);
-    settings.set(name, value);
-  }
-  return ok(Object.fromEntries(settings));
 }

@@ -2,13 +2,13 @@
 
 import { existsSync } from "node:fs";
 import { basename } from "node:path";
-import { attachText } from "../host/node/resources.ts";
 import { isElixirFile } from "../elixir/project/files.ts";
 import { decodeBytes, err, ok, type Result } from "../engine/base/index.ts";
 import { TREE_LIMITS, treeSourceOf, withAdvice } from "../host/elixir/tree-source.ts";
-import { type Project, readProject } from "./elixir-project.ts";
 import { isFolder, readBytes, userPath } from "../host/node/files.ts";
+import { attachText } from "../host/node/resources.ts";
 import { note, type ParsedOptions } from "../host/node/subcommand.ts";
+import { type Project, readProject } from "./elixir-project.ts";
 
 /** A shell makes `--tree a.ex b.ex` of `--tree *.ex`. */
 export function withTreePaths(options: ParsedOptions): ParsedOptions {

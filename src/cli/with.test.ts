@@ -84,7 +84,7 @@ it("an unknown export format is refused with all formats, the features' too", as
 it("the overview lists each feature's subcommands once", () => {
   const names = SUBCOMMANDS.map(({ name }) => name);
   expect(new Set(names).size).toBe(names.length);
-  expect(SUBCOMMANDS).toEqual(expect.arrayContaining(COMMAND_LISTS.flat()));
+  expect(names).toEqual(expect.arrayContaining(COMMAND_LISTS.flat().map(({ name }) => name)));
 });
 
 it("list shows the features, and the parameters of a combination", async () => {

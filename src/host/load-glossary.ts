@@ -2,7 +2,7 @@
 
 import type { Finder } from "../analysis/glossary/find-terms.ts";
 import type { GlossaryTerm } from "../analysis/glossary/term.ts";
-import type { Language } from "../teaching/lessons/model/lesson.ts";
+import type { Language } from "../analysis/narration/language.ts";
 
 export interface Glossary {
   readonly terms: readonly GlossaryTerm[];

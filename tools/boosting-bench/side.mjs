@@ -2,11 +2,11 @@
 // It is bundled with the sources, takes its job as JSON, and prints one line of JSON.
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import { readResources } from "../../src/host/node/resources.ts";
 import { openPlan, planOf } from "../../src/cli/run-plan.ts";
 import { readTask } from "../../src/features/boosting/model/task.ts";
 import { readBoosting, readPhase } from "../../src/features/boosting/readings.ts";
 import { loadSimd } from "../../src/host/load-simd.ts";
+import { readResources } from "../../src/host/node/resources.ts";
 import {
   DEFAULT_HYPERPARAMETERS,
   fitBoosting,

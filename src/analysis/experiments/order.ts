@@ -7,7 +7,6 @@
 import type { FirstViolation } from "../../engine/world/checks.ts";
 import type { InputRecord } from "../../engine/world/input.ts";
 import type { Parameters } from "../../engine/world/scenario.ts";
-import type { Measured } from "../../teaching/lessons/model/lesson.ts";
 import type { IdleChecker } from "../campaign/idle-checkers.ts";
 import type { Figures } from "./metric-list.ts";
 
@@ -128,3 +127,7 @@ export function foundOf(violation: FirstViolation | undefined): FoundViolation |
   const { checker, atUs, text, event } = violation;
   return { checker, atUs, text, isOfCampaign: event === undefined };
 }
+
+/** What a lesson's figure can be: a quantity, one of several answers, a set of names, or a curve over the gate's x values. */
+export type FigureValue = number | string | readonly string[] | readonly number[];
+export type Measured = Readonly<Record<string, FigureValue>>;

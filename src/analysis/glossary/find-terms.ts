@@ -1,6 +1,6 @@
 /** Finds the terms of the glossary in a sentence. */
 
-import type { Language } from "../../teaching/lessons/model/lesson.ts";
+import type { Language } from "../narration/language.ts";
 import type { GlossaryTerm } from "./term.ts";
 
 /** A fragment of a sentence. `term` is set if it is a glossary term. */

@@ -4,7 +4,7 @@
  * Invariant (catalog/glossary.test.ts): no form belongs to two terms, in either language.
  */
 
-import type { Language } from "../../teaching/lessons/model/lesson.ts";
+import type { Language } from "../narration/language.ts";
 
 export interface Wording {
   readonly name: string;

@@ -2,7 +2,7 @@
 
 import type { ActionSet } from "../../engine/world/faults/action-set.ts";
 import { type Action, describeAction } from "../../engine/world/input.ts";
-import type { Language } from "../../teaching/lessons/model/lesson.ts";
+import type { Language } from "./language.ts";
 
 const WORDS = {
   en: { you: "You", script: "The script", student: "Student #", did: "did this" },

@@ -3,7 +3,7 @@
  * known.
  */
 
-import type { Language } from "../../teaching/lessons/model/lesson.ts";
+import type { Language } from "./language.ts";
 
 /** Why the rest of a chain is not known. */
 export type Lost = "not_here" | "too_large" | "forgotten";

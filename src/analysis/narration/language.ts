@@ -3,7 +3,8 @@
  * loading it.
  */
 
-import type { Language } from "../../teaching/lessons/model/lesson.ts";
+export const LANGUAGES = ["en", "de"] as const;
+export type Language = (typeof LANGUAGES)[number];
 
 export type Level = "novice" | "operator" | "raw" | "novice_de" | "operator_de";
 

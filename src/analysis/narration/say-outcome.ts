@@ -1,8 +1,8 @@
 /** Fills the sentences about outcomes in the reader's language. The English template decides which values are required. */
 
-import type { Language } from "../../teaching/lessons/model/lesson.ts";
 import { OUTCOMES } from "./english/outcomes.ts";
 import { germanFigures } from "./german/figures.ts";
+import type { Language } from "./language.ts";
 import { germanText } from "./translations.ts";
 
 type Placeholder<Text> = Text extends `${string}{${infer Name}}${infer Rest}`

@@ -1,7 +1,7 @@
 /** Names the subject of a message in plain language, from its tag or kind. */
 
 import type { Term } from "../../engine/kernel/index.ts";
-import type { Language } from "../../teaching/lessons/model/lesson.ts";
+import type { Language } from "./language.ts";
 
 type Subjects = Readonly<Record<string, string>>;
 

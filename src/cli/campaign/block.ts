@@ -5,12 +5,13 @@
 import { runSeed, type SeedOptions, type SeedOutcome } from "../../analysis/campaign/seed-run.ts";
 import { withSharedCode } from "../../analysis/campaign/shared-code.ts";
 import { type Shrunk, shrink } from "../../analysis/campaign/shrink.ts";
-import { readResources } from "../../host/node/resources.ts";
 import { findScenario, withFeaturesOf } from "../../catalog/scenarios.ts";
 import { bugParameters, type CampaignSetup, campaignSetup } from "../../catalog/seeded-bug-setup.ts";
 import { ok, type Result } from "../../engine/base/index.ts";
 import type { Parameters, Scenario } from "../../engine/world/scenario.ts";
-import { type Configured, checkParameters } from "../settings.ts";
+import { readResources } from "../../host/node/resources.ts";
+import type { Configured } from "../../host/node/run-options.ts";
+import { checkParameters } from "../settings.ts";
 import { type Drawn, drawFeatures, drawnParameters } from "./draw.ts";
 
 export interface Block {

@@ -8,13 +8,13 @@ import { findSeededBug } from "../../catalog/seeded-bugs.ts";
 import { err, ok, type Result } from "../../engine/base/index.ts";
 import { SEED_MAX } from "../../engine/world/journal.ts";
 import type { Parameters } from "../../engine/world/scenario.ts";
+import { outputPath } from "../../host/node/files.ts";
+import { NATS_OPTIONS, type NatsServer, natsServerOf } from "../../host/node/nats-options.ts";
+import { durationOption, type ParsedOptions, wholeNumbers } from "../../host/node/subcommand.ts";
 import { WITH_PARAMETER } from "../../platform/cluster/index.ts";
 import { isCodeFile, isProjectPath, scenarioOfFile } from "../code-file.ts";
 import { attachSettings, FILE_OPTIONS } from "../file-parameters.ts";
-import { outputPath } from "../../host/node/files.ts";
-import { NATS_OPTIONS, type NatsServer, natsServerOf } from "../../host/node/nats-options.ts";
 import { impliedScenario, settingsOf } from "../settings.ts";
-import { durationOption, type ParsedOptions, wholeNumbers } from "../../host/node/subcommand.ts";
 import { withTreePaths } from "../tree-option.ts";
 import { type Block, setupOf } from "./block.ts";
 

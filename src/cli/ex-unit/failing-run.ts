@@ -1,10 +1,10 @@
 /** Runs a failing seed again as a scenario, for its journal and the list of its shared operations. */
 
 import { Run } from "../../analysis/run/run.ts";
-import { attachText, readResources } from "../../host/node/resources.ts";
 import { type LoggedOperation, OPERATION_EVENT, TEST_EVENTS, type TestSuite } from "../../elixir/index.ts";
 import { assert } from "../../engine/base/index.ts";
 import { type Journal, journalOf } from "../../engine/world/journal.ts";
+import { attachText, readResources } from "../../host/node/resources.ts";
 import { CODE_PARAMETER, type UserCode } from "../../host/user-code.ts";
 import { testScenario } from "../../user-code/elixir/test-scenario.ts";
 import { installScenario } from "../../user-code/install.ts";

@@ -12,10 +12,10 @@ import {
 } from "../../elixir/index.ts";
 import { bundleOf, filesOfBundle } from "../../elixir/project/bundle.ts";
 import { err, ok, type Result } from "../../engine/base/index.ts";
-import type { UserCode } from "../../host/user-code.ts";
-import { compileTests } from "../../user-code/elixir/test-scenario.ts";
 import { userPath } from "../../host/node/files.ts";
 import { note } from "../../host/node/subcommand.ts";
+import type { UserCode } from "../../host/user-code.ts";
+import { compileTests } from "../../user-code/elixir/test-scenario.ts";
 import { failingRun } from "./failing-run.ts";
 import type { Failure, TestResult } from "./report.ts";
 import { statusOf, type Target } from "./targets.ts";

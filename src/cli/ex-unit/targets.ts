@@ -13,8 +13,8 @@ import {
   TESTS_MARK,
 } from "../../elixir/project/files.ts";
 import { err, ok, type Result } from "../../engine/base/index.ts";
-import { readProject } from "../elixir-project.ts";
 import { isFolder, userPath } from "../../host/node/files.ts";
+import { readProject } from "../elixir-project.ts";
 
 interface Choice {
   /** Absolute. */

@@ -1,9 +1,9 @@
 /** A Node worker thread as a pool worker, running the same experiment host as the page. */
 
 import { parentPort } from "node:worker_threads";
-import { readResource } from "../../host/node/resources.ts";
 import { type ExperimentCall, serveExperiments } from "../../host/experiment-host.ts";
 import { loadSimd } from "../../host/load-simd.ts";
+import { readResource } from "../../host/node/resources.ts";
 
 const serve = serveExperiments({
   post: (answer) => parentPort?.postMessage(answer),

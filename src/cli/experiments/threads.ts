@@ -1,8 +1,6 @@
-/** Node worker threads for the experiment pool, and their resource use. */
+/** Node worker threads for the experiment pool. */
 
 import { Worker } from "node:worker_threads";
-import { isCalm, watchNeighbours } from "../../dev/commands/bench/neighbours.ts";
-import type { Taken } from "../../dev/commands/experiments/pool-speed.ts";
 import type { ExperimentAnswer } from "../../host/experiment-host.ts";
 import type { ExperimentWorker } from "../../host/experiment-pool.ts";
 
@@ -16,16 +14,5 @@ export function startExperimentThread(): ExperimentWorker {
     listen: (hear) => void worker.on("message", (answer: ExperimentAnswer) => hear(answer)),
     onDeath: (hear) => void worker.on("error", (error) => hear(error.message)),
     end: () => void worker.terminate(),
-  };
-}
-
-export function watchProcess(): () => Taken {
-  const othersShare = watchNeighbours();
-  const before = process.cpuUsage();
-  const startedMs = performance.now();
-  return () => {
-    const ms = performance.now() - startedMs;
-    const { user, system } = process.cpuUsage(before);
-    return { ms, cpuMs: (user + system) / 1_000, isCalm: isCalm(othersShare()) };
   };
 }

@@ -8,10 +8,8 @@ import { ENTRY_LENGTH_MAX } from "../../engine/world/console.ts";
 import { nodeIndexOf } from "../../engine/world/input.ts";
 import { journalOf } from "../../engine/world/journal.ts";
 import { loadConsole } from "../../host/load-console.ts";
-import { readLeader, readServer } from "../../platform/foundation/consensus/index.ts";
 import { outputPath } from "../../host/node/files.ts";
-import { notesOf, openPlan, PLAN_USAGE, planOf, planOptions, type RunPlan, runPlan } from "../run-plan.ts";
-import { impliedScenario, runName } from "../settings.ts";
+import { PLAN_USAGE, type RunPlan } from "../../host/node/run-options.ts";
 import {
   durationOption,
   fail,
@@ -20,6 +18,9 @@ import {
   parseOptions,
   type Subcommand,
 } from "../../host/node/subcommand.ts";
+import { readLeader, readServer } from "../../platform/foundation/consensus/index.ts";
+import { notesOf, openPlan, planOf, planOptions, runPlan } from "../run-plan.ts";
+import { impliedScenario, runName } from "../settings.ts";
 import { readPiped, readTerminal } from "./read-entries.ts";
 import type { Write } from "./session.ts";
 

@@ -4,8 +4,8 @@ import { type JetStreamManager, jetstreamManager, type StreamConfig } from "@nat
 import { credsAuthenticator, type NatsConnection } from "@nats-io/nats-core";
 import { connect, type NodeConnectionOptions } from "@nats-io/transport-node";
 import { decodeBytes } from "../../engine/base/index.ts";
-import { messageOf, note } from "../../host/node/subcommand.ts";
 import type { NatsServer } from "../../host/node/nats-options.ts";
+import { messageOf, note } from "../../host/node/subcommand.ts";
 
 export interface Connection {
   readonly nats: NatsConnection;

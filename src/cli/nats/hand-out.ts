@@ -7,11 +7,11 @@
 
 import type { Msg } from "@nats-io/nats-core";
 import type { Result } from "../../engine/base/index.ts";
+import type { NatsServer } from "../../host/node/nats-options.ts";
 import { note } from "../../host/node/subcommand.ts";
 import { claimRun } from "./claim-run.ts";
 import { type Connection, connectTo } from "./connect.ts";
 import { type JobFiles, type JobMessage, type RemoteJob, VERSION } from "./job.ts";
-import type { NatsServer } from "../../host/node/nats-options.ts";
 import {
   dataSubject,
   describeDataStream,

@@ -1,16 +1,16 @@
 /** A thread that runs the jobs of `worker`, with the same functions as a local command. */
 
 import { parentPort, workerData } from "node:worker_threads";
-import { readResource } from "../../host/node/resources.ts";
 import { err, ok, type Result } from "../../engine/base/index.ts";
 import { serveExperiments } from "../../host/experiment-host.ts";
 import { loadSimd } from "../../host/load-simd.ts";
+import { readResource } from "../../host/node/resources.ts";
+import { messageOf } from "../../host/node/subcommand.ts";
 import { carryOut } from "../campaign/block.ts";
 import { adoptCode } from "../code-file.ts";
 import { attachEmbedded } from "../file-parameters.ts";
 import { objectiveOfScenario } from "../optimise-file.ts";
 import { runSearch } from "../optimise-search.ts";
-import { messageOf } from "../../host/node/subcommand.ts";
 import type { JobFiles, RemoteJob } from "./job.ts";
 
 const { attachments, code } = workerData as JobFiles;

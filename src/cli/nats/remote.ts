@@ -1,12 +1,12 @@
 /** How a command reaches its workers. The NATS client is loaded only here, when `--nats` is given. */
 
-import { readResource } from "../../host/node/resources.ts";
 import { decodeBytes } from "../../engine/base/index.ts";
 import { referencesIn } from "../../engine/world/attachments.ts";
 import type { Parameters } from "../../engine/world/scenario.ts";
+import type { NatsServer } from "../../host/node/nats-options.ts";
+import { readResource } from "../../host/node/resources.ts";
 import { loadedCode } from "../code-file.ts";
 import type { Work } from "./hand-out.ts";
-import type { NatsServer } from "../../host/node/nats-options.ts";
 
 /** The user's code, and the files that `parameters` name, go along with the jobs. */
 export async function runOnWorkers<J, R>(

@@ -8,11 +8,11 @@ import { hostname } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Consumer, JsMsg } from "@nats-io/jetstream";
 import { err, type Result } from "../../engine/base/index.ts";
+import type { NatsServer } from "../../host/node/nats-options.ts";
 import { messageOf, note } from "../../host/node/subcommand.ts";
 import { type Connection, connectTo } from "./connect.ts";
 import type { JobFiles, JobMessage } from "./job.ts";
 import { JobThread } from "./job-thread.ts";
-import type { NatsServer } from "../../host/node/nats-options.ts";
 import {
   ACK_WAIT_MS,
   consumerOf,

@@ -2,9 +2,9 @@
 
 import { availableParallelism } from "node:os";
 import type { Result } from "../../engine/base/index.ts";
+import { NATS_OPTIONS, natsServerOf } from "../../host/node/nats-options.ts";
 import { fail, note, parseOptions, type Subcommand, wholeNumbers } from "../../host/node/subcommand.ts";
 import { type JobMessage, type RemoteJob, VERSION } from "./job.ts";
-import { NATS_OPTIONS, natsServerOf } from "../../host/node/nats-options.ts";
 
 const USAGE = `usage: mabeam worker --nats URL [options]
 

@@ -2,7 +2,7 @@
 
 import { once } from "node:events";
 import { readLines } from "../../host/node/files.ts";
-import { fail, parseOptions, type Subcommand } from "../../host/node/subcommand.ts";
+import { type CommandBody, fail, parseOptions } from "../../host/node/subcommand.ts";
 import { answerLine } from "./conformance.ts";
 
 const USAGE = `usage: mabeam conformance < scenarios.jsonl
@@ -12,9 +12,7 @@ order of the lines, or {"id","error"} for one that could not be run. Every scena
 scenarios and traces is that of the corpus in src/dev/conformance/corpus.
 Exit code 0 when every scenario has run, 1 otherwise; standard error gives the line and the cause.`;
 
-export const conformanceCommand: Subcommand = {
-  name: "conformance",
-  summary: "run OTP scenarios from standard input and write their traces",
+export const conformanceCommand: CommandBody = {
   usage: USAGE,
   async run(args) {
     const parsed = parseOptions(args, { values: [], flags: [] });

@@ -4,8 +4,8 @@ import type { Block, BlockReport } from "../../cli/campaign/block.ts";
 import { employ } from "../../cli/campaign/thread-pool.ts";
 import { handOut } from "../../cli/nats/hand-out.ts";
 import { VERSION } from "../../cli/nats/job.ts";
-import type { NatsServer } from "../../host/node/nats-options.ts";
 import { startWorker } from "../../cli/nats/take-jobs.ts";
+import type { NatsServer } from "../../host/node/nats-options.ts";
 import { quantileOf } from "./bench/statistics.ts";
 
 /** Even, because the two sides take turns in going first. */

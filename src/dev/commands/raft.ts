@@ -2,7 +2,7 @@
 
 import { once } from "node:events";
 import { readLines } from "../../host/node/files.ts";
-import { fail, parseOptions, type Subcommand } from "../../host/node/subcommand.ts";
+import { type CommandBody, fail, parseOptions } from "../../host/node/subcommand.ts";
 import { ScriptRun } from "../raft-scripts/index.ts";
 
 const USAGE = `usage: mabeam raft < script.jsonl
@@ -24,9 +24,7 @@ Every line is answered with {"cmd", "result", "nodes", "network"}: "ok" or an er
 configuration and followers, and the messages in flight. Ticks are heartbeats; the shortest election timeout is three.
 Exit code 0 when every line could be read, 1 otherwise.`;
 
-export const raftCommand: Subcommand = {
-  name: "raft",
-  summary: "drive a Raft cluster from a script, one command at a time",
+export const raftCommand: CommandBody = {
   usage: USAGE,
   async run(args) {
     const parsed = parseOptions(args, { values: [], flags: [] });

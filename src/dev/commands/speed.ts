@@ -6,10 +6,10 @@
  */
 
 import type { Run } from "../../analysis/run/run.ts";
-import { startProgress } from "../../host/node/progress.ts";
 import { openPlan, planOf } from "../../cli/run-plan.ts";
 import { runName } from "../../cli/settings.ts";
-import { fail, parseOptions, type Subcommand } from "../../host/node/subcommand.ts";
+import { startProgress } from "../../host/node/progress.ts";
+import { type CommandBody, fail, parseOptions } from "../../host/node/subcommand.ts";
 import { quantileOf } from "./bench/statistics.ts";
 
 const USAGE = `usage: mabeam speed SCENARIO [options]
@@ -29,9 +29,7 @@ interface Leg {
   readonly bareMs: number;
 }
 
-export const speedCommand: Subcommand = {
-  name: "speed",
-  summary: "measure a scenario's speed against real time, with and without invariant checks",
+export const speedCommand: CommandBody = {
   usage: USAGE,
   async run(args) {
     const parsed = parseOptions(args, {

@@ -7,22 +7,23 @@ import { Run } from "../../analysis/run/run.ts";
 import { BUDGET_BYTES } from "../../analysis/timeline/recorder.ts";
 import type { Target } from "../../analysis/timeline/target.ts";
 import { Timeline } from "../../analysis/timeline/timeline.ts";
-import { readResources } from "../../host/node/resources.ts";
 import { findScenario } from "../../catalog/scenarios.ts";
 import { isCodeFile, isProjectPath, scenarioOfFile } from "../../cli/code-file.ts";
+import { configure, impliedScenario } from "../../cli/settings.ts";
+import { createPrng } from "../../engine/base/index.ts";
+import type { InputRecord } from "../../engine/world/input.ts";
+import { SEED_MAX } from "../../engine/world/journal.ts";
 import { startProgress } from "../../host/node/progress.ts";
-import { type Configured, configure, impliedScenario } from "../../cli/settings.ts";
+import { readResources } from "../../host/node/resources.ts";
+import type { Configured } from "../../host/node/run-options.ts";
 import {
+  type CommandBody,
   durationOption,
   fail,
   noteUnused,
   parseOptions,
-  type Subcommand,
   wholeNumbers,
 } from "../../host/node/subcommand.ts";
-import { createPrng } from "../../engine/base/index.ts";
-import type { InputRecord } from "../../engine/world/input.ts";
-import { SEED_MAX } from "../../engine/world/journal.ts";
 import { everywhereText, travelEverywhere } from "./travel-everywhere.ts";
 
 const USAGE = `usage: mabeam travel SCENARIO [options]
@@ -59,9 +60,7 @@ interface Plan extends Configured {
   readonly budgetBytes: number;
 }
 
-export const travelCommand: Subcommand = {
-  name: "travel",
-  summary: "benchmark time travel (seek, step back) and check that it preserves the state hash",
+export const travelCommand: CommandBody = {
   usage: USAGE,
   async run(args) {
     const parsed = parseOptions(args, OPTIONS);

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
-import { installTableReader } from "../../host/table-reader.ts";
 import { optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
 import { createPrng, ok } from "../../engine/base/index.ts";
 import { scriptOf } from "../../engine/world/fault-script.ts";
 import { giveInput } from "../../engine/world/give-input.ts";
 import { runShardsInProcess } from "../../engine/world/shards/in-process.ts";
+import { installTableReader } from "../../host/table-reader.ts";
 import { readHealth, readProposals } from "../../platform/cluster/index.ts";
 import { fitBoosting } from "../../platform/mabeam/boosting/index.ts";
 import { provideTableReader } from "../../platform/mabeam/learning/index.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from "vitest";
-import { fail } from "./subcommand.ts";
 import { natsServerOf } from "./nats-options.ts";
+import { fail } from "./subcommand.ts";
 
 const read = (options, environment = {}) => natsServerOf(new Map(Object.entries(options)), environment);
 

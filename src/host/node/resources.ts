@@ -5,10 +5,10 @@
 
 import { readFileSync } from "node:fs";
 import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
-import { installTableReader } from "../table-reader.ts";
 import { contentHashOf, isReference, resourceNamesOf } from "../../engine/world/attachments.ts";
 import type { Parameters, Resources, Scenario } from "../../engine/world/scenario.ts";
 import { attachmentOf } from "../attachments/reference.ts";
+import { installTableReader } from "../table-reader.ts";
 
 /** Paths below src/. */
 const FILES: Readonly<Record<string, string>> = {
@@ -17,7 +17,7 @@ const FILES: Readonly<Record<string, string>> = {
 };
 
 /** A bundle has copies of the files beside it (tools/node-bundle.mjs). */
-const FOLDER = import.meta.url.endsWith(".ts") ? "../" : "./files/";
+const FOLDER = import.meta.url.endsWith(".ts") ? "../../" : "./files/";
 
 export function readResources(scenario: Scenario, parameters: Parameters = {}): Resources {
   installTableReader();

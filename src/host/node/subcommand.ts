@@ -1,17 +1,18 @@
 /** The interface of a CLI subcommand, and option parsing. */
 
 import { parseArgs } from "node:util";
-import { parseDuration } from "../../api/run-setup.ts";
 import { err, nearestName, ok, type Result } from "../../engine/base/index.ts";
+import { parseDuration } from "./duration.ts";
 
-export interface Subcommand {
-  readonly name: string;
-  readonly summary: string;
+export interface CommandBody {
   readonly usage: string;
-  /** For a feature's subcommand: the one that it follows in the overview. Without it, it comes last. */
-  readonly listedAfter?: string;
   /** Exit code: 0 success, 1 the run failed, 2 the command was wrong. */
   readonly run: (args: readonly string[]) => Promise<number>;
+}
+
+export interface Subcommand extends CommandBody {
+  readonly name: string;
+  readonly summary: string;
 }
 
 export interface ParsedOptions {

@@ -1,13 +1,12 @@
 /** Domain events and inputs as rows of sentences. */
 
 import { describeInput } from "../../analysis/narration/action-descriptions.ts";
-import type { Level } from "../../analysis/narration/language.ts";
+import type { Language, Level } from "../../analysis/narration/language.ts";
 import { tellEvent } from "../../analysis/narration/narrate.ts";
 import { eventIdText } from "../../analysis/narration/why.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import type { Action } from "../../engine/world/input.ts";
-import type { Language } from "../../teaching/lessons/model/lesson.ts";
 import type { EventRow } from "../assigns/events.ts";
 import { namesOf } from "./names.ts";
 

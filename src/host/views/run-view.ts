@@ -1,6 +1,6 @@
 /** The run as a whole: transport, narration, invariant lights, the invitation, and what the last intervention did. */
 
-import { languageOf } from "../../analysis/narration/language.ts";
+import { type Language, languageOf } from "../../analysis/narration/language.ts";
 import { isScripted, outcomeOf } from "../../analysis/narration/outcome.ts";
 import { type Say, sayIn } from "../../analysis/narration/say-outcome.ts";
 import { eventIdText } from "../../analysis/narration/why.ts";
@@ -10,7 +10,6 @@ import type { Violation } from "../../engine/world/checkers/checker.ts";
 import { describeExpectedFailure } from "../../engine/world/checks.ts";
 import { tryReading } from "../../engine/world/console-errors.ts";
 import { describeAction } from "../../engine/world/input.ts";
-import type { Language } from "../../teaching/lessons/model/lesson.ts";
 import type {
   FaultSpan,
   InvariantLight,

@@ -9,13 +9,12 @@
 import { describeInput } from "../../analysis/narration/action-descriptions.ts";
 import { tellEnd } from "../../analysis/narration/chain-ends.ts";
 import { foldChain, foldOf } from "../../analysis/narration/fold-chain.ts";
-import { type Level, languageOf } from "../../analysis/narration/language.ts";
+import { type Language, type Level, languageOf } from "../../analysis/narration/language.ts";
 import { eventIdText, whyChain } from "../../analysis/narration/why.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import { CauseFinder, type FoundChain } from "../../analysis/timeline/cause-finder.ts";
 import type { Timeline } from "../../analysis/timeline/timeline.ts";
 import type { EventId, TraceRecord } from "../../engine/kernel/index.ts";
-import type { Language } from "../../teaching/lessons/model/lesson.ts";
 import type { WhyStory } from "../assigns/events.ts";
 import type { EventRow, WhyAssigns } from "../assigns/views.ts";
 import type { Driving, ViewParams } from "../live-view.ts";

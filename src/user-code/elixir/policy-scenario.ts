@@ -1,14 +1,14 @@
 /** The scenario in which the platform's agents vote by a user's `vote/2` in Elixir. */
 
-import type { Policy } from "../../elixir/index.ts";
-import type { Scenario } from "../../engine/world/scenario.ts";
 import {
   type Ballot,
   type Call,
   ELIXIR,
   type Outcome,
   policyScenario,
-} from "../../scenarios/own/python/index.ts";
+} from "../../catalog/builders/user-function.ts";
+import type { Policy } from "../../elixir/index.ts";
+import type { Scenario } from "../../engine/world/scenario.ts";
 import { reportingFailures } from "../report-failures.ts";
 
 /** The same limits as for Python. */

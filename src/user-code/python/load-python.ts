@@ -1,10 +1,6 @@
 /** Loads a user's Python file, which defines a voting policy or an objective, as a scenario. */
 
 import { defineObjective, type ObjectiveScenario } from "../../api/define-objective.ts";
-import { createPrng } from "../../engine/base/index.ts";
-import type { Scenario } from "../../engine/world/scenario.ts";
-import type { UserCode } from "../../host/user-code.ts";
-import type { Point } from "../../platform/mabeam/objectives/index.ts";
 import {
   type Call,
   type Failure,
@@ -14,7 +10,11 @@ import {
   policyScenario,
   type UserFunction,
   withFileName,
-} from "../../scenarios/own/python/index.ts";
+} from "../../catalog/builders/user-function.ts";
+import { createPrng } from "../../engine/base/index.ts";
+import type { Scenario } from "../../engine/world/scenario.ts";
+import type { UserCode } from "../../host/user-code.ts";
+import type { Point } from "../../platform/mabeam/objectives/index.ts";
 import { CodeError, FatalCodeError } from "../code-error.ts";
 import { reportingFailures } from "../report-failures.ts";
 import type { Interpreter } from "./protocol.ts";

@@ -1,6 +1,7 @@
 /** Shows a glossary term's definition above a list of the other terms, in the language of the sentence that linked to it. */
+
 import { useEffect, useRef } from "react";
-import type { Language } from "../../teaching/lessons/model/lesson.ts";
+import type { Language } from "../../analysis/narration/language.ts";
 import { uiStore } from "../state/hooks.ts";
 import type { Explained } from "../state/ui-store.ts";
 import { IconButton } from "../widgets/button.tsx";

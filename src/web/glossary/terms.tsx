@@ -1,6 +1,7 @@
 /** A sentence in which every word of the glossary is a button that explains it. */
+
 import { Fragment } from "react";
-import type { Language } from "../../teaching/lessons/model/lesson.ts";
+import type { Language } from "../../analysis/narration/language.ts";
 import { uiStore } from "../state/hooks.ts";
 import { useGlossary } from "./use-glossary.ts";
 import "./terms.css";

@@ -4,10 +4,10 @@
  * Invariant: the sentence is a polite live region only at speeds slow enough to listen to. At higher speeds it is
  * not announced, and the history can still be read.
  */
+
 import { lazy, Suspense } from "react";
-import { languageOf } from "../../analysis/narration/language.ts";
+import { type Language, languageOf } from "../../analysis/narration/language.ts";
 import type { NarrationLine as Line } from "../../host/assigns/views.ts";
-import type { Language } from "../../teaching/lessons/model/lesson.ts";
 import { uiStore, useRun, useUi } from "../state/hooks.ts";
 import { select, setPage, toggleConsole } from "../state/ui-store.ts";
 import { formatTime, unbroken } from "../widgets/format.ts";

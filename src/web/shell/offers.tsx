@@ -5,9 +5,8 @@
  * Invariant: each offer changes one thing only: the speed, the page, or the intervention.
  */
 
-import { languageOf } from "../../analysis/narration/language.ts";
+import { type Language, languageOf } from "../../analysis/narration/language.ts";
 import type { Outcome } from "../../host/assigns/views.ts";
-import type { Language } from "../../teaching/lessons/model/lesson.ts";
 import { uiStore, useUi } from "../state/hooks.ts";
 import type { Session } from "../state/session.ts";
 import { toggleLessons } from "../state/ui-store.ts";

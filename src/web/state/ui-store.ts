@@ -7,8 +7,8 @@
  */
 
 import { createStore, type StoreApi } from "zustand/vanilla";
+import type { Language } from "../../analysis/narration/language.ts";
 import type { Level, ViewName } from "../../host/assigns/views.ts";
-import type { Language } from "../../teaching/lessons/model/lesson.ts";
 import { type Carried, NOTHING_CARRIED } from "./carried.ts";
 import { type Display, type Lock, lockSentence, WHOLE_PAGE } from "./display.ts";
 import type { LabPlace } from "./lab-place.ts";

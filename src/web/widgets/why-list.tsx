@@ -3,9 +3,8 @@
  * run just after it and selects it; long runs of routine steps are one line that unfolds.
  */
 
-import { languageOf } from "../../analysis/narration/language.ts";
+import { type Language, languageOf } from "../../analysis/narration/language.ts";
 import type { EventRow, WhyAssigns, WhyFold } from "../../host/assigns/views.ts";
-import type { Language } from "../../teaching/lessons/model/lesson.ts";
 import { Button } from "./button.tsx";
 import { formatCount, formatTime } from "./format.ts";
 import "./why-list.css";

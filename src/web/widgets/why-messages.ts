@@ -3,9 +3,8 @@
  * chain ends, in the language of its steps. Screen, screen reader and clipboard get the same words.
  */
 
-import { languageOf } from "../../analysis/narration/language.ts";
+import { type Language, languageOf } from "../../analysis/narration/language.ts";
 import type { EventRow, WhyAssigns, WhyFold, WhyStep } from "../../host/assigns/views.ts";
-import type { Language } from "../../teaching/lessons/model/lesson.ts";
 import { formatCount, formatDuration, formatTime } from "./format.ts";
 
 /** The text around the steps. `{…}` is a placeholder for a number or a sentence from the run. */

@@ -1,6 +1,6 @@
 /** `bench`: operations per second of each benchmark case in Node and browsers, beside the BEAM on the same machine. */
 
-import { fail, type Subcommand } from "../../../host/node/subcommand.ts";
+import { type CommandBody, fail } from "../../../host/node/subcommand.ts";
 import { type Beam, startBeam } from "./beam.ts";
 import { browserEngine } from "./browser-engine.ts";
 import type { Engine } from "./engine.ts";
@@ -37,9 +37,7 @@ const ENGINES: Readonly<Record<EngineName, () => Engine>> = {
   firefox: () => browserEngine("firefox"),
 };
 
-export const benchCommand: Subcommand = {
-  name: "bench",
-  summary: "benchmark messages, calls, spawns, restarts, timers and ETS tables against the BEAM",
+export const benchCommand: CommandBody = {
   usage: USAGE,
   async run(args) {
     const read = readOptions(args);

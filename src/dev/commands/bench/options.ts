@@ -1,7 +1,7 @@
 /** The options of `bench`, read and checked. */
 
-import { parseOptions, wholeNumbers } from "../../../host/node/subcommand.ts";
 import { err, ok, type Result } from "../../../engine/base/index.ts";
+import { parseOptions, wholeNumbers } from "../../../host/node/subcommand.ts";
 import { BENCH_CASES, type BenchCase } from "../../bench/index.ts";
 import type { ClockName } from "./beam-metrics.ts";
 

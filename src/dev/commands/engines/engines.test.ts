@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { readResources } from "../../../host/node/resources.ts";
 import { SCENARIOS } from "../../../catalog/scenarios.ts";
+import { readResources } from "../../../host/node/resources.ts";
 import { parseOptions } from "../../../host/node/subcommand.ts";
 import { compare, type EngineOutcome, renderComparison } from "./comparison.ts";
 import { planOf } from "./engines.ts";

@@ -1,14 +1,14 @@
 /** `engines`: the same runs in Node, Chromium, Firefox and WebKit; their hashes must be the same. */
 
+import { err, ok, type Result } from "../../../engine/base/index.ts";
 import { withElapsedTime } from "../../../host/node/progress.ts";
 import {
+  type CommandBody,
   fail,
   type ParsedOptions,
   parseOptions,
-  type Subcommand,
   wholeNumbers,
 } from "../../../host/node/subcommand.ts";
-import { err, ok, type Result } from "../../../engine/base/index.ts";
 import { type Comparison, compare, type EngineOutcome, renderComparison } from "./comparison.ts";
 import type { RunAnswer } from "./perform.ts";
 import { ENGINE_NAMES, type EngineName, findPlace, type Place } from "./places.ts";
@@ -38,9 +38,7 @@ interface Plan {
   readonly needed: readonly EngineName[];
 }
 
-export const enginesCommand: Subcommand = {
-  name: "engines",
-  summary: "check that Node, Chromium, Firefox and WebKit give identical hashes",
+export const enginesCommand: CommandBody = {
   usage: USAGE,
   async run(args) {
     const parsed = parseOptions(args, OPTIONS);

@@ -1,7 +1,6 @@
 /** The engines that runs are compared in: this Node process, and browsers. */
 
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { readResources } from "../../../host/node/resources.ts";
 import {
   BROWSER_NAMES,
   type BrowserName,
@@ -9,6 +8,7 @@ import {
   findBrowser,
 } from "../../../cli/browser/browser-command.ts";
 import { type BrowserSession, browserSession } from "../../../cli/browser/browser-session.ts";
+import { readResources } from "../../../host/node/resources.ts";
 import type { RunTask, TaskAnswer } from "./engines.worker.ts";
 import { perform, type RunAnswer } from "./perform.ts";
 import { type EngineRun, scenarioNamed } from "./run-list.ts";

@@ -5,20 +5,21 @@ import { unknownSeededBug } from "../../../api/run-setup.ts";
 import { findScenario } from "../../../catalog/scenarios.ts";
 import { findSeededBug, SEEDED_BUGS } from "../../../catalog/seeded-bugs.ts";
 import { askInPage } from "../../../cli/browser/workers-in-page.ts";
-import { startExperimentThread, watchProcess } from "../../../cli/experiments/threads.ts";
-import { withElapsedTime } from "../../../host/node/progress.ts";
+import { startExperimentThread } from "../../../cli/experiments/threads.ts";
 import { configure, impliedScenario } from "../../../cli/settings.ts";
+import { err, ok, type Result } from "../../../engine/base/index.ts";
+import { withElapsedTime } from "../../../host/node/progress.ts";
 import {
+  type CommandBody,
   durationOption,
   fail,
   noteUnused,
   type ParsedOptions,
   parseOptions,
-  type Subcommand,
   wholeNumbers,
 } from "../../../host/node/subcommand.ts";
-import { err, ok, type Result } from "../../../engine/base/index.ts";
 import { WITH_PARAMETER } from "../../../platform/cluster/index.ts";
+import { isCalm, watchNeighbours } from "../bench/neighbours.ts";
 import type { PoolAnswer, PoolOrder } from "./pool.worker.ts";
 import { measurePool, type PoolPlan, type PoolRound, type PoolSpeed, type Taken } from "./pool-speed.ts";
 import { INPUTS_MAX, type ShrunkBug, shrinkSeededBugs } from "./shrink-seeded-bugs.ts";
@@ -49,9 +50,7 @@ const WORKERS_MAX = 64;
 const SEEDS_MAX = 1_000_000;
 const SHRINK_MS_MAX = 60_000;
 
-export const experimentsCommand: Subcommand = {
-  name: "experiments",
-  summary: "benchmark the background worker pool, or the shrinking of seeded bugs",
+export const experimentsCommand: CommandBody = {
   usage: USAGE,
   async run(args) {
     const parsed = parseOptions(args, OPTIONS);
@@ -147,4 +146,15 @@ function shrinkText({ id, seed, huntMs, shrinkMs, inputs, inputsShrunk, tries }:
   if (seed === null) return `${id.padEnd(36)}NOT FOUND in ${secondsOf(huntMs)}\n`;
   const found = `seed ${seed} in ${secondsOf(huntMs)}`.padEnd(20);
   return `${id.padEnd(36)}${found}${inputs} inputs, ${inputsShrunk} after ${tries} runs in ${secondsOf(shrinkMs)}\n`;
+}
+
+function watchProcess(): () => Taken {
+  const othersShare = watchNeighbours();
+  const before = process.cpuUsage();
+  const startedMs = performance.now();
+  return () => {
+    const ms = performance.now() - startedMs;
+    const { user, system } = process.cpuUsage(before);
+    return { ms, cpuMs: (user + system) / 1_000, isCalm: isCalm(othersShare()) };
+  };
 }

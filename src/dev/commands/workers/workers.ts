@@ -2,23 +2,23 @@
 
 import { availableParallelism } from "node:os";
 import { withSharedCode } from "../../../analysis/campaign/shared-code.ts";
-import { readResources } from "../../../host/node/resources.ts";
 import { findScenario, SCENARIOS } from "../../../catalog/scenarios.ts";
 import { askInPage } from "../../../cli/browser/workers-in-page.ts";
+import { ok, type Result } from "../../../engine/base/index.ts";
+import { SEED_MAX } from "../../../engine/world/journal.ts";
+import { resolveParameters, type Scenario } from "../../../engine/world/scenario.ts";
 import { startProgress, withElapsedTime } from "../../../host/node/progress.ts";
-import { parseSettings } from "../../../cli/settings.ts";
+import { readResources } from "../../../host/node/resources.ts";
+import { parseSettings } from "../../../host/node/run-options.ts";
 import {
+  type CommandBody,
   durationOption,
   fail,
   noteUnused,
   type ParsedOptions,
   parseOptions,
-  type Subcommand,
   wholeNumbers,
 } from "../../../host/node/subcommand.ts";
-import { ok, type Result } from "../../../engine/base/index.ts";
-import { SEED_MAX } from "../../../engine/world/journal.ts";
-import { resolveParameters, type Scenario } from "../../../engine/world/scenario.ts";
 import { compareSeed, runWhole, type SeedVerdict, SHARD_COUNTS } from "./equal-hashes.ts";
 import type { LegSample } from "./measure.ts";
 import type { ProofAnswer, ProofOrder } from "./proof.worker.ts";
@@ -62,9 +62,7 @@ const NODES_MAX = 8_191;
 const SHARDS_MAX = 64;
 const SEEDS_MAX = 1_000_000;
 
-export const workersCommand: Subcommand = {
-  name: "workers",
-  summary: "shard one simulation across workers: check hashes, measure speedup and break-even",
+export const workersCommand: CommandBody = {
   usage: USAGE,
   async run(args) {
     const parsed = parseOptions(args, OPTIONS);

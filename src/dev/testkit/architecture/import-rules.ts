@@ -42,7 +42,7 @@ function checkPackage(architecture: Architecture, path: string, { specifier }: I
 function checkPath(
   architecture: Architecture,
   path: string,
-  { target = "", specifier }: ImportEdge,
+  { target = "", specifier, isLazy }: ImportEdge,
 ): Finding {
   const [from = "", to] = [layerOf(architecture, path), layerOf(architecture, target)];
   if (isTest(path)) {
@@ -54,7 +54,7 @@ function checkPath(
   if (layer === undefined) return undefined;
   if (isTestkit(target)) return ["testkit", `"${specifier}": only tests may use the test kit`];
   if (to === undefined) return ["layers", `"${specifier}" is in no layer`];
-  if (to !== from && !layer.imports.includes(to))
+  if (to !== from && !layer.imports.includes(to) && !(isLazy && layer.lazyImports?.includes(to)))
     return ["layers", `${from} may not import ${to}; it may import ${layer.imports.join(", ") || "nothing"}`];
   const module = moduleOf(architecture, target);
   const isOutside = module !== undefined && module !== moduleOf(architecture, path);

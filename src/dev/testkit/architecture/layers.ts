@@ -9,6 +9,8 @@ export interface Layer {
   readonly files: RegExp;
   /** Other layers it may import, by name. */
   readonly imports: readonly string[];
+  /** Further layers that it may load with `import()` only. */
+  readonly lazyImports?: readonly string[];
   /** Packages it may import; a name ending in `*` allows all that start so. */
   readonly npm: readonly string[];
   /** Whether its code must be deterministic, which rules out the host's clock, randomness and promises. */

@@ -23,6 +23,8 @@ export interface ImportEdge {
   readonly target: string | undefined;
   readonly line: number;
   readonly isExportAll: boolean;
+  /** Loaded with `import()`. */
+  readonly isLazy: boolean;
   /** Erased before the code runs. */
   readonly isTypeOnly: boolean;
 }
@@ -37,7 +39,6 @@ export interface Comment {
 /** A parsed source file. */
 export interface SourceFile {
   readonly path: string;
-  readonly lineCount: number;
   readonly program: SyntaxNode;
   readonly comments: readonly Comment[];
   readonly imports: readonly ImportEdge[];
@@ -56,7 +57,6 @@ export function readSource(path: string, text: string): SourceFile {
   const program = parsed.program as unknown as SyntaxNode;
   return {
     path,
-    lineCount: text.endsWith("\n") ? lineStarts.length - 1 : lineStarts.length,
     program,
     comments: parsed.comments.map(({ value, start }) => ({ text: value, start, line: lineAt(start) })),
     imports: importsOf(path, program, lineAt),
@@ -101,6 +101,7 @@ function importsOf(path: string, program: SyntaxNode, lineAt: (offset: number) =
       target: specifier.startsWith(".") ? posix.join(posix.dirname(path), specifier) : undefined,
       line: lineAt(node.start),
       isExportAll: node.type === "ExportAllDeclaration",
+      isLazy: node.type === "ImportExpression",
       isTypeOnly: isTypeOnly(node),
     });
   });

@@ -1,18 +1,12 @@
 /** Measures a lesson of the catalog as a pool worker does, and compares its figures with their bands. */
 
+import type { FigureValue, Measured } from "../../../analysis/experiments/order.ts";
 import { Run } from "../../../analysis/run/run.ts";
 import { loadMeasure } from "../../../catalog/lesson-measures.ts";
 import { featureOfLesson } from "../../../catalog/lessons.ts";
 import { SCENARIOS } from "../../../catalog/scenarios.ts";
 import { scenariosOf } from "../../../teaching/lessons/model/figures.ts";
-import type {
-  Figure,
-  FigureValue,
-  Lesson,
-  LessonMeasure,
-  LessonRun,
-  Measured,
-} from "../../../teaching/lessons/model/lesson.ts";
+import type { Figure, Lesson, LessonMeasure, LessonRun } from "../../../teaching/lessons/model/lesson.ts";
 import { measureLesson } from "../../../teaching/lessons/model/measure.ts";
 import { optionsFor } from "./open-run.ts";
 

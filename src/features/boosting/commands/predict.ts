@@ -1,7 +1,8 @@
 /** `predict MODEL FILE`: the rows of a CSV file with a model's predictions. */
 
-import { fail, note, type ParsedOptions, parseOptions, type Subcommand } from "../../../host/node/subcommand.ts";
 import { err, ok, type Result } from "../../../engine/base/index.ts";
+import type { FeatureCommand } from "../../../host/node/feature-command.ts";
+import { fail, note, type ParsedOptions, parseOptions } from "../../../host/node/subcommand.ts";
 import type { NewFileOptions } from "../../../platform/mabeam/tables/index.ts";
 import { MODEL_BYTES_MAX } from "../model-file/model-file.ts";
 import { type CsvPrediction, type PredictionSummary, predictCsv } from "../model-file/predict-csv.ts";
@@ -31,7 +32,7 @@ are reported on standard error. So is the score, if FILE has the target.
 
 Exit code 0 when every row was written, 1 when writing failed, 2 for a usage error or a file that cannot be read.`;
 
-export const predictCommand: Subcommand = {
+export const predictCommand: FeatureCommand = {
   name: "predict",
   summary: "add a trained model's predictions to the rows of a CSV file",
   listedAfter: "train",

@@ -14,10 +14,10 @@ import { dirname, join } from "node:path";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { createGunzip } from "node:zlib";
-import { hasResource, readResource } from "../../../host/node/resources.ts";
-import { outputPath, userPath } from "../../../host/node/files.ts";
-import { messageOf } from "../../../host/node/subcommand.ts";
 import { err, ok, type Result } from "../../../engine/base/index.ts";
+import { outputPath, userPath } from "../../../host/node/files.ts";
+import { hasResource, readResource } from "../../../host/node/resources.ts";
+import { messageOf } from "../../../host/node/subcommand.ts";
 
 const STANDARD_INPUT = "-";
 const STOP_SIGNALS = ["SIGINT", "SIGTERM"] as const;

@@ -3,11 +3,6 @@
 import { basename } from "node:path";
 import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
 import { type Run, SECOND_US } from "../../../analysis/run/run.ts";
-import { attachText } from "../../../host/node/resources.ts";
-import { loadFeatureFormat } from "../../../catalog/load-format.ts";
-import { notesOf, openPlan, planOf, type RunPlan } from "../../../cli/run-plan.ts";
-import { parseSettings } from "../../../cli/settings.ts";
-import { fail, note, type ParsedOptions, parseOptions, type Subcommand } from "../../../host/node/subcommand.ts";
 import {
   ATTACHMENT_BYTES_MAX,
   decodeBytes,
@@ -16,6 +11,10 @@ import {
   ok,
   type Result,
 } from "../../../engine/base/index.ts";
+import type { CommandContext, FeatureCommand } from "../../../host/node/feature-command.ts";
+import { attachText } from "../../../host/node/resources.ts";
+import { parseSettings, type RunPlan } from "../../../host/node/run-options.ts";
+import { fail, note, type ParsedOptions, parseOptions } from "../../../host/node/subcommand.ts";
 import { exportOf } from "../../../host/run-export.ts";
 import { METRIC_TITLES, metricText, reportLines } from "../../../platform/mabeam/scoring/index.ts";
 import { type TrainingResult, trainingResult } from "../model-file/of-run.ts";
@@ -58,12 +57,12 @@ const OPTIONS = {
   takesScenario: true,
 };
 
-export const trainCommand: Subcommand = {
+export const trainCommand: FeatureCommand = {
   name: "train",
   summary: "train a model on a CSV file, report its scores and write it",
   listedAfter: "run",
   usage: USAGE,
-  async run(args) {
+  async run(args, cli) {
     const parsed = parseOptions(args, OPTIONS);
     if (!parsed.ok) return fail(parsed.error);
     const { positional, values, flags } = parsed.value;
@@ -74,13 +73,13 @@ export const trainCommand: Subcommand = {
       );
     const outputs = outputsOf(values, [file, values.get("faults") ?? file]);
     if (!outputs.ok) return fail(outputs.error);
-    const plan = await trainingPlan(file, parsed.value);
+    const plan = await trainingPlan(cli, file, parsed.value);
     if (!plan.ok) return fail(plan.error);
     if (outputs.value.size === 0) note("without --out the model is not saved");
-    const run = openPlan(plan.value, { checks: true, isLean: true });
+    const run = cli.openPlan(plan.value, { checks: true, isLean: true });
     const problem = runTraining(run);
-    noteFaults(plan.value, run);
-    if (problem === undefined) return deliver(run, outputs.value, flags.has("json"));
+    noteFaults(cli, plan.value, run);
+    if (problem === undefined) return deliver(cli, run, outputs.value, flags.has("json"));
     process.stderr.write(`${problem}. No model was written.\n`);
     return 1;
   },
@@ -105,7 +104,11 @@ function outputsOf(values: ParsedOptions["values"], inputs: readonly string[]): 
   return ok(outputs);
 }
 
-async function trainingPlan(file: string, { values, flags }: ParsedOptions): Promise<Result<RunPlan>> {
+async function trainingPlan(
+  cli: CommandContext,
+  file: string,
+  { values, flags }: ParsedOptions,
+): Promise<Result<RunPlan>> {
   const given = parseSettings(values.get("set"));
   if (!given.ok) return given;
   if ("data" in given.value) return err("give the data as FILE, not with --set");
@@ -114,17 +117,17 @@ async function trainingPlan(file: string, { values, flags }: ParsedOptions): Pro
   const defaults = Object.entries(TRAIN_SETTINGS).filter(([name]) => !(name in given.value));
   const set = [...defaults.map((pair) => pair.join("=")), values.get("set") ?? []].flat().join();
   const data = attachText(basename(file), decodeBytes(bytes.value));
-  return planOf({
+  return cli.planOf({
     positional: ["boosting"],
     values: new Map([...values, ["set", set], ["data", data]]),
     flags,
   });
 }
 
-function noteFaults(plan: RunPlan, run: Run): void {
+function noteFaults(cli: CommandContext, plan: RunPlan, run: Run): void {
   const { nowUs } = run.world;
   const inputs = plan.inputs.filter(({ atUs }) => atUs <= nowUs);
-  for (const text of notesOf({ ...plan, inputs, untilUs: nowUs }, outcomesOf(run), run)) note(text);
+  for (const text of cli.notesOf({ ...plan, inputs, untilUs: nowUs }, outcomesOf(run), run)) note(text);
   const late = plan.inputs.length - inputs.length;
   if (late > 0)
     note(
@@ -132,13 +135,13 @@ function noteFaults(plan: RunPlan, run: Run): void {
     );
 }
 
-async function deliver(run: Run, outputs: Outputs, isJson: boolean): Promise<number> {
+async function deliver(cli: CommandContext, run: Run, outputs: Outputs, isJson: boolean): Promise<number> {
   const { nodes } = run.world;
   const result = trainingResult(nodes) ?? mistake("a finished training has been tested");
   const reading = readBoosting(nodes) as BoostingReading;
   // The files come first: a reader of the report may close the pipe.
   for (const [path, format] of outputs) {
-    const file = exportOf(run, (await loadFeatureFormat(format)) ?? format);
+    const file = exportOf(run, (await cli.loadFeatureFormat(format)) ?? format);
     if (!file.ok) throw new Error(file.error);
     await writeAtomically(path, [file.value.bytes ?? file.value.text]);
   }

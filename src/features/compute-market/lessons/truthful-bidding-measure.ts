@@ -1,9 +1,10 @@
 /** Measures what overbidding and shading under VCG do to a learning agent's accuracy and surplus. */
 
+import type { Measured } from "../../../analysis/experiments/order.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { ensure } from "../../../engine/base/index.ts";
 import { sum } from "../../../engine/numeric/index.ts";
-import type { LessonMeasure, Measured, OpenRun } from "../../../teaching/lessons/model/lesson.ts";
+import type { LessonMeasure, OpenRun } from "../../../teaching/lessons/model/lesson.ts";
 import { readEconomy, type TraderReading } from "../readings/economy.ts";
 import { summarizeEconomy } from "../readings/summary.ts";
 import { biddingAt, OVERBID_PERCENT, SCENARIO, SHADE_PERCENT, UNTIL_US } from "./truthful-bidding-setup.ts";

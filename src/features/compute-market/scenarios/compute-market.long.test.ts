@@ -4,8 +4,8 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { runSeed } from "../../../analysis/campaign/seed-run.ts";
 import { Run } from "../../../analysis/run/run.ts";
-import { installTableReader } from "../../../host/table-reader.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { installTableReader } from "../../../host/table-reader.ts";
 import { summarizeEconomy } from "../readings/summary.ts";
 import { MONEY_SUPPLY } from "../rules/ledger.ts";
 

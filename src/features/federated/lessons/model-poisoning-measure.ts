@@ -1,8 +1,9 @@
 /** Measures lesson 25: validation accuracy under the mean and under Multi-Krum, before and during each attack. */
 
+import type { Measured } from "../../../analysis/experiments/order.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { ensure } from "../../../engine/base/index.ts";
-import type { LessonMeasure, Measured, OpenRun } from "../../../teaching/lessons/model/lesson.ts";
+import type { LessonMeasure, OpenRun } from "../../../teaching/lessons/model/lesson.ts";
 import { summarizeFederation } from "../readings.ts";
 import { ATTACK_US, ATTACKS, END_US, ESCALATE_US, PARAMETERS } from "./model-poisoning-setup.ts";
 

@@ -1,9 +1,9 @@
 /** `manifests`: prints the Kubernetes objects for the settings of the `kubernetes` scenario. */
 
-import { findScenario } from "../../../catalog/scenarios.ts";
-import { parseSettings } from "../../../cli/settings.ts";
-import { fail, parseOptions, type Subcommand } from "../../../host/node/subcommand.ts";
 import { resolveParameters } from "../../../engine/world/scenario.ts";
+import type { FeatureCommand } from "../../../host/node/feature-command.ts";
+import { parseSettings } from "../../../host/node/run-options.ts";
+import { fail, parseOptions } from "../../../host/node/subcommand.ts";
 import { manifestsOf, PLACEHOLDER_IMAGE } from "../manifests.ts";
 import { settingsOf } from "../model/settings.ts";
 
@@ -14,12 +14,12 @@ Prints a headless Service, a StatefulSet, a PodDisruptionBudget and a Horizontal
   --set NAME=VALUE  a parameter of the kubernetes scenario, e.g. nodes=9,maxUnavailable=2
   --image NAME      your container image (default: the placeholder ${PLACEHOLDER_IMAGE})`;
 
-const manifestsCommand: Subcommand = {
+const manifestsCommand: FeatureCommand = {
   name: "manifests",
   summary: "print the Kubernetes manifests of the kubernetes scenario",
   listedAfter: "alerts",
   usage: USAGE,
-  async run(args) {
+  async run(args, cli) {
     const parsed = parseOptions(args, { values: ["image"], lists: ["set"], flags: [] });
     if (!parsed.ok) return fail(parsed.error);
     const { values } = parsed.value;
@@ -28,7 +28,7 @@ const manifestsCommand: Subcommand = {
       return fail(`--image takes a name like ${PLACEHOLDER_IMAGE}; got "${image}"`);
     const settings = parseSettings(values.get("set"));
     if (!settings.ok) return fail(settings.error);
-    const scenario = findScenario("kubernetes");
+    const scenario = cli.findScenario("kubernetes");
     const parameters = scenario.ok ? resolveParameters(scenario.value, settings.value) : scenario;
     if (!parameters.ok) return fail(parameters.error);
     process.stdout.write(manifestsOf(settingsOf(parameters.value), image));
@@ -36,4 +36,4 @@ const manifestsCommand: Subcommand = {
   },
 };
 
-export const COMMANDS: readonly Subcommand[] = [manifestsCommand];
+export const COMMANDS: readonly FeatureCommand[] = [manifestsCommand];

@@ -1,9 +1,10 @@
 /** Measures lesson 27: Raft's members and Kubernetes' view of them, over a rollout with each probe. */
 
+import type { Measured } from "../../../analysis/experiments/order.ts";
 import { numberOf } from "../../../analysis/narration/facts.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { ensure } from "../../../engine/base/index.ts";
-import type { LessonMeasure, Measured, OpenRun } from "../../../teaching/lessons/model/lesson.ts";
+import type { LessonMeasure, OpenRun } from "../../../teaching/lessons/model/lesson.ts";
 import { quorumTimeIn } from "../quorum.ts";
 import { readCluster, sampleOf } from "../readings.ts";
 import { END_US, PARAMETERS, PORT_US, RAFT_US, ROLLOUTS } from "./readiness-probes-setup.ts";

@@ -1,9 +1,10 @@
 /** Measures the lesson on flat and hierarchical consensus from the traced messages of one session each. */
 
+import type { Measured } from "../../../analysis/experiments/order.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { ensure } from "../../../engine/base/index.ts";
 import { readSessions, type SessionReading } from "../../../platform/cluster/index.ts";
-import type { LessonMeasure, LessonRun, Measured, OpenRun } from "../../../teaching/lessons/model/lesson.ts";
+import type { LessonMeasure, LessonRun, OpenRun } from "../../../teaching/lessons/model/lesson.ts";
 import { ALL_TO_ALL, HIERARCHY, STAR } from "./flat-or-hierarchical-setup.ts";
 
 function sessionOf({ world }: Run): SessionReading {

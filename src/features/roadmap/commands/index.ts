@@ -1,9 +1,10 @@
 /** `roadmap`: measures the roadmap's success criteria on the platform at one stage. */
 
 import { availableParallelism } from "node:os";
-import { NATS_OPTIONS, natsServerOf, natsUsage } from "../../../host/node/nats-options.ts";
-import { fail, noteUnused, parseOptions, type Subcommand, wholeNumbers } from "../../../host/node/subcommand.ts";
 import { ensure } from "../../../engine/base/index.ts";
+import type { FeatureCommand } from "../../../host/node/feature-command.ts";
+import { NATS_OPTIONS, natsServerOf, natsUsage } from "../../../host/node/nats-options.ts";
+import { fail, noteUnused, parseOptions, wholeNumbers } from "../../../host/node/subcommand.ts";
 import { LAST_STAGE } from "../../../platform/cluster/index.ts";
 import { evaluate, planJobs } from "../measure/evaluate.ts";
 import { readRequest } from "../measure/request.ts";
@@ -26,12 +27,12 @@ ${natsUsage(17)}
 
 Exit code 0 when everything was measured, whether or not the criteria are met.`;
 
-const roadmapCommand: Subcommand = {
+const roadmapCommand: FeatureCommand = {
   name: "roadmap",
   summary: "measure the roadmap's success criteria on the platform at a stage",
   listedAfter: "campaign",
   usage: USAGE,
-  async run(args) {
+  async run(args, cli) {
     const parsed = parseOptions(args, {
       values: ["stage", "seeds", "threads", ...NATS_OPTIONS],
       lists: ["only", "on", "off", "defect"],
@@ -60,6 +61,7 @@ const roadmapCommand: Subcommand = {
     if (nats.value !== undefined) noteUnused(parsed.value, ["threads"], "with --nats");
     const { criteria, configuration } = request.value;
     const results = await runJobs(
+      cli,
       planJobs(criteria, configuration, seeds),
       nats.value ?? threads,
       flags.has("times"),
@@ -77,4 +79,4 @@ const roadmapCommand: Subcommand = {
   },
 };
 
-export const COMMANDS: readonly Subcommand[] = [roadmapCommand];
+export const COMMANDS: readonly FeatureCommand[] = [roadmapCommand];

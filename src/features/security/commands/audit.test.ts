@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, afterEach, expect, test, vi } from "vitest";
-import { COMMANDS } from "./index.ts";
+import { main } from "../../../cli/main.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-audit-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -15,7 +15,7 @@ async function audit(...args) {
       output += text;
       return true;
     });
-  return [await COMMANDS[0].run(args), output];
+  return [await main(["audit", ...args]), output];
 }
 
 test("an exported log verifies in any encoding, and an edited one does not", {

@@ -2,10 +2,11 @@
 
 import { writeFileSync } from "node:fs";
 import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
-import { outputPath, readBytes } from "../../../host/node/files.ts";
-import { notesOf, openPlan, PLAN_USAGE, planOf, planOptions, runPlan } from "../../../cli/run-plan.ts";
-import { fail, note, parseOptions, type Subcommand } from "../../../host/node/subcommand.ts";
 import { decodeBytes } from "../../../engine/base/index.ts";
+import type { CommandContext, FeatureCommand } from "../../../host/node/feature-command.ts";
+import { outputPath, readBytes } from "../../../host/node/files.ts";
+import { PLAN_USAGE } from "../../../host/node/run-options.ts";
+import { fail, note, parseOptions } from "../../../host/node/subcommand.ts";
 import {
   AUDIT_FILE_BYTES_MAX,
   readAuditLog,
@@ -33,13 +34,13 @@ file that is no audit log.`;
 
 const EXIT_CODES = { intact: 0, tampered: 1, unreadable: 2 } as const;
 
-const auditCommand: Subcommand = {
+const auditCommand: FeatureCommand = {
   name: "audit",
   summary: "export the security scenario's audit log, or verify such a file",
   listedAfter: "history",
   usage: USAGE,
-  async run([verb, ...args]) {
-    if (verb === "export") return exportLog(args);
+  async run([verb, ...args], cli) {
+    if (verb === "export") return exportLog(cli, args);
     if (verb === "verify") return verifyLog(args);
     if (verb?.startsWith("-")) return fail(`there is no option ${verb} before "export" or "verify"`);
     const stray = verb === undefined ? "" : `unexpected argument "${verb}"; `;
@@ -47,21 +48,21 @@ const auditCommand: Subcommand = {
   },
 };
 
-export const COMMANDS: readonly Subcommand[] = [auditCommand];
+export const COMMANDS: readonly FeatureCommand[] = [auditCommand];
 
-async function exportLog(args: readonly string[]): Promise<number> {
-  const parsed = parseOptions(args, planOptions({ values: ["out"], flags: [] }));
+async function exportLog(cli: CommandContext, args: readonly string[]): Promise<number> {
+  const parsed = parseOptions(args, cli.planOptions({ values: ["out"], flags: [] }));
   if (!parsed.ok) return fail(parsed.error);
   const out = outputPath("out", parsed.value.values.get("out"));
   if (!out.ok) return fail(out.error);
-  const plan = await planOf(parsed.value);
+  const plan = await cli.planOf(parsed.value);
   if (!plan.ok) return fail(plan.error);
   const { id, features } = plan.value.scenario;
   if (!features?.some((feature) => feature.id === manifest.platformFeature.id))
     return fail(`the scenario ${id} keeps no audit log; security does, and platform --with security`);
-  const run = openPlan(plan.value, { checks: true, isLean: true });
-  runPlan(run, plan.value);
-  for (const text of notesOf(plan.value, outcomesOf(run), run)) note(text);
+  const run = cli.openPlan(plan.value, { checks: true, isLean: true });
+  cli.runPlan(run, plan.value);
+  for (const text of cli.notesOf(plan.value, outcomesOf(run), run)) note(text);
   const log = readAuditLog(run.world.nodes);
   if (log === undefined)
     return fail("no Raft server is running at the end of the run, so the audit log cannot be read");

@@ -1,10 +1,11 @@
 /** Measures lesson 26: the wrong answers that the gateways gave during three releases of one bad model. */
 
+import type { Measured } from "../../../analysis/experiments/order.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { ensure } from "../../../engine/base/index.ts";
 import { sumBy } from "../../../engine/numeric/index.ts";
 import { featureSample } from "../../../platform/cluster/index.ts";
-import type { LessonMeasure, Measured, OpenRun } from "../../../teaching/lessons/model/lesson.ts";
+import type { LessonMeasure, OpenRun } from "../../../teaching/lessons/model/lesson.ts";
 import { manifest } from "../manifest.ts";
 import type { Track } from "../model/names.ts";
 import type { ServingSample } from "../readings.ts";

@@ -2,13 +2,13 @@
 
 import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
-import { attachText } from "../../../host/node/resources.ts";
 import { inputsOfPlan, targetCheck } from "../../../api/run-setup.ts";
 import { ALL_ACTIONS } from "../../../catalog/actions.ts";
 import { INPUT_LIMITS } from "../../../engine/base/index.ts";
 import { writePlan } from "../../../engine/world/faults/plan-text.ts";
 import { acceptPlan } from "../../../host/check-plan.ts";
 import { faultFacade } from "../../../host/fault-facade.ts";
+import { attachText } from "../../../host/node/resources.ts";
 import { exportOf } from "../../../host/run-export.ts";
 import { readTree } from "./model/read-tree.ts";
 import { TreeNames } from "./model/tree-names.ts";

@@ -1,6 +1,8 @@
 /** `mabeam lab`: its options, and the choice between list, show, check and grade. */
 
 import { randomInt } from "node:crypto";
+import { ok, type Result } from "../../../engine/base/index.ts";
+import { SEED_MAX } from "../../../engine/world/journal.ts";
 import {
   fail,
   type ParsedOptions,
@@ -8,8 +10,6 @@ import {
   type Subcommand,
   wholeNumbers,
 } from "../../../host/node/subcommand.ts";
-import { ok, type Result } from "../../../engine/base/index.ts";
-import { SEED_MAX } from "../../../engine/world/journal.ts";
 import { check } from "./check.ts";
 import type { Checking } from "./check-confined.ts";
 import { list, show } from "./describe.ts";

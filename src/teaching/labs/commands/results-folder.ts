@@ -2,8 +2,8 @@
 
 import { lstatSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { dirname, join, relative, sep } from "node:path";
-import { isFolder, outputFolder, outputPath, userPath } from "../../../host/node/files.ts";
 import { err, ok, type Result } from "../../../engine/base/index.ts";
+import { isFolder, outputFolder, outputPath, userPath } from "../../../host/node/files.ts";
 
 export interface ResultsFolder {
   readonly csv: string;

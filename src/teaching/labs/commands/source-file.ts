@@ -1,9 +1,9 @@
 /** A solution or a lab as a file. */
 
-import { readBytes } from "../../../host/node/files.ts";
 import { decodeText, ok, type Result } from "../../../engine/base/index.ts";
 import { fileNameOf } from "../../../engine/world/attachments.ts";
 import { attachmentOf } from "../../../host/attachments/reference.ts";
+import { readBytes } from "../../../host/node/files.ts";
 import type { UserCode } from "../../../host/user-code.ts";
 
 export const SOURCE_BYTES_MAX = 1_000_000;

@@ -1,13 +1,13 @@
 /** What the page needs for lessons: their text, the grading of predictions, and measurement in pool workers. */
 
-import type { LessonOutcome } from "../../../analysis/experiments/order.ts";
+import type { LessonOutcome, Measured } from "../../../analysis/experiments/order.ts";
 import { featureOfLesson, LESSONS } from "../../../catalog/lessons.ts";
 import { createExperimentPool, type ExperimentPool, poolSizeFor } from "../../../host/experiment-pool.ts";
 import type { Reply } from "../../../host/protocol.ts";
 import { startExperimentWorker } from "../../../host/start-experiment-worker.ts";
 import { isOverSeeds, type Stated, scenariosOf, stateFigures } from "../model/figures.ts";
 import { grade, misconceptionBehind } from "../model/grade.ts";
-import type { Lesson, Measured } from "../model/lesson.ts";
+import type { Lesson } from "../model/lesson.ts";
 
 /** A lesson's metrics while seeds are being measured, with the confidence interval so far. */
 export interface LessonMeasurement {

@@ -1,9 +1,10 @@
 /** Combines the measurements of several seeds into the figures that a lesson states. Runs no simulation. */
 
 import { medianInterval } from "../../../analysis/experiments/median.ts";
+import type { FigureValue, Measured } from "../../../analysis/experiments/order.ts";
 import { ensure } from "../../../engine/base/index.ts";
 import { type Interval, meanInterval } from "../../../engine/numeric/index.ts";
-import type { Figure, FigureValue, Lesson, Measured } from "./lesson.ts";
+import type { Figure, Lesson } from "./lesson.ts";
 
 /** The scenarios that a lesson runs, for measuring or for display. */
 export function scenariosOf({ run, misconceptions, variations }: Lesson): readonly string[] {

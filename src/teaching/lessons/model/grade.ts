@@ -1,7 +1,8 @@
 /** Grades a prediction against the measured figure, and finds the misconception behind a wrong one. */
 
+import type { FigureValue } from "../../../analysis/experiments/order.ts";
 import { assert } from "../../../engine/base/index.ts";
-import type { FigureValue, Gate, Guesses, Lesson, Misconception } from "./lesson.ts";
+import type { Gate, Guesses, Lesson, Misconception } from "./lesson.ts";
 
 export interface Grade {
   readonly isRight: boolean;

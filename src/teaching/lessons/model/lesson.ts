@@ -9,13 +9,10 @@
  * - Every text exists in English. A lesson has German for all of its texts or for none.
  */
 
-import type { FaultRate } from "../../../analysis/experiments/order.ts";
+import type { FaultRate, FigureValue, Measured } from "../../../analysis/experiments/order.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import type { Action, InputRecord } from "../../../engine/world/input.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
-
-export const LANGUAGES = ["en", "de"] as const;
-export type Language = (typeof LANGUAGES)[number];
 
 /** `{wait}` stands for the figure `wait` with its unit. */
 export type Text = { readonly en: string; readonly de?: string };
@@ -36,10 +33,6 @@ export interface LessonRun {
   readonly page: string;
   readonly selection?: string;
 }
-
-/** What a figure can be: a quantity, one of several answers, a set of names, or a curve over the gate's x values. */
-export type FigureValue = number | string | readonly string[] | readonly number[];
-export type Measured = Readonly<Record<string, FigureValue>>;
 
 /** A figure that the lesson states. */
 export interface Figure {

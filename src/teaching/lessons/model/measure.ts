@@ -6,11 +6,12 @@
  */
 
 import { runOptionsOf } from "../../../analysis/experiments/open-order.ts";
+import type { Measured } from "../../../analysis/experiments/order.ts";
 import { searchSerially, shrinkSerially } from "../../../analysis/experiments/seed-search-alone.ts";
 import { Run } from "../../../analysis/run/run.ts";
 import { assert, ensure } from "../../../engine/base/index.ts";
 import type { Resources, Scenario } from "../../../engine/world/scenario.ts";
-import type { LessonMeasure, Measured, OpenRun, SearchSeeds } from "./lesson.ts";
+import type { LessonMeasure, OpenRun, SearchSeeds } from "./lesson.ts";
 
 /** The scenarios that a lesson runs, and their data files. */
 export interface LessonMaterial {

@@ -1,5 +1,6 @@
 /** Converts predictions to and from the text kept in links and stores. An unanswered question (gate) has no text. */
-import type { CurveGate, FigureValue, Gate, Guesses, Lesson, NumberGate } from "../model/lesson.ts";
+import type { FigureValue } from "../../../analysis/experiments/order.ts";
+import type { CurveGate, Gate, Guesses, Lesson, NumberGate } from "../model/lesson.ts";
 
 export function writeGuess(value: FigureValue): string {
   return Array.isArray(value) ? value.join("!") : String(value);

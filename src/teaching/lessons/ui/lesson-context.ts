@@ -1,8 +1,10 @@
 /** React context of the open lesson: the lesson, the language with its messages, and navigation. */
+
 import { createContext, use } from "react";
+import type { Language } from "../../../analysis/narration/language.ts";
 import type { LessonPlace } from "../../../web/state/lesson-place.ts";
 import { unbroken } from "../../../web/widgets/format.ts";
-import type { Gate, Language, Lesson, Text } from "../model/lesson.ts";
+import type { Gate, Lesson, Text } from "../model/lesson.ts";
 import type { Messages } from "./messages.ts";
 import { type Quantity, quantityIn } from "./quantity.ts";
 import { textIn } from "./text.ts";

@@ -1,6 +1,8 @@
 /** The list of lessons, with their duration, the user's progress and the topic paths. */
+
 import { useRef } from "react";
 import { useStore } from "zustand";
+import type { Language } from "../../../analysis/narration/language.ts";
 import { decodeText } from "../../../engine/base/index.ts";
 import { saveFile } from "../../../web/shell/save-file.ts";
 import { uiStore, useAssigns, useRun } from "../../../web/state/hooks.ts";
@@ -8,7 +10,7 @@ import type { LessonPlace } from "../../../web/state/lesson-place.ts";
 import { addNotice } from "../../../web/state/ui-store.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import type { LessonFacade } from "../host/lesson-facade.ts";
-import type { Language, Lesson } from "../model/lesson.ts";
+import type { Lesson } from "../model/lesson.ts";
 import { pathsOf } from "../model/paths.ts";
 import { MESSAGES } from "./messages.ts";
 import { emptyProgress, mergeProgress, parseProgress, progressStore } from "./progress.ts";

@@ -4,15 +4,16 @@
  * Invariants: the focus goes to the panel when it opens and back to where it was when it closes; Escape closes it. The
  * position in a lesson is kept in the URL and, until the lesson is finished, in local storage.
  */
+
 import { type ReactNode, useCallback, useMemo, useState } from "react";
 import { useStore } from "zustand";
+import type { Language } from "../../../analysis/narration/language.ts";
 import { uiStore, useUi } from "../../../web/state/hooks.ts";
 import { CATALOGUE, type LessonPlace } from "../../../web/state/lesson-place.ts";
 import { Button, IconButton } from "../../../web/widgets/button.tsx";
 import { Icon } from "../../../web/widgets/icon.tsx";
 import { usePanelFocus } from "../../../web/widgets/panel-focus.ts";
 import type { LessonFacade } from "../host/lesson-facade.ts";
-import type { Language } from "../model/lesson.ts";
 import { LessonContext } from "./lesson-context.ts";
 import { LessonList } from "./lesson-list.tsx";
 import { LessonPlayer } from "./lesson-player.tsx";

@@ -1,5 +1,5 @@
 /** The labels of the lesson player, in every language. A lesson's own text is in its feature. */
-import type { Language } from "../model/lesson.ts";
+import type { Language } from "../../../analysis/narration/language.ts";
 
 const en = {
   lessons: "Lessons",

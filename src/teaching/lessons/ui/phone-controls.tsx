@@ -1,9 +1,9 @@
 /** Controls that lessons and quizzes have on a phone only, where their panel shares the height with the picture and replaces the transport bar. */
 
+import type { Language } from "../../../analysis/narration/language.ts";
 import { PlayControls, VirtualTime } from "../../../web/shell/transport-bar.tsx";
 import { IconButton } from "../../../web/widgets/button.tsx";
 import { Icon } from "../../../web/widgets/icon.tsx";
-import type { Language } from "../model/lesson.ts";
 import { MESSAGES } from "./messages.ts";
 
 interface CollapseProps {

@@ -3,10 +3,11 @@
  *
  * Invariant: rubbish in the storage, or none at all, is an empty progress; nothing here throws.
  */
+
 import { createStore, type StoreApi } from "zustand/vanilla";
+import type { Language } from "../../../analysis/narration/language.ts";
 import { readKept, writeKept } from "../../../web/state/kept-text.ts";
 import type { LessonPlace } from "../../../web/state/lesson-place.ts";
-import type { Language } from "../model/lesson.ts";
 
 export interface Progress {
   readonly language: Language;

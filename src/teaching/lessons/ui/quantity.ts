@@ -1,8 +1,9 @@
 /** Formats quantities to match a lesson's language: "1.5 s" in English, "1,5 s" in German, where the dot groups thousands. */
 
+import type { Language } from "../../../analysis/narration/language.ts";
 import { formatNumber } from "../../../web/widgets/format.ts";
 import type { Stated } from "../model/figures.ts";
-import type { Language, Lesson } from "../model/lesson.ts";
+import type { Lesson } from "../model/lesson.ts";
 
 export interface Quantity {
   readonly write: (value: number | null, unit?: string) => string;

@@ -1,5 +1,6 @@
 /** Chooses the language of a lesson's texts. German is optional and falls back to English. */
-import type { Language, Lesson, Text } from "../model/lesson.ts";
+import type { Language } from "../../../analysis/narration/language.ts";
+import type { Lesson, Text } from "../model/lesson.ts";
 
 export function textIn(text: Text, language: Language): string {
   return text[language] ?? text.en;

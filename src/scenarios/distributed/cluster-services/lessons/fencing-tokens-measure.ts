@@ -1,11 +1,12 @@
 /** Measures lesson 23: the same pause of the lock holder, with and without a check of tokens at the press. */
 
+import type { Measured } from "../../../../analysis/experiments/order.ts";
 import { numberOf } from "../../../../analysis/narration/facts.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import { assert, ensure } from "../../../../engine/base/index.ts";
 import type { DomainEvent } from "../../../../engine/world/domain-log.ts";
 import type { Parameters } from "../../../../engine/world/scenario.ts";
-import type { LessonMeasure, Measured, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
+import type { LessonMeasure, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
 import { pressRecordIn } from "../model/press-record.ts";
 import { END_US, FENCED, PAUSE_US, RESUME_US, UNFENCED } from "./fencing-tokens-setup.ts";
 

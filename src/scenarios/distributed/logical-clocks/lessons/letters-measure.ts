@@ -2,10 +2,11 @@
 
 import { CausalLog, NO_EVENT } from "../../../../analysis/causality/causal-log.ts";
 import { happenedBefore } from "../../../../analysis/causality/relation.ts";
+import type { Measured } from "../../../../analysis/experiments/order.ts";
 import { numberOf } from "../../../../analysis/narration/facts.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import type { DomainEvent } from "../../../../engine/world/domain-log.ts";
-import type { LessonMeasure, Measured, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
+import type { LessonMeasure, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
 import { ALL_READ_US, EVENTS, scenario, wrongClocks, X } from "./letters-setup.ts";
 
 /** The second round of letters, once the clocks have been set. */

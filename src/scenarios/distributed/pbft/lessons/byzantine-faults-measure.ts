@@ -1,8 +1,9 @@
 /** Measures the lesson on Byzantine faults: how many colluders split seven replicas, and what a decision costs. */
 
+import type { Measured } from "../../../../analysis/experiments/order.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import type { Parameters } from "../../../../engine/world/scenario.ts";
-import type { LessonMeasure, Measured, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
+import type { LessonMeasure, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
 import { type PbftSummary, readReplicas, summarize } from "../readings.ts";
 
 const UNTIL_US = 2_000_000;

@@ -1,10 +1,11 @@
 /** Measures lesson 21: what the clients saw, judged by the linearizability checker. */
 
+import type { Measured } from "../../../../analysis/experiments/order.ts";
 import { historyOf } from "../../../../analysis/linearizability/history-of.ts";
 import { judgeRegisters } from "../../../../analysis/linearizability/judge.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import { assert } from "../../../../engine/base/index.ts";
-import type { LessonMeasure, Measured, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
+import type { LessonMeasure, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
 import { type ClientCall, clientCallsIn } from "../model/client-calls.ts";
 import { CUT_US, END_US, HEAL_US, PARAMETERS, PARTITION } from "./cap-theorem-setup.ts";
 

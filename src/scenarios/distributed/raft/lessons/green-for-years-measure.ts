@@ -1,15 +1,11 @@
 /** Measures lesson 16: seed searches under the test's own conditions, with few faults and with many, and the shrunk failure. */
 
+import type { Measured } from "../../../../analysis/experiments/order.ts";
 import { whyChain } from "../../../../analysis/narration/why.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import { ensure } from "../../../../engine/base/index.ts";
 import { EVENT_KIND } from "../../../../engine/kernel/index.ts";
-import type {
-  LessonMeasure,
-  Measured,
-  OpenRun,
-  SearchSeeds,
-} from "../../../../teaching/lessons/model/lesson.ts";
+import type { LessonMeasure, OpenRun, SearchSeeds } from "../../../../teaching/lessons/model/lesson.ts";
 import { A_FEW_FAULTS, CALM, CUT_US, MANY_FAULTS } from "./green-for-years-setup.ts";
 import { serverOf } from "./two-halves-measure.ts";
 

@@ -1,10 +1,11 @@
 /** Measures lesson 9: the same change by broadcast and by consensus, and by consensus with more and more nodes down. */
 
+import type { Measured } from "../../../../analysis/experiments/order.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import { isTagged } from "../../../../engine/kernel/index.ts";
 import { serverStateOf } from "../../../../engine/otp/index.ts";
 import { findProcess } from "../../../../engine/world/find-process.ts";
-import type { LessonMeasure, Measured, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
+import type { LessonMeasure, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
 import type { Trainer } from "../scenarios/seven-trainers.ts";
 import { CHANGE_US, DEAD_IN_RUN, END_US, inputsWith, NODES } from "./seven-trainers-setup.ts";
 

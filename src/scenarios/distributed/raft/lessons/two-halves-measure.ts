@@ -1,5 +1,6 @@
 /** Measures lesson 7: one cut, seen from both halves. */
 
+import type { Measured } from "../../../../analysis/experiments/order.ts";
 import { numberOf } from "../../../../analysis/narration/facts.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import { assert } from "../../../../engine/base/index.ts";
@@ -10,7 +11,7 @@ import {
   readServer,
   type ServerReading,
 } from "../../../../platform/foundation/consensus/index.ts";
-import type { LessonMeasure, Measured, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
+import type { LessonMeasure, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
 import { CUT_US, HEAL_US } from "./two-halves-setup.ts";
 
 const US_PER_MS = 1_000;

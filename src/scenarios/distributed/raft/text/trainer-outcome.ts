@@ -1,12 +1,12 @@
 /** The outcome of a proposal to the trainers: agreed, refused, or in use by how many. */
 
 import { numberOf, spanText, textOf } from "../../../../analysis/narration/facts.ts";
+import type { Language } from "../../../../analysis/narration/language.ts";
 import { final, type OutcomeText, waiting } from "../../../../analysis/narration/outcome-text.ts";
 import { sayFrom } from "../../../../analysis/narration/say-outcome.ts";
 import type { DomainEvent } from "../../../../engine/world/domain-log.ts";
 import type { InputRecord } from "../../../../engine/world/input.ts";
 import type { World } from "../../../../engine/world/world.ts";
-import type { Language } from "../../../../teaching/lessons/model/lesson.ts";
 import { GERMAN_TRAINER_OUTCOMES } from "./de.ts";
 import { TRAINER_OUTCOMES } from "./en.ts";
 

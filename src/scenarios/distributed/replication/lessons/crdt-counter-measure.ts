@@ -1,8 +1,9 @@
 /** Measures lesson 24: what the replicas count after a partition, against the tickets that customers hold. */
 
+import type { Measured } from "../../../../analysis/experiments/order.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import { ensure } from "../../../../engine/base/index.ts";
-import type { LessonMeasure, Measured, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
+import type { LessonMeasure, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
 import type { ProtocolName } from "../model/index.ts";
 import { readSales, soldBy } from "../readings/box-offices.ts";
 import { END_US } from "./crdt-counter-setup.ts";

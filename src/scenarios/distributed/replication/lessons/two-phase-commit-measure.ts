@@ -1,9 +1,10 @@
 /** Measures lesson 22: the coordinator crashes between the votes and its decision. */
 
+import type { Measured } from "../../../../analysis/experiments/order.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import { assert, ensure } from "../../../../engine/base/index.ts";
 import { giveInput } from "../../../../engine/world/give-input.ts";
-import type { LessonMeasure, Measured, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
+import type { LessonMeasure, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
 import { readSales, soldBy } from "../readings/box-offices.ts";
 import { type CommitReading, readCommit } from "../readings/replicas.ts";
 import { END_US, RESTART_US, WATCH_FROM_US } from "./two-phase-commit-setup.ts";

@@ -1,8 +1,9 @@
 /** Measures lesson 11: the same jobs under five rules, and what the first agent gains by shading its bids. */
 
+import type { Measured } from "../../../../analysis/experiments/order.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import type { Parameters } from "../../../../engine/world/scenario.ts";
-import type { LessonMeasure, Measured, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
+import type { LessonMeasure, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
 import { lineOf } from "../../../../teaching/lessons/model/measure.ts";
 
 const ROUNDS = 40;

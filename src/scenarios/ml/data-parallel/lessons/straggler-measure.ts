@@ -1,8 +1,9 @@
 /** Measures lesson 12: three training runs side by side, first with one slow worker, then with random slowdowns. */
 
+import type { Measured } from "../../../../analysis/experiments/order.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import { ensure } from "../../../../engine/base/index.ts";
-import type { LessonMeasure, Measured, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
+import type { LessonMeasure, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
 import { lineOf } from "../../../../teaching/lessons/model/measure.ts";
 
 const SECOND_US = 1_000_000;

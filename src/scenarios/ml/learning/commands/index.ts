@@ -5,20 +5,19 @@
  */
 
 import { Run } from "../../../../analysis/run/run.ts";
-import { readResources } from "../../../../host/node/resources.ts";
-import { findScenario } from "../../../../catalog/scenarios.ts";
+import { SEED_MAX } from "../../../../engine/world/journal.ts";
+import { type Parameters, resolveParameters } from "../../../../engine/world/scenario.ts";
+import type { FeatureCommand } from "../../../../host/node/feature-command.ts";
 import { startProgress } from "../../../../host/node/progress.ts";
-import { type Configured, configure, impliedScenario } from "../../../../cli/settings.ts";
+import { readResources } from "../../../../host/node/resources.ts";
+import type { Configured } from "../../../../host/node/run-options.ts";
 import {
   durationOption,
   fail,
   parseNumber,
   parseOptions,
-  type Subcommand,
   wholeNumbers,
 } from "../../../../host/node/subcommand.ts";
-import { SEED_MAX } from "../../../../engine/world/journal.ts";
-import { type Parameters, resolveParameters } from "../../../../engine/world/scenario.ts";
 import { readVariables, variableOf } from "../../../../platform/mabeam/variables/index.ts";
 
 const USAGE = `usage: mabeam study [options]
@@ -40,18 +39,20 @@ const OPTIONS = {
 };
 const NO_TRIALS: Parameters = { trialEveryTasks: 0 };
 
-const studyCommand: Subcommand = {
+const studyCommand: FeatureCommand = {
   name: "study",
   summary: "compare training with and without learning-rate voting over many seeds",
   listedAfter: "roadmap",
   usage: USAGE,
-  async run(args) {
+  async run(args, cli) {
     const parsed = parseOptions(args, OPTIONS);
     if (!parsed.ok) return fail(parsed.error);
     const { values, flags } = parsed.value;
-    const found = findScenario(values.get("scenario") ?? impliedScenario(values) ?? "learning-cluster");
+    const found = cli.findScenario(
+      values.get("scenario") ?? cli.impliedScenario(values) ?? "learning-cluster",
+    );
     if (!found.ok) return fail(found.error);
-    const configured = await configure(found.value, values);
+    const configured = await cli.configure(found.value, values);
     if (!configured.ok) return fail(configured.error);
     if (!resolveParameters(found.value, NO_TRIALS).ok)
       return fail(`${found.value.id} has no agents that tune a learning rate; try learning-cluster`);
@@ -75,7 +76,7 @@ const studyCommand: Subcommand = {
   },
 };
 
-export const COMMANDS: readonly Subcommand[] = [studyCommand];
+export const COMMANDS: readonly FeatureCommand[] = [studyCommand];
 
 interface Plan {
   readonly untilUs: number;

@@ -1,8 +1,9 @@
 /** Measures lesson 10: how many trials each of the three teams needs. */
 
+import type { Measured } from "../../../../analysis/experiments/order.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import { assert } from "../../../../engine/base/index.ts";
-import type { LessonMeasure, Measured, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
+import type { LessonMeasure, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
 import { STRATEGIES, type StrategyName } from "../model/index.ts";
 import { readSearches } from "../readings/searches.ts";
 import { END_US, LOOKS, scenario, TRIALS } from "./eight-agents-setup.ts";

@@ -1,8 +1,9 @@
 /** Measures lesson 17: the same networks, trained to completion by one study and pruned by another. */
 
+import type { Measured } from "../../../../analysis/experiments/order.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import { assert, ensure } from "../../../../engine/base/index.ts";
-import type { LessonMeasure, Measured, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
+import type { LessonMeasure, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
 import { bestTrial, type StudyTrial, type TrialLog } from "../model/index.ts";
 import { readStudy } from "../readings/study.ts";
 import { END_US, NETWORKS, parametersOf, scenario } from "./tune-digits-setup.ts";

@@ -1,10 +1,11 @@
 /** Measures lesson 2: which backend serves lookups on two nodes after both have been told to switch. */
 
+import type { Measured } from "../../../../analysis/experiments/order.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import { ensure } from "../../../../engine/base/index.ts";
 import { quantileOfHistogram } from "../../../../engine/numeric/index.ts";
 import { readRegistry } from "../../../../platform/foundation/process-registry/index.ts";
-import type { LessonMeasure, Measured, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
+import type { LessonMeasure, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
 import type { LookupFigures } from "../model/lookup-figures.ts";
 import { readLookups } from "../readings/lookups.ts";
 import { SECOND_US, SWITCH_US } from "./unused-setting-setup.ts";

@@ -1,11 +1,12 @@
 /** Measures lesson 6: which children restart under each strategy, and when the supervisor of a faulty worker gives up. */
 
+import type { Measured } from "../../../../analysis/experiments/order.ts";
 import { textOf } from "../../../../analysis/narration/facts.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import { assert } from "../../../../engine/base/index.ts";
 import { serverStateOf } from "../../../../engine/otp/index.ts";
 import { findProcess } from "../../../../engine/world/find-process.ts";
-import type { LessonMeasure, Measured, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
+import type { LessonMeasure, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
 import { END_US, inputs, scenario } from "./let-it-crash-setup.ts";
 
 const US_PER_S = 1_000_000;

@@ -1,6 +1,7 @@
 /** Measures lesson 1: nineteen workers after five minutes, with and without a supervisor. */
 
-import type { LessonMeasure, Measured, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
+import type { Measured } from "../../../../analysis/experiments/order.ts";
+import type { LessonMeasure, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
 import { lineOf } from "../../../../teaching/lessons/model/measure.ts";
 
 const FIVE_MINUTES_US = 300_000_000;

@@ -1,7 +1,8 @@
 /** Measures lesson 14: how four alert rules score over an hour with twenty hidden degradations. */
 
+import type { Measured } from "../../../../analysis/experiments/order.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
-import type { LessonMeasure, Measured, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
+import type { LessonMeasure, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
 import { lineOf } from "../../../../teaching/lessons/model/measure.ts";
 import { THRESHOLDS } from "./wake-me-setup.ts";
 

@@ -1,9 +1,10 @@
 /** Measures lesson 3: one server under rising load, and the fate of calls that time out. */
 
+import type { Measured } from "../../../../analysis/experiments/order.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import { ensure } from "../../../../engine/base/index.ts";
 import { meanOfHistogram } from "../../../../engine/numeric/index.ts";
-import type { LessonMeasure, Measured, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
+import type { LessonMeasure, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
 import { type LaneReading, readLanes } from "../readings/lanes.ts";
 import { LOADS } from "./bottleneck-setup.ts";
 

@@ -1,7 +1,8 @@
 /** Measures lesson 5: four servers after a minute of the same overload. */
 
+import type { Measured } from "../../../../analysis/experiments/order.ts";
 import { quantileOfHistogram } from "../../../../engine/numeric/index.ts";
-import type { LessonMeasure, Measured, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
+import type { LessonMeasure, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
 import { laneOf } from "./bottleneck-measure.ts";
 import { SERVERS } from "./overload-setup.ts";
 

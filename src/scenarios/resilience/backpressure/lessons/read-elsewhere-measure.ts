@@ -1,9 +1,10 @@
 /** Measures lesson 4: the server's remaining load when reads bypass it, and how stale those reads are. */
 
+import type { Measured } from "../../../../analysis/experiments/order.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import { ensure } from "../../../../engine/base/index.ts";
 import { type Histogram, quantileOfHistogram } from "../../../../engine/numeric/index.ts";
-import type { LessonMeasure, Measured, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
+import type { LessonMeasure, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
 import type { PriceFigures } from "../model/price-figures.ts";
 import { readPriceFigures } from "../readings/prices.ts";
 import { laneOf } from "./bottleneck-measure.ts";

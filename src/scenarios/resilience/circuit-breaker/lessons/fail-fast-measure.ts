@@ -1,8 +1,9 @@
 /** Measures lesson 13: the three shops during the outage of the reviews service, and when the third one recovers. */
 
+import type { Measured } from "../../../../analysis/experiments/order.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import { ensure } from "../../../../engine/base/index.ts";
-import type { LessonMeasure, Measured, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
+import type { LessonMeasure, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
 import { lineOf } from "../../../../teaching/lessons/model/measure.ts";
 import { SECOND_US, SILENT_FROM_US, SILENT_TO_US } from "./fail-fast-setup.ts";
 

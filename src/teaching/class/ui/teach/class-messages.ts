@@ -1,5 +1,5 @@
 /** The students' UI text for a teacher's questions, in every language. */
-import type { Language } from "../../../lessons/model/lesson.ts";
+import type { Language } from "../../../../analysis/narration/language.ts";
 
 const en = {
   class: "Questions",

@@ -1,13 +1,15 @@
 /** One question or explanation after the other, each at its moment of the run; then the code. */
+
 import { useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
+import type { Language } from "../../../../analysis/narration/language.ts";
 import { useSession } from "../../../../web/shell/session-context.tsx";
 import { runStore, useRun } from "../../../../web/state/hooks.ts";
 import type { LessonPlace } from "../../../../web/state/lesson-place.ts";
 import { type Sheet, sheetSeal } from "../../../../web/state/teach/sheet.ts";
 import { Button } from "../../../../web/widgets/button.tsx";
 import { formatTime } from "../../../../web/widgets/format.ts";
-import type { Gate, Language } from "../../../lessons/model/lesson.ts";
+import type { Gate } from "../../../lessons/model/lesson.ts";
 import { GateField } from "../../../lessons/ui/gate-field.tsx";
 import { LessonContext } from "../../../lessons/ui/lesson-context.ts";
 import { MESSAGES } from "../../../lessons/ui/messages.ts";

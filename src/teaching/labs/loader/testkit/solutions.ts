@@ -23,10 +23,13 @@ interface Mistake {
 
 const EXTENSIONS: Readonly<Record<LabLanguage, string>> = { typescript: "ts", elixir: "ex" };
 const LANGUAGES = Object.keys(EXTENSIONS) as LabLanguage[];
-const MISTAKES = import.meta.glob<readonly Mistake[]>("../../../../{features,scenarios/*}/*/labs/*/solutions/wrong.ts", {
-  eager: true,
-  import: "default",
-});
+const MISTAKES = import.meta.glob<readonly Mistake[]>(
+  "../../../../{features,scenarios/*}/*/labs/*/solutions/wrong.ts",
+  {
+    eager: true,
+    import: "default",
+  },
+);
 
 /** All labs, or the one that the environment variable LAB names. */
 export const TESTED_LABS: readonly LabEntry[] = LABS.filter(({ id }) => id === (process.env["LAB"] ?? id));

@@ -1,5 +1,5 @@
 /** The text of the incident exercise in each language. `{…}` are placeholders for values. */
-import type { Language } from "../../../../../teaching/lessons/model/lesson.ts";
+import type { Language } from "../../../../../analysis/narration/language.ts";
 
 const en = {
   incident: "Incident",

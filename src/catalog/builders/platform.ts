@@ -1,0 +1,3 @@
+/** The built-in scenario that `definePlatform` builds on. */
+
+export { platformPreset } from "../../features/dashboard/index.ts";
