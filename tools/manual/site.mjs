@@ -1,9 +1,11 @@
 // The manual as static files: the README, docs/*.md, and every file of the repository that their links lead to.
 // All addresses are relative, so the site works under any sub-path and needs no code host.
+
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join, posix } from "node:path";
 import { layout } from "./layout.mjs";
 import { codeBlock, escapeHtml, renderMarkdown } from "./markdown.mjs";
+import { redirectsTo } from "./redirects.mjs";
 
 const IMAGE = /\.(gif|png|svg|webp)$/;
 const EXTERNAL = /^[a-z]+:/;
@@ -46,6 +48,8 @@ export function buildManual(root) {
     for (const { id } of article.headings) targets.add(`${source}#${id}`);
     files.set(address, layout({ article, address, sections, linkTo }));
   }
+  for (const [address, html] of redirectsTo([...files.keys()]))
+    if (!files.has(address)) files.set(address, html);
   const broken = links.filter(({ target }) => !targets.has(target));
   return { files, brokenLinks: broken.map(({ source, href }) => `${source}: ${href}`) };
 }
@@ -69,7 +73,9 @@ function addressOf(source) {
 function articleOf(root, source, follow) {
   const [path, name, title] = [join(root, source), posix.basename(source), `# \`${source}\`\n`];
   if (statSync(path).isDirectory()) {
-    const items = readdirSync(path).map((entry) => `- [\`${entry}\`](<${name}/${entry}>)`);
+    const items = readdirSync(path)
+      .filter((entry) => entry !== ".DS_Store")
+      .map((entry) => `- [\`${entry}\`](<${name}/${entry}>)`);
     return renderMarkdown(title + items.join("\n"), follow);
   }
   const text = readFileSync(path, "utf8");

@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
@@ -19,6 +19,12 @@ describe("the project's manual", () => {
   const { files, brokenLinks } = buildManual(root);
 
   test("has no broken link or anchor", () => expect(brokenLinks).toEqual([]));
+
+  test("still has every page of release 0.2.0, or a redirect", () => {
+    const released = readFileSync(join(root, "tools/manual/released-pages.txt"), "utf8").trim().split("\n");
+    expect(released.filter((address) => !files.has(address))).toEqual([]);
+    expect(files.get("src/features/economics/README.html")).toContain('href="../compute-market/README.html"');
+  });
 
   test("lists every page of docs/ in the README's table, and so in the navigation", () => {
     const pages = readdirSync(join(root, "docs")).filter((name) => name.endsWith(".md"));
