@@ -2,7 +2,6 @@
 //
 // Invariants: every address in dist/ is relative, so the folder works from any sub-path of any static server;
 // dist/.vite/manifest.json exists, because the bundle budget (tools/bundle-budget.mjs) reads it.
-import { fileURLToPath } from "node:url";
 import react from "@vitejs/plugin-react";
 import { defineConfig } from "vitest/config";
 import { DEFAULT_SCENARIO } from "./src/catalog/summaries.ts";
@@ -91,6 +90,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     maxWorkers: "100%",
     // The engine's modules are read by Node itself, which takes a third less time where worlds are run.
     server: { deps: { external: [engine] } },
-    execArgv: ["--import", fileURLToPath(new URL("./tools/typescript.mjs", import.meta.url))],
+    // A URL, because Node takes the drive of a Windows path for a protocol.
+    execArgv: ["--import", new URL("./tools/typescript.mjs", import.meta.url).href],
   },
 }));

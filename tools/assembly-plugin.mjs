@@ -2,7 +2,7 @@
 // comes with its chunk and needs neither a request nor an address of its own.
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, rename, writeFile } from "node:fs/promises";
-import { dirname, join, relative } from "node:path";
+import { basename, dirname, join, relative } from "node:path";
 import { fingerprint } from "./fingerprint.mjs";
 import { root } from "./project.mjs";
 
@@ -67,7 +67,7 @@ export async function assemble(entry) {
   /** @type {Uint8Array | undefined} */
   let code;
   const { error, stderr } = await asc.main(
-    [entry, "--baseDir", "/", "--outFile", "module.wasm", ...options],
+    [basename(entry), "--baseDir", dirname(entry), "--outFile", "module.wasm", ...options],
     {
       writeFile(_name, contents) {
         if (typeof contents !== "string") code = contents;

@@ -4,7 +4,7 @@
 // on many build machines. A failed lookup or download falls through to the next option. All access to the machine
 // is injected, so that the order can be tested.
 import { existsSync, readdirSync } from "node:fs";
-import { delimiter, join } from "node:path";
+import { join, posix, win32 } from "node:path";
 import { installed, run } from "./project.mjs";
 import { installCommand, installPackages } from "./system-packages.mjs";
 
@@ -112,9 +112,10 @@ export function installedBrowserPaths({ platform, env } = { platform: process.pl
  * @returns {string[]}
  */
 function pathsOf(name, { platform, env } = realMachine.surroundings) {
-  const folders = (env["PATH"] ?? "").split(platform === process.platform ? delimiter : ":");
+  const paths = platform === "win32" ? win32 : posix;
+  const folders = (env["PATH"] ?? "").split(paths.delimiter);
   return folders.flatMap((folder) =>
-    folder ? [join(folder, platform === "win32" ? `${name}.exe` : name)] : [],
+    folder ? [paths.join(folder, platform === "win32" ? `${name}.exe` : name)] : [],
   );
 }
 

@@ -56,5 +56,5 @@ export function joinPage() {
 
 /** @param {string | null} id of a chunk's entry module */
 function isPage(id) {
-  return id?.endsWith("/index.html") === true;
+  return /[\\/]index\.html$/.test(id ?? "");
 }

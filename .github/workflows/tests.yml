@@ -1,11 +1,9 @@
-# Runs the short suite for every change, and the long suite on main and each night, when its seeds rotate.
+# Runs the short suite for every change, and the long suite on main.
 name: Tests
 on:
   push:
     branches: [main]
   pull_request:
-  schedule:
-    - cron: "17 3 * * *"
   workflow_dispatch:
 
 permissions:
@@ -29,10 +27,28 @@ jobs:
       - run: npm ci --engine-strict
       - run: npm test
 
+  # What depends on the system: line ends, paths, the build, the browser and the hashes.
+  other-systems:
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-latest, macos-latest]
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: "lts/*"
+          cache: npm
+      - run: node tools/test.mjs --stage "lint,build,browser"
+      - run: npx vitest run golden tools/ --exclude "**/*.long.test.*"
+      - run: node tools/cli.mjs run examples/supervised-app.ex --until 2s
+
   long:
     if: github.event_name != 'pull_request'
     runs-on: ubuntu-latest
-    timeout-minutes: 120
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7

@@ -14,6 +14,7 @@ import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { main } from "../../../cli/main.ts";
+import { canMakeSymlinks } from "../../../dev/testkit/symlinks.ts";
 import { createPrng } from "../../../engine/base/index.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-train-"));
@@ -137,11 +138,14 @@ describe("train", { timeout: 60_000 }, () => {
     expect(load("kept.json")).toBe("earlier");
   });
 
-  it("refuses before it starts", async () => {
+  it.runIf(canMakeSymlinks())("refuses to overwrite its input through a link", async () => {
     symlinkSync("band.csv", join(folder, "link.csv"));
     expect(await cli("train band.csv --target y --out link.csv")).toEqual(
       refusal("would overwrite band.csv"),
     );
+  });
+
+  it("refuses before it starts", async () => {
     expect(await cli("train band.csv --target y --out model.onnx")).toEqual(refusal("use --onnx"));
     expect(await cli("train band.csv --target nope")).toEqual(refusal("nope"));
     expect(await cli("train absent.csv --target y")).toEqual(refusal("absent.csv: cannot read"));

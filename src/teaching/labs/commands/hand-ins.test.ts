@@ -4,6 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { canMakeSymlinks } from "../../../dev/testkit/symlinks.ts";
 import type { LabInfo } from "../model/results.ts";
 import { findHandIns, RECORD_FILE } from "./hand-ins.ts";
 import { fileStems, resultsFolder } from "./results-folder.ts";
@@ -95,7 +96,7 @@ it("names the source files that it leaves out, apart from starters, copies and p
   expect(unchecked).toEqual([["a/lib/helper.ts"], ["b/mine.ts"]]);
 });
 
-it("follows no symbolic link", () => {
+it.runIf(canMakeSymlinks())("follows no symbolic link", () => {
   save({ "a/echo.ts": solution("a"), "d/notes.txt": "" });
   symlinkSync(join(folder, "a"), join(folder, "b"));
   symlinkSync(join(folder, "a/echo.ts"), join(folder, "c.ts"));
