@@ -27,9 +27,21 @@ export function filesUnder(path) {
  * @returns {string} 16 hexadecimal digits
  */
 export function fingerprint(root, paths) {
+  const files = paths.flatMap((path) => filesUnder(join(root, path)));
+  return hashFiles(
+    root,
+    files.filter((file) => !/\.(test|spec|bench)\.[a-z]+$|\.trace\.txt$|\.DS_Store$/.test(file)),
+  );
+}
+
+/**
+ * @param {string} root absolute
+ * @param {readonly string[]} files absolute, below root
+ * @returns {string} 16 hexadecimal digits
+ */
+export function hashFiles(root, files) {
   const hash = createHash("sha256");
-  for (const file of paths.flatMap((path) => filesUnder(join(root, path)))) {
-    if (/\.(test|spec|bench)\.[a-z]+$|\.trace\.txt$/.test(file)) continue;
+  for (const file of files) {
     hash.update(relative(root, file).split(sep).join("/")).update("\0");
     hash.update(createHash("sha256").update(readFileSync(file)).digest());
   }

@@ -1,10 +1,12 @@
-// Counts the results in the test runners' reports, for the summary line of `npm test`.
+// Reads the results and times in the test runners' reports, for the summary of `npm test`.
 //
 // Invariant: every problem counts as a failure. A file that could not be loaded, an error outside of any test and a
 // runner that found no tests are one failure each.
-import { existsSync, readFileSync } from "node:fs";
 
-/** @typedef {{ passed: number, failed: number, skipped: number }} Count */
+import { existsSync, readFileSync } from "node:fs";
+import { relative } from "node:path";
+
+/** @typedef {{ passed: number, failed: number, skipped: number, msByFile?: Record<string, number> }} Count */
 
 /**
  * @typedef {{
@@ -81,4 +83,36 @@ export function readReport(file) {
   } catch {
     return undefined;
   }
+}
+
+/**
+ * The time of each file's tests, without that of its imports.
+ *
+ * @param {{ testResults: { name: string, startTime: number, endTime: number }[] } | undefined} report
+ * @param {string} root
+ * @returns {Record<string, number>}
+ */
+export function vitestTimes(report, root) {
+  const files = report?.testResults ?? [];
+  return Object.fromEntries(
+    files.map(({ name, startTime, endTime }) => [
+      relative(root, name).replaceAll("\\", "/"),
+      endTime - startTime,
+    ]),
+  );
+}
+
+/** @typedef {{ file: string, suites?: Suite[], specs: { tests: { results: { duration: number }[] }[] }[] }} Suite */
+
+/**
+ * @param {{ suites: Suite[] } | undefined} report
+ * @returns {Record<string, number>}
+ */
+export function playwrightTimes(report) {
+  /** @type {(suite: Suite) => number} */
+  const msOf = ({ specs, suites = [] }) => {
+    const results = specs.flatMap(({ tests }) => tests).flatMap((test) => test.results);
+    return [...results.map(({ duration }) => duration), ...suites.map(msOf)].reduce((sum, ms) => sum + ms, 0);
+  };
+  return Object.fromEntries((report?.suites ?? []).map((suite) => [`e2e/${suite.file}`, msOf(suite)]));
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { countPlaywright, countStage, countVitest } from "./test-report.mjs";
+import { countPlaywright, countStage, countVitest, playwrightTimes, vitestTimes } from "./test-report.mjs";
 
 const file = (status: string, ...tests: string[]) => ({
   status,
@@ -58,4 +58,12 @@ describe("countStage", () => {
     expect(countStage(0)).toEqual({ passed: 1, failed: 0, skipped: 0 });
     expect(countStage(2)).toEqual({ passed: 0, failed: 1, skipped: 0 });
   });
+});
+
+it("gives each file's time, with that of its nested suites", () => {
+  const testResults = [{ name: "/top/src/a.test.ts", startTime: 100, endTime: 350 }];
+  expect(vitestTimes({ testResults }, "/top")).toEqual({ "src/a.test.ts": 250 });
+  const specs = [{ tests: [{ results: [{ duration: 30 }] }] }];
+  const suites = [{ file: "a.spec.ts", specs, suites: [{ specs }] }];
+  expect(playwrightTimes({ suites })).toEqual({ "e2e/a.spec.ts": 60 });
 });

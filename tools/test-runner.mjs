@@ -1,4 +1,4 @@
-// Runs test stages one after another, each in a Node process, and closes with the line `N passed, N failed`.
+// Runs test stages one after another, each in a Node process, and closes with the slowest files and the line `N passed, N failed`.
 // Every stage runs, even when an earlier one failed.
 import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -8,6 +8,8 @@ import { countStage, readReport } from "./test-report.mjs";
 
 /** @typedef {import("./test-report.mjs").Count} Count */
 
+const SLOWEST_SHOWN = 20;
+
 /**
  * `args` are Node's. One more is appended: the file to which the stage writes its {@link Count}.
  *
@@ -16,22 +18,30 @@ import { countStage, readReport } from "./test-report.mjs";
 
 /**
  * @param {readonly StageProcess[]} stages
- * @param {{ verbose: boolean, print: (text: string) => void }} options
+ * @param {{ verbose: boolean, resume: boolean, passed: import("./test-resume.mjs").PassedStages, print: (text: string) => void }} options
  * @returns {Promise<number>} the exit code
  */
-export async function runStages(stages, { verbose, print }) {
+export async function runStages(stages, { verbose, resume, passed, print }) {
   const folder = mkdtempSync(join(tmpdir(), "mabeam-live-"));
   const width = Math.max(...stages.map(({ name }) => name.length));
   const startedAtMs = Date.now();
   const total = { passed: 0, failed: 0 };
+  /** @type {Record<string, number>} */
+  const msByFile = {};
   let summary = "";
   for (const [index, stage] of stages.entries()) {
     const label = stage.name.padEnd(width);
     print(verbose ? `\n=== ${stage.name}\n` : label);
     const stageStartedAtMs = Date.now();
-    const { count, output } = await runStage(stage, join(folder, String(index)), verbose);
+    const earlier = resume ? passed.get(stage.name) : undefined;
+    const { count, output } = earlier
+      ? { count: earlier, output: "" }
+      : await runStage(stage, join(folder, String(index)), verbose);
+    passed.record(stage.name, count);
+    Object.assign(msByFile, count.msByFile);
+    const time = earlier ? "earlier" : `${secondsSince(stageStartedAtMs)} s`;
     const skipped = count.skipped > 0 ? `, ${count.skipped} skipped` : "";
-    const result = `  ${secondsSince(stageStartedAtMs).padStart(6)} s  ${count.passed} passed, ${count.failed} failed${skipped}\n`;
+    const result = `  ${time.padStart(8)}  ${count.passed} passed, ${count.failed} failed${skipped}\n`;
     print(verbose ? label + result : result);
     if (count.failed > 0) print(output);
     summary += label + result;
@@ -39,6 +49,7 @@ export async function runStages(stages, { verbose, print }) {
     total.failed += count.failed;
   }
   rmSync(folder, { recursive: true, force: true });
+  print(slowestFiles(msByFile));
   if (verbose || total.failed > 0) print(`\n${summary}`);
   print(`${secondsSince(startedAtMs)} s in all\n${total.passed} passed, ${total.failed} failed\n`);
   return total.failed > 0 ? 1 : 0;
@@ -62,4 +73,13 @@ async function runStage({ args }, prefix, verbose) {
 /** @type {(startedAtMs: number) => string} */
 function secondsSince(startedAtMs) {
   return ((Date.now() - startedAtMs) / 1000).toFixed(1);
+}
+
+/** @type {(msByFile: Record<string, number>) => string} */
+function slowestFiles(msByFile) {
+  const rows = Object.entries(msByFile)
+    .sort(([, a], [, b]) => b - a)
+    .slice(0, SLOWEST_SHOWN)
+    .map(([file, ms]) => `${(ms / 1000).toFixed(1).padStart(8)} s  ${file}\n`);
+  return rows.length === 0 ? "" : `\nSlowest files:\n${rows.join("")}\n`;
 }

@@ -1,4 +1,8 @@
-import { describe, expect, it } from "vitest";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { passedStages } from "./test-resume.mjs";
 import { runStages } from "./test-runner.mjs";
 
 function stage(name, count, ending = "") {
@@ -7,9 +11,26 @@ function stage(name, count, ending = "") {
   return { name, args: ["-e", script] };
 }
 
-async function printed(...stages) {
+let checkout = "";
+beforeEach(() => {
+  checkout = mkdtempSync(join(tmpdir(), "mabeam-stages-"));
+});
+afterEach(() => {
+  rmSync(checkout, { recursive: true });
+  vi.unstubAllEnvs();
+});
+
+const printed = (...stages) => runAll(stages, false);
+const resumed = (...stages) => runAll(stages, true);
+
+async function runAll(stages, resume) {
   let text = "";
-  const code = await runStages(stages, { verbose: false, print: (more) => (text += more) });
+  const code = await runStages(stages, {
+    verbose: false,
+    resume,
+    passed: passedStages(checkout),
+    print: (more) => (text += more),
+  });
   return { code, text: text.replace(/ *\d+\.\d s/g, " T") };
 }
 
@@ -38,5 +59,35 @@ describe("the test runner", () => {
     const { code, text } = await printed(broken);
     expect(code).toBe(1);
     expect(text).toMatch(/err of unit\n[\s\S]*\n0 passed, 1 failed\n$/);
+  });
+});
+
+it("lists the slowest files of all stages, slowest first", async () => {
+  const { text } = await printed(
+    stage("unit", { ...GOOD, msByFile: { a: 900, b: 30_000 } }),
+    stage("page", { ...GOOD, msByFile: { c: 2_000 } }),
+  );
+  expect(text).toContain("Slowest files:\n T  b\n T  c\n T  a\n");
+});
+
+describe("resuming", () => {
+  const BAD = { ...GOOD, failed: 1 };
+
+  it("skips the stages that passed, and runs those that failed", async () => {
+    await printed(stage("lint", GOOD), stage("unit", BAD));
+    const { code, text } = await resumed(stage("lint", BAD), stage("unit", GOOD));
+    expect(code).toBe(0);
+    expect(text).toContain("lint   earlier  3 passed, 0 failed\nunit T  3 passed, 0 failed\n");
+  });
+
+  it.each([
+    ["a changed test file", () => writeFileSync(join(checkout, "a.test.ts"), "new")],
+    ["another test setting", () => vi.stubEnv("FAST_CHECK_RUNS", "3")],
+    ["a failure without --resume", () => printed(stage("lint", BAD))],
+  ])("forgets a pass after %s", async (_, change) => {
+    writeFileSync(join(checkout, "a.test.ts"), "old");
+    await printed(stage("lint", GOOD));
+    await change();
+    expect((await resumed(stage("lint", BAD))).code).toBe(1);
   });
 });

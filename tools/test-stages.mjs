@@ -1,25 +1,24 @@
 // The stages of the three test commands: `npm test`, `npm run test:long` and `npm test -- FEATURE`.
 //
 // The long suite has the files named `*.long.test.*`, and every browser spec that `shortSpecs` does not name. Each test is
-// in exactly one of the two suites.
+// in exactly one of the two suites, except that files named `*.soak.test.*` run in the soak only.
 
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import { build, checkBudget, isBuilt } from "./build.mjs";
-import { runSpecs } from "./e2e.mjs";
+import { build, checkBudget } from "./build.mjs";
 import { ensureElixir, referenceElixirFolder } from "./elixir.mjs";
 import { platformModulesOf } from "./feature-modules.mjs";
 import { installed, root, run } from "./project.mjs";
+import { runCli, runPlaywright, runVitest } from "./test-commands.mjs";
 import { pathWithTestPrograms } from "./test-programs.mjs";
-import { countPlaywright, countStage, countVitest, readReport } from "./test-report.mjs";
+import { countStage } from "./test-report.mjs";
 import { topicFolders } from "./topic-folders.mjs";
 
 /** @typedef {import("./test-report.mjs").Count} Count */
 /** @typedef {readonly [name: string, run: (reportFile: string) => Promise<Count>]} Stage */
 
-/** Each day has the next ten of the seeds 1 to 40 for every scenario. All forty would not fit CI's time limit. */
-const campaignSeeds = 10;
-const firstCampaignSeed = 1 + (Math.floor(Date.now() / 86_400_000) % 4) * campaignSeeds;
+/** Of every scenario, from 1. The soak takes further ones. */
+const campaignSeeds = 4;
 
 /** Runs that are compared between JavaScript engines. */
 const engineRuns = 12;
@@ -35,7 +34,7 @@ const longSpecs = readdirSync(join(root, "e2e")).filter(
   (file) => file.endsWith(".spec.ts") && !shortSpecs.includes(file),
 );
 
-const withoutLong = ["--exclude", "**/*.long.test.*"];
+const withoutLong = ["--exclude", "**/*.{long,soak}.test.*"];
 
 /** Biome ignores NO_COLOR. */
 const colours = process.stdout.isTTY ? "--colors=force" : "--colors=off";
@@ -44,32 +43,44 @@ const colours = process.stdout.isTTY ? "--colors=force" : "--colors=off";
 const shortStages = [
   ["lint", async () => countStage(await run(installed("biome", ["ci", colours, "."])))],
   ["types", async () => countStage(await run(installed("tsc", ["-b"])))],
-  ["unit, property, golden, conformance", (file) => vitest(file, withoutLong)],
-  ["build and bundle budget", async () => countStage((await build()) || checkBudget())],
-  ["browser", (file) => browser(file, shortSpecs)],
+  ["unit", (file) => runVitest(file, withoutLong)],
+  ["build", async () => countStage((await build()) || checkBudget())],
+  ["browser", (file) => runPlaywright(file, shortSpecs)],
 ];
 
 /** @type {readonly Stage[]} */
 const longStages = [
   [
-    "sweeps and outside programs",
+    "long-unit",
     async (file) => {
       await ensureElixir();
-      return vitest(file, [".long.test."], {
-        PATH: await pathWithTestPrograms(),
-        REFERENCE_ELIXIR: referenceElixirFolder(),
+      return runVitest(file, [".long.test."], {
+        env: {
+          PATH: await pathWithTestPrograms(),
+          REFERENCE_ELIXIR: referenceElixirFolder(),
+        },
       });
     },
   ],
-  ["campaign", () => cli("campaign", "--first", String(firstCampaignSeed), "--seeds", String(campaignSeeds))],
-  ["browser", (file) => browser(file, longSpecs)],
-  ["engines", () => cli("engines", "--engine", "chromium,all", "--runs", String(engineRuns))],
+  ["campaign", () => runCli(["campaign", "--seeds", String(campaignSeeds)])],
+  ["long-browser", (file) => runPlaywright(file, longSpecs)],
+  ["engines", () => runCli(["engines", "--engine", "chromium,all", "--runs", String(engineRuns)])],
 ];
 
-/** @type {(selection: { long: boolean, features: readonly string[] }) => readonly Stage[]} */
-export function chooseStages({ long, features }) {
-  if (features.length > 0) return features.flatMap(featureStages);
-  return long ? longStages : shortStages;
+/**
+ * Throws for a name that is no stage.
+ *
+ * @param {{ long: boolean, features: readonly string[], stages: readonly string[] }} selection
+ * @returns {readonly Stage[]}
+ */
+export function chooseStages({ long, features, stages }) {
+  if (features.length + stages.length === 0) return long ? longStages : shortStages;
+  const all = [...shortStages, ...longStages];
+  const names = all.map(([name]) => name);
+  const unknown = stages.find((name) => !names.includes(name));
+  if (unknown !== undefined)
+    throw new Error(`There is no stage "${unknown}". Choose from: ${names.join(", ")}`);
+  return [...all.filter(([name]) => stages.includes(name)), ...features.flatMap(featureStages)];
 }
 
 /**
@@ -84,27 +95,7 @@ function featureStages(feature) {
   if (!features.has(feature))
     throw new Error(`There is no feature "${feature}". Choose one of: ${[...features.keys()].join(", ")}`);
   const files = [`src/${features.get(feature)}/`, ...platformModulesOf(feature), ...perScenarioTests];
-  return [[feature, (file) => vitest(file, [...files, ...withoutLong], { MABEAM_FEATURE: feature })]];
-}
-
-/** @type {(file: string, args: readonly string[], env?: Record<string, string>) => Promise<Count>} */
-async function vitest(file, args, env = {}) {
-  const reporters = ["--reporter=default", "--reporter=json", `--outputFile.json=${file}`];
-  const code = await run(installed("vitest", ["run", ...reporters, ...args]), { env });
-  return countVitest(readReport(file), code);
-}
-
-/** @type {(file: string, specs: readonly string[]) => Promise<Count>} */
-async function browser(file, specs) {
-  if (!isBuilt() && (await build()) !== 0)
-    throw new Error("The page was not built, so the browser tests could not run.");
-  const code = await runSpecs(["--reporter=list,json", ...specs.map((spec) => `e2e/${spec}`)], {
-    PLAYWRIGHT_JSON_OUTPUT_FILE: file,
-  });
-  return countPlaywright(readReport(file), code);
-}
-
-/** @type {(...args: string[]) => Promise<Count>} */
-async function cli(...args) {
-  return countStage(await run([process.execPath, [join(root, "tools/cli.mjs"), ...args]]));
+  return [
+    [feature, (file) => runVitest(file, [...files, ...withoutLong], { env: { MABEAM_FEATURE: feature } })],
+  ];
 }

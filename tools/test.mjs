@@ -1,31 +1,63 @@
 // `npm test`, `npm run test:long` and `npm test -- FEATURE`, on a machine that may have nothing but Node.
-// A stage's output is shown only if it fails; `--verbose` and the long suite show all of it as it comes.
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { ensureInstalled } from "./install.mjs";
 import { root } from "./project.mjs";
+import { passedStages } from "./test-resume.mjs";
 import { runStages } from "./test-runner.mjs";
 import { chooseStages } from "./test-stages.mjs";
 
-const { selection, names, verbose } = readArguments();
+const { selection, names, verbose, resume } = readArguments();
 await ensureInstalled();
 const stages = names.map((name, index) => ({
   name,
   args: [join(root, "tools/test-stage.mjs"), JSON.stringify(selection), String(index)],
 }));
-process.exitCode = await runStages(stages, { verbose, print: (text) => process.stdout.write(text) });
+process.exitCode = await runStages(stages, {
+  verbose,
+  resume,
+  passed: passedStages(root),
+  print: (text) => process.stdout.write(text),
+});
 
 function readArguments() {
   try {
     const { values, positionals } = parseArgs({
-      options: { long: { type: "boolean" }, verbose: { type: "boolean" } },
+      options: {
+        long: { type: "boolean", default: false },
+        verbose: { type: "boolean", default: false },
+        resume: { type: "boolean", default: false },
+        stage: { type: "string", multiple: true, default: [] },
+        help: { type: "boolean", short: "h" },
+      },
       allowPositionals: true,
     });
-    const selection = { long: values.long === true, features: positionals };
-    const names = chooseStages(selection).map(([name]) => name);
-    return { selection, names, verbose: values.verbose === true || selection.long };
+    if (values.help) {
+      process.stdout.write(usage());
+      process.exit(0);
+    }
+    const stages = values.stage.flatMap((list) => list.split(","));
+    const selection = { long: values.long, features: positionals, stages };
+    return { ...values, selection, names: chooseStages(selection).map(([name]) => name) };
   } catch (error) {
     process.stderr.write(`${error instanceof Error ? error.message : error}\n`);
     return process.exit(2);
   }
+}
+
+/** @returns {string} */
+function usage() {
+  const [short, long] = [false, true].map((long) =>
+    chooseStages({ long, features: [], stages: [] })
+      .map(([name]) => name)
+      .join(", "),
+  );
+  return `usage: npm test -- [FEATURE…] [options]
+
+  --stage A,B  only these stages, of either suite
+                 npm test: ${short}
+                 npm run test:long: ${long}
+  --resume     skip the stages that have passed on exactly these files
+  --verbose    show all output as it comes, not only that of a stage that fails
+`;
 }

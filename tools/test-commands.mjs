@@ -1,0 +1,40 @@
+// Runs vitest, Playwright or `mabeam` for a test stage or a soak job, and counts the results.
+import { join } from "node:path";
+import { build, isBuilt } from "./build.mjs";
+import { runSpecs } from "./e2e.mjs";
+import { installed, root, run } from "./project.mjs";
+import {
+  countPlaywright,
+  countStage,
+  countVitest,
+  playwrightTimes,
+  readReport,
+  vitestTimes,
+} from "./test-report.mjs";
+
+/** @typedef {import("./test-report.mjs").Count} Count */
+/** @typedef {import("./project.mjs").RunOptions} RunOptions */
+
+/** @type {(reportFile: string, args: readonly string[], options?: RunOptions) => Promise<Count>} */
+export async function runVitest(reportFile, args, options) {
+  const reporters = ["--reporter=default", "--reporter=json", `--outputFile.json=${reportFile}`];
+  const code = await run(installed("vitest", ["run", ...reporters, ...args]), options);
+  const report = readReport(reportFile);
+  return { ...countVitest(report, code), msByFile: vitestTimes(report, root) };
+}
+
+/** @type {(reportFile: string, specs: readonly string[]) => Promise<Count>} */
+export async function runPlaywright(reportFile, specs) {
+  if (!isBuilt() && (await build()) !== 0)
+    throw new Error("The page was not built, so the browser tests could not run.");
+  const code = await runSpecs(["--reporter=list,json", ...specs.map((spec) => `e2e/${spec}`)], {
+    PLAYWRIGHT_JSON_OUTPUT_FILE: reportFile,
+  });
+  const report = readReport(reportFile);
+  return { ...countPlaywright(report, code), msByFile: playwrightTimes(report) };
+}
+
+/** @type {(args: readonly string[], options?: RunOptions) => Promise<Count>} */
+export async function runCli(args, options) {
+  return countStage(await run([process.execPath, [join(root, "tools/cli.mjs"), ...args]], options));
+}
