@@ -13,11 +13,7 @@ import { joinPage } from "./tools/join-plugin.mjs";
 import { manual } from "./tools/manual/plugin.mjs";
 import { contentSecurityPolicy, offline, styleInPage, workerAtOnce } from "./tools/page-plugins.mjs";
 import { pythonFiles } from "./tools/python-plugin.mjs";
-import { ByEnvironment } from "./tools/test-order.mjs";
-
-/** The engine: plain TypeScript, without styles, pictures or JSX. */
-const engine =
-  /\/src\/(?!.*\/(ui|view|commands|testkit)\/|elixir\/(index|load|load-tree|platform\/.*)\.)(engine|elixir|platform|analysis|features|scenarios|teaching\/(labs|lessons)\/model|dev)\/.*(?<!\.test)\.ts$/;
+import { testProjects } from "./tools/test-projects.mjs";
 
 /** Inlining constants saves about 1 kB and is about 5% faster in Firefox. */
 const optimization = { inlineConst: { mode: "all" } } as const;
@@ -25,7 +21,7 @@ const optimization = { inlineConst: { mode: "all" } } as const;
 /** Timing advice depends on how busy the machine is, and counts the builds of workers as time spent in a plugin. */
 const checks = { bundlerTimings: false };
 
-export default defineConfig(({ isSsrBuild }) => ({
+export default defineConfig(({ isSsrBuild, mode }) => ({
   base: "./",
   plugins: [
     react(),
@@ -76,21 +72,12 @@ export default defineConfig(({ isSsrBuild }) => ({
     reportCompressedSize: false,
   },
   test: {
-    environment: "node",
-    include: ["src/**/*.test.{ts,tsx}", "tools/**/*.test.{ts,mjs}"],
+    projects: mode === "test" ? testProjects() : [],
     // Generous timeouts, so that a slow machine does not fail a test.
     testTimeout: 120_000,
     hookTimeout: 120_000,
     setupFiles: ["./src/dev/testkit/setup.ts"],
-    pool: "threads",
-    // Reading the code again for every file took more time than most tests do. Nothing here keeps state between files.
-    isolate: false,
-    sequence: { sequencer: ByEnvironment },
     // The default leaves one core unused, which is half of a small machine.
     maxWorkers: "100%",
-    // The engine's modules are read by Node itself, which takes a third less time where worlds are run.
-    server: { deps: { external: [engine] } },
-    // A URL, because Node takes the drive of a Windows path for a protocol.
-    execArgv: ["--import", new URL("./tools/typescript.mjs", import.meta.url).href],
   },
 }));

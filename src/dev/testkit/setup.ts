@@ -43,8 +43,4 @@ if (typeof document !== "undefined") {
   // Lazily loaded modules may be slow on a busy machine.
   configure({ asyncUtilTimeout: 30_000 });
   afterEach(cleanup);
-  // Nearly every component reads these stores, and the file before may have left anything in them.
-  const { runStore, uiStore } = await import("../../web/state/hooks.ts");
-  runStore.setState(runStore.getInitialState(), true);
-  uiStore.setState(uiStore.getInitialState(), true);
 }

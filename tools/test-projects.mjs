@@ -1,0 +1,38 @@
+// Vitest's two projects: tests that need a DOM, and all others.
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { root } from "./project.mjs";
+
+/** Simulated code: plain TypeScript, without styles, pictures or JSX. */
+const simulated =
+  /\/src\/(?!.*\/(ui|view|commands|testkit)\/|elixir\/(index|load|load-tree|platform\/.*)\.)(engine|elixir|platform|analysis|features|scenarios|teaching\/(labs|lessons)\/model|dev)\/.*(?<!\.test)\.ts$/;
+
+/** @returns {import("vitest/config").TestProjectConfiguration[]} */
+export function testProjects() {
+  const domFiles = readdirSync(join(root, "src"), { recursive: true, encoding: "utf8" })
+    .filter((name) => /\.test\.tsx?$/.test(name))
+    .map((name) => `src/${name.replaceAll("\\", "/")}`)
+    .filter((file) => /^\/\/ @vitest-environment /m.test(readFileSync(join(root, file), "utf8")));
+  return [
+    {
+      extends: true,
+      // The page keeps state in its stores and its document, so each file gets a window and modules of its own.
+      test: { name: "dom", include: domFiles, pool: "vmThreads" },
+    },
+    {
+      extends: true,
+      test: {
+        name: "node",
+        include: ["src/**/*.test.{ts,tsx}", "tools/**/*.test.{ts,mjs}"],
+        exclude: domFiles,
+        pool: "threads",
+        // Loading the simulator takes longer than most files run. The set-up file resets what it installs on demand.
+        isolate: false,
+        // Node loads these itself, which takes a third less time where worlds are run.
+        server: { deps: { external: [simulated] } },
+        // A URL, because Node takes the drive of a Windows path for a protocol.
+        execArgv: ["--import", new URL("./typescript.mjs", import.meta.url).href],
+      },
+    },
+  ];
+}
