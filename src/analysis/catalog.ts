@@ -26,7 +26,7 @@ export interface ScenarioEntry extends ScenarioSummary {
   readonly position: number;
   /** What it has for pages to show, besides what its manifest provides. A preset provides "dashboard". */
   readonly provides?: readonly string[];
-  /** Parameters that it gets when it is chosen on the page. Links and the command line keep the released defaults. */
+  /** Parameters that it gets from the gallery and from `--preset`. On the platform they name the newest edition. */
   readonly preset?: Parameters;
 }
 

@@ -3,6 +3,7 @@
 import { platformPreset } from "../catalog/builders/platform.ts";
 import { FEATURE_SUMMARIES } from "../catalog/summaries.ts";
 import { nearestName } from "../engine/base/index.ts";
+import { EDITION_PARAMETER, editionIn, whyNoEdition } from "../engine/world/edition.ts";
 import { resolveParameters } from "../engine/world/scenario.ts";
 import { adaptScenario, type PlatformFeature, votingPolicyModule } from "../platform/cluster/index.ts";
 import { refuseUnknown } from "./arguments.ts";
@@ -35,6 +36,8 @@ type Vote = Decision | { readonly decision: Decision; readonly reason: string };
 
 interface PlatformDefinition {
   readonly title?: string;
+  /** The edition of the platform's behaviour. Name the newest, 2, in new code; the default is 1. A run's parameter `edition` overrides it. */
+  readonly edition?: number;
   /** Decides one agent's vote on one proposal, after the agent has measured it. It must be a pure function. */
   readonly vote?: (ballot: Ballot) => Vote;
   /** Your invariants, besides the platform's. */
@@ -47,12 +50,14 @@ interface PlatformDefinition {
  * The `platform` scenario, with your features and your voting policy. Training, Raft and failover stay as they are.
  *
  * @example
- * const vetoed = definePlatform({ vote: () => ({ decision: "reject", reason: "never change a running system" }) });
+ * const vetoed = definePlatform({ edition: 2, vote: () => ({ decision: "reject", reason: "never change a running system" }) });
  * (await runScenario(vetoed, { until: "1s", parameters: { nodes: 1 } })).scenario; // => "platform"
  */
 export function definePlatform(definition: PlatformDefinition): Scenario {
-  refuseUnknown("definePlatform", definition, ["title", "vote", "checkers", "features"]);
-  const { vote, checkers = [], features = [] } = definition;
+  refuseUnknown("definePlatform", definition, ["title", "vote", "checkers", "features", "edition"]);
+  const { edition, vote, checkers = [], features = [] } = definition;
+  const problem = edition === undefined ? undefined : whyNoEdition(edition);
+  if (problem !== undefined) throw new Error(`definePlatform: ${problem}`);
   if (vote !== undefined && typeof vote !== "function")
     throw new Error("definePlatform: vote must be a function");
   if (!Array.isArray(features) || !features.every(isFeatureOrId))
@@ -63,7 +68,7 @@ export function definePlatform(definition: PlatformDefinition): Scenario {
   const requiredFeatures = features.filter((one) => typeof one === "string").map(builtInId);
   const { title = `Platform with ${vote ? "your voting policy" : "your features"}` } = definition;
   const policy = vote === undefined ? [] : [votingPolicyModule(vote)];
-  const preset = platformPreset({ features: own });
+  const preset = platformPreset({ features: own, edition });
   for (const feature of own) checkDefaults(preset, feature);
   // Only ids are kept of the built-in features, so that a run loads the code of no others.
   return adaptScenario(preset, (platform) => ({
@@ -91,6 +96,10 @@ function builtInId(id: string): string {
 }
 
 function checkDefaults(scenario: Scenario, { id, defaults = {} }: PlatformFeature): void {
+  if (EDITION_PARAMETER in defaults && editionIn(scenario.parameters, {}) !== undefined)
+    throw new Error(
+      `feature ${id}: defaults: a feature cannot choose the edition; give it to definePlatform`,
+    );
   const resolved = resolveParameters(scenario, defaults);
   if (!resolved.ok) throw new Error(`feature ${id}: defaults: ${resolved.error}`);
 }

@@ -30,14 +30,14 @@ export function featuresText(): string {
     [id, title],
     ["", conflictsWith.length === 0 ? summary : `${summary} Not with ${conflictsWith.join(", ")}.`],
   ]);
-  return `Features (mabeam run platform --with A,B; mabeam list --with A,B shows their parameters)\n${table(rows)}`;
+  return `Features (mabeam run platform --preset --with A,B; mabeam list --with A,B shows their parameters)\n${table(rows)}`;
 }
 
 export async function listParameters(options: ParsedOptions): Promise<number> {
   const [id = "platform", word] = options.positional;
   if (word !== undefined) return fail(`unexpected argument "${word}"; separate features with commas`);
   const found = findScenario(id);
-  const configured = found.ok ? await configure(found.value, options.values) : found;
+  const configured = found.ok ? await configure(found.value, options) : found;
   if (!configured.ok) return fail(configured.error);
   noteUnused(options, ["markdown", "features"], "with --with");
   const { parameters, features = [] } = configured.value.scenario;
@@ -53,10 +53,13 @@ export async function listParameters(options: ParsedOptions): Promise<number> {
   return 0;
 }
 
-function meaningOf({ title, choices, min, max, file }: ParameterSpec): string {
+function meaningOf({ title, choices, min, max, file, initialByEdition = {} }: ParameterSpec): string {
   const limits = [...(min === undefined ? [] : [`from ${min}`]), ...(max === undefined ? [] : [`to ${max}`])];
   const values = choices?.join(", ") ?? (file === undefined ? limits.join(" ") : `a ${file.accept} file`);
-  return values === "" ? title : `${title}: ${values}`;
+  const later = Object.entries(initialByEdition).map(
+    ([edition, value]) => ` (default ${value} in edition ${edition})`,
+  );
+  return (values === "" ? title : `${title}: ${values}`) + later.join("");
 }
 
 function table(rows: readonly (readonly string[])[]): string {

@@ -26,6 +26,7 @@ import {
 import { contentHashOf, fileNameOf } from "../engine/world/attachments.ts";
 import { needsConsole } from "../engine/world/console.ts";
 import { tryReading } from "../engine/world/console-errors.ts";
+import { EDITION_PARAMETER, editionIn, FIRST_EDITION } from "../engine/world/edition.ts";
 import { describeAction, type InputRecord } from "../engine/world/input.ts";
 import {
   type Journal,
@@ -39,7 +40,7 @@ import { prepareInputs } from "../host/load-console.ts";
 import { readBytes } from "../host/node/files.ts";
 import { startProgress } from "../host/node/progress.ts";
 import { readResources } from "../host/node/resources.ts";
-import type { RunPlan } from "../host/node/run-options.ts";
+import type { Configured, RunPlan } from "../host/node/run-options.ts";
 import { durationOption, type OptionSpec, type ParsedOptions } from "../host/node/subcommand.ts";
 import { codeIn } from "../host/user-code.ts";
 import { featureIdsIn, WITH_PARAMETER } from "../platform/cluster/index.ts";
@@ -54,7 +55,7 @@ export function planOptions(own: Pick<OptionSpec, "values" | "flags">): OptionSp
   return {
     values: [...own.values, "seed", "until", "input", "faults", ...Object.keys(FILE_OPTIONS)],
     lists: ["with", "set", "defect", "tree", "flip"],
-    flags: [...own.flags, "no-limits", "allow-code"],
+    flags: [...own.flags, "preset", "no-limits", "allow-code"],
     takesScenario: true,
     takesSeveral: isProjectPath,
   };
@@ -70,6 +71,8 @@ export async function planOf(
   find: (id: string) => Result<Scenario> = findScenario,
 ): Promise<Result<RunPlan>> {
   const { positional, values, flags } = withTreePaths(options);
+  if (flags.has("preset") && values.has("input"))
+    return err("give --preset or --input, not both: a journal has its own parameters");
   const limits = flags.has("no-limits") ? NO_LIMITS : INPUT_LIMITS;
   const journal = readJournal(values.get("input"), limits);
   if (!journal.ok) return journal;
@@ -84,9 +87,8 @@ export async function planOf(
   if (!seed.ok) return seed;
   const untilUs = durationOption(values, "until", `${recorded?.untilUs ?? DEFAULT_UNTIL_US}us`);
   if (!untilUs.ok) return untilUs;
-  const configured = await configure(found.value, values, recorded);
+  const configured = await configure(found.value, { values, flags }, recorded);
   if (!configured.ok) return configured;
-  const { parameters } = configured.value;
   const defects = checkSeededBugs(values.get("defect")?.split(",") ?? recorded?.defects ?? []);
   if (!defects.ok) return defects;
   const setup = { ...configured.value, seed: seed.value };
@@ -104,9 +106,7 @@ export async function planOf(
   if (!prepared.ok) return prepared;
   const same =
     recorded !== undefined &&
-    identityOf(parameters) === identityOf(recorded.parameters) &&
-    featureIdsIn(parameters[WITH_PARAMETER]).join() ===
-      featureIdsIn(recorded.parameters[WITH_PARAMETER]).join() &&
+    isSameSystem(setup, recorded.parameters) &&
     faults.value.length === 0 &&
     untilUs.value === recorded.untilUs &&
     seed.value === recorded.seed;
@@ -119,6 +119,16 @@ export async function planOf(
     events: same ? recorded.events : undefined,
     engineNote: recorded && otherEngineNote(recorded),
   });
+}
+
+/** Other code, other features and another edition are meant to give another hash than the journal's. */
+function isSameSystem({ scenario, parameters }: Configured, recorded: Parameters): boolean {
+  const edition = editionIn(scenario.parameters, parameters);
+  return (
+    identityOf(parameters) === identityOf(recorded) &&
+    featureIdsIn(parameters[WITH_PARAMETER]).join() === featureIdsIn(recorded[WITH_PARAMETER]).join() &&
+    (edition === undefined || edition === (recorded[EDITION_PARAMETER] ?? FIRST_EDITION))
+  );
 }
 
 /** The name of an Elixir file is in its stack traces, and so in the hash. */

@@ -21,6 +21,7 @@ export interface RunText {
   readonly statuses?: readonly string[];
   /** Lines about how the run was computed. */
   readonly details?: readonly string[];
+  readonly editionNote?: string | undefined;
 }
 
 export function runText(text: RunText): string {
@@ -37,6 +38,7 @@ export function runText(text: RunText): string {
     ...invariantLines(invariants, text.isVerbose === true),
     `${events} events in ${virtualUs / 1e6} virtual s (${Math.round(text.wallMs)} ms of wall time)`,
     ...details,
+    ...(text.editionNote === undefined ? [] : [text.editionNote]),
     `hash ${hash}`,
     ...(report.hashMatchesJournal === true ? ["equal to the journal's hash"] : []),
     ...(text.isHashWrong ? ["DIFFERENT from the journal's hash"] : []),

@@ -116,6 +116,7 @@ async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> 
       report,
       name: runName(plan.scenario.id, plan.parameters),
       wallMs,
+      editionNote: plan.editionNote,
       summary,
       results: hasScore && read !== undefined ? tableResultLines(read[0]) : undefined,
       isHashWrong: isHashWrong(plan, hashMatches),
@@ -188,7 +189,14 @@ async function executeSpread(plan: Plan, flags: ReadonlySet<string>): Promise<nu
   const workers = `${choice.shards} worker${choice.shards === 1 ? "" : "s"}, ${rounds} windows`;
   const details = choice.why === undefined ? [workers] : [workers, choice.why];
   const name = runName(scenario.id, parameters);
-  const text = { report, name, wallMs, details, isHashWrong: isHashWrong(plan, hashMatches) };
+  const text = {
+    report,
+    name,
+    wallMs,
+    details,
+    editionNote: plan.editionNote,
+    isHashWrong: isHashWrong(plan, hashMatches),
+  };
   print(flags.has("json") ? report : runText(text), notes);
   return text.isHashWrong ? 1 : 0;
 }

@@ -1,8 +1,15 @@
-/** The options that set a run's parameters: `--set`, `--with` and those that name files. */
+/** The options that set a run's parameters: `--preset`, `--set`, `--with` and those that name files. */
 
 import { PLATFORM_FEATURES } from "../catalog/generated/features.ts";
 import { withFeaturesOf } from "../catalog/scenarios.ts";
 import { err, ok, type Result } from "../engine/base/index.ts";
+import {
+  EDITION_PARAMETER,
+  editionIn,
+  FIRST_EDITION,
+  NEWEST_EDITION,
+  overridesIn,
+} from "../engine/world/edition.ts";
 import type { Journal } from "../engine/world/journal.ts";
 import { type Parameters, resolveParameters, type Scenario } from "../engine/world/scenario.ts";
 import { type Configured, parseSettings } from "../host/node/run-options.ts";
@@ -11,6 +18,7 @@ import { CODE_PARAMETER } from "../host/user-code.ts";
 import { featureIdsIn, WITH_PARAMETER } from "../platform/cluster/index.ts";
 import { LAB_PARAMETER, labIn } from "../teaching/labs/host/lab-files.ts";
 import { attachEmbedded, attachSettings, FILE_OPTIONS, fileProblem } from "./file-parameters.ts";
+import { withPreset } from "./preset.ts";
 
 type Values = ParsedOptions["values"];
 
@@ -37,13 +45,14 @@ export function settingsOf(values: Values): Result<Parameters> {
   return ok({ ...settings.value, ...files, ...features });
 }
 
-/** The journal's parameters, overridden by the options, with all their files at hand. */
+/** The parameters of the journal or the preset, overridden by the options, with all their files at hand. */
 export async function configure(
   found: Scenario,
-  values: Values,
+  { values, flags }: Pick<ParsedOptions, "values" | "flags">,
   recorded?: Journal,
 ): Promise<Result<Configured>> {
-  const settings = settingsOf(values);
+  const own = settingsOf(values);
+  const settings = own.ok && flags.has("preset") ? withPreset(found, own.value) : own;
   if (!settings.ok) return settings;
   // "No features" is true of every scenario.
   const { [WITH_PARAMETER]: _none, ...plain } = settings.value;
@@ -60,9 +69,18 @@ export async function configure(
   // The scenario comes from the code, so the code is already chosen.
   if (CODE_PARAMETER in settings.value)
     return err("give the code as FILE.ts in place of SCENARIO, not with --set");
-  const given = { ...inheritedFrom(recorded, found, scenario), ...attached.value };
+  const given = { ...inheritedFrom(recorded, found, scenario, settings.value), ...attached.value };
   const parameters = checkParameters(scenario, given);
-  return parameters.ok ? ok({ scenario, parameters: parameters.value }) : parameters;
+  if (!parameters.ok) return parameters;
+  const editionNote = editionNoteOf(scenario, { ...recorded?.parameters, ...settings.value });
+  return ok({ scenario, parameters: parameters.value, editionNote });
+}
+
+/** For a run that is in the first edition only because nothing names one. */
+export function editionNoteOf({ parameters, namedEdition }: Scenario, given: Parameters): string | undefined {
+  if (EDITION_PARAMETER in given || namedEdition !== undefined || editionIn(parameters, given) === undefined)
+    return undefined;
+  return `edition ${FIRST_EDITION}: a newer edition has further fixes; add --set edition=${NEWEST_EDITION} (docs/editions.md)`;
 }
 
 /** With defaults filled in, or why the scenario refuses them or their files. */
@@ -74,22 +92,29 @@ export function checkParameters(scenario: Scenario, given: Parameters): Result<P
   return problem === undefined ? parameters : err(problem);
 }
 
-/** A journal lists every parameter. With other features, only those that its user changed still apply. */
-function inheritedFrom(recorded: Journal | undefined, found: Scenario, scenario: Scenario): Parameters {
+/** A journal lists every parameter. With other features or another edition, only those that its user changed still apply. */
+function inheritedFrom(
+  recorded: Journal | undefined,
+  found: Scenario,
+  scenario: Scenario,
+  settings: Parameters,
+): Parameters {
+  if (recorded === undefined) return {};
   // The code and its lab are already chosen.
   const chosen =
-    labIn(recorded?.parameters) === undefined ? [CODE_PARAMETER] : [CODE_PARAMETER, LAB_PARAMETER];
+    labIn(recorded.parameters) === undefined ? [CODE_PARAMETER] : [CODE_PARAMETER, LAB_PARAMETER];
   const parameters = Object.fromEntries(
-    Object.entries(recorded?.parameters ?? {}).filter(([name]) => !chosen.includes(name)),
+    Object.entries(recorded.parameters).filter(([name]) => !chosen.includes(name)),
   );
+  // A journal that names no edition was recorded in the first, whichever the user's file names by now.
+  if (editionIn(found.parameters, {}) !== undefined) parameters[EDITION_PARAMETER] ??= FIRST_EDITION;
+  const isSameEdition =
+    editionIn(found.parameters, parameters) === editionIn(found.parameters, { ...parameters, ...settings });
   const before = withFeaturesOf(found, parameters);
-  if (!before.ok || before.value === scenario) return parameters;
-  const changed = before.value.parameters.filter(
-    ({ name, initial }) => name in parameters && parameters[name] !== initial && hasParameter(scenario, name),
-  );
-  return Object.fromEntries(
-    Object.entries(parameters).filter(([key]) => changed.some(({ name }) => name === key)),
-  );
+  if (!before.ok || (before.value === scenario && isSameEdition)) return parameters;
+  const specs = before.value.parameters;
+  const changed = Object.entries(overridesIn(specs, parameters));
+  return Object.fromEntries(changed.filter(([name]) => hasParameter(scenario, name)));
 }
 
 function whyFeatureIsMissing(scenario: Scenario, given: Parameters): string | undefined {

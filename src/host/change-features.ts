@@ -1,6 +1,7 @@
 /** Carries a run's parameters over to the same scenario with other features. */
 
 import { loadScenario } from "../catalog/load-scenario.ts";
+import { defaultsOf } from "../engine/world/edition.ts";
 import { type Parameters, type ParameterValue, resolveParameters } from "../engine/world/scenario.ts";
 import { featureIdsIn, WITH_PARAMETER } from "../platform/cluster/index.ts";
 import type { CarriedParameters, FeatureChange, Reply } from "./protocol.ts";
@@ -19,7 +20,7 @@ export async function changeFeatures(change: FeatureChange): Promise<Reply<Carri
   if (!after.ok) return after;
   const kept: Record<string, ParameterValue> = { ...chosen };
   const resets: string[] = [];
-  for (const { name, initial } of before.value.parameters) {
+  for (const [name, initial] of Object.entries(defaultsOf(before.value.parameters, parameters))) {
     const value = parameters[name];
     const isSet = value !== undefined && (value !== initial || name === CODE_PARAMETER);
     if (!isSet || name === WITH_PARAMETER || after.value.parameters.every((spec) => spec.name !== name))

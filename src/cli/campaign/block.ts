@@ -11,6 +11,7 @@ import { ok, type Result } from "../../engine/base/index.ts";
 import type { Parameters, Scenario } from "../../engine/world/scenario.ts";
 import { readResources } from "../../host/node/resources.ts";
 import type { Configured } from "../../host/node/run-options.ts";
+import { withPreset } from "../preset.ts";
 import { checkParameters } from "../settings.ts";
 import { type Drawn, drawFeatures, drawnParameters } from "./draw.ts";
 
@@ -18,6 +19,8 @@ export interface Block {
   readonly scenario: string;
   /** Parameters in addition to the scenario's campaign defaults. */
   readonly parameters?: Parameters;
+  /** The gallery's parameters take the place of the campaign defaults. */
+  readonly isPreset?: boolean;
   /** Each seed runs with features and a protocol of its own. */
   readonly drawsFeatures?: boolean;
   readonly defects: readonly string[];
@@ -88,15 +91,21 @@ export function optionsOf(block: Block, seed: number, drawn: Drawn | undefined):
 
 /** The scenario with its features and all its parameters, or why it refuses them. */
 export function setupOf(
-  block: Pick<Block, "scenario" | "parameters" | "defects">,
+  block: Pick<Block, "scenario" | "parameters" | "isPreset" | "defects">,
   drawn?: Drawn,
 ): Result<Configured & CampaignSetup> {
   const found = findScenario(block.scenario);
   if (!found.ok) return found;
-  const given = { ...(drawn && drawnParameters(drawn)), ...block.parameters };
-  const scenario = withFeaturesOf(found.value, { ...bugParameters(block.scenario, block.defects), ...given });
+  const ofBugs = bugParameters(block.scenario, block.defects);
+  const own = { ...ofBugs, ...(drawn && drawnParameters(drawn)), ...block.parameters };
+  const given = block.isPreset ? withPreset(found.value, own) : ok(own);
+  if (!given.ok) return given;
+  const scenario = withFeaturesOf(found.value, given.value);
   if (!scenario.ok) return scenario;
   const { planned, ...setup } = campaignSetup(scenario.value, block.defects);
-  const parameters = checkParameters(scenario.value, { ...setup.parameters, ...given });
+  const parameters = checkParameters(scenario.value, {
+    ...(!block.isPreset && setup.parameters),
+    ...given.value,
+  });
   return parameters.ok ? ok({ scenario: scenario.value, parameters: parameters.value, planned }) : parameters;
 }

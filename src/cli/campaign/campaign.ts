@@ -20,7 +20,9 @@ const USAGE = `usage: mabeam campaign [SCENARIO] [options]
   --first N       first seed (default 1)
   --with A,B      features to add to the platform; --with "" for none. Without it, each seed of platform draws
                   features and a protocol of its own (not with --plant)
-  --set K=V,...   parameters of the scenario; needs --scenario
+  --set K=V,...   parameters of the scenario; needs --scenario. Only edition=N does not: it runs every scenario of the platform
+  --preset        the gallery's parameters in place of the campaign's cheaper ones, and no drawn features; without a
+                  scenario, every one that has a preset
   --minutes M     stop after M minutes of wall time
   --faults TIME   length of the phase with faults (default 8s)
   --healthy TIME  length of the healthy phase (default 4s)
@@ -107,6 +109,7 @@ async function campaign(plan: Plan): Promise<number> {
     for (const [id, count] of expected)
       process.stdout.write(`expected failure: ${id} on ${count} of ${seeds} seeds\n`);
     for (const checker of idle) process.stdout.write(`FAILED: ${describeIdle(checker)}\n`);
+    if (plan.editionNote !== undefined) process.stdout.write(`${plan.editionNote}\n`);
     const unproven = idle.length === 0 ? "" : `, but ${idle.map(({ id }) => id).join(", ")} compared nothing`;
     const verdict = verdictOf(plan, failures, isFound) + unproven;
     process.stdout.write(`${seeds} seeds, ${perMinute} a minute, ${events} events: ${verdict}\n`);
@@ -119,7 +122,7 @@ async function campaign(plan: Plan): Promise<number> {
  * only when the result is shown or saved.
  */
 function* blocksOf(plan: Plan): Iterable<Block> {
-  const { plant, parameters, first, phases, isJson, save } = plan;
+  const { plant, parameters, isPreset, first, phases, isJson, save } = plan;
   const shrinkMax = isJson ? (save === undefined ? 0 : 1) : REPORTS_MAX;
   const end = first + plan.count;
   for (let seed = first; seed < end; seed += BLOCK_SEEDS) {
@@ -129,7 +132,18 @@ function* blocksOf(plan: Plan): Iterable<Block> {
       const until = plant?.checker ?? null;
       const count = Math.min(BLOCK_SEEDS, end - seed);
       const drawsFeatures = plan.drawsFeatures && scenario === "platform";
-      yield { scenario, parameters, drawsFeatures, defects, first: seed, count, ...phases, until, shrinkMax };
+      yield {
+        scenario,
+        parameters,
+        isPreset,
+        drawsFeatures,
+        defects,
+        first: seed,
+        count,
+        ...phases,
+        until,
+        shrinkMax,
+      };
     }
   }
 }

@@ -5,16 +5,19 @@ import type { SeededBug } from "../../analysis/seeded-bug.ts";
 import { unknownSeededBug } from "../../api/run-setup.ts";
 import { findScenario, SCENARIOS, withFeaturesOf } from "../../catalog/scenarios.ts";
 import { findSeededBug } from "../../catalog/seeded-bugs.ts";
+import { SUMMARIES } from "../../catalog/summaries.ts";
 import { err, ok, type Result } from "../../engine/base/index.ts";
+import { EDITION_PARAMETER, editionIn } from "../../engine/world/edition.ts";
 import { SEED_MAX } from "../../engine/world/journal.ts";
-import type { Parameters } from "../../engine/world/scenario.ts";
+import type { Parameters, Scenario } from "../../engine/world/scenario.ts";
 import { outputPath } from "../../host/node/files.ts";
 import { NATS_OPTIONS, type NatsServer, natsServerOf } from "../../host/node/nats-options.ts";
 import { durationOption, type ParsedOptions, wholeNumbers } from "../../host/node/subcommand.ts";
 import { WITH_PARAMETER } from "../../platform/cluster/index.ts";
 import { isCodeFile, isProjectPath, scenarioOfFile } from "../code-file.ts";
 import { attachSettings, FILE_OPTIONS } from "../file-parameters.ts";
-import { impliedScenario, settingsOf } from "../settings.ts";
+import { withPreset } from "../preset.ts";
+import { editionNoteOf, impliedScenario, settingsOf } from "../settings.ts";
 import { withTreePaths } from "../tree-option.ts";
 import { type Block, setupOf } from "./block.ts";
 
@@ -23,6 +26,9 @@ export interface Plan {
   /** The user's file that the scenario comes from. */
   readonly file: string | undefined;
   readonly parameters: Parameters;
+  readonly isPreset: boolean;
+  /** A line for the text report, if a scenario runs in its first edition because none is named. */
+  readonly editionNote: string | undefined;
   /** Whether seeds of the built-in platform draw their features. */
   readonly drawsFeatures: boolean;
   readonly plant: SeededBug | undefined;
@@ -58,7 +64,7 @@ export const OPTIONS = {
     ...Object.keys(FILE_OPTIONS),
   ],
   lists: ["with", "set", "tree", "flip"],
-  flags: ["json"],
+  flags: ["preset", "json"],
   takesScenario: true,
   takesSeveral: isProjectPath,
 };
@@ -77,14 +83,10 @@ export async function planOf(options: ParsedOptions): Promise<Result<Plan>> {
   // With a seeded bug, --with adds to the bug's own scenario.
   const implied = plant !== undefined && values.has("with") ? undefined : impliedScenario(values);
   const chosen = positional[0] ?? values.get("scenario") ?? implied;
-  const scenarios = await scenariosOf(chosen ?? plant?.value.scenario, positional.slice(1), values);
-  if (!scenarios.ok) return scenarios;
-  const parameters = await parametersOf(
-    values,
-    name === ALL ? [] : scenarios.value,
-    plant ? [plant.value.id] : [],
-  );
-  if (!parameters.ok) return parameters;
+  const paths = [chosen ?? plant?.value.scenario ?? [], positional.slice(1)].flat();
+  const subject = await subjectOf({ positional: paths, values, flags });
+  if (!subject.ok) return subject;
+  const { parameters, isPreset } = subject.value;
   const counts = wholeNumbers(values, {
     seeds: { initial: 200, min: 1, max: SEED_MAX },
     first: { initial: 1, min: 0, max: SEED_MAX },
@@ -109,18 +111,19 @@ export async function planOf(options: ParsedOptions): Promise<Result<Plan>> {
     values.has(option),
   );
   return ok({
-    scenarios: scenarios.value,
+    ...subject.value,
     file: isCodeFile(chosen) ? [chosen, ...positional.slice(1)].map(shellWord).join(" ") : undefined,
-    parameters: parameters.value,
     // Features are not drawn for a seeded bug, so that its recorded seeds stay valid.
-    drawsFeatures: name === undefined && !isCodeFile(chosen) && !(WITH_PARAMETER in parameters.value),
+    drawsFeatures: name === undefined && !isPreset && !isCodeFile(chosen) && !(WITH_PARAMETER in parameters),
     plant: plant?.value,
     isCatalogue: name === ALL,
     first,
     count: seeds,
     endMs: performance.now() + minutes * 60_000,
     phases: { faultsUs: faults.value, healthyUs: healthy.value },
-    phaseOptions: given.map((option) => ` --${option} ${shellWord(values.get(option) ?? "")}`).join(""),
+    phaseOptions:
+      (isPreset ? " --preset" : "") +
+      given.map((option) => ` --${option} ${shellWord(values.get(option) ?? "")}`).join(""),
     threads,
     nats: nats.value,
     save: save.value,
@@ -134,30 +137,58 @@ function shellWord(text: string): string {
   return /^[\w.,:=/@+-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }
 
-async function parametersOf(
-  values: ParsedOptions["values"],
-  scenarios: readonly string[],
-  defects: readonly string[],
-): Promise<Result<Parameters>> {
+type Subject = Pick<Plan, "scenarios" | "parameters" | "isPreset" | "editionNote">;
+
+/** What the campaign runs. Every scenario has accepted the parameters, so that no thread refuses them later. */
+async function subjectOf({ positional, values, flags }: ParsedOptions): Promise<Result<Subject>> {
+  const [id] = positional;
+  const [plant, isPreset] = [values.get("plant"), flags.has("preset")];
+  const found =
+    id === undefined
+      ? ok(undefined)
+      : isCodeFile(id)
+        ? await scenarioOfFile(positional, values)
+        : findScenario(id);
+  if (!found.ok) return found;
   const settings = settingsOf(values);
-  if (!settings.ok || Object.keys(settings.value).length === 0) return settings;
-  const found = findScenario(scenarios.length === 1 ? (scenarios[0] as string) : "");
-  if (!found.ok) return err("--set needs one --scenario, and does not go with --plant all; nor does --with");
-  const scenario = withFeaturesOf(found.value, settings.value);
-  const given = scenario.ok
-    ? await attachSettings(scenario.value, settings.value, values.get("flip"))
-    : scenario;
+  if (!settings.ok) return settings;
+  const names = Object.keys(settings.value);
+  if (plant === ALL && isPreset) return err("--preset does not go with --plant all");
+  if (names.some((name) => plant === ALL || (id === undefined && name !== EDITION_PARAMETER)))
+    return err("--set needs one --scenario, and does not go with --plant all; nor does --with");
+  const scenarios = found.value ? [found.value] : scenariosFor(settings.value, isPreset);
+  const given = found.value ? await withFiles(found.value, settings.value, { values, flags }) : settings;
   if (!given.ok) return given;
-  const setup = setupOf({ scenario: found.value.id, parameters: given.value, defects });
-  return setup.ok ? given : setup;
+  const block = { parameters: given.value, isPreset, defects: plant === undefined ? [] : [plant] };
+  for (const scenario of isPreset || names.length > 0 ? scenarios : []) {
+    const setup = setupOf({ ...block, scenario: scenario.id });
+    if (!setup.ok) return setup;
+  }
+  const notes =
+    isPreset || plant !== undefined ? [] : scenarios.flatMap((one) => editionNoteOf(one, given.value) ?? []);
+  return ok({
+    scenarios: scenarios.map((one) => one.id),
+    parameters: given.value,
+    isPreset,
+    editionNote: notes[0],
+  });
 }
 
-async function scenariosOf(
-  id: string | undefined,
-  others: readonly string[],
-  values: ParsedOptions["values"],
-): Promise<Result<readonly string[]>> {
-  if (id === undefined) return ok(SCENARIOS.map((scenario) => scenario.id));
-  const found = isCodeFile(id) ? await scenarioOfFile([id, ...others], values) : findScenario(id);
-  return found.ok ? ok([found.value.id]) : found;
+/** Without a SCENARIO: all that have the edition or the preset that is asked for. */
+function scenariosFor(settings: Parameters, isPreset: boolean): readonly Scenario[] {
+  return SCENARIOS.filter(
+    ({ id, parameters }) =>
+      (!(EDITION_PARAMETER in settings) || editionIn(parameters, {}) !== undefined) &&
+      (!isPreset || SUMMARIES.some((entry) => entry.id === id && entry.preset !== undefined)),
+  );
+}
+
+async function withFiles(
+  found: Scenario,
+  settings: Parameters,
+  { values, flags }: Pick<ParsedOptions, "values" | "flags">,
+): Promise<Result<Parameters>> {
+  const all = flags.has("preset") ? withPreset(found, settings) : ok(settings);
+  const scenario = all.ok ? withFeaturesOf(found, all.value) : all;
+  return scenario.ok ? attachSettings(scenario.value, settings, values.get("flip")) : scenario;
 }

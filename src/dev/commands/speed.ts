@@ -16,6 +16,7 @@ const USAGE = `usage: mabeam speed SCENARIO [options]
 
   --seed N          whole number from 0 to 4294967295 (default 42)
   --until TIME      virtual time to reach, e.g. 120min (default 60s); choose one that takes some seconds
+  --preset          start from the parameters with which the gallery opens SCENARIO; --set and --with go on top
   --with A,B        add features to the platform
   --set NAME=VALUE  a parameter of the scenario; repeat the option, or separate several with commas
   --json            print one JSON object
@@ -35,7 +36,7 @@ export const speedCommand: CommandBody = {
     const parsed = parseOptions(args, {
       values: ["seed", "until"],
       lists: ["set", "with"],
-      flags: ["json"],
+      flags: ["preset", "json"],
       takesScenario: true,
     });
     if (!parsed.ok) return fail(parsed.error);

@@ -29,6 +29,7 @@ import { everywhereText, travelEverywhere } from "./travel-everywhere.ts";
 const USAGE = `usage: mabeam travel SCENARIO [options]
 
   --seed N      default 42
+  --preset      start from the gallery's parameters
   --with A,B    add features to the platform
   --set K=V     a parameter of the scenario
   --until TIME  how far to run first (default 600s)
@@ -44,7 +45,7 @@ Exit code 0 when the hash after all moves is unchanged, 1 otherwise.`;
 const OPTIONS = {
   values: ["seed", "until", "events", "moves", "budget"],
   lists: ["with", "set"],
-  flags: ["json", "every-kind"],
+  flags: ["preset", "json", "every-kind"],
   takesScenario: true,
   takesSeveral: isProjectPath,
 };
@@ -68,7 +69,7 @@ export const travelCommand: CommandBody = {
     const { values, flags, positional } = parsed.value;
     const [id = impliedScenario(values) ?? "learning-cluster", ...others] = positional;
     const found = isCodeFile(id) ? await scenarioOfFile([id, ...others], values) : findScenario(id);
-    const configured = found.ok ? await configure(found.value, values) : found;
+    const configured = found.ok ? await configure(found.value, parsed.value) : found;
     if (!configured.ok) return fail(configured.error);
     const { scenario } = configured.value;
     const until = durationOption(values, "until", flags.has("every-kind") ? "3s" : "600s", 1);

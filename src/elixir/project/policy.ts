@@ -11,6 +11,7 @@ import {
   type Term,
   withinTurn,
 } from "../../engine/kernel/index.ts";
+import { whyNoEdition } from "../../engine/world/edition.ts";
 import { externalFun } from "../runtime/closures.ts";
 import { callElixir } from "../runtime/execution.ts";
 import { OUTPUT_EVENT } from "../runtime/output.ts";
@@ -53,7 +54,11 @@ type PolicyResult = { readonly output: string; readonly ballotText: string } & (
   | { readonly ok: false; readonly error: string; readonly line: number; readonly report: string }
 );
 
-export type Policy = (call: PolicyCall) => PolicyResult;
+export interface Policy {
+  readonly vote: (call: PolicyCall) => PolicyResult;
+  /** What `platform_edition/0` returns, if the module has it. */
+  readonly edition: number | undefined;
+}
 
 /** Names stay atoms, and a variable's text becomes a string. */
 function ballotMap({ changes, loss, ...names }: Ballot): Term {
@@ -76,26 +81,31 @@ function policyModulesOf({ program }: CompiledProject): string[] {
   return STARTS.some((key) => exporting(key).length > 0) ? [] : exporting("vote/2");
 }
 
-function placeOf(module: string, project: CompiledProject, files: readonly SourceFile[]): [string, number] {
+function placeOf(
+  module: string,
+  project: CompiledProject,
+  files: readonly SourceFile[],
+  name = "vote",
+): [string, number] {
   const { file = "", text = "" } = files.find((one) => one.file === project.files.get(module)) ?? {};
   return [
     file,
     1 +
       Math.max(
         0,
-        text.split("\n").findIndex((line) => /\bdef vote\(/.test(line)),
+        text.split("\n").findIndex((line) => new RegExp(`\\bdef ${name}\\b`).test(line)),
       ),
   ];
 }
 
-function* main(ctx: Context, ...args: Term[]): Blocking<void> {
-  ctx.emit("returned", yield* callElixir(ctx, externalFun("elixir_policy", "vote", args.length), args));
+function* main(ctx: Context, module: string, name: string, ...args: Term[]): Blocking<void> {
+  ctx.emit("returned", yield* callElixir(ctx, externalFun(module, name, args.length), args));
 }
 
 function run(
   code: Code,
   args: Tuple,
-  { seed, timeUs }: PolicyCall,
+  { seed, timeUs }: Pick<PolicyCall, "seed" | "timeUs">,
 ): readonly [returned: Term, output: string] {
   const node = new Node({
     index: 0,
@@ -118,6 +128,21 @@ function run(
   return [returned, textOf(binary(bytes))];
 }
 
+function editionOf(
+  module: string,
+  code: Code,
+  project: CompiledProject,
+  files: readonly SourceFile[],
+): number | undefined {
+  const name = "platform_edition";
+  if (project.program.modules.get(module)?.functions.get(`${name}/0`)?.kind !== "def") return undefined;
+  const [edition] = run(code, [module, name], { seed: 0, timeUs: 0 });
+  const problem = typeof edition === "number" ? whyNoEdition(edition) : "it must return an integer";
+  if (problem === undefined) return Number(edition);
+  const [file, line] = placeOf(module, project, files, name);
+  throw new CompileError("CompileError", [{ file, line, message: `${name}/0: ${problem}` }]);
+}
+
 /** Undefined unless the project has a `vote/2` and nothing to start. Throws a `CompileError` if it has several. */
 export function policyOf(project: CompiledProject, files: readonly SourceFile[]): Policy | undefined {
   const [module, other] = policyModulesOf(project);
@@ -134,10 +159,10 @@ export function policyOf(project: CompiledProject, files: readonly SourceFile[])
   const place = [module, [listOf([...file].map((character) => character.codePointAt(0))), line]];
   const endless = `endless loop: vote/2 was stopped after ${EVENTS_MAX} messages, sleeps and turns`;
   const stopped = ["error", stringOf(endless), line, stringOf(`${endless}\n    ${file}:${line}`)];
-  return (call) => {
+  const vote: Policy["vote"] = (call) => {
     const [returned = [stringOf(""), stopped], output] = run(
       code,
-      [prepare, place, ballotMap(call.ballot), call.state],
+      ["elixir_policy", "vote", prepare, place, ballotMap(call.ballot), call.state],
       call,
     );
     const [ballot, [kind, ...fields]] = returned as readonly [Binary, Tuple];
@@ -154,4 +179,5 @@ export function policyOf(project: CompiledProject, files: readonly SourceFile[])
         }
       : { ...common, ok: false, error: text(0), line: Number(fields[1]), report: text(2) };
   };
+  return { vote, edition: editionOf(module, code, project, files) };
 }

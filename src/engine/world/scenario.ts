@@ -7,6 +7,7 @@
 
 import type { Mfa, Module, Node } from "../kernel/index.ts";
 import type { Checker } from "./checkers/checker.ts";
+import { defaultOf, editionIn, whyNoEdition } from "./edition.ts";
 import type { ProposalValue } from "./faults/action.ts";
 import type { ActionSpec } from "./faults/action-spec.ts";
 import type { InputRecord } from "./input.ts";
@@ -23,6 +24,10 @@ export interface ParameterSpec {
   readonly name: string;
   readonly title: string;
   readonly initial: ParameterValue;
+  /** Replaces `initial` in these editions; `defaultOf` reads both. */
+  readonly initialByEdition?: Readonly<Record<number, ParameterValue>>;
+  /** Marks the parameter that selects the edition. */
+  readonly isEdition?: boolean;
   readonly min?: number;
   readonly max?: number;
   /** A count: fractions are refused. */
@@ -212,9 +217,10 @@ export function resolveParameters(
       return { ok: false, error: `${scenario.id} has no parameter "${name}"; it has: ${names}` };
     }
   }
+  const edition = editionIn(scenario.parameters, given);
   const value: Record<string, ParameterValue> = {};
   for (const spec of scenario.parameters) {
-    const written = given[spec.name] ?? spec.initial;
+    const written = given[spec.name] ?? defaultOf(spec, edition);
     // Links and --set read a column named 2024 as a number.
     const chosen = spec.describesFile === true ? String(written) : written;
     const problem = problemWith(spec, chosen);
@@ -231,6 +237,7 @@ export function namesIn(set: unknown): readonly string[] {
 }
 
 function problemWith(spec: ParameterSpec, value: ParameterValue): string | undefined {
+  if (spec.isEdition === true) return whyNoEdition(value);
   if (typeof value !== typeof spec.initial)
     return `${spec.name} must be a ${typeof spec.initial}; got ${String(value)}`;
   if (spec.choices?.every((word) => word !== value) === true)

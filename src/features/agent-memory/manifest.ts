@@ -24,7 +24,14 @@ export const manifest = {
       opensWith: "agent-memory",
       provides: ["dashboard"],
       // A large team with good initial values, so that many agents soon try the same changes in vain.
-      preset: { nodes: 1, agentsPerNode: 10, trialEveryTasks: 1, learningRate: 0.1, batchSize: 16 },
+      preset: {
+        edition: 2,
+        nodes: 1,
+        agentsPerNode: 10,
+        trialEveryTasks: 1,
+        learningRate: 0.1,
+        batchSize: 16,
+      },
     },
   ],
   pages: [

@@ -22,7 +22,7 @@ export const manifest = {
       defaultSpeed: 1,
       opensWith: "pools",
       provides: ["dashboard"],
-      preset: { jobsPerSecond: 8, swingPercent: 0, firstPoolSize: 1 },
+      preset: { edition: 2, jobsPerSecond: 8, swingPercent: 0, firstPoolSize: 1 },
     },
   ],
   pages: [

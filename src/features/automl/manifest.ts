@@ -19,10 +19,10 @@ export const manifest = {
       opensWith: "pipelines",
       provides: ["dashboard"],
       preset: {
+        edition: 2,
         searchStrategy: "evolution",
         randomBaseline: true,
         holdTest: true,
-        boostingFamily: true,
         rounds: 1,
         phaseMs: 400,
       },

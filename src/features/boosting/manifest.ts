@@ -18,7 +18,7 @@ export const manifest = {
       defaultSpeed: 1,
       opensWith: "boosting",
       provides: ["dashboard"],
-      preset: { levelMs: 400 },
+      preset: { edition: 2, levelMs: 400 },
     },
   ],
   pages: [

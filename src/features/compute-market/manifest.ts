@@ -21,7 +21,7 @@ export const manifest = {
       position: 175,
       defaultSpeed: 1,
       opensWith: "compute-market",
-      preset: { incentives: "on" },
+      preset: { edition: 2 },
       provides: ["dashboard"],
     },
   ],

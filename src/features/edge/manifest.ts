@@ -23,7 +23,7 @@ export const manifest = {
       defaultSpeed: 1,
       opensWith: "devices",
       provides: ["dashboard"],
-      preset: { outages: 0, chargeMilliwatts: 80 },
+      preset: { edition: 2, outages: 0, chargeMilliwatts: 80 },
     },
   ],
   pages: [

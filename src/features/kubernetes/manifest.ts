@@ -23,7 +23,7 @@ export const manifest = {
       defaultSpeed: 1,
       opensWith: "pods",
       provides: ["dashboard"],
-      preset: { nodes: 5 },
+      preset: { edition: 2, nodes: 5 },
     },
   ],
   pages: [

@@ -22,7 +22,7 @@ export const manifest = {
       defaultSpeed: 1,
       opensWith: "ml-sessions",
       provides: ["dashboard"],
-      preset: { demoSessions: 0, warmUpMs: 4_000, trialEveryTasks: 0 },
+      preset: { edition: 2, demoSessions: 0, warmUpMs: 4_000, trialEveryTasks: 0 },
     },
   ],
   pages: [

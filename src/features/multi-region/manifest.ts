@@ -21,7 +21,7 @@ export const manifest = {
       defaultSpeed: 1,
       opensWith: "regions",
       provides: ["dashboard"],
-      preset: { placement: "virginia_a/ohio_a/oregon_a/virginia_b/ohio_b" },
+      preset: { edition: 2, placement: "virginia_a/ohio_a/oregon_a/virginia_b/ohio_b" },
     },
   ],
   pages: [

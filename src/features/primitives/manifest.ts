@@ -22,7 +22,7 @@ export const manifest = {
       defaultSpeed: 1,
       opensWith: "primitives",
       provides: ["dashboard"],
-      preset: { tasksPerMinute: 90 },
+      preset: { edition: 2, tasksPerMinute: 90 },
     },
   ],
   pages: [

@@ -7,7 +7,7 @@ const shared = {
   defaultSpeed: 1,
   opensWith: "coordination",
   provides: ["dashboard"],
-  preset: { protocolSafeguards: true },
+  preset: { edition: 2 },
 } as const;
 
 /** Agents make no proposals of their own, which would push the scenario's vote out of the picture. */

@@ -22,6 +22,7 @@ export const manifest = {
       defaultSpeed: 1,
       opensWith: "security",
       provides: ["dashboard"],
+      preset: { edition: 2 },
     },
   ],
   pages: [

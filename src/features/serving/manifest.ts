@@ -22,7 +22,7 @@ export const manifest = {
       position: 22,
       defaultSpeed: 1,
       opensWith: "serving",
-      preset: { canaryTest: "sequential" },
+      preset: { edition: 2 },
       provides: ["dashboard"],
     },
   ],

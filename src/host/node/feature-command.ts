@@ -24,7 +24,7 @@ export interface CommandContext {
   /** The scenario that an option such as `--with` stands for. */
   impliedScenario(values: ParsedOptions["values"]): string | undefined;
   /** Applies `--set`, `--with` and the options that name files. */
-  configure(scenario: Scenario, values: ParsedOptions["values"]): Promise<Result<Configured>>;
+  configure(scenario: Scenario, options: ParsedOptions): Promise<Result<Configured>>;
   /** The options that `planOf` reads, together with the subcommand's own. */
   planOptions(own: Pick<OptionSpec, "values" | "flags">): OptionSpec;
   planOf(options: ParsedOptions): Promise<Result<RunPlan>>;

@@ -1,6 +1,7 @@
 /** The options that describe a run, and what they resolve to. Resolving needs the catalog, so `cli/run-plan.ts` does it. */
 
 import { err, INPUT_LIMITS, ok, type Result } from "../../engine/base/index.ts";
+import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 import type { InputRecord } from "../../engine/world/input.ts";
 import type { Parameters, Scenario } from "../../engine/world/scenario.ts";
 import { parseNumber } from "./subcommand.ts";
@@ -9,6 +10,8 @@ import { parseNumber } from "./subcommand.ts";
 export interface Configured {
   readonly scenario: Scenario;
   readonly parameters: Parameters;
+  /** A line for text output, if the run names no edition although there is a newer one. */
+  readonly editionNote?: string | undefined;
 }
 
 export interface RunPlan extends Configured {
@@ -37,8 +40,10 @@ export const PLAN_USAGE = `  --seed N          whole number from 0 to 4294967295
   --decimal WORD    point or comma, for a file that leaves open what 1,234 means
   --header          the first row names the columns; --no-header says that it is data (default: detected)
   --faults FILE     a fault plan, e.g. "at 5 s: cut n1 from n2 for 3 s", one fault per line
+  --preset          start from the parameters with which the gallery opens SCENARIO; --set and --with go on top
   --with A,B        add features to the platform, e.g. federated,serving (docs/features.md); may be repeated
-  --set NAME=VALUE  a parameter of the scenario; repeat the option, or separate several with commas
+  --set NAME=VALUE  a parameter of the scenario; repeat the option, or separate several with commas.
+                    edition=${NEWEST_EDITION} gives the platform its latest fixes (docs/editions.md)
   --defect NAME     enable a seeded bug (see docs/seeded-bugs.md); may be repeated
   --allow-code      run the code and console entries in a journal. Like FILE.ts, code runs with your rights, without a sandbox
   --no-limits       accept a plan or journal above ${INPUT_LIMITS.inputs} inputs or ${INPUT_LIMITS.bytes / 1e6} MB (see docs/limits.md)`;

@@ -18,7 +18,7 @@ const OUTPUT_LENGTH_MAX = 4_000;
 export function elixirPolicyScenario(policy: Policy, fileName: string): Scenario {
   const call = ({ input, state, seed, timeUs }: Call): Outcome => {
     const term = typeof state === "string" ? null : state.term;
-    const voted = policy({ ballot: input as Ballot, state: term, seed, timeUs });
+    const voted = policy.vote({ ballot: input as Ballot, state: term, seed, timeUs });
     // Standard output belongs to the command's own report.
     if (voted.output !== "") console.warn(voted.output.slice(0, OUTPUT_LENGTH_MAX).replace(/\n$/, ""));
     const common = { steps: 0, inputText: voted.ballotText };
@@ -38,10 +38,13 @@ export function elixirPolicyScenario(policy: Policy, fileName: string): Scenario
     const result = { decision: voted.decision, reason: voted.reason.slice(0, LINE_LENGTH_MAX) };
     return { ...common, ok: true, result, state: { term: voted.state, text: voted.stateText } };
   };
-  return policyScenario({
-    name: "vote",
-    language: ELIXIR,
-    stepBudget: null,
-    call: reportingFailures(ELIXIR, fileName, call),
-  });
+  return policyScenario(
+    {
+      name: "vote",
+      language: ELIXIR,
+      stepBudget: null,
+      call: reportingFailures(ELIXIR, fileName, call),
+    },
+    policy.edition,
+  );
 }

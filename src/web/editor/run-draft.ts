@@ -4,6 +4,7 @@ import { featureOf } from "../../catalog/folders.ts";
 import { isElixirFile } from "../../elixir/project/files.ts";
 import { err, ok, type Result } from "../../engine/base/index.ts";
 import { fileNameOf } from "../../engine/world/attachments.ts";
+import { EDITION_PARAMETER } from "../../engine/world/edition.ts";
 import { belongsToFile, type Parameters } from "../../engine/world/scenario.ts";
 import { attach } from "../../host/attachments/attach.ts";
 import { approveCode } from "../../host/sandbox/approval.ts";
@@ -45,6 +46,15 @@ async function labOf(solution: UserCode): Promise<Result<Parameters>> {
   return lab.ok ? ok(approvedParameters({ lab: lab.value, solution })) : lab;
 }
 
+/** The option of `definePlatform`, or its counterpart in a Python or Elixir policy, outside a comment. */
+const NAMES_EDITION = /^(?![ \t]*(?:\/[/*]|[#*])).*\b(?:edition["']?\s*[:,}]|platform_edition\b)/im;
+
+/** What a draft takes from the open run. One that names an edition gets its own. */
+export function inheritedBy(text: string, parameters: Parameters): Parameters {
+  const { [EDITION_PARAMETER]: _edition, ...others } = parameters;
+  return NAMES_EDITION.test(text) ? others : parameters;
+}
+
 /** The seed stays, and so does the page while the scenario is the same. */
 export async function runDraft(session: Session, { fileName, text }: UserCode): Promise<RunResult> {
   const reference = attach(fileName, text);
@@ -72,14 +82,14 @@ export async function runDraft(session: Session, { fileName, text }: UserCode): 
   const lens = pages.includes(shown) && pages.includes(first) ? shown : first;
   // An edit may have changed the parameters of the user's own scenario, but not those of a built-in one, such as its data.
   const isBuiltOn = run?.scenario === scenario && featureOf(scenario) !== undefined;
-  const kept = (isBuiltOn && specOfHash(session.linkHash(), runStore)?.parameters) || {};
+  const kept = inheritedBy(text, (isBuiltOn && specOfHash(session.linkHash(), runStore)?.parameters) || {});
   const open = (given: Parameters): Promise<boolean> => {
     const parameters = { ...given, ...lab.value, [CODE_PARAMETER]: reference };
     return session.openLink({ ...fresh, seed: run?.seed ?? fresh.seed, lens, parameters }, true);
   };
-  // It may have removed a feature, though, whose parameters are then refused. Only the files stay in that case.
+  // It may have removed a feature, though, whose parameters are then refused. Only the files and the edition stay in that case.
   const files = Object.entries(kept).filter(([name]) =>
-    run?.parameterSpecs.some((spec) => spec.name === name && belongsToFile(spec)),
+    run?.parameterSpecs.some((spec) => spec.name === name && (belongsToFile(spec) || spec.isEdition)),
   );
   const mayBeStale = codeIn(kept) !== undefined && files.length < Object.keys(kept).length;
   const isOpen = (await open(kept)) || (mayBeStale && (await open(Object.fromEntries(files))));

@@ -1,6 +1,7 @@
 /** The parameters and the seed of the open scenario as a form. Applying them restarts the run and puts them into the link. */
 
 import { type ReactNode, useState } from "react";
+import { defaultOf, editionIn, NEWEST_EDITION, overridesAfter } from "../../engine/world/edition.ts";
 import type { ParameterSpec, Parameters } from "../../engine/world/scenario.ts";
 import { belongsToFile } from "../../engine/world/scenario.ts";
 import { WITH_PARAMETER } from "../../platform/cluster/index.ts";
@@ -35,16 +36,21 @@ function ParametersForm({ close }: { readonly close: () => void }): ReactNode {
   const seed = useRun((run) => run.seed) ?? 0;
   const isSeedHidden = useIsSeedHidden();
   const [resets, setResets] = useState(0);
-  const restart = (parameters: Parameters, newSeed?: unknown): void => {
+  const edition = editionIn(allSpecs, values);
+  const restart = (changes: Parameters, newSeed?: unknown): void => {
     close();
-    const kept = withoutDefaults(allSpecs.filter(isChosenElsewhere), values);
     void session.openRun({
-      parameters: { ...kept, ...parameters },
+      parameters: overridesAfter(allSpecs, values, changes),
       ...(typeof newSeed === "number" && { seed: newSeed }),
     });
   };
   const reset = (): void => {
-    if (Object.keys(withoutDefaults(specs, values)).length > 0) restart({});
+    // The edition stays, because it says what the defaults are.
+    const defaults = specs
+      .filter(({ isEdition }) => !isEdition)
+      .map((spec) => [spec.name, defaultOf(spec, edition)] as const);
+    if (defaults.some(([name, initial]) => (values[name] ?? initial) !== initial))
+      restart(Object.fromEntries(defaults));
     else setResets(resets + 1);
   };
   return (
@@ -53,10 +59,10 @@ function ParametersForm({ close }: { readonly close: () => void }): ReactNode {
       <Form
         key={resets}
         label="Scenario parameters"
-        fields={[...specs.map(fieldOf), ...(isSeedHidden ? [] : [SEED])]}
+        fields={[...specs.map((spec) => fieldOf(spec, edition)), ...(isSeedHidden ? [] : [SEED])]}
         values={{ ...values, [SEED.name]: seed }}
         submitLabel="Apply and restart"
-        onSubmit={(chosen, changed) => restart(withoutDefaults(specs, chosen), changed[SEED.name])}
+        onSubmit={(_, { [SEED.name]: newSeed, ...changes }) => restart(changes, newSeed)}
       >
         {specs.length === 0 ? null : <Button onPress={reset}>Reset to defaults</Button>}
       </Form>
@@ -69,13 +75,13 @@ function isChosenElsewhere(spec: ParameterSpec): boolean {
   return belongsToFile(spec) || spec.name === WITH_PARAMETER;
 }
 
-function withoutDefaults(specs: readonly ParameterSpec[], values: Parameters): Parameters {
-  const changed = specs.filter(({ name, initial }) => (values[name] ?? initial) !== initial);
-  return Object.fromEntries(changed.map(({ name, initial }) => [name, values[name] ?? initial]));
-}
-
-function fieldOf({ name, title, initial, min, max, isWhole, choices, group }: ParameterSpec): Field {
-  const base = { name, label: title, hint: `${name} · default ${initial}`, group };
+function fieldOf(spec: ParameterSpec, edition: number | undefined): Field {
+  const { name, title, min, max, isWhole, choices, group } = spec;
+  const initial = defaultOf(spec, edition);
+  const note = spec.isEdition
+    ? `sets the other defaults; ${NEWEST_EDITION} has the latest fixes`
+    : `default ${initial}`;
+  const base = { name, label: title, hint: `${name} · ${note}`, group };
   if (choices !== undefined) return { ...base, type: "choice", choices };
   if (typeof initial === "number")
     return { ...base, type: isWhole === true ? "integer" : "number", min, max };

@@ -10,6 +10,7 @@ import type { GlossaryTerm } from "../../analysis/glossary/term.ts";
 import type { Searchable } from "../../analysis/search/match.ts";
 import { searchableScenario } from "../../catalog/gallery.ts";
 import { SUMMARIES } from "../../catalog/summaries.ts";
+import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 import type { Level } from "../../host/assigns/views.ts";
 import { copyEmbedCode, copyLink } from "../menus/copy-link.ts";
 import { PAGE_ENTRIES, PAGE_IDS, pagesOf } from "../pages/index.ts";
@@ -188,7 +189,7 @@ function openCommands({ runStore }: CommandContext): readonly Command[] {
       description: "Opens the platform's Decisions page under PBFT. Click the coordinator to make it lie.",
       bias: 4,
       async run({ session, uiStore }) {
-        const parameters = { protocol: "pbft", protocolSafeguards: true };
+        const parameters = { edition: NEWEST_EDITION, protocol: "pbft" };
         await session.openRun({ scenario: "platform", parameters });
         setPage(uiStore, "coordination");
       },

@@ -1,6 +1,7 @@
 /** Sends dropped files where they belong: code to the editor or to the tree import, and a table or a model to the data dialog. */
 
 import { decodeBytes } from "../../engine/base/index.ts";
+import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 import { pagesOf } from "../pages/index.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { definesLab, placeOfLabFile } from "../state/lab-file.ts";
@@ -86,7 +87,7 @@ export async function takeFiles(
   }
   // Without the scenario's preset, whose hyperparameters are chosen for the digits.
   if (!pagesOf(runStore.getState().assigns.run).includes("data"))
-    await session.openRun({ scenario: "platform", parameters: {} });
+    await session.openRun({ scenario: "platform", parameters: { edition: NEWEST_EDITION } });
   setPage(uiStore, "data");
   return hasModel ? files : files.slice(0, 1);
 }

@@ -1,6 +1,7 @@
 /** Describes the differences between two runs: one line for the seed, each parameter, intervention and seeded bug. */
 
 import { ALL_ACTIONS } from "../../catalog/actions.ts";
+import { defaultsOf } from "../../engine/world/edition.ts";
 import { describeAction } from "../../engine/world/input.ts";
 import type { RunSpec, Variations } from "../../host/compare-protocol.ts";
 import type { InputRecord } from "../../host/protocol.ts";
@@ -25,14 +26,16 @@ export function specDifferences(
   add("Scenario", a.scenario, b.scenario);
   add("Seed", String(a.seed), String(b.seed));
   const specs = new Map((choices?.parameters ?? []).map((spec) => [spec.name, spec]));
-  const names = new Set([...Object.keys(a.parameters ?? {}), ...Object.keys(b.parameters ?? {})]);
+  // With the defaults, so that two editions show what differs between them.
+  const [inA, inB] = [a, b].map(({ parameters = {} }) => ({
+    ...defaultsOf(choices?.parameters ?? [], parameters),
+    ...parameters,
+  }));
+  const names = new Set(Object.keys({ ...inA, ...inB }));
   add("Features", String(a.parameters?.["with"] || "none"), String(b.parameters?.["with"] || "none"));
   names.delete("with");
-  for (const name of [...names].sort()) {
-    const spec = specs.get(name);
-    const valueIn = (run: RunSpec): string => String(run.parameters?.[name] ?? spec?.initial ?? "default");
-    add(spec?.title ?? name, valueIn(a), valueIn(b));
-  }
+  for (const name of [...names].sort())
+    add(specs.get(name)?.title ?? name, String(inA?.[name] ?? "default"), String(inB?.[name] ?? "default"));
   const has = (run: RunSpec, input: InputRecord): boolean =>
     run.inputs.some((other) => JSON.stringify(other) === JSON.stringify(input));
   for (const input of a.inputs) if (!has(b, input)) add(inputTitle(input), "applied", "omitted");

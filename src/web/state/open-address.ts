@@ -2,6 +2,7 @@
 
 import { DEFAULT_SCENARIO, SUMMARIES } from "../../catalog/summaries.ts";
 import { referencesIn } from "../../engine/world/attachments.ts";
+import { EDITION_PARAMETER } from "../../engine/world/edition.ts";
 import { storedBytes } from "../../host/attachments/store.ts";
 import type { MountRequest, OpenRequest, Reply } from "../../host/protocol.ts";
 import { approveCode, isApproved } from "../../host/sandbox/approval.ts";
@@ -67,7 +68,11 @@ export async function openAddress(
   ];
   countOpenRequest(runStore);
   if (!report(await client.open(request, views)))
-    return (code !== undefined || address.parameters?.["with"] !== undefined) && showAnother();
+    return (
+      (code !== undefined ||
+        ["with", EDITION_PARAMETER].some((name) => address.parameters?.[name] !== undefined)) &&
+      showAnother()
+    );
   uiStore.setState((now) => ({ lens, selection, params: withoutQuestion(now.params, selection) }));
   return true;
 }

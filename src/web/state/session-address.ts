@@ -6,11 +6,12 @@
  * - It never holds an intermediate time of a seek.
  * - Only a change of page, scenario, seed or parameter adds an entry to the browser's history.
  * - It never mixes two runs: between the opening of a run and its first frame, it is not written.
- * - It leaves out parameters that have their default value.
+ * - It leaves out parameters that have the default value of the run's edition.
  * - Following the URL (Back, Forward, a pasted link) adds no entry, and the URL is not written meanwhile.
  */
 
 import { DEFAULT_SCENARIO, SUMMARIES } from "../../catalog/summaries.ts";
+import { defaultsOf } from "../../engine/world/edition.ts";
 import { programsIn } from "../../host/user-code.ts";
 import { firstPageOf } from "../pages/index.ts";
 import { NOTHING_CARRIED } from "./carried.ts";
@@ -158,9 +159,9 @@ export function withoutDefaults(address: Address, { runStore }: SessionOptions):
   const { parameters = {}, ...rest } = address;
   // The specs come from the code and its lab, so a link cannot open without those files.
   const programs: readonly unknown[] = programsIn(parameters);
+  const defaults = defaultsOf(run.parameterSpecs, parameters);
   const changed = Object.entries(parameters).filter(
-    ([name, value]) =>
-      programs.includes(value) || value !== run.parameterSpecs.find((spec) => spec.name === name)?.initial,
+    ([name, value]) => programs.includes(value) || value !== defaults[name],
   );
   return changed.length === 0 ? rest : { ...rest, parameters: Object.fromEntries(changed) };
 }

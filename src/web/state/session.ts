@@ -11,6 +11,7 @@
  */
 
 import { SUMMARIES } from "../../catalog/summaries.ts";
+import { EDITION_PARAMETER } from "../../engine/world/edition.ts";
 import type { InspectorAction } from "../../host/assigns/views.ts";
 import type { Client } from "../../host/client.ts";
 import type { Action, ExportFile, InputRecord, Reply, Transport } from "../../host/protocol.ts";
@@ -240,10 +241,11 @@ async function importJournal(
 
 /** The address of another scenario or seed, from the start. Parameters, seeded bugs and selection are kept only within a scenario. */
 function addressOfFreshRun({ parameters, defects, ...now }: Address, run: RunChange): Address {
-  // A scenario that is named is the built-in one, also where a user's code has built on it.
-  const isSame =
-    run.scenario === undefined || (run.scenario === now.scenario && codeIn(parameters) === undefined);
   const preset = SUMMARIES.find(({ id }) => id === run.scenario)?.preset;
+  // A scenario that is named is the gallery's, also where the open run has a user's code or an older edition.
+  const isOfGallery =
+    codeIn(parameters) === undefined && parameters?.[EDITION_PARAMETER] === preset?.[EDITION_PARAMETER];
+  const isSame = run.scenario === undefined || (run.scenario === now.scenario && isOfGallery);
   const kept = isSame
     ? { ...(parameters && { parameters }), ...(defects && { defects }) }
     : preset && { parameters: preset };

@@ -8,6 +8,7 @@ import { askInPage } from "../../../cli/browser/workers-in-page.ts";
 import { startExperimentThread } from "../../../cli/experiments/threads.ts";
 import { configure, impliedScenario } from "../../../cli/settings.ts";
 import { err, ok, type Result } from "../../../engine/base/index.ts";
+import { overridesIn } from "../../../engine/world/edition.ts";
 import { withElapsedTime } from "../../../host/node/progress.ts";
 import {
   type CommandBody,
@@ -18,7 +19,6 @@ import {
   parseOptions,
   wholeNumbers,
 } from "../../../host/node/subcommand.ts";
-import { WITH_PARAMETER } from "../../../platform/cluster/index.ts";
 import { isCalm, watchNeighbours } from "../bench/neighbours.ts";
 import type { PoolAnswer, PoolOrder } from "./pool.worker.ts";
 import { measurePool, type PoolPlan, type PoolRound, type PoolSpeed, type Taken } from "./pool-speed.ts";
@@ -27,6 +27,8 @@ import { INPUTS_MAX, type ShrunkBug, shrinkSeededBugs } from "./shrink-seeded-bu
 const USAGE = `usage: mabeam experiments [options]
 
   --scenario ID  the scenario (default learning-cluster)
+  --preset       start from the gallery's parameters
+  --set K=V      a parameter of the scenario
   --with A,B     add features to the platform
   --seeds N      seeds per experiment (default 30)
   --until TIME   virtual time of each run (default 10s); seed searches use their own phases
@@ -42,8 +44,8 @@ when every bug was found and shrunk to at most ten inputs in under a minute.`;
 
 const OPTIONS = {
   values: ["scenario", "seeds", "until", "workers", "rounds", "shrink"],
-  lists: ["with"],
-  flags: ["hunt", "browser", "json"],
+  lists: ["with", "set"],
+  flags: ["preset", "hunt", "browser", "json"],
 };
 
 const WORKERS_MAX = 64;
@@ -66,7 +68,7 @@ export const experimentsCommand: CommandBody = {
     if (plant === undefined) return speed(parsed.value, counts.value);
     noteUnused(
       parsed.value,
-      ["scenario", "with", "seeds", "until", "rounds", "hunt", "browser"],
+      ["scenario", "preset", "set", "with", "seeds", "until", "rounds", "hunt", "browser"],
       "with --shrink",
     );
     return shrink(parsed.value, plant, counts.value.workers);
@@ -79,10 +81,10 @@ async function speed(
 ): Promise<number> {
   const scenario = findScenario(values.get("scenario") ?? impliedScenario(values) ?? "learning-cluster");
   if (!scenario.ok) return fail(scenario.error);
-  const configured = await configure(scenario.value, values);
+  const configured = await configure(scenario.value, { values, flags });
   if (!configured.ok) return fail(configured.error);
-  const features = configured.value.parameters[WITH_PARAMETER];
-  const added = features ? { parameters: { [WITH_PARAMETER]: features } } : {};
+  const parameters = overridesIn(configured.value.scenario.parameters, configured.value.parameters);
+  const added = Object.keys(parameters).length > 0 ? { parameters } : {};
   const until = durationOption(values, "until", "10s", 1);
   if (!until.ok) return fail(until.error);
   const isHunt = flags.has("hunt");

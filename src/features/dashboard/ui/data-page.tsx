@@ -3,6 +3,7 @@
 import { type DragEvent, type ReactNode, use, useEffect, useRef } from "react";
 import { useStore } from "zustand";
 import { fileNameOf } from "../../../engine/world/attachments.ts";
+import { defaultsOf } from "../../../engine/world/edition.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
 import { TabList, TabPanel, Tabs } from "../../../web/aria/tabs.tsx";
 import type { PageProps } from "../../../web/page.ts";
@@ -12,8 +13,10 @@ import { DropZone } from "../../../web/parts/drop-zone.tsx";
 import { Card } from "../../../web/parts/page.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { droppedFiles } from "../../../web/shell/use-file-drop.ts";
+import { editionUpgrade, UPGRADE_NOTICE } from "../../../web/state/edition-upgrade.ts";
 import { runStore, uiStore, useRun } from "../../../web/state/hooks.ts";
 import { reopenWith } from "../../../web/state/reopen-with.ts";
+import { addNotice } from "../../../web/state/ui-store.ts";
 import { Button, IconButton } from "../../../web/widgets/button.tsx";
 import { Icon } from "../../../web/widgets/icon.tsx";
 import { PageComponent as Agents } from "./agents-page.tsx";
@@ -22,8 +25,6 @@ import { DataPreview, Refusal, taskSentence } from "./data-preview.tsx";
 import { Digit } from "./digit.tsx";
 import { openPage } from "./page-elements.tsx";
 import "./data-page.css";
-
-const NO_DATA: Parameters = { data: "", ...DEFAULT_SETTINGS, preprocessing: "basic" };
 
 const DIGITS_SHOWN = 10;
 
@@ -100,13 +101,24 @@ function showTab(tab: (typeof TABS)[number][0]): void {
   document.querySelector<HTMLElement>(`.data-dialog [role="tab"][data-key="${tab}"]`)?.focus();
 }
 
+/** The open run's defaults for everything that a table sets. */
+function withoutTable(): Parameters {
+  const { parameterSpecs = [], parameters = {} } = runStore.getState().assigns.run ?? {};
+  const defaults = Object.entries(defaultsOf(parameterSpecs, parameters));
+  return Object.fromEntries(defaults.filter(([name]) => name === "data" || name in DEFAULT_SETTINGS));
+}
+
 function DataChoice({ task, data: agents, tools }: DialogProps): ReactNode {
   const samples = task === null ? (agents?.detail?.predictions?.samples ?? []) : [];
   const session = useSession();
   const data = String(useRun((run) => run.parameters?.["data"]) ?? "");
   const { opening, refusal } = useDraft();
   const restart = async (chosen: Parameters): Promise<void> => {
-    await reopenWith(session, chosen);
+    const before = runStore.getState();
+    const upgrade = chosen["data"] ? editionUpgrade(before.assigns.run) : undefined;
+    await reopenWith(session, { ...chosen, ...upgrade });
+    if (upgrade !== undefined && runStore.getState().opened !== before.opened)
+      addNotice(uiStore, "info", UPGRADE_NOTICE);
     openPage(firstPageOf(runStore.getState().assigns.run?.scenario ?? ""));
   };
   const train = (table: Parameters): void => {
@@ -134,7 +146,7 @@ function DataChoice({ task, data: agents, tools }: DialogProps): ReactNode {
       <DataPreview onTrain={train} onRestart={(table) => void restart(table)} />
       <Card
         title="The open run"
-        action={task && <Button onPress={() => void restart(NO_DATA)}>Train on the digits</Button>}
+        action={task && <Button onPress={() => void restart(withoutTable())}>Train on the digits</Button>}
       >
         <p className="data-text">
           {task === null

@@ -1,6 +1,7 @@
 /** The open run as something to repeat with other settings, or to add an experiment to. */
 
 import type { RunOrder } from "../../../analysis/experiments/order.ts";
+import { overridesAfter } from "../../../engine/world/edition.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
 import type { RunAssigns } from "../../../host/assigns/views.ts";
 import { runStore } from "../../../web/state/hooks.ts";
@@ -12,14 +13,11 @@ import { type Experiment, schedule } from "./experiments.ts";
 export function orderWith(changes: Parameters): RunOrder | undefined {
   const { run } = runStore.getState().assigns;
   if (run === undefined) return undefined;
-  const changed = Object.entries({ ...run.parameters, ...changes }).filter(
-    ([name, value]) => value !== run.parameterSpecs.find((spec) => spec.name === name)?.initial,
-  );
   return {
     scenario: run.scenario,
     seed: run.seed,
     defects: run.defects,
-    parameters: Object.fromEntries(changed),
+    parameters: overridesAfter(run.parameterSpecs, run.parameters, changes),
   };
 }
 

@@ -1,20 +1,9 @@
 /** The behaviour that the criteria are measured with. */
 
+import { editionIn, NEWEST_EDITION } from "../../../engine/world/edition.ts";
 import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
 
-/** Improvements that are off by default, because released runs must not change. One on each line, by name. */
-const ROADMAP_PARAMETERS: Parameters = {
-  incentives: "on",
-  protocolSafeguards: true,
-  configPush: "on",
-  resilience: "on",
-  thoroughTests: "on",
-};
-
-/** Those that the scenario has, overridden by an experiment's own. */
+/** The newest edition, where the scenario has editions, overridden by an experiment's own parameters. */
 export function withRoadmapParameters(scenario: Scenario, own: Parameters): Parameters {
-  const known = Object.entries(ROADMAP_PARAMETERS).filter(([name]) =>
-    scenario.parameters.some((spec) => spec.name === name),
-  );
-  return { ...Object.fromEntries(known), ...own };
+  return editionIn(scenario.parameters, own) === undefined ? own : { edition: NEWEST_EDITION, ...own };
 }

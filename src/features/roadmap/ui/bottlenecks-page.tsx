@@ -1,6 +1,7 @@
 /** Debt 3, blocking calls: how long each hot call takes until its result is there, and the data service behind Comms. */
 
 import type { ReactNode } from "react";
+import { NEWEST_EDITION } from "../../../engine/world/edition.ts";
 import type { CallsReading, HotCallReading } from "../../../platform/cluster/index.ts";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import type { PageProps } from "../../../web/page.ts";
@@ -17,7 +18,7 @@ type Act = Pick<PageProps<"bottlenecks">, "act">;
 /** A healthy server has younger messages all the time. */
 const BACKLOG_MS = 100;
 
-const WITH_BARRIER = "#/run/platform?seed=1&lens=bottlenecks&set=gossipBarrier:on";
+const WITH_BARRIER = `#/run/platform?seed=1&lens=bottlenecks&set=edition:${NEWEST_EDITION};gossipBarrier:on`;
 
 export function PageComponent({ assigns, act }: PageProps<"bottlenecks">): ReactNode {
   const { data } = useThrottled(assigns);

@@ -1,6 +1,8 @@
 /** The Roadmap page: one crash before and after, the criteria as a chart, and the stage of the open run. */
+
 import { type ReactNode, useEffect, useMemo } from "react";
 import { useStore } from "zustand";
+import { NEWEST_EDITION } from "../../../engine/world/edition.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { Details } from "../../../web/picture/topic.tsx";
@@ -25,7 +27,12 @@ const STAGE_PAIRS = STAGES.flatMap((before) =>
   STAGES.slice(before + 1).map((after) => `${before} and ${after}`),
 );
 /** The platform as it comes, once it has a leader and every agent trains. */
-const CRASH = { scenario: "platform", parameters: {}, inputs: [], crashUs: 3_000_000 };
+const CRASH = {
+  scenario: "platform",
+  parameters: { edition: NEWEST_EDITION },
+  inputs: [],
+  crashUs: 3_000_000,
+};
 
 export function PageComponent({ assigns: { running, flags, report }, act }: PageProps<"roadmap">): ReactNode {
   const chosen = useStore(choices);

@@ -1,11 +1,13 @@
 /** Makes one scenario of the platform and a list of features. */
 
 import { assert, err, mistake, ok, type Result } from "../../../engine/base/index.ts";
+import { EDITION_PARAMETER } from "../../../engine/world/edition.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
 import { type Parameters, type Scenario, variablesIn } from "../../../engine/world/scenario.ts";
 import type { ScenarioSummary } from "../../../engine/world/scenario-summary.ts";
 import { withReport } from "../readings/table-scores.ts";
 import { clusterCode } from "../setup/cluster.ts";
+import { editionSpec } from "../setup/editions.ts";
 import { variablesOfFeatures } from "../tuning/feature-variable.ts";
 import { targetOf } from "../tuning/targets.ts";
 import type { PlatformFeature } from "./feature.ts";
@@ -21,6 +23,8 @@ declare module "../../../engine/world/scenario.ts" {
     readonly features?: readonly PlatformFeature[];
     /** Those of them that it has without the parameter `with`. */
     readonly presetFeatures?: readonly PlatformFeature[];
+    /** The edition that its definition names, if any. The parameter `edition` overrides it. */
+    readonly namedEdition?: number;
     /** The same scenario with these features besides its own, or why they cannot run together. */
     readonly withFeatures?: (added: readonly PlatformFeature[]) => Result<Scenario>;
   }
@@ -31,6 +35,8 @@ export interface Preset {
   /** Absent for the platform itself. */
   readonly summary?: ScenarioSummary;
   readonly features?: readonly PlatformFeature[];
+  /** The default edition, which a user's file may name. Built-in scenarios name none, because released links must not change. */
+  readonly edition?: number | undefined;
   /** Initial values of any parameters. What an added feature needs wins over them. */
   readonly defaults?: Parameters;
   /** Further initial values, which hold only while no feature is added, because they would keep others from working. */
@@ -56,6 +62,12 @@ function compose(base: Scenario, preset: Preset, given: readonly PlatformFeature
   if (!variables.ok) return variables;
   const problem = whyInConflict(features) ?? whyNamesClash(base, features);
   if (problem !== undefined) return err(problem);
+  // A user's feature with a parameter of this name keeps it, and the platform then has only its first edition.
+  const rival = features.find((one) => one.parameters?.some(({ name }) => name === EDITION_PARAMETER));
+  if (rival !== undefined && preset.edition !== undefined)
+    return err(
+      `the platform and the feature ${rival.id} both have the parameter "edition"; rename the feature's`,
+    );
   const layered = (field: "defaults" | "campaignParameters"): Parameters =>
     mergeNeeds([
       { ...mergeNeeds(own.map((one) => one[field])), ...preset[field] },
@@ -63,16 +75,19 @@ function compose(base: Scenario, preset: Preset, given: readonly PlatformFeature
     ]);
   const platformGroup = preset.summary && "Platform";
   const defaults = { ...layered("defaults"), ...(added.length === 0 && preset.defaultsAlone) };
-  const parameters = composeParameters(base.parameters, { own, added }, defaults, platformGroup);
-  const initial = Object.fromEntries(parameters.map((spec) => [spec.name, spec.initial]));
+  const parameters = [
+    ...composeParameters(base.parameters, { own, added }, defaults, platformGroup),
+    ...(rival === undefined ? [editionSpec(preset.edition)] : []),
+  ];
   const composed: Scenario = {
     ...named(base, preset.summary),
-    ...composeTopology(base, features, initial, preset.script ?? []),
+    ...composeTopology(base, features, parameters, preset.script ?? []),
     ...(features.length > 0 && {
       ...composeReaders(base, features, preset.inlinedSection),
       ...composeChecks(base, features),
     }),
     ...(preset.script && { script: preset.script }),
+    ...(preset.edition !== undefined && { namedEdition: preset.edition }),
     parameters,
     variables: [...variables.value.map(targetOf), ...(base.variables ?? [])],
     campaignParameters: { ...base.campaignParameters, ...layered("campaignParameters") },

@@ -1,6 +1,7 @@
 /** The parameters of the platform together with those of its features. */
 
 import type { ParameterSpec, Parameters } from "../../../engine/world/scenario.ts";
+import { withEditionDefaults } from "../setup/editions.ts";
 import type { PlatformFeature } from "./feature.ts";
 
 /** Later values replace earlier ones, except that the cluster gets as many nodes as any of them needs. */
@@ -9,7 +10,7 @@ export function mergeNeeds(needs: readonly (Parameters | undefined)[]): Paramete
   return Object.assign({}, ...needs, nodes.length > 0 && { nodes: Math.max(...nodes) });
 }
 
-/** Those of a preset's own features come first, and the others are folded away under a heading. */
+/** Those of a preset's own features come first, and the others are folded away under a heading. `defaults` hold in every edition. */
 export function composeParameters(
   platform: readonly ParameterSpec[],
   features: { readonly own: readonly PlatformFeature[]; readonly added: readonly PlatformFeature[] },
@@ -17,15 +18,17 @@ export function composeParameters(
   platformGroup: string | undefined,
 ): readonly ParameterSpec[] {
   const { own, added } = features;
-  const grouped = (spec: ParameterSpec, heading: string | undefined): ParameterSpec => {
+  const grouped = (spec: ParameterSpec, heading: string | undefined, feature?: string): ParameterSpec => {
     const group = spec.group ?? heading;
-    return { ...spec, initial: defaults[spec.name] ?? spec.initial, ...(group !== undefined && { group }) };
+    const initial = defaults[spec.name];
+    const withDefault = initial === undefined ? withEditionDefaults(spec, feature) : { ...spec, initial };
+    return { ...withDefault, ...(group !== undefined && { group }) };
   };
   return [
-    ...own.flatMap(({ parameters = [] }) => parameters.map((spec) => grouped(spec, undefined))),
+    ...own.flatMap(({ id, parameters = [] }) => parameters.map((spec) => grouped(spec, undefined, id))),
     ...platform.map((spec) => grouped([...own, ...added].reduce(narrowed, spec), platformGroup)),
-    ...added.flatMap(({ parameters = [], title }) =>
-      parameters.map((spec) => ({ ...grouped(spec, title), group: title })),
+    ...added.flatMap(({ id, parameters = [], title }) =>
+      parameters.map((spec) => ({ ...grouped(spec, title, id), group: title })),
     ),
   ];
 }

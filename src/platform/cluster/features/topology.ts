@@ -1,18 +1,19 @@
 /** The nodes, links and scripted inputs of the platform with its features. */
 
+import { defaultsOf } from "../../../engine/world/edition.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
 import type { LinkBetween } from "../../../engine/world/link-state.ts";
-import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
+import type { ParameterSpec, Parameters, Scenario } from "../../../engine/world/scenario.ts";
 import type { FeatureLayout, PlatformFeature } from "./feature.ts";
 import { layoutOf, withExtraNode } from "./layout.ts";
 
 type Topology = Pick<Scenario, "nodes" | "link" | "boot" | "withParameters">;
 
-/** `initial` stands in for parameters that a caller leaves out. */
+/** The defaults of `specs` stand in for parameters that a caller leaves out. */
 export function composeTopology(
   base: Scenario,
   features: readonly PlatformFeature[],
-  initial: Parameters,
+  specs: readonly ParameterSpec[],
   presetScript: readonly InputRecord[],
 ): Topology {
   const extras = withExtraNode(features);
@@ -20,6 +21,8 @@ export function composeTopology(
     ...parameters.flatMap(({ name, file }) => (file === undefined ? [] : name)),
     ...unhashedParameters,
   ]);
+  // An edition reaches the hash only through what it changes.
+  unhashed.push(...specs.flatMap(({ name, isEdition }) => (isEdition ? name : [])));
   const each = <T>(
     parameters: Parameters,
     read: (feature: PlatformFeature, layout: FeatureLayout) => T | undefined,
@@ -30,7 +33,7 @@ export function composeTopology(
   const minUs = Math.min(base.link.minUs, ...features.flatMap(({ minLatencyUs }) => minLatencyUs ?? []));
   const isFixed = features.every(({ extraNode, network, script }) => !(extraNode || network || script));
   const topology: Topology = {
-    nodes: Number(initial["nodes"]) + extras.length,
+    nodes: Number(defaultsOf(specs, {})["nodes"]) + extras.length,
     link: { ...base.link, minUs },
     boot(node, parameters) {
       const owner = extras[node - Number(parameters["nodes"])];
@@ -47,7 +50,7 @@ export function composeTopology(
   return {
     ...topology,
     withParameters(given) {
-      const parameters = { ...initial, ...given };
+      const parameters = { ...defaultsOf(specs, given), ...given };
       const networks = each(parameters, ({ network }, layout) => network?.(layout));
       const links = networks.flatMap(({ linkBetween }) => linkBetween ?? []);
       const domains = networks.flatMap(({ failureDomains = [] }) => [...failureDomains]);

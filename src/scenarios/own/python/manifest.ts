@@ -16,6 +16,7 @@ export const manifest = {
       defaultSpeed: 1,
       opensWith: "python",
       provides: ["dashboard"],
+      preset: { edition: 2 },
     },
     {
       id: "python-objective",

@@ -44,8 +44,8 @@ function Result({ trained, openTab }: Props & { readonly trained: TrainedModel }
   const { metric, test, validation, report } = result;
   const session = useSession();
   const watch = async (): Promise<void> => {
-    const { levelMs } = manifest.scenarios[0].preset;
-    await session.openRun({ ...order, parameters: { ...order.parameters, levelMs } });
+    const { preset } = manifest.scenarios[0];
+    await session.openRun({ ...order, parameters: { ...order.parameters, ...preset } });
     setPage(uiStore, "boosting");
   };
   const keepTrees = (): void => {

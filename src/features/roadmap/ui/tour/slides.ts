@@ -4,6 +4,7 @@
  * Invariant: a caption takes every result from the recordings, at the end of its scene.
  */
 
+import { NEWEST_EDITION } from "../../../../engine/world/edition.ts";
 import type { Note } from "../../../../web/picture/cluster/wording.ts";
 import { formatDuration } from "../../../../web/widgets/format.ts";
 import { counted } from "../../../../web/widgets/words.ts";
@@ -31,7 +32,7 @@ const [FROM_US, UNTIL_US] = [1_000 * MS, 12_000 * MS];
 
 export function tourOrder(seed: number): PairOrder {
   return {
-    ...{ scenario: "platform", seed, parameters: {}, stages: [0, 4] },
+    ...{ scenario: "platform", seed, parameters: { edition: NEWEST_EDITION }, stages: [0, 4] },
     ...{ fromUs: FROM_US, crashUs: CRASH_US, untilUs: UNTIL_US },
     inputs: [
       { atUs: DRILL_US, action: { kind: "registry_drill", target: "n1", fault: "double_registration" } },

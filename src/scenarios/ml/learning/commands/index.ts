@@ -23,6 +23,8 @@ import { readVariables, variableOf } from "../../../../platform/mabeam/variables
 const USAGE = `usage: mabeam study [options]
 
   --scenario ID  default learning-cluster
+  --preset       start from the gallery's parameters
+  --set K=V      a parameter of the scenario
   --with A,B     add features to the platform
   --seeds N      how many seeds (default 20), starting at 1
   --until TIME   virtual time of each run (default 60s)
@@ -34,8 +36,8 @@ Exit code 0 when enough seeds did, 1 otherwise.`;
 
 const OPTIONS = {
   values: ["scenario", "seeds", "until", "accuracy", "need"],
-  lists: ["with"],
-  flags: ["json"],
+  lists: ["with", "set"],
+  flags: ["preset", "json"],
 };
 const NO_TRIALS: Parameters = { trialEveryTasks: 0 };
 
@@ -52,7 +54,7 @@ const studyCommand: FeatureCommand = {
       values.get("scenario") ?? cli.impliedScenario(values) ?? "learning-cluster",
     );
     if (!found.ok) return fail(found.error);
-    const configured = await cli.configure(found.value, values);
+    const configured = await cli.configure(found.value, parsed.value);
     if (!configured.ok) return fail(configured.error);
     if (!resolveParameters(found.value, NO_TRIALS).ok)
       return fail(`${found.value.id} has no agents that tune a learning rate; try learning-cluster`);

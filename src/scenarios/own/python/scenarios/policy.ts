@@ -42,9 +42,9 @@ function policyFeature({ id, title, summary }: FeatureSummary, vote: UserFunctio
   };
 }
 
-export function policyScenario(vote: UserFunction): Scenario {
+export function policyScenario(vote: UserFunction, edition?: number): Scenario {
   if (vote.language === PYTHON)
-    return platformPreset({ summary: IN_PYTHON, features: [policyFeature(IN_PYTHON, vote)] });
-  const preset = platformPreset({ features: [policyFeature(IN_ELIXIR, vote)] });
+    return platformPreset({ summary: IN_PYTHON, features: [policyFeature(IN_PYTHON, vote)], edition });
+  const preset = platformPreset({ features: [policyFeature(IN_ELIXIR, vote)], edition });
   return adaptScenario(preset, (platform) => ({ ...platform, title: IN_ELIXIR.title }));
 }

@@ -1,0 +1,51 @@
+/**
+ * What each edition of the platform changes. A released edition never changes; docs/editions.md gives the reason for each row.
+ *
+ * A fix that would change a released run joins the newest edition and gets no parameter of its own. For another default, add
+ * a row to `defaults`. For another implementation, add a field to `Edition` and choose by it where the run's modules are built
+ * (`clusterCode`, or a feature's `cluster`), which have the parameter `edition`. Processes never see the number.
+ */
+
+import { EDITION_PARAMETER, FIRST_EDITION, NEWEST_EDITION } from "../../../engine/world/edition.ts";
+import type { ParameterSpec, Parameters } from "../../../engine/world/scenario.ts";
+
+interface Edition {
+  /** The platform's defaults that differ from edition 1. */
+  readonly defaults: Parameters;
+  /** The same by the id of a feature, so that a user's parameter of the same name keeps its default. */
+  readonly featureDefaults: Readonly<Record<string, Parameters>>;
+}
+
+export const EDITIONS: Readonly<Record<number, Edition>> = {
+  1: { defaults: {}, featureDefaults: {} },
+  // `networkVariables` and `gossipBarrier` stay off: they choose another experiment, and correct nothing.
+  2: {
+    defaults: {
+      resilience: "on",
+      configPush: "on",
+      thoroughTests: "on",
+      validateAveraged: "on",
+      protocolSafeguards: true,
+      preprocessing: "extended",
+    },
+    featureDefaults: {
+      automl: { boostingFamily: true },
+      "compute-market": { incentives: "on" },
+      serving: { canaryTest: "sequential" },
+    },
+  },
+};
+
+export function editionSpec(initial = FIRST_EDITION): ParameterSpec {
+  const range = { min: FIRST_EDITION, max: NEWEST_EDITION, isWhole: true };
+  return { name: EDITION_PARAMETER, title: "Edition", initial, ...range, isEdition: true };
+}
+
+/** Adds the editions' defaults to a parameter of this feature, or else of the platform. */
+export function withEditionDefaults(spec: ParameterSpec, feature?: string): ParameterSpec {
+  const rows = Object.entries(EDITIONS).flatMap(([edition, { defaults, featureDefaults }]) => {
+    const value = (feature === undefined ? defaults : featureDefaults[feature])?.[spec.name];
+    return value === undefined ? [] : [[edition, value] as const];
+  });
+  return rows.length === 0 ? spec : { ...spec, initialByEdition: Object.fromEntries(rows) };
+}
