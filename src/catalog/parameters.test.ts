@@ -9,10 +9,10 @@ const CONTINUOUS =
 
 test.each(SCENARIOS.map((scenario) => [scenario.id, scenario] as const))("%s", (_id, scenario) => {
   expect(resolveParameters(scenario, {}).ok).toBe(true);
-  for (const { name, initial, min = 0 } of scenario.parameters) {
+  for (const { name, initial, min = 0, isEdition } of scenario.parameters) {
     if (typeof initial !== "number") continue;
     const resolved = resolveParameters(scenario, { [name]: min + 0.5 });
-    const refusal = `${name} must be a whole number; got ${min + 0.5}`;
+    const refusal = `${name} must be ${isEdition ? "1 or 2 (the newest)" : "a whole number"}; got ${min + 0.5}`;
     expect(resolved.ok ? "accepted" : resolved.error).toBe(CONTINUOUS.test(name) ? "accepted" : refusal);
   }
 });

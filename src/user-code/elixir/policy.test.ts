@@ -35,7 +35,12 @@ function callOnce(text: string, seed = 1) {
     changes: [{ variable: "optimiser", from: "sgd", to: "adam" }],
     loss: { margin: 0 },
   };
-  return policyOf(elixir.compileProject(files), files)?.({ ballot, state: null, seed, timeUs: 2_000_000 });
+  return policyOf(elixir.compileProject(files), files)?.vote({
+    ballot,
+    state: null,
+    seed,
+    timeUs: 2_000_000,
+  });
 }
 
 it("runs the example, and names nothing after Python", async () => {
@@ -97,4 +102,17 @@ it("takes a server's vote/2 for no policy", () => {
   expect(
     callOnce("defmodule Poll do\n use GenServer\n def vote(pid, choice), do: {pid, choice}\nend"),
   ).toBeUndefined();
+});
+
+it("takes its edition from platform_edition/0", async () => {
+  const load = (line) =>
+    scenarioOfElixir({
+      fileName: "policy.ex",
+      text: policyWith("{ballot, state}").replace("\n", `\n${line}\n`),
+    });
+  const editionOf = async (line) => (await load(line)).parameters.find(({ isEdition }) => isEdition).initial;
+  expect([await editionOf(""), await editionOf("def platform_edition, do: 2")]).toEqual([1, 2]);
+  await expect(load("def platform_edition, do: 9")).rejects.toThrow(/^policy.ex:2: .*edition must be 1 or 2/);
+  for (const body of [":newest", 'raise "no"'])
+    await expect(load(`def platform_edition, do: ${body}`)).rejects.toThrow("must return an integer");
 });

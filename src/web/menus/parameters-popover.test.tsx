@@ -100,3 +100,30 @@ test("every parameter that is not chosen with a file has a control that shows it
     cleanup();
   }
 });
+
+const WITH_EDITIONS = SCENARIOS.find(({ id }) => id === "platform").parameters.filter(({ name }) =>
+  ["edition", "nodes", "resilience"].includes(name),
+);
+
+test.each([
+  [{ nodes: 7 }, "Edition", "2", { nodes: 7, edition: 2 }],
+  [{ edition: 2, resilience: "on" }, "Edition", "1", {}],
+  [
+    { edition: 2, resilience: "on" },
+    "Fallbacks and full health checks",
+    "off",
+    { edition: 2, resilience: "off" },
+  ],
+])("defaults follow the edition: %j with %s set to %s", (set, label, text, parameters) => {
+  const calls = show(WITH_EDITIONS, set);
+  type(label, text);
+  submit();
+  expect(calls).toEqual([["openRun", { parameters }]]);
+});
+
+test("reset keeps the edition, and returns to its defaults", () => {
+  const calls = show(WITH_EDITIONS, { edition: 2, resilience: "off" });
+  expect(screen.getByText("resilience · default on")).toBeDefined();
+  reset();
+  expect(calls).toEqual([["openRun", { parameters: { edition: 2 } }]]);
+});

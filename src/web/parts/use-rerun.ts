@@ -1,6 +1,7 @@
 /** Restarts the open run with other parameters, and keeps the curves of the run that it replaces for comparison. */
 
 import { create } from "zustand";
+import { defaultsOf, overridesAfter } from "../../engine/world/edition.ts";
 import type { Parameters } from "../../engine/world/scenario.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { runStore, useRun } from "../state/hooks.ts";
@@ -44,8 +45,12 @@ export function useRerun(current: RunCurves): Rerun {
   const isSuccessor = useRun((run) => keyOf(run.seed, run.parameters)) === successor;
   return {
     rerun(changes) {
-      const { seed, parameters } = runStore.getState().assigns.run ?? {};
-      usePrevious.setState({ run: current, successor: keyOf(seed, { ...parameters, ...changes }) });
+      const { seed, parameters = {}, parameterSpecs = [] } = runStore.getState().assigns.run ?? {};
+      const next = overridesAfter(parameterSpecs, parameters, changes);
+      usePrevious.setState({
+        run: current,
+        successor: keyOf(seed, { ...defaultsOf(parameterSpecs, next), ...next }),
+      });
       void reopenWith(session, changes);
     },
     baseline(curve) {

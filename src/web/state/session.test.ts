@@ -98,7 +98,7 @@ test("a scenario that is chosen on the page gets its preset, and one that a link
   const other = setUp("#/run/partition-3-2");
   await other.session.begin();
   await other.session.openRun({ scenario: "serving" });
-  expect(named(other.calls, "open").at(-1)).toMatchObject({ parameters: { canaryTest: "sequential" } });
+  expect(named(other.calls, "open").at(-1)).toMatchObject({ parameters: { edition: 2 } });
 });
 
 test("the empty address opens the platform's preset, and a link to the platform its defaults", async () => {
@@ -106,7 +106,7 @@ test("the empty address opens the platform's preset, and a link to the platform 
   await Promise.all([landing.session.begin(), linked.session.begin()]);
   expect(named(landing.calls, "open").at(-1)).toMatchObject({
     scenario: "platform",
-    parameters: { with: "serving" },
+    parameters: { edition: 2, with: "serving" },
   });
   expect(named(linked.calls, "open").at(-1)).not.toHaveProperty("parameters");
 });

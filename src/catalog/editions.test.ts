@@ -1,0 +1,130 @@
+// What an edition changes, and that everything a new user opens names the newest.
+
+import { readdirSync, readFileSync } from "node:fs";
+import { describe, expect, test } from "vitest";
+import { Run } from "../analysis/run/run.ts";
+import { definePlatform } from "../api/platform.ts";
+import { optionsFor, scenarioNamed } from "../dev/testkit/sim/open-run.ts";
+import { NEWEST_EDITION, overridesIn } from "../engine/world/edition.ts";
+import { resolveParameters } from "../engine/world/scenario.ts";
+import { withRoadmapParameters } from "../features/roadmap/measure/parameters.ts";
+import { defineFeature } from "../index.ts";
+import { EDITIONS } from "../platform/cluster/setup/editions.ts";
+import { SUMMARIES } from "./summaries.ts";
+
+const ON_PLATFORM = SUMMARIES.filter(({ id }) => scenarioNamed(id).features !== undefined);
+const FEATURES = { with: "automl+compute-market+serving" };
+const FIXES = {
+  resilience: "on",
+  configPush: "on",
+  thoroughTests: "on",
+  validateAveraged: "on",
+  protocolSafeguards: true,
+  preprocessing: "extended",
+  boostingFamily: true,
+  incentives: "on",
+  canaryTest: "sequential",
+};
+
+const resolved = (scenario, given = {}) => resolveParameters(scenario, given).value;
+const filesIn = (folder, names) =>
+  readdirSync(folder, { recursive: true })
+    .filter((name) => names.test(name))
+    .map((name) => `${folder}/${name}`);
+
+test("edition 2 changes exactly its fixes, and each can be overridden", () => {
+  const scenario = scenarioNamed("platform", FEATURES);
+  const first = resolved(scenario);
+  expect(Object.keys(EDITIONS)).toHaveLength(NEWEST_EDITION);
+  expect(overridesIn(scenario.parameters, { ...resolved(scenario, { edition: 2 }), edition: 1 })).toEqual(
+    FIXES,
+  );
+  expect(resolved(scenario, { ...first, edition: 2 })).toEqual({ ...first, edition: 2 });
+});
+
+test("an edition reaches the hash only through what it changes", () => {
+  const [first, second, overridden] = [{}, { edition: 2 }, FIXES].map((given) => {
+    const run = new Run(optionsFor("platform", 1, { ...FEATURES, nodes: 3, agentsPerNode: 1, ...given }));
+    run.advance(20_000, Number.POSITIVE_INFINITY);
+    return run.world.hash();
+  });
+  expect(second).toBe(overridden);
+  expect(second).not.toBe(first);
+});
+
+test.each([0, 3, 1.5, "2", "latest", true, Number.NaN])("the edition %j is refused", (edition) => {
+  expect(resolveParameters(scenarioNamed("platform"), { edition }).error).toContain("edition must be 1 or 2");
+  expect(() => definePlatform({ edition })).toThrow("definePlatform: edition must be 1 or 2");
+});
+
+describe("definePlatform", () => {
+  test("sets the default edition, also of added features", () => {
+    const own = definePlatform({ edition: 2 }).withFeatures(
+      scenarioNamed("platform", FEATURES).features,
+    ).value;
+    expect(resolved(own)).toMatchObject(FIXES);
+    expect(resolved(own, { edition: 1 }).resilience).toBe("off");
+    expect(resolved(definePlatform({}))).toMatchObject({ edition: 1, resilience: "off" });
+  });
+
+  test("leaves a feature its own defaults and parameters", () => {
+    const features = [
+      defineFeature({ id: "mine", defaults: { resilience: "off" }, parameters: { incentives: 3 } }),
+    ];
+    expect(resolved(definePlatform({ edition: 2, features }))).toMatchObject({
+      resilience: "off",
+      incentives: 3,
+      configPush: "on",
+    });
+    const choosing = defineFeature({ id: "mine", defaults: { edition: 2 } });
+    expect(() => definePlatform({ features: [choosing] })).toThrow("give it to definePlatform");
+  });
+
+  test("still takes a feature with a parameter named edition", () => {
+    const features = [defineFeature({ id: "mine", parameters: { edition: 2 } })];
+    expect(resolved(definePlatform({ features }))).toMatchObject({ edition: 2, resilience: "off" });
+    expect(() => definePlatform({ edition: 2, features })).toThrow("rename the feature's");
+  });
+});
+
+describe("the newest edition", () => {
+  test.each(ON_PLATFORM)("is that of the gallery's $id, with no fix switched off", ({ id, preset }) => {
+    expect(preset?.edition).toBe(NEWEST_EDITION);
+    const { parameters } = optionsFor(id, 1, preset);
+    expect({ ...FIXES, ...parameters }).toMatchObject(FIXES);
+    expect(resolved(scenarioNamed(id)).edition).toBe(1);
+  });
+
+  test("is that of the roadmap", () => {
+    expect(withRoadmapParameters(scenarioNamed("platform"), { stage: 0 })).toEqual({
+      edition: NEWEST_EDITION,
+      stage: 0,
+    });
+  });
+
+  test("is named by every example and template on the platform, and by the manual's code", () => {
+    const files = [...filesIn("examples", /\.\w+$/), ...filesIn("docs", /\.md$/)];
+    const onPlatform = files.filter((file) =>
+      /(default|=) definePlatform\(|def vote\(/.test(readFileSync(file, "utf8")),
+    );
+    const naming = new RegExp(`(edition:|PLATFORM_EDITION =|platform_edition, do:) ${NEWEST_EDITION}\\b`);
+    expect(onPlatform.length).toBeGreaterThan(6);
+    expect(onPlatform.filter((file) => !naming.test(readFileSync(file, "utf8")))).toEqual([]);
+  });
+
+  test("is named by every command of the manual that runs the platform", () => {
+    const ids = ON_PLATFORM.map(({ id }) => id).join("|");
+    const verbs = "run|export|iex|alerts|history|audit export|campaign|speed|travel|study|experiments";
+    const command = new RegExp(
+      `mabeam (?:(?:${verbs}) (?:--scenario )?(?:${ids}|--with|--data)(?![\\w-])|iex(?= -|$))[^\`#\\n]*`,
+      "gm",
+    );
+    // The page on editions shows the older ones too.
+    const pages = ["README.md", ...filesIn("docs", /(?<!editions)\.md$/), ...filesIn("src", /README\.md$/)];
+    const commands = pages.flatMap((page) => readFileSync(page, "utf8").match(command) ?? []);
+    expect(commands.length).toBeGreaterThan(50);
+    expect(
+      commands.filter((line) => !line.includes("--preset") && !line.includes(`edition=${NEWEST_EDITION}`)),
+    ).toEqual([]);
+  });
+});

@@ -1,0 +1,22 @@
+// The golden trace of each preset, exactly as the gallery opens it.
+// `npm run golden` rewrites the files; commit a difference only if you know what caused it.
+
+import { expect, test } from "vitest";
+import { topicFolders } from "../../tools/topic-folders.mjs";
+import { Run } from "../analysis/run/run.ts";
+import { goldenTrace } from "../dev/testkit/sim/golden-trace.ts";
+import { optionsFor } from "../dev/testkit/sim/open-run.ts";
+import { SCENARIO_IDS } from "../dev/testkit/sim/under-test.ts";
+import { featureOf } from "./folders.ts";
+import { SUMMARIES } from "./summaries.ts";
+
+const PRESETS = SUMMARIES.filter(({ id, preset }) => preset !== undefined && SCENARIO_IDS.includes(id));
+
+test.each(PRESETS)("golden trace of the preset of $id", async ({ id, preset }) => {
+  const run = new Run(optionsFor(id, 42, preset));
+  const trace = goldenTrace(run, "the gallery's preset", 6);
+  expect(run.checks.firstViolation).toBeUndefined();
+  await expect(trace).toMatchFileSnapshot(
+    `../${topicFolders().get(featureOf(id))}/scenarios/${id}.preset.trace.txt`,
+  );
+});
