@@ -7,6 +7,7 @@ import { recordingClient, recordingSession } from "../../dev/testkit/session-fix
 import { scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
 import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 import { resolveParameters } from "../../engine/world/scenario.ts";
+import { attach } from "../../host/attachments/attach.ts";
 import { changeFeatures } from "../../host/change-features.ts";
 import { variationsOf } from "../../host/variations.ts";
 import { suggestedValue } from "../compare/variation-choice.ts";
@@ -89,7 +90,7 @@ test.each([
 
 test("neither a user's code nor a scenario without editions is upgraded", () => {
   const { run } = show("platform", {});
-  expect(editionUpgrade({ ...run, parameters: { code: "mine.ts" } })).toBeUndefined();
+  expect(editionUpgrade({ ...run, parameters: { code: attach("mine.ts", "// Mine.") } })).toBeUndefined();
   expect(editionUpgrade(show("pbft", {}).run)).toBeUndefined();
 });
 
