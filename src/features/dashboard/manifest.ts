@@ -30,7 +30,8 @@ export const manifest = {
         trainingShards: 1,
         examplesPerTask: 192,
         warmUpTasks: 2,
-        requestsPerSecond: 40,
+        // The sequential test needs about 700 answers for two equal models. With less traffic, an early model is served for long.
+        requestsPerSecond: 100,
         canaryPercent: 50,
         canaryRequests: 30,
       },

@@ -15,7 +15,12 @@ test("with the preset, models with twice the error are rolled back and equal one
   const given = { target: "class", warmUpTasks: 10_000, taskEveryMs: 2_000, trialEveryTasks: 0 };
   const traffic = { requestsPerSecond: 200, canaryPercent: 50, canaryRequests: 60 };
   const csv = ["x,class", ...LINES].join("\n");
-  const run = openOnTable("serving", { ...given, ...traffic, ...manifest.scenarios[0].preset }, { csv });
+  // The models below are built for the split of basic preprocessing.
+  const run = openOnTable(
+    "serving",
+    { preprocessing: "basic", ...given, ...traffic, ...manifest.scenarios[0].preset },
+    { csv },
+  );
   const { nodes, parameters, resources } = run.world;
   const task = learningTaskOf(parameters, resources);
   const shape = shapeFor(task.heldOut);
