@@ -407,6 +407,27 @@ describe("the checker", () => {
     expect(violationsWith(inKernel(code))).toEqual([]);
   });
 
+  it.each([
+    `ctx.emit("a.b", {});`,
+    `context().emit(isUp ? "a.up" : "a.down", {});`,
+    `parameters["nodes"];`,
+    `run.parameters?.["nodes"];`,
+    "(event: DomainEvent) => event.data as Fields;",
+    "domain.since(0).map(({ data }) => data as Fields);",
+  ])("finds that %s avoids the types of a catalogue", (code) => {
+    expect(violationsWith(inKernel(code))).toEqual(["untyped src/engine/kernel/clock.ts"]);
+  });
+
+  it.each([
+    "ctx.emit(name, data);",
+    "parameters[name];",
+    `hyperparameters["depth"];`,
+    "data as Snapshot;",
+    "(event: AnyEvent): DomainEvent => event.data as Fields;",
+  ])("allows %s, which names nothing in a catalogue", (code) => {
+    expect(violationsWith(inKernel(code))).toEqual([]);
+  });
+
   it("bans nothing of this in the page, nor in tests", () => {
     const code = `// Free.\nexport const now = async () => Date.now() + Math.exp(Math.random());`;
     const index = `// Index.\nexport { now } from "./now.ts";`;

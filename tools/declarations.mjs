@@ -7,6 +7,10 @@ import { installed, run } from "./project.mjs";
 /** The entry points of `exports` in package.json, as paths below src/ without the extension. */
 export const entryPoints = { index: "index", otp: "api/otp", platform: "api/platform" };
 
+const EVENT_TYPES = "engine/kernel/events.d.ts";
+/** Built-in code may name only declared events. Users have events of their own. */
+const ANY_EVENT = "export interface DeclaredEvents { readonly [name: string]: Term }\n";
+
 /**
  * The compiler declares every file that the code imports. Only those that the public types refer to are kept.
  *
@@ -25,6 +29,7 @@ export async function apiDeclarations() {
       for (const [, path] of text.matchAll(/(?:from |import[ (])"(\.[^"]*)\.[jt]s"/g))
         needed.add(posix.join(posix.dirname(file), `${path}.d.ts`));
     }
+    texts.set(EVENT_TYPES, texts.get(EVENT_TYPES) + ANY_EVENT);
     return texts;
   } finally {
     rmSync(all, { recursive: true, force: true });

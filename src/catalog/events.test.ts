@@ -125,6 +125,6 @@ describe("the catalogue", () => {
 
 /** Literal names in `emit("…"`, `record(ctx, "…"` and their like. `recordHotCall` takes the id of a call instead. */
 function emittedIn(source: string): string[] {
-  const call = /\b(?:emit\(\s*|(?:record(?!HotCall)\w*|execute)\(\s*ctx,\s*)"([^"]+)"/g;
+  const call = /\b(?:emit\(\s*|(?:record(?!HotCall)\w*|emit|execute)\(\s*ctx,\s*)"([^"]+)"/g;
   return Array.from(source.matchAll(call), (match) => match[1] as string);
 }

@@ -11,6 +11,7 @@ import { readResources } from "../host/node/resources.ts";
 import { PLAN_USAGE, type RunPlan } from "../host/node/run-options.ts";
 import { fail, note, type ParsedOptions, parseOptions, type Subcommand } from "../host/node/subcommand.ts";
 import { codeIn, ELIXIR_APPLICATION, TESTS_SCENARIO } from "../host/user-code.ts";
+import type { PlatformParameters } from "../platform/cluster/index.ts";
 import { labIn } from "../teaching/labs/host/lab-files.ts";
 import { printLog } from "./elixir-log.ts";
 import {
@@ -105,7 +106,9 @@ async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> 
   const { world } = run;
   const hasSummary = flags.has("summary") || (plan.scenario.id === ELIXIR_APPLICATION && !flags.has("json"));
   const hasScore =
-    !flags.has("json") && world.scenario.trainedModel !== undefined && Boolean(plan.parameters["data"]);
+    !flags.has("json") &&
+    world.scenario.trainedModel !== undefined &&
+    Boolean(plan.parameters["data" satisfies keyof PlatformParameters]);
   const read =
     hasSummary || hasScore ? tryReading(world, () => [world.scenario.summarize?.(world.nodes, world)]) : [];
   const summary = hasSummary ? read?.[0] : undefined;

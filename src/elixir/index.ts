@@ -2,7 +2,7 @@
 
 export { DEADLOCK, type Filters, failureIn, TEST_NODE, TestSuite } from "./ex-unit/suite.ts";
 export { type Elixir, loadElixir } from "./load.ts";
-export { type ListedTest, TEST_EVENTS, type TestNews } from "./natives/ex-unit.ts";
+export { type ListedTest, TEST_EVENTS } from "./natives/ex-unit.ts";
 export { HALT_EVENT } from "./natives/processes.ts";
 export { TELEMETRY_EVENT } from "./natives/telemetry.ts";
 export { applicationOf, NODES_MAX } from "./project/application.ts";
@@ -11,7 +11,7 @@ export { hasStartedOn, telemetryOn } from "./project/node-facts.ts";
 export { type Policy, policyOf } from "./project/policy.ts";
 export { printValue } from "./project/print-values.ts";
 export { solutionOf } from "./project/solution.ts";
-export { OUTPUT_EVENT, type Output, outputTextOf } from "./runtime/output.ts";
+export { OUTPUT_EVENT, outputTextOf } from "./runtime/output.ts";
 export { type LoggedOperation, OPERATION_EVENT } from "./scheduling/operation-log.ts";
 export { runScript } from "./script.ts";
 export { CompileError } from "./syntax/compile-error.ts";

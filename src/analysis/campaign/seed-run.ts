@@ -88,8 +88,7 @@ function finish(run: Run, options: SeedOptions): SeedOutcome {
   run.onDomainEvent = ({ name, atUs, node: index, data }) => {
     if (name !== "otp.supervisor_gave_up" || atUs < calmUs) return;
     const node = world.nodes[index] as Node;
-    if ((data as { readonly supervisor?: unknown }).supervisor === node.names.get("root"))
-      shuttingDown.add(node);
+    if (data.supervisor === node.names.get("root")) shuttingDown.add(node);
   };
   for (const afterUs of [0, SECOND_HEAL_US]) {
     isPassing &&= passTime(run, calmUs + afterUs);

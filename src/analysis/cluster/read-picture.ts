@@ -25,14 +25,14 @@ import type { ClusterPictureData, PictureAgent, PictureNode, PictureVote } from 
 /** How long an election, a move or a restart stays marked. */
 const RECENT_US = 15_000_000;
 
-type Start = DomainEvent & { readonly data: { readonly id: string; readonly epoch: number } };
+type Start = DomainEvent<"placement.copy_started">;
 
 export function readClusterPicture({ world, domain }: Pick<Run, "world" | "domain">): ClusterPictureData {
   const events = domain.withArchive();
   const agents = readAgents(world.nodes);
   const status = readStatus(world);
   const { leader = null, state = "lost" } = readQuorumStatus(world) ?? {};
-  const elections = events.filter(({ name }) => name === "raft.leader_elected");
+  const elections = events.filter((event) => event.name === "raft.leader_elected");
   const election = elections.length > 1 ? elections.at(-1) : undefined;
   const isNew = election?.node === leader && world.nowUs - (election?.atUs ?? 0) < RECENT_US;
   const nodes = world.nodes.map((node): PictureNode => {
@@ -44,13 +44,13 @@ export function readClusterPicture({ world, domain }: Pick<Run, "world" | "domai
       status: !node.up ? "down" : node.paused ? "paused" : "up",
       ...electionOn(world, node),
       isCutOff: status.nodes[node.index] === "cut_off",
-      electedWith: isNew && election?.node === node.index ? (election.data as { votes: number }).votes : null,
+      electedWith: isNew && election?.node === node.index ? election.data.votes : null,
       hung: hungOn(node).filter((name) => !agents.some(({ agent }) => agent === name)),
       unhealthy: services.filter(({ status }) => status === "unhealthy").map(({ name }) => name),
       orphans: readCensus([node]).orphans.length,
     };
   });
-  const starts = events.filter(({ name }) => name === "placement.copy_started") as Start[];
+  const starts = events.filter((event) => event.name === "placement.copy_started");
   return {
     nowUs: world.nowUs,
     metric: readMetric(world.nodes),

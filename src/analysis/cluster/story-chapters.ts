@@ -5,7 +5,6 @@ import {
   after,
   agentsText,
   type Chapter,
-  fieldOf,
   named,
   nodesText,
   startsAfter,
@@ -16,9 +15,7 @@ import {
 /** A node that was declared lost kills its stale copies, gets a new lease, and takes its agents back. */
 export function rejoin(telling: Telling): Chapter | undefined {
   const { picture, unsettled } = telling;
-  const fences = named(telling, "placement.lease_lost").filter(
-    (event) => Number(fieldOf(event, "copies")) > 0,
-  );
+  const fences = named(telling, "placement.lease_lost").filter((event) => event.data.copies > 0);
   const leases = named(telling, "placement.lease_gained");
   if (leases.length === 0 && fences.length === 0 && unsettled === 0) return undefined;
   const hasStale = picture.agents.some(({ staleCopies }) => staleCopies.length > 0);
@@ -57,8 +54,8 @@ function restartOf(telling: Telling): DomainEvent | undefined {
   const { pid, processLabel } = telling.note;
   return telling.events.find((event) =>
     event.name === "otp.child_restarted"
-      ? String(fieldOf(event, "previous")) === pid
-      : event.name === "placement.copy_started" && fieldOf(event, "id") === processLabel,
+      ? String(event.data.previous) === pid
+      : event.name === "placement.copy_started" && event.data.id === processLabel,
   );
 }
 
@@ -79,10 +76,13 @@ export function restart(telling: Telling): Chapter {
 
 export function hang(telling: Telling): Chapter {
   const name = telling.note.processLabel;
-  const about = (event: DomainEvent, field: string): boolean =>
-    event.node === nodeOfProcess(telling) && fieldOf(event, field) === name;
-  const failed = named(telling, "health.changed").find((event) => about(event, "service"));
-  const killed = named(telling, "health.restart_forced").find((event) => about(event, "name"));
+  const isThere = ({ node }: DomainEvent): boolean => node === nodeOfProcess(telling);
+  const failed = named(telling, "health.changed").find(
+    (event) => isThere(event) && event.data.service === name,
+  );
+  const killed = named(telling, "health.restart_forced").find(
+    (event) => isThere(event) && event.data.name === name,
+  );
   const restarted = restartOf(telling);
   const isAgent = telling.picture.agents.some((agent) => agent.name === name);
   const steps = [
@@ -103,10 +103,10 @@ export function byzantine(telling: Telling, behaviour: string): Chapter {
   const [vote] = named(telling, "variables.vote_cast");
   const isMute = behaviour === "silent" || behaviour === "delayed";
   const decided = named(telling, "variables.proposal_decided").find(
-    (event) => vote === undefined || isMute || fieldOf(event, "proposal") === fieldOf(vote, "proposal"),
+    (event) => vote === undefined || isMute || event.data.proposal === vote.data.proposal,
   );
-  const side = vote && fieldOf(vote, "decision") === "accept" ? "for" : "against";
-  const tally = decided && `${fieldOf(decided, "accepts")} for, ${fieldOf(decided, "rejects")} against`;
+  const side = vote && vote.data.decision === "accept" ? "for" : "against";
+  const tally = decided && `${decided.data.accepts} for, ${decided.data.rejects} against`;
   const hasLied = vote !== undefined && !isMute;
   const steps = [
     ...(hasLied || (!isMute && !decided)
@@ -120,8 +120,8 @@ export function byzantine(telling: Telling, behaviour: string): Chapter {
       : "It will misbehave in the next vote on a proposal.";
     return { steps, text, tone: "warning" };
   }
-  const change = `${fieldOf(decided, "variable")} = ${fieldOf(decided, "value")}`;
-  const result = `${fieldOf(decided, "state")} (${tally})`;
+  const change = `${decided.data.variable} = ${decided.data.value}`;
+  const result = `${decided.data.state} (${tally})`;
   const text = hasLied
     ? `It cast a false vote ${side} ${change}, which was ${result}.`
     : `${change} was ${result}.`;

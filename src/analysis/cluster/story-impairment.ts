@@ -17,7 +17,6 @@ import {
   type Chapter,
   election,
   failover,
-  fieldOf,
   named,
   type Plot,
   type StoryStep,
@@ -116,16 +115,16 @@ function isOnTarget({ note }: Telling, { node }: DomainEvent): boolean {
 
 function healthCheck(telling: Telling, isCure: boolean): Chapter | undefined {
   const event = named(telling, "health.changed").find(
-    (one) => isOnTarget(telling, one) && (fieldOf(one, "status") === "healthy") === isCure,
+    (one) => isOnTarget(telling, one) && (one.data.status === "healthy") === isCure,
   );
   if (event === undefined) return undefined;
-  const text = `On n${event.node + 1}, ${fieldOf(event, "service")} was reported ${fieldOf(event, "status")} ${after(telling, event)}`;
+  const text = `On n${event.node + 1}, ${event.data.service} was reported ${event.data.status} ${after(telling, event)}`;
   const { atUs } = event;
   return isCure
     ? { steps: [{ label: "Health check passed", atUs, kind: "recovery" }], text: `${text}.`, tone: "good" }
     : {
         steps: [{ label: "Health check failed", atUs, kind: "detection" }],
-        text: `${text} (${fieldOf(event, "reason")}).`,
+        text: `${text} (${event.data.reason}).`,
         tone: "warning",
       };
 }
@@ -133,7 +132,7 @@ function healthCheck(telling: Telling, isCure: boolean): Chapter | undefined {
 function restarts(telling: Telling): Chapter | undefined {
   const [first, ...more] = named(telling, "otp.child_restarted").filter((one) => isOnTarget(telling, one));
   if (first === undefined) return undefined;
-  const id = String(fieldOf(first, "id"));
+  const id = String(first.data.id);
   const others =
     more.length === 0
       ? ""

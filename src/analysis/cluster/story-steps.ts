@@ -1,6 +1,7 @@
 /** The parts that stories of different faults share: their type, an election, and a failover. */
 
-import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import type { EventName } from "../../engine/kernel/index.ts";
+import { type DomainEvent, eventsNamed } from "../../engine/world/domain-log.ts";
 import type { OutcomeTone } from "../../engine/world/messages.ts";
 import { eventIdText } from "../narration/why.ts";
 import type { FaultEffects } from "../run/fault-effects.ts";
@@ -51,12 +52,8 @@ const LEAD_US = 40_000;
 /** The agents of a lost node start within this time. Later starts have another cause. */
 const RESTARTS_US = 2_000_000;
 
-export function fieldOf({ data }: DomainEvent, name: string): unknown {
-  return (data as Readonly<Record<string, unknown>>)[name];
-}
-
-export function named({ events }: Telling, name: string): readonly DomainEvent[] {
-  return events.filter((event) => event.name === name);
+export function named<Name extends EventName>({ events }: Telling, name: Name): readonly DomainEvent<Name>[] {
+  return eventsNamed(events, name);
 }
 
 export function durationText(us: number): string {
@@ -92,7 +89,8 @@ export function election(telling: Telling): Chapter | undefined {
   const [elected] = named(telling, "raft.leader_elected");
   if (elected === undefined && leader !== null) return undefined;
   const timeout = telling.events.find(
-    ({ name, node }) => /^raft\.(pre_vote|election)_started$/.test(name) && !nodes[node]?.isCutOff,
+    ({ name, node }) =>
+      (name === "raft.pre_vote_started" || name === "raft.election_started") && !nodes[node]?.isCutOff,
   );
   const steps = [
     step("election", timeout, "Election timeout", ({ node }) => `Timeout on n${node + 1}`),
@@ -121,9 +119,7 @@ export function startsAfter(telling: Telling, cause: DomainEvent | undefined): r
   const starts = named(telling, "placement.copy_started").filter(
     ({ atUs }) => cause !== undefined && atUs >= cause.atUs && atUs < cause.atUs + RESTARTS_US,
   );
-  return starts.filter(
-    (one, i) => starts.findIndex((first) => fieldOf(first, "id") === fieldOf(one, "id")) === i,
-  );
+  return starts.filter((one, i) => starts.findIndex((first) => first.data.id === one.data.id) === i);
 }
 
 /** The cluster gives up the absent nodes, and starts their agents on others. `wait` says why it has not yet. */
@@ -139,7 +135,7 @@ export function failover(telling: Telling, absent: readonly number[], wait: stri
       text: `Distributed supervision is off, so ${agentsText(stranded)} will not move.`,
       tone: "bad",
     };
-  const who = nodesText(losses.map((event) => Number(fieldOf(event, "member"))));
+  const who = nodesText(losses.map((event) => event.data.member));
   const detection = step("detection", lost, "Declared lost", () => `${who} declared lost`);
   const starts = startsAfter(telling, lost);
   const isOver = lost !== undefined && (stranded + telling.waiting === 0 || nowUs >= lost.atUs + RESTARTS_US);

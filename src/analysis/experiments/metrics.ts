@@ -6,6 +6,7 @@
  */
 
 import { assert } from "../../engine/base/index.ts";
+import type { EventName } from "../../engine/kernel/index.ts";
 import { readServer } from "../../platform/foundation/consensus/index.ts";
 import type { Run } from "../run/run.ts";
 import { takeSample } from "../run/samples.ts";
@@ -40,7 +41,7 @@ export class MetricReader {
     const { world, scoreboard } = this.#run;
     const sample = takeSample(world, scoreboard.accuracy());
     const { accuracy } = sample;
-    const count = (name: string): number => this.#counts.get(name) ?? 0;
+    const count = (name: EventName): number => this.#counts.get(name) ?? 0;
     const ofLog = (value: number): number | null => (this.#hasLog ? value : null);
     const hasAgents = count("agent.started") > 0;
     return {

@@ -1,7 +1,7 @@
 /** Explains an event in a few steps of domain events and inputs. */
 
 import { EVENT_KIND, type EventId, type Term } from "../../engine/kernel/index.ts";
-import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import type { ByEvent, DomainEvent } from "../../engine/world/domain-log.ts";
 import { isNotable } from "../narration/narrate.ts";
 import type { ReadRecord } from "../narration/why.ts";
 import type { Run } from "../run/run.ts";
@@ -17,7 +17,7 @@ const STEPS_MAX = 5;
 const CAUSES_MAX = 24;
 
 const RULES: ReadonlyMap<string, Rule> = new Map(
-  Object.entries({ ...CLUSTER_RULES, ...PROPOSAL_RULES, ...SERVICE_RULES }),
+  Object.entries({ ...CLUSTER_RULES, ...PROPOSAL_RULES, ...SERVICE_RULES } as ByEvent<Rule>),
 );
 
 export interface Explanation {
@@ -66,7 +66,7 @@ function emittedAs(id: EventId, read: ReadRecord): DomainEvent | undefined {
   const record = read(id);
   if (record?.kind !== EVENT_KIND.emitted) return undefined;
   const [name, data] = record.payload as readonly [string, Term];
-  return { atUs: record.timeUs, node: record.node, seq: record.seq, name, data };
+  return { atUs: record.timeUs, node: record.node, seq: record.seq, name, data } as DomainEvent;
 }
 
 /** A server reports the outcome of a user's request in the handler that carries it out. */

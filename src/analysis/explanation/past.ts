@@ -1,6 +1,7 @@
 /** What an explanation is made of, and the part of a run that it is looked for in. */
 
-import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import type { EventName, Term } from "../../engine/kernel/index.ts";
+import type { AnyEvent, DomainEvent, FieldValues } from "../../engine/world/domain-log.ts";
 import { textOf } from "../narration/facts.ts";
 import type { Run } from "../run/run.ts";
 
@@ -14,9 +15,18 @@ export type Origin = "start" | "timer" | "no_fault" | "forgotten";
 export type Cause = DomainEvent | number | Origin;
 
 /** Undefined leaves the event to the trace. */
-export type Rule = (event: DomainEvent, past: Past) => Cause | undefined;
+export type Rule<Name extends EventName = EventName> = (
+  event: DomainEvent<Name>,
+  past: Past,
+) => Cause | undefined;
 
-type Fields = Readonly<Record<string, string | number>>;
+/** A rule for any event that has this field. */
+export type RuleOn<Field extends string> = (
+  event: AnyEvent<string, Record<Field, Term>>,
+  past: Past,
+) => Cause | undefined;
+
+export type Rules = { readonly [Name in EventName]?: Rule<Name> };
 
 export interface Past {
   readonly run: Run;
@@ -25,16 +35,18 @@ export interface Past {
 }
 
 /** The newest event with one of these names and these field values. The field `node` is the event's own node. */
-export function lastOf(
+export function lastOf<Name extends EventName>(
   { events }: Past,
-  names: string | readonly string[],
-  fields: Fields = {},
-): DomainEvent | undefined {
-  const wanted = [names].flat();
-  return events.findLast((event) => wanted.includes(event.name) && hasFields(event, fields));
+  names: Name | readonly Name[],
+  fields: FieldValues<NoInfer<Name>> = {},
+): DomainEvent<Name> | undefined {
+  const wanted: readonly string[] = typeof names === "string" ? [names] : names;
+  return events.findLast((event) => wanted.includes(event.name) && hasFields(event, fields)) as
+    | DomainEvent<Name>
+    | undefined;
 }
 
-export function hasFields(event: DomainEvent, fields: Fields): boolean {
+export function hasFields(event: AnyEvent, fields: object): boolean {
   return Object.entries(fields).every(([name, value]) =>
     name === "node" ? event.node === value : textOf(event, name) === String(value),
   );

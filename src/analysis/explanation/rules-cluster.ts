@@ -1,21 +1,30 @@
 /** The causes of elections, suspicion and failover. */
 
-import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import { type DomainEvent, type FieldValues, isNamed } from "../../engine/world/domain-log.ts";
 import { nodeText, numberOf, textOf } from "../narration/facts.ts";
 import { cureBehind, faultAround, faultBehind } from "./faults.ts";
-import { type Cause, hasFields, lastOf, type Past, type Rule, since } from "./past.ts";
+import {
+  type Cause,
+  hasFields,
+  lastOf,
+  type Past,
+  type Rule,
+  type RuleOn,
+  type Rules,
+  since,
+} from "./past.ts";
 
 const SECOND_US = 1_000_000;
 
 /** The event's node has heard nothing from the node in this field. */
-function silenceOf(name: string, process?: string): Rule {
+function silenceOf<Field extends string>(name: Field, process?: string): RuleOn<NoInfer<Field>> {
   return (event, past) => {
     const silence = { silent: numberOf(event, name), observer: event.node, atUs: event.atUs };
     return faultBehind(past, { ...silence, ...(process && { process }) }) ?? "no_fault";
   };
 }
 
-function returnOf(name: string): Rule {
+function returnOf<Field extends string>(name: Field): RuleOn<NoInfer<Field>> {
   return (event, past) =>
     cureBehind(past, { silent: numberOf(event, name), observer: event.node, atUs: event.atUs });
 }
@@ -30,7 +39,7 @@ export function leaderSilence({ node, atUs }: DomainEvent, past: Past): Cause {
   return faultBehind(past, silence) ?? resigned ?? since(elected.atUs, restarted) ?? "no_fault";
 }
 
-const electionStarted: Rule = (event, past) => {
+const electionStarted: Rule<"raft.election_started"> = (event, past) => {
   const { node, atUs } = event;
   const order = past.run.notes.findLast(
     ({ record }) =>
@@ -43,7 +52,7 @@ const electionStarted: Rule = (event, past) => {
   return order?.number ?? preVote ?? leaderSilence(event, past);
 };
 
-const steppedDown: Rule = (event, past) => {
+const steppedDown: Rule<"raft.stepped_down"> = (event, past) => {
   const reason = textOf(event, "reason");
   if (reason === "no_quorum_contact") return faultAround(past, event.node, event.atUs) ?? "no_fault";
   if (reason === "removed") return undefined;
@@ -55,19 +64,20 @@ const steppedDown: Rule = (event, past) => {
 };
 
 /** Suspicion spreads by gossip, so it is traced to the node that raised it first. */
-function firstSuspicion(event: DomainEvent, { events }: Past): DomainEvent | undefined {
+function firstSuspicion(
+  event: DomainEvent<"membership.suspected" | "membership.died">,
+  { events }: Past,
+): DomainEvent | undefined {
   const fields = { member: numberOf(event, "member"), incarnation: numberOf(event, "incarnation") };
   return events.find((one) => one.name === "membership.suspected" && hasFields(one, fields));
 }
 
 /** A child starts anew because its node was lost, a user has moved it, its home is back, or it has crashed. */
-const copyStarted: Rule = (event, past) => {
+const copyStarted: Rule<"placement.copy_started"> = (event, past) => {
   const [id, epoch] = [textOf(event, "id"), numberOf(event, "epoch")];
   const [before] = past.events
-    .filter(
-      (one) =>
-        one.name === "placement.copy_started" && textOf(one, "id") === id && numberOf(one, "epoch") <= epoch,
-    )
+    .filter(isNamed("placement.copy_started"))
+    .filter((one) => textOf(one, "id") === id && numberOf(one, "epoch") <= epoch)
     .sort((a, b) => numberOf(b, "epoch") - numberOf(a, "epoch") || b.atUs - a.atUs);
   const stopped = since(before?.atUs ?? 0, lastOf(past, "placement.copy_stopped", { id }));
   if (before !== undefined && numberOf(before, "epoch") === epoch) return stopped;
@@ -80,11 +90,12 @@ const copyStarted: Rule = (event, past) => {
 };
 
 /** An agent reports its start just before its supervisor does. */
-const agentStarted: Rule = (event, past) => {
-  const fields = { node: event.node, id: textOf(event, "agent") };
+const agentStarted: Rule<"agent.started" | "agent.restored"> = (event, past) => {
+  const fields: FieldValues<"placement.copy_started"> = { node: event.node, id: textOf(event, "agent") };
   const copy = past.run.domain
     .withArchive()
-    .find((one) => one.atUs >= event.atUs && one.name === "placement.copy_started" && hasFields(one, fields));
+    .filter(isNamed("placement.copy_started"))
+    .find((one) => one.atUs >= event.atUs && hasFields(one, fields));
   return copy !== undefined && copy.atUs < event.atUs + SECOND_US ? copyStarted(copy, past) : undefined;
 };
 
@@ -97,7 +108,7 @@ const leaseGained: Rule = ({ node, atUs }, past) => {
 
 const isolated: Rule = ({ node, atUs }, past) => faultAround(past, node, atUs) ?? "no_fault";
 
-export const CLUSTER_RULES: Readonly<Record<string, Rule>> = {
+export const CLUSTER_RULES: Rules = {
   "raft.pre_vote_started": leaderSilence,
   "raft.election_started": electionStarted,
   "raft.leader_elected": (event, past) =>

@@ -1,13 +1,13 @@
 /** The causes of proposals, votes and new versions of a variable, and of requests about an agent. */
 
-import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import type { DomainEvent, EventWith } from "../../engine/world/domain-log.ts";
 import { numberOf, textOf } from "../narration/facts.ts";
 import { requestBehind } from "../run/proposers.ts";
 import { faultBehind } from "./faults.ts";
-import { lastOf, type Past, type Rule } from "./past.ts";
+import { lastOf, type Past, type Rule, type RuleOn, type Rules } from "./past.ts";
 
 /** The newest earlier event about the same proposal, of the first of these kinds that has one. */
-function after(...names: readonly string[]): Rule {
+function after(...names: readonly EventWith<"proposal">["name"][]): RuleOn<"proposal"> {
   return (event, past) => {
     const proposal = textOf(event, "proposal");
     const found = names.map((name) => lastOf(past, name, { proposal })).find((one) => one !== undefined);
@@ -23,14 +23,14 @@ function requestFor(target: string, { atUs }: DomainEvent, { run }: Past, kinds 
   )?.number;
 }
 
-const opened: Rule = (event, past) => {
+const opened: Rule<"variables.proposal_opened" | "variables.proposal_refused"> = (event, past) => {
   const request = requestBehind(past.run, event);
   const agent = textOf(event, "proposer");
   const trial = lastOf(past, "agent.trial_finished", { agent }) ?? lastOf(past, "agent.tried", { agent });
   return request?.number ?? trial;
 };
 
-const suspected: Rule = (event, past) => {
+const suspected: Rule<"coordination.participant_suspected"> = (event, past) => {
   const agent = textOf(event, "agent");
   const openedUs = past.run.scoreboard.proposals.get(textOf(event, "proposal"))?.openedAtUs ?? event.atUs;
   const atOpening = { ...past, events: past.events.filter(({ atUs }) => atUs <= openedUs) };
@@ -42,12 +42,12 @@ const suspected: Rule = (event, past) => {
   return fault ?? requestFor(agent, event, past, /set_agent_behaviour/) ?? "no_fault";
 };
 
-const decided: Rule = (event, past) =>
+const decided: Rule<"variables.proposal_decided"> = (event, past) =>
   textOf(event, "state") === "expired"
     ? after("coordination.participant_suspected")(event, past)
     : after("variables.vote_cast")(event, past);
 
-export const PROPOSAL_RULES: Readonly<Record<string, Rule>> = {
+export const PROPOSAL_RULES: Rules = {
   "agent.trial_finished": () => "timer",
   "agent.tried": () => "timer",
   "variables.proposal_opened": opened,

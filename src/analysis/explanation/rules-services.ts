@@ -4,15 +4,15 @@ import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import { nodeIndexOf } from "../../engine/world/input.ts";
 import { textOf } from "../narration/facts.ts";
 import { cureBehind, faultBehind, faultOfProcess } from "./faults.ts";
-import { lastOf, type Past, type Rule } from "./past.ts";
+import { lastOf, type Past, type Rule, type RuleOn, type Rules } from "./past.ts";
 import { leaderSilence } from "./rules-cluster.ts";
 
-function stalled(name: string): Rule {
+function stalled<Field extends string>(name: Field): RuleOn<NoInfer<Field>> {
   return (event, past) =>
     faultOfProcess(past, { name: textOf(event, name), node: event.node, atUs: event.atUs });
 }
 
-const healthChanged: Rule = (event, past) => {
+const healthChanged: Rule<"health.changed"> = (event, past) => {
   const { node, atUs } = event;
   const reason = textOf(event, "reason");
   if (textOf(event, "status") === "healthy") return undefined;
@@ -27,14 +27,14 @@ const healthChanged: Rule = (event, past) => {
 
 /** The subject of an alert on health is a node, or a service on one: `n2`, `n1:config_server`. */
 function subjectOf(
-  event: DomainEvent,
+  event: DomainEvent<"alerts.raised" | "alerts.resolved">,
   { run }: Past,
 ): { readonly node: number | undefined; readonly service: string | undefined } {
   const [node = "", service] = textOf(event, "subject").split(":");
   return { node: nodeIndexOf(node, run.world.nodes.length), service };
 }
 
-const ALERTS: Readonly<Record<string, Rule>> = {
+const ALERTS: Readonly<Record<string, Rule<"alerts.raised">>> = {
   no_leader: leaderSilence,
   proposal_stalled: (event, past) =>
     lastOf(past, "coordination.participant_suspected") ?? leaderSilence(event, past),
@@ -60,7 +60,7 @@ const ALERTS: Readonly<Record<string, Rule>> = {
   },
 };
 
-export const SERVICE_RULES: Readonly<Record<string, Rule>> = {
+export const SERVICE_RULES: Rules = {
   "otp.child_restarted": (event, past) =>
     lastOf(past, "otp.child_terminated", { pid: textOf(event, "previous") }),
   "health.changed": healthChanged,

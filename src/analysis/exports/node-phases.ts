@@ -6,7 +6,7 @@
  */
 
 import { EVENT_KIND } from "../../engine/kernel/index.ts";
-import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import type { ByEvent, DomainEvent } from "../../engine/world/domain-log.ts";
 import type { Action } from "../../engine/world/input.ts";
 import { nodeIndexOf } from "../../engine/world/input.ts";
 import { readLeader } from "../../platform/foundation/consensus/index.ts";
@@ -92,7 +92,7 @@ function traceChanges({ world }: Run): Change[] {
   });
 }
 
-const CONSENSUS_CHANGES: Readonly<Record<string, Change["what"]>> = {
+const CONSENSUS_CHANGES: ByEvent<Change["what"]> = {
   "raft.election_started": "candidate",
   "raft.leader_elected": "leader",
   "raft.stepped_down": "unchosen",

@@ -19,7 +19,7 @@ export function freedLocks(
   const freed = new Map<number, Operation>();
   for (const { name, data, atUs } of events) {
     if (name !== LOCK_FREED) continue;
-    const { lock, token } = data as { readonly lock: string; readonly token: number };
+    const { lock, token } = data;
     if (freed.has(token) || isReleased(token)) continue;
     const about = { client: `lease ${token}`, key: lock, value: token };
     freed.set(token, { ...about, op: "expire", result: true, call: 0, return: atUs });

@@ -7,7 +7,7 @@
  */
 
 import { assert } from "../../engine/base/index.ts";
-import type { ClientOutcome, Invoked, Json, Returned } from "../../engine/world/client-events.ts";
+import type { ClientOutcome, Json } from "../../engine/world/client-events.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import type { Operation } from "./operation.ts";
 
@@ -18,12 +18,12 @@ export function historyOf(events: readonly DomainEvent[]): readonly Operation[] 
   const open = new Map<string, { readonly id: number; readonly place: number }>();
   for (const { name, data, atUs } of events) {
     if (name === "client.invoked") {
-      const { client, id, op, key, value } = data as Invoked;
+      const { client, id, op, key, value } = data;
       assert(!open.has(client), `${client} invokes operation ${id} before its previous one has returned`);
       open.set(client, { id, place: operations.length });
       operations.push({ client, op, key, value, result: null, call: atUs });
     } else if (name === "client.returned") {
-      const { client, id, outcome, result } = data as Returned;
+      const { client, id, outcome, result } = data;
       const asked = open.get(client);
       assert(asked?.id === id, `${client} has a response to operation ${id}, which is not pending`);
       open.delete(client);

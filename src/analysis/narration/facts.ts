@@ -1,27 +1,27 @@
 /** Reads and formats the fields of a domain event. A missing field never throws. */
 
 import { formatTerm, type Term } from "../../engine/kernel/index.ts";
-import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import type { AnyEvent, FieldOf } from "../../engine/world/domain-log.ts";
 
-export function field(event: DomainEvent, name: string): Term {
+export function field<Event extends AnyEvent>(event: Event, name: FieldOf<Event>): Term {
   const { data } = event;
   if (typeof data !== "object" || data === null || Array.isArray(data) || ArrayBuffer.isView(data))
     return undefined;
   return (data as { readonly [key: string]: Term })[name];
 }
 
-export function textOf(event: DomainEvent, name: string): string {
+export function textOf<Event extends AnyEvent>(event: Event, name: FieldOf<Event>): string {
   const value = field(event, name);
   return value === undefined || value === null ? "?" : formatTerm(value, 60);
 }
 
 /** The reason for a refusal, without its final full stop. */
-export function reasonOf(event: DomainEvent): string {
+export function reasonOf(event: AnyEvent<string, { readonly reason: Term }>): string {
   const reason = field(event, "reason");
   return typeof reason === "string" ? reason.replace(/\.$/, "") : textOf(event, "reason");
 }
 
-export function numberOf(event: DomainEvent, name: string): number {
+export function numberOf<Event extends AnyEvent>(event: Event, name: FieldOf<Event>): number {
   const value = field(event, name);
   return typeof value === "number" ? value : Number.NaN;
 }

@@ -5,7 +5,7 @@
  */
 
 import { describeElixirCrash, formatTerm, type Term } from "../../engine/kernel/index.ts";
-import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import type { AnyEvent, DomainEvent } from "../../engine/world/domain-log.ts";
 import {
   type EventMessage,
   type Importance,
@@ -93,14 +93,14 @@ function templateAt(level: Level, message: string | Sentences): Template {
 }
 
 /** OTP's events carry an exit reason. An Elixir exception is named by its message and line. */
-function withValueReason(event: DomainEvent, messages: Messages | undefined): DomainEvent {
+function withValueReason(event: AnyEvent, messages: Messages | undefined): AnyEvent {
   const reason = field(event, "reason");
   if (typeof reason !== "object" || !event.name.startsWith("otp.")) return event;
   const text = describeElixirCrash(reason) ?? messages?.formatValue?.(reason, 120);
   return text === undefined ? event : { ...event, data: { ...(event.data as object), reason: text } };
 }
 
-function withLabelledTitle(event: DomainEvent, messages: Messages | undefined): DomainEvent {
+function withLabelledTitle(event: AnyEvent, messages: Messages | undefined): AnyEvent {
   const title = field(event, "title");
   if (typeof title !== "string") return event;
   return {
@@ -109,7 +109,7 @@ function withLabelledTitle(event: DomainEvent, messages: Messages | undefined): 
   };
 }
 
-function withGermanReason(event: DomainEvent): DomainEvent {
+function withGermanReason(event: AnyEvent): AnyEvent {
   const reason = field(event, "reason");
   if (typeof reason !== "string") return event;
   return {

@@ -1,6 +1,7 @@
 /** The outcome of an action for Raft leadership: the next leader and the time it took, or no change. */
 
-import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import type { EventName } from "../../engine/kernel/index.ts";
+import { type DomainEvent, isNamed } from "../../engine/world/domain-log.ts";
 import type { World } from "../../engine/world/world.ts";
 import { readLeader } from "../../platform/foundation/consensus/index.ts";
 import type { InputNote } from "../run/input-note.ts";
@@ -39,16 +40,19 @@ export function leaderLost(
     cause,
   });
   // Explains why no node looks dead afterwards.
-  const restarted = events.find(
-    (event) => event.name === "otp.child_restarted" && textOf(event, "previous") === note.pid,
-  );
+  const restarted = events
+    .filter(isNamed("otp.child_restarted"))
+    .find((event) => textOf(event, "previous") === note.pid);
   const restart =
     restarted === undefined ? "" : ` ${say("leader_restarted", { node: nodeText(restarted.node) })}`;
   return { ...final(text + restart + placement, isNode ? "warning" : "good"), eventAtUs: elected.atUs };
 }
 
-export function nextLeader(note: InputNote, events: readonly DomainEvent[]): DomainEvent | undefined {
-  return events.find((event) => event.name === "raft.leader_elected" && numberOf(event, "term") > note.term);
+export function nextLeader(
+  note: InputNote,
+  events: readonly DomainEvent[],
+): DomainEvent<"raft.leader_elected"> | undefined {
+  return events.filter(isNamed("raft.leader_elected")).find((event) => numberOf(event, "term") > note.term);
 }
 
 /** A process was suspended or hangs. Followers treat an unresponsive leader as dead. */
@@ -74,7 +78,7 @@ export function stoodForElection(
   say: Say,
 ): OutcomeText {
   const { target: node } = note.record.action;
-  const elected = events.find(({ name }) => name === "raft.leader_elected");
+  const elected = events.find((event) => event.name === "raft.leader_elected");
   if (elected === undefined) {
     const leader = readLeader(world.nodes);
     const isOver = world.nowUs > note.record.atUs + VOTED_WITHIN_US;
@@ -113,7 +117,7 @@ export function leadershipText(
 function sinceThen(
   leader: { readonly node: number; readonly term: number },
   events: readonly DomainEvent[],
-  election: string,
+  election: EventName,
   say: Say,
 ): string {
   const times = events.filter(({ name }) => name === election).length;

@@ -11,7 +11,7 @@ export function reunited({ record }: InputNote, events: readonly DomainEvent[], 
   const isNode = kind === "restart_node" || kind === "resume_node";
   const back = isNode ? say("node_back", { node }) : say("links_back", {});
   const names = events
-    .filter(({ name }) => name === "registry.name_lost")
+    .filter((event) => event.name === "registry.name_lost")
     .map((event) => textOf(event, "key"));
   const [first] = names;
   if (first === undefined) return final(back);

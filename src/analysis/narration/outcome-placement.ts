@@ -1,6 +1,6 @@
 /** What a lost node or a partition has meant for the agents, or the jobs, that a distributed supervisor places. */
 
-import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import { type DomainEvent, isNamed } from "../../engine/world/domain-log.ts";
 import type { World } from "../../engine/world/world.ts";
 import type { InputNote } from "../run/input-note.ts";
 import { numberOf, textOf } from "./facts.ts";
@@ -18,10 +18,9 @@ export function placementText(
     events.flatMap((event) => (event.name === "placement.node_lost" ? numberOf(event, "member") : [])),
   );
   const moved = new Map<string, number>();
-  for (const event of events) {
+  for (const event of events.filter(isNamed("placement.copy_started"))) {
     const from = note.placed.get(textOf(event, "id"));
-    if (event.name === "placement.copy_started" && lost.has(from ?? -1) && !lost.has(event.node))
-      moved.set(textOf(event, "id"), event.node);
+    if (lost.has(from ?? -1) && !lost.has(event.node)) moved.set(textOf(event, "id"), event.node);
   }
   const stopped = [...note.placed].filter(([id, node]) => {
     const home = world.nodes[node ?? -1];

@@ -2,7 +2,7 @@
 
 import { formatTerm, Pid } from "../../engine/kernel/index.ts";
 import { readSupervisor } from "../../engine/otp/index.ts";
-import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import { type DomainEvent, isNamed } from "../../engine/world/domain-log.ts";
 import type { World } from "../../engine/world/world.ts";
 import type { InputNote } from "../run/input-note.ts";
 import { field, numberOf, spanText, textOf } from "./facts.ts";
@@ -19,9 +19,9 @@ export function processKilled(
 ): OutcomeText {
   const target = note.pid ?? note.record.action.target;
   const name = note.processLabel ?? target;
-  const restarted = events.find(
-    (event) => event.name === "otp.child_restarted" && textOf(event, "previous") === target,
-  );
+  const restarted = events
+    .filter(isNamed("otp.child_restarted"))
+    .find((event) => textOf(event, "previous") === target);
   if (restarted !== undefined) {
     const afterUs = restarted.atUs - note.record.atUs;
     const when = afterUs === 0 ? say("immediately", {}) : say("later", { time: spanText(afterUs) });
@@ -30,29 +30,27 @@ export function processKilled(
     return final(say("restarted", { name, when, pid, count, intensity, period }), "good");
   }
   // A placed child is temporary to its local supervisor.
-  const copy = events.find(
-    (event) => event.name === "placement.copy_started" && textOf(event, "id") === name,
-  );
+  const copy = events.filter(isNamed("placement.copy_started")).find((event) => textOf(event, "id") === name);
   if (copy !== undefined) {
     const time = spanText(copy.atUs - note.record.atUs);
     return final(say("placed_again", { name, node: `n${copy.node + 1}`, time }), "good");
   }
-  const gone = events.find(
-    (event) => event.name === "otp.child_terminated" && textOf(event, "pid") === target,
-  );
+  const gone = events
+    .filter(isNamed("otp.child_terminated"))
+    .find((event) => textOf(event, "pid") === target);
   if (gone === undefined) {
     const isAlone = world.nowUs > note.record.atUs + NOTICED_WITHIN_US;
     return isAlone ? final(say("dead_alone", { name }), "warning") : waiting(say("dead", { name }));
   }
-  const about = (event: DomainEvent): boolean =>
-    ["supervisor", "id"].every((key) => textOf(event, key) === textOf(gone, key));
-  const gaveUp = events.find((event) => event.name === "otp.restart_intensity_reached" && about(event));
+  const about = (event: DomainEvent<"otp.restart_intensity_reached" | "otp.restart_delayed">): boolean =>
+    (["supervisor", "id"] as const).every((key) => textOf(event, key) === textOf(gone, key));
+  const gaveUp = events.filter(isNamed("otp.restart_intensity_reached")).find(about);
   if (gaveUp !== undefined) {
     const supervisor = field(gaveUp, "supervisor");
     const boss = supervisor instanceof Pid ? nameOf(supervisor) : textOf(gaveUp, "supervisor");
     return final(say("gave_up", { name: boss }), "bad");
   }
-  const delayed = events.find((event) => event.name === "otp.restart_delayed" && about(event));
+  const delayed = events.filter(isNamed("otp.restart_delayed")).find(about);
   if (delayed !== undefined)
     return waiting(say("restart_delayed", { name, delay: spanText(numberOf(delayed, "delayUs")) }));
   if (isSettled(world, gone))
@@ -61,7 +59,7 @@ export function processKilled(
 }
 
 /** Whether the supervisor that reported the exit has finished reacting to it. */
-function isSettled(world: World, event: DomainEvent): boolean {
+function isSettled(world: World, event: DomainEvent<"otp.child_terminated">): boolean {
   const pid = field(event, "supervisor");
   const supervisor = pid instanceof Pid ? world.nodes[pid.node]?.find(pid) : undefined;
   if (supervisor === undefined || supervisor.isHandling) return false;

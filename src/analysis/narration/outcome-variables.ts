@@ -4,7 +4,7 @@
  * Invariant: only events that answer this request are credited to it. Once a proposal is open it is followed by its id.
  */
 
-import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import { type DomainEvent, type EventWith, isNamed } from "../../engine/world/domain-log.ts";
 import type { World } from "../../engine/world/world.ts";
 import { reachedFrom, readLeader, readQuorum } from "../../platform/foundation/consensus/index.ts";
 import { readVariables, takesProposals, variableOf } from "../../platform/mabeam/variables/index.ts";
@@ -44,15 +44,15 @@ export function proposed(
       ? final(say("proposal_lost", { whose, settings }), "bad")
       : waiting(onItsWay(world, note, say));
   }
-  const own = events.filter((event) => textOf(event, "proposal") === id);
-  const decided = own.findLast(({ name }) => name === "variables.proposal_decided");
+  const own = events.filter((event) => textOf(event as EventWith<"proposal">, "proposal") === id);
+  const decided = own.findLast((event) => event.name === "variables.proposal_decided");
   if (decided === undefined) {
     const state = replicated?.id === id ? replicated.transitions[1]?.state : undefined;
     if (state === undefined) return waiting(say("voting", { settings }));
     return final(say("proposal_ended", { whose, settings, state: stateText(state, say) }), toneOf(state));
   }
   const agreed = settingsText(decided);
-  const undone = own.filter((event) => isRollback(event, "guard"));
+  const undone = rollbacksIn(own, "guard");
   if (undone[0] !== undefined) {
     const [later, complaints] = [spanText(undone[0].atUs - decided.atUs), textOf(undone[0], "complaints")];
     return final(
@@ -61,7 +61,7 @@ export function proposed(
     );
   }
   const after = spanText(decided.atUs - note.record.atUs);
-  if (isAccepted(decided) && own.some((event) => numberOf(event, "electors") === 0))
+  if (isAccepted(decided) && own.some((event) => numberOf(event as EventWith<"electors">, "electors") === 0))
     return final(say("set_without_vote", { settings: agreed, after }), "good");
   const [accepts, rejects] = [textOf(decided, "accepts"), textOf(decided, "rejects")];
   const state = stateText(textOf(decided, "state"), say);
@@ -81,7 +81,7 @@ export function proposedMany(
   say: Say,
 ): OutcomeText {
   const { action, atUs } = note.record;
-  const isRefusal = ({ name }: DomainEvent): boolean => name === "variables.proposal_refused";
+  const isRefusal = isNamed("variables.proposal_refused");
   const answers = answersTo(note, events);
   const refused = answers.filter(isRefusal).length;
   const opened = new Set(answers.filter((one) => !isRefusal(one)).map((one) => textOf(one, "proposal"))).size;
@@ -106,12 +106,14 @@ function requestedText(note: InputNote): string {
     .join(", ");
 }
 
-function isRollback(event: DomainEvent, reason: "guard" | "operator"): boolean {
-  return event.name === "variables.rolled_back" && textOf(event, "reason") === reason;
+function rollbacksIn(events: readonly DomainEvent[], reason: "guard" | "operator") {
+  return events
+    .filter(isNamed("variables.rolled_back"))
+    .filter((event) => textOf(event, "reason") === reason);
 }
 
 /** What a rollback has brought back: there is an event for each variable of the proposal. */
-function settingsOf(rollbacks: readonly DomainEvent[], proposal: string): string {
+function settingsOf(rollbacks: readonly DomainEvent<"variables.rolled_back">[], proposal: string): string {
   return rollbacks
     .filter((event) => textOf(event, "proposal") === proposal)
     .map(settingsText)
@@ -144,18 +146,22 @@ export function ordered(
 ): OutcomeText {
   const { kind, target: variable } = note.record.action;
   const state = kind === "freeze" ? "frozen" : "released";
-  const about = events.filter((event) => textOf(event, "variable") === variable);
+  const about = events
+    .filter(isNamed("variables.order_refused", "variables.rolled_back", "variables.frozen"))
+    .filter((event) => textOf(event, "variable") === variable);
   const answer = about.findLast((event) => {
     if (event.name === "variables.order_refused") return textOf(event, "order") === kind;
-    if (kind === "rollback") return isRollback(event, "operator");
+    if (kind === "rollback")
+      return event.name === "variables.rolled_back" && textOf(event, "reason") === "operator";
     return event.name === "variables.frozen" && textOf(event, "state") === state;
   });
   if (answer?.name === "variables.order_refused")
     return final(say("order_refused", { reason: reasonOf(answer) }), "warning");
   if (answer !== undefined) {
     const after = spanText(answer.atUs - note.record.atUs);
-    if (kind !== "rollback") return final(say("ordered", { variable, state: say(state, {}), after }));
-    const rollbacks = events.filter((event) => isRollback(event, "operator"));
+    if (answer.name === "variables.frozen")
+      return final(say("ordered", { variable, state: say(state, {}), after }));
+    const rollbacks = rollbacksIn(events, "operator");
     return final(
       say("rolled_back", { settings: settingsOf(rollbacks, textOf(answer, "proposal")), after }),
       "good",
@@ -172,7 +178,7 @@ export function ordered(
   return final(say("order_lost", { variable }), "bad");
 }
 
-function isAccepted(decided: DomainEvent): boolean {
+function isAccepted(decided: DomainEvent<"variables.proposal_decided">): boolean {
   return textOf(decided, "state") === "accepted";
 }
 

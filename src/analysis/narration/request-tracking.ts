@@ -5,7 +5,7 @@
 
 import { isTagged, type Term } from "../../engine/kernel/index.ts";
 import { serverStateOf } from "../../engine/otp/index.ts";
-import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import { type DomainEvent, isNamed } from "../../engine/world/domain-log.ts";
 import { readSetting } from "../../engine/world/faults/settings.ts";
 import type { World } from "../../engine/world/world.ts";
 import { type CoordinatorState, VARIABLES } from "../../platform/mabeam/coordination/index.ts";
@@ -16,6 +16,9 @@ import { field } from "./facts.ts";
 
 /** The proposer that the variables server records for every proposal from outside the cluster. */
 const USER = "person";
+
+export type Answer = DomainEvent<"variables.proposal_opened" | "variables.proposal_refused">;
+
 /** By then an input has left the node's arrival queue and is in a mailbox or handled. */
 const DELIVERED_WITHIN_US = 100_000;
 
@@ -35,14 +38,15 @@ export function requestedSettings({ record: { action } }: InputNote): readonly S
 }
 
 /** The events that open or refuse a user's proposal for exactly these settings. Agents' proposals never match. */
-export function answersTo(note: InputNote, events: readonly DomainEvent[]): readonly DomainEvent[] {
+export function answersTo(note: InputNote, events: readonly DomainEvent[]): readonly Answer[] {
   const wanted = keyOf(requestedSettings(note));
-  return events.filter(
-    (event) =>
-      (event.name === "variables.proposal_opened" || event.name === "variables.proposal_refused") &&
-      field(event, "proposer") === USER &&
-      keyOf([{ variable: String(field(event, "variable")), value: field(event, "value") }]) === wanted,
-  );
+  return events
+    .filter(isNamed("variables.proposal_opened", "variables.proposal_refused"))
+    .filter(
+      (event) =>
+        field(event, "proposer") === USER &&
+        keyOf([{ variable: String(field(event, "variable")), value: field(event, "value") }]) === wanted,
+    );
 }
 
 /** The proposal in the replicated state. Only a leader emits events, so a change of leader can leave a proposal without any. */

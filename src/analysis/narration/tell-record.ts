@@ -7,6 +7,7 @@ import {
   type Term,
   type TraceRecord,
 } from "../../engine/kernel/index.ts";
+import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import type { Messages } from "../../engine/world/messages.ts";
 import { describeRecord, KIND_NAMES } from "./describe-record.ts";
 import { nodeText } from "./facts.ts";
@@ -21,7 +22,8 @@ const RAW_TERM = 400;
 
 export function tellRecord(record: TraceRecord, nameOf: NameOf, level: Level, messages?: Messages): string {
   if (level === "raw") return rawText(record);
-  if (record.kind === EVENT_KIND.emitted) return tellEvent(domainEventOf(record), nameOf, level, messages);
+  if (record.kind === EVENT_KIND.emitted)
+    return tellEvent(domainEventOf(record) as DomainEvent, nameOf, level, messages);
   const german = languageOf(level) === "de" ? germanText() : undefined;
   if (german !== undefined) return german.tellRecord(record, isNovice(level));
   return isNovice(level) ? NOVICE[record.kind](record) : describeRecord(record, messages);

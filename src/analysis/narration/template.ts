@@ -1,7 +1,7 @@
 /** Fills a message template with the fields of an event. The syntax is documented at `Template`. */
 
 import { formatTerm, Pid, type Term } from "../../engine/kernel/index.ts";
-import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import type { AnyEvent } from "../../engine/world/domain-log.ts";
 import type { Template } from "../../engine/world/messages.ts";
 import { field, nodeText, spanText } from "./facts.ts";
 
@@ -14,7 +14,7 @@ const INSTEAD: Readonly<Record<string, string>> = { supervisor: "module" };
 /** Fields whose atoms, such as `no_difference`, are written as words. Others hold names, which stay as they are. */
 const IN_WORDS = ["cause", "verdict", "state", "status", "outcome", "rule", "mode", "policy"];
 
-export function fillTemplate(template: Template, event: DomainEvent, nameOf: NameOf): string {
+export function fillTemplate(template: Template, event: AnyEvent, nameOf: NameOf): string {
   const text = typeof template === "string" ? template : chosen(template, event);
   return text
     .replace(/\[([^\]]*)\]/g, (_, part: string) => (isHollow(part, event) ? "" : part))
@@ -23,12 +23,12 @@ export function fillTemplate(template: Template, event: DomainEvent, nameOf: Nam
     );
 }
 
-function chosen({ by, cases, otherwise }: Exclude<Template, string>, event: DomainEvent): string {
+function chosen({ by, cases, otherwise }: Exclude<Template, string>, event: AnyEvent): string {
   const value = field(event, by);
   return (typeof value === "string" || typeof value === "number" ? cases[value] : undefined) ?? otherwise;
 }
 
-function isHollow(part: string, event: DomainEvent): boolean {
+function isHollow(part: string, event: AnyEvent): boolean {
   for (const [, name = ""] of part.matchAll(/\{(\w+)/g)) {
     const value = field(event, name);
     if (value === undefined || value === null || value === 0) return true;
@@ -36,7 +36,7 @@ function isHollow(part: string, event: DomainEvent): boolean {
   return false;
 }
 
-function fieldText(event: DomainEvent, name: string, how: string | undefined, nameOf: NameOf): string {
+function fieldText(event: AnyEvent, name: string, how: string | undefined, nameOf: NameOf): string {
   if (name === "node") return nodeText(event.node);
   if (name === "settings") return settingsText(event);
   const value = field(event, name);
@@ -49,7 +49,7 @@ function fieldText(event: DomainEvent, name: string, how: string | undefined, na
   return termText(value);
 }
 
-function pidText(pid: Pid, event: DomainEvent, name: string, nameOf: NameOf): string {
+function pidText(pid: Pid, event: AnyEvent, name: string, nameOf: NameOf): string {
   const text = nameOf(pid);
   const instead = INSTEAD[name] === undefined ? undefined : field(event, INSTEAD[name]);
   return text === pid.toString() && typeof instead === "string" ? `${instead} ${text}` : text;
@@ -70,7 +70,7 @@ function plainNumber(value: number): string {
 }
 
 /** What a proposal sets: an event names several variables and their values in the same order, with commas. */
-export function settingsText(event: DomainEvent): string {
+export function settingsText(event: AnyEvent): string {
   const names = formatTerm(field(event, "variable"), 200).split(", ");
   const value = field(event, "value");
   const values = names.length === 1 ? [value] : formatTerm(value, 200).split(", ");

@@ -5,6 +5,7 @@
  * Invariant: bounded; the earliest events are kept, so that a step keeps its time.
  */
 
+import type { EventName } from "../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import { type Action, fieldOf, isSameAction } from "../../engine/world/faults/action.ts";
 import type { ActionSet } from "../../engine/world/faults/action-set.ts";
@@ -19,8 +20,14 @@ export interface FaultEffects {
 }
 
 const KEPT_PER_NAME = 200;
-const TOLD =
-  /^(raft\.(pre_vote_started|election_started|leader_elected)|(placement|health)\.\w+|otp\.child_restarted|variables\.proposal_decided)$/;
+const TOLD = new Set<EventName>([
+  "raft.pre_vote_started",
+  "raft.election_started",
+  "raft.leader_elected",
+  "otp.child_restarted",
+  "variables.proposal_decided",
+]);
+const TOLD_NAMESPACES = /^(placement|health)\.\w+$/;
 
 /**
  * An action's role as a user sees it. Its spec's role says whether the nemesis may draw it: a proposal is a fault there, and
@@ -50,8 +57,8 @@ export function withEffect(effects: FaultEffects, event: DomainEvent): FaultEffe
   const { name, data } = event;
   const isTold =
     name === "variables.vote_cast"
-      ? (data as { readonly agent: string }).agent === effects.note.record.action.target
-      : TOLD.test(name) || Object.hasOwn(effects.steps ?? {}, name);
+      ? data.agent === effects.note.record.action.target
+      : TOLD.has(name) || TOLD_NAMESPACES.test(name) || Object.hasOwn(effects.steps ?? {}, name);
   if (!isTold || effects.events.filter((one) => one.name === name).length >= KEPT_PER_NAME) return effects;
   return { ...effects, events: [...effects.events, event] };
 }

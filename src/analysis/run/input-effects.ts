@@ -5,6 +5,7 @@
  * Invariant: bounded; the earliest events are kept, since the outcome depends on them.
  */
 
+import type { EventName } from "../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 
 export const REFUSALS_KEPT = 500;
@@ -20,10 +21,12 @@ const KEPT: Readonly<Record<string, number>> = {
   "variables.proposal_refused": REFUSALS_KEPT,
   raft: 200,
   "raft.committed": 500,
-};
+} satisfies Partial<Record<EventName | NamespaceOf<EventName>, number>>;
+
+type NamespaceOf<Name> = Name extends `${infer Namespace}.${string}` ? Namespace : never;
 
 /** Frequent events that no outcome text uses, so they are not kept. */
-const BACKGROUND: ReadonlySet<string> = new Set([
+const BACKGROUND: ReadonlySet<string> = new Set<EventName>([
   "otp.child_started",
   "raft.entry_applied",
   "raft.pre_vote_started",

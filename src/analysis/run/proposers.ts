@@ -1,14 +1,13 @@
 /** Tells a user's proposals from a script's. The variables server calls the proposer of both "person". */
 
-import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import { field } from "../narration/facts.ts";
 import { isScripted } from "../narration/outcome.ts";
-import { answersTo } from "../narration/request-tracking.ts";
+import { type Answer, answersTo } from "../narration/request-tracking.ts";
 import type { InputNote } from "./input-note.ts";
 import type { Run } from "./run.ts";
 
 /** The input that asked for the proposal which this event opens or refuses; undefined for an agent's own. */
-export function requestBehind({ notes }: Run, answer: DomainEvent): InputNote | undefined {
+export function requestBehind({ notes }: Run, answer: Answer): InputNote | undefined {
   if (field(answer, "proposer") !== "person") return undefined;
   const earlier = notes.filter(({ record }) => record.atUs <= answer.atUs);
   const variables = String(field(answer, "variable")).split(", ");

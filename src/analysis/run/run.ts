@@ -84,7 +84,8 @@ export class Run {
     this.checks = createChecks(checkers, world, world.scenario.whyExpected, this.domain);
     if (options.checks !== false) world.observer = (node) => this.checks.afterEvent(node);
     for (const node of world.nodes) {
-      node.onEmit = (name, data, seq) => this.#hear({ atUs: world.nowUs, node: node.index, seq, name, data });
+      node.onEmit = (name, data, seq) =>
+        this.#hear({ atUs: world.nowUs, node: node.index, seq, name, data } as DomainEvent);
       node.onOutcome = (number, refusal) => this.reports.add({ number, atUs: world.nowUs, refusal });
     }
     world.onInput = (record, number) => this.#noteInput(record, number);

@@ -12,7 +12,7 @@ export interface ProposalTimes {
   readonly openedAtUs: number;
   readonly decidedAtUs: number | undefined;
   /** The event that opened it. */
-  readonly opened: DomainEvent;
+  readonly opened: DomainEvent<"variables.proposal_opened">;
 }
 
 export interface Accuracy {

@@ -1,26 +1,20 @@
 /** Finds the process that a supervisor started in place of a dead one, so that the inspector and late clicks follow the restart. */
 
-import type { Pid, Term } from "../../engine/kernel/index.ts";
+import type { DeclaredEvents } from "../../engine/kernel/index.ts";
 import { parsePid } from "../../engine/world/faults/targets.ts";
 import { findProcess } from "../../engine/world/find-process.ts";
 import type { Action } from "../../engine/world/input.ts";
 import type { Run } from "./run.ts";
 
 /** The fields of a supervisor's event about a child that exited or was restarted. */
-interface News {
-  readonly supervisor: Pid;
-  readonly id: Term;
-  readonly pid: Pid;
-  readonly previous?: Pid;
-}
+type News = DeclaredEvents["otp.child_terminated" | "otp.child_restarted"];
 
 /** The newest replacement of this process, as far as the event log goes back; undefined if it has none. */
 export function successorOf({ domain }: Pick<Run, "domain">, target: string): string | undefined {
   let current = target;
   let place: News | undefined;
-  for (const { name, data } of domain.since(0)) {
+  for (const { name, data: news } of domain.since(0)) {
     if (name !== "otp.child_terminated" && name !== "otp.child_restarted") continue;
-    const news = data as unknown as News;
     if (name === "otp.child_terminated") {
       if (`${news.pid}` === current) place = news;
     } else if (`${news.previous}` === current || isSamePlace(place, news)) {

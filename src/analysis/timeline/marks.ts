@@ -6,7 +6,7 @@
  */
 
 import type { Pid } from "../../engine/kernel/index.ts";
-import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import type { ByEvent, DomainEvent } from "../../engine/world/domain-log.ts";
 import type { ActionSet } from "../../engine/world/faults/action-set.ts";
 import { describeAction } from "../../engine/world/input.ts";
 import type { Messages } from "../../engine/world/messages.ts";
@@ -25,13 +25,13 @@ export interface Mark {
 
 const MARKS_MAX = 400;
 
-const KINDS: Readonly<Record<string, MarkKind>> = {
+const KINDS: ByEvent<MarkKind> = {
   "raft.leader_elected": "election",
   "variables.activated": "version",
   "otp.child_restarted": "restart",
 };
 /** Lowers the importance of events that matter in the narration, but are so frequent that they would hide other marks. */
-const IMPORTANCE: Readonly<Record<string, 1 | 2>> = {
+const IMPORTANCE: ByEvent<1 | 2> = {
   "otp.child_restarted": 2,
   "variables.activated": 2,
   "variables.proposal_decided": 1,

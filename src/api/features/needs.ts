@@ -1,7 +1,7 @@
 /** The servers behind locks, barriers and counters. They run only when a feature needs them. */
 
 import type { Term } from "../../engine/kernel/index.ts";
-import type { PlatformFeature } from "../../platform/cluster/index.ts";
+import type { PlatformFeature, PlatformParameters } from "../../platform/cluster/index.ts";
 import { LOCK_CHECKERS, SHARED_DATA_CHECKERS } from "../../platform/foundation/checkers/index.ts";
 import { CONSENSUS, type StateMachine } from "../../platform/foundation/consensus/index.ts";
 import {
@@ -41,7 +41,10 @@ const COUNTERS: PlatformFeature = {
   summary: "",
   checkers: SHARED_DATA_CHECKERS,
   cluster({ parameters }) {
-    const nodes = Array.from({ length: Number(parameters["nodes"]) }, (_, node) => node);
+    const nodes = Array.from(
+      { length: Number(parameters["nodes" satisfies keyof PlatformParameters]) },
+      (_, node) => node,
+    );
     return {
       modules: [sharedDataModule],
       children: () => [sharedDataChild({ nodes, gossipUs: GOSSIP_US, survivesDiskErrors: true })],

@@ -30,7 +30,7 @@ export function failingRun(suite: TestSuite, code: UserCode, test: number, seed:
   let hasEnded = false;
   run.onDomainEvent = ({ name, data }) => {
     if (name === TEST_EVENTS.started) operations.length = 0;
-    if (name === OPERATION_EVENT) operations.push(data as LoggedOperation);
+    if (name === OPERATION_EVENT) operations.push(data);
     hasEnded ||= name === TEST_EVENTS.finished;
   };
   while (!run.stopped && !hasEnded && run.world.step());

@@ -3,14 +3,9 @@
 import { setImmediate as yieldToHost } from "node:timers/promises";
 import { nextEntryNumber } from "../../analysis/console/transcript.ts";
 import type { Run } from "../../analysis/run/run.ts";
-import { HALT_EVENT, OUTPUT_EVENT, type Output } from "../../elixir/index.ts";
+import { HALT_EVENT, OUTPUT_EVENT } from "../../elixir/index.ts";
 import type { Node } from "../../engine/kernel/index.ts";
-import {
-  CONSOLE_EVENT,
-  CONSOLE_SERVER,
-  type ConsoleFact,
-  EVALUATOR_LABEL,
-} from "../../engine/world/console.ts";
+import { CONSOLE_EVENT, CONSOLE_SERVER, EVALUATOR_LABEL } from "../../engine/world/console.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import { giveInput } from "../../engine/world/give-input.ts";
 
@@ -124,11 +119,11 @@ export class Session {
     if (this.exitCode !== undefined) return;
     if (name === HALT_EVENT) this.exitCode = Number.isInteger(data) ? Number(data) : 1;
     if (name === OUTPUT_EVENT) {
-      const [device, { bytes }] = data as Output;
+      const [device, { bytes }] = data;
       this.#write(device, Buffer.from(bytes, "latin1"));
     }
     if (name !== CONSOLE_EVENT || node !== this.node.index) return;
-    const { kind, number, text } = data as ConsoleFact;
+    const { kind, number, text } = data;
     if (kind === "entry") return;
     if (text !== "") this.#write("stdio", `${text}\n`);
     if (number === this.#awaited) this.#awaited = undefined;

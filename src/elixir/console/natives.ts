@@ -1,6 +1,6 @@
 /** The native half of `:elixir_console` (library/console/server.ex). */
 
-import type { Code, Context, Term } from "../../engine/kernel/index.ts";
+import { type Code, type Context, emit, type Term } from "../../engine/kernel/index.ts";
 import {
   CONSOLE_EVENT,
   CONSOLE_TABLE,
@@ -90,7 +90,8 @@ export function consoleNatives(parse: Parse): NativeModule {
       "next_number/0": () => countUp(context(), ENTRY_COUNT_ROW),
       "transcribe/3": (kind, number, text) => {
         const ctx = context();
-        ctx.emit(
+        emit(
+          ctx,
           CONSOLE_EVENT,
           transcribe(ctx, kind as ConsoleFact["kind"], Number(number), textOf(text as Binary)),
         );

@@ -33,6 +33,16 @@ export type ListedTest = {
   readonly describeLine: number;
 };
 
+declare module "../../engine/kernel/events.ts" {
+  interface DeclaredEvents {
+    [TEST_EVENTS.listed]: ListedTest;
+    [TEST_EVENTS.started]: TestNews;
+    [TEST_EVENTS.passed]: TestNews;
+    [TEST_EVENTS.failed]: TestNews;
+    [TEST_EVENTS.finished]: TestNews;
+  }
+}
+
 function emit(name: Term, data: Term): Term {
   context().emit(TEST_EVENTS[name as keyof typeof TEST_EVENTS], data);
   return "ok";

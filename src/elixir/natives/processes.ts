@@ -22,6 +22,12 @@ import { TIMER_MODULES } from "./timers.ts";
 /** Its data is the exit code. */
 export const HALT_EVENT = "elixir.halt";
 
+declare module "../../engine/kernel/events.ts" {
+  interface DeclaredEvents {
+    [HALT_EVENT]: Term;
+  }
+}
+
 type How = { readonly link?: boolean; readonly monitor?: boolean };
 
 /** `what` is a function, or a module, a name and arguments. The second result names the process in views. */

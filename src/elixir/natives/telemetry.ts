@@ -1,6 +1,6 @@
 /** Makes `:telemetry` events visible: each is a domain event, and the node keeps a count and the last measurements of each name. */
 
-import type { Term } from "../../engine/kernel/index.ts";
+import { emit, type Term } from "../../engine/kernel/index.ts";
 import { MACHINE } from "../runtime/machine.ts";
 import { type ElixirMap, isAtom, isNumber } from "../terms/kinds.ts";
 import { itemsOf } from "../terms/lists.ts";
@@ -10,6 +10,12 @@ import type { NativeModule } from "./native-module.ts";
 
 /** Its data is `{event, measurements, metadata}`, with the parts of the event's name joined by dots. */
 export const TELEMETRY_EVENT = "elixir.telemetry";
+
+declare module "../../engine/kernel/events.ts" {
+  interface DeclaredEvents {
+    [TELEMETRY_EVENT]: { readonly event: Term; readonly measurements: Term; readonly metadata: Term };
+  }
+}
 
 /** Its only row lists a `TelemetryRow` for each of the first names. */
 export const TELEMETRY_TABLE = "$telemetry";
@@ -31,7 +37,7 @@ function record(name: Term, measurements: Term, metadata: Term): Term {
   const ctx = MACHINE.context;
   if (ctx === undefined) return "ok";
   const event = (itemsOf(name) ?? []).filter(isAtom).join(".");
-  ctx.emit(TELEMETRY_EVENT, { event, measurements, metadata });
+  emit(ctx, TELEMETRY_EVENT, { event, measurements, metadata });
   ctx.tableNew(TELEMETRY_TABLE, { access: "public", outlivesOwner: true });
   const rows = (ctx.tableGet(TELEMETRY_TABLE, 0) ?? []) as readonly TelemetryRow[];
   const index = rows.findIndex(([known]) => known === event);

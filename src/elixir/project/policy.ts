@@ -25,6 +25,9 @@ import { listOf } from "../terms/lists.ts";
 import { fromPlain } from "../terms/plain-data.ts";
 import type { CompiledProject } from "./compile-project.ts";
 
+/** Carries a result out of the scratch node; it reaches no run. */
+const RETURNED = "returned";
+
 /** Of one process between two waits; library/projects/policy.ex names the number. */
 const CALLS_MAX = 5_000_000;
 /** Stops a loop that sleeps or sends. */
@@ -99,7 +102,7 @@ function placeOf(
 }
 
 function* main(ctx: Context, module: string, name: string, ...args: Term[]): Blocking<void> {
-  ctx.emit("returned", yield* callElixir(ctx, externalFun(module, name, args.length), args));
+  ctx.emit(RETURNED, yield* callElixir(ctx, externalFun(module, name, args.length), args));
 }
 
 function run(
@@ -117,7 +120,7 @@ function run(
   });
   let [returned, bytes]: [Term, string] = [undefined, ""];
   node.onEmit = (event, data) => {
-    if (event === "returned") returned = data;
+    if (event === RETURNED) returned = data;
     if (event === OUTPUT_EVENT) bytes += (data as readonly [string, Binary])[1].bytes;
   };
   withinTurn(() => {

@@ -13,6 +13,12 @@ export type Output = readonly [device: "stdio" | "stderr", text: Binary];
 /** Its data is an `Output`. */
 export const OUTPUT_EVENT = "elixir.output";
 
+declare module "../../engine/kernel/events.ts" {
+  interface DeclaredEvents {
+    [OUTPUT_EVENT]: Output;
+  }
+}
+
 export const outputTextOf = (data: Term): string => textOf((data as Tuple)[1] as Binary);
 
 /** What the body of a module has printed. */

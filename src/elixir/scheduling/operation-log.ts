@@ -1,6 +1,6 @@
 /** Describes shared operations in the words of the user's code, as domain events. */
 
-import type { Context, Term } from "../../engine/kernel/index.ts";
+import { type Context, emit, type Term } from "../../engine/kernel/index.ts";
 import { atCompileTime, elixirText } from "../runtime/execution.ts";
 import type { SourceFile } from "../syntax/read-source.ts";
 import { isPid, moduleText, type Tuple } from "../terms/kinds.ts";
@@ -8,6 +8,12 @@ import { itemsOf, keywordValue, listOf } from "../terms/lists.ts";
 import type { Schedule } from "./policies.ts";
 
 export const OPERATION_EVENT = "elixir.operation";
+
+declare module "../../engine/kernel/events.ts" {
+  interface DeclaredEvents {
+    [OPERATION_EVENT]: LoggedOperation;
+  }
+}
 
 export type LoggedOperation = {
   readonly process: string;
@@ -103,6 +109,6 @@ export function createOperationLog(sources: readonly SourceFile[]): OperationLog
       operation: textOf(ctx, name, operation),
       place: place?.join(":") ?? "",
     };
-    ctx.emit(OPERATION_EVENT, logged);
+    emit(ctx, OPERATION_EVENT, logged);
   };
 }

@@ -36,6 +36,7 @@ export { DAMAGED, isDamaged } from "./damaged.ts";
 export { mixTerm, ORDER_FIELD } from "./digest.ts";
 export type { DiskMode, StorageFate } from "./disk.ts";
 export { getDoubleWritten, putDoubleWritten } from "./double-written-record.ts";
+export { type DeclaredEvents, type Emit, type EventName, type EventsOf, emit } from "./events.ts";
 export type { FaultPoint } from "./fault-points.ts";
 export { FAULT_POINTS } from "./fault-points.ts";
 export {

@@ -5,6 +5,8 @@
  * user's attention.
  */
 
+import type { EventsOf, Pid } from "../kernel/index.ts";
+
 export interface DomainEvent {
   readonly description: string;
   readonly importance: 1 | 2 | 3;
@@ -68,3 +70,7 @@ export const OTP_EVENTS = {
     metadata: ["name", "pid", "reason"],
   },
 } as const satisfies Readonly<Record<string, DomainEvent>>;
+
+declare module "../kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof OTP_EVENTS, { supervisor: Pid; pid: Pid | undefined }> {}
+}

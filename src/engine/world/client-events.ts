@@ -1,5 +1,7 @@
 /** The domain events by which a scenario's clients record a history for the linearizability checker. */
 
+import type { EventsOf } from "../kernel/index.ts";
+
 /** A JSON value. Every such value is also a term. */
 export type Json = string | number | boolean | null | readonly Json[] | { readonly [key: string]: Json };
 
@@ -44,3 +46,7 @@ export const CLIENT_EVENTS = {
     metadata: ["client", "outcome", "result"],
   },
 } as const;
+
+declare module "../kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof CLIENT_EVENTS, Invoked & Returned> {}
+}

@@ -29,6 +29,12 @@ export const EVALUATOR_LABEL = "iex";
 /** The domain event of everything in a transcript but output. Its data is a `ConsoleFact`. */
 export const CONSOLE_EVENT = "console";
 
+declare module "../kernel/events.ts" {
+  interface DeclaredEvents {
+    [CONSOLE_EVENT]: ConsoleFact;
+  }
+}
+
 export type ConsoleFact = {
   /** A `result` or an `error` ends the entry with its number. A result has no text if it is not to be shown. */
   readonly kind: "entry" | "result" | "error" | "notice" | "stdio" | "stderr";

@@ -5,14 +5,51 @@
  * Invariant: full chunks are immutable, so captures share them with the live log.
  */
 
-import type { Term } from "../kernel/index.ts";
+import type { DeclaredEvents, EventName, Term } from "../kernel/index.ts";
 
-export interface DomainEvent {
+/** An event of any name, for code that treats users' events and built-in ones alike. */
+export interface AnyEvent<Name = string, Data = Term> {
   readonly atUs: number;
   readonly node: number;
   readonly seq: number;
-  readonly name: string;
-  readonly data: Term;
+  readonly name: Name;
+  readonly data: Data;
+}
+
+/**
+ * A declared event: comparing its `name` narrows its `data`. A log also holds users' events, which this type leaves out, so
+ * test for the names that you want and never conclude a name by excluding the others.
+ */
+export type DomainEvent<Name extends EventName = EventName> = {
+  [One in Name]: AnyEvent<One, DeclaredEvents[One]>;
+}[Name];
+
+/** The declared events that have this field. */
+export type EventWith<Field extends string> = Extract<DomainEvent, { readonly data: Record<Field, Term> }>;
+
+/** The fields that all of these events have. */
+export type FieldOf<Event extends AnyEvent> = string extends Event["name"]
+  ? string
+  : keyof Event["data"] & string;
+
+/** Values to look for in events of these names. */
+export type FieldValues<Name extends EventName> = {
+  readonly [Field in FieldOf<DomainEvent<Name>> | "node"]?: string | number;
+};
+
+/** A table with entries for some of the declared events. */
+export type ByEvent<Value> = { readonly [Name in EventName]?: Value };
+
+/** A predicate for `filter` and `find` that narrows to the events of these names. */
+export function isNamed<Name extends EventName>(...names: readonly Name[]) {
+  return (event: AnyEvent): event is DomainEvent<Name> => names.includes(event.name as Name);
+}
+
+export function eventsNamed<Name extends EventName>(
+  events: readonly AnyEvent[],
+  name: Name,
+): DomainEvent<Name>[] {
+  return events.filter(isNamed(name));
 }
 
 export interface DomainLogCapture {

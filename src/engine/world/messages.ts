@@ -7,8 +7,8 @@
  * ```
  */
 
-import { formatTerm, type Term } from "../kernel/index.ts";
-import type { DomainEvent } from "./domain-log.ts";
+import { type DeclaredEvents, type EventName, formatTerm, type Term } from "../kernel/index.ts";
+import type { ByEvent, DomainEvent, FieldValues } from "./domain-log.ts";
 import type { InputRecord } from "./input.ts";
 import type { World } from "./world.ts";
 
@@ -34,23 +34,26 @@ export interface Sentences {
   readonly novice?: Template;
 }
 
-export interface EventMessage extends Sentences {
+/** The type of a method, so that the message of one event fits into a table of all messages. */
+type Reader<Event, Value> = { read(event: Event): Value }["read"];
+
+export interface EventMessage<Event = DomainEvent> extends Sentences {
   /** Without it, the event appears in the event log but not in the narration. */
-  readonly importance?: Importance | ((event: DomainEvent) => Importance | undefined);
+  readonly importance?: Importance | Reader<Event, Importance | undefined>;
   /** The fields of its templates, where the event's data does not have them as they are to be shown. */
-  readonly fields?: (event: DomainEvent) => Readonly<Record<string, Term>>;
+  readonly fields?: Reader<Event, Readonly<Record<string, Term>>>;
   /** What Why? names as the cause of an event that a timer raises, where the trace ends. Undefined leaves it to the trace. */
-  readonly cause?: (event: DomainEvent, past: CauseSearch) => DomainEvent | number | undefined;
+  cause?(event: Event, past: CauseSearch): DomainEvent | number | undefined;
 }
 
 /** Searches what came before an event. A number is that of an input. */
 export interface CauseSearch {
   readonly world: World;
   /** The newest event with one of these names and these field values. */
-  event(
-    names: readonly string[],
-    fields?: Readonly<Record<string, string | number>>,
-  ): DomainEvent | undefined;
+  event<Name extends EventName>(
+    names: readonly Name[],
+    fields?: FieldValues<NoInfer<Name>>,
+  ): DomainEvent<Name> | undefined;
   /** The newest input of this kind. */
   input(kind: string): number | undefined;
   /** The newest fault in force that keeps the event's node from hearing one of these nodes, or its process of this name. */
@@ -63,12 +66,17 @@ export interface CauseSearch {
 export type EventMessages = Readonly<Record<string, string | EventMessage>>;
 
 /** For `satisfies`: a message for every event of a catalogue, so that a missing one does not compile. */
-export type MessagesFor<Catalogue> = { readonly [Name in keyof Catalogue]: string | EventMessage };
+export type MessagesFor<Catalogue> = {
+  readonly [Name in keyof Catalogue]: string | EventMessage<DomainEvent<Name & EventName>>;
+};
+
+/** Messages for some events of any catalogues. */
+export type DeclaredMessages = Partial<MessagesFor<DeclaredEvents>>;
 
 /** Whatever a translation leaves out is shown in English. */
 export interface Translation {
   /** By event name. */
-  readonly events?: Readonly<Record<string, string | Sentences>>;
+  readonly events?: ByEvent<string | Sentences>;
   /** The `summary` of scenarios, by their id. */
   readonly headlines?: Readonly<Record<string, string>>;
 }

@@ -44,6 +44,22 @@ export interface ParameterSpec {
   readonly describesFile?: boolean;
 }
 
+/**
+ * The parameters that a list of specs declares, so that reading another name does not compile. `Parameters` is assignable to it,
+ * because `resolveParameters` has checked the values. Each is optional: boot arguments and links leave defaults out.
+ */
+export type ParametersOf<Specs extends readonly ParameterSpec[]> = {
+  readonly [Spec in Specs[number] as string extends Spec["name"] ? never : Spec["name"]]?: ValueOf<Spec>;
+};
+
+type ValueOf<Spec extends ParameterSpec> = Spec extends { readonly choices: readonly (infer Choice)[] }
+  ? Choice
+  : Spec["initial"] extends number
+    ? number
+    : Spec["initial"] extends string
+      ? string
+      : boolean;
+
 export function belongsToFile({ file, describesFile }: ParameterSpec): boolean {
   return file !== undefined || describesFile === true;
 }
@@ -101,7 +117,8 @@ export type Resources = Readonly<Record<string, Uint8Array>>;
 export type SummaryInput = Pick<World, "parameters" | "resources"> &
   Partial<Pick<World, "network" | "measured" | "nowUs">>;
 
-export interface Scenario extends ScenarioSummary {
+/** `P` is the `ParametersOf` its own list of parameters. */
+export interface Scenario<P = Parameters> extends ScenarioSummary {
   readonly nodes: number;
   readonly link: LinkModel;
   readonly linkBetween?: LinkBetween;
@@ -113,7 +130,7 @@ export interface Scenario extends ScenarioSummary {
   readonly syncUs?: number;
   readonly parameters: readonly ParameterSpec[];
   /** Cheaper settings for campaigns, where faults matter and the quality of results does not. */
-  readonly campaignParameters?: Parameters;
+  readonly campaignParameters?: P;
   readonly resources: readonly string[];
   readonly charts?: readonly ScenarioChart[];
   /** Sentences for its own events, and translations. */
@@ -126,9 +143,9 @@ export interface Scenario extends ScenarioSummary {
    * known 100 ms ahead. Must not touch the nodes.
    */
   readonly nextHoldUs?: (nodes: readonly Node[], nowUs: number) => number;
-  readonly code: (parameters: Parameters, resources: Resources) => readonly Module[];
+  readonly code: (parameters: P, resources: Resources) => readonly Module[];
   /** What a node starts as its first process. The run's seed is for data that several nodes must agree on without messages. */
-  readonly boot: (node: number, parameters: Parameters, seed?: number) => Mfa;
+  readonly boot: (node: number, parameters: P, seed?: number) => Mfa;
   /** The actions it supports beyond those on processes, nodes, links and disks. */
   readonly actions?: readonly ActionSpec[];
   readonly variables?: readonly ScenarioVariable[];

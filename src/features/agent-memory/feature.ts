@@ -2,8 +2,8 @@
 
 import { err, mistake, ok, type Result } from "../../engine/base/index.ts";
 import { fileNameOf } from "../../engine/world/attachments.ts";
-import type { Parameters, Resources } from "../../engine/world/scenario.ts";
-import type { PlatformFeature } from "../../platform/cluster/index.ts";
+import type { ParameterSpec, ParametersOf, Resources } from "../../engine/world/scenario.ts";
+import type { PlatformFeature, PlatformParameters } from "../../platform/cluster/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { CHECKERS } from "./checkers.ts";
 import { manifest } from "./manifest.ts";
@@ -13,19 +13,23 @@ import type { Entry } from "./model/vector-store.ts";
 import { summarizeMemory } from "./readings.ts";
 import { en } from "./text/en.ts";
 
-function importedEntries(parameters: Parameters, resources: Resources): Result<readonly Entry[]> {
-  const name = String(parameters["memory"] ?? "");
+function importedEntries(parameters: AgentMemoryParameters, resources: Resources): Result<readonly Entry[]> {
+  const name = String(parameters.memory ?? "");
   if (name === "") return ok([]);
   const entries = parseMemory(resources[name] ?? mistake(`the host did not load the file ${name}`));
   return entries.ok ? entries : err(`${fileNameOf(name)}: ${entries.error}`);
 }
 
-export const FEATURE: PlatformFeature = {
+const PARAMETERS = [
+  { name: "useMemory", title: "Agents use their memory", initial: true },
+  { name: "memory", title: "Imported memory", initial: "", file: { accept: ".json" } },
+] as const satisfies readonly ParameterSpec[];
+
+export type AgentMemoryParameters = PlatformParameters & ParametersOf<typeof PARAMETERS>;
+
+export const FEATURE: PlatformFeature<AgentMemoryParameters> = {
   ...manifest.platformFeature,
-  parameters: [
-    { name: "useMemory", title: "Agents use their memory", initial: true },
-    { name: "memory", title: "Imported memory", initial: "", file: { accept: ".json" } },
-  ],
+  parameters: PARAMETERS,
   campaignParameters: { taskEveryMs: 500, trialEveryTasks: 1 },
   check(parameters, resources) {
     const imported = importedEntries(parameters, resources);
@@ -34,7 +38,7 @@ export const FEATURE: PlatformFeature = {
   cluster({ parameters, resources }) {
     const imported = importedEntries(parameters, resources);
     const entries = imported.ok ? imported.value : mistake(imported.error);
-    return { role: parameters["useMemory"] === true ? memoryRole(entries) : forgetfulRole };
+    return { role: parameters.useMemory === true ? memoryRole(entries) : forgetfulRole };
   },
   checkers: CHECKERS,
   actions: ACTIONS,

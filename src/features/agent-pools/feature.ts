@@ -20,7 +20,7 @@ import { poolManagerModule } from "./model/pool-server.ts";
 import { mayStart } from "./model/restart-policy.ts";
 import { createWorkerRole } from "./model/worker-role.ts";
 import { COPY_ROW } from "./model/workload-state.ts";
-import { initialState, PARAMETERS } from "./parameters.ts";
+import { type AgentPoolsParameters, initialState, PARAMETERS } from "./parameters.ts";
 import { readTraffic, summarizeWorkload } from "./readings.ts";
 import { en } from "./text/en.ts";
 
@@ -35,7 +35,7 @@ const CHILDREN: readonly ChildSpec[] = [
   ...[ORCHESTRATOR, POOL_MANAGER, LOAD_BALANCER].map((name) => namedServer(name)),
 ];
 
-function cluster({ parameters, task, valuesOf }: ClusterSetup): ClusterExtension {
+function cluster({ parameters, task, valuesOf }: ClusterSetup<AgentPoolsParameters>): ClusterExtension {
   const state = initialState(parameters, valuesOf(RESERVED_AGENTS));
   const supervisor = defineSupervisor(SUPERVISOR, (ctx) => {
     // The supervisor owns the table, so that the agents keep their policies and quotas while the pool manager restarts.
@@ -48,7 +48,7 @@ function cluster({ parameters, task, valuesOf }: ClusterSetup): ClusterExtension
       supervisor,
       orchestratorModule,
       poolManagerModule,
-      createLoadBalancer(Number(parameters["nodes"]), state),
+      createLoadBalancer(Number(parameters.nodes), state),
     ],
     children: () => [namedSupervisor(SUPERVISOR)],
     services: [
@@ -61,7 +61,7 @@ function cluster({ parameters, task, valuesOf }: ClusterSetup): ClusterExtension
   };
 }
 
-export const FEATURE: PlatformFeature = {
+export const FEATURE: PlatformFeature<AgentPoolsParameters> = {
   ...manifest.platformFeature,
   parameters: PARAMETERS,
   // Two agents in each pool, so that pools can shrink, and now and then a crash or an exceeded quota.

@@ -1,17 +1,17 @@
 /** The parameters of `agent-pools`, and the state that they start the log with. */
 
-import type { ParameterSpec, Parameters } from "../../engine/world/scenario.ts";
-import { agentName } from "../../platform/cluster/index.ts";
+import type { ParameterSpec, ParametersOf } from "../../engine/world/scenario.ts";
+import { agentName, type PlatformParameters } from "../../platform/cluster/index.ts";
 import { byPool, typeOfAgent } from "./model/agent-types.ts";
 import { AUTO, RANGES, RESTART_POLICIES, STRATEGIES, TOPOLOGIES } from "./model/names.ts";
-import type { Settings, Variable, WorkloadState } from "./model/workload-state.ts";
+import type { Variable, WorkloadState } from "./model/workload-state.ts";
 
-function ranged(name: keyof typeof RANGES, title: string): ParameterSpec {
+function ranged<Name extends keyof typeof RANGES>(name: Name, title: string) {
   const [min, initial, max] = RANGES[name];
   return { name, title, initial, min, max };
 }
 
-const SETTINGS: readonly ParameterSpec[] = [
+const SETTINGS = [
   ranged("jobsPerSecond", "Mean jobs per second"),
   { name: "swingPercent", title: "Swing of the arrival rate (%)", initial: 75, min: 0, max: 100 },
   { name: "rebalancing", title: "Rebalance queued jobs", initial: true },
@@ -21,9 +21,9 @@ const SETTINGS: readonly ParameterSpec[] = [
   { name: "restartPolicy", title: "Restart policy", initial: "immediate", choices: RESTART_POLICIES },
   { name: "restartDelayMs", title: "Delay of a delayed restart (ms)", initial: 3_000, min: 0, max: 600_000 },
   { name: "crashPerMille", title: "Jobs that crash their agent (per mille)", initial: 0, min: 0, max: 1_000 },
-];
+] as const satisfies readonly ParameterSpec[];
 
-export const PARAMETERS: readonly ParameterSpec[] = [
+export const PARAMETERS = [
   { name: "strategy", title: "Load-balancing strategy", initial: AUTO, choices: [AUTO, ...STRATEGIES] },
   { name: "topology", title: "Topology", initial: AUTO, choices: [AUTO, ...TOPOLOGIES] },
   { ...ranged("poolSize", "Agents per pool (0: auto-scaling)"), initial: 0, min: 0, isWhole: true },
@@ -35,13 +35,15 @@ export const PARAMETERS: readonly ParameterSpec[] = [
     isWhole: true,
   },
   ...SETTINGS,
-];
+] as const satisfies readonly ParameterSpec[];
+
+export type AgentPoolsParameters = PlatformParameters & ParametersOf<typeof PARAMETERS>;
 
 function variable<V>(pinned: V | undefined, automatic: V): Variable<V> {
   return { value: pinned ?? automatic, version: 1, isPinned: pinned !== undefined, changedUs: 0 };
 }
 
-export function initialState(parameters: Parameters, reserved: readonly string[]): WorkloadState {
+export function initialState(parameters: AgentPoolsParameters, reserved: readonly string[]): WorkloadState {
   const { nodes, agentsPerNode, poolSize, firstPoolSize, strategy, topology } = parameters;
   const types = Array.from({ length: Number(nodes) * Number(agentsPerNode) }, (_, index) => index)
     .filter((index) => !reserved.includes(agentName(index)))
@@ -63,7 +65,9 @@ export function initialState(parameters: Parameters, reserved: readonly string[]
       ),
     },
     changes: [],
-    settings: Object.fromEntries(SETTINGS.map(({ name }) => [name, parameters[name]])) as Settings,
+    settings: Object.fromEntries(SETTINGS.map(({ name }) => [name, parameters[name]])) as Required<
+      ParametersOf<typeof SETTINGS>
+    >,
     agents: {},
     comparison: null,
     compared: [],

@@ -1,11 +1,12 @@
 /** AutoML as a feature of the platform: the agents search for a pipeline, and a test split that none of them has seen judges it. */
 
-import type { Parameters, Resources } from "../../engine/world/scenario.ts";
+import type { ParameterSpec, ParametersOf, Resources } from "../../engine/world/scenario.ts";
 import {
   type ClusterExtension,
   learningTaskOf,
   MODEL_SOURCES,
   type PlatformFeature,
+  type PlatformParameters,
   type PlatformSetup,
 } from "../../platform/cluster/index.ts";
 import { CONSENSUS } from "../../platform/foundation/consensus/index.ts";
@@ -30,7 +31,7 @@ import { readPipelineReport, readReportedPipeline, withReportedScore } from "./r
 import { en } from "./text/en.ts";
 import { bestPipelineSource } from "./trained-model.ts";
 
-function cluster({ parameters, task }: PlatformSetup): ClusterExtension {
+function cluster({ parameters, task }: PlatformSetup<AutomlParameters>): ClusterExtension {
   const { selection, rounds, phaseMs, searchStrategy, randomBaseline, holdTest, boostingFamily } = parameters;
   const hasBoosting = boostingFamily === true;
   const splits = { ...splitsIn(task), ...(hasBoosting && { [BOOSTING_ROWS]: boostingRowsOf(task.train) }) };
@@ -54,24 +55,28 @@ function cluster({ parameters, task }: PlatformSetup): ClusterExtension {
   };
 }
 
-function whyTooSmall(parameters: Parameters, resources: Resources): string | undefined {
-  if (!parameters["data"]) return undefined;
+function whyTooSmall(parameters: AutomlParameters, resources: Resources): string | undefined {
+  if (!parameters.data) return undefined;
   const { rows } = learningTaskOf(parameters, resources).heldOut;
   if (rows >= HELD_OUT_ROWS_MIN) return undefined;
   return `the table is too small for a test split: it leaves ${rows} validation rows, and AutoML needs ${HELD_OUT_ROWS_MIN} (about 16 rows in all)`;
 }
 
-export const FEATURE: PlatformFeature = {
+const PARAMETERS = [
+  { name: "selection", title: "Selection", initial: "vote", choices: SELECTIONS },
+  { name: "rounds", title: "Rounds", initial: 6, min: 1, max: ROUNDS_MAX, isWhole: true },
+  { name: "phaseMs", title: "Shortest phase (ms)", initial: 1_500, min: 100, max: 60_000 },
+  { name: "searchStrategy", title: "Search strategy", initial: "mixed", choices: STRATEGIES },
+  { name: "randomBaseline", title: "Also run random search, for comparison", initial: false },
+  { name: "holdTest", title: "Use the test rows only on request", initial: false },
+  { name: "boostingFamily", title: "Also try gradient boosting", initial: false },
+] as const satisfies readonly ParameterSpec[];
+
+export type AutomlParameters = PlatformParameters & ParametersOf<typeof PARAMETERS>;
+
+export const FEATURE: PlatformFeature<AutomlParameters> = {
   ...manifest.platformFeature,
-  parameters: [
-    { name: "selection", title: "Selection", initial: "vote", choices: SELECTIONS },
-    { name: "rounds", title: "Rounds", initial: 6, min: 1, max: ROUNDS_MAX, isWhole: true },
-    { name: "phaseMs", title: "Shortest phase (ms)", initial: 1_500, min: 100, max: 60_000 },
-    { name: "searchStrategy", title: "Search strategy", initial: "mixed", choices: STRATEGIES },
-    { name: "randomBaseline", title: "Also run random search, for comparison", initial: false },
-    { name: "holdTest", title: "Use the test rows only on request", initial: false },
-    { name: "boostingFamily", title: "Also try gradient boosting", initial: false },
-  ],
+  parameters: PARAMETERS,
   unhashedParameters: ["boostingFamily"],
   campaignParameters: { rounds: 3, phaseMs: 700 },
   check: whyTooSmall,

@@ -2,7 +2,7 @@
 
 import type { Node } from "../../engine/kernel/index.ts";
 import type { SummaryInput } from "../../engine/world/scenario.ts";
-import { readReport } from "../../platform/cluster/index.ts";
+import { type PlatformParameters, readReport } from "../../platform/cluster/index.ts";
 import type { Dataset, ReadTrainedModel } from "../../platform/mabeam/learning/index.ts";
 import type { ModelReport } from "../../platform/mabeam/scoring/index.ts";
 import { getSplit } from "./model/splits.ts";
@@ -14,7 +14,7 @@ const kept = new WeakMap<Dataset, { readonly key: string; readonly report: Model
 
 /** Undefined for the digits, and before the first pipeline. */
 export function readPipelineReport(nodes: readonly Node[], given: SummaryInput): ModelReport | undefined {
-  const search = given.parameters["data"] ? summarizeSearch(nodes) : null;
+  const search = (given.parameters as PlatformParameters).data ? summarizeSearch(nodes) : null;
   if (!search?.exported) return undefined;
   const { pipeline, split, trainingRows, availableRows } = search.exported;
   const [rows, key] = [getSplit(nodes[0] as Node, split), JSON.stringify([search.best, search.exported])];

@@ -6,6 +6,7 @@ import {
   type ClusterExtension,
   MODEL_SOURCES,
   type PlatformFeature,
+  type PlatformParameters,
   type PlatformSetup,
 } from "../../platform/cluster/index.ts";
 import { CONSENSUS } from "../../platform/foundation/consensus/index.ts";
@@ -16,7 +17,7 @@ import { manifest } from "./manifest.ts";
 import { COORDINATOR } from "./model/coordinator.ts";
 import { MACHINE } from "./model/machine.ts";
 import { BOOSTING } from "./model/names.ts";
-import { INITIAL, initialValues, PARAMETERS, typed } from "./model/parameters.ts";
+import { type BoostingParameters, INITIAL, initialValues, PARAMETERS, typed } from "./model/parameters.ts";
 import { ROLE } from "./model/role.ts";
 import { readTask } from "./model/task.ts";
 import { dataModule, TrainingData } from "./model/training-data.ts";
@@ -27,12 +28,12 @@ import { summarizeTraining } from "./readings.ts";
 import { en } from "./text/en.ts";
 import { boostedTreesSource, readFinalModel } from "./trained-model.ts";
 
-function dataFor({ parameters, resources }: PlatformSetup): TrainingData {
+function dataFor({ parameters, resources }: PlatformSetup<PlatformParameters>): TrainingData {
   const task = readTask(parameters, resources);
   return new TrainingData(task.ok ? task.value : mistake(task.error), typed(parameters));
 }
 
-function cluster(setup: PlatformSetup): ClusterExtension {
+function cluster(setup: PlatformSetup<PlatformParameters>): ClusterExtension {
   return {
     modules: [COORDINATOR, dataModule(dataFor(setup))],
     children: () => [namedServer(BOOSTING)],
@@ -42,7 +43,7 @@ function cluster(setup: PlatformSetup): ClusterExtension {
   };
 }
 
-export const FEATURE: PlatformFeature = {
+export const FEATURE: PlatformFeature<PlatformParameters & Partial<BoostingParameters>> = {
   ...manifest.platformFeature,
   parameters: PARAMETERS,
   // Many cheap rounds, so that faults meet a training that is under way.
@@ -58,7 +59,7 @@ export const FEATURE: PlatformFeature = {
   },
   defaults: { preprocessing: "extended" },
   check(parameters, resources) {
-    if (parameters["data"] && parameters["preprocessing"] !== "extended")
+    if (parameters.data && parameters.preprocessing !== "extended")
       return "gradient boosting needs preprocessing=extended, so that the platform has the same columns and leaves the test rows alone";
     const task = readTask(parameters, resources);
     return task.ok ? undefined : task.error;

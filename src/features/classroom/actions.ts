@@ -10,6 +10,7 @@ import {
   numberField,
 } from "../../engine/world/faults/action-spec.ts";
 import { runsServer, whyLostBy } from "../../engine/world/faults/request-action.ts";
+import type { PlatformParameters } from "../../platform/cluster/index.ts";
 import { findProposalNumbered } from "./model/find-proposal.ts";
 import { CLASSIFY, DIGIT_CLASSIFIER, STUDENTS_VOTE, studentsIn } from "./model/names.ts";
 
@@ -90,13 +91,13 @@ export const ACTIONS: readonly ActionSpec[] = [
         ? undefined
         : "a drawing is a text of 64 characters from 0 to 9 and a to g",
     whySkipped({ nodes, parameters }) {
-      if (parameters["data"]) return "the agents of this run learn a table, not digits";
+      if ((parameters as PlatformParameters).data) return "the agents of this run learn a table, not digits";
       return nodes.some(hasClassifier) ? undefined : "no node is running";
     },
     canTake: hasClassifier,
     apply(world, { student = null, pixels }, inputSeq) {
       const taker = world.taker(hasClassifier);
-      if (taker !== undefined && !world.parameters["data"])
+      if (taker !== undefined && !(world.parameters as PlatformParameters).data)
         sendFromOutside(taker, DIGIT_CLASSIFIER, [CLASSIFY, [student, pixels], inputSeq], inputSeq);
     },
     narration: { en: (_, who) => `${who} drew a digit` },

@@ -1,7 +1,7 @@
 /** What a live class needs of the platform: agents that wait for their students' votes, and classify drawings. */
 
 import { namedServer } from "../../engine/otp/index.ts";
-import type { PlatformFeature } from "../../platform/cluster/index.ts";
+import type { PlatformFeature, PlatformParameters } from "../../platform/cluster/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { studentsDecide } from "./checkers.ts";
 import { manifest } from "./manifest.ts";
@@ -12,7 +12,7 @@ import { nextHoldUs, summarizeClassroom } from "./readings.ts";
 import { en } from "./text/en.ts";
 import { outcome } from "./text/outcome.ts";
 
-export const FEATURE: PlatformFeature = {
+export const FEATURE: PlatformFeature<PlatformParameters> = {
   ...manifest.platformFeature,
   // Its role comes last, so that no other changes what the students decided.
   order: 100,

@@ -23,7 +23,7 @@ import {
   PRICING_CALCULATOR,
   REPUTATION,
 } from "./names.ts";
-import { PARAMETERS, roundUsOf, settingsOf } from "./parameters.ts";
+import { type ComputeMarketParameters, PARAMETERS, roundUsOf, settingsOf } from "./parameters.ts";
 import { summarizeEconomy, takeEconomySample } from "./readings/summary.ts";
 import { createEconomyMachine } from "./rules/machine.ts";
 import { en } from "./text/en.ts";
@@ -38,7 +38,7 @@ const economySupervisor = defineSupervisor(ECONOMY, () => {
   ];
 });
 
-function cluster({ parameters, task }: PlatformSetup): ClusterExtension {
+function cluster({ parameters, task }: PlatformSetup<ComputeMarketParameters>): ClusterExtension {
   const roundUs = roundUsOf(parameters);
   return {
     modules: [
@@ -56,14 +56,14 @@ function cluster({ parameters, task }: PlatformSetup): ClusterExtension {
     machines: [createEconomyMachine(settingsOf(parameters))],
     operations: [READ_MARKET, SCAN_REPUTATIONS],
     role: traderRole({
-      slotValue: parameters["slotValue"] as RoleSetup["slotValue"],
+      slotValue: parameters.slotValue as RoleSetup["slotValue"],
       sample: sampleOf(task.heldOut),
-      sharing: parameters["sharing"] as RoleSetup["sharing"],
+      sharing: parameters.sharing as RoleSetup["sharing"],
     }),
   };
 }
 
-export const FEATURE: PlatformFeature = {
+export const FEATURE: PlatformFeature<ComputeMarketParameters> = {
   ...manifest.platformFeature,
   parameters: PARAMETERS,
   unhashedParameters: ["slotValue"],

@@ -1,7 +1,7 @@
 /** The scenario's own parameters, and the economy's first settings from them. */
 
-import type { ParameterSpec, Parameters } from "../../engine/world/scenario.ts";
-import { agentName } from "../../platform/cluster/index.ts";
+import type { ParameterSpec, Parameters, ParametersOf } from "../../engine/world/scenario.ts";
+import { agentName, type PlatformParameters } from "../../platform/cluster/index.ts";
 import { SHARING, SLOT_VALUES } from "./model/role.ts";
 import { BID_PERCENT_MAX, CONDUCTS, MECHANISM_IDS, RULES } from "./names.ts";
 import { SLOTS_PER_BID } from "./rules/slot-auction.ts";
@@ -10,7 +10,7 @@ import type { Settings } from "./rules/state.ts";
 /** Agents need this long to measure and bid. */
 const ROUND_MS_MIN = 1_000;
 
-export const PARAMETERS: readonly ParameterSpec[] = [
+export const PARAMETERS = [
   {
     name: "auction",
     title: "Auction of training slots",
@@ -44,7 +44,9 @@ export const PARAMETERS: readonly ParameterSpec[] = [
   { name: "conduct", title: "Conduct of agent_02", initial: "overstate", choices: Object.keys(CONDUCTS) },
   { name: "incentives", title: "Incentive mechanisms", initial: "basic", choices: ["basic", "on", "off"] },
   { name: "slotValue", title: "Value of a slot", initial: "learning", choices: SLOT_VALUES },
-];
+] as const satisfies readonly ParameterSpec[];
+
+export type ComputeMarketParameters = PlatformParameters & ParametersOf<typeof PARAMETERS>;
 
 /** `basic` runs only the two that the auction and the marketplace always have. */
 function mechanismsOf(incentives: Parameters[string] | undefined): object {
@@ -62,7 +64,7 @@ export function settingsOf({
   bidPercent,
   conduct,
   incentives,
-}: Parameters): Settings {
+}: ComputeMarketParameters): Settings {
   const perAgent = { bidPercent: { [agentName(0)]: bidPercent }, conduct: { [agentName(1)]: conduct } };
   const mechanisms = mechanismsOf(incentives);
   return {
@@ -77,6 +79,6 @@ export function settingsOf({
   } as Settings;
 }
 
-export function roundUsOf({ taskEveryMs }: Parameters): number {
+export function roundUsOf({ taskEveryMs }: ComputeMarketParameters): number {
   return Math.round(1_000 * Math.max(ROUND_MS_MIN, SLOTS_PER_BID * Number(taskEveryMs)));
 }

@@ -10,6 +10,7 @@ import {
 import { nodeNamed } from "../../engine/world/faults/node-actions.ts";
 import { setCuts, waysOf } from "../../engine/world/faults/partition-actions.ts";
 import { whyLostBy } from "../../engine/world/faults/request-action.ts";
+import type { EdgeParameters } from "./feature.ts";
 import { SET_BATTERY } from "./model/names.ts";
 
 declare module "../../engine/world/faults/action.ts" {
@@ -101,7 +102,7 @@ export const ACTIONS: readonly ActionSpec[] = [
     reportsOutcome: true,
     whyLost: (world, { target }, inputSeq) => whyLostBy(world, target, [SET_BATTERY, inputSeq]),
     whySkipped: ({ nodes, parameters }, { target }) =>
-      nodes.slice(Number(parameters["cloudNodes"])).some(({ names }) => names.has(target))
+      nodes.slice(Number((parameters as EdgeParameters).cloudNodes)).some(({ names }) => names.has(target))
         ? undefined
         : `${target} is not running on a device`,
     apply({ nodes }, { target, percent }, inputSeq) {

@@ -1,11 +1,12 @@
 /** The platform's first nodes are the cloud, and the others are devices on slow, intermittent links. */
 
 import type { InputRecord } from "../../engine/world/input.ts";
-import type { ParameterSpec, Parameters } from "../../engine/world/scenario.ts";
+import type { ParameterSpec, ParametersOf } from "../../engine/world/scenario.ts";
 import {
   DEFAULT_NODES,
   MAX_VOTERS,
   type PlatformFeature,
+  type PlatformParameters,
   SUPERVISION_SETTINGS,
 } from "../../platform/cluster/index.ts";
 import { ACTIONS } from "./actions.ts";
@@ -18,11 +19,15 @@ import { edgeRole } from "./model/role.ts";
 import { readDevices, takeEdgeSample } from "./readings.ts";
 import { en } from "./text/en.ts";
 
-function whole(name: string, title: string, [min, initial, max]: readonly [number, number, number]) {
+function whole<Name extends string>(
+  name: Name,
+  title: string,
+  [min, initial, max]: readonly [number, number, number],
+) {
   return { name, title, initial, min, max, isWhole: true };
 }
 
-const PARAMETERS: readonly ParameterSpec[] = [
+const PARAMETERS = [
   whole("memoryKilobytes", "Memory (kB)", [1, 160, 1_000_000]),
   whole("bandwidthKbps", "Bandwidth (kbit/s)", [16, 1_000, 1_000_000]),
   whole("batteryMillijoules", "Battery (mJ)", [1, 600, 1_000_000]),
@@ -32,11 +37,13 @@ const PARAMETERS: readonly ParameterSpec[] = [
   whole("outages", "Outages of each device", [0, 1_000, 1_000]),
   whole("cloudNodes", "Nodes in the cloud; the others are devices", [1, 3, 5]),
   { name: "meteredVotes", title: "Sending a majority vote costs energy", initial: true },
-];
+] as const satisfies readonly ParameterSpec[];
+
+export type EdgeParameters = PlatformParameters & ParametersOf<typeof PARAMETERS>;
 
 /** The devices' first outages are spread over one period online. */
-function coverageOf(parameters: Parameters): readonly InputRecord[] {
-  const number = (name: string): number => Number(parameters[name]);
+function coverageOf(parameters: EdgeParameters): readonly InputRecord[] {
+  const number = (name: keyof EdgeParameters): number => Number(parameters[name]);
   const [count, onlineMs, offlineMs] = [
     number("outages"),
     number("onlineS") * 1_000,
@@ -58,7 +65,7 @@ function coverageOf(parameters: Parameters): readonly InputRecord[] {
 /** Thirty years. */
 const NEVER_US = 1e15;
 
-export const FEATURE: PlatformFeature = {
+export const FEATURE: PlatformFeature<EdgeParameters> = {
   ...manifest.platformFeature,
   // After the roles that may skip a trial, so that only one that runs is paid for.
   order: 1,
@@ -74,7 +81,7 @@ export const FEATURE: PlatformFeature = {
       : `nodes (${nodes}) must be more than cloudNodes (${cloudNodes}), or there is no device`,
   hooks: ({ parameters }) => [
     // Absent devices must not cost the quorum.
-    MAX_VOTERS.add(Number(parameters["cloudNodes"])),
+    MAX_VOTERS.add(Number(parameters.cloudNodes)),
     // An unreachable node keeps its agents, so that offline training is not lost.
     SUPERVISION_SETTINGS.add({ failoverUs: NEVER_US, graceUs: NEVER_US }),
     ...radioTransports(parameters),

@@ -1,10 +1,11 @@
 /** Federated learning as a feature of the platform: the agents train one global model by FedAvg, each on its own skewed shard. */
 
-import type { ParameterSpec } from "../../engine/world/scenario.ts";
+import type { ParameterSpec, ParametersOf } from "../../engine/world/scenario.ts";
 import {
   type ClusterExtension,
   MODEL_SOURCES,
   type PlatformFeature,
+  type PlatformParameters,
   type PlatformSetup,
 } from "../../platform/cluster/index.ts";
 import { CONSENSUS } from "../../platform/foundation/consensus/index.ts";
@@ -14,7 +15,7 @@ import { ACTIONS } from "./actions.ts";
 import { CHECKERS } from "./checkers.ts";
 import { manifest } from "./manifest.ts";
 import { clientRole, shardName } from "./model/client.ts";
-import type { FederatedParameters } from "./model/federation.ts";
+import type { RoundParameters } from "./model/federation.ts";
 import { AGENTS_MAX, AGGREGATORS, FEDERATION } from "./model/names.ts";
 import { dirichletShards } from "./model/partition.ts";
 import { federatedProtocol } from "./model/server.ts";
@@ -27,7 +28,7 @@ import { krumWarnings } from "./warnings.ts";
 const AGENT_COUNT = { min: 0, max: AGENTS_MAX, isWhole: true } as const;
 const DURATION_MS = { min: 100, max: 60_000, group: "Rounds" } as const;
 
-const PARAMETERS: readonly ParameterSpec[] = [
+const PARAMETERS = [
   { name: "aggregator", title: "Aggregation rule", initial: "mean", choices: AGGREGATORS },
   { name: "meanBaseline", title: "Also train by the plain mean, for comparison", initial: false },
   { name: "poisoned", title: "Poisoned agents", initial: 0, ...AGENT_COUNT },
@@ -59,10 +60,12 @@ const PARAMETERS: readonly ParameterSpec[] = [
   },
   { name: "roundMs", title: "Shortest round (ms)", initial: 500, ...DURATION_MS },
   { name: "roundDeadlineMs", title: "Deadline for updates (ms)", initial: 800, ...DURATION_MS },
-];
+] as const satisfies readonly ParameterSpec[];
 
-function cluster({ parameters: given, task }: PlatformSetup): ClusterExtension {
-  const parameters = given as unknown as FederatedParameters;
+export type FederatedParameters = PlatformParameters & ParametersOf<typeof PARAMETERS>;
+
+function cluster({ parameters: given, task }: PlatformSetup<FederatedParameters>): ClusterExtension {
+  const parameters = given as RoundParameters;
   const { nodes, agentsPerNode, alpha, partitionSeed } = parameters;
   const shards = dirichletShards(task.train, nodes * agentsPerNode, alpha, partitionSeed);
   const protocol = federatedProtocol(parameters, task.heldOut);
@@ -78,15 +81,15 @@ function cluster({ parameters: given, task }: PlatformSetup): ClusterExtension {
   };
 }
 
-export const FEATURE: PlatformFeature = {
+export const FEATURE: PlatformFeature<FederatedParameters> = {
   ...manifest.platformFeature,
   parameters: PARAMETERS,
   // The platform's rate is too low on purpose, for the search to find; trials on skewed shards do not raise it.
   defaults: { learningRate: 0.1 },
   campaignParameters: { localSteps: 2, roundMs: 300, roundDeadlineMs: 500 },
   check: (parameters) =>
-    whyTooMany("poisoned", Number(parameters["poisoned"]), parameters) ??
-    whyTooMany("stragglers", Number(parameters["stragglers"]), parameters),
+    whyTooMany("poisoned", Number(parameters.poisoned), parameters) ??
+    whyTooMany("stragglers", Number(parameters.stragglers), parameters),
   warnings: krumWarnings,
   hooks: ({ task }) => [MODEL_SOURCES.add(globalModelSource(task))],
   cluster,

@@ -1,8 +1,8 @@
 /** Says when Krum or Multi-Krum has too few clients for its guarantee. It reads the run, so it adds no event to it. */
 
 import type { Node } from "../../engine/kernel/index.ts";
-import type { Parameters } from "../../engine/world/scenario.ts";
 import { readTeam } from "../../platform/cluster/index.ts";
+import type { FederatedParameters } from "./feature.ts";
 import { krumTolerance, updatesNeeded } from "./model/aggregators.ts";
 import type { ShortRounds } from "./model/federation.ts";
 import type { Aggregator } from "./model/names.ts";
@@ -10,10 +10,10 @@ import { teamSizeOf } from "./model/team-size.ts";
 import { readFederation } from "./readings.ts";
 
 /** First about the rule and the team as they are now, then about the rounds so far. */
-export function krumWarnings(nodes: readonly Node[], parameters: Parameters): readonly string[] {
+export function krumWarnings(nodes: readonly Node[], parameters: FederatedParameters): readonly string[] {
   const { agreed } = readFederation(nodes);
-  const rule = agreed?.settings.aggregator ?? (parameters["aggregator"] as Aggregator);
-  const assumed = Number(parameters["assumedAttackers"]);
+  const rule = agreed?.settings.aggregator ?? (parameters.aggregator as Aggregator);
+  const assumed = Number(parameters.assumedAttackers);
   const members = readTeam(nodes).roster.filter(({ desired }) => desired !== "retired");
   const clients = agreed === undefined ? teamSizeOf(parameters) : members.length;
   const short = agreed?.value.shortRounds;

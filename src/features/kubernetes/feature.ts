@@ -12,7 +12,7 @@ import { controlPlaneModule } from "./model/control-plane.ts";
 import { kubeletModule, TASK_DONE } from "./model/kubelet.ts";
 import { CONTROL_PLANE, KUBELET, PODS_MAX } from "./model/names.ts";
 import { recordOutage } from "./model/outages.ts";
-import { PARAMETERS, scaledUs, settingsOf } from "./model/settings.ts";
+import { type KubernetesParameters, PARAMETERS, scaledUs, settingsOf } from "./model/settings.ts";
 import { measureQuorum, readQuorumTime } from "./quorum.ts";
 import { readCluster, sampleOf, summarizeCluster } from "./readings.ts";
 import { en } from "./text/en.ts";
@@ -30,7 +30,7 @@ const countsTasks: AgentRole = {
   },
 };
 
-export const FEATURE: PlatformFeature = {
+export const FEATURE: PlatformFeature<KubernetesParameters> = {
   ...manifest.platformFeature,
   parameters: PARAMETERS,
   narrow: { nodes: { title: "Pods at the start and at most", min: 3, max: PODS_MAX } },
@@ -57,7 +57,7 @@ export const FEATURE: PlatformFeature = {
     "start",
     [settingsOf(parameters), rootSupervisor],
   ],
-  script: ({ parameters }) => (parameters["maintenance"] === true ? scriptOf(MAINTENANCE, ACTIONS) : []),
+  script: ({ parameters }) => (parameters.maintenance === true ? scriptOf(MAINTENANCE, ACTIONS) : []),
   startUpUs: (parameters) => REPLACEMENT_US + scaledUs(settingsOf(parameters).startupSeconds),
   checkers: CHECKERS,
   whyExpected,

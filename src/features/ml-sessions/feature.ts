@@ -1,8 +1,13 @@
 /** The platform's agents also work together in sessions. */
 
 import { namedServer } from "../../engine/otp/index.ts";
-import type { ParameterSpec } from "../../engine/world/scenario.ts";
-import type { ClusterExtension, PlatformFeature, PlatformSetup } from "../../platform/cluster/index.ts";
+import type { ParameterSpec, ParametersOf } from "../../engine/world/scenario.ts";
+import type {
+  ClusterExtension,
+  PlatformFeature,
+  PlatformParameters,
+  PlatformSetup,
+} from "../../platform/cluster/index.ts";
 import { CONSENSUS } from "../../platform/foundation/consensus/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { CHECKERS } from "./checkers.ts";
@@ -17,7 +22,7 @@ import { en } from "./text/en.ts";
 
 const [min, initial, max] = DEADLINE_MS;
 
-const PARAMETERS: readonly ParameterSpec[] = [
+const PARAMETERS = [
   {
     name: "demoSessions",
     title: "Sessions that start by themselves",
@@ -35,28 +40,30 @@ const PARAMETERS: readonly ParameterSpec[] = [
     max: 60_000,
   },
   { name: "shareModels", title: "Agents average their models", initial: true },
-];
+] as const satisfies readonly ParameterSpec[];
 
-function cluster({ parameters, task }: PlatformSetup): ClusterExtension {
+export type MlSessionsParameters = PlatformParameters & ParametersOf<typeof PARAMETERS>;
+
+function cluster({ parameters, task }: PlatformSetup<MlSessionsParameters>): ClusterExtension {
   const data = sessionDataOf(task);
   const name = SESSION_MANAGER;
-  const deadlineMs = Number(parameters["sessionDeadlineMs"]);
+  const deadlineMs = Number(parameters.sessionDeadlineMs);
   const manager = createSessionManager({
     data,
     deadlineMs,
-    demonstrations: Number(parameters["demoSessions"]),
-    warmUpUs: 1_000 * Number(parameters["warmUpMs"]),
+    demonstrations: Number(parameters.demoSessions),
+    warmUpUs: 1_000 * Number(parameters.warmUpMs),
   });
   return {
     modules: [manager, { name: SESSION_DATA, callbacks: data }],
     children: () => [namedServer(name)],
     services: [{ name, dependsOn: [CONSENSUS] }],
     machines: [SESSIONS_MACHINE],
-    role: createParticipantRole(data, parameters["shareModels"] === true),
+    role: createParticipantRole(data, parameters.shareModels === true),
   };
 }
 
-export const FEATURE: PlatformFeature = {
+export const FEATURE: PlatformFeature<MlSessionsParameters> = {
   ...manifest.platformFeature,
   parameters: PARAMETERS,
   campaignParameters: { nodes: 3, demoSessions: 12, sessionDeadlineMs: 3_000 },

@@ -2,7 +2,7 @@
 
 import { mistake } from "../../engine/base/index.ts";
 import { defineSupervisor, namedServer } from "../../engine/otp/index.ts";
-import type { ParameterSpec } from "../../engine/world/scenario.ts";
+import type { ParameterSpec, ParametersOf } from "../../engine/world/scenario.ts";
 import {
   agentName,
   type ClusterExtension,
@@ -10,6 +10,7 @@ import {
   GEOGRAPHY,
   outsideClientsOn,
   type PlatformFeature,
+  type PlatformParameters,
   RESERVED_AGENTS,
 } from "../../platform/cluster/index.ts";
 import type { HookValue } from "../../platform/foundation/hooks/index.ts";
@@ -28,7 +29,7 @@ import { en } from "./text/en.ts";
 
 const CLIENT_SUPERVISOR = "client_sup";
 
-const PARAMETERS: readonly ParameterSpec[] = [
+const PARAMETERS = [
   {
     name: "placement",
     title: "Zones of n1, n2, … (a shorter list repeats)",
@@ -47,11 +48,16 @@ const PARAMETERS: readonly ParameterSpec[] = [
     min: 0,
     max: 3_600,
   },
-];
+] as const satisfies readonly ParameterSpec[];
+
+export type MultiRegionParameters = PlatformParameters & ParametersOf<typeof PARAMETERS>;
 
 /** The last agents of the roster; one always stays on. */
-function onDemandSettingsOf({ parameters, extraNode }: FeatureLayout): OnDemandSettings {
-  const number = (name: string): number => Number(parameters[name]);
+function onDemandSettingsOf({
+  parameters,
+  extraNode,
+}: FeatureLayout<MultiRegionParameters>): OnDemandSettings {
+  const number = (name: keyof MultiRegionParameters): number => Number(parameters[name]);
   const team = number("nodes") * number("agentsPerNode");
   const count = Math.min(team - 1, number("onDemandAgents"));
   return {
@@ -64,12 +70,12 @@ function onDemandSettingsOf({ parameters, extraNode }: FeatureLayout): OnDemandS
 }
 
 /** `check` has passed by then. */
-function checkedLayout({ parameters }: FeatureLayout): Layout {
+function checkedLayout({ parameters }: FeatureLayout<MultiRegionParameters>): Layout {
   const layout = readLayout(parameters);
   return layout.ok ? layout.value : mistake(layout.error);
 }
 
-function geographyOf(setup: FeatureLayout): HookValue {
+function geographyOf(setup: FeatureLayout<MultiRegionParameters>): HookValue {
   const layout = checkedLayout(setup);
   const roundTripUs = (from: number, to: number): number => roundTripUsOf(layout, from, to);
   const nodes = [...layout.sites.keys()];
@@ -77,7 +83,7 @@ function geographyOf(setup: FeatureLayout): HookValue {
   return GEOGRAPHY.add({ clientNode: setup.extraNode, roundTripUs, longestRoundTripUs });
 }
 
-function clusterOf(setup: FeatureLayout): ClusterExtension {
+function clusterOf(setup: FeatureLayout<MultiRegionParameters>): ClusterExtension {
   const onDemand = onDemandSettingsOf(setup);
   const clients = [WRITE_CLIENT, ...(onDemand.agents.length > 0 ? [DISPATCHER] : [])];
   return {
@@ -99,7 +105,7 @@ function clusterOf(setup: FeatureLayout): ClusterExtension {
   };
 }
 
-export const FEATURE: PlatformFeature = {
+export const FEATURE: PlatformFeature<MultiRegionParameters> = {
   ...manifest.platformFeature,
   // Its links are the base, on which other features set their limits.
   order: -1,

@@ -3,7 +3,7 @@
 import { err, ok, type Result } from "../../engine/base/index.ts";
 import { quoted } from "../../engine/world/faults/tokens.ts";
 import type { LinkBetween } from "../../engine/world/link-state.ts";
-import type { Parameters } from "../../engine/world/scenario.ts";
+import type { MultiRegionParameters } from "./feature.ts";
 import { readTables, rowsOf, SAME_ZONE_ROUND_TRIP_MS, type Tables, whyUnknownRegion } from "./tables.ts";
 
 const BYTES_PER_SECOND = 125_000_000;
@@ -32,8 +32,8 @@ function siteOf(zone: string, { prices }: Tables): Site | undefined {
 }
 
 /** Nodes are assigned to the zones of `placement` round-robin. */
-export function readLayout(parameters: Parameters): Result<Layout> {
-  const text = (name: string): string => String(parameters[name] ?? "");
+export function readLayout(parameters: MultiRegionParameters): Result<Layout> {
+  const text = (name: keyof MultiRegionParameters): string => String(parameters[name] ?? "");
   const tables = readTables(text("latency"), text("prices"));
   if (!tables.ok) return tables;
   const clientRegion = text("clientRegion").trim().toLowerCase();
@@ -42,7 +42,7 @@ export function readLayout(parameters: Parameters): Result<Layout> {
   if (text("placement").length > PLACEMENT_LENGTH_MAX)
     return err(`placement: the list is longer than ${PLACEMENT_LENGTH_MAX} characters`);
   const zones = rowsOf(text("placement")).flat();
-  const nodes = Number(parameters["nodes"]);
+  const nodes = Number(parameters.nodes);
   if (zones.length === 0 || zones.length > nodes)
     return err(
       `placement: name 1 to ${nodes} zones for the ${nodes} nodes, like ${clientRegion}_a; got ${zones.length}`,

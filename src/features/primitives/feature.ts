@@ -3,7 +3,6 @@
 import { mistake } from "../../engine/base/index.ts";
 import type { Term } from "../../engine/kernel/index.ts";
 import { namedServer } from "../../engine/otp/index.ts";
-import type { Parameters } from "../../engine/world/scenario.ts";
 import {
   type ClusterExtension,
   type LearningTask,
@@ -41,7 +40,7 @@ import { PARTY_ROLE } from "./model/role.ts";
 import { ROUNDS_MACHINE } from "./model/rounds-machine.ts";
 import { roundsModule } from "./model/rounds-server.ts";
 import { syncTasksModule } from "./model/tasks.ts";
-import { ARRIVALS, arrivalsUsOf, TASKS_PER_MINUTE } from "./parameters.ts";
+import { ARRIVALS, arrivalsUsOf, type PrimitivesParameters, TASKS_PER_MINUTE } from "./parameters.ts";
 import { readBudget, readMachines } from "./readings.ts";
 import { safeguardsIn, summarizePrimitives } from "./summary.ts";
 import { en } from "./text/en.ts";
@@ -50,9 +49,9 @@ const GOSSIP_US = 500_000;
 /** The first averages are close to the random initial model, and a server would take seconds to replace them. */
 const WARM_UP_ROUNDS = 3;
 
-function cluster({ parameters }: { readonly parameters: Parameters }): ClusterExtension {
-  const nodes = Number(parameters["nodes"]);
-  const perMinute = Number(parameters[TASKS_PER_MINUTE.name]) * nodes * Number(parameters["agentsPerNode"]);
+function cluster({ parameters }: { readonly parameters: PrimitivesParameters }): ClusterExtension {
+  const nodes = Number(parameters.nodes);
+  const perMinute = Number(parameters[TASKS_PER_MINUTE.name]) * nodes * Number(parameters.agentsPerNode);
   const arrivalsUs = arrivalsUsOf(parameters);
   const replicas = Array.from({ length: nodes }, (_, node) => node);
   return {
@@ -98,7 +97,7 @@ function publishedModelSource({ heldOut }: LearningTask): ModelSource<ModelStore
   };
 }
 
-export const FEATURE: PlatformFeature = {
+export const FEATURE: PlatformFeature<PrimitivesParameters> = {
   ...manifest.platformFeature,
   parameters: [TASKS_PER_MINUTE, ARRIVALS],
   check(parameters) {

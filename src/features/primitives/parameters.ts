@@ -2,7 +2,8 @@
 
 import { err, ok, type Result } from "../../engine/base/index.ts";
 import { quoted } from "../../engine/world/faults/tokens.ts";
-import type { ParameterSpec, Parameters } from "../../engine/world/scenario.ts";
+import type { ParameterSpec, Parameters, ParametersOf } from "../../engine/world/scenario.ts";
+import type { PlatformParameters } from "../../platform/cluster/index.ts";
 import { PARTIES_MAX } from "./model/protocol.ts";
 
 export const TASKS_PER_MINUTE = {
@@ -20,6 +21,9 @@ export const ARRIVALS = {
   title: "When each agent reaches the barrier (ms, like 50/75/180)",
   initial: "0",
 } as const satisfies ParameterSpec;
+
+export type PrimitivesParameters = PlatformParameters &
+  ParametersOf<[typeof TASKS_PER_MINUTE, typeof ARRIVALS]>;
 
 /** A later arrival would run into the next round. */
 const ARRIVAL_MAX_MS = 800;

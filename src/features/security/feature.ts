@@ -1,8 +1,12 @@
 /** The platform behind access control: signatures, roles and an audit log. */
 
 import { namedServer } from "../../engine/otp/index.ts";
-import type { Parameters } from "../../engine/world/scenario.ts";
-import { MACHINE_GUARDS, type PlatformFeature } from "../../platform/cluster/index.ts";
+import type { ParameterSpec, ParametersOf } from "../../engine/world/scenario.ts";
+import {
+  MACHINE_GUARDS,
+  type PlatformFeature,
+  type PlatformParameters,
+} from "../../platform/cluster/index.ts";
 import { COMMAND_RULES, CONSENSUS } from "../../platform/foundation/consensus/index.ts";
 import { VOTE_RULES } from "../../platform/mabeam/agents/index.ts";
 import { TICK_US } from "../../platform/mabeam/coordination/index.ts";
@@ -23,14 +27,20 @@ import { readSecurity, takeSecuritySample } from "./readings.ts";
 import { en } from "./text/en.ts";
 import { outcome } from "./text/outcome.ts";
 
-function votingOf({ deadlineMs, protocol }: Parameters): Voting {
+function votingOf({ deadlineMs, protocol }: SecurityParameters): Voting {
   const deadlineTicks = Math.ceil((Number(deadlineMs) * 1_000) / TICK_US);
   return protocol === "majority" ? { deadlineTicks } : { deadlineTicks, protocol: String(protocol) };
 }
 
-export const FEATURE: PlatformFeature = {
+const PARAMETERS = [
+  { name: "signatures", title: "Signatures", initial: "on", choices: ["on", "off"] },
+] as const satisfies readonly ParameterSpec[];
+
+export type SecurityParameters = PlatformParameters & ParametersOf<typeof PARAMETERS>;
+
+export const FEATURE: PlatformFeature<SecurityParameters> = {
   ...manifest.platformFeature,
-  parameters: [{ name: "signatures", title: "Signatures", initial: "on", choices: ["on", "off"] }],
+  parameters: PARAMETERS,
   hooks: ({ parameters }) => [
     VOTE_RULES.add(signVote),
     COMMAND_RULES.add(signCommand),
@@ -39,7 +49,7 @@ export const FEATURE: PlatformFeature = {
     BALLOT_RULES.add(FALSE_BALLOTS),
     ANSWER_RULES.add(SIGNED_UPDATES),
     ANSWER_RULES.add(FALSE_UPDATES),
-    MACHINE_GUARDS.add((inner) => guarded(inner, initialPolicy(parameters["signatures"] === "on"))),
+    MACHINE_GUARDS.add((inner) => guarded(inner, initialPolicy(parameters.signatures === "on"))),
   ],
   cluster: ({ parameters }) => ({
     modules: [consoleModule(votingOf(parameters))],

@@ -1,13 +1,14 @@
 /** Model serving as a feature of the platform: a registry of versions, and a gateway and replicas on every node. */
 
 import { defineSupervisor, namedServer, namedSupervisor } from "../../engine/otp/index.ts";
-import type { ParameterSpec } from "../../engine/world/scenario.ts";
+import type { ParameterSpec, ParametersOf } from "../../engine/world/scenario.ts";
 import {
   type ClusterExtension,
   type ClusterSetup,
   MODEL_SOURCES,
   outsideNode,
   type PlatformFeature,
+  type PlatformParameters,
   shapeFor,
 } from "../../platform/cluster/index.ts";
 import { CONSENSUS } from "../../platform/foundation/consensus/index.ts";
@@ -40,7 +41,7 @@ import { en } from "./text/en.ts";
 import { outcome } from "./text/outcome.ts";
 import { readStableModel } from "./trained-model.ts";
 
-const PARAMETERS: readonly ParameterSpec[] = [
+const PARAMETERS = [
   {
     name: "requestsPerSecond",
     title: "Requests per second",
@@ -74,7 +75,9 @@ const PARAMETERS: readonly ParameterSpec[] = [
     max: 10_000,
     isWhole: true,
   },
-];
+] as const satisfies readonly ParameterSpec[];
+
+export type ServingParameters = PlatformParameters & ParametersOf<typeof PARAMETERS>;
 
 const SUPERVISOR = "serving_sup";
 const CONNECTIONS = { size: 64, overflowMax: 0 };
@@ -92,8 +95,8 @@ const supervisor = defineSupervisor(SUPERVISOR, (ctx) => [
   ],
 ]);
 
-function cluster({ parameters, task, valuesOf }: ClusterSetup): ClusterExtension {
-  const given = (name: string): number => Number(parameters[name]);
+function cluster({ parameters, task, valuesOf }: ClusterSetup<ServingParameters>): ClusterExtension {
+  const given = (name: keyof ServingParameters): number => Number(parameters[name]);
   const shape = shapeFor(task.heldOut);
   const batching = { batchSizeMax: given("maxBatchSize"), batchWaitUs: 1_000 * given("batchWaitMs") };
   const sources = valuesOf(MODEL_SOURCES);
@@ -127,7 +130,7 @@ function cluster({ parameters, task, valuesOf }: ClusterSetup): ClusterExtension
         shape,
         canaryPercent: given("canaryPercent"),
         canaryRequests: given("canaryRequests"),
-        canaryTest: parameters["canaryTest"] as CanaryTest,
+        canaryTest: parameters.canaryTest as CanaryTest,
       }),
     ],
     // The agents' own networks are served only if no feature offers a model.
@@ -135,7 +138,7 @@ function cluster({ parameters, task, valuesOf }: ClusterSetup): ClusterExtension
   };
 }
 
-export const FEATURE: PlatformFeature = {
+export const FEATURE: PlatformFeature<ServingParameters> = {
   ...manifest.platformFeature,
   parameters: PARAMETERS,
   campaignParameters: {

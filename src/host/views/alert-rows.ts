@@ -2,7 +2,6 @@
 
 import { eventIdText } from "../../analysis/narration/why.ts";
 import type { Run } from "../../analysis/run/run.ts";
-import type { Term } from "../../engine/kernel/index.ts";
 import { labelOf } from "../../engine/world/messages.ts";
 import { type AlertsReading, readAlertServers } from "../../platform/foundation/alerts/index.ts";
 import type { AlertRow, AlertRuleRow, AlertsAssigns, PastAlertRow } from "../assigns/alerts.ts";
@@ -48,12 +47,14 @@ function ruleRow({ target, watches, book }: AlertsReading, rule: Rule): AlertRul
 
 function openRows(run: Run, { target, rules, book }: AlertsReading): readonly AlertRow[] {
   if (book.open.length === 0) return [];
-  const calls = run.domain.since(0).filter(({ name }) => name === "alerts.raised");
+  const calls = run.domain.since(0).filter((event) => event.name === "alerts.raised");
   return book.open.flatMap((alert) => {
     const rule = rules.find(({ id }) => id === alert.rule);
     if (rule === undefined) return [];
     const { subject, raisedUs, value, threshold } = alert;
-    const call = calls.find(({ atUs, data }) => atUs === raisedUs && isAbout(data, rule.id, subject));
+    const call = calls.find(
+      ({ atUs, data }) => atUs === raisedUs && data.rule === rule.id && data.subject === subject,
+    );
     return [
       {
         id: `${target} ${rule.id} ${subject} ${raisedUs}`,
@@ -71,11 +72,6 @@ function openRows(run: Run, { target, rules, book }: AlertsReading): readonly Al
       },
     ];
   });
-}
-
-function isAbout(data: Term, rule: string, subject: string): boolean {
-  const about = data as Readonly<Record<string, Term>>;
-  return about["rule"] === rule && about["subject"] === subject;
 }
 
 function latelyRows({ target, book }: AlertsReading): readonly PastAlertRow[] {

@@ -102,7 +102,9 @@ function takePicture(run: Run, params: ViewParams, memory: Memory): DensityAssig
 function layoutFor({ world }: Run, known: Layout | undefined): Layout {
   const used = Math.max(1, ...world.nodes.map((node) => node.slots.length));
   if (known !== undefined && used <= known.capacity) return known;
-  const announced = Number(world.parameters["processes"]);
+  // Any scenario may announce its size by a parameter of this name.
+  const { processes } = world.parameters;
+  const announced = Number(processes);
   const slots = known === undefined ? used : Math.ceil(used * 1.5);
   return layOut(
     world.nodes.map((node) => node.name),

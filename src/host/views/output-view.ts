@@ -9,8 +9,8 @@ const OUTPUT_EVENT = "elixir.output";
 const CHARACTERS_MAX = 20_000;
 
 /** Its data is a device and a binary, which has a character for each byte. */
-function textOf({ data }: DomainEvent): string {
-  const [, { bytes }] = data as readonly [string, { readonly bytes: string }];
+function textOf({ data }: DomainEvent<typeof OUTPUT_EVENT>): string {
+  const [, { bytes }] = data;
   return new TextDecoder().decode(
     Uint8Array.from(bytes.slice(-CHARACTERS_MAX), (byte) => byte.charCodeAt(0)),
   );
@@ -18,7 +18,7 @@ function textOf({ data }: DomainEvent): string {
 
 /** In a cluster each line begins with its node. */
 function outputOf({ domain, world: { nodes } }: Run): string {
-  const events = domain.withArchive().filter(({ name }) => name === OUTPUT_EVENT);
+  const events = domain.withArchive().filter((event) => event.name === OUTPUT_EVENT);
   const lines: { readonly node: number; text: string }[] = [];
   let characters = 0;
   for (const event of events.reverse()) {

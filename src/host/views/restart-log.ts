@@ -14,14 +14,13 @@ export interface ChildRef {
   readonly pid?: Pid | undefined;
 }
 
-interface EventData extends ChildRef {
-  readonly previous?: Pid;
-  readonly reason?: Term;
-  readonly restarts: number;
-  readonly restartsInWindow?: number;
-  readonly intensity?: number;
-  readonly period: number;
-}
+type ChildEvent = DomainEvent<
+  | "otp.child_started"
+  | "otp.child_start_failed"
+  | "otp.child_terminated"
+  | "otp.child_restarted"
+  | "otp.restart_intensity_reached"
+>;
 
 type Step = ChildRef & Omit<RestartStep, "row"> & { successor?: Pid | undefined };
 
@@ -79,29 +78,32 @@ export class RestartLog {
   }
 
   #take(run: Run, event: DomainEvent): void {
-    const data = event.data as unknown as EventData;
-    const ofSupervisor = (): Group | undefined => this.#find((step) => step.supervisor === data.supervisor);
+    const ofSupervisor = ({ data }: ChildEvent): Group | undefined =>
+      this.#find((step) => step.supervisor === data.supervisor);
     if (event.name === "otp.child_terminated") {
-      if (isOwnExit(run, event)) this.#exited(event, data);
-      else this.#add(this.#stopping(event, data), event, "stopped");
+      if (isOwnExit(run, event)) this.#exited(event);
+      else this.#add(this.#stopping(event), event, "stopped");
     } else if (event.name === "otp.child_restarted") {
-      const group = this.#find(({ pid }) => pid !== undefined && pid === data.previous) ?? ofSupervisor();
+      const group =
+        this.#find(({ pid }) => pid !== undefined && pid === event.data.previous) ?? ofSupervisor(event);
       // Its `otp.child_started` has come first.
-      if (group?.steps.at(-1)?.pid === data.pid) group?.steps.pop();
+      if (group?.steps.at(-1)?.pid === event.data.pid) group?.steps.pop();
       this.#add(group, event, "restarted");
     } else if (event.name === "otp.child_started") {
-      this.#replaced(event, data);
+      this.#replaced(event);
     } else if (event.name === "otp.child_start_failed") {
+      const { data } = event;
       const group = this.#find(({ supervisor, id }) => supervisor === data.supervisor && id === data.id);
       this.#add(group, event, "start_failed");
     } else if (event.name === "otp.restart_intensity_reached") {
-      const group = ofSupervisor();
+      const group = ofSupervisor(event);
       this.#add(group, event, "gave_up");
       if (this.#pinned !== undefined) this.#pinned = group ?? this.#pinned;
     }
   }
 
-  #exited(event: DomainEvent, { pid, reason }: EventData): void {
+  #exited(event: DomainEvent<"otp.child_terminated">): void {
+    const { pid, reason } = event.data;
     const escalated = this.#find(({ kind, supervisor }) => kind === "gave_up" && supervisor === pid);
     const isOrderly = reason === "normal" || (Array.isArray(reason) ? reason[0] : reason) === "shutdown";
     const cause = escalated ?? (isOrderly || reason === "killed" ? undefined : this.#justBefore(event));
@@ -116,7 +118,8 @@ export class RestartLog {
   }
 
   /** A temporary child, such as an agent, may be started again by whoever asked its supervisor for it. */
-  #replaced(event: DomainEvent, data: EventData): void {
+  #replaced(event: DomainEvent<"otp.child_started">): void {
+    const { data } = event;
     const isPredecessor = ({ kind, supervisor, id, successor }: Step): boolean =>
       kind === "exited" && supervisor === data.supervisor && id === data.id && successor === undefined;
     const group = this.#find(isPredecessor);
@@ -127,8 +130,8 @@ export class RestartLog {
   }
 
   /** The restart for which a supervisor stops a child. There is none if it was told to stop it. */
-  #stopping(event: DomainEvent, data: EventData): Group | undefined {
-    const isOfSupervisor = ({ supervisor }: Step): boolean => supervisor === data.supervisor;
+  #stopping(event: ChildEvent): Group | undefined {
+    const isOfSupervisor = ({ supervisor }: Step): boolean => supervisor === event.data.supervisor;
     const group = this.#find(isOfSupervisor);
     const isOpen =
       group !== undefined &&
@@ -145,20 +148,23 @@ export class RestartLog {
     return this.#groups.findLast(({ steps }) => steps.some(isWanted));
   }
 
-  #add(group: Group | undefined, event: DomainEvent, kind: Step["kind"]): void {
+  #add(group: Group | undefined, event: ChildEvent, kind: Step["kind"]): void {
     if (group === undefined || group.steps.length === STEPS_MAX) return;
-    const data = event.data as unknown as EventData;
-    const { supervisor, id, pid, reason, restarts, restartsInWindow = restarts } = data;
-    const isDecision = kind === "restarted" || kind === "gave_up";
+    const { name, data } = event;
+    const hasPid = name !== "otp.child_start_failed" && name !== "otp.restart_intensity_reached";
+    const hasEnded = name === "otp.child_terminated" || name === "otp.child_start_failed";
     group.steps.push({
-      ...{ kind, supervisor, id, pid },
-      reason: isDecision ? null : valueText(reason, 80, this.#messages),
-      budget:
-        isDecision && data.intensity !== undefined
-          ? { used: restartsInWindow, max: data.intensity, periodS: data.period }
-          : null,
+      ...{ kind, supervisor: data.supervisor, id: data.id, pid: hasPid ? data.pid : undefined },
+      reason: hasEnded ? valueText(data.reason, 80, this.#messages) : null,
+      budget: budgetOf(event),
     });
     group.endUs = event.atUs;
-    group.isNews ||= isDecision;
+    group.isNews ||= !hasEnded;
   }
+}
+
+function budgetOf({ name, data }: ChildEvent): Step["budget"] {
+  if (name !== "otp.child_restarted" && name !== "otp.restart_intensity_reached") return null;
+  const used = name === "otp.child_restarted" ? data.restartsInWindow : data.restarts;
+  return { used, max: data.intensity, periodS: data.period };
 }

@@ -5,11 +5,12 @@
  * trace tells a child's own exits from those that its supervisor caused.
  */
 
+import { field } from "../../analysis/narration/facts.ts";
 import { eventIdText, whyChain } from "../../analysis/narration/why.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import { EVENT_KIND, formatTerm, Pid, type Term, type TraceRecord } from "../../engine/kernel/index.ts";
 import { decideRestart } from "../../engine/otp/index.ts";
-import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import type { AnyEvent, DomainEvent, EventWith } from "../../engine/world/domain-log.ts";
 import type { TreeRow } from "../../engine/world/read-tree.ts";
 import type { Family } from "./family.ts";
 import { Lives } from "./supervision-lives.ts";
@@ -39,7 +40,6 @@ export interface Episode {
 }
 
 type RestartType = Parameters<typeof decideRestart>[0];
-type Data = { readonly [key: string]: Term };
 
 const EPISODES_MAX = 400;
 
@@ -61,9 +61,7 @@ export class SupervisionHistory {
   /** Reads the domain events since the last call. */
   read(run: Run): void {
     for (const event of run.domain.since(this.#read)) {
-      const data = event.data as Data;
-      if (event.name.startsWith("otp.") && data["supervisor"] instanceof Pid)
-        this.#take(run, event, { ...data, supervisor: data["supervisor"] });
+      if (isOfSupervisor(event)) this.#take(run, event);
     }
     this.#read = run.domain.count;
     this.lives.settle(run);
@@ -85,12 +83,16 @@ export class SupervisionHistory {
     if (parent !== undefined) this.#types.set(typeKey(parent.path, row.child.id), row.child.restart);
   }
 
-  #take(run: Run, event: DomainEvent, data: Data & { readonly supervisor: Pid }): void {
-    const { supervisor, id } = data;
-    const pid = data["pid"] instanceof Pid ? data["pid"] : undefined;
+  #take(run: Run, event: EventWith<"supervisor">): void {
+    const { name, data } = event;
+    const { supervisor } = data;
+    const id = name === "otp.supervisor_gave_up" ? undefined : data.id;
+    const hasPid =
+      name === "otp.child_started" || name === "otp.child_terminated" || name === "otp.child_restarted";
+    const pid = hasPid && data.pid instanceof Pid ? data.pid : undefined;
     const told = { id, pid, atUs: event.atUs, event: eventIdText(event.node, event.seq) };
     const episode = this.#current.get(supervisor.toString());
-    switch (event.name) {
+    switch (name) {
       case "otp.child_started":
         if (pid !== undefined) {
           const facts = { pid, supervisor, bornUs: told.atUs, bornEvent: told.event };
@@ -98,27 +100,27 @@ export class SupervisionHistory {
         }
         return;
       case "otp.child_terminated":
-        this.#terminated(run, { ...told, supervisor, reason: data["reason"] }, episode);
+        this.#terminated(run, { ...told, supervisor, reason: data.reason }, episode);
         return;
       case "otp.child_restarted":
-        if (pid !== undefined && data["previous"] instanceof Pid && this.isOfMany(supervisor))
-          this.lives.succeeded(data["previous"], pid);
+        if (pid !== undefined && data.previous instanceof Pid && this.isOfMany(supervisor))
+          this.lives.succeeded(data.previous, pid);
         if (episode !== undefined) {
           episode.started.push(told);
           episode.outcome = "restart";
-          episode.budget = budgetOf(data, "restartsInWindow");
+          episode.budget = budgetOf(data, data.restartsInWindow);
         }
         return;
       case "otp.child_start_failed":
         if (episode !== undefined) episode.failure = told;
         return;
       case "otp.restart_delayed":
-        if (episode !== undefined) episode.delayUs = data["delayUs"] as number;
+        if (episode !== undefined) episode.delayUs = data.delayUs;
         return;
       case "otp.restart_intensity_reached":
         if (episode === undefined) return;
         episode.outcome = "give_up";
-        episode.budget = budgetOf(data, "restarts");
+        episode.budget = budgetOf(data, data.restarts);
         return;
       case "otp.auto_shutdown":
         if (episode !== undefined) episode.outcome = "auto_shutdown";
@@ -136,7 +138,7 @@ export class SupervisionHistory {
     const { supervisor, pid, reason, atUs } = told;
     if (pid === undefined) return;
     const causes = causesOf(run, told.event);
-    const isOwn = isOwnEnd(causes.records, pid, supervisor, reason);
+    const isOwn = isOwnEnd(causes.records, pid as Pid, supervisor, reason);
     const isTaken = !isOwn && episode !== undefined && isGoingOn(episode);
     const ended = isOwn ? "itself" : isTaken && episode.outcome === "restart" ? "sibling" : "supervisor";
     this.lives.died(pid, { diedUs: atUs, reason, ended, endEvent: told.event });
@@ -179,15 +181,19 @@ function typeKey(supervisor: string, id: Term): string {
   return `${supervisor} ${formatTerm(id)}`;
 }
 
-function budgetOf(data: Data, used: string): NonNullable<Episode["budget"]> {
-  return { used: data[used] as number, max: data["intensity"] as number, periodS: data["period"] as number };
+function isOfSupervisor(event: AnyEvent): event is EventWith<"supervisor"> {
+  return event.name.startsWith("otp.") && field(event, "supervisor") instanceof Pid;
+}
+
+function budgetOf(data: EventWith<"intensity">["data"], used: number): NonNullable<Episode["budget"]> {
+  return { used, max: data.intensity, periodS: data.period };
 }
 
 /** Whether the child of an `otp.child_terminated` event exited without being stopped by its supervisor. */
-export function isOwnExit(run: Run, { node, seq, data }: DomainEvent): boolean {
-  const { pid, supervisor, reason } = data as Data;
+export function isOwnExit(run: Run, { node, seq, data }: DomainEvent<"otp.child_terminated">): boolean {
+  const { pid, supervisor, reason } = data;
   if (reason !== "shutdown" && reason !== "killed") return true;
-  return isOwnEnd(causesOf(run, eventIdText(node, seq)).records, pid as Pid, supervisor as Pid, reason);
+  return isOwnEnd(causesOf(run, eventIdText(node, seq)).records, pid as Pid, supervisor, reason);
 }
 
 function causesOf(run: Run, event: string) {

@@ -3,7 +3,7 @@
 import { textOf } from "../../analysis/narration/facts.ts";
 import { isNotable } from "../../analysis/narration/narrate.ts";
 import type { Run } from "../../analysis/run/run.ts";
-import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import type { AnyEvent, DomainEvent, EventWith } from "../../engine/world/domain-log.ts";
 
 /** The newest notable domain event that has this value in one of these fields. */
 export function newsAbout(
@@ -15,14 +15,17 @@ export function newsAbout(
     .withArchive()
     .findLast(
       (event) =>
-        fields.some((name) => textOf(event, name) === value) && isNotable(event, world.scenario.messages),
+        fields.some((name) => textOf<AnyEvent>(event, name) === value) &&
+        isNotable(event, world.scenario.messages),
     );
 }
 
 /** The newest change of its role or its membership. */
 export function newsOfNode({ domain, world }: Run, node: number): DomainEvent | undefined {
   const isAboutIt = (event: DomainEvent): boolean =>
-    /^(raft|election)\./.test(event.name) ? event.node === node : textOf(event, "member") === String(node);
+    /^(raft|election)\./.test(event.name)
+      ? event.node === node
+      : textOf(event as EventWith<"member">, "member") === String(node);
   return domain
     .withArchive()
     .findLast((event) => isAboutIt(event) && isNotable(event, world.scenario.messages));

@@ -125,7 +125,7 @@ export {
 } from "./setup/cluster.ts";
 export { CLUSTER_EVENTS } from "./setup/events.ts";
 export { MAX_VOTERS, RESERVED_AGENTS, SUPERVISION_SETTINGS } from "./setup/hooks.ts";
-export { DEFAULT_NODES, PARAMETERS } from "./setup/parameters.ts";
+export { DEFAULT_NODES, PARAMETERS, type PlatformParameters } from "./setup/parameters.ts";
 export {
   checkData,
   describeData,

@@ -11,14 +11,12 @@ import {
 import { formatElixir, formatTerm, isTagged, type Node, type Term } from "../../engine/kernel/index.ts";
 import { serverStateOf } from "../../engine/otp/index.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
-import type { Messages } from "../../engine/world/messages.ts";
+import type { DeclaredMessages, Messages } from "../../engine/world/messages.ts";
 import { readTree, type TreeRow } from "../../engine/world/read-tree.ts";
 import type { ScenarioChart } from "../../engine/world/scenario.ts";
 
 const LINES_MAX = 8;
 const STATE_LENGTH_MAX = 200;
-
-type Fields = Readonly<Record<string, Term>>;
 
 /** Without the logger's time, which every view of events has already. */
 const lineOf = ({ data }: DomainEvent): string =>
@@ -37,7 +35,7 @@ export function messagesOf(program: CompiledProject["program"]): Messages {
       "otp.child_start_failed": {
         operator: "On {node}, {id} could not be started: {reason}.",
         // Programs look a child up by trying to start it.
-        importance: ({ data }) => (isTagged((data as Fields)["reason"], "already_started") ? 1 : 2),
+        importance: ({ data }) => (isTagged(data.reason, "already_started") ? 1 : 2),
       },
       [OUTPUT_EVENT]: {
         operator: "{node}: {text}",
@@ -47,7 +45,7 @@ export function messagesOf(program: CompiledProject["program"]): Messages {
       [TELEMETRY_EVENT]: {
         operator: "{node}: telemetry event {event} with {measurements} and {metadata}",
         fields: ({ data }) => {
-          const { event, measurements, metadata } = data as Fields;
+          const { event, measurements, metadata } = data;
           return {
             event,
             measurements: formatValue(measurements, 120),
@@ -55,7 +53,7 @@ export function messagesOf(program: CompiledProject["program"]): Messages {
           };
         },
       },
-    },
+    } satisfies DeclaredMessages,
   };
 }
 

@@ -8,7 +8,6 @@ import {
   OPERATION_EVENT,
   TEST_EVENTS,
   TEST_NODE,
-  type TestNews,
   TestSuite,
 } from "../../elixir/index.ts";
 import type { ProjectFile } from "../../elixir/project/bundle.ts";
@@ -51,7 +50,8 @@ const TESTS_PASS: Checker = {
         for (const { name, data } of events) {
           const failure = failureIn(name, data);
           if (failure !== undefined || name === TEST_EVENTS.passed) compared();
-          if (failure !== undefined) return inOneLine((data as Partial<TestNews>).title, failure);
+          if (failure !== undefined)
+            return inOneLine(name === TEST_EVENTS.failed ? data.title : undefined, failure);
           if (name === TEST_EVENTS.finished) hasFinished.value = true;
         }
         const isStuck = node.up && !node.paused && node.nextTimeUs() === Number.POSITIVE_INFINITY;

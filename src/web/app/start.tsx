@@ -9,6 +9,7 @@ import { ensure } from "../../engine/base/index.ts";
 import { type Client, createClient } from "../../host/client.ts";
 import { startSimWorker } from "../../host/start-worker.ts";
 import { codeIn } from "../../host/user-code.ts";
+import type { PlatformParameters } from "../../platform/cluster/index.ts";
 import { prefetchPage } from "../pages/use-page.tsx";
 import { Shell } from "../shell/shell.tsx";
 import { createDrawClock } from "../state/draw-clock.ts";
@@ -100,7 +101,10 @@ function createRun(bar: AddressBar): { readonly client: Client; readonly session
         () => ({ ok: false, error: "The sandbox could not be loaded; reload the page." }),
       ),
     onOpen: ({ scenario, seed, parameters }) =>
-      runStore.setState({ code: codeIn(parameters), opened: { scenario, seed, with: parameters?.["with"] } }),
+      runStore.setState({
+        code: codeIn(parameters),
+        opened: { scenario, seed, with: parameters?.["with" satisfies keyof PlatformParameters] },
+      }),
     afterPaint: (callback) => afterPaintAndPause(() => whenDrawn(callback)),
     onFrame(frame) {
       applyFrame(runStore, frame);

@@ -8,6 +8,7 @@
  */
 import { useEffect, useMemo } from "react";
 import type { DivergenceFacts } from "../../host/compare-protocol.ts";
+import type { PlatformParameters } from "../../platform/cluster/index.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { specDifferences } from "../state/compare-messages.ts";
 import {
@@ -36,7 +37,7 @@ const close = () => compareStore.setState({ isOpen: false });
 export function ComparePanel() {
   const comparison = useComparison();
   const scenario = useRun((run) => run.scenario);
-  const features = useRun((run) => run.parameters["with"]);
+  const features = useRun((run) => run.parameters["with" satisfies keyof PlatformParameters]);
   const panel = usePanelFocus(close);
   useCloseWithPage();
   const system = scenario === null ? null : `${scenario} ${features}`;

@@ -5,6 +5,7 @@ import { defaultsOf } from "../../engine/world/edition.ts";
 import { describeAction } from "../../engine/world/input.ts";
 import type { RunSpec, Variations } from "../../host/compare-protocol.ts";
 import type { InputRecord } from "../../host/protocol.ts";
+import type { PlatformParameters } from "../../platform/cluster/index.ts";
 import { writeSeconds } from "./virtual-time.ts";
 
 export interface SpecDifference {
@@ -32,7 +33,11 @@ export function specDifferences(
     ...parameters,
   }));
   const names = new Set(Object.keys({ ...inA, ...inB }));
-  add("Features", String(a.parameters?.["with"] || "none"), String(b.parameters?.["with"] || "none"));
+  add(
+    "Features",
+    String(a.parameters?.["with" satisfies keyof PlatformParameters] || "none"),
+    String(b.parameters?.["with" satisfies keyof PlatformParameters] || "none"),
+  );
   names.delete("with");
   for (const name of [...names].sort())
     add(specs.get(name)?.title ?? name, String(inA?.[name] ?? "default"), String(inB?.[name] ?? "default"));

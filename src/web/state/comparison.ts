@@ -10,6 +10,7 @@
 import type { CompareClient } from "../../host/compare-client.ts";
 import type { Look, LookRequest, RunSpec } from "../../host/compare-protocol.ts";
 import type { Reply } from "../../host/protocol.ts";
+import type { PlatformParameters } from "../../platform/cluster/index.ts";
 import { type CompareStore, NO_COMPARISON, runWith, type Variation } from "./compare-store.ts";
 import type { RunState, RunStore } from "./run-store.ts";
 
@@ -152,7 +153,9 @@ function onRun(options: ComparisonOptions, memory: Memory, { state, before }: Ru
   const hasOtherFeatures = run.features !== before.assigns.run?.features && variation.kind !== "run";
   if (
     run.scenario !== a.scenario ||
-    (hasOtherFeatures && run.parameters["with"] !== (a.parameters?.["with"] ?? ""))
+    (hasOtherFeatures &&
+      run.parameters["with" satisfies keyof PlatformParameters] !==
+        (a.parameters?.["with" satisfies keyof PlatformParameters] ?? ""))
   ) {
     stop(options, memory);
     return;

@@ -13,6 +13,7 @@
 import { DEFAULT_SCENARIO, SUMMARIES } from "../../catalog/summaries.ts";
 import { defaultsOf } from "../../engine/world/edition.ts";
 import { programsIn } from "../../host/user-code.ts";
+import type { PlatformParameters } from "../../platform/cluster/index.ts";
 import { firstPageOf } from "../pages/index.ts";
 import { NOTHING_CARRIED } from "./carried.ts";
 import { WHOLE_PAGE } from "./display.ts";
@@ -141,7 +142,8 @@ const offerOf = ({ codeOffer, lineOffer }: UiState): object | null => codeOffer 
 /** Features count, because they change the defaults of other parameters. */
 function showsOpenedRun({ assigns: { run }, opened }: RunState): boolean {
   if (run === undefined || opened === undefined) return run !== undefined;
-  const hasFeatures = (run.parameters["with"] ?? "") === (opened.with ?? "");
+  const hasFeatures =
+    (run.parameters["with" satisfies keyof PlatformParameters] ?? "") === (opened.with ?? "");
   return run.scenario === opened.scenario && run.seed === opened.seed && hasFeatures;
 }
 

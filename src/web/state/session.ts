@@ -16,6 +16,7 @@ import type { InspectorAction } from "../../host/assigns/views.ts";
 import type { Client } from "../../host/client.ts";
 import type { Action, ExportFile, InputRecord, Reply, Transport } from "../../host/protocol.ts";
 import { codeIn, isLabRun } from "../../host/user-code.ts";
+import type { PlatformParameters } from "../../platform/cluster/index.ts";
 import { firstPageOf, type PageId, pagesOf } from "../pages/index.ts";
 import { afterSeek } from "./after-seek.ts";
 import { NOTHING_CARRIED } from "./carried.ts";
@@ -265,7 +266,7 @@ function standing(address: Address): Pick<UiState, "display" | "lesson" | "labs"
 /** The features of a user's code are not known before it has run, so its page stays. */
 function pageThatApplies({ scenario, parameters, lens }: Address): PageId {
   if (isLabRun(parameters)) return "lab";
-  const added = String(parameters?.["with"] ?? "").match(/[\w-]+/g);
+  const added = String(parameters?.["with" satisfies keyof PlatformParameters] ?? "").match(/[\w-]+/g);
   const pages = pagesOf({ scenario, features: added?.map((id) => ({ id })) });
   return pages.includes(lens) || codeIn(parameters) !== undefined ? lens : firstPageOf(scenario);
 }

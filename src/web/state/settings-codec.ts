@@ -1,6 +1,7 @@
 /** A run's parameters as the `set` field of a link. */
 
 import type { Parameters } from "../../host/protocol.ts";
+import type { PlatformParameters } from "../../platform/cluster/index.ts";
 import { normalizeFeatureList } from "./feature-list.ts";
 
 export function writeSetting([name, value]: readonly [string, number | string | boolean]): string {
@@ -14,8 +15,11 @@ export function readParameters(
   problems: string[],
 ): { readonly parameters?: Parameters } {
   const given = readSettings(fields.get("set"), problems);
-  if (!fields.has("with") && given.parameters?.["with"] === undefined) return given;
-  const lists = [given.parameters?.["with"], fields.get("with")].filter((list) => list !== undefined);
+  if (!fields.has("with") && given.parameters?.["with" satisfies keyof PlatformParameters] === undefined)
+    return given;
+  const lists = [given.parameters?.["with" satisfies keyof PlatformParameters], fields.get("with")].filter(
+    (list) => list !== undefined,
+  );
   return { parameters: { ...given.parameters, with: normalizeFeatureList(lists.join("+")) } };
 }
 

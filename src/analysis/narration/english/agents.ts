@@ -1,8 +1,8 @@
 /** English sentences for the events of agents and their shared variables. */
 
-import type { EventMessages } from "../../../engine/world/messages.ts";
+import type { DeclaredMessages } from "../../../engine/world/messages.ts";
 
-export const AGENTS_MESSAGES: EventMessages = {
+export const AGENTS_MESSAGES: DeclaredMessages = {
   "agent.started": {
     novice: "{agent} on {node} is ready to train.",
     operator: "{agent} on {node} started, incarnation {incarnation}[, after {restarts:restart|restarts}].",

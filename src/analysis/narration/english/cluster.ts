@@ -1,9 +1,9 @@
 /** English sentences for the events of the cluster services: failure detection, membership, election, placement, locks and barriers. */
 
-import type { EventMessages } from "../../../engine/world/messages.ts";
+import type { DeclaredMessages } from "../../../engine/world/messages.ts";
 import { numberOf } from "../facts.ts";
 
-export const CLUSTER_MESSAGES: EventMessages = {
+export const CLUSTER_MESSAGES: DeclaredMessages = {
   "detector.suspected": {
     novice: "{node} has heard nothing from {peer:node} for {silenceUs} and suspects that it has failed.",
     operator: "{node} suspects {peer:node}: no heartbeat for {silenceUs}, suspicion level {level}.",

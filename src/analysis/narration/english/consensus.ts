@@ -1,8 +1,8 @@
 /** English sentences for the events of Raft. */
 
-import type { EventMessages } from "../../../engine/world/messages.ts";
+import type { DeclaredMessages } from "../../../engine/world/messages.ts";
 
-export const CONSENSUS_MESSAGES: EventMessages = {
+export const CONSENSUS_MESSAGES: DeclaredMessages = {
   "raft.pre_vote_started": {
     novice: "{node} has not heard from a leader for a while and checks whether it could win an election.",
     operator: "{node} starts a pre-vote in term {term}: its election timeout expired.",

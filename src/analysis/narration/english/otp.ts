@@ -1,8 +1,8 @@
 /** English sentences for the events of OTP's supervisors and applications. */
 
-import type { EventMessages } from "../../../engine/world/messages.ts";
+import type { DeclaredMessages } from "../../../engine/world/messages.ts";
 
-export const OTP_MESSAGES: EventMessages = {
+export const OTP_MESSAGES: DeclaredMessages = {
   "otp.child_started": {
     novice: "On {node}, {supervisor} starts {id} and supervises it.",
     operator: "On {node}, supervisor {supervisor} started child {id}.",

@@ -1,8 +1,8 @@
 /** English sentences for the events of the services of one node: registry, event store, telemetry, circuit breakers and alerts. */
 
-import type { EventMessages } from "../../../engine/world/messages.ts";
+import type { DeclaredMessages } from "../../../engine/world/messages.ts";
 
-export const SERVICES_MESSAGES: EventMessages = {
+export const SERVICES_MESSAGES: DeclaredMessages = {
   "registry.registered": {
     novice: "On {node}, a process can now be found by the name {key}.",
     operator: "On {node}, {pid} is registered as {key} in {namespace}.",

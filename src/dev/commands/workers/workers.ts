@@ -243,7 +243,7 @@ function breakEvenText(shards: number, found: BreakEven): string {
   return `${steps.join("")}${shards} workers break even ${measured}; predicted at ${Math.ceil(expectedEvents)}, with ${eventUs.toFixed(1)} µs per event and ${exchangeUs.toFixed(0)} µs per exchange\n`;
 }
 
-function speedText({ nodes, parameters, shards }: SpeedPlan, figures: SpeedFigures): string {
+function speedText({ nodes, parameters: { processes }, shards }: SpeedPlan, figures: SpeedFigures): string {
   const { legs, wallRatio, wallRange, cpuRatio, disturbed, isCalm, hash, isEqual } = figures;
   const total = (pick: (leg: Leg) => number): number => legs.reduce((sum, leg) => sum + pick(leg), 0);
   const events = total(({ alone }) => alone.events);
@@ -252,7 +252,7 @@ function speedText({ nodes, parameters, shards }: SpeedPlan, figures: SpeedFigur
   const byCpu =
     cpuRatio === undefined ? "" : `, ${cpuRatio.toFixed(2)} by the CPU time of the busiest worker`;
   return [
-    `thousand-nodes, ${nodes} nodes × ${parameters["processes"]} processes on ${availableParallelism()} cores: ${events} events in ${rounds} windows, ${Math.round(events / rounds)} each`,
+    `thousand-nodes, ${nodes} nodes × ${processes} processes on ${availableParallelism()} cores: ${events} events in ${rounds} windows, ${Math.round(events / rounds)} each`,
     `  1 worker   ${timesText(legs.map(({ alone }) => alone))}`,
     `  ${shards} workers  ${timesText(legs.map(({ spread }) => spread))}; ${exchanged}`,
     `  ${wallRatio.toFixed(2)} times as fast by the wall clock (interquartile range ${wallRange.map((ratio) => ratio.toFixed(2)).join(" to ")})${byCpu}`,

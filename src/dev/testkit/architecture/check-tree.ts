@@ -6,6 +6,7 @@ import { type Architecture, isTest, layerOf, type Sources, type Violation } from
 import { checkPurity } from "./purity-rules.ts";
 import { checkShape } from "./shape-rules.ts";
 import { readSource, type SourceFile } from "./syntax.ts";
+import { checkTyping } from "./typing-rules.ts";
 
 /** All violations, ordered by path and line. With `outside`, the files elsewhere that import from the tree, also unused exports. */
 export function checkTree(architecture: Architecture, sources: Sources, outside?: Sources): Violation[] {
@@ -18,6 +19,7 @@ export function checkTree(architecture: Architecture, sources: Sources, outside?
       ...checkReexports(architecture, file),
       ...checkPurity(architecture, file),
       ...checkShape(file),
+      ...checkTyping(file, sources.get(file.path) ?? ""),
     ]),
     ...checkCycles(files),
     ...checkModuleCycles(architecture, files),

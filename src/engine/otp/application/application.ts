@@ -6,7 +6,15 @@
  * that is the job of the supervisors inside them.
  */
 
-import { type Blocking, type Context, error, isTagged, type Module, type Term } from "../../kernel/index.ts";
+import {
+  type Blocking,
+  type Context,
+  emit,
+  error,
+  isTagged,
+  type Module,
+  type Term,
+} from "../../kernel/index.ts";
 import { defineServer } from "../gen-server/gen-server.ts";
 import { asPair, call } from "../gen-server/server-call.ts";
 import type { ServerName } from "../gen-server/server-name.ts";
@@ -75,7 +83,7 @@ function handleInfo(ctx: Context, message: Term, apps: Applications): NoreplyRes
   const app = isTagged(message, "EXIT") ? findByPid(apps.started, message[1]) : undefined;
   if (app === undefined) return noreply(apps);
   const reason = (message as readonly Term[])[2];
-  ctx.emit("otp.application_stopped", { name: app.id, pid: app.pid, reason });
+  emit(ctx, "otp.application_stopped", { name: app.id, pid: app.pid, reason });
   const left = without(apps, app);
   const isFatal = app.restart === "permanent" || (app.restart === "transient" && reason !== "normal");
   return isFatal ? stop(["application_terminated", app.id, reason], left) : noreply(left);

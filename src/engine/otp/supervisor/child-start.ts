@@ -5,6 +5,7 @@ import {
   apply,
   type Blocking,
   type Context,
+  emit,
   error,
   exitReasonOf,
   findFunction,
@@ -53,9 +54,9 @@ function runStart(ctx: Context, mfa: Mfa): unknown {
 
 function announced(ctx: Context, child: Child, outcome: Started): Started {
   if (outcome[0] === "ok" && outcome[1] !== undefined) {
-    ctx.emit("otp.child_started", { supervisor: ctx.self, id: child.id, pid: outcome[1] });
+    emit(ctx, "otp.child_started", { supervisor: ctx.self, id: child.id, pid: outcome[1] });
   } else if (outcome[0] === "error") {
-    ctx.emit("otp.child_start_failed", { supervisor: ctx.self, id: child.id, reason: outcome[1] });
+    emit(ctx, "otp.child_start_failed", { supervisor: ctx.self, id: child.id, reason: outcome[1] });
   } else if (child.restart === "permanent") noteStopped(ctx, child.id);
   return outcome;
 }

@@ -9,6 +9,7 @@ import {
   andThen,
   type Blocking,
   type Context,
+  emit,
   isTagged,
   type Pid,
   receive,
@@ -58,7 +59,7 @@ export function* stopAll(ctx: Context, children: readonly Child[], left?: Child[
       down = yield* receive(isDown);
     }
     const reason = reasonOf(yield* takeExit(ctx, pid), down as readonly Term[]);
-    ctx.emit("otp.child_terminated", { supervisor: ctx.self, id, pid, reason });
+    emit(ctx, "otp.child_terminated", { supervisor: ctx.self, id, pid, reason });
     if (left !== undefined) left[i] = stopped(child, { reason, atUs: ctx.now() });
   }
 }

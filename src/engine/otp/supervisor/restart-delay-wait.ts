@@ -12,7 +12,7 @@
  * Without a restart delay, this file adds nothing to the supervisor's state.
  */
 
-import type { Context, Pid, Ref, Term } from "../../kernel/index.ts";
+import { type Context, emit, type Pid, type Ref, type Term } from "../../kernel/index.ts";
 import { sameTerm } from "../same-term.ts";
 import type { Child } from "./child-spec.ts";
 import { delayUsOf, nextBackOff, type RestartDelay } from "./restart-delay.ts";
@@ -67,7 +67,7 @@ export function putOff(
   const free = leaveWaits(ctx, state, members);
   const timer = ctx.startTimer(delayUs, ctx.self, [RESTART_DELAY]);
   const { id, lastExit, backOff: record } = child;
-  ctx.emit("otp.restart_delayed", {
+  emit(ctx, "otp.restart_delayed", {
     supervisor: ctx.self,
     id,
     previous: child.pid as Pid | undefined,

@@ -7,6 +7,7 @@
 import {
   type Blocking,
   type Context,
+  emit,
   isTagged,
   Pid,
   type Ref,
@@ -42,7 +43,7 @@ export function* restartDynamic(ctx: Context, state: SupervisorState, child: Chi
     return noreply({ ...state, dynamic, remains: { ...(state.remains ?? NOTHING_REMAINS), ignored } });
   }
   const next = { ...running(child, pid), restarts: child.restarts + 1 };
-  ctx.emit("otp.child_restarted", {
+  emit(ctx, "otp.child_restarted", {
     supervisor: ctx.self,
     id: child.id,
     pid,
@@ -83,7 +84,7 @@ export function* stopDynamic(ctx: Context, table: PidTable<Child>): Blocking<voi
     waiting.delete(news[1] as Ref);
     const { id, pid } = child;
     const reason = reasonOf(yield* takeExit(ctx, pid), news);
-    ctx.emit("otp.child_terminated", { supervisor: ctx.self, id, pid, reason });
+    emit(ctx, "otp.child_terminated", { supervisor: ctx.self, id, pid, reason });
   }
   for (const timer of timers.values()) ctx.cancelTimer(timer);
 }

@@ -6,7 +6,7 @@
  * For delayed restarts, see `restart-delay-wait.ts`.
  */
 
-import { type Blocking, type Context, isBlocking, type Pid, type Term } from "../../kernel/index.ts";
+import { type Blocking, type Context, emit, isBlocking, type Pid, type Term } from "../../kernel/index.ts";
 import { noreply, stop } from "../gen-server/server-results.ts";
 import { sameTerm } from "../same-term.ts";
 import type { Child } from "./child-spec.ts";
@@ -30,7 +30,7 @@ export function childEnded(
   reason: Term,
 ): Verdict | Blocking<Verdict> {
   const { id, pid } = child;
-  ctx.emit("otp.child_terminated", { supervisor: ctx.self, id, pid, reason });
+  emit(ctx, "otp.child_terminated", { supervisor: ctx.self, id, pid, reason });
   const gone = ended(child, reason, ctx.now());
   const isKept = child.restart === "temporary" && ctx.hasDefect("supervisor_restarts_temporary");
   if (isKept || decideRestart(child.restart, reason) === "restart") return restart(ctx, state, gone);
@@ -38,12 +38,12 @@ export function childEnded(
   if (!gone.significant) return noreply(next);
   const decision = decideAutoShutdown(state.flags.autoShutdown, gone, left(next));
   if (decision !== "shut_down") return noreply(next);
-  ctx.emit("otp.auto_shutdown", { supervisor: ctx.self, id });
+  emit(ctx, "otp.auto_shutdown", { supervisor: ctx.self, id });
   return giveUp(ctx, next);
 }
 
 function giveUp(ctx: Context, state: SupervisorState): Verdict {
-  ctx.emit("otp.supervisor_gave_up", { supervisor: ctx.self, module: state.module, reason: "shutdown" });
+  emit(ctx, "otp.supervisor_gave_up", { supervisor: ctx.self, module: state.module, reason: "shutdown" });
   return stop("shutdown", state);
 }
 
@@ -62,7 +62,7 @@ export function restart(ctx: Context, state: SupervisorState, child: Child): Ver
   const restarts = window.count;
   if (restarts > intensity && !ctx.hasDefect("supervisor_ignores_intensity")) {
     const data = { supervisor: ctx.self, id: child.id, restarts, intensity, period };
-    ctx.emit("otp.restart_intensity_reached", data);
+    emit(ctx, "otp.restart_intensity_reached", data);
     return giveUp(ctx, forget(counted, child));
   }
   const delay = restartDelayOf(state, child);
@@ -224,7 +224,7 @@ function tellRestarted(
   { id, pid, restarts }: Child,
   before: { readonly previous: Pid | undefined; readonly reason: Term },
 ): void {
-  ctx.emit("otp.child_restarted", {
+  emit(ctx, "otp.child_restarted", {
     supervisor: ctx.self,
     id,
     pid,

@@ -4,6 +4,7 @@
  */
 
 import type { Node } from "../../kernel/index.ts";
+import type { ByEvent } from "../domain-log.ts";
 import type { Scenario } from "../scenario.ts";
 import type { World } from "../world.ts";
 import type { Action, ActionKind, ActionOf } from "./action.ts";
@@ -85,9 +86,7 @@ export interface ActionSpec<A = Action> {
   /** The action that ends it; absent when it does not last. */
   readonly end?: (action: A) => Action;
   /** For a feature's fault: the events that may follow it, by name, as steps of the Overview's story line. It waits for the first. */
-  readonly steps?: Readonly<
-    Record<string, readonly [kind: "fault" | "detection" | "recovery", label: string]>
-  >;
+  readonly steps?: ByEvent<readonly [kind: "fault" | "detection" | "recovery", label: string]>;
 
   /** Checks the fields against each other, when the action is parsed. */
   readonly whyMalformed?: (action: A) => string | undefined;

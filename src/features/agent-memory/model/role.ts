@@ -3,7 +3,7 @@
  * They skip a trial whose near neighbours all failed, and pool their measurement with its near neighbours in a vote.
  */
 
-import { type Context, isTagged } from "../../../engine/kernel/index.ts";
+import { type Context, type EventsOf, emit, isTagged, type Term } from "../../../engine/kernel/index.ts";
 import type { AgentRole, AgentState } from "../../../platform/cluster/index.ts";
 import { optionsOf, optionsWith, saveAgent } from "../../../platform/mabeam/agents/index.ts";
 import { localView } from "../../../platform/mabeam/coordination/index.ts";
@@ -40,6 +40,10 @@ export const MEMORY_EVENTS = {
     metadata: ["agent", "decision"],
   },
 } as const;
+
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof MEMORY_EVENTS, { value: Term }> {}
+}
 
 /** One failure may be bad luck. */
 const FAILURES_TO_SKIP = 2;
@@ -79,7 +83,7 @@ const beforeTrial: NonNullable<AgentRole["beforeTrial"]> = (ctx, before, candida
   // The situation waits in the process state: a new version may be applied while the trial runs.
   if (!isSkipped) return { agent: MEMORY_STATE.withLive(agent, situation), candidate };
   const { variable, value } = candidate;
-  ctx.emit("memory.trial_skipped", { agent: agent.spec.id, variable, value, neighbours: evidence.length });
+  emit(ctx, "memory.trial_skipped", { agent: agent.spec.id, variable, value, neighbours: evidence.length });
   return { agent: saved(ctx, counted(agent, "trialsSkipped")), candidate: undefined };
 };
 
@@ -114,7 +118,7 @@ const beforeVote: NonNullable<AgentRole["beforeVote"]> = (
   const [agent] = remember(logged(before, retrieval), situation, measured);
   if (decision === without) return { agent: saved(ctx, agent), decision };
   const neighbours = evidence.length;
-  ctx.emit("memory.vote_changed", { agent: agent.spec.id, number: proposal.number, decision, neighbours });
+  emit(ctx, "memory.vote_changed", { agent: agent.spec.id, number: proposal.number, decision, neighbours });
   const reason = decision === "accept" ? "better, with memory" : "no gain, with memory";
   return { agent: saved(ctx, counted(agent, "votesChanged")), decision, reason };
 };

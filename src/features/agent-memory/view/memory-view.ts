@@ -7,6 +7,7 @@ import type { LiveView } from "../../../host/live-view.ts";
 import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
 import { featureSample, VALIDATION_SET } from "../../../platform/cluster/index.ts";
 import { getDataset } from "../../../platform/mabeam/agents/index.ts";
+import type { AgentMemoryParameters } from "../feature.ts";
 import { manifest } from "../manifest.ts";
 import type { Retrieval } from "../model/memory.ts";
 import { type MemorySummary, readEntries, readMemories, summarizeMemory } from "../readings.ts";
@@ -73,8 +74,8 @@ function readPage({ world: { nodes, parameters }, samples }: Run): MemoryData {
       .slice(-POINTS_SHOWN)
       .map((entry) => ({ id: entry.id, ...pointOf(entry, entry.vector), hasGained: hasGained(entry) })),
     summary: summarizeMemory(nodes),
-    usesMemory: parameters["useMemory"] === true,
-    imported: fileNameOf(String(parameters["memory"])),
+    usesMemory: (parameters as AgentMemoryParameters).useMemory === true,
+    imported: fileNameOf(String((parameters as AgentMemoryParameters).memory)),
     isRegression,
     retrievals: ["vote", "trial"].flatMap((kind) =>
       all.filter((one) => one.kind === kind).slice(0, RETRIEVALS_SHOWN),

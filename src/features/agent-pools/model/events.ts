@@ -1,6 +1,6 @@
 /** The events of this feature, and which of them a committed command stands for. */
 
-import type { Context, Term } from "../../../engine/kernel/index.ts";
+import { type Context, type EventsOf, emit, type Term } from "../../../engine/kernel/index.ts";
 import { type Answered, refusalIn } from "../../../platform/foundation/consensus/index.ts";
 import type { Command } from "./machine.ts";
 import { inWords } from "./names.ts";
@@ -46,6 +46,10 @@ export const WORKLOAD_EVENTS = {
   },
 } as const;
 
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof WORKLOAD_EVENTS> {}
+}
+
 const PAST = {
   start: "started",
   stop: "stopped",
@@ -57,16 +61,16 @@ const PAST = {
 export function emitOutcome(ctx: Context, { request, command: logged, answer }: Answered): void {
   const refusal = refusalIn(answer);
   if (refusal !== undefined) {
-    if (request !== null) ctx.emit("pool.request_refused", { reason: refusal });
+    if (request !== null) emit(ctx, "pool.request_refused", { reason: refusal });
     return;
   }
   const command = (logged as readonly Term[])[1] as Command | Step;
   if (command.verb === "adapt") {
     const { variable, value, reason } = command.change;
-    ctx.emit("orchestration.changed", { variable: inWords(variable), value: describeValue(value), reason });
+    emit(ctx, "orchestration.changed", { variable: inWords(variable), value: describeValue(value), reason });
   } else if (command.verb === "quota") {
-    ctx.emit("pool.quota_changed", { agent: command.agent, level: command.to, usage: command.usage });
+    emit(ctx, "pool.quota_changed", { agent: command.agent, level: command.to, usage: command.usage });
   } else if ("agent" in command && command.verb !== "hold" && command.verb !== "policy") {
-    ctx.emit("pool.agent_changed", { agent: command.agent, change: PAST[command.verb] });
+    emit(ctx, "pool.agent_changed", { agent: command.agent, change: PAST[command.verb] });
   }
 }

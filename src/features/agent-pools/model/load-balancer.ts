@@ -3,7 +3,13 @@
  * completed it. It needs no leader, so both sides of a partition go on working.
  */
 
-import { type Context, getDoubleWritten, type Module, type Term } from "../../../engine/kernel/index.ts";
+import {
+  type Context,
+  emit,
+  getDoubleWritten,
+  type Module,
+  type Term,
+} from "../../../engine/kernel/index.ts";
 import { ln } from "../../../engine/numeric/index.ts";
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
 import { asService, HEALTHY, tryPersist } from "../../../platform/foundation/service/index.ts";
@@ -148,7 +154,7 @@ function saved(ctx: Context, before: Balancer, balancer: Balancer): Balancer {
   if (balancer.book === before.book) return balancer;
   tryPersist(ctx, DISK_KEY, balancer.book);
   if (balancer.book.counts.dropped === before.book.counts.dropped) return balancer;
-  if (!isDropping(before, ctx.now())) ctx.emit("balancer.jobs_dropped", {});
+  if (!isDropping(before, ctx.now())) emit(ctx, "balancer.jobs_dropped", {});
   return { ...balancer, droppedUs: ctx.now() };
 }
 

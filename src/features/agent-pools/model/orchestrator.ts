@@ -10,6 +10,7 @@ import { err, ok, type Result } from "../../../engine/base/index.ts";
 import {
   type Blocking,
   type Context,
+  emit,
   formatTerm,
   isTagged,
   type Module,
@@ -79,7 +80,7 @@ function conclude(
   if (outcome.ok || outcome.error.error === "adaptation_failed") traceEnd(ctx, ASYNC_ORCHESTRATION, variable);
   if (outcome.ok) propose(ctx, variable, version, outcome.value);
   else if (last?.ok !== false || last.error.error !== outcome.error.error)
-    ctx.emit("orchestration.failed", { variable: inWords(variable), ...outcome.error });
+    emit(ctx, "orchestration.failed", { variable: inWords(variable), ...outcome.error });
   return {
     running: server.running.filter((round) => round.variable !== variable),
     lastRounds: { ...server.lastRounds, [variable]: { endedUs: ctx.now(), outcome } },

@@ -4,7 +4,7 @@
  * Invariant: the test rows are read only after the best pipeline has been committed, and by no agent.
  */
 
-import type { Context } from "../../../engine/kernel/index.ts";
+import { type Context, type EventsOf, emit } from "../../../engine/kernel/index.ts";
 import type { Answer, RoundProtocol } from "../../../platform/mabeam/rounds/index.ts";
 import { AUTOML, SELECTS_FIRST } from "./names.ts";
 import { describePipeline, fullSplitOf, measure, type Pipeline } from "./pipeline.ts";
@@ -38,6 +38,10 @@ export const AUTOML_EVENTS = {
     metadata: ["pipeline"],
   },
 } as const;
+
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof AUTOML_EVENTS> {}
+}
 
 const SHORTLIST = 3;
 const INCOME_PER_ROUND = 25;
@@ -80,12 +84,12 @@ export function searchProtocol(settings: Settings, phaseMs: number): RoundProtoc
       const last = search.rounds.at(-1);
       const winner = winnerOf(last);
       if (search.testScore !== null && best !== undefined)
-        return ctx.emit("automl.tested", {
+        return emit(ctx, "automl.tested", {
           score: rounded(search.testScore),
           pipeline: describePipeline(best.pipeline),
         });
       if (winner === undefined || last?.score == null) return;
-      ctx.emit("automl.round_finished", {
+      emit(ctx, "automl.round_finished", {
         round: search.rounds.length,
         score: rounded(last.score),
         agent: winner.agent,

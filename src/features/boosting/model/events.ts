@@ -1,7 +1,7 @@
 /** The domain events of a training. */
 
 import { createLanes, lanesToHex } from "../../../engine/base/index.ts";
-import { type Context, mixTerm } from "../../../engine/kernel/index.ts";
+import { type Context, type EventsOf, emit, mixTerm } from "../../../engine/kernel/index.ts";
 import { agentName } from "../../../platform/cluster/index.ts";
 import { type BoostedModel, bestRounds } from "../../../platform/mabeam/boosting/index.ts";
 import { type Agreed, type Fit, openFit, roundsOf } from "./machine.ts";
@@ -55,6 +55,10 @@ export const BOOSTING_EVENTS = {
   },
 } as const;
 
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof BOOSTING_EVENTS, { agent: string; from: string }> {}
+}
+
 /** A hash of every split and leaf value. */
 export function fingerprintOf(model: BoostedModel): string {
   const lanes = createLanes();
@@ -79,20 +83,20 @@ export function announce(ctx: Context, agreed: Agreed, kind: string): void {
   const fit = openFit(agreed);
   if (kind === "trial") {
     const { agent, values, validationLoss } = agreed.trials.at(-1) as Trial;
-    ctx.emit("boosting.trial_finished", { agent, ...values, loss: validationLoss });
+    emit(ctx, "boosting.trial_finished", { agent, ...values, loss: validationLoss });
   }
   if (fit === null) return;
   const { depth, learningRate, l2 } = fit.hyperparameters;
-  if (kind === "begin") ctx.emit("boosting.fit_started", { depth, learningRate, l2 });
+  if (kind === "begin") emit(ctx, "boosting.fit_started", { depth, learningRate, l2 });
   if (kind === "round")
-    ctx.emit("boosting.round_committed", { round: roundsOf(fit), phase: fit.isRefit ? "refit" : "fit" });
+    emit(ctx, "boosting.round_committed", { round: roundsOf(fit), phase: fit.isRefit ? "refit" : "fit" });
   if (kind === "test" && agreed.fit !== null && agreed.test !== null) {
     const rounds = bestRounds(agreed.fit.hyperparameters, agreed.fit.validationLosses);
-    ctx.emit("boosting.tested", { rounds, loss: agreed.test.loss });
+    emit(ctx, "boosting.tested", { rounds, loss: agreed.test.loss });
   }
   if (agreed.phase !== "done") return;
   const model = bestModelOf(fit);
-  ctx.emit("boosting.finished", { trees: model.trees.length, fingerprint: fingerprintOf(model) });
+  emit(ctx, "boosting.finished", { trees: model.trees.length, fingerprint: fingerprintOf(model) });
 }
 
 /** Returns the number of takeovers. */
@@ -102,8 +106,8 @@ export function announceHolders(ctx: Context, before: Holders, after: Holders): 
     const owner = agentName(shard);
     const from = before[shard] ?? owner;
     if (agent === null || agent === from) continue;
-    if (agent === owner) ctx.emit("boosting.shard_returned", { shard: shard + 1, agent });
-    else ctx.emit("boosting.shard_taken_over", { shard: shard + 1, agent, from });
+    if (agent === owner) emit(ctx, "boosting.shard_returned", { shard: shard + 1, agent });
+    else emit(ctx, "boosting.shard_taken_over", { shard: shard + 1, agent, from });
     takeovers += Number(agent !== owner);
   }
   return takeovers;

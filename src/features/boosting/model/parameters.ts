@@ -1,6 +1,7 @@
 /** The feature's parameters, and the learner's hyperparameters that follow from them. */
 
-import type { ParameterSpec, Parameters } from "../../../engine/world/scenario.ts";
+import type { ParameterSpec, Parameters, ParametersOf } from "../../../engine/world/scenario.ts";
+import type { PlatformParameters } from "../../../platform/cluster/index.ts";
 import { DEFAULT_HYPERPARAMETERS, type Hyperparameters } from "../../../platform/mabeam/boosting/index.ts";
 import type { Target } from "../../../platform/mabeam/learning/index.ts";
 
@@ -17,11 +18,15 @@ export const INITIAL: Tuned = { depth: 3, learningRate: 0.2, l2: 1 };
 
 const { minLeafRows, columnShare, rowShare, minGain } = DEFAULT_HYPERPARAMETERS;
 
-function whole(name: string, title: string, [min, initial, max]: readonly [number, number, number]) {
+function whole<Name extends string>(
+  name: Name,
+  title: string,
+  [min, initial, max]: readonly [number, number, number],
+) {
   return { name, title, initial, min, max, isWhole: true };
 }
 
-export const PARAMETERS: readonly ParameterSpec[] = [
+export const PARAMETERS = [
   { name: "treeDepth", title: "Initial tree depth", initial: INITIAL.depth, ...RANGES.depth, isWhole: true },
   {
     name: "treeLearningRate",
@@ -45,31 +50,15 @@ export const PARAMETERS: readonly ParameterSpec[] = [
   { name: "refit", title: "Refit on all rows after the test", initial: true },
   { name: "linearFallback", title: "Keep the linear model if it is as good", initial: false },
   { name: "levelMs", title: "Shortest time for a tree level (ms)", initial: 150, min: 0, max: 2_000 },
-];
+] as const satisfies readonly ParameterSpec[];
 
-export interface BoostingParameters
-  extends Pick<
-    Hyperparameters,
-    "patience" | "minRounds" | "tolerance" | "minLeafRows" | "minGain" | "columnShare" | "rowShare"
-  > {
-  readonly treeDepth: number;
-  readonly treeLearningRate: number;
-  readonly treeL2: number;
-  readonly tuningTrials: number;
-  readonly tuningRows: number;
-  readonly boostingRounds: number;
-  readonly boostingTrees: number;
-  readonly classWeights: "none" | "balanced";
-  readonly refit: boolean;
-  readonly linearFallback: boolean;
-  readonly levelMs: number;
-  readonly nodes: number;
-  readonly agentsPerNode: number;
-}
+export type BoostingParameters = Required<
+  ParametersOf<typeof PARAMETERS> & Pick<PlatformParameters, "nodes" | "agentsPerNode">
+>;
 
 /** `resolveParameters` has checked them against `PARAMETERS` and the platform's. */
 export function typed(parameters: Parameters): BoostingParameters {
-  return parameters as unknown as BoostingParameters;
+  return parameters as BoostingParameters;
 }
 
 /** With more than two classes a round has a tree for each, so `boostingTrees` may leave fewer rounds. */

@@ -1,7 +1,8 @@
 /** The rows that the agents learn from: the user's table, or the digits. */
 
 import { err, mistake, ok, type Result } from "../../../engine/base/index.ts";
-import type { Parameters, Resources } from "../../../engine/world/scenario.ts";
+import type { Resources } from "../../../engine/world/scenario.ts";
+import type { PlatformParameters } from "../../../platform/cluster/index.ts";
 import {
   type Dataset,
   digitsOf,
@@ -13,11 +14,11 @@ import {
 
 const digitTasks = new WeakMap<Dataset, FrameTask>();
 
-export function readTask(parameters: Parameters, resources: Resources): Result<FrameTask> {
-  const name = String(parameters["data"] ?? "");
+export function readTask(parameters: PlatformParameters, resources: Resources): Result<FrameTask> {
+  const name = String(parameters.data ?? "");
   if (name !== "") {
     const bytes = resources[name] ?? mistake(`the host did not load the file ${name}`);
-    return frameTaskOf(bytes, parameters as unknown as TableSettings);
+    return frameTaskOf(bytes, parameters as Required<Pick<PlatformParameters, keyof TableSettings>>);
   }
   const { train, heldOut } = digitsOf(resources);
   const task = digitTasks.get(train) ?? digitTask(train, heldOut);

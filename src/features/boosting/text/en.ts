@@ -1,5 +1,8 @@
 /** English sentences for the events of this feature. */
 
+import type { MessagesFor } from "../../../engine/world/messages.ts";
+import type { BOOSTING_EVENTS } from "../model/events.ts";
+
 export const en = {
   "boosting.trial_finished":
     "{agent} tried depth {depth}, learning rate {learningRate} and L2 {l2}: the validation loss is {loss}.",
@@ -10,4 +13,4 @@ export const en = {
   "boosting.shard_returned": "Shard {shard} is back with {agent}.",
   "boosting.tested": "The model of {rounds} rounds has a loss of {loss} on the test rows.",
   "boosting.finished": "Training has ended with {trees} trees. The model's fingerprint is {fingerprint}.",
-};
+} satisfies MessagesFor<typeof BOOSTING_EVENTS>;

@@ -128,7 +128,7 @@ function followTakeovers(): (run: Run) => Takeover | null {
       if (name === "boosting.round_committed" && newest !== null)
         newest = { ...newest, rounds: newest.rounds + 1 };
       if (name !== "boosting.shard_taken_over") continue;
-      const { shard, from, agent: to } = data as { shard: number; from: string; agent: string };
+      const { shard, from, agent: to } = data;
       const earlier = newest !== null && atUs - newest.atUs < INCIDENT_US ? newest.moves : [];
       newest = {
         atUs,

@@ -11,7 +11,7 @@ import {
 import { sum } from "../../../engine/numeric/index.ts";
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
 import { type AgentState, computeNow } from "../../../platform/cluster/index.ts";
-import { recorder } from "../../../platform/foundation/telemetry/index.ts";
+import { record } from "../../../platform/foundation/telemetry/index.ts";
 import { localView } from "../../../platform/mabeam/coordination/index.ts";
 import {
   applyLayers,
@@ -21,7 +21,6 @@ import {
   softmax,
 } from "../../../platform/mabeam/learning/index.ts";
 import { agentsUp } from "../../../platform/mabeam/variables/index.ts";
-import { CLASSROOM_EVENTS } from "./events.ts";
 import { CLASSIFY, DIGIT_CLASSIFIER } from "./names.ts";
 
 const QUESTION = "drawing";
@@ -48,8 +47,6 @@ type Drawing = {
   readonly awaited: readonly string[];
   readonly answers: readonly (readonly number[])[];
 };
-
-const record = recorder(CLASSROOM_EVENTS);
 
 /** The agent's part. One that is suspended or cannot afford the computation stays silent. */
 export function answerDrawing(ctx: Context, message: Term, agent: AgentState): AgentState | undefined {

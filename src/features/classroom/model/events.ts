@@ -1,5 +1,7 @@
 /** The domain events of a live class. */
 
+import type { EventsOf } from "../../../engine/kernel/index.ts";
+
 export const CLASSROOM_EVENTS = {
   "classroom.students_decided": {
     description: "An agent cast the vote of its students.",
@@ -20,3 +22,7 @@ export const CLASSROOM_EVENTS = {
     metadata: ["student"],
   },
 } as const;
+
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof CLASSROOM_EVENTS> {}
+}

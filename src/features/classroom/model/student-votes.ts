@@ -11,9 +11,8 @@ import {
   type Evaluation,
   roleState,
 } from "../../../platform/cluster/index.ts";
-import { recorder } from "../../../platform/foundation/telemetry/index.ts";
+import { record } from "../../../platform/foundation/telemetry/index.ts";
 import type { Decision } from "../../../platform/mabeam/variables/index.ts";
-import { CLASSROOM_EVENTS } from "./events.ts";
 import { IGNORES_STUDENTS, majorityOf, STUDENTS_VOTE, type StudentVotes } from "./names.ts";
 
 /** Below the 400 ms that protocols wait beyond a majority, so that agents without students are still heard. */
@@ -41,7 +40,6 @@ export type StudentBallot = StudentVotes & { readonly agent: string; readonly in
 type Ballot = StudentVotes & { readonly proposal: number; readonly stage: "measuring" | "waiting" | "cast" };
 
 const BALLOTS = roleState<readonly Ballot[]>("studentBallots");
-const record = recorder(CLASSROOM_EVENTS);
 
 function ballotOn(agent: AgentState, proposal: number): Ballot {
   const known = BALLOTS.live(agent)?.find((one) => one.proposal === proposal);

@@ -3,6 +3,7 @@
 import {
   type Blocking,
   type Context,
+  emit,
   isTagged,
   type Module,
   type Pid,
@@ -105,7 +106,7 @@ export function* closeAuction(ctx: Context, { economy, id, submissions }: OpenAu
   const prices = bidders.length === 0 ? undefined : yield* calculate(ctx, input, PRICING_TIMEOUT_US);
   if (prices === undefined) {
     const reason = bidders.length === 0 ? "no agent has bid" : "the pricing calculator did not answer";
-    ctx.emit("economy.round_failed", { round, reason });
+    emit(ctx, "economy.round_failed", { round, reason });
     return;
   }
   const view = localView(ctx);

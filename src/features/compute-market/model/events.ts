@@ -1,5 +1,6 @@
 /** Domain events of the economy. */
 
+import type { EventsOf } from "../../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../../engine/otp/index.ts";
 
 export const ECONOMY_EVENTS = {
@@ -34,3 +35,7 @@ export const ECONOMY_EVENTS = {
     metadata: ["outcome"],
   },
 } as const satisfies Readonly<Record<string, DomainEvent>>;
+
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof ECONOMY_EVENTS> {}
+}

@@ -3,7 +3,14 @@
  * of the rules. It keeps nothing that a successor needs: a round that is lost with it is simply held again.
  */
 
-import { type Context, isTagged, type Module, type Ref, type Term } from "../../../engine/kernel/index.ts";
+import {
+  type Context,
+  emit,
+  isTagged,
+  type Module,
+  type Ref,
+  type Term,
+} from "../../../engine/kernel/index.ts";
 import { sum } from "../../../engine/numeric/index.ts";
 import { defineServer, type NoreplyResult, noreply, reply, started } from "../../../engine/otp/index.ts";
 import { handleLogMessage, type LogClient, reserveId } from "../../../platform/foundation/consensus/index.ts";
@@ -44,18 +51,18 @@ function tick(ctx: Context, state: State): State {
 
 function report(ctx: Context, { round, auction, traders, predictions, incentives }: Economy): void {
   const sold = sum(auction.results.map(({ units }) => units));
-  ctx.emit("economy.round_settled", {
+  emit(ctx, "economy.round_settled", {
     round,
     sold,
     revenue: sum(auction.results.map(({ payment }) => payment)),
   });
   for (const [agent, { penalties }] of Object.entries(traders))
     for (const { offence } of penalties.filter((penalty) => penalty.round === round))
-      ctx.emit("economy.agent_penalised", { agent, offence });
-  for (const fine of incentives.fines) ctx.emit("economy.agent_fined", fine);
+      emit(ctx, "economy.agent_penalised", { agent, offence });
+  for (const fine of incentives.fines) emit(ctx, "economy.agent_fined", fine);
   for (const { proposal: number, bets, resolved } of predictions)
     if (resolved?.round === round)
-      ctx.emit("economy.prediction_resolved", { number, outcome: resolved.outcome, pool: poolOf(bets) });
+      emit(ctx, "economy.prediction_resolved", { number, outcome: resolved.outcome, pool: poolOf(bets) });
 }
 
 function handleInfo(ctx: Context, message: Term, state: State): NoreplyResult<State> {

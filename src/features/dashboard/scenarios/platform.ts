@@ -6,7 +6,7 @@ import { scrape } from "../../../analysis/exports/scrape.ts";
 import { inviteToKillLeader } from "../../../analysis/run/invitations.ts";
 import { NETWORK_CHECKERS } from "../../../engine/world/checkers/network/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../engine/world/checkers/supervision/index.ts";
-import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
+import type { Scenario } from "../../../engine/world/scenario.ts";
 import {
   agentName,
   CALL_CHECKERS,
@@ -24,6 +24,7 @@ import {
   MEMBERS_MAX,
   networkOf,
   PARAMETERS,
+  type PlatformParameters,
   type Preset,
   readBaselines,
   readBestModel,
@@ -49,7 +50,7 @@ import { VARIABLE_ACTIONS } from "../../../platform/mabeam/variables/index.ts";
 import { manifest } from "../manifest.ts";
 import { PLATFORM_MESSAGES } from "../text/messages.ts";
 
-const hasNetworkVariables = (parameters: Parameters): boolean => networkOf(parameters) !== undefined;
+const hasNetworkVariables = (parameters: PlatformParameters): boolean => networkOf(parameters) !== undefined;
 
 const WITHOUT_FEATURES: Scenario = {
   ...summaryIn(manifest, "platform"),
@@ -69,7 +70,9 @@ const WITHOUT_FEATURES: Scenario = {
   scrape: (world) => scrape(world, inBaseUnit),
   summarize(nodes, { parameters, resources }) {
     const data = describeData(nodes, { parameters, resources });
-    const costs = parameters["protocol"] !== "majority" && { coordination: costsOf(readSessions(nodes)) };
+    const costs = (parameters as PlatformParameters).protocol !== "majority" && {
+      coordination: costsOf(readSessions(nodes)),
+    };
     return { ...summarizePlatform(nodes), ...costs, ...(data && { data, baselines: readBaselines(nodes) }) };
   },
   baselines: readBaselines,

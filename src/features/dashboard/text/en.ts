@@ -9,8 +9,7 @@ export const en = {
   "agent.trial_finished": { operator: "{agent} tried {variable} = {value}; the verdict is {verdict}." },
   "agent.reconfigured": {
     // The agents adjust the validation interval themselves, which is no news.
-    importance: ({ data }) =>
-      (data as { readonly path: string }).path === "validation.interval_ms" ? undefined : 1,
+    importance: ({ data }) => (data.path === "validation.interval_ms" ? undefined : 1),
     operator: "{agent} took {path} = {value}, pushed by its config server.",
   },
   "roster.changed": {
@@ -34,7 +33,7 @@ export const en = {
     operator: "{node} starts a {protocol} vote on proposal {number} with {participants:agent|agents}.",
   },
   "protocol.session_ended": {
-    importance: ({ data }) => ((data as { readonly status: string }).status === "decided" ? undefined : 2),
+    importance: ({ data }) => (data.status === "decided" ? undefined : 2),
     operator: {
       by: "status",
       cases: {

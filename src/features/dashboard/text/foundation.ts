@@ -1,7 +1,7 @@
 /** Sentences for the events of the Foundation's services. */
 
 import { field } from "../../../analysis/narration/facts.ts";
-import type { EventMessage, EventMessages, MessagesFor } from "../../../engine/world/messages.ts";
+import type { DeclaredMessages, EventMessages, MessagesFor } from "../../../engine/world/messages.ts";
 import { REGISTRY_MESSAGES } from "../../../platform/cluster/index.ts";
 import type { CONFIG_EVENTS } from "../../../platform/foundation/config/index.ts";
 import type { HEALTH_EVENTS } from "../../../platform/foundation/health/index.ts";
@@ -42,7 +42,7 @@ const SERVICE_MESSAGES = {
   "config.write_drained": "{node} applied the queued change {path} = {value}.",
   "health.changed": {
     // Dependents turn degraded and healthy along with the service that failed; narrating that one is enough.
-    importance: ({ data }) => ((data as { readonly status: string }).status === "unhealthy" ? 2 : undefined),
+    importance: ({ data }) => (data.status === "unhealthy" ? 2 : undefined),
     operator: {
       by: "status",
       cases: { healthy: "{service} on {node} is healthy." },
@@ -64,7 +64,7 @@ const SERVICE_MESSAGES = {
 >;
 
 /** These alerts are about conditions, so the built-in sentences with a value and a threshold do not fit. */
-const ALERT_MESSAGES: Readonly<Record<string, EventMessage>> = {
+const ALERT_MESSAGES: DeclaredMessages = {
   "alerts.raised": { importance: 3, operator: "Alert firing on {node}: {title} ({subject})." },
   "alerts.resolved": {
     importance: 2,

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useState } from "react";
 import { fileNameOf } from "../../../engine/world/attachments.ts";
-import type { AgentReading } from "../../../platform/cluster/index.ts";
+import type { AgentReading, PlatformParameters } from "../../../platform/cluster/index.ts";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
@@ -131,7 +131,9 @@ export function PageComponent({
 }
 
 function Predictions({ data }: { readonly data: AgentsData }): ReactNode {
-  const file = fileNameOf(String(useRun((run) => run.parameters?.["data"]) ?? ""));
+  const file = fileNameOf(
+    String(useRun((run) => (run.parameters as PlatformParameters | undefined)?.data) ?? ""),
+  );
   const baselines = useBaselines();
   const predictions = data.detail?.predictions;
   const action = {

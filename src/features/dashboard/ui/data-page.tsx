@@ -5,6 +5,7 @@ import { useStore } from "zustand";
 import { fileNameOf } from "../../../engine/world/attachments.ts";
 import { defaultsOf } from "../../../engine/world/edition.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
+import type { PlatformParameters } from "../../../platform/cluster/index.ts";
 import { TabList, TabPanel, Tabs } from "../../../web/aria/tabs.tsx";
 import type { PageProps } from "../../../web/page.ts";
 import { firstPageOf, pagesOf } from "../../../web/pages/index.ts";
@@ -111,7 +112,7 @@ function withoutTable(): Parameters {
 function DataChoice({ task, data: agents, tools }: DialogProps): ReactNode {
   const samples = task === null ? (agents?.detail?.predictions?.samples ?? []) : [];
   const session = useSession();
-  const data = String(useRun((run) => run.parameters?.["data"]) ?? "");
+  const data = String(useRun((run) => (run.parameters as PlatformParameters | undefined)?.data) ?? "");
   const { opening, refusal } = useDraft();
   const restart = async (chosen: Parameters): Promise<void> => {
     const before = runStore.getState();
@@ -170,7 +171,7 @@ function DataChoice({ task, data: agents, tools }: DialogProps): ReactNode {
 /** Dropped files; or else, while nothing has been chosen, the file of the open run. */
 function useInitialDraft(tools: ModelTools): void {
   const files = useStore(droppedFiles, (dropped) => dropped.files);
-  const data = String(useRun((run) => run.parameters?.["data"]) ?? "");
+  const data = String(useRun((run) => (run.parameters as PlatformParameters | undefined)?.data) ?? "");
   useEffect(() => {
     const [first] = files;
     const { name, opening, refusal } = useDraft.getState();

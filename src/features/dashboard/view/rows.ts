@@ -2,6 +2,7 @@
 
 import { tellEvent } from "../../../analysis/narration/narrate.ts";
 import { formatTerm, type Node, type Term } from "../../../engine/kernel/index.ts";
+import type { AnyEvent, DomainEvent } from "../../../engine/world/domain-log.ts";
 import type { Messages } from "../../../engine/world/messages.ts";
 import type { AgentReading, ClusterStatus, NodeEvent } from "../../../platform/cluster/index.ts";
 import { describeAgentEvent, readPredictions } from "../../../platform/cluster/index.ts";
@@ -35,9 +36,16 @@ function describeServiceEvent(
   messages: Messages | undefined,
 ): string {
   const fields = data as Readonly<Record<string, Term>>;
-  if (type === "config.updated") return `Setting changed on ${node}: ${fields["path"]} = ${fields["value"]}`;
+  const event = {
+    name: type,
+    atUs,
+    node: Number(node.slice(1)) - 1,
+    seq: 0,
+    data: { source, ...fields },
+  } as AnyEvent as DomainEvent;
+  if (event.name === "config.updated")
+    return `Setting changed on ${node}: ${event.data.path} = ${event.data.value}`;
   if (!Object.hasOwn(messages?.en ?? {}, type)) return `${source}: ${formatTerm(data)}`;
-  const event = { name: type, atUs, node: Number(node.slice(1)) - 1, seq: 0, data: { source, ...fields } };
   return tellEvent(event, String, "operator", messages);
 }
 

@@ -2,10 +2,10 @@
 
 import type { Term } from "../../../engine/kernel/index.ts";
 import { wireBytes } from "../../../engine/world/link-bandwidth.ts";
-import type { Parameters } from "../../../engine/world/scenario.ts";
 import type { AgentState, RoleWork } from "../../../platform/cluster/index.ts";
 import { optionsOf, optionsWith } from "../../../platform/mabeam/agents/index.ts";
 import { flopsOfForward, type StepOptions, weightCount } from "../../../platform/mabeam/learning/index.ts";
+import type { EdgeParameters } from "../feature.ts";
 
 /** Devices take these classes in turn, and get this share of every budget. */
 const CLASSES = [
@@ -34,12 +34,12 @@ export type Budget = {
 };
 
 /** Undefined for a node that is no device. */
-export function budgetOf(parameters: Parameters, node: number): Budget | undefined {
+export function budgetOf(parameters: EdgeParameters, node: number): Budget | undefined {
   // Other features' extra nodes follow the platform's.
-  const device = node < Number(parameters["nodes"]) ? node - Number(parameters["cloudNodes"]) : -1;
+  const device = node < Number(parameters.nodes) ? node - Number(parameters.cloudNodes) : -1;
   const [size, share] = (device < 0 ? undefined : CLASSES[device % CLASSES.length]) ?? [];
   if (size === undefined || share === undefined) return undefined;
-  const scaled = (name: string): number => Number(parameters[name]) * share;
+  const scaled = (name: keyof EdgeParameters): number => Number(parameters[name]) * share;
   return {
     size,
     memoryBytes: scaled("memoryKilobytes") * 1_000,

@@ -1,5 +1,7 @@
 /** The domain events of agents on devices. */
 
+import type { EventsOf } from "../../../engine/kernel/index.ts";
+
 export const EDGE_EVENTS = {
   "edge.offline": {
     description: "An agent's device has lost its link to the cloud.",
@@ -20,3 +22,7 @@ export const EDGE_EVENTS = {
     metadata: ["agent", "shortage"],
   },
 } as const;
+
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof EDGE_EVENTS, { agent: string }> {}
+}

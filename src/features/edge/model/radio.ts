@@ -1,12 +1,12 @@
 /** A device's votes and its messages in protocol sessions. They pass through its role, which pays for each by its size, or drops it. */
 
 import type { Context, Pid, RemoteName, Term } from "../../../engine/kernel/index.ts";
-import type { Parameters } from "../../../engine/world/scenario.ts";
 import type { AgentState } from "../../../platform/cluster/index.ts";
 import type { HookValue } from "../../../platform/foundation/hooks/index.ts";
 import { deliverVote, VOTE_TRANSPORTS } from "../../../platform/mabeam/agents/index.ts";
 import type { AgentVote } from "../../../platform/mabeam/coordination/index.ts";
 import { SESSION_TRANSPORTS } from "../../../platform/mabeam/protocols/index.ts";
+import type { EdgeParameters } from "../feature.ts";
 import { budgetOf, sendingMjOf } from "./budgets.ts";
 import { type Device, freeMj, meterOf, setBattery, withDevice } from "./device.ts";
 import { IGNORES_BATTERY } from "./names.ts";
@@ -14,7 +14,7 @@ import { IGNORES_BATTERY } from "./names.ts";
 /** Tag of an agent's `[TRANSMIT, to, message]` to itself. `to` is null for a vote, which goes to the Raft log. */
 export const TRANSMIT = "edge_transmit";
 
-export function radioTransports(parameters: Parameters): readonly HookValue[] {
+export function radioTransports(parameters: EdgeParameters): readonly HookValue[] {
   const take = (ctx: Context, to: Pid | RemoteName | null, message: Term): boolean => {
     const isByRadio = to?.node !== ctx.node && budgetOf(parameters, ctx.node) !== undefined;
     if (isByRadio) ctx.send(ctx.self, [TRANSMIT, to as Term, message]);
@@ -22,7 +22,7 @@ export function radioTransports(parameters: Parameters): readonly HookValue[] {
   };
   return [
     SESSION_TRANSPORTS.add(take),
-    VOTE_TRANSPORTS.add((ctx, vote) => parameters["meteredVotes"] === true && take(ctx, null, vote)),
+    VOTE_TRANSPORTS.add((ctx, vote) => parameters.meteredVotes === true && take(ctx, null, vote)),
   ];
 }
 

@@ -1,10 +1,10 @@
 /** The role of every agent in `edge`. On a device it keeps the agent within its budgets; in the cloud it answers syncs. */
 
-import { type Context, isTagged, type Term } from "../../../engine/kernel/index.ts";
+import { type Context, emit, isTagged, type Term } from "../../../engine/kernel/index.ts";
 import { reportDone } from "../../../engine/world/outcomes.ts";
-import type { Parameters } from "../../../engine/world/scenario.ts";
 import { type AgentRole, type AgentState, admitHeldJobs, roleOf } from "../../../platform/cluster/index.ts";
 import { CONSENSUS } from "../../../platform/foundation/consensus/index.ts";
+import type { EdgeParameters } from "../feature.ts";
 import { type Budget, budgetOf, type Changes } from "./budgets.ts";
 import {
   billCurrentWidth,
@@ -81,7 +81,7 @@ const declineVote: NonNullable<AgentRole["declineVote"]> = (ctx, agent, proposal
   const device = deviceOf(agent);
   const shortage = device && comparisonShortage(ctx, agent, device.budget, { changes: proposal.changes });
   if (shortage === undefined) return undefined;
-  ctx.emit("edge.vote_declined", { agent: agent.spec.id, number: proposal.number, shortage });
+  emit(ctx, "edge.vote_declined", { agent: agent.spec.id, number: proposal.number, shortage });
   return { agent: declined(agent), reason: `not enough ${shortage}` };
 };
 
@@ -101,11 +101,11 @@ function onMessage(ctx: Context, message: Term, agent: AgentState): AgentState |
   return isTagged(message, TRANSMIT) ? transmit(ctx, agent, device, message) : undefined;
 }
 
-export function edgeRole(parameters: Parameters): AgentRole {
+export function edgeRole(parameters: EdgeParameters): AgentRole {
   return {
     onStart(ctx, agent) {
       const budget = budgetOf(parameters, ctx.node);
-      return budget === undefined ? agent : start(ctx, agent, budget, Number(parameters["cloudNodes"]));
+      return budget === undefined ? agent : start(ctx, agent, budget, Number(parameters.cloudNodes));
     },
     onMessage,
     declineVote,

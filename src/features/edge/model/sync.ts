@@ -6,7 +6,7 @@
  * Where another feature forbids sharing models, a device syncs only to catch up, and sends no weights.
  */
 
-import { type Context, isTagged, type Pid, type Term } from "../../../engine/kernel/index.ts";
+import { type Context, emit, isTagged, type Pid, type Term } from "../../../engine/kernel/index.ts";
 import { type AgentState, mayShareModel } from "../../../platform/cluster/index.ts";
 import { type CurrentRead, readCurrentAsync } from "../../../platform/foundation/consensus/index.ts";
 import { localView } from "../../../platform/mabeam/coordination/index.ts";
@@ -131,7 +131,7 @@ function appliedSum({ learnt }: AgentState): number {
 export function followLink(ctx: Context, agent: AgentState, device: Device): AgentState {
   const { id } = agent.spec;
   const isOnline = ctx.connectedNodes().some((node) => node < device.cloudNodes);
-  if (!isOnline && device.isOnline) ctx.emit("edge.offline", { agent: id });
+  if (!isOnline && device.isOnline) emit(ctx, "edge.offline", { agent: id });
   if (!isOnline) return withDevice(agent, { isOnline, catchUp: null });
   const returnedUs = ctx.hasDefect(COUNTS_OLD_SYNC) ? device.answeredUs : ctx.now();
   const catchUp = device.isOnline
@@ -147,7 +147,7 @@ export function followLink(ctx: Context, agent: AgentState, device: Device): Age
     return withDevice(agent, { isOnline, catchUp });
   const { unsyncedTasks: tasks, catchUps } = meterOf(agent);
   const durationUs = ctx.now() - sinceUs;
-  ctx.emit("edge.caught_up", {
+  emit(ctx, "edge.caught_up", {
     agent: id,
     tasks,
     versions: appliedSum(agent) - catchUp.appliedBefore,

@@ -1,10 +1,11 @@
 /** English sentences for the events of this feature. */
 
 import type { CauseSearch, MessagesFor } from "../../../engine/world/messages.ts";
+import type { EdgeParameters } from "../feature.ts";
 import type { EDGE_EVENTS } from "../model/events.ts";
 
 function cloudOf({ world }: CauseSearch): readonly number[] {
-  return Array.from({ length: Number(world.parameters["cloudNodes"]) }, (_, index) => index);
+  return Array.from({ length: Number((world.parameters as EdgeParameters).cloudNodes) }, (_, index) => index);
 }
 
 export const en = {
@@ -22,7 +23,6 @@ export const en = {
   "edge.vote_declined": {
     importance: 2,
     operator: "{agent} abstains on proposal {number}: it has not enough {shortage} to measure it.",
-    cause: ({ data }, past) =>
-      past.event(["variables.proposal_opened"], { number: (data as { number: number }).number }),
+    cause: ({ data }, past) => past.event(["variables.proposal_opened"], { number: data.number }),
   },
 } satisfies MessagesFor<typeof EDGE_EVENTS>;

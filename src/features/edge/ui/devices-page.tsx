@@ -16,11 +16,12 @@ import { useRun } from "../../../web/state/hooks.ts";
 import { reopenWith } from "../../../web/state/reopen-with.ts";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import { formatDuration, formatNumber } from "../../../web/widgets/format.ts";
+import type { EdgeParameters } from "../feature.ts";
 import type { DeviceRow, DevicesData } from "../view/devices-view.ts";
 import { nextStep, outcomeOf } from "./devices.ts";
 import { DevicesPicture } from "./devices-picture.tsx";
 
-const BUDGETS = [
+const BUDGETS: readonly string[] = [
   "memoryKilobytes",
   "bandwidthKbps",
   "batteryMillijoules",
@@ -28,7 +29,7 @@ const BUDGETS = [
   "onlineS",
   "offlineS",
   "outages",
-];
+] satisfies (keyof EdgeParameters)[];
 
 const lacks = (budget: DeviceRow["trainingLacks"]): string => (budget === null ? "yes" : `low ${budget}`);
 

@@ -7,6 +7,7 @@ import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
 import { featureSample, memberNodes, readMetric, readTeam } from "../../../platform/cluster/index.ts";
 import { readQuorumStatus } from "../../../platform/foundation/consensus/index.ts";
 import { variableOf, variablesOf } from "../../../platform/mabeam/variables/index.ts";
+import type { EdgeParameters } from "../feature.ts";
 import { manifest } from "../manifest.ts";
 import { budgetOf } from "../model/budgets.ts";
 import { type DeviceReading, type EdgeSample, readDevices } from "../readings.ts";
@@ -81,7 +82,7 @@ function caughtUpAtS(samples: Run["samples"], { agent, catchUps }: DeviceReading
 
 function readNetwork({ world }: Run): Pick<DevicesData, "cloud" | "isCloudUp" | "links"> {
   const { nodes, network, parameters, nowUs } = world;
-  const cloud = nodes.slice(0, Number(parameters["cloudNodes"]));
+  const cloud = nodes.slice(0, Number((parameters as EdgeParameters).cloudNodes));
   const links = memberNodes(nodes)
     .slice(cloud.length)
     .map(({ name, index: own, up }): DeviceLink => {
@@ -104,9 +105,9 @@ function readNetwork({ world }: Run): Pick<DevicesData, "cloud" | "isCloudUp" | 
 
 function withCatchUps(known: readonly CatchUpRow[], events: readonly DomainEvent[]): readonly CatchUpRow[] {
   return events
-    .filter(({ name }) => name === "edge.caught_up")
+    .filter((event) => event.name === "edge.caught_up")
     .reduce((rows, { atUs, data }) => {
-      const { agent, durationUs, tasks } = data as unknown as CatchUpRow;
+      const { agent, durationUs, tasks } = data;
       return [...rows.filter((row) => row.agent !== agent), { agent, atUs, durationUs, tasks }];
     }, known);
 }

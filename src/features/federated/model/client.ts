@@ -28,8 +28,8 @@ import {
 import { heldAnswer, type Request, requestIn, sendIfAnswer } from "../../../platform/mabeam/rounds/index.ts";
 import {
   behaviourOf,
-  type FederatedParameters,
   type GlobalModel,
+  type RoundParameters,
   type Settings,
   type Update,
 } from "./federation.ts";
@@ -54,7 +54,7 @@ export function heldRound({ learnt }: AgentState): number | undefined {
   return HELD.saved(learnt);
 }
 
-export function clientRole(parameters: FederatedParameters, shardCount: number): AgentRole {
+export function clientRole(parameters: RoundParameters, shardCount: number): AgentRole {
   return {
     // The platform's votes use the agent's dataset too, and must not see more than its shard.
     onStart(ctx, agent) {
@@ -115,7 +115,7 @@ function takePart(
   ctx: Context,
   agent: AgentState,
   request: RoundRequest,
-  { localSteps: steps, poisonFactor, localTrials }: FederatedParameters,
+  { localSteps: steps, poisonFactor, localTrials }: RoundParameters,
 ): AgentState {
   const { spec, learnt } = agent;
   const options = optionsOf(agent);

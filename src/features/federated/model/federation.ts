@@ -2,6 +2,7 @@
 
 import { agentName } from "../../../platform/cluster/index.ts";
 import type { RoundSettings } from "../../../platform/mabeam/rounds/index.ts";
+import type { FederatedParameters } from "../feature.ts";
 import type { Aggregator } from "./names.ts";
 import type { Arrow } from "./projection.ts";
 
@@ -15,19 +16,7 @@ export type Settings = {
   readonly dropoutPercent: number;
 };
 
-export interface FederatedParameters extends Settings {
-  readonly nodes: number;
-  readonly agentsPerNode: number;
-  readonly alpha: number;
-  readonly partitionSeed: number;
-  readonly poisonFactor: number;
-  readonly assumedAttackers: number;
-  readonly localSteps: number;
-  readonly localTrials: boolean;
-  readonly meanBaseline: boolean;
-  readonly roundMs: number;
-  readonly roundDeadlineMs: number;
-}
+export type RoundParameters = Required<FederatedParameters>;
 
 /** The model, and the platform's control: a second federation that keeps the initial hyperparameters. */
 export type Weights = {

@@ -1,5 +1,6 @@
 /** The server's side of FedAvg: one step of the round coordinator aggregates the updates and validates the result. */
 
+import { type EventsOf, emit } from "../../../engine/kernel/index.ts";
 import { MODEL_NAME, shapeFor } from "../../../platform/cluster/index.ts";
 import { initialModelOf } from "../../../platform/mabeam/agents/index.ts";
 import {
@@ -15,8 +16,8 @@ import type { RoundProtocol } from "../../../platform/mabeam/rounds/index.ts";
 import { aggregate, trimmedCount, updatesNeeded } from "./aggregators.ts";
 import {
   configure,
-  type FederatedParameters,
   type GlobalModel,
+  type RoundParameters,
   type Settings,
   type Update,
   type Weights,
@@ -32,6 +33,10 @@ export const FEDERATED_EVENTS = {
     metadata: ["aggregator"],
   },
 } as const;
+
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof FEDERATED_EVENTS> {}
+}
 
 function validate({ weights, control, baseline }: Weights, first: PackedModel, heldOut: Dataset) {
   const accuracyOf = (other: Float32Array): number => evaluate(withWeights(first, other), heldOut).accuracy;
@@ -50,7 +55,7 @@ function ofCommonestWidth<A extends { readonly payload: Update }>(answers: reado
 }
 
 export function federatedProtocol(
-  parameters: FederatedParameters,
+  parameters: RoundParameters,
   heldOut: Dataset,
 ): RoundProtocol<GlobalModel, Update, Settings> {
   const { aggregator, poisoned, stragglers, dropoutPercent, assumedAttackers } = parameters;
@@ -112,7 +117,7 @@ export function federatedProtocol(
     },
     announce(ctx, { step: round, value }) {
       const updates = value.contributions.length;
-      ctx.emit("federated.round_committed", { round, updates, aggregator: value.aggregator });
+      emit(ctx, "federated.round_committed", { round, updates, aggregator: value.aggregator });
     },
   };
 }

@@ -4,6 +4,7 @@ import type { Measured } from "../../../analysis/experiments/order.ts";
 import { numberOf } from "../../../analysis/narration/facts.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { ensure } from "../../../engine/base/index.ts";
+import { isNamed } from "../../../engine/world/domain-log.ts";
 import type { LessonMeasure, OpenRun } from "../../../teaching/lessons/model/lesson.ts";
 import { quorumTimeIn } from "../quorum.ts";
 import { readCluster, sampleOf } from "../readings.ts";
@@ -25,7 +26,8 @@ function follow(run: Run, fromUs: number, untilUs: number) {
   }
   const finished = run.domain
     .withArchive()
-    .find(({ name, atUs }) => name === "k8s.rollout_finished" && atUs > fromUs);
+    .filter(isNamed("k8s.rollout_finished"))
+    .find(({ atUs }) => atUs > fromUs);
   return {
     ready,
     down: PARAMETERS.nodes - voters,

@@ -1,6 +1,6 @@
 /** The HorizontalPodAutoscaler, on a per-pod metric with a target average value, and with the default `behavior`. */
 
-import type { Context } from "../../../engine/kernel/index.ts";
+import { type Context, emit } from "../../../engine/kernel/index.ts";
 import type { Cluster } from "./cluster.ts";
 import { APPLIES_RAW_RECOMMENDATION } from "./names.ts";
 import { scaledUs } from "./settings.ts";
@@ -61,6 +61,6 @@ export function autoscale(ctx: Context, cluster: Cluster): Cluster {
     wanted > from ? Math.min(wanted, Math.max(2 * from, from + SCALE_UP_PODS)) : Math.min(from, highest);
   const isRaw = wanted < from && ctx.hasDefect(APPLIES_RAW_RECOMMENDATION);
   const replicas = isRaw ? wanted : Math.max(settings.voters, Math.min(settings.maxReplicas, limited));
-  if (replicas !== from) ctx.emit("k8s.scaled", { before: from, replicas });
+  if (replicas !== from) emit(ctx, "k8s.scaled", { before: from, replicas });
   return { ...cluster, replicas, recommendations, autoscaleAtUs: nowUs + scaledUs(SYNC_SECONDS) };
 }

@@ -5,7 +5,7 @@
  * Invariant: every step is level-triggered, so a lost message or a restart of the control plane only delays it.
  */
 
-import type { Context } from "../../../engine/kernel/index.ts";
+import { type Context, emit } from "../../../engine/kernel/index.ts";
 import { switchNode } from "../../../engine/world/power.ts";
 import { type Cluster, type Pod, type PodStatus, podOf, withPod } from "./cluster.ts";
 import { KUBELET, type Probe, podName } from "./names.ts";
@@ -38,13 +38,13 @@ export function takeStatus(ctx: Context, cluster: Cluster, status: PodStatus): C
   const known = pod?.container?.incarnation ?? 0;
   if (!isOwn || incarnation < known) return cluster;
   const next = { ...pod, startAtUs: null, status: { ...status, heardUs: ctx.now() } };
-  if (status.isReady && pod.status?.isReady !== true) ctx.emit("k8s.pod_ready", { pod: podName(ordinal) });
+  if (status.isReady && pod.status?.isReady !== true) emit(ctx, "k8s.pod_ready", { pod: podName(ordinal) });
   if (incarnation === known) return withPod(cluster, next);
   const container = { incarnation, startedUs: ctx.now() };
   const reachable = withMachineBack(ctx, cluster, ordinal);
   if (pod.container === null) return withPod(reachable, { ...next, container });
   const restarts = pod.restarts + 1;
-  ctx.emit("k8s.container_restarted", { pod: podName(ordinal), restarts });
+  emit(ctx, "k8s.container_restarted", { pod: podName(ordinal), restarts });
   return withPod(reachable, { ...next, container, restarts, failures: pod.failures + 1 });
 }
 

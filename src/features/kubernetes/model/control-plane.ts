@@ -2,6 +2,7 @@
 
 import {
   type Context,
+  emit,
   getDoubleWritten,
   isTagged,
   type Module,
@@ -56,7 +57,7 @@ function watchVoters(ctx: Context, cluster: Cluster): Cluster {
   const hearsMajority = voters >= quorumOf(cluster.settings);
   if (cluster.hearsMajority === null) return hearsMajority ? { ...cluster, hearsMajority } : cluster;
   if (hearsMajority === cluster.hearsMajority) return cluster;
-  ctx.emit(hearsMajority ? "k8s.quorum_restored" : "k8s.quorum_lost", { voters });
+  emit(ctx, hearsMajority ? "k8s.quorum_restored" : "k8s.quorum_lost", { voters });
   return { ...cluster, hearsMajority };
 }
 

@@ -1,5 +1,7 @@
 /** The domain events of the control plane and the kubelets. */
 
+import type { EventsOf } from "../../../engine/kernel/index.ts";
+
 export const KUBERNETES_EVENTS = {
   "k8s.pod_deleted": {
     description: "A pod is being deleted.",
@@ -62,3 +64,7 @@ export const KUBERNETES_EVENTS = {
     metadata: [],
   },
 } as const;
+
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof KUBERNETES_EVENTS, { pod: string }> {}
+}

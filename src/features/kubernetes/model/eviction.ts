@@ -1,6 +1,6 @@
 /** `kubectl drain` and the Eviction API, with the default `unhealthyPodEvictionPolicy: IfHealthyBudget`. */
 
-import type { Context } from "../../../engine/kernel/index.ts";
+import { type Context, emit } from "../../../engine/kernel/index.ts";
 import { type Cluster, isAvailable, type Pod } from "./cluster.ts";
 import { COUNTS_TERMINATING, podName } from "./names.ts";
 import { scaledUs } from "./settings.ts";
@@ -13,7 +13,7 @@ export function drain(ctx: Context, cluster: Cluster): Cluster {
   for (const { worker, retryAtUs } of cluster.drains) {
     const pods = next.pods.filter((pod) => pod.worker === worker);
     if (pods.length === 0) {
-      ctx.emit("k8s.drained", { worker });
+      emit(ctx, "k8s.drained", { worker });
       continue;
     }
     const isDue = ctx.now() >= retryAtUs;
@@ -28,7 +28,7 @@ function evict(ctx: Context, cluster: Cluster, pod: Pod): Cluster {
   const { allowed, refused } = cluster.evictions;
   if (mayEvict(ctx, cluster, pod))
     return deletePod(ctx, { ...cluster, evictions: { allowed: allowed + 1, refused } }, pod, "eviction");
-  ctx.emit("k8s.eviction_refused", { pod: podName(pod.ordinal) });
+  emit(ctx, "k8s.eviction_refused", { pod: podName(pod.ordinal) });
   return { ...cluster, evictions: { allowed, refused: refused + 1 } };
 }
 

@@ -3,6 +3,7 @@
 import {
   type Blocking,
   type Context,
+  emit,
   isTagged,
   type Module,
   type Pid,
@@ -98,7 +99,7 @@ function* runProbes(ctx: Context, before: Kubelet): Blocking<Kubelet> {
   const timer = ctx.startTimer(waitUs, ctx.self, "probe");
   const state = report(ctx, { ...before, timer, isMember, isReady, readinessFailures, livenessFailures });
   if (livenessFailures < settings.failureThreshold || state.isTerminating) return state;
-  ctx.emit("k8s.liveness_failed", { pod: podName(ctx.node), failures: livenessFailures });
+  emit(ctx, "k8s.liveness_failed", { pod: podName(ctx.node), failures: livenessFailures });
   return yield* terminate(ctx, state);
 }
 

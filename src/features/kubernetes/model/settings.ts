@@ -1,6 +1,7 @@
 /** The scenario's parameters, and Kubernetes' own constants. Durations are in Kubernetes' seconds unless they end in `Us`. */
 
-import type { ParameterSpec, Parameters } from "../../../engine/world/scenario.ts";
+import type { ParameterSpec, ParametersOf } from "../../../engine/world/scenario.ts";
+import type { PlatformParameters } from "../../../platform/cluster/index.ts";
 import { PODS_MAX, PROBES, type Probe } from "./names.ts";
 
 /** Kubernetes' timers run ten times as fast as in a real cluster; Raft and the agents keep their own times. */
@@ -15,11 +16,15 @@ export const NODE_MONITOR_GRACE_SECONDS = 50;
 /** As on the platform, whose further nodes are Raft learners. The autoscaler only adds and removes those. */
 const VOTERS_MAX = 5;
 
-function whole(name: string, title: string, [min, initial, max]: readonly [number, number, number]) {
+function whole<Name extends string>(
+  name: Name,
+  title: string,
+  [min, initial, max]: readonly [number, number, number],
+) {
   return { name, title, initial, min, max, isWhole: true };
 }
 
-export const PARAMETERS: readonly ParameterSpec[] = [
+export const PARAMETERS = [
   { name: "readinessProbe", title: "Readiness probe", initial: "caught_up", choices: PROBES },
   { name: "disruptionBudget", title: "PodDisruptionBudget", initial: true },
   whole("maxUnavailable", "Budget: pods that may be unavailable", [0, 1, PODS_MAX]),
@@ -37,7 +42,9 @@ export const PARAMETERS: readonly ParameterSpec[] = [
   whole("stabilizationSeconds", "Autoscaler: scale-down stabilization window", [0, 300, 3_600]),
   { name: "maintenance", title: "Run a scripted drain and rollout", initial: false },
   { name: "maxUnavailableStatefulSet", title: "Feature gate MaxUnavailableStatefulSet", initial: false },
-];
+] as const satisfies readonly ParameterSpec[];
+
+export type KubernetesParameters = PlatformParameters & ParametersOf<typeof PARAMETERS>;
 
 export type Settings = {
   readonly readinessProbe: Probe;
@@ -57,18 +64,18 @@ export type Settings = {
   readonly maxReplicas: number;
 };
 
-export function settingsOf(parameters: Parameters): Settings {
-  const number = (name: string): number => Number(parameters[name]);
+export function settingsOf(parameters: KubernetesParameters): Settings {
+  const number = (name: keyof KubernetesParameters): number => Number(parameters[name]);
   return {
-    readinessProbe: parameters["readinessProbe"] as Probe,
-    maxUnavailable: parameters["disruptionBudget"] === true ? number("maxUnavailable") : null,
+    readinessProbe: parameters.readinessProbe as Probe,
+    maxUnavailable: parameters.disruptionBudget === true ? number("maxUnavailable") : null,
     startupSeconds: number("startupSeconds"),
     livenessDelaySeconds: number("livenessDelaySeconds"),
     probePeriodSeconds: number("probePeriodSeconds"),
     failureThreshold: number("failureThreshold"),
     targetTasksPerSecond: number("targetTasksPerSecond"),
     stabilizationSeconds: number("stabilizationSeconds"),
-    hasMaxUnavailableGate: parameters["maxUnavailableStatefulSet"] === true,
+    hasMaxUnavailableGate: parameters.maxUnavailableStatefulSet === true,
     voters: Math.min(VOTERS_MAX, number("nodes")),
     maxReplicas: number("nodes"),
   };

@@ -1,6 +1,6 @@
 /** The StatefulSet controller with `podManagementPolicy: Parallel` and a rolling update, and the scheduler. */
 
-import type { Context } from "../../../engine/kernel/index.ts";
+import { type Context, emit } from "../../../engine/kernel/index.ts";
 import {
   type Cluster,
   type DeletionCause,
@@ -14,7 +14,7 @@ import { OUTDATED_IS_SURPLUS, podName, ROLLOUT_DOES_NOT_WAIT } from "./names.ts"
 import { scaledUs, TERMINATION_GRACE_SECONDS } from "./settings.ts";
 
 export function deletePod(ctx: Context, cluster: Cluster, pod: Pod, cause: DeletionCause): Cluster {
-  ctx.emit("k8s.pod_deleted", { pod: podName(pod.ordinal), cause });
+  emit(ctx, "k8s.pod_deleted", { pod: podName(pod.ordinal), cause });
   const deadlineUs = ctx.now() + scaledUs(TERMINATION_GRACE_SECONDS);
   return withPod(cluster, { ...pod, deletion: { cause, deadlineUs } });
 }
@@ -46,7 +46,7 @@ export function rollUpdate(ctx: Context, cluster: Cluster): Cluster {
   const awaited = pods.filter(({ ordinal }) => isGated || ordinal > (outdated?.ordinal ?? -1));
   if (!awaited.every((pod) => (isHasty ? pod.deletion === null : isAvailable(pod)))) return cluster;
   if (outdated !== undefined) return deletePod(ctx, cluster, outdated, "update");
-  ctx.emit("k8s.rollout_finished", { revision, durationUs: ctx.now() - rolloutSinceUs });
+  emit(ctx, "k8s.rollout_finished", { revision, durationUs: ctx.now() - rolloutSinceUs });
   return { ...cluster, rolloutSinceUs: null };
 }
 

@@ -1,17 +1,14 @@
 /** What Why? answers for the control plane's events. It acts on timers, so the trace does not lead to their causes. */
 
-import type { DomainEvent } from "../../../engine/world/domain-log.ts";
+import type { EventName } from "../../../engine/kernel/index.ts";
+import type { DomainEvent, EventWith } from "../../../engine/world/domain-log.ts";
 import type { CauseSearch, EventMessage } from "../../../engine/world/messages.ts";
 import { podName } from "../model/names.ts";
 
-type Rule = NonNullable<EventMessage["cause"]>;
+type Rule<Name extends EventName = EventName> = NonNullable<EventMessage<DomainEvent<Name>>["cause"]>;
 
-const ENDINGS = ["k8s.pod_deleted", "k8s.liveness_failed"];
-const STARTS = ["k8s.pod_ready", "k8s.container_restarted"];
-
-function fieldsOf({ data }: DomainEvent): { readonly pod: string; readonly cause?: string } {
-  return data as { readonly pod: string };
-}
+const ENDINGS = ["k8s.pod_deleted", "k8s.liveness_failed"] as const;
+const STARTS = ["k8s.pod_ready", "k8s.container_restarted"] as const;
 
 /** The nodes of all pods, or of the one with this name. */
 function nodesOf({ world }: CauseSearch, pod?: string): readonly number[] {
@@ -19,24 +16,28 @@ function nodesOf({ world }: CauseSearch, pod?: string): readonly number[] {
 }
 
 /** The newest of these events about the pod, unless the pod has been Ready or restarted since. */
-function sinceStart(past: CauseSearch, pod: string, names: readonly string[]): DomainEvent | undefined {
+function sinceStart(
+  past: CauseSearch,
+  pod: string,
+  names: readonly EventWith<"pod">["name"][],
+): DomainEvent | undefined {
   const newest = past.event([...names, ...STARTS], { pod });
   return newest !== undefined && names.includes(newest.name) ? newest : undefined;
 }
 
-export const whyDeleted: Rule = (event, past) => {
-  const { cause } = fieldsOf(event);
+export const whyDeleted: Rule<"k8s.pod_deleted"> = (event, past) => {
+  const { cause } = event.data;
   if (cause === "scale_down") return past.event(["k8s.scaled"]);
   return past.input(cause === "update" ? "roll_out_pods" : "drain_workers");
 };
 
-export const whyRestarted: Rule = (event, past) => {
-  const { pod } = fieldsOf(event);
+export const whyRestarted: Rule<"k8s.container_restarted"> = (event, past) => {
+  const { pod } = event.data;
   return sinceStart(past, pod, ENDINGS) ?? past.fault(nodesOf(past, pod));
 };
 
-export const whyReady: Rule = (event, past) => {
-  const { pod } = fieldsOf(event);
+export const whyReady: Rule<"k8s.pod_ready"> = (event, past) => {
+  const { pod } = event.data;
   return sinceStart(past, pod, [...ENDINGS, "k8s.container_restarted"]) ?? past.cure(nodesOf(past, pod));
 };
 

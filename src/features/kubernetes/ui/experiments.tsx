@@ -2,6 +2,7 @@
 
 import type { ReactNode } from "react";
 import type { Action } from "../../../host/protocol.ts";
+import type { PlatformParameters } from "../../../platform/cluster/index.ts";
 import { Card, Grid } from "../../../web/parts/page.tsx";
 import { useRun } from "../../../web/state/hooks.ts";
 import { Button } from "../../../web/widgets/button.tsx";
@@ -16,7 +17,7 @@ interface Props {
 }
 
 export function Experiments({ data: { settings, cordoned }, act }: Props): ReactNode {
-  const taskEveryMs = Number(useRun((run) => run.parameters["taskEveryMs"]));
+  const taskEveryMs = Number(useRun((run) => (run.parameters as PlatformParameters).taskEveryMs));
   const last = settings.voters - quorumOf(settings) + 1;
   const uncordon = (): void =>
     act({ kind: "uncordon_workers", target, worker: 1, last: settings.maxReplicas });

@@ -1,6 +1,6 @@
 /** The events of this feature, and which of them a committed command stands for. */
 
-import { type Context, isTagged, type Term } from "../../../engine/kernel/index.ts";
+import { type Context, type EventsOf, emit, isTagged, type Term } from "../../../engine/kernel/index.ts";
 import type { Answered } from "../../../platform/foundation/consensus/index.ts";
 import type { Command } from "./machine.ts";
 import { inWords } from "./names.ts";
@@ -32,18 +32,22 @@ export const ML_SESSION_EVENTS = {
   },
 } as const;
 
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof ML_SESSION_EVENTS> {}
+}
+
 export function emitOutcome(ctx: Context, { request, command: logged, answer }: Answered): void {
   const command = (logged as readonly Term[])[1] as Command;
   const [, said, reason] = answer as readonly Term[];
   if (isTagged(answer, "refused")) {
-    if (request !== null) ctx.emit("ml_session.refused", { error: said, reason });
+    if (request !== null) emit(ctx, "ml_session.refused", { error: said, reason });
   } else if (command.verb === "start") {
-    ctx.emit("ml_session.started", { id: said, kind: inWords(command.session.kind) });
+    emit(ctx, "ml_session.started", { id: said as number, kind: inWords(command.session.kind) });
   } else if (command.verb === "end") {
     const { outcome } = command;
     const status = outcome.status === "failed" ? `failed, ${inWords(outcome.error)}` : outcome.status;
-    ctx.emit("ml_session.ended", { id: said, status });
+    emit(ctx, "ml_session.ended", { id: said as number, status });
   } else if (command.step.isSkipped) {
-    ctx.emit("ml_session.agent_skipped", { id: said, agent: command.step.agent });
+    emit(ctx, "ml_session.agent_skipped", { id: said as number, agent: command.step.agent });
   }
 }

@@ -3,6 +3,7 @@
 import type { World } from "../../../engine/world/world.ts";
 import type { LiveView } from "../../../host/live-view.ts";
 import { readTeam } from "../../../platform/cluster/index.ts";
+import type { MlSessionsParameters } from "../feature.ts";
 import { isRegression } from "../kinds/data.ts";
 import { sessionsIn } from "../model/session-server.ts";
 import { dataOf, readSessions, type SessionReading } from "../readings.ts";
@@ -37,7 +38,7 @@ function readContest({ nodes, parameters, nowUs, inputs }: World): ContestData |
   const check = dataOf(nodes)?.check;
   if (check === undefined) return null;
   const team = readTeam(nodes);
-  const warmUpUs = 1_000 * Number(parameters["warmUpMs"]);
+  const warmUpUs = 1_000 * Number((parameters as MlSessionsParameters).warmUpMs);
   const isWaiting =
     nowUs < warmUpUs &&
     inputs.some(({ atUs, action }) => action.kind === "start_ml_session" && atUs <= nowUs);

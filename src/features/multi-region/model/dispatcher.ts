@@ -3,7 +3,14 @@
  * when they idle, and bills the time that they report.
  */
 
-import { type Context, isTagged, type Module, type Pid, type Term } from "../../../engine/kernel/index.ts";
+import {
+  type Context,
+  emit,
+  isTagged,
+  type Module,
+  type Pid,
+  type Term,
+} from "../../../engine/kernel/index.ts";
 import { EMPTY_HISTOGRAM, type Histogram, recordValue } from "../../../engine/numeric/index.ts";
 import { reportDone, reportRefused } from "../../../engine/world/outcomes.ts";
 import { connectedMembers } from "../../../platform/cluster/index.ts";
@@ -66,7 +73,7 @@ function bill(state: Dispatch, node: number, us: number): Dispatch {
 
 function enqueue(ctx: Context, state: Dispatch, wanted: number): Dispatch {
   const count = Math.min(wanted, QUEUE_MAX - state.queue.length);
-  if (count < wanted) ctx.emit("regions.requests_refused", { count: wanted - count });
+  if (count < wanted) emit(ctx, "regions.requests_refused", { count: wanted - count });
   const added = Array.from({ length: count }, (_, i) => ({
     id: state.requests + i,
     atUs: ctx.now(),
@@ -83,7 +90,7 @@ function meter(
   const nowUs = ctx.now();
   const before = state.workers[agent];
   const run = before?.runs.find((one) => one.pid === pid);
-  if (run === undefined) ctx.emit("regions.cold_start", { agent });
+  if (run === undefined) emit(ctx, "regions.cold_start", { agent });
   const billedUs = Math.max(0, ranUs - (run?.ranUs ?? 0));
   const runs = [
     ...(before?.runs ?? []).filter((one) => one !== run),

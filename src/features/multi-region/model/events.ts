@@ -1,5 +1,7 @@
 /** The domain events of the client and the dispatcher. */
 
+import type { EventsOf } from "../../../engine/kernel/index.ts";
+
 export const REGION_EVENTS = {
   "regions.writes_failing": {
     description: "A write has timed out after one had succeeded.",
@@ -26,3 +28,7 @@ export const REGION_EVENTS = {
     metadata: [],
   },
 } as const;
+
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof REGION_EVENTS> {}
+}

@@ -1,6 +1,6 @@
 /** A client outside the cluster that sends one write a tick to the nearest node that works, and times the answers. */
 
-import { type Context, isTagged, type Module, type Term } from "../../../engine/kernel/index.ts";
+import { type Context, emit, isTagged, type Module, type Term } from "../../../engine/kernel/index.ts";
 import { EMPTY_HISTOGRAM, type Histogram, recordValue } from "../../../engine/numeric/index.ts";
 import { WRITE, WRITE_TIMEOUT_US, WRITTEN } from "./gateway.ts";
 import { REGION_GATEWAY, WRITE_CLIENT } from "./names.ts";
@@ -46,7 +46,7 @@ function tick(ctx: Context, state: Writes, nearest: readonly number[]): Writes {
   const reachable = nearest.filter((node) => connected.includes(node));
   const node = chooseNode(reachable, avoided) ?? 0;
   ctx.send({ name: REGION_GATEWAY, node }, [WRITE, nowUs, ctx.self]);
-  if (expired.length > 0 && !state.isFailing) ctx.emit("regions.writes_failing", {});
+  if (expired.length > 0 && !state.isFailing) emit(ctx, "regions.writes_failing", {});
   return {
     ...state,
     pending: [...state.pending.filter((write) => !expired.includes(write)), { sentUs: nowUs, node }],
@@ -62,7 +62,7 @@ function handle(ctx: Context, message: Term, state: Writes): Writes {
     : undefined;
   if (write === undefined) return state;
   const latencyUs = ctx.now() - write.sentUs;
-  if (state.isFailing) ctx.emit("regions.writes_succeeding", { latencyUs });
+  if (state.isFailing) emit(ctx, "regions.writes_succeeding", { latencyUs });
   const pending = state.pending.filter((other) => other !== write);
   return { ...state, pending, latencyUs: recordValue(state.latencyUs, latencyUs), isFailing: false };
 }

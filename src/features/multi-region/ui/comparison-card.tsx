@@ -3,7 +3,6 @@
 import { type ReactNode, useState } from "react";
 import { useStore } from "zustand";
 import type { InputRecord } from "../../../engine/world/input.ts";
-import type { Parameters } from "../../../engine/world/scenario.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
@@ -12,6 +11,7 @@ import { createJobBatch } from "../../../web/state/job-batch.ts";
 import { reopenWith } from "../../../web/state/reopen-with.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { formatDuration } from "../../../web/widgets/format.ts";
+import type { MultiRegionParameters } from "../feature.ts";
 import type { PlacementJob } from "../jobs.ts";
 import type { Placement } from "../layout.ts";
 import { manifest } from "../manifest.ts";
@@ -79,7 +79,7 @@ export function ComparisonCard({
   parameters,
 }: {
   readonly data: RegionsData;
-  readonly parameters: Parameters;
+  readonly parameters: MultiRegionParameters;
 }): ReactNode {
   const session = useSession();
   const seed = useRun((run) => run.seed) ?? 0;
@@ -88,7 +88,7 @@ export function ComparisonCard({
   const faults = faultChoices(data);
   const inputs = [...faults.values()][choice] ?? [];
   const untilUs = Math.max(RUN_US, (inputs.at(-1)?.atUs ?? 0) + RUN_US - RESTORED_US);
-  const own = { title: "This run", zones: compact(String(parameters["placement"])) };
+  const own = { title: "This run", zones: compact(String(parameters.placement)) };
   const isListed = data.placements.some(({ zones }) => zones === own.zones);
   const rows = [...data.placements, ...(isListed ? [] : [own])].map((placement): Row => {
     const job = {

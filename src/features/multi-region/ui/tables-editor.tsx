@@ -1,10 +1,10 @@
 /** Edits the placement and the tables as text, which can be pasted from a spreadsheet. */
 
 import { type ReactNode, type SyntheticEvent, useState } from "react";
-import type { Parameters } from "../../../engine/world/scenario.ts";
 import { Card, Grid } from "../../../web/parts/page.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { reopenWith } from "../../../web/state/reopen-with.ts";
+import type { MultiRegionParameters } from "../feature.ts";
 import { readLayout } from "../layout.ts";
 import { compact, LATENCY_COLUMNS, PRICE_COLUMNS, rowsOf } from "../tables.ts";
 import "../../../web/parts/form.css";
@@ -22,7 +22,7 @@ function asLines(text: string): string {
     .join("\n");
 }
 
-export function TablesEditor({ parameters }: { readonly parameters: Parameters }): ReactNode {
+export function TablesEditor({ parameters }: { readonly parameters: MultiRegionParameters }): ReactNode {
   const session = useSession();
   const [drafts, setDrafts] = useState<Readonly<Record<string, string>>>({});
   const [problem, setProblem] = useState<string | null>(null);

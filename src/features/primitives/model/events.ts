@@ -1,5 +1,6 @@
 /** Domain events of the synchronous rounds, the model store and the compute budget. */
 
+import type { EventsOf } from "../../../engine/kernel/index.ts";
 import type { Catalogue } from "../../../platform/foundation/telemetry/index.ts";
 
 export const SYNC_EVENTS = {
@@ -49,3 +50,7 @@ export const SYNC_EVENTS = {
     metadata: ["agent"],
   },
 } as const satisfies Catalogue;
+
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof SYNC_EVENTS> {}
+}

@@ -10,7 +10,7 @@ import {
   roleState,
 } from "../../../platform/cluster/index.ts";
 import { countOf, mergeClocks, NO_CLOCK, tick } from "../../../platform/foundation/shared-data/index.ts";
-import { recorder } from "../../../platform/foundation/telemetry/index.ts";
+import { record } from "../../../platform/foundation/telemetry/index.ts";
 import {
   areWeightsOf,
   type PackedModel,
@@ -19,7 +19,6 @@ import {
 } from "../../../platform/mabeam/learning/index.ts";
 import { requestPermit } from "./budget-server.ts";
 import { type ModelEvent, RECEIVED, SHARED } from "./causality.ts";
-import { SYNC_EVENTS } from "./events.ts";
 import { note } from "./facts.ts";
 import { BUDGET, ROUNDS } from "./names.ts";
 import type { Average, Contribution, Invitation, Weights } from "./protocol.ts";
@@ -41,8 +40,6 @@ const NEW_PARTY: Party = {
   shared: null,
   lastEvent: null,
 };
-
-const record = recorder(SYNC_EVENTS);
 
 const PARTY = roleState<Party>("party");
 

@@ -18,11 +18,10 @@ import {
 } from "../../../platform/foundation/consensus/index.ts";
 import { asService, HEALTHY } from "../../../platform/foundation/service/index.ts";
 import { mergeClocks, NO_CLOCK } from "../../../platform/foundation/shared-data/index.ts";
-import { recorder } from "../../../platform/foundation/telemetry/index.ts";
+import { record } from "../../../platform/foundation/telemetry/index.ts";
 import { localView } from "../../../platform/mabeam/coordination/index.ts";
 import { shapeOfWeights, weightsAtWidth } from "../../../platform/mabeam/learning/index.ts";
 import { agentsUp } from "../../../platform/mabeam/variables/index.ts";
-import { SYNC_EVENTS } from "./events.ts";
 import { note } from "./facts.ts";
 import type { Write } from "./model-store.ts";
 import { MODEL_STORE, ROUNDS } from "./names.ts";
@@ -55,8 +54,6 @@ type Host = {
   readonly present: readonly string[];
   readonly abandonedInARow: number;
 };
-
-const record = recorder(SYNC_EVENTS);
 
 /** `arrivalsUs` repeats over the agents. */
 export function roundsModule(arrivalsUs: readonly number[]): Module {

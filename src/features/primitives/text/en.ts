@@ -1,5 +1,8 @@
 /** English sentences for the events of this feature. */
 
+import type { MessagesFor } from "../../../engine/world/messages.ts";
+import type { SYNC_EVENTS } from "../model/events.ts";
+
 export const en = {
   "sync.round_averaged": "Round {round} averaged the weights of {agents:agent|agents}.",
   "sync.rounds_mixed": "Round {round} was averaged before the weights of {late:agent|agents} had arrived.",
@@ -9,4 +12,4 @@ export const en = {
   "sync.model_overwritten": "{agent} overwrote the model of round {replaced} with that of round {round}.",
   "sync.weights_shared": "{agent} shared its weights for round {round}.",
   "sync.average_received": "{agent} received the average of round {round}.",
-};
+} satisfies MessagesFor<typeof SYNC_EVENTS>;

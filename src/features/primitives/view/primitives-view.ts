@@ -2,7 +2,7 @@
 
 import type { Run } from "../../../analysis/run/run.ts";
 import type { LiveView } from "../../../host/live-view.ts";
-import { featureSample } from "../../../platform/cluster/index.ts";
+import { featureSample, type PlatformParameters } from "../../../platform/cluster/index.ts";
 import { manifest } from "../manifest.ts";
 import { BUDGET, MODEL_STORE, ROUNDS, type Safeguard } from "../model/names.ts";
 import {
@@ -62,7 +62,7 @@ export function createPrimitivesView(): LiveView<"primitives"> {
         nowUs,
         off: safeguardsIn(machines, "off"),
         nodes: shares
-          .slice(0, Number(world.parameters["nodes"]))
+          .slice(0, Number((world.parameters as PlatformParameters).nodes))
           .map((share, i) => ({ ...share, status: statusOf(world, i) })),
         holds: history.holds,
         published: model && { round: model.round },
@@ -85,7 +85,7 @@ export function createPrimitivesView(): LiveView<"primitives"> {
 function statusOf({ nodes, network, parameters }: Run["world"], index: number): NodeRow["status"] {
   const { up, paused } = nodes[index] ?? {};
   if (!up || paused) return up ? "paused" : "down";
-  const count = Number(parameters["nodes"]);
+  const count = Number((parameters as PlatformParameters).nodes);
   const cut = nodes
     .slice(0, count)
     .filter((other) => other.index !== index && network.isCut(index, other.index));

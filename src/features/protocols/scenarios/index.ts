@@ -2,20 +2,21 @@
 
 import { summaryIn } from "../../../analysis/catalog.ts";
 import { scriptOf } from "../../../engine/world/fault-script.ts";
-import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
+import type { Scenario } from "../../../engine/world/scenario.ts";
+import type { PlatformParameters } from "../../../platform/cluster/index.ts";
 import { platform, platformPreset } from "../../dashboard/index.ts";
 import { manifest } from "../manifest.ts";
 
 function configure(
   id: (typeof manifest.scenarios)[number]["id"],
-  defaults: Parameters,
+  defaults: PlatformParameters,
   plan: string,
 ): Scenario {
   return platformPreset({
     summary: summaryIn(manifest, id),
     defaults,
     // Long enough for several rounds, and for replacing a representative.
-    campaignParameters: { deadlineMs: 4_000, agentsPerNode: defaults["agentsPerNode"] ?? 1 },
+    campaignParameters: { deadlineMs: 4_000, agentsPerNode: defaults.agentsPerNode ?? 1 },
     script: scriptOf(plan, platform.actions),
   });
 }

@@ -1,5 +1,6 @@
 /** The forms below the picture: a proposal of the user's own, Byzantine agents, and the protocol with its settings. */
 import type { ReactNode } from "react";
+import type { PlatformParameters } from "../../../platform/cluster/index.ts";
 import { BALLOT_HANDLINGS } from "../../../platform/mabeam/protocols/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { parseBySpec } from "../../../web/pages/variables/variable-values.ts";
@@ -24,7 +25,9 @@ interface DataProps {
 type FormProps = DataProps & Pick<PageProps<"coordination">, "act">;
 
 /** The parameters that only this protocol reads. */
-const SETTINGS: Readonly<Partial<Record<CoordinationData["protocol"], readonly string[]>>> = {
+const SETTINGS: Readonly<
+  Partial<Record<CoordinationData["protocol"], readonly (keyof PlatformParameters)[]>>
+> = {
   weighted: ["weightCapPercent"],
   pbft: ["protocolSafeguards"],
   auction: ["protocolSafeguards"],
@@ -88,7 +91,10 @@ function SettingsForm({ data }: DataProps): ReactNode {
   const session = useSession();
   const specs = useRun((run) => run.parameterSpecs) ?? [];
   const values = useRun((run) => run.parameters) ?? {};
-  const names = ["deadlineMs", ...(SETTINGS[data.protocol] ?? [])];
+  const names: readonly string[] = [
+    "deadlineMs" satisfies keyof PlatformParameters,
+    ...(SETTINGS[data.protocol] ?? []),
+  ];
   const fields = specs
     .filter(({ name }) => names.includes(name))
     .map(({ name, title: label, choices, min = 0, max = 0, isWhole, initial }): Field => {

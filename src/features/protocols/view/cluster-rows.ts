@@ -1,14 +1,13 @@
 /** The clusters of hierarchical consensus, with the representatives that the coordinator has asked. */
 
-import type { Parameters } from "../../../engine/world/scenario.ts";
-import type { SessionReading } from "../../../platform/cluster/index.ts";
+import type { PlatformParameters, SessionReading } from "../../../platform/cluster/index.ts";
 import { agentsIn, COORDINATOR, clustersOf, verdictIn } from "../../../platform/mabeam/protocols/index.ts";
 import type { Elector } from "../../../platform/mabeam/variables/index.ts";
 import type { ClusterRow } from "./assigns.ts";
 
 /** Empty under other protocols, and where one cluster holds everybody. */
 export function clusterRowsOf(
-  { protocol, clusterSize }: Parameters,
+  { protocol, clusterSize }: PlatformParameters,
   electorate: readonly Elector[],
   { messages, votes }: Pick<SessionReading, "messages" | "votes"> = { messages: [], votes: [] },
 ): readonly ClusterRow[] {

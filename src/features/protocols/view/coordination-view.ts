@@ -9,6 +9,7 @@ import type { LiveView } from "../../../host/live-view.ts";
 import { hostClock } from "../../../host/views/slow-reading.ts";
 import {
   costsOf,
+  type PlatformParameters,
   readMetric,
   readProposals,
   readSessions,
@@ -76,8 +77,9 @@ export function createCoordinationView(): LiveView<"coordination"> {
 }
 
 function readCoordination(run: Run, wanted: unknown): CoordinationData | null {
-  const { nodes, parameters, scenario, inputs, nowUs } = run.world;
-  const protocol = PROTOCOLS.find((name) => name === parameters["protocol"]);
+  const { nodes, scenario, inputs, nowUs } = run.world;
+  const parameters: PlatformParameters = run.world.parameters;
+  const protocol = PROTOCOLS.find((name) => name === parameters.protocol);
   if (protocol === undefined || !scenario.actions?.some(({ kind }) => kind === "cancel_decision"))
     return null;
   const sessions = readSessions(nodes);
@@ -97,8 +99,8 @@ function readCoordination(run: Run, wanted: unknown): CoordinationData | null {
   return {
     protocol,
     protocols: PROTOCOLS,
-    weightCapPercent: Number(parameters["weightCapPercent"]),
-    hasSafeguards: parameters["protocolSafeguards"] === true,
+    weightCapPercent: Number(parameters.weightCapPercent),
+    hasSafeguards: parameters.protocolSafeguards === true,
     behaviours: AGENT_BEHAVIOURS,
     agents: members.map(({ agent }) => ({ agent, behaviour: readBehaviour(nodes, agent) })),
     joining: inputs.filter(({ atUs, action }) => atUs > nowUs && action.kind === "add_agent").length,
@@ -110,7 +112,7 @@ function readCoordination(run: Run, wanted: unknown): CoordinationData | null {
     costs: costsOf(sessions),
     metric: readMetric(nodes),
     proposals: proposals.map(rowOf),
-    highlights: highlightsOf(sessions, Number(parameters["nodes"]) * Number(parameters["agentsPerNode"])),
+    highlights: highlightsOf(sessions, Number(parameters.nodes) * Number(parameters.agentsPerNode)),
     shown: shown === undefined ? null : showProposal(run, shown, shown === own),
     unopened: wanted === undefined && isRecent ? unopened : null,
     inputs: portableInputs(run),

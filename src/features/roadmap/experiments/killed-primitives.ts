@@ -1,6 +1,7 @@
 /** Kills the servers of the lock, the barrier and the counter on every node, while the agents use them. */
 
 import { ensure } from "../../../engine/base/index.ts";
+import type { DeclaredEvents, EventName } from "../../../engine/kernel/index.ts";
 import { readAgents } from "../../../platform/cluster/index.ts";
 import { SCENARIOS } from "../../primitives/index.ts";
 import type { Lab, Readings } from "../criteria/criterion.ts";
@@ -30,7 +31,7 @@ export function killPrimitives(lab: Lab): Readings<PrimitiveSymptom> {
     checks: true,
   });
   observed.runTo(END_S);
-  const isMissing = (name: string, fields: object = {}): boolean =>
+  const isMissing = <Name extends EventName>(name: Name, fields?: Partial<DeclaredEvents[Name]>): boolean =>
     named(observed, name, fields).every(({ atUs }) => atUs < COUNTED_FROM_S * 1_000_000);
   const { world, checks } = observed.run;
   return {

@@ -1,8 +1,8 @@
 /** What the experiments on supervision and operations have in common. */
 
-import type { Node } from "../../../engine/kernel/index.ts";
+import type { DeclaredEvents, EventName, Node } from "../../../engine/kernel/index.ts";
 import { readSupervisor, serverStateOf } from "../../../engine/otp/index.ts";
-import type { DomainEvent } from "../../../engine/world/domain-log.ts";
+import { type AnyEvent, type DomainEvent, eventsNamed } from "../../../engine/world/domain-log.ts";
 import { scriptOf } from "../../../engine/world/fault-script.ts";
 import { LEARNER } from "../../../platform/mabeam/agents/index.ts";
 import type { ObservedRun } from "../criteria/criterion.ts";
@@ -10,14 +10,18 @@ import type { ObservedRun } from "../criteria/criterion.ts";
 /** Only the plan proposes anything. */
 export const THREE_AGENTS = { nodes: 3, agentsPerNode: 1, trialEveryTasks: 0 };
 
-export function named({ events }: ObservedRun, name: string, fields: object = {}): readonly DomainEvent[] {
+export function named<Name extends EventName>(
+  { events }: ObservedRun,
+  name: Name,
+  fields: Partial<DeclaredEvents[Name]> = {},
+): readonly DomainEvent<Name>[] {
   const wanted = Object.entries(fields);
-  return events.filter(
-    (event) => event.name === name && wanted.every(([key, value]) => fieldOf(event, key) === value),
+  return eventsNamed(events, name).filter((event: AnyEvent) =>
+    wanted.every(([key, value]) => fieldOf(event, key) === value),
   );
 }
 
-export function fieldOf({ data }: Pick<DomainEvent, "data">, key: string): unknown {
+export function fieldOf({ data }: Pick<AnyEvent, "data">, key: string): unknown {
   return (data as Readonly<Record<string, unknown>>)[key];
 }
 

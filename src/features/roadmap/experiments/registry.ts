@@ -1,21 +1,18 @@
 /** The experiments on the process registry. Each node has its own, so one node is enough. */
 
-import type { Node } from "../../../engine/kernel/index.ts";
+import type { DeclaredEvents, EventName, Node } from "../../../engine/kernel/index.ts";
 import { LEGACY_FAULTS, SWITCHABLE_BACKENDS } from "../../../platform/cluster/index.ts";
 import { readRegistryStatus } from "../../../platform/foundation/managed-registry/index.ts";
 import { readRegistry } from "../../../platform/foundation/process-registry/index.ts";
 import type { Experiment, ObservedRun } from "../criteria/criterion.ts";
-import { schedule } from "./observe.ts";
+import { named, schedule } from "./observe.ts";
 
 const parameters = { nodes: 1, agentsPerNode: 2, trialEveryTasks: 0 };
 const STORM = "at 500 ms: run a lookup storm on n1";
 const STORM_OVER_S = 5.7;
 
-function dataOf<Data = Readonly<Record<string, number>>>(
-  { events }: ObservedRun,
-  event: string,
-): readonly Data[] {
-  return events.filter(({ name }) => name === event).map(({ data }) => data as Data);
+function dataOf<Name extends EventName>(observed: ObservedRun, name: Name): readonly DeclaredEvents[Name][] {
+  return named(observed, name).map(({ data }) => data);
 }
 
 function onlyNode({ run }: ObservedRun): Node {
@@ -119,7 +116,7 @@ export const registryContract: Experiment<"reproduced" | "violations" | "leftBeh
   },
   measure(lab) {
     const observed = lab.open({ checks: true });
-    const drills = () => dataOf<{ readonly isReproduced: boolean }>(observed, "registry.drill_finished");
+    const drills = () => dataOf(observed, "registry.drill_finished");
     observed.runTo(SUSPENDED_MS / 1_000);
     const [cleanup] = dataOf(observed, "registry.cleanup_finished");
     const entries = readRegistry(onlyNode(observed))?.entries ?? [];

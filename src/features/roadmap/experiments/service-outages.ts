@@ -5,6 +5,7 @@
  * times as long, and an outage of many is harder than that of one.
  */
 
+import type { EventName } from "../../../engine/kernel/index.ts";
 import { readAccuracy, SEARCH_STALLED } from "../../../platform/cluster/index.ts";
 import { CONSENSUS } from "../../../platform/foundation/consensus/index.ts";
 import { HEALTH_MONITOR } from "../../../platform/foundation/health/index.ts";
@@ -35,7 +36,8 @@ type Progress = Readonly<Record<"tasks" | "decisions" | "accuracy", number>>;
 /** Advances to so many seconds after the fork. Counts the events from index `since`. */
 function progressAt({ run, events, runTo }: ObservedRun, since: number, seconds: number): Progress {
   runTo(FORK_S + seconds);
-  const count = (name: string): number => events.slice(since).filter((event) => event.name === name).length;
+  const count = (name: EventName): number =>
+    events.slice(since).filter((event) => event.name === name).length;
   return {
     tasks: count("agent.task_finished"),
     decisions: count("variables.proposal_decided"),

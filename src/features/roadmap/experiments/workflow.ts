@@ -162,9 +162,9 @@ at 5 s: propose batch_size = 16`,
     observed.runTo(7.5);
     const alarms = named(observed, "coordination.participant_suspected");
     const right = alarms.filter(
-      (alarm) => alarm.atUs > SILENT_FROM_US && SILENT.includes(String(fieldOf(alarm, "agent"))),
+      (alarm) => alarm.atUs > SILENT_FROM_US && SILENT.includes(String(alarm.data.agent)),
     );
-    const isComplete = new Set(right.map((alarm) => fieldOf(alarm, "agent"))).size === SILENT.length;
+    const isComplete = new Set(right.map((alarm) => alarm.data.agent)).size === SILENT.length;
     return {
       detectionMs: isComplete ? (Math.max(...right.map(({ atUs }) => atUs)) - SILENT_FROM_US) / 1_000 : null,
       falseAlarms: alarms.length - right.length,

@@ -27,10 +27,9 @@ export function record(job: RecordingJob, host: Host): Recording {
   const restarts: Recording["restarts"][number][] = [];
   let tasks = 0;
   run.onDomainEvent = ({ name, atUs, data }) => {
-    const { id, isReproduced } = data as { readonly id: string; readonly isReproduced: boolean };
     if (name === "agent.task_finished") tasks++;
-    if (name === "registry.drill_finished") drills.push({ atUs, isReproduced });
-    if (name === "otp.child_restarted") restarts.push({ atUs, id });
+    if (name === "registry.drill_finished") drills.push({ atUs, isReproduced: data.isReproduced });
+    if (name === "otp.child_restarted") restarts.push({ atUs, id: data.id as string });
   };
   const frames: Frame[] = [];
   const calls: ReadonlyMap<string, unknown>[] = [];

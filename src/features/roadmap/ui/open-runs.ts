@@ -1,5 +1,6 @@
 /** Opens a criterion's paired runs in Compare. */
 
+import type { PlatformParameters } from "../../../platform/cluster/index.ts";
 import type { ComparisonActions } from "../../../web/compare/use-comparison.ts";
 import type { PageId } from "../../../web/pages/index.ts";
 import { compareStore } from "../../../web/state/compare-store.ts";
@@ -37,7 +38,7 @@ export async function openPairedRuns(
   // Started first, because the panel's form begins with the variation that is being compared.
   const started = comparison.start({ kind: "parameter", name: "stage", value: stageOfB });
   compareStore.setState({ isOpen: true, isSideBySide: true });
-  const stages = `A is stage ${shown.parameters["stage"]} and B is stage ${stageOfB}`;
+  const stages = `A is stage ${(shown.parameters as PlatformParameters).stage} and B is stage ${stageOfB}`;
   addNotice(uiStore, "info", `${title}: ${stages}. ${method}`, {
     label: "Back to my run",
     press: () => {

@@ -4,7 +4,7 @@
  * It enforces nothing. If it dies, access control goes on, and its successor is given the open requests.
  */
 
-import { type Context, isTagged, type Module } from "../../../engine/kernel/index.ts";
+import { type Context, emit, isTagged, type Module } from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
 import {
   type Answered,
@@ -96,7 +96,7 @@ function onLog(ctx: Context, state: Console, { log, news, answers }: LogStep): C
     keepPolicy(ctx, policy);
     if (log.isLeader && entry?.outcome === "denied") {
       const { principal, reason } = entry;
-      ctx.emit("security.denied", { principal, request: describeRequest(entry), reason });
+      emit(ctx, "security.denied", { principal, request: describeRequest(entry), reason });
     }
   }
   return answers.reduce((next, one) => finish(ctx, next, one), { ...state, log });
@@ -105,7 +105,7 @@ function onLog(ctx: Context, state: Console, { log, news, answers }: LogStep): C
 function finish(ctx: Context, state: Console, { request, inputSeq, command, answer }: Answered): Console {
   const [principal] = request as Request;
   const reason = refusalIn(answer);
-  if (reason !== undefined) ctx.emit("security.failed", { principal, reason });
+  if (reason !== undefined) emit(ctx, "security.failed", { principal, reason });
   return {
     ...state,
     finished: { inputSeq, id: proposalIdOf(command), refusal: reason ?? null },

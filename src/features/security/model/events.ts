@@ -1,5 +1,7 @@
 /** The events of the security console. */
 
+import type { EventsOf } from "../../../engine/kernel/index.ts";
+
 export const SECURITY_EVENTS = {
   "security.denied": {
     description: "A request was refused by its signature or its principal's role.",
@@ -14,3 +16,7 @@ export const SECURITY_EVENTS = {
     metadata: ["principal", "reason"],
   },
 } as const;
+
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof SECURITY_EVENTS> {}
+}

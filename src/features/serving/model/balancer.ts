@@ -9,6 +9,7 @@
 
 import {
   type Context,
+  emit,
   getDoubleWritten,
   isTagged,
   type Module,
@@ -146,9 +147,9 @@ function checkHealth(ctx: Context, state: Balancer): Balancer {
 function closeWindow(ctx: Context, state: Balancer): Balancer {
   const { window, lastWindow } = state;
   if (window.failed > 0 && lastWindow.failed === 0)
-    ctx.emit("serving.requests_failing", { count: window.failed });
+    emit(ctx, "serving.requests_failing", { count: window.failed });
   if (window.failed === 0 && lastWindow.failed > 0 && window.latencyUs.count > 0)
-    ctx.emit("serving.requests_recovered", {});
+    emit(ctx, "serving.requests_recovered", {});
   return { ...state, windowStartUs: ctx.now(), window: NO_TRAFFIC, lastWindow: window };
 }
 

@@ -5,6 +5,7 @@
 
 import {
   type Context,
+  emit,
   isTagged,
   type Module,
   type Ref,
@@ -130,7 +131,7 @@ function receive(ctx: Context, before: Client, message: readonly Term[]): Client
     before.watch === undefined ? before : { ...before, watch: noteAnswer(before.watch, number, answer) };
   const open = state.exchanges.find((one) => one.number === number && one.answer === null);
   if (open === undefined) return state;
-  ctx.emit("serving.answered", {
+  emit(ctx, "serving.answered", {
     status: response.status,
     latencyUs: atUs - open.sentUs,
     result: response.result,

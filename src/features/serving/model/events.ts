@@ -1,5 +1,7 @@
 /** The domain events of model serving. */
 
+import type { EventsOf } from "../../../engine/kernel/index.ts";
+
 export const SERVING_EVENTS = {
   "serving.first_version": {
     description: "The first version went live, without a canary.",
@@ -58,3 +60,7 @@ export const SERVING_EVENTS = {
     metadata: ["result"],
   },
 } as const;
+
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof SERVING_EVENTS> {}
+}

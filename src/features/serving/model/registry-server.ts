@@ -2,7 +2,14 @@
  * A node's access to the model registry: it keeps a copy in a table, and submits the commands of agents and users.
  */
 
-import { type Context, isTagged, type Module, type Ref, type Term } from "../../../engine/kernel/index.ts";
+import {
+  type Context,
+  emit,
+  isTagged,
+  type Module,
+  type Ref,
+  type Term,
+} from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
 import { userRequestIn } from "../../../engine/world/requests.ts";
 import {
@@ -98,7 +105,8 @@ function onLog(ctx: Context, before: RegistryServer, { log, news, answers }: Log
     ctx.tablePut(MODEL_REGISTRY, REGISTRY_ROW, (news.body as Record<string, Term>)[MODEL_REGISTRY]);
   if (news?.kind === "notice") {
     const [, registry, events] = news.body as readonly [string, Registry, readonly RegistryEvent[]];
-    if (log.isLeader && log.index > before.log.index) for (const [name, data] of events) ctx.emit(name, data);
+    if (log.isLeader && log.index > before.log.index)
+      for (const [name, data] of events) emit(ctx, name, data);
     ctx.tablePut(MODEL_REGISTRY, REGISTRY_ROW, registry);
   }
   return answers.reduce((state, one) => conclude(ctx, state, one), { ...before, log });
@@ -107,6 +115,6 @@ function onLog(ctx: Context, before: RegistryServer, { log, news, answers }: Log
 function conclude(ctx: Context, state: RegistryServer, { request, answer }: Answered): RegistryServer {
   const reason = refusalIn(answer);
   if (request === null || reason === undefined) return state;
-  ctx.emit("serving.refused", { reason });
+  emit(ctx, "serving.refused", { reason });
   return { ...state, refusal: reason };
 }

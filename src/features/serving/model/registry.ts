@@ -3,7 +3,7 @@
  * reaches the same verdict on a canary, and a change of leader loses none.
  */
 
-import { isTagged, type Term } from "../../../engine/kernel/index.ts";
+import { type DeclaredEvents, type EventName, isTagged, type Term } from "../../../engine/kernel/index.ts";
 import type { Applied, AppliedEntry, StateMachine } from "../../../platform/foundation/consensus/index.ts";
 import type { ModelShape } from "../../../platform/mabeam/learning/index.ts";
 import { addTally, type CanaryRules, judgeCanary, NO_TALLIES, type Tallies } from "./canary-analysis.ts";
@@ -56,7 +56,9 @@ export type Command =
   | readonly ["label", Labelled]
   | readonly ["split", percent: number];
 
-export type RegistryEvent = readonly [name: keyof typeof SERVING_EVENTS, data: Term];
+export type RegistryEvent = {
+  [Name in EventName]: readonly [name: Name, data: DeclaredEvents[Name]];
+}[keyof typeof SERVING_EVENTS];
 
 export interface RegistryConfig extends CanaryRules {
   readonly shape: ModelShape;
@@ -221,7 +223,7 @@ function dropCanary(before: Registry, reason: string, measured: Tallies | null):
   const history = withStatus(before, before.canary, { status: "rolled_back", reason, measured });
   return {
     registry: { ...before, history, canary: null, rollbacks: before.rollbacks + 1 },
-    events: [["serving.rolled_back", { version: before.canary?.version, reason }]],
+    events: [["serving.rolled_back", { version: before.canary?.version as number, reason }]],
   };
 }
 
@@ -232,7 +234,7 @@ function restorePrevious(before: Registry): Step {
   const history = withStatus(restored, stable, { status: "rolled_back", reason: BY_USER, measured: null });
   return {
     registry: { ...before, history, stable: previous, previous: null, rollbacks: rollbacks + 1 },
-    events: [["serving.rolled_back", { version: stable?.version, reason: BY_USER }]],
+    events: [["serving.rolled_back", { version: stable?.version as number, reason: BY_USER }]],
   };
 }
 

@@ -2,7 +2,7 @@
 
 import type { Run } from "../../../analysis/run/run.ts";
 import { fileNameOf } from "../../../engine/world/attachments.ts";
-import { taskOf } from "../../../platform/cluster/index.ts";
+import { type PlatformParameters, taskOf } from "../../../platform/cluster/index.ts";
 import { isSameInput, whyNoLabels } from "../model/labelled.ts";
 import { probabilitiesOf } from "../model/measurement.ts";
 import { parseRequest, requestBody } from "../model/protocol.ts";
@@ -71,7 +71,7 @@ export function createPredictionReading(): (run: Run) => PredictionAssigns {
     const task = taskOf(nodes[0]);
     fixed ??= {
       inputs: describeInputs(task),
-      file: fileNameOf(String(parameters["data"] ?? "")),
+      file: fileNameOf(String((parameters as PlatformParameters).data ?? "")),
       canLabel: nodes.every((node) => whyNoLabels(node) === undefined),
     };
     const watch = readWatch(nodes);

@@ -1,6 +1,8 @@
 /** The traffic split for the Serving page's picture: the live versions, the release that the user made, and each second's answers. */
 
 import type { Run } from "../../../analysis/run/run.ts";
+import type { EventName } from "../../../engine/kernel/index.ts";
+import { isNamed } from "../../../engine/world/domain-log.ts";
 import { featureSample } from "../../../platform/cluster/index.ts";
 import { manifest } from "../manifest.ts";
 import { errorRate, lateShare, type Tallies } from "../model/canary-analysis.ts";
@@ -63,7 +65,7 @@ function flawOf({ source }: VersionRecord): Flaw | null {
 }
 
 type Event = {
-  readonly name: string;
+  readonly name: EventName;
   readonly atS: number;
   readonly version: number;
   readonly percent?: number;
@@ -71,7 +73,7 @@ type Event = {
 
 function versionOf(record: VersionRecord, registry: Registry, events: readonly Event[]): ReleasedVersion {
   const { version, status, source } = record;
-  const own = (name: string) => events.find((one) => one.name === name && one.version === version);
+  const own = (name: EventName) => events.find((one) => one.name === name && one.version === version);
   const [started, promoted] = [own("serving.canary_started"), own("serving.promoted")];
   const successor = promoted === undefined ? "serving.canary_started" : "serving.promoted";
   const ended =
@@ -104,11 +106,16 @@ export function createReleaseReading(): (run: Run, registry: Registry | undefine
   return (run, registry) => {
     const news = read === undefined ? run.domain.withArchive() : run.domain.since(read);
     read = run.domain.count;
-    const own = news.filter(({ name }) => /^serving\.(canary_started|promoted|rolled_back)$/.test(name));
+    const own = news.filter(isNamed("serving.canary_started", "serving.promoted", "serving.rolled_back"));
     if (own.length > 0)
       events = [
         ...events,
-        ...own.map(({ name, atUs, data }) => ({ ...(data as Event), name, atS: atUs / 1e6 })),
+        ...own.map(({ name, atUs, data }) => ({
+          name,
+          atS: atUs / 1e6,
+          version: data.version,
+          ...(name === "serving.canary_started" && { percent: data.percent }),
+        })),
       ];
     if (sampled?.samples !== run.samples) sampled = { samples: run.samples, seconds: secondsOf(run) };
     const history = registry?.history ?? [];

@@ -6,6 +6,7 @@ import type { LiveView } from "../../../host/live-view.ts";
 import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
 import { featureSample, memberNodes, readServerState } from "../../../platform/cluster/index.ts";
 import { breakerOn } from "../../../platform/foundation/circuit-breaker/index.ts";
+import type { ServingParameters } from "../feature.ts";
 import { manifest } from "../manifest.ts";
 import { errorRate, lateShare, TOLERANCE } from "../model/canary-analysis.ts";
 import type { Client } from "../model/client.ts";
@@ -104,8 +105,8 @@ export function createServingView(): LiveView<"serving"> {
       const registry = readRegistry(nodes);
       const exchange = readExchanges(nodes).at(-1);
       const versions = registry?.history.map(({ measured: _measured, ...row }) => row).reverse() ?? [];
-      const given = (name: string): number => Number(parameters[name]);
-      const isSequential = parameters["canaryTest"] === "sequential";
+      const given = (name: keyof ServingParameters): number => Number(parameters[name]);
+      const isSequential = (parameters as ServingParameters).canaryTest === "sequential";
       const data: ServingAssigns = {
         prediction: readPrediction(run),
         release: readRelease(run, registry),

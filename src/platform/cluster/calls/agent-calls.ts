@@ -6,7 +6,7 @@ import { traceBegin, traceCall } from "../../foundation/call-trace/index.ts";
 import { isStoreAvailable, type StoreEvent, storeEvents } from "../../foundation/event-store/index.ts";
 import { isFlagOff } from "../../foundation/feature-flags/index.ts";
 import { shouldBypass } from "../../foundation/service/index.ts";
-import { feedEvent } from "../../foundation/telemetry/index.ts";
+import { recordMetrics } from "../../foundation/telemetry/index.ts";
 import { choosePeer } from "../../mabeam/agents/index.ts";
 import { type AsyncResult, COMMS, notify, requestAsync, runAsync } from "../../mabeam/comms/index.ts";
 import { localView } from "../../mabeam/coordination/index.ts";
@@ -46,7 +46,7 @@ const STORE_EVENTS: Operation<readonly StoreEvent[], void> = {
 const RECORD_DATA_USE: Operation<string, void> = {
   id: "cast_telemetry",
   run(ctx, data) {
-    if (!ctx.hasDefect(CALL_BUGS.dropsMetric)) feedEvent(ctx, "agent.data_used", { data });
+    if (!ctx.hasDefect(CALL_BUGS.dropsMetric)) recordMetrics(ctx, "agent.data_used", { data });
   },
 };
 

@@ -15,10 +15,10 @@ import {
   type Term,
 } from "../../../engine/kernel/index.ts";
 import { defineServer, namedServer, started } from "../../../engine/otp/index.ts";
-import type { Parameters } from "../../../engine/world/scenario.ts";
 import { traceBegin, traceEnd } from "../../foundation/call-trace/index.ts";
 import { listAgents } from "../../mabeam/agents/index.ts";
 import type { ClusterExtension } from "../features/feature.ts";
+import type { PlatformParameters } from "../setup/parameters.ts";
 import { CALL_BUGS } from "./bugs.ts";
 import { hotCall, type Operation } from "./hot-call.ts";
 
@@ -77,8 +77,8 @@ const barrierModule = defineServer<null>(GOSSIP_BARRIER, {
   },
 });
 
-export function withGossipBarrier(parameters: Parameters, added: ClusterExtension): ClusterExtension {
-  if (parameters["gossipBarrier"] !== "on") return added;
+export function withGossipBarrier(parameters: PlatformParameters, added: ClusterExtension): ClusterExtension {
+  if (parameters.gossipBarrier !== "on") return added;
   return {
     ...added,
     modules: [...(added.modules ?? []), barrierModule],

@@ -12,7 +12,7 @@ import {
 import { type From, reply, type ServerCallbacks, tryCall } from "../../../engine/otp/index.ts";
 import { traceCall } from "../../foundation/call-trace/index.ts";
 import { isFlagOff } from "../../foundation/feature-flags/index.ts";
-import { feedEvent } from "../../foundation/telemetry/index.ts";
+import { recordMetrics } from "../../foundation/telemetry/index.ts";
 import { HOT_CALLS, type HotCallId } from "../stages/call-flags.ts";
 import { CALL_BUGS } from "./bugs.ts";
 
@@ -28,7 +28,7 @@ const TAG = "$hot_call";
 const SERVERS = new Map<string, string>(HOT_CALLS.map(({ id, server }) => [id, server]));
 
 export function recordHotCall(ctx: Context, call: HotCallId, isBlocked: boolean, waitedUs: number): void {
-  feedEvent(ctx, "hot_call.finished", { call, mode: isBlocked ? "blocking" : "cured", waitedUs });
+  recordMetrics(ctx, "hot_call.finished", { call, mode: isBlocked ? "blocking" : "cured", waitedUs });
 }
 
 function* perform<A, R>(ctx: Context, { run }: Operation<A, R>, argument: A): Blocking<R> {

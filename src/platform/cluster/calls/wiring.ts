@@ -6,7 +6,7 @@ import { CIRCUIT_EVENTS, circuitChild, circuitModule } from "../../foundation/ci
 import { type PoolConfig, poolModule } from "../../foundation/pool/index.ts";
 import { RATE_LIMITS, rateLimiterChild, rateLimiterModule } from "../../foundation/rate-limiter/index.ts";
 import type { ServiceSpec } from "../../foundation/service/index.ts";
-import type { Catalogue, MetricDefinition } from "../../foundation/telemetry/index.ts";
+import type { Catalogue, DeclaredMetric, MetricDefinition } from "../../foundation/telemetry/index.ts";
 import {
   COMMS,
   COMMS_EVENTS,
@@ -71,7 +71,7 @@ export const HOT_CALL_LATENCY: MetricDefinition = {
   value: "waitedUs",
   divideBy: 1_000,
   labels: ["call", "mode"],
-};
+} satisfies DeclaredMetric;
 
 export const TASKS_BY_DATA: MetricDefinition = {
   id: "agent.tasks_by_data",
@@ -81,6 +81,6 @@ export const TASKS_BY_DATA: MetricDefinition = {
   unit: "",
   event: "agent.data_used",
   labels: ["data"],
-};
+} satisfies DeclaredMetric;
 
 export const CALL_METRICS: readonly MetricDefinition[] = [HOT_CALL_LATENCY, TASKS_BY_DATA, REQUEST_DURATION];

@@ -1,10 +1,11 @@
 /** Collects what a run's features add to the code and the supervision tree of the nodes. */
 
 import { mistake } from "../../../engine/base/index.ts";
-import type { Parameters, Resources } from "../../../engine/world/scenario.ts";
+import type { Resources } from "../../../engine/world/scenario.ts";
 import { hookModules, valuesOf } from "../../foundation/hooks/index.ts";
 import { RESILIENCE } from "../../foundation/service/index.ts";
 import { MACHINE_GUARDS, type MachineGuard } from "../model/team-machine.ts";
+import type { PlatformParameters } from "../setup/parameters.ts";
 import { type LearningTask, learningTaskOf } from "../setup/task.ts";
 import { FEATURE_VARIABLES, type FeatureVariable, variablesOfFeatures } from "../tuning/feature-variable.ts";
 import { chainRoles } from "./chain-roles.ts";
@@ -14,7 +15,7 @@ import { layoutOf, withExtraNode } from "./layout.ts";
 
 export function extendCluster(
   features: readonly PlatformFeature[],
-  parameters: Parameters,
+  parameters: PlatformParameters,
   resources: Resources,
 ): {
   readonly task: LearningTask;
@@ -37,7 +38,7 @@ export function extendCluster(
   const defined = variablesOfFeatures(owners, parameters);
   const variables = defined.ok ? defined.value : mistake(defined.error);
   const hooks = [
-    ...(parameters["resilience"] === "on" ? [RESILIENCE.add(true)] : []),
+    ...(parameters.resilience === "on" ? [RESILIENCE.add(true)] : []),
     ...variables.map(FEATURE_VARIABLES.add),
     ...features.flatMap((feature) => feature.hooks?.(setupOf(feature)) ?? []),
   ];

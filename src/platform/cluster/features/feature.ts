@@ -32,20 +32,20 @@ import type { LearningTask } from "../setup/task.ts";
 import type { FeatureSummary } from "./summary.ts";
 
 /** What is known of a run before its files are read. */
-export interface FeatureLayout {
-  readonly parameters: Parameters;
+export interface FeatureLayout<P = Parameters> {
+  readonly parameters: P;
   /** The index of this feature's `extraNode`. Extra nodes follow the platform's, in the order of the features. */
   readonly extraNode: number;
 }
 
 /** What the code of a run is built from. Datasets may be closed over by modules, but never enter a process's state. */
-export interface PlatformSetup extends FeatureLayout {
+export interface PlatformSetup<P = Parameters> extends FeatureLayout<P> {
   readonly resources: Resources;
   /** The digits or the user's table, without the rows that a feature has reserved. */
   readonly task: LearningTask;
 }
 
-export interface ClusterSetup extends PlatformSetup {
+export interface ClusterSetup<P = Parameters> extends PlatformSetup<P> {
   /** What the run's features have added to a hook. Processes use `hook.valuesIn(ctx)`. */
   valuesOf<T>(hook: Hook<T>): readonly T[];
 }
@@ -73,7 +73,7 @@ export interface ClusterExtension {
  * Functions that take `nodes` must not touch them. They get the platform's nodes, followed by all extra nodes if the
  * feature has one itself or sets `readsExtraNodes`.
  */
-export interface PlatformFeature extends FeatureSummary {
+export interface PlatformFeature<P = Parameters> extends FeatureSummary {
   /** Lower comes first; 0 if absent. */
   readonly order?: number;
   /** Parts that several features share. Each runs once if any feature needs it, and is no feature that a user can choose. */
@@ -82,41 +82,41 @@ export interface PlatformFeature extends FeatureSummary {
   /** Those of them that only its modules read. They stay out of the boot arguments, so adding one changes no hash. */
   readonly unhashedParameters?: readonly string[];
   /** Initial values of the platform's parameters that it needs in order to work. What only suits a demonstration belongs in a preset. */
-  readonly defaults?: Parameters;
+  readonly defaults?: P;
   /** Other limits or titles for the platform's parameters, by name. */
   readonly narrow?: Readonly<Record<string, Pick<Partial<ParameterSpec>, "title" | "min" | "max">>>;
   /** On top of the platform's. */
-  readonly campaignParameters?: Parameters;
+  readonly campaignParameters?: P;
   /** What is wrong with the parameters or files, as a sentence. The platform's data has been checked by then. */
-  readonly check?: (parameters: Parameters, resources: Resources) => string | undefined;
+  readonly check?: (parameters: P, resources: Resources) => string | undefined;
 
   /** Variables on the platform's Raft log. Agents search and vote on those that have a `measure`. */
   readonly variables?: readonly VariableDefinition[];
   /** The same variables in one run, where their initial values or measures depend on its parameters or data. */
-  readonly variablesIn?: (setup: PlatformSetup) => readonly VariableDefinition[];
+  readonly variablesIn?: (setup: PlatformSetup<P>) => readonly VariableDefinition[];
   /** Takes rows away from the platform and the other features, such as a test split. It can keep them in `reserved`. */
   readonly reserveRows?: (task: LearningTask) => LearningTask;
   /** Its values for the hooks of the platform. */
-  readonly hooks?: (setup: PlatformSetup) => readonly HookValue[];
-  readonly cluster?: (setup: ClusterSetup) => ClusterExtension;
+  readonly hooks?: (setup: PlatformSetup<P>) => readonly HookValue[];
+  readonly cluster?: (setup: ClusterSetup<P>) => ClusterExtension;
   /** The first process of one further node, which is no part of the platform's cluster or health. */
-  readonly extraNode?: (layout: FeatureLayout) => Mfa;
+  readonly extraNode?: (layout: FeatureLayout<P>) => Mfa;
   /** What pages call that node, in two or three words. */
   readonly extraNodeTitle?: string;
   /** What pages call a platform node that it makes something special, such as "pod". */
-  readonly nodeTitle?: (parameters: Parameters, node: number) => string | undefined;
+  readonly nodeTitle?: (parameters: P, node: number) => string | undefined;
   /** For a feature that runs processes on the extra node of another. */
   readonly readsExtraNodes?: boolean;
   /** The first process of a platform node, given the one that it has to start. */
-  readonly boot?: (platformRoot: Mfa, layout: FeatureLayout) => Mfa;
+  readonly boot?: (platformRoot: Mfa, layout: FeatureLayout<P>) => Mfa;
   /** Called before `check`. Of two features' settings for one link, the later one's count. */
-  readonly network?: (layout: FeatureLayout) => Pick<Scenario, "linkBetween" | "failureDomains">;
+  readonly network?: (layout: FeatureLayout<P>) => Pick<Scenario, "linkBetween" | "failureDomains">;
   /** The shortest latency that `network` gives a link. */
   readonly minLatencyUs?: number;
   /** Inputs that follow from its parameters. Called before `check`. */
-  readonly script?: (layout: FeatureLayout) => readonly InputRecord[];
+  readonly script?: (layout: FeatureLayout<P>) => readonly InputRecord[];
   /** How long a node takes to start; campaigns allow restarts so much longer. */
-  readonly startUpUs?: (parameters: Parameters) => number;
+  readonly startUpUs?: (parameters: P) => number;
 
   readonly checkers?: readonly Checker[];
   readonly whyExpected?: Scenario["whyExpected"];

@@ -1,7 +1,7 @@
 /** The order of a run's features, and where their extra nodes are. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
-import type { Parameters } from "../../../engine/world/scenario.ts";
+import type { PlatformParameters } from "../setup/parameters.ts";
 import type { FeatureLayout, PlatformFeature } from "./feature.ts";
 
 export function inOrder(features: readonly PlatformFeature[]): readonly PlatformFeature[] {
@@ -15,10 +15,10 @@ export function withExtraNode(features: readonly PlatformFeature[]): readonly Pl
 export function layoutOf(
   feature: PlatformFeature,
   features: readonly PlatformFeature[],
-  parameters: Parameters,
+  parameters: PlatformParameters,
 ): FeatureLayout {
   const before = withExtraNode(features.slice(0, features.indexOf(feature)));
-  return { parameters, extraNode: Number(parameters["nodes"]) + before.length };
+  return { parameters, extraNode: Number(parameters.nodes) + before.length };
 }
 
 /** The nodes without the extra ones. */

@@ -2,11 +2,12 @@
 
 import type { ParameterSpec, Parameters } from "../../../engine/world/scenario.ts";
 import { withEditionDefaults } from "../setup/editions.ts";
+import type { PlatformParameters } from "../setup/parameters.ts";
 import type { PlatformFeature } from "./feature.ts";
 
 /** Later values replace earlier ones, except that the cluster gets as many nodes as any of them needs. */
-export function mergeNeeds(needs: readonly (Parameters | undefined)[]): Parameters {
-  const nodes = needs.flatMap((need) => (need?.["nodes"] === undefined ? [] : [Number(need["nodes"])]));
+export function mergeNeeds(needs: readonly (PlatformParameters | undefined)[]): Parameters {
+  const nodes = needs.flatMap((need) => (need?.nodes === undefined ? [] : [Number(need.nodes)]));
   return Object.assign({}, ...needs, nodes.length > 0 && { nodes: Math.max(...nodes) });
 }
 

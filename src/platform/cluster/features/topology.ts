@@ -3,7 +3,8 @@
 import { defaultsOf } from "../../../engine/world/edition.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
 import type { LinkBetween } from "../../../engine/world/link-state.ts";
-import type { ParameterSpec, Parameters, Scenario } from "../../../engine/world/scenario.ts";
+import type { ParameterSpec, Scenario } from "../../../engine/world/scenario.ts";
+import type { PlatformParameters } from "../setup/parameters.ts";
 import type { FeatureLayout, PlatformFeature } from "./feature.ts";
 import { layoutOf, withExtraNode } from "./layout.ts";
 
@@ -24,7 +25,7 @@ export function composeTopology(
   // An edition reaches the hash only through what it changes.
   unhashed.push(...specs.flatMap(({ name, isEdition }) => (isEdition ? name : [])));
   const each = <T>(
-    parameters: Parameters,
+    parameters: PlatformParameters,
     read: (feature: PlatformFeature, layout: FeatureLayout) => T | undefined,
   ): readonly T[] =>
     features
@@ -33,10 +34,10 @@ export function composeTopology(
   const minUs = Math.min(base.link.minUs, ...features.flatMap(({ minLatencyUs }) => minLatencyUs ?? []));
   const isFixed = features.every(({ extraNode, network, script }) => !(extraNode || network || script));
   const topology: Topology = {
-    nodes: Number(defaultsOf(specs, {})["nodes"]) + extras.length,
+    nodes: Number((defaultsOf(specs, {}) as PlatformParameters).nodes) + extras.length,
     link: { ...base.link, minUs },
-    boot(node, parameters) {
-      const owner = extras[node - Number(parameters["nodes"])];
+    boot(node, parameters: PlatformParameters) {
+      const owner = extras[node - Number(parameters.nodes)];
       if (owner?.extraNode) return owner.extraNode(layoutOf(owner, features, parameters));
       // Boot arguments are hashed, and a run must not depend on a file's name.
       const hashed = Object.entries(parameters).filter(([name]) => !unhashed.includes(name));
@@ -50,13 +51,13 @@ export function composeTopology(
   return {
     ...topology,
     withParameters(given) {
-      const parameters = { ...defaultsOf(specs, given), ...given };
+      const parameters: PlatformParameters = { ...defaultsOf(specs, given), ...given };
       const networks = each(parameters, ({ network }, layout) => network?.(layout));
       const links = networks.flatMap(({ linkBetween }) => linkBetween ?? []);
       const domains = networks.flatMap(({ failureDomains = [] }) => [...failureDomains]);
       const scripts = each(parameters, ({ script }, layout) => script?.(layout));
       return {
-        nodes: Number(parameters["nodes"]) + extras.length,
+        nodes: Number(parameters.nodes) + extras.length,
         script: [presetScript, ...scripts].flat().sort((a, b) => a.atUs - b.atUs),
         ...(links.length > 0 && { linkBetween: mergeLinks(links) }),
         ...(domains.length > 0 && { failureDomains: new Map(domains) }),

@@ -1,5 +1,6 @@
 /** Domain events that the platform adds to those of learners and variables. */
 
+import type { EventsOf, Term } from "../../../engine/kernel/index.ts";
 import type { Catalogue } from "../../foundation/telemetry/index.ts";
 
 export const PLATFORM_EVENTS = {
@@ -29,3 +30,7 @@ export const PLATFORM_EVENTS = {
     metadata: ["verb", "reason"],
   },
 } as const satisfies Catalogue;
+
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof PLATFORM_EVENTS, { value: Term }> {}
+}

@@ -18,6 +18,7 @@ import {
 } from "../../mabeam/protocols/index.ts";
 import { readVariables, variablesService } from "../../mabeam/variables/index.ts";
 import type { TeamState } from "../model/roster.ts";
+import type { PlatformParameters } from "../setup/parameters.ts";
 
 declare module "../../../engine/world/faults/action.ts" {
   interface ActionsByKind {
@@ -87,7 +88,7 @@ export const PROTOCOL_ACTIONS: readonly ActionSpec[] = [
     samples: [],
     end: ({ target }) => ({ kind: "set_coordinator_behaviour", target, handling: "count" }),
     whySkipped: (world) =>
-      world.parameters["protocol"] === "pbft"
+      (world.parameters as PlatformParameters).protocol === "pbft"
         ? whyUnheard(world)
         : "the coordinator can lie only with protocol=pbft",
     apply: ({ nodes, nowUs }, { handling }, inputSeq) =>

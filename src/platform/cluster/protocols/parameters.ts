@@ -1,11 +1,12 @@
 /** The parameters that choose how the agents decide. */
 
-import type { ParameterSpec, Parameters } from "../../../engine/world/scenario.ts";
+import type { ParameterSpec } from "../../../engine/world/scenario.ts";
 import { CONVERGENCE_METHODS, PROTOCOLS, type ProtocolSettings } from "../../mabeam/protocols/index.ts";
+import type { PlatformParameters } from "../setup/parameters.ts";
 
 const group = "Protocol settings";
 
-export const PROTOCOL_PARAMETERS: readonly ParameterSpec[] = [
+export const PROTOCOL_PARAMETERS = [
   { name: "protocol", title: "Coordination protocol", initial: "majority", choices: PROTOCOLS },
   {
     name: "weightCapPercent",
@@ -54,10 +55,10 @@ export const PROTOCOL_PARAMETERS: readonly ParameterSpec[] = [
     initial: false,
     group,
   },
-];
+] as const satisfies readonly ParameterSpec[];
 
 /** `resolveParameters` has checked them. */
-export function protocolSettingsOf(parameters: Parameters): ProtocolSettings {
+export function protocolSettingsOf(parameters: PlatformParameters): ProtocolSettings {
   const {
     weightCapPercent,
     clusterSize,

@@ -1,6 +1,5 @@
 /** Adds the protocol engine to the nodes of a run that needs one. */
 
-import type { Parameters } from "../../../engine/world/scenario.ts";
 import { CONSENSUS } from "../../foundation/consensus/index.ts";
 import { VARIABLES } from "../../mabeam/coordination/index.ts";
 import {
@@ -12,19 +11,23 @@ import {
 import type { ConclusionReview } from "../../mabeam/variables/index.ts";
 import { PROTOCOL_MODULES } from "../calls/protocol-calls.ts";
 import type { ClusterExtension } from "../features/feature.ts";
+import type { PlatformParameters } from "../setup/parameters.ts";
 import { protocolSettingsOf } from "./parameters.ts";
 
-function isSafeguarded({ protocol, protocolSafeguards }: Parameters): boolean {
+function isSafeguarded({ protocol, protocolSafeguards }: PlatformParameters): boolean {
   return protocolSafeguards === true && (protocol === "pbft" || protocol === "auction");
 }
 
-export function reviewFor(parameters: Parameters): ConclusionReview | undefined {
+export function reviewFor(parameters: PlatformParameters): ConclusionReview | undefined {
   return isSafeguarded(parameters) ? reviewConclusion : undefined;
 }
 
 /** It starts last, so that all other processes have the same pids at boot under every protocol. */
-export function withProtocolEngine(parameters: Parameters, added: ClusterExtension): ClusterExtension {
-  if (parameters["protocol"] === "majority") return added;
+export function withProtocolEngine(
+  parameters: PlatformParameters,
+  added: ClusterExtension,
+): ClusterExtension {
+  if (parameters.protocol === "majority") return added;
   return {
     ...added,
     modules: [

@@ -7,6 +7,7 @@ import type { Node } from "../../../engine/kernel/index.ts";
 import type { Scenario } from "../../../engine/world/scenario.ts";
 import type { Dataset, TrainedModel } from "../../mabeam/learning/index.ts";
 import type { ModelReport, ReportSubject, TABLE_SCORER, TableBaselines } from "../../mabeam/scoring/index.ts";
+import type { PlatformParameters } from "../setup/parameters.ts";
 import { taskOf } from "../setup/task.ts";
 
 declare module "../../../engine/world/scenario.ts" {
@@ -60,7 +61,7 @@ export function withReport(scenario: Scenario): Scenario {
     ...scenario,
     summarize(nodes, given) {
       const summary = scenario.summarize?.(nodes, given) as object;
-      if (!given.parameters["data"]) return summary;
+      if (!(given.parameters as PlatformParameters).data) return summary;
       const model = scenario.trainedModel?.(nodes, given);
       return { report: (model?.ok && reportOn(nodes, model.value)) || null, ...summary };
     },

@@ -1,6 +1,7 @@
 /** Users' actions on the process registries: switching the backend, making it sick, and the jobs of the test bench. */
 
 import { type Node, sendFromOutside } from "../../../engine/kernel/index.ts";
+import type { ByEvent } from "../../../engine/world/domain-log.ts";
 import {
   type ActionSpec,
   type Affected,
@@ -58,7 +59,7 @@ const SWITCH_STEPS = {
   "registry.migration_started": ["detection", "Migration started"],
   "registry.cut_over": ["recovery", "Cut over"],
   "registry.rolled_back": ["recovery", "Rolled back"],
-} as const;
+} as const satisfies ByEvent<unknown>;
 
 export const REGISTRY_ACTIONS: readonly ActionSpec[] = [
   defineAction({

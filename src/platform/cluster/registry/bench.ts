@@ -18,9 +18,8 @@ import {
 import { reportRefused } from "../../../engine/world/outcomes.ts";
 import { cleanUpNamespace } from "../../foundation/managed-registry/index.ts";
 import { startLinkVia } from "../../foundation/process-registry/index.ts";
-import { recorder } from "../../foundation/telemetry/index.ts";
+import { record } from "../../foundation/telemetry/index.ts";
 import { DRILL } from "./drills.ts";
-import { BENCH_EVENTS } from "./events.ts";
 import type { LegacyFault } from "./faults.ts";
 import { FIXTURE, REGISTRY_BENCH, report } from "./fixture.ts";
 import { LOOKUP_STORM } from "./lookup-storm.ts";
@@ -30,8 +29,6 @@ export type Job = readonly ["drill", LegacyFault] | readonly ["storm" | "cleanup
 export type BenchState = { readonly reports: readonly { readonly atUs: number; readonly summary: string }[] };
 
 const REPORTS_KEPT = 8;
-
-const record = recorder(BENCH_EVENTS);
 
 /** A test's life: it starts processes in a namespace of its own, and has them cleaned up. */
 function* runCleanup(ctx: Context): Blocking<void> {

@@ -20,8 +20,7 @@ import {
 } from "../../foundation/process-registry/index.ts";
 import { SERVICE_REGISTRY } from "../../foundation/service/index.ts";
 import { SERVICE_NAMES } from "../../foundation/service-registry/index.ts";
-import { recorder } from "../../foundation/telemetry/index.ts";
-import { BENCH_EVENTS } from "./events.ts";
+import { record } from "../../foundation/telemetry/index.ts";
 import { drillResultOf, type LegacyFault } from "./faults.ts";
 import { FIXTURE, report } from "./fixture.ts";
 
@@ -33,8 +32,6 @@ type Drill = (ctx: Context, props: Props) => Blocking<boolean>;
 
 const NAMESPACE = "drills";
 const METADATA = { role: "drill" };
-
-const record = recorder(BENCH_EVENTS);
 
 /** Long enough for the server to hear of what was done. */
 function pause(): Blocking<unknown> {

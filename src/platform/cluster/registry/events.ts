@@ -1,5 +1,6 @@
 /** Domain events of the registry's test bench. `summary` is the result as a sentence. */
 
+import type { EventsOf } from "../../../engine/kernel/index.ts";
 import type { Catalogue } from "../../foundation/telemetry/index.ts";
 
 export const BENCH_EVENTS = {
@@ -23,3 +24,7 @@ export const BENCH_EVENTS = {
     metadata: ["namespace", "summary"],
   },
 } as const satisfies Catalogue;
+
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof BENCH_EVENTS, { isReproduced: boolean }> {}
+}

@@ -15,8 +15,7 @@ import {
   unregister,
   updateMetadata,
 } from "../../foundation/process-registry/index.ts";
-import { recorder } from "../../foundation/telemetry/index.ts";
-import { BENCH_EVENTS } from "./events.ts";
+import { record } from "../../foundation/telemetry/index.ts";
 import { report } from "./fixture.ts";
 
 /** Module and registered name, so that one storm runs at a time. */
@@ -36,8 +35,6 @@ type State = {
   readonly stale: number;
   readonly writes: number;
 };
-
-const record = recorder(BENCH_EVENTS);
 
 function* registerNames(ctx: Context, state: State): Blocking<State> {
   const names = KEYS.map((key) => ({ namespace: NAMESPACE, key, metadata: { version: 0 } }));

@@ -76,7 +76,7 @@ import { TEST_MODULES } from "../test-suites/runner.ts";
 import { FEATURE_VARIABLES } from "../tuning/feature-variable.ts";
 import { CLUSTER_EVENTS } from "./events.ts";
 import { MAX_VOTERS, SUPERVISION_SETTINGS } from "./hooks.ts";
-import { initialValuesOf, type PlatformParameters, typed } from "./parameters.ts";
+import { type BootParameters, initialValuesOf, typed } from "./parameters.ts";
 import { type LearningTask, shapeFor, taskModule, withoutData } from "./task.ts";
 import { networkOf, trainingOf, withoutTrainingDefaults } from "./training-parameters.ts";
 
@@ -133,7 +133,7 @@ function rootSupervisor(added: ClusterExtension): Module {
 
 function rootChildren(
   ctx: Context,
-  parameters: PlatformParameters,
+  parameters: BootParameters,
   { services = [], catalogue, metrics = [], settings = [] }: ClusterExtension,
 ): readonly ChildSpec[] {
   const nodes = Array.from({ length: parameters.nodes }, (_, node) => node);
@@ -180,7 +180,7 @@ function rootChildren(
 }
 
 function agentChild(
-  parameters: PlatformParameters,
+  parameters: BootParameters,
   task: LearningTask,
   { agent, index, home }: Member,
 ): ClusterChild {
@@ -225,7 +225,7 @@ function agentChild(
   return { id: agent, start, shutdown, home, intensity: 6, period: 10 };
 }
 
-function shardCount(parameters: PlatformParameters, { train }: LearningTask): number {
+function shardCount(parameters: BootParameters, { train }: LearningTask): number {
   const agents = parameters.nodes * parameters.agentsPerNode;
   return Math.min(trainingOf(parameters).trainingShards, agents, Math.ceil(train.rows / SHARD_ROWS_MIN));
 }

@@ -8,6 +8,7 @@
 
 import { EDITION_PARAMETER, FIRST_EDITION, NEWEST_EDITION } from "../../../engine/world/edition.ts";
 import type { ParameterSpec, Parameters } from "../../../engine/world/scenario.ts";
+import type { PlatformParameters } from "./parameters.ts";
 
 interface Edition {
   /** The platform's defaults that differ from edition 1. */
@@ -27,7 +28,7 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
       validateAveraged: "on",
       protocolSafeguards: true,
       preprocessing: "extended",
-    },
+    } satisfies PlatformParameters,
     featureDefaults: {
       automl: { boostingFamily: true },
       "compute-market": { incentives: "on" },

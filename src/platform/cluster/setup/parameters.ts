@@ -1,7 +1,6 @@
 /** The parameters of the `platform` scenario, and their values as typed data. */
 
-import type { ParameterSpec, Parameters } from "../../../engine/world/scenario.ts";
-import type { ProtocolName } from "../../mabeam/protocols/index.ts";
+import type { ParameterSpec, Parameters, ParametersOf } from "../../../engine/world/scenario.ts";
 import { WITH_PARAMETER } from "../features/summary.ts";
 import {
   BATCH_SIZE_RANGE,
@@ -13,11 +12,11 @@ import { TASK_INTERVAL_MS, TRIAL_EVERY_TASKS } from "../model/settings.ts";
 import { PROTOCOL_PARAMETERS } from "../protocols/parameters.ts";
 import { STAGE_PARAMETERS } from "../stages/parameters.ts";
 import { DATA_PARAMETERS } from "./task.ts";
-import { networkOf, TRAINING_PARAMETERS } from "./training-parameters.ts";
+import { networkOf, TRAINING_PARAMETERS, type Training } from "./training-parameters.ts";
 
 export const DEFAULT_NODES = 5;
 
-export const PARAMETERS: readonly ParameterSpec[] = [
+export const PARAMETERS = [
   { name: "nodes", title: "Nodes", initial: DEFAULT_NODES, min: 1, max: 20, isWhole: true },
   { name: "agentsPerNode", title: "Agents per node", initial: 2, min: 1, max: 10, isWhole: true },
   { name: "learningRate", title: "Initial learning rate", initial: 0.01, ...LEARNING_RATE_RANGE },
@@ -52,26 +51,35 @@ export const PARAMETERS: readonly ParameterSpec[] = [
   ...STAGE_PARAMETERS,
   ...DATA_PARAMETERS,
   { name: WITH_PARAMETER, title: "Features", initial: "", isSet: true },
-];
+] as const satisfies readonly ParameterSpec[];
 
-export interface PlatformParameters extends Omit<Hyperparameters, "optimiser" | "hiddenUnits"> {
-  readonly nodes: number;
-  readonly agentsPerNode: number;
-  readonly taskEveryMs: number;
-  readonly trialEveryTasks: number;
-  readonly deadlineMs: number;
-  readonly resilience: "off" | "on";
-  readonly thoroughTests: "off" | "on";
-  readonly configPush: "off" | "on";
-  readonly protocol: ProtocolName;
-}
+export type PlatformParameters = ParametersOf<typeof PARAMETERS> & Partial<Training>;
 
-export function initialValuesOf(parameters: PlatformParameters): Hyperparameters {
+/** The parameters that building a node needs. */
+export type BootParameters = Required<
+  Pick<
+    PlatformParameters,
+    | "nodes"
+    | "agentsPerNode"
+    | "learningRate"
+    | "momentum"
+    | "batchSize"
+    | "taskEveryMs"
+    | "trialEveryTasks"
+    | "deadlineMs"
+    | "resilience"
+    | "thoroughTests"
+    | "configPush"
+    | "protocol"
+  >
+>;
+
+export function initialValuesOf(parameters: BootParameters): Hyperparameters {
   const { learningRate, momentum, batchSize } = parameters;
   return { learningRate, momentum, batchSize, ...networkOf(parameters) };
 }
 
 /** `resolveParameters` has checked them against `PARAMETERS`. */
-export function typed(parameters: Parameters): PlatformParameters {
-  return parameters as unknown as PlatformParameters;
+export function typed(parameters: Parameters): BootParameters {
+  return parameters as BootParameters;
 }

@@ -16,8 +16,9 @@ import {
   type TaskDescription,
   tableTaskOf,
 } from "../../mabeam/learning/index.ts";
+import type { PlatformParameters } from "./parameters.ts";
 
-export const DATA_PARAMETERS: readonly ParameterSpec[] = [
+export const DATA_PARAMETERS = [
   { name: "data", title: "Data", initial: "", file: { accept: ".csv,.tsv,.txt" } },
   { name: "target", title: "Target column", initial: "", describesFile: true },
   { name: "types", title: "Corrected column types", initial: "", describesFile: true },
@@ -51,7 +52,7 @@ export const DATA_PARAMETERS: readonly ParameterSpec[] = [
     isWhole: true,
     group: "Your data",
   },
-];
+] as const satisfies readonly ParameterSpec[];
 
 export interface LearningTask extends Pick<TableTask, "frameTask" | "heldOutFrameRows"> {
   /** The prefix of its datasets' names. */
@@ -65,24 +66,22 @@ export interface LearningTask extends Pick<TableTask, "frameTask" | "heldOutFram
   readonly reserved?: Readonly<Record<string, Dataset>>;
 }
 
-function readGiven(parameters: Parameters, resources: Resources): Result<TableTask> | undefined {
-  const name = String(parameters["data"] ?? "");
+function readGiven(parameters: PlatformParameters, resources: Resources): Result<TableTask> | undefined {
+  const name = String(parameters.data ?? "");
   if (name === "") return undefined;
   const bytes = resources[name] ?? mistake(`the host did not load the file ${name}`);
-  return tableTaskOf(bytes, parameters as unknown as TableSettings);
+  return tableTaskOf(bytes, parameters as Required<Pick<PlatformParameters, keyof TableSettings>>);
 }
 
-export function checkData(parameters: Parameters, resources: Resources): string | undefined {
+export function checkData(parameters: PlatformParameters, resources: Resources): string | undefined {
   const task = readGiven(parameters, resources);
   if (task !== undefined)
-    return task.ok ? undefined : `${fileNameOf(String(parameters["data"]))}: ${task.error}`;
-  return parameters["target"] || parameters["types"]
-    ? "target and types need a file (--data FILE)"
-    : undefined;
+    return task.ok ? undefined : `${fileNameOf(String(parameters.data))}: ${task.error}`;
+  return parameters.target || parameters.types ? "target and types need a file (--data FILE)" : undefined;
 }
 
 /** With all rows, also those that a feature has reserved. Readers of a run use `taskOf`. */
-export function learningTaskOf(parameters: Parameters, resources: Resources): LearningTask {
+export function learningTaskOf(parameters: PlatformParameters, resources: Resources): LearningTask {
   const task = readGiven(parameters, resources);
   if (task === undefined) return { name: "digits", ...digitsOf(resources) };
   return task.ok ? { name: "table", ...task.value } : mistake(task.error);
@@ -103,7 +102,7 @@ export function taskOf(where: Pick<Context, "code"> | undefined): LearningTask {
 /** Undefined for the digits. */
 export function describeData(
   nodes: readonly Pick<Context, "code">[],
-  { parameters, resources }: { readonly parameters: Parameters; readonly resources: Resources },
+  { parameters, resources }: { readonly parameters: PlatformParameters; readonly resources: Resources },
 ): TaskDescription | undefined {
   const whole = readGiven(parameters, resources);
   if (!whole?.ok) return undefined;
@@ -117,7 +116,7 @@ export function shapeFor({ featureCount, classCount }: Dataset): ModelShape {
 }
 
 /** Process state is hashed, and must not depend on a file's name or on how a column is spelled. */
-export function withoutData(parameters: Parameters): Parameters {
+export function withoutData(parameters: PlatformParameters): Parameters {
   const isData = (name: string): boolean => DATA_PARAMETERS.some((spec) => spec.name === name);
   return Object.fromEntries(Object.entries(parameters).filter(([name]) => !isData(name)));
 }

@@ -16,7 +16,7 @@ const DEFAULTS = {
   validateAveraged: "off" as "off" | "on",
 };
 
-type Training = Readonly<typeof DEFAULTS>;
+export type Training = Readonly<typeof DEFAULTS>;
 
 const SPECS = [
   { name: "networkVariables", title: "Optimiser and width are variables", choices: ["off", "on"] },

@@ -8,7 +8,7 @@ import { FLAGS, flagsAtStage, STAGE } from "./flags.ts";
 /** The flag follows the stage. */
 const AUTO = "auto";
 
-export const STAGE_PARAMETERS: readonly ParameterSpec[] = [
+export const STAGE_PARAMETERS = [
   {
     name: STAGE,
     title: "Roadmap stage (0: all debt)",
@@ -24,7 +24,7 @@ export const STAGE_PARAMETERS: readonly ParameterSpec[] = [
     choices: [AUTO, "on", "off"],
     group: `Phase ${phase} flags`,
   })),
-];
+] as const satisfies readonly ParameterSpec[];
 
 export function flagsAtBoot(parameters: Parameters): FlagValues {
   const stage = Number(parameters[STAGE] ?? LAST_STAGE);

@@ -1,5 +1,6 @@
 /** The event of the test runner. */
 
+import type { EventsOf } from "../../../engine/kernel/index.ts";
 import type { Catalogue } from "../../foundation/telemetry/index.ts";
 
 export const TEST_EVENTS = {
@@ -10,3 +11,7 @@ export const TEST_EVENTS = {
     metadata: ["suite", "test", "verdict"],
   },
 } as const satisfies Catalogue;
+
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof TEST_EVENTS> {}
+}

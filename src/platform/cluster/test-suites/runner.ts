@@ -1,6 +1,13 @@
 /** The test runner of a node: idle until a user asks for a suite, then runs one suite at a time and keeps the results. */
 
-import { type Context, isTagged, type Module, type Pid, type Term } from "../../../engine/kernel/index.ts";
+import {
+  type Context,
+  emit,
+  isTagged,
+  type Module,
+  type Pid,
+  type Term,
+} from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
 import { benchmarks } from "./benchmarks.ts";
 import { fixtureServer, fixtureTests } from "./fixtures.ts";
@@ -49,7 +56,7 @@ function withOutcome(ctx: Context, state: RunnerState, outcome: Outcome): Runner
   const [suite] = state.queue;
   if (suite === undefined) return state;
   const { test, verdict, figures } = outcome;
-  ctx.emit("test.finished", { suite, test, verdict });
+  emit(ctx, "test.finished", { suite, test, verdict });
   const result = { ...outcome, suite, run: state.runs, atUs: ctx.now() };
   const isBaseline = suite === "benchmark" && verdict === "passed";
   return {

@@ -10,19 +10,16 @@
 
 import { type Context, isTagged, type Module, type Term } from "../../../engine/kernel/index.ts";
 import { type ChildSpec, defineServer, noreply, started } from "../../../engine/otp/index.ts";
-import { recorder } from "../telemetry/index.ts";
+import { record } from "../telemetry/index.ts";
 import { ALERTS, type AlertsPlan, type AlertsState } from "./alerts-state.ts";
 import { hangBells } from "./bell.ts";
 import { type Alert, type AlertBook, EMPTY_BOOK, type Judged, judge, silenced } from "./book.ts";
 import { CALLS_AGAIN, DROPS_ALERTS } from "./bugs.ts";
-import { ALERT_EVENTS } from "./events.ts";
 import { type AlertRule, checkRules } from "./rule.ts";
 import { type AlertsSource, metricsSource } from "./source.ts";
 import { beginAt, lookAt } from "./watch.ts";
 
 const SECOND_US = 1_000_000;
-
-const record = recorder(ALERT_EVENTS);
 
 /** The alert server over the values of this source. */
 export function createAlertsModule(source: AlertsSource): Module {

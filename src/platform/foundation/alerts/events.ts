@@ -1,5 +1,6 @@
 /** Domain events of alerts. */
 
+import type { EventsOf } from "../../../engine/kernel/index.ts";
 import type { Catalogue } from "../telemetry/index.ts";
 
 export const ALERT_EVENTS = {
@@ -28,3 +29,7 @@ export const ALERT_EVENTS = {
     metadata: ["rule", "title", "unit"],
   },
 } as const satisfies Catalogue;
+
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof ALERT_EVENTS> {}
+}

@@ -1,5 +1,6 @@
 /** Domain events of the circuit breakers. */
 
+import type { EventsOf } from "../../../engine/kernel/index.ts";
 import type { Catalogue } from "../telemetry/index.ts";
 
 export const CIRCUIT_EVENTS = {
@@ -22,3 +23,7 @@ export const CIRCUIT_EVENTS = {
     metadata: ["name"],
   },
 } as const satisfies Catalogue;
+
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof CIRCUIT_EVENTS> {}
+}

@@ -11,13 +11,11 @@ import { err, type Result } from "../../../engine/base/index.ts";
 import type { Blocking, Context, Node, Term } from "../../../engine/kernel/index.ts";
 import { type ChildSpec, defineServer, namedServer, started } from "../../../engine/otp/index.ts";
 import { reportError } from "../errors/index.ts";
-import { recorder } from "../telemetry/index.ts";
+import { record } from "../telemetry/index.ts";
 import { admit, type Breaker, type BreakerConfig, CLOSED_BREAKER, settle } from "./breaker.ts";
-import { CIRCUIT_EVENTS } from "./events.ts";
 
 const CIRCUITS = "circuit_breakers";
 const ANSWERS = "circuit_answers";
-const record = recorder(CIRCUIT_EVENTS);
 
 export const circuitModule = defineServer<null>(CIRCUITS, {
   init(ctx) {

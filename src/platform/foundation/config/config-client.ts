@@ -16,9 +16,8 @@ import { type Destination, type Ticket, userRequestIn } from "../../../engine/wo
 import { type PlatformError, platformError, reportFailure, retryDelayUs } from "../errors/index.ts";
 import { CONFIG_SERVER, countOnNode, type Settings, type SettingValue } from "../service/index.ts";
 import { awaitService, lookupService } from "../service-registry/index.ts";
-import { recorder } from "../telemetry/index.ts";
+import { record } from "../telemetry/index.ts";
 import { SETTINGS_ROW, SUPERSEDED } from "./config-server.ts";
-import { CONFIG_EVENTS } from "./events.ts";
 
 /** The setting that says how long clients may use their cache. Without it in the schema, nothing is cached. */
 export const CACHE_TTL = "config.cache_ttl_ms";
@@ -70,8 +69,6 @@ export type ConfigClient = {
   readonly queued: number;
   readonly drained: number;
 };
-
-const record = recorder(CONFIG_EVENTS);
 
 export function createConfigClient(): ConfigClient {
   const idle = { queue: [], request: null, retryTimer: null, attempts: 0, deadLetters: [] };

@@ -43,8 +43,7 @@ import {
   tellService,
   tryPersist,
 } from "../service/index.ts";
-import { recorder } from "../telemetry/index.ts";
-import { CONFIG_EVENTS } from "./events.ts";
+import { record } from "../telemetry/index.ts";
 import { merge, type Overrides, overriding, settingsOf } from "./overrides.ts";
 import { type ConfigSchema, checkUpdate } from "./schema.ts";
 import { pushSettings, subscribersOf } from "./subscribers.ts";
@@ -93,8 +92,6 @@ export type ConfigState = ConfigArgs & {
   /** When the settings were last published; absent until there is a subscriber. */
   readonly changedUs?: number;
 };
-
-const record = recorder(CONFIG_EVENTS);
 
 const server = defineServer<ConfigState>(CONFIG_SERVER, {
   init(ctx, args: ConfigArgs) {

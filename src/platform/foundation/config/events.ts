@@ -1,5 +1,6 @@
 /** Domain events of the config server and its clients. */
 
+import type { EventsOf } from "../../../engine/kernel/index.ts";
 import type { Catalogue } from "../telemetry/index.ts";
 
 export const CONFIG_EVENTS = {
@@ -42,3 +43,7 @@ export const CONFIG_EVENTS = {
     metadata: ["path", "value"],
   },
 } as const satisfies Catalogue;
+
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof CONFIG_EVENTS> {}
+}

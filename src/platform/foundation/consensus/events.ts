@@ -1,5 +1,7 @@
 /** Domain events of the consensus servers; `raft.entry_applied` comes for every entry on every server. */
 
+import type { EventsOf } from "../../../engine/kernel/index.ts";
+
 /** Emitted with `ctx.emit`. Importance ranges from 3 (shown to everyone) to 1 (detail). Times are in µs. */
 export const RAFT_EVENTS = {
   "raft.pre_vote_started": {
@@ -45,3 +47,7 @@ export const RAFT_EVENTS = {
     measurements: ["index", "term"],
   },
 } as const;
+
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof RAFT_EVENTS, { reason: string }> {}
+}

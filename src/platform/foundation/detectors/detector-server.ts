@@ -25,9 +25,8 @@ import {
   started,
   stopInit,
 } from "../../../engine/otp/index.ts";
-import { recorder } from "../telemetry/index.ts";
+import { record } from "../telemetry/index.ts";
 import { type DetectorPolicy, policyRefusal } from "./detector.ts";
-import { DETECTOR_EVENTS } from "./events.ts";
 import {
   DETECTOR_BUGS,
   type DetectorBug,
@@ -56,8 +55,6 @@ export type DetectorState = {
   readonly peers: readonly Peer[];
   readonly subscribers: readonly { readonly pid: Pid; readonly ref: Ref }[];
 };
-
-const record = recorder(DETECTOR_EVENTS);
 
 function refusalOf({ peers, heartbeatUs, policy }: DetectorConfig): string | undefined {
   if (!Number.isSafeInteger(heartbeatUs) || heartbeatUs < 1)

@@ -1,5 +1,6 @@
 /** Domain events of the failure detector. `peer` is the index of the node they are about. */
 
+import type { EventsOf } from "../../../engine/kernel/index.ts";
 import type { Catalogue } from "../telemetry/index.ts";
 
 export const DETECTOR_EVENTS = {
@@ -15,3 +16,7 @@ export const DETECTOR_EVENTS = {
     measurements: ["peer", "suspectedUs"],
   },
 } as const satisfies Catalogue;
+
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof DETECTOR_EVENTS> {}
+}

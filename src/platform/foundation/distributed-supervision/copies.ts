@@ -8,13 +8,10 @@
 
 import type { Context, Pid, Ref, Term } from "../../../engine/kernel/index.ts";
 import { cast, decideRestart, enterRestart } from "../../../engine/otp/index.ts";
-import { recorder } from "../telemetry/index.ts";
+import { record } from "../telemetry/index.ts";
 import { COPY_KEEPER } from "./copy-keeper.ts";
-import { PLACEMENT_EVENTS } from "./events.ts";
 import type { Placement } from "./placement.ts";
 import { type Copy, isWanted, mayRunCopies, type SupervisionState, wantedOf } from "./supervision-state.ts";
-
-const record = recorder(PLACEMENT_EVENTS);
 
 const INTENSITY = 3;
 const PERIOD_S = 5;

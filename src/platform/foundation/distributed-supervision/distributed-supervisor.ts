@@ -21,9 +21,8 @@ import {
 } from "../../../engine/otp/index.ts";
 import { CONSENSUS, subscribe } from "../consensus/index.ts";
 import { reportError } from "../errors/index.ts";
-import { recorder } from "../telemetry/index.ts";
+import { record } from "../telemetry/index.ts";
 import { copyEnded, copyStarted, reconcile } from "./copies.ts";
-import { PLACEMENT_EVENTS } from "./events.ts";
 import { askForLease, endedOf, leaseAnswered, reportEnded, reportSilent, withoutLease } from "./lease.ts";
 import {
   childOf,
@@ -46,8 +45,6 @@ import {
   supervisionRefusal,
   watchedOf,
 } from "./supervision-state.ts";
-
-const record = recorder(PLACEMENT_EVENTS);
 
 function init(ctx: Context, options: Partial<SupervisionConfig>): InitResult<SupervisionState> {
   const config = { ...SUPERVISION_DEFAULTS, ...options };

@@ -1,5 +1,6 @@
 /** Domain events of distributed supervision: which node runs which child in which epoch. */
 
+import type { EventsOf } from "../../../engine/kernel/index.ts";
 import type { Catalogue } from "../telemetry/index.ts";
 
 export const PLACEMENT_EVENTS = {
@@ -38,3 +39,7 @@ export const PLACEMENT_EVENTS = {
     metadata: ["id"],
   },
 } as const satisfies Catalogue;
+
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof PLACEMENT_EVENTS, { id: string }> {}
+}

@@ -8,12 +8,9 @@
 import type { Context, Term } from "../../../engine/kernel/index.ts";
 import { submitAsync } from "../consensus/index.ts";
 import { isFlagOff } from "../feature-flags/index.ts";
-import { recorder } from "../telemetry/index.ts";
-import { PLACEMENT_EVENTS } from "./events.ts";
+import { record } from "../telemetry/index.ts";
 import { PLACEMENT } from "./placement-machine.ts";
 import { mayRunCopies, ownOf, type SupervisionState, watchedOf } from "./supervision-state.ts";
-
-const record = recorder(PLACEMENT_EVENTS);
 
 /** Submits a command to the log. Its answer, if any, carries `tag`. */
 function submitPlacement(

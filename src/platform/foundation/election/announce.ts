@@ -2,11 +2,8 @@
 
 import type { Context } from "../../../engine/kernel/index.ts";
 import { replyTo } from "../../../engine/otp/index.ts";
-import { recorder } from "../telemetry/index.ts";
+import { record } from "../telemetry/index.ts";
 import { ELECTION, type ElectionState, leadershipOf } from "./election-state.ts";
-import { ELECTION_EVENTS } from "./events.ts";
-
-const record = recorder(ELECTION_EVENTS);
 
 /** Announces the step's change of leader or term, if any, and returns the resulting state. */
 export function announce(ctx: Context, before: ElectionState, after: ElectionState): ElectionState {

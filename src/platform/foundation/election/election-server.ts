@@ -33,7 +33,7 @@ import {
   stopInit,
 } from "../../../engine/otp/index.ts";
 import { FAILURE_DETECTOR, subscribeSuspicions } from "../detectors/index.ts";
-import { recorder } from "../telemetry/index.ts";
+import { record } from "../telemetry/index.ts";
 import { announce } from "./announce.ts";
 import {
   ELECTION_BUGS,
@@ -54,9 +54,6 @@ import {
   stepCore,
   usesDetector,
 } from "./election-state.ts";
-import { ELECTION_EVENTS } from "./events.ts";
-
-const record = recorder(ELECTION_EVENTS);
 
 /** `members` and, if they should differ from the defaults, times in µs. */
 export type ElectionOptions = {

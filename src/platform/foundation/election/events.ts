@@ -1,5 +1,6 @@
 /** Domain events of leader election. `leader` is the index of a node. */
 
+import type { EventsOf } from "../../../engine/kernel/index.ts";
 import type { Catalogue } from "../telemetry/index.ts";
 
 export const ELECTION_EVENTS = {
@@ -29,3 +30,7 @@ export const ELECTION_EVENTS = {
     metadata: ["protocol"],
   },
 } as const satisfies Catalogue;
+
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof ELECTION_EVENTS> {}
+}

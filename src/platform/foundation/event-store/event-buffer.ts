@@ -8,10 +8,9 @@
 import type { Context } from "../../../engine/kernel/index.ts";
 import { reportError } from "../errors/index.ts";
 import { countOnNode, isUnresponsive } from "../service/index.ts";
-import { recorder } from "../telemetry/index.ts";
+import { record } from "../telemetry/index.ts";
 import type { StoreEvent } from "./event.ts";
 import { EVENT_STORE } from "./event-store.ts";
-import { EVENT_STORE_EVENTS } from "./events.ts";
 import { storeEvents } from "./store-client.ts";
 
 /** Which event is dropped when the buffer is full: the oldest or the incoming one. */
@@ -25,8 +24,6 @@ export type EventBuffer = {
   /** Number of events dropped so far. */
   readonly dropped: number;
 };
-
-const record = recorder(EVENT_STORE_EVENTS);
 
 /** Events sent to an unresponsive store would pile up in its mailbox without a bound. */
 export function isStoreAvailable(ctx: Context): boolean {

@@ -11,9 +11,8 @@
 import type { Context, Term } from "../../../engine/kernel/index.ts";
 import { defineServer, type NoreplyResult, noreply, started } from "../../../engine/otp/index.ts";
 import { reportError } from "../errors/index.ts";
-import { recorder } from "../telemetry/index.ts";
+import { record } from "../telemetry/index.ts";
 import { problemWithEvent, type StoreEvent } from "./event.ts";
-import { EVENT_STORE_EVENTS } from "./events.ts";
 import { NEWEST_ROW, OLDEST_ROW } from "./query.ts";
 
 /** Module, local name and table of the store. */
@@ -31,8 +30,6 @@ export type EventStoreState = {
   readonly newest: number;
   readonly rejected: number;
 };
-
-const record = recorder(EVENT_STORE_EVENTS);
 
 export const eventStoreModule = defineServer<EventStoreState>(EVENT_STORE, {
   init(ctx: Context, { hotLimit = HOT_LIMIT }: EventStoreConfig) {

@@ -1,5 +1,6 @@
 /** Domain events of the event store. */
 
+import type { EventsOf } from "../../../engine/kernel/index.ts";
 import type { Catalogue } from "../telemetry/index.ts";
 
 export const EVENT_STORE_EVENTS = {
@@ -29,3 +30,7 @@ export const EVENT_STORE_EVENTS = {
     metadata: ["source", "policy"],
   },
 } as const satisfies Catalogue;
+
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof EVENT_STORE_EVENTS> {}
+}

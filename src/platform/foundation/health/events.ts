@@ -1,5 +1,6 @@
 /** Domain events of the health monitor. */
 
+import type { EventsOf } from "../../../engine/kernel/index.ts";
 import type { Catalogue } from "../telemetry/index.ts";
 
 export const HEALTH_EVENTS = {
@@ -16,3 +17,7 @@ export const HEALTH_EVENTS = {
     metadata: ["name"],
   },
 } as const satisfies Catalogue;
+
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof HEALTH_EVENTS> {}
+}

@@ -33,9 +33,8 @@ import {
   SERVICE_REGISTRY,
   type Settings,
 } from "../service/index.ts";
-import { recorder } from "../telemetry/index.ts";
+import { record } from "../telemetry/index.ts";
 import { assessNode, conditionsOf, RESTART_WINDOW_US } from "./assess.ts";
-import { HEALTH_EVENTS } from "./events.ts";
 import {
   CONDITIONS_ROW,
   HEALTH_MONITOR,
@@ -86,8 +85,6 @@ const CHECKS = "parallel_health_checks";
 
 /** Seeded bug: only the listed services and the agents are probed. */
 const SKIPS_OTHERS = "health_skips_other_servers";
-
-const record = recorder(HEALTH_EVENTS);
 
 /** What the monitor needs of the layers above. */
 export interface HealthCalls {

@@ -1,5 +1,6 @@
 /** Domain events of the managed registry. */
 
+import type { EventsOf } from "../../../engine/kernel/index.ts";
 import type { Catalogue } from "../telemetry/index.ts";
 
 export const MANAGED_REGISTRY_EVENTS = {
@@ -35,3 +36,7 @@ export const MANAGED_REGISTRY_EVENTS = {
     metadata: ["backend", "status", "reason"],
   },
 } as const satisfies Catalogue;
+
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof MANAGED_REGISTRY_EVENTS> {}
+}

@@ -9,8 +9,7 @@ import {
   isHeld,
   type RegistryState,
 } from "../process-registry/index.ts";
-import { recorder } from "../telemetry/index.ts";
-import { MANAGED_REGISTRY_EVENTS } from "./events.ts";
+import { record } from "../telemetry/index.ts";
 import { allEntries, beginMigration, refuse } from "./migration.ts";
 import { type BackendHealth, HEALTHY_BACKEND, putRoute, type Route } from "./route.ts";
 import type { States } from "./switchable-backend.ts";
@@ -21,8 +20,6 @@ const ABANDONS_HEALTHY = "registry_abandons_healthy_backend";
 const FAILURES_MAX = 3;
 const DEAD_SHARE_DEGRADED = 0.1;
 const DEAD_SHARE_UNHEALTHY = 0.3;
-
-const record = recorder(MANAGED_REGISTRY_EVENTS);
 
 type Findings = { readonly entries: number; readonly dead: number; readonly refusesWrites: boolean };
 

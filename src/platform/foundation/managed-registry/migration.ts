@@ -8,8 +8,7 @@
 import type { Context } from "../../../engine/kernel/index.ts";
 import { reportRefused } from "../../../engine/world/outcomes.ts";
 import { type BackendName, backendNamed, isHeld, type RegistryEntry } from "../process-registry/index.ts";
-import { recorder } from "../telemetry/index.ts";
-import { MANAGED_REGISTRY_EVENTS } from "./events.ts";
+import { record } from "../telemetry/index.ts";
 import { restoreMetadata } from "./legacy-backend.ts";
 import {
   COUNTERS_TABLE,
@@ -28,8 +27,6 @@ const CUTS_OVER_EARLY = "registry_cuts_over_early";
 const ENTRIES_PER_STEP = 8;
 export const COMPARE_US = 1_000_000;
 export const ROLLBACK_WINDOW_US = 5_000_000;
-
-const record = recorder(MANAGED_REGISTRY_EVENTS);
 
 export function allEntries(ctx: Context, states: States, name: BackendName): readonly RegistryEntry[] {
   const backend = backendNamed(ctx.code, name);

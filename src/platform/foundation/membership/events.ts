@@ -1,5 +1,6 @@
 /** Domain events of membership: changes in one node's view of another. `member` is the index of that other node. */
 
+import type { EventsOf } from "../../../engine/kernel/index.ts";
 import type { Catalogue } from "../telemetry/index.ts";
 
 export const MEMBERSHIP_EVENTS = {
@@ -29,3 +30,7 @@ export const MEMBERSHIP_EVENTS = {
     measurements: ["member", "incarnation"],
   },
 } as const satisfies Catalogue;
+
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof MEMBERSHIP_EVENTS> {}
+}

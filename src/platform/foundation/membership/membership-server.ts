@@ -31,8 +31,7 @@ import {
   started,
   stopInit,
 } from "../../../engine/otp/index.ts";
-import { recorder } from "../telemetry/index.ts";
-import { MEMBERSHIP_EVENTS } from "./events.ts";
+import { record } from "../telemetry/index.ts";
 import { isPresent } from "./member.ts";
 import { swimStep } from "./swim.ts";
 import { completeSwimConfig, SWIM_BUGS, type SwimOptions, swimRefusal } from "./swim-config.ts";
@@ -60,8 +59,6 @@ export type MembershipState = {
   readonly timer: Ref | null;
   readonly timerDueUs: number;
 };
-
-const record = recorder(MEMBERSHIP_EVENTS);
 
 function init(ctx: Context, options: MembershipConfig): InitResult<MembershipState> {
   const defects = SWIM_BUGS.filter((seededBug) => ctx.hasDefect(seededBug));

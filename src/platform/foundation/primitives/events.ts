@@ -1,5 +1,6 @@
 /** Domain events of locks and barriers. */
 
+import type { EventsOf } from "../../../engine/kernel/index.ts";
 import type { Catalogue } from "../telemetry/index.ts";
 
 export const PRIMITIVE_EVENTS = {
@@ -35,3 +36,7 @@ export const PRIMITIVE_EVENTS = {
     metadata: ["barrier"],
   },
 } as const satisfies Catalogue;
+
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof PRIMITIVE_EVENTS, { lock: string }> {}
+}

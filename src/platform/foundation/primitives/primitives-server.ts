@@ -29,10 +29,9 @@ import {
   started,
 } from "../../../engine/otp/index.ts";
 import { CONSENSUS, logTimeUs, submitAsync, subscribe } from "../consensus/index.ts";
-import { recorder } from "../telemetry/index.ts";
+import { record } from "../telemetry/index.ts";
 import { BARRIER } from "./barrier-machine.ts";
 import { type Claim, commandOf, ended, nextCommand, onAnswer, type Reaction, TICK_US } from "./claim.ts";
-import { PRIMITIVE_EVENTS } from "./events.ts";
 import { LOCK } from "./lock-machine.ts";
 
 /** Name of the module, and the name every such server is registered under on its node. */
@@ -54,8 +53,6 @@ export type PrimitivesState = {
   readonly timer: Ref | null;
   readonly timerDueUs: number;
 };
-
-const record = recorder(PRIMITIVE_EVENTS);
 
 function init(ctx: Context): InitResult<PrimitivesState> {
   const ticking = [LOCK, BARRIER].map((machine) => ({ machine, tick: 0, heardUs: ctx.now() }));

@@ -1,5 +1,6 @@
 /** Domain events of the process registry. `pid` is the process that holds, held or wanted the name. */
 
+import type { EventsOf } from "../../../engine/kernel/index.ts";
 import type { Catalogue } from "../telemetry/index.ts";
 
 export const REGISTRY_EVENTS = {
@@ -40,3 +41,7 @@ export const REGISTRY_EVENTS = {
     metadata: ["backend"],
   },
 } as const satisfies Catalogue;
+
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof REGISTRY_EVENTS> {}
+}

@@ -6,11 +6,10 @@
 
 import { err, ok, type Result } from "../../../engine/base/index.ts";
 import { type Blocking, type Context, Pid, type Term } from "../../../engine/kernel/index.ts";
-import { recorder } from "../telemetry/index.ts";
+import { record } from "../telemetry/index.ts";
 import type { Place, Routing } from "./backend.ts";
 import { backendNamed } from "./backends/backend-module.ts";
 import { isHeld, type Metadata, type RegistryEntry } from "./entry.ts";
-import { REGISTRY_EVENTS } from "./events.ts";
 import { addPlace, dropPlace } from "./holders.ts";
 import type { RegistryState } from "./registry-state.ts";
 
@@ -31,8 +30,6 @@ export type Registered = "registered" | "updated";
 
 /** The result of a request: the new state and the reply. */
 export type Answered<T, E> = readonly [RegistryState, Result<T, E>];
-
-const record = recorder(REGISTRY_EVENTS);
 
 /** Gives the name to `pid` unless a living process has it. */
 export function register(

@@ -18,11 +18,10 @@ import {
   started,
   stopInit,
 } from "../../../engine/otp/index.ts";
-import { recorder } from "../telemetry/index.ts";
+import { record } from "../telemetry/index.ts";
 import type { Place } from "./backend.ts";
 import { type BackendName, backendNamed } from "./backends/backend-module.ts";
 import { isHeld, type MetadataValue } from "./entry.ts";
-import { REGISTRY_EVENTS } from "./events.ts";
 import { addPlace, HOLDERS_TABLE, takeHolder } from "./holders.ts";
 import { freeName, register, unregister, updateMetadata } from "./registration.ts";
 import { PROCESS_REGISTRY, type RegistryState } from "./registry-state.ts";
@@ -42,8 +41,6 @@ export type RegistryRequest =
   | readonly ["namespaces"];
 
 type ServerArgs = { readonly backend: BackendName; readonly nodes: readonly number[] };
-
-const record = recorder(REGISTRY_EVENTS);
 
 export const processRegistryModule = defineServer<RegistryState>(PROCESS_REGISTRY, {
   init(ctx: Context, { backend: name, nodes }: ServerArgs) {

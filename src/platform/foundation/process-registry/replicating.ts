@@ -1,14 +1,11 @@
 /** The registry server's work for a replicated backend: heartbeats, peer updates and lost names. */
 
 import type { Context, Term } from "../../../engine/kernel/index.ts";
-import { recorder } from "../telemetry/index.ts";
+import { record } from "../telemetry/index.ts";
 import { type LostName, PROCESS_REGISTRY } from "./backend.ts";
 import { backendNamed } from "./backends/backend-module.ts";
-import { REGISTRY_EVENTS } from "./events.ts";
 import { addPlace, dropPlace } from "./holders.ts";
 import type { RegistryState } from "./registry-state.ts";
-
-const record = recorder(REGISTRY_EVENTS);
 
 /** Begins to share names with the servers of these nodes. */
 export function join(ctx: Context, state: RegistryState, nodes: readonly number[]): RegistryState {

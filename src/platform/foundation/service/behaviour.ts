@@ -16,8 +16,7 @@ import {
 } from "../../../engine/kernel/index.ts";
 import { cast, type InitResult, noreply, type ServerCallbacks } from "../../../engine/otp/index.ts";
 import { reportError } from "../errors/index.ts";
-import { recorder } from "../telemetry/index.ts";
-import { SERVICE_EVENTS } from "./events.ts";
+import { record } from "../telemetry/index.ts";
 import { noteStart } from "./service-table.ts";
 
 /** Registered names of the two services that every other one talks to when it starts. */
@@ -56,8 +55,6 @@ type ServiceMessage =
   | readonly ["config_changed", settings: Settings];
 
 const TAG = "$service";
-
-const record = recorder(SERVICE_EVENTS);
 
 /** Sends to the service of this name, if it runs and follows the behaviour. A health check is answered with `[pid, check]`. */
 export function tellService(ctx: Context, name: string, message: ServiceMessage): void {

@@ -1,5 +1,6 @@
 /** Domain events of the service behaviour. */
 
+import type { EventsOf } from "../../../engine/kernel/index.ts";
 import type { Catalogue } from "../telemetry/index.ts";
 
 export const SERVICE_EVENTS = {
@@ -22,3 +23,7 @@ export const SERVICE_EVENTS = {
     metadata: ["service", "dependency"],
   },
 } as const satisfies Catalogue;
+
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof SERVICE_EVENTS> {}
+}

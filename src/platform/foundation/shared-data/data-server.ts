@@ -29,9 +29,8 @@ import {
   reply,
   started,
 } from "../../../engine/otp/index.ts";
-import { recorder } from "../telemetry/index.ts";
+import { record } from "../telemetry/index.ts";
 import { GROWING_COUNTER } from "./counters.ts";
-import { SHARED_DATA_EVENTS } from "./events.ts";
 import { type Item, isKind, kindNamed, mergeItems } from "./kinds.ts";
 import { countOf, NO_CLOCK, type VectorClock } from "./vector-clock.ts";
 
@@ -55,8 +54,6 @@ export type SharedDataState = {
   /** Ascending by name. */
   readonly items: readonly Item[];
 };
-
-const record = recorder(SHARED_DATA_EVENTS);
 
 function init(ctx: Context, config: SharedDataConfig): InitResult<SharedDataState> {
   const stored = ctx.diskGet(DISK_KEY);

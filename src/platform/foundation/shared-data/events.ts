@@ -1,5 +1,6 @@
 /** Domain events of shared data. */
 
+import type { EventsOf } from "../../../engine/kernel/index.ts";
 import type { Catalogue } from "../telemetry/index.ts";
 
 export const SHARED_DATA_EVENTS = {
@@ -10,3 +11,7 @@ export const SHARED_DATA_EVENTS = {
     metadata: ["actor"],
   },
 } as const satisfies Catalogue;
+
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof SHARED_DATA_EVENTS> {}
+}

@@ -11,7 +11,6 @@
  */
 
 import { assert } from "../../../engine/base/index.ts";
-import type { Term } from "../../../engine/kernel/index.ts";
 
 /** One event: what it means, and the fields of its data. Measurements are numbers, metadata is the rest. */
 export interface EventSpec {
@@ -23,18 +22,6 @@ export interface EventSpec {
 
 /** Events by name. Plain data, so that it can be handed to a process. */
 export type Catalogue = Readonly<Record<string, EventSpec>>;
-
-/** The names a catalogue knows. */
-export type EventName<C extends Catalogue> = keyof C & string;
-
-type MetadataName<S extends EventSpec> = S extends { readonly metadata: readonly (infer N extends string)[] }
-  ? N
-  : never;
-
-/** The data of an event: each measurement a number, each piece of metadata a term. */
-export type EventData<S extends EventSpec> = { readonly [N in S["measurements"][number]]: number } & {
-  readonly [N in MetadataName<S>]: Term;
-};
 
 const NAME = /^[a-z][a-z0-9_]*(\.[a-z][a-z0-9_]*)+$/;
 

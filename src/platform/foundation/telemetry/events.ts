@@ -1,5 +1,6 @@
 /** Domain events of telemetry itself. */
 
+import type { EventsOf } from "../../../engine/kernel/index.ts";
 import type { Catalogue } from "./catalogue.ts";
 
 export const TELEMETRY_EVENTS = {
@@ -10,3 +11,7 @@ export const TELEMETRY_EVENTS = {
     metadata: [],
   },
 } as const satisfies Catalogue;
+
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof TELEMETRY_EVENTS> {}
+}

@@ -4,7 +4,7 @@ export type { Catalogue } from "./catalogue.ts";
 export { composeCatalogue } from "./catalogue.ts";
 export { TELEMETRY_EVENTS } from "./events.ts";
 export { addToMeter, meterChild, meterModule, meterOf, setMeter } from "./meters.ts";
-export type { MetricDefinition } from "./metric.ts";
+export type { DeclaredMetric, MetricDefinition } from "./metric.ts";
 export {
   OPEN_SPANS_MAX,
   RETENTION_US,
@@ -14,7 +14,7 @@ export { feedEvent, METRICS_TABLE, seriesHere } from "./metric-table.ts";
 export { PLATFORM_METRICS } from "./platform-metrics.ts";
 export type { MetricReading } from "./read-metrics.ts";
 export { definedMetrics, mergeMetrics, quantilesOf, readMetrics, totalsOf } from "./read-metrics.ts";
-export { record, recorder } from "./record.ts";
+export { record, recordMetrics } from "./record.ts";
 export type { Labels, Series } from "./series.ts";
 export { STANDARD_METRICS } from "./standard-metrics.ts";
 export { TELEMETRY, telemetryChild, telemetryModule } from "./telemetry-server.ts";

@@ -7,6 +7,7 @@
  */
 
 import { assert } from "../../../engine/base/index.ts";
+import type { DeclaredEvents, EventName } from "../../../engine/kernel/index.ts";
 
 export type MetricKind = "counter" | "gauge" | "histogram";
 
@@ -33,6 +34,18 @@ export type MetricDefinition = {
   readonly labels?: readonly string[];
   /** Only events whose data has this value in this field feed the metric. */
   readonly only?: readonly [field: string, value: string];
+};
+
+/** A metric of a declared event: the compiler checks the event's name and fields. */
+export type DeclaredMetric = {
+  [Name in EventName]: MetricDefinition & { readonly event: Name } & MetricFields<keyof DeclaredEvents[Name]>;
+}[EventName];
+
+export type MetricFields<Field> = {
+  readonly value?: Field;
+  readonly since?: { readonly event: EventName; readonly by: Field };
+  readonly labels?: readonly Field[];
+  readonly only?: readonly [field: Field, value: string];
 };
 
 /** Label sets of one metric; events of further ones are counted under the label `other`. */

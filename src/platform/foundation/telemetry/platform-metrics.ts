@@ -5,13 +5,13 @@
  * `foundation.test.ts` compares names and fields with the catalogues of the modules that declare them.
  */
 
-import type { MetricDefinition } from "./metric.ts";
+import type { DeclaredMetric } from "./metric.ts";
 
-type Facts = Partial<MetricDefinition> & Pick<MetricDefinition, "id" | "title" | "hint" | "event">;
+type Facts = Partial<DeclaredMetric> & Pick<DeclaredMetric, "id" | "title" | "hint" | "event">;
 
-const counter = (facts: Facts): MetricDefinition => ({ kind: "counter", unit: "", ...facts });
+const counter = (facts: Facts): DeclaredMetric => ({ kind: "counter", unit: "", ...facts });
 
-const PROPOSAL_METRICS: readonly MetricDefinition[] = [
+const PROPOSAL_METRICS: readonly DeclaredMetric[] = [
   counter({
     id: "proposals.opened",
     title: "Proposals opened",
@@ -60,7 +60,7 @@ const PROPOSAL_METRICS: readonly MetricDefinition[] = [
   },
 ];
 
-const AGENT_METRICS: readonly MetricDefinition[] = [
+const AGENT_METRICS: readonly DeclaredMetric[] = [
   counter({
     id: "agents.tasks",
     title: "Tasks finished",
@@ -114,4 +114,4 @@ const AGENT_METRICS: readonly MetricDefinition[] = [
 ];
 
 /** To be put into `foundationChildren({ catalogue, metrics: PLATFORM_METRICS })`. */
-export const PLATFORM_METRICS: readonly MetricDefinition[] = [...PROPOSAL_METRICS, ...AGENT_METRICS];
+export const PLATFORM_METRICS: readonly DeclaredMetric[] = [...PROPOSAL_METRICS, ...AGENT_METRICS];

@@ -1,12 +1,13 @@
 /** The foundation's own metrics. Higher layers pass theirs to the telemetry server together with these. */
 
-import type { MetricDefinition } from "./metric.ts";
+import type { DeclaredEvents, EventName } from "../../../engine/kernel/index.ts";
+import type { DeclaredMetric, MetricDefinition, MetricFields } from "./metric.ts";
 
-const counter = (
+const counter = <Name extends EventName>(
   id: string,
   title: string,
-  event: string,
-  rest: Partial<MetricDefinition> & { readonly hint: string },
+  event: Name,
+  rest: Partial<MetricDefinition> & MetricFields<keyof DeclaredEvents[Name]> & { readonly hint: string },
 ): MetricDefinition => ({ id, title, event, kind: "counter", unit: "", ...rest });
 
 const RAFT_METRICS: readonly MetricDefinition[] = [
@@ -25,7 +26,7 @@ const RAFT_METRICS: readonly MetricDefinition[] = [
     event: "raft.leader_elected",
     value: "waitedUs",
     divideBy: 1000,
-  },
+  } satisfies DeclaredMetric,
   counter("raft.entries_committed", "Entries committed", "raft.committed", {
     hint: "Log entries that servers learned to be committed; each server counts its own.",
     value: "entries",

@@ -27,7 +27,7 @@ import {
   OPEN_ROW,
   SERIES_ROW,
 } from "./metric-table.ts";
-import { recorder } from "./record.ts";
+import { record } from "./record.ts";
 
 /** Module and local name of the server. */
 export const TELEMETRY = "telemetry";
@@ -39,8 +39,6 @@ export type TelemetryConfig = {
 };
 
 type State = { readonly resets: number };
-
-const recordOwn = recorder(TELEMETRY_EVENTS);
 
 export const telemetryModule = defineServer<State>(TELEMETRY, {
   init(ctx: Context, { catalogue, metrics }: TelemetryConfig) {
@@ -60,7 +58,7 @@ export const telemetryModule = defineServer<State>(TELEMETRY, {
   handleCall(ctx: Context, request: Term, _from, state): CallResult<State> {
     if (request !== "reset") return reply(["error", "unknown_request"], state);
     const series = emptySeries(ctx);
-    recordOwn(ctx, "telemetry.metrics_reset", { series });
+    record(ctx, "telemetry.metrics_reset", { series });
     return reply("ok", { resets: state.resets + 1 });
   },
 

@@ -26,7 +26,6 @@ import {
   RETENTION_US,
   readMetrics,
   record,
-  recorder,
   SERIES_PER_METRIC_MAX,
   telemetryModule,
   totalsOf,
@@ -203,18 +202,6 @@ describe("record", () => {
     };
     const readings = readMetrics(world([beginAll, endAll], { metrics: [rest] }).node);
     expect(readings.map(({ count }) => count)).toEqual([OPEN_SPANS_MAX]);
-  });
-
-  test("is checked by the compiler when it is bound to a catalogue", () => {
-    const recordJob = recorder(EVENTS);
-    const { emitted } = world([
-      (ctx) => recordJob(ctx, "job.finished", { agent: "a1", durationMs: 1 }),
-      // @ts-expect-error a number is missing
-      (ctx) => recordJob(ctx, "job.finished", { agent: "a1" }),
-      // @ts-expect-error no such event
-      (ctx) => recordJob(ctx, "job.lost", {}),
-    ]);
-    expect(emitted).toHaveLength(3);
   });
 });
 

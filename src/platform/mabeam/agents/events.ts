@@ -1,5 +1,6 @@
 /** Domain events about agents. */
 
+import type { EventsOf } from "../../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../../engine/otp/index.ts";
 
 export const AGENT_EVENTS = {
@@ -64,3 +65,7 @@ export const AGENT_EVENTS = {
     metadata: ["agent"],
   },
 } as const satisfies Readonly<Record<string, DomainEvent>>;
+
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof AGENT_EVENTS, { loss: number | null }> {}
+}

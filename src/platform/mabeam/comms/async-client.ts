@@ -9,7 +9,7 @@ import { err } from "../../../engine/base/index.ts";
 import { type Context, isTagged, type Mfa, type Ref, type Term } from "../../../engine/kernel/index.ts";
 import { checkResponse, type ServerName, sendRequest } from "../../../engine/otp/index.ts";
 import { reportError } from "../../foundation/errors/index.ts";
-import { feedEvent } from "../../foundation/telemetry/index.ts";
+import { recordMetrics } from "../../foundation/telemetry/index.ts";
 import { COMMS, COMMS_HELPER, type Outcome, type Submission } from "./protocol.ts";
 
 type Pending = { readonly tag: string; readonly ref: Ref; readonly timer: Ref; readonly sentUs: number };
@@ -66,7 +66,11 @@ export function takeResult(ctx: Context, client: CommsClient, message: Term): As
     else ctx.cancelTimer(timer);
     const outcome = response[0] === "reply" ? (response[1] as Outcome) : err("unavailable");
     const durationUs = ctx.now() - sentUs;
-    feedEvent(ctx, "comms.request_finished", { tag, outcome: outcome.ok ? "ok" : outcome.error, durationUs });
+    recordMetrics(ctx, "comms.request_finished", {
+      tag,
+      outcome: outcome.ok ? "ok" : outcome.error,
+      durationUs,
+    });
     if (!outcome.ok && (outcome.error === "timeout" || outcome.error === "unavailable"))
       reportError(
         ctx,

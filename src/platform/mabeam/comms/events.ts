@@ -1,5 +1,6 @@
 /** Domain events of Comms. */
 
+import type { EventsOf } from "../../../engine/kernel/index.ts";
 import type { Catalogue } from "../../foundation/telemetry/index.ts";
 
 export const COMMS_EVENTS = {
@@ -16,3 +17,7 @@ export const COMMS_EVENTS = {
     metadata: ["reason"],
   },
 } as const satisfies Catalogue;
+
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof COMMS_EVENTS> {}
+}

@@ -30,8 +30,7 @@ import {
 } from "../../../engine/otp/index.ts";
 import { reportError } from "../../foundation/errors/index.ts";
 import { isFlagOff } from "../../foundation/feature-flags/index.ts";
-import { recorder } from "../../foundation/telemetry/index.ts";
-import { COMMS_EVENTS } from "./events.ts";
+import { record } from "../../foundation/telemetry/index.ts";
 import {
   COMMS,
   CONCURRENT_REQUESTS,
@@ -69,8 +68,6 @@ export type HubState = HubLimits & {
 };
 
 const IDLE_MAX = 4;
-
-const record = recorder(COMMS_EVENTS);
 
 function accept(ctx: Context, before: HubState, submission: Submission, from: From): HubState {
   const state = { ...before, received: before.received + 1 };

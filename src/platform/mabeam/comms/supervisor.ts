@@ -2,7 +2,7 @@
 
 import type { Module } from "../../../engine/kernel/index.ts";
 import { type ChildSpec, defineSupervisor, namedServer } from "../../../engine/otp/index.ts";
-import type { MetricDefinition } from "../../foundation/telemetry/index.ts";
+import type { DeclaredMetric, MetricDefinition } from "../../foundation/telemetry/index.ts";
 import { type HubLimits, hubModule } from "./hub.ts";
 import { COMMS, COMMS_HELPERS } from "./protocol.ts";
 import { helperModule } from "./request-worker.ts";
@@ -41,4 +41,4 @@ export const REQUEST_DURATION: MetricDefinition = {
   value: "durationUs",
   divideBy: 1_000,
   labels: ["tag", "outcome"],
-};
+} satisfies DeclaredMetric;

@@ -1,5 +1,6 @@
 /** Domain events of the coordination monitor. */
 
+import type { EventsOf } from "../../../engine/kernel/index.ts";
 import type { Catalogue } from "../../foundation/telemetry/index.ts";
 
 export const COORDINATION_HEALTH_EVENTS = {
@@ -16,3 +17,7 @@ export const COORDINATION_HEALTH_EVENTS = {
     metadata: ["proposal", "agent", "owes"],
   },
 } as const satisfies Catalogue;
+
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof COORDINATION_HEALTH_EVENTS> {}
+}

@@ -1,6 +1,6 @@
 /** Turns notices of the log into domain events. Only the leader's node calls it, so that each is emitted once. */
 
-import type { Context, Term } from "../../../engine/kernel/index.ts";
+import type { Context, Emit, Term } from "../../../engine/kernel/index.ts";
 import { reportError } from "../../foundation/errors/index.ts";
 import { isFlagOff } from "../../foundation/feature-flags/index.ts";
 import { feedEvent } from "../../foundation/telemetry/index.ts";
@@ -13,10 +13,10 @@ import {
 } from "../variables/index.ts";
 import { RAFT_LOG, traceReceived } from "./session-trace.ts";
 
-function record(ctx: Context, event: string, data: Term): void {
+const record: Emit = (ctx, event, data) => {
   ctx.emit(event, data);
   if (!isFlagOff(ctx, "workflow_metrics")) feedEvent(ctx, event, data);
-}
+};
 
 export function narrate(ctx: Context, notice: Notice, index: number): void {
   const { event, proposal, variable, variables = [] } = notice;

@@ -17,11 +17,10 @@ import {
 import { defineServer, noreply, reply, started } from "../../../engine/otp/index.ts";
 import { CONSENSUS, subscribe } from "../../foundation/consensus/index.ts";
 import { isFlagOff } from "../../foundation/feature-flags/index.ts";
-import { recorder } from "../../foundation/telemetry/index.ts";
+import { record } from "../../foundation/telemetry/index.ts";
 import { agentOf, findProposal, isTerminal, type Proposal, type VariablesState } from "../variables/index.ts";
 import { localView } from "./client.ts";
 import { TICK_US } from "./coordinator-state.ts";
-import { COORDINATION_HEALTH_EVENTS } from "./events.ts";
 import type { SessionStatus } from "./session-trace.ts";
 
 export const COORDINATION_MONITOR = "coordination_monitor";
@@ -63,8 +62,6 @@ export type MonitorState = {
 /** By the number of the proposal. */
 type Statuses = ReadonlyMap<number, SessionStatus | undefined>;
 const NO_SESSIONS: Statuses = new Map();
-
-const record = recorder(COORDINATION_HEALTH_EVENTS);
 
 function hasAnswered(
   view: VariablesState,

@@ -11,6 +11,7 @@
 import {
   type Blocking,
   type Context,
+  emit,
   isTagged,
   type Module,
   receiveWithin,
@@ -79,14 +80,14 @@ function* handleInfo(
       return noreply(state);
     }
     const { op, value } = wish;
-    ctx.emit("client.invoked", { client, id, op, key: config.variable, value });
+    emit(ctx, "client.invoked", { client, id, op, key: config.variable, value });
     ctx.send(ctx.self, ["do", wish]);
     return noreply({ ...state, asked: op === "read" });
   }
   if (!isTagged(message, "do")) return noreply(state);
   const wish = message[1] as Wish;
   const { outcome, result } = yield* perform(ctx, config, wish);
-  ctx.emit("client.returned", { client, id, outcome, result });
+  emit(ctx, "client.returned", { client, id, outcome, result });
   ctx.send(ctx.self, "think");
   const isRead = wish.op === "read" && outcome === "ok";
   const seen = isRead ? (result as { readonly version: number }).version + 1 : 0;

@@ -35,7 +35,7 @@ import {
   tickLog,
 } from "../../foundation/consensus/index.ts";
 import { reportError } from "../../foundation/errors/index.ts";
-import { recorder } from "../../foundation/telemetry/index.ts";
+import { record } from "../../foundation/telemetry/index.ts";
 import { localView, RAFT_LOG, TICK_US } from "../coordination/index.ts";
 import {
   type ConcludeCommand,
@@ -46,7 +46,6 @@ import {
 } from "../variables/index.ts";
 import { rangeOf } from "./amendment.ts";
 import { TALLY_FACTS } from "./coordinator-lies.ts";
-import { PROTOCOL_EVENTS } from "./events.ts";
 import { stateOf } from "./messages.ts";
 import { PROTOCOL_SESSION, sessionModule } from "./run-session.ts";
 import { hasSafeguards } from "./safeguards.ts";
@@ -61,8 +60,6 @@ const SESSION_SUPERVISOR = "protocol_sessions";
 const STARTS_NO_SESSION = "protocol_session_not_started";
 
 const RESUBMIT_US = 1_000_000;
-
-const record = recorder(PROTOCOL_EVENTS);
 
 type Entry = Pick<Proposal, "id" | "number"> & {
   readonly monitor: Ref;

@@ -1,5 +1,6 @@
 /** Domain events of protocol sessions. */
 
+import type { EventsOf } from "../../../engine/kernel/index.ts";
 import type { Catalogue } from "../../foundation/telemetry/index.ts";
 
 export const PROTOCOL_EVENTS = {
@@ -34,3 +35,7 @@ export const PROTOCOL_EVENTS = {
     metadata: ["proposal", "by", "reason"],
   },
 } as const satisfies Catalogue;
+
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof PROTOCOL_EVENTS> {}
+}

@@ -7,12 +7,11 @@
  */
 
 import type { Blocking, Context } from "../../../engine/kernel/index.ts";
-import { recorder } from "../../foundation/telemetry/index.ts";
+import { record } from "../../foundation/telemetry/index.ts";
 import type { Proposal } from "../variables/index.ts";
 import { receivedBallots } from "./ballot-rules.ts";
 import { COUNTS_REPRESENTATIVE_TWICE } from "./bugs.ts";
 import { agentsIn, clustersOf, levelsOf, representativeOf, sizeWith, verdictIn } from "./clusters.ts";
-import { PROTOCOL_EVENTS } from "./events.ts";
 import { type Answer, type Ballot, type Cluster, post, type Sender, valuesOf } from "./messages.ts";
 import type { Conclusion, Session } from "./session.ts";
 
@@ -27,8 +26,6 @@ export type Gathering = {
 
 /** Longer than a measurement that queues behind a task and a validation. */
 const PATIENCE_PER_LEVEL_US = 800_000;
-
-const record = recorder(PROTOCOL_EVENTS);
 
 export function pollOf(cluster: Cluster): string {
   const agents = agentsIn(cluster);

@@ -7,11 +7,10 @@
 
 import type { Blocking, Context, Term } from "../../../engine/kernel/index.ts";
 import { reportError } from "../../foundation/errors/index.ts";
-import { recorder } from "../../foundation/telemetry/index.ts";
+import { record } from "../../foundation/telemetry/index.ts";
 import { type ClientRequest, createRequest, type Group, type Reply, tallyReply } from "../pbft/index.ts";
 import { entryOf, subjectOf } from "./ballot-tags.ts";
 import { falsified, type Held, type Lie, lieOf, TALLY_FACTS } from "./coordinator-lies.ts";
-import { PROTOCOL_EVENTS } from "./events.ts";
 import { type Ballot, COORDINATOR, post, valuesOf } from "./messages.ts";
 import { acceptsIn, endorsementOf, groupOf, refusalIn, verdictByQuorum } from "./pbft-tally.ts";
 import { type Answers, ASK_AGAIN_US, ballotsOf, poll } from "./poll.ts";
@@ -27,8 +26,6 @@ export type PbftResult = {
 };
 
 export const AGREEMENT = "Agreement";
-
-const record = recorder(PROTOCOL_EVENTS);
 
 export function* pbft(ctx: Context, session: Session): Blocking<Conclusion<PbftResult>> {
   const { proposal } = session;

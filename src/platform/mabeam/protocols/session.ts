@@ -13,11 +13,10 @@ import {
   receiveWithin,
   type Term,
 } from "../../../engine/kernel/index.ts";
-import { recorder } from "../../foundation/telemetry/index.ts";
+import { record } from "../../foundation/telemetry/index.ts";
 import { type Phase, sessionStatus, TICK_US, traceStatus } from "../coordination/index.ts";
 import type { Proposal } from "../variables/index.ts";
 import type { Range } from "./amendment.ts";
-import { PROTOCOL_EVENTS } from "./events.ts";
 import {
   type Answer,
   type Ballot,
@@ -62,8 +61,6 @@ export interface Session extends SessionSpec, Sender {
   receive(untilUs: number): Blocking<(Answer & { readonly from: string }) | undefined>;
   end(result: SessionResult): never;
 }
-
-const record = recorder(PROTOCOL_EVENTS);
 
 export function openSession(ctx: Context, spec: SessionSpec): Session {
   const { proposal, engine } = spec;

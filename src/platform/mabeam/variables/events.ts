@@ -1,5 +1,6 @@
 /** Domain events about variables. Each is emitted once, by the node that is leader when it applies the entry. */
 
+import type { EventsOf, Term } from "../../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../../engine/otp/index.ts";
 
 export const VARIABLE_EVENTS = {
@@ -65,3 +66,10 @@ export const VARIABLE_EVENTS = {
     metadata: ["variable", "value", "proposer", "reason"],
   },
 } as const satisfies Readonly<Record<string, DomainEvent>>;
+
+/** `variables.settled` lists the versions of several variables as text. */
+type Types = { version: Term; report: number | undefined; metric: number | undefined };
+
+declare module "../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof VARIABLE_EVENTS, Types> {}
+}

@@ -2,4 +2,5 @@
 
 export { type Evaluation, evaluationOf, reportOf } from "./model/evaluation.ts";
 export type { Problem } from "./model/problem.ts";
+export type { StudyParameters } from "./scenarios/study.ts";
 export { studyOf } from "./scenarios/study.ts";

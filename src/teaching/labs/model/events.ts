@@ -5,7 +5,7 @@
  */
 
 import type { Context, Term } from "../../../engine/kernel/index.ts";
-import type { DomainEvent } from "../../../engine/world/domain-log.ts";
+import type { AnyEvent } from "../../../engine/world/domain-log.ts";
 import type { EventMessages } from "../../../engine/world/messages.ts";
 import type { Pending, Solver } from "./lab.ts";
 
@@ -24,12 +24,12 @@ export function report(ctx: Context, data: Report): void {
   ctx.emit(`lab.${data.is}`, data);
 }
 
-export function reportIn({ data }: DomainEvent): Report | undefined {
+export function reportIn({ data }: AnyEvent): Report | undefined {
   return GENUINE.has(data as object) ? (data as Report) : undefined;
 }
 
 export function messagesOf({ format, fromLab }: Solver): EventMessages {
-  const showing = (field: string) => (event: DomainEvent) => {
+  const showing = (field: string) => (event: AnyEvent) => {
     const data = event.data as Readonly<Record<string, Term>> | undefined;
     const term = data?.[field] ?? null;
     return { ...data, shown: term === null ? "" : ` ${format(fromLab(term))}` };

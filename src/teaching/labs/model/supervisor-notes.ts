@@ -14,12 +14,12 @@ export interface SupervisorNotes {
 const EXPECTED_REASONS: readonly Term[] = ["normal", "shutdown", "killed", "noconnection"];
 
 export function withEvent(notes: SupervisorNotes, { name, node, data }: DomainEvent): SupervisorNotes {
-  const { reason, intensity, period } = (data ?? {}) as Readonly<Record<string, Term>>;
   if (name === "otp.restart_intensity_reached") {
-    const restartLimit = `A supervisor on n${node + 1} exceeded its restart intensity (max_restarts) of ${intensity} in ${period} s.`;
+    const restartLimit = `A supervisor on n${node + 1} exceeded its restart intensity (max_restarts) of ${data?.intensity} in ${data?.period} s.`;
     return { restartLimit, ...notes };
   }
   if (name !== "otp.child_terminated" && name !== "otp.child_start_failed") return notes;
+  const reason = data?.reason;
   if (EXPECTED_REASONS.includes(reason) || isTagged(reason, "shutdown")) return notes;
   return { crash: { node: `n${node + 1}`, reason }, ...notes };
 }

@@ -11,6 +11,7 @@ import { fileNameOf } from "../../../../engine/world/attachments.ts";
 import type { Parameters } from "../../../../engine/world/scenario.ts";
 import { CANCELLED, createExperimentPool } from "../../../../host/experiment-pool.ts";
 import { startExperimentWorker } from "../../../../host/start-experiment-worker.ts";
+import type { PlatformParameters } from "../../../../platform/cluster/index.ts";
 import { DEFAULT_SEED } from "../../../../web/state/session-address.ts";
 import type { Trained } from "../../jobs.ts";
 import type { TrainingResult } from "../../model-file/of-run.ts";
@@ -43,7 +44,7 @@ export function cancelTraining(): void {
 
 export async function train(table: Parameters): Promise<void> {
   pool.rest();
-  const name = fileNameOf(String(table["data"]));
+  const name = fileNameOf(String(table["data" satisfies keyof PlatformParameters]));
   const parameters = { ...TRAIN_SETTINGS, ...table };
   const order: RunOrder = { scenario: "boosting", seed: DEFAULT_SEED, parameters, defects: [] };
   const show = (text: string, share?: number): void =>

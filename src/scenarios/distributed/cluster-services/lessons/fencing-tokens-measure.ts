@@ -4,7 +4,8 @@ import type { Measured } from "../../../../analysis/experiments/order.ts";
 import { numberOf } from "../../../../analysis/narration/facts.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import { assert, ensure } from "../../../../engine/base/index.ts";
-import type { DomainEvent } from "../../../../engine/world/domain-log.ts";
+import type { EventName } from "../../../../engine/kernel/index.ts";
+import { type DomainEvent, eventsNamed } from "../../../../engine/world/domain-log.ts";
 import type { Parameters } from "../../../../engine/world/scenario.ts";
 import type { LessonMeasure, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
 import { pressRecordIn } from "../model/press-record.ts";
@@ -13,8 +14,8 @@ import { END_US, FENCED, PAUSE_US, RESUME_US, UNFENCED } from "./fencing-tokens-
 /** The index of n3. */
 const PAUSED = 2;
 
-function eventsOf({ domain }: Run, wanted: string): readonly DomainEvent[] {
-  return domain.since(0).filter(({ name }) => name === wanted);
+function eventsOf<Name extends EventName>({ domain }: Run, name: Name): readonly DomainEvent<Name>[] {
+  return eventsNamed(domain.since(0), name);
 }
 
 function pausedToken(run: Run): number {

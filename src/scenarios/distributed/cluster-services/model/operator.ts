@@ -1,10 +1,16 @@
 /** The short-lived process that carries out an operator's command on a node, and reports its outcome. */
 
-import { type Blocking, type Context, type Module, receiveWithin } from "../../../../engine/kernel/index.ts";
+import {
+  type Blocking,
+  type Context,
+  type EventsOf,
+  type Module,
+  receiveWithin,
+} from "../../../../engine/kernel/index.ts";
 import { reportDone, reportRefused } from "../../../../engine/world/outcomes.ts";
 import { elected, resign, subscribeLeader } from "../../../../platform/foundation/election/index.ts";
 import { leave, subscribeMembers } from "../../../../platform/foundation/membership/index.ts";
-import { type Catalogue, recorder } from "../../../../platform/foundation/telemetry/index.ts";
+import { type Catalogue, record } from "../../../../platform/foundation/telemetry/index.ts";
 import { OPERATOR } from "../actions.ts";
 
 export const OPERATOR_EVENTS = {
@@ -16,9 +22,11 @@ export const OPERATOR_EVENTS = {
   },
 } as const satisfies Catalogue;
 
-const WAIT_US = 3_000_000;
+declare module "../../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof OPERATOR_EVENTS> {}
+}
 
-const record = recorder(OPERATOR_EVENTS);
+const WAIT_US = 3_000_000;
 
 function* resignLeadership(ctx: Context, inputSeq: number): Blocking<void> {
   const startUs = ctx.now();

@@ -10,6 +10,8 @@ import {
   type Blocking,
   become,
   type Context,
+  type EventsOf,
+  emit,
   getDoubleWritten,
   type Module,
   type Process,
@@ -35,7 +37,7 @@ import {
   releaseLock,
 } from "../../../../platform/foundation/primitives/index.ts";
 import { count } from "../../../../platform/foundation/shared-data/index.ts";
-import { recorder } from "../../../../platform/foundation/telemetry/index.ts";
+import { record } from "../../../../platform/foundation/telemetry/index.ts";
 
 export const PRESS = "press";
 /** The node that runs the press. */
@@ -57,7 +59,9 @@ export const PRESS_EVENTS = {
   },
 } as const;
 
-const record = recorder(PRESS_EVENTS);
+declare module "../../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof PRESS_EVENTS> {}
+}
 
 /** Null for a press that checks tokens. */
 type PressOptions = { readonly isUnfenced: true } | null;
@@ -130,11 +134,11 @@ function* printUnder(
 }
 
 function emitCall(ctx: Context, data: Invoked): void {
-  ctx.emit("client.invoked", data);
+  emit(ctx, "client.invoked", data);
 }
 
 function emitReturn(ctx: Context, data: Returned): void {
-  ctx.emit("client.returned", data);
+  emit(ctx, "client.returned", data);
 }
 
 const printer: Module = {

@@ -7,13 +7,15 @@ import { summaryIn } from "../../../../analysis/catalog.ts";
 import { scriptOf } from "../../../../engine/world/fault-script.ts";
 import type { Scenario } from "../../../../engine/world/scenario.ts";
 import { manifest } from "../manifest.ts";
-import { clusterServices } from "./cluster-services.ts";
+import { type ClusterServicesParameters, clusterServices } from "./cluster-services.ts";
 
 export const bullyElection: Scenario = {
   ...clusterServices,
   ...summaryIn(manifest, "bully-election"),
   parameters: clusterServices.parameters.map((spec) =>
-    spec.name === "election" ? { ...spec, initial: "bully" } : spec,
+    spec.name === ("election" satisfies keyof ClusterServicesParameters)
+      ? { ...spec, initial: "bully" }
+      : spec,
   ),
   script: scriptOf(`
     at 3 s: crash n5 for 5 s

@@ -11,7 +11,7 @@ import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../../../
 import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
 import { scriptOf } from "../../../../engine/world/fault-script.ts";
 import { ROOT } from "../../../../engine/world/root.ts";
-import type { Parameters, Scenario } from "../../../../engine/world/scenario.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
 import { SERVICE_CHECKERS } from "../../../../platform/foundation/checkers/index.ts";
 import {
   CONSENSUS,
@@ -55,8 +55,8 @@ const logServer: ChildSpec = {
   ],
 };
 
-const servicesRoot = defineSupervisor("services_root", (_ctx, parameters: Parameters) => {
-  const leaseUs = Math.round(Number(parameters["leaseMs"]) * 1_000);
+const servicesRoot = defineSupervisor("services_root", (_ctx, parameters: ClusterServicesParameters) => {
+  const leaseUs = Math.round(Number(parameters.leaseMs) * 1_000);
   return [
     "ok",
     [
@@ -64,7 +64,7 @@ const servicesRoot = defineSupervisor("services_root", (_ctx, parameters: Parame
       [
         detectorChild({ peers: MEMBERS, heartbeatUs: HEARTBEAT_US, policy: phiPolicy(HEARTBEAT_US) }),
         membershipChild({ seeds: MEMBERS }),
-        electionChild({ protocol: parameters["election"] as Protocol, members: MEMBERS }),
+        electionChild({ protocol: parameters.election as Protocol, members: MEMBERS }),
         logServer,
         distributedSupervisionChild({ leaseUs, graceUs: leaseUs / 5, renewUs: leaseUs / 5 }),
         jobDescriberChild(),
@@ -73,22 +73,26 @@ const servicesRoot = defineSupervisor("services_root", (_ctx, parameters: Parame
   ];
 });
 
-export const clusterServices: Scenario = {
+const PARAMETERS = [
+  { name: "election", title: "Election protocol", initial: "terms", choices: ["terms", "bully"] },
+  {
+    name: "leaseMs",
+    title: "Job lease (ms)",
+    initial: 2_000,
+    min: 500,
+    max: 60_000,
+  },
+] as const satisfies readonly ParameterSpec[];
+
+export type ClusterServicesParameters = ParametersOf<typeof PARAMETERS>;
+
+export const clusterServices: Scenario<ClusterServicesParameters> = {
   ...summaryIn(manifest, "cluster-services"),
   nodes: MEMBERS.length,
   link: { latencyUs: { kind: "shifted_exponential", shift: 2_000, mean: 3_000 }, minUs: 2_000, lossPpm: 0 },
   schedulers: 2,
   handlerCostUs: 20,
-  parameters: [
-    { name: "election", title: "Election protocol", initial: "terms", choices: ["terms", "bully"] },
-    {
-      name: "leaseMs",
-      title: "Job lease (ms)",
-      initial: 2_000,
-      min: 500,
-      max: 60_000,
-    },
-  ],
+  parameters: PARAMETERS,
   laterProcesses: JOBS,
   resources: [],
   actions: [...CONSENSUS_ACTIONS, ...ACTIONS],

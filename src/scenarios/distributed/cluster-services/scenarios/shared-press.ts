@@ -9,7 +9,7 @@ import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../../../
 import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
 import { scriptOf } from "../../../../engine/world/fault-script.ts";
 import { ROOT } from "../../../../engine/world/root.ts";
-import type { Parameters, Scenario } from "../../../../engine/world/scenario.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
 import {
   LOCK_CHECKERS,
   PLACEMENT_CHECKERS,
@@ -58,11 +58,11 @@ const logServer: ChildSpec = {
   ],
 };
 
-const pressRoot = defineSupervisor("press_root", (ctx, parameters: Parameters) => {
+const pressRoot = defineSupervisor("press_root", (ctx, parameters: SharedPressParameters) => {
   const printers = {
     parties: NODES.length,
-    thinkUs: Math.round(Number(parameters["thinkMs"]) * 1_000),
-    printUs: Math.round(Number(parameters["printMs"]) * 1_000),
+    thinkUs: Math.round(Number(parameters.thinkMs) * 1_000),
+    printUs: Math.round(Number(parameters.printMs) * 1_000),
   };
   return [
     "ok",
@@ -74,24 +74,28 @@ const pressRoot = defineSupervisor("press_root", (ctx, parameters: Parameters) =
         sharedDataChild({ nodes: NODES, gossipUs: 200_000 }),
         distributedSupervisionChild({ statePath: [PLACEMENT] }),
         jobDescriberChild(),
-        ...pressChildren(ctx.node, printers, parameters["fencing"] !== false),
+        ...pressChildren(ctx.node, printers, parameters.fencing !== false),
       ],
     ],
   ];
 });
 
-export const sharedPress: Scenario = {
+const PARAMETERS = [
+  { name: "thinkMs", title: "Pause between sheets (ms)", initial: 200, min: 1, max: 60_000 },
+  { name: "printMs", title: "Time to print a sheet (ms)", initial: 100, min: 1, max: 60_000 },
+  { name: "fencing", title: "The press checks fencing tokens", initial: true },
+] as const satisfies readonly ParameterSpec[];
+
+type SharedPressParameters = ParametersOf<typeof PARAMETERS>;
+
+export const sharedPress: Scenario<SharedPressParameters> = {
   ...summaryIn(manifest, "shared-press"),
   recordsHistory: true,
   nodes: NODES.length,
   link: { latencyUs: { kind: "shifted_exponential", shift: 2_000, mean: 3_000 }, minUs: 2_000, lossPpm: 0 },
   schedulers: 2,
   handlerCostUs: 20,
-  parameters: [
-    { name: "thinkMs", title: "Pause between sheets (ms)", initial: 200, min: 1, max: 60_000 },
-    { name: "printMs", title: "Time to print a sheet (ms)", initial: 100, min: 1, max: 60_000 },
-    { name: "fencing", title: "The press checks fencing tokens", initial: true },
-  ],
+  parameters: PARAMETERS,
   // Long turns, so that faults occur in the middle of one.
   campaignParameters: { thinkMs: 50, printMs: 1_500 },
   laterProcesses: JOBS,

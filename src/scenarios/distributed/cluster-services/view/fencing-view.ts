@@ -1,6 +1,5 @@
 /** Who has held the press's lock lately, and what the press did with each write. */
 
-import type { Invoked } from "../../../../engine/world/client-events.ts";
 import type { DomainEvent } from "../../../../engine/world/domain-log.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
 import { type Pause, type PressWrite, pressRecordIn } from "../model/press-record.ts";
@@ -34,14 +33,13 @@ function locksIn(events: readonly DomainEvent[]): Pick<FencingAssigns, "holdings
   const holdings = new Map<unknown, Holding>();
   const refusals = [];
   for (const { name, data, node, atUs } of events) {
-    if (!/^(lock|press|client)\./.test(name)) continue;
-    const { token, cause, value } = data as Invoked & { readonly token: number; readonly cause?: string };
-    if (name === "lock.acquired") holdings.set(token, { node, token, fromUs: atUs });
-    if (name === "press.refused") refusals.push({ atUs, token });
-    const holding = holdings.get(name === "client.invoked" ? value : token);
+    if (name === "lock.acquired") holdings.set(data.token, { node, token: data.token, fromUs: atUs });
+    if (name === "press.refused") refusals.push({ atUs, token: data.token });
+    if (name !== "client.invoked" && name !== "lock.freed") continue;
+    const holding = holdings.get(name === "client.invoked" ? data.value : data.token);
     if (holding === undefined) continue;
-    if (name === "client.invoked" || cause === "released") holding.untilUs ??= atUs;
-    if (cause === "expired") holding.expiredUs ??= atUs;
+    if (name === "client.invoked" || data.cause === "released") holding.untilUs ??= atUs;
+    else if (data.cause === "expired") holding.expiredUs ??= atUs;
   }
   return { holdings: [...holdings.values()], refusals };
 }

@@ -5,9 +5,13 @@ import { happenedBefore } from "../../../../analysis/causality/relation.ts";
 import type { Measured } from "../../../../analysis/experiments/order.ts";
 import { numberOf } from "../../../../analysis/narration/facts.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
-import type { DomainEvent } from "../../../../engine/world/domain-log.ts";
+import { type DomainEvent, isNamed } from "../../../../engine/world/domain-log.ts";
 import type { LessonMeasure, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
 import { ALL_READ_US, EVENTS, scenario, wrongClocks, X } from "./letters-setup.ts";
+
+type Letter = DomainEvent<"letter.sent" | "letter.read">;
+
+const isLetter = isNamed("letter.sent", "letter.read");
 
 /** The second round of letters, once the clocks have been set. */
 const FROM_US = 480_000;
@@ -17,7 +21,7 @@ function measureLetters(open: OpenRun): Measured {
   const { events, log } = lettersOf(run);
   const at = events.findIndex((one) => idOf(one) === X);
   const pairs = events.flatMap((_, a) => futureOf(events, a).map((b) => [a, b] as const));
-  const wall = (index: number): number => numberOf(events[index] as DomainEvent, "wall");
+  const wall = (index: number): number => numberOf(events[index] as Letter, "wall");
   return {
     concurrent: EVENTS.filter((id) => {
       const other = events.findIndex((one) => idOf(one) === id);
@@ -31,7 +35,7 @@ function measureLetters(open: OpenRun): Measured {
 }
 
 /** The causal future of an event, by definition: later events on its node, the receipt of its message, and so on. */
-function futureOf(events: readonly DomainEvent[], from: number): readonly number[] {
+function futureOf(events: readonly Letter[], from: number): readonly number[] {
   const reached = new Set([from]);
   for (const [i, event] of events.entries()) {
     const { node, name } = event;
@@ -42,18 +46,21 @@ function futureOf(events: readonly DomainEvent[], from: number): readonly number
   return [...reached].slice(1);
 }
 
-const idOf = ({ node, seq }: DomainEvent): string => `n${node + 1}#${seq}`;
+const idOf = ({ node, seq }: Letter): string => `n${node + 1}#${seq}`;
 
 /** The index of the send event of the letter that this event is about. */
-function sendingOf(events: readonly DomainEvent[], about: DomainEvent): number {
+function sendingOf(events: readonly Letter[], about: Letter): number {
   const letter = numberOf(about, "letter");
   return events.findIndex((one) => one.name === "letter.sent" && numberOf(one, "letter") === letter);
 }
 
 /** The events of one round of letters, and their causal order. */
-function lettersOf(run: Run): { readonly events: readonly DomainEvent[]; readonly log: CausalLog } {
+function lettersOf(run: Run): { readonly events: readonly Letter[]; readonly log: CausalLog } {
   run.advance(ALL_READ_US, Number.POSITIVE_INFINITY);
-  const events = run.domain.since(0).filter(({ name, atUs }) => name.startsWith("letter.") && atUs > FROM_US);
+  const events = run.domain
+    .since(0)
+    .filter(isLetter)
+    .filter(({ atUs }) => atUs > FROM_US);
   const log = new CausalLog({ nodes: 3, lines: 3, capacity: events.length });
   for (const one of events) {
     const sent = sendingOf(events, one);
@@ -80,7 +87,10 @@ export const lettersMeasure: LessonMeasure = {
     "later-is-after": (run) =>
       relation(run, "n1#29", X) === "neither" && relation(run, "n3#27", X) === "after",
     "stamps-tell-the-order": ({ domain }) => {
-      const [sent, read] = domain.since(0).filter((one) => numberOf(one, "letter") === 6);
+      const [sent, read] = domain
+        .since(0)
+        .filter(isLetter)
+        .filter((one) => numberOf(one, "letter") === 6);
       return sent !== undefined && read !== undefined && numberOf(read, "wall") < numberOf(sent, "wall");
     },
   },

@@ -4,7 +4,13 @@
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
-import type { Context, Module, Term } from "../../../../engine/kernel/index.ts";
+import {
+  type Context,
+  type EventsOf,
+  emit,
+  type Module,
+  type Term,
+} from "../../../../engine/kernel/index.ts";
 import {
   CORE_MODULES,
   defineServer,
@@ -46,8 +52,12 @@ export const LETTER_EVENTS = {
   },
 } as const;
 
+declare module "../../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof LETTER_EVENTS> {}
+}
+
 function tell(ctx: Context, event: keyof typeof LETTER_EVENTS, letter: number, peer: number): void {
-  ctx.emit(event, { letter, peer: `n${peer + 1}`, wall: ctx.systemTimeUs() });
+  emit(ctx, event, { letter, peer: `n${peer + 1}`, wall: ctx.systemTimeUs() });
 }
 
 const writer = defineServer<number>(WRITER, {

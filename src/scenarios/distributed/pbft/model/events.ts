@@ -1,5 +1,7 @@
 /** The events of the replicas and the trainer. */
 
+import type { EventsOf } from "../../../../engine/kernel/index.ts";
+
 export const PBFT_SCENARIO_EVENTS = {
   "pbft.request_accepted": {
     description: "The trainer has f + 1 matching replies to its request.",
@@ -20,3 +22,7 @@ export const PBFT_SCENARIO_EVENTS = {
     metadata: ["sequence"],
   },
 } as const;
+
+declare module "../../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof PBFT_SCENARIO_EVENTS> {}
+}

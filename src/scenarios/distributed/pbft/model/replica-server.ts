@@ -6,6 +6,7 @@
 
 import {
   type Context,
+  emit,
   getDoubleWritten,
   isTagged,
   putDoubleWritten,
@@ -120,9 +121,9 @@ function run(ctx: Context, server: ReplicaServer, input: Input): ReplicaServer {
     replica.newView !== server.replica.newView &&
     server.fault?.behaviour !== "silent"
   )
-    ctx.emit("pbft.view_started", { view: replica.view });
+    emit(ctx, "pbft.view_started", { view: replica.view });
   if (replica.stateTransfers > server.replica.stateTransfers)
-    ctx.emit("pbft.state_transferred", { sequence: replica.stable.snapshot.sequence });
+    emit(ctx, "pbft.state_transferred", { sequence: replica.stable.snapshot.sequence });
   return next;
 }
 

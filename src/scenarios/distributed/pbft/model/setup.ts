@@ -2,13 +2,10 @@
 
 import type { Context } from "../../../../engine/kernel/index.ts";
 import { type Behaviour, createGroup, type Group } from "../../../../platform/mabeam/pbft/index.ts";
+import type { PbftParameters } from "../scenarios/index.ts";
 import type { ReplicaBehaviour } from "./names.ts";
 
-export type Setup = {
-  readonly replicas: number;
-  readonly faulty: number;
-  readonly behaviour: Behaviour | "mixed";
-};
+export type Setup = Required<PbftParameters>;
 
 export const VIEW_TIMEOUT_US = 500_000;
 

@@ -3,6 +3,7 @@
 import { createPrng } from "../../../../engine/base/index.ts";
 import {
   type Context,
+  emit,
   getDoubleWritten,
   isTagged,
   type Module,
@@ -162,7 +163,7 @@ function receive(ctx: Context, [, lane, sentUs, content]: Envelope, before: Trai
   const trainer = { ...before, replies, receipts: withReceipt(before.receipts, receipt) };
   if (open === undefined || accepted === undefined) return trainer;
   const { version, accuracy } = open;
-  ctx.emit("pbft.request_accepted", { version, accuracy, waitedUs: ctx.now() - open.sentUs });
+  emit(ctx, "pbft.request_accepted", { version, accuracy, waitedUs: ctx.now() - open.sentUs });
   const answer = { atUs: ctx.now(), sequence, promoted: result };
   const answered = { ...trainer, submissions: trainer.submissions.with(-1, { ...open, answer }) };
   ctx.sendAfter(TASK_US, ctx.self, nextStep(answered));

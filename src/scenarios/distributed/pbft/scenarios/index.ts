@@ -10,7 +10,7 @@ import {
 } from "../../../../engine/otp/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
 import { ROOT } from "../../../../engine/world/root.ts";
-import type { Scenario } from "../../../../engine/world/scenario.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
 import { digitsOf } from "../../../../platform/mabeam/learning/index.ts";
 import { BEHAVIOURS } from "../../../../platform/mabeam/pbft/index.ts";
 import { ACTIONS } from "../actions.ts";
@@ -32,18 +32,22 @@ const supervisor = defineSupervisor("pbft_sup", (ctx, setup: Setup) => {
   return ["ok", [{ strategy: "one_for_one", intensity: 10, period: 5 }, names.map(child)]];
 });
 
-const pbft: Scenario = {
+const PARAMETERS = [
+  { name: "replicas", title: "Replicas", initial: DEFAULT_REPLICAS, min: 4, max: 100, isWhole: true },
+  { name: "faulty", title: "Byzantine replicas", initial: 1, min: 0, max: 99, isWhole: true },
+  { name: "behaviour", title: "Behaviour", initial: "equivocating", choices: [...BEHAVIOURS, "mixed"] },
+] as const satisfies readonly ParameterSpec[];
+
+export type PbftParameters = ParametersOf<typeof PARAMETERS>;
+
+const pbft: Scenario<PbftParameters> = {
   ...summaryIn(manifest, "pbft"),
   nodes: DEFAULT_REPLICAS,
   nodesParameter: "replicas",
   link: { latencyUs: { kind: "uniform", low: 15_000, high: 25_000 }, minUs: 15_000, lossPpm: 0 },
   schedulers: 1,
   handlerCostUs: 20,
-  parameters: [
-    { name: "replicas", title: "Replicas", initial: DEFAULT_REPLICAS, min: 4, max: 100, isWhole: true },
-    { name: "faulty", title: "Byzantine replicas", initial: 1, min: 0, max: 99, isWhole: true },
-    { name: "behaviour", title: "Behaviour", initial: "equivocating", choices: [...BEHAVIOURS, "mixed"] },
-  ],
+  parameters: PARAMETERS,
   campaignParameters: { faulty: 2, behaviour: "mixed" },
   // With two faulty replicas, liveness allows 5.5 s after the last fault.
   extraHealthyUs: 3_000_000,

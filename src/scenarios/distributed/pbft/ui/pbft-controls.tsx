@@ -10,10 +10,11 @@ import { useSession } from "../../../../web/shell/session-context.tsx";
 import { runStore, useRun } from "../../../../web/state/hooks.ts";
 import type { Session } from "../../../../web/state/session.ts";
 import { REPLICA_BEHAVIOURS, type ReplicaBehaviour, replicaName } from "../model/names.ts";
+import type { PbftParameters } from "../scenarios/index.ts";
 import type { PbftAssigns } from "../view/pbft-view.ts";
 import { type Change, inputsFromStart, isBroken, turnsFor } from "./changes.ts";
 
-const SETUP_FIELDS: readonly Field[] = [
+const SETUP_FIELDS: readonly (Field & { readonly name: keyof PbftParameters })[] = [
   { name: "replicas", label: "Replicas", type: "integer", min: 4, max: 100 },
   { name: "faulty", label: "Byzantine replicas", type: "integer", min: 0 },
   { name: "behaviour", label: "Their behaviour", type: "choice", choices: [...BEHAVIOURS, "mixed"] },

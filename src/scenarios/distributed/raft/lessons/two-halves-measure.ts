@@ -29,7 +29,7 @@ function measureTwoHalves(open: OpenRun): Measured {
   run.advance(HEAL_US, Number.POSITIVE_INFINITY);
   const written = names.map((name) => (serverOf(run, name)?.commitIndex ?? 0) - old.lastIndex);
   const stranded = termsAfter(run, old);
-  const elected = run.domain.since(told).find(({ name }) => name === "raft.leader_elected");
+  const elected = run.domain.since(told).find((event) => event.name === "raft.leader_elected");
   assert(elected !== undefined, "the larger half finds a new leader before the network heals");
   giveInput(world, { kind: "heal_all", target: "network" });
   run.advance(HEAL_US + 200_000, Number.POSITIVE_INFINITY);

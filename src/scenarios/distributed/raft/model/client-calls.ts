@@ -1,6 +1,6 @@
 /** What the register clients asked and got, read from their events, with the reads that are provably stale. */
 
-import type { Invoked, Json, Returned } from "../../../../engine/world/client-events.ts";
+import type { Invoked, Json } from "../../../../engine/world/client-events.ts";
 import type { DomainEvent } from "../../../../engine/world/domain-log.ts";
 
 export interface ClientCall {
@@ -36,16 +36,12 @@ export function clientCallsIn(events: readonly DomainEvent[]): readonly ClientCa
   const calls: ClientCall[] = [];
   for (const { name, data, node, atUs } of events) {
     if (name === "client.invoked") {
-      const invoked = data as Invoked;
-      pending.set(invoked.client, {
-        ...invoked,
-        callUs: atUs,
-        lastWriteUs: registerOf(invoked.key).lastWriteUs,
-      });
+      pending.set(data.client, { ...data, callUs: atUs, lastWriteUs: registerOf(data.key).lastWriteUs });
     }
-    const call = name === "client.returned" ? pending.get((data as Returned).client) : undefined;
+    if (name !== "client.returned") continue;
+    const call = pending.get(data.client);
     if (call === undefined) continue;
-    const { outcome, result } = data as Returned;
+    const { outcome, result } = data;
     calls.push({
       ...{ node, isLocal: call.op === "read_stale", callUs: call.callUs, returnUs: atUs },
       outcome: outcome === "ok" ? noteAnswer(registerOf(call.key), call, result, atUs) : "unanswered",

@@ -14,12 +14,13 @@ import {
   type Blocking,
   become,
   type Context,
+  emit,
   type Module,
   receiveWithin,
   type Term,
 } from "../../../../engine/kernel/index.ts";
 import type { ChildSpec } from "../../../../engine/otp/index.ts";
-import type { CLIENT_EVENTS, Invoked, Json, Returned } from "../../../../engine/world/client-events.ts";
+import type { Invoked, Json, Returned } from "../../../../engine/world/client-events.ts";
 import {
   logTimeUs,
   type ReadOptions,
@@ -62,14 +63,6 @@ type Session = {
 
 type Wish = Pick<Invoked, "op" | "key" | "value">;
 type Ended = Pick<Returned, "outcome" | "result"> & { readonly index: number };
-
-function emit<N extends keyof typeof CLIENT_EVENTS>(
-  ctx: Context,
-  name: N,
-  data: N extends "client.invoked" ? Invoked : Returned,
-): void {
-  ctx.emit(name, data);
-}
 
 function start(ctx: Context, config: ClientConfig): Become {
   ctx.setLabel(config.name);

@@ -17,7 +17,7 @@ import {
 import { NETWORK_CHECKERS } from "../../../../engine/world/checkers/network/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
 import { ROOT } from "../../../../engine/world/root.ts";
-import type { Parameters, Scenario } from "../../../../engine/world/scenario.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
 import {
   CONSENSUS,
   CONSENSUS_ACTIONS,
@@ -84,34 +84,44 @@ const client = defineServer<Client>(CLIENT, { init, handleInfo });
 /** Lets a scenario override the consensus servers' defaults. */
 type Special = { readonly timing?: Partial<ConsensusArgs> };
 
-const consensusRoot = defineSupervisor("consensus_root", (_ctx, parameters: Parameters & Special) => {
-  const { heartbeatMs, writeEveryMs: everyMs } = parameters as Readonly<Record<string, number>>;
-  const beatUs = Math.round(Number(heartbeatMs) * 1_000);
-  const server = {
-    machine: MACHINE,
-    members: Array.from({ length: NODES }, (_, i) => i),
-    heartbeatUs: beatUs,
-    electionTimeoutMinUs: 4 * beatUs,
-    electionTimeoutMaxUs: 8 * beatUs,
-    ...parameters.timing,
-  };
-  const start = (module: string, args: Term, name: string) =>
-    ["gen_server", "start_link", [module, args, { name }]] as const;
-  return [
-    "ok",
-    [
-      { strategy: "one_for_one", intensity: 100, period: 1 },
+const consensusRoot = defineSupervisor(
+  "consensus_root",
+  (_ctx, parameters: ConsensusFiveParameters & Special) => {
+    const { heartbeatMs, writeEveryMs: everyMs } = parameters;
+    const beatUs = Math.round(Number(heartbeatMs) * 1_000);
+    const server = {
+      machine: MACHINE,
+      members: Array.from({ length: NODES }, (_, i) => i),
+      heartbeatUs: beatUs,
+      electionTimeoutMinUs: 4 * beatUs,
+      electionTimeoutMaxUs: 8 * beatUs,
+      ...parameters.timing,
+    };
+    const start = (module: string, args: Term, name: string) =>
+      ["gen_server", "start_link", [module, args, { name }]] as const;
+    return [
+      "ok",
       [
-        { id: CONSENSUS, start: start(CONSENSUS, server, CONSENSUS) },
-        { id: CLIENT, start: start(CLIENT, { everyMs: Number(everyMs) }, "variables") },
+        { strategy: "one_for_one", intensity: 100, period: 1 },
+        [
+          { id: CONSENSUS, start: start(CONSENSUS, server, CONSENSUS) },
+          { id: CLIENT, start: start(CLIENT, { everyMs: Number(everyMs) }, "variables") },
+        ],
       ],
-    ],
-  ];
-});
+    ];
+  },
+);
 
 const registerMachine: Module = { name: MACHINE, callbacks: machine };
 
-export const consensusFive: Scenario = {
+const PARAMETERS = [
+  { name: "heartbeatMs", title: "Heartbeat interval (ms)", initial: 100, min: 10, max: 1_000 },
+  { name: "writeEveryMs", title: "Client write interval (ms)", initial: 100, min: 1, max: 60_000 },
+] as const satisfies readonly ParameterSpec[];
+
+export type ConsensusFiveParameters = ParametersOf<typeof PARAMETERS>;
+
+export const consensusFive: Scenario<ConsensusFiveParameters> = {
   id: "consensus-five",
   title: "Five-node Raft cluster",
   summary: "Five Raft servers and five clients that write to a register. For campaigns.",
@@ -120,10 +130,7 @@ export const consensusFive: Scenario = {
   link: { latencyUs: { kind: "shifted_exponential", shift: 2_000, mean: 1_500 }, minUs: 2_000, lossPpm: 0 },
   schedulers: 1,
   handlerCostUs: 0,
-  parameters: [
-    { name: "heartbeatMs", title: "Heartbeat interval (ms)", initial: 100, min: 10, max: 1_000 },
-    { name: "writeEveryMs", title: "Client write interval (ms)", initial: 100, min: 1, max: 60_000 },
-  ],
+  parameters: PARAMETERS,
   campaignParameters: { heartbeatMs: 50, writeEveryMs: 80 },
   variables: [
     {

@@ -11,7 +11,7 @@ import { scriptOf } from "../../../../engine/world/fault-script.ts";
 import type { InputRecord } from "../../../../engine/world/input.ts";
 import type { Scenario } from "../../../../engine/world/scenario.ts";
 import { manifest } from "../manifest.ts";
-import { consensusFive } from "./consensus-five.ts";
+import { type ConsensusFiveParameters, consensusFive } from "./consensus-five.ts";
 
 const TRIP_US = 20_000;
 
@@ -54,7 +54,9 @@ export const figure8: Scenario = {
   ...summaryIn(manifest, "figure-8"),
   link: { latencyUs: { kind: "constant", value: TRIP_US }, minUs: TRIP_US, lossPpm: 0 },
   parameters: consensusFive.parameters.map((parameter) =>
-    parameter.name === "writeEveryMs" ? { ...parameter, initial: 60_000 } : parameter,
+    parameter.name === ("writeEveryMs" satisfies keyof ConsensusFiveParameters)
+      ? { ...parameter, initial: 60_000 }
+      : parameter,
   ),
   campaignParameters: {},
   script: STORY,

@@ -10,7 +10,7 @@ import { CORE_MODULES, defineSupervisor } from "../../../../engine/otp/index.ts"
 import { NETWORK_CHECKERS } from "../../../../engine/world/checkers/network/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
 import { ROOT } from "../../../../engine/world/root.ts";
-import type { Parameters, Scenario } from "../../../../engine/world/scenario.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
 import {
   CONSENSUS,
   CONSENSUS_ACTIONS,
@@ -56,23 +56,28 @@ const registersRoot = defineSupervisor("registers_root", (_ctx, { clients, timin
   ],
 ]);
 
-function clientsOf(node: number, parameters: Parameters): readonly ClientConfig[] {
-  const perNode = Number(parameters["clientsPerNode"]);
+function clientsOf(node: number, parameters: RegistersParameters): readonly ClientConfig[] {
+  const perNode = Number(parameters.clientsPerNode);
   return Array.from({ length: perNode }, (_, i) => ({
     name: `c${node * perNode + i + 1}`,
-    keys: Number(parameters["keys"]),
-    thinkUs: Math.round(Number(parameters["thinkMs"]) * 1_000),
-    timeoutUs: Math.round(Number(parameters["timeoutMs"]) * 1_000),
-    staleReadsPercent: Number(parameters["staleReadsPercent"]),
-    indexReadsPercent: Number(parameters["indexReadsPercent"] ?? 0),
-    leaseReadsPercent: Number(parameters["leaseReadsPercent"] ?? 0),
+    keys: Number(parameters.keys),
+    thinkUs: Math.round(Number(parameters.thinkMs) * 1_000),
+    timeoutUs: Math.round(Number(parameters.timeoutMs) * 1_000),
+    staleReadsPercent: Number(parameters.staleReadsPercent),
+    indexReadsPercent: Number(parameters.indexReadsPercent ?? 0),
+    leaseReadsPercent: Number(parameters.leaseReadsPercent ?? 0),
   }));
 }
 
 /** `timing` overrides the consensus server's defaults. With `rota`, a steward on this node applies those membership changes. */
-export function registersBoot(node: number, parameters: Parameters, timing: Timing = {}, rota?: Rota): Mfa {
+export function registersBoot(
+  node: number,
+  parameters: RegistersParameters,
+  timing: Timing = {},
+  rota?: Rota,
+): Mfa {
   const clients = clientsOf(node, parameters);
-  const snapshotEntries = Number(parameters["snapshotEntries"]);
+  const snapshotEntries = Number(parameters.snapshotEntries);
   const compaction = {
     snapshotEntries,
     keptEntries: Math.floor(snapshotEntries / 2),
@@ -86,7 +91,51 @@ export function registersBoot(node: number, parameters: Parameters, timing: Timi
   ];
 }
 
-export const registersScenario: Scenario = {
+const PARAMETERS = [
+  { name: "clientsPerNode", title: "Clients per node", initial: 2, min: 1, max: 10, isWhole: true },
+  { name: "keys", title: "Registers", initial: 3, min: 1, max: 100, isWhole: true },
+  { name: "thinkMs", title: "Pause between operations (ms)", initial: 60, min: 0, max: 60_000 },
+  {
+    name: "timeoutMs",
+    title: "Request timeout (ms)",
+    initial: 1_000,
+    min: 10,
+    max: 60_000,
+  },
+  {
+    name: "snapshotEntries",
+    title: "Log entries between snapshots",
+    initial: 512,
+    min: 1,
+    max: 100_000,
+    isWhole: true,
+  },
+  {
+    name: "staleReadsPercent",
+    title: "Stale reads (% of operations)",
+    initial: 0,
+    min: 0,
+    max: 100,
+  },
+  {
+    name: "indexReadsPercent",
+    title: "ReadIndex reads (% of linearizable reads)",
+    initial: 40,
+    min: 0,
+    max: 100,
+  },
+  {
+    name: "leaseReadsPercent",
+    title: "Lease reads (% of linearizable reads)",
+    initial: 20,
+    min: 0,
+    max: 100,
+  },
+] as const satisfies readonly ParameterSpec[];
+
+export type RegistersParameters = ParametersOf<typeof PARAMETERS>;
+
+export const registersScenario: Scenario<RegistersParameters> = {
   ...summaryIn(manifest, "registers"),
   recordsHistory: true,
   nodes: NODES,
@@ -97,47 +146,7 @@ export const registersScenario: Scenario = {
   },
   schedulers: 2,
   handlerCostUs: 20,
-  parameters: [
-    { name: "clientsPerNode", title: "Clients per node", initial: 2, min: 1, max: 10, isWhole: true },
-    { name: "keys", title: "Registers", initial: 3, min: 1, max: 100, isWhole: true },
-    { name: "thinkMs", title: "Pause between operations (ms)", initial: 60, min: 0, max: 60_000 },
-    {
-      name: "timeoutMs",
-      title: "Request timeout (ms)",
-      initial: 1_000,
-      min: 10,
-      max: 60_000,
-    },
-    {
-      name: "snapshotEntries",
-      title: "Log entries between snapshots",
-      initial: 512,
-      min: 1,
-      max: 100_000,
-      isWhole: true,
-    },
-    {
-      name: "staleReadsPercent",
-      title: "Stale reads (% of operations)",
-      initial: 0,
-      min: 0,
-      max: 100,
-    },
-    {
-      name: "indexReadsPercent",
-      title: "ReadIndex reads (% of linearizable reads)",
-      initial: 40,
-      min: 0,
-      max: 100,
-    },
-    {
-      name: "leaseReadsPercent",
-      title: "Lease reads (% of linearizable reads)",
-      initial: 20,
-      min: 0,
-      max: 100,
-    },
-  ],
+  parameters: PARAMETERS,
   campaignParameters: { snapshotEntries: 100, leaseReadsPercent: 40 },
   resources: [],
   actions: CONSENSUS_ACTIONS,

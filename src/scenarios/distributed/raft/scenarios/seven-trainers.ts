@@ -9,7 +9,14 @@
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
 import { inviteToKillLeader } from "../../../../analysis/run/invitations.ts";
-import { type Context, isTagged, type Module, type Term } from "../../../../engine/kernel/index.ts";
+import {
+  type Context,
+  type EventsOf,
+  emit,
+  isTagged,
+  type Module,
+  type Term,
+} from "../../../../engine/kernel/index.ts";
 import {
   CORE_MODULES,
   defineServer,
@@ -19,7 +26,12 @@ import {
 } from "../../../../engine/otp/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
 import { ROOT } from "../../../../engine/world/root.ts";
-import type { Scenario, VariableAction } from "../../../../engine/world/scenario.ts";
+import type {
+  ParameterSpec,
+  ParametersOf,
+  Scenario,
+  VariableAction,
+} from "../../../../engine/world/scenario.ts";
 import {
   CONSENSUS,
   CONSENSUS_ACTIONS,
@@ -103,13 +115,13 @@ export const TRAINER_EVENTS = {
   },
 } as const;
 
-function tell(ctx: Context, event: keyof typeof TRAINER_EVENTS, value: Term, more: object = {}): void {
-  ctx.emit(event, { variable: VARIABLE, value, ...more });
+declare module "../../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof TRAINER_EVENTS> {}
 }
 
 /** The batch size that is used from now on. */
 function used(ctx: Context, state: Trainer, size: number): number {
-  if (size !== state.size) tell(ctx, "trainer.switched", size);
+  if (size !== state.size) emit(ctx, "trainer.switched", { variable: VARIABLE, value: size });
   return size;
 }
 
@@ -143,11 +155,14 @@ function change(ctx: Context, state: Trainer, size: number): Trainer {
 function heard(ctx: Context, state: Trainer, message: readonly Term[]): Trainer {
   const [, kind, about, told] = message;
   if (kind === "answer" && isTagged(about, "change")) {
-    const [, size, fromUs] = about;
-    if (isTagged(told, "ok") && told[1] === "agreed") tell(ctx, "trainer.change_agreed", size, { fromUs });
+    const [, size, fromUs] = about as readonly [string, number, number];
+    if (isTagged(told, "ok") && told[1] === "agreed")
+      emit(ctx, "trainer.change_agreed", { variable: VARIABLE, value: size, fromUs });
     else {
       // There is no leader, or the commit took too long. The proposer retries with a later time.
-      tell(ctx, "trainer.change_refused", size, {
+      emit(ctx, "trainer.change_refused", {
+        variable: VARIABLE,
+        value: size,
         reason: Array.isArray(told) ? (told as readonly Term[])[1] : told,
       });
       ctx.sendAfter(ASK_AGAIN_US, ctx.self, ["propose", VARIABLE, size]);
@@ -211,13 +226,19 @@ function checkChange(action: VariableAction): string | undefined {
   return `${VARIABLE} must be a whole number from 1 to ${SIZE_MAX}; got ${JSON.stringify(value)}`;
 }
 
-export const sevenTrainers: Scenario = {
+const PARAMETERS = [
+  { name: "agreed", title: "Use consensus instead of broadcast", initial: true },
+] as const satisfies readonly ParameterSpec[];
+
+type SevenTrainersParameters = ParametersOf<typeof PARAMETERS>;
+
+export const sevenTrainers: Scenario<SevenTrainersParameters> = {
   ...summaryIn(manifest, "seven-trainers"),
   nodes: NODES,
   link: { latencyUs: { kind: "shifted_exponential", shift: 8_000, mean: 8_000 }, minUs: 8_000, lossPpm: 0 },
   schedulers: 1,
   handlerCostUs: 20,
-  parameters: [{ name: "agreed", title: "Use consensus instead of broadcast", initial: true }],
+  parameters: PARAMETERS,
   variables: [{ name: VARIABLE, example: 2 * FIRST_SIZE, takesOnlyProposals: true, check: checkChange }],
   resources: [],
   actions: [...VARIABLE_ACTIONS, ...CONSENSUS_ACTIONS],

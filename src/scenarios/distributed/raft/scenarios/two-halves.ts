@@ -7,7 +7,7 @@ import { summaryIn } from "../../../../analysis/catalog.ts";
 import { inviteToCutMinority } from "../../../../analysis/run/invitations.ts";
 import type { Scenario } from "../../../../engine/world/scenario.ts";
 import { manifest } from "../manifest.ts";
-import { consensusFive } from "./consensus-five.ts";
+import { type ConsensusFiveParameters, consensusFive } from "./consensus-five.ts";
 
 /** Timeouts are 4 to 8 heartbeats. */
 const HEARTBEAT_MS = 37.5;
@@ -16,7 +16,9 @@ export const twoHalves: Scenario = {
   ...consensusFive,
   ...summaryIn(manifest, "two-halves"),
   parameters: consensusFive.parameters.map((parameter) =>
-    parameter.name === "heartbeatMs" ? { ...parameter, initial: HEARTBEAT_MS } : parameter,
+    parameter.name === ("heartbeatMs" satisfies keyof ConsensusFiveParameters)
+      ? { ...parameter, initial: HEARTBEAT_MS }
+      : parameter,
   ),
   invitation: inviteToCutMinority,
 };

@@ -4,11 +4,14 @@ import { numberOf, spanText, textOf } from "../../../../analysis/narration/facts
 import type { Language } from "../../../../analysis/narration/language.ts";
 import { final, type OutcomeText, waiting } from "../../../../analysis/narration/outcome-text.ts";
 import { sayFrom } from "../../../../analysis/narration/say-outcome.ts";
-import type { DomainEvent } from "../../../../engine/world/domain-log.ts";
+import type { DeclaredEvents, EventName } from "../../../../engine/kernel/index.ts";
+import { type AnyEvent, type DomainEvent, eventsNamed } from "../../../../engine/world/domain-log.ts";
 import type { InputRecord } from "../../../../engine/world/input.ts";
 import type { World } from "../../../../engine/world/world.ts";
 import { GERMAN_TRAINER_OUTCOMES } from "./de.ts";
 import { TRAINER_OUTCOMES } from "./en.ts";
+
+type TrainerEvent = Extract<EventName, `trainer.${string}`>;
 
 /** Undefined if no trainer has emitted an event about the proposal. */
 export function trainerOutcome(
@@ -22,10 +25,10 @@ export function trainerOutcome(
   const variable = action.target;
   // An earlier proposal may still be taking effect: its events carry another value.
   const wanted = "value" in action ? String(action.value) : "";
-  const about = (name: string): readonly DomainEvent[] =>
-    events.filter(
-      (event) =>
-        event.name === name && textOf(event, "variable") === variable && textOf(event, "value") === wanted,
+  const about = <Name extends TrainerEvent>(name: Name): readonly DomainEvent<Name>[] =>
+    eventsNamed(events, name).filter(
+      (event: AnyEvent<TrainerEvent, DeclaredEvents[TrainerEvent]>) =>
+        textOf(event, "variable") === variable && textOf(event, "value") === wanted,
     );
   const [agreed] = about("trainer.change_agreed");
   const switched = about("trainer.switched");

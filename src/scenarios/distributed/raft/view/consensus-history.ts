@@ -6,8 +6,10 @@
  * and nothing from another branch.
  */
 
+import { numberOf } from "../../../../analysis/narration/facts.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import type { Timeline } from "../../../../analysis/timeline/timeline.ts";
+import type { EventName } from "../../../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../../../engine/world/domain-log.ts";
 
 export interface Attempt {
@@ -47,7 +49,7 @@ const PRE_VOTES_MAX = 64;
 const COMMITS_MAX = 8_000;
 /** A pre-vote belongs to the election that its server starts within this time. */
 const ROUND_US = 1_500_000;
-const UNTOLD = ["raft.committed", "raft.entry_applied"];
+const UNTOLD: readonly EventName[] = ["raft.committed", "raft.entry_applied"];
 
 const histories = new WeakMap<Run, History>();
 
@@ -106,25 +108,25 @@ function fresh(term: number, startedUs: number): Attempt {
 
 function take(history: History, event: DomainEvent): void {
   if (!event.name.startsWith("raft.")) return;
-  const { node, atUs, data } = event;
-  const measured = (typeof data === "object" && data !== null ? data : {}) as Readonly<
-    Record<string, unknown>
-  >;
-  const number = (name: string): number =>
-    typeof measured[name] === "number" ? (measured[name] as number) : 0;
+  const { node, atUs } = event;
   if (!UNTOLD.includes(event.name)) history.news = event;
   switch (event.name) {
     case "raft.pre_vote_started":
-      history.preVotes.push({ node, atUs, term: number("term") });
+      history.preVotes.push({ node, atUs, term: numberOf(event, "term") || 0 });
       if (history.preVotes.length > PRE_VOTES_MAX) history.preVotes.shift();
       return;
     case "raft.election_started":
-      addCandidate(history, number("term"), node, atUs);
+      addCandidate(history, numberOf(event, "term") || 0, node, atUs);
       return;
     case "raft.leader_elected": {
-      const attempt = addCandidate(history, number("term"), node, atUs);
+      const attempt = addCandidate(history, numberOf(event, "term") || 0, node, atUs);
       for (const before of history.attempts) if (before.leader === node) before.untilUs ??= atUs;
-      Object.assign(attempt, { leader: node, electedUs: atUs, waitedUs: number("waitedUs"), untilUs: null });
+      Object.assign(attempt, {
+        leader: node,
+        electedUs: atUs,
+        waitedUs: numberOf(event, "waitedUs") || 0,
+        untilUs: null,
+      });
       return;
     }
     case "raft.stepped_down": {
@@ -133,7 +135,7 @@ function take(history: History, event: DomainEvent): void {
       return;
     }
     case "raft.committed":
-      addCommit(history.commits, number("index"), atUs);
+      addCommit(history.commits, numberOf(event, "index") || 0, atUs);
   }
 }
 

@@ -252,33 +252,28 @@ export function standingOf({ lanes, leader, term }: Situation): string {
 
 /** Describes an event, in this page's own wording if it has one and otherwise as the narration does. */
 export function newsText(event: DomainEvent): string {
-  const data = (typeof event.data === "object" && event.data !== null ? event.data : {}) as Facts;
-  const say = NEWS[event.name.slice("raft.".length)];
-  const told = say === undefined ? narrate(event, (pid) => pid.toString()) : undefined;
-  if (told !== undefined) return told.text;
-  return say === undefined
-    ? `${nameOf(event.node)}: ${event.name.slice("raft.".length).replaceAll("_", " ")}.`
-    : `${nameOf(event.node)} ${say(data)}.`;
+  const deed = deedOf(event);
+  if (deed !== undefined) return `${nameOf(event.node)} ${deed}.`;
+  return (
+    narrate(event, (pid) => pid.toString())?.text ??
+    `${nameOf(event.node)}: ${event.name.slice("raft.".length).replaceAll("_", " ")}.`
+  );
 }
 
-type Facts = Readonly<Record<string, unknown>>;
-
-const NEWS: Readonly<Record<string, (data: Facts) => string>> = {
-  pre_vote_started: ({ term }) => `timed out and started a PreVote for term ${Number(term) + 1}`,
-  stepped_down: ({ reason }) =>
-    `stepped down: ${STEP_DOWN[String(reason)] ?? String(reason).replaceAll("_", " ")}`,
-  snapshot_taken: ({ index }) => `took a snapshot and compacted its log up to entry ${index}`,
-  snapshot_sent: ({ index, to }) => `sent ${nameOf(Number(to))} a snapshot up to entry ${index}`,
-  snapshot_installed: ({ index }) => `installed a snapshot up to entry ${index}`,
-  joint_entered: () => "entered joint consensus: the old and new majorities must both agree",
-  joint_left: () => "left joint consensus",
-  configuration_changed: () => "switched to a new configuration",
-  transfer_started: ({ to }) => `is transferring leadership to ${nameOf(Number(to))}`,
-  transfer_finished: ({ to }) => `transferred leadership to ${nameOf(Number(to))}`,
-  transfer_aborted: ({ to }) => `aborted the leadership transfer to ${nameOf(Number(to))}`,
-  damage_found: () => "found corruption on its disk and abstains from elections",
-  damage_repaired: () => "repaired the corruption on its disk",
-};
+function deedOf({ name, data }: DomainEvent): string | undefined {
+  switch (name) {
+    case "raft.pre_vote_started":
+      return `timed out and started a PreVote for term ${data.term + 1}`;
+    case "raft.stepped_down":
+      return `stepped down: ${STEP_DOWN[data.reason] ?? String(data.reason).replaceAll("_", " ")}`;
+    case "raft.snapshot_taken":
+      return `took a snapshot and compacted its log up to entry ${data.index}`;
+    case "raft.snapshot_installed":
+      return `installed a snapshot up to entry ${data.index}`;
+    default:
+      return undefined;
+  }
+}
 
 const STEP_DOWN: Readonly<Record<string, string>> = {
   no_quorum_contact: "it did not hear from a quorum within an election timeout",

@@ -3,7 +3,14 @@
  * still be sold a seat.
  */
 
-import { type Context, isTagged, type Module, type Ref, type Term } from "../../../../engine/kernel/index.ts";
+import {
+  type Context,
+  emit,
+  isTagged,
+  type Module,
+  type Ref,
+  type Term,
+} from "../../../../engine/kernel/index.ts";
 import { type Distribution, recordValue, sampleDurationUs } from "../../../../engine/numeric/index.ts";
 import {
   type ChildSpec,
@@ -83,7 +90,7 @@ function leave(ctx: Context, state: People, person: number): People {
   if (left.length === 0) return state;
   for (const protocol of left) cast(ctx, protocol, ["withdraw", nameOf(ctx, person)]);
   const news = left.filter((protocol) => !state.silent.includes(protocol));
-  for (const lane of news) ctx.emit("load.left_unserved", { lane, waitedUs: state.patienceUs });
+  for (const lane of news) emit(ctx, "load.left_unserved", { lane, waitedUs: state.patienceUs });
   const wishes = state.wishes.map((wish) => (isMeant(wish) ? { ...wish, hasLeft: true } : wish));
   return noted(ctx, { ...state, wishes, silent: [...state.silent, ...news] }, left, (stubs) => ({
     ...stubs,
@@ -97,7 +104,7 @@ function told(ctx: Context, state: People, wish: Wish, isSold: boolean): People 
   const wishes = state.wishes.filter((one) => one !== wish);
   const silent = state.silent.filter((one) => one !== protocol);
   if (silent.length < state.silent.length)
-    ctx.emit("load.served_again", { lane: protocol, left: state.stubs[protocol]?.left ?? 0 });
+    emit(ctx, "load.served_again", { lane: protocol, left: state.stubs[protocol]?.left ?? 0 });
   return noted(ctx, { ...state, wishes, silent }, [protocol], (stubs) => {
     if (wish.hasLeft) return { ...stubs, late: stubs.late + Number(isSold) };
     const waited = recordValue(stubs.waited, waitedUs);

@@ -8,7 +8,12 @@ import { defineSupervisor, PLATFORM_MODULES } from "../../../../engine/otp/index
 import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
 import { scriptOf } from "../../../../engine/world/fault-script.ts";
 import { ROOT } from "../../../../engine/world/root.ts";
-import type { Parameters, Scenario, ScenarioChart } from "../../../../engine/world/scenario.ts";
+import type {
+  ParameterSpec,
+  ParametersOf,
+  Scenario,
+  ScenarioChart,
+} from "../../../../engine/world/scenario.ts";
 import { AGREEMENT_CHECKERS } from "../checkers.ts";
 import { manifest } from "../manifest.ts";
 import { PEOPLE_MODULES, peopleChild } from "../model/box-offices.ts";
@@ -18,10 +23,10 @@ import { readSales, type SaleReading } from "../readings/box-offices.ts";
 const MEMBERS = [0, 1, 2, 3, 4];
 const SECOND_US = 1_000_000;
 
-const hallRoot = defineSupervisor("hall_root", (_ctx, parameters: Parameters) => {
-  const stock = Number(parameters["seats"]);
-  const meanGapUs = (MEMBERS.length * SECOND_US) / Number(parameters["peoplePerSecond"]);
-  const patienceUs = Math.round(Number(parameters["patienceMs"]) * 1_000);
+const hallRoot = defineSupervisor("hall_root", (_ctx, parameters: LastSeatsParameters) => {
+  const stock = Number(parameters.seats);
+  const meanGapUs = (MEMBERS.length * SECOND_US) / Number(parameters.peoplePerSecond);
+  const patienceUs = Math.round(Number(parameters.patienceMs) * 1_000);
   const offices = PROTOCOL_NAMES.map((protocol) => replicaChild(protocol, { members: MEMBERS, stock }));
   const flags = { strategy: "one_for_one", intensity: 30, period: 10 } as const;
   return ["ok", [flags, [...offices, peopleChild({ meanGapUs, patienceUs })]]];
@@ -64,23 +69,27 @@ const CHARTS: readonly ScenarioChart[] = [
   },
 ];
 
-export const lastSeats: Scenario = {
+const PARAMETERS = [
+  { name: "seats", title: "Seats in the hall", initial: 200, min: 1, max: 2_000, isWhole: true },
+  { name: "peoplePerSecond", title: "Customers per second", initial: 10, min: 0.1, max: 50 },
+  {
+    name: "patienceMs",
+    title: "Customer timeout (ms)",
+    initial: 2_000,
+    min: 100,
+    max: 60_000,
+  },
+] as const satisfies readonly ParameterSpec[];
+
+type LastSeatsParameters = ParametersOf<typeof PARAMETERS>;
+
+export const lastSeats: Scenario<LastSeatsParameters> = {
   ...summaryIn(manifest, "last-seats"),
   nodes: MEMBERS.length,
   link: { latencyUs: { kind: "shifted_exponential", shift: 8_000, mean: 5_000 }, minUs: 8_000, lossPpm: 0 },
   schedulers: 2,
   handlerCostUs: 20,
-  parameters: [
-    { name: "seats", title: "Seats in the hall", initial: 200, min: 1, max: 2_000, isWhole: true },
-    { name: "peoplePerSecond", title: "Customers per second", initial: 10, min: 0.1, max: 50 },
-    {
-      name: "patienceMs",
-      title: "Customer timeout (ms)",
-      initial: 2_000,
-      min: 100,
-      max: 60_000,
-    },
-  ],
+  parameters: PARAMETERS,
   campaignParameters: { seats: 40, peoplePerSecond: 10 },
   resources: [],
   charts: CHARTS,

@@ -10,6 +10,7 @@
 import {
   type Blocking,
   type Context,
+  emit,
   isDamaged,
   isTagged,
   type Process,
@@ -134,13 +135,13 @@ function* end(ctx: Context, state: AuctioneerState, open: OpenRound): Blocking<N
   const settled = yield* settle(ctx, closed);
   if ("refused" in settled) {
     const reason = settled.refused;
-    ctx.emit("market.round_void", { round, reason });
+    emit(ctx, "market.round_void", { round, reason });
     return noreply(changed(state, { open: null, closed: { ...closed, voidReason: reason } }));
   }
   if (settled.receipt !== null) tell(ctx, state.seats, settled.receipt);
   const sold = unitsWon(closed).reduce((sum, units) => sum + units, 0);
   const revenue = awards.reduce((sum, { payment }) => sum + payment, 0);
-  ctx.emit("market.round_settled", { round, rule, sold, revenue });
+  emit(ctx, "market.round_settled", { round, rule, sold, revenue });
   return noreply(changed(state, { accounts: settled.accounts, open: null, closed }));
 }
 
@@ -148,7 +149,7 @@ function* end(ctx: Context, state: AuctioneerState, open: OpenRound): Blocking<N
 function withRule(ctx: Context, state: AuctioneerState, rule: Rule): AuctioneerState {
   if (!rulesLike(state.rule).includes(rule)) return state;
   ctx.diskPut(AUCTIONEER, rule);
-  ctx.emit("market.rule_changed", { rule });
+  emit(ctx, "market.rule_changed", { rule });
   return changed(state, { rule });
 }
 

@@ -8,6 +8,7 @@
 
 import {
   type Context,
+  emit,
   error,
   isDamaged,
   isTagged,
@@ -98,7 +99,7 @@ export const bidderModule = defineServer<BidderState>(BIDDER, {
 function hearOrder(ctx: Context, message: Term, state: BidderState): NoreplyResult<BidderState> {
   if (!isTagged(message, "shade_bids")) return noreply(state);
   const shadePercent = message[1] as number;
-  ctx.emit("market.agent_lies", { agent: state.name, percent: shadePercent });
+  emit(ctx, "market.agent_lies", { agent: state.name, percent: shadePercent });
   ctx.diskPut(state.name, { shadePercent, gains: state.gains });
   const { name, market, open, finished, gains } = state;
   return noreply({ name, market, shadePercent, open, finished, gains });

@@ -1,5 +1,6 @@
 /** Domain events of a market. */
 
+import type { EventsOf } from "../../../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../../../engine/otp/index.ts";
 
 export const MARKET_EVENTS = {
@@ -28,3 +29,7 @@ export const MARKET_EVENTS = {
     metadata: ["agent"],
   },
 } as const satisfies Readonly<Record<string, DomainEvent>>;
+
+declare module "../../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof MARKET_EVENTS> {}
+}

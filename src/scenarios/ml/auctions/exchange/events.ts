@@ -1,5 +1,6 @@
 /** Domain events of an exchange. */
 
+import type { EventsOf } from "../../../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../../../engine/otp/index.ts";
 
 export const EXCHANGE_EVENTS = {
@@ -22,3 +23,7 @@ export const EXCHANGE_EVENTS = {
     metadata: ["trader", "strategy"],
   },
 } as const satisfies Readonly<Record<string, DomainEvent>>;
+
+declare module "../../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof EXCHANGE_EVENTS> {}
+}

@@ -9,6 +9,7 @@
 
 import {
   type Context,
+  emit,
   getDoubleWritten,
   type Process,
   putDoubleWritten,
@@ -45,7 +46,7 @@ export const matchingEngineModule = defineServer<EngineState>(MATCHING_ENGINE, {
   handleInfo(ctx, message, state) {
     if (message !== "resume") return noreply(state);
     const { book, credits } = state.clearing;
-    ctx.emit("exchange.resumed", { orders: book.bids.length + book.asks.length, trades: credits.postedId });
+    emit(ctx, "exchange.resumed", { orders: book.bids.length + book.asks.length, trades: credits.postedId });
     return noreply(state);
   },
   handleCast(ctx, message: Term, state) {
@@ -69,7 +70,8 @@ export const matchingEngineModule = defineServer<EngineState>(MATCHING_ENGINE, {
 
 function announce(ctx: Context, before: Clearing, { tape }: Clearing): void {
   for (const { id, units, price, buyer, seller } of tape)
-    if (id > before.credits.postedId) ctx.emit("exchange.traded", { trade: id, units, price, buyer, seller });
+    if (id > before.credits.postedId)
+      emit(ctx, "exchange.traded", { trade: id, units, price, buyer, seller });
 }
 
 function shoutOf({ order }: Letter, before: Clearing, after: Clearing): Shout | null {

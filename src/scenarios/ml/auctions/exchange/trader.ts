@@ -5,6 +5,7 @@
 
 import {
   type Context,
+  emit,
   isDamaged,
   isTagged,
   type Process,
@@ -91,7 +92,7 @@ function upToDate(ctx: Context, state: TraderState): TraderState {
 
 function withStrategy(ctx: Context, state: TraderState, strategy: Strategy): TraderState {
   const { name, workload, gained } = state;
-  ctx.emit("exchange.strategy_changed", { trader: name, strategy });
+  emit(ctx, "exchange.strategy_changed", { trader: name, strategy });
   ctx.diskPut(name, { strategy, workload, gained });
   return { ...state, strategy };
 }

@@ -7,14 +7,21 @@ import { summaryIn } from "../../../../analysis/catalog.ts";
 import type { Scenario } from "../../../../engine/world/scenario.ts";
 import { PACKAGE_RULES } from "../auction/index.ts";
 import { manifest } from "../manifest.ts";
-import { whoGetsTheGpu } from "./who-gets-the-gpu.ts";
+import { type WhoGetsTheGpuParameters, whoGetsTheGpu } from "./who-gets-the-gpu.ts";
 
 export const allOrNothing: Scenario = {
   ...whoGetsTheGpu,
   ...summaryIn(manifest, "all-or-nothing"),
   parameters: [
-    { name: "mechanism", title: "Auction format", initial: "hour_by_hour", choices: PACKAGE_RULES },
-    ...whoGetsTheGpu.parameters.filter(({ name }) => name === "lie"),
+    {
+      name: "mechanism" satisfies keyof WhoGetsTheGpuParameters,
+      title: "Auction format",
+      initial: "hour_by_hour",
+      choices: PACKAGE_RULES,
+    },
+    ...whoGetsTheGpu.parameters.filter(
+      ({ name }) => name === ("lie" satisfies keyof WhoGetsTheGpuParameters),
+    ),
   ],
   charts: (whoGetsTheGpu.charts ?? []).filter(({ id }) => id !== "fairness"),
 };

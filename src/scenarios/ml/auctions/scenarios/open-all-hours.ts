@@ -8,7 +8,12 @@ import type { Node } from "../../../../engine/kernel/index.ts";
 import { PLATFORM_MODULES } from "../../../../engine/otp/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
 import { ROOT } from "../../../../engine/world/root.ts";
-import type { Parameters, Scenario, ScenarioChart } from "../../../../engine/world/scenario.ts";
+import type {
+  ParameterSpec,
+  ParametersOf,
+  Scenario,
+  ScenarioChart,
+} from "../../../../engine/world/scenario.ts";
 import { EXCHANGE_CHECKERS } from "../checkers/exchange.ts";
 import {
   EXCHANGE_HALL,
@@ -65,8 +70,8 @@ const CHARTS: readonly ScenarioChart[] = [
 ];
 
 /** Alternates random and learning traders, as far as there are enough of both. */
-function traderPlans(node: number, parameters: Parameters): readonly TraderPlan[] {
-  const guessing = Number(parameters["guessing"]);
+function traderPlans(node: number, parameters: OpenAllHoursParameters): readonly TraderPlan[] {
+  const guessing = Number(parameters.guessing);
   const order = [...SEATS.filter((_, i) => i % 2 === 0), ...SEATS.filter((_, i) => i % 2 === 1)];
   return SEATS.filter((seat) => seat.node === node).map((seat) => ({
     name: seat.name,
@@ -75,20 +80,24 @@ function traderPlans(node: number, parameters: Parameters): readonly TraderPlan[
   }));
 }
 
-export const openAllHours: Scenario = {
-  ...whoGetsTheGpu,
+const PARAMETERS = [
+  {
+    name: "guessing",
+    title: "Zero-intelligence traders (of 8)",
+    initial: SEATS.length / 2,
+    min: 0,
+    max: SEATS.length,
+    isWhole: true,
+  },
+] as const satisfies readonly ParameterSpec[];
+
+type OpenAllHoursParameters = ParametersOf<typeof PARAMETERS>;
+
+export const openAllHours: Scenario<OpenAllHoursParameters> = {
+  ...(whoGetsTheGpu as Scenario),
   ...summaryIn(manifest, "open-all-hours"),
   nodes: NODES,
-  parameters: [
-    {
-      name: "guessing",
-      title: "Zero-intelligence traders (of 8)",
-      initial: SEATS.length / 2,
-      min: 0,
-      max: SEATS.length,
-      isWhole: true,
-    },
-  ],
+  parameters: PARAMETERS,
   charts: CHARTS,
   checkers: [...EXCHANGE_CHECKERS, ...SUPERVISION_CHECKERS],
   code: () => [...PLATFORM_MODULES, ROOT, ...EXCHANGE_MODULES],

@@ -8,7 +8,12 @@ import type { Node } from "../../../../engine/kernel/index.ts";
 import { PLATFORM_MODULES } from "../../../../engine/otp/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
 import { ROOT } from "../../../../engine/world/root.ts";
-import type { Parameters, Scenario, ScenarioChart } from "../../../../engine/world/scenario.ts";
+import type {
+  ParameterSpec,
+  ParametersOf,
+  Scenario,
+  ScenarioChart,
+} from "../../../../engine/world/scenario.ts";
 import { ACTIONS } from "../actions.ts";
 import {
   AUCTIONEER,
@@ -82,30 +87,34 @@ const CHARTS: readonly ScenarioChart[] = [
   },
 ];
 
-function hallPlan(parameters: Parameters): AuctioneerPlan {
-  const lot = { supply: Number(parameters["supply"] ?? HOURS), reserve: RESERVE };
-  return { rule: parameters["mechanism"] as Rule, lot, seats: SEATS };
+function hallPlan(parameters: WhoGetsTheGpuParameters): AuctioneerPlan {
+  const lot = { supply: Number(parameters.supply ?? HOURS), reserve: RESERVE };
+  return { rule: parameters.mechanism as Rule, lot, seats: SEATS };
 }
 
-function guestPlans(node: number, parameters: Parameters): readonly BidderPlan[] {
+function guestPlans(node: number, parameters: WhoGetsTheGpuParameters): readonly BidderPlan[] {
   return SEATS.filter((seat) => seat.node === node).map(({ name }) => ({
     name,
     market: { name: AUCTIONEER, node: MARKET_NODE },
-    shadePercent: name === SEATS[0]?.name ? Number(parameters["lie"]) : 0,
+    shadePercent: name === SEATS[0]?.name ? Number(parameters.lie) : 0,
   }));
 }
 
-export const whoGetsTheGpu: Scenario = {
+const PARAMETERS = [
+  { name: "mechanism", title: "Allocation rule", initial: "uniform_price", choices: RULES },
+  { name: "lie", title: "Bid shading of agent_1 (%)", initial: 0, min: 0, max: 99 },
+  { name: "supply", title: "Supply (GPU units per second)", initial: 100, min: 0, max: 500, isWhole: true },
+] as const satisfies readonly ParameterSpec[];
+
+export type WhoGetsTheGpuParameters = ParametersOf<typeof PARAMETERS>;
+
+export const whoGetsTheGpu: Scenario<WhoGetsTheGpuParameters> = {
   ...summaryIn(manifest, "who-gets-the-gpu"),
   nodes: NODES,
   link: { latencyUs: { kind: "shifted_exponential", shift: 1_000, mean: 1_000 }, minUs: 1_000, lossPpm: 0 },
   schedulers: 2,
   handlerCostUs: 20,
-  parameters: [
-    { name: "mechanism", title: "Allocation rule", initial: "uniform_price", choices: RULES },
-    { name: "lie", title: "Bid shading of agent_1 (%)", initial: 0, min: 0, max: 99 },
-    { name: "supply", title: "Supply (GPU units per second)", initial: 100, min: 0, max: 500, isWhole: true },
-  ],
+  parameters: PARAMETERS,
   resources: [],
   charts: CHARTS,
   actions: ACTIONS,

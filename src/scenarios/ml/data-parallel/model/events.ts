@@ -1,5 +1,6 @@
 /** Domain events of data-parallel training. */
 
+import type { EventsOf } from "../../../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../../../engine/otp/index.ts";
 
 export const TRAINING_EVENTS = {
@@ -10,3 +11,7 @@ export const TRAINING_EVENTS = {
     metadata: ["way"],
   },
 } as const satisfies Readonly<Record<string, DomainEvent>>;
+
+declare module "../../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof TRAINING_EVENTS> {}
+}

@@ -4,7 +4,7 @@
  */
 
 import { createPrng } from "../../../../engine/base/index.ts";
-import { type Context, error, type Process } from "../../../../engine/kernel/index.ts";
+import { type Context, emit, error, type Process } from "../../../../engine/kernel/index.ts";
 import {
   EMPTY_HISTOGRAM,
   type Histogram,
@@ -93,7 +93,7 @@ function tested(ctx: Context, state: ServerState): ServerState {
   const { shape, weights, way, gathered, staleness } = state;
   const model = { shape, weights, velocity: new Float32Array(weights.length) };
   const { loss, accuracy } = evaluate(model, getDataset(ctx, state.heldOut));
-  ctx.emit("training.measured", {
+  emit(ctx, "training.measured", {
     way,
     updates: gathered.version,
     loss,

@@ -13,7 +13,14 @@ import {
 } from "../../../../engine/otp/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
 import { ROOT } from "../../../../engine/world/root.ts";
-import type { Parameters, Resources, Scenario, ScenarioChart } from "../../../../engine/world/scenario.ts";
+import type {
+  ParameterSpec,
+  Parameters,
+  ParametersOf,
+  Resources,
+  Scenario,
+  ScenarioChart,
+} from "../../../../engine/world/scenario.ts";
 import { createDatasetModule, createShardModules } from "../../../../platform/mabeam/agents/index.ts";
 import { DIGITS_SHAPE, digitsOf } from "../../../../platform/mabeam/learning/index.ts";
 import { manifest } from "../manifest.ts";
@@ -94,8 +101,8 @@ const trainingRoot = defineSupervisor("training_root", (_ctx, [plan, workers]: A
 
 type Args = readonly [plan: TrainingPlan, workers: readonly WorkerPlan[]];
 
-function argsOf(node: number, parameters: Parameters): Args {
-  const number = (name: string): number => Number(parameters[name]);
+function argsOf(node: number, parameters: StragglerParameters): Args {
+  const number = (name: keyof StragglerParameters): number => Number(parameters[name]);
   const plan = {
     way: WAYS[node]?.[0] ?? "synchronous",
     workers: WORKERS,
@@ -124,39 +131,43 @@ function code(_parameters: Parameters, resources: Resources): readonly Module[] 
   return [...PLATFORM_MODULES, ROOT, trainingRoot, parameterServerModule, gradientWorkerModule, ...data];
 }
 
-export const straggler: Scenario = {
+const PARAMETERS = [
+  {
+    name: "slowWorkers",
+    title: "Stragglers",
+    initial: 1,
+    min: 0,
+    max: WORKERS,
+    isWhole: true,
+  },
+  { name: "slowFactor", title: "Slowdown factor", initial: 4, min: 1, max: 100 },
+  {
+    name: "slowPerMille",
+    title: "Slow steps of other workers (per 1,000)",
+    initial: 0,
+    min: 0,
+    max: 1_000,
+  },
+  { name: "learningRate", title: "Learning rate", initial: 0.15, min: 0.000_01, max: 10 },
+  {
+    name: "batchSize",
+    title: "Batch size per worker",
+    initial: 16,
+    min: 1,
+    max: 128,
+    isWhole: true,
+  },
+] as const satisfies readonly ParameterSpec[];
+
+type StragglerParameters = ParametersOf<typeof PARAMETERS>;
+
+export const straggler: Scenario<StragglerParameters> = {
   ...summaryIn(manifest, "straggler"),
   nodes: WAYS.length,
   link: { latencyUs: { kind: "constant", value: 1_000 }, minUs: 1_000, lossPpm: 0 },
   schedulers: WORKERS + 1,
   handlerCostUs: 0,
-  parameters: [
-    {
-      name: "slowWorkers",
-      title: "Stragglers",
-      initial: 1,
-      min: 0,
-      max: WORKERS,
-      isWhole: true,
-    },
-    { name: "slowFactor", title: "Slowdown factor", initial: 4, min: 1, max: 100 },
-    {
-      name: "slowPerMille",
-      title: "Slow steps of other workers (per 1,000)",
-      initial: 0,
-      min: 0,
-      max: 1_000,
-    },
-    { name: "learningRate", title: "Learning rate", initial: 0.15, min: 0.000_01, max: 10 },
-    {
-      name: "batchSize",
-      title: "Batch size per worker",
-      initial: 16,
-      min: 1,
-      max: 128,
-      isWhole: true,
-    },
-  ],
+  parameters: PARAMETERS,
   resources: ["digits"],
   charts: CHARTS,
   checkers: SUPERVISION_CHECKERS,

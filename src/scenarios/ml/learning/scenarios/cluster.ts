@@ -7,7 +7,7 @@ import type { Module, Term } from "../../../../engine/kernel/index.ts";
 import { type ChildSpec, CORE_MODULES, defineSupervisor } from "../../../../engine/otp/index.ts";
 import type { LinkModel } from "../../../../engine/world/network.ts";
 import { ROOT } from "../../../../engine/world/root.ts";
-import type { ParameterSpec, Parameters, Resources } from "../../../../engine/world/scenario.ts";
+import type { ParameterSpec, ParametersOf, Resources } from "../../../../engine/world/scenario.ts";
 import {
   FOUNDATION_MODULES,
   type FoundationConfig,
@@ -38,7 +38,7 @@ export const CLUSTER_LINK: LinkModel = {
   lossPpm: 0,
 };
 
-export const CLUSTER_PARAMETERS: readonly ParameterSpec[] = [
+export const CLUSTER_PARAMETERS = [
   { name: "learningRate", title: "Initial learning rate", initial: 0.002, min: 0.000_01, max: 1 },
   { name: "agentsPerNode", title: "Agents per node", initial: 2, min: 1, max: 4, isWhole: true },
   { name: "taskEveryMs", title: "Training task interval (ms)", initial: 500, min: 100, max: 60_000 },
@@ -51,7 +51,9 @@ export const CLUSTER_PARAMETERS: readonly ParameterSpec[] = [
     isWhole: true,
   },
   { name: "deadlineMs", title: "Proposal timeout (ms)", initial: 15_000, min: 200, max: 60_000 },
-];
+] as const satisfies readonly ParameterSpec[];
+
+export type ClusterParameters = ParametersOf<typeof CLUSTER_PARAMETERS>;
 
 const FOUNDATION: FoundationConfig = {
   catalogue: { ...VARIABLE_EVENTS, ...AGENT_EVENTS },
@@ -70,9 +72,9 @@ const clusterRoot = defineSupervisor("cluster_root", (_ctx, config: ClusterNodeC
 ]);
 
 /** All modules that the nodes run, with the digits sharded among the agents. */
-export function clusterCode(parameters: Parameters, resources: Resources): readonly Module[] {
+export function clusterCode(parameters: ClusterParameters, resources: Resources): readonly Module[] {
   const { train, heldOut } = digitsOf(resources);
-  const agents = CLUSTER_NODES * Number(parameters["agentsPerNode"]);
+  const agents = CLUSTER_NODES * Number(parameters.agentsPerNode);
   const data = [
     ...createShardModules("digits", train, agents),
     createDatasetModule("digits_held_out", heldOut),
@@ -88,16 +90,16 @@ export interface ClusterExtras {
 
 export function clusterBoot(
   node: number,
-  parameters: Parameters,
+  parameters: ClusterParameters,
   { variables = {}, children }: ClusterExtras = {},
 ): readonly ["root", "start", readonly Term[]] {
-  const perNode = Number(parameters["agentsPerNode"]);
+  const perNode = Number(parameters.agentsPerNode);
   const members = Array.from({ length: CLUSTER_NODES }, (_, i) => i);
   const config: ClusterNodeConfig = {
     consensus: { members },
     variables: {
       specs: variableSpecs(parameters),
-      deadlineTicks: Math.ceil((Number(parameters["deadlineMs"]) * 1_000) / TICK_US),
+      deadlineTicks: Math.ceil((Number(parameters.deadlineMs) * 1_000) / TICK_US),
       ...variables,
     },
     agents: Array.from({ length: perNode }, (_, i) => agentSpec(node * perNode + i, parameters)),
@@ -106,14 +108,14 @@ export function clusterBoot(
   return ["root", "start", ["cluster_root", config as unknown as Term]];
 }
 
-export function variableSpecs(parameters: Parameters): readonly VariableSpec[] {
-  const initial = Number(parameters["learningRate"]);
+export function variableSpecs(parameters: ClusterParameters): readonly VariableSpec[] {
+  const initial = Number(parameters.learningRate);
   return [
     { name: "learning_rate", type: "float", min: 0.000_01, max: 1, scale: "log", initial, skippable: true },
   ];
 }
 
-function agentSpec(index: number, parameters: Parameters): AgentSpec {
+function agentSpec(index: number, parameters: ClusterParameters): AgentSpec {
   return {
     id: `agent_${String(index + 1).padStart(2, "0")}`,
     module: LEARNER,
@@ -123,8 +125,8 @@ function agentSpec(index: number, parameters: Parameters): AgentSpec {
       heldOut: "digits_held_out",
       shape: DIGITS_SHAPE,
       modelName: "digits",
-      taskEveryUs: Math.round(Number(parameters["taskEveryMs"]) * 1_000),
-      trialEveryTasks: Number(parameters["trialEveryTasks"]),
+      taskEveryUs: Math.round(Number(parameters.taskEveryMs) * 1_000),
+      trialEveryTasks: Number(parameters.trialEveryTasks),
     },
     capabilities: ["model_training", "hyperparameter_optimization"],
     weight: 1,

@@ -13,9 +13,16 @@ import { CONSENSUS_ACTIONS, RAFT_CHECKERS } from "../../../../platform/foundatio
 import { VARIABLE_CHECKERS } from "../../../../platform/mabeam/checkers/index.ts";
 import { VARIABLE_ACTIONS } from "../../../../platform/mabeam/variables/index.ts";
 import { manifest } from "../manifest.ts";
-import { CLUSTER_LINK, CLUSTER_NODES, CLUSTER_PARAMETERS, clusterBoot, clusterCode } from "./cluster.ts";
+import {
+  CLUSTER_LINK,
+  CLUSTER_NODES,
+  CLUSTER_PARAMETERS,
+  type ClusterParameters,
+  clusterBoot,
+  clusterCode,
+} from "./cluster.ts";
 
-export const learningCluster: Scenario = {
+export const learningCluster: Scenario<ClusterParameters> = {
   ...summaryIn(manifest, "learning-cluster"),
   nodes: CLUSTER_NODES,
   link: CLUSTER_LINK,

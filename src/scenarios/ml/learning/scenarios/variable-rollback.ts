@@ -7,7 +7,7 @@
 import { summaryIn } from "../../../../analysis/catalog.ts";
 import type { ChildSpec } from "../../../../engine/otp/index.ts";
 import { scriptOf } from "../../../../engine/world/fault-script.ts";
-import type { Parameters, Scenario } from "../../../../engine/world/scenario.ts";
+import type { ParameterSpec, Parameters, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
 import { readsAreCurrent } from "../../../../platform/mabeam/checkers/index.ts";
 import {
   TICK_US,
@@ -17,12 +17,12 @@ import {
 } from "../../../../platform/mabeam/coordination/index.ts";
 import type { Guard, VariableSpec } from "../../../../platform/mabeam/variables/index.ts";
 import { manifest } from "../manifest.ts";
-import { CLUSTER_NODES, clusterBoot, clusterCode, variableSpecs } from "./cluster.ts";
+import { CLUSTER_NODES, type ClusterParameters, clusterBoot, clusterCode, variableSpecs } from "./cluster.ts";
 import { learningCluster } from "./learning-cluster.ts";
 
 /** Rolls back if 30% of the agents each report a loss more than 0.25 nats above their best in one of twelve tasks. */
-export function guardFor(parameters: Parameters): Guard {
-  const agents = CLUSTER_NODES * Number(parameters["agentsPerNode"]);
+export function guardFor(parameters: ClusterParameters): Guard {
+  const agents = CLUSTER_NODES * Number(parameters.agentsPerNode);
   return { limit: 250_000, complaints: Math.ceil(0.3 * agents), reports: 12 };
 }
 
@@ -35,8 +35,8 @@ export const MOMENTUM: VariableSpec = {
   skippable: true,
 };
 
-function variablesFor(parameters: Parameters): Partial<VariablesArgs> {
-  const alignTicks = Math.ceil((Number(parameters["alignMs"]) * 1_000) / TICK_US);
+function variablesFor(parameters: VariableRollbackParameters): Partial<VariablesArgs> {
+  const alignTicks = Math.ceil((Number(parameters.alignMs) * 1_000) / TICK_US);
   const specs = [...variableSpecs(parameters), MOMENTUM];
   return { specs, guard: guardFor(parameters), alignTicks, leaseTicks: alignTicks };
 }
@@ -47,22 +47,26 @@ function clientOf(node: number): ChildSpec {
 }
 
 /** Tasks are frequent, so that harm shows soon. Experiments are off, so that they do not disturb the guarded variable. */
-const INITIAL: Parameters = { taskEveryMs: 250, trialEveryTasks: 0 };
+const INITIAL: Parameters = { taskEveryMs: 250, trialEveryTasks: 0 } satisfies ClusterParameters;
 
-export const variableRollback: Scenario = {
+const PARAMETERS = [
+  ...learningCluster.parameters.map((spec) => ({ ...spec, initial: INITIAL[spec.name] ?? spec.initial })),
+  {
+    name: "alignMs",
+    title: "Delay before a synchronised switch (ms; 0: switch immediately)",
+    initial: 0,
+    min: 0,
+    max: 5_000,
+  },
+  { name: "clients", title: "Run a client on each node that reads and proposes momentum", initial: false },
+] as const satisfies readonly ParameterSpec[];
+
+type VariableRollbackParameters = ClusterParameters & ParametersOf<typeof PARAMETERS>;
+
+export const variableRollback: Scenario<VariableRollbackParameters> = {
   ...learningCluster,
   ...summaryIn(manifest, "variable-rollback"),
-  parameters: [
-    ...learningCluster.parameters.map((spec) => ({ ...spec, initial: INITIAL[spec.name] ?? spec.initial })),
-    {
-      name: "alignMs",
-      title: "Delay before a synchronised switch (ms; 0: switch immediately)",
-      initial: 0,
-      min: 0,
-      max: 5_000,
-    },
-    { name: "clients", title: "Run a client on each node that reads and proposes momentum", initial: false },
-  ],
+  parameters: PARAMETERS,
   checkers: [...learningCluster.checkers, readsAreCurrent],
   variables: [...(learningCluster.variables ?? []), { name: MOMENTUM.name, example: 0.95 }],
   code: (parameters, resources) => [...clusterCode(parameters, resources), VARIABLE_CLIENT_MODULE],
@@ -76,7 +80,7 @@ export const variableRollback: Scenario = {
   boot: (node, parameters) =>
     clusterBoot(node, parameters, {
       variables: variablesFor(parameters),
-      ...(parameters["clients"] === true && { children: [clientOf(node)] }),
+      ...(parameters.clients === true && { children: [clientOf(node)] }),
     }),
   script: scriptOf(
     `

@@ -1,5 +1,7 @@
 /** Domain events of a search. */
 
+import type { EventsOf } from "../../../../engine/kernel/index.ts";
+
 export const SEARCH_EVENTS = {
   "search.improved": {
     description: "a team found a better value; lossPercent is its regret against the optimum",
@@ -8,3 +10,7 @@ export const SEARCH_EVENTS = {
     metadata: ["team"],
   },
 } as const;
+
+declare module "../../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof SEARCH_EVENTS> {}
+}

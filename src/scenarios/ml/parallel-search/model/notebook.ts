@@ -1,6 +1,6 @@
 /** A team's notebook: the server that records its trials, suggests the next point and tracks the best. */
 
-import type { Context, Process, Term } from "../../../../engine/kernel/index.ts";
+import { type Context, emit, type Process, type Term } from "../../../../engine/kernel/index.ts";
 import { defineServer, noreply, reply, serverStateOf, started } from "../../../../engine/otp/index.ts";
 import { lossAt } from "./objective.ts";
 import { nextPoint, type StrategyName, type Trial } from "./strategies.ts";
@@ -40,7 +40,7 @@ function keep(ctx: Context, state: Notebook, trial: Trial): Notebook {
   const loss = Math.min(before, lossAt(trial.place, optimum));
   if (loss < before) {
     const lossPercent = Math.round(loss * 1_000) / 10;
-    ctx.emit("search.improved", { team: strategy, trials: trials.length, lossPercent });
+    emit(ctx, "search.improved", { team: strategy, trials: trials.length, lossPercent });
   }
   return { ...state, trials, lossOfBest: [...lossOfBest, loss] };
 }

@@ -8,7 +8,7 @@ import type { Module, Term } from "../../../../engine/kernel/index.ts";
 import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../../../engine/otp/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
 import { ROOT } from "../../../../engine/world/root.ts";
-import type { Scenario } from "../../../../engine/world/scenario.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import {
   NOTEBOOK,
@@ -54,16 +54,20 @@ const hall = defineSupervisor("search_hall", (ctx, args) => {
 
 const MODULES: readonly Module[] = [...PLATFORM_MODULES, ROOT, hall, team, notebookModule, searcherModule];
 
-export const eightAgents: Scenario = {
+const PARAMETERS = [
+  { name: "agents", title: "Agents per team", initial: 8, min: 1, max: 64, isWhole: true },
+  { name: "trials", title: "Trials per team", initial: 160, min: 1, max: 10_000, isWhole: true },
+] as const satisfies readonly ParameterSpec[];
+
+type EightAgentsParameters = ParametersOf<typeof PARAMETERS>;
+
+export const eightAgents: Scenario<EightAgentsParameters> = {
   ...summaryIn(manifest, "eight-agents"),
   nodes: 1,
   link: { latencyUs: { kind: "constant", value: 1_000 }, minUs: 1_000, lossPpm: 0 },
   schedulers: 24,
   handlerCostUs: 20,
-  parameters: [
-    { name: "agents", title: "Agents per team", initial: 8, min: 1, max: 64, isWhole: true },
-    { name: "trials", title: "Trials per team", initial: 160, min: 1, max: 10_000, isWhole: true },
-  ],
+  parameters: PARAMETERS,
   resources: [],
   checkers: SUPERVISION_CHECKERS,
   code: () => MODULES,

@@ -1,5 +1,6 @@
 /** Domain events of a study. */
 
+import type { EventsOf, Term } from "../../../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../../../engine/otp/index.ts";
 
 export const STUDY_EVENTS = {
@@ -42,3 +43,11 @@ export const STUDY_EVENTS = {
     metadata: ["proposal", "state", "reason"],
   },
 } as const satisfies Readonly<Record<string, DomainEvent>>;
+
+declare module "../../../../engine/kernel/events.ts" {
+  interface DeclaredEvents
+    extends EventsOf<
+      typeof STUDY_EVENTS,
+      { accuracyPercent?: number | null; beforePercent: number | null; proposal?: Term; reason?: Term }
+    > {}
+}

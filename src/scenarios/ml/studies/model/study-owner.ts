@@ -15,6 +15,7 @@
 import {
   type Blocking,
   type Context,
+  emit,
   getDoubleWritten,
   putDoubleWritten,
 } from "../../../../engine/kernel/index.ts";
@@ -89,7 +90,7 @@ function* askStudy(ctx: Context, state: OwnerState): Blocking<OwnerState> {
   const result = answer.ok ? (answer.value as Settings | null) : null;
   if (result === null) return state;
   const beforePercent = yield* measureAgents(ctx);
-  ctx.emit("study.ended", { trial: result.trial + 1, accuracyPercent: beforePercent });
+  emit(ctx, "study.ended", { trial: result.trial + 1, accuracyPercent: beforePercent });
   return { stage: "asking", trial: result.trial, point: result.point, attempt: 1, beforePercent };
 }
 
@@ -102,7 +103,7 @@ function* ask(ctx: Context, state: Asking): Blocking<OwnerState> {
   if (answer[0] === "unknown") return state;
   if (answer[0] === "refused") {
     if (PASSING.includes(answer[1])) return { ...state, attempt: attempt + 1 };
-    ctx.emit("study.answered", { trial: trial + 1, state: "refused", beforePercent, reason: answer[2] });
+    emit(ctx, "study.answered", { trial: trial + 1, state: "refused", beforePercent, reason: answer[2] });
     return { stage: "over" };
   }
   const [, proposal] = answer;
@@ -124,7 +125,7 @@ function* follow(ctx: Context, state: Voting): Blocking<OwnerState> {
   if (became === "expired" || became === "stale")
     return { stage: "asking", trial, point, attempt: attempt + 1, beforePercent };
   const accuracyPercent = yield* measureAgents(ctx);
-  ctx.emit("study.answered", { trial: trial + 1, proposal, state: became, beforePercent, accuracyPercent });
+  emit(ctx, "study.answered", { trial: trial + 1, proposal, state: became, beforePercent, accuracyPercent });
   return { stage: "over" };
 }
 

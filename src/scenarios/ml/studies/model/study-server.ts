@@ -12,6 +12,7 @@
 import { ensure } from "../../../../engine/base/index.ts";
 import {
   type Context,
+  emit,
   isTagged,
   type Module,
   type Pid,
@@ -207,14 +208,14 @@ function tellOfEnd(
   { number, agent, state, value, reports }: StudyTrial,
 ): void {
   const trial = number + 1;
-  if (state === "fail") ctx.emit("study.trial_failed", { trial, agent });
+  if (state === "fail") emit(ctx, "study.trial_failed", { trial, agent });
   const errorPercent = Math.round((value ?? 1) * 1_000) / 10;
   if (state === "pruned")
-    ctx.emit("study.trial_pruned", { trial, agent, reports: reports.length, errorPercent });
+    emit(ctx, "study.trial_pruned", { trial, agent, reports: reports.length, errorPercent });
   if (state !== "complete") return;
   const best = bestTrial(before)?.value ?? Number.POSITIVE_INFINITY;
   const isBetter = value !== null && value < best;
-  ctx.emit(isBetter ? "study.improved" : "study.trial_complete", { trial, agent, errorPercent });
+  emit(ctx, isBetter ? "study.improved" : "study.trial_complete", { trial, agent, errorPercent });
 }
 
 /** Saves the trial to disk and returns the state with it and with these monitors. */

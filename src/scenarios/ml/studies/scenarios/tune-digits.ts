@@ -11,6 +11,7 @@ import { ROOT } from "../../../../engine/world/root.ts";
 import type {
   ParameterSpec,
   Parameters,
+  ParametersOf,
   Resources,
   Scenario,
   ScenarioChart,
@@ -69,22 +70,22 @@ function countsOf(nodes: readonly Node[]): Readonly<Record<string, number>> {
 }
 
 /** The parameters that configure a study, such as its sampler and pruner. */
-export const STUDY_PARAMETERS: readonly ParameterSpec[] = [
+export const STUDY_PARAMETERS = [
   { name: "sampler", title: "Sampler", initial: "tpe", choices: SAMPLERS.map(({ id }) => id) },
   { name: "pruner", title: "Pruner", initial: "median", choices: PRUNERS },
-];
+] as const satisfies readonly ParameterSpec[];
 
-export function studyPlan(parameters: Parameters): StudyPlan {
+export function studyPlan(parameters: TuneDigitsParameters): StudyPlan {
   return {
-    sampler: String(parameters["sampler"]),
-    pruner: parameters["pruner"] as PrunerName,
-    trialsMax: Number(parameters["trials"]),
+    sampler: String(parameters.sampler),
+    pruner: parameters.pruner as PrunerName,
+    trialsMax: Number(parameters.trials),
   };
 }
 
 /** Agents are dealt out to the nodes in turn. */
-function tunerPlans(node: number, parameters: Parameters): readonly TunerPlan[] {
-  const names = Array.from({ length: Number(parameters["agents"]) }, (_, i) => `agent_${i + 1}`);
+function tunerPlans(node: number, parameters: TuneDigitsParameters): readonly TunerPlan[] {
+  const names = Array.from({ length: Number(parameters.agents) }, (_, i) => `agent_${i + 1}`);
   return names
     .filter((_, i) => 1 + (i % (NODES - 1)) === node)
     .map((name) => ({
@@ -101,17 +102,21 @@ function code(_parameters: Parameters, resources: Resources): readonly Module[] 
   return [...PLATFORM_MODULES, ROOT, ...STUDY_MODULES, ...data];
 }
 
-export const tuneDigits: Scenario = {
+const PARAMETERS = [
+  ...STUDY_PARAMETERS,
+  { name: "agents", title: "Trial agents", initial: 6, min: 1, max: AGENTS_MAX, isWhole: true },
+  { name: "trials", title: "Number of trials", initial: 100, min: 1, max: 1_000, isWhole: true },
+] as const satisfies readonly ParameterSpec[];
+
+export type TuneDigitsParameters = ParametersOf<typeof PARAMETERS>;
+
+export const tuneDigits: Scenario<TuneDigitsParameters> = {
   ...summaryIn(manifest, "tune-digits"),
   nodes: NODES,
   link: { latencyUs: { kind: "shifted_exponential", shift: 1_000, mean: 1_000 }, minUs: 1_000, lossPpm: 0 },
   schedulers: AGENTS_MAX / (NODES - 1),
   handlerCostUs: 20,
-  parameters: [
-    ...STUDY_PARAMETERS,
-    { name: "agents", title: "Trial agents", initial: 6, min: 1, max: AGENTS_MAX, isWhole: true },
-    { name: "trials", title: "Number of trials", initial: 100, min: 1, max: 1_000, isWhole: true },
-  ],
+  parameters: PARAMETERS,
   resources: ["digits"],
   charts: STUDY_CHARTS,
   trials: (nodes) => readTrialRecords(nodes, spaceOf),

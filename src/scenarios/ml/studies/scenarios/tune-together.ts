@@ -5,11 +5,12 @@
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
 import type { ChildSpec } from "../../../../engine/otp/index.ts";
-import type { Parameters, Scenario } from "../../../../engine/world/scenario.ts";
+import type { ParameterSpec, Parameters, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
 import { createDatasetModule } from "../../../../platform/mabeam/agents/index.ts";
 import { digitsOf } from "../../../../platform/mabeam/learning/index.ts";
 import {
   CLUSTER_NODES,
+  type ClusterParameters,
   clusterBoot,
   clusterCode,
   guardFor,
@@ -37,14 +38,14 @@ const TRAINED_ON = "digits_train";
 const FLOPS_PER_SECOND = 100_000_000;
 
 /** What is tuned is what the agents can change while they learn. */
-const PARAMETERS = ["learning_rate", MOMENTUM.name];
+const TUNED = ["learning_rate", MOMENTUM.name];
 
 /** Tasks are frequent, so that a gain or harm shows soon. Experiments are off, so that they do not disturb the guarded variables. */
-const INITIAL: Parameters = { taskEveryMs: 250, trialEveryTasks: 0 };
+const INITIAL: Parameters = { taskEveryMs: 250, trialEveryTasks: 0 } satisfies ClusterParameters;
 
 /** Tuners are distributed over the nodes that do not run the study server. */
-function tunersOf(node: number, parameters: Parameters): readonly TunerPlan[] {
-  const names = Array.from({ length: Number(parameters["tuners"]) }, (_, i) => `tuner_${i + 1}`);
+function tunersOf(node: number, parameters: TuneTogetherParameters): readonly TunerPlan[] {
+  const names = Array.from({ length: Number(parameters.tuners) }, (_, i) => `tuner_${i + 1}`);
   return names
     .filter((_, i) => 1 + (i % (CLUSTER_NODES - 1)) === node)
     .map((name) => ({
@@ -61,16 +62,20 @@ function roomOf(module: string, plan: unknown): ChildSpec {
   return { id: module, type: "supervisor", start };
 }
 
-export const tuneTogether: Scenario = {
+const PARAMETERS = [
+  ...learningCluster.parameters.map((spec) => ({ ...spec, initial: INITIAL[spec.name] ?? spec.initial })),
+  ...STUDY_PARAMETERS,
+  { name: "tuners", title: "Trial agents", initial: 4, min: 1, max: TUNERS_MAX, isWhole: true },
+  { name: "trials", title: "Number of trials", initial: 24, min: 1, max: 1_000, isWhole: true },
+] as const satisfies readonly ParameterSpec[];
+
+type TuneTogetherParameters = ClusterParameters & ParametersOf<typeof PARAMETERS>;
+
+export const tuneTogether: Scenario<TuneTogetherParameters> = {
   ...learningCluster,
   ...summaryIn(manifest, "tune-together"),
   schedulers: 4,
-  parameters: [
-    ...learningCluster.parameters.map((spec) => ({ ...spec, initial: INITIAL[spec.name] ?? spec.initial })),
-    ...STUDY_PARAMETERS,
-    { name: "tuners", title: "Trial agents", initial: 4, min: 1, max: TUNERS_MAX, isWhole: true },
-    { name: "trials", title: "Number of trials", initial: 24, min: 1, max: 1_000, isWhole: true },
-  ],
+  parameters: PARAMETERS,
   campaignParameters: {
     taskEveryMs: 400,
     trialEveryTasks: 0,
@@ -93,7 +98,7 @@ export const tuneTogether: Scenario = {
       variables: { specs: [...variableSpecs(parameters), MOMENTUM], guard: guardFor(parameters) },
       children:
         node === STUDY_NODE
-          ? [roomOf(STUDY_ROOM, { ...studyPlan(parameters), parameters: PARAMETERS }), STUDY_OWNER_CHILD]
+          ? [roomOf(STUDY_ROOM, { ...studyPlan(parameters), parameters: TUNED }), STUDY_OWNER_CHILD]
           : [roomOf(TUNER_ROOM, tunersOf(node, parameters))],
     }),
 };

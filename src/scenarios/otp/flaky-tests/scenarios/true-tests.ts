@@ -30,7 +30,12 @@ import {
 } from "../../../../engine/otp/index.ts";
 import { intensityKept, permanentChildrenRun } from "../../../../engine/world/checkers/supervision/index.ts";
 import { ROOT } from "../../../../engine/world/root.ts";
-import type { Scenario, ScenarioChart } from "../../../../engine/world/scenario.ts";
+import type {
+  ParameterSpec,
+  ParametersOf,
+  Scenario,
+  ScenarioChart,
+} from "../../../../engine/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 
 const WAYS = ["sleeps", "is told", "is told, slower service", "leaves things behind"] as const;
@@ -169,16 +174,20 @@ const CHARTS: readonly ScenarioChart[] = [
 
 const MODULES: readonly Module[] = [...PLATFORM_MODULES, ROOT, testsRoot, tester, service];
 
-export const trueTests: Scenario = {
+const PARAMETERS = [
+  { name: "sleepMs", title: "Sleep of the test on n1 (ms)", initial: 50, min: 0, max: 2_000 },
+  { name: "slowerPercent", title: "Slowdown of the service on n3 (%)", initial: 20, min: 0, max: 500 },
+] as const satisfies readonly ParameterSpec[];
+
+type TrueTestsParameters = ParametersOf<typeof PARAMETERS>;
+
+export const trueTests: Scenario<TrueTestsParameters> = {
   ...summaryIn(manifest, "true-tests"),
   nodes: WAYS.length,
   link: { latencyUs: { kind: "constant", value: 1_000 }, minUs: 1_000, lossPpm: 0 },
   schedulers: 4,
   handlerCostUs: 20,
-  parameters: [
-    { name: "sleepMs", title: "Sleep of the test on n1 (ms)", initial: 50, min: 0, max: 2_000 },
-    { name: "slowerPercent", title: "Slowdown of the service on n3 (%)", initial: 20, min: 0, max: 500 },
-  ],
+  parameters: PARAMETERS,
   resources: [],
   charts: CHARTS,
   // The orphan checker is left out, because a test starts its service without a supervisor.

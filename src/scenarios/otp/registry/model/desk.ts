@@ -6,6 +6,7 @@
 import {
   type Blocking,
   type Context,
+  type EventsOf,
   isTagged,
   type Pid,
   type Term,
@@ -19,7 +20,7 @@ import {
   started,
 } from "../../../../engine/otp/index.ts";
 import { PROCESS_REGISTRY, register } from "../../../../platform/foundation/process-registry/index.ts";
-import { recorder } from "../../../../platform/foundation/telemetry/index.ts";
+import { record } from "../../../../platform/foundation/telemetry/index.ts";
 
 export const DESKS = ["archive", "cashier", "post"] as const;
 const NAMESPACE = "desks";
@@ -45,7 +46,9 @@ export const DESK_EVENTS = {
   },
 } as const;
 
-const record = recorder(DESK_EVENTS);
+declare module "../../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof DESK_EVENTS> {}
+}
 
 /**
  * `done` counts pieces of work, including those handed over. `holder` is the monitored process that has the name, as far as

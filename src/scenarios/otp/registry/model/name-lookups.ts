@@ -4,7 +4,7 @@
  * Both nodes run the same registry. They differ in one line: whether the administrator applies the new setting or only stores it.
  */
 
-import type { Blocking, Context, Module } from "../../../../engine/kernel/index.ts";
+import { type Blocking, type Context, emit, type Module } from "../../../../engine/kernel/index.ts";
 import { defineServer, noreply, started, supervisor } from "../../../../engine/otp/index.ts";
 import { BACKEND_MONITOR, orderMessage } from "../../../../platform/foundation/managed-registry/index.ts";
 import {
@@ -45,7 +45,7 @@ const admin = defineServer<LookupPlan>(ADMIN, {
   *handleInfo(ctx, message, plan) {
     if (message !== "switch") return noreply(plan);
     noteSetting(ctx, BACKENDS.after);
-    ctx.emit("load.setting_changed", { setting: BACKENDS.after });
+    emit(ctx, "load.setting_changed", { setting: BACKENDS.after });
     if (!plan.isHeeded) return noreply(plan);
     const monitor = plan.isLive ? ctx.whereis(BACKEND_MONITOR) : undefined;
     if (monitor !== undefined) ctx.send(monitor, orderMessage(["switch", BACKENDS.after]));

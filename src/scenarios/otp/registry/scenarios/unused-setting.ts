@@ -9,7 +9,12 @@ import { quantileOfHistogram } from "../../../../engine/numeric/index.ts";
 import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../../../engine/otp/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
 import { ROOT } from "../../../../engine/world/root.ts";
-import type { Scenario, ScenarioChart } from "../../../../engine/world/scenario.ts";
+import type {
+  ParameterSpec,
+  ParametersOf,
+  Scenario,
+  ScenarioChart,
+} from "../../../../engine/world/scenario.ts";
 import { REGISTRY_CHECKERS } from "../../../../platform/foundation/checkers/index.ts";
 import {
   managedRegistryChild,
@@ -95,35 +100,39 @@ const lookupRoot = defineSupervisor("lookup_root", (_ctx, plan: LookupPlan) => {
   ];
 });
 
-export const unusedSetting: Scenario = {
+const PARAMETERS = [
+  {
+    name: "lookupsPerSecond",
+    title: "Lookups per second on each node",
+    initial: 400,
+    min: 1,
+    max: 2_000,
+  },
+  {
+    name: "serverMs",
+    title: "Registry service time (ms)",
+    initial: 2,
+    min: 0.1,
+    max: 100,
+  },
+  { name: "switchAtS", title: "Time of the configuration change (s)", initial: 5, min: 1, max: 3_600 },
+  {
+    name: "switchBy",
+    title: "Backend migration method",
+    initial: "restart",
+    choices: ["restart", "dual_write"],
+  },
+] as const satisfies readonly ParameterSpec[];
+
+type UnusedSettingParameters = ParametersOf<typeof PARAMETERS>;
+
+export const unusedSetting: Scenario<UnusedSettingParameters> = {
   ...summaryIn(manifest, "unused-setting"),
   nodes: 2,
   link: { latencyUs: { kind: "constant", value: 1_000 }, minUs: 1_000, lossPpm: 0 },
   schedulers: 16,
   handlerCostUs: 0,
-  parameters: [
-    {
-      name: "lookupsPerSecond",
-      title: "Lookups per second on each node",
-      initial: 400,
-      min: 1,
-      max: 2_000,
-    },
-    {
-      name: "serverMs",
-      title: "Registry service time (ms)",
-      initial: 2,
-      min: 0.1,
-      max: 100,
-    },
-    { name: "switchAtS", title: "Time of the configuration change (s)", initial: 5, min: 1, max: 3_600 },
-    {
-      name: "switchBy",
-      title: "Backend migration method",
-      initial: "restart",
-      choices: ["restart", "dual_write"],
-    },
-  ],
+  parameters: PARAMETERS,
   campaignParameters: { lookupsPerSecond: 40, switchAtS: 2 },
   laterProcesses: ["registry_tables"],
   resources: [],

@@ -6,7 +6,15 @@
  * once. When a keeper is killed its residents die with it, and its supervisor restarts it.
  */
 
-import { type Context, isTagged, type Module, Pid, type Term } from "../../../../engine/kernel/index.ts";
+import {
+  type Context,
+  type EventsOf,
+  emit,
+  isTagged,
+  type Module,
+  Pid,
+  type Term,
+} from "../../../../engine/kernel/index.ts";
 import {
   defineServer,
   defineSupervisor,
@@ -17,6 +25,7 @@ import {
   supervisor,
 } from "../../../../engine/otp/index.ts";
 import { ROOT } from "../../../../engine/world/root.ts";
+import type { MillionParameters } from "../scenarios/million.ts";
 import { HOUSES, residentModule, tell } from "./million-resident.ts";
 import { houseAt, housesOf, planTown, type TownPlan } from "./million-streets.ts";
 
@@ -61,6 +70,10 @@ export const TOWN_EVENTS = {
     metadata: ["rumour"],
   },
 } as const;
+
+declare module "../../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof TOWN_EVENTS> {}
+}
 
 const RESIDENT = ["resident", "start", []] as const;
 const BIRTH = { link: true, label: "resident" } as const;
@@ -177,7 +190,7 @@ const builder = defineServer<TownPlan>("builder", {
     let number = 1;
     while (ctx.whereis(keeperName(number)) !== undefined) number++;
     if (number > plan.districts) {
-      ctx.emit("town.built", { districts: plan.districts, residents: plan.residents });
+      emit(ctx, "town.built", { districts: plan.districts, residents: plan.residents });
       return noreply(plan);
     }
     yield* supervisor.startChild(ctx, "districts", [[plan, number], { name: keeperName(number) }]);
@@ -199,7 +212,7 @@ const crier = defineServer<CrierState>("crier", {
     if (message !== "cry") return noreply(state);
     const { plan, rumour } = state;
     for (let i = 0; i < SOURCES; i++) tell(ctx, rumour + 1, ctx.drawBetween("source", 0, plan.residents - 1));
-    ctx.emit("town.rumour_started", { rumour: rumour + 1, houses: SOURCES });
+    emit(ctx, "town.rumour_started", { rumour: rumour + 1, houses: SOURCES });
     ctx.sendAfter(plan.rumourEveryUs, ctx.self, "cry");
     return noreply({ plan, rumour: rumour + 1 });
   },
@@ -247,7 +260,7 @@ export function townModules(plan: TownPlan): readonly Module[] {
 }
 
 /** The plan that the parameters ask for. */
-export function planOf(parameters: Readonly<Record<string, number | string | boolean>>): TownPlan {
+export function planOf(parameters: MillionParameters): TownPlan {
   const { processes, churnPerMille, rumourEveryS } = parameters;
   return planTown(Number(processes), Number(churnPerMille), Math.round(Number(rumourEveryS) * 1_000_000));
 }

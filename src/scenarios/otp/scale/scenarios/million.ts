@@ -4,29 +4,33 @@
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
-import type { Scenario } from "../../../../engine/world/scenario.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { nobodyLost } from "../model/million-checker.ts";
 import { planOf, townModules } from "../model/million-town.ts";
 import { inviteToKillDistrict } from "./invitation.ts";
 
-export const million: Scenario = {
+const PARAMETERS = [
+  { name: "processes", title: "Processes", initial: 1_000_000, min: 1_000, max: 1_000_000, isWhole: true },
+  {
+    name: "churnPerMille",
+    title: "Exits per second (per 1,000 processes)",
+    initial: 2,
+    min: 0,
+    max: 100,
+  },
+  { name: "rumourEveryS", title: "Gossip interval (s; 0: no gossip)", initial: 10, min: 0, max: 3_600 },
+] as const satisfies readonly ParameterSpec[];
+
+export type MillionParameters = ParametersOf<typeof PARAMETERS>;
+
+export const million: Scenario<MillionParameters> = {
   ...summaryIn(manifest, "million"),
   nodes: 1,
   link: { latencyUs: { kind: "constant", value: 1_000 }, minUs: 1_000, lossPpm: 0 },
   schedulers: 8,
   handlerCostUs: 0,
-  parameters: [
-    { name: "processes", title: "Processes", initial: 1_000_000, min: 1_000, max: 1_000_000, isWhole: true },
-    {
-      name: "churnPerMille",
-      title: "Exits per second (per 1,000 processes)",
-      initial: 2,
-      min: 0,
-      max: 100,
-    },
-    { name: "rumourEveryS", title: "Gossip interval (s; 0: no gossip)", initial: 10, min: 0, max: 3_600 },
-  ],
+  parameters: PARAMETERS,
   campaignParameters: { processes: 1_000, churnPerMille: 20, rumourEveryS: 2 },
   resources: [],
   checkers: [nobodyLost],

@@ -14,7 +14,7 @@ import {
   type Pid,
   type Term,
 } from "../../../../engine/kernel/index.ts";
-import type { Scenario } from "../../../../engine/world/scenario.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
 
 export type GossipState = readonly [sum: number, weight: number];
 
@@ -102,13 +102,21 @@ function keeper(plan: Plan): Module {
   };
 }
 
+const PARAMETERS = [
+  { name: "processes", title: "Processes per node", initial: 100, min: 1, max: 10_000, isWhole: true },
+  { name: "farPercent", title: "Messages to other nodes (%)", initial: 20, min: 0, max: 100 },
+  { name: "wakeEveryMs", title: "Process wake-up interval (ms)", initial: 100, min: 2, max: 60_000 },
+] as const satisfies readonly ParameterSpec[];
+
+type ThousandNodesParameters = ParametersOf<typeof PARAMETERS>;
+
 /** The scenario with the given number of nodes. */
-export function thousandNodes(nodes = 1_000): Scenario {
-  const planOf = (parameters: Readonly<Record<string, unknown>>): Plan => ({
+export function thousandNodes(nodes = 1_000): Scenario<ThousandNodesParameters> {
+  const planOf = (parameters: ThousandNodesParameters): Plan => ({
     nodes,
-    processes: Number(parameters["processes"]),
-    farPercent: Number(parameters["farPercent"]),
-    wakeUs: Math.round(Number(parameters["wakeEveryMs"]) * 1_000),
+    processes: Number(parameters.processes),
+    farPercent: Number(parameters.farPercent),
+    wakeUs: Math.round(Number(parameters.wakeEveryMs) * 1_000),
   });
   return {
     id: "thousand-nodes",
@@ -120,11 +128,7 @@ export function thousandNodes(nodes = 1_000): Scenario {
     schedulers: 1,
     handlerCostUs: 0,
     defaultSpeed: 1,
-    parameters: [
-      { name: "processes", title: "Processes per node", initial: 100, min: 1, max: 10_000, isWhole: true },
-      { name: "farPercent", title: "Messages to other nodes (%)", initial: 20, min: 0, max: 100 },
-      { name: "wakeEveryMs", title: "Process wake-up interval (ms)", initial: 100, min: 2, max: 60_000 },
-    ],
+    parameters: PARAMETERS,
     campaignParameters: { processes: 5, farPercent: 50, wakeEveryMs: 20 },
     resources: [],
     checkers: [],

@@ -31,7 +31,8 @@ function startedAnew({ domain, world }: Run, strategy: string): readonly string[
   const supervisor = findProcess(world, `n1:${strategy}_a`)?.parent?.toString();
   const restarted = domain
     .since(0)
-    .filter((event) => event.name === "otp.child_restarted" && textOf(event, "supervisor") === supervisor);
+    .filter((event) => event.name === "otp.child_restarted")
+    .filter((event) => textOf(event, "supervisor") === supervisor);
   return restarted.map((event) => textOf(event, "id")).sort();
 }
 

@@ -20,7 +20,7 @@ import {
 } from "../../../../engine/otp/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
 import { ROOT } from "../../../../engine/world/root.ts";
-import type { Scenario } from "../../../../engine/world/scenario.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { inviteToCrashWorker } from "./invitation.ts";
 
@@ -92,16 +92,20 @@ const office = defineSupervisor("office", (_ctx, args) => {
 
 const MODULES: readonly Module[] = [...PLATFORM_MODULES, ROOT, office, team, budget, colleague, faulty];
 
-export const letItCrash: Scenario = {
+const PARAMETERS = [
+  { name: "intensity", title: "Max restarts in 5 s", initial: 3, min: 0, max: 1_000, isWhole: true },
+  { name: "failsAfterMs", title: "Time from start to crash (ms)", initial: 1_000, min: 1, max: 60_000 },
+] as const satisfies readonly ParameterSpec[];
+
+type LetItCrashParameters = ParametersOf<typeof PARAMETERS>;
+
+export const letItCrash: Scenario<LetItCrashParameters> = {
   ...summaryIn(manifest, "let-it-crash"),
   nodes: 1,
   link: { latencyUs: { kind: "constant", value: 1_000 }, minUs: 1_000, lossPpm: 0 },
   schedulers: 2,
   handlerCostUs: 20,
-  parameters: [
-    { name: "intensity", title: "Max restarts in 5 s", initial: 3, min: 0, max: 1_000, isWhole: true },
-    { name: "failsAfterMs", title: "Time from start to crash (ms)", initial: 1_000, min: 1, max: 60_000 },
-  ],
+  parameters: PARAMETERS,
   resources: [],
   checkers: SUPERVISION_CHECKERS,
   code: () => MODULES,

@@ -19,7 +19,7 @@ import {
 } from "../../../../engine/otp/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
 import { ROOT } from "../../../../engine/world/root.ts";
-import type { Scenario } from "../../../../engine/world/scenario.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { inviteToCrashWorker } from "./invitation.ts";
 
@@ -97,29 +97,33 @@ const MODULES: readonly Module[] = [
   bareSpawner,
 ];
 
-export const supervisionBasics: Scenario = {
+const PARAMETERS = [
+  {
+    name: "poisonPerMille",
+    title: "Jobs that crash their worker (per 1,000)",
+    initial: 4,
+    min: 0,
+    max: 1_000,
+  },
+  { name: "bareWorkers", title: "Unsupervised workers", initial: 0, min: 0, max: 19, isWhole: true },
+] as const satisfies readonly ParameterSpec[];
+
+type SupervisionBasicsParameters = ParametersOf<typeof PARAMETERS>;
+
+export const supervisionBasics: Scenario<SupervisionBasicsParameters> = {
   ...summaryIn(manifest, "supervision-basics"),
   nodes: 1,
   link: { latencyUs: { kind: "constant", value: 1_000 }, minUs: 1_000, lossPpm: 0 },
   schedulers: 2,
   handlerCostUs: 20,
-  parameters: [
-    {
-      name: "poisonPerMille",
-      title: "Jobs that crash their worker (per 1,000)",
-      initial: 4,
-      min: 0,
-      max: 1_000,
-    },
-    { name: "bareWorkers", title: "Unsupervised workers", initial: 0, min: 0, max: 19, isWhole: true },
-  ],
+  parameters: PARAMETERS,
   resources: [],
   checkers: SUPERVISION_CHECKERS,
   code: () => MODULES,
   boot: (_node, parameters) => [
     "root",
     "start",
-    ["basics_root", [parameters["poisonPerMille"], parameters["bareWorkers"]]],
+    ["basics_root", [parameters.poisonPerMille, parameters.bareWorkers]],
   ],
   invitation: inviteToCrashWorker,
 };

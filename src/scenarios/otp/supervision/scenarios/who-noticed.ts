@@ -16,7 +16,12 @@ import {
 } from "../../../../engine/otp/index.ts";
 import { intensityKept, permanentChildrenRun } from "../../../../engine/world/checkers/supervision/index.ts";
 import { ROOT } from "../../../../engine/world/root.ts";
-import type { Scenario, ScenarioChart } from "../../../../engine/world/scenario.ts";
+import type {
+  ParameterSpec,
+  ParametersOf,
+  Scenario,
+  ScenarioChart,
+} from "../../../../engine/world/scenario.ts";
 import {
   addToMeter,
   meterChild,
@@ -135,16 +140,20 @@ const MODULES: readonly Module[] = [
   meterModule,
 ];
 
-export const whoNoticed: Scenario = {
+const PARAMETERS = [
+  { name: "meanLifeS", title: "Mean time to crash (s)", initial: 60, min: 1, max: 3_600 },
+  { name: "adopted", title: "Supervise the workers on n1 too", initial: false },
+] as const satisfies readonly ParameterSpec[];
+
+type WhoNoticedParameters = ParametersOf<typeof PARAMETERS>;
+
+export const whoNoticed: Scenario<WhoNoticedParameters> = {
   ...summaryIn(manifest, "who-noticed"),
   nodes: CARE.length,
   link: { latencyUs: { kind: "constant", value: 1_000 }, minUs: 1_000, lossPpm: 0 },
   schedulers: 4,
   handlerCostUs: 20,
-  parameters: [
-    { name: "meanLifeS", title: "Mean time to crash (s)", initial: 60, min: 1, max: 3_600 },
-    { name: "adopted", title: "Supervise the workers on n1 too", initial: false },
-  ],
+  parameters: PARAMETERS,
   campaignParameters: { meanLifeS: 30 },
   resources: [],
   charts: CHARTS,

@@ -1,5 +1,6 @@
 /** Domain events of a study of an objective function. */
 
+import type { EventsOf } from "../../../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../../../engine/otp/index.ts";
 
 export const OBJECTIVE_EVENTS = {
@@ -28,3 +29,7 @@ export const OBJECTIVE_EVENTS = {
     metadata: ["worker"],
   },
 } as const satisfies Readonly<Record<string, DomainEvent>>;
+
+declare module "../../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof OBJECTIVE_EVENTS> {}
+}

@@ -1,7 +1,7 @@
 /** The scenario for one problem: the study server on n1, and workers on the other nodes. */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
-import type { Context, Term } from "../../../../engine/kernel/index.ts";
+import { type Context, emit, type Term } from "../../../../engine/kernel/index.ts";
 import {
   type ChildSpec,
   defineSupervisor,
@@ -10,7 +10,7 @@ import {
 } from "../../../../engine/otp/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
 import { ROOT } from "../../../../engine/world/root.ts";
-import type { Parameters, Scenario } from "../../../../engine/world/scenario.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
 import { pointAt, SAMPLERS } from "../../../../platform/mabeam/objectives/index.ts";
 import {
   bestTrial,
@@ -35,14 +35,14 @@ function server(module: string, name: string, args: Term): ChildSpec {
   return namedServer(name, args, module);
 }
 
-function childrenOf(node: number, { sampler, trials, workers }: Parameters): readonly ChildSpec[] {
+function childrenOf(node: number, { sampler, trials, workers }: StudyParameters): readonly ChildSpec[] {
   if (node === STUDY_NODE) return [server(STUDY, STUDY, { sampler, pruner: "none", trialsMax: trials })];
   return Array.from({ length: Number(workers) }, (_, i) => `worker_${i + 1}`)
     .filter((_, i) => 1 + (i % (NODES - 1)) === node)
     .map((name) => server(evaluatorModule.name, name, name));
 }
 
-const supervisor = defineSupervisor("objective_sup", (ctx, parameters: Parameters) => [
+const supervisor = defineSupervisor("objective_sup", (ctx, parameters: StudyParameters) => [
   "ok",
   [{ strategy: "one_for_one", intensity: 10, period: 10 }, childrenOf(ctx.node, parameters)],
 ]);
@@ -58,18 +58,26 @@ function requireResult(problem: Problem, before: TrialLog, failed: StudyTrial, t
   throw new Error(`every trial of ${problem.id} failed; at ${point} ${cause}`);
 }
 
-export function studyOf(problem: Problem): Scenario {
+const PARAMETERS = [
+  { name: "sampler", title: "Sampler", initial: "tpe", choices: SAMPLERS.map(({ id }) => id) },
+  { name: "trials", title: "Trials", initial: 100, min: 1, max: 1_000, isWhole: true },
+  { name: "workers", title: "Workers", initial: 3, min: 1, max: 24, isWhole: true },
+] as const satisfies readonly ParameterSpec[];
+
+export type StudyParameters = ParametersOf<typeof PARAMETERS>;
+
+export function studyOf(problem: Problem): Scenario<StudyParameters> {
   const announce = (ctx: Context, before: TrialLog, ended: StudyTrial, trialsMax: number): void => {
     const { number, agent, value, isInfeasible } = ended;
     const trial = { trial: number, worker: agent };
     if (value === null) {
-      ctx.emit(isInfeasible ? "objective.infeasible" : "objective.trial_failed", trial);
+      emit(ctx, isInfeasible ? "objective.infeasible" : "objective.trial_failed", trial);
       requireResult(problem, before, ended, trialsMax);
       return;
     }
     const isBest = value < (bestTrial(before)?.value ?? Number.POSITIVE_INFINITY);
     const shown = Number((signOf(problem) * value).toPrecision(6));
-    ctx.emit(isBest ? "objective.improved" : "objective.evaluated", { ...trial, value: shown });
+    emit(ctx, isBest ? "objective.improved" : "objective.evaluated", { ...trial, value: shown });
   };
   const subject = subjectModule({ spaceOf: () => problem.space, announce });
   return {
@@ -78,11 +86,7 @@ export function studyOf(problem: Problem): Scenario {
     link: { latencyUs: { kind: "uniform", low: 1_000, high: 3_000 }, minUs: 1_000, lossPpm: 0 },
     schedulers: 4,
     handlerCostUs: 20,
-    parameters: [
-      { name: "sampler", title: "Sampler", initial: "tpe", choices: SAMPLERS.map(({ id }) => id) },
-      { name: "trials", title: "Trials", initial: 100, min: 1, max: 1_000, isWhole: true },
-      { name: "workers", title: "Workers", initial: 3, min: 1, max: 24, isWhole: true },
-    ],
+    parameters: PARAMETERS,
     resources: [],
     messages: { en },
     charts: [

@@ -3,6 +3,8 @@
 import {
   type Blocking,
   type Context,
+  type EventsOf,
+  emit,
   isTagged,
   type Mfa,
   type Module,
@@ -41,6 +43,10 @@ export const TREE_EVENTS = {
     metadata: [],
   },
 } as const;
+
+declare module "../../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof TREE_EVENTS> {}
+}
 
 export const TREE_BOOT: Mfa = ["application_master", "start", []];
 
@@ -84,7 +90,7 @@ function* runApplication(ctx: Context, tree: Tree): Blocking<undefined> {
   ctx.setLabel("application master");
   const result = yield* startProcess(ctx, tree);
   if (!isTagged(result, "ok")) {
-    ctx.emit("tree.start_failed", {});
+    emit(ctx, "tree.start_failed", {});
     return undefined;
   }
   for (const { spec, parent } of processesOf(tree)) {
@@ -92,7 +98,7 @@ function* runApplication(ctx: Context, tree: Tree): Blocking<undefined> {
     yield* dynamicSupervisor.startChild(ctx, parent.id, childSpecOf(spec));
   }
   yield* receive((message) => isTagged(message, "EXIT") && message[1] === result[1]);
-  ctx.emit("tree.application_down", {});
+  emit(ctx, "tree.application_down", {});
   return undefined;
 }
 

@@ -3,7 +3,7 @@
 import { summaryIn } from "../../../../analysis/catalog.ts";
 import { decodeBytes, mistake, type Result } from "../../../../engine/base/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
-import type { Parameters, Resources, Scenario } from "../../../../engine/world/scenario.ts";
+import type { ParameterSpec, ParametersOf, Resources, Scenario } from "../../../../engine/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { measureImpacts } from "../model/crash-impact.ts";
 import { EXAMPLE_TREE } from "../model/example.ts";
@@ -13,24 +13,30 @@ import { processesOf, type Tree } from "../model/tree.ts";
 import { TreeNames } from "../model/tree-names.ts";
 import { en } from "../text/en.ts";
 
-function readGiven(parameters: Parameters, resources: Resources, names?: TreeNames): Result<Tree> {
-  const bytes = resources[String(parameters["tree"] ?? "")];
+function readGiven(parameters: OwnTreeParameters, resources: Resources, names?: TreeNames): Result<Tree> {
+  const bytes = resources[String(parameters.tree ?? "")];
   return bytes === undefined ? readTree(EXAMPLE_TREE, names) : readTreeText(decodeBytes(bytes), names);
 }
 
 /** `checkFiles` has accepted it. */
-export function treeOf(parameters: Parameters, resources: Resources): Tree {
+export function treeOf(parameters: OwnTreeParameters, resources: Resources): Tree {
   const tree = readGiven(parameters, resources);
   return tree.ok ? tree.value : mistake(tree.error);
 }
 
-export const ownTree: Scenario = {
+const PARAMETERS = [
+  { name: "tree", title: "Supervision tree", initial: "", file: { accept: ".json,.ex,.exs" } },
+] as const satisfies readonly ParameterSpec[];
+
+export type OwnTreeParameters = ParametersOf<typeof PARAMETERS>;
+
+export const ownTree: Scenario<OwnTreeParameters> = {
   ...summaryIn(manifest, "own-tree"),
   nodes: 1,
   link: { latencyUs: { kind: "constant", value: 1_000 }, minUs: 1_000, lossPpm: 0 },
   schedulers: 1,
   handlerCostUs: 20,
-  parameters: [{ name: "tree", title: "Supervision tree", initial: "", file: { accept: ".json,.ex,.exs" } }],
+  parameters: PARAMETERS,
   resources: [],
   checkers: SUPERVISION_CHECKERS,
   messages: { en },

@@ -1,7 +1,7 @@
 /** Calls the scenario's function from a process. */
 
 import { ensure } from "../../../../engine/base/index.ts";
-import { type Context, exit, type Term } from "../../../../engine/kernel/index.ts";
+import { type Context, type EventsOf, emit, exit, type Term } from "../../../../engine/kernel/index.ts";
 import { logCall } from "./call-log.ts";
 import { functionIn, PYTHON, type State } from "./contract.ts";
 import { NULL_FOR_NONE, STATE_DROPPED } from "./names.ts";
@@ -18,6 +18,10 @@ export const PYTHON_EVENTS = {
   "elixir.call_failed": CALL_FAILED,
 } as const;
 
+declare module "../../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof PYTHON_EVENTS> {}
+}
+
 /** The caller keeps the new state for its next call. If the call fails, the caller exits. */
 export function callFunction(
   ctx: Context,
@@ -31,6 +35,6 @@ export function callFunction(
   logCall(ctx, language, { caller, pid: ctx.self, atUs: ctx.now(), input, state, outcome });
   if (outcome.ok)
     return { result: outcome.result, state: ctx.hasDefect(STATE_DROPPED) ? language.noState : outcome.state };
-  ctx.emit(`${language.id}.call_failed`, { caller, error: outcome.error });
+  emit(ctx, `${language.id}.call_failed`, { caller, error: outcome.error });
   return exit([`${language.id}_error`, outcome.error]);
 }

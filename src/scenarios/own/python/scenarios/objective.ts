@@ -3,9 +3,9 @@
 import { summaryIn } from "../../../../analysis/catalog.ts";
 import type { Term } from "../../../../engine/kernel/index.ts";
 import { type ChildSpec, defineSupervisor, namedServer } from "../../../../engine/otp/index.ts";
-import type { Parameters, Scenario } from "../../../../engine/world/scenario.ts";
+import type { Scenario } from "../../../../engine/world/scenario.ts";
 import { STUDY } from "../../../ml/studies/index.ts";
-import { type Problem, studyOf } from "../../black-box/index.ts";
+import { type Problem, type StudyParameters, studyOf } from "../../black-box/index.ts";
 import { callCheckers } from "../checkers.ts";
 import { manifest } from "../manifest.ts";
 import { callLogChild, callLogModule, readCallTotals } from "../model/call-log.ts";
@@ -25,10 +25,10 @@ const workerSupervisor = defineSupervisor("worker_sup", (_ctx, workers: readonly
   [{ strategy: "one_for_one", intensity: RESTARTS_PER_WORKER * workers.length, period: 5 }, workers],
 ]);
 
-export function objectiveScenario(problem: Problem, objective: UserFunction): Scenario {
+export function objectiveScenario(problem: Problem, objective: UserFunction): Scenario<StudyParameters> {
   const study = studyOf(problem);
   const sign = problem.direction === "minimize" ? 1 : -1;
-  const childrenOf = (node: number, { sampler, trials, workers }: Parameters): readonly ChildSpec[] => {
+  const childrenOf = (node: number, { sampler, trials, workers }: StudyParameters): readonly ChildSpec[] => {
     if (node === STUDY_NODE) return [server(STUDY, STUDY, { sampler, pruner: "none", trialsMax: trials })];
     const own = Array.from({ length: Number(workers) }, (_, i) => `worker_${i + 1}`)
       .filter((_, i) => 1 + (i % (study.nodes - 1)) === node)
@@ -38,7 +38,7 @@ export function objectiveScenario(problem: Problem, objective: UserFunction): Sc
     const start = ["supervisor", "start_link", [name, own, { name }]] as const;
     return [callLogChild(PYTHON), { id: name, type: "supervisor", restart: "transient", start }];
   };
-  const root = defineSupervisor("python_root", (ctx, parameters: Parameters) => [
+  const root = defineSupervisor("python_root", (ctx, parameters: StudyParameters) => [
     "ok",
     [{ strategy: "one_for_one", intensity: 10, period: 10 }, childrenOf(ctx.node, parameters)],
   ]);

@@ -8,8 +8,6 @@
 
 import { eventIdText } from "../../../../analysis/narration/why.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
-import type { Term } from "../../../../engine/kernel/index.ts";
-import type { DomainEvent } from "../../../../engine/world/domain-log.ts";
 import type { Action, InputRecord } from "../../../../engine/world/faults/action.ts";
 import { CORE_ACTIONS } from "../../../../engine/world/faults/core-actions.ts";
 import { describeAction } from "../../../../engine/world/faults/describe-action.ts";
@@ -58,11 +56,11 @@ export type Verdict = {
 
 /** The first alert of the run; undefined before it. */
 export function callOf({ domain }: Run): Call | undefined {
-  const raised = domain.since(0).find(({ name }: DomainEvent) => name === "alerts.raised");
+  const raised = domain.since(0).find((event) => event.name === "alerts.raised");
   if (raised === undefined) return undefined;
-  const { value, threshold } = raised.data as Readonly<Record<string, Term>>;
+  const { value, threshold } = raised.data;
   const event = eventIdText(raised.node, raised.seq);
-  return { atUs: raised.atUs, event, value: Number(value), threshold: Number(threshold) };
+  return { atUs: raised.atUs, event, value, threshold };
 }
 
 export function findingsOf(run: Run, looks: readonly LookId[]): readonly Finding[] {

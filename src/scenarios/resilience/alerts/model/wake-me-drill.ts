@@ -8,6 +8,7 @@
 
 import {
   type Context,
+  type EventsOf,
   isTagged,
   type Module,
   type Node,
@@ -23,7 +24,7 @@ import {
   started,
 } from "../../../../engine/otp/index.ts";
 import type { Alert } from "../../../../platform/foundation/alerts/index.ts";
-import { type Catalogue, recorder } from "../../../../platform/foundation/telemetry/index.ts";
+import { type Catalogue, record } from "../../../../platform/foundation/telemetry/index.ts";
 import { type Illness, SERVERS } from "./wake-me-shop.ts";
 
 export const DRILL = "drill";
@@ -37,7 +38,9 @@ export const DRILL_EVENTS = {
   },
 } as const satisfies Catalogue;
 
-const record = recorder(DRILL_EVENTS);
+declare module "../../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof DRILL_EVENTS> {}
+}
 
 export type DrillPlan = {
   /** Each period of this length contains one degradation, at a random time. */

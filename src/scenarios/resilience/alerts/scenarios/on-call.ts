@@ -8,7 +8,12 @@ import type { Node, Process } from "../../../../engine/kernel/index.ts";
 import { defineSupervisor, PLATFORM_MODULES } from "../../../../engine/otp/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
 import { ROOT } from "../../../../engine/world/root.ts";
-import type { Parameters, Scenario, ScenarioChart } from "../../../../engine/world/scenario.ts";
+import type {
+  ParameterSpec,
+  ParametersOf,
+  Scenario,
+  ScenarioChart,
+} from "../../../../engine/world/scenario.ts";
 import {
   ALERT_ACTIONS,
   ALERT_CHECKERS,
@@ -50,19 +55,22 @@ const rule = (threshold: number): AlertRule => ({
   slackPercent: 10,
 });
 
-const root = defineSupervisor("on_call_root", (_ctx, [node, parameters]: readonly [number, Parameters]) => [
-  "ok",
-  [
-    { strategy: "one_for_one", intensity: 10, period: 60 },
-    node === 0
-      ? [
-          telemetryChild({ catalogue: ALERT_EVENTS, metrics: [CALL_METRIC] }),
-          alertsChild({ rules: [rule(Number(parameters["slowMs"]))], everyUs: SECOND_US, pager: null }),
-          ...deskChildren(Number(parameters["callsPerSecond"])),
-        ]
-      : SERVER_CHILDREN,
+const root = defineSupervisor(
+  "on_call_root",
+  (_ctx, [node, parameters]: readonly [number, OnCallParameters]) => [
+    "ok",
+    [
+      { strategy: "one_for_one", intensity: 10, period: 60 },
+      node === 0
+        ? [
+            telemetryChild({ catalogue: ALERT_EVENTS, metrics: [CALL_METRIC] }),
+            alertsChild({ rules: [rule(Number(parameters.slowMs))], everyUs: SECOND_US, pager: null }),
+            ...deskChildren(Number(parameters.callsPerSecond)),
+          ]
+        : SERVER_CHILDREN,
+    ],
   ],
-]);
+);
 
 /** A chart with one line per server, for a value read from its process. */
 function ofServers(pick: (process: Process) => number): ScenarioChart["read"] {
@@ -116,16 +124,20 @@ const CHARTS: readonly ScenarioChart[] = [
   },
 ];
 
-export const onCall: Scenario = {
+const PARAMETERS = [
+  { name: "callsPerSecond", title: "Calls per second", initial: 40, min: 1, max: 200 },
+  { name: "slowMs", title: "p99 alert threshold (ms)", initial: 500, min: 1, max: 60_000 },
+] as const satisfies readonly ParameterSpec[];
+
+type OnCallParameters = ParametersOf<typeof PARAMETERS>;
+
+export const onCall: Scenario<OnCallParameters> = {
   ...summaryIn(manifest, "on-call"),
   nodes: SERVER_NODES.length + 1,
   link: { latencyUs: { kind: "uniform", low: 1_000, high: 3_000 }, minUs: 1_000, lossPpm: 0 },
   schedulers: 4,
   handlerCostUs: 0,
-  parameters: [
-    { name: "callsPerSecond", title: "Calls per second", initial: 40, min: 1, max: 200 },
-    { name: "slowMs", title: "p99 alert threshold (ms)", initial: 500, min: 1, max: 60_000 },
-  ],
+  parameters: PARAMETERS,
   resources: [],
   charts: CHARTS,
   actions: ALERT_ACTIONS,

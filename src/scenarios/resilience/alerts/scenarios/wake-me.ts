@@ -8,7 +8,12 @@ import type { Node } from "../../../../engine/kernel/index.ts";
 import { defineSupervisor, PLATFORM_MODULES } from "../../../../engine/otp/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
 import { ROOT } from "../../../../engine/world/root.ts";
-import type { Parameters, Scenario, ScenarioChart } from "../../../../engine/world/scenario.ts";
+import type {
+  ParameterSpec,
+  ParametersOf,
+  Scenario,
+  ScenarioChart,
+} from "../../../../engine/world/scenario.ts";
 import {
   ALERT_ACTIONS,
   ALERT_CHECKERS,
@@ -39,8 +44,8 @@ const SLEEPERS = ["light", "fair", "deep"] as const;
 const MEAN = "mean";
 const SERVER = "server";
 
-function rulesOf(parameters: Parameters): readonly AlertRule[] {
-  const number = (name: string): number => Number(parameters[name]);
+function rulesOf(parameters: WakeMeParameters): readonly AlertRule[] {
+  const number = (name: keyof WakeMeParameters): number => Number(parameters[name]);
   const windowUs = Math.round(number("windowS") * SECOND_US);
   const answers = {
     metric: ANSWER_METRIC.id,
@@ -84,8 +89,8 @@ function rulesOf(parameters: Parameters): readonly AlertRule[] {
   ];
 }
 
-const root = defineSupervisor("wake_me_root", (_ctx, parameters: Parameters) => {
-  const number = (name: string): number => Number(parameters[name]);
+const root = defineSupervisor("wake_me_root", (_ctx, parameters: WakeMeParameters) => {
+  const number = (name: keyof WakeMeParameters): number => Number(parameters[name]);
   const drill = {
     everyUs: Math.round(number("illEveryS") * SECOND_US),
     lastsUs: Math.round(number("illForS") * SECOND_US),
@@ -190,30 +195,34 @@ const CHARTS: readonly ScenarioChart[] = [
   },
 ];
 
-export const wakeMe: Scenario = {
+const PARAMETERS = [
+  { name: "lightMs", title: "Low p99 threshold, rule “light” (ms)", initial: 85, min: 1, max: 60_000 },
+  { name: "fairMs", title: "Medium p99 threshold, rule “fair” (ms)", initial: 400, min: 1, max: 60_000 },
+  { name: "deepMs", title: "High p99 threshold, rule “deep” (ms)", initial: 1_000, min: 1, max: 60_000 },
+  { name: "meanMs", title: "Mean latency threshold (ms)", initial: 400, min: 1, max: 60_000 },
+  {
+    name: "serverMs",
+    title: "Per-server p99 threshold (ms)",
+    initial: 2_000,
+    min: 1,
+    max: 60_000,
+  },
+  { name: "windowS", title: "Rule window (s)", initial: 30, min: 1, max: 600 },
+  { name: "lookEveryS", title: "Evaluation interval (s)", initial: 5, min: 1, max: 600 },
+  { name: "illEveryS", title: "Time between incidents (s)", initial: 180, min: 2, max: 3_600 },
+  { name: "illForS", title: "Incident duration (s)", initial: 60, min: 1, max: 3_600 },
+  { name: "callsPerSecond", title: "Calls per second", initial: 20, min: 1, max: 200 },
+] as const satisfies readonly ParameterSpec[];
+
+type WakeMeParameters = ParametersOf<typeof PARAMETERS>;
+
+export const wakeMe: Scenario<WakeMeParameters> = {
   ...summaryIn(manifest, "wake-me"),
   nodes: 1,
   link: { latencyUs: { kind: "constant", value: 1_000 }, minUs: 1_000, lossPpm: 0 },
   schedulers: 16,
   handlerCostUs: 0,
-  parameters: [
-    { name: "lightMs", title: "Low p99 threshold, rule “light” (ms)", initial: 85, min: 1, max: 60_000 },
-    { name: "fairMs", title: "Medium p99 threshold, rule “fair” (ms)", initial: 400, min: 1, max: 60_000 },
-    { name: "deepMs", title: "High p99 threshold, rule “deep” (ms)", initial: 1_000, min: 1, max: 60_000 },
-    { name: "meanMs", title: "Mean latency threshold (ms)", initial: 400, min: 1, max: 60_000 },
-    {
-      name: "serverMs",
-      title: "Per-server p99 threshold (ms)",
-      initial: 2_000,
-      min: 1,
-      max: 60_000,
-    },
-    { name: "windowS", title: "Rule window (s)", initial: 30, min: 1, max: 600 },
-    { name: "lookEveryS", title: "Evaluation interval (s)", initial: 5, min: 1, max: 600 },
-    { name: "illEveryS", title: "Time between incidents (s)", initial: 180, min: 2, max: 3_600 },
-    { name: "illForS", title: "Incident duration (s)", initial: 60, min: 1, max: 3_600 },
-    { name: "callsPerSecond", title: "Calls per second", initial: 20, min: 1, max: 200 },
-  ],
+  parameters: PARAMETERS,
   campaignParameters: { windowS: 1, lookEveryS: 1, illEveryS: 4, illForS: 2, lightMs: 60 },
   resources: [],
   charts: CHARTS,

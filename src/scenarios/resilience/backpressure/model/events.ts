@@ -1,5 +1,6 @@
 /** Domain events of a lane. They are rare, because individual calls are counted in the lane's metrics instead. */
 
+import type { EventsOf } from "../../../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../../../engine/otp/index.ts";
 
 export const LOAD_EVENTS = {
@@ -53,3 +54,7 @@ export const LOAD_EVENTS = {
     metadata: ["lane"],
   },
 } as const satisfies Readonly<Record<string, DomainEvent>>;
+
+declare module "../../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof LOAD_EVENTS> {}
+}

@@ -5,7 +5,7 @@
  * The age of a price is the time since the oldest change that it lacks was sent; 0 for the newest price.
  */
 
-import type { Context, Term } from "../../../../engine/kernel/index.ts";
+import { type Context, emit, type Term } from "../../../../engine/kernel/index.ts";
 import { EMPTY_HISTOGRAM, type Histogram, recordValue } from "../../../../engine/numeric/index.ts";
 
 export type PriceFigures = {
@@ -61,7 +61,7 @@ export function noteLook(ctx: Context, build: string, { sinceUs, hasWaited, seen
   const nowUs = ctx.now();
   note(ctx, build, (row) => {
     const isMisled = seen < own;
-    if (isMisled && row.misled === 0) ctx.emit("load.own_change_missed", { lane: build });
+    if (isMisled && row.misled === 0) emit(ctx, "load.own_change_missed", { lane: build });
     return {
       took: recordValue(row.took, nowUs - sinceUs),
       ages: recordValue(row.ages, nowUs - (row.coming[0]?.[1] ?? nowUs)),

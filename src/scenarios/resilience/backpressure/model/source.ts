@@ -6,7 +6,7 @@
  */
 
 import { resumePrng } from "../../../../engine/base/index.ts";
-import { type Context, isTagged, Ref } from "../../../../engine/kernel/index.ts";
+import { type Context, emit, isTagged, Ref } from "../../../../engine/kernel/index.ts";
 import { type Distribution, sampleDurationUs } from "../../../../engine/numeric/index.ts";
 import { cast, defineServer, noreply, started } from "../../../../engine/otp/index.ts";
 import { emptyLane, inSystem, type Lane, type LanePlan, withSent } from "./lane.ts";
@@ -59,13 +59,14 @@ function sent(ctx: Context, state: State): State {
   const { plan } = state;
   const heldUs = nowUs - state.dueUs;
   const isHeld = heldUs > HELD_US;
-  if (isHeld && !state.wasHeld) ctx.emit("load.source_held", { lane: plan.name, heldUs: Math.round(heldUs) });
+  if (isHeld && !state.wasHeld)
+    emit(ctx, "load.source_held", { lane: plan.name, heldUs: Math.round(heldUs) });
   const lane = withSent(readLane(ctx, plan.name) ?? emptyLane(plan, nowUs), nowUs);
   writeLane(ctx, lane);
   ask(ctx, plan, [lane.sent, nowUs]);
   const waiting = inSystem(lane);
   const isNews = waiting >= state.tellAt;
-  if (isNews) ctx.emit("load.backlog_grew", { lane: plan.name, waiting });
+  if (isNews) emit(ctx, "load.backlog_grew", { lane: plan.name, waiting });
   const tellAt = isNews ? state.tellAt * 10 : state.tellAt;
   return scheduled(ctx, { ...state, tellAt, wasHeld: state.wasHeld || isHeld }, isHeld ? nowUs : state.dueUs);
 }
@@ -84,7 +85,7 @@ function giveUp(ctx: Context, lane: Lane, [, ref, sentUs]: readonly ["give_up", 
   const nowUs = ctx.now();
   if (lane.timedOut === 0) {
     const waiting = inSystem(lane);
-    ctx.emit("load.call_timed_out", { lane: lane.plan.name, sentUs, waitedUs: nowUs - sentUs, waiting });
+    emit(ctx, "load.call_timed_out", { lane: lane.plan.name, sentUs, waitedUs: nowUs - sentUs, waiting });
   }
   const firstDoomed = lane.firstDoomed ?? { sentUs, timedOutUs: nowUs };
   writeLane(ctx, { ...lane, timedOut: lane.timedOut + 1, firstDoomed });

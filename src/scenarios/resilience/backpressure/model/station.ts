@@ -1,6 +1,6 @@
 /** The gen_server that serves the calls of a lane, one at a time, each for the same virtual time. */
 
-import type { Context } from "../../../../engine/kernel/index.ts";
+import { type Context, emit } from "../../../../engine/kernel/index.ts";
 import { defineServer, noreply, reply, started } from "../../../../engine/otp/index.ts";
 import { withServed } from "./lane.ts";
 import { readLane, writeLane } from "./lane-table.ts";
@@ -30,7 +30,7 @@ function serve(ctx: Context, [number, sentUs]: Job, state: State): void {
   if (lane !== undefined) {
     const next = withServed(lane, number, nowUs, nowUs - sentUs);
     writeLane(ctx, next);
-    if (lane.lost === 0 && next.lost > 0) ctx.emit("load.call_lost", { lane: state.lane, lost: next.lost });
+    if (lane.lost === 0 && next.lost > 0) emit(ctx, "load.call_lost", { lane: state.lane, lost: next.lost });
   }
   ctx.spend(state.serviceUs);
 }

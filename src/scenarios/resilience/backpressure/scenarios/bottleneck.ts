@@ -5,19 +5,23 @@
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
 import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
-import type { Scenario } from "../../../../engine/world/scenario.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { bootLanes, LANES_NODE } from "./lanes.ts";
 
-export const bottleneck: Scenario = {
+const PARAMETERS = [
+  { name: "callsPerSecond", title: "Calls per second", initial: 600, min: 1, max: 2_000 },
+  { name: "serviceMs", title: "Service time (ms)", initial: 2, min: 0.1, max: 1_000 },
+  { name: "timeoutMs", title: "Call timeout (ms)", initial: 5_000, min: 1, max: 60_000 },
+  { name: "byChance", title: "Poisson arrivals", initial: false },
+] as const satisfies readonly ParameterSpec[];
+
+type BottleneckParameters = ParametersOf<typeof PARAMETERS>;
+
+export const bottleneck: Scenario<BottleneckParameters> = {
   ...summaryIn(manifest, "bottleneck"),
   ...LANES_NODE,
-  parameters: [
-    { name: "callsPerSecond", title: "Calls per second", initial: 600, min: 1, max: 2_000 },
-    { name: "serviceMs", title: "Service time (ms)", initial: 2, min: 0.1, max: 1_000 },
-    { name: "timeoutMs", title: "Call timeout (ms)", initial: 5_000, min: 1, max: 60_000 },
-    { name: "byChance", title: "Poisson arrivals", initial: false },
-  ],
+  parameters: PARAMETERS,
   campaignParameters: { callsPerSecond: 300, timeoutMs: 200 },
   checkers: SUPERVISION_CHECKERS,
   boot: (_node, { callsPerSecond, serviceMs, timeoutMs, byChance }) =>

@@ -5,7 +5,7 @@
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
 import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
-import type { Scenario } from "../../../../engine/world/scenario.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import type { LanePolicy } from "../model/lane.ts";
 import { bootLanes, LANES_NODE } from "./lanes.ts";
@@ -17,34 +17,38 @@ const POLICIES: readonly (readonly [name: string, policy: LanePolicy])[] = [
   ["hold_source", "back_pressure"],
 ];
 
-export const overload: Scenario = {
+const PARAMETERS = [
+  {
+    name: "callsPerSecond",
+    title: "Messages per second to each server",
+    initial: 600,
+    min: 1,
+    max: 2_000,
+  },
+  {
+    name: "serviceMs",
+    title: "Service time (ms)",
+    initial: 2,
+    min: 0.1,
+    max: 1_000,
+  },
+  {
+    name: "waitingMax",
+    title: "Bounded mailbox size",
+    initial: 100,
+    min: 1,
+    max: 10_000,
+    isWhole: true,
+  },
+  { name: "byChance", title: "Poisson arrivals", initial: false },
+] as const satisfies readonly ParameterSpec[];
+
+type OverloadParameters = ParametersOf<typeof PARAMETERS>;
+
+export const overload: Scenario<OverloadParameters> = {
   ...summaryIn(manifest, "overload"),
   ...LANES_NODE,
-  parameters: [
-    {
-      name: "callsPerSecond",
-      title: "Messages per second to each server",
-      initial: 600,
-      min: 1,
-      max: 2_000,
-    },
-    {
-      name: "serviceMs",
-      title: "Service time (ms)",
-      initial: 2,
-      min: 0.1,
-      max: 1_000,
-    },
-    {
-      name: "waitingMax",
-      title: "Bounded mailbox size",
-      initial: 100,
-      min: 1,
-      max: 10_000,
-      isWhole: true,
-    },
-    { name: "byChance", title: "Poisson arrivals", initial: false },
-  ],
+  parameters: PARAMETERS,
   campaignParameters: { callsPerSecond: 60, serviceMs: 20, waitingMax: 10 },
   checkers: SUPERVISION_CHECKERS,
   boot: (_node, { callsPerSecond, serviceMs, waitingMax, byChance }) =>

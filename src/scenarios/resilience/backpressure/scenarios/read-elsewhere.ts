@@ -16,7 +16,12 @@ import {
 } from "../../../../engine/otp/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
 import { ROOT } from "../../../../engine/world/root.ts";
-import type { Parameters, Scenario, ScenarioChart } from "../../../../engine/world/scenario.ts";
+import type {
+  ParameterSpec,
+  ParametersOf,
+  Scenario,
+  ScenarioChart,
+} from "../../../../engine/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { LOAD_MODULES, loadMeterChild } from "../model/lane-children.ts";
 import {
@@ -66,8 +71,8 @@ const board = defineSupervisor("board", (_ctx, { plan, words }: BoardArgs) => {
   ];
 });
 
-function planOf(name: Build, parameters: Parameters): BoardPlan {
-  const number = (parameter: string): number => Number(parameters[parameter]);
+function planOf(name: Build, parameters: ReadElsewhereParameters): BoardPlan {
+  const number = (parameter: keyof ReadElsewhereParameters): number => Number(parameters[parameter]);
   return {
     build: name,
     lane: {
@@ -132,27 +137,31 @@ const CHARTS: readonly ScenarioChart[] = [
   },
 ];
 
-export const readElsewhere: Scenario = {
+const PARAMETERS = [
+  { name: "peoplePerSecond", title: "Requests per second", initial: 600, min: 1, max: 2_000 },
+  { name: "changePercent", title: "Writes (% of requests)", initial: 5, min: 0, max: 100 },
+  {
+    name: "serviceMs",
+    title: "Service time (ms)",
+    initial: 2,
+    min: 0.1,
+    max: 1_000,
+  },
+  {
+    name: "lookAfterMs",
+    title: "Delay before reading one's own write (ms)",
+    initial: 0,
+    min: 0,
+    max: 1_000,
+  },
+] as const satisfies readonly ParameterSpec[];
+
+type ReadElsewhereParameters = ParametersOf<typeof PARAMETERS>;
+
+export const readElsewhere: Scenario<ReadElsewhereParameters> = {
   ...summaryIn(manifest, "read-elsewhere"),
   ...LANES_NODE,
-  parameters: [
-    { name: "peoplePerSecond", title: "Requests per second", initial: 600, min: 1, max: 2_000 },
-    { name: "changePercent", title: "Writes (% of requests)", initial: 5, min: 0, max: 100 },
-    {
-      name: "serviceMs",
-      title: "Service time (ms)",
-      initial: 2,
-      min: 0.1,
-      max: 1_000,
-    },
-    {
-      name: "lookAfterMs",
-      title: "Delay before reading one's own write (ms)",
-      initial: 0,
-      min: 0,
-      max: 1_000,
-    },
-  ],
+  parameters: PARAMETERS,
   campaignParameters: { peoplePerSecond: 60, serviceMs: 20 },
   charts: CHARTS,
   checkers: SUPERVISION_CHECKERS,

@@ -8,7 +8,7 @@ import { summaryIn } from "../../../../analysis/catalog.ts";
 import { defineSupervisor, namedServer, PLATFORM_MODULES } from "../../../../engine/otp/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
 import { ROOT } from "../../../../engine/world/root.ts";
-import type { Parameters, Scenario } from "../../../../engine/world/scenario.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
 import { circuitChild, circuitModule } from "../../../../platform/foundation/circuit-breaker/index.ts";
 import { poolChild, poolModule } from "../../../../platform/foundation/pool/index.ts";
 import { meterChild, meterModule } from "../../../../platform/foundation/telemetry/index.ts";
@@ -33,8 +33,8 @@ const shopRoot = defineSupervisor("shop_root", (_ctx, plan: ShopPlan) => [
   ],
 ]);
 
-function planOf(node: number, parameters: Parameters): ShopPlan {
-  const number = (name: string): number => Number(parameters[name]);
+function planOf(node: number, parameters: FailFastParameters): ShopPlan {
+  const number = (name: keyof FailFastParameters): number => Number(parameters[name]);
   const fromUs = Math.round(number("sickFromS") * SECOND_US);
   return {
     kind: SHOPS[node] ?? "waits",
@@ -47,26 +47,30 @@ function planOf(node: number, parameters: Parameters): ShopPlan {
   };
 }
 
-export const failFast: Scenario = {
+const PARAMETERS = [
+  {
+    name: "pagesPerSecond",
+    title: "Pages per second in each shop",
+    initial: 50,
+    min: 1,
+    max: 500,
+  },
+  { name: "connections", title: "Connection pool size", initial: 20, min: 1, max: 500, isWhole: true },
+  { name: "timeoutMs", title: "Call timeout (ms)", initial: 1_000, min: 20, max: 10_000 },
+  { name: "retries", title: "Retries of the second shop", initial: 3, min: 0, max: 10, isWhole: true },
+  { name: "sickFromS", title: "Start of the review outage (s)", initial: 5, min: 0, max: 3_600 },
+  { name: "sickForS", title: "Outage duration (s)", initial: 20, min: 0, max: 3_600 },
+] as const satisfies readonly ParameterSpec[];
+
+type FailFastParameters = ParametersOf<typeof PARAMETERS>;
+
+export const failFast: Scenario<FailFastParameters> = {
   ...summaryIn(manifest, "fail-fast"),
   nodes: SHOPS.length,
   link: { latencyUs: { kind: "constant", value: 1_000 }, minUs: 1_000, lossPpm: 0 },
   schedulers: 16,
   handlerCostUs: 0,
-  parameters: [
-    {
-      name: "pagesPerSecond",
-      title: "Pages per second in each shop",
-      initial: 50,
-      min: 1,
-      max: 500,
-    },
-    { name: "connections", title: "Connection pool size", initial: 20, min: 1, max: 500, isWhole: true },
-    { name: "timeoutMs", title: "Call timeout (ms)", initial: 1_000, min: 20, max: 10_000 },
-    { name: "retries", title: "Retries of the second shop", initial: 3, min: 0, max: 10, isWhole: true },
-    { name: "sickFromS", title: "Start of the review outage (s)", initial: 5, min: 0, max: 3_600 },
-    { name: "sickForS", title: "Outage duration (s)", initial: 20, min: 0, max: 3_600 },
-  ],
+  parameters: PARAMETERS,
   campaignParameters: { pagesPerSecond: 10, connections: 4, sickFromS: 2, sickForS: 3 },
   resources: [],
   charts: SHOP_CHARTS,

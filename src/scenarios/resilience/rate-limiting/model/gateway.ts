@@ -1,6 +1,6 @@
 /** A gateway that gets a burst of requests across every second window boundary, and asks the rate limiter about each. */
 
-import type { Context, Node, Pid } from "../../../../engine/kernel/index.ts";
+import { type Context, type EventsOf, emit, type Node, type Pid } from "../../../../engine/kernel/index.ts";
 import { defineServer, noreply, serverStateOf, started } from "../../../../engine/otp/index.ts";
 import { processAt } from "../../../../engine/world/process-at.ts";
 import { checkRate, rateLimiterModule } from "../../../../platform/foundation/rate-limiter/index.ts";
@@ -21,6 +21,10 @@ export const GATEWAY_EVENTS = {
     metadata: [],
   },
 } as const;
+
+declare module "../../../../engine/kernel/events.ts" {
+  interface DeclaredEvents extends EventsOf<typeof GATEWAY_EVENTS> {}
+}
 
 const WINDOW_US = 1_000_000;
 const BURST_US = 400_000;
@@ -76,7 +80,7 @@ function request(ctx: Context, state: Gateway): Gateway {
   const recentUs = [...state.recentUs.filter((atUs) => atUs > nowUs - WINDOW_US), nowUs];
   const peak = Math.max(state.peak, recentUs.length);
   if (peak === state.limit + 1 && peak > state.peak)
-    ctx.emit("gateway.limit_exceeded", { limit: state.limit });
+    emit(ctx, "gateway.limit_exceeded", { limit: state.limit });
   return { ...state, allowed: state.allowed + 1, recentUs, peak };
 }
 

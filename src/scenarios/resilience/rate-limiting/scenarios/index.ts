@@ -4,7 +4,7 @@ import { summaryIn } from "../../../../analysis/catalog.ts";
 import { defineSupervisor, namedServer, PLATFORM_MODULES } from "../../../../engine/otp/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
 import { ROOT } from "../../../../engine/world/root.ts";
-import type { Scenario } from "../../../../engine/world/scenario.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
 import { rateLimiterChild, rateLimiterModule } from "../../../../platform/foundation/rate-limiter/index.ts";
 import { ACTIONS } from "../actions.ts";
 import { burstBounded } from "../checkers.ts";
@@ -22,16 +22,20 @@ const supervisor = defineSupervisor("gateway_sup", (_ctx, options: GatewayOption
   ],
 ]);
 
-const rateLimiting: Scenario = {
+const PARAMETERS = [
+  { name: "limit", title: "Requests allowed per second", initial: 10, min: 1, max: 200, isWhole: true },
+  { name: "burstSize", title: "Requests per burst", initial: 40, min: 0, max: 1_000, isWhole: true },
+] as const satisfies readonly ParameterSpec[];
+
+type RateLimitingParameters = ParametersOf<typeof PARAMETERS>;
+
+const rateLimiting: Scenario<RateLimitingParameters> = {
   ...summaryIn(manifest, "rate-limiting"),
   nodes: ALGORITHMS.length,
   link: { latencyUs: { kind: "constant", value: 1_000 }, minUs: 1_000, lossPpm: 0 },
   schedulers: 1,
   handlerCostUs: 20,
-  parameters: [
-    { name: "limit", title: "Requests allowed per second", initial: 10, min: 1, max: 200, isWhole: true },
-    { name: "burstSize", title: "Requests per burst", initial: 40, min: 0, max: 1_000, isWhole: true },
-  ],
+  parameters: PARAMETERS,
   resources: [],
   checkers: [burstBounded, ...SUPERVISION_CHECKERS],
   actions: ACTIONS,

@@ -2,6 +2,7 @@
 
 import type { ReactNode } from "react";
 import { DEFAULT_SCENARIO } from "../../../../../catalog/summaries.ts";
+import type { PlatformParameters } from "../../../../../platform/cluster/index.ts";
 import { addedFeatures } from "../../../../../web/state/feature-choices.ts";
 import { runStore, useAssigns, useRun } from "../../../../../web/state/hooks.ts";
 import type { Session } from "../../../../../web/state/session.ts";
@@ -21,7 +22,8 @@ type Readiness = keyof typeof NOTES;
 
 export function useReadiness(needsDigits: boolean): Readiness | null {
   return useRun(({ features, parameters }) => {
-    if (features === undefined || (needsDigits && parameters["data"])) return "needs_platform";
+    if (features === undefined || (needsDigits && parameters["data" satisfies keyof PlatformParameters]))
+      return "needs_platform";
     return features.some(({ id }) => id === FEATURE) ? "ready" : "needs_feature";
   });
 }
