@@ -1,36 +1,21 @@
-/** Every script in `programs/` prints what the real Elixir printed for it, also when its node is restored at every step. */
+/** Every script in `programs/` prints its recorded output also when its node is restored from a snapshot again and again. */
 
-import { readdirSync, readFileSync } from "node:fs";
-import { describe, expect, it } from "vitest";
+import { expect, it } from "vitest";
 import { restoreSnapshot, takeSnapshot } from "../engine/kernel/index.ts";
-import { loadElixir, runScript } from "./index.ts";
 import { OUTPUT_EVENT } from "./runtime/output.ts";
 import { bootScript } from "./script.ts";
+import { compileRecorded, decoded, RECORDED_SCRIPTS } from "./testkit/recorded-scripts.ts";
 
-const FOLDER = "src/elixir/programs";
-const scripts = readdirSync(FOLDER, { recursive: true }).filter((name) => name.endsWith(".exs"));
-const elixir = await loadElixir();
-const decoded = (bytes) => Buffer.from(bytes, "latin1").toString();
-
-describe.each(scripts.sort())("%s", (name) => {
-  it("prints what Elixir prints", () => {
-    const compiled = elixir.compile({ file: name, text: readFileSync(`${FOLDER}/${name}`, "utf8") });
-    const printed = { stdio: "", stderr: "" };
-    const code = runScript(compiled, { write: (device, bytes) => (printed[device] += bytes) });
-    const recorded = readFileSync(`${FOLDER}/${name.replace(/exs$/, "out")}`, "utf8");
-    expect(decoded(printed.stdio) + (code === 0 ? "" : `[exit code ${code}]\n`), printed.stderr).toBe(
-      recorded,
-    );
-
-    const node = bootScript(compiled, {});
-    let again = "";
-    let isOver = false;
-    node.onEmit = (event, data) => {
-      isOver ||= event === "elixir.halt";
-      if (!isOver && event === OUTPUT_EVENT && data[0] === "stdio") again += data[1].bytes;
-    };
-    for (let steps = 0; !isOver && node.step(); steps++)
-      if (steps < 200 || steps % 97 === 0) restoreSnapshot(node, takeSnapshot(node));
-    expect(again).toBe(printed.stdio);
-  });
+it.each(RECORDED_SCRIPTS)("%s prints the same with restores", (name) => {
+  const { compiled, output } = compileRecorded(name);
+  const node = bootScript(compiled, {});
+  let printed = "";
+  let isOver = false;
+  node.onEmit = (event, data) => {
+    isOver ||= event === "elixir.halt";
+    if (!isOver && event === OUTPUT_EVENT && data[0] === "stdio") printed += data[1].bytes;
+  };
+  for (let steps = 0; !isOver && node.step(); steps++)
+    if (steps < 200 || steps % 97 === 0) restoreSnapshot(node, takeSnapshot(node));
+  expect(decoded(printed)).toBe(output);
 });
