@@ -3,7 +3,9 @@
 import {
   type Mfa,
   type Module,
+  markConsoleProcess,
   type Node,
+  REX,
   sendFromOutside,
   spawnFromOutside,
 } from "../../engine/kernel/index.ts";
@@ -17,14 +19,14 @@ import { stringOf } from "../terms/binaries.ts";
 import { complete } from "./complete.ts";
 import { EXTENSION } from "./natives.ts";
 
-/** The server through which other nodes spawn processes. */
-const REX = "rex";
-
 const running = (name: string): Mfa => spawnable(externalFun("elixir_console", name, 0), []);
 
 function evaluate(nodes: readonly Node[], own: Node, text: string, inputSeq: number): void {
+  for (const node of nodes) node.hasConsole = true;
   if (!own.names.has(CONSOLE_SERVER))
-    spawnFromOutside(own, running("serve"), { label: "IEx.Server", name: CONSOLE_SERVER }, inputSeq);
+    markConsoleProcess(
+      spawnFromOutside(own, running("serve"), { label: "IEx.Server", name: CONSOLE_SERVER }, inputSeq),
+    );
   for (const node of nodes)
     if (node.up && !node.paused && !(node.names.has(REX) && node.tables.has(CONSOLE_TABLE)))
       spawnFromOutside(node, running("attach"), { label: REX }, inputSeq);

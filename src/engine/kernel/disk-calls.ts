@@ -21,6 +21,7 @@ export function writeOrRaise(node: Node, key: string, value: Term, isDelete: boo
   }
   const refusal = node.disk.refusal(isDelete);
   if (refusal === undefined) {
+    if (node.isConsoleTurn === true) node.isChangedByConsole = true;
     writeToDisk(node, key, value, isDelete);
     return;
   }

@@ -48,10 +48,11 @@ export function spawnFromOutside(
   mfa: Mfa,
   { label, name }: { readonly label: string; readonly name?: string },
   inputSeq: number,
-): void {
+): Pid {
   noteInput(node, ["spawn", label], inputSeq);
   const { pid } = spawnProcess(node, mfa, { label });
   if (name !== undefined) register(node, name, pid);
+  return pid;
 }
 
 /** The next `count` messages reach the process twice. */

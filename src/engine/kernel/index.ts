@@ -31,6 +31,7 @@ export {
   withFallback,
   work,
 } from "./code.ts";
+export { isConsoleProcess, markConsoleProcess, REX } from "./console-effects.ts";
 export type { Context, SpawnOptions } from "./context.ts";
 export { DAMAGED, isDamaged } from "./damaged.ts";
 export { mixTerm, ORDER_FIELD } from "./digest.ts";

@@ -6,6 +6,7 @@
  */
 
 import type { Mfa } from "./code.ts";
+import { markConsoleProcess } from "./console-effects.ts";
 import type { SpawnOptions } from "./context.ts";
 import { Frame } from "./frame.ts";
 import type { Node } from "./node.ts";
@@ -24,6 +25,7 @@ export function spawnProcess(node: Node, mfa: Mfa, options: SpawnOptions | undef
   const own = options?.label === undefined ? entry : node.entries.labelled(entry, options.label);
   const process = new Process(new Pid(node.index, ++node.serial, slot), parent, own, node.nowUs);
   process.frame = new Frame(entry, mfa[2]);
+  if (node.isConsoleTurn === true && current !== undefined) markConsoleProcess(process.pid);
   node.slots[slot] = process;
   node.processCount++;
   node.dirtyProcesses.note(slot);

@@ -1,5 +1,6 @@
 /** System calls about links, monitors, exit signals, names and aliases; semantics of Erlang's BIFs of those names. */
 
+import { noteChangeOf } from "./console-effects.ts";
 import type { RegisteredName } from "./context.ts";
 import type { Mailbox } from "./mailbox.ts";
 import type { Node } from "./node.ts";
@@ -192,6 +193,7 @@ export function register(node: Node, name: string, pid: Pid): void {
 }
 
 export function unregister(node: Node, name: string): void {
+  if (node.isConsoleTurn) noteChangeOf(node, name);
   const pid = node.names.get(name) ?? refuse(node, "badarg");
   const process = node.find(pid);
   node.names.delete(name);

@@ -106,6 +106,11 @@ export class Node {
   readonly later = new TimingWheel<Later>();
   readonly timers = new TimerTable();
 
+  /** Whether any console of the world has had an entry. For these three fields, see `console-effects.ts`. */
+  hasConsole = false;
+  isConsoleTurn = false;
+  isChangedByConsole = false;
+
   /** The process that ran, or is running, in the newest event. No other process's state changed in that event. */
   ran: Process | undefined = undefined;
   isRunning = false;

@@ -6,6 +6,7 @@
  */
 
 import { deliverNotice } from "./activation.ts";
+import { noteExitSignal } from "./console-effects.ts";
 import { terminate } from "./lifecycle.ts";
 import type { Node } from "./node.ts";
 import type { Process } from "./process.ts";
@@ -33,6 +34,7 @@ export function actOn(
   const seq = node.record(event, process, from, causeNode, causeSeq, body);
   node.currentSeq = seq;
   if (kind === SIGNAL.exit || kind === SIGNAL.broken_link) {
+    if (node.hasConsole === true) noteExitSignal(node, process, body);
     receiveExit(node, process, kind === SIGNAL.broken_link, body, seq);
   } else if (kind === SIGNAL.monitor) {
     if (from !== undefined) startWatching(node, process, from, to, body as Ref);

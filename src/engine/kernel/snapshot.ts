@@ -28,6 +28,8 @@ export interface NodeSnapshot {
   readonly counters: Readonly<Record<CounterName, number>>;
   readonly up: boolean;
   readonly paused: boolean;
+  readonly hasConsole: boolean;
+  readonly isChangedByConsole: boolean;
   readonly initPid: Pid | undefined;
   readonly slots: readonly (Process | undefined)[];
   readonly freeSlots: readonly number[];
@@ -76,6 +78,8 @@ export function takeSnapshot(node: Node): NodeSnapshot {
     counters: Object.fromEntries(COUNTERS.map((name) => [name, node[name]])) as Record<CounterName, number>,
     up: node.up,
     paused: node.paused,
+    hasConsole: node.hasConsole,
+    isChangedByConsole: node.isChangedByConsole,
     initPid: node.initPid,
     slots: node.slots.map((process) => (process === undefined ? undefined : copyProcess(process))),
     freeSlots: node.freeSlots.slice(),
@@ -111,6 +115,9 @@ export function restoreSnapshot(node: Node, snapshot: NodeSnapshot, knownSeq = s
   for (const name of COUNTERS) node[name] = snapshot.counters[name];
   node.up = snapshot.up;
   node.paused = snapshot.paused;
+  node.hasConsole = snapshot.hasConsole;
+  node.isChangedByConsole = snapshot.isChangedByConsole;
+  node.isConsoleTurn = false;
   node.initPid = snapshot.initPid;
   node.halting = false;
   node.ran = undefined;

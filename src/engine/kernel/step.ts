@@ -14,6 +14,7 @@ import {
   wants,
 } from "./activation.ts";
 import { finishSync } from "./barrier.ts";
+import { noteTurn } from "./console-effects.ts";
 import { type Later, TIMER } from "./later.ts";
 import { release } from "./lifecycle.ts";
 import type { Node } from "./node.ts";
@@ -77,6 +78,7 @@ export function stepNode(node: Node): boolean {
       if (from !== undefined) ({ node: peerNode, serial: peer } = from);
       const { serial } = process.pid;
       const seq = node.trace.record(EVENT_KIND.message, serial, peerNode, peer, causeNode, causeSeq, body);
+      if (node.hasConsole === true) noteTurn(node, process, from, body);
       openTurn(node, process, seq);
       try {
         if (frame === undefined) runHandler(node, process, body);

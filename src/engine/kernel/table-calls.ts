@@ -1,5 +1,6 @@
 /** System calls about tables: who may create, read and write them (ets manual, "Access rights"). */
 
+import { noteTableWrite } from "./console-effects.ts";
 import type { TableOptions } from "./context.ts";
 import type { Node } from "./node.ts";
 import type { Process } from "./process.ts";
@@ -78,5 +79,6 @@ export function readable(node: Node, name: string): Table {
 export function writable(node: Node, process: Process, name: string): Table {
   const table = readable(node, name);
   if (table.owner !== process.pid && table.access === "protected") refuse(node, "badarg");
+  if (node.isConsoleTurn === true) noteTableWrite(node, table);
   return table;
 }

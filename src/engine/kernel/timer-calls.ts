@@ -7,6 +7,7 @@
 
 import { assert } from "../base/index.ts";
 import { localDelayUs, trueDelayUs } from "./clock.ts";
+import { noteChangeOf } from "./console-effects.ts";
 import { TIMER } from "./later.ts";
 import type { Node } from "./node.ts";
 import { refuse } from "./syscall-results.ts";
@@ -29,6 +30,7 @@ export function startTimer(node: Node, us: number, to: Pid | string, message: Te
 function newTimer(node: Node, us: number, to: Pid | string): Ref {
   if (!(us >= 0) || (typeof to !== "string" && to.node !== node.index)) refuse(node, "badarg");
   assert(Number.isSafeInteger(us), "a timer takes a whole number of µs");
+  if (node.isConsoleTurn === true) noteChangeOf(node, to);
   const delayUs = node.clock === undefined ? us : trueDelayUs(node.clock, us);
   const handle = node.at(delayUs + node.spentUs, TIMED_CLASS.timer, TIMER);
   return new Ref(node.index, ++node.refSerial, handle);

@@ -18,6 +18,7 @@ import {
   resume,
   TIMEOUT,
 } from "./code.ts";
+import { noteTurn } from "./console-effects.ts";
 import { enter, Frame, rebuildFrame } from "./frame.ts";
 import { terminate } from "./lifecycle.ts";
 import { restIfSpent } from "./limit-check.ts";
@@ -41,6 +42,7 @@ export function turn(
   body: Term,
 ): void {
   const { frame } = process;
+  if (node.hasConsole === true) noteTurn(node, process, from, body);
   openTurn(node, process, node.record(kind, process, from, causeNode, causeSeq, body));
   try {
     if (frame === undefined) runHandler(node, process, body);

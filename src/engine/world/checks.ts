@@ -5,6 +5,7 @@ import type { Node } from "../kernel/index.ts";
 import type { Checker, RunningChecker, Violation, WorldView } from "./checkers/checker.ts";
 import { type Captured, captureAll, restoreAll } from "./checkers/memory/memory.ts";
 import { Subscriptions } from "./checkers/subscriptions.ts";
+import { mayHaveReadConsoleData } from "./console-errors.ts";
 import type { Scenario } from "./scenario.ts";
 
 export interface CheckState {
@@ -159,7 +160,7 @@ class SideBySide implements Checks {
 
   /** The checker goes on, and can still find a violation. */
   private contain(error: unknown, node: Node, place: number): void {
-    if (node.containsErrors?.() !== true) throw error;
+    if (!mayHaveReadConsoleData(this.world.nodes, node)) throw error;
     const { id } = this.checkers[place] as Checker;
     if (Object.hasOwn(this.incomplete, id)) return;
     const reason = `it could not read a state on ${node.name} at ${this.world.nowUs / 1e6} s, after a console entry`;

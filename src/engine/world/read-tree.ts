@@ -5,9 +5,8 @@
  * An orphan is a live process, other than the node's first, that is neither supervised nor linked to its spawner.
  */
 
-import { formatTerm, type Node, Pid, type Process } from "../kernel/index.ts";
+import { formatTerm, isConsoleProcess, type Node, Pid, type Process } from "../kernel/index.ts";
 import { isSupervisor, readSupervisor, type SupervisedChild, type SupervisorView } from "../otp/index.ts";
-import { CONSOLE_TABLE } from "./console.ts";
 
 export interface TreeRow {
   /** Ids from the root down; stable across restarts. */
@@ -50,7 +49,7 @@ export function readSupervision(node: Node, supervisors: readonly Process[]): Su
     process !== undefined &&
     slots[process.pid.slot] !== true &&
     !isRootOrHelper(process) &&
-    !isTriedOut(node, process);
+    !isStartedByConsole(process);
   return { views, slots, isOrphan };
 }
 
@@ -103,7 +102,7 @@ function isRootOrHelper(process: Process): boolean {
   return process.isLinkedTo(process.parent);
 }
 
-/** Processes started from the Elixir console are not expected to have a supervisor. */
-function isTriedOut(node: Node, { entry }: Process): boolean {
-  return entry.module === "elixir" && node.tables.has(CONSOLE_TABLE);
+/** An Elixir process that the console has started is not expected to have a supervisor. */
+function isStartedByConsole({ entry, pid }: Process): boolean {
+  return entry.module === "elixir" && isConsoleProcess(pid);
 }

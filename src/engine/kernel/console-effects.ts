@@ -1,0 +1,66 @@
+/**
+ * Records what the console has started and changed, so that checkers excuse that and nothing else.
+ *
+ * A process belongs to the console if it was spawned in a console turn: one of such a process, or one that handles a message
+ * from it. The console has changed a node once it has handed data of its own to anything else there.
+ *
+ * Invariant: simulated code reads none of this, and it is not hashed.
+ */
+
+import type { Node } from "./node.ts";
+import type { Process } from "./process.ts";
+import type { Table } from "./table.ts";
+import { isTagged, type Pid, type Term } from "./term.ts";
+
+/** A pid is marked when it is made, and keeps its identity in snapshots and on other nodes, so this needs no rewinding. */
+const CONSOLE_PIDS = new WeakSet<Pid>();
+
+/** The server through which other nodes spawn processes. It keeps nothing of a request. */
+export const REX = "rex";
+
+/** The requests of `:sys` and of supervisors that only read. */
+const QUERIES: readonly string[] = [
+  "get_state",
+  "get_status",
+  "which_children",
+  "count_children",
+  "get_childspec",
+];
+
+export function isConsoleProcess(pid: Pid | undefined): boolean {
+  return pid !== undefined && CONSOLE_PIDS.has(pid);
+}
+
+export function markConsoleProcess(pid: Pid): void {
+  CONSOLE_PIDS.add(pid);
+}
+
+/** To be called before each turn on a node that `hasConsole`. */
+export function noteTurn(node: Node, process: Process, from: Pid | undefined, message: Term): void {
+  const isOwn = isConsoleProcess(process.pid);
+  node.isConsoleTurn = isOwn || isConsoleProcess(from);
+  if (isOwn || !node.isConsoleTurn || process.name === REX) return;
+  if (!isQuery(message)) node.isChangedByConsole = true;
+}
+
+function isQuery(message: Term): boolean {
+  const request = isTagged(message, "system") || isTagged(message, "$gen_call") ? message[2] : undefined;
+  return QUERIES.some((query) => request === query || isTagged(request, query));
+}
+
+/** An exit reason that is an atom is an ordinary fault, which every checker must be able to follow. */
+export function noteExitSignal(node: Node, to: Process, notice: Term): void {
+  const [, from, reason] = notice as readonly [string, Pid, Term];
+  if (typeof reason !== "string" && isConsoleProcess(from)) noteChangeOf(node, to.pid);
+}
+
+/** Tables that outlive their owner are left out: a language's runtime keeps its atoms and settings there. */
+export function noteTableWrite(node: Node, { name, owner }: Table): void {
+  if (node.find(owner)?.rare?.tables?.includes(name) === true) noteChangeOf(node, owner);
+}
+
+/** The console acts on a process, which is a change unless that is its own. */
+export function noteChangeOf(node: Node, target: Pid | string): void {
+  if (!isConsoleProcess(typeof target === "string" ? node.names.get(target) : target))
+    node.isChangedByConsole = true;
+}
