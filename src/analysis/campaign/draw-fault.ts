@@ -60,7 +60,7 @@ export function drawFault(fault: FaultFacts, drawing: Drawing): DrawnFault | und
   }
   const made = makeFault(actions, fault, target, { ...values, ...SURVIVABLE[fault.id] });
   if (!made.ok) return undefined;
-  const action = fitted(made.value, drawing);
+  const action = fitted(made.value, actions, drawing.untilUs - world.nowUs);
   const lastsUs = Math.round(SHORTEST_US * (1 << prng.nextBelow(DOUBLINGS)) * (1 + prng.nextUnit()));
   return { action, end: endOfDrawn(action, actions), lastsUs };
 }
@@ -126,14 +126,9 @@ function deal({ nodes }: World, prng: Prng): readonly (readonly string[])[] {
   return groups;
 }
 
-/** Shortens a fault that continues on its own, so that it ends with the fault phase. */
-function fitted(action: Action, { world, untilUs }: Drawing): Action {
-  const leftMs = Math.max(1, (untilUs - world.nowUs) / 1_000);
-  if (action.kind === "flap_link") {
-    const periodMs = Math.min(action.periodMs, leftMs);
-    return { ...action, periodMs, count: Math.max(1, Math.min(action.count, Math.floor(leftMs / periodMs))) };
-  }
-  return action.kind === "burst" ? { ...action, overMs: Math.min(action.overMs, leftMs) } : action;
+/** Shortens an action that continues on its own, so that it ends with the fault phase. */
+export function fitted(action: Action, actions: ActionSet, leftUs: number): Action {
+  return actions.get(action.kind).fitWithin?.(action, Math.max(1, leftUs / 1_000)) ?? action;
 }
 
 /** The action that ends a fault. A hung process is killed, as an operator would do. */

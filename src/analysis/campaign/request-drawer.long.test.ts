@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { SCENARIOS } from "../../catalog/scenarios.ts";
-import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { PHASES } from "../../dev/testkit/sim/bug-seeds.ts";
+import { openRun, optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../engine/world/give-input.ts";
 import { readVariables } from "../../platform/mabeam/variables/index.ts";
 import { outcomesOf } from "../run/input-outcomes.ts";
@@ -59,20 +60,28 @@ it("the requests of an added feature are drawn more often than their share of al
   expect(seedsWithOwn(parameters)).toBeGreaterThan(Math.max(35, 1.5 * seedsWithOwn({})));
 });
 
-it("a drawn outage does not recur, so none begins after the heal", () => {
-  const { world } = openRun("edge", 1, { isLean: true, checks: false });
-  const counts = Array.from({ length: 200 }, (_, seed) => {
-    const drawer = new RequestDrawer(
-      { seed, scenario: world.scenario, parameters: world.parameters },
-      8e6,
-      250e3,
-    );
-    return drawer.nextUs < Infinity ? drawer.injection(world)[0].arm(world)() : [];
-  })
-    .flat()
-    .filter(({ kind }) => kind === "intermittent_coverage")
-    .map(({ count }) => count);
-  expect(new Set(counts)).toEqual(new Set([1]));
+it.each([8_000, 1_000, 350])(
+  "a link that is drawn %i ms before the heal has several outages, which end by then",
+  (leftMs) => {
+    const { world } = openRun("edge", 1, { isLean: true, checks: false });
+    const { scenario, parameters } = world;
+    const links = Array.from({ length: 400 }, (_, seed) => {
+      const drawer = new RequestDrawer({ seed, scenario, parameters }, 1_000 * leftMs, 250e3);
+      return drawer.nextUs < Infinity ? drawer.injection(world)[0].arm(world)() : [];
+    })
+      .flat()
+      .filter(({ kind }) => kind === "intermittent_coverage");
+    expect(links.filter(({ count }) => count > 1).length).toBeGreaterThan(1);
+    for (const { count, offlineMs, onlineMs } of links)
+      expect(count * offlineMs + (count - 1) * onlineMs).toBeLessThanOrEqual(leftMs);
+  },
+);
+
+it("a cluster converges after an intermittent link", () => {
+  const options = optionsFor("edge", 4, scenarioNamed("edge").campaignParameters);
+  const { faults, violation } = runSeed({ ...options, defects: [], ...PHASES });
+  expect(faults.some(({ action }) => action.kind === "intermittent_coverage" && action.count > 1)).toBe(true);
+  expect(violation).toBeUndefined();
 });
 
 it("a campaign fails a request that is never answered", () => {

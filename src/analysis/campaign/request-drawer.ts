@@ -16,7 +16,7 @@ import { variablesIn } from "../../engine/world/scenario.ts";
 import type { World } from "../../engine/world/world.ts";
 import { featureIdsIn, WITH_PARAMETER } from "../../platform/cluster/index.ts";
 import { readDirectory } from "../../platform/mabeam/agents/index.ts";
-import { drawNumber } from "./draw-fault.ts";
+import { drawNumber, fitted } from "./draw-fault.ts";
 import { atOnce, type Injection } from "./injection.ts";
 
 /** Percent of the seeds that draw requests. */
@@ -73,7 +73,9 @@ export class RequestDrawer {
     const due = this.#followUps.filter(({ atUs }) => atUs <= world.nowUs).map(({ action }) => action);
     this.#followUps = this.#followUps.slice(due.length);
     const actions = due.length > 0 ? due : this.#draw(world);
-    return [atOnce(() => actions)];
+    return [
+      atOnce(() => actions.map((action) => fitted(action, world.actions, this.#untilUs - world.nowUs))),
+    ];
   }
 
   #draw(world: World): readonly Action[] {

@@ -73,8 +73,14 @@ export const ACTIONS: readonly ActionSpec[] = [
       numberField("count", "Outages", [1, 3, 1_000], { whole: true }),
     ],
     phrases: [{ words: "give {target} {count} outages of {offlineMs} ms, {onlineMs} ms apart" }],
-    // Further outages would begin after a campaign has healed the network, when the cluster must converge.
-    samples: [{ count: 1 }],
+    // The times shrink before the count does, so that the link stays intermittent. The heal ends an only outage that is too long.
+    fitWithin(action, leftMs) {
+      const scale = Math.min(1, leftMs / (action.count * (action.offlineMs + action.onlineMs)));
+      const scaled = (ms: number): number => Math.max(DURATION_MS[0], Math.floor(ms * scale));
+      const [offlineMs, onlineMs] = [scaled(action.offlineMs), scaled(action.onlineMs)];
+      const room = Math.floor((leftMs + onlineMs) / (offlineMs + onlineMs));
+      return { ...action, offlineMs, onlineMs, count: Math.max(1, Math.min(action.count, room)) };
+    },
     apply(world, action, inputSeq) {
       const { target, offlineMs, onlineMs, count } = action;
       const after = (ms: number): number => world.nowUs + Math.round(ms * 1_000);

@@ -81,6 +81,8 @@ export interface ActionSpec<A = Action> {
    * An empty list keeps the action out of campaigns.
    */
   readonly samples?: readonly Partial<A>[];
+  /** For an action that goes on by itself: a version that is over within `leftMs`, when a campaign heals the world. */
+  readonly fitWithin?: (action: A, leftMs: number) => A;
   /** It only records something in the journal: it is not narrated, and when given in the past it keeps the inputs to come. */
   readonly isAnnotation?: boolean;
   /** The action that ends it; absent when it does not last. */

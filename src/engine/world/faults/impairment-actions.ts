@@ -102,6 +102,14 @@ export const IMPAIRMENT_ACTIONS: readonly ActionSpec[] = [
     ],
     phrases: [{ words: "flap {target} every {periodMs} ms, {count} times" }],
     inputCount: ({ count }) => 2 * count,
+    fitWithin(action, leftMs) {
+      const periodMs = Math.min(action.periodMs, leftMs);
+      return {
+        ...action,
+        periodMs,
+        count: Math.max(1, Math.min(action.count, Math.floor(leftMs / periodMs))),
+      };
+    },
     apply: flap,
   }),
   defineAction({

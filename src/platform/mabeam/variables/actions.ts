@@ -136,6 +136,7 @@ export const VARIABLE_ACTIONS: readonly ActionSpec[] = [
     fields: [VALUE, COUNT, numberField("overMs", "Within", [0, 1_000, 600_000], { unit: "ms" })],
     phrases: [{ words: "propose {target} = {value}, {count} times within {overMs} ms" }],
     inputCount: countOf,
+    fitWithin: (action, leftMs) => ({ ...action, overMs: Math.min(action.overMs, leftMs) }),
     // The later proposals of a scheduled burst may still find a node that takes them.
     whySkipped: (world, { count, overMs }) => (count > 1 && overMs > 0 ? undefined : whyNoTaker(world)),
     whyRefused: whyNoTaker,
