@@ -1,36 +1,18 @@
-/** Every built-in lab passes its references and fails everything else. `LAB=<id>` chooses one lab. */
+/**
+ * Every built-in lab is complete, and its first stage tells right from wrong. `references.long.test.ts` runs all solutions and
+ * stages. `LAB=<id>` chooses one lab.
+ */
 
 import { describe, expect, it } from "vitest";
-import { todaysShare } from "../../../dev/testkit/rotation.ts";
 import { labIdIn } from "../host/lab-files.ts";
 import { runSeed } from "../model/check.ts";
-import { type LabSession, stageOf } from "../model/lab.ts";
 import { loadLab, loadSolution } from "./load-lab.ts";
-import { checkSolution } from "./testkit/check-solution.ts";
-import {
-  idleSolutionsOf,
-  labFileOf,
-  mistakesOf,
-  referencesOf,
-  startersOf,
-  TESTED_LABS,
-} from "./testkit/solutions.ts";
-
-/** A lab that is tested by itself runs all its solutions. */
-const share = <T>(solutions: readonly T[], days: number): readonly T[] =>
-  TESTED_LABS.length === 1 ? solutions : todaysShare(solutions, days);
-
-/** The check that fails first in a stage. It runs a check's seeds, but shrinks nothing. */
-function failedCheck(session: LabSession, stage: string): string | undefined {
-  for (let seed = 1; seed <= stageOf(session.lab, stage).seeds; seed++) {
-    const { violation } = runSeed(session, stage, seed);
-    if (violation !== undefined) return violation.check;
-  }
-  return undefined;
-}
+import { failedCheck } from "./testkit/check-solution.ts";
+import { labFileOf, mistakesOf, referencesOf, startersOf, TESTED_LABS } from "./testkit/solutions.ts";
 
 describe.each(TESTED_LABS)("$id", (entry) => {
   const lab = loadLab(labFileOf(entry));
+  const firstStage = lab.stages[0].id;
   const mistakes = mistakesOf(entry);
 
   it("is listed as it describes itself, with hints and a mistake for each check", async () => {
@@ -44,24 +26,20 @@ describe.each(TESTED_LABS)("$id", (entry) => {
     expect(lab.checks.filter((check) => !mistakes.some((one) => one.check === check.id))).toEqual([]);
   });
 
-  it.each(share(referencesOf(entry), 2))("$title gets full marks", async (solution) => {
-    const { score, stages } = checkSolution(await loadSolution(lab, solution), { seed: 1, seeds: 1 });
-    expect(stages.flatMap(({ failure }) => failure?.cause ?? [])).toEqual([]);
-    expect(score).toBe(100);
+  it("is named by its starters", () => {
+    expect(startersOf(entry).map(({ text }) => labIdIn(text))).toEqual([entry.id, entry.id]);
   });
 
-  it.each(startersOf(entry))("$title loads, names the lab and fails", async (solution) => {
-    expect(labIdIn(solution.text)).toBe(entry.id);
-    const session = await loadSolution(lab, solution);
-    expect(lab.stages.findLast(({ id }) => failedCheck(session, id) !== undefined)).toBeDefined();
+  it("passes a reference in its first stage", async () => {
+    const session = await loadSolution(lab, referencesOf(entry)[0]);
+    expect(runSeed(session, firstStage, 0).violation).toBeUndefined();
   });
 
-  it.each(share(idleSolutionsOf(lab), 4))("$title fails every stage", async (solution) => {
-    const session = await loadSolution(lab, solution);
-    expect(lab.stages.map(({ id }) => failedCheck(session, id))).not.toContain(undefined);
-  });
+  // Exceeding a budget takes many events, so those mistakes are left to the long suite.
+  const isQuick = ({ stage, check }) =>
+    stage === firstStage && lab.checks.find(({ id }) => id === check)?.kind !== "budget";
 
-  it.each(share(mistakes, 4))("a solution that $title fails $check in $stage", async (mistake) => {
-    expect(failedCheck(await loadSolution(lab, mistake), mistake.stage)).toBe(mistake.check);
+  it.each(mistakes.filter(isQuick))("a solution that $title fails $check", async (mistake) => {
+    expect(failedCheck(await loadSolution(lab, mistake), firstStage)).toBe(mistake.check);
   });
 });

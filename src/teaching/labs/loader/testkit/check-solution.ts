@@ -1,7 +1,7 @@
-/** A whole check at once, without its progress. */
+/** Checks a solution at once, without reporting progress. */
 
-import { type CheckOptions, checkSteps } from "../../model/check.ts";
-import type { LabSession } from "../../model/lab.ts";
+import { type CheckOptions, checkSteps, runSeed } from "../../model/check.ts";
+import { type LabSession, stageOf } from "../../model/lab.ts";
 import type { LabResult } from "../../model/results.ts";
 
 export function checkSolution(session: LabSession, options: CheckOptions): LabResult {
@@ -10,4 +10,13 @@ export function checkSolution(session: LabSession, options: CheckOptions): LabRe
     const step = steps.next();
     if (step.done === true) return step.value;
   }
+}
+
+/** The check that fails first in a stage. It runs a check's seeds, but shrinks nothing. */
+export function failedCheck(session: LabSession, stage: string): string | undefined {
+  for (let seed = 1; seed <= stageOf(session.lab, stage).seeds; seed++) {
+    const { violation } = runSeed(session, stage, seed);
+    if (violation !== undefined) return violation.check;
+  }
+  return undefined;
 }
