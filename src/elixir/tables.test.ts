@@ -1,4 +1,4 @@
-/** What no recording of the real Elixir can show: `:telemetry`, which is not installed beside it, virtual time, and costs. */
+/** Access rights, and what no recording of Elixir can show: `:telemetry`, which is not installed beside it, virtual time, and costs. */
 
 import { describe, expect, it } from "vitest";
 import { otpWorld } from "../dev/testkit/otp-world.ts";
@@ -19,6 +19,31 @@ function linesOf(text: string): string[] {
   expect(code, printed).toBe(0);
   return printed.trimEnd().split("\n");
 }
+
+describe("a table's access rights", () => {
+  it.each([
+    ["private", "[false, false, false, false, false]"],
+    ["protected", "[true, true, false, false, false]"],
+    ["public", "[true, true, true, true, true]"],
+  ])("of a %s table let its owner do everything, and others %s", (access, allowed) => {
+    const lines = linesOf(`
+      table = :ets.new(:table, [:${access}])
+      calls = [lookup: [:k], tab2list: [], insert: [{:k, 1}], update_counter: [:n, 1, {:n, 0}], delete: [:k]]
+      attempt = fn ->
+        for {name, args} <- calls do
+          try do
+            apply(:ets, name, [table | args])
+            true
+          rescue
+            ArgumentError -> false
+          end
+        end
+      end
+      IO.inspect(attempt.())
+      IO.inspect(Task.await(Task.async(attempt)))`);
+    expect(lines).toEqual(["[true, true, true, true, true]", allowed]);
+  });
+});
 
 describe(":telemetry", () => {
   it("runs the handlers of an event in the calling process, until they are detached", () => {

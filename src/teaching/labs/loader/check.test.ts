@@ -65,6 +65,23 @@ describe("examples/own-lab.ts", () => {
   });
 });
 
+describe("the seeds of a check", () => {
+  it.each([1, 50, 2 ** 32 - 1])("count up from %i, until the first that fails", async (first) => {
+    const lab = echoLab(`*client(lab) { lab.record("drawn", lab.random.fraction()); },
+      checks: [{ ...answers, check: (history) => String(history.named("drawn")[0].data) }], stages: stage({ seeds: 4 })`);
+    // A lab that fails only with what the given seed draws.
+    const failingAt = async (seed) => {
+      const { cause } = runSeed(await loadSolution(loadLab(lab), ECHOES[0]), "only", seed).violation;
+      return edited(lab, "[0].data)", `[0].data) === "${cause}" ? "Unlucky." : undefined`);
+    };
+    for (const offset of [0, 1, 3, 4]) {
+      const seed = (first + offset) % 2 ** 32;
+      const [stage] = (await check(await failingAt(seed), ECHOES[0], first)).stages;
+      expect(stage).toMatchObject({ seedsPassed: offset, failure: offset < 4 ? { seed } : null });
+    }
+  });
+});
+
 describe("a solution that misbehaves", () => {
   const supervised = (solution: UserCode): UserCode =>
     edited(

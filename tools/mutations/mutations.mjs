@@ -1,0 +1,107 @@
+// Deliberate mistakes that the short tests must catch. `npm run test:mutations` applies them one at a time.
+
+/**
+ * `replace` has a text that occurs exactly once in `file`, and what takes its place. Each file of `tests` must then fail.
+ *
+ * @typedef {{ id: string, what: string, file: string, replace: readonly [string, string], tests: readonly string[] }} Mutation
+ */
+
+/** @type {readonly Mutation[]} */
+export const MUTATIONS = [
+  {
+    id: "missing-values",
+    what: "missing values always go left",
+    file: "src/platform/mabeam/boosting/split-search.ts",
+    replace: ["let first = hasMissing ? from + 1 : from;", "let first = from;"],
+    tests: ["src/platform/mabeam/boosting/split-search.test.ts"],
+  },
+  {
+    id: "category-penalty",
+    what: "a split has no penalty for many categories",
+    file: "src/platform/mabeam/boosting/split-search.ts",
+    replace: ["Math.max(0, GAIN_PER_CATEGORY * (groups.length - 1) - FREE_GAIN) * this.noise", "0"],
+    tests: ["src/platform/mabeam/boosting/split-search.test.ts"],
+  },
+  {
+    id: "repeated-message",
+    what: "a student's repeated message counts twice",
+    file: "src/teaching/class/model/presenter.ts",
+    replace: ["<= member.ack", "< member.ack"],
+    tests: ["src/teaching/class/relay/delivery.test.ts"],
+  },
+  {
+    id: "replaced-tab",
+    what: "a replaced tab disconnects its successor",
+    file: "src/teaching/class/relay/rooms.ts",
+    replace: ["if (!isCurrent()) return;\n        room.phones.delete", "room.phones.delete"],
+    tests: ["src/teaching/class/relay/relay.test.ts"],
+  },
+  {
+    id: "strict-equality",
+    what: "1.0 === 1 is true",
+    file: "src/elixir/terms/order.ts",
+    replace: ["compare(a, b, true) === 0", "compare(a, b) === 0"],
+    tests: ["src/elixir/terms/order.test.ts"],
+  },
+  {
+    id: "protected-table",
+    what: "any process writes a protected ETS table",
+    file: "src/elixir/natives/tables/ets-store.ts",
+    replace: ['isWriting ? protection !== "public" : protection === "private"', 'protection === "private"'],
+    tests: ["src/elixir/tables.test.ts"],
+  },
+  {
+    id: "story-time",
+    what: "the story gives absolute time as the time after the fault",
+    file: "src/analysis/cluster/story-steps.ts",
+    replace: ["atUs - note.record.atUs", "atUs"],
+    tests: ["src/analysis/cluster/story-steps.test.ts"],
+  },
+  {
+    id: "story-recovery",
+    what: "the story reports recovery after the first moved agent",
+    file: "src/analysis/cluster/story-steps.ts",
+    replace: ["stranded + telling.waiting === 0", "starts.length > 0"],
+    tests: ["src/analysis/cluster/story-steps.test.ts"],
+  },
+  {
+    id: "grader-seed",
+    what: "the grader repeats one seed",
+    file: "src/teaching/labs/model/check.ts",
+    replace: ["options.seed + seedsPassed", "options.seed"],
+    tests: ["src/teaching/labs/loader/check.test.ts"],
+  },
+  {
+    id: "double-delivery",
+    what: "the broadcast lab accepts double delivery",
+    file: "src/scenarios/distributed/cluster-services/labs/reliable-broadcast/lab.ts",
+    replace: ["if (firstMs !== undefined)", "if (false)"],
+    tests: ["src/teaching/labs/loader/catalog.test.ts"],
+  },
+];
+
+/**
+ * @param {string} source
+ * @param {Mutation} mutation
+ * @returns {string}
+ */
+export function mutate(source, { id, file, replace: [old, replacement] }) {
+  const parts = source.split(old);
+  if (parts.length !== 2)
+    throw new Error(`${id}: ${file} has this ${parts.length - 1} times, not once: ${old}`);
+  return parts.join(replacement);
+}
+
+/** @typedef {{ assertionResults: readonly { fullName: string, failureMessages: readonly string[] }[] }} FileReport */
+
+/**
+ * The tests of a file in vitest's report in which an assertion failed. A crash or a timeout does not show that a rule is tested.
+ *
+ * @param {FileReport} report
+ * @returns {string[]}
+ */
+export function failedAssertions({ assertionResults }) {
+  return assertionResults
+    .filter(({ failureMessages }) => failureMessages.some((message) => message.startsWith("AssertionError")))
+    .map(({ fullName }) => fullName);
+}
