@@ -1,14 +1,18 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { CONVERGENCE_CHECKS } from "../analysis/campaign/convergence.ts";
 import { scenarioNamed } from "../dev/testkit/sim/open-run.ts";
 import { resolveParameters } from "../engine/world/scenario.ts";
 import { SCENARIO_LISTS } from "./generated/scenarios.ts";
 import { campaignSetup } from "./seeded-bug-setup.ts";
 import { SEEDED_BUGS } from "./seeded-bugs.ts";
 
-const CHECKERS = [...new Set(SCENARIO_LISTS.flat().flatMap(({ checkers }) => checkers.map(({ id }) => id)))];
+const CHECKERS = [
+  ...new Set(SCENARIO_LISTS.flat().flatMap(({ checkers }) => checkers.map(({ id }) => id))),
+  ...CONVERGENCE_CHECKS,
+];
 
-test("every checker is the target of a seeded bug", () => {
+test("every checker and every convergence check is the target of a seeded bug", () => {
   expect(CHECKERS.filter((id) => !SEEDED_BUGS.some(({ checker }) => checker === id))).toEqual([]);
 });
 

@@ -22,6 +22,7 @@ import { AGREEMENT_BUGS } from "../../scenarios/distributed/replication/model/in
 import * as auctionBugs from "../../scenarios/ml/auctions/auction/bugs.ts";
 import * as exchangeBugs from "../../scenarios/ml/auctions/exchange/bugs.ts";
 import * as studyBugs from "../../scenarios/ml/studies/model/bugs.ts";
+import { CONVERGENCE_CHECKS } from "./convergence.ts";
 import { Nemesis } from "./nemesis.ts";
 import { replaySeed, runSeed, type SeedOptions } from "./seed-run.ts";
 import { shrink } from "./shrink.ts";
@@ -69,7 +70,7 @@ describe("the catalogue of seeded bugs", () => {
 
   it("names checkers and scenarios that exist", () => {
     for (const { scenario, checker, parameters = {} } of SEEDED_BUGS) {
-      if (checker === "messages_conserved" || checker.startsWith("converges_")) continue;
+      if (CONVERGENCE_CHECKS.includes(checker)) continue;
       const checkers = withFeaturesOf(
         SCENARIOS.find(({ id }) => id === scenario),
         parameters,

@@ -22,9 +22,23 @@ import { readVariables, variablesOf } from "../../platform/mabeam/variables/inde
 import { outcomesOf } from "../run/input-outcomes.ts";
 import type { Run } from "../run/run.ts";
 
+/** The ids of all checks of the healthy phase. */
+export const CONVERGENCE_CHECKS = [
+  "converges_nodes",
+  "converges_children",
+  "converges_leader",
+  "converges_logs",
+  "converges_members",
+  "converges_proposals",
+  "converges_versions",
+  "converges_agents",
+  "converges_requests",
+  "messages_conserved",
+] as const;
+
 /** A condition that a healthy world should meet and currently does not. */
 export interface Complaint {
-  readonly checker: string;
+  readonly checker: (typeof CONVERGENCE_CHECKS)[number];
   /** Identifies what is stuck, so that the complaint can be recognised in a later check. */
   readonly key: string;
   /** How long the complaint may persist in a healthy world, in µs. */

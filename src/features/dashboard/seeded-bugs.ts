@@ -167,4 +167,20 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     parameters: { configPush: "on", taskEveryMs: 20_000 },
     plan: ["at 1 s: configure agents.task_interval_ms = 500"],
   },
+  {
+    id: "placement_stops_with_normal",
+    component: "distributed supervision",
+    description: "A node stops an agent with an exit signal of reason normal, which the agent ignores.",
+    invariant: "No agent runs twice",
+    checker: "converges_agents",
+    scenario: "platform",
+  },
+  {
+    id: "log_drops_refusals",
+    component: "Raft log",
+    description: "Nobody tells the user when the log refuses a request.",
+    invariant: "Every request ends",
+    checker: "converges_requests",
+    scenario: "platform",
+  },
 ];

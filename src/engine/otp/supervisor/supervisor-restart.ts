@@ -157,7 +157,7 @@ function* restartTogether(ctx: Context, state: SupervisorState, child: Child): B
   const stoppedGroup = yield* stopChildren(ctx, children.slice(from, to));
   const [failed, startedGroup] = yield* startGroup(ctx, state, { child, group: stoppedGroup });
   const next = toTable([...children.slice(0, from), ...startedGroup, ...children.slice(to)]);
-  if (failed !== undefined) ctx.send(ctx.self, ["$gen_cast", ["try_again_restart", failed]]);
+  if (failed !== undefined) tryAgain(ctx, failed);
   return noreply(withChildren(state, next));
 }
 
@@ -173,12 +173,17 @@ function restartAlone(ctx: Context, state: SupervisorState, child: Child): Block
 /** The child after a restart attempt. A failed attempt schedules a retry. */
 function afterRestart(ctx: Context, state: SupervisorState, child: Child, outcome: Started): Child {
   if (outcome[0] === "error") {
-    ctx.send(ctx.self, ["$gen_cast", ["try_again_restart", child.id]]);
+    tryAgain(ctx, child.id);
     return { ...child, restarting: true };
   }
   const next = restarted(child, outcome[1]);
   tellRestarted(ctx, state, next, { previous: child.pid, reason: child.lastExit?.reason });
   return next;
+}
+
+function tryAgain(ctx: Context, id: Term): void {
+  if (!ctx.hasDefect("supervisor_never_retries"))
+    ctx.send(ctx.self, ["$gen_cast", ["try_again_restart", id]]);
 }
 
 /** The child list with this child updated, and the range of children that restart with it. */

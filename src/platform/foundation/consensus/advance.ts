@@ -100,7 +100,7 @@ function applyAll(ctx: Context, server: Draft<ConsensusState>, entries: readonly
 /** Every replica reports, so the outcome does not depend on the process that submitted the request. */
 function tellUser(ctx: Context, { inputSeq, refusal }: Report): void {
   if (refusal === undefined) reportDone(ctx, inputSeq);
-  else reportRefused(ctx, inputSeq, refusal);
+  else if (!ctx.hasDefect("log_drops_refusals")) reportRefused(ctx, inputSeq, refusal);
 }
 
 /** Answers every local client that is waiting for this command. */

@@ -13,7 +13,7 @@
  * is such that every prefix of it, with its last record damaged, leaves a state the server may go on from (`recovery.ts`).
  */
 
-import { type Context, isDamaged, type Term } from "../../../engine/kernel/index.ts";
+import { type Context, exit, isDamaged, type Term } from "../../../engine/kernel/index.ts";
 import { reportError } from "../errors/index.ts";
 import type { Snapshot } from "./entry.ts";
 import type { Writes } from "./turn.ts";
@@ -34,6 +34,7 @@ const SNAPSHOT_KEYS = ["raft/snapshot/0", "raft/snapshot/1"] as const;
 /** What a record holds; undefined when it is not there or damaged. */
 export function intact<T extends Term>(ctx: Context, key: string): T | undefined {
   const record = ctx.diskGet(key);
+  if (isDamaged(record) && ctx.hasDefect("raft_crashes_on_damaged_record")) exit(["damaged_record", key]);
   if (isDamaged(record))
     reportError(ctx, "data_corruption", "A Raft record on disk is damaged", { record: key });
   return isDamaged(record) ? undefined : (record as T | undefined);

@@ -41,6 +41,7 @@ export function campaign(turn: Turn): void {
   drawElectionTimeout(turn);
   if (next.role.kind === "leader" || next.loss !== undefined) return;
   if (!mayCampaign(next)) return;
+  if (next.role.kind !== "follower" && hasDefect(next.config, "raft_campaigns_once")) return;
   const startedUs = "startedUs" in next.role ? next.role.startedUs : moment.nowUs;
   if (!next.config.preVote || hasDefect(next.config, "raft_no_pre_vote")) {
     becomeCandidate(turn, startedUs);

@@ -28,6 +28,8 @@ export const RAFT_BUGS = [
   "raft_no_pre_vote",
   "raft_leaving_server_never_campaigns",
   "raft_pre_vote_elects",
+  "raft_campaigns_once",
+  "raft_lost_append_not_resent",
 ] as const;
 
 export type RaftBug = (typeof RAFT_BUGS)[number];

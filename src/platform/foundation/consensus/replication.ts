@@ -126,6 +126,7 @@ function refuse(turn: Turn, progress: Draft<Progress>, reply: AppendReply): void
       ? reply.index <= progress.matchIndex
       : reply.index !== probedIndex(log, progress);
   if (isStale) return;
+  if (progress.mode === "replicate" && hasDefect(turn.next.config, "raft_lost_append_not_resent")) return;
   const bound = agreementBound(log, reply.hintIndex, reply.hintTerm);
   probeFrom(progress, Math.max(progress.matchIndex, bound) + 1);
 }

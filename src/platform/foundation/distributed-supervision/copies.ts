@@ -36,7 +36,8 @@ function ordered(ctx: Context, { id, epoch, spec }: Placement): Copy {
 function stopped(ctx: Context, state: SupervisionState, copy: Copy): Copy {
   if (copy.pid === null) return copy;
   if (state.granted === null && state.defects.includes("placement_keeps_fenced_copies")) return copy;
-  if (!mayRunCopies(state)) {
+  if (state.defects.includes("placement_stops_with_normal")) ctx.exit(copy.pid, "normal");
+  else if (!mayRunCopies(state)) {
     if (!state.defects.includes("placement_ignores_lease")) ctx.exit(copy.pid, "kill");
     else return copy;
   } else if (copy.phase === "running") cast(ctx, COPY_KEEPER, ["stop", copy.pid]);

@@ -14,6 +14,7 @@ export const PLACEMENT_BUGS = [
   "placement_releases_running",
   "placement_keeps_epoch",
   "placement_keeps_fenced_copies",
+  "placement_stops_with_normal",
 ] as const;
 
 export type PlacementBug = (typeof PLACEMENT_BUGS)[number];

@@ -6,6 +6,7 @@ import {
   changeOf,
   findProposal,
   type Proposal,
+  SENDS_ONCE,
   type Variable,
   type VariablesState,
   variablesOf,
@@ -38,6 +39,7 @@ function sendVersions(ctx: Context, local: LocalAgent, view: VariablesState, tic
       before?.version === variable.version &&
       (tick - before.tick < SEND_AGAIN_TICKS || isUnsupervised(ctx, VERSION_COURIER));
     if ((local.applied[name] ?? 0) >= variable.version || isSent) continue;
+    if (before !== undefined && ctx.hasDefect(SENDS_ONCE)) continue;
     due.push(...versionsAfter(view, variable, local.applied[name] ?? 0));
     sent = { ...sent, [name]: { version: variable.version, tick } };
   }

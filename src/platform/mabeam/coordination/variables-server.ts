@@ -23,7 +23,7 @@ import {
 } from "../../../engine/otp/index.ts";
 import { userRequestIn } from "../../../engine/world/requests.ts";
 import { CONSENSUS, hold, subscribe } from "../../foundation/consensus/index.ts";
-import { foldNotice, type Notice, type VariablesState } from "../variables/index.ts";
+import { foldNotice, NEVER_EXPIRES, type Notice, type VariablesState } from "../variables/index.ts";
 import { awaitSwitch, holdBack, SWITCH } from "./alignment.ts";
 import { isAtRest } from "./at-rest.ts";
 import { DEADLINE, pastDeadline, withRunners } from "./carriers.ts";
@@ -139,7 +139,8 @@ function connected(ctx: Context, state: CoordinatorState): CoordinatorState {
   return revised(state, { consensus: ctx.monitor(CONSENSUS) });
 }
 
-function ticked(ctx: Context, state: CoordinatorState): CoordinatorState {
+function ticked(ctx: Context, before: CoordinatorState): CoordinatorState {
+  const state = ctx.hasDefect(NEVER_EXPIRES) ? revised(before, { openTicks: {} }) : before;
   const next = withRunners(ctx, state, counted(connected(ctx, state), ctx.node, ctx.connectedNodes()));
   const after = holdBack(ctx, renewed(ctx, forgetDecided(submitRequests(ctx, resubmit(ctx, next)))));
   return isAtRest(after, ctx.node) ? after : act(ctx, after, true);

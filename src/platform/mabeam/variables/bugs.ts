@@ -30,6 +30,12 @@ export const FORGETS_INCARNATION = "agent_incarnation_forgotten";
 /** A linearizable read is answered from the node's local copy, which may be stale. */
 export const READS_COPY = "read_from_copy";
 
+/** The leader counts the age of an open proposal from zero at every tick. */
+export const NEVER_EXPIRES = "proposal_never_expires";
+
+/** The variables server takes any version that it has sent to an agent for the newest. */
+export const SENDS_ONCE = "variable_sent_once";
+
 const MACHINE = "variables_machine";
 
 /** The name of the machine module with this seeded bug, or of the correct one. */

@@ -11,7 +11,9 @@ export {
   KEEPS_OLD_VERSION,
   MACHINE_BUGS,
   machineNameFor,
+  NEVER_EXPIRES,
   READS_COPY,
+  SENDS_ONCE,
 } from "./bugs.ts";
 export type {
   ConcludeCommand,

@@ -214,4 +214,30 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     checker: "raft_election_safety",
     scenario: "learning-cluster",
   },
+  {
+    id: "raft_crashes_on_damaged_record",
+    component: "consensus",
+    description:
+      "Recovery crashes on a damaged record instead of treating it as missing, so the node never starts again.",
+    invariant: "Nodes recover",
+    checker: "converges_nodes",
+    scenario: "registers",
+  },
+  {
+    id: "raft_campaigns_once",
+    component: "consensus",
+    description: "A candidate whose election times out does not start another.",
+    invariant: "R23",
+    checker: "converges_leader",
+    scenario: "registers",
+  },
+  {
+    id: "raft_lost_append_not_resent",
+    component: "consensus",
+    description:
+      "A leader that streams entries to a follower ignores its rejections, so a lost append is never sent again.",
+    invariant: "R23",
+    checker: "converges_logs",
+    scenario: "registers",
+  },
 ];

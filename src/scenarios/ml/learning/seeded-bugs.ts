@@ -120,4 +120,28 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     checker: "variables_agents_follow",
     scenario: "learning-cluster",
   },
+  {
+    id: "proposal_never_expires",
+    component: "variables",
+    description:
+      "The leader counts a proposal's age from zero at every tick, so one that lacks votes stays open.",
+    invariant: "V12",
+    checker: "converges_proposals",
+    scenario: "learning-cluster",
+    plan: [
+      "at 1 s: hang n1:agent_01",
+      "at 1 s: hang n2:agent_02",
+      "at 1 s: hang n3:agent_03",
+      "at 1 s: propose learning_rate = 0.05",
+    ],
+  },
+  {
+    id: "variable_sent_once",
+    component: "variables",
+    description:
+      "The variables server remembers that it has sent an agent a variable, but not which version, and sends no later one.",
+    invariant: "V12",
+    checker: "converges_versions",
+    scenario: "learning-cluster",
+  },
 ];

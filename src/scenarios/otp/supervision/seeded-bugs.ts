@@ -91,4 +91,12 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     checker: "one_holder",
     scenario: "partition-3-2",
   },
+  {
+    id: "supervisor_never_retries",
+    component: "supervisor",
+    description: "A restart that fails is not tried again.",
+    invariant: "S2, S3",
+    checker: "converges_children",
+    scenario: "supervision-basics",
+  },
 ];
