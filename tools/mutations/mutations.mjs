@@ -34,7 +34,7 @@ export const MUTATIONS = [
     what: "a replaced tab disconnects its successor",
     file: "src/teaching/class/relay/rooms.ts",
     replace: ["if (!isCurrent()) return;\n        room.phones.delete", "room.phones.delete"],
-    tests: ["src/teaching/class/relay/relay.test.ts"],
+    tests: ["src/teaching/class/relay/rooms.test.ts"],
   },
   {
     id: "strict-equality",

@@ -106,7 +106,8 @@ describe("a student's messages", () => {
     act(2, null);
     act(3, "other", "__proto__");
     act(4, "z");
-    await until(() => expect(log()).toEqual(["1a", "1z"]));
+    await until(() => expect(log()).toContain("1z"));
+    expect(log()).toEqual(["1a", "1z"]);
   });
 
   it("are refused on the phone when too large or too many", async () => {
