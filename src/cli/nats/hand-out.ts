@@ -27,7 +27,8 @@ import {
   store,
   submit,
 } from "./queue.ts";
-import { REFUSED_FOR_MS, refusalIn, SizeLimitError, watchRefusals } from "./refusals.ts";
+import { refusalIn, SizeLimitError, watchRefusals } from "./refusals.ts";
+import { RECHECK_AFTER_MS, REFUSED_FOR_MS, SWEEP_EVERY_MS } from "./waits.ts";
 import { WorkerList } from "./worker-list.ts";
 
 export interface Work<J, R> {
@@ -43,10 +44,6 @@ export interface Work<J, R> {
 }
 
 const RECONNECT_FOR_MS = 60_000;
-/** Results normally arrive by subscription. The sweep finds those that an outage hid, and resubmits lost jobs. */
-const SWEEP_EVERY_MS = 2_000;
-/** While the connection holds, a job is looked up again only this often. */
-const RECHECK_AFTER_MS = 20_000;
 /** Of files and results that were stored and then gone, with no result heard in between. */
 const LOSSES_MAX = 3;
 

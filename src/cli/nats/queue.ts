@@ -18,6 +18,7 @@ import { nanos } from "@nats-io/nats-core";
 import { messageOf } from "../../host/node/subcommand.ts";
 import type { Connection } from "./connect.ts";
 import { describeStream, SizeLimitError } from "./refusals.ts";
+import { ACK_WAIT_MS } from "./waits.ts";
 
 const JOBS = "MABEAM_JOBS";
 const DATA = "MABEAM_DATA";
@@ -42,8 +43,6 @@ export function inboxOf(run: string): string {
 /** Jobs that run a user's code wait apart, for the workers that allow it. */
 export type QueueName = "builtin" | "code";
 
-/** A job goes to another worker when its worker has been silent for this long. */
-export const ACK_WAIT_MS = 5_000;
 const KEPT_MS = 7 * 24 * 3_600_000;
 /** Room for the headers and the count of parts within the limit for one message. */
 const HEADROOM_BYTES = 64;

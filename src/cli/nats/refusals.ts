@@ -5,8 +5,6 @@ import type { StreamConfig } from "@nats-io/jetstream";
 import { type NatsConnection, PermissionViolationError } from "@nats-io/nats-core";
 import { messageOf } from "../../host/node/subcommand.ts";
 
-/** A refusal may pass: a full queue drains, and a cluster elects a new leader for a stream. */
-export const REFUSED_FOR_MS = 6_000;
 const PING_MS = 1_000;
 
 /** A message or a value cannot fit, however often it is tried. */

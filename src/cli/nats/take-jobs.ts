@@ -14,7 +14,6 @@ import { type Connection, connectTo } from "./connect.ts";
 import type { JobFiles, JobMessage } from "./job.ts";
 import { JobThread } from "./job-thread.ts";
 import {
-  ACK_WAIT_MS,
   consumerOf,
   dataSubject,
   decode,
@@ -27,7 +26,8 @@ import {
   WORKERS_SUBJECT,
   type WorkerInfo,
 } from "./queue.ts";
-import { REFUSED_FOR_MS, refusalIn, SizeLimitError, watchRefusals } from "./refusals.ts";
+import { refusalIn, SizeLimitError, watchRefusals } from "./refusals.ts";
+import { ACK_WAIT_MS, LINGER_MS, REFUSED_FOR_MS } from "./waits.ts";
 import { printable } from "./worker-list.ts";
 
 export interface WorkerOptions extends Omit<WorkerInfo, "name" | "refusal"> {
@@ -46,8 +46,6 @@ const PULL_MS = 2_000;
 const RETRY_MS = 500;
 /** A job that has been delivered this often without a result probably kills its workers. */
 const DELIVERIES_MAX = 10;
-/** Commands ask for workers every 2 s, so by then each has heard why this one stops. */
-const LINGER_MS = 5_000;
 const REFUSALS_MAX = 100;
 
 interface Shared {
