@@ -30,7 +30,10 @@ process.env["MABEAM_CALLER_DIR"] = (isNpmRun && process.env["INIT_CWD"]) || proc
 process.chdir(root);
 
 const isCheckout = existsSync(join(root, "src/cli/main.ts"));
-const folder = isCheckout ? await (await import("./node-bundle.mjs")).cachedCliBundle() : join(root, "lib");
+// Tests that start many commands name the bundle, which saves hashing the sources each time.
+const folder = isCheckout
+  ? process.env["MABEAM_BUNDLE"] || (await (await import("./node-bundle.mjs")).cachedCliBundle())
+  : join(root, "lib");
 if (!existsSync(join(folder, "main.js"))) {
   process.stderr.write(
     "mabeam-live was not built when it was installed. Install it again, with scripts allowed.\n",

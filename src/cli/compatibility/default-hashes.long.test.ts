@@ -2,7 +2,7 @@
  * Every released scenario still gives its recorded run at its default parameters and seed.
  *
  * default-hashes.json belongs to the current engine version: changing it after a release needs a new one.
- * default-moments.json was recorded with release 504deaa5 and outlasts engine versions.
+ * default-moments.json was recorded with the release that brought each scenario, and outlasts engine versions.
  */
 
 import { readFileSync } from "node:fs";
@@ -19,7 +19,9 @@ const scenariosOf = (release) =>
 
 it("pins every released scenario", () => {
   expect(Object.keys(hashes)).toEqual(expect.arrayContaining(RELEASES.flatMap(scenariosOf)));
-  const newer = scenariosOf("504deaa5").filter((id) => !scenariosOf("0e92253").includes(id));
+  const newer = [...new Set(RELEASES.flatMap(scenariosOf))].filter(
+    (id) => !scenariosOf("0e92253").includes(id),
+  );
   expect(Object.keys(moments)).toEqual(newer);
 });
 

@@ -4,6 +4,9 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { ALL_ACTIONS } from "../../catalog/actions.ts";
 import { ALL_FORMATS } from "../../catalog/export-formats.ts";
+import { PLATFORM_FEATURES } from "../../catalog/generated/features.ts";
+import { LABS } from "../../catalog/labs.ts";
+import { LESSONS } from "../../catalog/lessons.ts";
 import { findScenario, SCENARIOS } from "../../catalog/scenarios.ts";
 import { SEEDED_BUGS } from "../../catalog/seeded-bugs.ts";
 import { RELEASES, readReleased, runCli } from "../../dev/testkit/released.ts";
@@ -28,6 +31,8 @@ interface Surface extends Record<NameList | "linkKeys" | "linkVerbsInPackedOrder
 /** A plan may have a space before a percent sign, as the released phrases do; plan-text.test.ts reads both. */
 const PHRASES = ALL_ACTIONS.specs.flatMap(({ phrases }) => phrases.map(({ words }) => words));
 
+const VERBS_OF = { audit: ["export", "verify"], lab: ["list", "show", "check", "grade"] };
+
 function missing(released: readonly string[], present: readonly string[]): string[] {
   return released.filter((name) => !present.includes(name));
 }
@@ -43,7 +48,7 @@ describe.each(RELEASES)("the surface of release %s", (release) => {
       if (flags.length === 0) return;
       // The refusal of an unknown option lists what the parser accepts. The help may still name a flag that is gone.
       let accepted = "";
-      for (const verb of name === "audit" ? [["export"], ["verify"]] : [[]]) {
+      for (const verb of VERBS_OF[name]?.map((one) => [one]) ?? [[]]) {
         const refusal = await runCli(name, ...verb, "--no-such-option");
         expect(refusal.exitCode).toBe(2);
         accepted += refusal.stderr;
@@ -72,7 +77,12 @@ describe.each(RELEASES)("the surface of release %s", (release) => {
     ["planPhrases", PHRASES.map((words) => words.replace("}%", "} %"))],
     ["lenses", PAGE_IDS],
   ])("keeps all %s", (list, present) => {
-    expect(missing(surface[list], present)).toEqual([]);
+    expect(
+      missing(
+        surface[list].map((name) => name.replace("}%", "} %")),
+        present,
+      ),
+    ).toEqual([]);
   });
 
   it("keeps the order of link verbs, which packed links refer to by index", () => {
@@ -99,16 +109,35 @@ describe.each(RELEASES)("the surface of release %s", (release) => {
   });
 });
 
+it.each([
+  ["features", PLATFORM_FEATURES],
+  ["labs", LABS],
+  ["lessons", LESSONS],
+])("keeps all released %s", (list, present) => {
+  const released = RELEASES.flatMap((release) => readReleased(release, "surface.json")[list] ?? []);
+  expect(released).not.toEqual([]);
+  expect(
+    missing(
+      released,
+      present.map(({ id }) => id),
+    ),
+  ).toEqual([]);
+});
+
 const ENTRY_POINTS: Record<string, string> = {
   "mabeam-live": "index.ts",
   "mabeam-live/otp": "api/otp.ts",
   "mabeam-live/platform": "api/platform.ts",
 };
-const { packageExports } = readReleased<{
-  packageExports: Record<string, { values: string[]; types: string[] }>;
-}>("504deaa5", "surface.json");
+const packageExports = RELEASES.flatMap((release) =>
+  Object.entries(readReleased(release, "surface.json").packageExports ?? {}).map(([name, names]) => [
+    name,
+    release,
+    names,
+  ]),
+);
 
-it.each(Object.entries(packageExports))("%s keeps its exports", async (name, { values, types }) => {
+it.each(packageExports)("%s keeps its exports of %s", async (name, _release, { values, types }) => {
   const file = `src/${ENTRY_POINTS[name]}`;
   expect(missing(values, Object.keys(await import(`../../../${file}`)))).toEqual([]);
   const statements = readFileSync(file, "utf8").match(

@@ -1,19 +1,17 @@
-/** Reads the fixtures of the released versions, and runs the CLI in this process or as the real binary. */
+/** Reads the fixtures of the released versions, and runs the CLI in this process. */
 
-import { execFile } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
-import { vi } from "vitest";
+import { setEnvironmentData } from "node:worker_threads";
+import { beforeAll, vi } from "vitest";
+import { provideScenario } from "../../catalog/load-scenario.ts";
 import { main } from "../../cli/main.ts";
+import * as python from "../../cli/python/python-thread.ts";
+import { type CliResult, runBinary } from "./binary.ts";
+import { sharedInterpreter } from "./python.ts";
 
-export const RELEASES = ["0e92253", "504deaa5"] as const;
+export const RELEASES = ["0e92253", "504deaa5", "c27d7183"] as const;
 export type Release = (typeof RELEASES)[number];
-
-export interface CliResult {
-  readonly exitCode: number;
-  readonly stdout: string;
-  readonly stderr: string;
-}
 
 /** Relative to the project root, where tests run. Each folder's README says what its files promise. */
 export function releasedPath(release: Release, path: string): string {
@@ -27,8 +25,9 @@ export function readReleased<T>(release: Release, path: string): T {
 export async function runCli(...argv: string[]): Promise<CliResult> {
   const output = { stdout: "", stderr: "" };
   const spies = (["stdout", "stderr"] as const).map((stream) =>
-    vi.spyOn(process[stream], "write").mockImplementation((text) => {
+    vi.spyOn(process[stream], "write").mockImplementation((text, done) => {
       output[stream] += String(text);
+      if (typeof done === "function") done();
       return true;
     }),
   );
@@ -40,22 +39,33 @@ export async function runCli(...argv: string[]): Promise<CliResult> {
   }
 }
 
-/** Runs a command line, without quoting, as if it were typed in `folder`. */
-export function runBinary(folder: string, command: string): Promise<CliResult> {
-  const args = [resolve("tools/cli.mjs"), ...command.split(" ")];
-  return new Promise((done) =>
-    execFile(process.execPath, args, { cwd: folder, maxBuffer: 1e8 }, (error, stdout, stderr) =>
-      done({ exitCode: error === null ? 0 : Number(error.code ?? -1), stdout, stderr }),
-    ),
-  );
+/** These use the standard streams directly, or start confined processes from the bundle. */
+const NEEDS_BINARY = /^(iex|elixir|lab check|lab grade)\b/;
+
+/** Runs a command in `folder`, without a process of its own where that is possible. A campaign needs `--threads 1`. */
+export function runCommand(folder: string, args: readonly string[]): Promise<CliResult> {
+  return NEEDS_BINARY.test(args.join(" "))
+    ? runBinary(args, { cwd: folder })
+    : asTypedIn(folder, () => runCli(...args));
 }
 
-/** The data of an HTML replay, with each moment as "µs kind". */
-export function storyOf(html: string): { nodes: unknown[]; moments: string[] } {
-  const json = /<script[^>]* id="run"[^>]*>(.*?)<\/script>/s.exec(html)?.[1] ?? "";
-  const { nodes, moments } = JSON.parse(json) as {
-    nodes: unknown[];
-    moments: { atUs: number; kind: string }[];
-  };
-  return { nodes, moments: moments.map(({ atUs, kind }) => `${atUs} ${kind}`) };
+/** Calls the CLI's code as for a command typed in `folder`, and then unloads the user's code, as the end of a process would. */
+export async function asTypedIn<T>(folder: string, command: () => Promise<T>): Promise<T> {
+  const before = process.env["MABEAM_CALLER_DIR"];
+  vi.stubEnv("MABEAM_CALLER_DIR", resolve(folder));
+  try {
+    return await command();
+  } finally {
+    vi.stubEnv("MABEAM_CALLER_DIR", before);
+    provideScenario(undefined);
+    setEnvironmentData("mabeam:code", undefined);
+  }
+}
+
+/** Lets `runCli` run Python files in the calling test file. The interpreter's own thread exists only in the bundle. */
+export function runPythonInProcess(): void {
+  beforeAll(async () => {
+    const spy = vi.spyOn(python, "pythonThread").mockImplementation(await sharedInterpreter());
+    return () => spy.mockRestore();
+  });
 }

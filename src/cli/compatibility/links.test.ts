@@ -1,0 +1,63 @@
+/** Released links parse to what they showed, with their files. `e2e/compatibility.spec.ts` opens them. */
+
+import { readFileSync } from "node:fs";
+import { describe, expect, it } from "vitest";
+import { SCENARIOS } from "../../catalog/scenarios.ts";
+import { RELEASES, readReleased, releasedPath } from "../../dev/testkit/released.ts";
+import { contentHashOf, referencesIn } from "../../engine/world/attachments.ts";
+import { ENGINE_VERSION } from "../../engine/world/engine.ts";
+import { attachmentOf } from "../../host/attachments/reference.ts";
+import { readLinkFile } from "../../web/state/link-files.ts";
+import { parseAddress } from "../../web/state/url-state.ts";
+import { planOf } from "../run-plan.ts";
+
+const FALLBACK = { scenario: "none", seed: -1, lens: "none", untilUs: null, speed: null };
+const parse = (link) =>
+  parseAddress(
+    link,
+    SCENARIOS.map(({ id }) => id),
+    FALLBACK,
+    ENGINE_VERSION,
+  );
+
+describe.each(RELEASES)("a link of release %s", (release) => {
+  it.each(readReleased(release, "links.json"))("$name", ({ link, mustShow }) => {
+    const { address, problems } = parse(link);
+    const { scenario, seed, lens, selection, inputs, lesson, notices } = mustShow;
+    expect(problems).toHaveLength(notices.length);
+    expect(address.lesson?.id).toBe(lesson?.id);
+    // A lesson brings its own run.
+    if (lesson !== null) return;
+    expect(address).toMatchObject({ scenario, seed, lens, selection, inputs });
+    // A data set never travels in a link.
+    const { data: _, ...parameters } = address.parameters ?? {};
+    const files = (address.files ?? []).map((file) => attachmentOf("file", readLinkFile(file)).reference);
+    expect(files.map(contentHashOf)).toEqual(referencesIn(parameters).map(contentHashOf));
+  });
+});
+
+it.each([
+  ["01-landing", 0],
+  ["02-combined", 1],
+  ["08-class", 2],
+  ["04-console", 3],
+])("the link to journal %s of c27d7183 has the journal's parameters and time", async (name, index) => {
+  const { address } = parse(readReleased("c27d7183", "links.json")[index].link);
+  const { parameters, untilUs } = readReleased("c27d7183", `journals/${name}.journal.json`);
+  const settings = Object.entries(address.parameters).map((setting) => setting.join("="));
+  const plan = await planOf({
+    positional: [address.scenario],
+    values: new Map([["set", settings.join()]]),
+    flags: new Set(),
+  });
+  expect([address.atUs, plan.value?.parameters]).toMatchObject([untilUs, parameters]);
+});
+
+it("the lab links of c27d7183 name their lab, and a teacher's brings its file", () => {
+  const [builtIn, own] = readReleased("c27d7183", "lab-links.json").map(({ link }) => parse(link));
+  expect(builtIn).toMatchObject({ address: { labs: { id: "raft-election" } }, problems: [] });
+  expect(own).toMatchObject({ address: { labs: { id: "bank" } }, problems: [] });
+  expect(readLinkFile(own.address.labs.file)).toBe(
+    readFileSync(releasedPath("c27d7183", "examples/own-lab.ts"), "utf8"),
+  );
+});

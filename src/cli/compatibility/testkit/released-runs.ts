@@ -1,0 +1,164 @@
+/** The tests of a release's journals, plans, stories and commands. Each journal is simulated once. */
+
+import { readdirSync, readFileSync } from "node:fs";
+import { expect, it, onTestFinished, vi } from "vitest";
+import { exportRun } from "../../../analysis/exports/exports.ts";
+import type { Run } from "../../../analysis/run/run.ts";
+import {
+  asTypedIn,
+  type Release,
+  readReleased,
+  releasedPath,
+  runCommand,
+} from "../../../dev/testkit/released.ts";
+import type { Result } from "../../../engine/base/index.ts";
+import { ENGINE_VERSION } from "../../../engine/world/engine.ts";
+import type { RunPlan } from "../../../host/node/run-options.ts";
+import { parseOptions } from "../../../host/node/subcommand.ts";
+import * as plans from "../../run-plan.ts";
+
+interface Story {
+  readonly exitCode: number;
+  readonly replay?: string;
+  readonly sameRunFromPlan: string | null;
+  readonly nodes?: readonly object[];
+  readonly moments: readonly (readonly [atUs: number, kind: string, text: string])[];
+}
+
+interface Report {
+  readonly invariants?: readonly { id: string; checked: number; violation: string | null }[];
+}
+
+interface Command {
+  readonly command: string;
+  readonly exitCode: number;
+  readonly prints: Report;
+  readonly printsFile?: string;
+}
+
+/** For a fixture that contains a wrong result: the fields that may differ, and the time from which its moments may. */
+interface Correction {
+  readonly fields: readonly string[];
+  readonly fromUs?: number;
+}
+
+/** These belong to an engine version, as does the number of times that an invariant was checked. */
+const ENGINE_FIELDS = ["hash", "hashMatchesJournal", "events"];
+
+export function testJournals(
+  release: Release,
+  count: number,
+  corrected: Readonly<Record<string, Correction>> = {},
+): void {
+  const folder = releasedPath(release, "journals");
+  const names = readdirSync(folder).flatMap((file) => /^(.+)\.journal\.json$/.exec(file)?.[1] ?? []);
+
+  it("finds all journals", () => expect(names).toHaveLength(count));
+
+  it.each(names)("journal %s keeps its report and moments, and its plan is the same run", async (name) => {
+    const story = readReleased<Story>(release, `journals/${name}.story.json`);
+    const { fields = [], fromUs = Number.POSITIVE_INFINITY } = corrected[name] ?? {};
+    // The nodes' phases are read from the trace, which `export` records and `run` does not.
+    const { openPlan } = plans;
+    const opened = vi
+      .spyOn(plans, "openPlan")
+      .mockImplementation((plan, how) => openPlan(plan, story.nodes ? { ...how, isLean: false } : how));
+    onTestFinished(() => opened.mockRestore());
+
+    const command = story.replay ?? `run --input ${name}.journal.json --json`;
+    const { exitCode, stdout, stderr } = await runCommand(folder, command.split(" "));
+    expect(exitCode, stderr).toBe(story.exitCode);
+    const released = readReleased<Report>(release, `journals/${name}.run.json`);
+    expect(promised(release, JSON.parse(stdout), fields)).toMatchObject(promised(release, released, fields));
+
+    const [[replayed]] = opened.mock.calls;
+    const { nodes, moments } = storyOf(opened.mock.results[0].value);
+    expect(
+      story.moments.filter(([atUs, kind]) => atUs < fromUs && !moments.includes(`${atUs} ${kind}`)),
+    ).toEqual([]);
+    if (story.nodes !== undefined) expect(nodes).toMatchObject(story.nodes);
+
+    if (story.sameRunFromPlan === null) return;
+    const options = parseOptions(
+      story.sameRunFromPlan.split(" ").slice(1),
+      plans.planOptions({ values: [], flags: [] }),
+    );
+    const planned = unwrap(await asTypedIn(folder, () => plans.planOf(unwrap(options))));
+    expect(setupOf(planned)).toEqual(setupOf(replayed));
+    // A journal ends at its last event, which is earlier than the plan's end only after a violation.
+    if (story.exitCode === 0) expect(planned.untilUs).toBe(replayed.untilUs);
+    else expect(planned.untilUs).toBeGreaterThanOrEqual(replayed.untilUs);
+  });
+}
+
+export function testCommands(release: Release): void {
+  const commands = readReleased<Command[]>(release, "commands.json");
+  it.each(commands.map((one) => [one.command, one] as const))(
+    "%s",
+    async (command, { exitCode, prints, printsFile }) => {
+      const result = await runCommand(releasedPath(release, ""), command.split(" "));
+      expect(result.exitCode, result.stderr).toBe(exitCode);
+      if (printsFile !== undefined)
+        expect(result.stdout).toBe(readFileSync(releasedPath(release, printsFile), "utf8"));
+      // Training may get better, so only its fields are promised.
+      else if (command.startsWith("train "))
+        expect(fieldsOf(JSON.parse(result.stdout))).toEqual(expect.arrayContaining(fieldsOf(prints)));
+      else expect(promised(release, JSON.parse(result.stdout))).toMatchObject(promised(release, prints));
+    },
+  );
+}
+
+/** What a report promises: the value of each field, and only the presence of those in `changing`. `*` is any item. */
+function promised(release: Release, report: Report, changing: readonly string[] = []): object {
+  // The scenarios of the first release have kept their hashes under later engines.
+  const isExact =
+    release === "0e92253" ||
+    readReleased<{ engine: string }>(release, "surface.json").engine === ENGINE_VERSION;
+  const invariants = report.invariants?.map(({ id, checked, violation }) => [
+    id,
+    { holds: violation === null, ...(isExact && { checked }) },
+  ]);
+  const copy = {
+    ...structuredClone(report),
+    ...(invariants && { invariants: Object.fromEntries(invariants) }),
+  };
+  for (const path of [...(isExact ? [] : ENGINE_FIELDS), ...changing]) {
+    const keys = path.split(".");
+    const last = keys.pop() ?? "";
+    const parents = keys.reduce(
+      (values, key) => values.flatMap((value) => (key === "*" ? value : [value[key]])),
+      [copy],
+    );
+    for (const parent of parents) if (last in parent) parent[last] = "present";
+  }
+  return copy;
+}
+
+/** The path and type of every value, such as `.report.classes.*.name: string`. */
+function fieldsOf(value: unknown, path = ""): string[] {
+  if (typeof value !== "object" || value === null) return [`${path}: ${typeof value}`];
+  return Object.entries(value).flatMap(([key, one]) =>
+    fieldsOf(one, `${path}.${Array.isArray(value) ? "*" : key}`),
+  );
+}
+
+/** A run is a pure function of these. Files are among the parameters, by the hash of their text. */
+function setupOf({ scenario, seed, parameters, inputs, defects }: RunPlan): object {
+  return { scenario: scenario.id, seed, parameters, inputs, defects };
+}
+
+/** The data of the HTML replay, with each moment as "µs kind". */
+function storyOf(run: Run): { nodes: unknown[]; moments: string[] } {
+  const json =
+    /<script[^>]* id="run"[^>]*>(.*?)<\/script>/s.exec(unwrap(exportRun(run, "html")).text)?.[1] ?? "";
+  const { nodes, moments } = JSON.parse(json) as {
+    nodes: unknown[];
+    moments: { atUs: number; kind: string }[];
+  };
+  return { nodes, moments: moments.map(({ atUs, kind }) => `${atUs} ${kind}`) };
+}
+
+function unwrap<T>(result: Result<T>): T {
+  if (!result.ok) throw new Error(result.error);
+  return result.value;
+}
