@@ -2,11 +2,11 @@
 // Runs are shortened, and benchmarks only have their options checked. `package.long.test.ts` covers installing and
 // serving, and the tests in src/api the JavaScript examples.
 
-import { spawnSync } from "node:child_process";
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { runCommand, runPythonInProcess } from "../src/dev/testkit/released.ts";
 
 const PAGES = [
   "README.md",
@@ -17,13 +17,28 @@ const PAGES = [
 ];
 const COMMAND = /^(?:npx mabeam|mabeam) ([^#>|]*)(.*)$/;
 const OPTIONS_ONLY = ["bench", "speed", "travel", "workers", "engines", "experiments", "serve", "roadmap"];
-const SHORTER: Record<string, Record<string, string>> = {
-  run: { "--until": "2s" },
-  export: { "--until": "2s" },
-  campaign: { "--seeds": "1" },
-  study: { "--seeds": "1" },
-  optimise: { "--seeds": "1", "--trials": "12" },
-};
+
+/** The options that make a command short and repeatable. The first match applies. */
+const OVERRIDES: [RegExp, Record<string, string>][] = [
+  [/^run .*--input (failure|JOURNAL)/, {}],
+  [/^(run|export) /, { "--until": "2s" }],
+  [/^campaign .*protocol-bug/, { "--seeds": "12", "--threads": "1" }],
+  [/^campaign .*(--plant|replicated-app)/, { "--threads": "1" }],
+  [/^campaign /, { "--seeds": "1", "--threads": "1" }],
+  [/^study /, { "--seeds": "1" }],
+  [/^optimise /, { "--seeds": "1", "--trials": "12" }],
+  [/^lab (check|grade) /, { "--seed": "1", "--seeds": "2" }],
+];
+
+/** The commands that exit with 1, by their beginning, and the failure that each must report. All others exit with 0. */
+const FAILING: [string, RegExp][] = [
+  ["campaign examples/protocol-bug.ts", /was charged twice/],
+  ["run --input failure.json --allow-code", /was charged twice/],
+  ["run examples/protocol-bug.ts --input failure.json", /was charged twice/],
+  ["campaign examples/replicated-app.ex", /\b[1-4] failed/],
+  ["test examples/race_test.exs", /counts the hits of two tasks/],
+  ["lab check supervised-counter counter.ex", /FAILED/],
+];
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-manual-"));
 
@@ -32,8 +47,7 @@ const blocksOf = (page: string, language: string) =>
     ([, code = ""]) => code,
   );
 
-const mabeam = (...args: string[]) =>
-  spawnSync(process.execPath, [resolve("tools/cli.mjs"), ...args], { cwd: folder, encoding: "utf8" });
+const mabeam = (...args: string[]) => runCommand(folder, args);
 
 const commands = PAGES.flatMap((page) =>
   blocksOf(page, "sh")
@@ -42,53 +56,63 @@ const commands = PAGES.flatMap((page) =>
     .map((command) => [page, command]),
 );
 
-/** Of the user's file where there is one, else the manual's own example. */
-function writeJournal(name: string, code: string | undefined) {
-  if (code === undefined) writeFileSync(join(folder, name), blocksOf("docs/formats.md", "json")[0] ?? "");
-  else mabeam("export", code, "--until", "100ms", "--format", "journal", "--out", name);
+/** What the reader of the protocol tutorial has at its end: the journal of a failure, and the fixed file. */
+async function followProtocolTutorial() {
+  const found = await mabeam(
+    ..."campaign protocol-bug.ts --seeds 12 --threads 1 --save JOURNAL.json".split(" "),
+  );
+  expect(found.exitCode, found.stderr).toBe(1);
+  const fix = blocksOf("docs/tutorial-protocol.md", "ts").at(-1);
+  const file = join(folder, "protocol-bug.ts");
+  writeFileSync(file, readFileSync(file, "utf8").replace(/handleCall.*\n/, `$&${fix}`));
 }
 
-beforeAll(() => {
+runPythonInProcess();
+beforeAll(async () => {
   cpSync("examples", join(folder, "examples"), { recursive: true });
   writeFileSync(join(folder, "plan.txt"), "at 1 s: crash n2 for 500 ms\n");
-  writeFileSync(join(folder, "rules.yml"), mabeam("alerts", "--export").stdout);
+  writeFileSync(join(folder, "rules.yml"), (await mabeam("alerts", "--export")).stdout);
   cpSync("examples", folder, { recursive: true });
-  const [typescript, elixir] = JSON.parse(mabeam("lab", "list", "--json").stdout).labs[0].starters;
+  const [typescript, elixir] = JSON.parse((await mabeam("lab", "list", "--json")).stdout).labs[0].starters;
   cpSync(typescript, join(folder, "counter.ts"));
   cpSync(elixir, join(folder, "counter.ex"));
   cpSync(typescript, join(folder, "hand-ins/counter.ts"));
+  await followProtocolTutorial();
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-test("the manual has commands", () => expect(commands.length).toBeGreaterThan(15));
+test("the manual has commands, among them each that is expected to fail", () => {
+  expect(commands.length).toBeGreaterThan(15);
+  expect(FAILING.filter(([start]) => !commands.some(([, command]) => command.startsWith(start)))).toEqual([]);
+});
 
-test.each(commands)("%s: %s", (_page, command) => {
+test.each(commands)("%s: %s", async (_page, command) => {
   const [name = "", ...args] = command.match(/"[^"]*"|\S+/g)?.map((word) => word.replaceAll('"', "")) ?? [];
   const isWholeCatalog = name === "campaign" && (args.length === 0 || args.includes("all"));
   if (OPTIONS_ONLY.includes(name) || isWholeCatalog) {
-    const { status, stdout } = mabeam(name, "--help");
-    expect([status, args.filter((arg) => arg.startsWith("--") && !stdout.includes(arg))]).toEqual([0, []]);
+    const { exitCode, stdout } = await mabeam(name, "--help");
+    expect([exitCode, args.filter((arg) => arg.startsWith("--") && !stdout.includes(arg))]).toEqual([0, []]);
     return;
   }
-  for (const [option, value] of Object.entries(SHORTER[name] ?? {})) {
+  for (const [option, value] of Object.entries(
+    OVERRIDES.find(([pattern]) => pattern.test(command))?.[1] ?? {},
+  )) {
     if (args.includes(option)) args[args.indexOf(option) + 1] = value;
     else args.push(option, value);
   }
-  if (args.includes("--input"))
-    writeJournal(
-      args[args.indexOf("--input") + 1],
-      args.find((arg) => arg.endsWith(".ts")),
-    );
-  const { status, stderr } = mabeam(name, ...args);
-  // A campaign, tests, a lab's check and a run with a seeded bug report with 1 what they found or did not find.
-  const mayFindFailures = ["campaign", "test", "lab"].includes(name) || args.includes("--defect");
+  // A journal that no earlier command has saved is the manual's example of the format.
+  const journal = /--input (\S+)/.exec(command)?.[1];
+  if (journal !== undefined && !existsSync(join(folder, journal)))
+    writeFileSync(join(folder, journal), blocksOf("docs/formats.md", "json")[0] ?? "");
+  const { exitCode, stdout, stderr } = await mabeam(name, ...args);
+  const failure = FAILING.find(([start]) => command.startsWith(start))?.[1];
   expect(stderr).not.toMatch(/MABEAM_DEBUG/);
-  expect(mayFindFailures ? [0, 1] : [0], stderr).toContain(status);
+  expect(exitCode, stdout + stderr).toBe(failure === undefined ? 0 : 1);
+  if (failure !== undefined) expect(stdout).toMatch(failure);
 });
 
-test("the example of the tree format runs", () => {
+test("the example of the tree format runs", async () => {
   writeFileSync(join(folder, "tree.json"), blocksOf("docs/your-tree.md", "json")[0] ?? "");
-  expect(
-    JSON.parse(mabeam("run", "--tree", "tree.json", "--summary", "--json").stdout).summary.isRunning,
-  ).toBe(true);
+  const { stdout } = await mabeam("run", "--tree", "tree.json", "--summary", "--json");
+  expect(JSON.parse(stdout).summary.isRunning).toBe(true);
 });
