@@ -1,4 +1,5 @@
-// The package as a user gets it: installed in an empty folder, from a tarball and from a git URL.
+// The package as a user gets it: installed in an empty folder, from a git URL and from a tarball.
+// Both come from a copy of the working tree, so this checkout's dist/ and lib/ stay as they are.
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import {
@@ -9,6 +10,7 @@ import {
   readdirSync,
   readFileSync,
   rmSync,
+  symlinkSync,
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
@@ -24,6 +26,7 @@ import { installed, root } from "./project.mjs";
 
 const INSTALL_TIMEOUT_MS = 600_000;
 const scratch = mkdtempSync(join(tmpdir(), "mabeam-package-"));
+const repository = join(scratch, "repository");
 afterAll(() => rmSync(scratch, { recursive: true, force: true }), INSTALL_TIMEOUT_MS);
 
 /** As in a user's shell: without what npm and vitest set for this checkout. Registry settings stay. */
@@ -38,13 +41,18 @@ async function sh(cwd: string, command: string, ...args: string[]): Promise<stri
   return (await promisify(execFile)(command, args, { cwd, env })).stdout;
 }
 
+/** Packs the repository with the page that the install from git has built, which is up to date and so not built again. */
 async function tarball(): Promise<string> {
-  return join(scratch, (await sh(root, "npm", "pack", "--silent", "--pack-destination", scratch)).trim());
+  cpSync(join(scratch, "git/node_modules/mabeam-live/dist"), join(repository, "dist"), { recursive: true });
+  symlinkSync(join(root, "node_modules"), join(repository, "node_modules"), "junction");
+  const args = ["pack", "--silent", "--pack-destination", scratch];
+  const { stdout, stderr } = await promisify(execFile)("npm", args, { cwd: repository, env });
+  expect(stderr).not.toContain("Building the page");
+  return join(scratch, stdout.trim());
 }
 
 /** A repository of the working tree, so that uncommitted changes are tested too. */
 async function gitUrl(): Promise<string> {
-  const repository = join(scratch, "repository");
   const files = (await sh(root, "git", "ls-files", "-z", "--cached", "--others", "--exclude-standard")).split(
     "\0",
   );
@@ -58,19 +66,20 @@ async function gitUrl(): Promise<string> {
   return `git+${pathToFileURL(repository).href}`;
 }
 
-describe.each([
-  ["tarball", tarball],
-  ["git", gitUrl],
-])("installed from %s", (name, source) => {
+async function install(name: string, source: string): Promise<void> {
+  const app = join(scratch, name);
+  mkdirSync(app);
+  writeFileSync(join(app, "package.json"), '{ "private": true, "type": "module" }');
+  await sh(app, "npm", "install", "--prefer-offline", "--no-audit", source);
+}
+
+beforeAll(async () => install("git", await gitUrl()), INSTALL_TIMEOUT_MS);
+beforeAll(async () => install("tarball", await tarball()), INSTALL_TIMEOUT_MS);
+
+describe.each(["tarball", "git"])("installed from %s", (name) => {
   const app = join(scratch, name);
   const home = join(app, "node_modules/mabeam-live");
-  const mabeam = (...args: string[]) => sh(app, "npx", "--no", "--", "mabeam", ...args);
-
-  beforeAll(async () => {
-    mkdirSync(app);
-    writeFileSync(join(app, "package.json"), '{ "private": true, "type": "module" }');
-    await sh(app, "npm", "install", "--prefer-offline", "--no-audit", await source());
-  }, INSTALL_TIMEOUT_MS);
+  const mabeam = (...args: string[]) => sh(app, join(app, "node_modules/.bin/mabeam"), ...args);
 
   it("brings no other package and no sources", () => {
     expect(readdirSync(join(app, "node_modules")).filter((entry) => !entry.startsWith("."))).toEqual([
@@ -81,7 +90,12 @@ describe.each([
 
   it("gives the same report from the binary, the import and the sources", async () => {
     const expected = await runScenario("learning-cluster", { until: "5s" });
-    expect(JSON.parse(await mabeam("run", "learning-cluster", "--until", "5s", "--json"))).toEqual(expected);
+    const printed = await sh(
+      app,
+      "npx",
+      ..."--no -- mabeam run learning-cluster --until 5s --json".split(" "),
+    );
+    expect(JSON.parse(printed)).toEqual(expected);
     const script = `import { runScenario } from "mabeam-live";
       console.log(JSON.stringify(await runScenario("learning-cluster", { until: "5s" })));`;
     expect(JSON.parse(await sh(app, "node", "--input-type=module", "-e", script))).toEqual(expected);
@@ -134,8 +148,12 @@ describe.each([
       cpSync(join(folder, "solutions/reference.ex"), join(app, "class/a.ex"));
       cpSync(labs[0].starters[0], join(app, "class/b.ts"));
       const reference = join(root, folder, "solutions/reference.ts");
-      expect(await mabeam("lab", "check", id, reference, "--seeds", "1")).toContain("100 of 100");
-      expect(await mabeam("lab", "grade", id, "class", "--seeds", "2")).toContain("1 passed, 1 failed");
+      expect(await mabeam("lab", "check", id, reference, "--seed", "1", "--seeds", "1")).toContain(
+        "100 of 100",
+      );
+      expect(await mabeam("lab", "grade", id, "class", "--seed", "1", "--seeds", "2")).toContain(
+        "1 passed, 1 failed",
+      );
     });
 
     it("has the labs' starters in the page and the command, and their solutions nowhere", () => {
