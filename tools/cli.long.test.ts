@@ -1,13 +1,14 @@
 // The launcher as a shell runs it.
 
-import { execFileSync, spawn } from "node:child_process";
+import { execFileSync } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
+import { spawnBinary } from "../src/dev/testkit/binary.ts";
 
 /** The exit code when nobody reads either output. */
 async function intoClosedPipe(command: string, input?: string): Promise<number> {
-  const child = spawn(process.execPath, ["tools/cli.mjs", ...command.split(" ")]);
+  const child = spawnBinary(command);
   onTestFinished(() => void child.kill());
   child.stdout.destroy();
   child.stderr.destroy();

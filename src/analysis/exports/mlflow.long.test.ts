@@ -42,7 +42,7 @@ function inPython(
   return JSON.parse(execFileSync(PYTHON as string, ["-W", "ignore", "-c", SCRIPT], options));
 }
 
-describe.skipIf(PYTHON === undefined)("with MLflow and pandas", () => {
+describe.skipIf(PYTHON === undefined)("with MLflow and pandas (needs MABEAM_MLFLOW_PYTHON)", () => {
   test("generated tables are encoded as in training, and the stand-in for pandas reads them as pandas does", () => {
     const cases = fc.sample(messyTables, 300).flatMap((table) => {
       const probe = probeOf(table);

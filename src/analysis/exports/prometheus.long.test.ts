@@ -8,6 +8,8 @@ import type { Run } from "../run/run.ts";
 import { exportRun } from "./exports.ts";
 
 const UNTIL_US = 20_000_000;
+/** The export reads the metrics at the end, and neither invariants nor samples. */
+const UNOBSERVED = { checks: false, isLean: true };
 
 /** Returns the text that was checked. */
 function expectAccepted(run: Run): string {
@@ -24,10 +26,12 @@ function expectAccepted(run: Run): string {
 }
 
 test.each(SCENARIOS.map(({ id }) => id))("promtool check metrics accepts %s", (id) => {
-  expectAccepted(openRun(id, 42));
+  expectAccepted(openRun(id, 42, UNOBSERVED));
 });
 
 test("promtool check metrics accepts learning-cluster at its default parameters, which add the accuracy gauge", () => {
-  const text = expectAccepted(openRun("learning-cluster", 42, optionsFor("learning-cluster", 42, {})));
+  const text = expectAccepted(
+    openRun("learning-cluster", 42, { ...optionsFor("learning-cluster", 42, {}), ...UNOBSERVED }),
+  );
   expect(text).toContain("mabeam_agents_accuracy_ratio");
 });

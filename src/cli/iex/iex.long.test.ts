@@ -1,16 +1,13 @@
 // A session in processes and threads that have not loaded Elixir, or compiled its entries.
 
-import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
+import { runBinary } from "../../dev/testkit/binary.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-iex-"));
 afterAll(() => rmSync(folder, { recursive: true }));
-
-const mabeam = (args: readonly string[], input = "") =>
-  spawnSync(process.execPath, ["tools/cli.mjs", ...args], { input, encoding: "utf8" });
 
 const LINES = `defmodule Twice do
   defmacro of(code), do: quote(do: 2 * unquote(code))
@@ -22,24 +19,33 @@ Foundation.Config.get()
 :erpc.call(List.last(Node.list()), fn -> Twice.of(x) end)
 `;
 
-test.each(["platform", "examples/gen-server.ts"])("a session on %s replays to its hash", (scenario) => {
+test.each(["platform", "examples/gen-server.ts"])("a session on %s replays to its hash", async (scenario) => {
   const journal = join(folder, "session.json");
   const lines = scenario === "platform" ? LINES : "6 * 7";
-  expect(mabeam(["iex", scenario, "--save", journal], lines)).toMatchObject({
-    status: 0,
+  expect(await runBinary(["iex", scenario, "--save", journal], { input: lines })).toMatchObject({
+    exitCode: 0,
     stdout: expect.stringMatching(/42\n$/),
   });
   for (const workers of scenario === "platform" ? ["1", "2"] : ["1"]) {
-    const { stdout } = mabeam(["run", "--input", journal, "--allow-code", "--workers", workers, "--json"]);
+    const { stdout } = await runBinary([
+      "run",
+      "--input",
+      journal,
+      "--allow-code",
+      "--workers",
+      workers,
+      "--json",
+    ]);
     expect(JSON.parse(stdout).hashMatchesJournal).toBe(true);
   }
 });
 
-test("says what could not be checked or summarised after an entry", () => {
+test("says what could not be checked or summarised after an entry", async () => {
   const journal = join(folder, "unreadable.json");
   const entry = ":sys.replace_state(:consensus, fn _ -> nil end); :sys.suspend(:consensus)";
   const small = ["--set", "nodes=3", "--set", "agentsPerNode=1"];
-  expect(mabeam(["iex", ...small, "--save", journal], entry).stderr).toContain("was not fully checked");
-  const { stdout } = mabeam(["run", "--input", journal, "--allow-code", "--summary"]);
+  const { stderr } = await runBinary(["iex", ...small, "--save", journal], { input: entry });
+  expect(stderr).toContain("was not fully checked");
+  const { stdout } = await runBinary(["run", "--input", journal, "--allow-code", "--summary"]);
   expect(stdout).toMatch(/was not fully checked.*there is no summary/s);
 });

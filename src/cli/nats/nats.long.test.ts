@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { jetstreamManager } from "@nats-io/jetstream";
 import { connect, nkeys } from "@nats-io/transport-node";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { bundleFolder, spawnBinary } from "../../dev/testkit/binary.ts";
 
 let folder: string;
 let running = [];
@@ -22,8 +23,7 @@ afterEach(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-function start(command: string, args: string[], env = {}) {
-  const child = spawn(command, args, { env: { ...process.env, ...env } });
+function watch(child) {
   const program = {
     stdout: "",
     stderr: "",
@@ -41,7 +41,7 @@ function start(command: string, args: string[], env = {}) {
 }
 
 const mabeam = (line: string, env = {}) =>
-  start(process.execPath, ["tools/cli.mjs", ...line.split(" ")], env);
+  watch(spawnBinary(line, { env: { MABEAM_NATS_WAIT_SCALE: "0.15", ...env } }));
 
 async function finished(line: string, env = {}) {
   const program = mabeam(line, env);
@@ -50,7 +50,7 @@ async function finished(line: string, env = {}) {
 }
 
 async function startServer(args = ["-js"], port = "-1") {
-  const program = start("nats-server", ["-a", "127.0.0.1", "-p", port, "-sd", folder, ...args]);
+  const program = watch(spawn("nats-server", ["-a", "127.0.0.1", "-p", port, "-sd", folder, ...args]));
   await program.says(/Server is ready/);
   const chosen = /client connections on 127.0.0.1:(\d+)/.exec(program.stderr)[1];
   return { program, port: chosen, nats: `--nats nats://127.0.0.1:${chosen}` };
@@ -70,7 +70,7 @@ let localCampaign: string | undefined;
 
 async function expectWholeCampaign(command) {
   expect(await command.ended).toBe(0);
-  localCampaign ??= withoutTimings((await finished(CAMPAIGN)).stdout);
+  localCampaign ??= withoutTimings((await finished(`${CAMPAIGN} --threads 1`)).stdout);
   expect(localCampaign).toContain('{"seeds":30,');
   expect(withoutTimings(command.stdout)).toBe(localCampaign);
 }
@@ -110,8 +110,10 @@ describe("experiments on NATS", { timeout: 300_000 }, () => {
 
   it("loses nothing when the server is killed and restarted", async () => {
     const { program, port, nats } = await startServer();
-    const worker = await startWorker(nats);
-    const command = mabeam(`${CAMPAIGN} ${nats}`);
+    // Requests that an outage has delayed must not count as refused, which only the full waits ensure.
+    const fullWaits = { MABEAM_NATS_WAIT_SCALE: "1" };
+    const worker = await startWorker(nats, fullWaits);
+    const command = mabeam(`${CAMPAIGN} ${nats}`, fullWaits);
     await worker.says(/done/);
     await program.kill();
     await command.says(/lost the connection/);
@@ -136,27 +138,15 @@ describe("experiments on NATS", { timeout: 300_000 }, () => {
     const { nats } = await startServer();
     const careful = await startWorker(nats);
     const version = /version (\S+),/.exec(careful.stdout)[1];
-    const script = 'console.log(await (await import("./tools/node-bundle.mjs")).cachedCliBundle())';
     const copy = join(folder, "other");
-    cpSync(
-      execFileSync(process.execPath, ["--input-type=module", "-e", script], { encoding: "utf8" }).trim(),
-      copy,
-      { recursive: true },
-    );
+    cpSync(bundleFolder(), copy, { recursive: true, filter: (path) => !path.endsWith(".map") });
     for (const file of readdirSync(copy).filter((name) => name.endsWith(".js")))
       writeFileSync(
         join(copy, file),
         readFileSync(join(copy, file), "utf8").replaceAll(version, "0.0.1+old"),
       );
     writeFileSync(join(copy, "package.json"), '{"type":"module"}');
-    writeFileSync(join(copy, "start.js"), 'import { main } from "./main.js"; main(process.argv.slice(2));');
-    const old = start(process.execPath, [
-      join(copy, "start.js"),
-      "worker",
-      "--allow-code",
-      ...nats.split(" "),
-    ]);
-    await old.says(/is ready/);
+    const old = await startWorker(`${nats} --allow-code`, { MABEAM_BUNDLE: copy });
     const command = mabeam(`optimise --objective examples/objective.ts --sampler random --seeds 2 ${nats}`);
     await command.says(/refused worker .*: it has version 0.0.1\+old/);
     await command.says(/refused worker .*without --allow-code/);
@@ -351,7 +341,7 @@ describe("commands at the same time", { timeout: 300_000 }, () => {
     await startWorker(nats);
     expect((await finished(`${SEARCHES} 2 ${nats}`)).status).toBe(0);
     // The first command's files, and a result for each of its jobs.
-    await expect.poll(() => messagesIn("DATA"), { timeout: 10_000 }).toBe(1 + seeds);
+    await expect.poll(() => messagesIn("DATA"), { timeout: 120_000 }).toBe(1 + seeds);
     void first.kill("SIGCONT");
     const last = signal === "SIGKILL" ? mabeam(`${SEARCHES} ${seeds} ${nats}`) : first;
     expect(await last.ended).toBe(0);

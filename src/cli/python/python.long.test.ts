@@ -1,19 +1,12 @@
 // Python files through the real binary, whose interpreter runs on a thread. Each command starts Pyodide, so there are few.
-import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
+import { runBinary } from "../../dev/testkit/binary.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-python-"));
 afterAll(() => rmSync(folder, { recursive: true }));
-
-function cli(args, env = {}) {
-  return spawnSync(process.execPath, ["tools/cli.mjs", ...args], {
-    encoding: "utf8",
-    env: { ...process.env, ...env },
-  });
-}
 
 function objectiveFile(name, body, encoding = "utf8") {
   const text = `\ufeffSPACE = [{"name": "x", "type": "float", "low": 0, "high": 1}]\r\ndef objective(point, state):\r\n    ${body}`;
@@ -21,28 +14,31 @@ function objectiveFile(name, body, encoding = "utf8") {
   return join(folder, name);
 }
 
-it("a campaign on threads finds an objective that always fails, and its journal replays with the traceback", () => {
+it("a campaign on threads finds an objective that always fails, and its journal replays with the traceback", async () => {
   const journal = join(folder, "failure.json");
   const file = objectiveFile("typo.py", 'return point["y"], None', "utf16le");
-  const found = cli(["campaign", file, "--seeds", "1", "--threads", "2", "--save", journal]);
-  expect(found).toMatchObject({ status: 1, stdout: expect.stringContaining("at line 3 with KeyError: 'y'") });
+  const found = await runBinary(["campaign", file, "--seeds", "1", "--threads", "2", "--save", journal]);
+  expect(found).toMatchObject({
+    exitCode: 1,
+    stdout: expect.stringContaining("at line 3 with KeyError: 'y'"),
+  });
   expect(readFileSync(journal, "utf8")).toContain("def objective");
-  const replayed = cli(["run", "--input", journal, "--allow-code"]);
+  const replayed = await runBinary(["run", "--input", journal, "--allow-code"]);
   expect(replayed.stdout).toMatch(/BROKEN +python_calls_succeed.*equal to the journal's hash/s);
   expect(replayed.stderr).toContain('File "typo.py", line 3, in objective');
 });
 
-it("optimise reports the best point", () => {
-  const { stdout } = cli(
-    "optimise --objective examples/objective.py --sampler tpe --trials 50 --seeds 3 --json".split(" "),
+it("optimise reports the best point", async () => {
+  const { stdout } = await runBinary(
+    "optimise --objective examples/objective.py --sampler tpe --trials 50 --seeds 3 --json",
   );
   expect(JSON.parse(stdout).samplers.tpe.best.value).toBeLessThan(0.3);
 });
 
-it("the clock stops a call that takes no steps", () => {
+it("the clock stops a call that takes no steps", async () => {
   const file = objectiveFile("stuck.py", "import itertools; sum(itertools.repeat(0))");
-  expect(cli(["run", file], { MABEAM_PYTHON_TIMEOUT_S: "3" })).toMatchObject({
-    status: 1,
+  expect(await runBinary(["run", file], { env: { MABEAM_PYTHON_TIMEOUT_S: "3" } })).toMatchObject({
+    exitCode: 1,
     stderr: expect.stringContaining("stuck.py: stopped after 3 s without returning"),
   });
 });

@@ -2,19 +2,20 @@
 
 import { execFileSync, spawnSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
+import { delimiter } from "node:path";
 import { expect, it } from "vitest";
+import { testSeeds } from "../../dev/testkit/seeds.ts";
 import { CompileError, loadElixir, runScript } from "../index.ts";
 
 const MODULES =
   `Kernel Kernel.SpecialForms Enum Map Keyword List MapSet String Integer Float Tuple Range Stream Access Atom
   Regex Agent Task Registry Process`.split(/\s+/);
 const PROGRAMS = "src/elixir/programs";
-const PROGRAMS_A_DAY = 10;
 
 /** The long suite sets REFERENCE_ELIXIR to the folder that has Elixir 1.19 and its `erl`. */
 const env = {
   ...process.env,
-  PATH: `${process.env.REFERENCE_ELIXIR}:${process.env.PATH}`,
+  PATH: `${process.env.REFERENCE_ELIXIR}${delimiter}${process.env.PATH}`,
   LC_ALL: "C.UTF-8",
 };
 
@@ -43,13 +44,19 @@ it("passes 95% of Elixir's doctests, and refuses the others as unsupported", asy
   expect(refused.length / examples.length, refused.join("\n")).toBeLessThanOrEqual(0.05);
 }, 600_000);
 
-it("has recorded what Elixir prints, for today's share of the programs", () => {
-  const scripts = readdirSync(PROGRAMS, { recursive: true }).filter((name) => name.endsWith(".exs"));
-  const first = Math.floor(Date.now() / 86_400_000) * PROGRAMS_A_DAY;
-  for (let index = first; index < first + PROGRAMS_A_DAY; index++) {
-    const script = `${PROGRAMS}/${scripts.sort()[index % scripts.length]}`;
+const scripts = readdirSync(PROGRAMS, { recursive: true })
+  .filter((name) => name.endsWith(".exs"))
+  .sort();
+
+// This checks the recordings, not the simulator, and each needs a BEAM of its own. So the gate takes a sample, and a
+// round of the soak takes all.
+const seeds = testSeeds([0, 13, 26, 39, 52, 65, 78, 91, 104, 117], scripts.length);
+
+it.each(seeds.map((seed) => [`${PROGRAMS}/${scripts[seed % scripts.length]}`, seed]))(
+  "has recorded what Elixir prints for %s (seed %i)",
+  (script) => {
     const { stdout, status } = spawnSync("elixir", [script], { env, encoding: "utf8" });
     const recorded = readFileSync(script.replace(/exs$/, "out"), "utf8");
-    expect(stdout + (status === 0 ? "" : `[exit code ${status}]\n`), script).toBe(recorded);
-  }
-});
+    expect(stdout + (status === 0 ? "" : `[exit code ${status}]\n`)).toBe(recorded);
+  },
+);

@@ -1,12 +1,10 @@
 // Starting Pyodide takes seconds, so all tests here share one interpreter.
 import { readFileSync } from "node:fs";
-import { resolve } from "node:path";
-import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, describe, expect, it, type MockInstance, vi } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
+import { sharedInterpreter } from "../../dev/testkit/python.ts";
 import { resolveParameters } from "../../engine/world/scenario.ts";
 import { readResources } from "../../host/node/resources.ts";
-import { startInterpreter } from "./interpreter.ts";
 import { loadPython } from "./load-python.ts";
 import type { Interpreter } from "./protocol.ts";
 
@@ -18,11 +16,7 @@ let python: Interpreter;
 let warn: MockInstance;
 beforeAll(async () => {
   warn = vi.spyOn(console, "warn").mockImplementation(() => undefined);
-  const folder = resolve("node_modules/pyodide");
-  python = await startInterpreter({
-    indexURL: folder,
-    importModule: (name) => import(/* @vite-ignore */ pathToFileURL(resolve(folder, name)).href),
-  });
+  python = await sharedInterpreter();
 });
 afterAll(() => warn.mockRestore());
 

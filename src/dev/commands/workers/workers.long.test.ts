@@ -1,18 +1,19 @@
-import { execFileSync } from "node:child_process";
 import { describe, expect, it } from "vitest";
 import { findScenario } from "../../../catalog/scenarios.ts";
 import { World } from "../../../engine/world/world.ts";
+import { runBinary } from "../../testkit/binary.ts";
 import { optionsFor } from "../../testkit/sim/open-run.ts";
 
-function cli(...args: readonly string[]): Record<string, unknown> {
-  const command = ["tools/cli.mjs", ...args, "--json"];
-  return JSON.parse(execFileSync(process.execPath, command, { encoding: "utf8" })) as Record<string, unknown>;
+async function cli(...args: readonly string[]) {
+  const { exitCode, stdout, stderr } = await runBinary([...args, "--json"]);
+  expect(exitCode, stderr).toBe(0);
+  return JSON.parse(stdout);
 }
 
 describe("threads", () => {
-  it("run a world to the hash it has in one piece, and say how they shared the work", () => {
+  it("run a world to the hash it has in one piece, and say how they shared the work", async () => {
     const small = ["--nodes", "8", "--set", "processes=3,farPercent=50,wakeEveryMs=10", "--until", "50ms"];
-    const report = cli("workers", "--speed", ...small) as {
+    const report = (await cli("workers", "--speed", ...small)) as {
       readonly isEqual: boolean;
       readonly reachedUs: number;
       readonly legs: readonly { readonly spread: { readonly letters: number } }[];
@@ -26,10 +27,10 @@ describe("threads", () => {
     expect(report.legs.some(({ spread }) => spread.letters > 0)).toBe(true);
   });
 
-  it("run a scenario of the catalogue with --workers to the hash of one worker", () => {
+  it("run a scenario of the catalogue with --workers to the hash of one worker", async () => {
     const world = new World(optionsFor("supervision-basics", 5, {}));
     world.runUntil(1_000_000, Number.POSITIVE_INFINITY);
-    const report = cli("run", "supervision-basics", "--seed", "5", "--until", "1s", "--workers", "2");
+    const report = await cli("run", "supervision-basics", "--seed", "5", "--until", "1s", "--workers", "2");
     expect(report).toMatchObject({ hash: world.hash(), events: world.events, workers: 2, invariants: [] });
   });
 });

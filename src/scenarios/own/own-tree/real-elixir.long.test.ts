@@ -5,6 +5,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { runBinary } from "../../../dev/testkit/binary.ts";
 import { measureImpacts } from "./model/crash-impact.ts";
 import { readTreeText } from "./model/read-tree.ts";
 import { processesOf } from "./model/tree.ts";
@@ -31,21 +32,13 @@ test("killing each child of a dumped application restarts and stops the same pro
   expect(simulated.toSorted()).toEqual(real.toSorted());
 });
 
-test("evaluating a project gives the tree that Elixir starts", () => {
+test("evaluating a project gives the tree that Elixir starts", async () => {
   const { tree: real } = dumpBy("dump-project.exs");
-  const args = [
-    "export",
-    "--tree",
-    "src/scenarios/own/own-tree/project",
-    "--until",
-    "1ms",
-    "--format",
-    "journal",
-  ];
-  const folder = mkdtempSync(join(tmpdir(), "mabeam-tree-"));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  execFileSync("node", ["tools/cli.mjs", ...args, "--out", join(folder, "run.json")], { stdio: "pipe" });
-  const { attachments } = JSON.parse(readFileSync(join(folder, "run.json"), "utf8"));
+  const { exitCode, stdout, stderr } = await runBinary(
+    "export --tree src/scenarios/own/own-tree/project --until 1ms --format journal",
+  );
+  expect(exitCode, stderr).toBe(0);
+  const { attachments } = JSON.parse(stdout);
   const evaluated = readTreeText(Object.values(attachments)[0]).value;
   expect(processesOf(real)).toHaveLength(13);
   expect(evaluated.children).toEqual(real.children);

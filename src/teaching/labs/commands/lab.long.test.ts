@@ -1,6 +1,5 @@
 /** `mabeam lab` through the real binary, whose confined processes run the bundle. */
 
-import { execFile } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
@@ -9,6 +8,7 @@ import { dirname, join, resolve } from "node:path";
 import Papa from "papaparse";
 import { afterAll, expect, it, onTestFinished } from "vitest";
 import { LABS } from "../../../catalog/labs.ts";
+import { runBinary } from "../../../dev/testkit/binary.ts";
 
 const ID = "supervised-counter";
 const source = resolve(LABS.find(({ id }) => id === ID)?.folder ?? "");
@@ -25,14 +25,7 @@ function save(files: Readonly<Record<string, string | Uint8Array>>): void {
   }
 }
 
-function mabeam(command: string): Promise<{ code: unknown; stdout: string; stderr: string }> {
-  const args = [resolve("tools/cli.mjs"), ...command.split(" ")];
-  return new Promise((done) => {
-    execFile(process.execPath, args, { cwd: folder }, (error, stdout, stderr) =>
-      done({ code: error?.code ?? 0, stdout, stderr }),
-    );
-  });
-}
+const mabeam = (command: string) => runBinary(command, { cwd: folder });
 
 function rowsOf(csv: string): Record<string, Record<string, string>> {
   const text = readFileSync(join(folder, csv), "utf8");
@@ -44,7 +37,7 @@ it("checks on a fresh seed, repeats it, and saves a journal that replays to the 
   save({ "starter.ex": `IO.puts("my output")\n${read("starter.ex")}` });
   const first = await mabeam(`lab check ${ID} starter.ex --json --save failure.json`);
   const { seed, score, stages } = JSON.parse(first.stdout);
-  expect([first.code, score < 100]).toEqual([1, true]);
+  expect([first.exitCode, score < 100]).toEqual([1, true]);
   const { check, cause } = stages.find(({ passed }: { passed: boolean }) => !passed).failure;
   const again = await mabeam(`lab check ${ID} starter.ex --seed ${seed}`);
   expect(again.stdout).toContain(`seed ${seed}: ${score} of 100 points`);
@@ -57,12 +50,16 @@ it("checks on a fresh seed, repeats it, and saves a journal that replays to the 
 it("gives full marks with exit code 0, also for a lab that is named by its path", async () => {
   save({ "own.ts": read("lab.ts").replaceAll(ID, "own"), "mine.ts": REFERENCE.replaceAll(ID, "own") });
   const [one, other] = [
-    await mabeam("lab check own.ts mine.ts --json"),
+    await mabeam("lab check own.ts mine.ts --seed 1 --json"),
     await mabeam(`lab check ${ID} mine.ts --json`),
   ];
-  expect([one.code, JSON.parse(one.stdout)]).toMatchObject([0, { lab: "own", score: 100, error: null }]);
-  expect([other.code, JSON.parse(other.stdout)]).toMatchObject([1, { score: 0, error: { kind: "invalid" } }]);
-  expect(JSON.parse(one.stdout).seed).not.toBe(JSON.parse(other.stdout).seed);
+  expect([one.exitCode, JSON.parse(one.stdout)]).toMatchObject([0, { lab: "own", score: 100, error: null }]);
+  expect([other.exitCode, JSON.parse(other.stdout)]).toMatchObject([
+    1,
+    { score: 0, error: { kind: "invalid" } },
+  ]);
+  const again = await mabeam(`lab check ${ID} mine.ts --json`);
+  expect(JSON.parse(again.stdout).seed).not.toBe(JSON.parse(other.stdout).seed);
 });
 
 it("grades a class, in which each bad hand-in costs only its own marks", async () => {
@@ -95,7 +92,7 @@ it("grades a class, in which each bad hand-in costs only its own marks", async (
     "class/connects.ts": escaping(`import("node:net").then((net) => net.connect(${port}, "127.0.0.1"))`),
     "class/fetches.ts": escaping(`fetch("http://127.0.0.1:${port}/")`),
   });
-  const { code, stdout, stderr } = await mabeam(
+  const { exitCode, stdout, stderr } = await mabeam(
     `lab grade ${ID} class --seed 7 --seeds 2 --jobs 2 --timeout 3000`,
   );
   const rows = rowsOf(`${ID}-grades/grades.csv`);
@@ -105,7 +102,7 @@ it("grades a class, in which each bad hand-in costs only its own marks", async (
     ...{ "buffers.ts": "memory", "floods.ts": "passed", "exits.ts": "invalid", "reads.ts": "invalid" },
     ...{ "writes.ts": "passed", "connects.ts": "passed", split: "failed", "fetches.ts": "invalid" },
   });
-  expect([code, connections, existsSync(join(folder, "made.txt"))]).toEqual([0, 0, false]);
+  expect([exitCode, connections, existsSync(join(folder, "made.txt"))]).toEqual([0, 0, false]);
   for (const text of [stdout, rows["split"]?.["cause"]]) expect(text).toContain("not checked: split/mine.ex");
   for (const unwanted of ["the secret", "\u001b", "xxx"]) expect(stdout + stderr).not.toContain(unwanted);
   expect(new Set(Object.values(rows).map((row) => row["seed"]))).toEqual(new Set(["7"]));
@@ -120,6 +117,6 @@ it("grades a class, in which each bad hand-in costs only its own marks", async (
 
 it("stops a loop that the loader cannot count", async () => {
   save({ "hangs.ts": `Function("for (;;);")();\n${REFERENCE}` });
-  const { code, stdout } = await mabeam(`lab check ${ID} hangs.ts --timeout 2 --json`);
-  expect([code, JSON.parse(stdout)]).toMatchObject([1, { score: 0, error: { kind: "timeout" } }]);
+  const { exitCode, stdout } = await mabeam(`lab check ${ID} hangs.ts --timeout 2 --json`);
+  expect([exitCode, JSON.parse(stdout)]).toMatchObject([1, { score: 0, error: { kind: "timeout" } }]);
 });
