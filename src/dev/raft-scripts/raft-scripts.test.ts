@@ -1,6 +1,6 @@
 /**
- * Runs Raft scripts and checks their expected states. The project's own are in `scripts/`. Scripts recorded from an
- * established library are read from outside the project, if present.
+ * Runs Raft scripts and checks their expected states. The project's own are in `scripts/`. Scripts recorded from etcd's
+ * Raft are not part of the project: they are read in place, and their test is reported as skipped where they are absent.
  */
 
 import { existsSync, readFileSync } from "node:fs";
@@ -19,15 +19,18 @@ function linesOf(path: string): ReadonlyMap<string, readonly string[]> {
 }
 
 /** Compares states at each point where the whole cluster has settled. */
-function expectSettled(lines: readonly string[], isMeant: (line: RecordedLine) => boolean): number {
+function expectSettled(
+  lines: readonly string[],
+  isMeant: (line: RecordedLine, index: number) => boolean,
+): number {
   const run = new ScriptRun();
   let compared = 0;
-  for (const text of lines) {
+  for (const [index, text] of lines.entries()) {
     const line = JSON.parse(text) as RecordedLine;
     const answer = run.answer(text);
-    if (!isMeant(line)) continue;
+    if (!isMeant(line, index)) continue;
     for (const { recorded, found } of settledPairs(line, answer)) {
-      expect(found, `${line.cmd} ${line.args}`).toEqual(recorded);
+      expect(found, `${line.file}: ${line.cmd} ${line.args}`).toEqual(recorded);
       compared++;
     }
   }
@@ -45,17 +48,17 @@ const OUTSIDE = new URL("../../../../shared/conformance/raft/scripts.jsonl", imp
 /** Scripts for a feature that this Raft lacks: two concurrent membership changes without validation. */
 const BEYOND = ["confchange_disable_validation"];
 
-describe.skipIf(!existsSync(OUTSIDE))(
-  "scripts recorded from another library (skipped where they are absent)",
-  () => {
-    const scripts = existsSync(OUTSIDE) ? linesOf(OUTSIDE) : new Map<string, readonly string[]>();
-    const files = Array.from(scripts.keys()).filter((file) => !BEYOND.some((name) => file.startsWith(name)));
-    const isWhole = ({ args }: RecordedLine): boolean => !/(^| )\d/.test(args);
-    it.each(files)("%s", (file) => {
-      expectSettled(scripts.get(file) ?? [], isWhole);
-    });
-  },
-);
+it.skipIf(!existsSync(OUTSIDE))("agrees with etcd's Raft (skipped where its recordings are absent)", () => {
+  const scripts = [...linesOf(OUTSIDE)].filter(([file]) => !BEYOND.some((name) => file.startsWith(name)));
+  expect(scripts).toHaveLength(27);
+  const isWhole = ({ cmd, args }: RecordedLine): boolean => cmd === "stabilize" && !/(^| )\d/.test(args);
+  for (const [file, lines] of scripts) {
+    // A script that only ever stabilizes named servers is compared at the last of those steps.
+    const hasWhole = lines.some((text) => isWhole(JSON.parse(text)));
+    const last = lines.findLastIndex((text) => JSON.parse(text).cmd === "stabilize");
+    expect(expectSettled(lines, hasWhole ? isWhole : (_, index) => index === last), file).toBeGreaterThan(0);
+  }
+});
 
 describe("a line", () => {
   const answers = (...lines: readonly string[]) => {
