@@ -12,6 +12,7 @@ import {
   renameSync,
   rmSync,
   statSync,
+  writeFileSync,
 } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
 import { filesUnder, fingerprint } from "./fingerprint.mjs";
@@ -90,6 +91,8 @@ export async function cachedCliBundle() {
   // Built aside and moved into place, so that two commands at once never see half a bundle.
   const draft = `${target}.${process.pid}`;
   await bundleForNode(draft, { sourcemap: true });
+  // Below node_modules the project's package.json does not apply, and Node would parse each file to guess its format.
+  writeFileSync(join(draft, "package.json"), '{ "type": "module" }\n');
   try {
     renameSync(draft, target);
   } catch (error) {

@@ -8,7 +8,8 @@ import { join } from "node:path";
 import { jetstreamManager } from "@nats-io/jetstream";
 import { connect, nkeys } from "@nats-io/transport-node";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { bundleFolder, spawnBinary } from "../../dev/testkit/binary.ts";
+import { bundleFolder, runBinary, spawnBinary } from "../../dev/testkit/binary.ts";
+import { runCommand } from "../../dev/testkit/released.ts";
 
 let folder: string;
 let running = [];
@@ -49,6 +50,12 @@ async function finished(line: string, env = {}) {
   return { status, stdout: program.stdout, stderr: program.stderr };
 }
 
+/** The same command without a server. `roadmap` always starts threads, which only the bundle has. */
+function runLocally(line: string) {
+  if (line.startsWith("roadmap")) return runBinary(line);
+  return runCommand(".", (line.startsWith("campaign") ? `${line} --threads 1` : line).split(" "));
+}
+
 async function startServer(args = ["-js"], port = "-1") {
   const program = watch(spawn("nats-server", ["-a", "127.0.0.1", "-p", port, "-sd", folder, ...args]));
   await program.says(/Server is ready/);
@@ -65,12 +72,12 @@ async function startWorker(options: string, env = {}) {
 const withoutTimings = (text: string) => text.replace(/"perMinute":\d+|\d+ a minute/, "");
 
 /** Six jobs of some tenths of a second each. */
-const CAMPAIGN = "campaign learning-cluster --seeds 30 --faults 3s --json";
+const CAMPAIGN = "campaign supervision-basics --seeds 30 --faults 20s --json";
 let localCampaign: string | undefined;
 
 async function expectWholeCampaign(command) {
   expect(await command.ended).toBe(0);
-  localCampaign ??= withoutTimings((await finished(`${CAMPAIGN} --threads 1`)).stdout);
+  localCampaign ??= withoutTimings((await runLocally(CAMPAIGN)).stdout);
   expect(localCampaign).toContain('{"seeds":30,');
   expect(withoutTimings(command.stdout)).toBe(localCampaign);
 }
@@ -82,15 +89,18 @@ describe("experiments on NATS", { timeout: 300_000 }, () => {
     const { nats } = await startServer(["-js", "-c", join(folder, "nats.conf")]);
     await Promise.all([startWorker(nats), startWorker(`${nats} --allow-code`)]);
     for (const [line, status] of [
-      ["campaign --data src/platform/mabeam/learning/data/penguins.csv --target species --seeds 1 --json", 0],
+      [
+        "campaign --data src/platform/mabeam/learning/data/penguins.csv --target species --seeds 1 --faults 2s --json",
+        0,
+      ],
       ["campaign --plant alerts_call_again --seeds 20", 0],
       ["campaign examples/protocol-bug.ts --seeds 12", 1],
       ["optimise --trials 12 --seeds 3 --json", 0],
       ["optimise --objective examples/objective.ts --sampler tpe --trials 20 --seeds 3 --json", 0],
       ["roadmap --stage 2 --seeds 2 --only test_cleanup,leak_detection --json", 0],
     ]) {
-      const [local, remote] = await Promise.all([finished(line), finished(`${line} ${nats}`)]);
-      expect([line, local.status, remote.status], remote.stderr).toEqual([line, status, status]);
+      const [remote, local] = await Promise.all([finished(`${line} ${nats}`), runLocally(line)]);
+      expect([line, local.exitCode, remote.status], remote.stderr).toEqual([line, status, status]);
       expect(withoutTimings(remote.stdout)).toBe(withoutTimings(local.stdout));
     }
   });
@@ -145,7 +155,6 @@ describe("experiments on NATS", { timeout: 300_000 }, () => {
         join(copy, file),
         readFileSync(join(copy, file), "utf8").replaceAll(version, "0.0.1+old"),
       );
-    writeFileSync(join(copy, "package.json"), '{"type":"module"}');
     const old = await startWorker(`${nats} --allow-code`, { MABEAM_BUNDLE: copy });
     const command = mabeam(`optimise --objective examples/objective.ts --sampler random --seeds 2 ${nats}`);
     await command.says(/refused worker .*: it has version 0.0.1\+old/);

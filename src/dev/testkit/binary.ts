@@ -36,7 +36,8 @@ export function spawnBinary(command: Command, { cwd, env }: Options = {}): Child
   const args = typeof command === "string" ? command.split(" ") : command;
   return spawn(process.execPath, [resolve("tools/cli.mjs"), ...args], {
     cwd,
-    env: { ...process.env, MABEAM_BUNDLE: bundleFolder(), ...env },
+    // No test needs the machine's extra certificates, which Node would read at every start.
+    env: { ...process.env, NODE_EXTRA_CA_CERTS: undefined, MABEAM_BUNDLE: bundleFolder(), ...env },
   });
 }
 
