@@ -1,0 +1,27 @@
+// The campaign seeds that have ever failed, through the subcommand itself.
+
+import { afterEach, expect, test, vi } from "vitest";
+import { campaignCommand } from "./campaign.ts";
+
+/** To add one, copy what a failure prints after "reproduce: mabeam campaign". */
+const REGRESSIONS = [
+  // A paused leader regains a follower whose pre-vote is still in flight.
+  "--scenario ml-sessions --first 18 --seeds 1",
+  // A root supervisor is still shutting down at the second heal.
+  "--scenario boosting --first 10 --seeds 1",
+  // An intermittent link would go down again after the heal.
+  "--scenario edge --first 4 --seeds 1",
+  // A migration waits for its agent's vote.
+  "--scenario weighted-voting --first 20 --seeds 1",
+];
+
+afterEach(() => vi.restoreAllMocks());
+
+test.each(REGRESSIONS)("mabeam campaign %s", async (line) => {
+  const args = line.split(" ").map((word) => word.replace(/^(["'])(.*)\1$/, "$2"));
+  const write = vi.spyOn(process.stdout, "write").mockReturnValue(true);
+  const code = await campaignCommand.run([...args, "--threads", "1", "--json"]);
+  const printed = write.mock.calls.map(([text]) => JSON.parse(text));
+  expect(printed).toMatchObject([{ violation: null }, { seeds: 1, failures: 0 }]);
+  expect(code).toBe(0);
+});
