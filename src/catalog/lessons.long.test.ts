@@ -1,55 +1,41 @@
-// Every lesson at all of its reference seeds: each figure lies in its band, and so does each mean or median.
-// Every run that a lesson offers is played to its end. The lessons from number 21 on take turns, a third of them each day;
-// the others are measured at their own seed only.
+// Every lesson at its own seed: each figure lies in its band, and every run that it offers is played to its end.
+// The soak (lesson-figures/) measures the other reference seeds, and the means and medians over them.
 
 import { expect, it } from "vitest";
-import type { FigureValue } from "../analysis/experiments/order.ts";
-import { todaysShare } from "../dev/testkit/rotation.ts";
-import { isInside, measureAt, measureOf, outsideBands, play } from "../dev/testkit/sim/measure-lesson.ts";
-import { stateFigures } from "../teaching/lessons/model/figures.ts";
-import { grade } from "../teaching/lessons/model/grade.ts";
+import { expectFiguresToHold, measureOf, play } from "../dev/testkit/sim/measure-lesson.ts";
 import { LESSONS } from "./lessons.ts";
 
-const ROTATED = LESSONS.filter(({ number }) => number >= 21);
-const TODAY = [...LESSONS.filter((lesson) => !ROTATED.includes(lesson)), ...todaysShare(ROTATED, 3)];
-
-it.each(LESSONS.filter((lesson) => !TODAY.includes(lesson)))(
-  "$id states figures that hold at its own seed",
-  async (lesson) => {
-    expect(outsideBands(lesson, await measureAt(lesson, [lesson.run.seed]))).toEqual([]);
-  },
+it.each(LESSONS)("$id states figures that hold at its own seed", { timeout: 300_000 }, (lesson) =>
+  expectFiguresToHold(lesson, [lesson.run.seed]),
 );
 
-it.each(TODAY)(
-  "$id states figures that hold at every reference seed",
-  { timeout: 300_000 },
-  async (lesson) => {
-    const measured = await measureAt(lesson, lesson.seeds);
-    expect(outsideBands(lesson, measured)).toEqual([]);
-    const stated = stateFigures(lesson, measured);
-    for (const [id, { mean, median = mean }] of Object.entries(lesson.figures)) {
-      const value = stated[id]?.value as number;
-      if (median !== undefined)
-        expect({ id, value, isInside: isInside(median, value) }).toMatchObject({ isInside: true });
-    }
-    for (const gate of lesson.gates) {
-      const value = stated[gate.figure]?.value as FigureValue;
-      expect(grade(gate, value, value).isRight).toBe(true);
-    }
-  },
-);
-
-it.each(TODAY)(
+it.each(LESSONS)(
   "$id has runs that end where it says, and counter-examples that show what they claim",
   { timeout: 300_000 },
   async (lesson) => {
     const { counterExamples } = await measureOf(lesson);
-    expect(play(lesson.run).world.nowUs).toBe(lesson.run.untilUs);
-    const failing = lesson.misconceptions.filter(
-      ({ id, counterExample }) => counterExamples[id]?.(play(counterExample)) !== true,
-    );
-    expect(failing.map(({ id }) => id)).toEqual([]);
-    for (const { run, violates } of lesson.variations)
-      expect(play(run).checks.firstViolation?.checker).toBe(violates);
+    playEach([
+      [lesson.run, ({ world }) => expect(world.nowUs).toBe(lesson.run.untilUs)],
+      ...lesson.misconceptions.map(({ id, counterExample }) => [
+        counterExample,
+        (run) => expect(counterExamples[id](run), id).toBe(true),
+      ]),
+      ...lesson.variations.map(({ run, violates }, i) => [
+        run,
+        ({ checks }) => expect(checks.firstViolation?.checker, `variation ${i + 1}`).toBe(violates),
+      ]),
+    ]);
   },
 );
+
+/** Calls each check at the end of its run. Runs that differ only in their length are simulated once. */
+function playEach(cases): void {
+  const runs = new Map();
+  for (const [offered, check] of cases.toSorted(([a], [b]) => a.untilUs - b.untilUs)) {
+    const { scenario, seed, parameters = {}, inputs = [], defects = [], untilUs } = offered;
+    const key = JSON.stringify([scenario, seed, parameters, inputs, defects]);
+    if (runs.has(key)) runs.get(key).advance(untilUs, Number.POSITIVE_INFINITY);
+    else runs.set(key, play(offered));
+    check(runs.get(key));
+  }
+}

@@ -1,11 +1,13 @@
 /** Measures a lesson of the catalog as a pool worker does, and compares its figures with their bands. */
 
+import { expect } from "vitest";
 import type { FigureValue, Measured } from "../../../analysis/experiments/order.ts";
 import { Run } from "../../../analysis/run/run.ts";
 import { loadMeasure } from "../../../catalog/lesson-measures.ts";
 import { featureOfLesson } from "../../../catalog/lessons.ts";
 import { SCENARIOS } from "../../../catalog/scenarios.ts";
-import { scenariosOf } from "../../../teaching/lessons/model/figures.ts";
+import { scenariosOf, stateFigures } from "../../../teaching/lessons/model/figures.ts";
+import { grade } from "../../../teaching/lessons/model/grade.ts";
 import type { Figure, Lesson, LessonMeasure, LessonRun } from "../../../teaching/lessons/model/lesson.ts";
 import { measureLesson } from "../../../teaching/lessons/model/measure.ts";
 import { optionsFor } from "./open-run.ts";
@@ -16,6 +18,22 @@ export async function measureOf({ id }: Lesson): Promise<LessonMeasure> {
   return found.value;
 }
 
+/** `seeds` are the first of the lesson's reference seeds. The bands of means and medians apply only to all of them. */
+export async function expectFiguresToHold(lesson: Lesson, seeds: readonly number[]): Promise<void> {
+  const measured = await measureAt(lesson, seeds);
+  expect(outsideBands(lesson, measured)).toEqual([]);
+  const stated = stateFigures(lesson, measured);
+  for (const gate of lesson.gates) {
+    const value = stated[gate.figure]?.value as FigureValue;
+    expect(grade(gate, value, value).isRight, gate.figure).toBe(true);
+  }
+  if (seeds.length < lesson.seeds.length) return;
+  for (const [id, { mean, median = mean }] of Object.entries(lesson.figures)) {
+    const value = stated[id]?.value as number;
+    if (median !== undefined) expect(isInside(median, value), `${id}: ${value}`).toBe(true);
+  }
+}
+
 export async function measureAt(lesson: Lesson, seeds: readonly number[]): Promise<readonly Measured[]> {
   const measure = await measureOf(lesson);
   const resources = Object.assign({}, ...scenariosOf(lesson).map((id) => optionsFor(id, 1).resources));
@@ -23,7 +41,7 @@ export async function measureAt(lesson: Lesson, seeds: readonly number[]): Promi
 }
 
 /** One line for each value outside its band. `measured` is in the order of the lesson's seeds. */
-export function outsideBands(lesson: Lesson, measured: readonly Measured[]): readonly string[] {
+function outsideBands(lesson: Lesson, measured: readonly Measured[]): readonly string[] {
   return Object.entries(lesson.figures).flatMap(([id, figure]) =>
     measured.flatMap((figures, i) => {
       const value = figures[id] as FigureValue;
@@ -32,7 +50,7 @@ export function outsideBands(lesson: Lesson, measured: readonly Measured[]): rea
   );
 }
 
-export function isInside({ band }: Pick<Figure, "band">, value: FigureValue): boolean {
+function isInside({ band }: Pick<Figure, "band">, value: FigureValue): boolean {
   if ("is" in band) return JSON.stringify(value) === JSON.stringify(band.is);
   const [low, high] = band;
   const numbers = (Array.isArray(value) ? value : [value]) as readonly number[];

@@ -1,0 +1,3 @@
+import { testLessons } from "./testkit/reference-seeds.ts";
+
+testLessons(16, 16);
