@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { outcomesOf } from "../analysis/run/input-outcomes.ts";
-import { todaysSeeds } from "../dev/testkit/rotation.ts";
+import { testSeeds } from "../dev/testkit/seeds.ts";
 import { openRun, scenarioNamed } from "../dev/testkit/sim/open-run.ts";
 import { createPrng } from "../engine/base/index.ts";
 import { scriptOf } from "../engine/world/fault-script.ts";
@@ -58,7 +58,7 @@ function planOf(seed: number, [server, ...requests]: readonly string[]): string 
   return [...faults, ...lines(10, () => pick(requests))].join("\n");
 }
 
-const RUNS = Object.keys(CASES).flatMap((id) => todaysSeeds(2, 2).map((seed) => [id, seed] as const));
+const RUNS = Object.keys(CASES).flatMap((id) => testSeeds([1], 2).map((seed) => [id, seed] as const));
 
 test.each(RUNS)("in %s every request gets an outcome, and the last one wins; seed %i", (id, seed) => {
   const plan = planOf(seed, CASES[id]);

@@ -59,8 +59,7 @@ it.each([1, 2])(
 );
 
 it("shows reads that take the copy of a node for the truth: the seeded bug read_from_copy", () => {
-  const verdicts = [1, 2, 3, 4].map((seed) => {
-    return decide(record(seed, ["read_from_copy"]), createVersionedModel(MOMENTUM_INITIAL)).kind;
-  });
-  expect(verdicts).toContain("violation");
+  const isViolated = (seed: number): boolean =>
+    decide(record(seed, ["read_from_copy"]), createVersionedModel(MOMENTUM_INITIAL)).kind === "violation";
+  expect([1, 2, 3, 4].some(isViolated)).toBe(true);
 }, 60_000);

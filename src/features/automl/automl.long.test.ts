@@ -1,17 +1,18 @@
 import { expect, test } from "vitest";
-import { runSeed } from "../../analysis/campaign/seed-run.ts";
-import { todaysSeeds } from "../../dev/testkit/rotation.ts";
+import { testSeeds } from "../../dev/testkit/seeds.ts";
 import { openRun, optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
+import { drawFaults } from "../../dev/testkit/sim/random-faults.ts";
 import { summarizeSearch } from "./readings.ts";
 
-const PHASES = { faultsUs: 6_000_000, healthyUs: 0, meanGapUs: 200_000, defects: [] };
+const PHASES = { faultsUs: 6_000_000, healthyUs: 0, meanGapUs: 200_000 };
 
-test.each(todaysSeeds(6, 3))(
+// Odd seeds select by vote, and even ones by auction.
+test.each(testSeeds([1, 2], 6))(
   "the search ends with a test score after the random faults of seed %i",
   (seed) => {
     const given = { ...scenarioNamed("automl").campaignParameters, selection: seed % 2 ? "vote" : "auction" };
     const options = optionsFor("automl", seed, given);
-    const { inputs } = runSeed({ ...options, ...PHASES });
+    const { inputs } = drawFaults(options, PHASES);
     const run = openRun("automl", seed, { ...options, inputs, isLean: true });
     const testScore = () => summarizeSearch(run.world.nodes)?.testScore;
     for (let seconds = 8; seconds <= 25 && !testScore(); seconds++)

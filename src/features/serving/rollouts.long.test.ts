@@ -1,10 +1,10 @@
 // The headline combination at its defaults: no seed loses a request in a rollout.
 
 import { expect, test } from "vitest";
-import { todaysSeeds } from "../../dev/testkit/rotation.ts";
+import { testSeeds } from "../../dev/testkit/seeds.ts";
 import { playFeatures } from "../../dev/testkit/sim/play-features.ts";
 
-test.each(todaysSeeds(3, 3))(
+test.each(testSeeds([1], 3))(
   "a federated model is served through a rollout of signed nodes (seed %i)",
   (seed) => {
     const parameters = { with: "federated+kubernetes+security+serving" };

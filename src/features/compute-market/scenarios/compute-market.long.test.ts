@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { runSeed } from "../../../analysis/campaign/seed-run.ts";
 import { Run } from "../../../analysis/run/run.ts";
+import { testSeeds } from "../../../dev/testkit/seeds.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { installTableReader } from "../../../host/table-reader.ts";
 import { summarizeEconomy } from "../readings/summary.ts";
@@ -14,13 +15,16 @@ const PHASES = { faultsUs: 6_000_000, healthyUs: 3_000_000, meanGapUs: 250_000 }
 
 const EVERYTHING = { taskEveryMs: 500, slots: 2, incentives: "on", auction: "combinatorial" };
 
-test.each([[1], [2], [3, EVERYTHING], [4, EVERYTHING]])(
+test.each([
+  ...testSeeds([1], 2).map((seed) => [seed]),
+  ...testSeeds([3], 2).map((seed) => [seed, EVERYTHING]),
+])(
   "seed %i: rounds settle again after random faults, and no credit is lost",
   (seed, parameters = undefined) => {
     const options = optionsFor("compute-market", seed, parameters);
     const { inputs, untilUs, violation } = runSeed({ ...options, defects: [], ...PHASES });
     expect(violation).toBeUndefined();
-    const run = new Run({ ...options, inputs, checks: false });
+    const run = new Run({ ...options, inputs, checks: false, isLean: true });
     run.advance(untilUs, ALL);
     const { rounds } = summarizeEconomy(run.world.nodes);
     run.advance(untilUs + 3_000_000, ALL);
@@ -45,7 +49,11 @@ test.each([
   "agents trade and learn with %j",
   (parameters) => {
     const options = optionsFor("compute-market", 1, parameters);
-    const run = new Run({ ...options, resources: { ...options.resources, "table.csv": PENGUINS } });
+    const run = new Run({
+      ...options,
+      resources: { ...options.resources, "table.csv": PENGUINS },
+      isLean: true,
+    });
     run.advance(14_000_000, ALL);
     const { rounds, modelsSold, agents } = summarizeEconomy(run.world.nodes);
     expect(run.checks.firstViolation).toBeUndefined();

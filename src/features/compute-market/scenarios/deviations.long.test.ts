@@ -1,8 +1,9 @@
-// Over many seeds, each of the nine deviations earns less than honesty, and no less once its mechanism is turned off.
+// Summed over seeds, each of the nine deviations earns less than honesty, and no less once its mechanism is turned off.
 
 import { beforeAll, describe, expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { ALL_ACTIONS } from "../../../catalog/actions.ts";
+import { testSeeds } from "../../../dev/testkit/seeds.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { sum } from "../../../engine/numeric/index.ts";
 import { scriptOf } from "../../../engine/world/fault-script.ts";
@@ -12,10 +13,12 @@ import { MECHANISM_IDS } from "../names.ts";
 import { summarizeEconomy } from "../readings/summary.ts";
 
 const AGENTS = 6;
-/** A multiple of the number of agents, so that each plays every part equally often. */
-const RUNS = 3 * AGENTS;
-const FIRST_SEED = RUNS * Math.floor(Date.now() / 86_400_000);
-const SEEDS = Array.from({ length: RUNS }, (_, i) => FIRST_SEED + i);
+/**
+ * Consecutive, and a multiple of the number of agents, so that each plays every part equally often. Over the soak's 18,
+ * the weakest lead (dynamic pricing, off) is more than four standard errors above zero.
+ */
+const SEEDS = testSeeds([1, 2, 3, 4, 5, 6], 3 * AGENTS);
+const [FIRST_SEED] = SEEDS;
 
 /** All nine deviations share a run, since each mechanism counts its own earnings. Returns each deviator's lead. */
 function leadsIn(seed, incentives) {
@@ -23,12 +26,13 @@ function leadsIn(seed, incentives) {
   const plan = MECHANISM_IDS.map(
     (id) => `at 100 ms: make ${suggestedDeviator(id, agents)} deviate from ${id.replaceAll("_", " ")}`,
   );
-  const nodes = seed < FIRST_SEED + AGENTS ? 3 : 1;
+  const nodes = seed < FIRST_SEED + SEEDS.length / 3 ? 3 : 1;
   const cluster = { nodes, agentsPerNode: AGENTS / nodes, trialEveryTasks: 0, learningRate: 0.1 };
   const run = new Run({
     ...optionsFor("compute-market", seed, { ...cluster, incentives, conduct: "honest" }),
     inputs: scriptOf(plan.join("\n"), ALL_ACTIONS.specs),
     checks: false,
+    isLean: true,
   });
   run.advance(12_000_000, Number.POSITIVE_INFINITY);
   return summarizeEconomy(run.world.nodes).incentives.map(({ [incentives]: { deviator, honest } }) => {

@@ -1,10 +1,10 @@
 // The Foundation inside the platform scenario, with training agents and real faults.
 
 import { expect, test } from "vitest";
-import { runSeed } from "../../../analysis/campaign/seed-run.ts";
 import { Run } from "../../../analysis/run/run.ts";
-import { todaysSeeds } from "../../../dev/testkit/rotation.ts";
+import { testSeeds } from "../../../dev/testkit/seeds.ts";
 import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { drawFaults } from "../../../dev/testkit/sim/random-faults.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
 import type { Action } from "../../../engine/world/input.ts";
 import { readAlertHistory, readHealth, readServices } from "../../../platform/cluster/index.ts";
@@ -33,8 +33,8 @@ function play(steps: readonly (readonly [number, Action])[], untilSecond: number
 const calm = play([], 28);
 const services = readServices(calm.nodes).flatMap(({ node, name }) => (node === "n1" ? [name] : []));
 
-test.each(todaysSeeds(3, 3))("without faults no alert fires (seed %i)", (seed) => {
-  expect(play([], 20, seed)).toMatchObject({ health: 1, history: [] });
+test.each(testSeeds([1], 3))("without faults no alert fires (seed %i)", (seed) => {
+  expect(seed === 1 ? calm : play([], 20, seed)).toMatchObject({ health: 1, history: [] });
 });
 
 test.each(services)("with %s hung, training goes on and health returns by itself", (name) => {
@@ -81,12 +81,12 @@ test("a partition raises no_leader once, and every alert resolves after the heal
   expect([health, history.filter(({ resolvedAtUs }) => resolvedAtUs === null)]).toEqual([1, []]);
 });
 
-test.each(todaysSeeds(8, 4))(
+test.each(testSeeds([2], 4))(
   "after random faults health returns and all alerts resolve (seed %i)",
   (seed) => {
     const options = optionsFor("platform", seed);
     const phases = { faultsUs: 8 * SECOND, healthyUs: 0, meanGapUs: SECOND / 4 };
-    const { inputs, untilUs } = runSeed({ ...options, defects: [], ...phases });
+    const { inputs, untilUs } = drawFaults(options, phases);
     const run = new Run({ ...options, inputs, isLean: true });
     run.advance(untilUs + 20 * SECOND, Number.POSITIVE_INFINITY);
     const { nodes } = run.world;

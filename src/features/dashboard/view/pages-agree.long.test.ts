@@ -1,13 +1,13 @@
-// The pages agree with each other under random faults, on other seeds every day.
+// The pages agree with each other under random faults.
 import { test } from "vitest";
+import { testSeeds } from "../../../dev/testkit/seeds.ts";
 import { comparePages } from "../../../dev/testkit/sim/page-agreement.ts";
 
-const SEED = Math.floor(Date.now() / 86_400_000);
+const CLUSTERS = [{}, { nodes: 7 }, { with: "edge" }];
+const RUNS = testSeeds([20_813, 20_814]).flatMap((first) =>
+  CLUSTERS.map((parameters, i) => [first + i, parameters]),
+);
 
-test.each([
-  [SEED, {}],
-  [SEED + 1, { nodes: 7 }],
-  [SEED + 2, { with: "edge" }],
-])("seed %i with %o", { timeout: 120_000 }, (seed, parameters) =>
+test.each(RUNS)("seed %i with %o", { timeout: 120_000 }, (seed, parameters) =>
   comparePages(seed, { agentsPerNode: 1, taskEveryMs: 1_000, ...parameters }, 18),
 );

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { runSeed } from "../../../analysis/campaign/seed-run.ts";
-import { todaysSeeds } from "../../../dev/testkit/rotation.ts";
+import { testSeeds } from "../../../dev/testkit/seeds.ts";
 import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { BEHAVIOURS } from "../../../platform/mabeam/pbft/index.ts";
 import { summarize } from "./readings.ts";
@@ -8,10 +8,10 @@ import { summarize } from "./readings.ts";
 const SECOND_US = 1_000_000;
 
 test.each(BEHAVIOURS)(
-  "two %s replicas of seven: safe under random faults, and live after them",
+  "two %s replicas of seven: safe under random faults, and live after them, on every seed",
   { timeout: 120_000 },
   (behaviour) => {
-    for (const seed of todaysSeeds(12, 3)) {
+    for (const seed of testSeeds([1, 2], 8)) {
       const options = optionsFor("pbft", seed, { replicas: 7, faulty: 2, behaviour });
       const phases = { defects: [], faultsUs: 6 * SECOND_US, healthyUs: SECOND_US, meanGapUs: 300_000 };
       const { violation, inputs, untilUs } = runSeed({ ...options, ...phases });
@@ -34,7 +34,7 @@ test.each(BEHAVIOURS)(
 test("three colluding replicas of seven break agreement within 20 s on every seed", {
   timeout: 120_000,
 }, () => {
-  for (const seed of todaysSeeds(100, 3)) {
+  for (const seed of testSeeds([1, 2, 3, 4, 5], 100)) {
     const run = openRun(
       "pbft",
       seed,

@@ -5,7 +5,7 @@ import { isCompleted, type Operation } from "../../../../analysis/linearizabilit
 import { recordHistory } from "../../../../analysis/linearizability/recorded-run.ts";
 import { verdictText } from "../../../../analysis/linearizability/verdict.ts";
 import { Run } from "../../../../analysis/run/run.ts";
-import { todaysSeeds } from "../../../../dev/testkit/rotation.ts";
+import { testSeeds } from "../../../../dev/testkit/seeds.ts";
 import { openRun } from "../../../../dev/testkit/sim/open-run.ts";
 import type { DomainEvent } from "../../../../engine/world/domain-log.ts";
 import type { InputRecord } from "../../../../engine/world/input.ts";
@@ -82,7 +82,7 @@ describe("registers", { timeout: 60_000 }, () => {
     expect(history.some(({ op, result }) => op === "cas" && result === true)).toBe(true);
   });
 
-  it.each(todaysSeeds(4, 2))(
+  it.each(testSeeds([1], 4))(
     "is linearizable under a partition and a crash, seed %i, and no invariant breaks",
     (seed) => {
       const run = openRegisters(seed, { checks: true });
@@ -97,15 +97,15 @@ describe("registers", { timeout: 60_000 }, () => {
   it.each([
     ["read index", { indexReadsPercent: 100, leaseReadsPercent: 0 }],
     ["lease", { indexReadsPercent: 0, leaseReadsPercent: 100 }],
-  ])("is linearizable when all reads go by %s, past the log", (_, parameters) => {
-    for (const seed of [1, 2, 3]) {
+  ])("is linearizable when all reads go by %s, past the log, on every seed", (_, parameters) => {
+    for (const seed of testSeeds([1], 3)) {
       const history = record(seed, { parameters: { ...parameters, thinkMs: 20 } });
       expect(history.filter(({ op }) => op === "read").length).toBeGreaterThan(300);
       expect(verdictText(judgeRegisters(history))).toMatch(/^linearizable/);
     }
   });
 
-  it.each(todaysSeeds(3, 3))("torn-write keeps every promise to its clients, seed %i", (seed) => {
+  it.each(testSeeds([1], 3))("torn-write keeps every promise to its clients, seed %i", (seed) => {
     const run = openRun("torn-write", seed);
     const history = recordHistory(run, 11 * SECOND);
     expect(run.checks.firstViolation).toBeUndefined();
@@ -145,13 +145,13 @@ describe("registers", { timeout: 60_000 }, () => {
     expect(judgeRegisters(history, 0).kind).toBe("violation");
   });
 
-  it("shows two majorities that overlap in nobody: the seeded bug raft_small_quorum", () => {
+  it("shows two majorities that overlap in nobody: the defect raft_small_quorum", () => {
     expect(findViolation({ defects: ["raft_small_quorum"] }, 10)).toMatch(
       /^violation: c\d+@.* cannot be linearized on r\d/,
     );
   });
 
-  it("shows commands that are performed twice: the seeded bug raft_double_apply_on_retry", () => {
+  it("shows commands that are performed twice: the defect raft_double_apply_on_retry", () => {
     const given = { inputs: LOSSES, parameters: { keys: 1, thinkMs: 20 } };
     expect(findViolation({ ...given, defects: ["raft_double_apply_on_retry"] }, 10)).toMatch(/^violation: /);
     expect(findViolation(given, 2)).toBeUndefined();

@@ -1,8 +1,8 @@
 // Incidents are solvable: for any seed an alert fires, exactly one answer is right, and inspections alone lead to it.
 
-import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { Run, SECOND_US } from "../../../../analysis/run/run.ts";
+import { testSeeds } from "../../../../dev/testkit/seeds.ts";
 import { optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
 import type { InputRecord } from "../../../../engine/world/faults/action.ts";
 import { SERVER_NODES } from "../model/on-call-shop.ts";
@@ -14,38 +14,40 @@ const open = (seed: number): Run => new Run({ ...optionsFor(INCIDENTS, seed, {})
 
 /** The run, paused at the moment when the alert fires. */
 function atCall(seed: number): { readonly run: Run; readonly call: Call } {
-  const scout = open(seed);
-  let call: Call | undefined;
-  for (let second = 20; second <= 60 && call === undefined; second++) {
-    scout.advance(second * SECOND_US, Number.POSITIVE_INFINITY);
-    call = callOf(scout);
-  }
-  if (call === undefined) throw new Error(`nobody is called within a minute of seed ${seed}`);
   const run = open(seed);
-  run.advance(call.atUs, Number.POSITIVE_INFINITY);
-  return { run, call };
+  for (let second = 20; second <= 60; second++) {
+    const before = run.capture();
+    run.advance(second * SECOND_US, Number.POSITIVE_INFINITY);
+    const call = callOf(run);
+    if (call === undefined) continue;
+    run.restore(before);
+    run.advance(call.atUs, Number.POSITIVE_INFINITY);
+    expect(run.world.nowUs).toBe(call.atUs);
+    return { run, call };
+  }
+  throw new Error(`nobody is called within a minute of seed ${seed}`);
 }
 
 const SUSPECTS = suspectsAmong(SERVER_NODES);
 
-test("whatever the seed: one answer is right, and fewer looks than there are prove it", () => {
-  const seeds = fc.integer({ min: 0, max: 4_294_967_295 });
-  fc.assert(
-    fc.property(seeds, (seed) => {
-      const { run, call } = atCall(seed);
-      const looks = solve(run).map(({ look }) => look);
-      expect(looks.length).toBeLessThan(LOOKS_MAX);
-      const verdicts = SUSPECTS.map((suspect) =>
-        judge(run, call, findingsOf(run, looks), { suspect, lostS: 0 }),
-      );
-      const right = verdicts.filter(({ isRight }) => isRight);
-      expect(right).toHaveLength(1);
-      // These inspections rule out every other answer.
-      expect(right[0]?.others).toEqual([]);
-    }),
-    { numRuns: 20 },
-  );
-});
+const CAUSE_BY_SEED = Array.from({ length: 300 }, (_, seed) => causeOf(drawTrouble(seed)));
+const SEED_OF_EACH_CAUSE = SUSPECTS.map((suspect) => CAUSE_BY_SEED.indexOf(suspect));
+
+test.each(testSeeds(SEED_OF_EACH_CAUSE))(
+  "seed %i: one answer is right, and fewer looks than there are prove it",
+  (seed) => {
+    const { run, call } = atCall(seed);
+    const looks = solve(run).map(({ look }) => look);
+    expect(looks.length).toBeLessThan(LOOKS_MAX);
+    const verdicts = SUSPECTS.map((suspect) =>
+      judge(run, call, findingsOf(run, looks), { suspect, lostS: 0 }),
+    );
+    const right = verdicts.filter(({ isRight }) => isRight);
+    expect(right).toHaveLength(1);
+    // These inspections rule out every other answer.
+    expect(right[0]?.others).toEqual([]);
+  },
+);
 
 test("no two causes show the same in every look", () => {
   const shown = SUSPECTS.map((suspect) =>
@@ -75,8 +77,7 @@ test("letting time pass leads to the same answer, and costs points", () => {
 });
 
 test("each server and each cause has its turn", () => {
-  const causes = new Set(Array.from({ length: 300 }, (_, seed) => causeOf(drawTrouble(seed))));
-  expect([...causes].sort()).toEqual([...SUSPECTS].sort());
+  expect([...new Set(CAUSE_BY_SEED)].sort()).toEqual([...SUSPECTS].sort());
 });
 
 describe("the cause", () => {

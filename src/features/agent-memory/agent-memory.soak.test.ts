@@ -1,3 +1,5 @@
+// The README's figures, on its sample of seeds. ui/outcome.long.test.ts makes the comparison on one seed.
+
 import { expect, test } from "vitest";
 import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
 
