@@ -15,7 +15,8 @@ const CAMPAIGN_SEEDS = 5;
 
 /** @returns {Promise<SoakJob[]>} */
 export async function soakJobs() {
-  return [...(await campaignJobs()), ...testJobs()];
+  const drawn = campaignJob("campaign/platform/edition-2", ["platform", "--set", "edition=2"]);
+  return [...(await campaignJobs()), drawn, ...testJobs()];
 }
 
 /** @returns {Promise<SoakJob[]>} */

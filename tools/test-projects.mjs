@@ -17,7 +17,14 @@ export function testProjects() {
     {
       extends: true,
       // The page keeps state in its stores and its document, so each file gets a window and modules of its own.
-      test: { name: "dom", include: domFiles, pool: "vmThreads" },
+      test: {
+        name: "dom",
+        include: domFiles,
+        pool: "vmThreads",
+        // The CommonJS build of recharts requires an ES module, which a VM context cannot do.
+        alias: { recharts: "recharts/es6/index.js" },
+        server: { deps: { inline: ["recharts"] } },
+      },
     },
     {
       extends: true,

@@ -17,8 +17,16 @@ import { topicFolders } from "./topic-folders.mjs";
 /** @typedef {import("./test-report.mjs").Count} Count */
 /** @typedef {readonly [name: string, run: (reportFile: string) => Promise<Count>]} Stage */
 
-/** Of every scenario, from 1. The soak takes further ones. */
-const campaignSeeds = 4;
+/**
+ * Every scenario, what the gallery opens, and the platform with drawn features in both editions. The soak takes further
+ * seeds, and `long-unit` those that have failed.
+ */
+const campaigns = [
+  "--first 1 --seeds 2",
+  "--preset --first 3 --seeds 1",
+  "platform --first 4 --seeds 6",
+  "platform --set edition=2 --first 10 --seeds 10",
+];
 
 /** Runs that are compared between JavaScript engines. */
 const engineRuns = 12;
@@ -62,7 +70,7 @@ const longStages = [
       });
     },
   ],
-  ["campaign", () => runCli(["campaign", "--seeds", String(campaignSeeds)])],
+  ["campaign", runCampaigns],
   ["long-browser", (file) => runPlaywright(file, longSpecs)],
   ["engines", () => runCli(["engines", "--engine", "chromium,all", "--runs", String(engineRuns)])],
 ];
@@ -98,4 +106,11 @@ function featureStages(feature) {
   return [
     [feature, (file) => runVitest(file, [...files, ...withoutLong], { env: { MABEAM_FEATURE: feature } })],
   ];
+}
+
+/** @returns {Promise<Count>} */
+async function runCampaigns() {
+  let failed = 0;
+  for (const options of campaigns) failed += (await runCli(["campaign", ...options.split(" ")])).failed;
+  return { passed: campaigns.length - failed, failed, skipped: 0 };
 }

@@ -1,3 +1,4 @@
+import { deepStrictEqual } from "node:assert";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { SIGNAL, type SignalKind } from "./signal.ts";
@@ -33,7 +34,9 @@ test("the queue of arrivals is a list, however its signals lie in front and in b
         }
         for (const signal of model.splice(0, step === "shift" ? times : 0)) {
           const at = queue.shift();
-          expect(at < 0 ? Object.values(queue.front) : queue.head.slice(at, at + SIGNAL_STRIDE)).toEqual(
+          // Called for every signal, where `expect` takes seconds.
+          deepStrictEqual(
+            at < 0 ? Object.values(queue.front) : queue.head.slice(at, at + SIGNAL_STRIDE),
             signal,
           );
         }
@@ -45,7 +48,7 @@ test("the queue of arrivals is a list, however its signals lie in front and in b
           exits.length > 0,
         ]);
         expect(queue.exitsBetween(from, to)).toEqual([]);
-        expect(queue.toArray()).toEqual(model.flat());
+        deepStrictEqual(queue.toArray(), model.flat());
       }
     }),
   );
