@@ -1,4 +1,4 @@
-// Vitest's two projects: tests that need a DOM, and all others.
+// Vitest's projects: `dom` and `unit` for `npm test`, `long` and `soak`. Choose with `--project`, since projects ignore `--exclude`.
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "./project.mjs";
@@ -26,20 +26,27 @@ export function testProjects() {
         server: { deps: { inline: ["recharts"] } },
       },
     },
-    {
-      extends: true,
-      test: {
-        name: "node",
-        include: ["src/**/*.test.{ts,tsx}", "tools/**/*.test.{ts,mjs}"],
-        exclude: domFiles,
-        pool: "threads",
-        // Loading the simulator takes longer than most files run. The set-up file resets what it installs on demand.
-        isolate: false,
-        // Node loads these itself, which takes a third less time where worlds are run.
-        server: { deps: { external: [simulated] } },
-        // A URL, because Node takes the drive of a Windows path for a protocol.
-        execArgv: ["--import", new URL("./typescript.mjs", import.meta.url).href],
-      },
-    },
+    inNode("unit", "test", [...domFiles, "**/*.{long,soak}.test.*"]),
+    inNode("long", "long.test", []),
+    inNode("soak", "soak.test", []),
   ];
+}
+
+/** @type {(name: string, suffix: string, exclude: string[]) => import("vitest/config").TestProjectConfiguration} */
+function inNode(name, suffix, exclude) {
+  return {
+    extends: true,
+    test: {
+      name,
+      include: [`{src,tools}/**/*.${suffix}.{ts,tsx,mjs}`],
+      exclude,
+      pool: "threads",
+      // Loading the simulator takes longer than most files run. The set-up file resets what it installs on demand.
+      isolate: false,
+      // Node loads these itself, which takes a third less time where worlds are run.
+      server: { deps: { external: [simulated] } },
+      // A URL, because Node takes the drive of a Windows path for a protocol.
+      execArgv: ["--import", new URL("./typescript.mjs", import.meta.url).href],
+    },
+  };
 }

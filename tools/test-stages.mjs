@@ -42,7 +42,7 @@ const longSpecs = readdirSync(join(root, "e2e")).filter(
   (file) => file.endsWith(".spec.ts") && !shortSpecs.includes(file),
 );
 
-const withoutLong = ["--exclude", "**/*.{long,soak}.test.*"];
+const shortProjects = ["--project=dom", "--project=unit"];
 
 /** Biome ignores NO_COLOR. */
 const colours = process.stdout.isTTY ? "--colors=force" : "--colors=off";
@@ -51,7 +51,7 @@ const colours = process.stdout.isTTY ? "--colors=force" : "--colors=off";
 const shortStages = [
   ["lint", async () => countStage(await run(installed("biome", ["ci", colours, "."])))],
   ["types", async () => countStage(await run(installed("tsc", ["-b"])))],
-  ["unit", (file) => runVitest(file, withoutLong)],
+  ["unit", (file) => runVitest(file, shortProjects)],
   ["build", async () => countStage((await build()) || checkBudget())],
   ["browser", (file) => runPlaywright(file, shortSpecs)],
 ];
@@ -62,7 +62,7 @@ const longStages = [
     "long-unit",
     async (file) => {
       await ensureElixir();
-      return runVitest(file, [".long.test."], {
+      return runVitest(file, ["--project=long"], {
         env: {
           PATH: await pathWithTestPrograms(),
           REFERENCE_ELIXIR: referenceElixirFolder(),
@@ -104,7 +104,7 @@ function featureStages(feature) {
     throw new Error(`There is no feature "${feature}". Choose one of: ${[...features.keys()].join(", ")}`);
   const files = [`src/${features.get(feature)}/`, ...platformModulesOf(feature), ...perScenarioTests];
   return [
-    [feature, (file) => runVitest(file, [...files, ...withoutLong], { env: { MABEAM_FEATURE: feature } })],
+    [feature, (file) => runVitest(file, [...files, ...shortProjects], { env: { MABEAM_FEATURE: feature } })],
   ];
 }
 

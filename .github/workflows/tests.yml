@@ -42,7 +42,7 @@ jobs:
           node-version: "lts/*"
           cache: npm
       - run: node tools/test.mjs --stage "lint,build,browser"
-      - run: npx vitest run golden tools/ --exclude "**/*.long.test.*"
+      - run: npx vitest run golden tools/ --project=unit
       - run: node tools/cli.mjs run examples/supervised-app.ex --until 2s
 
   long:
