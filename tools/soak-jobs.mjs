@@ -8,6 +8,7 @@ import { runCli, runVitest } from "./test-commands.mjs";
 /**
  * @typedef {object} SoakJob
  * @property {string} name one word, so that a command needs no quotes
+ * @property {boolean} [isFixed] it has a sample of its own, and ignores the seed
  * @property {(seed: number, to: { output: number, reportFile: string }) => Promise<import("./test-report.mjs").Count>} run on one core
  */
 
@@ -48,9 +49,12 @@ function testJobs() {
   for (const file of files.sort()) {
     const text = readFileSync(join(root, file), "utf8");
     const needsElixir = text.includes("REFERENCE_ELIXIR");
-    if (file.includes(".soak.test.")) jobs.push(testJob(file, [file], needsElixir));
-    else if (text.includes('testkit/seeds.ts"')) jobs.push(testJob(file, [file, "-t", "seed"], needsElixir));
+    const takesSeeds = text.includes('testkit/seeds.ts"');
+    if (file.includes(".soak.test."))
+      jobs.push({ ...testJob(file, [file], needsElixir), isFixed: !takesSeeds });
+    else if (takesSeeds) jobs.push(testJob(file, [file, "-t", "seed"], needsElixir));
     else if (text.includes('"fast-check"') && !file.includes(".long.test.")) properties.push(file);
+    else if (text.includes("fc.assert(")) jobs.push(testJob(file, [file], needsElixir));
   }
   return [...jobs, testJob("properties", properties, false)];
 }

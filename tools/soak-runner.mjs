@@ -8,10 +8,10 @@ export const SEED_MAX = 3_999_999_999;
 const SEEDS_PER_ROUND = 1_000;
 
 /** @typedef {{ passed: boolean, output: string }} JobResult */
-/** @typedef {{ name: string, run: (seed: number) => Promise<JobResult> }} Job */
+/** @typedef {{ name: string, isFixed?: boolean, run: (seed: number) => Promise<JobResult> }} Job */
 
 /**
- * Without `minutes`, every job runs once. A job that has started is finished.
+ * Without `minutes`, every job runs once, as one that `isFixed` always does. A job that has started is finished.
  *
  * @param {readonly Job[]} jobs at least one
  * @param {{ from: number, minutes: number | undefined, concurrency: number, nowMs: () => number, print: (text: string) => void }} options
@@ -56,7 +56,9 @@ export async function runSoak(jobs, { from, minutes, concurrency, nowMs, print }
 function* schedule(jobs, from, rounds) {
   /** @type {(job: Job) => number} */
   const keyOf = ({ name }) => createHash("sha256").update(`${from} ${name}`).digest().readUInt32BE();
-  const shuffled = jobs.toSorted((a, b) => keyOf(a) - keyOf(b));
-  for (let round = 0; round < rounds; round++)
-    for (const job of shuffled) yield { job, seed: (from + round * SEEDS_PER_ROUND) % (SEED_MAX + 1) };
+  let due = jobs.toSorted((a, b) => keyOf(a) - keyOf(b));
+  for (let round = 0; round < rounds && due.length > 0; round++) {
+    for (const job of due) yield { job, seed: (from + round * SEEDS_PER_ROUND) % (SEED_MAX + 1) };
+    due = due.filter(({ isFixed }) => !isFixed);
+  }
 }

@@ -7,6 +7,7 @@ async function soak(names, options, passes = (_run) => true) {
   let text = "";
   const jobs = [...names].map((name) => ({
     name,
+    isFixed: name === "F",
     async run(seed) {
       runs.push(`${name}${seed}`);
       return { passed: passes(`${name}${seed}`), output: `output of ${name}\n` };
@@ -45,6 +46,11 @@ it("prints a failure with the command that repeats it, and goes on", async () =>
   expect(code).toBe(1);
   expect(text).toContain("output of b\nRepeat it with: npm run soak -- --from 1007 --only b\n");
   expect(text).toMatch(/\n5 passed, 1 failed\n$/);
+});
+
+it("runs a job with a fixed sample once", async () => {
+  expect((await soak("aF", { minutes: 4 })).runs.sort()).toEqual(["F7", "a1007", "a2007", "a7"]);
+  expect((await soak("F", { minutes: 4 })).runs).toEqual(["F7"]);
 });
 
 it("fails a job that cannot start", async () => {

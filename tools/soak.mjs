@@ -49,7 +49,7 @@ async function main() {
   // Otherwise each of the first jobs would build it.
   await cachedCliBundle();
   return runSoak(
-    jobs.map((job) => ({ name: job.name, run: (seed) => runCaptured(job, seed) })),
+    jobs.map((job) => ({ ...job, run: (seed) => runCaptured(job, seed) })),
     {
       from: Number(values.from),
       minutes,
