@@ -82,6 +82,19 @@ async function expectWholeCampaign(command) {
   expect(withoutTimings(command.stdout)).toBe(localCampaign);
 }
 
+/** Leaves the worker stopped while it holds a job, so that the campaign cannot end before the fault. */
+function suspendWithJob(worker, port: string) {
+  return manage(port, ({ consumers }) => {
+    const holdsJob = async () => {
+      void worker.kill("SIGSTOP");
+      const holds = (await consumers.list("MABEAM_JOBS").next()).some((one) => one.num_ack_pending > 0);
+      if (!holds) void worker.kill("SIGCONT");
+      return holds;
+    };
+    return expect.poll(holdsJob, { timeout: 120_000 }).toBe(true);
+  });
+}
+
 describe("experiments on NATS", { timeout: 300_000 }, () => {
   it("gives the results of a local run, also for a user's data, code and failures", async () => {
     // Small messages, so that the data file and some results travel in parts.
@@ -108,13 +121,16 @@ describe("experiments on NATS", { timeout: 300_000 }, () => {
   it.each(["SIGKILL", "SIGINT"])(
     "redoes the job of a worker that got %s, and counts it once",
     async (signal) => {
-      const { nats } = await startServer();
+      const { port, nats } = await startServer();
       const first = await startWorker(nats);
       const command = mabeam(`${CAMPAIGN} ${nats}`);
-      await first.says(/done.*\n.*done/);
-      expect(await first.kill(signal)).toBe(signal === "SIGINT" ? 0 : null);
-      await startWorker(nats);
+      await first.says(/done/);
+      await suspendWithJob(first, port);
+      void first.kill(signal);
+      expect(await first.kill("SIGCONT")).toBe(signal === "SIGINT" ? 0 : null);
+      const second = await startWorker(nats);
       await expectWholeCampaign(command);
+      await second.says(/done/);
     },
   );
 
@@ -125,7 +141,9 @@ describe("experiments on NATS", { timeout: 300_000 }, () => {
     const worker = await startWorker(nats, fullWaits);
     const command = mabeam(`${CAMPAIGN} ${nats}`, fullWaits);
     await worker.says(/done/);
+    await suspendWithJob(worker, port);
     await program.kill();
+    void worker.kill("SIGCONT");
     await command.says(/lost the connection/);
     await startServer(["-js"], port);
     await expectWholeCampaign(command);

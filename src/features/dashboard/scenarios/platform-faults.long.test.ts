@@ -85,10 +85,10 @@ test.each(testSeeds([2], 4))(
   "after random faults health returns and all alerts resolve (seed %i)",
   (seed) => {
     const options = optionsFor("platform", seed);
-    const phases = { faultsUs: 8 * SECOND, healthyUs: 0, meanGapUs: SECOND / 4 };
+    const phases = { faultsUs: 8 * SECOND, healthyUs: 6 * SECOND, meanGapUs: SECOND / 4 };
     const { inputs, untilUs } = drawFaults(options, phases);
     const run = new Run({ ...options, inputs, isLean: true });
-    run.advance(untilUs + 20 * SECOND, Number.POSITIVE_INFINITY);
+    run.advance(untilUs + 14 * SECOND, Number.POSITIVE_INFINITY);
     const { nodes } = run.world;
     expect(run.checks.firstViolation).toBeUndefined();
     expect(readServices(nodes).filter(({ status }) => status !== "healthy")).toEqual([]);

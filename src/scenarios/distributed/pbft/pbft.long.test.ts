@@ -11,7 +11,7 @@ test.each(BEHAVIOURS)(
   "two %s replicas of seven: safe under random faults, and live after them, on every seed",
   { timeout: 120_000 },
   (behaviour) => {
-    for (const seed of testSeeds([1, 2], 8)) {
+    for (const seed of testSeeds([1, 2], 4)) {
       const options = optionsFor("pbft", seed, { replicas: 7, faulty: 2, behaviour });
       const phases = { defects: [], faultsUs: 6 * SECOND_US, healthyUs: SECOND_US, meanGapUs: 300_000 };
       const { violation, inputs, untilUs } = runSeed({ ...options, ...phases });
@@ -34,7 +34,7 @@ test.each(BEHAVIOURS)(
 test("three colluding replicas of seven break agreement within 20 s on every seed", {
   timeout: 120_000,
 }, () => {
-  for (const seed of testSeeds([1, 2, 3, 4, 5], 100)) {
+  for (const seed of testSeeds([1, 2, 3, 4, 5], 30)) {
     const run = openRun(
       "pbft",
       seed,

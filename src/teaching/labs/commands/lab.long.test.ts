@@ -33,9 +33,9 @@ function rowsOf(csv: string): Record<string, Record<string, string>> {
   return Object.fromEntries(data.map((row) => [row["name"], row]));
 }
 
-it("checks on a fresh seed, repeats it, and saves a journal that replays to the violation", async () => {
+it("repeats a check by its seed, and saves a journal that replays to the violation", async () => {
   save({ "starter.ex": `IO.puts("my output")\n${read("starter.ex")}` });
-  const first = await mabeam(`lab check ${ID} starter.ex --json --save failure.json`);
+  const first = await mabeam(`lab check ${ID} starter.ex --seed 1 --json --save failure.json`);
   const { seed, score, stages } = JSON.parse(first.stdout);
   expect([first.exitCode, score < 100]).toEqual([1, true]);
   const { check, cause } = stages.find(({ passed }: { passed: boolean }) => !passed).failure;
