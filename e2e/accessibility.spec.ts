@@ -1,9 +1,9 @@
 // Accessibility checks for every page, panel and dialog: no axe violations in either theme, large enough targets, and no
 // horizontal overflow on a phone.
 
-import { expect, type Page, test } from "playwright/test";
-import { axeFindings } from "./axe.ts";
-import { chooseFromMenu, closePopover, openPopover } from "./frame.ts";
+import { expect, test } from "playwright/test";
+import { axeFindings, axeFindingsInBothThemes } from "./axe.ts";
+import { closePopover, openPopover } from "./frame.ts";
 import { openPage, waitForRun } from "./page.ts";
 import {
   lookEverywhere,
@@ -15,28 +15,12 @@ import {
 } from "./places.ts";
 import { smallTargets } from "./targets.ts";
 
-test.setTimeout(300_000);
-
 /** Minimum target sizes: WCAG 2.5.8 for pointers, 2.5.5 for touch. */
 const TARGET_PX = 24;
 const TARGET_TOUCH_PX = 44;
 
 /** Links between nodes are exempt: a pointer near the line hits it, however short the line is. */
 const LINE = ".stage-link";
-
-/** Runs axe in each theme without reloading, because a theme changes only colours. */
-async function findingsInThemes(
-  page: Page,
-  themes: readonly ("light" | "dark")[] = ["light", "dark"],
-): Promise<readonly string[]> {
-  const found: string[] = [];
-  for (const colorScheme of themes) {
-    await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
-    await expect(page.locator(`html[data-theme="${colorScheme}"]`)).toBeAttached();
-    for (const finding of await axeFindings(page)) found.push(`${colorScheme}: ${finding}`);
-  }
-  return found;
-}
 
 const SWEEPS = [
   ["page", PAGE_PLACES, openAtRest],
@@ -50,7 +34,7 @@ for (const [name, places, open] of SWEEPS)
   }) => {
     await open(page);
     const look = async () => [
-      ...(await findingsInThemes(page)),
+      ...(await axeFindingsInBothThemes(page)),
       ...(await smallTargets(page, TARGET_PX, LINE)),
     ];
     expect(await lookEverywhere(page, places, look)).toEqual([]);
@@ -72,16 +56,19 @@ for (const [name, [address, sign]] of Object.entries(PAGES))
     await openPage(page, address);
     await expect(page.getByText(sign).filter({ visible: true }).first()).toBeVisible();
     // The bar that holds the title of an embedded or presented run is loaded on demand.
-    await expect(page.getByRole("heading", { level: 1 }).first()).toBeAttached();
+    const title = address.includes("learning-cluster") ? "Distributed training with Raft voting" : /./;
+    await expect(page.getByRole("heading", { level: 1, name: title }).first()).toBeAttached();
     // Presentation mode always uses the light theme.
-    expect(await findingsInThemes(page, address.includes("present") ? ["light"] : undefined)).toEqual([]);
+    expect(await (address.includes("present") ? axeFindings(page) : axeFindingsInBothThemes(page))).toEqual(
+      [],
+    );
     expect(await smallTargets(page, TARGET_PX, LINE)).toEqual([]);
   });
 
 test("axe finds nothing on the single node of supervision-basics, with the lights and the help sheet open", async ({
   page,
 }) => {
-  await openPage(page, "#/run/supervision-basics?speed=max&until=6");
+  await openPage(page, "#/run/supervision-basics?t=6");
   await waitForRun(page, (run) => !run.playing && run.nowUs >= 6_000_000);
   await page.getByRole("button", { name: /Invariants/ }).click();
   await expect(page.getByRole("dialog", { name: /^Invariants/ })).toBeVisible();
@@ -90,19 +77,6 @@ test("axe finds nothing on the single node of supervision-basics, with the light
   await page.keyboard.press("?");
   await expect(page.getByRole("dialog", { name: "Help" })).toBeVisible();
   expect(await axeFindings(page)).toEqual([]);
-});
-
-test("a run on paper: axe finds nothing", async ({ page }) => {
-  await page.addInitScript(() => {
-    window.print = () => document.documentElement.setAttribute("data-asked", "yes");
-  });
-  await openPage(page, "#/run/learning-cluster?seed=42&t=6&do=4:kill:n5");
-  await waitForRun(page, (run) => !run.playing && run.nowUs === 6_000_000);
-  await chooseFromMenu(page, "Share", /Printable summary/);
-  await expect(page.locator("html[data-asked]")).toBeAttached();
-  await page.emulateMedia({ media: "print" });
-  await expect(page.getByRole("article")).toBeVisible();
-  expect(await axeFindings(page, "article")).toEqual([]);
 });
 
 test("the words of a run that is told in German are German to a screen reader", async ({ page }) => {

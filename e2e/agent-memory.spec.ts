@@ -3,15 +3,19 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
-import { openDetails, openPage } from "./page.ts";
+import { openDetails, waitForRun } from "./page.ts";
+import { tryTopic } from "./topic.ts";
+import { advanceUntil, openPaused, pressToPlay } from "./virtual-time.ts";
 
 test("a memory is exported and imported, and a bad file leaves the run alone", async ({ page }) => {
-  test.slow();
-  await openPage(page, "#/run/agent-memory");
+  await tryTopic(page, "agent-memory");
+  await expect(page.locator(".topic-outcome")).toContainText(/memory cut \d+ trials|Memory saved nothing/);
+
+  await openPaused(page, "#/run/agent-memory?t=1");
   await openDetails(page, "Lookups before trials and votes");
   await openDetails(page, "Restart, import and export");
   const retrieved = page.getByRole("region", { name: "What was retrieved" });
-  await expect(retrieved).toContainText("Pooled with", { timeout: 60_000 });
+  await advanceUntil(retrieved, { text: "Pooled with", stepSeconds: 4 });
   expect(await axeFindings(page)).toEqual([]);
 
   const download = page.waitForEvent("download");
@@ -21,12 +25,9 @@ test("a memory is exported and imported, and a bad file leaves the run alone", a
   await page.getByLabel("Memory file").setInputFiles({ ...file, buffer: buffer.subarray(0, 99) });
   await expect(page.getByRole("alert").filter({ hasText: "team.json" })).toContainText("not valid JSON");
   await page.getByLabel("Memory file").setInputFiles({ ...file, buffer });
-  await expect(page.getByText("started from team.json")).toBeVisible({ timeout: 30_000 });
+  await waitForRun(page, (run) => run.nowUs < 1_000_000);
+  await advanceUntil(page.getByText("started from team.json"));
 
-  await page.getByRole("button", { name: "Restart without memory" }).press("Enter");
-  await expect(page.getByText("Previous run: with imported memory").first()).toBeVisible({ timeout: 30_000 });
-  await page.getByRole("button", { name: "Compare with no memory" }).press("Enter");
-  await expect(page.locator(".topic-outcome")).toContainText(/memory cut \d+ trials|Memory saved nothing/, {
-    timeout: 60_000,
-  });
+  await pressToPlay(page.getByRole("button", { name: "Restart without memory" }));
+  await advanceUntil(page.getByText("Previous run: with imported memory").first());
 });

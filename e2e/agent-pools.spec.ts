@@ -2,34 +2,38 @@
 
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
-import { openDetails, openPage } from "./page.ts";
+import { openDetails } from "./page.ts";
+import { tryTopic } from "./topic.ts";
+import { advance, advanceUntil, openPaused } from "./virtual-time.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });
-test.setTimeout(180_000);
-const SLOW = { timeout: 90_000 };
 
 test("a user compares the strategies, and crashes an agent that must be started by hand", async ({
   page,
 }) => {
-  await openPage(
+  await tryTopic(page, "agent-pools");
+
+  await openPaused(
     page,
-    "#/run/agent-pools?seed=1&speed=4&set=poolSize:3;trialEveryTasks:0;restartPolicy:manual",
+    "#/run/agent-pools?seed=1&t=1&set=poolSize:3;trialEveryTasks:0;restartPolicy:manual",
   );
   await page.getByRole("slider", { name: "Load" }).fill("12");
-  await expect(page.locator(".topic-outcome")).toContainText("At 12 jobs a second", SLOW);
+  await expect(page).toHaveURL(/set_job_rate/);
+  await advanceUntil(page.locator(".topic-outcome"), { text: "At 12 jobs a second", stepSeconds: 2 });
   await openDetails(page, "strategies");
   await openDetails(page, "quotas");
   await page.getByRole("button", { name: "Compare the strategies" }).press("Enter");
   const comparison = page.getByRole("region", { name: "Strategy comparison" });
-  await expect(comparison.getByText("performance weighted")).toBeVisible(SLOW);
+  await advanceUntil(comparison.getByText("performance weighted"), { stepSeconds: 4 });
 
   const directory = page.getByRole("region", { name: "Agent directory" });
   await page.getByLabel("Capabilities").selectOption("training and evaluation");
   await page.getByRole("button", { name: "Find", exact: true }).press("Enter");
-  await expect(directory.getByText("3 of 9 agents")).toBeVisible(SLOW);
+  await advanceUntil(directory.getByText("3 of 9 agents"));
   await page.getByRole("button", { name: "Crash", exact: true }).press("Enter");
-  await expect(directory.getByText("crashed")).toBeVisible(SLOW);
+  await advanceUntil(directory.getByText("crashed"));
   await page.getByRole("button", { name: "Start", exact: true }).press("Enter");
-  await expect(directory.getByText("crashed")).toBeHidden(SLOW);
+  await advance(page, 2);
+  await expect(directory.getByText("crashed")).toBeHidden();
   expect(await axeFindings(page)).toEqual([]);
 });

@@ -6,7 +6,7 @@ import { runUntil } from "./frame.ts";
 import { openPage, waitForRun } from "./page.ts";
 
 test("hours are sold one by one, then together", async ({ page }) => {
-  await openPage(page, "#/run/all-or-nothing?seed=42&speed=max&until=12.5");
+  await openPage(page, "#/run/all-or-nothing?seed=42&speed=max&t=12.5");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 12_500_000 && !playing);
   const market = page.getByRole("region", { name: "Market", exact: true });
   const hours = market.getByRole("figure", { name: "Allocation of hours" });

@@ -1,7 +1,7 @@
 // Bad input gets a message that says what to do, and the page opens all the same.
 
 import { expect, test } from "playwright/test";
-import { openPage } from "./page.ts";
+import { openPaused } from "./virtual-time.ts";
 
 for (const [address, words] of [
   ["#/run/no-such-thing", /no scenario .no-such-thing.*learning-cluster/],
@@ -9,7 +9,7 @@ for (const [address, words] of [
   ["#/run/supervision-basics?do=12.1:explode:n3", /explode/],
 ] as const) {
   test(`${address} is explained and replaced by something that works`, async ({ page }) => {
-    await openPage(page, address);
+    await openPaused(page, address);
     await expect(page.getByText(words).first()).toBeVisible();
   });
 }

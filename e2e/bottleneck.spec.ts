@@ -5,7 +5,7 @@ import { axeFindings } from "./axe.ts";
 import { openPage, waitForRun } from "./page.ts";
 
 test("the queue grows before anybody complains", async ({ page }) => {
-  await openPage(page, "#/run/bottleneck?seed=42&speed=max&until=31");
+  await openPage(page, "#/run/bottleneck?seed=42&t=31");
   const lanes = page.getByRole("list", { name: "Servers" });
   await expect(lanes.getByRole("listitem")).toHaveCount(1);
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 31_000_000 && !playing);

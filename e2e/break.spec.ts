@@ -8,7 +8,7 @@ import { openPage, readRun, waitForRun } from "./page.ts";
 test("a fault now, painted, and planned as sentences; the link brings all of it back to the same state", async ({
   page,
 }) => {
-  await openPage(page, "#/run/learning-cluster?seed=42&t=3&sel=n1-n2");
+  await openPage(page, "#/run/learning-cluster?seed=42&speed=max&t=3&sel=n1-n2");
   await page.keyboard.press("d");
   const panel = page.getByRole("complementary", { name: "Inject fault" });
   await panel.getByRole("button", { name: /^Degraded link/ }).click();

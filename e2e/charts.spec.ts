@@ -2,10 +2,10 @@
 
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
-import { openPage, waitForRun } from "./page.ts";
+import { advance, openPaused } from "./virtual-time.ts";
 
 test("recharts is fetched once, after the first live event", async ({ page }) => {
-  await openPage(page, "#/run/learning-cluster?lens=telemetry");
+  await openPaused(page, "#/run/learning-cluster?lens=telemetry&t=2");
   await expect(page.locator(".recharts-line-curve").first()).toBeAttached();
   const delaysMs = await page.evaluate(() => {
     const liveMs = performance.getEntriesByName("first-live-event")[0]?.startTime ?? Number.NaN;
@@ -19,7 +19,7 @@ test("recharts is fetched once, after the first live event", async ({ page }) =>
 });
 
 test("Telemetry opens on a chart, and the pointer moves the cursor of all charts", async ({ page }) => {
-  await openPage(page, "#/run/learning-cluster?seed=42&lens=telemetry&t=10");
+  await openPaused(page, "#/run/learning-cluster?seed=42&lens=telemetry&t=10");
   const [first, other] = [page.getByRole("figure").first(), page.getByRole("figure").last()];
   await expect(first).toBeInViewport({ ratio: 1 });
   await expect(other).toContainText(/latestt\s10\.0\ss/);
@@ -39,8 +39,8 @@ test("on a phone, a plot below the screen is fetched and drawn only when it is s
   await page.setViewportSize({ width: 390, height: 844 });
   const fetched: string[] = [];
   page.on("request", (request) => fetched.push(request.url()));
-  await openPage(page, "");
-  await waitForRun(page, (run) => run.nowUs > 3_000_000);
+  await openPaused(page, "");
+  await advance(page, 3);
   expect(fetched.filter((url) => url.includes("vendor-charts"))).toEqual([]);
   await page.locator(".chart-plot").first().scrollIntoViewIfNeeded();
   await expect(page.locator(".recharts-line-curve").first()).toBeAttached();

@@ -11,10 +11,8 @@ import { openPage, waitForRun } from "./page.ts";
 const SMALL = "#/run/platform?seed=42&speed=1&set=nodes:3;agentsPerNode:1;trialEveryTasks:0";
 
 let relay: RunningRelay;
-test.describe.configure({ mode: "default", timeout: 240_000 });
+test.describe.configure({ mode: "default" });
 test.beforeAll(async () => {
-  // The command line may have to be bundled first.
-  test.setTimeout(300_000);
   relay = await startRelay();
 });
 test.afterAll(() => relay.stop());
@@ -26,7 +24,7 @@ const openTab = (page: Page, name: string) => panelOf(page).getByRole("tab", { n
 
 async function propose(page: Page): Promise<void> {
   await press(page, "Propose another learning rate");
-  await expect(panelOf(page).getByRole("timer")).toBeVisible({ timeout: 60_000 });
+  await expect(panelOf(page).getByRole("timer")).toBeVisible();
 }
 
 async function pause(page: Page) {
@@ -48,7 +46,7 @@ test("students overturn a proposal, draw and crash a node, and the class replays
   await openTab(page, "Vote");
   await panelOf(page).getByLabel("Time to vote").selectOption("90");
   await press(page, "Let students vote");
-  await expect(bob.getByRole("heading", { name: "You are agent_02" })).toBeVisible({ timeout: 60_000 });
+  await expect(bob.getByRole("heading", { name: "You are agent_02" })).toBeVisible();
   await propose(page);
   await expect(ada.getByText("Proposal 1: learning_rate 0.04 → 0.08")).toBeVisible();
   await expect(ada.locator(".agent-measurement b")).toHaveText([/^\d\.\d+$/, /^\d\.\d+$/]);
@@ -60,9 +58,9 @@ test("students overturn a proposal, draw and crash a node, and the class replays
   await expect(page).toHaveURL(/students_vote|[?&]x=/);
   await page.reload();
   await openTab(page, "Vote");
-  await expect(panelOf(page).getByText("1 of 2 voted")).toBeVisible({ timeout: 60_000 });
+  await expect(panelOf(page).getByText("1 of 2 voted")).toBeVisible();
   await press(bob, "Vote against");
-  await expect(ada.getByText("was rejected: 1 for, 2 against")).toBeVisible({ timeout: 60_000 });
+  await expect(ada.getByText("was rejected: 1 for, 2 against")).toBeVisible();
   await expect(ada.getByText("You voted against, and agent_01 voted against.")).toBeVisible();
   await expect(page.locator(".class-ballot td:last-child")).toHaveText(["students", "students", "itself"]);
 
@@ -78,8 +76,8 @@ test("students overturn a proposal, draw and crash a node, and the class replays
   }
   await bob.mouse.up();
   await press(bob, "Send");
-  await expect(ada.getByText(/of 3 agents read it as \d/)).toBeVisible({ timeout: 60_000 });
-  await expect(bob.getByText(/of 3 agents read it as \d/)).toBeVisible({ timeout: 60_000 });
+  await expect(ada.getByText(/of 3 agents read it as \d/)).toBeVisible();
+  await expect(bob.getByText(/of 3 agents read it as \d/)).toBeVisible();
   await expect(page.getByRole("img", { name: /^Ada<b>: \d of 3 agents/ })).toBeVisible();
   expect([await axeFindings(ada), await axeFindings(page, ".live")]).toEqual([[], []]);
   await press(page, "Hide the wall");
@@ -89,7 +87,7 @@ test("students overturn a proposal, draw and crash a node, and the class replays
   await press(page, "Allow faults");
   await press(bob, "n3");
   await press(bob, "Crash n3");
-  await expect(bob.getByText(/^Crash n3: .*n3/)).toBeVisible({ timeout: 60_000 });
+  await expect(bob.getByText(/^Crash n3: .*n3/)).toBeVisible();
   await expect(ada.getByRole("button", { name: "Crash n1" })).toBeDisabled();
   expect([await axeFindings(bob), await axeFindings(page, ".live")]).toEqual([[], []]);
   await press(page, "Stop allowing faults");
@@ -137,7 +135,7 @@ test("an agent votes by itself when the countdown ends, and another scenario end
   await panelOf(page).getByLabel("Time to vote").selectOption("10");
   await press(page, "Let students vote");
   await propose(page);
-  await expect(phone.getByText("so agent_01 voted for by itself")).toBeVisible({ timeout: 60_000 });
+  await expect(phone.getByText("so agent_01 voted for by itself")).toBeVisible();
   await expect(phone.getByText("was accepted")).toBeVisible();
 
   await panelOf(page).getByLabel("Time to vote").selectOption("90");
@@ -152,7 +150,7 @@ test("an agent votes by itself when the countdown ends, and another scenario end
   });
   await expect(phone.getByText("Waiting for a run with agents.")).toBeVisible();
   await press(page, "Let students vote");
-  await expect(phone.getByRole("heading", { name: "You are agent_01" })).toBeVisible({ timeout: 60_000 });
+  await expect(phone.getByRole("heading", { name: "You are agent_01" })).toBeVisible();
 });
 
 /** Presses Tab once for each name, and expects the control of that name to get the focus. */
@@ -196,10 +194,10 @@ test("both sides predict and vote by keys, and keep the focus when a control goe
   await page.keyboard.press("ArrowRight");
   await content.getByLabel("Time to vote").selectOption("90");
   await pressByKeys(page, "Let students vote");
-  await expect(phone.getByText("You are agent_01")).toBeVisible({ timeout: 60_000 });
+  await expect(phone.getByText("You are agent_01")).toBeVisible();
   await expect(content.getByRole("button", { name: /^Propose/ })).toBeEnabled();
   await pressByKeys(page, /^Propose/);
-  await expect(content.getByRole("timer")).toBeVisible({ timeout: 60_000 });
+  await expect(content.getByRole("timer")).toBeVisible();
   await tabThrough(page, "Close now", /^Time to vote/, "Stop voting");
   await panelOf(page).getByRole("tab", { name: "Vote" }).press("End");
   await expect(panelOf(page)).toContainText(/Waiting for votes, \d+ s/);
@@ -207,6 +205,6 @@ test("both sides predict and vote by keys, and keep the focus when a control goe
   await expect(content.getByRole("timer")).toBeVisible();
 
   await pressByKeys(phone, "Vote for", "Vote against");
-  await expect(phone.getByText("You voted against, and agent_01")).toBeVisible({ timeout: 60_000 });
+  await expect(phone.getByText("You voted against, and agent_01")).toBeVisible();
   await expect(phone.getByRole("region", { name: "Vote" })).toBeFocused();
 });

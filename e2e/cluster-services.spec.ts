@@ -1,16 +1,15 @@
 // The Cluster services page: the false suspicion and the partition are described in text, by keyboard, with no axe violations.
 
 import { expect, type Page, test } from "playwright/test";
-import { axeFindings } from "./axe.ts";
+import { axeFindingsInBothThemes } from "./axe.ts";
 import { openDetails, openPage, waitForRun } from "./page.ts";
+import { seek } from "./virtual-time.ts";
 
 async function openAt(page: Page, seconds: number, more = ""): Promise<void> {
-  await openPage(page, `#/run/cluster-services?seed=1&speed=max&until=${seconds}${more}`);
+  await openPage(page, `#/run/cluster-services?seed=1&t=${seconds}${more}`);
   await waitForRun(page, (run) => !run.playing && run.nowUs >= seconds * 1_000_000);
   await openDetails(page, "What each node believes");
 }
-
-test.setTimeout(180_000);
 
 const standing = (page: Page) => page.getByRole("list", { name: "Cluster status" });
 
@@ -18,7 +17,7 @@ test("the story: all well, then a cut that makes two opinions and moves the jobs
   await openAt(page, 3);
   await expect(standing(page).getByText("Every node sees all the others as alive.")).toBeVisible();
   await expect(page.locator(".topic-outcome")).toContainText("6 of 6 jobs are running.");
-  await openAt(page, 12);
+  await seek(page, 12);
   await expect(standing(page).getByText(/n4 and n5 suspect n1, n2 and n3/)).toBeVisible();
   await page.keyboard.press("1");
   await expect(page.getByRole("region", { name: "Cluster", exact: true })).toBeHidden();
@@ -27,17 +26,14 @@ test("the story: all well, then a cut that makes two opinions and moves the jobs
   await expect.poll(() => page.url()).toMatch(/sel=n4/);
 });
 
-for (const theme of ["light", "dark"] as const) {
-  test(`axe finds nothing, and on a phone all nodes fit, ${theme}`, async ({ page }) => {
-    await page.emulateMedia({ colorScheme: theme, reducedMotion: "reduce" });
-    await page.setViewportSize({ width: 390, height: 844 });
-    await openAt(page, 12, "&lens=cluster");
-    await expect(standing(page)).toBeVisible();
-    const isWider = await page.evaluate(() => {
-      const table = document.querySelector(".cluster-scroll");
-      return table === null || table.scrollWidth > table.clientWidth;
-    });
-    expect(isWider).toBe(false);
-    expect(await axeFindings(page)).toEqual([]);
+test("axe finds nothing, and on a phone all nodes fit, in both themes", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openAt(page, 12, "&lens=cluster");
+  await expect(standing(page)).toBeVisible();
+  const isWider = await page.evaluate(() => {
+    const table = document.querySelector(".cluster-scroll");
+    return table === null || table.scrollWidth > table.clientWidth;
   });
-}
+  expect(isWider).toBe(false);
+  expect(await axeFindingsInBothThemes(page)).toEqual([]);
+});

@@ -7,26 +7,19 @@ import { expect, type Page, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { chooseFromMenu } from "./frame.ts";
 import { headless } from "./headless.ts";
-import { openPage, waitForRun } from "./page.ts";
+import { inPage, openPage, waitForRun } from "./page.ts";
 import { StaticHost } from "./static-host.ts";
-
-const PATIENT = { timeout: 90_000 };
-test.setTimeout(240_000);
+import { advanceUntil, openPaused, seek } from "./virtual-time.ts";
 
 const START = "#/run/supervision-basics?t=0.1";
 const example = (name: string): string => readFileSync(`examples/${name}`, "utf8");
 const editor = (page: Page) => page.getByRole("complementary", { name: "Code editor" });
 const sandboxes = (page: Page) => page.locator("iframe[title=Sandbox]");
 const waitFor = (page: Page, scenario: string) =>
-  waitForRun(page, (run) => "scenario" in run && run.scenario === scenario && run.events > 0);
+  waitForRun(page, (run) => run.scenario === scenario && run.events > 0);
 
-/** Evaluates an expression over `window.mabeam`'s members. */
-function inPage<T>(page: Page, expression: string): Promise<T> {
-  return page.evaluate(`(({ session, client, uiStore, runStore }) => ${expression})(window.mabeam)`);
-}
-
-async function openEditor(page: Page, address = START): Promise<void> {
-  await openPage(page, address);
+async function openEditor(page: Page, { plays = false } = {}): Promise<void> {
+  await (plays ? openPage(page, START) : openPaused(page, START));
   await page.getByRole("button", { name: "Edit code" }).click();
   await expect(editor(page).getByRole("textbox")).toBeVisible();
 }
@@ -42,8 +35,9 @@ async function run(page: Page, source?: string): Promise<void> {
 test("the editor completes and checks types, shows errors at their line, and keeps the draft", async ({
   page,
 }) => {
-  await openEditor(page);
-  await expect(editor(page).getByRole("status")).toContainText("No type errors", { timeout: 45_000 });
+  // The endless loop comes up only once the run plays.
+  await openEditor(page, { plays: true });
+  await expect(editor(page).getByRole("status")).toContainText("No type errors");
   expect(await axeFindings(page, ".editor")).toEqual([]);
   await editor(page).getByText('ctx.send(ctx.self, "tick");').click();
   await page.keyboard.press("End");
@@ -70,10 +64,12 @@ test("a policy and an objective run on their pages, and a built-in scenario leav
   await openEditor(page);
   await editor(page).getByRole("combobox").selectOption("objective.ts");
   await run(page);
-  await expect(page.getByRole("main")).toContainText(/Best is trial \d+: learningRate/);
+  await waitForRun(page, (now) => now.scenario !== "supervision-basics");
+  await advanceUntil(page.getByRole("main"), { text: /Best is trial \d+: learningRate/ });
   await editor(page).getByRole("combobox").selectOption("voting-policy.ts");
   await run(page);
   await waitFor(page, "platform");
+  await seek(page, 3);
   // Every view passes the validation of what leaves the sandbox.
   for (const link of await page.getByRole("navigation").getByRole("button").all()) {
     await link.click();
@@ -97,12 +93,12 @@ test("seed search, shrinking, Compare, shards and exports work on a user's code"
   await run(page);
   await waitFor(page, "payments");
   await editor(page).getByRole("button", { name: "Close the editor" }).click();
-  await inPage(page, 'session.transport({ kind: "seek", us: 1_000_000 })');
+  await seek(page, 1);
 
   await chooseFromMenu(page, "Analyse", "Compare");
   const compare = page.getByRole("main", { name: "Compare" });
   await compare.getByRole("button", { name: "Compare", exact: true }).click();
-  await expect(compare.getByText(/^Both /)).toBeVisible(PATIENT);
+  await expect(compare.getByText(/^Both /)).toBeVisible();
   await compare.press("Escape");
 
   await chooseFromMenu(page, "Analyse", "Measure");
@@ -111,17 +107,16 @@ test("seed search, shrinking, Compare, shards and exports work on a user's code"
   await expect(panel.getByRole("progressbar", { name: "Seeds" })).toHaveAttribute(
     "aria-valuetext",
     /^10 of 10/,
-    PATIENT,
   );
   await panel.getByRole("tab", { name: "Workers" }).click();
   await panel.getByRole("button", { name: /two workers$/ }).click();
-  await expect(panel).toContainText("the same state hash", PATIENT);
+  await expect(panel).toContainText("the same state hash");
   await panel.getByRole("tab", { name: "Seed search" }).click();
   await panel.getByRole("button", { name: "Search seeds", exact: true }).click();
-  await expect(panel).toContainText("was charged twice", PATIENT);
+  await expect(panel).toContainText("was charged twice");
   await panel.getByRole("button", { name: "Shrink inputs" }).click();
-  await panel.getByRole("button", { name: "Open the shrunk run" }).click(PATIENT);
-  await expect(panel.getByRole("status").first()).toContainText("the same state", PATIENT);
+  await panel.getByRole("button", { name: "Open the shrunk run" }).click();
+  await expect(panel.getByRole("status").first()).toContainText("the same state");
   for (const format of ["html", "perfetto", "samples-csv"])
     expect(await inPage(page, `session.exportRun("${format}").then((file) => file.fileName)`)).toMatch(
       /^mabeam-payments-/,
@@ -132,7 +127,7 @@ test("code in a link or journal is shown first, and then gives the same run", as
   await openEditor(page);
   await run(page, `${example("gen-server.ts")}\n// by a stranger`);
   await waitFor(page, "counter");
-  await inPage(page, 'session.transport({ kind: "seek", us: 2_000_000 })');
+  await seek(page, 2);
   const isThere = (facts: { readonly hashAtUs: number }): boolean => facts.hashAtUs === 2_000_000;
   const { hash } = await waitForRun(page, (facts) => isThere(facts) && !facts.playing);
   expect(headless("run", "examples/gen-server.ts", "--until", "2s")["hash"]).toBe(hash);
@@ -187,7 +182,7 @@ test("the sandbox reaches neither a server nor storage, and its messages are val
     server.close().closeAllConnections();
   }
   await run(page, example("gen-server.ts").replace('title: "Counter"', "title: { not: 'text' }"));
-  await expect(editor(page).getByRole("alert")).toContainText("invalid message", PATIENT);
+  await expect(editor(page).getByRole("alert")).toContainText("invalid message");
 });
 
 test("code that never returns is stopped by the heartbeat, and the open run stays", async ({ page }) => {
@@ -238,9 +233,7 @@ test.describe("offline", () => {
       await page.getByRole("button", { name: "Edit code" }).click();
       const built =
         readFileSync("dist/sw.js", "utf8").match(/optional\.(editor|types|sandbox)\.[^"/]+\.js/g) ?? [];
-      await expect
-        .poll(async () => (await cachedParts()).sort(), { timeout: 45_000 })
-        .toEqual([...built].sort());
+      await expect.poll(async () => (await cachedParts()).sort()).toEqual([...built].sort());
     } finally {
       host.stop();
     }
@@ -249,6 +242,6 @@ test.describe("offline", () => {
     await page.getByRole("button", { name: "Edit code" }).click();
     await run(page);
     await waitFor(page, "counter");
-    await expect(editor(page).getByRole("status")).toContainText("No type errors", { timeout: 45_000 });
+    await expect(editor(page).getByRole("status")).toContainText("No type errors");
   });
 });

@@ -1,13 +1,11 @@
 // Compare, for two runs that differ in one thing: the first divergence, ghost lines, swapping and accessibility.
 
 import { expect, type Page, test } from "playwright/test";
-import { axeFindings } from "./axe.ts";
+import { axeFindingsInBothThemes } from "./axe.ts";
 import { openPage, waitForRun } from "./page.ts";
 
-test.setTimeout(180_000);
-
 async function openAtEight(page: Page, pageId = "telemetry"): Promise<void> {
-  await openPage(page, `#/run/learning-cluster?seed=42&lens=${pageId}&speed=max&until=8`);
+  await openPage(page, `#/run/learning-cluster?seed=42&lens=${pageId}&t=8`);
   await waitForRun(page, (run) => !run.playing && run.nowUs >= 8_000_000);
 }
 
@@ -19,7 +17,7 @@ async function compareLearningRate(page: Page, value: string): Promise<void> {
   await expect(panel.getByLabel("Change in B")).toContainText("The quorum is one server too small");
   await panel.getByLabel("Value in B").fill(value);
   await panel.getByRole("button", { name: "Compare", exact: true }).click();
-  await expect(panel.getByText("Both runs have reached the current time.")).toBeVisible({ timeout: 90_000 });
+  await expect(panel.getByText("Both runs have reached the current time.")).toBeVisible();
 }
 
 test("another learning rate: the table differs, the first difference is jumped to, ghost lines stay", async ({
@@ -32,6 +30,7 @@ test("another learning rate: the table differs, the first difference is jumped t
   const accuracy = panel.getByRole("row", { name: /Validation accuracy, mean/ });
   await expect(accuracy).toHaveText(/points/);
   await expect(panel.getByText(/run B/).first()).toBeVisible();
+  expect(await axeFindingsInBothThemes(page)).toEqual([]);
   const first = panel.getByRole("region", { name: "First diverging event" });
   const moment = Number(/t\s([\d.]+)\ss/.exec((await first.innerText()).replaceAll("\u00a0", " "))?.[1]);
   await first.getByRole("button", { name: "Jump to the first divergence" }).click();
@@ -48,31 +47,17 @@ test("another learning rate: the table differs, the first difference is jumped t
   await expect(chart.getByText(/, B$/)).toHaveCount(0);
 });
 
-test("swapping opens B as the run, with what was A as the other", async ({ page }) => {
-  await openAtEight(page);
-  await compareLearningRate(page, "0.02");
-  const panel = page.getByRole("main", { name: "Compare" });
-  await panel.getByRole("button", { name: "Swap" }).click();
-  await expect.poll(() => page.url()).toMatch(/set=learningRate:0\.02/);
-  await expect(panel.getByRole("row", { name: /Initial learning rate 0\.02 0\.002/ })).toBeVisible({
-    timeout: 60_000,
-  });
-});
-
-for (const theme of ["light", "dark"] as const) {
-  test(`axe finds nothing on Compare, ${theme}`, async ({ page }) => {
-    await page.emulateMedia({ colorScheme: theme, reducedMotion: "reduce" });
-    await openAtEight(page);
-    await compareLearningRate(page, "0.02");
-    expect(await axeFindings(page)).toEqual([]);
-  });
-}
-
-test("on a phone nothing overflows", async ({ page }) => {
+test("on a phone nothing overflows, and swapping opens B as the run, with what was A as the other", async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openAtEight(page);
   await compareLearningRate(page, "0.02");
   expect(
     await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth),
   ).toBeLessThanOrEqual(0);
+  const panel = page.getByRole("main", { name: "Compare" });
+  await panel.getByRole("button", { name: "Swap" }).click();
+  await expect.poll(() => page.url()).toMatch(/set=learningRate:0\.02/);
+  await expect(panel.getByRole("row", { name: /Initial learning rate 0\.02 0\.002/ })).toBeVisible();
 });

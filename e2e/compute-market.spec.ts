@@ -2,38 +2,37 @@
 
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
-import { goTo, openDetails, openPage } from "./page.ts";
+import { goTo, openDetails } from "./page.ts";
+import { tryTopic } from "./topic.ts";
+import { advanceUntil, pressToPlay } from "./virtual-time.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });
-test.setTimeout(180_000);
-const SLOW = { timeout: 90_000 };
 
 test("an overbidder loses, the cheat is penalised, and cheating loses against all nine mechanisms", async ({
   page,
 }) => {
-  await openPage(page, "#/run/compute-market?seed=1&speed=1");
-  await page.locator(".topic-bar").getByRole("button", { name: "Let agent_01 bid double" }).press("Enter");
-  await expect(page.getByRole("figure").getByText(/^False bids cost it/)).toBeVisible(SLOW);
+  await tryTopic(page, "compute-market");
+  await advanceUntil(page.getByRole("figure").getByText(/^False bids cost it/));
   await openDetails(page, "Bidders");
   const bid = page.getByLabel("Bid of agent_01 (% of value)");
-  await bid.fill("400", SLOW);
+  await bid.fill("400");
   await bid.press("Enter");
-  await expect(page.getByRole("row", { name: /agent_01.*400%.*−\d/ })).toBeVisible(SLOW);
+  await advanceUntil(page.getByRole("row", { name: /agent_01.*400%.*−\d/ }), { stepSeconds: 2 });
   expect(await axeFindings(page, "main")).toEqual([]);
 
   await goTo(page, "Economy", "Marketplace");
-  await expect(page.getByRole("row", { name: /agent_02.*fraud/ })).toBeVisible(SLOW);
+  await advanceUntil(page.getByRole("row", { name: /agent_02.*fraud/ }), { stepSeconds: 3 });
   expect(await axeFindings(page, "main")).toEqual([]);
 
   await goTo(page, "Economy", "Incentives");
   const bar = page.locator(".topic-bar");
-  await bar.getByRole("button", { name: "Let agents cheat" }).press("Enter");
-  await expect(bar.locator(".topic-outcome")).toHaveText(
-    /pays in [01] of 9 cases with the mechanism on/,
-    SLOW,
-  );
+  await pressToPlay(bar.getByRole("button", { name: "Let agents cheat" }));
+  await advanceUntil(bar.locator(".topic-outcome"), {
+    text: /pays in [01] of 9 cases with the mechanism on/,
+    stepSeconds: 4,
+  });
   expect(await axeFindings(page, "main")).toEqual([]);
 
   await goTo(page, "Roadmap", "Blocking-call debt");
-  await expect(page.getByText("Calculate prices")).toBeVisible(SLOW);
+  await advanceUntil(page.getByText("Calculate prices"));
 });

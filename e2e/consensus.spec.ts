@@ -1,15 +1,14 @@
 // The Consensus page by keyboard: opening it, arrow navigation, isolating the leader, and jumping back to the election.
 
 import { expect, type Page, test } from "playwright/test";
-import { axeFindings } from "./axe.ts";
-import { openPage, readRun, waitForRun } from "./page.ts";
+import { axeFindingsInBothThemes } from "./axe.ts";
+import { readRun, waitForRun } from "./page.ts";
+import { openPaused, seek } from "./virtual-time.ts";
 
 async function openAt(page: Page, scenario: string, pageId: string, seconds: number): Promise<void> {
-  await openPage(page, `#/run/${scenario}?lens=${pageId}&speed=max&until=${seconds}`);
+  await openPaused(page, `#/run/${scenario}?lens=${pageId}&t=${seconds}`);
   await waitForRun(page, (run) => !run.playing && run.nowUs >= seconds * 1_000_000);
 }
-
-test.setTimeout(180_000);
 
 const picture = (page: Page) => page.getByRole("application", { name: "Server logs" });
 
@@ -43,11 +42,9 @@ test("a leader that is cut off: the words, the next leader, and back to just bef
   ).toBeVisible();
   const sides = page.getByRole("region", { name: "Quorum" });
   await expect(sides.getByText(/still considers itself the leader of term 1/)).toBeVisible();
-  await page.getByRole("combobox", { name: /speed/i }).first().selectOption({ label: "1×" });
-  await page.getByRole("button", { name: "Play", exact: false }).first().click();
-  await waitForRun(page, (run) => run.term > 1 && run.leader !== null && run.leader !== leader);
-  await page.keyboard.press("Space");
-  const { nowUs } = await waitForRun(page, (run) => !run.playing);
+  const { nowUs, term, leader: next } = await seek(page, 5.5);
+  expect(term).toBeGreaterThan(1);
+  expect([null, leader]).not.toContain(next);
   const election = page.getByRole("region", { name: "Last election" });
   await expect(election.getByText(/won term \d/)).toBeVisible();
   await expect(election.getByText("the link is cut").first()).toBeVisible();
@@ -61,19 +58,16 @@ test("a leader that is cut off: the words, the next leader, and back to just bef
   expect((await readRun(page))?.term).toBeLessThan(2);
 });
 
-for (const theme of ["light", "dark"] as const) {
-  test(`axe finds nothing on consensus, ${theme}`, async ({ page }) => {
-    await page.emulateMedia({ colorScheme: theme, reducedMotion: "reduce" });
-    await openAt(page, "partition-3-2", "consensus", 8);
-    await page.getByRole("button", { name: "Tables", exact: true }).click();
-    await page.getByRole("button", { name: /^Propose a value/ }).click();
-    await picture(page).focus();
-    await page.keyboard.press("End");
-    await page.keyboard.press("Enter");
-    await expect(page.getByRole("region", { name: "Quorum" }).getByText(/Minority side/)).toBeVisible();
-    expect(await axeFindings(page)).toEqual([]);
-  });
-}
+test("axe finds nothing on consensus, in both themes", async ({ page }) => {
+  await openAt(page, "partition-3-2", "consensus", 8);
+  await page.getByRole("button", { name: "Tables", exact: true }).click();
+  await page.getByRole("button", { name: /^Propose a value/ }).click();
+  await picture(page).focus();
+  await page.keyboard.press("End");
+  await page.keyboard.press("Enter");
+  await expect(page.getByRole("region", { name: "Quorum" }).getByText(/Minority side/)).toBeVisible();
+  expect(await axeFindingsInBothThemes(page)).toEqual([]);
+});
 
 test("a scenario without a replicated log says so, and on a phone the lanes fit", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });

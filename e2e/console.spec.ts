@@ -4,20 +4,14 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { expect, type Page, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { headless } from "./headless.ts";
-import { openPage, waitForRun } from "./page.ts";
+import { inPage, openPage, waitForRun } from "./page.ts";
 import { StaticHost } from "./static-host.ts";
-
-const PATIENT = { timeout: 90_000 };
-test.setTimeout(240_000);
+import { seek } from "./virtual-time.ts";
 
 const panel = (page: Page) => page.getByRole("complementary", { name: "Console" });
 const transcript = (page: Page) => panel(page).getByRole("region", { name: "Transcript" });
 const results = (page: Page) => transcript(page).locator("[data-kind=result]");
 const press = (page: Page, name: string | RegExp) => panel(page).getByRole("button", { name }).click();
-
-function inPage<T>(page: Page, expression: string): Promise<T> {
-  return page.evaluate(`(({ session, client }) => ${expression})(window.mabeam)`);
-}
 
 async function enter(page: Page, text: string): Promise<void> {
   await panel(page).getByRole("textbox").fill(text);
@@ -31,13 +25,13 @@ test("the snippets run on the landing page, rewind, and travel in a link and a j
   const fetched: string[] = [];
   page.on("request", (request) => void fetched.push(request.url()));
   await openPage(page, "");
-  await inPage(page, 'session.transport({ kind: "seek", us: 2_000_000 })');
-  await waitForRun(page, (run) => run.nowUs === 2_000_000 && !run.playing);
+  await seek(page, 2);
+
   expect(fetched.filter((url) => url.includes("/optional."))).toEqual([]);
 
   await page.keyboard.press("r");
   await press(page, /^Propose a change/);
-  await expect(results(page)).toHaveText([/^\{:ok,.*outcome: :(accepted|rejected)/s], PATIENT);
+  await expect(results(page)).toHaveText([/^\{:ok,.*outcome: :(accepted|rejected)/s]);
   expect(fetched.filter((url) => url.includes("/optional.elixir."))).not.toEqual([]);
   await waitForRun(page, (run) => !run.playing);
   for (const [i, example] of [/^Look up a service/, /^Emit an agent/].entries()) {
@@ -67,14 +61,14 @@ test("the snippets run on the landing page, rewind, and travel in a link and a j
   await expect(results(page)).toHaveCount(4);
   await page.keyboard.press("ArrowUp");
   await expect(panel(page).getByRole("textbox")).toHaveValue('String.upcase(\n"größe %20")');
-  await inPage(page, 'session.transport({ kind: "seek", us: 1_000_000 })');
+  await seek(page, 1);
   await expect(panel(page).getByRole("region", { name: "Examples" })).toBeVisible();
   await page.close();
 
   const other = await context.newPage();
   const offered = panel(other).getByRole("listitem");
   await other.goto(`./${link}`);
-  await expect(offered).toHaveCount(4, PATIENT);
+  await expect(offered).toHaveCount(4);
   await expect(offered.last()).toContainText("größe %20");
   await press(other, "Continue without them");
   expect((await waitForRun(other, isThere)).hash).not.toBe(hash);
@@ -82,7 +76,7 @@ test("the snippets run on the landing page, rewind, and travel in a link and a j
   await expect(offered).toHaveCount(4);
   expect(await inPage(other, "client.inputs()")).toEqual([]);
   await press(other, "Run this code");
-  await expect(other.getByText(`the same state, hash ${hash}`)).toBeVisible(PATIENT);
+  await expect(other.getByText(`the same state, hash ${hash}`)).toBeVisible();
   await expect(results(other)).toHaveCount(4);
 });
 
@@ -91,10 +85,10 @@ test("a sandboxed run has a console, whose waiting entry can be interrupted", as
   await page.getByRole("button", { name: "Edit code" }).click();
   const editor = page.getByRole("complementary", { name: "Code editor" });
   await editor.getByRole("button", { name: "Run", exact: true }).click();
-  await expect(editor.getByRole("status")).toContainText("This is the code of the open run", PATIENT);
+  await expect(editor.getByRole("status")).toContainText("This is the code of the open run");
   await page.getByRole("button", { name: "Console" }).click();
   await press(page, /^List a supervisor/);
-  await expect(results(page)).toHaveText([/#PID/], PATIENT);
+  await expect(results(page)).toHaveText([/#PID/]);
   await enter(page, "receive do: (:never -> 1)");
   await press(page, "Interrupt");
   await expect(transcript(page)).toContainText("interrupted");
@@ -120,11 +114,12 @@ test.describe("without a network", () => {
       await context.route("**/optional.elixir.*", (route) => route.abort());
       await page.goto(address);
       await page.getByRole("button", { name: "Console" }).click();
-      await expect(panel(page)).toContainText("Elixir could not be loaded", PATIENT);
+      await expect(panel(page)).toContainText("Elixir could not be loaded");
       await context.unrouteAll();
       await page.reload();
+      await page.evaluate(() => navigator.serviceWorker.register("./sw.js").then(() => undefined));
       await page.getByRole("button", { name: "Console" }).click();
-      for (const part of ["console", "elixir"]) await expect.poll(isCached(part), PATIENT).toBe(true);
+      for (const part of ["console", "elixir"]) await expect.poll(isCached(part)).toBe(true);
     } finally {
       host.stop();
     }
@@ -132,6 +127,6 @@ test.describe("without a network", () => {
     await page.reload();
     await page.getByRole("button", { name: "Console" }).click();
     await enter(page, "6 * 7");
-    await expect(results(page)).toHaveText(["42"], PATIENT);
+    await expect(results(page)).toHaveText(["42"]);
   });
 });

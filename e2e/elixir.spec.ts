@@ -5,10 +5,9 @@ import { dirname, join } from "node:path";
 import { expect, type Page, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { headless } from "./headless.ts";
-import { openPage, waitForRun } from "./page.ts";
+import { inPage, waitForRun } from "./page.ts";
+import { advanceUntil, openPaused, seek } from "./virtual-time.ts";
 
-const PATIENT = { timeout: 90_000 };
-test.setTimeout(240_000);
 test.use({ timezoneId: "Asia/Kolkata", locale: "tr-TR" });
 
 const START = "#/run/supervision-basics?t=0.1&lang=en";
@@ -16,16 +15,7 @@ const VALUES = "fixtures/portable-values.ex";
 const editor = (page: Page) => page.getByRole("complementary", { name: "Code editor" });
 const run = (page: Page) => editor(page).getByRole("button", { name: "Run", exact: true }).click();
 const isRunning = (page: Page) =>
-  expect(editor(page).getByRole("status")).toContainText("This is the code of the open run", PATIENT);
-
-function inPage<T>(page: Page, expression: string): Promise<T> {
-  return page.evaluate(`(({ session }) => ${expression})(window.mabeam)`);
-}
-
-async function hashAt(page: Page, us: number): Promise<string> {
-  await inPage(page, `session.transport({ kind: "seek", us: ${us} })`);
-  return (await waitForRun(page, (now) => now.hashAtUs === us && !now.playing)).hash;
-}
+  expect(editor(page).getByRole("status")).toContainText("This is the code of the open run");
 
 /** Only the browser itself can drop a folder. */
 async function drop(page: Page, path: string, at: { readonly x: number; readonly y: number }): Promise<void> {
@@ -44,7 +34,7 @@ test("pasted Elixir has Node's hash, also from a link, and only it fetches Elixi
   const { hash } = headless("run", info.outputPath("pasted.ex"), "--until", "1s");
   const fetched: string[] = [];
   page.on("request", (request) => void (/sandbox.elixir/.test(request.url()) && fetched.push(request.url())));
-  await openPage(page, START);
+  await openPaused(page, START);
   await page.getByRole("button", { name: "Edit code" }).click();
   await run(page);
   await isRunning(page);
@@ -65,7 +55,7 @@ test("pasted Elixir has Node's hash, also from a link, and only it fetches Elixi
   await run(page);
   await isRunning(page);
   expect(fetched).not.toEqual([]);
-  expect(await hashAt(page, 1_000_000)).toBe(hash);
+  expect((await seek(page, 1)).hash).toBe(hash);
 
   const other = await context.newPage();
   await other.goto(`./${await inPage<string>(page, "session.linkHash()")}`);
@@ -78,13 +68,14 @@ test("pasted Elixir has Node's hash, also from a link, and only it fetches Elixi
 test("the gallery leads to a template, and a dropped project shows each unsupported call", async ({
   page,
 }, info) => {
-  await openPage(page, START);
+  await openPaused(page, START);
   await page.getByRole("button", { name: /^Scenario: / }).click();
   await page.getByRole("button", { name: "Run my Elixir code" }).click();
   await run(page);
   await isRunning(page);
+  await seek(page, 1);
   await expect(page.getByRole("main")).toContainText("Shop.Cache");
-  await expect(editor(page).locator(".editor-output")).toContainText(/n2: .*the cache is empty/);
+  await advanceUntil(editor(page).locator(".editor-output"), { text: /n2: .*the cache is empty/ });
 
   const folder = info.outputPath("notes");
   const files = {
@@ -104,11 +95,11 @@ test("the gallery leads to a template, and a dropped project shows each unsuppor
   await expect(code).toContainText("# ==> lib/b.ex <==");
   await expect(code).not.toContainText("never read");
   await run(page);
-  await expect(editor(page).getByRole("alert")).toContainText("lib/b.ex:3: :gen_tcp.close/1", PATIENT);
+  await expect(editor(page).getByRole("alert")).toContainText("lib/b.ex:3: :gen_tcp.close/1");
   await expect(page.locator(".editor-error-line")).toHaveText([/File\.read/, /:gen_tcp\.close/]);
   await editor(page).getByRole("button", { name: "lib/b.ex:3" }).click();
   await expect(page.locator(".cm-activeLine")).toContainText(":gen_tcp.close");
   expect(await axeFindings(page, ".editor")).toEqual([]);
   await editor(page).getByRole("button", { name: "Import only its supervision tree" }).click();
-  await expect(page.getByRole("main")).toContainText("Notes.Repo", PATIENT);
+  await expect(page.getByRole("main")).toContainText("Notes.Repo");
 });

@@ -3,7 +3,6 @@
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { expect, test } from "playwright/test";
-import { axeFindings } from "./axe.ts";
 import { closePopover, openPopover } from "./frame.ts";
 import { openPage, readRun, waitForRun } from "./page.ts";
 
@@ -33,7 +32,7 @@ test("in a frame of another page: page, play, time, and the whole page one press
   await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`);
   const figure = page.frameLocator("iframe");
   const time = figure.getByRole("status", { name: "Virtual time" });
-  await expect(time).toHaveText("t 2.000 s", { timeout: 60_000 });
+  await expect(time).toHaveText("t 2.000 s");
   await expect(figure.getByRole("navigation")).toBeHidden();
   await expect(figure.getByRole("banner")).toBeHidden();
   await figure.getByRole("button", { name: "Forward 100 ms" }).click();
@@ -65,14 +64,3 @@ test("locks hold against keys and buttons, and say whose they are", async ({ pag
   await page.keyboard.press("Space");
   await waitForRun(page, (run) => run.nowUs > 2_000_000);
 });
-
-for (const frameName of ["embed", "present"]) {
-  test(`axe finds nothing in ${frameName}=1`, async ({ page }) => {
-    await openPage(page, `#/run/learning-cluster?seed=42&t=2&${frameName}=1`);
-    await waitForRun(page, (run) => !run.playing && run.nowUs === 2_000_000);
-    await expect(
-      page.getByRole("heading", { level: 1, name: "Distributed training with Raft voting" }),
-    ).toBeAttached();
-    expect(await axeFindings(page)).toEqual([]);
-  });
-}

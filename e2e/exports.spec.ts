@@ -8,7 +8,8 @@ import { type Download, expect, type Page, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { chooseFromMenu } from "./frame.ts";
 import { headless } from "./headless.ts";
-import { openPage, waitForRun } from "./page.ts";
+import { openPage } from "./page.ts";
+import { openPaused, seek } from "./virtual-time.ts";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 
@@ -18,21 +19,18 @@ async function exportFrom(page: Page, entry: RegExp, path: string): Promise<Down
   await chooseFromMenu(page, "Share", entry);
   const file = await download;
   await file.saveAs(path);
+  await expect(page.getByRole("menu")).toHaveCount(0);
   return file;
 }
 
 /** A run of the cluster in which the leader was killed, paused once there is a new one. */
 async function openEventfulRun(page: Page): Promise<void> {
-  await openPage(page, "#/run/learning-cluster?seed=7&speed=1");
-  await waitForRun(page, (run) => run.leader !== null);
+  await openPaused(page, "#/run/learning-cluster?seed=7&t=1");
   await page.getByRole("button", { name: "Kill the leader" }).click();
-  await waitForRun(page, (run) => run.outcome?.pending === false);
-  await page.keyboard.press("Space");
-  await waitForRun(page, (run) => !run.playing);
+  expect((await seek(page, 2.5)).outcome?.pending).toBe(false);
 }
 
 test("the page and the headless runtime write the same bytes for the same run", async ({ page }, info) => {
-  test.setTimeout(240_000);
   await openEventfulRun(page);
   const journal = info.outputPath("journal.json");
   await exportFrom(page, /^Journal/, journal);
@@ -56,7 +54,6 @@ test("the replay page opens from a file, asks nothing of any network, and moves 
   page,
   context,
 }, info) => {
-  test.setTimeout(240_000);
   await openEventfulRun(page);
   const path = info.outputPath("replay.html");
   const file = await exportFrom(page, /^Replay page/, path);
@@ -88,17 +85,19 @@ test("the replay page opens from a file, asks nothing of any network, and moves 
   expect(wrong).toEqual([]);
 });
 
-for (const pageId of ["stage", "density", "telemetry"] as const) {
-  test(`a picture of the ${pageId} page is one that a browser decodes, with something on it`, async ({
-    page,
-  }, info) => {
-    test.setTimeout(240_000);
-    await openPage(page, `#/run/learning-cluster?seed=7&lens=${pageId}&t=6`);
-    await waitForRun(page, (run) => run.nowUs >= 6_000_000 && !run.playing);
+test("a picture of a page is one that a browser decodes, with something on it", async ({ page }, info) => {
+  await openPage(page, "#/run/learning-cluster?seed=7&t=6");
+  for (const [key, title] of [
+    ["1", "Topology"],
+    ["7", "Process map"],
+    ["5", "Telemetry"],
+  ] as const) {
+    await page.keyboard.press(key);
+    await expect(page.getByRole("main", { name: `${title} page` })).toBeVisible();
     await expect(page.locator(".page-container > :not(.page-waiting)").first()).toBeVisible();
     const box = await page.locator(".page-container").boundingBox();
     for (const ending of ["PNG", "SVG"] as const) {
-      const path = info.outputPath(`${pageId}.${ending.toLowerCase()}`);
+      const path = info.outputPath(`${title}.${ending.toLowerCase()}`);
       await exportFrom(page, new RegExp(`^Image, ${ending}`), path);
       const type = ending === "PNG" ? "image/png" : "image/svg+xml";
       const address = `data:${type};base64,${readFileSync(path).toString("base64")}`;
@@ -106,10 +105,10 @@ for (const pageId of ["stage", "density", "telemetry"] as const) {
       const scale = ending === "PNG" ? 2 : 1;
       expect(seen.width).toBe(Math.round(box?.width ?? 0) * scale);
       expect(seen.height).toBe(Math.round(box?.height ?? 0) * scale);
-      expect(seen.colours).toBeGreaterThan(8);
+      expect(seen.colours, path).toBeGreaterThan(8);
     }
-  });
-}
+  }
+});
 
 /** Decodes an image in the browser and returns its size and the number of colours in a coarse sample. */
 async function decode(address: string): Promise<{ width: number; height: number; colours: number }> {
@@ -130,7 +129,7 @@ async function decode(address: string): Promise<{ width: number; height: number;
 }
 
 test("the export menu is reachable by keyboard and closes with Escape", async ({ page }) => {
-  await openPage(page, "#/run/supervision-basics");
+  await openPage(page, "#/run/supervision-basics?t=0.1");
   const button = page.getByRole("button", { name: "Share" });
   await button.focus();
   await page.keyboard.press("Enter");

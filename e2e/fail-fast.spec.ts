@@ -4,7 +4,7 @@ import { expect, test } from "playwright/test";
 import { openPage, waitForRun } from "./page.ts";
 
 test("a healthy service dies of a sick one, unless a breaker opens", async ({ page }) => {
-  await openPage(page, "#/run/fail-fast?seed=42&lens=telemetry&speed=max&until=20");
+  await openPage(page, "#/run/fail-fast?seed=42&lens=telemetry&t=20");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 20_000_000 && !playing);
   const stock = page.getByRole("figure", { name: "Successful stock calls" });
   await expect(stock).toContainText(/circuit breaker\s*50/);

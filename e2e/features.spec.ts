@@ -4,11 +4,10 @@ import { readFileSync } from "node:fs";
 import { expect, type Page, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { headless } from "./headless.ts";
-import { openPage, waitForRun } from "./page.ts";
+import { waitForRun } from "./page.ts";
+import { openPaused, seek } from "./virtual-time.ts";
 
-const PATIENT = { timeout: 90_000 };
 const SMALL = "nodes:3;agentsPerNode:1";
-test.setTimeout(240_000);
 
 const pageButton = (page: Page, name: string) =>
   page.getByRole("navigation", { name: "Pages" }).getByRole("button", { name, exact: true });
@@ -21,12 +20,14 @@ async function toggleFeatures(page: Page, ...titles: RegExp[]): Promise<void> {
 
 test("a switch brings a feature's code, page and parameters, and takes them away again", async ({ page }) => {
   const fetched = new Set<string>();
-  page.on("request", (request) => fetched.add(/\/feature\.([^.]+)\./.exec(request.url())?.[1] ?? "platform"));
-  await openPage(page, `#/run/platform?set=${SMALL}&t=1`);
-  expect([...fetched]).toEqual(["platform"]);
+  page.on("request", (request) =>
+    fetched.add(/\/feature\.([^.]+)\./.exec(request.url())?.[1] ?? "dashboard"),
+  );
+  await openPaused(page, `#/run/platform?set=${SMALL}&t=1`);
+  expect([...fetched]).toEqual(["dashboard"]);
   await toggleFeatures(page, /^Federated/);
-  await pageButton(page, "Federation").click(PATIENT);
-  expect([...fetched]).toEqual(["platform", "federated"]);
+  await pageButton(page, "Federation").click();
+  expect([...fetched]).toEqual(["dashboard", "federated"]);
 
   await page.getByRole("button", { name: "Parameters" }).click();
   const form = page.getByRole("form", { name: "Scenario parameters" });
@@ -34,10 +35,13 @@ test("a switch brings a feature's code, page and parameters, and takes them away
   await form.locator("summary", { hasText: /^Federated/ }).click();
   await form.getByLabel("Poisoned agents").fill("1");
   await page.keyboard.press("Enter");
-  await expect(page).toHaveURL(/with:federated.*:1(&|$)/);
+  await expect(page).toHaveURL(/with:federated.*poisoned:1\b/);
 
   await toggleFeatures(page, /^Federated/, /^Kubernetes/);
-  await expect(page).toHaveURL(new RegExp(`lens=overview.*set=with:kubernetes;${SMALL}$`), PATIENT);
+  await expect(page).toHaveURL(/lens=overview/);
+  await expect
+    .poll(() => /set=([^&]*)/.exec(page.url())?.[1]?.split(";").sort())
+    .toEqual(["agentsPerNode:1", "edition:2", "nodes:3", "with:kubernetes"]);
   await expect(pageButton(page, "Federation")).toHaveCount(0);
   await page.getByRole("button", { name: /^Features/ }).click();
   const edge = page.getByRole("switch", { name: /^Edge/ });
@@ -51,7 +55,7 @@ test("a link has the hash of the command line, also in a new worker, in Measure 
 }) => {
   const settings = ["--set", "nodes=3,agentsPerNode=1", "--until", "2s"];
   const { hash } = headless("run", "platform", "--with", "federated,serving", ...settings);
-  await openPage(page, `#/run/platform?with=serving, federated&set=${SMALL}&t=2`);
+  await openPaused(page, `#/run/platform?with=serving, federated&set=${SMALL}&t=2`);
   const isThere = (run: { hashAtUs: number }) => run.hashAtUs === 2_000_000;
   expect((await waitForRun(page, isThere)).hash).toBe(hash);
   await expect(page).toHaveURL(/with:federated\+serving/);
@@ -62,17 +66,17 @@ test("a link has the hash of the command line, also in a new worker, in Measure 
   const compare = page.getByRole("main", { name: "Compare" });
   await compare.getByLabel("Change in B").selectOption("feature federated");
   await compare.getByRole("button", { name: "Compare", exact: true }).click();
-  await expect(compare.getByText("Both runs have reached the current time.")).toBeVisible(PATIENT);
+  await expect(compare.getByText("Both runs have reached the current time.")).toBeVisible();
   await expect(compare.getByRole("row", { name: "Features federated+serving serving" })).toBeVisible();
   await page.keyboard.press("Escape");
 
   await page.keyboard.press("m");
   const measure = page.getByRole("complementary", { name: "Measure" });
   await measure.getByLabel("Duration (s)").fill("2");
-  await measure.getByRole("button", { name: "Run 10 seeds" }).click(PATIENT);
-  await measure.getByText("All runs (10)").click(PATIENT);
+  await measure.getByRole("button", { name: "Run 10 seeds" }).click();
+  await measure.getByText("All runs (10)").click();
   await measure.getByRole("button", { name: "Open seed 42", exact: true }).click();
-  await expect(measure.getByRole("status").first()).toContainText(`hash ${hash}`, PATIENT);
+  await expect(measure.getByRole("status").first()).toContainText(`hash ${hash}`);
   await expect(measure.getByRole("status").first()).toContainText("the same state");
 });
 
@@ -90,7 +94,7 @@ for (const name of ["voting-policy.py", "own-variable.ts"])
   test(`a user's ${name} takes features in its sandbox`, async ({ page }) => {
     const file = `examples/${name}`;
     const { hash } = headless("run", file, "--with", "federated", "--until", "1s");
-    await openPage(page, "#/run/python-policy?t=0.1");
+    await openPaused(page, "#/run/python-policy?t=0.1");
     await page.getByRole("button", { name: "Edit code" }).click();
     const editor = page.getByRole("complementary", { name: "Code editor" });
     await editor
@@ -98,9 +102,8 @@ for (const name of ["voting-policy.py", "own-variable.ts"])
       .setInputFiles({ name, mimeType: "text/plain", buffer: readFileSync(file) });
     await expect(editor.getByRole("textbox", { name: `Code of ${name}` })).toBeVisible();
     await editor.getByRole("button", { name: "Run", exact: true }).click();
-    await expect(page).toHaveURL(/code:/, PATIENT);
+    await expect(page).toHaveURL(/code:/);
     await toggleFeatures(page, /^Federated/);
-    await expect(pageButton(page, "Federation")).toBeVisible(PATIENT);
-    await page.evaluate(`window.mabeam.session.transport({ kind: "seek", us: 1_000_000 })`);
-    expect((await waitForRun(page, (run) => run.hashAtUs === 1_000_000 && !run.playing)).hash).toBe(hash);
+    await expect(pageButton(page, "Federation")).toBeVisible();
+    expect((await seek(page, 1)).hash).toBe(hash);
   });

@@ -4,13 +4,14 @@ import { expect, test } from "playwright/test";
 import { DEFAULT_SCENARIO } from "../src/catalog/summaries.ts";
 import { firstPageOf } from "../src/web/pages/index.ts";
 import { openPopover } from "./frame.ts";
-import { openPage, readRun } from "./page.ts";
+import { readRun } from "./page.ts";
+import { openPaused } from "./virtual-time.ts";
 
 test("a visit without a link opens the default scenario, and loads React Aria only once it is live", async ({
   page,
 }) => {
   const aria = page.waitForEvent("requestfinished", (request) => request.url().includes("vendor-aria"));
-  await openPage(page, "");
+  await openPaused(page, "");
   await expect(page).toHaveURL(
     new RegExp(`#/run/${DEFAULT_SCENARIO.id}\\?.*lens=${firstPageOf(DEFAULT_SCENARIO.id)}`),
   );
@@ -27,7 +28,7 @@ test("a visit without a link opens the default scenario, and loads React Aria on
 });
 
 test("parameters are checked, kept in the link, undone by Back, and reset", async ({ page }) => {
-  await openPage(page, "#/run/who-gets-the-gpu?seed=3");
+  await openPaused(page, "#/run/who-gets-the-gpu?seed=3");
   await expect(page).toHaveURL(/lens=market/);
   const panel = await openPopover(page, "Parameters");
   await panel.getByRole("combobox").selectOption("vcg");
@@ -52,7 +53,7 @@ test("parameters are checked, kept in the link, undone by Back, and reset", asyn
 test("a panel opened from a menu by keyboard takes the focus and gives it back; its tabs follow the arrows", async ({
   page,
 }) => {
-  await openPage(page, "#/run/supervision-basics?t=1");
+  await openPaused(page, "#/run/supervision-basics?t=1");
   const learn = page.getByRole("button", { name: "Learn", exact: true });
   await learn.press("ArrowDown");
   await expect(page.getByRole("menuitem", { name: "Lessons" })).toBeFocused();
@@ -70,7 +71,7 @@ test("a panel opened from a menu by keyboard takes the focus and gives it back; 
 });
 
 test("a link to a page that does not apply opens it", async ({ page }) => {
-  await openPage(page, "#/run/supervision-basics?lens=market");
+  await openPaused(page, "#/run/supervision-basics?lens=market");
   const navigation = page.getByRole("navigation");
   await expect(page.getByText("No market is running")).toBeVisible();
   await navigation.getByRole("button", { name: "Cluster" }).click();
@@ -78,7 +79,7 @@ test("a link to a page that does not apply opens it", async ({ page }) => {
 });
 
 test("a locked scenario locks its parameters too", async ({ page }) => {
-  await openPage(page, "#/run/bottleneck?lock=scenario");
+  await openPaused(page, "#/run/bottleneck?lock=scenario");
   await expect(page.getByRole("button", { name: /^(Scenario|Parameters)/ })).toHaveCount(0);
   await page.evaluate(() => window.mabeam?.session.openRun({ parameters: { serviceMs: 3 } }));
   await expect(page.getByText("has locked the scenario")).toBeVisible();

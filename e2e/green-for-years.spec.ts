@@ -4,10 +4,7 @@ import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { openPage, waitForRun } from "./page.ts";
 
-const PATIENT = { timeout: 180_000 };
-
 test("a mistake is hunted down from the lesson, made small and explained", async ({ page }) => {
-  test.setTimeout(400_000);
   await openPage(page, "#/?lesson=green-for-years");
   const lesson = page.getByRole("complementary", { name: "Lessons" });
   await lesson.getByRole("radio", { name: "After a few thousand" }).check();
@@ -23,15 +20,15 @@ test("a mistake is hunted down from the lesson, made small and explained", async
   const hunt = lesson.getByRole("listitem").filter({ hasText: "a random fault every few seconds" });
   await hunt.getByRole("button", { name: "Open this seed search" }).click();
   const panel = page.getByRole("complementary", { name: "Measure" });
-  await expect(panel.getByLabel("Seeded bug")).toHaveValue("raft_small_quorum", PATIENT);
+  await expect(panel.getByLabel("Seeded bug")).toHaveValue("raft_small_quorum");
   await expect(panel.getByLabel("Random faults")).toHaveValue("few");
   await panel.getByRole("button", { name: "Search seeds", exact: true }).click();
   const found = panel.getByRole("region", { name: "Failing run" });
-  await expect(found).toContainText(/Seed \d+ violates raft_commit_durable at t/, PATIENT);
+  await expect(found).toContainText(/Seed \d+ violates raft_commit_durable at t/);
   await found.getByRole("button", { name: "Shrink inputs" }).click();
-  await expect(found).toContainText(/(?<!\d)1 of \d+ inputs needed/, PATIENT);
+  await expect(found).toContainText(/(?<!\d)1 of \d+ inputs needed/);
   await found.getByRole("button", { name: "Open the shrunk run" }).click();
-  await expect(panel.getByRole("status").first()).toContainText(/the same state/, PATIENT);
+  await expect(panel.getByRole("status").first()).toContainText(/the same state/);
   await page.keyboard.press("Escape");
 
   await lesson.getByRole("button", { name: "Play until the violation" }).click();
@@ -46,6 +43,6 @@ test("a mistake is hunted down from the lesson, made small and explained", async
   expect(link).toContain("plant=raft_small_quorum");
   expect(link).toContain("lesson=green-for-years");
   await lesson.getByRole("button", { name: "Show the result now" }).click();
-  await expect(lesson.getByRole("region", { name: /When does it fail/ })).toContainText("Not quite", PATIENT);
+  await expect(lesson.getByRole("region", { name: /When does it fail/ })).toContainText("Not quite");
   await waitForRun(page, ({ playing }) => !playing);
 });

@@ -3,6 +3,7 @@
 import { expect, type Page, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { openPage, readRun, waitForRun } from "./page.ts";
+import { openPaused } from "./virtual-time.ts";
 
 const entries = (page: Page) => page.evaluate(() => history.length);
 
@@ -37,7 +38,7 @@ test("a scenario switch is one history entry, however late its first frame comes
       },
     });
   });
-  await openPage(page, "#/run/own-tree");
+  await openPaused(page, "#/run/own-tree");
   await expect(page).toHaveURL(/own-tree\?.*lens=/);
   const [addresses, count] = [[page.url()], await entries(page)];
   for (const [words, id] of [
@@ -51,17 +52,18 @@ test("a scenario switch is one history entry, however late its first frame comes
       .getByRole("button", { name: new RegExp(`^${words}`) })
       .first()
       .click();
-    await expect(page).toHaveURL(new RegExp(`#/run/${id}\\?`), { timeout: 60_000 });
+    await expect(page).toHaveURL(new RegExp(`#/run/${id}\\?`));
+    expect((await readRun(page))?.parameters, "a gallery entry").toMatchObject({ edition: 2 });
     addresses.push(page.url());
   }
   expect(await entries(page)).toBe(count + 2);
   for (const id of ["federated", "own-tree"]) {
     await page.goBack();
-    await expect.poll(() => readRun(page), { timeout: 60_000 }).toMatchObject({ scenario: id });
+    await expect.poll(() => readRun(page)).toMatchObject({ scenario: id });
   }
   await expect(page).toHaveURL(addresses[0] ?? "");
   await page.goForward();
-  await expect.poll(() => readRun(page), { timeout: 60_000 }).toMatchObject({ scenario: "federated" });
+  await expect.poll(() => readRun(page)).toMatchObject({ scenario: "federated" });
   await expect(page).toHaveURL(addresses[1] ?? "");
   expect(await entries(page)).toBe(count + 2);
 });
@@ -86,7 +88,6 @@ test("a journal without a hash opens without a problem, and its link has only th
 test("Start from a lesson keeps the draft, also over a reload, and Restore brings back its run", async ({
   page,
 }) => {
-  test.setTimeout(180_000);
   await openPage(page, "#/run/partition-3-2?seed=7&t=2");
   await waitForRun(page, (run) => run.nowUs === 2_000_000);
   await page.keyboard.press("e");
@@ -95,7 +96,7 @@ test("Start from a lesson keeps the draft, also over a reload, and Restore bring
   await panel.getByRole("button", { name: /^Add a question at/ }).click();
   await panel.getByRole("textbox", { name: "Question 1" }).fill("Who leads?");
   await panel.getByLabel(/^Start from a lesson/).selectOption({ index: 1 });
-  await expect(panel.getByLabel("Title")).not.toHaveValue("Mine", { timeout: 120_000 });
+  await expect(panel.getByLabel("Title")).not.toHaveValue("Mine");
   await expect(page.getByText(/Your draft “Mine” is kept/)).toBeVisible();
   expect(await axeFindings(page)).toEqual([]);
 

@@ -3,8 +3,6 @@
 import { expect, type Locator, type Page, test } from "playwright/test";
 import { openPage, waitForRun } from "./page.ts";
 
-test.setTimeout(240_000);
-
 /** Exceeds the number of tab stops on a page, so an element not focused after this many presses is unreachable. */
 const TABS_MAX = 150;
 
@@ -20,7 +18,8 @@ async function tabTo(page: Page, wanted: Locator): Promise<void> {
 /** Opens a page by its shortcut and moves the focus to its start with the skip link. */
 async function enter(page: Page, key: string): Promise<void> {
   await page.keyboard.press(key);
-  await tabTo(page, page.getByRole("button", { name: "Skip to main content" }));
+  // Finding an element by its role after each press would take most of the time.
+  await tabTo(page, page.locator("button", { hasText: "Skip to main content" }));
   await page.keyboard.press("Enter");
   await expect(page.getByRole("main")).toBeFocused();
 }
@@ -30,7 +29,7 @@ async function press(page: Page, ...keys: readonly string[]): Promise<void> {
 }
 
 async function openAtRest(page: Page, scenario: string, seconds: number): Promise<void> {
-  await openPage(page, `#/run/${scenario}?lens=stage&speed=max&until=${seconds}`);
+  await openPage(page, `#/run/${scenario}?lens=stage&t=${seconds}`);
   await waitForRun(page, (run) => !run.playing && run.nowUs >= seconds * 1_000_000);
 }
 

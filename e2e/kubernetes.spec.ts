@@ -3,20 +3,24 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
-import { openDetails, openPage } from "./page.ts";
-
-test.setTimeout(120_000);
-const PATIENT = { timeout: 60_000 };
+import { openDetails } from "./page.ts";
+import { tryTopic } from "./topic.ts";
+import { advanceUntil, openPaused, pressToPlay } from "./virtual-time.ts";
 
 test("a rollout with a port probe loses the quorum, and the download has that probe", async ({ page }) => {
-  await openPage(page, "#/run/kubernetes?speed=2&set=nodes:3");
-  await page.getByRole("button", { name: "Roll out with the port probe" }).press("Enter");
-  await expect(page.locator(".topic-outcome")).toContainText(/lost the quorum for .* before Raft/, PATIENT);
-  await expect(page.getByRole("button", { name: "Retry with a probe that waits for Raft" })).toBeVisible(
-    PATIENT,
-  );
+  await tryTopic(page, "kubernetes");
+
+  await openPaused(page, "#/run/kubernetes?t=2&set=nodes:3");
+  await pressToPlay(page.getByRole("button", { name: "Roll out with the port probe" }));
+  await advanceUntil(page.locator(".topic-outcome"), {
+    text: /lost the quorum for .* before Raft/,
+    stepSeconds: 3,
+  });
+  await advanceUntil(page.getByRole("button", { name: "Retry with a probe that waits for Raft" }), {
+    stepSeconds: 2,
+  });
   await page.getByRole("button", { name: "Drain worker 1" }).press("Enter");
-  await expect(page.getByRole("button", { name: "Uncordon worker 1" })).toBeVisible(PATIENT);
+  await advanceUntil(page.getByRole("button", { name: "Uncordon worker 1" }));
   await openDetails(page, "manifests");
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: "Download YAML" }).click();

@@ -7,9 +7,7 @@ import { axeFindings } from "./axe.ts";
 import { chooseFromMenu } from "./frame.ts";
 import { openPage, readRun, waitForRun } from "./page.ts";
 import { StaticHost } from "./static-host.ts";
-
-const PATIENT = { timeout: 90_000 };
-test.setTimeout(300_000);
+import { seek } from "./virtual-time.ts";
 
 const LAB = "#/labs/supervised-counter";
 const source = (name: string): string =>
@@ -22,8 +20,8 @@ const picture = (page: Page) => page.getByRole("img", { name: /^The history/ });
 
 async function openLabs(page: Page, address: string, language?: string): Promise<void> {
   await page.goto(address.startsWith("http") ? address : `./${address}`);
-  await expect(page.getByRole("main", { name: "Labs" })).toBeVisible(PATIENT);
-  if (language !== undefined) await button(page, language).click(PATIENT);
+  await expect(page.getByRole("main", { name: "Labs" })).toBeVisible();
+  if (language !== undefined) await button(page, language).click();
 }
 
 async function check(page: Page, text?: string): Promise<void> {
@@ -31,8 +29,8 @@ async function check(page: Page, text?: string): Promise<void> {
     await code(page).press("ControlOrMeta+a");
     await page.keyboard.insertText(text);
   }
-  await button(page, "Check").click(PATIENT);
-  await expect(status(page)).toHaveText(/^(Score|Not scored)/, PATIENT);
+  await button(page, "Check").click();
+  await expect(status(page)).toHaveText(/^(Score|Not scored)/);
 }
 
 function upload(page: Page, name: string, buffer: Buffer): Promise<void> {
@@ -62,7 +60,7 @@ for (const [language, extension] of [
     await expect(button(page, "Show hint 1 of 4")).toBeFocused();
 
     await button(page, "Open the failing run").click();
-    await expect(runBar(page)).toContainText(cause, PATIENT);
+    await expect(runBar(page)).toContainText(cause);
     await expect(page.locator("#page")).toBeFocused();
     const faults = runBar(page).getByRole("listitem");
     await expect(faults).toHaveCount(1);
@@ -71,8 +69,7 @@ for (const [language, extension] of [
     expect(await axeFindings(page, ".history")).toEqual([]);
     expect(await axeFindings(page, ".lab-run")).toEqual([]);
     const atViolation = await waitForRun(page, (run) => !run.playing && run.nowUs > 0);
-    await page.evaluate('mabeam.session.transport({ kind: "seek", us: 100_000 })');
-    await waitForRun(page, (run) => run.nowUs === 100_000);
+    await seek(page, 0.1);
     await runBar(page).getByRole("status").getByRole("button").click();
     await waitForRun(page, (run) => run.nowUs === atViolation.nowUs);
 
@@ -81,7 +78,7 @@ for (const [language, extension] of [
     await check(page, source(`solutions/reference.${extension}`));
     await expect(status(page)).toHaveText("Score 100 of 100. Full marks.");
     await page.reload();
-    await expect(status(page)).toHaveText("Score 100 of 100. Full marks.", PATIENT);
+    await expect(status(page)).toHaveText("Score 100 of 100. Full marks.");
     await button(page, "Next lab").click();
     await expect(page.getByRole("heading", { name: /^Lab 2/ })).toBeFocused();
     await button(page, "All labs").click();
@@ -95,7 +92,7 @@ test("a failing run's link and journal open for someone else, after approval", a
   await check(page, source("solutions/reference.ts").replace('ctx.diskPut("count", count + 1);', ""));
   const cause = await page.locator(".lab-cause").innerText();
   await button(page, "Open the failing run").click();
-  await expect(page).toHaveURL(/lens=lab/, PATIENT);
+  await expect(page).toHaveURL(/lens=lab/);
   // The picture labels both replies that the sentence compares.
   const replies = [...cause.matchAll(/(?:returned|told) (\d+)/g)].map(([, n]) => new RegExp(`→ ${n}$`));
   expect(replies).toHaveLength(2);
@@ -107,11 +104,11 @@ test("a failing run's link and journal open for someone else, after approval", a
 
   const other = await (await browser.newContext()).newPage();
   await other.goto(page.url());
-  await expect(other.getByText("This run contains code, supervised-counter.ts")).toBeVisible(PATIENT);
+  await expect(other.getByText("This run contains code, supervised-counter.ts")).toBeVisible();
   await button(other, "Run this code").click();
-  await expect(runBar(other)).toContainText(cause, PATIENT);
+  await expect(runBar(other)).toContainText(cause);
   await other.evaluate(`mabeam.session.importJournal(${JSON.stringify(journal)})`);
-  await expect(other.getByText(/the same state, hash/)).toBeVisible(PATIENT);
+  await expect(other.getByText(/the same state, hash/)).toBeVisible();
 
   // The solution is approved by now, but a changed lab file is code too.
   const lab = source("lab.ts").replace("Supervised counter", "Changed");
@@ -120,7 +117,7 @@ test("a failing run's link and journal open for someone else, after approval", a
     { lab: { fileName: "", text: lab }, solution: solutionIn(journal) },
   );
   await other.evaluate(`void mabeam.session.importJournal(${JSON.stringify(JSON.stringify(changed))})`);
-  await expect(other.getByText("This run contains code, supervised-counter.lab.ts")).toBeVisible(PATIENT);
+  await expect(other.getByText("This run contains code, supervised-counter.lab.ts")).toBeVisible();
   await other.context().close();
 });
 
@@ -142,7 +139,7 @@ test("mistakes are marked at their line, and code that blocks can be cancelled o
   await check(page, withLine("(count as any).no.such;"));
   await expect(marked).toContainText("no.such");
   await button(page, "Open the failing run").click();
-  await expect(page.getByRole("main")).toContainText(/supervised-counter.ts:\d+: TypeError/, PATIENT);
+  await expect(page.getByRole("main")).toContainText(/supervised-counter.ts:\d+: TypeError/);
   await button(page, "Back to the code").click();
   await check(page, withLine("while (count >= 0) {}"));
   await expect(page.locator(".lab-cause")).toContainText("endless loop");
@@ -151,7 +148,7 @@ test("mistakes are marked at their line, and code that blocks can be cancelled o
   await code(page).press("ControlOrMeta+a");
   await page.keyboard.insertText(withLine('/(a+)+$/.test("a".repeat(60) + "b");'));
   await code(page).press("ControlOrMeta+Enter");
-  await expect(status(page)).toHaveText("Checking: No faults…", PATIENT);
+  await expect(status(page)).toHaveText("Checking: No faults…");
   await button(page, "Cancel").click();
   await expect(status(page)).toHaveText("Check cancelled.");
   await button(page, "Check").click();
@@ -176,13 +173,13 @@ test("drafts and hints survive a reload, Reset can be undone, and the history ha
   await page.keyboard.press("ControlOrMeta+k");
   await page.getByRole("combobox", { name: "Command" }).fill("supervised counter");
   await page.getByRole("option", { name: "Lab Supervised counter" }).click();
-  await button(page, "Show hint 1 of 4").click(PATIENT);
+  await button(page, "Show hint 1 of 4").click();
   await upload(page, "mine.ex", Buffer.from("\uFEFF# größer\r\n", "utf16le"));
   await expect(code(page)).toHaveText("# größer");
   await expect(page).toHaveURL(new RegExp(`${LAB}$`));
   await page.evaluate('localStorage.setItem("mabeam.labs.progress.other", "{")');
   await page.reload();
-  await expect(code(page)).toHaveText("# größer", PATIENT);
+  await expect(code(page)).toHaveText("# größer");
   await expect(page.getByRole("list", { name: "Hints" }).getByRole("listitem")).toHaveCount(1);
   await expect(page.getByRole("alert")).toContainText("One saved record is damaged");
   await button(page, "Reset").click();
@@ -205,7 +202,7 @@ test("a teacher's lab is approved, stays in the list, and reaches a student by l
   await openLabs(page, "#/labs");
   await upload(page, "same-id.ts", Buffer.from(source("lab.ts")));
   await button(page, "Add this lab").click();
-  await expect(page.getByRole("alert")).toContainText("is the id of a built-in lab", PATIENT);
+  await expect(page.getByRole("alert")).toContainText("is the id of a built-in lab");
   await button(page, "Close the labs").click();
   const dataTransfer = await page.evaluateHandle((text) => {
     const transfer = new DataTransfer();
@@ -216,7 +213,7 @@ test("a teacher's lab is approved, stays in the list, and reaches a student by l
   await expect(page.getByRole("heading", { name: "Add this lab?" })).toBeVisible();
   await expect(page.locator("iframe[title=Sandbox]")).toHaveCount(0);
   await button(page, "Add this lab").click();
-  await expect(page.getByRole("heading", { name: "<i>Mine</i>" })).toBeVisible(PATIENT);
+  await expect(page.getByRole("heading", { name: "<i>Mine</i>" })).toBeVisible();
   await button(page, "Copy link").click();
   await expect(page.getByText("Link copied")).toBeVisible();
   const link = await page.evaluate<string>("navigator.clipboard.readText()");
@@ -229,7 +226,7 @@ test("a teacher's lab is approved, stays in the list, and reaches a student by l
   await button(student, "All labs").click();
   await expect(student).toHaveURL(/#\/labs$/);
   await student.reload();
-  await expect(student.getByRole("link", { name: "<i>Mine</i>" })).toContainText("10 / 100", PATIENT);
+  await expect(student.getByRole("link", { name: "<i>Mine</i>" })).toContainText("10 / 100");
   await student.context().close();
 });
 
@@ -249,18 +246,20 @@ test.describe("offline", () => {
       });
     try {
       await openPage(page, `${address}#/run/supervision-basics?t=0.1`);
-      await page.evaluate(async () => void (await navigator.serviceWorker.ready));
+      await page.evaluate(() =>
+        navigator.serviceWorker.register("./sw.js").then(() => navigator.serviceWorker.ready),
+      );
       expect(await cachedParts()).toEqual([]);
       await chooseFromMenu(page, "Learn", "Labs");
       const parts = /optional\.(labs|editor|sandbox|sandbox_elixir)\.[^"/]+\.js/g;
       const built = readFileSync("dist/sw.js", "utf8").match(parts) ?? [];
-      await expect.poll(cachedParts, PATIENT).toEqual(expect.arrayContaining([...built]));
+      await expect.poll(cachedParts).toEqual(expect.arrayContaining([...built]));
     } finally {
       host.stop();
     }
     await context.setOffline(true);
     await page.reload();
-    await button(page, "Start lab 1").click(PATIENT);
+    await button(page, "Start lab 1").click();
     await check(page);
     await expect(status(page)).toContainText("Score 10 of 100");
   });

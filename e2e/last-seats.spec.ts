@@ -5,7 +5,7 @@ import { axeFindings } from "./axe.ts";
 import { openPage, waitForRun } from "./page.ts";
 
 test("those who ask turn people away, those who do not sell seats twice", async ({ page }) => {
-  await openPage(page, "#/run/last-seats?seed=42&set=seats:60&speed=max&until=20");
+  await openPage(page, "#/run/last-seats?seed=42&set=seats:60&t=20");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 20_000_000 && !playing);
   const protocols = page.getByRole("region", { name: "Protocols" });
   const figure = (protocol: string, name: string) =>

@@ -1,23 +1,29 @@
 // The front page for a first-time visitor: a live run, one suggested action, and one sentence with its outcome.
 
 import { expect, test } from "playwright/test";
-import { openPage, waitForRun } from "./page.ts";
+import { headless } from "./headless.ts";
+import { inPage, openPage, waitForRun } from "./page.ts";
+import { openPaused, seek } from "./virtual-time.ts";
 
 test("opens running, invites to kill the leader, and says what that did with the measured time", async ({
   page,
 }) => {
   await openPage(page, "#/run/learning-cluster");
-  const before = await waitForRun(page, (run) => run.leader !== null && run.playing);
+  await waitForRun(page, (run) => run.playing);
+  const before = await seek(page, 1);
   await page.getByRole("button", { name: "Kill the leader" }).click();
-  await waitForRun(page, (run) => run.outcome?.pending === false && run.term > before.term);
+  await waitForRun(page, (run) => run.outcome !== null);
+  const after = await seek(page, 2.5);
+  expect(after.outcome?.pending).toBe(false);
+  expect(after.term).toBeGreaterThan(before.term);
   await expect(
     page.getByText(/became the leader of term \d+, .*(ms|s) after the leader process was killed/).first(),
   ).toBeVisible();
   await expect(page.getByRole("button", { name: "Kill the leader" })).toHaveCount(0);
 });
 
-test("every page opens by its digit, live, and a selection stays while pages change", async ({ page }) => {
-  await openPage(page, "#/run/learning-cluster?sel=n3");
+test("every page opens by its digit, and a selection stays while pages change", async ({ page }) => {
+  await openPage(page, "#/run/learning-cluster?t=1&sel=n3");
   for (const [digit, title, opened] of [
     ["2", "Processes", "Supervision"],
     ["3", "Processes", "Processes"],
@@ -47,7 +53,7 @@ test("transport by keys: pause, one event, 100 ms, and the time and hash shown f
 });
 
 test("keys alone: select a node on the stage, crash it, restart it", async ({ page }) => {
-  await openPage(page, "#/run/learning-cluster?speed=1&sel=n2");
+  await openPage(page, "#/run/learning-cluster?t=1&sel=n2");
   await expect(page.getByRole("heading", { name: "Node n2" })).toBeVisible();
   await page.keyboard.press("x");
   await expect(page.getByRole("button", { name: /restart node/i }).first()).toBeVisible();
@@ -56,19 +62,22 @@ test("keys alone: select a node on the stage, crash it, restart it", async ({ pa
 });
 
 test("a person's proposal is measured, voted on and decided", async ({ page }) => {
-  await openPage(page, "#/run/learning-cluster?lens=variables&speed=2");
-  await waitForRun(page, (run) => run.leader !== null && run.nowUs > 2_000_000);
-  await page.evaluate(() =>
-    (
-      window as unknown as { mabeam: { session: { act(action: unknown): Promise<void> } } }
-    ).mabeam.session.act({
-      kind: "propose",
-      target: "learning_rate",
-      value: 0.03,
-    }),
+  await openPaused(page, "#/run/learning-cluster?lens=variables&t=1");
+  await inPage(page, 'session.act({ kind: "propose", target: "learning_rate", value: 0.03 })');
+  const { outcome } = await seek(page, 3);
+  expect(outcome?.text).toMatch(
+    /Your proposal learning_rate = \S+ was accepted .* \([1-9]\d* for, \d+ against\)/,
   );
-  const decided = await waitForRun(page, (run) => run.outcome?.pending === false);
-  expect(decided.outcome?.text).toMatch(
-    /Your proposal learning_rate = \S+ was (accepted|rejected|stale|expired) .* \(\d+ for, \d+ against\)|[Rr]efused/,
-  );
+  expect(outcome?.pending).toBe(false);
+});
+
+test("learning-cluster, seed 42: the page shows at 60 s the hash that the headless runtime prints", async ({
+  page,
+}) => {
+  await openPage(page, "#/run/learning-cluster?seed=42&t=60");
+  const run = await waitForRun(page, (now) => !now.playing && now.nowUs === 60_000_000);
+  const report = headless("run", "learning-cluster", "--seed", "42", "--until", "60s");
+  expect(run.hashAtUs).toBe(60_000_000);
+  expect(run.hash).toBe(report["hash"]);
+  expect(run.events).toBe(report["events"]);
 });

@@ -1,15 +1,14 @@
 // Lessons: keyboard use, glossary terms, both themes and phones. stranger.spec.ts takes one lesson from start to end.
 
 import { expect, type Page, test } from "playwright/test";
-import { axeFindings } from "./axe.ts";
+import { axeFindings, axeFindingsInBothThemes } from "./axe.ts";
 import { openPage } from "./page.ts";
-
-test.setTimeout(300_000);
+import { advanceUntil, openPaused, pressToPlay } from "./virtual-time.ts";
 
 const panel = (page: Page) => page.getByRole("complementary", { name: "Lessons" });
 
 test("a lesson by keys only, left and taken up again", async ({ page }) => {
-  await openPage(page, "#/?lesson=let-it-crash");
+  await openPaused(page, "#/?lesson=let-it-crash");
   await expect(panel(page).getByRole("heading", { name: /Which siblings restart with it/ })).toBeFocused();
   // Glossary terms are tab stops too, so the number of presses varies.
   const first = panel(page).getByRole("checkbox", { name: "a" }).first();
@@ -30,7 +29,7 @@ test("a lesson by keys only, left and taken up again", async ({ page }) => {
 test("a word that somebody does not know is explained where it stands, and in the palette", async ({
   page,
 }) => {
-  await openPage(page, "#/?lesson=let-it-crash");
+  await openPaused(page, "#/?lesson=let-it-crash");
   const word = panel(page).getByRole("button", { name: "supervisors", exact: true }).first();
   await word.press("Enter");
   const glossary = page.getByRole("dialog", { name: "Glossary" });
@@ -48,28 +47,25 @@ test("a word that somebody does not know is explained where it stands, and in th
   ).toBeVisible();
 });
 
-for (const theme of ["light", "dark"] as const) {
-  test(`axe finds nothing in catalogue, questions and answers, ${theme}`, async ({ page }) => {
-    await page.emulateMedia({ colorScheme: theme, reducedMotion: "reduce" });
-    await openPage(page, "#/?lesson=all");
-    await expect(panel(page).getByRole("heading", { name: "Learning paths" })).toBeVisible();
-    expect(await axeFindings(page)).toEqual([]);
-    await panel(page)
-      .getByRole("button", { name: /Parallel learning-rate search/ })
-      .first()
-      .click();
-    await expect(panel(page).getByRole("slider").first()).toBeVisible();
-    expect(await axeFindings(page)).toEqual([]);
-    await panel(page).getByRole("button", { name: "Skip prediction" }).click();
-    await panel(page).getByRole("button", { name: "Show the result now" }).click();
-    await expect(panel(page).getByRole("heading", { name: "Why" })).toBeVisible();
-    expect(await axeFindings(page)).toEqual([]);
-  });
-}
+test("axe finds nothing in catalogue, questions and answers, in both themes", async ({ page }) => {
+  await openPaused(page, "#/?lesson=all");
+  await expect(panel(page).getByRole("heading", { name: "Learning paths" })).toBeVisible();
+  expect(await axeFindingsInBothThemes(page)).toEqual([]);
+  await panel(page)
+    .getByRole("button", { name: /Parallel learning-rate search/ })
+    .first()
+    .click();
+  await expect(panel(page).getByRole("slider").first()).toBeVisible();
+  expect(await axeFindingsInBothThemes(page)).toEqual([]);
+  await panel(page).getByRole("button", { name: "Skip prediction" }).click();
+  await panel(page).getByRole("button", { name: "Show the result now" }).click();
+  await expect(panel(page).getByRole("heading", { name: "Why" })).toBeVisible();
+  expect(await axeFindingsInBothThemes(page)).toEqual([]);
+});
 
 test("on a phone picture and questions share the page", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await openPage(page, "#/?lesson=two-halves");
+  await openPaused(page, "#/?lesson=two-halves");
   await expect(panel(page).getByRole("checkbox", { name: "n1" })).toBeVisible();
   await expect(page.getByText("n1", { exact: true }).first()).toBeInViewport();
   const isWider = await page.evaluate(() => document.documentElement.scrollWidth > innerWidth);
@@ -83,18 +79,18 @@ test("on a phone the whole picture shows while a lesson runs, and when its panel
   await openPage(page, "#/?lesson=cap-theorem");
   const picture = page.locator(".topic > .picture");
   await panel(page).getByRole("button", { name: "Skip prediction" }).click();
-  await expect(picture).toBeInViewport({ ratio: 0.99, timeout: 60_000 });
+  await expect(picture).toBeInViewport({ ratio: 0.99 });
   await panel(page)
     .getByRole("button", { name: /^Pause/ })
     .click();
   await panel(page).getByRole("button", { name: "Show the result now" }).click();
-  await expect(panel(page).getByRole("heading", { name: "Why" })).toBeVisible({ timeout: 120_000 });
+  await expect(panel(page).getByRole("heading", { name: "Why" })).toBeVisible();
   await panel(page).getByRole("button", { name: "Collapse" }).click();
   await expect(picture).toBeInViewport({ ratio: 0.99 });
 });
 
 test("the prediction screen shows no answer, and the run shows each node's batch size", async ({ page }) => {
-  await openPage(page, "#/?lesson=seven-trainers");
+  await openPaused(page, "#/?lesson=seven-trainers");
   await expect(page.getByRole("main")).toContainText("7 nodes up");
   await expect(page.getByRole("main")).not.toContainText("4 of 7");
   await expect(page.locator(".headline")).toBeHidden();
@@ -103,13 +99,13 @@ test("the prediction screen shows no answer, and the run shows each node's batch
     .getByRole("table", { name: /Batch size/ })
     .getByRole("cell");
   await panel(page).getByRole("button", { name: "Show the result now" }).click();
-  await expect(sizes).toHaveText(["128", "128", "128", "128"], { timeout: 120_000 });
+  await expect(sizes).toHaveText(["128", "128", "128", "128"]);
 });
 
 test("a scenario offers its lesson, which falls back to English and refutes a wrong prediction", async ({
   page,
 }) => {
-  await openPage(page, "#/run/shared-press?lesson=all");
+  await openPaused(page, "#/run/shared-press?lesson=all");
   await page.getByRole("combobox", { name: "Language" }).selectOption("de");
   const lessons = page.getByRole("complementary", { name: "Lektionen" });
   await lessons
@@ -121,20 +117,20 @@ test("a scenario offers its lesson, which falls back to English and refutes a wr
   await lessons.getByRole("radio", { name: /^No: it cannot/ }).check();
   await lessons.getByRole("button", { name: "Skip prediction" }).click();
   await lessons.getByRole("button", { name: "Show the result now" }).click();
-  await expect(page.getByRole("main")).toContainText(/stale token \d+ accepted/, { timeout: 120_000 });
-  await lessons.locator(".lesson-misconception").getByRole("button").last().click();
-  await expect(page.getByRole("main")).toContainText(/stale token \d+ refused/, { timeout: 120_000 });
+  await expect(page.getByRole("main")).toContainText(/stale token \d+ accepted/);
+  await pressToPlay(lessons.locator(".lesson-misconception").getByRole("button").last());
+  await advanceUntil(page.getByRole("main"), { text: /stale token \d+ refused/ });
   expect(await axeFindings(page)).toEqual([]);
 });
 
 test("Teach starts from a lesson with its run, its measured answers and its explanation", async ({
   page,
 }) => {
-  await openPage(page, "#/run/two-halves?t=1");
+  await openPaused(page, "#/run/two-halves?t=1");
   await page.keyboard.press("e");
   const teach = page.getByRole("complementary", { name: "Teach" });
   await teach.getByLabel(/^Start from a lesson/).selectOption("two-phase-commit");
-  await expect(teach.getByLabel("Title")).toHaveValue("Two-phase commit", { timeout: 120_000 });
+  await expect(teach.getByLabel("Title")).toHaveValue("Two-phase commit");
   const texts = await teach
     .getByRole("textbox")
     .evaluateAll((boxes) => boxes.map((box) => (box as HTMLInputElement).value).join("\n"));
@@ -149,10 +145,10 @@ for (const [id, answer] of [
   ["two-phase-commit", /voted yes and cannot reach the coordinator/],
 ] as const) {
   test(`the last picture of ${id} shows the answer`, async ({ page }) => {
-    await openPage(page, `#/?lesson=${id}`);
+    await openPaused(page, `#/?lesson=${id}`);
     await panel(page).getByRole("button", { name: "Skip prediction" }).click();
     await panel(page).getByRole("button", { name: "Show the result now" }).click();
-    await expect(panel(page).getByRole("heading", { name: "Why" })).toBeVisible({ timeout: 120_000 });
-    await expect(page.getByRole("main")).toContainText(answer, { timeout: 120_000 });
+    await expect(panel(page).getByRole("heading", { name: "Why" })).toBeVisible();
+    await expect(page.getByRole("main")).toContainText(answer);
   });
 }

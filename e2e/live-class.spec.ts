@@ -24,15 +24,14 @@ import {
 import { openPage, readRun, waitForRun } from "./page.ts";
 import { DIST, StaticHost } from "./static-host.ts";
 
-const RUN = "#/run/two-halves?seed=42";
+const PLAYING = "#/run/two-halves?seed=42";
+const RUN = `${PLAYING}&t=0.5`;
 const QUESTION = "Who leads next?";
 
 let relay: RunningRelay;
 
-test.describe.configure({ mode: "default", timeout: 180_000 });
+test.describe.configure({ mode: "default" });
 test.beforeAll(async () => {
-  // The command line may have to be bundled first.
-  test.setTimeout(300_000);
   relay = await startRelay();
 });
 test.afterEach(({ browser }) => Promise.all(browser.contexts().map((context) => context.close())));
@@ -51,7 +50,7 @@ async function ask(page: Page): Promise<void> {
 }
 
 test("a class predicts, and its link replays the tally without a nickname", async ({ page, browser }) => {
-  const code = await startClass(page, relay.url, RUN);
+  const code = await startClass(page, relay.url, PLAYING);
   const ana = await joinClass(browser, relay.url, code, "Zanzibar");
   const ben = await openPhone(browser, `${relay.url}join`);
   const frames: string[] = [];
@@ -87,6 +86,8 @@ test("a class predicts, and its link replays the tally without a nickname", asyn
   }));
   expect(journal).toContain(QUESTION);
   expect(hash + journal).not.toContain("Zanzibar");
+
+  await page.close();
 
   // On a host without a relay.
   const reader = await (await browser.newContext()).newPage();
@@ -138,6 +139,8 @@ test("reloads on both sides and a restart of the relay lose no answer and count 
   await button(page, "Reveal only").click();
   await page.reload();
   await button(page, "Next question").click();
+  // A reload that comes before the next frame returns to the microsecond before the tally.
+  await button(page, "Go to t 0.500 s").click();
   await expectBars(panelOf(page), "n1: 0, n2: 1, nobody: 1");
   expect(await page.evaluate(() => window.mabeam?.client.inputs().length)).toBe(1);
 });
@@ -186,7 +189,7 @@ test("a lesson's prediction is asked with its measured answer", async ({ page, b
   await panelOf(page)
     .getByRole("button", { name: /^Ask at/ })
     .first()
-    .click({ timeout: 120_000 });
+    .click();
   await phone.getByRole("spinbutton").fill("3");
   await button(phone, "Send").click();
   await expect(panelOf(page).getByText("1 of 1 answered")).toBeVisible();

@@ -5,7 +5,7 @@ import { openPage, waitForRun } from "./page.ts";
 test.use({ viewport: { width: 1280, height: 720 } });
 
 test("every page can be reached, nodes show processes, tables keep names and buttons", async ({ page }) => {
-  await openPage(page, "#/run/learning-cluster?sel=n1&speed=max&until=2");
+  await openPage(page, "#/run/learning-cluster?sel=n1&t=2");
   await waitForRun(page, (run) => !run.playing && run.nowUs >= 2_000_000);
   const buttons = page.getByRole("navigation", { name: "Pages" }).getByRole("listitem").getByRole("button");
   for (const button of await buttons.all()) await expect(button).toBeInViewport({ ratio: 0.9 });

@@ -6,11 +6,13 @@ import { smallTargets } from "./targets.ts";
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-for (const scenario of ["who-gets-the-gpu", "all-or-nothing", "open-all-hours"])
-  test(`${scenario} on a phone`, async ({ page }) => {
-    await openPage(page, `#/run/${scenario}?seed=42&speed=max&until=4`);
-    await waitForRun(page, ({ nowUs, playing }) => nowUs === 4_000_000 && !playing);
-    await expect(page.getByRole("region", { name: "Agents", exact: true })).toBeVisible();
-    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
-    expect(await smallTargets(page, 44)).toEqual([]);
-  });
+test("the markets on a phone", async ({ page }) => {
+  for (const scenario of ["who-gets-the-gpu", "all-or-nothing", "open-all-hours"])
+    await test.step(scenario, async () => {
+      await openPage(page, `#/run/${scenario}?seed=42&t=4`);
+      await waitForRun(page, ({ nowUs, playing }) => nowUs === 4_000_000 && !playing);
+      await expect(page.getByRole("region", { name: "Agents", exact: true })).toBeVisible();
+      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+      expect(await smallTargets(page, 44)).toEqual([]);
+    });
+});

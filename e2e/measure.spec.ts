@@ -5,38 +5,33 @@ import { axeFindings } from "./axe.ts";
 import { chooseFromMenu } from "./frame.ts";
 import { openPage, waitForRun } from "./page.ts";
 
-const PATIENT = { timeout: 180_000 };
-
 test("many seeds give a table with intervals, and each seed opens at the state that was measured", async ({
   page,
 }) => {
-  test.setTimeout(400_000);
   await openPage(page, "#/run/supervision-strategies?seed=7&t=3");
   await waitForRun(page, (run) => run.nowUs === 3_000_000);
   await page.keyboard.press("m");
   const panel = page.getByRole("complementary", { name: "Measure" });
   const start = panel.getByRole("button", { name: "Run 10 seeds" });
-  await expect(start).toBeEnabled(PATIENT);
+  await expect(start).toBeEnabled();
   await expect(panel.getByLabel("Duration (s)")).toHaveValue("10");
   await panel.getByLabel("Duration (s)").fill("3");
   await start.press("Enter");
   await expect(panel.getByRole("progressbar", { name: "Seeds" })).toHaveAttribute(
     "aria-valuetext",
     /^10 of 10 seeds, .*events, done$/,
-    PATIENT,
   );
   const row = panel.getByRole("row", { name: /^Events handled/ });
   await expect(row).toContainText(/ to /);
   expect(await axeFindings(page)).toEqual([]);
   await panel.getByText("All runs (10)").press("Enter");
   await panel.getByRole("button", { name: "Open seed 9", exact: true }).press("Enter");
-  await expect(panel.getByRole("status").first()).toContainText(/seed 9 at t 3 s, the same state/, PATIENT);
+  await expect(panel.getByRole("status").first()).toContainText(/seed 9 at t 3 s, the same state/);
   await page.keyboard.press("Escape");
   await expect(panel).toHaveCount(0);
 });
 
 test("a hunt finds a seeded bug, and shrinks its inputs to ten or fewer", async ({ page }) => {
-  test.setTimeout(400_000);
   await openPage(page, "#/run/supervision-basics?seed=1&t=1");
   await chooseFromMenu(page, "Analyse", "Measure");
   const panel = page.getByRole("complementary", { name: "Measure" });
@@ -44,28 +39,26 @@ test("a hunt finds a seeded bug, and shrinks its inputs to ten or fewer", async 
   await panel.getByLabel("Seeded bug").selectOption("supervisor_orphans_child");
   await panel.getByRole("button", { name: "Search seeds", exact: true }).click();
   const found = panel.getByRole("region", { name: "Failing run" });
-  await expect(found).toContainText(/Seed \d+ violates no_orphan at t\s.*after \d+ inputs/, PATIENT);
+  await expect(found).toContainText(/Seed \d+ violates no_orphan at t\s.*after \d+ inputs/);
   const [, seed] = /Seed (\d+) violates/.exec((await found.textContent()) ?? "") ?? [];
   await expect(found).toContainText("This run has a seeded bug: supervisor_orphans_child.");
   await found.getByRole("button", { name: "Shrink inputs" }).click();
-  await expect(found).toContainText(/(?<!\d)(\d|10) of \d+ inputs needed/, PATIENT);
+  await expect(found).toContainText(/(?<!\d)(\d|10) of \d+ inputs needed/);
   expect(await axeFindings(page)).toEqual([]);
   await found.getByRole("button", { name: "Open the shrunk run" }).click();
   await expect(panel.getByRole("status").first()).toContainText(
     new RegExp(`seed ${seed} at t .*, the same state`),
-    PATIENT,
   );
 });
 
 test("a hunt can be stopped, and what it has seen stays", async ({ page }) => {
-  test.setTimeout(400_000);
   await openPage(page, "#/run/supervision-basics?seed=1&t=1");
   await chooseFromMenu(page, "Analyse", "Measure");
   const panel = page.getByRole("complementary", { name: "Measure" });
   await panel.getByRole("tab", { name: "Seed search" }).click();
   await panel.getByLabel("At most").selectOption("10000");
   await panel.getByRole("button", { name: "Search seeds", exact: true }).click();
-  await expect(panel.getByText(/^[1-9]\d* seeds?, .*events, no violation$/)).toBeVisible(PATIENT);
+  await expect(panel.getByText(/^[1-9]\d* seeds?, .*events, no violation$/)).toBeVisible();
   await panel.getByRole("button", { name: "Stop" }).click();
   await expect(panel.getByText(/^[1-9]\d* seeds?, .*events, no violation, stopped$/)).toBeVisible();
 });
@@ -73,7 +66,6 @@ test("a hunt can be stopped, and what it has seen stays", async ({ page }) => {
 test("a world is measured on one worker and on two, and the page says which serves it and why", async ({
   page,
 }) => {
-  test.setTimeout(400_000);
   // A plain static host sends none of the headers that allow shared memory.
   await page.route(
     (url) => url.pathname.endsWith("/"),
@@ -92,7 +84,7 @@ test("a world is measured on one worker and on two, and the page says which serv
   await expect(tab).toContainText("The interactive run always uses one worker");
   await tab.getByRole("button", { name: /on one and two workers$/ }).press("Enter");
   const verdict = panel.getByRole("region", { name: "Recommended worker count" });
-  await expect(verdict).toContainText(/(One worker|2 workers) for .*two workers break even at \d+/, PATIENT);
+  await expect(verdict).toContainText(/(One worker|2 workers) for .*two workers break even at \d+/);
   await expect(verdict).toContainText("Both reached the same state hash.");
   expect(await axeFindings(page)).toEqual([]);
   const screens = process.env["SCREENS"];

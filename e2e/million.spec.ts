@@ -1,9 +1,10 @@
 // The million-process scenario, scaled down: the picture and the table match the run at every size and zoom level.
 
 import { expect, type Page, test } from "playwright/test";
-import { axeFindings } from "./axe.ts";
+import { axeFindingsInBothThemes } from "./axe.ts";
 import { headless } from "./headless.ts";
 import { openPage, waitForRun } from "./page.ts";
+import { advance, openPaused, seek } from "./virtual-time.ts";
 
 interface DensityFacts {
   readonly total: number;
@@ -41,7 +42,7 @@ async function waitForAssigns<T>(page: Page, view: string, isReached: (assigns: 
         last = await assignsOf<T>(page, view);
         return last !== undefined && isReached(last);
       },
-      { timeout: 60_000, intervals: [100] },
+      { intervals: [100] },
     )
     .toBe(true);
   return last as T;
@@ -68,7 +69,7 @@ test("million opens as a picture of all processes, to the hash of the headless r
 });
 
 test("from all of them down to one by the keyboard, and the inspector opens on it", async ({ page }) => {
-  await openPage(page, "#/run/million?set=processes:2000&speed=max&until=8");
+  await openPage(page, "#/run/million?set=processes:2000&t=8");
   await paused(page, 8_000_000);
   await picture(page).focus();
   for (let i = 0; i < 8; i++) await page.keyboard.press("+");
@@ -88,7 +89,7 @@ test("from all of them down to one by the keyboard, and the inspector opens on i
 });
 
 test("a wheel zooms at the pointer, and a press opens who lives there", async ({ page }) => {
-  await openPage(page, "#/run/million?set=processes:2000&speed=max&until=8");
+  await openPage(page, "#/run/million?set=processes:2000&t=8");
   await paused(page, 8_000_000);
   const box = await picture(page).boundingBox();
   await page.mouse.move(
@@ -104,34 +105,31 @@ test("a wheel zooms at the pointer, and a press opens who lives there", async ({
 });
 
 test("a killed district dies whole, and is settled anew", async ({ page }) => {
-  await openPage(page, "#/run/million?set=processes:2000&speed=1");
-  await waitForRun(page, (run) => run.nowUs > 5_300_000);
+  await openPaused(page, "#/run/million?set=processes:2000&t=5.5");
   const before = await waitForAssigns<DensityFacts>(page, "density", ({ total }) => total >= 2_000);
   await page.getByRole("button", { name: /^Kill district/ }).click();
+  await advance(page, 0.01);
   await waitForAssigns<DensityFacts>(page, "density", ({ total }) => total <= before.total - 30);
-  await waitForRun(page, (run) => run.outcome?.pending === false);
+  expect((await seek(page, 12)).outcome?.pending).toBe(false);
   await expect(page.getByText(/was restarted by its supervisor/).first()).toBeVisible();
   await waitForAssigns<DensityFacts>(page, "density", ({ total }) => total === before.total);
 });
 
-for (const theme of ["light", "dark"] as const) {
-  test(`axe finds nothing on the picture and its table, ${theme}`, async ({ page }) => {
-    await page.emulateMedia({ colorScheme: theme, reducedMotion: "reduce" });
-    await openPage(page, "#/run/million?set=processes:1000&speed=max&until=7");
-    await paused(page, 7_000_000);
-    await page.getByLabel("Colour by").selectOption("handled");
-    await page.getByRole("button", { name: "Table" }).click();
-    await expect(page.getByRole("table", { name: "Outlier cells" })).toBeVisible();
-    expect(await axeFindings(page)).toEqual([]);
-  });
-}
+test("axe finds nothing on the picture and its table, in both themes", async ({ page }) => {
+  await openPage(page, "#/run/million?set=processes:1000&t=7");
+  await paused(page, 7_000_000);
+  await page.getByLabel("Colour by").selectOption("handled");
+  await page.getByRole("button", { name: "Table" }).click();
+  await expect(page.getByRole("table", { name: "Outlier cells" })).toBeVisible();
+  expect(await axeFindingsInBothThemes(page)).toEqual([]);
+});
 
 test("on a phone the picture, its legend and the figures have room, and a finger goes nearer, then opens a process", async ({
   browser,
 }) => {
   const context = await browser.newContext({ viewport: { width: 390, height: 844 }, hasTouch: true });
   const page = await context.newPage();
-  await openPage(page, "#/run/million?set=processes:1000&speed=max&until=7");
+  await openPage(page, "#/run/million?set=processes:1000&t=7");
   await paused(page, 7_000_000);
   expect(
     await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth),
@@ -151,8 +149,7 @@ test("on a phone the picture, its legend and the figures have room, and a finger
 test("the table of a hundred thousand sorts, filters, jumps to its end, and keeps a fixed number of rows in the page", async ({
   page,
 }) => {
-  test.setTimeout(180_000);
-  await openPage(page, "#/run/million?set=processes:100000&speed=max&until=6&lens=processes");
+  await openPage(page, "#/run/million?set=processes:100000&t=6&lens=processes");
   await paused(page, 6_000_000);
   const { total } = await waitForAssigns<ProcessesFacts>(page, "processes", (table) => table.total > 100_000);
   const grid = page.getByRole("grid", { name: "Processes" });

@@ -2,11 +2,11 @@
 
 import { expect, type Page, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
-import { openDetails, openPage } from "./page.ts";
+import { openDetails } from "./page.ts";
+import { tryTopic } from "./topic.ts";
+import { advanceUntil, openPaused } from "./virtual-time.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });
-test.setTimeout(180_000);
-const SLOW = { timeout: 90_000 };
 
 async function startToolWorkflow(page: Page): Promise<void> {
   await openDetails(page, "All sessions");
@@ -15,23 +15,23 @@ async function startToolWorkflow(page: Page): Promise<void> {
 }
 
 test("a user starts a tool workflow, a tournament and an ensemble", async ({ page }) => {
-  await openPage(page, "#/run/ml-sessions?seed=1&speed=1&set=demoSessions:0;trialEveryTasks:0");
-  await startToolWorkflow(page);
-  await expect(page.getByText(/^Passed: a direct computation gives \d+/)).toBeVisible(SLOW);
-  await expect(page.getByText("sum(counts)")).toBeVisible();
-  await page.getByRole("button", { name: "Compare tournament and ensemble" }).press("Enter");
-  await expect(page.getByText(/the average agent scores/)).toBeVisible(SLOW);
+  await tryTopic(page, "ml-sessions");
   await page.getByRole("button", { name: "Show digit 2" }).press("Enter");
+  await openDetails(page, "All sessions");
+  await expect(page.getByText(/the average agent scores/)).toBeVisible();
   expect(await axeFindings(page)).toEqual([]);
+  await startToolWorkflow(page);
+  await advanceUntil(page.getByText(/^Passed: a direct computation gives \d+/));
+  await expect(page.getByText("sum(counts)")).toBeVisible();
 });
 
 test("later demonstration sessions leave the user's session on the page", async ({ page }) => {
-  await openPage(page, "#/run/ml-sessions?seed=1&speed=1&set=demoSessions:20;trialEveryTasks:0");
+  await openPaused(page, "#/run/ml-sessions?seed=1&t=1&set=demoSessions:20;trialEveryTasks:0");
   await startToolWorkflow(page);
   const rows = page.locator(".topic-details").getByRole("row");
-  await expect(rows.filter({ hasText: /workflow\s*you/ })).toBeVisible(SLOW);
+  await advanceUntil(rows.filter({ hasText: /workflow\s*you/ }));
   const title = page.getByRole("heading", { name: /^Session \d+: Tool workflow/ });
   const own = await title.innerText();
-  await expect(rows.filter({ hasText: /\S/ }).nth(1)).toContainText("demo", SLOW);
+  await advanceUntil(rows.filter({ hasText: /\S/ }).nth(1), { text: "demo" });
   await expect(title).toHaveText(own);
 });

@@ -7,8 +7,7 @@ import { openPage, waitForRun } from "./page.ts";
 test("two leaders: found in the menu, opened at its instant, and still there after reloading", async ({
   page,
 }) => {
-  await openPage(page, "#/run/learning-cluster");
-  await waitForRun(page, (run) => run.nowUs > 0);
+  await openPage(page, "#/run/learning-cluster?t=0.1");
   await page.getByRole("button", { name: /^Scenario:/ }).press("Enter");
   await page.getByRole("button", { name: "Moments worth seeing" }).press("Enter");
   const link = page.getByRole("link", { name: /^A stale leader after a GC pause/ });

@@ -2,18 +2,19 @@
 
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
-import { openDetails, openPage } from "./page.ts";
-
-test.setTimeout(180_000);
-const PATIENT = { timeout: 60_000 };
+import { openDetails } from "./page.ts";
+import { tryTopic } from "./topic.ts";
+import { advanceUntil, openPaused } from "./virtual-time.ts";
 
 test("edited prices survive a reload and reach the comparison", async ({ page }) => {
-  await openPage(page, "#/run/multi-region?speed=0.5&set=nodes:3;taskEveryMs:3000");
+  await tryTopic(page, "multi-region");
+
+  await openPaused(page, "#/run/multi-region?t=2&set=nodes:3;taskEveryMs:3000");
   await page
     .getByRole("figure")
     .getByRole("button", { name: "Take down Virginia", exact: true })
     .press("Enter");
-  await expect(page.locator(".topic-outcome")).toContainText("no write can commit", PATIENT);
+  await advanceUntil(page.locator(".topic-outcome"), { text: "no write can commit" });
   await openDetails(page, "price tables");
   const prices = page.getByRole("textbox", { name: /^Prices/ });
   const apply = page.getByRole("button", { name: "Apply and restart" });
@@ -29,9 +30,9 @@ test("edited prices survive a reload and reach the comparison", async ({ page })
   await page.reload();
   await openDetails(page, "price tables");
   await openDetails(page, "availability and cost");
-  await expect(prices).toHaveValue(/^virginia 7 /, PATIENT);
+  await expect(prices).toHaveValue(/^virginia 7 /);
   await page.getByRole("button", { name: "Measure", exact: true }).press("Enter");
-  await expect(page.getByText("4 of 4 measured")).toBeVisible(PATIENT);
+  await expect(page.getByText("4 of 4 measured")).toBeVisible();
   await expect(page.getByRole("row").filter({ hasText: "One zone" })).toContainText("21.0");
   expect(await axeFindings(page)).toEqual([]);
 });

@@ -1,7 +1,7 @@
 /** The page on any static host: in a sub-folder, without special headers, and without network from the second visit on. */
 
 import { expect, test } from "playwright/test";
-import { openPage, waitForRun } from "./page.ts";
+import { openPage, skipOfflineDelay, waitForRun } from "./page.ts";
 import { StaticHost } from "./static-host.ts";
 
 const host = new StaticHost();
@@ -10,14 +10,14 @@ test.beforeEach(async () => {
   address = await host.start();
 });
 test.afterEach(() => host.stop());
-test.describe.configure({ mode: "serial" });
+
 test.use({ serviceWorkers: "allow" });
 
 test("works from a sub-folder without special headers, and on the second visit without network", async ({
   page,
   context,
 }) => {
-  test.setTimeout(180_000);
+  await page.clock.install();
   const outside: string[] = [];
   page.on("request", (request) => {
     const url = request.url();
@@ -26,6 +26,7 @@ test("works from a sub-folder without special headers, and on the second visit w
   await openPage(page, `${address}#/run/learning-cluster?seed=7&t=2`);
   const isThere = (run: { readonly nowUs: number }): boolean => run.nowUs === 2_000_000;
   const seen = await waitForRun(page, isThere);
+  await skipOfflineDelay(page);
   await page.evaluate(() => navigator.serviceWorker.ready);
   host.stop();
   await context.setOffline(true);
@@ -35,13 +36,12 @@ test("works from a sub-folder without special headers, and on the second visit w
   await expect(page.getByRole("main", { name: "Telemetry page" }).getByRole("figure").first()).toBeVisible();
 
   // The first visit used nothing of the demo: neither the platform nor the workers that record both stages.
-  const slow = { timeout: 90_000 };
   await page.getByRole("button", { name: "3-minute demo" }).click();
-  await expect(page.locator(".demo-caption")).toContainText("Draw one digit", slow);
+  await expect(page.locator(".demo-caption")).toContainText("Draw one digit");
   const [notes] = await Promise.all([page.waitForEvent("popup"), page.keyboard.press("n")]);
   await expect(notes.getByText("Ask someone to draw")).toBeVisible();
   for (let step = 1; step < 6; step++) await notes.getByRole("button", { name: "Next step" }).click();
-  await expect(page.locator(".demo-replay .topic-outcome")).toContainText("at stage 4 they restart", slow);
+  await expect(page.locator(".demo-replay .topic-outcome")).toContainText("at stage 4 they restart");
   expect(outside).toEqual([]);
 });
 

@@ -7,14 +7,13 @@ import { openPage, waitForRun } from "./page.ts";
 const board = (page: Page) => page.getByRole("region", { name: /^Incident \d+$/ });
 
 test("from the palette to the verdict, with looks that are counted", async ({ page }) => {
-  test.slow();
-  await openPage(page, "#/run/wake-me?seed=1");
+  await openPage(page, "#/run/wake-me?seed=1&t=1");
   await page.evaluate(() => localStorage.setItem("mabeam.incident", "6"));
   await page.keyboard.press("Control+k");
   await page.getByRole("combobox", { name: "Command" }).fill("incident drill");
   await page.keyboard.press("Enter");
   await expect(board(page)).toContainText("Incident 7");
-  await expect(board(page).getByRole("alert")).toContainText("You have been paged", { timeout: 60_000 });
+  await expect(board(page).getByRole("alert")).toContainText("You have been paged");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 38_000_000 && !playing);
   expect(await axeFindings(page)).toEqual([]);
 
@@ -43,7 +42,7 @@ test("from the palette to the verdict, with looks that are counted", async ({ pa
   await expect(board(page)).toContainText("Time lost: 10 s");
   await expect(page).toHaveURL(/t=48/);
   await page.reload();
-  await expect(board(page)).toContainText("Checks left: 1", { timeout: 60_000 });
+  await expect(board(page)).toContainText("Checks left: 1");
 
   await page.getByRole("radio", { name: "n5" }).press("Space");
   await page.getByRole("radio", { name: /^It is hung/ }).press("Space");

@@ -5,27 +5,19 @@ import { expect, test } from "playwright/test";
 import { chooseFromMenu } from "./frame.ts";
 import { headless } from "./headless.ts";
 import { openPage, waitForRun } from "./page.ts";
+import { openPaused, seek } from "./virtual-time.ts";
 
-test("learning-cluster, seed 42: the page shows at 60 s the hash that the headless runtime prints", async ({
-  page,
-}) => {
-  test.setTimeout(300_000);
-  await openPage(page, "#/run/learning-cluster?seed=42&speed=max&until=60");
-  const run = await waitForRun(page, (now) => !now.playing && now.nowUs === 60_000_000, 240_000);
-  const report = headless("run", "learning-cluster", "--seed", "42", "--until", "60s");
-  expect(run.hashAtUs).toBe(60_000_000);
-  expect(run.hash).toBe(report["hash"]);
-  expect(run.events).toBe(report["events"]);
+test("the landing page runs edition 2, with the hash of `mabeam run platform --preset`", async ({ page }) => {
+  await openPaused(page, "");
+  const { parameters, hash, events } = await seek(page, 2);
+  expect(parameters).toMatchObject({ edition: 2 });
+  expect(headless("run", "platform", "--preset", "--until", "2s")).toMatchObject({ hash, events });
 });
 
 test("a journal exported from the page replays headless to the same hash", async ({ page }, info) => {
-  test.setTimeout(240_000);
-  await openPage(page, "#/run/learning-cluster?seed=7&speed=1");
-  await waitForRun(page, (run) => run.leader !== null);
+  await openPaused(page, "#/run/learning-cluster?seed=7&t=1");
   await page.getByRole("button", { name: "Kill the leader" }).click();
-  await waitForRun(page, (run) => run.outcome?.pending === false);
-  await page.keyboard.press("Space");
-  await waitForRun(page, (run) => !run.playing);
+  expect((await seek(page, 2.5)).outcome?.pending).toBe(false);
   const download = page.waitForEvent("download");
   await chooseFromMenu(page, "Share", /^Journal/);
   const path = info.outputPath("journal.json");
@@ -36,7 +28,7 @@ test("a journal exported from the page replays headless to the same hash", async
 });
 
 test("a damaged journal is refused in words, and the run goes on", async ({ page }, info) => {
-  await openPage(page, "#/run/supervision-basics");
+  await openPage(page, "#/run/supervision-basics?lens=processes&speed=0.01");
   const path = info.outputPath("broken.json");
   writeFileSync(path, '{"journal": 1, "scenario": "supervision-basics", "seed": -4}');
   const chooser = page.waitForEvent("filechooser");
@@ -61,7 +53,7 @@ test("a journal with parameters of its own opens in the page to the headless has
     hash,
   };
   writeFileSync(path, JSON.stringify({ ...journal, parameters: { poisonPerMille: 50 } }));
-  await openPage(page, "#/run/learning-cluster");
+  await openPage(page, "#/run/learning-cluster?t=0.1");
   const chooser = page.waitForEvent("filechooser");
   await chooseFromMenu(page, "Share", "Open a journal file");
   await (await chooser).setFiles(path);

@@ -6,7 +6,7 @@ import { runUntil } from "./frame.ts";
 import { openPage, waitForRun } from "./page.ts";
 
 test("the exchange is killed, and no order is lost", async ({ page }) => {
-  await openPage(page, "#/run/open-all-hours?seed=42&speed=max&until=5");
+  await openPage(page, "#/run/open-all-hours?seed=42&speed=max&t=5");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 5_000_000 && !playing);
   const market = page.getByRole("region", { name: "Market", exact: true });
   const book = market.getByRole("figure", { name: "Order book" });

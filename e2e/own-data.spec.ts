@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "playwright/test";
 import { anotherPerson, closeOthers } from "./another-person.ts";
 import { axeFindings } from "./axe.ts";
-import { openPage, waitForRun } from "./page.ts";
+import { openPaused, pressToPlay, seek } from "./virtual-time.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });
 test.afterEach(closeOthers);
@@ -19,8 +19,7 @@ test("a dropped table is corrected, learnt, compared and asked for by its link",
   page,
   browser,
 }) => {
-  test.slow();
-  await openPage(page, "#/run/rate-limiting");
+  await openPaused(page, "#/run/rate-limiting");
   const dataTransfer = await page.evaluateHandle((text) => {
     const transfer = new DataTransfer();
     transfer.items.add(new File([text], "birds.csv"));
@@ -39,17 +38,19 @@ test("a dropped table is corrected, learnt, compared and asked for by its link",
   );
   expect(await axeFindings(page)).toEqual([]);
 
-  await page.getByRole("button", { name: "Use in the open run" }).click();
+  await pressToPlay(page.getByRole("button", { name: "Use in the open run" }));
+  expect((await seek(page, 2.5)).parameters).toMatchObject({ edition: 2 });
   await expect(page.getByRole("region", { name: "Predictions" })).toContainText("<b>Gentoo</b>");
-  await waitForRun(page, (run) => run.nowUs > 2_000_000);
+
   await expect(page.getByText(/majority\s43\.5%, linear\s\d+/).first()).toBeVisible();
   await page.keyboard.press("b");
   const compare = page.getByRole("main", { name: "Compare" });
   await compare.getByLabel("Change in B").selectOption({ label: "Initial learning rate" });
   await compare.getByLabel("Value in B").fill("0.1");
   await compare.getByRole("button", { name: "Compare", exact: true }).click();
-  await expect(compare.getByText("Validation accuracy, mean of the agents")).toBeVisible({ timeout: 90_000 });
+  await expect(compare.getByText("Validation accuracy, mean of the agents")).toBeVisible();
 
+  await expect(page).toHaveURL(/t=2\.5/);
   const link = page.url();
   expect(link).toMatch(/birds\.csv(@|%40)[0-9a-f]{32}/);
   expect(link).not.toContain("file=");
@@ -59,7 +60,5 @@ test("a dropped table is corrected, learnt, compared and asked for by its link",
   const chooser = other.waitForEvent("filechooser");
   await other.getByRole("button", { name: "Choose birds.csv…" }).click();
   await (await chooser).setFiles({ name: "renamed.csv", mimeType: "text/csv", buffer: Buffer.from(CSV) });
-  await expect(other.getByRole("region", { name: "Predictions" })).toContainText("Adelie", {
-    timeout: 60_000,
-  });
+  await expect(other.getByRole("region", { name: "Predictions" })).toContainText("Adelie");
 });

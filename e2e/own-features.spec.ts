@@ -1,34 +1,23 @@
 /** A user's services and agent behaviour show on the dashboard without any UI code. */
 
 import { expect, type Page, test } from "playwright/test";
-import { goTo, openDetails, openPage, waitForRun } from "./page.ts";
-
-const PATIENT = { timeout: 90_000 };
-test.setTimeout(300_000);
-
-function inPage<T>(page: Page, expression: string): Promise<T> {
-  return page.evaluate(`(({ session }) => ${expression})(window.mabeam)`);
-}
+import { goTo, inPage, openDetails, waitForRun } from "./page.ts";
+import { openPaused, seek } from "./virtual-time.ts";
 
 async function runTemplate(page: Page, fileName: string): Promise<void> {
-  await openPage(page, "#/run/supervision-basics?t=0.1");
+  await openPaused(page, "#/run/supervision-basics?t=0.1");
   await page.getByRole("button", { name: "Edit code" }).click();
   const editor = page.getByRole("complementary", { name: "Code editor" });
   await editor.getByRole("combobox").selectOption(fileName);
-  await expect(editor.getByRole("status")).toContainText("No type errors", PATIENT);
+  await expect(editor.getByRole("status")).toContainText("No type errors");
   await editor.getByRole("button", { name: "Run", exact: true }).click();
-  await waitForRun(page, (run) => "scenario" in run && run.scenario === "platform" && run.events > 0);
+  await waitForRun(page, (run) => run.scenario === "platform" && run.events > 0);
   await editor.getByRole("button", { name: "Close the editor" }).click();
-}
-
-async function seek(page: Page, us: number): Promise<string> {
-  await inPage(page, `session.transport({ kind: "seek", us: ${us} })`);
-  return (await waitForRun(page, (run) => run.hashAtUs === us && !run.playing)).hash;
 }
 
 async function show(page: Page, title: string, text: string | RegExp): Promise<void> {
   await page.getByRole("navigation").getByRole("button", { name: title }).click();
-  await expect(page.getByRole("main")).toContainText(text, PATIENT);
+  await expect(page.getByRole("main")).toContainText(text);
 }
 
 test("a service shows with its action, metrics and events, and links and journals replay it", async ({
@@ -36,7 +25,7 @@ test("a service shows with its action, metrics and events, and links and journal
   context,
 }) => {
   await runTemplate(page, "own-service.ts");
-  await seek(page, 2_000_000);
+  await seek(page, 2);
   await page.getByRole("button", { name: "Inject fault" }).click();
   const panel = page.getByRole("complementary", { name: "Inject fault" });
   await panel.getByRole("button", { name: /^Flush a cache/ }).click();
@@ -46,9 +35,9 @@ test("a service shows with its action, metrics and events, and links and journal
   await panel.getByRole("button", { name: "Inject now" }).click();
   await panel.getByRole("button", { name: "Close the fault panel" }).click();
   // The page lists the newest events only.
-  await inPage(page, 'session.transport({ kind: "seek", us: 2_001_000 })');
+  await seek(page, 2.001);
   await show(page, "Events", /The cache on n2 dropped \d+ entries/);
-  const hash = await seek(page, 5_000_000);
+  const { hash } = await seek(page, 5);
   await show(page, "Health", "Front end");
   await openDetails(page, "Configuration and fallback");
   await expect(page.getByRole("main")).toContainText("Entries per cache");
@@ -73,12 +62,13 @@ test("a service shows with its action, metrics and events, and links and journal
 
 test("an agent's action is read from a plan, and its event is told", async ({ page }) => {
   await runTemplate(page, "own-agent.ts");
-  await seek(page, 1_000_000);
+  await seek(page, 1);
   await page.getByRole("button", { name: "Inject fault" }).click();
   const panel = page.getByRole("complementary", { name: "Inject fault" });
   await panel.getByRole("tab", { name: "Plan" }).click();
   await panel.getByRole("textbox").fill("at 2 s: have agent_02 lower the rate");
   await panel.getByRole("button", { name: "Apply" }).click();
-  await seek(page, 4_000_000);
+  await expect(page).toHaveURL(/[?&](do|x)=/);
+  await seek(page, 4);
   await show(page, "Events", "agent_02 hit a plateau");
 });

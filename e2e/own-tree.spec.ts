@@ -5,41 +5,44 @@ import { anotherPerson, closeOthers } from "./another-person.ts";
 import { axeFindings } from "./axe.ts";
 import { chooseFromMenu } from "./frame.ts";
 import { headless } from "./headless.ts";
-import { openDetails, openPage } from "./page.ts";
+import { openDetails } from "./page.ts";
+import { tryTopic } from "./topic.ts";
+import { advance, advanceUntil, openPaused, pressToPlay } from "./virtual-time.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });
 test.afterEach(closeOthers);
 
 test("pasted code becomes a tree that can be edited, crashed and shared", async ({ page, browser }, info) => {
-  await openPage(page, "#/run/own-tree");
+  await tryTopic(page, "own-tree");
+
+  await openPaused(page, "#/run/own-tree?seed=1");
   await page.getByRole("button", { name: "Paste Elixir code" }).click();
   const code = page.getByRole("textbox", { name: /children list/ });
   await code.fill("children = [Db, Jobs");
   await page.getByRole("button", { name: "Import", exact: true }).click();
-  await expect(page.getByRole("alert").filter({ hasText: "Not imported: line 1: " })).toBeVisible({
-    timeout: 30_000,
-  });
+  await expect(page.getByRole("alert").filter({ hasText: "Not imported: line 1: " })).toBeVisible();
   await code.fill(`jobs = if System.get_env("JOBS"), do: [Jobs], else: []
     Supervisor.init([Db] ++ jobs ++ extra(), strategy: :rest_for_one)`);
   await page.getByRole("button", { name: "Import", exact: true }).click();
-  await expect(page.getByText(/left out the children from extra\(\)/)).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByText(/left out the children from extra\(\)/)).toBeVisible();
   await expect(page.getByRole("radio", { name: "Application" })).toBeInViewport();
   const jobs = page.getByRole("group", { name: /"JOBS"/ });
   await jobs.getByRole("radio", { name: "is set (adds Jobs)" }).click();
-  await expect(jobs.getByRole("radio", { name: "is set (assumed now)" })).toBeChecked({ timeout: 30_000 });
+  await expect(jobs.getByRole("radio", { name: "is set (assumed now)" })).toBeChecked();
 
   await openDetails(page, "Edit the selected process");
   await page.getByRole("radio", { name: "Application" }).check();
   await page.getByLabel("max_restarts").fill("1");
-  await page.getByRole("button", { name: "Apply and restart" }).click();
+  await pressToPlay(page.getByRole("button", { name: "Apply and restart" }));
+  await advance(page, 1);
   await page.getByRole("radio", { name: "Db" }).check();
   const sentence = "A crash of Db restarts Db, Jobs. 2 crashes in a row bring the application down.";
   await expect(page.locator(".topic-outcome")).toHaveText(sentence);
   await expect(page.locator(".topic-bar [role=status]")).toHaveText(sentence);
   expect(await axeFindings(page)).toEqual([]);
 
-  await page.getByRole("button", { name: "Crash Db", exact: true }).click();
-  await expect(page.locator(".topic-outcome")).toContainText("restarted it together with Jobs");
+  await pressToPlay(page.getByRole("button", { name: "Crash Db", exact: true }));
+  await advanceUntil(page.locator(".topic-outcome"), { text: "restarted it together with Jobs" });
   await expect(page).toHaveURL(/do=.*file=/);
   const other = await anotherPerson(browser);
   await other.goto(page.url());

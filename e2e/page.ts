@@ -3,6 +3,10 @@
 import { expect, type Page } from "playwright/test";
 
 export interface RunFacts {
+  readonly scenario: string;
+  readonly parameters: Readonly<Record<string, unknown>>;
+  readonly speed: number;
+  readonly seekPercent: number | null;
   readonly nowUs: number;
   readonly playing: boolean;
   readonly hash: string;
@@ -17,8 +21,39 @@ export interface RunFacts {
 /** `E2E_LAG_MS=300 npm run e2e` reproduces the races between user input and the worker that a busy machine shows by chance. */
 const LAG_MS = Number(process.env["E2E_LAG_MS"] ?? 0);
 
-/** Opens the page, at its own address or at another host, and fails the test on any error of the console or the page. */
+const watched = new WeakSet<Page>();
+
+/**
+ * Opens the page, at its own address or at another host, and waits until the run is at the address's time. Any error of the
+ * console or the page fails the test. On a page that is open, another fragment opens its run without a reload.
+ */
 export async function openPage(page: Page, hash: string): Promise<void> {
+  const isFirst = !watched.has(page);
+  if (isFirst) await watch(page);
+  const before = isFirst
+    ? undefined
+    : await page.evaluateHandle(() => window.mabeam?.runStore.getState().assigns.run);
+  const response = await page.goto(hash.startsWith("http") ? hash : `./${hash}`);
+  // The first frame of a run replaces all assigns; later frames keep those that are unchanged.
+  if (response === null)
+    await page.waitForFunction(
+      (old) => window.mabeam?.runStore.getState().assigns.run?.parameters !== old?.parameters,
+      before,
+      { polling: 50 },
+    );
+  // The run may start before the page has mounted, and until then no key handlers are attached.
+  await page.waitForFunction(
+    () => {
+      const run = window.mabeam?.runStore.getState().assigns.run;
+      return run?.seekPercent === null && run.events > 0 && document.getElementById("still") === null;
+    },
+    undefined,
+    { polling: 50 },
+  );
+}
+
+async function watch(page: Page): Promise<void> {
+  watched.add(page);
   page.on("console", (message) => {
     if (message.type() === "error") throw new Error(`console: ${message.text()}`);
   });
@@ -26,37 +61,41 @@ export async function openPage(page: Page, hash: string): Promise<void> {
     throw error;
   });
   if (LAG_MS > 0) await page.addInitScript(delayRequests, LAG_MS);
-  await page.goto(hash.startsWith("http") ? hash : `./${hash}`);
-  await waitForRun(page, (run) => run.events > 0);
-  // The run may start before the page has mounted, and until then no key handlers are attached.
-  await expect(page.locator("#still")).toHaveCount(0);
+}
+
+/** Evaluates an expression over `window.mabeam`'s members. */
+export function inPage<T>(page: Page, expression: string): Promise<T> {
+  return page.evaluate(`(({ session, client, uiStore, runStore }) => ${expression})(window.mabeam)`);
 }
 
 export async function readRun(page: Page): Promise<RunFacts | undefined> {
-  return page.evaluate(() => {
-    const handle = (
-      window as unknown as { mabeam?: { runStore: { getState(): { assigns: { run?: unknown } } } } }
-    ).mabeam;
-    return handle?.runStore.getState().assigns.run as never;
+  // Playwright copies a string much faster than an object.
+  const json = await page.evaluate(() => {
+    const run = window.mabeam?.runStore.getState().assigns.run;
+    return run && JSON.stringify({ ...run, parameterSpecs: undefined, invariants: undefined });
   });
+  return json === undefined ? undefined : JSON.parse(json);
 }
 
-export async function waitForRun(
-  page: Page,
-  isReached: (run: RunFacts) => boolean,
-  timeoutMs = 120_000,
-): Promise<RunFacts> {
+/** The moments that a seek passes through do not count. */
+export async function waitForRun(page: Page, isReached: (run: RunFacts) => boolean): Promise<RunFacts> {
   let last: RunFacts | undefined;
   await expect
     .poll(
       async () => {
         last = await readRun(page);
-        return last !== undefined && isReached(last);
+        return last?.seekPercent === null && isReached(last);
       },
-      { timeout: timeoutMs, intervals: [100] },
+      { intervals: [50, 100, 100, 100, 200] },
     )
     .toBe(true);
   return last as RunFacts;
+}
+
+/** Skips the time that the page waits before it registers its service worker. It needs `page.clock.install()`. */
+export async function skipOfflineDelay(page: Page): Promise<void> {
+  await expect.poll(() => page.evaluate(() => window.mabeam?.runStore.getState().hasBeenLive)).toBe(true);
+  await page.clock.fastForward(10_000);
 }
 
 /** Runs in the page and delays its requests to workers, keeping their order. */

@@ -2,25 +2,29 @@
 
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
-import { openDetails, openPage } from "./page.ts";
+import { openDetails } from "./page.ts";
+import { tryTopic } from "./topic.ts";
+import { advanceUntil, openPaused, pressToPlay } from "./virtual-time.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });
-test.setTimeout(120_000);
-const SLOW = { timeout: 45_000 };
 
 test("a silent primary is replaced, and three colluders of seven break agreement", async ({ page }) => {
-  await openPage(page, "#/run/pbft?seed=1&speed=1&set=faulty:0");
+  await tryTopic(page, "pbft");
+
+  await openPaused(page, "#/run/pbft?seed=1&set=faulty:0");
   const picture = page.getByRole("figure", { name: "Quorums" });
-  await expect(picture.getByText(/7 of 7, 5 needed/)).toBeVisible(SLOW);
+  await advanceUntil(picture.getByText(/7 of 7, 5 needed/), { stepSeconds: 0.5 });
   for (const title of ["Messages of one request", "Other sizes", "Figures"]) await openDetails(page, title);
   await page.getByRole("button", { name: "Apply" }).press("Enter");
-  await expect(page.getByText("view 1, primary n2")).toBeVisible(SLOW);
+  await advanceUntil(page.getByText("view 1, primary n2"));
   expect(await axeFindings(page)).toEqual([]);
-  await page.getByRole("button", { name: "Corrupt 2 more replicas" }).press("Enter");
-  await expect(picture.getByText("Agreement broken: only liars in the overlap")).toBeInViewport(SLOW);
-  await expect(page.getByText("more than f = 2")).toBeVisible(SLOW);
+  await pressToPlay(page.getByRole("button", { name: "Corrupt 2 more replicas" }));
+  const broken = picture.getByText("Agreement broken: only liars in the overlap");
+  await advanceUntil(broken);
+  await expect(broken).toBeInViewport();
+  await expect(page.getByText("more than f = 2")).toBeVisible();
   await expect(page.getByRole("region", { name: "Narration" })).toContainText("executed a no-op");
-  await picture.getByRole("button", { name: "Make n3 honest" }).press("Enter");
-  await expect(picture.getByText("No quorum for B: 4 of 7, 5 needed")).toBeVisible(SLOW);
-  await expect(picture.getByText("Agreement holds: only A is committed")).toBeVisible(SLOW);
+  await pressToPlay(picture.getByRole("button", { name: "Make n3 honest" }));
+  await advanceUntil(picture.getByText("No quorum for B: 4 of 7, 5 needed"), { stepSeconds: 0.5 });
+  await expect(picture.getByText("Agreement holds: only A is committed")).toBeVisible();
 });

@@ -154,13 +154,13 @@ export const OTHER_PLACES: readonly Place[] = [
 
 /** Opens a run paused at 6 s, with a node selected. */
 export async function openAtRest(page: Page): Promise<void> {
-  await openPage(page, "#/run/learning-cluster?sel=n1&speed=max&until=6");
+  await openPage(page, "#/run/learning-cluster?sel=n1&t=6");
   await waitForRun(page, (run) => !run.playing && run.nowUs >= 6_000_000);
 }
 
 /** The platform after a vote, with a node down. */
 export async function openPlatformAtRest(page: Page): Promise<void> {
-  await openPage(page, "#/run/platform?seed=42&speed=max&until=6&do=3:set:batch_size=128;4:kill:n5");
+  await openPage(page, "#/run/platform?seed=42&t=6&do=3:set:batch_size=128;4:kill:n5");
   await waitForRun(page, (run) => !run.playing && run.nowUs >= 6_000_000);
 }
 

@@ -1,23 +1,21 @@
 // The platform as a user meets it: the overview, and the flows of variables, events, service discovery and agents.
 
 import { expect, type Page, test } from "playwright/test";
-import { goTo, openDetails, openPage, readRun, waitForRun } from "./page.ts";
+import { openPage, readRun, waitForRun } from "./page.ts";
+import { advance, advanceUntil, openPaused } from "./virtual-time.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });
-test.setTimeout(180_000);
 
 const cluster = (page: Page) => page.getByRole("region", { name: "Cluster", exact: true });
 const agentsOn = (page: Page) => cluster(page).getByRole("button", { name: /^agent_\d+,/ });
 const stat = (page: Page, label: string) => page.getByRole("listitem").filter({ hasText: label });
 
-/** Plays slowly enough that a state of a few virtual seconds cannot be missed. */
-async function openPlaying(page: Page, settings = ""): Promise<void> {
-  await openPage(page, `#/run/platform?seed=42&speed=0.5${settings}`);
-  await waitForRun(page, (run) => run.nowUs > 1_500_000 && run.leader !== null);
-}
+const openPlatform = (page: Page) => openPaused(page, "#/run/platform?seed=42&t=2");
 
-test("the overview needs no scrolling, and its agents stay in view on smaller screens", async ({ page }) => {
-  await openPlaying(page);
+test("the overview needs no scrolling, and its agents and pages stay in view on smaller screens", async ({
+  page,
+}) => {
+  await openPlatform(page);
   await expect(page.getByRole("region", { name: "Predictions" })).toBeInViewport({ ratio: 1 });
   await expect(stat(page, "System health")).toContainText("Healthy");
   for (const [width, height] of [
@@ -26,25 +24,28 @@ test("the overview needs no scrolling, and its agents stay in view on smaller sc
     [390, 844],
   ] as const) {
     await page.setViewportSize({ width, height });
+    if (width === 1280)
+      await expect(page.getByRole("navigation").getByRole("button").last()).toBeInViewport({ ratio: 1 });
     await expect(agentsOn(page)).toHaveCount(10);
     for (const agent of await agentsOn(page).all()) await expect(agent).toBeInViewport({ ratio: 0.99 });
   }
 });
 
-test("the navigation shows every page at 1280 x 720", async ({ page }) => {
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await openPage(page, "#/run/platform?t=0.1");
-  await expect(cluster(page)).toBeVisible();
-  await expect(page.getByRole("navigation").getByRole("button").last()).toBeInViewport({ ratio: 1 });
-});
-
-test("batch_size = 128 is proposed, every agent votes, and the store tells the story", async ({ page }) => {
-  await openPlaying(page);
+test("a value out of bounds is refused, every agent votes on batch_size = 128, and the store tells the story", async ({
+  page,
+}) => {
+  await openPlatform(page);
   await page.getByRole("button", { name: "Propose a value" }).click();
-  await expect(page.getByText(/of \d+ agents measured a gain/)).toBeVisible();
+  await advanceUntil(page.getByText(/of \d+ agents measured a gain/), { stepSeconds: 0.5 });
   await page.getByRole("combobox", { name: "Variable" }).selectOption("batch_size");
+  await page.getByRole("textbox", { name: "New value" }).fill("0.01");
+  await page.keyboard.press("Enter");
+  await expect(page.getByText("Enter a whole number, 4 to 256.")).toBeVisible();
+  expect((await readRun(page))?.outcome).toBeNull();
+
   await page.getByRole("textbox", { name: "New value" }).fill("128");
   await page.getByRole("button", { name: "Propose", exact: true }).click();
+  await advance(page, 0.5);
   const variables = page.getByRole("region", { name: "Variables" });
   await expect(variables).toContainText(/batch_size \d+ → 128 by you/);
   await expect(variables.getByText(/^agent_\d+ votes (for|against).*validation loss/)).toHaveCount(10);
@@ -57,16 +58,6 @@ test("batch_size = 128 is proposed, every agent votes, and the store tells the s
   await expect(page.getByRole("region", { name: "Events", exact: true })).toBeVisible();
 });
 
-test("a value out of bounds is refused in the form", async ({ page }) => {
-  await openPlaying(page);
-  await page.getByRole("button", { name: "Propose a value" }).click();
-  await page.getByRole("combobox", { name: "Variable" }).selectOption("batch_size");
-  await page.getByRole("textbox", { name: "New value" }).fill("0.01");
-  await page.keyboard.press("Enter");
-  await expect(page.getByText("Enter a whole number, 4 to 256.")).toBeVisible();
-  expect((await readRun(page))?.outcome).toBeNull();
-});
-
 test("the leader's crash is told in slow motion, and the speed returns", async ({ page }) => {
   await openPage(page, "#/run/platform?seed=42&speed=0.5&t=2");
   const { leader } = await waitForRun(page, (run) => run.nowUs >= 2_000_000 && run.seekPercent === null);
@@ -77,7 +68,7 @@ test("the leader's crash is told in slow motion, and the speed returns", async (
   await expect(stat(page, "Raft leader")).toContainText("None");
   await page.getByRole("button", { name: "Play", exact: true }).click();
   const story = page.getByRole("list", { name: "What happened" });
-  await expect(story).toContainText("2 agents moved", { timeout: 90_000 });
+  await expect(story).toContainText("2 agents moved");
   await expect(page.locator(".headline-outcome")).toContainText(/was elected leader after \d+\sms/);
   await expect(page.getByText(/^Slow motion 0/)).toBeHidden();
   expect(page.url()).toContain("speed=0.5");
@@ -91,7 +82,7 @@ test("the leader's crash is told in slow motion, and the speed returns", async (
 });
 
 test("a stroke across one link gets a hint, and the cut is completed and healed", async ({ page }) => {
-  await openPlaying(page);
+  await openPlatform(page);
   const box = await page.getByRole("button", { name: "n1 follower" }).boundingBox();
   if (box === null) throw new Error("n1 is not drawn");
   await page.mouse.move(box.x - 30, box.y + 10);
@@ -109,32 +100,17 @@ test("a stroke across one link gets a hint, and the cut is completed and healed"
   await expect(cluster(page)).toContainText("Links cut: 4.");
 });
 
-test("without their config server agents use the cache, a change waits, and an alert comes and goes", async ({
+test("the search finds the Agents page, where an agent is added, suspended, resumed, migrated, stopped and retired", async ({
   page,
 }) => {
-  await openPlaying(page);
-  await goTo(page, "Health");
-  await openDetails(page, "Configuration and fallback");
-  await page.getByRole("button", { name: "Hang config server on n1" }).click();
-  await expect(stat(page, "Agents with current config")).toContainText("2 on their cache");
-  const interval = page.getByLabel("Time between training tasks");
-  await interval.fill("500");
-  await interval.press("Enter");
-  await expect(stat(page, "Writes waiting")).toContainText(/[1-9] queued, [1-9] drained/, {
-    timeout: 90_000,
-  });
-  await expect(interval).toHaveValue("500");
-  await expect(page.locator(".topic-outcome")).toContainText("Healthy");
-  await goTo(page, "Health", "Alerts");
-  await expect(page.getByRole("row").filter({ hasText: "config server on n1" })).toContainText("resolved");
-});
-
-test("an agent is added, suspended, resumed, migrated, stopped and retired", async ({ page }) => {
-  await openPlaying(page, "&lens=agents");
+  await openPlatform(page);
+  await page.keyboard.press("Control+k");
+  await page.getByRole("combobox", { name: "Command" }).fill("agents");
+  await page.keyboard.press("Enter");
   const row = page.getByRole("row").filter({ hasText: "agent_01" });
   const press = (name: string) => page.getByRole("main").getByRole("button", { name, exact: true }).click();
   await press("Add an agent");
-  await expect(page.getByText("11 of 11 agents running")).toBeVisible();
+  await advanceUntil(page.getByText("11 of 11 agents running"), { stepSeconds: 0.5 });
   for (const [button, text] of [
     ["Suspend", /suspended/],
     ["Resume", /running/],
@@ -142,17 +118,9 @@ test("an agent is added, suspended, resumed, migrated, stopped and retired", asy
     ["Stop", /stopped/],
   ] as const) {
     await press(button);
-    await expect(row).toContainText(text);
+    await advanceUntil(row, { text: text, stepSeconds: 0.5 });
   }
   await press("Retire");
+  await advance(page, 0.5);
   await expect(row).toHaveCount(0);
-});
-
-test("the search finds the platform's pages", async ({ page }) => {
-  await page.goto("./");
-  await expect(page.getByRole("button", { name: "Propose a value" })).toBeEnabled();
-  await page.keyboard.press("Control+k");
-  await page.getByRole("combobox", { name: "Command" }).fill("agents");
-  await page.keyboard.press("Enter");
-  await expect(page.getByRole("button", { name: "Add an agent" })).toBeVisible();
 });

@@ -17,13 +17,18 @@ export default defineConfig({
   forbidOnly: true,
   retries: 0,
   workers: 2,
-  // Generous, for a busy machine. This costs nothing, because a wait ends as soon as its condition holds.
-  timeout: 60_000,
-  expect: { timeout: 15_000 },
+  // These only end a test that hangs, so no spec sets its own. A wait ends as soon as its condition holds.
+  timeout: 600_000,
+  expect: { timeout: 120_000 },
   reporter: "list",
   use: {
     baseURL: baseUrl,
     headless: true,
+    // Each test has an empty cache, so the server would compress every file again.
+    extraHTTPHeaders: { "accept-encoding": "identity" },
+    actionTimeout: 120_000,
+    // Transitions are painted in software, and a click waits for their end. Specs of what moves switch this off.
+    reducedMotion: "reduce",
     screenshot: "only-on-failure",
     // Recording a trace slows every test down; pass `--trace on` to look into one.
     trace: "off",
@@ -31,7 +36,8 @@ export default defineConfig({
     serviceWorkers: "block",
     launchOptions: {
       executablePath,
-      args: [...launchArguments(), withoutCostlyFeatures],
+      // Chromium would start a spare renderer for each test, and end it unused.
+      args: [...launchArguments(), `${withoutCostlyFeatures},SpareRendererForSitePerProcess`],
     },
   },
   projects: [{ name: "chromium" }],

@@ -4,24 +4,13 @@ import { readFileSync } from "node:fs";
 import { expect, type Page, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { headless } from "./headless.ts";
-import { openPage, waitForRun } from "./page.ts";
+import { inPage, waitForRun } from "./page.ts";
 import { StaticHost } from "./static-host.ts";
-
-const PATIENT = { timeout: 120_000 };
-test.setTimeout(360_000);
+import { advanceUntil, openPaused, pressToPlay, seek } from "./virtual-time.ts";
 
 const START = "#/run/python-objective";
 const NONDETERMINISTIC = "fixtures/nondeterministic-objective.py";
 const editor = (page: Page) => page.getByRole("complementary", { name: "Code editor" });
-
-function inPage<T>(page: Page, expression: string): Promise<T> {
-  return page.evaluate(`(({ session }) => ${expression})(window.mabeam)`);
-}
-
-async function hashAt(page: Page, us: number): Promise<string> {
-  await inPage(page, `session.transport({ kind: "seek", us: ${us} })`);
-  return (await waitForRun(page, (run) => run.hashAtUs === us && !run.playing)).hash;
-}
 
 async function runFile(page: Page, name: string, text: string): Promise<void> {
   const file = { name, mimeType: "text/plain", buffer: Buffer.from(text) };
@@ -35,13 +24,14 @@ test.describe("in another time zone and locale", () => {
 
   test("the hash is that of Node, also after a rewind and from a link", async ({ page, context }) => {
     const { hash } = headless("run", NONDETERMINISTIC, "--until", "3s");
-    await openPage(page, `${START}?lang=en`);
+    await openPaused(page, `${START}?lang=en`);
     await page.getByRole("button", { name: "Edit code" }).click();
     await runFile(page, "mine.py", readFileSync(NONDETERMINISTIC, "utf8"));
-    await expect(page.getByRole("main")).toContainText("to mine.py", PATIENT);
-    expect(await hashAt(page, 3_000_000)).toBe(hash);
-    expect(await hashAt(page, 1_000_000)).not.toBe(hash);
-    expect(await hashAt(page, 3_000_000)).toBe(hash);
+    await expect(page).toHaveURL(/code:mine/);
+    expect((await seek(page, 3)).hash).toBe(hash);
+    await expect(page.getByRole("main")).toContainText("to mine.py");
+    expect((await seek(page, 1)).hash).not.toBe(hash);
+    expect((await seek(page, 3)).hash).toBe(hash);
 
     const other = await context.newPage();
     await other.goto(`./${await inPage<string>(page, "session.linkHash()")}`);
@@ -55,19 +45,18 @@ test("a file that does not load shows its line, and the clock stops one that tak
   page,
 }) => {
   await page.clock.install();
-  await openPage(page, START);
+  await openPaused(page, START);
   await page.getByRole("button", { name: "Edit code" }).click();
   await runFile(page, "arrays.py", "\nimport numpy");
   await expect(editor(page).getByRole("alert")).toContainText(
     /arrays.py:2: .*Only Python's standard library/,
-    PATIENT,
   );
   await expect(page.locator(".editor-error-line")).toContainText("import numpy");
   await runFile(page, "stuck.py", "import itertools\nsum(itertools.repeat(0))");
   await expect(async () => {
     await page.clock.runFor(1_000);
     await expect(editor(page).getByRole("alert")).toContainText("stopped after 15 s", { timeout: 500 });
-  }).toPass({ intervals: [0], ...PATIENT });
+  }).toPass({ intervals: [0] });
   await expect(page.locator("iframe[title=Sandbox]")).toHaveCount(0);
 });
 
@@ -86,37 +75,39 @@ test.describe("offline", () => {
         return (await cache.keys()).flatMap(({ url }) => /assets\/optional\..+/.exec(url) ?? []).sort();
       });
     try {
-      await openPage(page, address);
+      await openPaused(page, address);
       await page.evaluate(() =>
         navigator.serviceWorker.register("./sw.js").then(() => navigator.serviceWorker.ready),
       );
       expect(await cached()).toEqual([]);
-      await page.getByRole("button", { name: "Run an objective that fails" }).press("Enter");
-      await expect(page.getByRole("region", { name: "Latest traceback" })).toContainText(
-        /File "failing-objective.py", line \d+, in objective/,
-        PATIENT,
-      );
+      await pressToPlay(page.getByRole("button", { name: "Run an objective that fails" }));
+      await advanceUntil(page.getByRole("region", { name: "Latest traceback" }), {
+        text: /File "failing-objective.py", line \d+, in objective/,
+      });
       await expect(editor(page).getByRole("status")).toContainText("Standard library only");
       expect(await axeFindings(page, "body")).toEqual([]);
       const built = readFileSync("dist/sw.js", "utf8").match(/assets\/optional\.\w+\.[^"]+/g) ?? [];
       const needed = built.filter((file) => /optional\.(python|editor|sandbox)\./.test(file));
-      await expect.poll(cached, PATIENT).toEqual(expect.arrayContaining(needed));
+      await expect.poll(cached).toEqual(expect.arrayContaining(needed));
     } finally {
       host.stop();
     }
     await context.setOffline(true);
     await page.goto(address);
     await page.reload();
-    await page.getByRole("button", { name: "Run the voting policy" }).click();
-    await expect(page.getByRole("main")).toContainText("chance of a gain", PATIENT);
+    await pressToPlay(page.getByRole("button", { name: "Run the voting policy" }));
+    await advanceUntil(page.getByRole("main"), { text: "chance of a gain", stepSeconds: 2 });
 
     const open = (name: RegExp) => page.getByRole("navigation").getByRole("button", { name }).click();
     await open(/^Agents/);
     await page.getByRole("button", { name: "Use your own data" }).click();
     await page.getByRole("button", { name: "Load the penguins sample" }).click();
-    await page.getByRole("button", { name: "Use in the open run" }).click();
-    await expect.poll(() => inPage(page, "session.linkHash()"), PATIENT).toContain("penguins");
+    await pressToPlay(page.getByRole("button", { name: "Use in the open run" }));
+    await expect.poll(() => inPage(page, "session.linkHash()")).toContain("penguins");
     await open(/^Python/);
-    await expect(page.getByRole("main")).toContainText(/to voting-policy.py.*chance of a gain/, PATIENT);
+    await advanceUntil(page.getByRole("main"), {
+      text: /to voting-policy.py.*chance of a gain/,
+      stepSeconds: 2,
+    });
   });
 });

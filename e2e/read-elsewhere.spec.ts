@@ -2,9 +2,10 @@
 
 import { expect, test } from "playwright/test";
 import { openPage, waitForRun } from "./page.ts";
+import { openPaused } from "./virtual-time.ts";
 
 test("three builds side by side: work, age, and one's own change", async ({ page }) => {
-  await openPage(page, "#/run/read-elsewhere?seed=42&speed=max&until=20");
+  await openPage(page, "#/run/read-elsewhere?seed=42&t=20");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 20_000_000 && !playing);
   const work = page.getByRole("figure", { name: "Offered load on the server" });
   await expect(work).toContainText(/ask_server\s*1[12]\d/);
@@ -18,7 +19,7 @@ test("three builds side by side: work, age, and one's own change", async ({ page
 });
 
 test("the lesson measures what was guessed", async ({ page }) => {
-  await openPage(page, "#/?lesson=read-elsewhere");
+  await openPaused(page, "#/?lesson=read-elsewhere");
   const lesson = page.getByRole("complementary", { name: "Lessons" });
   await lesson.getByRole("spinbutton", { name: /What is its utilisation/ }).fill("60");
   await lesson.getByRole("spinbutton", { name: /What is the p99 staleness/ }).fill("2");

@@ -1,15 +1,13 @@
 // The Roadmap page as a user meets it: the crash before and after, the criteria, stages of the open run, and the tour.
 
 import { expect, type Page, test } from "playwright/test";
-import { goTo, openDetails, openPage, waitForRun } from "./page.ts";
+import { goTo, openDetails } from "./page.ts";
+import { advance, advanceUntil, openPaused } from "./virtual-time.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });
-test.setTimeout(240_000);
-const PATIENT = { timeout: 120_000 };
 
 async function openRoadmap(page: Page): Promise<void> {
-  await openPage(page, "#/run/platform?seed=42&speed=0.5&lens=roadmap");
-  await waitForRun(page, (run) => run.nowUs > 200_000);
+  await openPaused(page, "#/run/platform?seed=42&t=1&lens=roadmap");
 }
 
 const row = (page: Page, title: string) => page.getByRole("row").filter({ hasText: title });
@@ -20,16 +18,17 @@ test("a stage is rolled back and a flag switched while the system runs, and its 
   await openRoadmap(page);
   await openDetails(page, "Stage and feature flags");
   await page.getByRole("button", { name: /^Stage 1/ }).click();
-  await expect(page.locator("[aria-current=step]")).toContainText("Stage 1", PATIENT);
+  await advanceUntil(page.locator("[aria-current=step]"), { text: "Stage 1" });
   await page.getByText(/^Feature flags/).click();
   const flag = page.getByRole("checkbox", { name: /^Event-driven tests/ });
   await expect(flag).not.toBeChecked();
   await flag.click();
-  await expect(flag).toBeChecked(PATIENT);
+  await advance(page, 1);
+  await expect(flag).toBeChecked();
   await expect(page.locator("[aria-current=step]")).toContainText("with flags switched");
   await goTo(page, "Roadmap", "Supervision debt");
   await page.getByRole("button", { name: "Run the suite" }).click();
-  await expect(row(page, "Raft read, by event")).toBeVisible(PATIENT);
+  await advanceUntil(row(page, "Raft read, by event"), { stepSeconds: 2 });
 });
 
 test("it opens on the crash at both stages, the chart fills by itself, and a criterion opens its paired runs", async ({
@@ -37,28 +36,24 @@ test("it opens on the crash at both stages, the chart fills by itself, and a cri
 }) => {
   await openRoadmap(page);
   const stage = (number: number) => page.getByRole("group", { name: `Stage ${number}` });
-  await expect(stage(0)).toContainText("Does not recover", PATIENT);
+  await expect(stage(0)).toContainText("Does not recover");
   await expect(stage(4)).toContainText("Recovered in");
   await page.getByRole("slider", { name: "Time in both runs" }).press("Home");
   for (const number of [0, 4]) await expect(stage(number)).toContainText("Before the crash");
   await page.getByRole("button", { name: "Replay the crash" }).click();
-  await expect(stage(4)).toContainText("Recovering", PATIENT);
+  await expect(stage(4)).toContainText("Recovering");
   const chart = page.getByRole("region", { name: "What each phase fixed" });
-  await expect(chart).toContainText(
-    "Stage 0: 0% of operations, not met. Stage 4: 100% of operations, met.",
-    PATIENT,
-  );
+  await expect(chart).toContainText("Stage 0: 0% of operations, not met. Stage 4: 100% of operations, met.");
   await openDetails(page, "All 39 criteria");
   await expect(row(page, "Backend delegation")).toContainText(/Not met: .*Met: 100%/);
   await page.getByRole("button", { name: "Comms supervised", exact: true }).click();
   await page.getByRole("checkbox", { name: /^comms_requests_not_sent/ }).check();
   await expect(row(page, "Comms supervised").locator("[data-label=After]")).toContainText(
     /Not met: .*with a seeded bug/,
-    PATIENT,
   );
   await row(page, "Test isolation").getByRole("button", { name: "Compare" }).click();
-  await expect(page.getByRole("region", { name: /^Run A/ })).toContainText("failed", PATIENT);
-  await expect(page.getByRole("region", { name: "Run B" })).toContainText("passed", PATIENT);
+  await expect(page.getByRole("region", { name: /^Run A/ })).toContainText("failed");
+  await expect(page.getByRole("region", { name: "Run B" })).toContainText("passed");
   await expect(page.getByLabel("Change in B")).toHaveValue("parameter stage");
 });
 
@@ -102,15 +97,15 @@ test("each slide of the tour lights what its caption says, its link reopens it, 
   await page.getByRole("button", { name: "Tour", exact: true }).click();
   const tour = page.getByRole("dialog", { name: "Tour" });
   for (const [at, [caption, lit]] of SLIDES.entries()) {
-    await expect(tour.getByRole("paragraph")).toHaveText(caption, PATIENT);
+    await expect(tour.getByRole("paragraph")).toHaveText(caption);
     await expect.poll(() => litText(page)).toMatch(lit);
     await page.keyboard.press(at % 2 === 0 ? "ArrowRight" : "PageDown");
   }
   for (const key of ["PageUp", "ArrowLeft"]) await page.keyboard.press(key);
-  await expect(page).toHaveURL(/slide=4/, PATIENT);
+  await expect(page).toHaveURL(/slide=4/);
   await page.reload();
-  await expect(tour).toContainText("4 / 6", PATIENT);
+  await expect(tour).toContainText("4 / 6");
   await page.keyboard.press("Escape");
   await expect(tour).toHaveCount(0);
-  await expect(page).not.toHaveURL(/slide=/, PATIENT);
+  await expect(page).not.toHaveURL(/slide=/);
 });

@@ -3,13 +3,12 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
-import { openPage } from "./page.ts";
+import { advanceUntil, openPaused, pressToPlay } from "./virtual-time.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });
-test.setTimeout(120_000);
 
 test("a space is refused with its cause, then run, and exported", async ({ page }, info) => {
-  await openPage(page, "#/run/objective");
+  await openPaused(page, "#/run/objective");
   await page.getByRole("button", { name: "Define a search space" }).click();
   const low = page.getByRole("group", { name: "Parameter 1" }).getByLabel("Low");
   await low.fill("0");
@@ -17,8 +16,8 @@ test("a space is refused with its cause, then run, and exported", async ({ page 
   await expect(page.getByRole("alert").filter({ hasText: '"lr" needs low > 0' })).toBeVisible();
   expect(await axeFindings(page)).toEqual([]);
   await low.fill("0.001");
-  await low.press("Enter");
-  await expect(page.getByText(/Best is trial \d+: lr = /)).toBeVisible({ timeout: 60_000 });
+  await pressToPlay(low);
+  await advanceUntil(page.getByText(/Best is trial \d+: lr = /), { stepSeconds: 2 });
 
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: "Download CSV" }).click();

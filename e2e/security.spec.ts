@@ -3,18 +3,23 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
-import { openDetails, openPage } from "./page.ts";
+import { openDetails } from "./page.ts";
+import { tryTopic } from "./topic.ts";
+import { advanceUntil, openPaused, pressToPlay } from "./virtual-time.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });
-test.setTimeout(180_000);
-const SLOW = { timeout: 60_000 };
 
 test("forged votes count only with signatures off, and an edited audit log is detected", async ({ page }) => {
-  await openPage(page, "#/run/security?seed=1&speed=2&set=agentsPerNode:1;trialEveryTasks:0");
+  await tryTopic(page, "security");
+
+  await openPaused(page, "#/run/security?seed=1&set=agentsPerNode:1;trialEveryTasks:0");
   const outcome = page.locator(".topic-outcome");
-  await expect(outcome).toContainText(/denied 3 forged ballots for a wrong signature, (so|but)/, SLOW);
-  await page.getByRole("button", { name: "Switch signatures off and forge" }).press("Enter");
-  await expect(outcome).toContainText("the proposal passed", SLOW);
+  await advanceUntil(outcome, {
+    text: /denied 3 forged ballots for a wrong signature, (so|but)/,
+    stepSeconds: 2,
+  });
+  await pressToPlay(page.getByRole("button", { name: "Switch signatures off and forge" }));
+  await advanceUntil(outcome, { text: "the proposal passed" });
   await page
     .getByRole("button", { name: /^Edit entry/ })
     .first()
@@ -38,14 +43,14 @@ test("forged votes count only with signatures off, and an edited audit log is de
 
 test("edited ballots and forged updates are denied beside federated learning", async ({ page }) => {
   const set = "agentsPerNode:1;trialEveryTasks:0;protocol:pbft;stragglers:0;dropoutPercent:0;with:federated";
-  await openPage(page, `#/run/security?seed=1&speed=2&set=${set}`);
+  await openPaused(page, `#/run/security?seed=1&t=2&set=${set}`);
   await openDetails(page, "All attacks");
   await page.getByRole("button", { name: "Forge updates", exact: true }).press("Enter");
   const rounds = page.getByLabel("Attacked rounds");
-  await expect(rounds.getByText("0 counted, 3 denied", { exact: true })).toBeVisible(SLOW);
+  await advanceUntil(rounds.getByText("0 counted, 3 denied", { exact: true }));
   await page.getByRole("button", { name: "Tamper with votes", exact: true }).press("Enter");
-  await expect(
-    page.getByLabel("Forged proposals").getByRole("row").filter({ hasText: "batch_size" }),
-  ).toContainText(/0 counted, [1-9] denied/, SLOW);
+  await advanceUntil(page.getByLabel("Forged proposals").getByRole("row").filter({ hasText: "batch_size" }), {
+    text: /0 counted, [1-9] denied/,
+  });
   expect(await axeFindings(page)).toEqual([]);
 });

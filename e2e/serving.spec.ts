@@ -4,16 +4,20 @@ import { readFileSync } from "node:fs";
 import { unzipSync } from "fflate";
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
-import { openDetails, openPage, waitForRun } from "./page.ts";
+import { openDetails, waitForRun } from "./page.ts";
+import { tryTopic } from "./topic.ts";
+import { advance, advanceUntil, openPaused, pressToPlay, seek } from "./virtual-time.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });
 
 test("a drawn digit is recognised, a bad model is rolled back, and the model is exported", async ({
   page,
 }) => {
-  test.slow();
-  await openPage(page, "#/run/serving?speed=2");
-  await waitForRun(page, (run) => run.nowUs > 10_000_000);
+  await tryTopic(page, "serving");
+  await advanceUntil(page.locator(".topic-outcome"), {
+    text: /The bad model v\d+ was rolled back/,
+    stepSeconds: 2,
+  });
   await openDetails(page, "Try the model");
   const pad = page.getByRole("application", { name: "Drawing pad" });
   const prediction = page.getByRole("status", { name: "Prediction" });
@@ -24,6 +28,8 @@ test("a drawn digit is recognised, a bad model is rolled back, and the model is 
   await page.mouse.move(x + 85, y + 20, { steps: 4 });
   await page.mouse.move(x + 48, y + 110, { steps: 4 });
   await page.mouse.up();
+  await expect(page.getByText("Press Play to send it")).toBeVisible();
+  await advance(page, 0.5);
   await expect(prediction).toHaveText("7");
   await expect(page.getByRole("img", { name: /^Your request: 4 messages/ })).toBeVisible();
 
@@ -33,12 +39,9 @@ test("a drawn digit is recognised, a bad model is rolled back, and the model is 
     new Array<string>(side % 2 === 0 ? 3 : 6).fill(key),
   );
   for (const key of ["Space", ...zero, "Enter"]) await page.keyboard.press(key);
+  await advance(page, 0.5);
   await expect(prediction).toHaveText("0");
 
-  await page.getByRole("button", { name: "Deploy a bad model" }).click();
-  await expect(page.locator(".topic-outcome")).toContainText(/The bad model v\d+ was rolled back/, {
-    timeout: 30_000,
-  });
   expect(await axeFindings(page)).toEqual([]);
 
   await page.getByRole("button", { name: "Share" }).click();
@@ -47,29 +50,31 @@ test("a drawn digit is recognised, a bad model is rolled back, and the model is 
   const files = unzipSync(readFileSync(await (await download).path()));
   expect(Object.keys(files)).toContain("mabeam-serving-seed-42-mlflow/model.onnx");
 
+  const { nowUs } = await waitForRun(page, (run) => !run.playing);
+  await expect(page).toHaveURL(new RegExp(`t=${nowUs / 1e6}&`));
   const link = page.url();
   await page.goto("about:blank");
   await page.goto(link);
   await openDetails(page, "Try the model");
-  await expect(prediction).toHaveText("0", { timeout: 60_000 });
+  await expect(prediction).toHaveText("0");
 });
 
 test("a row of a table is predicted, and a wrong cell is named and kept", async ({ page }) => {
-  test.slow();
-  await openPage(page, "#/run/serving?speed=2&lens=data");
+  await openPaused(page, "#/run/serving?lens=data");
   await page.getByRole("button", { name: "Load the penguins sample" }).click();
-  await page.getByRole("button", { name: "Use in the open run" }).click();
+  await pressToPlay(page.getByRole("button", { name: "Use in the open run" }));
+  await seek(page, 4);
   await openDetails(page, "Try the model");
   const card = page.getByRole("region", { name: "Predict species" });
   await expect(card).toContainText("penguins.csv");
-  await waitForRun(page, (run) => run.nowUs > 4_000_000);
+
   const prediction = page.getByRole("status", { name: "Prediction" });
   await page.getByLabel("body_mass_g", { exact: true }).fill("heavy");
   await page.keyboard.press("Enter");
-  await expect(card).toContainText('Error 400: "body_mass_g" needs a number');
+  await advanceUntil(card, { text: 'Error 400: "body_mass_g" needs a number', stepSeconds: 0.5 });
   await expect(page.getByLabel("body_mass_g", { exact: true })).toHaveValue("heavy");
   await page.getByLabel("body_mass_g", { exact: true }).fill("");
   await page.keyboard.press("Enter");
-  await expect(prediction).toHaveText(/Adelie|Chinstrap|Gentoo/);
+  await advanceUntil(prediction, { text: /Adelie|Chinstrap|Gentoo/, stepSeconds: 0.5 });
   expect(await axeFindings(page)).toEqual([]);
 });

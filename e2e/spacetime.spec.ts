@@ -1,16 +1,14 @@
 // The Space-time page by keyboard: selecting an event and comparing it with another in text, without changing the run.
 
 import { expect, type Page, test } from "playwright/test";
-import { axeFindings } from "./axe.ts";
+import { axeFindingsInBothThemes } from "./axe.ts";
 import { headless } from "./headless.ts";
 import { openPage, waitForRun } from "./page.ts";
 
 async function openAt(page: Page, scenario: string, pageId: string): Promise<void> {
-  await openPage(page, `#/run/${scenario}?lens=${pageId}&speed=max&until=8`);
+  await openPage(page, `#/run/${scenario}?lens=${pageId}&t=8`);
   await waitForRun(page, (run) => !run.playing && run.nowUs >= 8_000_000);
 }
-
-test.setTimeout(180_000);
 
 const picture = (page: Page) => page.getByRole("application", { name: "Space-time diagram" });
 
@@ -38,20 +36,15 @@ test("an event is selected by keys, its cones and its relation to another are sa
   expect(run.hash).toBe(headless("run", "partition-3-2", "--seed", "42", "--until", "8s")["hash"]);
 });
 
-for (const theme of ["light", "dark"] as const) {
-  test(`axe finds nothing on space-time, ${theme}`, async ({ page }) => {
-    await page.emulateMedia({ colorScheme: theme, reducedMotion: "reduce" });
-    await openAt(page, "learning-cluster", "spacetime");
-    await picture(page).focus();
-    await page.keyboard.press("ArrowLeft");
-    await page.keyboard.press("Enter");
-    await page.getByRole("button", { name: "Table" }).click();
-    await expect(
-      page.getByRole("region", { name: "Selected event" }).getByText("Vector clock"),
-    ).toBeVisible();
-    expect(await axeFindings(page)).toEqual([]);
-  });
-}
+test("axe finds nothing on space-time, in both themes", async ({ page }) => {
+  await openAt(page, "learning-cluster", "spacetime");
+  await picture(page).focus();
+  await page.keyboard.press("ArrowLeft");
+  await page.keyboard.press("Enter");
+  await page.getByRole("button", { name: "Table" }).click();
+  await expect(page.getByRole("region", { name: "Selected event" }).getByText("Vector clock")).toBeVisible();
+  expect(await axeFindingsInBothThemes(page)).toEqual([]);
+});
 
 test("on a phone time runs down and nothing overflows", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });

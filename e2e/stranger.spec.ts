@@ -4,19 +4,17 @@
 import { expect, type Page, test } from "playwright/test";
 import { anotherPerson, closeOthers } from "./another-person.ts";
 import { chooseFromMenu, closePopover, openPopover } from "./frame.ts";
+import { advance, openPaused } from "./virtual-time.ts";
 
 test.afterEach(closeOthers);
 
-test.setTimeout(300_000);
 test.use({ permissions: ["clipboard-read", "clipboard-write"] });
 
 const lessons = (page: Page) => page.getByRole("complementary", { name: "Lessons" });
 
 /** Reads the state hash and its time from Run details, once the run has paused at the end of the lesson. */
 async function hash(page: Page): Promise<string> {
-  await expect(page.getByRole("status", { name: "Virtual time" })).toHaveText("t 2.600 s", {
-    timeout: 60_000,
-  });
+  await expect(page.getByRole("status", { name: "Virtual time" })).toHaveText("t 2.600 s");
   const details = await openPopover(page, "Run details");
   const figure = details.getByRole("definition").filter({ hasText: /at t/ });
   await expect(figure).toContainText("2.600");
@@ -27,6 +25,7 @@ async function hash(page: Page): Promise<string> {
 
 async function breakAndUndo(page: Page): Promise<void> {
   await page.getByRole("button", { name: "Kill the leader" }).click();
+  await advance(page, 1.5);
   const outcome = page.getByRole("status").filter({ hasText: /became the leader of term/ });
   await expect(outcome).toContainText(/[\d.]+\sm?s after the leader process was killed/);
   await page.getByRole("region", { name: "What next?" }).getByRole("button", { name: "Undo" }).click();
@@ -47,7 +46,7 @@ test("kill the leader, undo, a lesson with a wrong prediction, and the same fram
   page,
   browser,
 }) => {
-  await page.goto("./#/run/learning-cluster");
+  await openPaused(page, "#/run/learning-cluster?t=1");
   await breakAndUndo(page);
 
   await chooseFromMenu(page, "Learn", "Lessons");
@@ -63,7 +62,7 @@ test("kill the leader, undo, a lesson with a wrong prediction, and the same fram
   const wait = lesson.getByRole("region", { name: /how long after/ });
   await expect(wait.getByText(/\d\sms too high/)).toBeVisible();
   await expect(lesson.getByText(/“The leader decides.”/)).toBeVisible();
-  await expect(lesson.getByText(/Measuring the answers/)).toBeHidden({ timeout: 200_000 });
+  await expect(lesson.getByText(/Measuring the answers/)).toBeHidden();
 
   await page.getByRole("treeitem", { name: /^n3\b/ }).getByText("n3").click();
   await lesson.getByRole("button", { name: "Copy link with my prediction" }).click();

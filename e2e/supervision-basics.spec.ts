@@ -1,16 +1,18 @@
 // Three strategies side by side: crash one worker, and see which siblings go down with it.
 
 import { expect, test } from "playwright/test";
-import { openPage, waitForRun } from "./page.ts";
+import { openPage } from "./page.ts";
+import { openPaused, seek } from "./virtual-time.ts";
 
 test("crashing a worker shows who restarted it, when, and how much of the budget is used", async ({
   page,
 }) => {
-  await openPage(page, "#/run/supervision-basics?speed=0.5");
+  await openPaused(page, "#/run/supervision-basics");
   // A worker fails by itself at the very start, and has another pid after that.
-  await waitForRun(page, (now) => now.nowUs > 500_000);
+  await seek(page, 0.6);
   await page.getByRole("button", { name: "Crash worker b" }).click();
-  const run = await waitForRun(page, (now) => now.outcome?.pending === false);
+  const run = await seek(page, 1);
+  expect(run.outcome?.pending).toBe(false);
   expect(run.outcome?.text).toMatch(
     /b was restarted by its supervisor .* \(restart \d+ of 4 allowed in 10 s\)/,
   );

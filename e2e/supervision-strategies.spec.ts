@@ -1,16 +1,17 @@
 // The Supervision page shows which siblings restart with a child, at what cost, and what happens after too many restarts.
 
 import { expect, type Page, test } from "playwright/test";
-import { axeFindings } from "./axe.ts";
+import { axeFindingsInBothThemes } from "./axe.ts";
 import { headless } from "./headless.ts";
 import { openPage, waitForRun } from "./page.ts";
+import { advance, openPaused } from "./virtual-time.ts";
 
 const NAVIGATION = "#/run/supervision-strategies?lens=supervision";
 const row = (page: Page, id: string) => page.locator(`[data-row="n1/root/${id}"]`);
 const part = (page: Page, name: string | RegExp) => page.getByRole("region", { name });
 
 async function openTable(page: Page, query: string): Promise<void> {
-  await openPage(page, `${NAVIGATION}&${query}`);
+  await openPaused(page, `${NAVIGATION}&${query}`);
   await page.getByRole("button", { name: "Show as table" }).press("Enter");
 }
 
@@ -23,7 +24,7 @@ async function lookAt(page: Page, id: string): Promise<void> {
 }
 
 test("foretells who goes down with b, then it comes to pass: rings, budget, story", async ({ page }) => {
-  await openTable(page, "speed=0.5");
+  await openTable(page, "t=0.5");
   await lookAt(page, "one_for_all/b");
   for (const id of ["a", "b", "c"])
     await expect(row(page, `one_for_all/${id}`)).toContainText("would be: restarted");
@@ -31,6 +32,7 @@ test("foretells who goes down with b, then it comes to pass: rings, budget, stor
     "c and a are stopped first, then a, b and c are started",
   );
   await part(page, "If b exits now").getByRole("button", { name: "Kill b" }).click();
+  await advance(page, 0.1);
   await expect(row(page, "one_for_all/b")).toContainText("1 restart, incarnation 2; 1 after its own exit");
   await expect(row(page, "one_for_all/a")).toContainText(
     "1 restart, incarnation 2; 1 caused by another exit",
@@ -48,16 +50,18 @@ test("foretells who goes down with b, then it comes to pass: rings, budget, stor
 test("a spent budget: the supervisor gives up with reason shutdown, and its own restarts it", async ({
   page,
 }) => {
-  await openTable(page, "speed=0.1");
+  await openTable(page, "t=0.1");
   await lookAt(page, "one_for_one/b");
   const exit = part(page, "If b exits now");
   for (let kill = 1; kill <= 4; kill++) {
     await exit.getByRole("button", { name: "Kill b" }).click();
+    await advance(page, 0.1);
     await expect(row(page, "one_for_one")).toContainText(`${kill} of 4 restarts used`);
   }
   await expect(exit).toContainText("one_for_one gives up: this would be restart 5 in 10 s, 4 allowed");
   await expect(row(page, "one_for_one")).toContainText("would be: giving up, and restarted");
   await exit.getByRole("button", { name: "Kill b" }).click();
+  await advance(page, 0.1);
   await expect(part(page, "Last exit and restart")).toContainText(
     "one_for_one reached its restart intensity and gave up: it exits with reason shutdown",
   );
@@ -71,7 +75,7 @@ test("a spent budget: the supervisor gives up with reason shutdown, and its own 
 test("keys alone: down to a transient child, another reason, and the run still replays exactly", async ({
   page,
 }) => {
-  await openTable(page, "speed=max&until=1");
+  await openTable(page, "t=1");
   await waitForRun(page, (run) => !run.playing);
   await page.locator('[role="row"][tabindex="0"]').focus();
   await page.keyboard.type("transient");
@@ -104,23 +108,20 @@ test("the page changes nothing: at 8 s the headless hash", async ({ page }) => {
   expect(run.hash).toBe(headless("run", "supervision-strategies", "--seed", "42", "--until", "8s")["hash"]);
 });
 
-for (const theme of ["light", "dark"] as const) {
-  for (const [room, size] of [
-    ["wide", { width: 1440, height: 900 }],
-    ["phone", { width: 390, height: 844 }],
-  ] as const) {
-    test(`axe finds nothing, ${theme}, ${room}`, async ({ page }) => {
-      await page.setViewportSize(size);
-      await page.emulateMedia({ colorScheme: theme, reducedMotion: "reduce" });
-      await openPage(page, `${NAVIGATION}&speed=max&until=6`);
-      await waitForRun(page, (run) => !run.playing);
-      if (room === "phone") await page.locator(".detail-toggle").click();
-      await expect(page.getByRole("radio", { name: "killed" })).toBeVisible();
-      expect(await axeFindings(page)).toEqual([]);
-      await page.getByRole("button", { name: "Show as table" }).click();
-      expect(await axeFindings(page)).toEqual([]);
-      const overflow = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
-      expect(overflow).toBeLessThanOrEqual(0);
-    });
-  }
+for (const [room, size] of [
+  ["wide", { width: 1440, height: 900 }],
+  ["phone", { width: 390, height: 844 }],
+] as const) {
+  test(`axe finds nothing, in both themes, ${room}`, async ({ page }) => {
+    await page.setViewportSize(size);
+    await openPage(page, `${NAVIGATION}&t=6`);
+    await waitForRun(page, (run) => !run.playing);
+    if (room === "phone") await page.locator(".detail-toggle").click();
+    await expect(page.getByRole("radio", { name: "killed" })).toBeVisible();
+    expect(await axeFindingsInBothThemes(page)).toEqual([]);
+    await page.getByRole("button", { name: "Show as table" }).click();
+    expect(await axeFindingsInBothThemes(page)).toEqual([]);
+    const overflow = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
+    expect(overflow).toBeLessThanOrEqual(0);
+  });
 }

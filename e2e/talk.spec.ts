@@ -60,6 +60,7 @@ test("a run on one page: what was done, what came of it, and the link", async ({
   await expect(sheet).toContainText("do=4:kill:n5");
   await expect(sheet.getByRole("img", { name: /QR code/ })).toBeVisible();
   await expect(page.getByRole("main")).toBeHidden();
+  expect(await axeFindings(page, "article")).toEqual([]);
   const pdf = (await page.pdf({ format: "A4" })).toString("latin1");
   expect(pdf.match(/\/Type \/Page\b/g)).toHaveLength(1);
 });

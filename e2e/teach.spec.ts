@@ -5,17 +5,15 @@ import { type Browser, expect, type Page, test } from "playwright/test";
 import decodeQr from "qr/decode.js";
 import { anotherPerson, closeOthers } from "./another-person.ts";
 import { axeFindings } from "./axe.ts";
-import { openPage, waitForRun } from "./page.ts";
+import { inPage, openPage, waitForRun } from "./page.ts";
 
 test.afterEach(closeOthers);
-
-test.setTimeout(180_000);
 
 const bench = (page: Page) => page.getByRole("complementary", { name: "Teach" });
 const questions = (page: Page) => page.getByRole("complementary", { name: "Questions" });
 
 async function placeQuestions(page: Page): Promise<string> {
-  await openPage(page, "#/run/partition-3-2?seed=42&t=5");
+  await openPage(page, "#/run/partition-3-2?seed=42&speed=max&t=5");
   await waitForRun(page, (run) => !run.playing && run.nowUs === 5_000_000);
   await page.keyboard.press("e");
   const panel = bench(page);
@@ -60,17 +58,18 @@ async function answer(browser: Browser, link: string, name: string, option: stri
   const page = await anotherPerson(browser);
   await openPage(page, link);
   const panel = questions(page);
-  await panel.getByRole("radio", { name: option }).check({ timeout: 60_000 });
+  await panel.getByRole("radio", { name: option }).check();
   await waitForRun(page, (run) => !run.playing && run.nowUs === 5_000_000);
   await panel.getByRole("button", { name: "Answer" }).click();
   await panel.getByRole("spinbutton", { name: /How many votes/ }).fill(votes);
   await expect(page).toHaveURL(/[?&]t=5\.1&/);
   await page.reload();
   await expect(panel.getByText("Question 2 of 2")).toBeVisible();
-  await expect(panel.getByRole("spinbutton", { name: /How many votes/ })).toHaveValue(votes, {
-    timeout: 60_000,
-  });
+  await expect(panel.getByRole("spinbutton", { name: /How many votes/ })).toHaveValue(votes);
   await panel.getByRole("button", { name: "Answer" }).click();
+  // The run plays on after the last answer.
+  await waitForRun(page, (run) => run.playing);
+  await inPage(page, 'session.transport({ kind: "pause" })');
   await panel.getByLabel(/Name to add to the code/).fill(name);
   expect(await axeFindings(page)).toEqual([]);
   return { page, code: (await panel.getByRole("status").first().textContent()) ?? "" };
@@ -112,7 +111,7 @@ test("with an explanation, a student predicts, watches the run, and then reads w
   page,
   browser,
 }) => {
-  await openPage(page, "#/run/partition-3-2?seed=42&t=1");
+  await openPage(page, "#/run/partition-3-2?seed=42&speed=max&t=1");
   await waitForRun(page, (run) => !run.playing && run.nowUs === 1_000_000);
   await page.keyboard.press("e");
   const panel = bench(page);
@@ -134,12 +133,12 @@ test("with an explanation, a student predicts, watches the run, and then reads w
   const student = await anotherPerson(browser);
   await openPage(student, link ?? "");
   const asked = questions(student);
-  await asked.getByRole("radio", { name: "two" }).check({ timeout: 60_000 });
+  await asked.getByRole("radio", { name: "two" }).check();
   await asked.getByRole("button", { name: "Answer" }).click();
   await expect(asked.getByText("Are you sure?").first()).toBeVisible();
   await expect(asked).not.toContainText("majorities");
   await asked.getByRole("button", { name: "I do not know" }).click();
-  await expect(asked.getByText("Any two <b>majorities</b> overlap.")).toBeVisible({ timeout: 60_000 });
+  await expect(asked.getByText("Any two <b>majorities</b> overlap.")).toBeVisible();
   await waitForRun(student, (run) => !run.playing && run.nowUs === 4_000_000);
   await expect(asked.getByText("Correct answer: three")).toBeVisible();
   await expect(student.getByText("the stop time must be later")).toHaveCount(0);

@@ -102,7 +102,6 @@ test("the browser's Back undoes the change of page and leaves the moment alone",
 });
 
 test("two hundred states of the address round-trip through the page", async ({ page }) => {
-  test.setTimeout(240_000);
   await openPage(page, "#/run/supervision-basics?seed=1&t=1");
   await settled(page);
   const wrong = await page.evaluate(async () => {

@@ -27,12 +27,11 @@ async function drop(page: Page, target: Locator, name: string, text: string): Pr
 
 async function download(page: Page, button: string): Promise<string> {
   const saved = page.waitForEvent("download");
-  await page.getByRole("button", { name: button }).click({ timeout: 90_000 });
+  await page.getByRole("button", { name: button }).click();
   return readFileSync(await (await saved).path(), "utf8");
 }
 
 test("a model is trained and downloaded, and predicts for a new file after a reload", async ({ page }) => {
-  test.slow();
   await openPage(page, "#/run/platform?t=0.5");
   await page.getByRole("button", { name: "Use your own data" }).click();
   const dialog = page.getByRole("dialog");
@@ -41,7 +40,7 @@ test("a model is trained and downloaded, and predicts for a new file after a rel
   await drop(page, dialog, "empty.csv", "");
   await expect(dialog.getByRole("alert")).toContainText("empty.csv");
   await page.getByRole("button", { name: "Train a model" }).click();
-  await expect(dialog.getByRole("region", { name: "Confusion matrix" })).toBeVisible({ timeout: 90_000 });
+  await expect(dialog.getByRole("region", { name: "Confusion matrix" })).toBeVisible();
   const model = await download(page, "Download model.json");
   expect(await axeFindings(page)).toEqual([]);
 

@@ -6,7 +6,7 @@ import { runUntil } from "./frame.ts";
 import { openPage, waitForRun } from "./page.ts";
 
 test("trials are ranked and picked, and the trial of a killed agent is tried again", async ({ page }) => {
-  await openPage(page, "#/run/tune-digits?seed=42&speed=max&until=8");
+  await openPage(page, "#/run/tune-digits?seed=42&speed=max&t=8");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 8_000_000 && !playing);
   const region = page.getByRole("region", { name: "Variables", exact: true });
   await expect(region).toContainText("Sampler: TPE");

@@ -6,7 +6,7 @@ import { runUntil } from "./frame.ts";
 import { openPage, waitForRun } from "./page.ts";
 
 test("from the best trial to the proposal, its votes and the gain, and back", async ({ page }) => {
-  await openPage(page, "#/run/tune-together?seed=42&speed=max&until=2");
+  await openPage(page, "#/run/tune-together?seed=42&speed=max&t=2");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 2_000_000 && !playing);
   const way = page.getByRole("region", { name: "Rollout of the best trial" });
   await expect(way).toContainText("when the study finishes");

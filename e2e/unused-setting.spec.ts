@@ -2,9 +2,10 @@
 
 import { expect, test } from "playwright/test";
 import { openPage, waitForRun } from "./page.ts";
+import { openPaused } from "./virtual-time.ts";
 
 test("a setting changes what one node does, and what the other one says", async ({ page }) => {
-  await openPage(page, "#/run/unused-setting?seed=42&speed=max&until=12");
+  await openPage(page, "#/run/unused-setting?seed=42&t=12");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 12_000_000 && !playing);
   const tables = page.getByRole("figure", { name: "Lookups served from ETS" });
   await expect(tables).toContainText(/n1\s*0/);
@@ -13,7 +14,7 @@ test("a setting changes what one node does, and what the other one says", async 
 });
 
 test("the lesson measures what was guessed", async ({ page }) => {
-  await openPage(page, "#/?lesson=unused-setting");
+  await openPaused(page, "#/?lesson=unused-setting");
   const lesson = page.getByRole("complementary", { name: "Lessons" });
   await lesson.getByRole("spinbutton", { name: /Of 10,000 lookups/ }).fill("10000");
   await lesson.getByRole("radio", { name: "On both" }).check();

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, type Page, test } from "playwright/test";
 import { serviceWorkerFor, withPolicy } from "../tools/page-plugins.mjs";
-import { waitForRun } from "./page.ts";
+import { skipOfflineDelay, waitForRun } from "./page.ts";
 import { DIST, StaticHost } from "./static-host.ts";
 
 const RUN = "#/run/supervision-basics?t=1";
@@ -17,8 +17,8 @@ let address = "";
 let builds = "";
 
 test.use({ serviceWorkers: "allow" });
-test.setTimeout(120_000);
-test.beforeEach(async () => {
+test.beforeEach(async ({ page }) => {
+  await page.clock.install();
   builds = mkdtempSync(join(tmpdir(), "builds-"));
   address = await host.start();
 });
@@ -55,7 +55,7 @@ function deploy(label: string, worker: "current" | "released" = "current"): stri
 }
 
 async function expectRunning(page: Page, label: string): Promise<void> {
-  await expect(page.locator("html")).toHaveAttribute("data-build", label, { timeout: 60_000 });
+  await expect(page.locator("html")).toHaveAttribute("data-build", label);
   await waitForRun(page, (run) => run.nowUs === 1_000_000);
 }
 
@@ -86,7 +86,7 @@ async function expireHttpCache(page: Page): Promise<void> {
   await (await page.context().newCDPSession(page)).send("Network.clearBrowserCache");
 }
 
-const useIt = (page: Page) => page.getByRole("button", { name: "Update" }).click({ timeout: 60_000 });
+const useIt = (page: Page) => page.getByRole("button", { name: "Update" }).click();
 
 test("a new version comes when asked for and outlasts the HTTP cache; another tab keeps the old one", async ({
   page,
@@ -100,7 +100,9 @@ test("a new version comes when asked for and outlasts the HTTP cache; another ta
   expect(await update(page)).toBe("installed");
   await expectRunning(page, "old");
   // A tab looks for updates some seconds after it has started, and offers only one that is still waiting.
-  await expect(other.getByRole("button", { name: "Update" })).toBeVisible({ timeout: 60_000 });
+  await expectRunning(other, "old");
+  await skipOfflineDelay(other);
+  await expect(other.getByRole("button", { name: "Update" })).toBeVisible();
   await useIt(page);
   await expectRunning(page, "new");
   await expireHttpCache(page);
@@ -121,7 +123,8 @@ test("a visitor whose cache the released service worker broke recovers without d
   await firstVisit(page);
   deploy("second", "released");
   await update(page);
-  await Promise.all([page.waitForEvent("load", { timeout: 60_000 }), useIt(page)]);
+  await skipOfflineDelay(page);
+  await Promise.all([page.waitForEvent("load"), useIt(page)]);
   await expireHttpCache(page);
   await page.reload();
   await expect(page.getByRole("status")).toContainText("Reload to try again");

@@ -3,9 +3,10 @@
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { openPage, waitForRun } from "./page.ts";
+import { openPaused, seek } from "./virtual-time.ts";
 
 test("the guard takes back what the agents had agreed on, and the page says why", async ({ page }) => {
-  await openPage(page, "#/run/variable-rollback?speed=max&until=6");
+  await openPage(page, "#/run/variable-rollback?t=6");
   await waitForRun(page, (now) => !now.playing && now.nowUs === 6_000_000);
   const versions = page.getByRole("region", { name: "Versions of learning_rate" });
   await expect(versions.getByText("the rollback guard rolled back v2: value of v1")).toBeVisible();
@@ -17,11 +18,11 @@ test("the guard takes back what the agents had agreed on, and the page says why"
 });
 
 test("an operator freezes a variable with the keyboard, and proposals are refused", async ({ page }) => {
-  await openPage(page, "#/run/learning-cluster?lens=variables&speed=2");
-  await waitForRun(page, (now) => now.leader !== null && now.nowUs > 1_500_000);
+  await openPaused(page, "#/run/learning-cluster?lens=variables&t=1.5");
   const freeze = page.getByRole("button", { name: "Freeze learning_rate" });
   await freeze.focus();
   await page.keyboard.press("Enter");
+  await seek(page, 2);
   await expect(page.getByText("Frozen: new proposals are refused until it is unfrozen.")).toBeVisible();
   const frozen = await waitForRun(page, (run) => run.outcome?.pending === false);
   expect(frozen.outcome?.text).toMatch(/^learning_rate was frozen .* later\./);

@@ -6,7 +6,7 @@ import { runUntil } from "./frame.ts";
 import { openPage, waitForRun } from "./page.ts";
 
 test("the rule is changed and an agent lies while the market goes on", async ({ page }) => {
-  await openPage(page, "#/run/who-gets-the-gpu?seed=42&speed=max&until=5");
+  await openPage(page, "#/run/who-gets-the-gpu?seed=42&speed=max&t=5");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 5_000_000 && !playing);
   const market = page.getByRole("region", { name: "Market", exact: true });
   await expect(market).toContainText(/Round 4: 100 of 100 units allocated for 16\scredits each/);

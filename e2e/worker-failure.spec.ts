@@ -4,8 +4,9 @@ import { expect, test } from "playwright/test";
 import { openPage, readRun, waitForRun } from "./page.ts";
 
 test("a hung worker is noticed, and reopening brings the run back to where it was", async ({ page }) => {
-  test.setTimeout(180_000);
-  await openPage(page, "#/run/supervision-basics?seed=5&speed=1");
+  await page.clock.install();
+  await openPage(page, "#/run/supervision-basics?seed=5&t=1.5");
+  await page.keyboard.press("Space");
   await waitForRun(page, (run) => run.nowUs > 1_500_000);
   const worker = page.workers()[0];
   expect(worker).toBeDefined();
@@ -14,7 +15,10 @@ test("a hung worker is noticed, and reopening brings the run back to where it wa
       for (;;);
     })
     .catch(() => undefined);
-  await expect(page.getByText(/has not responded/).first()).toBeVisible({ timeout: 60_000 });
+  await expect(async () => {
+    await page.clock.fastForward(2_000);
+    await expect(page.getByText(/has not responded/).first()).toBeVisible({ timeout: 200 });
+  }).toPass({ intervals: [0] });
   const before = await readRun(page);
   await page
     .getByRole("button", { name: /reopen/i })

@@ -1,0 +1,51 @@
+/** Every topic opens on its outcome, one primary button and a picture, on the first screen of a laptop and of a phone. */
+
+import { expect, type Page } from "playwright/test";
+import { choose, primaryButton } from "../tools/topics.mjs";
+import { axeFindings } from "./axe.ts";
+import { waitForRun } from "./page.ts";
+import { advance, openPaused, pressToPlay } from "./virtual-time.ts";
+
+const LAPTOP = { width: 1280, height: 720 };
+const PHONE = { width: 390, height: 844 };
+
+/** Their primary button does not play a paused run. */
+const STAY_PAUSED = ["platform", "agent-memory"];
+
+async function expectFirstScreen(page: Page): Promise<void> {
+  await expect(page.locator("main .button-primary")).toHaveCount(1);
+  await expect(page.locator("main .button-primary")).toBeInViewport({ ratio: 1 });
+  await expect(page.locator(".picture-container, figure.restarts").first()).toBeInViewport({ ratio: 0.99 });
+}
+
+/**
+ * Opens a topic with the gallery's preset, presses its primary button, and checks the first screen. The run is left paused
+ * where a visitor would be 5 s after the press.
+ */
+export async function tryTopic(page: Page, id: string): Promise<void> {
+  const viewport = page.viewportSize() ?? LAPTOP;
+  await page.setViewportSize(LAPTOP);
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await openPaused(page, "#/run/supervision-basics");
+  await choose(page, id);
+  const { speed } = await waitForRun(page, (run) => run.scenario === id);
+  // By then `serving` has a model to deploy.
+  await advance(page, 4 * speed);
+  const caption = page.locator("main figcaption, figure.restarts").first();
+  const before = await caption.textContent();
+  const outcome = page.locator(".topic-outcome, .headline:visible").first();
+  const said = await outcome.textContent();
+  await (STAY_PAUSED.includes(id) ? primaryButton(page).press("Enter") : pressToPlay(primaryButton(page)));
+  await advance(page, 5 * speed);
+  await expect(caption).not.toHaveText(before ?? "");
+  await expect(outcome).not.toHaveText(said ?? "");
+  await expectFirstScreen(page);
+  expect(await axeFindings(page)).toEqual([]);
+
+  await page.setViewportSize(PHONE);
+  await expectFirstScreen(page);
+  const room = await page.getByRole("main").boundingBox();
+  expect(PHONE.height - (room?.height ?? 0)).toBeLessThanOrEqual(PHONE.height / 4);
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.setViewportSize(viewport);
+}
