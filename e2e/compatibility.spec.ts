@@ -15,7 +15,8 @@ interface ReleasedLink {
     readonly notices: readonly string[];
     readonly texts: readonly string[];
   };
-  readonly engine4Only: object;
+  readonly engine4Only?: object;
+  readonly engine5Only?: object;
   /** The button that lets the run start, and the file that it asks for. */
   readonly firstPress?: string;
   readonly file?: string;
@@ -44,6 +45,8 @@ function readShown(page: Page): Promise<object> {
     const { lens, selection, display, lesson, notices } = window.mabeam?.uiStore.getState() ?? {};
     return {
       ...run,
+      // They are large, and no fixture has them.
+      ...{ parameterSpecs: null, invariants: null, narration: null },
       ...{ lens, selection, display, lesson },
       inputs: timeline?.inputs.map(({ atUs, action }) => ({
         atUs,
@@ -67,18 +70,19 @@ async function openAfterPress(page: Page, link: string, button: string, file?: s
   await (await chooser)?.setFiles(pathOf(`504deaa5/${file}`));
 }
 
-for (const release of ["0e92253", "504deaa5"])
+for (const release of ["0e92253", "504deaa5", "c27d7183"])
   for (const released of readReleased<ReleasedLink[]>(`${release}/links.json`)) {
-    const { name, link, mustShow, engine4Only, firstPress, file } = released;
+    const { name, link, mustShow, engine4Only, engine5Only, firstPress, file } = released;
     test(`a link of ${release} opens: ${name}`, async ({ page }) => {
       const { outcome, lensRailVisible, notices, texts, ...state } = mustShow;
       await (firstPress === undefined ? openPage(page, link) : openAfterPress(page, link, firstPress, file));
       await expect
-        .poll(() => readShown(page), { timeout: 45_000 })
+        .poll(() => readShown(page), { intervals: [250] })
         .toMatchObject({
           ...state,
           // The scenarios of the first release have kept their hashes.
           ...(release === "0e92253" ? engine4Only : {}),
+          ...engine5Only,
           hasOutcome: outcome !== null,
           problemCount: notices.length,
         });
@@ -88,6 +92,17 @@ for (const release of ["0e92253", "504deaa5"])
       for (const text of texts) await expect(page.getByText(worded(text)).first()).toBeVisible();
     });
   }
+
+for (const { name, link, firstPress, texts } of readReleased<
+  { name: string; link: string; firstPress?: string; texts: string[] }[]
+>("c27d7183/lab-links.json"))
+  test(`a lab link of c27d7183 opens: ${name}`, async ({ page }) => {
+    await (firstPress === undefined ? page.goto(`./${link}`) : openAfterPress(page, link, firstPress));
+    // The list of labs and the code that awaits approval have the title too, but no Check.
+    await expect(page.getByRole("button", { name: worded("Check"), exact: true })).toBeVisible();
+    for (const text of texts)
+      await expect(page.getByRole("heading", { name: worded(text) }).first()).toBeVisible();
+  });
 
 test("a link and a journal of engine 4 open with a quiet note", async ({ page }) => {
   await page.goto("./#/run/platform?v=4&t=0.1");
@@ -164,4 +179,27 @@ test("local storage of 504deaa5 is read", async ({ page }) => {
   await files.selectOption("gen-server.ts");
   await page.locator(".cm-content").press("Control+End");
   await expect(page.locator(".cm-content")).toContainText("my note: Grüße");
+});
+
+test("local storage of c27d7183 is read", async ({ page }) => {
+  await openWithStorage(page, "c27d7183");
+  await page.keyboard.press("e");
+  await page.getByRole("tab", { name: worded("Questions") }).click();
+  await expect(page.getByRole("textbox", { name: worded("Explanation") })).toHaveValue(/Größe zählt\.$/);
+  await page.keyboard.press("Escape");
+
+  await page.getByRole("button", { name: worded("Console"), exact: true }).click();
+  const entry = page.getByRole("complementary", { name: worded("Console") }).getByRole("textbox");
+  await entry.press("ArrowUp");
+  await expect(entry).toHaveValue('String.upcase("grüße")');
+
+  await page.goto("./#/labs");
+  await expect(page.getByRole("link", { name: "Idempotent deposits" })).toContainText("100 / 100");
+  const counter = page.getByRole("link", { name: worded("Supervised counter") });
+  await expect(counter).toContainText("10 / 100");
+  await counter.click();
+  await expect(page.getByRole("list", { name: worded("Hints") }).getByRole("listitem")).toHaveCount(1);
+  const code = page.getByRole("textbox", { name: "supervised-counter.ts" });
+  await code.press("ControlOrMeta+End");
+  await expect(code).toContainText("my note: Grüße");
 });
