@@ -2,8 +2,8 @@
 
 import { expect, type Page, test } from "playwright/test";
 import { axeFindings, axeFindingsInBothThemes } from "./axe.ts";
-import { openPage } from "./page.ts";
-import { advanceUntil, openPaused, pressToPlay } from "./virtual-time.ts";
+import { openPage, waitForRun } from "./page.ts";
+import { advance, advanceUntil, openPaused, pressToPlay } from "./virtual-time.ts";
 
 const panel = (page: Page) => page.getByRole("complementary", { name: "Lessons" });
 
@@ -152,3 +152,22 @@ for (const [id, answer] of [
     await expect(page.getByRole("main")).toContainText(answer);
   });
 }
+
+test("the result is shown also when it is asked for while the lesson's run still opens", async ({ page }) => {
+  await openPaused(page, "#/?lesson=two-phase-commit");
+  await waitForRun(page, (run) => run.scenario === "last-seats");
+  const gate = await page.evaluateHandle(() => {
+    const { client } = window.mabeam;
+    const { open } = client;
+    const gate = Promise.withResolvers();
+    client.open = (...args) => gate.promise.then(() => open(...args));
+    return gate;
+  });
+  await panel(page).getByRole("button", { name: "Skip prediction" }).click();
+  await panel(page).getByRole("button", { name: "Show the result now" }).click();
+  await gate.evaluate(({ resolve }) => resolve());
+  await expect(panel(page).getByRole("heading", { name: "Why" })).toBeVisible();
+  // The run that is replaced could show the same picture for a moment.
+  await advance(page, 0);
+  await expect(page.getByRole("main")).toContainText("voted yes and cannot reach the coordinator");
+});

@@ -2,7 +2,7 @@
  * An open lesson: predict, run, explain. The rest of the dashboard stays usable, with a button that returns to the
  * lesson's run.
  */
-import { useEffect, useRef } from "react";
+import { useEffect, useRef, useState } from "react";
 import { Terms } from "../../../web/glossary/terms.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { useRun } from "../../../web/state/hooks.ts";
@@ -26,6 +26,11 @@ export function LessonPlayer({ facade }: { readonly facade: LessonFacade }) {
   const session = useSession();
   const heading = useRef<HTMLHeadingElement>(null);
   const measurement = useMeasured(facade, lesson, place.step === "run" || place.step === "explain");
+  const [opening, setOpening] = useState<Promise<boolean>>();
+  const begin = (): void => {
+    go({ step: "run" });
+    setOpening(openLessonRun(session, lesson.run, true));
+  };
   const { step } = place;
   // A newly opened lesson shows its questions at once, so the focus stays put when `step` becomes "predict".
   const shown = step ?? "predict";
@@ -54,23 +59,18 @@ export function LessonPlayer({ facade }: { readonly facade: LessonFacade }) {
       <h3 ref={heading} tabIndex={-1} className="lesson-question">
         {text(lesson.question)}
       </h3>
-      {shown === "predict" ? <Predict /> : <PhoneTransport />}
-      {step === "run" ? <Running measurement={measurement} /> : null}
+      {shown === "predict" ? <Predict begin={begin} /> : <PhoneTransport />}
+      {step === "run" ? <Running measurement={measurement} opening={opening} /> : null}
       {step === "explain" ? <NodeValues figures={measurement.figures} /> : null}
       {step === "explain" ? <LessonExplanation facade={facade} measurement={measurement} /> : null}
     </>
   );
 }
 
-function Predict() {
-  const { lesson, messages, language, place, go } = useLesson();
+function Predict({ begin }: { readonly begin: () => void }) {
+  const { lesson, messages, language, place } = useLesson();
   const text = useText();
-  const session = useSession();
   const isAnswered = Object.keys(readGuesses(lesson, place.guesses)).length === lesson.gates.length;
-  const begin = (): void => {
-    go({ step: "run" });
-    void openLessonRun(session, lesson.run, true);
-  };
   return (
     <>
       <p>
@@ -95,8 +95,13 @@ function Predict() {
   );
 }
 
+interface RunningProps {
+  readonly measurement: Measurement;
+  readonly opening: Promise<boolean> | undefined;
+}
+
 /** The run step: describes what is happening and shows the measurement's progress. */
-function Running({ measurement: { done, of, error, figures } }: { readonly measurement: Measurement }) {
+function Running({ measurement: { done, of, error, figures }, opening }: RunningProps) {
   const { lesson, messages, language, go } = useLesson();
   const text = useText();
   const session = useSession();
@@ -110,6 +115,8 @@ function Running({ measurement: { done, of, error, figures } }: { readonly measu
   }, [isOver, isAway, isHunter, go]);
   const caption = lesson.captions.findLast(({ atUs }) => atUs <= nowUs);
   const finish = async (): Promise<void> => {
+    // An earlier seek would go to the run that is being replaced.
+    await opening;
     if (isAway && !isHunter) await openLessonRun(session, lesson.run, false);
     if (!isHunter) await session.transport({ kind: "seek", us: lesson.run.untilUs });
     go({ step: "explain" });
