@@ -3,11 +3,11 @@
 //
 // Invariants: no retries (a test that passes at the second try is a bug to look at), no test is left out by `.only`.
 import { defineConfig } from "playwright/test";
-import { findBrowser, launchArguments, withoutCostlyFeatures } from "../tools/browser.mjs";
+import { findSpecBrowser, launchArguments, withoutCostlyFeatures } from "../tools/browser.mjs";
 
 const servedByHand = "http://localhost:4179/";
 const baseUrl = process.env["E2E_BASE_URL"] ?? servedByHand;
-const executablePath = process.env["CHROMIUM_PATH"] ?? (await findBrowser());
+const executablePath = process.env["CHROMIUM_PATH"] ?? (await findSpecBrowser());
 
 export default defineConfig({
   testDir: ".",

@@ -36,8 +36,10 @@ export const withoutCostlyFeatures = `--disable-features=${costlyFeatures.join("
 /** Time limit of Playwright's own download; without a network it would retry for many minutes. */
 const downloadTimeoutMs = 240_000;
 
+const headlessShell = "chromium-headless-shell";
+
 /** Without a font, the page is laid out around empty boxes. */
-const debianPackages = ["chromium", "fonts-liberation"];
+const debianPackages = ["chromium", headlessShell, "fonts-liberation"];
 
 /** Time limit of `chromium --version`. */
 const versionTimeoutMs = 30_000;
@@ -189,6 +191,24 @@ export async function findBrowser(overrides = {}) {
     if (packaged !== undefined) return packaged;
   }
   throw new Error(installAdvice);
+}
+
+/**
+ * The browser for Playwright's specs: Chromium's headless shell if it is installed and the user has chosen no other. It has
+ * no window to build for each test, which saves about a fifth of the processor time.
+ *
+ * @param {Partial<Machine>} [overrides]
+ * @returns {Promise<string>}
+ */
+export async function findSpecBrowser(overrides = {}) {
+  const machine = { ...realMachine, ...overrides };
+  // This comes first, because it may install the shell.
+  const browser = await findBrowser(machine);
+  if (machine.surroundings.env["CHROMIUM_PATH"]) return browser;
+  for (const path of pathsOf(headlessShell, machine.surroundings)) {
+    if (await usable(machine, path)) return path;
+  }
+  return browser;
 }
 
 /**

@@ -2,7 +2,13 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { findBrowser, findProgram, installedBrowserPaths, launchArguments } from "./browser.mjs";
+import {
+  findBrowser,
+  findProgram,
+  findSpecBrowser,
+  installedBrowserPaths,
+  launchArguments,
+} from "./browser.mjs";
 
 /** A machine that has exactly these files, and a log of what was asked of it. */
 function machineWith(files: readonly string[], env: Record<string, string> = { PATH: "/usr/bin:/opt/bin" }) {
@@ -26,6 +32,21 @@ function machineWith(files: readonly string[], env: Record<string, string> = { P
     say: () => undefined,
   };
 }
+
+describe("findSpecBrowser", () => {
+  const both = ["/usr/bin/chromium", "/opt/bin/chromium-headless-shell"];
+
+  it("prefers the headless shell, which other tools do not get", async () => {
+    expect(await findSpecBrowser(machineWith(both))).toBe("/opt/bin/chromium-headless-shell");
+    expect(await findBrowser(machineWith(both))).toBe("/usr/bin/chromium");
+  });
+
+  it("takes the ordinary browser when there is no shell, or when CHROMIUM_PATH names it", async () => {
+    expect(await findSpecBrowser(machineWith(["/usr/bin/chromium"]))).toBe("/usr/bin/chromium");
+    const env = { PATH: "/opt/bin", CHROMIUM_PATH: "/usr/bin/chromium" };
+    expect(await findSpecBrowser(machineWith(both, env))).toBe("/usr/bin/chromium");
+  });
+});
 
 describe("findBrowser", () => {
   it("takes the browser that CHROMIUM_PATH names before any other", async () => {

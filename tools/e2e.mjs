@@ -1,7 +1,7 @@
 // `npm run e2e -- …`: the browser tests against the built page. Builds when dist/ is stale, finds a browser, serves
 // dist/ on a free port and hands both to Playwright; further arguments are Playwright's own.
 import { pathToFileURL } from "node:url";
-import { findBrowser } from "./browser.mjs";
+import { findSpecBrowser } from "./browser.mjs";
 import { build, dist, isBuilt } from "./build.mjs";
 import { ensureInstalled } from "./install.mjs";
 import { installed, run } from "./project.mjs";
@@ -15,7 +15,7 @@ import { serve } from "./static-server.mjs";
  * @returns {Promise<number>} the exit code
  */
 export async function runSpecs(args, env = {}) {
-  const browser = await findBrowser();
+  const browser = await findSpecBrowser();
   const server = await serve(dist, { port: 0 });
   process.stdout.write(`Browser: ${browser}\nPage: ${server.url}\n`);
   try {
