@@ -16,6 +16,7 @@ import { takeFiles } from "../shell/take-files.ts";
 import { specDifferences } from "./compare-messages.ts";
 import { editionUpgrade, UPGRADE_NOTICE } from "./edition-upgrade.ts";
 import * as hooks from "./hooks.ts";
+import { reopenWith } from "./reopen-with.ts";
 import { createRunStore, EMPTY_RUN } from "./run-store.ts";
 import { createSession } from "./session.ts";
 import { CATALOG_IDS, resolveLink } from "./session-address.ts";
@@ -86,6 +87,17 @@ test.each([
   const { session, opened, notices } = show("platform", given);
   await session.setFeatures(features);
   expect([opened(), notices()]).toEqual([expected, told]);
+});
+
+test.each([
+  [{ nodes: 3 }, 2, { nodes: 3, edition: 2 }],
+  [{ edition: 2, nodes: 3 }, 1, { nodes: 3 }],
+  [{ gossipBarrier: "on", resilience: "on" }, 2, { gossipBarrier: "on", edition: 2 }],
+])("when %j changes to edition %i, its old defaults follow", async (given, edition, parameters) => {
+  hooks.runStore.setState({ assigns: { run: show("platform", given).run } });
+  const { subject, calls } = recordingSession();
+  await reopenWith(subject, { edition });
+  expect(calls).toEqual([["openRun", { parameters }]]);
 });
 
 test("neither a user's code nor a scenario without editions is upgraded", () => {
