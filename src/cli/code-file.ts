@@ -16,6 +16,7 @@ import { note, type ParsedOptions } from "../host/node/subcommand.ts";
 import { codeIn, isPython, type UserCode } from "../host/user-code.ts";
 import { LAB_PARAMETER, labFileName, labIdIn, labIn } from "../teaching/labs/host/lab-files.ts";
 import { loadLab, loadSolution } from "../teaching/labs/loader/load-lab.ts";
+import { restrictBuiltIns } from "../user-code/built-ins.ts";
 import { checkCode } from "../user-code/check.ts";
 import { CodeError } from "../user-code/code-error.ts";
 import { installScenario } from "../user-code/install.ts";
@@ -137,7 +138,10 @@ async function load(
   lab: string | undefined,
   loadTypeScript: (code: UserCode) => Scenario,
 ): Promise<Scenario> {
-  if (lab !== undefined) return (await loadSolution(loadLab(codeOf(lab)), code)).scenario;
+  if (lab !== undefined) {
+    restrictBuiltIns();
+    return (await loadSolution(loadLab(codeOf(lab)), code)).scenario;
+  }
   if (isElixirFile(code.fileName))
     return (await import("../user-code/elixir/load-elixir.ts")).scenarioOfElixir(code);
   return isPython(code.fileName) ? loadPython(code, pythonThread) : loadTypeScript(code);

@@ -60,12 +60,16 @@ export function globalsFor(guard: Guard): Readonly<Record<string, unknown>> {
   };
 }
 
-function unavailable(name: string, hint: string, members: Readonly<Record<string, unknown>> = {}): unknown {
+export function unavailable(
+  name: string,
+  hint: string,
+  members: Readonly<Record<PropertyKey, unknown>> = {},
+): unknown {
   const refuse = (): never => {
     throw new Error(`${name} is not available in simulated code: ${hint}`);
   };
   return new Proxy(class {}, {
-    get: (_target, key) => (typeof key === "string" && Object.hasOwn(members, key) ? members[key] : refuse()),
+    get: (_target, key) => (Object.hasOwn(members, key) ? members[key] : refuse()),
     set: refuse,
     apply: refuse,
     construct: refuse,

@@ -25,17 +25,24 @@ const IMMUTABLE =
 // biome-ignore lint/suspicious/noExplicitAny: the bound for any function
 type AnyFunction = (...args: any[]) => unknown;
 
+/** Where a line of the user's script is, and what is known about an error there. */
+export interface Source {
+  /** Of the main file. */
+  readonly fileName: string;
+  errorAt(line: number | undefined, message: string): CodeError;
+}
+
 export class Guard {
   /** The context of the callback that is running, if it has one. */
   context: Context | undefined;
-  readonly #fileName: string;
+  readonly #source: Source;
   #iterationsMax = ITERATIONS_MAX;
   #iterations = 0;
   #calls: BlockingCalls | undefined;
   #changedVariable: () => string | undefined = () => undefined;
 
-  constructor(fileName: string) {
-    this.#fileName = fileName;
+  constructor(source: Source) {
+    this.#source = source;
   }
 
   /** Called at the start of every loop iteration. */
@@ -57,7 +64,7 @@ export class Guard {
 
   /** The error for code that keeps state where it must not. */
   impure(message: string): CodeError {
-    return new FatalCodeError(this.#fileName, undefined, message);
+    return new FatalCodeError(this.#source.fileName, undefined, message);
   }
 
   /** Anything but a function is left for the API's own argument checks. */
@@ -115,7 +122,7 @@ export class Guard {
   #requireStarted({ firstWaiting: site }: BlockingCalls): void {
     if (site === undefined) return;
     const message = `${site.name}(…) does nothing without yield*. Put yield* before the call, in a generator such as *handleInfo(…) or function* helper(…)`;
-    throw new CodeError(this.#fileName, site.line, message);
+    throw this.#source.errorAt(site.line, message);
   }
 
   #endlessLoop(): string {
@@ -124,12 +131,12 @@ export class Guard {
 
   /** Simulated exits are objects but no `Error`s, and pass unchanged. */
   #locate(error: unknown): unknown {
-    if (typeof error !== "object") return new CodeError(this.#fileName, undefined, `threw ${String(error)}`);
+    if (typeof error !== "object") return this.#source.errorAt(undefined, `threw ${String(error)}`);
     if (!(error instanceof Error) || error instanceof CodeError) return error;
     const line = FRAME.exec(error.stack ?? "")?.[1];
     const text = error.name === "Error" ? error.message : `${error.name}: ${error.message}`;
     const message = error instanceof TypeError && WRITE_TO_FROZEN.test(text) ? `${text}. ${IMMUTABLE}` : text;
-    return new CodeError(this.#fileName, line === undefined ? undefined : Number(line), message);
+    return this.#source.errorAt(line === undefined ? undefined : Number(line), message);
   }
 }
 

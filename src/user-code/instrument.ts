@@ -9,7 +9,7 @@ import type { SyntaxNode, Tree } from "@lezer/common";
 import { parser } from "@lezer/javascript";
 import { transform } from "sucrase";
 import { CallSites } from "./call-sites.ts";
-import { CodeError } from "./code-error.ts";
+import type { Source } from "./guard.ts";
 
 /** The functions that instrumented code expects in its scope. */
 export const TICK = "__mabeamTick";
@@ -33,14 +33,17 @@ const CALLEE_LENGTH_MAX = 100;
 const NO_ASYNC =
   "simulated code cannot use async, await or import(). To wait, write a generator and use yield*";
 
-export function instrument(fileName: string, source: string): Instrumented {
-  const script = stripTypes(fileName, source);
+/** Why a node of the syntax tree is refused, if it is. */
+export type SyntaxRule = (node: string, text: () => string) => string | undefined;
+
+export function instrument(text: string, source: Source, whyRefused?: SyntaxRule): Instrumented {
+  const script = stripTypes(text, source);
   const textOf = (node: SyntaxNode | null | undefined): string =>
     script.slice(node?.from ?? 0, node?.to ?? 0);
   const isPower = (node: SyntaxNode | null): boolean =>
     node?.name === "BinaryExpression" && textOf(node.getChild("ArithOp")) === "**";
   const refuse = (node: SyntaxNode, message: string): never => {
-    throw new CodeError(fileName, script.slice(0, node.from).split("\n").length, message);
+    throw source.errorAt(script.slice(0, node.from).split("\n").length, message);
   };
   const edits: Edit[] = [];
   const insert = (at: number, text: string): void => void edits.push({ from: at, to: at, text });
@@ -51,6 +54,8 @@ export function instrument(fileName: string, source: string): Instrumented {
   tree.iterate({
     enter({ node }) {
       if (["async", "await", "DynamicImport"].includes(node.name)) refuse(node, NO_ASYNC);
+      const refusal = whyRefused?.(node.name, () => textOf(node));
+      if (refusal !== undefined) refuse(node, refusal);
       if (node.name === "UpdateOp" && textOf(node) === "**=")
         refuse(node, "write x = x ** y instead of x **= y");
       if (isLoopBody(node)) insert(node.from, `{${TICK}();`);
@@ -92,16 +97,16 @@ function editsOfCalls(script: string, tree: Tree): { before(call: SyntaxNode): s
   };
 }
 
-function stripTypes(fileName: string, source: string): string {
+function stripTypes(text: string, source: Source): string {
   try {
-    return transform(source.replace(/^\uFEFF?(#!.*)?/, ""), {
+    return transform(text.replace(/^\uFEFF?(\n*)(#!.*)?/, "$1"), {
       transforms: ["typescript", "imports"],
       disableESTransforms: true,
       preserveDynamicImport: true,
     }).code;
   } catch (error) {
     const { message, loc } = error as Error & { readonly loc?: { readonly line: number } };
-    throw new CodeError(fileName, loc?.line, `syntax error: ${message.replace(/ \(\d+:\d+\)$/, "")}`);
+    throw source.errorAt(loc?.line, `syntax error: ${message.replace(/ \(\d+:\d+\)$/, "")}`);
   }
 }
 

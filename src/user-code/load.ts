@@ -10,28 +10,59 @@ import { CODE_PARAMETER, type UserCode } from "../host/user-code.ts";
 import { CodeError, needsItsLab } from "./code-error.ts";
 import { freezeConstant } from "./freeze.ts";
 import { globalsFor } from "./globals.ts";
-import { Guard, SCRIPT_NAME } from "./guard.ts";
-import { instrument } from "./instrument.ts";
+import { Guard, SCRIPT_NAME, type Source } from "./guard.ts";
+import { instrument, type SyntaxRule } from "./instrument.ts";
 import { requireFor } from "./modules.ts";
 
 const NO_SCENARIO =
   "the file must end with export default defineScenario(…), defineObjective(…) or definePlatform(…)";
 
-/** The file's default export. Throws a `CodeError`. */
-export function evaluateCode({ fileName, text }: UserCode): unknown {
-  const { script, variables } = instrument(fileName, text);
-  const guard = new Guard(fileName);
-  const exports: { default?: unknown } = {};
-  const scope = { ...globalsFor(guard), require: requireFor(guard), exports };
+interface Script {
+  readonly text: string;
+  readonly scope: Readonly<Record<string, unknown>>;
+  /** Receives the names that are not in `scope`, which are otherwise the host's globals. */
+  readonly otherNames?: object;
+  readonly newerSyntax?: SyntaxRule;
+}
+
+/** The variables at the top level of a script, and how to read their current values. */
+export interface TopLevel {
+  readonly variables: readonly string[];
+  readonly read: () => readonly unknown[];
+}
+
+/** Runs one file's top level. It must be called within `guard.run`. */
+export function runScript({ text, scope, otherNames, newerSyntax }: Script, source: Source): TopLevel {
+  const { script, variables } = instrument(text, source, newerSyntax);
+  const hiding = otherNames === undefined ? "" : "with(this)";
   // The inner function lets the file declare names such as `process`. No line break may come before the script.
-  const wrapped = `(function(${Object.keys(scope)}){return function(){"use strict";${script}
-;return()=>[${variables}]}})
+  const wrapped = `(function(){${hiding}return function(${Object.keys(scope)}){return function(){"use strict";${script}
+;return()=>[${variables}]}}})
 //# sourceURL=${SCRIPT_NAME}`;
   // biome-ignore lint/security/noGlobalEval: unlike `new Function`, indirect eval keeps the line numbers
-  const evaluate: (script: string) => (...values: unknown[]) => () => () => unknown[] = globalThis.eval;
-  const read = guard.run(() => evaluate(wrapped)(...Object.values(scope))());
-  for (const value of [...read(), exports]) freezeConstant(value);
-  guard.watch(variables, read);
+  const evaluate: (script: string) => () => (...values: unknown[]) => () => () => unknown[] = globalThis.eval;
+  return { variables, read: evaluate(wrapped).call(otherNames)(...Object.values(scope))() };
+}
+
+/** Freezes the top-level values of all files, and lets the guard notice an assignment to one. */
+export function sealTopLevels(guard: Guard, files: readonly TopLevel[], exports: readonly object[]): void {
+  const [only] = files;
+  const read =
+    only !== undefined && files.length === 1 ? only.read : () => files.flatMap((file) => file.read());
+  for (const value of [...read(), ...exports]) freezeConstant(value);
+  guard.watch(
+    files.flatMap(({ variables }) => variables),
+    read,
+  );
+}
+
+/** The file's default export. Throws a `CodeError`. */
+function evaluateCode({ fileName, text }: UserCode): unknown {
+  const source: Source = { fileName, errorAt: (line, message) => new CodeError(fileName, line, message) };
+  const guard = new Guard(source);
+  const exports: { default?: unknown } = {};
+  const scope = { ...globalsFor(guard), require: requireFor(guard), exports };
+  sealTopLevels(guard, [guard.run(() => runScript({ text, scope }, source))], [exports]);
   return exports.default;
 }
 

@@ -19,6 +19,7 @@ import type { UserCode } from "../host/user-code.ts";
 import { isLabFile } from "../host/user-code.ts";
 import { loadLab, loadSolution } from "../teaching/labs/loader/load-lab.ts";
 import { serveLab } from "../teaching/labs/loader/serve-lab.ts";
+import { freezeBuiltIns, restrictBuiltIns } from "./built-ins.ts";
 import { checkCode } from "./check.ts";
 import { installScenario } from "./install.ts";
 import { loadCode } from "./load.ts";
@@ -85,6 +86,9 @@ async function scenarioOf(start: SandboxStart, onBooted: () => void): Promise<Sc
 async function loadAndServe(start: SandboxStart, port: MessagePort, onBooted: () => void): Promise<string> {
   if (start.python === undefined && !isElixirFile(fileNameOf(start.code))) onBooted();
   const lab = labOf(start);
+  if (lab !== undefined) restrictBuiltIns();
+  // As in `mabeam lab check`. Elixir code cannot reach these objects, and its compiler is still to be loaded.
+  if (start.role === "lab" && !isElixirFile(fileNameOf(start.code))) freezeBuiltIns();
   if (start.role === "lab")
     return serveLab(fileOf(start, lab ?? start.code), fileOf(start, start.code), port);
   const { id } = installScenario(await scenarioOf(start, onBooted), "", lab);

@@ -6,28 +6,30 @@ export interface ProjectFile {
   readonly text: string;
 }
 
-const MARKER = /^# ==> (.+) <==[ \t]*(?:\n|$)/m;
+/** `comment` starts a line comment in the files' language. */
+const markerOf = (comment: string): RegExp => new RegExp(`^${comment} ==> (.+) <==[ \\t]*(?:\\n|$)`, "m");
+const MARKER = markerOf("#");
 
 /** Line ends become those of the editor, so that a project has the same run on the page. */
 const cleaned = (text: string): string => text.replace(/^\uFEFF+/, "").replace(/\r\n?/g, "\n");
 
-/** A file's own line that looks like a marker gets one more `#`, which `filesOfBundle` removes. */
-export function bundleOf(files: readonly ProjectFile[]): string {
+/** A file's own line that looks like a marker gets one more `comment`, which `filesOfBundle` removes. */
+export function bundleOf(files: readonly ProjectFile[], comment = "#"): string {
   const section = ({ file, text }: ProjectFile): string => {
-    const escaped = cleaned(text).replace(/^#+ ==> /gm, "#$&");
-    return `# ==> ${file.replace(/[\r\n]/g, " ")} <==\n${escaped}${/(^|\n)$/.test(escaped) ? "" : "\n"}`;
+    const escaped = cleaned(text).replace(new RegExp(`^(${comment})+ ==> `, "gm"), `${comment}$&`);
+    return `${comment} ==> ${file.replace(/[\r\n]/g, " ")} <==\n${escaped}${/(^|\n)$/.test(escaped) ? "" : "\n"}`;
   };
   return files.map(section).join("");
 }
 
 /** Text without a marker, or before the first one, is the file `fileName`. */
-export function filesOfBundle(fileName: string, bundle: string): ProjectFile[] {
-  const [head = "", ...parts] = cleaned(bundle).split(MARKER);
+export function filesOfBundle(fileName: string, bundle: string, comment = "#"): ProjectFile[] {
+  const [head = "", ...parts] = cleaned(bundle).split(markerOf(comment));
   const files = parts.length === 0 || head.trim() !== "" ? [{ file: fileName, text: head }] : [];
   for (let index = 0; index < parts.length; index += 2)
     files.push({
       file: (parts[index] as string).trim(),
-      text: (parts[index + 1] as string).replace(/^#(#+ ==> )/gm, "$1"),
+      text: (parts[index + 1] as string).replace(new RegExp(`^${comment}((${comment})+ ==> )`, "gm"), "$1"),
     });
   return files;
 }

@@ -21,7 +21,8 @@ export interface TypeService {
 const FILE = "/main.ts";
 const GLOBALS = "/globals.d.ts";
 const HOST_GLOBALS = `declare const console: Record<"log" | "info" | "warn" | "error", (...values: unknown[]) => void>;
-declare const performance: { now(): number };`;
+declare const performance: { now(): number };
+declare function structuredClone<T>(value: T): T;`;
 
 const OPTIONS: ts.CompilerOptions = {
   strict: true,

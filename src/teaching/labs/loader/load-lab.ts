@@ -8,14 +8,14 @@ import type { Solution } from "../../../api/define-lab.ts";
 import { isElixirFile } from "../../../elixir/project/files.ts";
 import type { UserCode } from "../../../host/user-code.ts";
 import { CodeError } from "../../../user-code/code-error.ts";
-import { evaluateCode } from "../../../user-code/load.ts";
 import type { Lab, LabSession, Solver } from "../model/lab.ts";
 import { sessionOf } from "../model/session.ts";
+import { evaluateLabCode } from "./evaluate-lab-code.ts";
 import { typescriptSolver } from "./typescript-solver.ts";
 
 /** Throws a `CodeError`. */
 export function loadLab(file: UserCode): Lab {
-  const lab = evaluateCode(file) as Lab | undefined;
+  const lab = evaluateLabCode(file) as Lab | undefined;
   if (typeof lab?.client === "function" && lab.info !== undefined) return lab;
   throw new CodeError(file.fileName, undefined, "a lab's file must end with export default defineLab({ … })");
 }
@@ -30,7 +30,7 @@ async function solverOf(
     throw new CodeError(file.fileName, undefined, problem);
   };
   if (!/\.m?[jt]s$/i.test(file.fileName)) refuse("a solution is a TypeScript (.ts) or an Elixir (.ex) file");
-  const solution = evaluateCode(file) as Solution | undefined;
+  const solution = evaluateLabCode(file) as Solution | undefined;
   if (
     typeof solution?.lab !== "string" ||
     typeof solution.start !== "function" ||
