@@ -15,6 +15,8 @@ export interface Limits {
 const RESERVED_MB = 768;
 /** Garbage collection and compilation use other cores, so processor time can pass faster than wall time. */
 const CORES_MAX = 4;
+/** For the start of Node, which does not count towards the time limit. */
+const START_CPU_S = 10;
 
 const UNSHARE = ["/usr/bin/unshare", "/bin/unshare"].find((path) => existsSync(path));
 const IN_NAMESPACE = ["--user", "--net", "--"];
@@ -37,14 +39,13 @@ export function confinedCommand(entry: string, { timeoutS, memoryMb }: Limits): 
     process.allowedNodeEnvironmentFlags.has("--permission") ? "--permission" : "--experimental-permission",
     `--allow-fs-read=${dirname(entry)}`,
     "--disallow-code-generation-from-strings",
-    "--frozen-intrinsics",
     "--no-warnings",
     `--max-old-space-size=${memoryMb}`,
     entry,
   ];
   if (process.platform === "win32") return node;
   // These hold even if the parent is stalled or gone: no core dump, and limits on processor time and memory.
-  const limits = ["-c 0", `-t ${timeoutS * CORES_MAX}`];
+  const limits = ["-c 0", `-t ${timeoutS * CORES_MAX + START_CPU_S}`];
   if (process.platform === "linux") limits.push(`-d ${(memoryMb + RESERVED_MB) * 1024}`);
   // A limit cannot be raised, so `ulimit` fails where a lower one is already in force.
   const script = `${limits.map((limit) => `ulimit ${limit} 2>/dev/null;`).join(" ")} exec "$@"`;

@@ -30,6 +30,7 @@ async function run(script: string, limits: Partial<Limits> = {}) {
     entry,
     input: "the input",
     limits: { timeoutS: 60, stallS: 60, memoryMb: 128, ...limits },
+    startS: limits.timeoutS ?? 60,
     onLine: (line) => lines.push(line),
   });
   return { ...ending, lines };
@@ -66,7 +67,9 @@ it.runIf(hasNetworkNamespace())("cannot reach a server on loopback from its netw
 });
 
 it("leaves later code no way to Node's modules once it is locked down", async () => {
-  const source = readFileSync("src/cli/confine/lock-down.ts", "utf8");
+  const source = ["src/user-code/built-ins.ts", "src/cli/confine/lock-down.ts"]
+    .map((path) => readFileSync(path, "utf8").replace(/^import .*built-ins\.ts";$/m, ""))
+    .join("\n");
   const attempts = [
     "process",
     "fetch",
@@ -79,6 +82,9 @@ it("leaves later code no way to Node's modules once it is locked down", async ()
     "console.log.constructor('return 1')",
     "'use strict'; Error.prepareStackTrace = () => 1",
     "'use strict'; Array.prototype.every = () => true",
+    "'use strict'; Object.getPrototypeOf(function* () {}).prototype.next = () => 1",
+    "'use strict'; TextEncoder.prototype.encode = () => 1",
+    "'use strict'; Object.prototype.hasOwnProperty.call = () => 1",
     "'use strict'; globalThis.Map = 1",
   ];
   const { lines } = await run(`${transform(source, { transforms: ["typescript"] }).code}
@@ -90,6 +96,7 @@ it("leaves later code no way to Node's modules once it is locked down", async ()
 
 it.each([
   ["timeout", "a loop", "for (;;);"],
+  ["timeout", "a loop after its first line", 'fs.writeSync(1, "1\\n"); for (;;);'],
   ["stalled", "a wait", "console.log(1); setInterval(() => {}, 1000);"],
   ["memory", "objects", "for (const all = []; ; ) all.push(new Array(1e5).fill(0.5));"],
   ["memory", "ArrayBuffers", "for (const all = []; ; ) all.push(new Uint8Array(1e7).fill(1));"],
@@ -100,7 +107,7 @@ it.each([
   ],
   ["output", "one endless line", `for (;;) fs.writeSync(1, "x".repeat(1e5));`],
   ["output", "standard error", `for (;;) fs.writeSync(2, "x".repeat(1e5));`],
-  ["crashed", "an exit", "process.exit(3);"],
+  ["ended", "an exit", "process.exit(3);"],
   ["crashed", "an abort", "process.abort();"],
 ])("ends with %s after %s", async (kind, _what, script) => {
   const ending = await run(script, { timeout: { timeoutS: 1 }, stalled: { stallS: 1 } }[kind]);

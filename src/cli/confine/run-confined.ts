@@ -12,12 +12,15 @@ export interface ConfinedProgram {
   /** Its standard input. */
   readonly input: string;
   readonly limits: Limits;
+  /** The time until its first line of output, which then does not count towards `timeoutS`. */
+  readonly startS: number;
   /** Called with each line of its standard output, which is untrusted. */
   readonly onLine: (line: string) => void;
 }
 
 export interface Ending {
-  readonly kind: "finished" | "timeout" | "stalled" | "memory" | "output" | "crashed";
+  /** `crashed` is a fatal error of V8; `ended` is an exit code other than 0, or a signal from outside. */
+  readonly kind: "finished" | "timeout" | "stalled" | "memory" | "output" | "crashed" | "ended";
   /** The exit code or signal, and the start of its standard error, which is untrusted. */
   readonly detail: string;
 }
@@ -25,11 +28,21 @@ export interface Ending {
 export const OUTPUT_MB_MAX = 16;
 const STDERR_KEPT = 4_000;
 const OUT_OF_MEMORY = /out of memory|allocation failed|bad_alloc|process OOM/i;
+const FATAL_SIGNALS = ["SIGABRT", "SIGSEGV", "SIGBUS", "SIGILL", "SIGTRAP"];
+
+function failureOf(code: number | null, signal: string | null, stderr: string): Ending["kind"] {
+  if (OUT_OF_MEMORY.test(stderr)) return "memory";
+  if (signal === "SIGXCPU") return "timeout";
+  // Windows has no signals, and reports a crash as a large exit code.
+  return FATAL_SIGNALS.includes(signal ?? "") || (code ?? 0) > 128 ? "crashed" : "ended";
+}
 
 /** Rejects only if the process cannot be started. */
-export function runConfined({ entry, input, limits, onLine }: ConfinedProgram): Promise<Ending> {
+export function runConfined({ entry, input, limits, startS, onLine }: ConfinedProgram): Promise<Ending> {
   const [command = "", ...args] = confinedCommand(entry, limits);
   const child = spawn(command, args, { cwd: dirname(entry), env: {}, windowsHide: true });
+  // Without free file descriptors, the process has no pipes.
+  if (child.pid === undefined) return new Promise((_resolve, reject) => child.on("error", reject));
   let stoppedFor: Ending["kind"] | undefined;
   const stop = (reason: Ending["kind"]): void => {
     stoppedFor ??= reason;
@@ -48,24 +61,27 @@ export function runConfined({ entry, input, limits, onLine }: ConfinedProgram): 
   child.stderr.on("data", count).on("data", (bytes: Buffer) => {
     if (stderr.length < STDERR_KEPT) stderr += bytes.toString("utf8", 0, STDERR_KEPT);
   });
+  let deadline = setTimeout(() => stop("timeout"), startS * 1_000);
   let stall: NodeJS.Timeout | undefined;
   createInterface({ input: child.stdout }).on("line", (line) => {
+    if (stall === undefined) {
+      clearTimeout(deadline);
+      deadline = setTimeout(() => stop("timeout"), limits.timeoutS * 1_000);
+    }
     stall = stall?.refresh() ?? setTimeout(() => stop("stalled"), limits.stallS * 1_000);
     onLine(line);
   });
   // A process that ends early closes the pipe, and its ending says why.
   child.stdin.on("error", () => undefined).end(input);
 
-  const deadline = setTimeout(() => stop("timeout"), limits.timeoutS * 1_000);
   const sampler = setInterval(async () => {
     if (child.pid !== undefined && (await residentMb(child.pid)) > limits.memoryMb) stop("memory");
   }, SAMPLE_EVERY_MS);
 
   return new Promise<Ending>((resolve, reject) => {
     child.on("error", reject).once("close", (code, signal) => {
-      const failure = OUT_OF_MEMORY.test(stderr) ? "memory" : signal === "SIGXCPU" ? "timeout" : "crashed";
       const detail = `${signal ?? `exit code ${code}`} ${stderr}`.trim();
-      resolve({ kind: stoppedFor ?? (code === 0 ? "finished" : failure), detail });
+      resolve({ kind: stoppedFor ?? (code === 0 ? "finished" : failureOf(code, signal, stderr)), detail });
     });
   }).finally(() => {
     clearTimeout(deadline);

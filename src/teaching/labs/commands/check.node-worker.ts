@@ -4,8 +4,10 @@ import { readFileSync, writeSync } from "node:fs";
 import process from "node:process";
 import { lockDown } from "../../../cli/confine/lock-down.ts";
 import { isElixirFile } from "../../../elixir/project/files.ts";
+import { CodeError } from "../../../user-code/code-error.ts";
 import { loadLab, loadSolution } from "../loader/load-lab.ts";
 import { checkSteps } from "../model/check.ts";
+import type { LabSession } from "../model/lab.ts";
 import type { CheckRequest, ChildMessage } from "./protocol.ts";
 
 const MESSAGE_LENGTH_MAX = 2_000;
@@ -15,8 +17,23 @@ function send(message: { readonly type: ChildMessage["type"] } & Record<string, 
   for (let written = 0; written < bytes.length; ) written += writeSync(1, bytes, written);
 }
 
-async function check({ lab, solution, ...seeds }: CheckRequest): Promise<void> {
-  const steps = checkSteps(await loadSolution(loadLab(lab), solution), seeds);
+function sendError(type: "invalid" | "error", error: unknown): void {
+  const message = String(error instanceof Error ? error.message : error);
+  send({ type, message: message.slice(0, MESSAGE_LENGTH_MAX) });
+}
+
+async function check({ lab: labFile, solution, ...seeds }: CheckRequest): Promise<void> {
+  const lab = loadLab(labFile);
+  // The time limits start here. Whatever has gone wrong until now is not held against the hand-in.
+  send({ type: "started" });
+  let session: LabSession;
+  try {
+    session = await loadSolution(lab, solution);
+  } catch (error) {
+    // Deeply nested source overflows a parser's stack. Any other error is a bug in a compiler.
+    return sendError(error instanceof CodeError || error instanceof RangeError ? "invalid" : "error", error);
+  }
+  const steps = checkSteps(session, seeds);
   for (let step = steps.next(); ; step = steps.next()) {
     if (step.done === true) return send({ type: "result", stages: step.value.stages });
     const { done, total, stage, phase } = step.value;
@@ -28,15 +45,8 @@ const request: CheckRequest = JSON.parse(readFileSync(0, "utf8"));
 // The parser needs Node's globals to start.
 if (isElixirFile(request.solution.fileName)) await (await import("../../../elixir/load.ts")).loadElixir();
 lockDown();
-// The limit on a single run starts here, so that a slow start of Node is not held against the hand-in.
-send({ type: "started" });
 // A hand-in's stray promise must not end the process while it is still loading.
 process.on("unhandledRejection", () => undefined);
-try {
-  await check(request);
-} catch (error) {
-  const message = String(error instanceof Error ? error.message : error);
-  send({ type: "error", message: message.slice(0, MESSAGE_LENGTH_MAX) });
-}
+await check(request).catch((error) => sendError("error", error));
 // Callbacks that the hand-in has left behind never run.
 process.exit(0);

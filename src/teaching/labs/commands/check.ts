@@ -1,22 +1,64 @@
 /** `mabeam lab check`: checks one solution, and prints its score. */
 
-import { existsSync, writeFileSync } from "node:fs";
+import { existsSync, lstatSync, writeFileSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { isElixirFile } from "../../../elixir/project/files.ts";
+import { err, ok, type Result } from "../../../engine/base/index.ts";
 import { isFolder, outputPath, userPath } from "../../../host/node/files.ts";
 import { startLine } from "../../../host/node/progress.ts";
 import { fail, note, type ParsedOptions } from "../../../host/node/subcommand.ts";
-import type { StageResult } from "../model/results.ts";
+import type { UserCode } from "../../../host/user-code.ts";
+import { importCandidates } from "../../../user-code/source-files.ts";
+import type { LabInfo, StageResult } from "../model/results.ts";
 import { type Checking, checkConfined, journalText } from "./check-confined.ts";
+import { entryAt } from "./entry.ts";
+import { findSolution } from "./hand-ins.ts";
 import { printable } from "./printable.ts";
-import { FULL_MARKS, type Report, reportAsJson } from "./report.ts";
+import { EXIT_GRADER_ERROR, FULL_MARKS, hasPassed, type Report, reportAsJson } from "./report.ts";
+import { joinSolution, relativeImportsIn } from "./solution-files.ts";
 import { isSolutionName, readSource, SOLUTION_EXTENSIONS } from "./source-file.ts";
+
+/** A folder or a zip archive is searched as `lab grade` searches a student's. */
+function readSolution(path: string, lab: LabInfo): Result<UserCode> {
+  const isArchive = /\.zip$/i.test(path);
+  if (!isArchive && !isFolder(userPath(path)))
+    return isSolutionName(path)
+      ? readWithImports(path)
+      : err(`a solution is a ${SOLUTION_EXTENSIONS} file, a folder or a .zip file`);
+  if (!existsSync(userPath(path))) return err("cannot read the file: it does not exist");
+  const found = findSolution([{ entry: entryAt(userPath(path)), ownName: "" }], lab);
+  if (found?.solution.ok !== true)
+    return err(
+      `this is not one solution (for a class, use "mabeam lab grade"): ${found?.solution.error.message ?? "it has none"}`,
+    );
+  for (const file of found.unchecked ?? []) note(`${file} is not checked`);
+  return found.solution;
+}
+
+/** Imports are followed only within the file's own folder, so that it cannot name the teacher's files. */
+function readWithImports(path: string): Result<UserCode> {
+  const main = readSource(path);
+  if (!main.ok || isElixirFile(path)) return main;
+  const files = [{ file: basename(path), text: main.value.text }];
+  const onDisk = (file: string): string => join(dirname(userPath(path)), file);
+  const isFile = (file: string): boolean => existsSync(onDisk(file)) && lstatSync(onDisk(file)).isFile();
+  for (const { file: from, text } of files)
+    for (const specifier of relativeImportsIn(text)) {
+      const file = importCandidates(from, specifier).find(isFile);
+      if (file === undefined || files.some((known) => known.file === file)) continue;
+      if (file.startsWith("../")) return err(`${from} imports ${specifier}; name the folder that holds both`);
+      const helper = readSource(onDisk(file));
+      if (!helper.ok) return err(`${file}: ${helper.error}`);
+      files.push({ file, text: helper.value.text });
+    }
+  return ok(joinSolution(files[0] as (typeof files)[0], files).code);
+}
 
 export async function check(checking: Checking, file: string, options: ParsedOptions): Promise<number> {
   const { lab, seeds } = checking;
   const shown = printable(file);
-  if (isFolder(userPath(file))) return fail(`${shown} is a folder; name a file, or use "mabeam lab grade"`);
-  if (!isSolutionName(file)) return fail(`${shown}: a solution is a ${SOLUTION_EXTENSIONS} file`);
-  const solution = readSource(file);
-  if (!solution.ok) return fail(printable(`${file}: ${solution.error}`));
+  const solution = readSolution(file, lab.info);
+  if (!solution.ok) return fail(`${shown}: ${printable(solution.error)}`);
   const save = outputPath("save", options.values.get("save"));
   if (!save.ok) return fail(save.error);
   if (save.value !== undefined && isSolutionName(save.value) && existsSync(save.value))
@@ -37,14 +79,18 @@ export async function check(checking: Checking, file: string, options: ParsedOpt
   process.stdout.write(
     `${options.flags.has("json") ? JSON.stringify(json) : textOf(checking, report, journal)}\n`,
   );
-  return report.score === FULL_MARKS ? 0 : 1;
+  if (report.score === null) return EXIT_GRADER_ERROR;
+  return hasPassed(report) ? 0 : 1;
 }
 
 function textOf({ lab, seeds }: Checking, report: Report, journal: string | undefined): string {
-  const verdict = `${lab.info.id}, seed ${seeds.seed}: ${report.score} of ${FULL_MARKS} points`;
+  const possible = seeds.stages === undefined ? FULL_MARKS : report.stages[0]?.points;
+  const marks =
+    report.score === null ? "no score, because the grader failed" : `${report.score} of ${possible} points`;
+  const verdict = `${lab.info.id}, seed ${seeds.seed}: ${marks}`;
   if (report.error !== null) return `${verdict}\n  ${report.error.message}`;
   const lines = [verdict, ...report.stages.flatMap(stageLines)];
-  if (report.score === FULL_MARKS) return lines.join("\n");
+  if (hasPassed(report)) return lines.join("\n");
   const repeat = `--seed ${seeds.seed}${seeds.seeds === undefined ? "" : ` --seeds ${seeds.seeds}`}`;
   const next =
     journal === undefined

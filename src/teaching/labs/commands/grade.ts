@@ -1,21 +1,25 @@
-/** `mabeam lab grade`: checks every hand-in of a folder on the same seeds, and writes a CSV file and journals. */
+/** `mabeam lab grade`: checks every hand-in of a class on the same seeds, and writes a CSV file and journals. */
 
+import { existsSync } from "node:fs";
 import { availableParallelism, totalmem } from "node:os";
 import { join } from "node:path";
 import { csvTable } from "../../../analysis/exports/csv.ts";
 import { hasNetworkNamespace } from "../../../cli/confine/command.ts";
 import { VERSION } from "../../../cli/nats/job.ts";
+import { err, ok, type Result } from "../../../engine/base/index.ts";
 import { ENGINE_VERSION } from "../../../engine/world/engine.ts";
 import { attachmentOf } from "../../../host/attachments/reference.ts";
 import { isFolder, userPath } from "../../../host/node/files.ts";
 import { fail, note, type ParsedOptions, wholeNumbers } from "../../../host/node/subcommand.ts";
 import { type Checking, checkConfined, journalText } from "./check-confined.ts";
+import { entryAt } from "./entry.ts";
 import { findHandIns, type HandIn, RECORD_FILE } from "./hand-ins.ts";
 import { printable } from "./printable.ts";
-import { FULL_MARKS, type Report, reportAsJson, reportOfProblem } from "./report.ts";
+import { EXIT_GRADER_ERROR, hasPassed, type Report, reportAsJson, reportOfProblem } from "./report.ts";
 import { fileStems, type ResultsFolder, resultsFolder, writeResult } from "./results-folder.ts";
+import { ArchiveError } from "./zip.ts";
 
-interface Grade extends Pick<HandIn, "name" | "file"> {
+interface Grade extends Pick<HandIn, "name" | "id" | "student" | "file"> {
   readonly unchecked: readonly string[];
   readonly report: Report;
   readonly journals: readonly string[];
@@ -29,11 +33,14 @@ export async function grade(checking: Checking, folder: string, options: ParsedO
   const initial = Math.max(1, Math.min(availableParallelism(), fitting, JOBS_MAX));
   const numbers = wholeNumbers(options.values, { jobs: { initial, min: 1, max: JOBS_MAX } });
   if (!numbers.ok) return fail(numbers.error);
-  if (!isFolder(userPath(folder)))
-    return fail(`${folder} is not a folder. Unpack an archive first; "mabeam lab check" takes one file`);
+  if (!existsSync(userPath(folder))) return fail(`${folder} does not exist`);
+  if (!isFolder(userPath(folder)) && !/\.zip$/i.test(folder))
+    return fail(`${folder} is not a folder or a .zip file; "mabeam lab check" takes one solution`);
   const results = resultsFolder(options.values.get("out"), lab.info.id);
   if (!results.ok) return fail(results.error);
-  const { handIns, ignored } = findHandIns(userPath(folder), lab.info);
+  const found = readClass(folder, checking);
+  if (!found.ok) return fail(found.error);
+  const { handIns, ignored } = found.value;
   for (const name of ignored) note(`ignored ${name}, which is not a hand-in`);
   if (handIns.length === 0) return fail(`${folder} holds no hand-ins`);
   if (!hasNetworkNamespace())
@@ -54,7 +61,16 @@ export async function grade(checking: Checking, folder: string, options: ParsedO
   const json = { ...settings, csv, handIns: rows, ignored };
   const text = options.flags.has("json") ? JSON.stringify(json) : summaryOf(checking, grades, results.value);
   process.stdout.write(`${text}\n`);
-  return 0;
+  return grades.some(({ report }) => report.score === null) ? EXIT_GRADER_ERROR : 0;
+}
+
+function readClass(path: string, { lab }: Checking): Result<ReturnType<typeof findHandIns>> {
+  try {
+    return ok(findHandIns(entryAt(userPath(path)), lab.info));
+  } catch (error) {
+    if (error instanceof ArchiveError) return err(`${printable(error.message)}; nothing was graded`);
+    throw error;
+  }
 }
 
 function settingsOf({ lab, seeds, limits }: Checking): object {
@@ -63,6 +79,7 @@ function settingsOf({ lab, seeds, limits }: Checking): object {
     labFile: attachmentOf(lab.file.fileName, lab.file.text).reference,
     version: VERSION,
     engine: ENGINE_VERSION,
+    node: process.versions.node,
     seed: seeds.seed,
     seedsPerStage: Object.fromEntries(lab.info.stages.map((stage) => [stage.id, seeds.seeds ?? stage.seeds])),
     ...limits,
@@ -82,26 +99,27 @@ async function gradeAll(
   const queue = handIns.entries();
   let finished = 0;
   const work = async (): Promise<void> => {
-    for (const [index, { name, file, solution, unchecked = [] }] of queue) {
+    for (const [index, { name, id, student, file, solution, unchecked = [] }] of queue) {
       const report = solution.ok
         ? await checkConfined(checking, solution.value)
         : reportOfProblem(lab.info, seeds, solution.error);
-      const journals = report.stages.flatMap(({ id, failure }) => {
+      const journals = report.stages.flatMap(({ id: stage, failure }) => {
         if (failure === null || !solution.ok) return [];
-        const path = join(results.folder, `${stems[index]}.${id}.json`);
+        const path = join(results.folder, `${stems[index]}.${stage}.json`);
         return writeResult(results, path, journalText(failure, lab, solution.value));
       });
-      grades[index] = { name, file, unchecked, report, journals };
+      grades[index] = { name, id, student, file, unchecked, report, journals };
       const problem = report.error === null ? "" : ` (${report.error.message})`;
-      process.stderr.write(`[${++finished}/${handIns.length}] ${name}: ${report.score} points${problem}\n`);
+      const marks = report.score === null ? "no score" : `${report.score} points`;
+      process.stderr.write(`[${++finished}/${handIns.length}] ${name}: ${marks}${problem}\n`);
     }
   };
   await Promise.all(Array.from({ length: jobs }, work));
   return grades;
 }
 
-function statusOf({ score, error }: Report): string {
-  return error?.kind ?? (score === FULL_MARKS ? "passed" : "failed");
+function statusOf(report: Report): string {
+  return report.error?.kind ?? (hasPassed(report) ? "passed" : "failed");
 }
 
 function causeOf({ report: { stages, error }, unchecked }: Grade): string {
@@ -119,11 +137,11 @@ function namedCauseOf(row: Grade): string {
 function csvOf({ lab, seeds }: Checking, grades: readonly Grade[]): string {
   const stages = lab.info.stages.map(({ id }) => `stage_${id}`);
   const table = csvTable(
-    ["name", "file", "score", "status", ...stages, "seed", "cause", "journals"],
+    ["name", "file", "score", "status", ...stages, "seed", "cause", "journals", "id", "student"],
     grades.map((row) => [
-      ...[row.name, row.file, row.report.score, statusOf(row.report)],
-      ...row.report.stages.map(({ earned }) => earned),
-      ...[seeds.seed, causeOf(row), row.journals.join(" ")],
+      ...[row.name, row.file, row.report.score ?? undefined, statusOf(row.report)],
+      ...stages.map((_, index) => row.report.stages[index]?.earned),
+      ...[seeds.seed, causeOf(row), row.journals.join(" "), row.id, row.student],
     ]),
   );
   // Without a byte order mark, Excel garbles names outside ASCII.
@@ -136,12 +154,15 @@ function summaryOf({ lab, seeds }: Checking, grades: readonly Grade[], results: 
     (status) => `${statuses.filter((other) => other === status).length} ${status}`,
   );
   const doubtful = grades.filter(
-    ({ report, unchecked }) => report.error !== null || (unchecked.length > 0 && report.score < FULL_MARKS),
+    ({ report, unchecked }) => report.error !== null || (unchecked.length > 0 && !hasPassed(report)),
   );
   return [
     `${lab.info.id}, seed ${seeds.seed}: ${counts.join(", ")}`,
     ...(doubtful.length === 0 ? [] : ["These have no result, or files that were not checked; look at them:"]),
     ...doubtful.map((row) => `  ${namedCauseOf(row)}`),
+    ...(statuses.includes("grader-error")
+      ? ["The grader failed on those with the status grader-error. They have no score: grade them again."]
+      : []),
     `grades:   ${printable(results.csv)}`,
     `journals: ${printable(results.folder)}`,
     `Repeat it with --seed ${seeds.seed}${seeds.seeds === undefined ? "" : ` --seeds ${seeds.seeds}`}.`,

@@ -3,9 +3,11 @@
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { strToU8, zipSync } from "fflate";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { canMakeSymlinks } from "../../../dev/testkit/symlinks.ts";
 import type { LabInfo } from "../model/results.ts";
+import { entryAt } from "./entry.ts";
 import { findHandIns, RECORD_FILE } from "./hand-ins.ts";
 import { fileStems, resultsFolder } from "./results-folder.ts";
 
@@ -30,19 +32,34 @@ function save(files: Readonly<Record<string, string | Uint8Array>>): void {
   }
 }
 
+const zip = (files: Readonly<Record<string, string | Uint8Array>>): Uint8Array =>
+  zipSync(
+    Object.fromEntries(
+      Object.entries(files).map(([name, data]) => [name, typeof data === "string" ? strToU8(data) : data]),
+    ),
+    { mtime: "2020-01-01" },
+  );
+
+const found = (path = "") => findHandIns(entryAt(join(folder, path)), LAB);
+
+/** Each row's id, student, and its chosen file or its problem. */
+const rows = (path = "") =>
+  found(path).handIns.map(({ id, student, file, solution }) => [
+    id,
+    student,
+    solution.ok ? file : solution.error.message,
+  ]);
+
 /** By name, the chosen file or the kind of problem. */
 const outcomes = () =>
   Object.fromEntries(
-    findHandIns(folder, LAB).handIns.map(({ name, file, solution }) => [
-      name,
-      solution.ok ? file : solution.error.kind,
-    ]),
+    found().handIns.map(({ name, file, solution }) => [name, solution.ok ? file : solution.error.kind]),
   );
 
 it("gives every file and sub-folder a row, or lists it as ignored", () => {
   save({
     "a_1_2_echo.TS": solution("a"),
-    "b.zip": "",
+    "b.rar": "",
     "c_3_assignsubmission_file/lib/echo.ex": "defmodule Echo do",
     "d/report.pdf": "",
     "e.ts": "x".repeat(1_000_001),
@@ -54,13 +71,13 @@ it("gives every file and sub-folder a row, or lists it as ignored", () => {
   mkdirSync(join(folder, "f"));
   expect(outcomes()).toEqual({
     "a_1_2_echo.TS": "a_1_2_echo.TS",
-    "b.zip": "missing",
+    "b.rar": "missing",
     c_3_assignsubmission_file: "c_3_assignsubmission_file/lib/echo.ex",
     d: "missing",
     "e.ts": "unreadable",
     f: "missing",
   });
-  expect(findHandIns(folder, LAB).ignored).toEqual(["__MACOSX", ".DS_Store", "echo.ts", "grades"]);
+  expect(found().ignored).toEqual(["__MACOSX", ".DS_Store", "echo.ts", "grades"]);
 });
 
 it("chooses the edited file that names the lab, and does not guess between two", () => {
@@ -92,8 +109,141 @@ it("names the source files that it leaves out, apart from starters, copies and p
     "b/starter.ts": solution("starter"),
     "b/mine.ts": solution("b", "ecko"),
   });
-  const unchecked = findHandIns(folder, LAB).handIns.map((handIn) => handIn.unchecked);
+  const unchecked = found().handIns.map((handIn) => handIn.unchecked);
   expect(unchecked).toEqual([["a/lib/helper.ts"], ["b/mine.ts"]]);
+});
+
+const MOODLE = {
+  "Ada Lovelace_101_assignsubmission_file/echo.ts": solution("a"),
+  "Ada Lovelace_101_assignsubmission_onlinetext/onlinetext.html": "",
+  "Ada Lovelace_102_assignsubmission_file_/work.zip": zip({
+    "work/echo.ts": solution("b"),
+    "__MACOSX/work/._echo.ts": "",
+  }),
+  "Bo_103_assignsubmission_file_echo.ts": solution("c"),
+  "Bo_103_assignsubmission_file_report.pdf": "",
+  "Cy_104_assignsubmission_onlinetext/onlinetext.html": "",
+  "index.html": "",
+};
+
+it.each(["class", "class.zip", "zipped-folder.zip", "downloads"])(
+  "gives each student of Moodle one row, in %s",
+  (path) => {
+    const inFolder = Object.fromEntries(
+      Object.entries(MOODLE).map(([name, data]) => [`class/${name}`, data]),
+    );
+    save({
+      ...inFolder,
+      "class.zip": zip(MOODLE),
+      "zipped-folder.zip": zip(inFolder),
+      "downloads/class.zip": zip(MOODLE),
+    });
+    expect(rows(path)).toEqual([
+      ["101", "Ada Lovelace", "Ada Lovelace_101_assignsubmission_file/echo.ts"],
+      ["102", "Ada Lovelace", "Ada Lovelace_102_assignsubmission_file_/work.zip/work/echo.ts"],
+      ["103", "Bo", "Bo_103_assignsubmission_file_echo.ts"],
+      ["104", "Cy", "no .ts, .js, .ex or .exs file, only onlinetext.html"],
+    ]);
+  },
+);
+
+it("gives each student of Canvas one row, and joins their uploads", () => {
+  save({
+    "anon_aB3x9_9005_echo.ts": solution("c"),
+    "lovelaceada_LATE_202_9000_notes_1_2_3.txt": "",
+    "lovelaceada_LATE_202_9001_echo-1.ts": `import { a } from "./log";\n${solution("a")}`,
+    "lovelaceada_LATE_202_9002_log-1.ts": "export const a = 1;",
+    "van_damjo_203_9003_work.zip": zip({ "echo.ts": solution("b") }),
+    "zed_204_text.html": "",
+  });
+  expect(rows()).toEqual([
+    ["aB3x9", "", "anon_aB3x9_9005_echo.ts"],
+    ["202", "lovelaceada", "lovelaceada_LATE_202_9001_echo-1.ts"],
+    ["203", "van_damjo", "van_damjo_203_9003_work.zip/echo.ts"],
+    ["204", "zed", "no .ts, .js, .ex or .exs file, only zed_204_text.html"],
+  ]);
+  const { name, solution: joined, unchecked } = found().handIns[1] ?? {};
+  expect([name, unchecked]).toEqual(["lovelaceada_LATE_202_9001_echo-1.ts", []]);
+  expect(joined?.ok && joined.value.text).toContain("// ==> log-1.ts <==\nexport const a");
+});
+
+it.each(["week-1-submissions", "renamed"])("takes the usernames of GitHub Classroom from %s", (name) => {
+  for (const user of ["ada-l", "bo"])
+    save({
+      [`${name}/week-1-${user}/.git/HEAD`]: "",
+      [`${name}/week-1-${user}/src/echo.ts`]: solution(user),
+      [`${name}/week-1-${user}/dist/echo.js`]: solution("compiled"),
+      [`${name}/week-1-${user}/.history/echo_1.ts`]: solution("older"),
+    });
+  const expected = ["ada-l", "bo"].map((user) => [user, user, `week-1-${user}/src/echo.ts`]);
+  expect([rows(name), rows()]).toEqual([expected, expected]);
+});
+
+it("grades hidden folders that hold a solution, and compiled files that have no source", () => {
+  save({
+    ".ada/echo.ts": solution("a"),
+    ".git/echo.ts": solution("tool"),
+    ".settings/a.json": "",
+    "bo/.work/echo.ts": solution("b"),
+    "bo.pdf": "",
+    "cy/dist/echo.js": solution("c"),
+  });
+  expect(outcomes()).toEqual({ ".ada": ".ada/echo.ts", bo: "bo/.work/echo.ts", cy: "cy/dist/echo.js" });
+});
+
+it("takes the Elixir files that a solution uses, and the project's settings only for its environment", () => {
+  const project = (name: string, body: string) => ({
+    [`${name}/app/mix.exs`]: "defmodule Echo.MixProject do end",
+    [`${name}/app/config/config.exs`]: "",
+    [`${name}/app/lib/echo.ex`]: `defmodule Echo do\n use MABEAM.Lab, id: "echo"\n alias Echo.{Log}\n ${body} end`,
+    [`${name}/app/lib/echo/log.ex`]: "defmodule Echo.Log do\n Entry.new() end",
+    [`${name}/app/lib/echo/entry.ex`]: "defmodule Entry do end",
+    [`${name}/app/lib/draft.ex`]: "defmodule Draft do",
+    [`${name}/app/deps/x/lib/log.ex`]: "defmodule Log do end",
+    [`${name}/old/log.ex`]: "defmodule Echo.Log do end",
+  });
+  save({ ...project("a", ""), ...project("b", "Application.get_env(:echo, :size)") });
+  const files = found().handIns.map(
+    ({ solution }) => solution.ok && solution.value.text.match(/(?<=^# ==> )\S+/gm),
+  );
+  expect(files).toEqual([
+    ["echo.ex", "echo/entry.ex", "echo/log.ex"],
+    ["config/config.exs", "lib/echo.ex", "lib/echo/entry.ex", "lib/echo/log.ex", "mix.exs"],
+  ]);
+});
+
+it("a student's bad archive costs only that student's row, and a damaged export stops the grading", () => {
+  const own = zip({ "echo.ts": solution("a") });
+  const huge = Buffer.from(own);
+  huge.writeUInt32LE(150e6, huge.indexOf("PK\x01\x02", 0, "latin1") + 24);
+  const files = {
+    "a.zip": zip({ "inner.zip": own }),
+    "b.zip": zip({ "inner.zip": zip({ "innermost.zip": own }) }),
+    "c.zip": zip({ "../a/echo.ts": solution("c") }),
+    "d.zip": zip({ "one.zip": huge, "two.zip": huge }),
+    "e.zip": "not an archive",
+  };
+  const damaged = Buffer.from(zip(files));
+  damaged.writeUInt32LE(1, damaged.lastIndexOf("PK\x01\x02", undefined, "latin1") + 16);
+  save({ "class.zip": zip(files), "damaged.zip": damaged });
+  expect(rows("class.zip").map((row) => row[2])).toEqual([
+    "a.zip/inner.zip/echo.ts",
+    "b.zip/inner.zip/innermost.zip is nested deeper than the limit of 2 archives",
+    "c.zip has an entry outside its folder: ../a/echo.ts",
+    "two.zip unpacks to more than the limit of 200 MB",
+    "e.zip is damaged or is not a zip archive",
+  ]);
+  expect(() => found("damaged.zip")).toThrow("damaged.zip is damaged: e.zip");
+});
+
+it("does not blame a student for a file that the disk cannot read", () => {
+  const read = (): never => {
+    throw Object.assign(new Error("i/o error"), { code: "EIO" });
+  };
+  const list = () => [{ kind: "file", name: "a.ts", size: 1, read } as const];
+  expect(findHandIns({ kind: "folder", name: "class", list }, LAB).handIns).toMatchObject([
+    { solution: { error: { kind: "grader-error", message: "cannot read a.ts: EIO" } } },
+  ]);
 });
 
 it.runIf(canMakeSymlinks())("follows no symbolic link", () => {
@@ -107,7 +257,7 @@ it.runIf(canMakeSymlinks())("follows no symbolic link", () => {
 
 it("reads UTF-16 with CRLF like a clean file, and never names it as a lab", () => {
   save({ "my echo.lab.ts": Buffer.from(`\uFEFF${solution("é").replaceAll("\n", "\r\n")}`, "utf16le") });
-  expect(findHandIns(folder, LAB).handIns[0]?.solution).toEqual({
+  expect(found().handIns[0]?.solution).toEqual({
     ok: true,
     value: { fileName: "my_echo_lab.ts", text: solution("é") },
   });

@@ -1,154 +1,118 @@
-/** Finds the hand-ins of a class: each file directly in a folder, and each sub-folder, is one. */
+/** Finds each student's solution among their files, folders and zip archives. */
 
-import { lstatSync, readdirSync, readFileSync } from "node:fs";
-import { sep } from "node:path";
-import { decodeBytes, err, ok, type Result } from "../../../engine/base/index.ts";
+import { err, ok, type Result } from "../../../engine/base/index.ts";
 import type { UserCode } from "../../../host/user-code.ts";
 import { labIdIn } from "../host/lab-files.ts";
 import type { LabInfo } from "../model/results.ts";
+import type { Entry } from "./entry.ts";
 import { printable } from "./printable.ts";
 import type { Problem } from "./report.ts";
-import { isSolutionName, SOLUTION_EXTENSIONS, SOURCE_BYTES_MAX, sourceOf } from "./source-file.ts";
+import { joinSolution } from "./solution-files.ts";
+import { SOLUTION_EXTENSIONS, SOURCE_BYTES_MAX, TOO_LARGE } from "./source-file.ts";
+import { classFolderOf, EXPORT_LIMITS, isEnrolled, studentsIn, type Upload } from "./students.ts";
+import { contentsOf, type Source } from "./upload-contents.ts";
+import { ArchiveBudget, openZip } from "./zip.ts";
 
-export interface HandIn {
-  /** Of the file or sub-folder. */
-  readonly name: string;
-  /** The path of the solution from the class's folder; empty if none was chosen. */
+export interface Found {
+  /** The path of the solution's main file from the class's folder; empty if none was chosen. */
   readonly file: string;
   readonly solution: Result<UserCode, Problem>;
-  /** Other files of its sub-folder that may be the student's real solution, or a part of it. */
+  /** Other files that may be the student's real solution, or a part of it. */
   readonly unchecked?: readonly string[];
 }
 
-interface Entry {
-  /** Bytes, because names from a zip archive are often not UTF-8. */
-  readonly path: Buffer;
+export interface HandIn extends Found {
+  /** Of the file or sub-folder that holds the solution. */
   readonly name: string;
-  /** From the class's folder. */
-  readonly shown: string;
+  readonly id: string;
+  readonly student: string;
 }
 
 /** The record of a grading. It also marks a folder of results, which may lie among the hand-ins. */
 export const RECORD_FILE = "mabeam-grading.json";
 
-const ENTRIES_MAX = 2_000;
-const SOURCES_MAX = 100;
-const SYSTEM_FILE = /^(\.|__MACOSX$|Thumbs\.db$|desktop\.ini$)/i;
-const DEPENDENCIES = ["node_modules", "deps", "_build"];
-const PROJECT_FILE = /(\/(mix|config|test_helper)\.exs|_test\.exs|\.(d|test|spec|config)\.m?[jt]s)$/i;
+const PROJECT_FILE =
+  /(^|\/)((mix|test_helper|config\/[^/]+|config)\.exs)$|(_test\.exs|\.(d|test|spec|config)\.m?[jt]s)$/i;
+const BUILD_FOLDER = /(^|\/)(dist|build|out|coverage)\//;
 
-/** Every entry of the folder is either a hand-in or listed as ignored. Throws if the folder cannot be read. */
-export function findHandIns(folder: string, lab: LabInfo): { handIns: HandIn[]; ignored: string[] } {
-  const handIns: HandIn[] = [];
-  const ignored: string[] = [];
-  for (const entry of entriesOf({ path: Buffer.from(folder), name: "", shown: "" })) {
-    const found = SYSTEM_FILE.test(entry.name) ? undefined : handInOf(entry, lab);
-    if (found === undefined) ignored.push(entry.shown);
-    else handIns.push({ name: entry.shown, ...found });
+/** `given` is a folder or a zip archive. Throws if it cannot be read, an `ArchiveError` for an archive. */
+export function findHandIns(given: Entry, lab: LabInfo): { handIns: HandIn[]; ignored: string[] } {
+  const top = given.kind === "file" ? openZip(given, new ArchiveBudget(EXPORT_LIMITS)) : given;
+  if (top.kind !== "folder") return { handIns: [], ignored: [] };
+  const { students, ignored } = studentsIn(classFolderOf(top, given.kind === "file"));
+  const handIns = students.flatMap((one): HandIn[] => {
+    const entries = one.uploads.map(({ entry }) => entry);
+    const names = entries.map(({ name }) => printable(name));
+    const found = findSolution(one.uploads, lab);
+    const isHidden =
+      names[0]?.startsWith(".") && found?.solution.ok === false && found.solution.error.kind === "missing";
+    if (!isEnrolled(one) && (found === undefined || isHidden)) {
+      ignored.push(...entries);
+      return [];
+    }
+    const { file, ...rest } = found ?? without("missing", "the hand-in has the lab's files, but no solution");
+    const name = names.find((upload) => `${file}/`.startsWith(`${upload}/`)) ?? names[0] ?? "";
+    return [{ name, id: printable(one.id), student: printable(one.student), file, ...rest }];
+  });
+  return { handIns, ignored: ignored.map(({ name }) => printable(name)) };
+}
+
+/** Undefined for what is no hand-in: a lab's file, or a folder of results. */
+export function findSolution(uploads: readonly Upload[], lab: LabInfo): Found | undefined {
+  let contents = contentsOf(uploads, false);
+  if (contents.ok && contents.value.sources.length + contents.value.unread.length === 0)
+    contents = contentsOf(uploads, true);
+  if (!contents.ok) return without(contents.error.kind, contents.error.message);
+  const { unread, others } = contents.value;
+  const sources = contents.value.sources.filter(({ text }) => !/^export default defineLab\(/m.test(text));
+  const isOnlyLab =
+    uploads.every(({ entry }) => entry.kind === "file") && sources.length < contents.value.sources.length;
+  if (sources.length + unread.length === 0)
+    return isOnlyLab || others.includes(RECORD_FILE) ? undefined : noSolution(others);
+
+  const written = sources.filter((source) => !isGenerated(source, sources));
+  const namesLab = ({ text }: Source): boolean => labIdIn(text) === lab.id;
+  const pool = written.some(namesLab) || (written.length > 0 && !sources.some(namesLab)) ? written : sources;
+  const named = pool.filter(namesLab);
+  const edited = named.filter((source) => !isStarter(source, lab));
+  // What could not be read may be the real solution.
+  const problem = unread.find(({ kind }) => kind === "grader-error") ?? (edited.length === 0 && unread[0]);
+  if (problem) return without(problem.kind, problem.message);
+  const defining = pool.filter(({ text }) => /\bdefineSolution\b|\bMABEAM\.Lab\b/.test(text));
+  const best = [edited, named.slice(0, 1), defining].find((some) => some.length > 0) ?? pool;
+  const [main] = best as [Source];
+  if (best.some(({ text }) => text.trim() !== main.text.trim())) {
+    const files = best.map(({ shown }) => shown).join(", ");
+    if (named.length === 0)
+      return without("missing", `none of these files names the lab ${lab.id}: ${files}`);
+    return without("ambiguous", `several solutions; keep one of ${files}`);
   }
-  return { handIns, ignored };
+  const { code, used } = joinSolution(main, sources);
+  if (Buffer.byteLength(code.text) > SOURCE_BYTES_MAX && used.length > 1)
+    return without("unreadable", `${main.shown} and the files that it uses are ${TOO_LARGE}`);
+  const isUsed = ({ text }: Source): boolean => used.some((one) => one.text.trim() === text.trim());
+  const left = pool.filter((one) => !isUsed(one) && !isStarter(one, lab) && !PROJECT_FILE.test(one.file));
+  return { file: main.shown, solution: ok(code), unchecked: [...left, ...unread].map(({ shown }) => shown) };
 }
-
-function entriesOf(folder: Entry): Entry[] {
-  return readdirSync(folder.path, "buffer")
-    .map((bytes) => {
-      const name = decodeBytes(bytes).normalize();
-      const shown = printable(folder.shown === "" ? name : `${folder.shown}/${name}`);
-      return { path: Buffer.concat([folder.path, Buffer.from(sep), bytes]), name, shown };
-    })
-    .sort((a, b) => a.name.localeCompare(b.name, "en", { numeric: true }));
-}
-
-type Found = Omit<HandIn, "name">;
 
 function without(kind: Problem["kind"], message: string): Found {
   return { file: "", solution: err({ kind, message: printable(message) }) };
 }
 
-function handInOf(entry: Entry, lab: LabInfo): Found | undefined {
-  try {
-    const status = lstatSync(entry.path);
-    if (status.isDirectory()) return handInOfFolder(entry, lab);
-    if (status.isFile() && !isSolutionName(entry.name)) return noSolution([entry]);
-    const found = read(entry);
-    return isLab(found) ? undefined : found;
-  } catch (error) {
-    return unreadable(entry, error);
-  }
-}
-
-function unreadable({ shown }: Entry, error: unknown): Found {
-  return without("unreadable", `cannot read ${shown}: ${(error as NodeJS.ErrnoException).code}`);
-}
-
-/** A link is not followed: it could name another student's solution, or a private file that a journal would then hold. */
-function read(entry: Entry): Found {
-  const { path, name, shown } = entry;
-  try {
-    const status = lstatSync(path);
-    if (status.isSymbolicLink())
-      return without("unreadable", `${shown} is a symbolic link, which is not followed`);
-    if (!status.isFile()) return without("unreadable", `${shown} is not a regular file`);
-    if (status.size > SOURCE_BYTES_MAX)
-      return without("unreadable", `${shown} is larger than the limit of ${SOURCE_BYTES_MAX / 1e6} MB`);
-    return { file: shown, solution: ok(sourceOf(name, readFileSync(path))) };
-  } catch (error) {
-    return unreadable(entry, error);
-  }
-}
-
-function isLab({ solution }: Found): boolean {
-  return solution.ok && /^export default defineLab\(/m.test(solution.value.text);
-}
-
-function noSolution(files: readonly Entry[]): Found {
-  const advice = files.some(({ name }) => /\.(zip|tar|t?gz|7z|rar)$/i.test(name))
-    ? "; unpack the archive"
-    : "";
-  const others = files.length === 0 ? "" : `, only ${files.map(({ name }) => name).join(", ")}`;
+function noSolution(names: readonly string[]): Found {
+  const advice = names.some((name) => /\.(tar|t?gz|7z|rar)$/i.test(name)) ? "; unpack the archive" : "";
+  const others = names.length === 0 ? "" : `, only ${names.join(", ")}`;
   return without("missing", `no ${SOLUTION_EXTENSIONS} file${others}${advice}`);
 }
 
-function handInOfFolder(folder: Entry, lab: LabInfo): Found | undefined {
-  const files: Entry[] = [];
-  const pending = [folder];
-  for (const entry of pending) {
-    if (pending.length > ENTRIES_MAX)
-      return without("ambiguous", `more than ${ENTRIES_MAX} files and folders`);
-    if (!lstatSync(entry.path).isDirectory()) files.push(entry);
-    else
-      for (const inner of entriesOf(entry))
-        if (!SYSTEM_FILE.test(inner.name) && !DEPENDENCIES.includes(inner.name)) pending.push(inner);
-  }
-  const sources = files.filter(({ name }) => isSolutionName(name));
-  if (sources.length > SOURCES_MAX) return without("ambiguous", `more than ${SOURCES_MAX} source files`);
-  if (sources.length === 0 && files.some(({ name }) => name === RECORD_FILE)) return undefined;
-  const candidates = sources.map(read).filter((found) => !isLab(found));
-  const chosen = choose(candidates, lab) ?? noSolution(files);
-  if (!chosen.solution.ok) return chosen;
-  const others = candidates.filter(
-    (found) => found.solution.ok && textOf(found) !== textOf(chosen) && !isStarter(found, lab),
-  );
-  return { ...chosen, unchecked: others.map(({ file }) => file).filter((file) => !PROJECT_FILE.test(file)) };
+function isStarter({ text }: Source, lab: LabInfo): boolean {
+  return Object.values(lab.starters).some((starter) => starter.trim() === text.trim());
 }
 
-function textOf({ solution }: Found): string {
-  return solution.ok ? solution.value.text.trim() : "";
-}
-
-function isStarter(found: Found, lab: LabInfo): boolean {
-  return Object.values(lab.starters).some((text) => text.trim() === textOf(found));
-}
-
-/** Prefers files that name the lab, then those that differ from its starters. It never guesses between two attempts. */
-function choose(candidates: readonly Found[], lab: LabInfo): Found | undefined {
-  const unread = candidates.find(({ solution }) => !solution.ok);
-  const named = candidates.filter((found) => labIdIn(textOf(found)) === lab.id);
-  const edited = named.filter((found) => !isStarter(found, lab));
-  if (edited.length === 0 && unread !== undefined) return unread;
-  const best = [edited, named.slice(0, 1)].find((some) => some.length > 0) ?? candidates;
-  if (new Set(best.map(textOf)).size <= 1) return best[0];
-  const files = best.map(({ file }) => file).join(", ");
-  if (named.length === 0) return without("missing", `none of these files names the lab ${lab.id}: ${files}`);
-  return without("ambiguous", `several solutions; keep one of ${files}`);
+/** A compiler's output, or a test. It counts only if nothing else names the lab. */
+function isGenerated({ file }: Source, all: readonly Source[]): boolean {
+  const nameOf = (path: string): string => path.slice(path.lastIndexOf("/") + 1);
+  const original = nameOf(file).replace(/js$/i, "ts");
+  const isCompiled = original !== nameOf(file) && all.some((other) => nameOf(other.file) === original);
+  return isCompiled || BUILD_FOLDER.test(file) || PROJECT_FILE.test(file);
 }

@@ -50,6 +50,7 @@ it.each([
   [`check ${ID} examples`, "mabeam lab grade"],
   [`check ${ID} ${STARTER} --seed -1`, "--seed must be"],
   [`check ${ID} ${STARTER} --save ${STARTER}`, "would overwrite"],
+  [`check ${ID} ${STARTER} --stage none`, "--stage must be one of"],
   [`check ${ID} ${STARTER} --jobs 2`, "no option --jobs"],
   [`grade ${ID} README.md`, "is not a folder"],
   [`grade ${ID} examples --out docs`, "not overwritten"],

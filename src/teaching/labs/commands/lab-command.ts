@@ -15,7 +15,7 @@ import type { Checking } from "./check-confined.ts";
 import { list, show } from "./describe.ts";
 import { grade } from "./grade.ts";
 import { listedLab, openLab } from "./open-lab.ts";
-import { FULL_MARKS } from "./report.ts";
+import { EXIT_GRADER_ERROR, FULL_MARKS } from "./report.ts";
 
 const TIMEOUT_S = 300;
 const STALL_MIN_S = 30;
@@ -25,16 +25,20 @@ const FRESH_SEED_MAX = 1_000_000_000;
 
 const USAGE = `usage: mabeam lab list [--json]
        mabeam lab show ID [--hint N | --starter typescript|elixir]
-       mabeam lab check ID FILE [--save JOURNAL] [options]
+       mabeam lab check ID FILE [--stage ID] [--save JOURNAL] [options]
        mabeam lab grade ID FOLDER [--out PATH] [--jobs N] [options]
 
 ID is an id or number of "mabeam lab list", or the path of your own lab file (.ts).
 
   list    the labs; with --json, also the paths of their starters
   show    the task, one hint or a starter
-  check   scores one TypeScript or Elixir file; exits with 1 below ${FULL_MARKS} points
-  grade   scores each file and each sub-folder of FOLDER on the same seeds, and
-          writes a CSV file and a journal for each failure
+  check   scores one solution: a TypeScript or Elixir file, a folder or a .zip file;
+          exits with 1 below ${FULL_MARKS} points
+  grade   scores each student on the same seeds, and writes a CSV file and a journal
+          for each failure. FOLDER is a folder or a .zip file, as Moodle, Canvas or
+          GitHub Classroom export it, or with a file or folder for each student
+
+If the grader itself fails, the solution gets no score, and the exit code is ${EXIT_GRADER_ERROR}.
 
   --seed N          the first seed of each stage (default: fresh, and printed)
   --seeds N         seeds for each stage (default: the lab's)
@@ -42,6 +46,7 @@ ID is an id or number of "mabeam lab list", or the path of your own lab file (.t
                     run gets a tenth of that, but at least ${STALL_MIN_S}
   --memory MB       memory for one solution (default ${MEMORY_MB})
   --json            print the result as JSON
+  --stage ID        check: run only this stage
   --save JOURNAL    check: write the first failure, shrunk, as a journal
   --out PATH        grade: a new folder or .csv file (default: ID-grades)
   --jobs N          grade: solutions checked at once (default: one for each core)
@@ -58,7 +63,7 @@ const CHECKING = ["seed", "seeds", "timeout", "memory"];
 const VERBS = new Map([
   ["list", { words: [], values: [], flags: ["json"] }],
   ["show", { words: ["ID"], values: ["hint", "starter"], flags: [] }],
-  ["check", { words: ["ID", "FILE"], values: [...CHECKING, "save"], flags: ["json"] }],
+  ["check", { words: ["ID", "FILE"], values: [...CHECKING, "save", "stage"], flags: ["json"] }],
   ["grade", { words: ["ID", "FOLDER"], values: [...CHECKING, "out", "jobs"], flags: ["json"] }],
 ]);
 
@@ -93,7 +98,16 @@ export const labCommand: Subcommand = {
     const lab = await openLab(id);
     if (!lab.ok) return fail(lab.error);
     if (verb === "show") return show(lab.value.info, options.value);
-    return (verb === "check" ? check : grade)({ lab: lab.value, ...settings.value }, path, options.value);
+    const stage = options.value.values.get("stage");
+    const known = lab.value.info.stages.map((one) => one.id);
+    if (stage !== undefined && !known.includes(stage))
+      return fail(`--stage must be one of ${known.join(", ")}`);
+    const seeds = { ...settings.value.seeds, ...(stage === undefined ? {} : { stages: [stage] }) };
+    return (verb === "check" ? check : grade)(
+      { ...settings.value, lab: lab.value, seeds },
+      path,
+      options.value,
+    );
   },
 };
 

@@ -5,6 +5,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
+import { strToU8, zipSync } from "fflate";
 import Papa from "papaparse";
 import { afterAll, expect, it, onTestFinished } from "vitest";
 import { LABS } from "../../../catalog/labs.ts";
@@ -73,7 +74,7 @@ it("grades a class, in which each bad hand-in costs only its own marks", async (
   const { port } = server.address() as AddressInfo;
   const [secret, made] = ["secret.txt", "made.txt"].map((name) => JSON.stringify(join(folder, name)));
   const before = (code: string): string => `${code}\n${REFERENCE}`;
-  const escaping = (code: string): string => before(`Function(${JSON.stringify(code)})();`);
+  const escaping = (code: string): string => before(`(() => {}).constructor(${JSON.stringify(code)})();`);
   save({
     "secret.txt": "the secret",
     "class/=1+1.ts": Buffer.from(`\uFEFF${REFERENCE.replaceAll("\n", "\r\n")}`, "utf16le"),
@@ -100,7 +101,7 @@ it("grades a class, in which each bad hand-in costs only its own marks", async (
     ...{ "'=1+1.ts": "passed", Zoë_1_assignsubmission_file: "passed", "starter.ts": "failed" },
     ...{ "empty.ex": "invalid", "syntax.ex": "invalid", "throws.ts": "invalid" },
     ...{ "buffers.ts": "memory", "floods.ts": "passed", "exits.ts": "invalid", "reads.ts": "invalid" },
-    ...{ "writes.ts": "passed", "connects.ts": "passed", split: "failed", "fetches.ts": "invalid" },
+    ...{ "writes.ts": "invalid", "connects.ts": "invalid", split: "failed", "fetches.ts": "invalid" },
   });
   expect([exitCode, connections, existsSync(join(folder, "made.txt"))]).toEqual([0, 0, false]);
   for (const text of [stdout, rows["split"]?.["cause"]]) expect(text).toContain("not checked: split/mine.ex");
@@ -109,6 +110,7 @@ it("grades a class, in which each bad hand-in costs only its own marks", async (
   expect(JSON.parse(read(join(folder, `${ID}-grades/mabeam-grading.json`)))).toMatchObject({
     lab: ID,
     seed: 7,
+    node: process.versions.node,
   });
   const [journal] = rows["starter.ts"]?.["journals"]?.split(" ") ?? [];
   const replay = await mabeam(`run --input ${ID}-grades/${journal} --allow-code`);
@@ -116,7 +118,114 @@ it("grades a class, in which each bad hand-in costs only its own marks", async (
 });
 
 it("stops a loop that the loader cannot count", async () => {
-  save({ "hangs.ts": `Function("for (;;);")();\n${REFERENCE}` });
+  save({ "hangs.ts": `/(a+)+b/.test("a".repeat(99));\n${REFERENCE}` });
   const { exitCode, stdout } = await mabeam(`lab check ${ID} hangs.ts --timeout 2 --json`);
   expect([exitCode, JSON.parse(stdout)]).toMatchObject([1, { score: 0, error: { kind: "timeout" } }]);
+});
+
+const BANK_LAB = readFileSync("examples/own-lab.ts", "utf8");
+const bank = (balance: string, top = ""): string => `${top}
+import { defineServer, defineSolution, reply, serverChild, started } from "mabeam-live";
+const bank = defineServer("bank", {
+  init: () => started({}),
+  handleCall(_ctx, [, id, amount], _from, state) {
+    const next = structuredClone(state);
+    next[id] = amount;
+    return reply(${balance}, next);
+  },
+});
+export default defineSolution("bank", { modules: [bank], start: () => serverChild(bank) });`;
+const IMPORTING = bank("total(next)", 'import { total } from "./total.js";');
+const total = (start: string): string =>
+  `export const total = (all) =>\n Object.values(all).reduce((a, b) => a + b, ${start});`;
+
+it("grades an export with archives and projects, one row for each student", async () => {
+  const zip = (files: Readonly<Record<string, string>>) =>
+    Object.fromEntries(Object.entries(files).map(([name, text]) => [name, strToU8(text)]));
+  const project = zip({
+    "bank/mix.exs":
+      'defmodule Bank.MixProject do\n use Mix.Project\n def project, do: [app: :bank, version: "0.1.0"]\nend',
+    "bank/config/config.exs": "import Config\nconfig :bank, start: 0",
+    "bank/lib/bank/ledger.ex":
+      "defmodule Bank.Ledger do\n def total(all), do: Enum.sum(Map.values(all)) + Application.get_env(:bank, :start)\nend",
+    "bank/lib/bank.ex": `defmodule Bank do
+      use GenServer
+      use MABEAM.Lab, id: "bank"
+      def start_link(_), do: GenServer.start_link(__MODULE__, %{}, name: :bank)
+      def init(all), do: {:ok, all}
+      def handle_call({:deposit, id, amount}, _, all) do
+        all = Map.put(all, id, amount)
+        {:reply, Bank.Ledger.total(all), all}
+      end
+    end`,
+  });
+  const files = zip({
+    "Ada_1_assignsubmission_file/src/bank.ts": IMPORTING,
+    "Ada_1_assignsubmission_file/src/total.ts": total("0"),
+    "Ada_1_assignsubmission_file/dist/bank.js": bank("0"),
+    "Ada_1_assignsubmission_onlinetext/onlinetext.html": "",
+    "Cy_3_assignsubmission_file/bank.ts": IMPORTING,
+    "Cy_3_assignsubmission_file/total.ts": total("none"),
+    "Di_4_assignsubmission_file/bank.ts": bank("Object.values(next).values().reduce((a, b) => a + b, 0)"),
+    "Ed_5_assignsubmission_file/bank.ts": bank("0", "Array.prototype.sum = () => 0;"),
+  });
+  const mtime = "2020-01-01";
+  const own = { "Bo_2_assignsubmission_file/bank.zip": zipSync(project, { mtime }) };
+  save({ "bank-lab.ts": BANK_LAB, "export.zip": zipSync({ ...files, ...own }, { mtime }) });
+  const { exitCode } = await mabeam("lab grade bank-lab.ts export.zip --seed 1 --seeds 1 --out export");
+  const rows = Object.values(rowsOf("export/grades.csv"));
+  expect([exitCode, Object.keys(rows[0] ?? {}).join()]).toEqual([
+    0,
+    "name,file,score,status,stage_no-faults,stage_lost-replies,seed,cause,journals,id,student",
+  ]);
+  expect(rows.map(({ id, student, score, cause }) => [id, student, score, cause])).toEqual([
+    ["1", "Ada", "100", ""],
+    ["2", "Bo", "100", ""],
+    ["3", "Cy", "0", expect.stringContaining("total.ts:2: ReferenceError: none is not defined")],
+    [
+      "4",
+      "Di",
+      "0",
+      expect.stringMatching(/bank.ts:8: TypeError: reduce is not a function.*newer than ES2023/),
+    ],
+    ["5", "Ed", "0", expect.stringContaining("bank.ts:1: the built-in objects cannot be changed")],
+  ]);
+  const replay = await mabeam(`run --input export/${rows[2]?.["journals"]?.split(" ")[0]} --allow-code`);
+  expect(replay.stdout).toMatch(/BROKEN.*total.ts:2.*equal to the journal's hash/s);
+});
+
+it("checks a solution of several files by its main file or its folder", async () => {
+  save({ "bank-lab.ts": BANK_LAB, "project/bank.ts": IMPORTING, "project/total.ts": total("0") });
+  for (const path of ["project/bank.ts", "project"])
+    expect((await mabeam(`lab check bank-lab.ts ${path} --seed 1 --seeds 1`)).stdout).toContain("100 of 100");
+});
+
+it("gives no score, and fails, when the lab itself is broken", async () => {
+  save({
+    "misspelt-fault.ts": BANK_LAB.replace("cut n1>n2", "cutt n1>n2"),
+    "misspelt-name.ts": BANK_LAB.replace("expected += amount", "expected += amuont"),
+    "broken/right.ts": bank("Object.values(next).reduce((a, b) => a + b, 0)"),
+    "broken/syntax.ts": "(",
+  });
+  const checked = await mabeam("lab check misspelt-name.ts broken/right.ts --seed 1 --seeds 1 --json");
+  expect([checked.exitCode, JSON.parse(checked.stdout)]).toMatchObject([
+    3,
+    {
+      score: null,
+      error: { kind: "grader-error", message: expect.stringContaining("amuont is not defined") },
+    },
+  ]);
+  const graded = await mabeam("lab grade misspelt-fault.ts broken --seed 1 --seeds 1 --out broken.csv");
+  expect([graded.exitCode, rowsOf("broken.csv")]).toMatchObject([
+    3,
+    {
+      "right.ts": {
+        score: "",
+        status: "grader-error",
+        "stage_no-faults": "",
+        cause: expect.stringContaining("cutt"),
+      },
+      "syntax.ts": { score: "0", status: "invalid" },
+    },
+  ]);
 });

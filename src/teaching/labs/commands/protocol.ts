@@ -10,6 +10,8 @@ export interface Seeds {
   readonly seed: number;
   /** Per stage, in place of the lab's own numbers. */
   readonly seeds?: number;
+  /** The ids of the stages to run; default: all. */
+  readonly stages?: readonly string[];
 }
 
 /** The standard input of the process, as JSON. */
@@ -18,26 +20,21 @@ export interface CheckRequest extends Seeds {
   readonly solution: UserCode;
 }
 
-const FAULTS_MAX = 1_000;
-
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const text = v.pipe(v.string(), v.transform(printable));
-const field = v.union([v.string(), v.number(), v.boolean()]);
 
 const failure = v.object({
   check: v.string(),
   cause: text,
   seed: count,
   atUs: count,
-  faults: v.pipe(v.array(text), v.maxLength(FAULTS_MAX)),
+  faults: v.array(text),
   episodes: count,
   episodesBeforeShrinking: count,
   run: v.object({
-    inputs: v.pipe(
-      v.array(
-        v.object({ atUs: count, action: v.objectWithRest({ kind: v.string(), target: v.string() }, field) }),
-      ),
-      v.maxLength(FAULTS_MAX),
+    // An action's other fields are validated when its journal is replayed.
+    inputs: v.array(
+      v.object({ atUs: count, action: v.looseObject({ kind: v.string(), target: v.string() }) }),
     ),
     untilUs: count,
     events: v.optional(count),
@@ -58,6 +55,9 @@ const message = v.variant("type", [
   v.object({ type: v.literal("started") }),
   v.object({ type: v.literal("progress"), done: count, total: count, stage: text, phase: text }),
   v.object({ type: v.literal("result"), stages: v.array(stage) }),
+  // The solution does not load.
+  v.object({ type: v.literal("invalid"), message: text }),
+  // The lab or the simulator has thrown.
   v.object({ type: v.literal("error"), message: text }),
 ]);
 

@@ -7,28 +7,51 @@ import type { ReportedStage, Seeds } from "./protocol.ts";
 
 /** Why a hand-in has no results. The kinds are part of the JSON and CSV formats. */
 export interface Problem {
-  readonly kind: "invalid" | "timeout" | "memory" | "crashed" | "unreadable" | "missing" | "ambiguous";
+  readonly kind:
+    | "invalid"
+    | "timeout"
+    | "memory"
+    | "crashed"
+    | "unreadable"
+    | "missing"
+    | "ambiguous"
+    | "grader-error";
   readonly message: string;
 }
 
 export interface Report {
-  readonly score: number;
+  /** Null after a `grader-error`, which says nothing about the solution. */
+  readonly score: number | null;
   readonly stages: readonly StageResult[];
   readonly error: Problem | null;
 }
 
 export const FULL_MARKS = 100;
+export const EXIT_GRADER_ERROR = 3;
 
-export function reportOfProblem(lab: LabInfo, { seeds }: Seeds, error: Problem): Report {
+function stagesOf(lab: LabInfo, { stages }: Seeds): LabInfo["stages"] {
+  return lab.stages.filter(({ id }) => stages?.includes(id) ?? true);
+}
+
+export function hasPassed({ error, stages }: Report): boolean {
+  return error === null && stages.every(({ passed }) => passed);
+}
+
+export function reportOfProblem(lab: LabInfo, plan: Seeds, error: Problem): Report {
+  if (error.kind === "grader-error") return { score: null, stages: [], error };
   const nothing = { earned: 0, passed: false, seedsPassed: 0, budget: null, failure: null };
-  const stages = lab.stages.map((stage) => ({ ...stage, seeds: seeds ?? stage.seeds, ...nothing }));
+  const stages = stagesOf(lab, plan).map((stage) => ({
+    ...stage,
+    seeds: plan.seeds ?? stage.seeds,
+    ...nothing,
+  }));
   return { score: 0, stages, error };
 }
 
 /** Undefined unless every stage of the lab either passed all its seeds or failed one of the lab's checks. */
 export function reportOf(lab: LabInfo, plan: Seeds, reported: readonly ReportedStage[]): Report | undefined {
   const stages: StageResult[] = [];
-  for (const [index, stage] of lab.stages.entries()) {
+  for (const [index, stage] of stagesOf(lab, plan).entries()) {
     const claim = reported[index];
     if (claim?.id !== stage.id) return undefined;
     const { seedsPassed, budget } = claim;
@@ -39,7 +62,8 @@ export function reportOf(lab: LabInfo, plan: Seeds, reported: readonly ReportedS
     stages.push({ ...stage, seeds, earned: passed ? stage.points : 0, passed, seedsPassed, budget, failure });
   }
   const earned = stages.reduce((sum, stage) => sum + stage.earned, 0);
-  return { score: stages.every(({ passed }) => passed) ? FULL_MARKS : earned, stages, error: null };
+  const isPerfect = stages.length === lab.stages.length && stages.every(({ passed }) => passed);
+  return { score: isPerfect ? FULL_MARKS : earned, stages, error: null };
 }
 
 function failureOf(lab: LabInfo, { id, failure }: ReportedStage): LabFailure | null | undefined {

@@ -13,15 +13,16 @@ export function isSolutionName(name: string): boolean {
   return /\.(m?[jt]s|exs?)$/i.test(name);
 }
 
+export const TOO_LARGE = `larger than the limit of ${SOURCE_BYTES_MAX / 1e6} MB`;
+
 export function readSource(path: string): Result<UserCode> {
   const bytes = readBytes(path, SOURCE_BYTES_MAX);
   return bytes.ok
-    ? ok(sourceOf(path, bytes.value))
+    ? ok({ fileName: solutionNameOf(path), text: decodeText(bytes.value) })
     : { ...bytes, error: bytes.error.replace(/ \(--no-limits.*/, "") };
 }
 
-/** The name is the one that a journal records, since it can change a run. There, `.lab.ts` marks the lab. */
-export function sourceOf(path: string, bytes: Uint8Array): UserCode {
-  const fileName = fileNameOf(attachmentOf(path, "").reference).replace(/\.(lab\.ts)$/i, "_$1");
-  return { fileName, text: decodeText(bytes) };
+/** The name that a journal records, since it can change a run. There, `.lab.ts` marks the lab. */
+export function solutionNameOf(path: string): string {
+  return fileNameOf(attachmentOf(path, "").reference).replace(/\.(lab\.ts)$/i, "_$1");
 }

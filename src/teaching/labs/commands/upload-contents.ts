@@ -1,0 +1,103 @@
+/** Reads the source files in one student's uploads, through folders and zip archives, within limits. */
+
+import type { ProjectFile } from "../../../elixir/project/bundle.ts";
+import { isSkippedFolder } from "../../../elixir/project/files.ts";
+import { decodeText, err, ok, type Result } from "../../../engine/base/index.ts";
+import { type Entry, isSystemFile, isZip } from "./entry.ts";
+import { printable } from "./printable.ts";
+import type { Problem } from "./report.ts";
+import { isSolutionName, SOURCE_BYTES_MAX, TOO_LARGE } from "./source-file.ts";
+import type { Upload } from "./students.ts";
+import { ArchiveBudget, ArchiveError, type ArchiveLimits, FOLDER_DEPTH_MAX, openZip } from "./zip.ts";
+
+/** A file of a hand-in. `file` is its path as the student has it, and `shown` its path from the class's folder. */
+export interface Source extends ProjectFile {
+  readonly shown: string;
+}
+
+interface Contents {
+  readonly sources: Source[];
+  readonly unread: (Problem & { readonly shown: string })[];
+  /** The names of the files that are not source files. */
+  readonly others: string[];
+}
+
+/** For all archives of one student together. */
+const OWN_LIMITS: ArchiveLimits = { megabytes: 200, entries: 20_000 };
+const ARCHIVE_DEPTH_MAX = 2;
+const ENTRIES_MAX = 2_000;
+const SOURCES_MAX = 100;
+
+interface Place {
+  readonly entry: Entry;
+  readonly file: string;
+  readonly shown: string;
+  readonly archives: number;
+}
+
+/** Hidden files and folders are mostly tools' copies, so they are searched only on request. */
+export function contentsOf(uploads: readonly Upload[], withHidden: boolean): Result<Contents, Problem> {
+  const contents: Contents = { sources: [], unread: [], others: [] };
+  const budget = new ArchiveBudget(OWN_LIMITS);
+  const pending = uploads.map(({ entry, ownName }) => ({
+    entry,
+    file: ownName,
+    shown: entry.name,
+    archives: 0,
+  }));
+  const tooMany = (what: string) => err<Problem>({ kind: "ambiguous", message: `more than ${what}` });
+  for (const place of pending) {
+    const shown = printable(place.shown);
+    try {
+      const inside = visit(place, budget, contents);
+      const names = inside.map(({ name }) => name);
+      const archives = place.archives + Number(isZip(place.entry));
+      for (const entry of inside) {
+        const isHidden = entry.name.startsWith(".");
+        const isSkipped = isHidden
+          ? !withHidden || entry.name === ".git"
+          : isSkippedFolder(entry.name, names);
+        const file = place.file === "" ? entry.name : `${place.file}/${entry.name}`;
+        if (!isSkipped && !isSystemFile(entry))
+          pending.push({ entry, file, shown: `${place.shown}/${entry.name}`, archives });
+      }
+    } catch (error) {
+      const { code } = error as NodeJS.ErrnoException;
+      if (error instanceof ArchiveError && error.budget === budget)
+        contents.unread.push({ kind: "unreadable", message: error.message, shown });
+      else if (code === undefined) throw error;
+      else contents.unread.push({ kind: "grader-error", message: `cannot read ${shown}: ${code}`, shown });
+    }
+    if (pending.length > ENTRIES_MAX) return tooMany(`${ENTRIES_MAX} files and folders`);
+    if (contents.sources.length > SOURCES_MAX) return tooMany(`${SOURCES_MAX} source files`);
+  }
+  return ok(contents);
+}
+
+/** Adds a file to `contents`, or returns what a folder or an archive holds. */
+function visit(
+  { entry, file, archives, ...place }: Place,
+  budget: ArchiveBudget,
+  contents: Contents,
+): readonly Entry[] {
+  const shown = printable(place.shown);
+  const refuse = (problem: string): readonly Entry[] => {
+    contents.unread.push({ kind: "unreadable", message: `${shown} ${problem}`, shown });
+    return [];
+  };
+  if (entry.kind === "folder")
+    return file.split("/").length > FOLDER_DEPTH_MAX + ARCHIVE_DEPTH_MAX
+      ? refuse(`is deeper than the limit of ${FOLDER_DEPTH_MAX} folders`)
+      : entry.list();
+  if (entry.kind === "file" && isZip(entry))
+    return archives < ARCHIVE_DEPTH_MAX
+      ? openZip(entry, budget).list()
+      : refuse(`is nested deeper than the limit of ${ARCHIVE_DEPTH_MAX} archives`);
+  const isUpload = !place.shown.includes("/");
+  if (!isSolutionName(entry.name) && (entry.kind === "file" || !isUpload)) contents.others.push(entry.name);
+  else if (entry.kind === "link") return refuse("is a symbolic link, which is not followed");
+  else if (entry.kind !== "file") return refuse("is not a regular file");
+  else if (entry.size > SOURCE_BYTES_MAX) return refuse(`is ${TOO_LARGE}`);
+  else contents.sources.push({ file, shown, text: decodeText(entry.read()) });
+  return [];
+}
