@@ -144,6 +144,14 @@ test("mistakes are marked at their line, and code that blocks can be cancelled o
   await check(page, withLine("while (count >= 0) {}"));
   await expect(page.locator(".lab-cause")).toContainText("endless loop");
 
+  // The browser would allow these, but `mabeam lab check` must give the same score.
+  await check(page, withLine("structuredClone([1]).values().reduce((a) => a);"));
+  await expect(page.locator(".lab-cause")).toContainText(/reduce is not a function.*newer than ES2023/);
+  await check(page, withLine('btoa("a");'));
+  await expect(page.locator(".lab-cause")).toContainText("btoa is not defined");
+  await check(page, withLine("Array.prototype.last = 1;"));
+  await expect(page.locator(".lab-cause")).toContainText("built-in objects cannot be changed");
+
   // The loader cannot count the steps of a regular expression.
   await code(page).press("ControlOrMeta+a");
   await page.keyboard.insertText(withLine('/(a+)+$/.test("a".repeat(60) + "b");'));

@@ -202,7 +202,7 @@ it("checks a solution of several files by its main file or its folder", async ()
 
 it("gives no score, and fails, when the lab itself is broken", async () => {
   save({
-    "misspelt-fault.ts": BANK_LAB.replace("cut n1>n2", "cutt n1>n2"),
+    "misspelt-fault.ts": BANK_LAB.replace('"cut n1>n2"', '() => "cutt n1>n2"'),
     "misspelt-name.ts": BANK_LAB.replace("expected += amount", "expected += amuont"),
     "broken/right.ts": bank("Object.values(next).reduce((a, b) => a + b, 0)"),
     "broken/syntax.ts": "(",

@@ -72,11 +72,11 @@ export function openZip(file: FileEntry, budget: ArchiveBudget): FolderEntry {
   try {
     for (const header of headersOf(bytes, refuse)) {
       budget.bytes += header.size;
-      if (++budget.entries > entries) refuse(`has more than the limit of ${entries} files and folders`);
       if (budget.bytes > megabytes * 1e6) refuse(`unpacks to more than the limit of ${megabytes} MB`);
       // Deflate adds at most an eighth, so the header hides the real size.
       if (header.packedSize > header.size * 1.2 + 1_000) refuse(`declares a false size for ${header.path}`);
-      add(root, header, () => contentOf(bytes, header, refuse), refuse);
+      budget.entries += add(root, header, () => contentOf(bytes, header, refuse), refuse);
+      if (budget.entries > entries) refuse(`has more than the limit of ${entries} files and folders`);
     }
   } catch (error) {
     // An offset has pointed outside the file.
@@ -157,18 +157,22 @@ function newFolder(name: string): Folder {
   return { kind: "folder", name, folders, files, list: () => byName([...folders.values(), ...files]) };
 }
 
-function add(root: Folder, { path, size, isLink }: Header, read: () => Buffer, refuse: Refuse): void {
+/** Returns how many entries it counts as: its folders need no headers of their own. */
+function add(root: Folder, { path, size, isLink }: Header, read: () => Buffer, refuse: Refuse): number {
   const segments = path.split("/").filter((segment) => segment !== "" && segment !== ".");
   if (segments.includes("..") || /^(\/|[a-z]:\/)./i.test(path))
     refuse(`has an entry outside its folder: ${path}`);
   const name = path.endsWith("/") ? undefined : segments.pop();
   if (segments.length > FOLDER_DEPTH_MAX) refuse(`has folders deeper than the limit of ${FOLDER_DEPTH_MAX}`);
   let folder = root;
+  let added = Number(name !== undefined);
   for (const segment of segments) {
+    if (!folder.folders.has(segment)) added++;
     const inner = folder.folders.get(segment) ?? newFolder(segment);
     folder.folders.set(segment, inner);
     folder = inner;
   }
   if (name !== undefined)
     folder.files.push(isLink ? { kind: "link", name } : { kind: "file", name, size, read });
+  return Math.max(1, added);
 }

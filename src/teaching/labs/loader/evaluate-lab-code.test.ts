@@ -47,7 +47,7 @@ describe("the built-in objects", () => {
   const script = transform(source, { transforms: ["typescript", "imports"] }).code;
   function inNewRealm(before: string, after: string): unknown {
     const realm = createContext({ exports: {} });
-    runInContext(`${before}; { ${script} }; exports.freezeBuiltIns();`, realm);
+    runInContext(`${before}; (() => { ${script} })(); exports.freezeBuiltIns();`, realm);
     return runInContext(`"use strict"; ${after}`, realm);
   }
 
