@@ -1,6 +1,7 @@
 /**
  * Turns a user's TypeScript into JavaScript for `load.ts`: imports become `require`, every loop counts its iterations,
- * `**` calls our own `pow`, and the results of calls pass the check for a missing `yield*`.
+ * `**` calls our own `pow`, and the results of calls and of `new` pass the guard, which notes their
+ * lines and checks for a missing `yield*`.
  *
  * Invariant: every statement stays on its line, so the line in a stack trace is the user's.
  */
@@ -9,7 +10,7 @@ import type { SyntaxNode, Tree } from "@lezer/common";
 import { parser } from "@lezer/javascript";
 import { transform } from "sucrase";
 import { CallSites } from "./call-sites.ts";
-import type { Source } from "./guard.ts";
+import type { Guard } from "./guard.ts";
 
 /** The functions that instrumented code expects in its scope. */
 export const TICK = "__mabeamTick";
@@ -36,14 +37,14 @@ const NO_ASYNC =
 /** Why a node of the syntax tree is refused, if it is. */
 export type SyntaxRule = (node: string, text: () => string) => string | undefined;
 
-export function instrument(text: string, source: Source, whyRefused?: SyntaxRule): Instrumented {
-  const script = stripTypes(text, source);
+export function instrument(text: string, guard: Guard, whyRefused?: SyntaxRule): Instrumented {
+  const script = stripTypes(text, guard);
   const textOf = (node: SyntaxNode | null | undefined): string =>
     script.slice(node?.from ?? 0, node?.to ?? 0);
   const isPower = (node: SyntaxNode | null): boolean =>
     node?.name === "BinaryExpression" && textOf(node.getChild("ArithOp")) === "**";
   const refuse = (node: SyntaxNode, message: string): never => {
-    throw source.errorAt(script.slice(0, node.from).split("\n").length, message);
+    throw guard.errorAt(script.slice(0, node.from).split("\n").length, message);
   };
   const edits: Edit[] = [];
   const insert = (at: number, text: string): void => void edits.push({ from: at, to: at, text });
@@ -60,18 +61,23 @@ export function instrument(text: string, source: Source, whyRefused?: SyntaxRule
         refuse(node, "write x = x ** y instead of x **= y");
       if (isLoopBody(node)) insert(node.from, `{${TICK}();`);
       if (startsPower(node)) insert(node.from, ` ${POW}(`);
-      if (node.name === "CallExpression") insert(node.from, callEdits.before(node));
+      if (isCall(node)) insert(node.from, callEdits.before(node));
       if (node.name === "ArithOp" && isPower(node.parent))
         edits.push({ from: node.from, to: node.to, text: "," });
     },
     leave({ node }) {
-      if (node.name === "CallExpression") insert(node.to, callEdits.after());
+      if (isCall(node)) insert(node.to, callEdits.after());
       if (startsPower(node)) insert(node.to, ")");
       if (isLoopBody(node)) insert(node.to, "}");
     },
   });
   const variables = tree.topNode.getChildren("VariableDeclaration").flatMap(definitionsIn).map(textOf);
   return { script: applyEdits(script, edits), variables };
+}
+
+/** A call around the operand of another `new` would be taken for the constructor. */
+function isCall({ name, parent }: SyntaxNode): boolean {
+  return name === "CallExpression" || (name === "NewExpression" && parent?.name !== "NewExpression");
 }
 
 /** The text to put around each call. `before` and `after` are asked in the order of the script. */
@@ -85,7 +91,7 @@ function editsOfCalls(script: string, tree: Tree): { before(call: SyntaxNode): s
       for (; counted < call.from; counted++) if (script[counted] === "\n") line++;
       // Where the parser has lost its way, the call's end is not known.
       const isWhole = call.lastChild?.lastChild?.name === ")" && call.lastChild.getChild("⚠") === null;
-      const kind = isWhole ? sites.kindOf(call) : "unchecked";
+      const kind = !isWhole ? "unchecked" : call.name === "NewExpression" ? "immediate" : sites.kindOf(call);
       const callee = script.slice(call.from, call.firstChild?.to).slice(-CALLEE_LENGTH_MAX);
       // Sucrase calls an import `f` as `_module.f.call(void 0, …)`.
       const isImport = script.startsWith("(void 0", call.firstChild?.to);
@@ -97,7 +103,7 @@ function editsOfCalls(script: string, tree: Tree): { before(call: SyntaxNode): s
   };
 }
 
-function stripTypes(text: string, source: Source): string {
+function stripTypes(text: string, guard: Guard): string {
   try {
     return transform(text.replace(/^\uFEFF?(\n*)(#!.*)?/, "$1"), {
       transforms: ["typescript", "imports"],
@@ -106,7 +112,7 @@ function stripTypes(text: string, source: Source): string {
     }).code;
   } catch (error) {
     const { message, loc } = error as Error & { readonly loc?: { readonly line: number } };
-    throw source.errorAt(loc?.line, `syntax error: ${message.replace(/ \(\d+:\d+\)$/, "")}`);
+    throw guard.errorAt(loc?.line, `syntax error: ${message.replace(/ \(\d+:\d+\)$/, "")}`);
   }
 }
 

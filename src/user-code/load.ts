@@ -32,8 +32,9 @@ export interface TopLevel {
 }
 
 /** Runs one file's top level. It must be called within `guard.run`. */
-export function runScript({ text, scope, otherNames, newerSyntax }: Script, source: Source): TopLevel {
-  const { script, variables } = instrument(text, source, newerSyntax);
+export function runScript({ text, scope, otherNames, newerSyntax }: Script, guard: Guard): TopLevel {
+  const { script, variables } = instrument(text, guard, newerSyntax);
+  guard.lines.addScript(script);
   const hiding = otherNames === undefined ? "" : "with(this)";
   // The inner function lets the file declare names such as `process`. No line break may come before the script.
   const wrapped = `(function(){${hiding}return function(${Object.keys(scope)}){return function(){"use strict";${script}
@@ -62,7 +63,7 @@ function evaluateCode({ fileName, text }: UserCode): unknown {
   const guard = new Guard(source);
   const exports: { default?: unknown } = {};
   const scope = { ...globalsFor(guard), require: requireFor(guard), exports };
-  sealTopLevels(guard, [guard.run(() => runScript({ text, scope }, source))], [exports]);
+  sealTopLevels(guard, [guard.run(() => runScript({ text, scope }, guard))], [exports]);
   return exports.default;
 }
 

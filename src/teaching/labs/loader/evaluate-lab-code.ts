@@ -46,8 +46,7 @@ function sourceOf(fileName: string, files: readonly NumberedFile[]): Source {
 export function evaluateLabCode(code: UserCode): unknown {
   const files = numbered(splitSourceFiles(code));
   const paths = files.map(({ file }) => file);
-  const source = sourceOf(code.fileName, files);
-  const guard = new Guard(source);
+  const guard = new Guard(sourceOf(code.fileName, files));
   const globals = { ...labGlobals(), ...globalsFor(guard) };
   const requireApi = requireFor(guard);
   const loaded = new Map<NumberedFile, { default?: unknown }>();
@@ -68,7 +67,7 @@ export function evaluateLabCode(code: UserCode): unknown {
     };
     const text = "\n".repeat(file.linesBefore) + file.text;
     const scope = { ...globals, require, exports };
-    topLevels.push(runScript({ text, scope, otherNames: undefinedNames(text), newerSyntax }, source));
+    topLevels.push(runScript({ text, scope, otherNames: undefinedNames(text), newerSyntax }, guard));
     return exports;
   };
 
