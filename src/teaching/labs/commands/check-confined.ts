@@ -83,7 +83,7 @@ function problemOf({ kind, detail }: Ending, { timeoutS, stallS, memoryMb }: Lim
 function isMistakeOfLab(cause: string, { file }: OpenLab): boolean {
   const place = `${file.fileName.replaceAll(".", "\\.")}(:\\d+)?: `;
   const mistakes = [
-    `^The run stopped with an error: (${place}|stage [^:]+: the fault )`,
+    `^The run stopped with an error: (${place}|stage [^:]+: )`,
     `^The check \\S+ (must return a sentence|could not be evaluated: ${place}(?!(Type|Range|Syntax)Error))`,
     `^[^"]* ${place}(ReferenceError|\\S+ is not available in simulated code|.*, the language level of labs)`,
   ];

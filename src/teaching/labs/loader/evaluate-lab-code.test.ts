@@ -46,8 +46,8 @@ describe("the built-in objects", () => {
   const source = readFileSync("src/user-code/built-ins.ts", "utf8");
   const script = transform(source, { transforms: ["typescript", "imports"] }).code;
   function inNewRealm(before: string, after: string): unknown {
-    const realm = createContext({ exports: {} });
-    runInContext(`${before}; (() => { ${script} })(); exports.freezeBuiltIns();`, realm);
+    const realm = createContext();
+    runInContext(`${before}; const exports = {}; (() => { ${script} })(); exports.freezeBuiltIns();`, realm);
     return runInContext(`"use strict"; ${after}`, realm);
   }
 
