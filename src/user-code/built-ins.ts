@@ -13,8 +13,10 @@ const LIST = `constructor length at copyWithin entries every fill filter find fi
   toSorted toString values with`;
 const VIEWED = "Int8 Uint8 Int16 Uint16 Int32 Uint32 Float32 Float64 BigInt64 BigUint64";
 
+type Members = readonly (readonly [owner: object, names: string])[];
+
 /** The members that stay. It lists what is allowed, so that it also holds for the additions of future hosts. */
-const MEMBERS: readonly (readonly [owner: object, names: string])[] = [
+const MEMBERS: Members = [
   [
     Object,
     `${FUNCTION} assign create defineProperties defineProperty entries freeze fromEntries getOwnPropertyDescriptor
@@ -51,10 +53,17 @@ const MEMBERS: readonly (readonly [owner: object, names: string])[] = [
   [Error, `${FUNCTION} captureStackTrace prepareStackTrace stackTraceLimit`],
   [ITERATOR_PROTOTYPE, ""],
   [TYPED_ARRAY.prototype, `${LIST} buffer byteLength byteOffset set subarray`],
-  [Uint8Array, `${FUNCTION} BYTES_PER_ELEMENT`],
-  [Uint8Array.prototype, "constructor BYTES_PER_ELEMENT"],
   [ArrayBuffer.prototype, "constructor byteLength maxByteLength resizable resize slice"],
   [DataView.prototype, `constructor buffer byteLength byteOffset ${VIEWED.replace(/\w+/g, "get$& set$&")}`],
+];
+
+/**
+ * `@noble/hashes` looks for `toHex` once, when it loads, and calls it from then on. So these lose their newer members only
+ * in a realm that does nothing but check, where no file is hashed.
+ */
+const BYTE_ARRAY_MEMBERS: Members = [
+  [Uint8Array, `${FUNCTION} BYTES_PER_ELEMENT`],
+  [Uint8Array.prototype, "constructor BYTES_PER_ELEMENT"],
 ];
 
 /** The host's globals that a lab and a solution get as they are. `globals.ts` adds those that it replaces. */
@@ -74,17 +83,21 @@ const LOCALE_METHODS: readonly (readonly [owner: object, name: string, position:
   [BigInt.prototype, "toLocaleString", 0],
 ];
 
+function keepOnly(members: Members): void {
+  for (const [owner, names] of members) {
+    const kept = names.split(/\s+/);
+    for (const name of Object.getOwnPropertyNames(owner))
+      if (!kept.includes(name)) Reflect.deleteProperty(owner, name);
+  }
+}
+
 let isRestricted = false;
 
 /** Removes the methods that only newer hosts have, and makes en-US the default locale. */
 export function restrictBuiltIns(): void {
   if (isRestricted) return;
   isRestricted = true;
-  for (const [owner, names] of MEMBERS) {
-    const kept = names.split(/\s+/);
-    for (const name of Object.getOwnPropertyNames(owner))
-      if (!kept.includes(name)) Reflect.deleteProperty(owner, name);
-  }
+  keepOnly(MEMBERS);
   for (const [owner, name, position] of LOCALE_METHODS) {
     const method = Reflect.get(owner, name);
     Reflect.set(owner, name, function (this: unknown, ...args: unknown[]) {
@@ -97,6 +110,7 @@ export function restrictBuiltIns(): void {
 /** Restricts the built-in objects, and freezes them with all that can be reached from them or from `others`. */
 export function freezeBuiltIns(others: readonly unknown[] = []): void {
   restrictBuiltIns();
+  keepOnly(BYTE_ARRAY_MEMBERS);
   const globals = STANDARD_GLOBALS.map((name) => Reflect.get(globalThis, name));
   const errors = globals.filter((value) => value === Error || value?.prototype instanceof Error);
   for (const { prototype } of [Object, Function, ...errors]) keepAssignable(prototype);

@@ -58,6 +58,15 @@ describe("the built-in objects", () => {
     expect(inNewRealm(before, after)).toBe(true);
   });
 
+  it("keep toHex for the libraries of a realm that replays a run, but not in one that checks", () => {
+    const before = "Uint8Array.prototype.toHex = () => 1";
+    const replaying = `${before}; const exports = {}; ${script}; exports.restrictBuiltIns(); new Uint8Array().toHex()`;
+    expect([runInContext(replaying, createContext()), inNewRealm(before, "new Uint8Array().toHex")]).toEqual([
+      1,
+      undefined,
+    ]);
+  });
+
   it.runIf(process.versions.node.startsWith("20."))("keep all that Node 20 has", () => {
     const members = `Object.getOwnPropertyNames(globalThis).map((name) => globalThis[name])
       .concat(Object.getPrototypeOf(Uint8Array)).flatMap((value) => [value, value?.prototype])
