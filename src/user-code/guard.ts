@@ -9,6 +9,7 @@ import { type Blocking, type Context, isBlocking, Steps } from "../engine/kernel
 import { BlockingCalls } from "./blocking-calls.ts";
 import { CodeError, FatalCodeError } from "./code-error.ts";
 import { freezeTerm } from "./freeze.ts";
+import { ValueLines } from "./value-lines.ts";
 
 /** The name of the user's script in stack traces. */
 export const SCRIPT_NAME = "mabeam-user-code";
@@ -25,17 +26,25 @@ const IMMUTABLE =
 // biome-ignore lint/suspicious/noExplicitAny: the bound for any function
 type AnyFunction = (...args: any[]) => unknown;
 
+/** Where a line of the user's script is, and what is known about an error there. */
+export interface Source {
+  /** Of the main file. */
+  readonly fileName: string;
+  errorAt(line: number | undefined, message: string): CodeError;
+}
+
 export class Guard {
   /** The context of the callback that is running, if it has one. */
   context: Context | undefined;
-  readonly #fileName: string;
+  readonly lines = new ValueLines();
+  readonly #source: Source;
   #iterationsMax = ITERATIONS_MAX;
   #iterations = 0;
   #calls: BlockingCalls | undefined;
   #changedVariable: () => string | undefined = () => undefined;
 
-  constructor(fileName: string) {
-    this.#fileName = fileName;
+  constructor(source: Source) {
+    this.#source = source;
   }
 
   /** Called at the start of every loop iteration. */
@@ -44,8 +53,11 @@ export class Guard {
   };
 
   /** Called with the result of a call that must run, if it is blocking, before its callback next waits or returns. */
-  readonly watchCall = (result: unknown, line: number, name: string): unknown =>
-    typeof result !== "object" || this.#calls === undefined ? result : this.#calls.watch(result, line, name);
+  readonly watchCall = (result: unknown, line: number, name: string): unknown => {
+    if (typeof result !== "object" || result === null || this.#calls === undefined) return result;
+    this.lines.note(result, line, name);
+    return this.#calls.watch(result, line, name);
+  };
 
   readonly releaseCall = <T>(result: T): T => this.#calls?.release(result) ?? result;
 
@@ -55,9 +67,13 @@ export class Guard {
     this.#changedVariable = () => names[read().findIndex((value, i) => !Object.is(value, initial[i]))];
   }
 
+  errorAt(line: number | undefined, message: string): CodeError {
+    return this.#source.errorAt(line, message);
+  }
+
   /** The error for code that keeps state where it must not. */
   impure(message: string): CodeError {
-    return new FatalCodeError(this.#fileName, undefined, message);
+    return new FatalCodeError(this.#source.fileName, undefined, message);
   }
 
   /** Anything but a function is left for the API's own argument checks. */
@@ -80,6 +96,7 @@ export class Guard {
     const calls = new BlockingCalls();
     this.#calls = calls;
     this.context = context;
+    this.lines.lastResult = undefined;
     this.#iterationsMax = iterationsMax;
     this.#iterations = 0;
     try {
@@ -115,7 +132,7 @@ export class Guard {
   #requireStarted({ firstWaiting: site }: BlockingCalls): void {
     if (site === undefined) return;
     const message = `${site.name}(…) does nothing without yield*. Put yield* before the call, in a generator such as *handleInfo(…) or function* helper(…)`;
-    throw new CodeError(this.#fileName, site.line, message);
+    throw this.#source.errorAt(site.line, message);
   }
 
   #endlessLoop(): string {
@@ -124,12 +141,12 @@ export class Guard {
 
   /** Simulated exits are objects but no `Error`s, and pass unchanged. */
   #locate(error: unknown): unknown {
-    if (typeof error !== "object") return new CodeError(this.#fileName, undefined, `threw ${String(error)}`);
+    if (typeof error !== "object") return this.#source.errorAt(undefined, `threw ${String(error)}`);
     if (!(error instanceof Error) || error instanceof CodeError) return error;
     const line = FRAME.exec(error.stack ?? "")?.[1];
     const text = error.name === "Error" ? error.message : `${error.name}: ${error.message}`;
     const message = error instanceof TypeError && WRITE_TO_FROZEN.test(text) ? `${text}. ${IMMUTABLE}` : text;
-    return new CodeError(this.#fileName, line === undefined ? undefined : Number(line), message);
+    return this.#source.errorAt(line === undefined ? undefined : Number(line), message);
   }
 }
 
