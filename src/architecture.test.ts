@@ -107,7 +107,7 @@ const architecture: Architecture = {
     host: layer(
       "(teaching/[^/]+/)?host/",
       [...models, "catalog", "platform console", "elixir loader", "elixir files"],
-      ["comlink", "fflate", "@noble/hashes", "valibot", "virtual:*"],
+      ["comlink", "fflate", "@noble/hashes", "read-excel-file", "valibot", "virtual:*"],
     ),
     class: layer("teaching/class/model/", [], []),
     phone: layer("teaching/class/phone/", ["class", "drawing"], []),

@@ -1,10 +1,13 @@
 /** File parameters on the command line: paths become references, and a journal's embedded files are unpacked. */
 
+import { existsSync } from "node:fs";
 import { ATTACHMENT_BYTES_MAX, decodeBytes, err, ok, type Result } from "../engine/base/index.ts";
 import { type Attachments, fileNameOf, isReference } from "../engine/world/attachments.ts";
 import type { Parameters, Scenario } from "../engine/world/scenario.ts";
-import { readBytes } from "../host/node/files.ts";
+import { readBytes, userPath } from "../host/node/files.ts";
 import { attachText, hasResource, readResources } from "../host/node/resources.ts";
+import type { ParsedOptions } from "../host/node/subcommand.ts";
+import { readTableText } from "../host/node/table-text.ts";
 import { attachTree } from "./tree-option.ts";
 
 /** Options that set the parameter of their name, which is a file or describes one, each with the scenario that it implies. */
@@ -15,27 +18,47 @@ export const FILE_OPTIONS: Readonly<Record<string, string>> = {
   types: "platform",
   decimal: "platform",
   header: "platform",
+  split: "platform",
 };
 
-export function attachFile(path: string): Result<string> {
+function readAttachment(path: string): Result<Uint8Array> {
   const bytes = readBytes(path, ATTACHMENT_BYTES_MAX);
-  if (!bytes.ok) return err(`${path}: ${bytes.error.replace(/ \(--no-limits.*/, "")}`);
-  return ok(attachText(path, decodeBytes(bytes.value)));
+  return bytes.ok ? bytes : err(`${path}: ${bytes.error.replace(/ \(--no-limits.*/, "")}`);
+}
+
+export function attachFile(path: string): Result<string> {
+  const bytes = readAttachment(path);
+  return bytes.ok ? ok(attachText(path, decodeBytes(bytes.value))) : bytes;
+}
+
+async function attachTable(path: string, sheet: string | undefined): Promise<Result<string>> {
+  const bytes = readAttachment(path);
+  if (!bytes.ok) return bytes;
+  const text = await readTableText(bytes.value, sheet);
+  return text.ok ? ok(attachText(path, text.value)) : err(`${path}: ${text.error}`);
 }
 
 /** The user's settings with each path replaced by a reference. A path that does not exist may name a shipped file. */
 export async function attachSettings(
   scenario: Scenario,
   settings: Parameters,
-  flips?: string,
+  values: ParsedOptions["values"],
 ): Promise<Result<Parameters>> {
+  if (values.has("sheet") && !settings["data"]) return err("--sheet needs a workbook (--data FILE.xlsx)");
   const attached = { ...settings };
   for (const { name, file } of scenario.parameters) {
     const path = String(settings[name] ?? "");
     if (file === undefined || path === "") continue;
-    const reference = name === "tree" ? await attachTree(path, flips?.split(",") ?? []) : attachFile(path);
+    const isTable = name === "data" && scenario.parameters.some((spec) => spec.name === "codes");
+    const reference = isTable
+      ? await attachTable(path, values.get("sheet"))
+      : name === "tree"
+        ? await attachTree(path, values.get("flip")?.split(",") ?? [])
+        : attachFile(path);
     if (reference.ok) attached[name] = reference.value;
-    else if (!hasResource(path)) return reference;
+    else if (!hasResource(path) || (isTable && existsSync(userPath(path)))) return reference;
+    // A journal keeps the reading that it was recorded with.
+    if (reference.ok && isTable && !values.has("input")) attached["codes"] ??= "text";
   }
   return ok(attached);
 }

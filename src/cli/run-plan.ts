@@ -53,7 +53,7 @@ import { withTreePaths } from "./tree-option.ts";
 /** The options that `planOf` reads, together with those of a subcommand. */
 export function planOptions(own: Pick<OptionSpec, "values" | "flags">): OptionSpec {
   return {
-    values: [...own.values, "seed", "until", "input", "faults", ...Object.keys(FILE_OPTIONS)],
+    values: [...own.values, "seed", "until", "input", "faults", "sheet", ...Object.keys(FILE_OPTIONS)],
     lists: ["with", "set", "defect", "tree", "flip"],
     flags: [...own.flags, "preset", "no-limits", "allow-code"],
     takesScenario: true,

@@ -63,7 +63,7 @@ export async function configure(
   const attached = await attachSettings(
     scenario,
     hasParameter(scenario, WITH_PARAMETER) ? settings.value : plain,
-    values.get("flip"),
+    values,
   );
   if (!attached.ok) return attached;
   // The scenario comes from the code, so the code is already chosen.

@@ -177,10 +177,16 @@ def _number_input(name, rule, cells, read):
 
 def _category_input(name, rule, cells, read):
     known = {_category_key(one): one for one in rule.get("categories", [])}
+    # Training kept the spellings of these numbers apart, as in 1.1 and 1.10.
+    codes = {read_cell(one, rule.get("decimal")): one for one in known.values() if isinstance(one, str)}
     unseen = set()
 
     def spelling(cell):
         value = str(cell) if isinstance(cell, bool) else read[cell]
+        if isinstance(value, float) and value in codes:
+            if not isinstance(cell, str):
+                raise ValueError(f"column {name!r} has codes such as {codes[value]!r}; read the file with read_csv(..., dtype=str)")
+            value = _clean(cell)
         if _category_key(value) not in known:
             unseen.add(value)
         if isinstance(value, str):

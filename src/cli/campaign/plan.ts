@@ -60,6 +60,7 @@ export const OPTIONS = {
     "page",
     "save",
     "threads",
+    "sheet",
     ...NATS_OPTIONS,
     ...Object.keys(FILE_OPTIONS),
   ],
@@ -107,8 +108,8 @@ export async function planOf(options: ParsedOptions): Promise<Result<Plan>> {
   if (!page.ok) return page;
   if (!faults.ok) return faults;
   if (!healthy.ok) return healthy;
-  const given = ["faults", "healthy", "with", "set", "flip", ...Object.keys(FILE_OPTIONS)].filter((option) =>
-    values.has(option),
+  const given = ["faults", "healthy", "with", "set", "flip", "sheet", ...Object.keys(FILE_OPTIONS)].filter(
+    (option) => values.has(option),
   );
   return ok({
     ...subject.value,
@@ -190,5 +191,5 @@ async function withFiles(
 ): Promise<Result<Parameters>> {
   const all = flags.has("preset") ? withPreset(found, settings) : ok(settings);
   const scenario = all.ok ? withFeaturesOf(found, all.value) : all;
-  return scenario.ok ? attachSettings(scenario.value, settings, values.get("flip")) : scenario;
+  return scenario.ok ? attachSettings(scenario.value, settings, values) : scenario;
 }

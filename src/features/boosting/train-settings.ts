@@ -3,6 +3,7 @@
 import type { Parameters } from "../../engine/world/scenario.ts";
 
 export const TRAIN_SETTINGS: Parameters = {
+  codes: "text",
   agentsPerNode: 1,
   treeDepth: 7,
   treeLearningRate: 0.1,

@@ -4,17 +4,16 @@ import { wrap } from "comlink";
 import { ATTACHMENT_BYTES_MAX, err, type Result } from "../../engine/base/index.ts";
 import type { TableSettings } from "../../platform/mabeam/learning/index.ts";
 import type { TablePreview } from "../../platform/mabeam/tables/index.ts";
-import type { Attachment } from "./reference.ts";
-import type { TableWorkerApi } from "./table.worker.ts";
+import type { TableAttachment, TableWorkerApi } from "./table.worker.ts";
 
 /** No promise rejects. After `close`, those that are pending never settle. */
 export interface OpenTable {
-  readonly attachment: Promise<Result<Attachment>>;
+  readonly attachment: Promise<Result<TableAttachment>>;
   preview(settings: TableSettings): Promise<Result<TablePreview>>;
   close(): void;
 }
 
-export function openTable(name: string, file: Blob): OpenTable {
+export function openTable(name: string, file: Blob, sheet?: string): OpenTable {
   const worker = new Worker(new URL("./table.worker.ts", import.meta.url), { type: "module" });
   const api = wrap<TableWorkerApi>(worker);
   const failed = new Promise<Result<never>>((resolve) => {
@@ -28,7 +27,7 @@ export function openTable(name: string, file: Blob): OpenTable {
         ? Promise.resolve(
             err(`a file may have at most ${ATTACHMENT_BYTES_MAX / 1e6} MB; use a sample of the rows`),
           )
-        : answer<Attachment>(api.open(name, file)),
+        : answer<TableAttachment>(api.open(name, file, sheet)),
     preview: (settings) => answer<TablePreview>(api.preview(settings)),
     close: () => worker.terminate(),
   };

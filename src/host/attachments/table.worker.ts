@@ -1,10 +1,15 @@
 /** Decodes, hashes and parses a user's table off the main thread, and previews it with the settings that the user tries. */
 
 import { expose, transfer } from "comlink";
-import { decodeBytes, err, ok, type Result } from "../../engine/base/index.ts";
+import { err, ok, type Result } from "../../engine/base/index.ts";
 import type { TableSettings } from "../../platform/mabeam/learning/index.ts";
 import { previewOf, readTable, type Table, type TablePreview } from "../../platform/mabeam/tables/index.ts";
 import { type Attachment, attachmentOf } from "./reference.ts";
+import { tableTextOf, type WorkbookFacts } from "./table-file.ts";
+
+export interface TableAttachment extends Attachment {
+  readonly workbook?: WorkbookFacts | undefined;
+}
 
 let table: Result<Table> = err("no file is open");
 /** Kept because the choice of header decides how it is parsed. */
@@ -12,11 +17,15 @@ let text = "";
 let header = "auto";
 
 const api = {
-  async open(name: string, file: Blob): Promise<Result<Attachment>> {
-    text = decodeBytes(new Uint8Array(await file.arrayBuffer()));
+  async open(name: string, file: Blob, sheet?: string): Promise<Result<TableAttachment>> {
+    const read = await tableTextOf(new Uint8Array(await file.arrayBuffer()), sheet);
+    if (!read.ok) return read;
+    const { workbook } = read.value;
+    text = read.value.text;
     table = readTable(text, header);
-    if (!table.ok) return table;
-    const attachment = attachmentOf(name, text);
+    // A workbook opens all the same if it has other sheets, so that the user can choose one. The preview has the error.
+    if (!table.ok && (workbook?.sheets.length ?? 1) === 1) return table;
+    const attachment = { ...attachmentOf(name, text), workbook };
     return transfer(ok(attachment), [attachment.bytes.buffer as ArrayBuffer]);
   },
   preview(settings: TableSettings): Result<TablePreview> {

@@ -19,7 +19,7 @@ const CODE = /\.(exs?|erl|m?[tj]s|py)$/i;
 
 const TREE = /\.(exs?|erl|json)$/i;
 
-const TABLE = /\.(csv|tsv|tab|txt|data?)$/i;
+const TABLE = /\.(csv|tsv|tab|txt|data?|xls[xm]?)$/i;
 
 const MODEL_FORMAT = /"format"\s*:\s*"mabeam-model"/;
 const MODEL_HEAD_BYTES = 1_000;
@@ -81,7 +81,7 @@ export async function takeFiles(
   if (!hasModel && takeCode(session, dropped)) return [];
   const name = files[0]?.name ?? "";
   if (!hasModel && !TABLE.test(name)) {
-    const advice = "Drop a table as CSV, a model.json, or Elixir, TypeScript or Python code.";
+    const advice = "Drop a table as CSV or .xlsx, a model.json, or Elixir, TypeScript or Python code.";
     addNotice(uiStore, "problem", `${name} is not a CSV file. ${advice}`);
     return [];
   }

@@ -1,10 +1,11 @@
 /** Gets the users' files that a link or journal names and this tab lacks: from the link itself, or from the user. */
 
-import { ATTACHMENT_BYTES_MAX, decodeBytes } from "../../engine/base/index.ts";
+import { ATTACHMENT_BYTES_MAX, type Result } from "../../engine/base/index.ts";
 import { contentHashOf, fileNameOf, referencesIn } from "../../engine/world/attachments.ts";
 import { attach } from "../../host/attachments/attach.ts";
 import { attachmentOf } from "../../host/attachments/reference.ts";
 import { storeAttachment, storedBytes } from "../../host/attachments/store.ts";
+import { type TableText, tableTextOf } from "../../host/attachments/table-file.ts";
 import { readLinkFile } from "./link-files.ts";
 import { addNotice, type UiStore } from "./ui-store.ts";
 import type { Address } from "./url-state.ts";
@@ -52,10 +53,19 @@ export function obtainFiles(
 async function storeIfSame(file: File, reference: string): Promise<boolean> {
   if (file.size > ATTACHMENT_BYTES_MAX) return false;
   const bytes = await file.arrayBuffer().catch(() => new ArrayBuffer(0));
-  const attachment = attachmentOf(file.name, decodeBytes(new Uint8Array(bytes)));
-  const isSame = contentHashOf(attachment.reference) === contentHashOf(reference);
-  if (isSame) storeAttachment(attachment);
-  return isSame;
+  const store = (read: Result<TableText>): boolean => {
+    const attachment = read.ok ? attachmentOf(file.name, read.value.text) : undefined;
+    const isSame =
+      attachment !== undefined && contentHashOf(attachment.reference) === contentHashOf(reference);
+    if (isSame) storeAttachment(attachment);
+    return isSame;
+  };
+  const first = await tableTextOf(new Uint8Array(bytes));
+  if (store(first)) return true;
+  // A link does not name the sheet of a workbook, but its hash tells which it was.
+  for (const sheet of (first.ok && first.value.workbook?.sheets) || [])
+    if (store(await tableTextOf(new Uint8Array(bytes), sheet))) return true;
+  return false;
 }
 
 function chooseFile(then: (file: File | undefined) => void): void {

@@ -4,14 +4,14 @@ import { err, ok, type Result } from "../../../engine/base/index.ts";
 import type { FeatureCommand } from "../../../host/node/feature-command.ts";
 import { fail, note, type ParsedOptions, parseOptions } from "../../../host/node/subcommand.ts";
 import type { NewFileOptions } from "../../../platform/mabeam/tables/index.ts";
-import { MODEL_BYTES_MAX } from "../model-file/model-file.ts";
-import { type CsvPrediction, type PredictionSummary, predictCsv } from "../model-file/predict-csv.ts";
+import { MODEL_BYTES_MAX, type ModelFile } from "../model-file/model-file.ts";
+import { forWorkbook, type PredictionSummary, predictCsv } from "../model-file/predict-csv.ts";
 import { readModelFile } from "../model-file/read-model.ts";
 import {
   checkedOutput,
   InputError,
   inputName,
-  readChunks,
+  openTable,
   readWhole,
   writeAtomically,
   writeToStandardOutput,
@@ -20,12 +20,13 @@ import {
 const USAGE = `usage: mabeam predict MODEL FILE [options]
 
 Prints the rows of FILE as CSV, each with the prediction of a model that "mabeam train" wrote, and with a probability for
-each class. FILE may be of any length, may be compressed with gzip, and may be - for standard input.
+each class. FILE is .xlsx, or CSV of any length, which may be compressed with gzip, or be - for standard input.
 
 Columns are found by name, in any order. Missing columns, unseen categories and unreadable cells count as missing values and
 are reported on standard error. So is the score, if FILE has the target.
 
   --out FILE        write to this file instead of standard output
+  --sheet NAME      the sheet of a workbook, by name or number (default: the first with a table)
   --decimal WORD    point or comma, if FILE leaves open what 1,234 means and differs in that from the training file
   --header          the first row holds names
   --no-header       it is data, in the column order of the training file
@@ -34,12 +35,12 @@ Exit code 0 when every row was written, 1 when writing failed, 2 for a usage err
 
 export const predictCommand: FeatureCommand = {
   name: "predict",
-  summary: "add a trained model's predictions to the rows of a CSV file",
+  summary: "add a trained model's predictions to the rows of a CSV or .xlsx file",
   listedAfter: "train",
   usage: USAGE,
   async run(args) {
     const spec = {
-      values: ["out", "decimal", "header"],
+      values: ["out", "sheet", "decimal", "header"],
       flags: [],
       takesScenario: true,
       takesSeveral: () => true,
@@ -58,7 +59,12 @@ export const predictCommand: FeatureCommand = {
     if (!bytes.ok) return fail(bytes.error);
     const model = readModelFile(bytes.value);
     if (!model.ok) return fail(`${inputName(modelPath)}: ${model.error}`);
-    return predictFile(predictCsv(model.value, options.value), file, out.value);
+    return predictFile(
+      model.value,
+      file,
+      { ...options.value, sheet: parsed.value.values.get("sheet") },
+      out.value,
+    );
   },
 };
 
@@ -70,13 +76,16 @@ function readingOptions({ values }: ParsedOptions): Result<NewFileOptions> {
 }
 
 async function predictFile(
-  prediction: CsvPrediction,
+  model: ModelFile,
   file: string,
+  { sheet, ...options }: NewFileOptions & { readonly sheet: string | undefined },
   out: string | undefined,
 ): Promise<number> {
   let summary: PredictionSummary | undefined;
   async function* texts(): AsyncGenerator<string> {
-    for await (const chunk of readChunks(file)) yield orThrow(prediction.push(chunk));
+    const { chunks, isWorkbook } = await openTable(file, sheet);
+    const prediction = predictCsv(model, isWorkbook ? forWorkbook(options) : options);
+    for await (const chunk of chunks) yield orThrow(prediction.push(chunk));
     const last = orThrow(prediction.end());
     summary = last.summary;
     yield last.text;

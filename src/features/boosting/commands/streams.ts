@@ -14,10 +14,12 @@ import { dirname, join } from "node:path";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { createGunzip } from "node:zlib";
-import { err, ok, type Result } from "../../../engine/base/index.ts";
+import { ATTACHMENT_BYTES_MAX, err, ok, type Result } from "../../../engine/base/index.ts";
+import { isWorkbook, SIGNATURE_BYTES } from "../../../host/attachments/table-file.ts";
 import { outputPath, userPath } from "../../../host/node/files.ts";
 import { hasResource, readResource } from "../../../host/node/resources.ts";
 import { messageOf } from "../../../host/node/subcommand.ts";
+import { readTableText } from "../../../host/node/table-text.ts";
 
 const STANDARD_INPUT = "-";
 const STOP_SIGNALS = ["SIGINT", "SIGTERM"] as const;
@@ -30,7 +32,7 @@ export function inputName(file: string): string {
 }
 
 /** The content of a file, a shipped sample or standard input, decompressed if it is gzip. Throws `InputError`. */
-export async function* readChunks(file: string): AsyncGenerator<Uint8Array> {
+async function* readChunks(file: string): AsyncGenerator<Uint8Array> {
   try {
     yield* decompressed(sourceOf(file));
   } catch (error) {
@@ -49,10 +51,14 @@ function sourceOf(file: string): AsyncIterable<Uint8Array> {
     : createReadStream(path);
 }
 
-async function* decompressed(source: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+/** The first `count` bytes or more, and all the content, those included. */
+async function peek(
+  source: AsyncIterable<Uint8Array>,
+  count: number,
+): Promise<{ readonly head: Uint8Array; readonly all: () => AsyncGenerator<Uint8Array> }> {
   const chunks = source[Symbol.asyncIterator]();
   let head = Buffer.alloc(0);
-  while (head.length < 2) {
+  while (head.length < count) {
     const next = await chunks.next();
     if (next.done) break;
     head = Buffer.concat([head, next.value]);
@@ -65,6 +71,11 @@ async function* decompressed(source: AsyncIterable<Uint8Array>): AsyncGenerator<
       await chunks.return?.();
     }
   }
+  return { head, all };
+}
+
+async function* decompressed(source: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  const { head, all } = await peek(source, 2);
   if (head[0] !== 0x1f || head[1] !== 0x8b) return yield* all();
   const gunzip = createGunzip({ chunkSize: 65_536 });
   // A failure on either side destroys `gunzip`, and so reaches its reader.
@@ -73,20 +84,38 @@ async function* decompressed(source: AsyncIterable<Uint8Array>): AsyncGenerator<
 }
 
 /** Stops reading as soon as the content passes the limit. */
-export async function readWhole(file: string, bytesMax: number): Promise<Result<Uint8Array>> {
+async function gathered(source: AsyncIterable<Uint8Array>, bytesMax: number): Promise<Uint8Array> {
   const chunks: Uint8Array[] = [];
   let total = 0;
+  for await (const chunk of source) {
+    total += chunk.length;
+    if (total > bytesMax) throw new InputError(`the file is larger than the limit of ${bytesMax / 1e6} MB`);
+    chunks.push(chunk);
+  }
+  return Buffer.concat(chunks);
+}
+
+export async function readWhole(file: string, bytesMax: number): Promise<Result<Uint8Array>> {
   try {
-    for await (const chunk of readChunks(file)) {
-      total += chunk.length;
-      if (total > bytesMax)
-        return err(`${inputName(file)}: the file is larger than the limit of ${bytesMax / 1e6} MB`);
-      chunks.push(chunk);
-    }
+    return ok(await gathered(readChunks(file), bytesMax));
   } catch (error) {
     return err(`${inputName(file)}: ${messageOf(error)}`);
   }
-  return ok(Buffer.concat(chunks));
+}
+
+/** A table as CSV. Text is streamed, and a workbook is read whole. Throws `InputError`. */
+export async function openTable(
+  file: string,
+  sheet: string | undefined,
+): Promise<{
+  readonly chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
+  readonly isWorkbook: boolean;
+}> {
+  const { head, all } = await peek(readChunks(file), SIGNATURE_BYTES);
+  if (!isWorkbook(head) && sheet === undefined) return { chunks: all(), isWorkbook: false };
+  const text = await readTableText(await gathered(all(), ATTACHMENT_BYTES_MAX), sheet);
+  if (!text.ok) throw new InputError(text.error);
+  return { chunks: [Buffer.from(text.value)], isWorkbook: true };
 }
 
 /** The path of an output option, which must be writable and must not be one of the inputs under any name. */

@@ -3,36 +3,39 @@
 import { basename } from "node:path";
 import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
 import { type Run, SECOND_US } from "../../../analysis/run/run.ts";
-import {
-  ATTACHMENT_BYTES_MAX,
-  decodeBytes,
-  err,
-  mistake,
-  ok,
-  type Result,
-} from "../../../engine/base/index.ts";
+import { ATTACHMENT_BYTES_MAX, err, mistake, ok, type Result } from "../../../engine/base/index.ts";
 import type { CommandContext, FeatureCommand } from "../../../host/node/feature-command.ts";
 import { attachText } from "../../../host/node/resources.ts";
 import { parseSettings, type RunPlan } from "../../../host/node/run-options.ts";
 import { fail, note, type ParsedOptions, parseOptions } from "../../../host/node/subcommand.ts";
+import { readTableText } from "../../../host/node/table-text.ts";
 import { exportOf } from "../../../host/run-export.ts";
-import { METRIC_TITLES, metricText, reportLines } from "../../../platform/mabeam/scoring/index.ts";
+import {
+  METRIC_TITLES,
+  metricText,
+  otherSplitsText,
+  printable,
+  reportLines,
+} from "../../../platform/mabeam/scoring/index.ts";
 import { type TrainingResult, trainingResult } from "../model-file/of-run.ts";
 import { type BoostingReading, readBoosting } from "../readings.ts";
 import { TRAIN_SETTINGS } from "../train-settings.ts";
-import { checkedOutput, readWhole, writeAtomically } from "./streams.ts";
+import { checkedOutput, inputName, readWhole, writeAtomically } from "./streams.ts";
 import { runTraining } from "./train-run.ts";
 
 const USAGE = `usage: mabeam train FILE --target COLUMN --out MODEL [options]
 
-The agents of a simulated cluster tune and grow gradient-boosted trees on a CSV file. The model, or a linear one if that is as
+The agents of a simulated cluster tune and grow gradient-boosted trees on a table. The model, or a linear one if that is as
 good, is scored on test rows that no vote has seen, refitted on all rows, and written for "mabeam predict". See docs/train.md.
-FILE may be compressed with gzip, or be - for standard input; penguins.csv is built in.
+FILE is CSV or .xlsx. It may be compressed with gzip, or be - for standard input; penguins.csv is built in.
 
   --target COLUMN   the column to predict, in any letter case
   --out MODEL       the model file to write, as JSON; without it, only the report is printed
   --onnx FILE       also write the model as ONNX
   --mlflow FILE     also write it as an MLflow model folder, in a zip
+  --split HOW       which rows are held out: random, time:COLUMN for the latest, or group:COLUMN for whole groups. By default
+                    they are random, and rows in time order or with a repeated identifier are scored that way too
+  --sheet NAME      the sheet of a workbook, by name or number (default: the first with a table)
   --types LIST      corrected column types, e.g. "zip:category,price:number,notes:ignore"
   --decimal WORD    point or comma, for a file that leaves open what 1,234 means
   --header          the first row holds the names of the columns
@@ -51,7 +54,19 @@ Exit code 0 when trained, 1 when an invariant was violated, the training cannot 
 or a file that cannot be read. A training that fails writes no file.`;
 
 const OPTIONS = {
-  values: ["target", "out", "onnx", "mlflow", "types", "decimal", "header", "seed", "faults"],
+  values: [
+    "target",
+    "out",
+    "onnx",
+    "mlflow",
+    "split",
+    "sheet",
+    "types",
+    "decimal",
+    "header",
+    "seed",
+    "faults",
+  ],
   lists: ["set", "defect"],
   flags: ["json"],
   takesScenario: true,
@@ -59,7 +74,7 @@ const OPTIONS = {
 
 export const trainCommand: FeatureCommand = {
   name: "train",
-  summary: "train a model on a CSV file, report its scores and write it",
+  summary: "train a model on a CSV or .xlsx file, report its scores and write it",
   listedAfter: "run",
   usage: USAGE,
   async run(args, cli) {
@@ -116,7 +131,9 @@ async function trainingPlan(
   if (!bytes.ok) return bytes;
   const defaults = Object.entries(TRAIN_SETTINGS).filter(([name]) => !(name in given.value));
   const set = [...defaults.map((pair) => pair.join("=")), values.get("set") ?? []].flat().join();
-  const data = attachText(basename(file), decodeBytes(bytes.value));
+  const text = await readTableText(bytes.value, values.get("sheet"));
+  if (!text.ok) return err(`${inputName(file)}: ${text.error}`);
+  const data = attachText(basename(file), text.value);
   return cli.planOf({
     positional: ["boosting"],
     values: new Map([...values, ["set", set], ["data", data]]),
@@ -160,9 +177,9 @@ function headLines(result: TrainingResult, reading: BoostingReading): readonly s
     metricText(result.metric, score),
   );
   return [
-    `${METRIC_TITLES[result.metric]} ${test} on the test rows, ${validation} on the validation rows`,
+    `${METRIC_TITLES[result.metric]} ${test} on the test rows, ${validation} on the validation rows${otherSplitsText(result.report)}`,
     `Rows: ${task.train.length} training, ${task.validation.length} validation, ${task.test.length} test; columns: ${task.columns.length}`,
     `Trees: rounds ${bestRounds}, depth ${depth}, learning rate ${learningRate}, L2 ${l2}; agents ${shards.length}, shard takeovers ${takeovers}`,
     `Model: ${result.report.model}${reading.refitted === null ? "" : `, refitted on all ${task.frame.rows} rows after the test`}`,
-  ];
+  ].map(printable);
 }

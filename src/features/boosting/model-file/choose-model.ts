@@ -1,11 +1,18 @@
 /** Whether the trees or the linear model are the better bet for new rows. It reads no test row. */
 
 import type { Frame, FrameTask } from "../../../platform/mabeam/learning/index.ts";
+import { sampleOf } from "../model/training-data.ts";
 import { type Predictor, predictBatch, widthOf } from "./predictor.ts";
 
 /** In standard errors. Tuning and early stopping have fitted the trees to the validation rows, so a tie goes to the linear model. */
 const LEAD_MIN = 1;
 const ROWS_MAX = 10_000;
+/** A class is rare if the largest has so many times its rows, and so few of them validate that a handful would decide. */
+const RARE = { ratioMin: 4, validationRowsBelow: 30 };
+/** A smaller class has too few rows for any estimate. */
+const RANKED_ROWS_MIN = 5;
+/** In standard errors: how much larger the trees' squared error may be, if they rank the rare classes better. */
+const LAG_MAX = 2;
 
 /**
  * Compares squared errors, of the value or of the probabilities (the Brier score), row by row. They are far less noisy than accuracy.
@@ -26,13 +33,108 @@ export function prefersTrees(task: FrameTask, trees: Predictor, linear: Predicto
   return (1 - share) * (mean - LEAD_MIN * standardError) + share * leadOn(copied).mean > 0;
 }
 
-function errorsOf({ columns, y }: Frame, rows: Uint32Array, predictor: Predictor): Float64Array {
-  const [values, out] = [new Float32Array(columns.length), new Float64Array(widthOf(predictor.output))];
-  return Float64Array.from(rows, (row) => {
+/** Their indices. Empty for a regression. */
+export function rareClassesOf({ frame: { target, y }, train, validation }: FrameTask): readonly number[] {
+  if (target.kind === "regression") return [];
+  const countsIn = (rows: Uint32Array): readonly number[] => {
+    const counts = target.classes.map(() => 0);
+    for (const row of rows) (counts[y[row] as number] as number)++;
+    return counts;
+  };
+  const [trained, validated] = [countsIn(train), countsIn(validation)];
+  const largest = Math.max(...trained);
+  return [...trained.keys()].filter((k) => {
+    const [learnt = 0, held = 0] = [trained[k], validated[k]];
+    return (
+      RARE.ratioMin * learnt <= largest && held < RARE.validationRowsBelow && learnt + held >= RANKED_ROWS_MIN
+    );
+  });
+}
+
+type Fitters = Readonly<Record<"trees" | "linear", (rows: Uint32Array) => Predictor>>;
+
+/**
+ * Fits both models on the folds of the training and validation rows, so that every row of a rare class counts. The squared
+ * error hardly sees such a class, so the trees also win by ranking its rows better (AUC), unless their error is clearly larger.
+ * Undefined if no fold can be scored.
+ */
+export function crossValidate(
+  task: FrameTask,
+  rare: readonly number[],
+  fitters: Fitters,
+  rowsMax: number,
+): { readonly prefersTrees: boolean; readonly note: string } | undefined {
+  const { frame, train, validation } = task;
+  const known = Uint32Array.from([...train, ...validation]).sort();
+  const isRare = (row: number): boolean => rare.includes(frame.y[row] as number);
+  const common = known.filter((row) => !isRare(row));
+  // All the folds' fits together cost about as much as one on `rowsMax` rows.
+  const rows = Uint32Array.from([
+    ...known.filter(isRare),
+    ...sampleOf(common, Math.ceil(rowsMax / 4)),
+  ]).sort();
+  const folds = task.folds?.(rows) ?? [];
+  const scoredBy = (fitOn: Fitters["trees"]): Scored => {
+    const parts = folds.map(({ train, heldOut }) => ({
+      heldOut,
+      outputs: outputsOf(frame, heldOut, fitOn(train)),
+    }));
+    return {
+      errors: parts.flatMap(({ heldOut, outputs }) => [...squaredErrors(frame, heldOut, outputs)]),
+      ranks: parts.flatMap(({ heldOut, outputs }) =>
+        rare.flatMap((k) => ranksOf(frame, heldOut, outputs, k)),
+      ),
+    };
+  };
+  const [trees, linear] = [scoredBy(fitters.trees), scoredBy(fitters.linear)];
+  if (trees.ranks.length === 0) return undefined;
+  const error = meanOf(Float64Array.from(linear.errors, (one, at) => one - (trees.errors[at] as number)));
+  const rank = meanOf(Float64Array.from(trees.ranks, (one, at) => one - (linear.ranks[at] as number)));
+  const leads = ({ mean, standardError }: Mean, errors: number): boolean => mean > errors * standardError;
+  const [own, other] = [trees, linear].map(({ ranks }) => meanOf(Float64Array.from(ranks)).mean.toFixed(3));
+  return {
+    prefersTrees: leads(error, LEAD_MIN) || (leads(rank, LEAD_MIN) && leads(error, -LAG_MAX)),
+    note: `With a rare class, the model is chosen by ${folds.length}-fold cross-validation. On the ${trees.ranks.length} rows of rare classes, the trees have an AUC of ${own} and the linear baseline ${other}.`,
+  };
+}
+
+type Scored = Readonly<Record<"errors" | "ranks", readonly number[]>>;
+
+/** For each row of class `k`, the share of the other rows that get a lower probability of it. Their mean is the AUC. */
+function ranksOf(
+  { y }: Frame,
+  rows: Uint32Array,
+  outputs: readonly Float64Array[],
+  k: number,
+): readonly number[] {
+  const scoresOf = (isOwn: boolean): readonly number[] =>
+    outputs.flatMap((out, at) => ((y[rows[at] as number] === k) === isOwn ? (out[k] as number) : []));
+  const others = scoresOf(false);
+  if (others.length === 0) return [];
+  return scoresOf(true).map(
+    (own) => others.reduce((sum, other) => sum + (Math.sign(own - other) + 1) / 2, 0) / others.length,
+  );
+}
+
+function outputsOf({ columns }: Frame, rows: Uint32Array, predictor: Predictor): readonly Float64Array[] {
+  const values = new Float32Array(columns.length);
+  return Array.from(rows, (row) => {
+    const out = new Float64Array(widthOf(predictor.output));
     for (const [at, column] of columns.entries()) values[at] = column.values[row] as number;
     predictBatch(predictor, values, 1, out);
+    return out;
+  });
+}
+
+function errorsOf(frame: Frame, rows: Uint32Array, predictor: Predictor): Float64Array {
+  return squaredErrors(frame, rows, outputsOf(frame, rows, predictor));
+}
+
+function squaredErrors({ y }: Frame, rows: Uint32Array, outputs: readonly Float64Array[]): Float64Array {
+  return Float64Array.from(outputs, (out, at) => {
+    const actual = y[rows[at] as number] as number;
     return out.reduce((sum, predicted, k) => {
-      const error = predicted - (out.length === 1 ? (y[row] as number) : Number(k === y[row]));
+      const error = predicted - (out.length === 1 ? actual : Number(k === actual));
       return sum + error * error;
     }, 0);
   });

@@ -2,7 +2,7 @@
 
 import { err, ok, type Result } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
-import type { BoostedModel } from "../../../platform/mabeam/boosting/index.ts";
+import { type BoostedModel, fitBoosting } from "../../../platform/mabeam/boosting/index.ts";
 import type { Frame, FrameTask, Metric } from "../../../platform/mabeam/learning/index.ts";
 import {
   type Baselines,
@@ -14,10 +14,11 @@ import {
   type Predict,
   reportOf,
   scoreOf,
+  withOtherSplits,
 } from "../../../platform/mabeam/scoring/index.ts";
-import { dataOf } from "../model/training-data.ts";
+import { dataOf, NO_ROWS, sampleOf } from "../model/training-data.ts";
 import { type BoostingReading, readBoosting } from "../readings.ts";
-import { prefersTrees } from "./choose-model.ts";
+import { crossValidate, prefersTrees, rareClassesOf } from "./choose-model.ts";
 import { MODEL_FORMAT, MODEL_VERSION, type ModelFile, type Output, type StoredModel } from "./model-file.ts";
 import { type Predictor, predictBatch } from "./predictor.ts";
 
@@ -34,7 +35,13 @@ export interface TrainingResult {
   readonly notes: readonly string[];
   readonly model: StoredModel["kind"];
   readonly report: ModelReport;
+  /** How the test rows were chosen: `random`, `time:COLUMN` or `group:COLUMN`. */
+  readonly split: string;
 }
+
+/** Rows × columns × trees. It keeps the further fits of a report to some seconds on any table. */
+const FURTHER_CELLS_MAX = 400_000_000;
+const FURTHER_ROWS_MIN = 10_000;
 
 interface Tested {
   readonly predictor: Predictor;
@@ -87,10 +94,23 @@ function test(
 ): Tested {
   const { frame, train, columns } = task;
   const [trees, linear] = [treePredictor(frame, train, boosted), linearPredictor(frame, train)];
-  const isLinear = mayBeLinear && !prefersTrees(task, trees, linear);
+  const rounds = boosted.trees.length / boosted.base.length;
+  const fitTrees = (rows: Uint32Array): Predictor =>
+    treePredictor(frame, rows, fitBoosting(frame, rows, NO_ROWS, { ...hyperparameters, rounds }));
+  const fitters = { trees: fitTrees, linear: (rows: Uint32Array) => linearPredictor(frame, rows) };
+  const rowsMax = Math.max(
+    FURTHER_ROWS_MIN,
+    Math.floor(FURTHER_CELLS_MAX / (frame.columns.length * boosted.trees.length)),
+  );
+  const rare = mayBeLinear ? rareClassesOf(task) : [];
+  const crossValidated = rare.length > 0 ? crossValidate(task, rare, fitters, rowsMax) : undefined;
+  const isLinear = mayBeLinear && !(crossValidated?.prefersTrees ?? prefersTrees(task, trees, linear));
   const predictor = isLinear ? linear : trees;
   const validation = validationScoreOf(task, predictor);
-  const report = reportOf({
+  const choiceNote = isLinear
+    ? `${crossValidated?.note ?? validationNote(task, trees, validation)} ${KEEP_TREES}`
+    : crossValidated?.note;
+  const ofTestRows = reportOf({
     frame,
     train,
     heldOut: task.test,
@@ -99,8 +119,12 @@ function test(
     operationsPerRow: isLinear ? frame.columns.length : boosted.trees.length * hyperparameters.depth,
     model: isLinear ? LINEAR_BASELINE : "boosted trees",
     split: "test",
-    notes: isLinear ? [fallbackNote(task, trees, validation), ...task.notes] : task.notes,
+    groupOf: task.groupOf,
+    notes: choiceNote === undefined ? task.notes : [choiceNote, ...task.notes],
   });
+  const report = withOtherSplits(ofTestRows, frame, task.otherSplits, (rows) =>
+    predictOf(fitters[isLinear ? "linear" : "trees"](sampleOf(rows, rowsMax))),
+  );
   const result: TrainingResult = {
     task: report.task,
     metric: report.metric,
@@ -111,14 +135,18 @@ function test(
     notes: report.notes,
     model: predictor.model.kind,
     report,
+    split: task.splitBy,
   };
   return { predictor, result };
 }
 
-function fallbackNote(task: FrameTask, trees: Predictor, ofLinear: number): string {
+const KEEP_TREES =
+  'So the simpler model is kept. To keep the trees, use --set linearFallback=false, or "Keep the trees" in the data dialog.';
+
+function validationNote(task: FrameTask, trees: Predictor, ofLinear: number): string {
   const metric = task.frame.target.kind === "regression" ? "r2" : "accuracy";
   const [own, other] = [ofLinear, validationScoreOf(task, trees)].map((score) => metricText(metric, score));
-  return `The trees were not clearly better on the validation rows: ${metric === "r2" ? "R²" : metric} ${other} against the linear baseline's ${own}, and row by row any lead is within noise. So the simpler model is kept. To keep the trees, use --set linearFallback=false, or "Keep the trees" in the data dialog.`;
+  return `The trees were not clearly better on the validation rows: ${metric === "r2" ? "R²" : metric} ${other} against the linear baseline's ${own}, and row by row any lead is within noise.`;
 }
 
 function validationScoreOf({ frame, validation }: FrameTask, predictor: Predictor): number {

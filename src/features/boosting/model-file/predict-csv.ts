@@ -32,6 +32,11 @@ export interface CsvPrediction {
   end(): Result<{ readonly text: string; readonly summary: PredictionSummary }>;
 }
 
+/** A workbook's numbers come with a decimal point, whatever the training file had. */
+export function forWorkbook(options: NewFileOptions = {}): NewFileOptions {
+  return { ...options, assumedDecimal: "point" };
+}
+
 export function predictCsv(file: ModelFile, options: NewFileOptions = {}): CsvPrediction {
   const { output } = file;
   const classes = output.task === "classification" ? output.classes : undefined;

@@ -41,6 +41,8 @@ function digitTask(train: Dataset, heldOut: Dataset): FrameTask {
   const firstTest = train.rows + Math.ceil(heldOut.rows / 2);
   return {
     frame,
+    splitBy: "random",
+    otherSplits: [],
     train: rowsBetween(0, train.rows),
     validation: rowsBetween(train.rows, firstTest),
     test: rowsBetween(firstTest, frame.rows),

@@ -8,6 +8,7 @@ import { create } from "zustand";
 import { fileNameOf } from "../../../engine/world/attachments.ts";
 import { type OpenTable, openTable } from "../../../host/attachments/open-table.ts";
 import { storeAttachment } from "../../../host/attachments/store.ts";
+import type { WorkbookFacts } from "../../../host/attachments/table-file.ts";
 import { loadResource } from "../../../host/resources.ts";
 import type { TableSettings } from "../../../platform/mabeam/learning/index.ts";
 import type { TablePreview } from "../../../platform/mabeam/tables/index.ts";
@@ -26,6 +27,8 @@ interface Draft {
   readonly name: string;
   /** The value for the parameter `data`. */
   readonly data: string;
+  /** Null unless the table is a sheet of a workbook that this tab has read. */
+  readonly workbook: WorkbookFacts | null;
   readonly settings: Settings;
   readonly preview: TablePreview | null;
   readonly isBusy: boolean;
@@ -40,6 +43,8 @@ export const DEFAULT_SETTINGS: Settings = {
   splitSeed: 1,
   header: "auto",
   preprocessing: "extended",
+  split: "auto",
+  codes: "text",
 };
 
 export const useDraft = create<Draft>(() => ({
@@ -48,6 +53,7 @@ export const useDraft = create<Draft>(() => ({
   refusal: null,
   name: "",
   data: "",
+  workbook: null,
   settings: DEFAULT_SETTINGS,
   preview: null,
   isBusy: false,
@@ -56,6 +62,8 @@ export const useDraft = create<Draft>(() => ({
 
 let table: OpenTable | undefined;
 let candidate: OpenTable | undefined;
+/** The file of `table`, for the choice of another sheet. */
+let source: Blob | undefined;
 /** Counts the files that were opened, so that a slow one cannot replace a later one. */
 let opened = 0;
 
@@ -75,20 +83,34 @@ function refuse(name: string, cause: string): void {
 }
 
 /** `known` is the file's name as a resource, if it has one already. */
-async function read(name: string, file: Blob, settings: Settings, known?: string): Promise<void> {
-  candidate = openTable(name, file);
+async function read(
+  name: string,
+  file: Blob,
+  settings: Settings,
+  { known, sheet }: { readonly known?: string; readonly sheet?: string } = {},
+): Promise<void> {
+  candidate = openTable(name, file, sheet);
   const attachment = await candidate.attachment;
   if (!attachment.ok) return refuse(name, attachment.error);
   table?.close();
   [table, candidate] = [candidate, undefined];
   const data = known ?? storeAttachment(attachment.value);
-  useDraft.setState({ opening: null, name, data, preview: null, problem: null });
+  source = file;
+  const { workbook = null } = attachment.value;
+  useDraft.setState({ opening: null, name, data, workbook, preview: null, problem: null });
   await changeSettings(settings);
 }
 
 export function openFile(file: File): Promise<void> {
   begin(file.name);
   return read(file.name, file, DEFAULT_SETTINGS);
+}
+
+export async function openSheet(sheet: string): Promise<void> {
+  const { name } = useDraft.getState();
+  if (source === undefined) return;
+  begin(name);
+  await read(name, source, DEFAULT_SETTINGS, { sheet });
 }
 
 /** A shipped file, or one that this tab holds. */
@@ -98,7 +120,7 @@ export async function openResource(data: string, settings: Settings): Promise<vo
   const bytes = await loadResource(data).catch(() => undefined);
   if (mine !== opened) return;
   if (bytes === undefined) return refuse(name, "it could not be loaded; check the connection");
-  await read(name, new Blob([bytes as Uint8Array<ArrayBuffer>]), settings, data);
+  await read(name, new Blob([bytes as Uint8Array<ArrayBuffer>]), settings, { known: data });
 }
 
 export async function changeSettings(change: Partial<Settings>): Promise<void> {

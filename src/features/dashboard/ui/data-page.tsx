@@ -131,12 +131,12 @@ function DataChoice({ task, data: agents, tools }: DialogProps): ReactNode {
       <DropZone
         text={
           opening === null
-            ? "Drop a CSV file here or on any page to train a model on it. It stays in this tab."
+            ? "Drop a CSV or .xlsx file here or on any page to train a model on it. It stays in this tab."
             : `Reading ${opening}…`
         }
         label="CSV file"
-        button="Choose a CSV file…"
-        accept=".csv,.tsv,.txt"
+        button="Choose a file…"
+        accept=".csv,.tsv,.txt,.xlsx,.xlsm"
         onChoose={(file) => void openFile(file)}
       >
         <Button onPress={() => void openResource("penguins.csv", { ...DEFAULT_SETTINGS, target: "species" })}>
@@ -182,7 +182,7 @@ function useInitialDraft(tools: ModelTools): void {
       if (hasModel) tools.takeFiles(files);
       else void openFile(first);
     } else if (data !== "" && name === "" && opening === null && refusal === null) {
-      const { target, types, decimal, splitSeed, header } = {
+      const { target, types, decimal, splitSeed, header, split } = {
         ...DEFAULT_SETTINGS,
         ...runStore.getState().assigns.run?.parameters,
       };
@@ -193,6 +193,7 @@ function useInitialDraft(tools: ModelTools): void {
         decimal,
         splitSeed,
         header,
+        split,
       });
     }
   }, [files, data, tools]);

@@ -4,12 +4,13 @@ import type { ReactNode } from "react";
 import type { Parameters } from "../../../engine/world/scenario.ts";
 import type { TaskDescription } from "../../../platform/mabeam/learning/index.ts";
 import type { ColumnPreview, TablePreview } from "../../../platform/mabeam/tables/index.ts";
+import { Choice } from "../../../web/parts/choice.tsx";
 import { Card } from "../../../web/parts/page.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import { formatCount } from "../../../web/widgets/format.ts";
 import { counted } from "../../../web/widgets/words.ts";
 import { capitalised } from "../view/messages.ts";
-import { changeSettings, useDraft } from "./data-draft.ts";
+import { changeSettings, openSheet, useDraft } from "./data-draft.ts";
 
 const FEATURE_TYPES = { number: "Number", category: "Category", ignore: "Ignore" };
 const TARGET_TYPES = { number: "Regression", category: "Classification" };
@@ -19,6 +20,12 @@ const READINGS: ReadonlyMap<string, string> = new Map([
   ["time", "time, read as parts"],
   ["amount", "amounts"],
 ]);
+const SPLITS = {
+  auto: "Random, and check",
+  random: "Random only",
+  time: "By time",
+  group: "By group",
+};
 const DECIMALS = { auto: "Detect", point: "Point (1,234.5)", comma: "Comma (1.234,5)" };
 
 function goalOf({ task, target, classes, columns }: TaskDescription): string {
@@ -49,7 +56,7 @@ interface DataPreviewProps {
 }
 
 export function DataPreview({ onTrain, onRestart }: DataPreviewProps): ReactNode {
-  const { name, data, settings, preview, isBusy, problem } = useDraft();
+  const { name, data, workbook, settings, preview, isBusy, problem } = useDraft();
   if (name === "") return null;
   const task = problem === null && preview?.task.ok ? preview.task.value : undefined;
   const refusal =
@@ -57,10 +64,21 @@ export function DataPreview({ onTrain, onRestart }: DataPreviewProps): ReactNode
   const size = preview && `, ${formatCount(preview.rows)} rows, ${preview.columns.length} columns`;
   const status =
     task && preview ? splitsSentence(preview) : refusal === null && "Choose the column to predict.";
+  const notes = task === undefined ? [] : [...(workbook?.notes ?? []), ...task.notes];
   const disabled = isBusy || task === undefined;
   return (
     <Card title="Preview" hint={name + (size ?? "")}>
-      {preview === null ? null : <Settings preview={preview} />}
+      <div className="platform-controls data-settings">
+        {workbook === null || workbook.sheets.length < 2 ? null : (
+          <Choice
+            label="Sheet"
+            value={workbook.sheet}
+            options={workbook.sheets.map((sheet) => [sheet, sheet])}
+            onChange={(sheet) => void openSheet(sheet)}
+          />
+        )}
+        {preview === null ? null : <Settings preview={preview} />}
+      </div>
       <p className="data-text" role="status">
         {isBusy ? "Reading…" : status}
       </p>
@@ -77,11 +95,11 @@ export function DataPreview({ onTrain, onRestart }: DataPreviewProps): ReactNode
           then train their network on this file.
         </span>
       </div>
-      {task === undefined || task.notes.length === 0 ? null : (
+      {notes.length === 0 ? null : (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard.
         <ul className="data-text data-notes" aria-label="Warnings and notes" tabIndex={0}>
-          {[...new Set(task.notes)].map((note) => (
-            <li key={note}>{note}</li>
+          {[...new Set(notes)].map((note) => (
+            <li key={note}>{note.replace(/ \(--split [^()]*\)/, "")}</li>
           ))}
         </ul>
       )}
@@ -103,7 +121,7 @@ function Settings({ preview }: { readonly preview: TablePreview }): ReactNode {
   const { target, types, header, decimal } = useDraft((draft) => draft.settings);
   const { columns, hasHeader } = preview;
   return (
-    <div className="platform-controls data-settings">
+    <>
       <Choice
         label="Target"
         value={target && (columns.find(({ isTarget }) => isTarget)?.name ?? "")}
@@ -112,12 +130,13 @@ function Settings({ preview }: { readonly preview: TablePreview }): ReactNode {
           void changeSettings({ target: chosen, types: withType(types, preview, chosen, "") })
         }
       />
+      <Split preview={preview} />
       <Choice
         label="First row"
         value={header === "auto" ? (hasHeader ? "yes" : "no") : header}
         options={Object.entries(HEADERS)}
         // The columns get other names, to which the target and the corrections do not apply.
-        onChange={(chosen) => void changeSettings({ header: chosen, target: "", types: "" })}
+        onChange={(chosen) => void changeSettings({ header: chosen, target: "", types: "", split: "auto" })}
       />
       <Choice
         label="Decimal separator"
@@ -125,30 +144,37 @@ function Settings({ preview }: { readonly preview: TablePreview }): ReactNode {
         options={Object.entries(DECIMALS)}
         onChange={(chosen) => void changeSettings({ decimal: chosen })}
       />
-    </div>
+    </>
   );
 }
 
-interface ChoiceProps {
-  readonly label: string;
-  readonly isLabelHidden?: boolean;
-  readonly value: string;
-  readonly options: readonly (readonly [value: string, text: string])[];
-  readonly onChange: (value: string) => void;
-}
-
-function Choice({ label, isLabelHidden, value, options, onChange }: ChoiceProps): ReactNode {
+function Split({ preview }: { readonly preview: TablePreview }): ReactNode {
+  const split = useDraft((draft) => draft.settings.split);
+  const [, kind = "", column] = /^(\w*)(?::(.*))?$/s.exec(split) ?? [];
+  const others = preview.columns.filter(({ isTarget }) => !isTarget);
+  const chooseKind = (chosen: string): void => {
+    const likely =
+      others.find(({ splitKind }) => splitKind === chosen) ??
+      others.find(({ readAs }) => chosen === "time" && readAs === "date") ??
+      others[0];
+    void changeSettings({
+      split: chosen === "time" || chosen === "group" ? `${chosen}:${likely?.name}` : chosen,
+    });
+  };
   return (
-    <label className="data-choice">
-      <span className={isLabelHidden ? "visually-hidden" : undefined}>{label}</span>
-      <select aria-label={label} value={value} onChange={(event) => onChange(event.target.value)}>
-        {options.map(([option, text]) => (
-          <option key={option} value={option}>
-            {text}
-          </option>
-        ))}
-      </select>
-    </label>
+    <>
+      <Choice label="Split" value={kind} options={Object.entries(SPLITS)} onChange={chooseKind} />
+      {column === undefined ? null : (
+        <Choice
+          label={kind === "time" ? "Time column" : "Group column"}
+          value={column}
+          options={preview.columns.flatMap(({ name, isTarget }) =>
+            isTarget && name !== column ? [] : [[name, name] as const],
+          )}
+          onChange={(chosen) => void changeSettings({ split: `${kind}:${chosen}` })}
+        />
+      )}
+    </>
   );
 }
 

@@ -19,7 +19,7 @@ import {
 import type { PlatformParameters } from "./parameters.ts";
 
 export const DATA_PARAMETERS = [
-  { name: "data", title: "Data", initial: "", file: { accept: ".csv,.tsv,.txt" } },
+  { name: "data", title: "Data", initial: "", file: { accept: ".csv,.tsv,.txt,.xlsx" } },
   { name: "target", title: "Target column", initial: "", describesFile: true },
   { name: "types", title: "Corrected column types", initial: "", describesFile: true },
   {
@@ -34,6 +34,15 @@ export const DATA_PARAMETERS = [
     title: "Header row",
     initial: "auto",
     choices: ["auto", "yes", "no"],
+    describesFile: true,
+  },
+  { name: "split", title: "Split", initial: "auto", describesFile: true },
+  // Links and journals that do not name it were made with `numbers`. Whatever attaches a new file sets `text`.
+  {
+    name: "codes",
+    title: "Numeric categories",
+    initial: "numbers",
+    choices: ["numbers", "text"],
     describesFile: true,
   },
   {
@@ -77,6 +86,7 @@ export function checkData(parameters: PlatformParameters, resources: Resources):
   const task = readGiven(parameters, resources);
   if (task !== undefined)
     return task.ok ? undefined : `${fileNameOf(String(parameters.data))}: ${task.error}`;
+  if ((parameters.split ?? "auto") !== "auto") return "split needs a file (--data FILE)";
   return parameters.target || parameters.types ? "target and types need a file (--data FILE)" : undefined;
 }
 

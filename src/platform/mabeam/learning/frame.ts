@@ -60,10 +60,37 @@ export interface FrameSchema {
   readonly delimiter: string;
 }
 
+export interface Fold {
+  readonly train: Uint32Array;
+  readonly heldOut: Uint32Array;
+}
+
+/** A split that the table calls for, because its rows are in time order or an identifier repeats. */
+export interface OtherSplit {
+  readonly kind: "time" | "group";
+  readonly column: string;
+  /** What calls for it, as the start of a sentence. */
+  readonly finding: string;
+  /** How to choose it on the command line. */
+  readonly option: string;
+  /** For groups: the first row of each row's group. */
+  readonly groupOf?: Uint32Array;
+  /** No row is held out twice. */
+  folds(): readonly Fold[];
+}
+
 export interface FrameTask {
   /** Every row that has a target. */
   readonly frame: Frame;
-  /** Ascending row numbers, stratified. Together they hold each row once, and repeated rows are in the same one. */
+  /** `random`, `time:COLUMN` or `group:COLUMN`. */
+  readonly splitBy: string;
+  /** In a split by group: the first row of each row's group. */
+  readonly groupOf?: Uint32Array;
+  /** Empty unless the split was left open. */
+  readonly otherSplits: readonly OtherSplit[];
+  /** Folds of these rows that keep to the split's rule. Absent for the digits. */
+  readonly folds?: (rows: Uint32Array) => readonly Fold[];
+  /** Ascending row numbers. Together they hold each row once. A random split is stratified, and keeps repeated rows together. */
   readonly train: Uint32Array;
   readonly validation: Uint32Array;
   readonly test: Uint32Array;

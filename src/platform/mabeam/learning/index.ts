@@ -14,10 +14,12 @@ export { digitsOf } from "./digits-module.ts";
 export { emptyPredictions, evaluate, validationOf } from "./evaluation.ts";
 export type {
   ColumnRule,
+  Fold,
   Frame,
   FrameColumn,
   FrameSchema,
   FrameTask,
+  OtherSplit,
 } from "./frame.ts";
 export { frameOfDataset } from "./frame.ts";
 export { pushOf, withPushes } from "./gradient.ts";

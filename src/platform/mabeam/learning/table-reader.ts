@@ -17,6 +17,10 @@ export interface TableSettings {
   readonly header?: string;
   /** `basic` (the default), or `extended` for dates, units, long tails and the splits of a frame. */
   readonly preprocessing?: string;
+  /** `auto` (the default), `random`, `time:COLUMN` or `group:COLUMN`. */
+  readonly split?: string;
+  /** Whether a category such as `07` or `1.10` is a number (`numbers`, the default) or keeps its spelling (`text`). */
+  readonly codes?: string;
 }
 
 export interface TableTask {

@@ -4,6 +4,7 @@ export { fitLinear } from "./fit-linear.ts";
 export type { LinearModel } from "./linear-model.ts";
 export { predictLinear } from "./linear-model.ts";
 export type { Baselines, Compared, Estimate, MetricName, ModelReport } from "./model-report.ts";
+export { withOtherSplits } from "./other-splits.ts";
 export type { Predict } from "./predictions.ts";
 export { reportOf, scoreOf } from "./report.ts";
 export {
@@ -16,6 +17,8 @@ export {
   metricsOf,
   metricText,
   mistakesOf,
+  otherSplitsText,
+  printable,
   reportLines,
   scoreLines,
   shortened,

@@ -44,6 +44,17 @@ export interface Verdict {
   readonly text: string;
 }
 
+/** The score of the same kind of model on later rows, or on groups that it was not fitted on. */
+export interface SplitScore {
+  readonly kind: "time" | "group";
+  readonly column: string;
+  /** Those that were held out. */
+  readonly rows: number;
+  readonly score: Estimate;
+  /** `lower` is clearly worse than on the random split. `fails` is that, and not clearly better than a constant. */
+  readonly outcome: "holds" | "lower" | "fails";
+}
+
 export interface ModelReport {
   /** Such as "boosted trees". */
   readonly model: string;
@@ -67,6 +78,8 @@ export interface ModelReport {
   readonly residuals: readonly { readonly predicted: number; readonly residual: number }[];
   /** Permutation importance of the file's columns, largest first. */
   readonly importance: readonly Importance[];
+  /** In a report of `train`: the splits that the table calls for beside the random one. */
+  readonly otherSplits?: readonly SplitScore[];
   /** What the scores mean. */
   readonly verdict: Verdict;
   /** Warnings about the data, and what was left out or sampled. */

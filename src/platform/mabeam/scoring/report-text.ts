@@ -1,7 +1,7 @@
 /** A report in words and columns, for terminals. The page uses the same names and number formats. */
 
 import { percentText } from "../../../engine/base/index.ts";
-import type { Baselines, Compared, Estimate, MetricName, ModelReport } from "./model-report.ts";
+import type { Baselines, Compared, Estimate, MetricName, ModelReport, SplitScore } from "./model-report.ts";
 import { LINEAR_BASELINE } from "./verdict.ts";
 
 const CLASSES_LISTED = 12;
@@ -46,6 +46,16 @@ export function metricsOf(report: ModelReport): (readonly [MetricName, Compared]
 /** The baselines to show beside the model. */
 export function baselinesOf({ model }: ModelReport): readonly (keyof Baselines)[] {
   return model === LINEAR_BASELINE ? ["dummy"] : ["linear", "dummy"];
+}
+
+/** As in "R² 0.9 on the latest rows by day". */
+export function heldOutText({ kind, column }: Pick<SplitScore, "kind" | "column">): string {
+  return kind === "time" ? `the latest rows by ${column}` : `unseen values of ${column}`;
+}
+
+/** To follow a test score, which must not be read without them. Empty if there are none. */
+export function otherSplitsText({ metric, otherSplits = [] }: ModelReport): string {
+  return otherSplits.map((one) => `, ${metricText(metric, one.score.value)} on ${heldOutText(one)}`).join("");
 }
 
 export function importanceTitle({ task }: ModelReport): string {
@@ -193,7 +203,7 @@ export function shortened(name: string, lengthMax = NAME_LENGTH_MAX): string {
 }
 
 /** Names come from the user's file, and may hold line breaks or a terminal's escape codes. */
-function printable(line: string): string {
+export function printable(line: string): string {
   return line.replace(/\p{Cc}/gu, " ");
 }
 

@@ -2,12 +2,13 @@
 
 import { assert } from "../../../engine/base/index.ts";
 import type { Frame } from "../learning/index.ts";
+import { clusterFactor, widened } from "./clusters.ts";
 import { fitLinear } from "./fit-linear.ts";
 import { permutationImportance, type ScoredModel } from "./importance.ts";
 import { differenceOf, wilson } from "./intervals.ts";
 import { type LinearModel, predictLinear } from "./linear-model.ts";
 import { confusionOf, f1Of, type Measures, measure } from "./metrics.ts";
-import type { Baselines, ClassReport, Compared, MetricName, ModelReport } from "./model-report.ts";
+import type { Baselines, ClassReport, Compared, Estimate, MetricName, ModelReport } from "./model-report.ts";
 import { fitDummy, type Predict, type Predictions, predictRows, sampleOf } from "./predictions.ts";
 import { verdictOf } from "./verdict.ts";
 
@@ -22,7 +23,10 @@ export interface Split {
   readonly linear?: LinearModel;
 }
 
-export interface ReportRequest extends Split, ScoredModel, Pick<ModelReport, "model" | "split" | "notes"> {}
+export interface ReportRequest extends Split, ScoredModel, Pick<ModelReport, "model" | "split" | "notes"> {
+  /** In a split by group: the first row of each row's group. The intervals then allow for the groups. */
+  readonly groupOf?: Uint32Array | undefined;
+}
 
 /** Accuracy or R² alone, for choosing between models. */
 export function scoreOf(frame: Frame, rows: Uint32Array, predict: Predict): number {
@@ -47,6 +51,17 @@ export function reportOf(request: ReportRequest): ModelReport {
     ...measureBaselines({ ...request, linear }),
   };
   const isRegression = target.kind === "regression";
+  const metric = isRegression ? ("r2" as const) : ("accuracy" as const);
+  const factor = Math.max(
+    ...[predictions, predictRows(frame, heldOut, fitDummy(frame, train))].map((one) =>
+      clusterFactor(one, heldOut, request.groupOf),
+    ),
+  );
+  const main = compare(all, ({ score }) => widened(score, factor, metric));
+  const leadOn = (who: keyof Baselines): Estimate =>
+    widened(differenceOf(all.model.resampled, all[who].resampled), factor);
+  const otherOf = (name: MetricName) =>
+    compare(all, ({ others }) => others[name] && widened(others[name], factor, name));
   const others = Object.keys(all.model.others) as MetricName[];
   const scores = {
     model: request.model,
@@ -54,14 +69,11 @@ export function reportOf(request: ReportRequest): ModelReport {
     target: target.name,
     split: request.split,
     rows: heldOut.length,
-    metric: isRegression ? ("r2" as const) : ("accuracy" as const),
-    score: all.model.score,
-    baselines: { dummy: all.dummy.score, linear: all.linear.score },
-    lead: {
-      dummy: differenceOf(all.model.resampled, all.dummy.resampled),
-      linear: differenceOf(all.model.resampled, all.linear.resampled),
-    },
-    metrics: Object.fromEntries(others.map((name) => [name, compare(all, (one) => one.others[name])])),
+    metric,
+    score: main.model,
+    baselines: { dummy: main.dummy, linear: main.linear },
+    lead: { dummy: leadOn("dummy"), linear: leadOn("linear") },
+    metrics: Object.fromEntries(others.map((name) => [name, otherOf(name)])),
     classes: isRegression ? [] : target.classes.map((name, k) => classReportOf(all, name, k)),
     confusion: isRegression ? [] : confusionOf(predictions),
     residuals: isRegression ? residualsOf(predictions) : [],

@@ -28,7 +28,7 @@ export function verdictOf(scores: Scores): Verdict {
   return { tone: isTrouble ? tone : "warning", text: `${text}, ${isTrouble ? "and" : "but"} it ${doubt}.` };
 }
 
-function standingOf({ model, task, lead, classes, metrics }: Scores): Verdict {
+function standingOf({ model, task, score, lead, classes, metrics }: Scores): Verdict {
   const majority = classes.find(({ recall }) => recall?.dummy.value === 1);
   const constant = task === "regression" ? "the mean" : majority ? `"${majority.name}"` : "one class";
   const dummy = `always predicting ${constant}`;
@@ -44,6 +44,12 @@ function standingOf({ model, task, lead, classes, metrics }: Scores): Verdict {
         }
       : { tone: "bad", text: `${subject} is ${relation} ${dummy}` };
   }
+  // Later rows can lie so far from the training rows' mean that beating it shows nothing.
+  if (task === "regression" && score.value < 0)
+    return {
+      tone: score.high < 0 ? "bad" : "warning",
+      text: `${subject} has a negative R²: it beats the mean of the training rows, but not that of the held-out rows`,
+    };
   if (model === LINEAR_BASELINE) return { tone: "neutral", text: `${subject} beats ${dummy}` };
   if (lead.linear.low > 0) return { tone: "good", text: `The model beats both a linear model and ${dummy}` };
   return lead.linear.high < 0

@@ -3,10 +3,12 @@
 import { err, ok, type Result } from "../../../engine/base/index.ts";
 import type { TableSettings } from "../learning/index.ts";
 import { CELL, nameKey, quoted } from "./cells.ts";
+import { keepCodesApart } from "./codes.ts";
 import type { Column } from "./column.ts";
 import { extendType } from "./extended-types.ts";
 import { roleOf } from "./identifiers.ts";
 import type { Table } from "./read-table.ts";
+import { readSplitChoice } from "./split-choice.ts";
 import type { Dates } from "./text-columns.ts";
 import { type Decimal, decimalOf, distinctNumbers, numberReader } from "./values.ts";
 
@@ -58,13 +60,24 @@ export function typeColumns(table: Table, settings: TableSettings): Result<reado
   const isExtended = settings.preprocessing === "extended";
   const corrections = readCorrections(table, settings.types, isExtended);
   if (!corrections.ok) return corrections;
+  const split = readSplitChoice(settings);
+  const named = split.ok && split.value.kind === "group" ? findColumn(table, split.value.column) : undefined;
+  const groupColumn = named?.ok ? named.value : undefined;
   return ok(
-    table.columns.map((column) => {
+    table.columns.map((column): TypedColumn => {
       const context = { table, isTarget: column === target.value, decimal: settings.decimal, isExtended };
       const correction = corrections.value.get(column);
       const isDate = correction === "date" || correction === "dmy" || correction === "mdy";
       const typed = typeColumn(column, context, isDate ? "number" : correction);
-      return isExtended ? extendType(typed, correction, (one) => typeColumn(one, context, "number")) : typed;
+      const extended = isExtended
+        ? extendType(typed, correction, (one) => typeColumn(one, context, "number"))
+        : typed;
+      const read = settings.codes === "text" ? keepCodesApart(extended, correction) : extended;
+      // The held-out groups are new to the model, so their names could teach it nothing.
+      const isLeftOut = column === groupColumn && correction === undefined && !context.isTarget;
+      return isLeftOut
+        ? { ...read, type: "ignore", detected: "ignore", reason: "groups of the split", problem: undefined }
+        : read;
     }),
   );
 }
@@ -101,7 +114,7 @@ export function listNames(names: readonly string[]): string {
   return names.slice(0, NAMES_LISTED).map(quoted).join(", ") + more;
 }
 
-function findColumn(table: Table, name: string): Result<Column> {
+export function findColumn(table: Table, name: string): Result<Column> {
   const key = nameKey(name);
   const column = table.columns.find((one) => nameKey(one.name) === key);
   if (column !== undefined) return ok(column);

@@ -8,12 +8,12 @@ import type { TypedColumn } from "./column-types.ts";
 import { momentText } from "./dates.ts";
 import { momentsOf } from "./encode.ts";
 import { type BuiltColumn, buildColumns } from "./frame-columns.ts";
-import { splitFrame } from "./frame-split.ts";
 import { inputsOf } from "./inputs.ts";
 import { readBoolean } from "./raw-values.ts";
-import { copiedAmong, findRepeats } from "./repeats.ts";
+import { findRepeats } from "./repeats.ts";
 import type { Selection } from "./selection.ts";
 import { type SourceReader, sourceReader } from "./source-reader.ts";
+import { planSplit } from "./split-plan.ts";
 import { categoryReader, numberReader } from "./values.ts";
 import { warningsOf } from "./warnings.ts";
 
@@ -21,7 +21,7 @@ export function frameOf(selection: Selection): {
   readonly frame: Frame;
   readonly built: readonly BuiltColumn[];
 } {
-  const { features, rows, strata, labels } = selection;
+  const { features, rows, classes, labels } = selection;
   const { column, decimal, type } = selection.target;
   const built = buildColumns(inputsOf(features), rows);
   const numberAt = numberReader(column, decimal);
@@ -29,19 +29,19 @@ export function frameOf(selection: Selection): {
   const target: Target =
     type === "number"
       ? { kind: "regression", name: column.name, mean, deviation }
-      : { kind: "classification", name: column.name, classes: strata.map(([one]) => String(one)) };
+      : { kind: "classification", name: column.name, classes };
   const answerAt = type === "number" ? numberAt : (row: number): number => labels[row] as number;
   const y = new Float64Array(rows.length).map((_, i) => answerAt(rows[i] as number));
   return { frame: { rows: rows.length, columns: built.map((one) => one.column), target, y }, built };
 }
 
 export function buildFrameTask(selection: Selection): Result<FrameTask> {
-  const { table, features, rows, seed } = selection;
+  const { table, features, rows } = selection;
   const { frame, built } = frameOf(selection);
   const repeats = findRepeats(frame);
-  const splits = splitFrame(frame, repeats.firstOf, seed);
-  if (splits.validation.length < 2)
-    return err(`too few distinct rows of each class of ${quoted(frame.target.name)} to validate and test on`);
+  const plan = planSplit(selection, frame, repeats);
+  if (!plan.ok) return plan;
+  const { splitBy, notes: splitNotes } = plan.value;
   const schema: FrameSchema = {
     columns: built.map(({ rule }) => rule),
     target: frame.target.name,
@@ -52,14 +52,14 @@ export function buildFrameTask(selection: Selection): Result<FrameTask> {
   const readers = features.map(({ column }) => sourceReader(schema, column.name));
   return ok({
     frame,
-    ...splits,
-    copied: copiedAmong(splits.train, repeats),
+    ...plan.value,
     schema,
     columns: features.map(({ column }) => column.name),
     notes: [
+      ...splitNotes,
       ...selection.notes,
       ...built.flatMap(({ note }) => note ?? []),
-      ...warningsOf(selection, frame, repeats, true),
+      ...warningsOf(selection, frame, repeats, splitBy === "random" ? "together" : "by column"),
     ],
     readRow: (values) => readRow(features, readers, values, new Float32Array(built.length)),
     rawRow: (row) => features.map((typed) => rawValueOf(typed, rows[row] as number)),

@@ -17,13 +17,28 @@ const UNNAMED_ROWS_MIN = 30;
 const FEW_REPEATS_SHARE = 0.9;
 
 /** `customerID2` is `customer`, `id`, and `Order #` is `order`, `no`. */
-function wordsOf(name: string): readonly string[] {
+export function wordsOf(name: string): readonly string[] {
   return name
     .replace(/#$/, " no")
     .replace(/(\p{Ll})(\p{Lu})|(\p{Lu})(\p{Lu}\p{Ll}{2})/gu, "$1$3 $2$4")
     .toLowerCase()
     .split(/\P{L}+/u)
     .filter((word) => word !== "");
+}
+
+/** As `patient_id`, `userID` and `storeid` do, and `paid` does not. */
+export function namesIdentifier(name: string): boolean {
+  const words = wordsOf(name);
+  const last = words.at(-1) ?? "";
+  return hasIdWord(words) || (last.endsWith("id") && !ENDS_LIKE_ID.test(last));
+}
+
+function hasIdWord(words: readonly string[]): boolean {
+  const isMeasurement = words.some((word) => MEASUREMENT.test(word));
+  return (
+    ID_WORD.test(words.at(-1) ?? "") ||
+    ((ID_WORD.test(words[0] ?? "") || words.includes("id")) && !isMeasurement)
+  );
 }
 
 /** An `identifier` names a row; a `code`, such as a shop's id, names a group of rows and is a category. */
@@ -35,8 +50,7 @@ export function roleOf(
   const words = wordsOf(column.name);
   const last = words.at(-1) ?? "";
   const isMeasurement = words.some((word) => MEASUREMENT.test(word));
-  const isNamed =
-    ID_WORD.test(last) || ((ID_WORD.test(words[0] ?? "") || words.includes("id")) && !isMeasurement);
+  const isNamed = hasIdWord(words);
   const range = wholeRangeOf(column.length, numberAt);
   if (range === undefined) return undefined;
   const { present, span, increases } = range;

@@ -6,5 +6,5 @@ export type { NewFileOptions } from "./new-layout.ts";
 export type { ColumnPreview, TablePreview } from "./preview.ts";
 export { previewOf } from "./preview.ts";
 export type { Table } from "./read-table.ts";
-export { readTable } from "./read-table.ts";
+export { readTable, sizeProblem } from "./read-table.ts";
 export { readTableTask } from "./table-task.ts";

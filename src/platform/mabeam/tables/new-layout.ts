@@ -22,6 +22,8 @@ export interface NewFileOptions {
   readonly header?: string;
   /** `auto`, `point` or `comma`. */
   readonly decimal?: string;
+  /** Where neither the user nor the file settles it. Without this, it is that of the training file. */
+  readonly assumedDecimal?: Decimal;
   /** Of the target. Without them it is read as a number. */
   readonly classes?: readonly string[] | undefined;
 }
@@ -62,7 +64,8 @@ export function findNewLayout(text: string, schema: FrameSchema, options: NewFil
   const cellsOf = (name: string): readonly string[] =>
     layout.rows.map((cells) => cells[keys.indexOf(nameKey(name))] ?? "");
   const ruleOf = (name: string) => schema.columns.find(({ source }) => source === name);
-  const ofFile = decimalShownBy(used.filter((name) => ruleOf(name)?.kind === "number").flatMap(cellsOf));
+  const numbers = used.filter((name) => ruleOf(name)?.kind === "number").flatMap(cellsOf);
+  const ofFile = decimalShownBy(numbers) ?? options.assumedDecimal;
   const chosen = options.decimal === "point" || options.decimal === "comma" ? options.decimal : undefined;
   const sources = used.map((name): Source => {
     const [rule, cells] = [ruleOf(name), cellsOf(name)];

@@ -21,6 +21,8 @@ export interface ColumnPreview {
   readonly notes: readonly string[];
   /** It is taken for numbers but has text, and the user has not said what to do with that. */
   readonly hasStrayText: boolean;
+  /** Present if the rows are in its order, or if it is an identifier that repeats. Only the open split looks for that. */
+  readonly splitKind: "time" | "group" | undefined;
   readonly missing: number;
   /** Its first cells. */
   readonly cells: readonly string[];
@@ -38,15 +40,16 @@ export interface TablePreview {
 export function previewOf(table: Table, settings: TableSettings): Result<TablePreview> {
   const typed = typeColumns(table, settings);
   if (!typed.ok) return typed;
+  const task = taskOf(table, typed.value, settings);
+  const frame = task.ok ? task.value.frameTask : undefined;
   const columns = typed.value.map(({ column, isTarget, detected, type, reason, problem, notes }, index) => ({
     ...{ name: column.name, key: nameKey(column.name), isTarget, detected, type, reason, notes },
     readAs: readingOf(typed.value[index] as TypedColumn),
     hasStrayText: problem !== undefined && detected === "number" && column.words.length > 0,
+    splitKind: frame?.otherSplits.find((split) => split.column === column.name)?.kind,
     missing: missingCount(column),
     cells: table.preview.map((cells) => cells[index] ?? ""),
   }));
-  const task = taskOf(table, typed.value, settings);
-  const frame = task.ok ? task.value.frameTask : undefined;
   return ok({
     rows: table.rows,
     columns,

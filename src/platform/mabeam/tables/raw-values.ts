@@ -11,8 +11,9 @@ import { type Category, numberOfCell } from "./values.ts";
 
 /** Text that the file does not have stays as it is. */
 export function categoryOf({ column, decimal }: TypedColumn, value: RawValue): Category {
+  const text = cleanCell(String(value));
+  if (column.codes.has(text)) return text;
   if (typeof value !== "string") return value !== null && Math.abs(value) <= MAGNITUDE_MAX ? value : null;
-  const text = cleanCell(value);
   const cell = readCell(text);
   if (isNumber(cell.kind)) return numberOfCell(cell.kind, cell.value, decimal);
   return cell.kind === CELL.text ? (column.wordFor(text) ?? text) : null;

@@ -83,7 +83,7 @@ function countRecords(text: string, delimiter: string): number {
   return count;
 }
 
-function sizeProblem(rows: number, columns: number): string | undefined {
+export function sizeProblem(rows: number, columns: number): string | undefined {
   const limits = TABLE_LIMITS;
   if (columns > limits.columns) return `${columns} columns are more than the limit of ${limits.columns}`;
   const rowsMax = Math.min(limits.rows, Math.floor(limits.cells / columns));

@@ -3,8 +3,9 @@
 import { err, ok, type Result } from "../../../engine/base/index.ts";
 import type { TableSettings } from "../learning/index.ts";
 import { CELL, quoted } from "./cells.ts";
-import { listNames, type TypedColumn } from "./column-types.ts";
+import { findColumn, listNames, type TypedColumn } from "./column-types.ts";
 import type { Table } from "./read-table.ts";
+import { readSplitChoice, type SplitChoice } from "./split-choice.ts";
 import { type Category, categoryReader, compareCategories } from "./values.ts";
 
 const ROWS_MIN = 10;
@@ -17,7 +18,12 @@ export interface Selection {
   readonly table: Table;
   readonly target: TypedColumn;
   readonly features: readonly TypedColumn[];
+  /** Every column, also those that are left out. */
+  readonly typed: readonly TypedColumn[];
+  readonly split: SplitChoice<TypedColumn>;
   readonly strata: Strata;
+  /** The name of each stratum. */
+  readonly classes: readonly string[];
   /** The class of each row of the table. */
   readonly labels: Uint8Array;
   /** Those that have a target, ascending. */
@@ -37,6 +43,8 @@ export function select(
   if (target.type === "ignore") return err(`the target ${quoted(target.column.name)} cannot be ignored`);
   const problem = typed.find((one) => one.problem !== undefined)?.problem;
   if (problem !== undefined) return err(problem);
+  const split = splitOf(table, typed, settings);
+  if (!split.ok) return split;
   const features = typed.filter(({ isTarget, type }) => !isTarget && type !== "ignore");
   const leftOut = typed.flatMap(({ column, reason }) => (reason ? `${column.name} (${reason})` : []));
   if (features.length === 0)
@@ -53,7 +61,27 @@ export function select(
   const labels = new Uint8Array(table.rows);
   for (const [label, [, rows]] of strata.value.entries()) for (const row of rows) labels[row] = label;
   const rows = Uint32Array.from(strata.value.flatMap(([, stratum]) => stratum)).sort();
-  return ok({ table, target, features, strata: strata.value, labels, rows, seed: settings.splitSeed, notes });
+  const classes = strata.value.map(([category, [row = 0]]) => {
+    const spelling = settings.codes === "text" ? target.column.numberSpellingAt(row) : undefined;
+    return spelling ?? String(category);
+  });
+  const chosen = { split: split.value, strata: strata.value, seed: settings.splitSeed };
+  return ok({ table, target, features, typed, classes, labels, rows, notes, ...chosen });
+}
+
+function splitOf(
+  table: Table,
+  typed: readonly TypedColumn[],
+  settings: TableSettings,
+): Result<Selection["split"]> {
+  const choice = readSplitChoice(settings);
+  if (!choice.ok) return choice;
+  if (!("column" in choice.value)) return ok(choice.value);
+  const found = findColumn(table, choice.value.column);
+  if (!found.ok) return err(`for the split, ${found.error}`);
+  const column = typed[table.columns.indexOf(found.value)] as TypedColumn;
+  if (column.isTarget) return err(`the rows cannot be split by the target ${quoted(found.value.name)}`);
+  return ok({ kind: choice.value.kind, column });
 }
 
 function strataOf({ column, type, decimal }: TypedColumn): Result<Strata> {

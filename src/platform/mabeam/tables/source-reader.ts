@@ -68,7 +68,8 @@ function categoryCells(rules: readonly Placed<"category">[], decimal: Decimal): 
     return kind === CELL.text ? categoryKey(text) : undefined;
   };
   return (given, values, at) => {
-    const key = typeof given === "number" || places.has(given) ? given : keyOf(given);
+    // A code such as `1.10` is listed as text, so the spelling is tried before the number.
+    const key = places.has(String(given)) ? String(given) : typeof given === "number" ? given : keyOf(given);
     for (const { index, categories, hasOther } of rules)
       values[at + index] = hasOther && key !== undefined ? categories.length : Number.NaN;
     if (key === undefined) return true;

@@ -13,6 +13,7 @@ import { readTable, type Table } from "./read-table.ts";
 import { findRepeats } from "./repeats.ts";
 import { type Selection, select } from "./selection.ts";
 import { interleave, type Split, splitRows, VALIDATION_ROWS_MAX } from "./split.ts";
+import { otherSplitNote } from "./split-plan.ts";
 import { numberReader } from "./values.ts";
 import { identifierNotes, warningsOf } from "./warnings.ts";
 
@@ -33,7 +34,7 @@ export function readTableTask(bytes: Uint8Array, settings: TableSettings): Resul
     last = { bytes, header, table: readTable(decodeBytes(bytes), header), tasks: new Map() };
   const { table, tasks } = last;
   if (!table.ok) return table;
-  const key = JSON.stringify([target, types, decimal, splitSeed]);
+  const key = JSON.stringify([target, types, decimal, splitSeed, settings.split, settings.codes]);
   const kept = new Map(tasks.get(preprocessing));
   const reread = (): Result<Table> =>
     header === "auto" && firstRowNames(table.value, target) ? readTable(decodeBytes(bytes), "yes") : table;
@@ -78,7 +79,7 @@ function basicTask(selection: Selection): Result<TableTask> {
   const task = encodeTask(selection, split, false);
   const { frame } = frameOf(selection);
   const warnings = [
-    ...warningsOf(selection, frame, findRepeats(frame), false),
+    ...warningsOf(selection, frame, findRepeats(frame), "apart"),
     ...identifierNotes(selection),
   ];
   return ok({ ...task, notes: [...selection.notes, ...task.notes, ...warnings] });
@@ -100,12 +101,13 @@ function extendedTask(selection: Selection): Result<TableTask> {
   const split = { train: mixed(frameTask.train).map(inTable), validation: heldOutFrameRows.map(inTable) };
   const task = encodeTask(selection, split, true);
   const own = task.notes.map((note) => `For the network: ${note}`);
-  return ok({ ...task, notes: [...frameTask.notes, ...own], frameTask, heldOutFrameRows });
+  const notes = [...frameTask.otherSplits.map(otherSplitNote), ...frameTask.notes, ...own];
+  return ok({ ...task, notes, frameTask, heldOutFrameRows });
 }
 
 /** Its notes are only those of the encoding. */
 function encodeTask(
-  { target, features, strata, labels }: Selection,
+  { target, features, strata, classes, labels }: Selection,
   { train: all, validation }: Split,
   isExtended: boolean,
 ): TableTask {
@@ -128,7 +130,7 @@ function encodeTask(
           target: { kind: "regression", name: column.name, mean, deviation },
         }
       : {
-          target: { kind: "classification", name: column.name, classes: strata.map(([one]) => String(one)) },
+          target: { kind: "classification", name: column.name, classes },
         }),
   });
   const sampled = `${isExtended ? "training" : "Training"} uses a random sample of ${train.length} of ${all.length} rows.`;

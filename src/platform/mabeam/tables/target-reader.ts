@@ -19,9 +19,10 @@ export function targetReader(
     };
   }
   const indices = new Map(classes.map((name, index) => [keyOf(name, "point"), index]));
+  const spelled = new Map(classes.map((name, index) => [name, index]));
   return (cell) => {
-    const key = keyOf(cell, decimal);
-    return indices.get(key) ?? (readCell(cell).kind <= CELL.none ? Number.NaN : -1);
+    const index = spelled.get(cell) ?? indices.get(keyOf(cell, decimal));
+    return index ?? (readCell(cell).kind <= CELL.none ? Number.NaN : -1);
   };
 }
 

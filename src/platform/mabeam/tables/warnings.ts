@@ -14,31 +14,33 @@ const IMBALANCED_RATIO = 10;
 const RARE_ROWS = 10;
 const CLASSES_LISTED = 5;
 
-/** `areCopiesTogether` tells whether the split keeps repeated rows on one side. */
+/** What the split does with repeated rows. One by time or by group follows its column alone. */
+type CopyRule = "together" | "apart" | "by column";
+
 export function warningsOf(
   selection: Selection,
   frame: Frame,
   repeats: Repeats,
-  areCopiesTogether: boolean,
+  copyRule: CopyRule,
 ): readonly string[] {
   const { table, target } = selection;
   return [
     ...(frame.rows < table.rows ? [`Rows left out for having no target: ${table.rows - frame.rows}.`] : []),
     ...(target.type === "category" ? balanceNotes(selection) : []),
-    ...repeatNotes(repeats, frame.rows, areCopiesTogether),
+    ...(copyRule === "by column" ? [] : repeatNotes(repeats, frame.rows, copyRule === "together")),
     ...leakNotes(frame, repeats.firstOf),
   ];
 }
 
-function balanceNotes({ strata, rows }: Selection): readonly string[] {
+function balanceNotes({ strata, classes, rows }: Selection): readonly string[] {
   const sizes = strata.map(([, { length }]) => length);
   const [largest, smallest] = [Math.max(...sizes), Math.min(...sizes)];
   const isImbalanced = largest >= IMBALANCED_SHARE * rows.length || largest >= IMBALANCED_RATIO * smallest;
   // 99.8% must not read as a perfect score.
   const percent = Math.min(99, Math.round((100 * largest) / rows.length));
   const share = largest > 0.99 * rows.length ? "over 99" : percent;
-  const rare = strata.flatMap(([name, { length }]) =>
-    length < RARE_ROWS ? `${quoted(String(name))} (${length})` : [],
+  const rare = strata.flatMap(([, { length }], k) =>
+    length < RARE_ROWS ? `${quoted(classes[k] ?? "")} (${length})` : [],
   );
   const more = rare.length > CLASSES_LISTED ? ` and ${rare.length - CLASSES_LISTED} more` : "";
   return [

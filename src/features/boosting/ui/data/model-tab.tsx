@@ -1,7 +1,7 @@
 /** The Model tab of the data dialog: the training's progress, and then its report and the model file. */
 
 import type { ComponentProps, ReactNode } from "react";
-import { METRIC_TITLES, metricText } from "../../../../platform/mabeam/scoring/index.ts";
+import { METRIC_TITLES, metricText, otherSplitsText } from "../../../../platform/mabeam/scoring/index.ts";
 import type { ModelTools } from "../../../../web/pages/model-tools.ts";
 import { ModelReportView } from "../../../../web/report/model-report.tsx";
 import { saveFile } from "../../../../web/shell/save-file.ts";
@@ -59,7 +59,7 @@ function Result({ trained, openTab }: Props & { readonly trained: TrainedModel }
         <p role="status">
           Trained {report.model} on {name} to predict <b>{report.target}</b>. {METRIC_TITLES[metric]}:{" "}
           <b>{metricText(metric, test)}</b> on the test rows, {metricText(metric, validation)} on the
-          validation rows. The file holds the model as refitted on all rows.
+          validation rows{otherSplitsText(report)}. The file holds the model as refitted on all rows.
         </p>
         <Button variant="primary" onPress={() => saveFile("model.json", json)}>
           Download model.json

@@ -1,6 +1,7 @@
 /** The page's side of reading a model file and of predicting. Each request has a worker of its own, so that it can be cancelled. */
 
 import { err, type Result } from "../../../../engine/base/index.ts";
+import type { WorkbookFacts } from "../../../../host/attachments/table-file.ts";
 import type { ModelFile } from "../../model-file/model-file.ts";
 import type { PredictionSummary } from "../../model-file/predict-csv.ts";
 
@@ -12,12 +13,14 @@ export interface ModelFacts {
 
 export interface Predictions extends PredictionSummary {
   readonly csv: Blob;
+  readonly workbook?: WorkbookFacts | undefined;
 }
 
 export interface WorkerRequest {
   readonly model: Blob;
   /** Without it, the model is only checked. */
   readonly table?: Blob;
+  readonly sheet?: string | undefined;
 }
 
 export type WorkerAnswer = { readonly share: number } | { readonly result: Result<unknown> };
@@ -46,10 +49,9 @@ export function checkModel(model: Blob, signal: AbortSignal): Promise<Result<Mod
 }
 
 export function predictTable(
-  model: Blob,
-  table: Blob,
+  request: WorkerRequest & { readonly table: Blob },
   signal: AbortSignal,
   onProgress: (share: number) => void,
 ): Promise<Result<Predictions>> {
-  return ask({ model, table }, signal, onProgress);
+  return ask(request, signal, onProgress);
 }

@@ -1,6 +1,7 @@
 /** The Predict tab of the data dialog: a model, a new table, and its rows with the predictions. */
 
 import type { ReactNode } from "react";
+import { Choice } from "../../../../web/parts/choice.tsx";
 import { DropZone } from "../../../../web/parts/drop-zone.tsx";
 import { Card } from "../../../../web/parts/page.tsx";
 import { PlainTable } from "../../../../web/parts/plain-table.tsx";
@@ -20,6 +21,7 @@ function modelText({ origin, facts: { kind, target, training } }: Model): string
 
 export function PredictTab(): ReactNode {
   const { model, table, predictions, progress, problem } = usePrediction();
+  const workbook = predictions?.workbook;
   const waiting = table !== null && model === null ? `${table.name} is waiting for a model.` : null;
   return (
     <>
@@ -40,14 +42,22 @@ export function PredictTab(): ReactNode {
           <>
             <b>New rows: </b>
             {waiting ??
-              "drop a CSV file here. Its columns may be in any order, and the target may be absent."}
+              "drop a CSV or .xlsx file here. Its columns may be in any order, and the target may be absent."}
           </>
         }
         label="CSV file with new rows"
-        button="Choose a CSV file…"
-        accept=".csv,.tsv,.txt"
+        button="Choose a file…"
+        accept=".csv,.tsv,.txt,.xlsx,.xlsm"
         onChoose={(file) => void openTable(file)}
       />
+      {table === null || workbook === undefined || workbook.sheets.length < 2 ? null : (
+        <Choice
+          label="Sheet"
+          value={workbook.sheet}
+          options={workbook.sheets.map((sheet) => [sheet, sheet])}
+          onChange={(sheet) => void openTable(table, sheet)}
+        />
+      )}
       {progress === null ? null : <Progress label="Prediction" {...progress} onCancel={cancelPrediction} />}
       <Problem text={problem} />
       {predictions === null || table === null ? null : (

@@ -1,8 +1,10 @@
 /** Reads a model file and scores a table with it, off the main thread. The table is streamed, so it may be of any size. */
 
-import { err, ok, type Result } from "../../../../engine/base/index.ts";
+import { ATTACHMENT_BYTES_MAX, err, ok, type Result } from "../../../../engine/base/index.ts";
+import { isWorkbook, SIGNATURE_BYTES, tableTextOf } from "../../../../host/attachments/table-file.ts";
+import type { NewFileOptions } from "../../../../platform/mabeam/tables/index.ts";
 import { MODEL_BYTES_MAX, type ModelFile } from "../../model-file/model-file.ts";
-import { predictCsv } from "../../model-file/predict-csv.ts";
+import { forWorkbook, predictCsv } from "../../model-file/predict-csv.ts";
 import { readModelFile } from "../../model-file/read-model.ts";
 import type { ModelFacts, Predictions, WorkerAnswer, WorkerRequest } from "./predict-in-worker.ts";
 
@@ -14,8 +16,12 @@ function factsOf({ schema, model, training }: ModelFile): ModelFacts {
   return { kind: model.kind, target: schema.target, training };
 }
 
-async function predict(model: ModelFile, table: Blob): Promise<Result<Predictions>> {
-  const prediction = predictCsv(model);
+async function predict(
+  model: ModelFile,
+  table: Blob,
+  options?: NewFileOptions,
+): Promise<Result<Predictions>> {
+  const prediction = predictCsv(model, options);
   // The browser may keep blobs on disk, which it cannot do with strings.
   const parts: Blob[] = [];
   for (let start = 0; start < table.size; start += CHUNK_BYTES) {
@@ -29,11 +35,38 @@ async function predict(model: ModelFile, table: Blob): Promise<Result<Prediction
   return ok({ ...last.value.summary, csv: new Blob([...parts, last.value.text], { type: "text/csv" }) });
 }
 
-async function answer({ model, table }: WorkerRequest): Promise<Result<ModelFacts | Predictions>> {
+/** Without a choice, the first sheet that has the model's columns is taken, since a refusal would offer no other. */
+async function predictSheet(
+  model: ModelFile,
+  file: Blob,
+  sheet: string | undefined,
+): Promise<Result<Predictions>> {
+  if (file.size > ATTACHMENT_BYTES_MAX)
+    return err(`a workbook may have at most ${ATTACHMENT_BYTES_MAX / 1e6} MB`);
+  const read = await tableTextOf(new Uint8Array(await file.arrayBuffer()), sheet);
+  if (!read.ok) return read;
+  const { text, workbook } = read.value;
+  const predicted = await predict(model, new Blob([text]), forWorkbook());
+  if (predicted.ok)
+    return ok({
+      ...predicted.value,
+      workbook,
+      notes: [...(workbook?.notes ?? []), ...predicted.value.notes],
+    });
+  for (const other of sheet === undefined ? (workbook?.sheets ?? []) : []) {
+    const next = other === workbook?.sheet ? predicted : await predictSheet(model, file, other);
+    if (next.ok) return next;
+  }
+  return predicted;
+}
+
+async function answer({ model, table, sheet }: WorkerRequest): Promise<Result<ModelFacts | Predictions>> {
   if (model.size > MODEL_BYTES_MAX) return err(`a model file may have at most ${MODEL_BYTES_MAX / 1e6} MB`);
   const file = readModelFile(new Uint8Array(await model.arrayBuffer()));
   if (!file.ok) return file;
-  return table === undefined ? ok(factsOf(file.value)) : predict(file.value, table);
+  if (table === undefined) return ok(factsOf(file.value));
+  const head = new Uint8Array(await table.slice(0, SIGNATURE_BYTES).arrayBuffer());
+  return isWorkbook(head) ? predictSheet(file.value, table, sheet) : predict(file.value, table);
 }
 
 self.onmessage = async ({ data }: MessageEvent<WorkerRequest>) =>

@@ -63,7 +63,7 @@ export async function openModel(json: Blob, origin: string): Promise<void> {
   if (table !== null) await openTable(table);
 }
 
-export async function openTable(table: File): Promise<void> {
+export async function openTable(table: File, sheet?: string): Promise<void> {
   const { model } = usePrediction.getState();
   if (pending !== null) {
     pending = { table };
@@ -75,7 +75,7 @@ export async function openTable(table: File): Promise<void> {
   const onProgress = (share: number): void =>
     usePrediction.setState({ progress: { text: `Predicting for ${table.name}…`, share }, problem: null });
   onProgress(0);
-  const result = await predictTable(model.json, table, predicting.signal, onProgress);
+  const result = await predictTable({ model: model.json, table, sheet }, predicting.signal, onProgress);
   const outcome = result.ok
     ? { table, predictions: result.value }
     : { problem: `${table.name}: ${result.error}` };
