@@ -201,3 +201,16 @@ test("a column with more words than the reader lists, more numbers than it keeps
   const features = (await encode(probe, { code: readCsv(table.csv).columns[0] as string[] })) as number[];
   expect(features.findIndex((one, i) => one !== probe.features[i])).toBe(-1);
 });
+
+test("the loader keeps the codes 1.1 and 1.10 apart, and refuses them once pandas has made numbers of them", () => {
+  const rules = {
+    v: { isText: true, decimal: "point", categories: [1.2, "1.1", "1.10", null], hasOther: false },
+  };
+  const read = (cells: Frame["columns"][number]): Loaded =>
+    JSON.parse(callFunction(frameJson([rules, { names: ["v"], columns: [cells] }])));
+  expect(read(["1.10", " 1.1", "1.20", "1.100"])).toMatchObject({
+    inputs: { v: ["1.10", "1.1", "1.2", "1.100"] },
+    warnings: ["training never saw ['1.100'] in column 'v'"],
+  });
+  expect(() => read([1.1, 1.2])).toThrow("dtype=str");
+});

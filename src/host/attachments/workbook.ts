@@ -66,7 +66,11 @@ class Workbook {
   readonly #shared: readonly string[];
   #bytesLeft = UNPACKED_BYTES_MAX;
 
-  constructor(parts: ReadonlyMap<string, ZipPart>) {
+  constructor(given: ReadonlyMap<string, ZipPart>) {
+    // Some reporting tools leave out the folder.
+    const parts = given.has("workbook.xml")
+      ? new Map([...given].map(([path, part]) => [`xl/${path}`, part]))
+      : given;
     if (!parts.has(WORKBOOK))
       throw new Refusal(`this is a zip file, but not an .xlsx workbook; unpack it, or ${SAVE_AS}`);
     this.#parts = parts;
@@ -170,8 +174,8 @@ const ROW_OR_CELL = /<(?:\w+:)?(row|c)(\s[^<>]*?)?(\/?)>/g;
 const ADDRESS = /\sr=["']([A-Z]*)(\d+)["']/;
 const SHEET_ROWS_MAX = 1_048_576;
 const UNCOMPUTED = /<\/(?:\w+:)?f>(?:<v ?\/>|<v><\/v>)?<\/(?:\w+:)?c>/g;
-/** The library would read such a time in the zone of the machine. */
-const LOCAL_TIME = /(\st=["']d["'][^<>]*>\s*<(?:\w+:)?v>\d{4}-\d\d-\d\dT[\d:.]+)</g;
+/** Cells that hold a date as ISO 8601. They pass as text, because the library would read them in the machine's time zone. */
+const ISO_DATE_TYPE = /(<(?:\w+:)?c\s[^<>]*?\bt=["'])d(?=["'])/g;
 
 /** Measures the sheet, and gives an address to each cell that leaves it out, as the format allows and the library does not. */
 function cellsOf(workbook: Workbook, { name, path }: Sheet): Cells {
@@ -201,7 +205,7 @@ function cellsOf(workbook: Workbook, { name, path }: Sheet): Cells {
     // The empty text is a result too.
     ({ index }) => !/\st="str"/.test(given.slice(given.lastIndexOf("<c ", index), index)),
   ).length;
-  return { xml: addressed.replace(LOCAL_TIME, "$1Z<"), rows, columns, uncomputed };
+  return { xml: addressed.replace(ISO_DATE_TYPE, "$1str"), rows, columns, uncomputed };
 }
 
 function columnOf(letters: string): number {

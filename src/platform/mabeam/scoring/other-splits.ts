@@ -120,5 +120,5 @@ function noteOf({ split, scored, name, own, random }: Finding): string {
   const other = `the random split's ${metricText(name, random.value)}`;
   if (scored.outcome === "holds") return `${measured}, which is not clearly worse than ${other}.`;
   const rows = split.kind === "time" ? "later rows" : `new values of ${split.column}`;
-  return `${measured}. Expect that for ${rows}, and not ${other}. To tune and test for them, split by ${split.kind} (${split.option}).`;
+  return `${measured}. Do not expect ${other} for ${rows}. To tune and test for them, split by ${split.kind} (${split.option}).`;
 }

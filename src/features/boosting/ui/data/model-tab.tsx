@@ -29,7 +29,7 @@ export function ModelTab({ openTab }: Props): ReactNode {
       {trained === null ? (
         <EmptyState
           title="No model has been trained yet"
-          reason="Choose a CSV file and its target, and press “Train a model”."
+          reason="Choose a table and its target, and press “Train a model”."
           action={{ label: "Choose the data", onPress: () => openTab("data") }}
         />
       ) : (
