@@ -121,7 +121,8 @@ export const optionalParts = [
     test: /\/src\/teaching\/labs\/ui\/(?!history\/)|\/labs\/[^/]+\/(lab|starter)\.\w+\?raw/,
     bytesMax: 100_000,
   },
-  { id: "workbook", test: /\/node_modules\/read-excel-file\//, bytesMax: 80_000 },
+  // The page, the table worker and the prediction worker each have a copy, and a visitor fetches those in use.
+  { id: "workbook", test: /\/node_modules\/read-excel-file\//, bytesMax: 100_000 },
   { id: "console", test: /\/src\/web\/console\//, bytesMax: 15_000 },
   // Not chunks, but a folder of files (tools/python-plugin.mjs).
   { id: "python", bytesMax: 6_600_000 },

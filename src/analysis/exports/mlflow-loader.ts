@@ -186,7 +186,8 @@ def _category_input(name, rule, cells, read):
         if isinstance(value, float) and value in codes:
             if not isinstance(cell, str):
                 raise ValueError(f"column {name!r} has codes such as {codes[value]!r}; read the file with read_csv(..., dtype=str)")
-            value = _clean(cell)
+            written = _clean(cell)
+            value = next((one for one in (written, written.replace(",", "."), written.replace(".", ",")) if one in known), written)
         if _category_key(value) not in known:
             unseen.add(value)
         if isinstance(value, str):

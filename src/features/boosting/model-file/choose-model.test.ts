@@ -29,3 +29,25 @@ test("only the validation rows choose the model", () => {
 test("a lead within the standard error does not choose the trees", () => {
   expect([choosesTrees([0, 0.9, 0, 0.9], 0), choosesTrees([0.4, 0.5, 0.4, 0.5], 0)]).toEqual([false, true]);
 });
+
+test("after a cross-validation, copied rows still count, and a better ranking of rare classes outweighs a small lag", () => {
+  const choose = (errorLead: number, aucLead: number, copied: readonly number[]): boolean => {
+    const task = { frame: { columns: [], y: new Float64Array(4) }, train: Uint32Array.of(0, 1, 2, 3) };
+    return prefersTrees(
+      { ...task, copied: Uint32Array.from(copied) } as unknown as FrameTask,
+      always(0),
+      always(1),
+      {
+        errorLead: { mean: errorLead, standardError: 0.1 },
+        aucLead: { mean: aucLead, standardError: 0.1 },
+        note: "",
+      },
+    );
+  };
+  expect([choose(0, 0, []), choose(0, 0, [0, 1]), choose(-0.1, 0.3, []), choose(-0.3, 0.3, [])]).toEqual([
+    false,
+    true,
+    true,
+    false,
+  ]);
+});

@@ -19,8 +19,16 @@ const LAG_MAX = 2;
  *
  * Copies of a row stay in one split, so the validation rows stand only for new rows that have no copy in the file. New rows have
  * one about as often as the file's own rows do, and for that share the errors on the copied training rows count.
+ *
+ * A cross-validation takes the place of the validation rows. The squared error hardly sees a rare class, so the trees then also
+ * win by ranking its rows better, unless their error is clearly larger.
  */
-export function prefersTrees(task: FrameTask, trees: Predictor, linear: Predictor): boolean {
+export function prefersTrees(
+  task: FrameTask,
+  trees: Predictor,
+  linear: Predictor,
+  folds?: CrossValidation,
+): boolean {
   const { frame, train, validation, copied = new Uint32Array() } = task;
   const leadOn = (rows: Uint32Array): Mean => {
     const step = Math.ceil(rows.length / ROWS_MAX);
@@ -29,8 +37,10 @@ export function prefersTrees(task: FrameTask, trees: Predictor, linear: Predicto
     return meanOf(errorsOf(frame, sample, linear).map((error, at) => error - (ofTrees[at] as number)));
   };
   const share = copied.length / train.length;
-  const { mean, standardError } = leadOn(validation);
-  return (1 - share) * (mean - LEAD_MIN * standardError) + share * leadOn(copied).mean > 0;
+  const { mean, standardError } = folds?.errorLead ?? leadOn(validation);
+  const ranksBetter = folds !== undefined && folds.aucLead.mean > LEAD_MIN * folds.aucLead.standardError;
+  const needed = (ranksBetter ? -LAG_MAX : LEAD_MIN) * standardError;
+  return (1 - share) * (mean - needed) + share * leadOn(copied).mean > 0;
 }
 
 /** Their indices. Empty for a regression. */
@@ -51,11 +61,17 @@ export function rareClassesOf({ frame: { target, y }, train, validation }: Frame
   });
 }
 
+/** The trees' leads over the linear model: in the squared error of all rows, and in the AUC of the rare classes. */
+interface CrossValidation {
+  readonly errorLead: Mean;
+  readonly aucLead: Mean;
+  readonly note: string;
+}
+
 type Fitters = Readonly<Record<"trees" | "linear", (rows: Uint32Array) => Predictor>>;
 
 /**
- * Fits both models on the folds of the training and validation rows, so that every row of a rare class counts. The squared
- * error hardly sees such a class, so the trees also win by ranking its rows better (AUC), unless their error is clearly larger.
+ * Fits both models on the folds of the training and validation rows, so that every row of a rare class counts.
  * Undefined if no fold can be scored.
  */
 export function crossValidate(
@@ -63,7 +79,7 @@ export function crossValidate(
   rare: readonly number[],
   fitters: Fitters,
   rowsMax: number,
-): { readonly prefersTrees: boolean; readonly note: string } | undefined {
+): CrossValidation | undefined {
   const { frame, train, validation } = task;
   const known = Uint32Array.from([...train, ...validation]).sort();
   const isRare = (row: number): boolean => rare.includes(frame.y[row] as number);
@@ -88,13 +104,13 @@ export function crossValidate(
   };
   const [trees, linear] = [scoredBy(fitters.trees), scoredBy(fitters.linear)];
   if (trees.ranks.length === 0) return undefined;
-  const error = meanOf(Float64Array.from(linear.errors, (one, at) => one - (trees.errors[at] as number)));
-  const rank = meanOf(Float64Array.from(trees.ranks, (one, at) => one - (linear.ranks[at] as number)));
-  const leads = ({ mean, standardError }: Mean, errors: number): boolean => mean > errors * standardError;
+  const errorLead = meanOf(Float64Array.from(linear.errors, (one, at) => one - (trees.errors[at] as number)));
+  const aucLead = meanOf(Float64Array.from(trees.ranks, (one, at) => one - (linear.ranks[at] as number)));
   const [own, other] = [trees, linear].map(({ ranks }) => meanOf(Float64Array.from(ranks)).mean.toFixed(3));
   return {
-    prefersTrees: leads(error, LEAD_MIN) || (leads(rank, LEAD_MIN) && leads(error, -LAG_MAX)),
-    note: `With a rare class, the model is chosen by ${folds.length}-fold cross-validation. On the ${trees.ranks.length} rows of rare classes, the trees have an AUC of ${own} and the linear baseline ${other}.`,
+    errorLead,
+    aucLead,
+    note: `With a rare class, the model is chosen by ${folds.length}-fold cross-validation. It compares the Brier score of all rows, and the ranking of rare classes: on the ${trees.ranks.length} rows of those, the trees have an AUC of ${own} and the linear baseline ${other}.`,
   };
 }
 

@@ -104,11 +104,11 @@ function test(
   );
   const rare = mayBeLinear ? rareClassesOf(task) : [];
   const crossValidated = rare.length > 0 ? crossValidate(task, rare, fitters, rowsMax) : undefined;
-  const isLinear = mayBeLinear && !(crossValidated?.prefersTrees ?? prefersTrees(task, trees, linear));
+  const isLinear = mayBeLinear && !prefersTrees(task, trees, linear, crossValidated);
   const predictor = isLinear ? linear : trees;
   const validation = validationScoreOf(task, predictor);
   const choiceNote = isLinear
-    ? `${crossValidated?.note ?? validationNote(task, trees, validation)} ${KEEP_TREES}`
+    ? `${crossValidated ? `${crossValidated.note} The trees were not clearly better.` : validationNote(task, trees, validation)} ${KEEP_TREES}`
     : crossValidated?.note;
   const ofTestRows = reportOf({
     frame,

@@ -33,11 +33,17 @@ export function withOtherSplits(
   fitOn: Fit,
 ): ModelReport {
   const findings = splits.flatMap((split) => findingOf(report, frame, split, fitOn) ?? []);
+  const unscored = splits
+    .filter((split) => !findings.some((one) => one.split === split))
+    .map(
+      ({ finding, kind }) =>
+        `${finding}, so the score may be too high. A split by ${kind} would hold out too few rows to tell.`,
+    );
   return {
     ...report,
     otherSplits: findings.map(({ scored }) => scored),
     verdict: verdictWith(report.verdict, findings),
-    notes: [...findings.map(noteOf), ...report.notes],
+    notes: [...findings.map(noteOf), ...unscored, ...report.notes],
   };
 }
 

@@ -22,9 +22,15 @@ test.each([
 test("a new file finds a code by its spelling, and a number with one spelling by its value", () => {
   const { schema } = taskOf("a", ["1.1", "1.10", "07"], { types: "a:category" });
   const reader = new FrameReader(schema);
-  reader.push("a,x\n1.10,1\n1.1,1\n7,1\n1.100,1\n");
+  reader.push('a,x\n1.10,1\n1.1,1\n7,1\n1.100,1\n"1,10",1\n');
   const indices = [...reader.end().value.values].filter((_, at) => at % 2 === 0);
-  expect(indices.map((index) => schema.columns[0].categories[index])).toEqual(["1.10", "1.1", 7, undefined]);
+  expect(indices.map((index) => schema.columns[0].categories[index])).toEqual([
+    "1.10",
+    "1.1",
+    7,
+    undefined,
+    "1.10",
+  ]);
   expect(reader.findings().unseenCategories).toMatchObject([{ examples: ["1.100"] }]);
 });
 

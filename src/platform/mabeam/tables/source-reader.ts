@@ -62,6 +62,14 @@ function categoryCells(rules: readonly Placed<"category">[], decimal: Decimal): 
       places.set(category, { index, value });
       if (typeof category === "string") places.set(categoryKey(category), { index, value });
     }
+  // A new file may write a code with the other decimal separator.
+  for (const [category, place] of [...places]) {
+    const other = String(category).replace(
+      /^(\d+)([.,])(\d+)$/,
+      (_, whole, mark, rest) => `${whole}${mark === "." ? "," : "."}${rest}`,
+    );
+    if (typeof category === "string" && !places.has(other)) places.set(other, place);
+  }
   const keyOf = (text: string): string | number | undefined => {
     const { kind, value } = readCell(text);
     if (isNumber(kind)) return numberOfCell(kind, value, decimal);
