@@ -49,7 +49,7 @@ export async function attachSettings(
   for (const { name, file } of scenario.parameters) {
     const path = String(settings[name] ?? "");
     if (file === undefined || path === "") continue;
-    const isTable = name === "data" && scenario.parameters.some((spec) => spec.name === "codes");
+    const isTable = name === "data" && scenario.parameters.some((spec) => spec.name === "split");
     const reference = isTable
       ? await attachTable(path, values.get("sheet"))
       : name === "tree"
@@ -57,8 +57,6 @@ export async function attachSettings(
         : attachFile(path);
     if (reference.ok) attached[name] = reference.value;
     else if (!hasResource(path) || (isTable && existsSync(userPath(path)))) return reference;
-    // A journal keeps the reading that it was recorded with.
-    if (reference.ok && isTable && !values.has("input")) attached["codes"] ??= "text";
   }
   return ok(attached);
 }

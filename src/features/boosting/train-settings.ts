@@ -1,9 +1,10 @@
 /** The parameters with which `mabeam train` and the Data page run the `boosting` scenario. docs/train.md gives the reasons. */
 
+import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 import type { Parameters } from "../../engine/world/scenario.ts";
 
 export const TRAIN_SETTINGS: Parameters = {
-  codes: "text",
+  edition: NEWEST_EDITION,
   agentsPerNode: 1,
   treeDepth: 7,
   treeLearningRate: 0.1,

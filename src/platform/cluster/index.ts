@@ -132,6 +132,7 @@ export {
   type LearningTask,
   learningTaskOf,
   shapeFor,
+  tableSettingsOf,
   taskOf,
 } from "./setup/task.ts";
 export { networkOf } from "./setup/training-parameters.ts";

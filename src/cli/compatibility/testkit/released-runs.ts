@@ -84,13 +84,7 @@ export function testJournals(
       plans.planOptions({ values: [], flags: [] }),
     );
     const planned = unwrap(await asTypedIn(folder, () => plans.planOf(unwrap(options))));
-    // A newly attached table keeps the spelling of codes. These tables have none, so the run must not change.
-    if (planned.parameters["codes"] === "text") {
-      const again = await runCommand(folder, [...story.sameRunFromPlan.split(" "), "--json"]);
-      expect(JSON.parse(again.stdout).hash).toBe(JSON.parse(stdout).hash);
-      const parameters = { ...planned.parameters, codes: "numbers" };
-      expect(setupOf({ ...planned, parameters })).toEqual(setupOf(replayed));
-    } else expect(setupOf(planned)).toEqual(setupOf(replayed));
+    expect(setupOf(planned)).toEqual(setupOf(replayed));
     // A journal ends at its last event, which is earlier than the plan's end only after a violation.
     if (story.exitCode === 0) expect(planned.untilUs).toBe(replayed.untilUs);
     else expect(planned.untilUs).toBeGreaterThanOrEqual(replayed.untilUs);

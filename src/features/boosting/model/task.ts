@@ -2,14 +2,13 @@
 
 import { err, mistake, ok, type Result } from "../../../engine/base/index.ts";
 import type { Resources } from "../../../engine/world/scenario.ts";
-import type { PlatformParameters } from "../../../platform/cluster/index.ts";
+import { type PlatformParameters, tableSettingsOf } from "../../../platform/cluster/index.ts";
 import {
   type Dataset,
   digitsOf,
   type FrameTask,
   frameOfDataset,
   frameTaskOf,
-  type TableSettings,
 } from "../../../platform/mabeam/learning/index.ts";
 
 const digitTasks = new WeakMap<Dataset, FrameTask>();
@@ -18,7 +17,7 @@ export function readTask(parameters: PlatformParameters, resources: Resources): 
   const name = String(parameters.data ?? "");
   if (name !== "") {
     const bytes = resources[name] ?? mistake(`the host did not load the file ${name}`);
-    return frameTaskOf(bytes, parameters as Required<Pick<PlatformParameters, keyof TableSettings>>);
+    return frameTaskOf(bytes, tableSettingsOf(parameters));
   }
   const { train, heldOut } = digitsOf(resources);
   const task = digitTasks.get(train) ?? digitTask(train, heldOut);

@@ -15,7 +15,7 @@ import type { TablePreview } from "../../../platform/mabeam/tables/index.ts";
 
 export type DataTab = "data" | "model" | "predict";
 
-type Settings = Required<TableSettings>;
+type Settings = Required<Omit<TableSettings, "codes">>;
 
 interface Draft {
   readonly tab: DataTab;
@@ -44,7 +44,6 @@ export const DEFAULT_SETTINGS: Settings = {
   header: "auto",
   preprocessing: "extended",
   split: "auto",
-  codes: "text",
 };
 
 export const useDraft = create<Draft>(() => ({
@@ -126,7 +125,8 @@ export async function openResource(data: string, settings: Settings): Promise<vo
 export async function changeSettings(change: Partial<Settings>): Promise<void> {
   const settings = { ...useDraft.getState().settings, ...change };
   useDraft.setState({ settings, isBusy: true });
-  const preview = await table?.preview(settings);
+  // A new table is read as in the newest edition.
+  const preview = await table?.preview({ ...settings, codes: "text" });
   if (preview === undefined || useDraft.getState().settings !== settings) return;
   if (preview.ok) useDraft.setState({ preview: preview.value, problem: null, isBusy: false });
   else useDraft.setState({ problem: preview.error, isBusy: false });

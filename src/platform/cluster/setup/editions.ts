@@ -6,6 +6,7 @@
  * (`clusterCode`, or a feature's `cluster`), which have the parameter `edition`. Processes never see the number.
  */
 
+import { mistake } from "../../../engine/base/index.ts";
 import { EDITION_PARAMETER, FIRST_EDITION, NEWEST_EDITION } from "../../../engine/world/edition.ts";
 import type { ParameterSpec, Parameters } from "../../../engine/world/scenario.ts";
 import type { PlatformParameters } from "./parameters.ts";
@@ -15,10 +16,12 @@ interface Edition {
   readonly defaults: Parameters;
   /** The same by the id of a feature, so that a user's parameter of the same name keeps its default. */
   readonly featureDefaults: Readonly<Record<string, Parameters>>;
+  /** Whether a table's category such as `07` or `1.10` is a number, or keeps its spelling. */
+  readonly codes: "numbers" | "text";
 }
 
 export const EDITIONS: Readonly<Record<number, Edition>> = {
-  1: { defaults: {}, featureDefaults: {} },
+  1: { defaults: {}, featureDefaults: {}, codes: "numbers" },
   // `networkVariables` and `gossipBarrier` stay off: they choose another experiment, and correct nothing.
   2: {
     defaults: {
@@ -34,8 +37,14 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
       "compute-market": { incentives: "on" },
       serving: { canaryTest: "sequential" },
     },
+    codes: "text",
   },
 };
+
+export function editionOf(parameters: Parameters): Edition {
+  const edition = Number(parameters[EDITION_PARAMETER] ?? FIRST_EDITION);
+  return EDITIONS[edition] ?? mistake(`there is no edition ${edition}`);
+}
 
 export function editionSpec(initial = FIRST_EDITION): ParameterSpec {
   const range = { min: FIRST_EDITION, max: NEWEST_EDITION, isWhole: true };

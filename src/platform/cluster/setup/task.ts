@@ -16,6 +16,7 @@ import {
   type TaskDescription,
   tableTaskOf,
 } from "../../mabeam/learning/index.ts";
+import { editionOf } from "./editions.ts";
 import type { PlatformParameters } from "./parameters.ts";
 
 export const DATA_PARAMETERS = [
@@ -37,14 +38,6 @@ export const DATA_PARAMETERS = [
     describesFile: true,
   },
   { name: "split", title: "Split", initial: "auto", describesFile: true },
-  // Links and journals that do not name it were made with `numbers`. Whatever attaches a new file sets `text`.
-  {
-    name: "codes",
-    title: "Numeric categories",
-    initial: "numbers",
-    choices: ["numbers", "text"],
-    describesFile: true,
-  },
   {
     name: "preprocessing",
     title: "Preprocessing",
@@ -79,7 +72,12 @@ function readGiven(parameters: PlatformParameters, resources: Resources): Result
   const name = String(parameters.data ?? "");
   if (name === "") return undefined;
   const bytes = resources[name] ?? mistake(`the host did not load the file ${name}`);
-  return tableTaskOf(bytes, parameters as Required<Pick<PlatformParameters, keyof TableSettings>>);
+  return tableTaskOf(bytes, tableSettingsOf(parameters));
+}
+
+export function tableSettingsOf(parameters: PlatformParameters): TableSettings {
+  const given = parameters as Required<Pick<PlatformParameters, Exclude<keyof TableSettings, "codes">>>;
+  return { ...given, codes: editionOf(parameters).codes };
 }
 
 export function checkData(parameters: PlatformParameters, resources: Resources): string | undefined {

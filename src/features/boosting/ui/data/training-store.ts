@@ -8,7 +8,6 @@ import { create } from "zustand";
 import type { JobOutcome, RunOrder } from "../../../../analysis/experiments/order.ts";
 import type { Result } from "../../../../engine/base/index.ts";
 import { fileNameOf } from "../../../../engine/world/attachments.ts";
-import { NEWEST_EDITION } from "../../../../engine/world/edition.ts";
 import type { Parameters } from "../../../../engine/world/scenario.ts";
 import { CANCELLED, createExperimentPool } from "../../../../host/experiment-pool.ts";
 import { startExperimentWorker } from "../../../../host/start-experiment-worker.ts";
@@ -46,7 +45,7 @@ export function cancelTraining(): void {
 export async function train(table: Parameters): Promise<void> {
   pool.rest();
   const name = fileNameOf(String(table["data" satisfies keyof PlatformParameters]));
-  const parameters = { edition: NEWEST_EDITION, ...TRAIN_SETTINGS, ...table };
+  const parameters = { ...TRAIN_SETTINGS, ...table };
   const order: RunOrder = { scenario: "boosting", seed: DEFAULT_SEED, parameters, defects: [] };
   const show = (text: string, share?: number): void =>
     useTraining.setState({ progress: { text: `Training on ${name}: ${text}`, share }, problem: null });
