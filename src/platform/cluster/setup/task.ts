@@ -16,10 +16,11 @@ import {
   type TaskDescription,
   tableTaskOf,
 } from "../../mabeam/learning/index.ts";
+import { editionOf } from "./editions.ts";
 import type { PlatformParameters } from "./parameters.ts";
 
 export const DATA_PARAMETERS = [
-  { name: "data", title: "Data", initial: "", file: { accept: ".csv,.tsv,.txt" } },
+  { name: "data", title: "Data", initial: "", file: { accept: ".csv,.tsv,.txt,.xlsx" } },
   { name: "target", title: "Target column", initial: "", describesFile: true },
   { name: "types", title: "Corrected column types", initial: "", describesFile: true },
   {
@@ -36,6 +37,7 @@ export const DATA_PARAMETERS = [
     choices: ["auto", "yes", "no"],
     describesFile: true,
   },
+  { name: "split", title: "Split", initial: "auto", describesFile: true },
   {
     name: "preprocessing",
     title: "Preprocessing",
@@ -70,13 +72,19 @@ function readGiven(parameters: PlatformParameters, resources: Resources): Result
   const name = String(parameters.data ?? "");
   if (name === "") return undefined;
   const bytes = resources[name] ?? mistake(`the host did not load the file ${name}`);
-  return tableTaskOf(bytes, parameters as Required<Pick<PlatformParameters, keyof TableSettings>>);
+  return tableTaskOf(bytes, tableSettingsOf(parameters));
+}
+
+export function tableSettingsOf(parameters: PlatformParameters): TableSettings {
+  const given = parameters as Required<Pick<PlatformParameters, Exclude<keyof TableSettings, "codes">>>;
+  return { ...given, codes: editionOf(parameters).codes };
 }
 
 export function checkData(parameters: PlatformParameters, resources: Resources): string | undefined {
   const task = readGiven(parameters, resources);
   if (task !== undefined)
     return task.ok ? undefined : `${fileNameOf(String(parameters.data))}: ${task.error}`;
+  if ((parameters.split ?? "auto") !== "auto") return "split needs a file (--data FILE)";
   return parameters.target || parameters.types ? "target and types need a file (--data FILE)" : undefined;
 }
 

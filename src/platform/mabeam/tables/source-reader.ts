@@ -62,13 +62,22 @@ function categoryCells(rules: readonly Placed<"category">[], decimal: Decimal): 
       places.set(category, { index, value });
       if (typeof category === "string") places.set(categoryKey(category), { index, value });
     }
+  // A new file may write a code with the other decimal separator.
+  for (const [category, place] of [...places]) {
+    const other = String(category).replace(
+      /^(\d+)([.,])(\d+)$/,
+      (_, whole, mark, rest) => `${whole}${mark === "." ? "," : "."}${rest}`,
+    );
+    if (typeof category === "string" && !places.has(other)) places.set(other, place);
+  }
   const keyOf = (text: string): string | number | undefined => {
     const { kind, value } = readCell(text);
     if (isNumber(kind)) return numberOfCell(kind, value, decimal);
     return kind === CELL.text ? categoryKey(text) : undefined;
   };
   return (given, values, at) => {
-    const key = typeof given === "number" || places.has(given) ? given : keyOf(given);
+    // A code such as `1.10` is listed as text, so the spelling is tried before the number.
+    const key = places.has(String(given)) ? String(given) : typeof given === "number" ? given : keyOf(given);
     for (const { index, categories, hasOther } of rules)
       values[at + index] = hasOther && key !== undefined ? categories.length : Number.NaN;
     if (key === undefined) return true;
