@@ -1,0 +1,86 @@
+/**
+ * The one loader of code that is fetched on first use, in the page and in its workers:
+ *
+ *     const { readSheet } = await loadCode(() => import("./read-sheet.ts"));
+ *
+ * It retries a failed download, and then rejects with a `LoadError` whose message is fit to show. Components and event
+ * handlers use `lazyComponent` and `withCode` (web/loading), which also show the failure.
+ */
+
+import { err, ok, type Result } from "../engine/base/index.ts";
+
+export type LoadProblem = "offline" | "new-version" | "failed";
+
+/** Every `LoadError` begins with it, so one can be recognised after it has crossed from a worker as text. */
+export const NOT_LOADED = "This part of the app could not be loaded";
+
+const REASONS: Readonly<Record<LoadProblem, string>> = {
+  offline: ": you are offline, or the server is down.",
+  "new-version": ": the site has a new version. Updating keeps your work.",
+  failed: ".",
+};
+
+const RETRY_DELAYS_MS = [200, 800];
+
+export class LoadError extends Error {
+  readonly problem: LoadProblem;
+
+  constructor(problem: LoadProblem, cause?: unknown) {
+    super(NOT_LOADED + REASONS[problem], { cause });
+    this.problem = problem;
+  }
+}
+
+/** What only the page can do. A worker has none, and its failures are explained when they reach the page. */
+export interface LoadRecovery {
+  /** Finds out why a download failed. It stays pending while the page reloads into a new version. */
+  diagnose(): Promise<LoadProblem>;
+  /** Fetches the style sheets again that have failed, which the bundler asks for only once. */
+  restoreStyles(): Promise<unknown> | undefined;
+}
+
+let recovery: LoadRecovery | undefined;
+
+export function setLoadRecovery(given: LoadRecovery | undefined): void {
+  recovery = given;
+}
+
+export async function loadCode<T>(load: () => Promise<T>): Promise<T> {
+  for (let attempt = 0; ; attempt++) {
+    try {
+      const loaded = await load();
+      await recovery?.restoreStyles();
+      return loaded;
+    } catch (error) {
+      if (!isDownloadError(error)) throw error;
+      const delayMs = RETRY_DELAYS_MS[attempt];
+      if (delayMs === undefined) throw await loadFailure(error);
+      await new Promise((resolve) => setTimeout(resolve, delayMs));
+    }
+  }
+}
+
+/** `loadCode` for callers that return failures as values. */
+export async function tryLoadCode<T>(load: () => Promise<T>): Promise<Result<T>> {
+  try {
+    return ok(await loadCode(load));
+  } catch (error) {
+    if (error instanceof LoadError) return err(error.message);
+    throw error;
+  }
+}
+
+/** For code that nobody is waiting for: one attempt, whose failure neither shows nor updates the page. */
+export function prefetchCode<T>(load: () => Promise<T>): Promise<T | undefined> {
+  return load().catch(() => undefined);
+}
+
+/** The error for a download that has failed for good, also where it was no `import()`, such as a worker's script. */
+export async function loadFailure(cause?: unknown): Promise<LoadError> {
+  return new LoadError((await recovery?.diagnose()) ?? "failed", cause);
+}
+
+/** `import()` and `fetch` reject with a `TypeError`. Vite has an error of its own for a chunk's style sheet. */
+function isDownloadError(error: unknown): boolean {
+  return error instanceof TypeError || (error instanceof Error && error.message.includes("preload CSS"));
+}
