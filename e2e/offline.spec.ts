@@ -1,5 +1,6 @@
 /** The page on any static host: in a sub-folder, without special headers, and without network from the second visit on. */
 
+import { readFileSync } from "node:fs";
 import { expect, test } from "playwright/test";
 import { openPage, skipOfflineDelay, waitForRun } from "./page.ts";
 import { StaticHost } from "./static-host.ts";
@@ -43,6 +44,49 @@ test("works from a sub-folder without special headers, and on the second visit w
   for (let step = 1; step < 6; step++) await notes.getByRole("button", { name: "Next step" }).click();
   await expect(page.locator(".demo-replay .topic-outcome")).toContainText("at stage 4 they restart");
   expect(outside).toEqual([]);
+});
+
+test("a lab's link installs the offline copy, although its run never starts", async ({ page, context }) => {
+  await page.clock.install();
+  await page.goto(`${address}#/labs/reliable-broadcast`);
+  const check = page.getByRole("button", { name: "Check", exact: true });
+  await expect(check).toBeVisible();
+  await page.clock.fastForward(10_000);
+  const parts = readFileSync("dist/sw.js", "utf8").match(/assets\/optional\.(labs|editor|sandbox)\.[^"]+/g) ?? [];
+  const hasParts = async (files: string[]) => (await Promise.all(files.map((file) => caches.match(file)))).every(Boolean);
+  await expect.poll(() => page.evaluate(hasParts, [...parts])).toBe(true);
+  host.stop();
+  await context.setOffline(true);
+  await page.reload();
+  await expect(check).toBeVisible();
+});
+
+test("the manual installs the offline copy, and keeps the page that was read", async ({ page, context }) => {
+  await page.goto(`${address}manual/labs.html`);
+  const isKept = async () => Boolean((await caches.match(location.href)) && (await caches.match("manual.css")));
+  await expect.poll(() => page.evaluate(isKept)).toBe(true);
+  host.stop();
+  await context.setOffline(true);
+  await page.reload();
+  await page.getByRole("banner").getByRole("link", { name: "Dashboard" }).click();
+  await waitForRun(page, (run) => run.events > 0);
+});
+
+test("an embedded run that stands at its start, and the join page, register the service worker", async ({ page }) => {
+  await page.clock.install();
+  await page.addInitScript(() => {
+    navigator.serviceWorker.register = async (script) => {
+      document.documentElement.dataset["registered"] = new URL(script, location.href).href;
+      throw new Error("Installing is tested above.");
+    };
+  });
+  for (const path of ["#/run/supervision-basics?t=0&embed=1", "join/index.html"]) {
+    await page.goto(address + path);
+    await expect(page.getByRole("button").first()).toBeVisible();
+    await page.waitForFunction(() => document.getElementById("still") === null);
+    await page.clock.fastForward(10_000);
+    await expect(page.locator("html")).toHaveAttribute("data-registered", `${address}sw.js`);
+  }
 });
 
 test("a page whose program does not arrive says so instead of standing still", async ({ page }) => {

@@ -5,7 +5,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, type Page, test } from "playwright/test";
 import { serviceWorkerFor, withPolicy } from "../tools/page-plugins.mjs";
-import { skipOfflineDelay, waitForRun } from "./page.ts";
+import { inPage, skipOfflineDelay, waitForRun } from "./page.ts";
+import { seek } from "./virtual-time.ts";
 import { DIST, StaticHost } from "./static-host.ts";
 
 const RUN = "#/run/supervision-basics?t=1";
@@ -114,6 +115,54 @@ test("a new version comes when asked for and outlasts the HTTP cache; another ta
   await expect(other.getByRole("tab", { name: "Answers" }), "a lazy chunk of the old build").toBeVisible();
   await useIt(other);
   await expectRunning(other, "new");
+});
+
+test("after a deploy, a lab's link opens in a new tab, and the editor in an open one with its run", async ({ page, context }) => {
+  host.root = DIST;
+  await firstVisit(page);
+  await waitForRun(page, (run) => run.nowUs === 1_000_000);
+  await inPage(page, `session.act({ kind: "crash_node", target: "n1" })`);
+  await seek(page, 2);
+  const before = await waitForRun(page, (run) => run.nowUs === 2_000_000);
+  deploy("new");
+
+  const fresh = await context.newPage();
+  await fresh.goto(`${address}#/labs/raft-election`);
+  await expect(fresh.getByRole("button", { name: "Check", exact: true })).toBeVisible();
+  await expect(fresh.locator("html")).toHaveAttribute("data-build", "new");
+  expect(fresh.url()).toBe(`${address}#/labs/raft-election`);
+
+  await expect(page.locator("html")).not.toHaveAttribute("data-build");
+  await page.bringToFront();
+  await inPage(page, "uiStore.setState({ editorOpen: true })");
+  await expect(page.locator(".editor .cm-editor")).toBeVisible();
+  await expect(page.locator("html")).toHaveAttribute("data-build", "new");
+  expect((await waitForRun(page, (run) => run.nowUs === 2_000_000)).hash).toBe(before.hash);
+  expect(await inPage(page, "client.inputs().length")).toBe(1);
+});
+
+test.describe("without a service worker", () => {
+  test.use({ serviceWorkers: "block" });
+
+  test("a link that is pasted after a deploy opens, and a stale index.html causes no reload loop", async ({ page }) => {
+    host.root = DIST;
+    await page.goto(address + RUN);
+    await waitForRun(page, (run) => run.nowUs === 1_000_000);
+    const root = deploy("new");
+    await page.goto(`${address}#/run/bottleneck?seed=7&t=1`);
+    await expectRunning(page, "new");
+    expect(page.url()).toContain("#/run/bottleneck?seed=7");
+
+    // A CDN has the next version's sw.js, and has dropped a file of this one, but still serves this index.html.
+    cpSync(join(DIST, "sw.js"), join(root, "sw.js"));
+    for (const file of readdirSync(join(root, "assets")))
+      if (file.includes("help-dialog")) rmSync(join(root, "assets", file));
+    let loads = 0;
+    page.on("load", () => loads++);
+    await inPage(page, "uiStore.setState({ helpOpen: true })");
+    await expect(page.getByRole("alert")).toContainText("The help could not be loaded: the site has a new version");
+    expect(loads).toBe(1);
+  });
 });
 
 test("a visitor whose cache the released service worker broke recovers without doing anything", async ({

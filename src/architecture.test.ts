@@ -428,6 +428,20 @@ describe("the checker", () => {
     expect(violationsWith(inKernel(code))).toEqual([]);
   });
 
+  it.each([
+    [`import { lazy } from "react";`, 1],
+    [`import { lazy as later } from "react";`, 1],
+    ["React.lazy(load);", 1],
+    [`import("react");`, 1],
+    [`loadCode(load); const press = () => import("react");`, 1],
+    [`loadCode(() => import("react"));`, 0],
+    [`lazyComponent(async () => (await import("react")).Fragment);`, 0],
+    [`const load: Loader<unknown> = () => import("react");`, 0],
+  ])("finds where the page avoids the loader: %s", (code, count) => {
+    const path = "src/web/index.ts";
+    expect(violationsWith({ [path]: `// Slot.\n${code}` })).toEqual(Array(count).fill(`loader ${path}`));
+  });
+
   it("bans nothing of this in the page, nor in tests", () => {
     const code = `// Free.\nexport const now = async () => Date.now() + Math.exp(Math.random());`;
     const index = `// Index.\nexport { now } from "./now.ts";`;

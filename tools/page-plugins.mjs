@@ -138,7 +138,13 @@ export function withWorker(html, files, { scenario, pageFiles }) {
     `  if (["", "#/run/${scenario}"].includes(location.hash.split("?")[0])) ${prefetch(workerStartFiles.defaultScenario)}`,
     `  if (location.hash === "") ${prefetch(workerStartFiles.landing, pageFiles)}`,
     "};",
-    `const fetched = fetch("${entry}").then((response) => { startOthers(); return whole(response); }).catch(() => {});`,
+    `const fetched = fetch("${entry}").then((response) => {`,
+    // This page is from the HTTP cache and older than the host's files. A reload asks the host, and is not repeated.
+    '  const isGone = response.status === 404 || response.headers.get("content-type")?.includes("html");',
+    '  if (isGone && performance.getEntriesByType("navigation")[0]?.type !== "reload") location.reload();',
+    "  startOthers();",
+    "  return whole(response);",
+    "}).catch(() => {});",
     "const painted = new Promise((resolve) => {",
     // Nothing is painted in a tab that nobody looks at.
     '  if (document.hidden || !PerformanceObserver.supportedEntryTypes.includes("paint")) resolve();',
@@ -224,7 +230,7 @@ export function workerAtOnce(scenario, firstPage) {
 export function serviceWorkerFor(folder) {
   // A live class needs the network anyway, and the same address may have a relay one day and none the next.
   const uncached = ["sw.js", "index.html", "relay.json", "join/index.html"];
-  // The manual is left to the network, so that a change to it does not ask visitors to update.
+  // The manual is not precached, so that a change to it does not ask visitors to update.
   const files = filesOf(folder).filter((file) => !uncached.includes(file) && !file.startsWith("manual/"));
   const hash = createHash("sha256");
   for (const file of [...files, "index.html"]) hash.update(file).update(readFileSync(join(folder, file)));

@@ -4,7 +4,8 @@
 // - A version is cached whole or not at all, in a cache of its own; a page is never a mixture of two versions.
 // - A new version waits for the message "activate", or until no tab of the old one is open. The exception is an old
 //   version whose cache is broken: its page cannot start, so it could never send the message.
-// - Only the page and the files of a build are answered; everything else in the folder goes to the network.
+// - Only the page and the files of a build are answered from the cache first. The manual comes from the network, and the
+//   pages that were read are kept for when that fails. Everything else in the folder is left alone.
 //
 // The build replaces the three constants (tools/page-plugins.mjs).
 const version = "development";
@@ -29,6 +30,9 @@ const prefix = "mabeam-live ";
 const name = `${prefix}${version} ${folder}`;
 /** Files here have a content hash in their name, so any cached copy is the right one. */
 const hashedFolder = "assets/";
+const manualFolder = `${folder}manual/`;
+/** It outlasts the versions of the app. */
+const manualCache = `mabeam-manual ${folder}`;
 
 scope.addEventListener("install", (event) => event.waitUntil(install()));
 
@@ -36,7 +40,8 @@ scope.addEventListener("activate", (event) => event.waitUntil(activate()));
 
 scope.addEventListener("message", (event) => {
   if (event.data === "activate") void scope.skipWaiting();
-  const parts = /** @type {{ keep?: unknown } | null} */ (event.data)?.keep;
+  const { keep: parts, read } = /** @type {{ keep?: unknown, read?: unknown } | null} */ (event.data) ?? {};
+  if (Array.isArray(read)) event.waitUntil(keepManual(read));
   if (Array.isArray(parts)) event.waitUntil(keep(parts));
 });
 
@@ -46,6 +51,7 @@ scope.addEventListener("fetch", (event) => {
   const path = request.url.slice(folder.length).replace(/[?#].*/, "");
   const file = path === "" || path === "index.html" ? "./" : path;
   if (files.includes(file) || file.startsWith(hashedFolder)) event.respondWith(answer(file, request));
+  else if (request.url.startsWith(manualFolder)) event.respondWith(answerManual(request));
 });
 
 async function install() {
@@ -60,8 +66,19 @@ async function install() {
   const cache = await caches.open(name);
   await cache.addAll(requests);
   await cache.put("./", page);
-  const [oldest] = await otherVersions();
-  if (oldest?.isBroken) await scope.skipWaiting();
+  const others = await otherVersions();
+  // What worked offline before an update still does after it.
+  await keep((await Promise.all(others.map(({ cacheName }) => partsIn(cacheName)))).flat());
+  if (others[0]?.isBroken) await scope.skipWaiting();
+}
+
+/**
+ * @param {string} cacheName
+ * @returns {Promise<string[]>} the optional parts that it holds
+ */
+async function partsIn(cacheName) {
+  const requests = await (await caches.open(cacheName)).keys();
+  return requests.flatMap(({ url }) => /\/assets\/optional\.(\w+)\./.exec(url)?.[1] ?? []);
 }
 
 /** @param {readonly string[]} parts */
@@ -72,8 +89,26 @@ async function keep(parts) {
   );
   // A file that fails is asked for again at the next use.
   await Promise.allSettled(
-    wanted.map(async (file) => (await cache.match(file, { ignoreVary: true })) ?? cache.add(file)),
+    wanted.map(async (file) => {
+      if (await cache.match(file, { ignoreVary: true })) return;
+      const ofOtherVersion = await caches.match(file, { ignoreVary: true });
+      await (ofOtherVersion ? cache.put(file, ofOtherVersion) : cache.add(file));
+    }),
   );
+}
+
+/** @param {readonly string[]} addresses */
+async function keepManual(addresses) {
+  const cache = await caches.open(manualCache);
+  await Promise.allSettled(
+    addresses.filter((url) => url.startsWith(manualFolder)).map((url) => cache.add(url)),
+  );
+}
+
+/** @param {Request} request */
+function answerManual(request) {
+  const options = { cacheName: manualCache, ignoreSearch: true, ignoreVary: true };
+  return fetch(request).catch(async () => (await caches.match(request, options)) ?? Response.error());
 }
 
 async function activate() {

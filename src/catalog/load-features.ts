@@ -2,6 +2,7 @@
 
 import { ensure, type Result } from "../engine/base/index.ts";
 import type { Parameters, Scenario } from "../engine/world/scenario.ts";
+import { loadCode } from "../host/load-code.ts";
 import { FEATURE_LOADERS } from "./generated/feature-loaders.ts";
 import { PLATFORM_FEATURE_FOLDERS } from "./generated/folders.ts";
 import { addFeatures, requestedFeatures } from "./with-features.ts";
@@ -11,6 +12,8 @@ export async function loadFeatures(scenario: Scenario, parameters: Parameters): 
   if (!ids.ok) return ids;
   const loading = [...PLATFORM_FEATURE_FOLDERS]
     .filter(([id]) => ids.value.includes(id))
-    .map(([, folder]) => ensure(FEATURE_LOADERS[folder], `the feature ${folder} has no feature.ts`)());
+    .map(([, folder]) =>
+      loadCode(ensure(FEATURE_LOADERS[folder], `the feature ${folder} has no feature.ts`)),
+    );
   return addFeatures(scenario, await Promise.all(loading));
 }

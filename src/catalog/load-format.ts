@@ -2,6 +2,7 @@
 
 import type { ExportFormat } from "../analysis/exports/export-format.ts";
 import { ensure } from "../engine/base/index.ts";
+import { loadCode } from "../host/load-code.ts";
 import { OF_FEATURES } from "./export-formats.ts";
 import { WRITER_LOADERS } from "./generated/export-writers.ts";
 
@@ -9,6 +10,6 @@ import { WRITER_LOADERS } from "./generated/export-writers.ts";
 export async function loadFeatureFormat(id: string): Promise<ExportFormat | undefined> {
   const format = OF_FEATURES.find((known) => known.id === id);
   if (format === undefined) return undefined;
-  const writers = await WRITER_LOADERS[format.feature]?.();
+  const writers = await loadCode(async () => WRITER_LOADERS[format.feature]?.());
   return { ...format, ...ensure(writers?.[id], `the feature ${format.feature} has no writer for ${id}`) };
 }

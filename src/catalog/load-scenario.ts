@@ -2,6 +2,7 @@
 
 import { err, ok, type Result } from "../engine/base/index.ts";
 import type { Parameters, Scenario } from "../engine/world/scenario.ts";
+import { loadCode } from "../host/load-code.ts";
 import type { PlatformParameters } from "../platform/cluster/index.ts";
 import { featureOf } from "./folders.ts";
 import { SCENARIO_FOLDERS } from "./generated/folders.ts";
@@ -21,10 +22,10 @@ export function providedScenario(id: string): Scenario | undefined {
 /** Give the parameters of a run that is about to open: the CSV reader and further features are fetched only if they name them. */
 export async function loadScenario(id: string, parameters: Parameters = {}): Promise<Result<Scenario>> {
   if (parameters["data" satisfies keyof PlatformParameters])
-    (await import("../host/table-reader.ts")).installTableReader();
+    (await loadCode(() => import("../host/table-reader.ts"))).installTableReader();
   const scenario =
     providedScenario(id) ??
-    (await SCENARIO_LOADERS[featureOf(id) ?? ""]?.())?.find((known) => known.id === id);
+    (await loadCode(async () => SCENARIO_LOADERS[featureOf(id) ?? ""]?.()))?.find((known) => known.id === id);
   if (scenario === undefined) return err(noSuchScenario(id));
   return loadFeaturesOf(scenario, parameters);
 }
@@ -32,7 +33,7 @@ export async function loadScenario(id: string, parameters: Parameters = {}): Pro
 /** The scenario with the features that it requires, and those that the parameter `with` adds. */
 export async function loadFeaturesOf(scenario: Scenario, parameters: Parameters): Promise<Result<Scenario>> {
   return parameters["with" satisfies keyof PlatformParameters] || scenario.requiredFeatures?.length
-    ? (await import("./load-features.ts")).loadFeatures(scenario, parameters)
+    ? (await loadCode(() => import("./load-features.ts"))).loadFeatures(scenario, parameters)
     : ok(scenario);
 }
 

@@ -13,6 +13,7 @@ import type { RunAssigns, TimelineAssigns, ViewName } from "./assigns/views.ts";
 import type { Client, ClientOptions, ClientStatus } from "./client-types.ts";
 import { applyPatch } from "./diff.ts";
 import { knownBranches } from "./known-branches.ts";
+import { explained } from "./load-code.ts";
 import {
   type Action,
   type Hello,
@@ -155,9 +156,10 @@ function receive(memory: Memory, options: ClientOptions, link: WorkerLink, messa
   });
 }
 
-function askLink<T>(memory: Memory, call: Call<T>, patience?: Patience<T>): Promise<Reply<T>> {
-  if (memory.link !== null) return memory.link.ask(call, patience);
-  return Promise.resolve({ ok: false, error: "The worker is not running; reopen the run." });
+async function askLink<T>(memory: Memory, call: Call<T>, patience?: Patience<T>): Promise<Reply<T>> {
+  if (memory.link === null) return { ok: false, error: "The worker is not running; reopen the run." };
+  const reply = await memory.link.ask(call, patience);
+  return reply.ok ? reply : { ok: false, error: await explained(reply.error) };
 }
 
 /** Each run with a user's code gets a new sandbox, and no other run opens in one. */

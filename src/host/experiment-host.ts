@@ -10,6 +10,7 @@ import { JOB_RUNNER_LOADERS } from "../catalog/generated/job-runners.ts";
 import { loadScenario } from "../catalog/load-scenario.ts";
 import { resourceNamesOf } from "../engine/world/attachments.ts";
 import type { Resources, Scenario } from "../engine/world/scenario.ts";
+import { loadCode } from "./load-code.ts";
 import { prepareInputs } from "./load-console.ts";
 import { bugProblem } from "./variations.ts";
 
@@ -60,6 +61,7 @@ export function serveExperiments(options: ExperimentHostOptions): (call: Experim
     if (known !== undefined) return known;
     const loading = options.loadResource(name);
     loaded.set(name, loading);
+    loading.catch(() => loaded.delete(name));
     return loading;
   };
   /** Returns one object per set of files, because the simulation caches the code it builds by that object's identity. */
@@ -90,7 +92,10 @@ async function compute(
   { load, resourcesOf }: Data,
 ): Promise<Computed> {
   if (order.kind === "lesson")
-    return (await import("../teaching/lessons/host/lesson-trial.ts")).measureOrder(order, load);
+    return (await loadCode(() => import("../teaching/lessons/host/lesson-trial.ts"))).measureOrder(
+      order,
+      load,
+    );
   const scenario = await loadScenario(order.scenario, order.parameters);
   if (!scenario.ok) return scenario;
   if (order.kind === "job") {
@@ -113,7 +118,7 @@ async function runFeatureJob(
   resources: Resources,
   { post, nowMs }: ExperimentHostOptions,
 ): Promise<Computed> {
-  const runner = await JOB_RUNNER_LOADERS[feature]?.();
+  const runner = await loadCode(async () => JOB_RUNNER_LOADERS[feature]?.());
   if (runner === undefined) return { ok: false, error: `the feature "${feature}" has no jobs` };
   const startedMs = nowMs();
   let saidAtMs = Number.NEGATIVE_INFINITY;

@@ -11,32 +11,26 @@ import { err, ok, type Result } from "../engine/base/index.ts";
 
 export type LoadProblem = "offline" | "new-version" | "failed";
 
+const SUBJECT = "Part of the app";
 /** Every `LoadError` begins with it, so one can be recognised after it has crossed from a worker as text. */
-export const NOT_LOADED = "This part of the app could not be loaded";
+export const NOT_LOADED = `${SUBJECT} could not be loaded`;
 
 const REASONS: Readonly<Record<LoadProblem, string>> = {
-  offline: ": you are offline, or the server is down.",
-  "new-version": ": the site has a new version. Updating keeps your work.",
-  failed: ".",
+  offline: "you are offline, or the server is down.",
+  "new-version": "the site has a new version. Try again to update; your work is kept.",
+  failed: "the download failed.",
 };
 
 const RETRY_DELAYS_MS = [200, 800];
 
-export class LoadError extends Error {
-  readonly problem: LoadProblem;
-
-  constructor(problem: LoadProblem, cause?: unknown) {
-    super(NOT_LOADED + REASONS[problem], { cause });
-    this.problem = problem;
-  }
-}
+export class LoadError extends Error {}
 
 /** What only the page can do. A worker has none, and its failures are explained when they reach the page. */
 export interface LoadRecovery {
   /** Finds out why a download failed. It stays pending while the page reloads into a new version. */
   diagnose(): Promise<LoadProblem>;
   /** Fetches the style sheets again that have failed, which the bundler asks for only once. */
-  restoreStyles(): Promise<unknown> | undefined;
+  restoreStyles(): Promise<unknown>;
 }
 
 let recovery: LoadRecovery | undefined;
@@ -48,9 +42,7 @@ export function setLoadRecovery(given: LoadRecovery | undefined): void {
 export async function loadCode<T>(load: () => Promise<T>): Promise<T> {
   for (let attempt = 0; ; attempt++) {
     try {
-      const loaded = await load();
-      await recovery?.restoreStyles();
-      return loaded;
+      return await loadOnce(load);
     } catch (error) {
       if (!isDownloadError(error)) throw error;
       const delayMs = RETRY_DELAYS_MS[attempt];
@@ -72,12 +64,46 @@ export async function tryLoadCode<T>(load: () => Promise<T>): Promise<Result<T>>
 
 /** For code that nobody is waiting for: one attempt, whose failure neither shows nor updates the page. */
 export function prefetchCode<T>(load: () => Promise<T>): Promise<T | undefined> {
-  return load().catch(() => undefined);
+  return loadOnce(load).catch(() => undefined);
 }
 
 /** The error for a download that has failed for good, also where it was no `import()`, such as a worker's script. */
 export async function loadFailure(cause?: unknown): Promise<LoadError> {
-  return new LoadError((await recovery?.diagnose()) ?? "failed", cause);
+  return new LoadError(`${NOT_LOADED}: ${REASONS[(await recovery?.diagnose()) ?? "failed"]}`, { cause });
+}
+
+/** For a link to something that this version does not have. If the host has another version, the page reloads into it. */
+export async function checkForUpdate(): Promise<void> {
+  await recovery?.diagnose();
+}
+
+/** A data file of the build, with the retries and errors of `loadCode`. */
+export function loadBytes(address: URL | string): Promise<Uint8Array> {
+  return loadCode(async () => {
+    const response = await fetch(address);
+    if (!response.ok) throw new TypeError(`the server answered ${response.status}`);
+    return new Uint8Array(await response.arrayBuffer());
+  });
+}
+
+export function isLoadFailure(message: string): boolean {
+  return message.includes(NOT_LOADED);
+}
+
+/** A worker's error as the page shows it: a failed download gets its reason. */
+export async function explained(message: string): Promise<string> {
+  return isLoadFailure(message) ? (await loadFailure()).message : message;
+}
+
+/** The message of a `LoadError` with a subject such as "The editor". */
+export function naming(subject: string, message: string): string {
+  return message.replace(SUBJECT, subject);
+}
+
+async function loadOnce<T>(load: () => Promise<T>): Promise<T> {
+  const loaded = await load();
+  await recovery?.restoreStyles();
+  return loaded;
 }
 
 /** `import()` and `fetch` reject with a `TypeError`. Vite has an error of its own for a chunk's style sheet. */

@@ -3,17 +3,18 @@
 import { err, ok, type Result } from "../engine/base/index.ts";
 import { type ConsoleRuntime, installConsole, needsConsole } from "../engine/world/console.ts";
 import type { InputRecord } from "../engine/world/input.ts";
+import { loadCode, NOT_LOADED } from "./load-code.ts";
 
 let loading: Promise<Result<ConsoleRuntime>> | undefined;
 
 async function load(): Promise<Result<ConsoleRuntime>> {
   try {
-    const runtime = await (await import("../elixir/platform/index.ts")).loadPlatformConsole();
+    const runtime = await (await loadCode(() => import("../elixir/platform/index.ts"))).loadPlatformConsole();
     installConsole(runtime);
     return ok(runtime);
   } catch (error) {
     loading = undefined;
-    return err(`Elixir could not be loaded; it needs the network on first use (${String(error)})`);
+    return err(`${NOT_LOADED}: Elixir needs the network on first use (${String(error)})`);
   }
 }
 

@@ -1,7 +1,8 @@
 /** Loads the experiment code and its workers on demand. */
 
+import { loadCode } from "./load-code.ts";
 import type { Experiments } from "./open-experiments.ts";
 
 export async function loadExperiments(): Promise<Experiments> {
-  return (await import("./open-experiments.ts")).experimentsHere();
+  return (await loadCode(() => import("./open-experiments.ts"))).experimentsHere();
 }

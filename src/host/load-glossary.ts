@@ -3,16 +3,19 @@
 import type { Finder } from "../analysis/glossary/find-terms.ts";
 import type { GlossaryTerm } from "../analysis/glossary/term.ts";
 import type { Language } from "../analysis/narration/language.ts";
+import { prefetchCode } from "./load-code.ts";
 
 export interface Glossary {
   readonly terms: readonly GlossaryTerm[];
   readonly finders: Readonly<Record<Language, Finder>>;
 }
 
-export async function loadGlossary(): Promise<Glossary> {
-  const [{ createFinder }, { GLOSSARY: terms }] = await Promise.all([
-    import("../analysis/glossary/find-terms.ts"),
-    import("../catalog/glossary.ts"),
-  ]);
+/** Undefined if it cannot be fetched. */
+export async function loadGlossary(): Promise<Glossary | undefined> {
+  const modules = await prefetchCode(() =>
+    Promise.all([import("../analysis/glossary/find-terms.ts"), import("../catalog/glossary.ts")]),
+  );
+  if (modules === undefined) return undefined;
+  const [{ createFinder }, { GLOSSARY: terms }] = modules;
   return { terms, finders: { en: createFinder(terms, "en"), de: createFinder(terms, "de") } };
 }

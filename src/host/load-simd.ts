@@ -4,6 +4,8 @@
  * Invariant: never rejects. On failure the plain version stays in use, and the next call tries again.
  */
 
+import { loadCode } from "./load-code.ts";
+
 /** Runs `act` once, and gives all callers the same promise. After a failure the next call retries. */
 export function onceItWorks(act: () => Promise<void>): () => Promise<void> {
   let acting: Promise<void> | undefined;
@@ -16,6 +18,6 @@ export function onceItWorks(act: () => Promise<void>): () => Promise<void> {
 }
 
 export const loadSimd = onceItWorks(async () => {
-  const { computeInSimd } = await import("./simd/compute-in-simd.ts");
+  const { computeInSimd } = await loadCode(() => import("./simd/compute-in-simd.ts"));
   await computeInSimd();
 });

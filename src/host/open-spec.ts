@@ -7,6 +7,7 @@ import { actionsOf } from "../engine/world/faults/core-actions.ts";
 import { parseInputs, parseSeed } from "../engine/world/journal.ts";
 import { resolveParameters } from "../engine/world/scenario.ts";
 import type { RunSpec } from "./compare-protocol.ts";
+import { loadCode } from "./load-code.ts";
 import { prepareInputs } from "./load-console.ts";
 import type { Reply } from "./protocol.ts";
 import { loadViewExtensions } from "./views/index.ts";
@@ -26,14 +27,15 @@ export async function openSpec(spec: RunSpec, loadResource: LoadResource): Promi
   let inputs = parseInputs(spec.inputs, knownActions);
   if (!inputs.ok) {
     // A link or journal may hold another scenario's action, which is then reported as skipped.
-    knownActions = (await import("../catalog/actions.ts")).allActionsFor(scenario);
+    knownActions = (await loadCode(() => import("../catalog/actions.ts"))).allActionsFor(scenario);
     inputs = parseInputs(spec.inputs, knownActions);
   }
   if (!inputs.ok) return inputs;
   const prepared = await prepareInputs(inputs.value);
   if (!prepared.ok) return prepared;
   const defects = spec.defects ?? [];
-  const unknown = defects.length === 0 ? undefined : (await import("./variations.ts")).bugProblem(defects);
+  const unknown =
+    defects.length === 0 ? undefined : (await loadCode(() => import("./variations.ts"))).bugProblem(defects);
   if (unknown !== undefined) return { ok: false, error: unknown };
   const resources = await resourcesOf(resourceNamesOf(scenario, parameters.value), loadResource);
   if (!resources.ok) return resources;
@@ -61,7 +63,7 @@ async function resourcesOf(
       resources[name] = await loadResource(name);
     } catch (error) {
       const why = error instanceof Error ? error.message : String(error);
-      return { ok: false, error: `the data file "${name}" could not be read (${why}); reload the page` };
+      return { ok: false, error: `the data file "${name}" could not be read (${why})` };
     }
   }
   return { ok: true, value: resources };

@@ -115,10 +115,6 @@ export interface CarriedParameters {
   readonly resets: readonly string[];
 }
 
-/** The refusal of a mount whose code could not be fetched. */
-export const VIEW_NOT_FETCHED =
-  "Part of the page could not be loaded. Check the connection and reload the page.";
-
 /** A page mounts its view with parameters (filters, sort, selection …). */
 export interface MountRequest {
   readonly view: ViewName;

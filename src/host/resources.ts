@@ -7,6 +7,7 @@ import { isReference, referencesIn } from "../engine/world/attachments.ts";
 import type { Parameters } from "../engine/world/scenario.ts";
 import { requestAttachment } from "./attachments/request.ts";
 import { storedBytes } from "./attachments/store.ts";
+import { loadBytes } from "./load-code.ts";
 
 const ADDRESSES: Readonly<Record<string, URL>> = {
   digits: new URL("../platform/mabeam/learning/data/digits.bin", import.meta.url),
@@ -32,9 +33,7 @@ async function fetchResource(name: string): Promise<Uint8Array> {
   if (isReference(name)) return storedBytes(name) ?? requestAttachment(name);
   const address = Object.hasOwn(ADDRESSES, name) ? ADDRESSES[name] : undefined;
   if (address === undefined) throw new Error(`there is no data file "${name}"`);
-  const response = await fetch(address);
-  if (!response.ok) throw new Error(`the server answered ${response.status}`);
-  return new Uint8Array(await response.arrayBuffer());
+  return loadBytes(address);
 }
 
 /** For callers that do not know which data files a scenario needs. */

@@ -1,6 +1,7 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { openHost } from "../dev/testkit/host-fixture.ts";
-import { type OpenRequest, PROTOCOL_VERSION, VIEW_NOT_FETCHED } from "./protocol.ts";
+import { NOT_LOADED } from "./load-code.ts";
+import { type OpenRequest, PROTOCOL_VERSION } from "./protocol.ts";
 import { RunHost } from "./run-host.ts";
 import * as views from "./views/index.ts";
 
@@ -47,7 +48,7 @@ describe("run host", () => {
     onTestFinished(() => load.mockRestore());
     expect(await host.mount({ view: "inspector", params: {} })).toEqual({
       ok: false,
-      error: VIEW_NOT_FETCHED,
+      error: NOT_LOADED,
     });
   });
 

@@ -20,6 +20,7 @@ import { createFrames, type Frames } from "./frames.ts";
 import { greet } from "./hello.ts";
 import { inputFacts } from "./input-facts.ts";
 import type { Driving } from "./live-view.ts";
+import { loadCode, NOT_LOADED, prefetchCode } from "./load-code.ts";
 import { prepareInputs } from "./load-console.ts";
 import { loadLanguage } from "./load-language.ts";
 import { openSpec } from "./open-spec.ts";
@@ -39,13 +40,19 @@ import type {
   Transport,
   WorkerApi,
 } from "./protocol.ts";
-import { VIEW_NOT_FETCHED } from "./protocol.ts";
 import { createTicker, type HostOptions, type Ticker } from "./ticker.ts";
 import { codeIn } from "./user-code.ts";
 import { loadView } from "./views/index.ts";
 
 const DONE: Reply = { ok: true, value: null };
 const refuse = (error: string): { readonly ok: false; readonly error: string } => ({ ok: false, error });
+
+/** Resolves to whether all their code has arrived. Undefined if there is nothing to fetch. */
+function loadViews(requests: readonly MountRequest[]): Promise<boolean> | undefined {
+  const loading = requests.flatMap((one) => [loadView(one.view) ?? [], loadLanguage(one) ?? []].flat());
+  if (loading.length === 0) return undefined;
+  return Promise.allSettled(loading).then((all) => all.every(({ status }) => status === "fulfilled"));
+}
 
 export class RunHost implements WorkerApi {
   readonly #options: HostOptions;
@@ -77,12 +84,14 @@ export class RunHost implements WorkerApi {
     const { branches } = request;
     const inputs = branches?.plans[0]?.inputs ?? request.inputs;
     // Fetched beside the scenario; after a failure, mounting tries again.
-    for (const { view } of views) loadView(view)?.catch(() => undefined);
-    for (const view of views) loadLanguage(view)?.catch(() => undefined);
+    const areViewsLoaded = loadViews(views);
     const run = await openSpec({ ...request, inputs }, this.#options.loadResource);
     if (!run.ok) return run;
     const prepared = await prepareInputs(branches?.plans.flatMap((plan) => plan.inputs) ?? []);
     if (!prepared.ok) return prepared;
+    // Only a later run's page mounts its view itself, and so learns of a failure.
+    const isFirst = this.#driver === undefined && codeIn(request.parameters) === undefined;
+    if (isFirst && (await areViewsLoaded) === false) return refuse(NOT_LOADED);
     this.#driver = this.#drive(run.value, request);
     this.#frames.reset();
     for (const view of views) void this.mount(view);
@@ -116,7 +125,7 @@ export class RunHost implements WorkerApi {
   }
 
   async plan(coming: readonly PlannedInput[]): Promise<Reply> {
-    const { acceptPlan } = await import("./check-plan.ts");
+    const { acceptPlan } = await loadCode(() => import("./check-plan.ts"));
     return this.#withInputs(coming, (driver) => {
       const accepted = acceptPlan(driver.run.world, coming);
       return accepted.ok ? driver.plan(accepted.value) : refuse(accepted.error);
@@ -126,11 +135,11 @@ export class RunHost implements WorkerApi {
   async mount(request: MountRequest): Promise<Reply> {
     this.#frames.mount(request);
     this.#ticker.wake();
-    const loading = [loadView(request.view), loadLanguage(request)].filter((one) => one !== undefined);
-    if (loading.length === 0) return DONE;
-    const results = await Promise.allSettled(loading);
+    const loading = loadViews([request]);
+    if (loading === undefined) return DONE;
+    const isLoaded = await loading;
     this.#ticker.wake();
-    return results.some(({ status }) => status === "rejected") ? refuse(VIEW_NOT_FETCHED) : DONE;
+    return isLoaded ? DONE : refuse(NOT_LOADED);
   }
 
   async unmount(view: ViewName): Promise<Reply> {
@@ -144,20 +153,22 @@ export class RunHost implements WorkerApi {
 
   /** The export is written in one step, during which the run waits. The exporter is loaded on first use. */
   async exportRun(format: string): Promise<Reply<ExportFile>> {
-    const write = await (await import("./run-export.ts")).loadExporter(format);
+    const write = await (await loadCode(() => import("./run-export.ts"))).loadExporter(format);
     return this.#withDriver((driver) => write(driver.run));
   }
 
   async changeFeatures(change: FeatureChange): Promise<Reply<CarriedParameters>> {
-    return (await import("./change-features.ts")).changeFeatures(change);
+    return (await loadCode(() => import("./change-features.ts"))).changeFeatures(change);
   }
 
   async completeEntry(node: string, text: string): Promise<Reply<Completions>> {
-    return this.#withDriver(await (await import("./console/requests.ts")).loadCompletion(node, text));
+    return this.#withDriver(
+      await (await loadCode(() => import("./console/requests.ts"))).loadCompletion(node, text),
+    );
   }
 
   async stepToAnswer(node: string): Promise<Reply<boolean>> {
-    const { stepToAnswer } = await import("./console/requests.ts");
+    const { stepToAnswer } = await loadCode(() => import("./console/requests.ts"));
     return this.#withDriver((driver) => stepToAnswer(driver, node));
   }
 
@@ -212,7 +223,7 @@ export class RunHost implements WorkerApi {
     this.#halted = true;
     const world = this.#driver?.run.world;
     // Without a network the report goes without the last events.
-    const describer = await import("./last-events.ts").catch(() => undefined);
+    const describer = await prefetchCode(() => import("./last-events.ts"));
     if (world !== this.#driver?.run.world) return;
     const message: HaltMessage = {
       kind: "halt",

@@ -4,6 +4,7 @@
  */
 
 import { expose } from "comlink";
+import { loadCode } from "./load-code.ts";
 import { loadSimd } from "./load-simd.ts";
 import { loadResource } from "./resources.ts";
 import { RunHost } from "./run-host.ts";
@@ -11,19 +12,20 @@ import { RunHost } from "./run-host.ts";
 const clock = (): number => performance.now();
 
 /** Buffers the messages that arrive while the job's code loads, and dispatches them afterwards. */
-async function become(load: () => Promise<{ readonly begin: () => void }>): Promise<void> {
+async function become(loading: Promise<{ readonly begin: () => void }>): Promise<void> {
   const early: MessageEvent[] = [];
   self.onmessage = (event: MessageEvent) => early.push(event);
-  const [{ begin }] = await Promise.all([load(), loadSimd()]);
+  const [{ begin }] = await Promise.all([loading, loadSimd()]);
   self.onmessage = null;
   begin();
   for (const { data, ports } of early)
     self.dispatchEvent(new MessageEvent("message", { data, ports: [...ports] }));
 }
 
-if (self.name === "compare") void become(() => import("./become-compare.ts"));
-else if (self.name === "experiment") void become(() => import("./become-experiment.ts"));
-else if (self.name === "shard") void become(() => import("./become-shard.ts"));
+if (self.name === "compare") become(loadCode(() => import("./become-compare.ts"))).catch(reportError);
+else if (self.name === "experiment")
+  become(loadCode(() => import("./become-experiment.ts"))).catch(reportError);
+else if (self.name === "shard") become(loadCode(() => import("./become-shard.ts"))).catch(reportError);
 else {
   expose(
     new RunHost({ clock, loadResource, defer: (callback, delayMs) => void setTimeout(callback, delayMs) }),

@@ -2,6 +2,7 @@
 
 import type { ExperimentAnswer } from "./experiment-host.ts";
 import type { ExperimentWorker } from "./experiment-pool.ts";
+import { explained } from "./load-code.ts";
 import { type Listeners, listenTo, startRoleWorker } from "./start-role-worker.ts";
 import { sandboxKeyOf } from "./user-code.ts";
 import type { WorkerLike } from "./worker-link.ts";
@@ -21,7 +22,8 @@ export function startExperimentWorker(): ExperimentWorker {
       current.worker.postMessage(call);
     },
     listen: (hear) => {
-      listeners.onMessage = hear;
+      listeners.onMessage = async (answer) =>
+        hear(answer.kind === "failed" ? { ...answer, error: await explained(answer.error) } : answer);
     },
     onDeath: (hear) => {
       listeners.onDeath = hear;

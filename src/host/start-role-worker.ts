@@ -1,6 +1,7 @@
 /** Starts a worker other than the simulation's: a sandbox if the run has a user's code, else an ordinary one. */
 
 import { serveAttachments } from "./attachments/serve.ts";
+import { explained, NOT_LOADED } from "./load-code.ts";
 import type { Parameters } from "./protocol.ts";
 import type { SandboxRole } from "./sandbox/protocol.ts";
 import { Sandbox } from "./sandbox/sandbox.ts";
@@ -26,7 +27,8 @@ export function listenTo<M>(worker: WorkerLike, listeners: Listeners<M>): Worker
   worker.addEventListener("message", (event) => listeners.onMessage?.((event as MessageEvent<M>).data));
   worker.addEventListener("error", (event) => {
     event.preventDefault();
-    listeners.onDeath?.((event as ErrorEvent).message || "it failed to start");
+    // The event has no message if the worker's script could not be fetched.
+    void explained((event as ErrorEvent).message || NOT_LOADED).then((cause) => listeners.onDeath?.(cause));
   });
   return worker;
 }

@@ -11,6 +11,7 @@
  */
 
 import { type Endpoint, type Remote, releaseProxy, transfer, wrap } from "comlink";
+import { loadFailure } from "./load-code.ts";
 import type { PortMessage, Reply, WorkerApi } from "./protocol.ts";
 
 /** A `Worker`, or in tests a message port that can be ended. */
@@ -88,7 +89,10 @@ export function createLink(options: LinkOptions): WorkerLink {
     options.onMessage(event.data);
   };
   worker.addEventListener("error", (event) => {
-    if (!ended) options.onDeath(`The worker failed: ${messageOf(event)}`);
+    if (ended) return;
+    // The event has no message if the worker's script could not be fetched.
+    if ("message" in event) options.onDeath(`The worker failed: ${messageOf(event)}`);
+    else void loadFailure().then(({ message }) => ended || options.onDeath(message));
   });
   worker.addEventListener("messageerror", () => {
     if (!ended) options.onDeath("A message from the worker could not be read.");
@@ -146,5 +150,5 @@ function messageOf(error: unknown): string {
     const { message } = error as { readonly message: unknown };
     if (typeof message === "string" && message !== "") return message;
   }
-  return "no reason given; the file may be missing, or the page may need a reload.";
+  return "no reason given.";
 }

@@ -20,6 +20,14 @@ document.documentElement.dataset.theme = isDark ? "dark" : "light";`;
 const SCROLL_SCRIPT = `const contents = document.getElementById("manual:contents");
 contents.scrollTop = (contents.querySelector("[aria-current]")?.offsetTop ?? 0) - contents.clientHeight / 2;`;
 
+/** Installs the offline copy of the app, and adds this page to it (tools/service-worker.js). */
+const OFFLINE_SCRIPT = `addEventListener("load", async () => {
+  const app = document.getElementById("manual:app").href;
+  if (!(await navigator.serviceWorker?.register(app + "sw.js").catch(() => {}))) return;
+  const read = [location.href, ...performance.getEntriesByType("resource").map(({ name }) => name)];
+  (await navigator.serviceWorker.ready).active.postMessage({ read });
+});`;
+
 /**
  * The ids of the frame contain a colon, which the id of a heading never does.
  *
@@ -42,7 +50,7 @@ export function layout(page) {
 <header>
 <a class="brand" href="${linkTo("index.html")}">MABEAM Live manual</a>
 <a href="#manual:contents">Contents</a>
-<a href="${linkTo("..")}/">Dashboard</a>
+<a href="${linkTo("..")}/" id="manual:app">Dashboard</a>
 </header>
 <main>
 ${article.html}</main>
@@ -50,6 +58,7 @@ ${article.html}</main>
 ${navigation(page)}
 </nav>
 <script>${SCROLL_SCRIPT}</script>
+<script>${OFFLINE_SCRIPT}</script>
 </body>
 </html>
 `);

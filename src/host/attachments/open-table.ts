@@ -4,6 +4,7 @@ import { wrap } from "comlink";
 import { ATTACHMENT_BYTES_MAX, err, type Result } from "../../engine/base/index.ts";
 import type { TableSettings } from "../../platform/mabeam/learning/index.ts";
 import type { TablePreview } from "../../platform/mabeam/tables/index.ts";
+import { loadFailure, naming } from "../load-code.ts";
 import type { Attachment } from "./reference.ts";
 import type { TableWorkerApi } from "./table.worker.ts";
 
@@ -18,7 +19,7 @@ export function openTable(name: string, file: Blob): OpenTable {
   const worker = new Worker(new URL("./table.worker.ts", import.meta.url), { type: "module" });
   const api = wrap<TableWorkerApi>(worker);
   const failed = new Promise<Result<never>>((resolve) => {
-    worker.onerror = () => resolve(err("the reader could not be loaded; check the connection and try again"));
+    worker.onerror = () => loadFailure().then(({ message }) => resolve(err(naming("the reader", message))));
   });
   const answer = <T>(reply: Promise<Result<T>>): Promise<Result<T>> =>
     Promise.race([failed, reply.catch((error: Error) => err(`it could not be read (${error.message})`))]);

@@ -5,6 +5,7 @@ import type { evaluateTree, ImportedTree } from "../../elixir/load-tree.ts";
 import type { ProjectFile } from "../../elixir/project/bundle.ts";
 import { err, type Result } from "../../engine/base/index.ts";
 import { keepParts } from "../keep-offline.ts";
+import { loadFailure, naming } from "../load-code.ts";
 
 export type Switches = ImportedTree["switches"];
 
@@ -17,7 +18,7 @@ export async function evaluateInWorker(
   if (signal.aborted) return err("cancelled");
   const worker = new Worker(new URL("./tree.worker.ts", import.meta.url), { type: "module" });
   const result = await new Promise<Result<ImportedTree>>((resolve) => {
-    worker.onerror = () => resolve(err("Elixir could not be loaded; it needs the network on first use"));
+    worker.onerror = () => loadFailure().then(({ message }) => resolve(err(naming("Elixir", message))));
     signal.addEventListener("abort", () => resolve(err("cancelled")));
     wrap<typeof evaluateTree>(worker)(files, flips).then(
       (answer) => {

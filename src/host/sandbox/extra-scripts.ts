@@ -1,6 +1,7 @@
 /** Fetches the scripts that a sandbox asks for on first use: Elixir, and the evaluator of Prometheus rules. */
 
 import { keepParts } from "../keep-offline.ts";
+import { tryLoadCode } from "../load-code.ts";
 import type { Reply } from "../protocol.ts";
 import type { ExtraScript } from "./protocol.ts";
 
@@ -11,11 +12,8 @@ const SCRIPTS = {
 
 export async function loadExtraScript(name: ExtraScript): Promise<Reply<string>> {
   const { title, load } = SCRIPTS[name];
-  try {
-    const { script } = await load();
-    keepParts(`sandbox_${name}`);
-    return { ok: true, value: script };
-  } catch {
-    return { ok: false, error: `${title} needs the network on first use. Reload when you are online.` };
-  }
+  const loaded = await tryLoadCode(load);
+  if (!loaded.ok) return { ok: false, error: `${title} needs the network on first use. ${loaded.error}` };
+  keepParts(`sandbox_${name}`);
+  return { ok: true, value: loaded.value.script };
 }

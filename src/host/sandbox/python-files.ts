@@ -3,6 +3,7 @@
 import { folder, names } from "virtual:python-files";
 import type { Resources } from "../../engine/world/scenario.ts";
 import { keepParts } from "../keep-offline.ts";
+import { loadBytes } from "../load-code.ts";
 
 let loading: Promise<Resources> | undefined;
 
@@ -22,7 +23,5 @@ export function loadPythonFiles(): Promise<Resources> {
 }
 
 async function fetchFile(name: string): Promise<readonly [string, Uint8Array]> {
-  const response = await fetch(folder + name);
-  if (!response.ok) throw new Error(`the server answered ${response.status} for ${name}`);
-  return [name, new Uint8Array(await response.arrayBuffer())];
+  return [name, await loadBytes(folder + name)];
 }

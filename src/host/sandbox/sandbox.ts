@@ -5,6 +5,7 @@ import { ensure } from "../../engine/base/index.ts";
 import { fileNameOf } from "../../engine/world/attachments.ts";
 import type { Parameters } from "../../engine/world/scenario.ts";
 import { keepParts } from "../keep-offline.ts";
+import { loadCode } from "../load-code.ts";
 import type { Reply } from "../protocol.ts";
 import { loadEveryResource } from "../resources.ts";
 import { codeIn, isPython, programsIn } from "../user-code.ts";
@@ -68,9 +69,8 @@ export class Sandbox extends EventTarget {
       if (data.kind === "failed") this.#fail(data.message);
       return true;
     });
-    const part = this.#booting;
     this.#start(parameters).catch((error: unknown) =>
-      this.#fail(`${part} could not be loaded; it needs the network on first use. ${String(error)}`),
+      this.#fail(error instanceof Error ? error.message : String(error)),
     );
   }
 
@@ -99,7 +99,7 @@ export class Sandbox extends EventTarget {
 
   async #start(parameters: Parameters): Promise<void> {
     const [{ script }, resources, python] = await Promise.all([
-      import("virtual:sandbox-script"),
+      loadCode(() => import("virtual:sandbox-script")),
       loadEveryResource(parameters),
       this.#booting === "Python" ? loadPythonFiles() : undefined,
       // The sandbox will ask for it, and a slow download must not count as its silence.

@@ -7,6 +7,7 @@ import { foldersOf, type RunOutline } from "../../catalog/folders.ts";
 import { FEATURE_VIEWS } from "../../catalog/generated/views.ts";
 import type { ViewName } from "../assigns/views.ts";
 import type { LiveView, ViewExtension, ViewLoaders } from "../live-view.ts";
+import { loadCode } from "../load-code.ts";
 import { createRunView } from "./run-view.ts";
 import { createTimelineView } from "./timeline-view.ts";
 
@@ -69,7 +70,7 @@ export function loadView(name: ViewName): Promise<void> | undefined {
   const load = LOADERS[name];
   if (loaded.has(name) || load === undefined) return undefined;
   wantedViews.add(name);
-  const loading = Promise.all([load(), loadExtensions([...extensions.keys()], [name])]);
+  const loading = Promise.all([loadCode<Create>(load), loadExtensions([...extensions.keys()], [name])]);
   return loading.then(
     ([create]) => void loaded.set(name, create),
     (error: unknown) => {
@@ -91,7 +92,8 @@ async function loadExtensions(folders: readonly string[], views: readonly ViewNa
   const loading = folders.flatMap((folder) =>
     views.map(async (name) => {
       const load = FEATURE_VIEWS[folder]?.extensions?.[name];
-      if (load !== undefined) extensions.get(folder)?.set(name, await load());
+      if (load !== undefined)
+        extensions.get(folder)?.set(name, await loadCode<() => ViewExtension<ViewName>>(load));
     }),
   );
   await Promise.all(loading);

@@ -1,30 +1,15 @@
-/**
- * Offline support: registers the service worker, and offers a new version when one is ready. The update happens only
- * when the user asks for it.
- *
- * Loaded some time after the first live event, so it does not slow the first load.
- */
+/** Offline support: registers the service worker, offers a new version when one is ready, and switches to it. */
 import { addNotice, type UiStore } from "../state/ui-store.ts";
 
 const READY = "A new version of the app is available. Updating reopens the current run.";
 
-export async function keepOffline(uiStore: UiStore): Promise<void> {
-  if (!("serviceWorker" in navigator)) return;
-  const { serviceWorker } = navigator;
-  // A private window, a policy or a test may refuse or answer with nothing: the page then works with network only.
-  const registration = await register(serviceWorker);
+export async function keepOffline(uiStore: UiStore, update: () => void): Promise<void> {
+  // Plain http has no service workers. A private window, a policy or a test may refuse or answer with nothing.
+  const registration = await navigator.serviceWorker?.register("./sw.js").catch(() => undefined);
   if (registration === undefined) return;
-  const press = (): void => {
-    // Another tab may have activated the new version already.
-    if (registration.waiting === null) location.reload();
-    else {
-      serviceWorker.addEventListener("controllerchange", () => location.reload(), { once: true });
-      registration.waiting.postMessage("activate");
-    }
-  };
   const offer = (): void => {
-    if (registration.waiting !== null && serviceWorker.controller !== null)
-      addNotice(uiStore, "info", READY, { label: "Update", press });
+    if (registration.waiting !== null && navigator.serviceWorker.controller !== null)
+      addNotice(uiStore, "info", READY, { label: "Update", press: update });
   };
   const watchInstall = (): void => registration.installing?.addEventListener("statechange", offer);
   offer();
@@ -33,10 +18,18 @@ export async function keepOffline(uiStore: UiStore): Promise<void> {
   registration.addEventListener("updatefound", watchInstall);
 }
 
-async function register(container: ServiceWorkerContainer): Promise<ServiceWorkerRegistration | undefined> {
-  try {
-    return await container.register("./sw.js", { scope: "./" });
-  } catch {
-    return undefined;
+/** Makes the host's version the one that a reload opens. False if it could not be installed. */
+export async function activateNewest(): Promise<boolean> {
+  const registration = await navigator.serviceWorker?.getRegistration().catch(() => undefined);
+  if (registration?.scope !== new URL(".", location.href).href) return true;
+  // Offline, a version that is already waiting will do.
+  await registration.update().catch(() => undefined);
+  const worker = registration.installing ?? registration.waiting;
+  // Another tab has activated it already.
+  if (worker === null) return true;
+  while (worker.state !== "activated" && worker.state !== "redundant") {
+    if (worker.state === "installed") worker.postMessage("activate");
+    await new Promise((resolve) => worker.addEventListener("statechange", resolve, { once: true }));
   }
+  return worker.state === "activated";
 }

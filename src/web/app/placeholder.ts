@@ -7,6 +7,7 @@ export function removePlaceholderWhenLive(runStore: RunStore): void {
   const isReady = (): boolean => {
     const { connection, assigns } = runStore.getState();
     if (connection.kind !== "connecting" && connection.kind !== "live") return true;
+    if (document.querySelector(".load-failure, .notice-problem .button") !== null) return true;
     const page = document.querySelector("main");
     return assigns.run !== undefined && page !== null && page.querySelector(".page-waiting") === null;
   };

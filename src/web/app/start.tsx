@@ -3,10 +3,12 @@
  *
  * Invariant: this is the only module that knows all layers of the web app. Nothing imports it.
  */
+
 import { startTransition } from "react";
 import { createRoot } from "react-dom/client";
 import { ensure } from "../../engine/base/index.ts";
 import { type Client, createClient } from "../../host/client.ts";
+import { loadCode, prefetchCode, tryLoadCode } from "../../host/load-code.ts";
 import { startSimWorker } from "../../host/start-worker.ts";
 import { codeIn } from "../../host/user-code.ts";
 import type { PlatformParameters } from "../../platform/cluster/index.ts";
@@ -19,16 +21,19 @@ import { guardConsole } from "../state/guard-console.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { applyFrame, type RunStore } from "../state/run-store.ts";
 import { createSession, type Session } from "../state/session.ts";
+import { CATALOG_IDS, resolveLink } from "../state/session-address.ts";
 import type { UiStore } from "../state/ui-store.ts";
 import { type AddressBar, createAddressBar } from "./address-bar.ts";
 import { afterPaintAndPause } from "./after-paint.ts";
 import { findFonts } from "./find-fonts.ts";
 import { markFirstLiveEvent } from "./first-live-event.ts";
 import { nextTask } from "./next-task.ts";
+import { keepOffline } from "./offline.ts";
 import { PageBoundary } from "./page-boundary.tsx";
 import { removePlaceholderWhenLive } from "./placeholder.ts";
 import { followPreferences } from "./preferences.ts";
 import { restoreAfterReload, saveOnLeaving } from "./reload.ts";
+import { holdLink, isHoldingLink, recoverFromLoadFailures, update } from "./update.ts";
 
 /** For the console and the browser tests: `window.mabeam`. */
 interface PageHandle {
@@ -51,25 +56,26 @@ const OFFLINE_AFTER_MS = 10_000;
 export async function startPage(element: HTMLElement | null): Promise<void> {
   const root = ensure(element, "index.html must hold an element with the id root");
   await nextTask();
+  recoverFromLoadFailures();
+  if (import.meta.env.PROD) setTimeout(() => keepOffline(uiStore, update), OFFLINE_AFTER_MS);
   const wasPlaying = restoreAfterReload();
   const bar = createAddressBar(window);
   const { client, session } = createRun(bar);
   window.mabeam = { client, session, runStore, uiStore };
   followPreferences(uiStore);
   if (!("clipboard" in navigator))
-    void import("./clipboard-fallback.ts").then(({ addClipboard }) => addClipboard());
-  markFirstLiveEvent(runStore, () => {
-    runStore.setState({ hasBeenLive: true });
-    if (import.meta.env.PROD) setTimeout(startOffline, OFFLINE_AFTER_MS);
-  });
+    void prefetchCode(async () => (await loadCode(() => import("./clipboard-fallback.ts"))).addClipboard());
+  markFirstLiveEvent(runStore, () => runStore.setState({ hasBeenLive: true }));
   removePlaceholderWhenLive(runStore);
   await nextTask();
-  void session.begin(wasPlaying);
-  saveOnLeaving(session.resumePoint);
+  const openLink = (open: () => Promise<void>): Promise<void> =>
+    holdLink(open, resolveLink(bar.read(), CATALOG_IDS).problems.length === 0);
+  void openLink(() => session.begin(wasPlaying));
+  saveOnLeaving(() => (isHoldingLink() ? undefined : session.resumePoint()));
   await nextTask();
   // Fetched while the worker starts. `begin` has set the page of the link.
   prefetchPage(uiStore.getState().lens);
-  bar.onChange((isOwn) => void (isOwn ? session.navigate() : session.openAddressBar()));
+  bar.onChange((isOwn) => void openLink(() => (isOwn ? session.navigate() : session.openAddressBar())));
   document.addEventListener("visibilitychange", () => session.setHidden(document.hidden));
   await nextTask();
   await findFonts();
@@ -86,20 +92,14 @@ export async function startPage(element: HTMLElement | null): Promise<void> {
   );
 }
 
-async function startOffline(): Promise<void> {
-  const { keepOffline } = await import("./offline.ts");
-  await keepOffline(uiStore);
-}
-
 function createRun(bar: AddressBar): { readonly client: Client; readonly session: Session } {
   const clock = createDrawClock(() => performance.now());
   const unguarded = createClient({
     startWorker: startSimWorker,
-    startSandbox: (parameters) =>
-      import("../../host/sandbox/prepare.ts").then(
-        ({ takeSandbox }) => takeSandbox(parameters),
-        () => ({ ok: false, error: "The sandbox could not be loaded; reload the page." }),
-      ),
+    async startSandbox(parameters) {
+      const code = await tryLoadCode(() => import("../../host/sandbox/prepare.ts"));
+      return code.ok ? code.value.takeSandbox(parameters) : code;
+    },
     onOpen: ({ scenario, seed, parameters }) =>
       runStore.setState({
         code: codeIn(parameters),
@@ -124,7 +124,7 @@ function createRun(bar: AddressBar): { readonly client: Client; readonly session
     writeHash: bar.write,
   });
   experimentStore.setState({
-    fetchActions: async () => (await import("./experiments.ts")).startExperiments(client),
+    fetchActions: async () => (await loadCode(() => import("./experiments.ts"))).startExperiments(client),
   });
   return { client, session };
 }

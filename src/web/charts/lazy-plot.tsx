@@ -2,8 +2,11 @@
  * The box that a plot is drawn in. The plots, and recharts with them, are fetched only after the first live event and when
  * the box is on the screen; until then it is empty and has its final size, so nothing moves when they arrive.
  */
+
 import { memo, type ReactNode, useEffect, useState } from "react";
 import { useStore } from "zustand";
+import { LoadFailure } from "../loading/load-failure.tsx";
+import { type Loader, preload, useCode } from "../loading/use-code.ts";
 import { useRun } from "../state/hooks.ts";
 import { scrubbingStore } from "../state/scrubbing.ts";
 import { useIsOnScreen } from "../widgets/use-is-on-screen.ts";
@@ -16,23 +19,27 @@ interface LazyPlotProps {
   readonly children: (plots: typeof Plots, width: number) => ReactNode;
 }
 
+const loadPlots: Loader<typeof Plots> = () => import("./plots/index.ts");
+
 export function LazyPlot({ height, children }: LazyPlotProps): ReactNode {
   const { ref, width } = useWidth<HTMLDivElement>();
   const isOnScreen = useIsOnScreen(ref);
-  const plots = usePlots(isOnScreen);
+  const hasTurn = useTurn(isOnScreen);
   const isScrubbing = useStore(scrubbingStore);
   return (
     <div className="chart-plot" ref={ref} style={{ height }}>
-      {plots === "failed" ? (
-        <p>The chart could not be loaded. Check the connection and reload the page.</p>
-      ) : null}
-      {typeof plots === "object" && width > 0 ? (
-        <Plot isFrozen={isScrubbing || !isOnScreen} width={width}>
-          {children(plots, width)}
-        </Plot>
-      ) : null}
+      {hasTurn ? <LoadedPlot isFrozen={isScrubbing || !isOnScreen} width={width} draw={children} /> : null}
     </div>
   );
+}
+
+function LoadedPlot({
+  draw,
+  ...props
+}: Omit<PlotProps, "children"> & { readonly draw: LazyPlotProps["children"] }): ReactNode {
+  const { code: plots, failure } = useCode(loadPlots);
+  if (failure !== undefined) return <LoadFailure subject="The chart" failure={failure} />;
+  return plots !== undefined && props.width > 0 ? <Plot {...props}>{draw(plots, props.width)}</Plot> : null;
 }
 
 interface PlotProps {
@@ -50,8 +57,8 @@ const Plot = memo(
 /** Each plot mounts in a task of its own, so that a page with a dozen of them stays responsive. One that is removed ends its turn. */
 let lastTurn: Promise<unknown> = Promise.resolve();
 
-function usePlots(isOnScreen: boolean): typeof Plots | "loading" | "failed" {
-  const [plots, setPlots] = useState<typeof Plots | "loading" | "failed">("loading");
+function useTurn(isOnScreen: boolean): boolean {
+  const [hasTurn, setHasTurn] = useState(false);
   // A run that is paused before its first event has no first live event to wait for.
   const isStarting = useRun((run) => run.events === 0 && run.playing) === true;
   useEffect(() => {
@@ -62,11 +69,11 @@ function usePlots(isOnScreen: boolean): typeof Plots | "loading" | "failed" {
       if (wanted.signal.aborted) return;
       await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
       if (wanted.signal.aborted) return;
-      const loaded = await import("./plots/index.ts").catch(() => "failed" as const);
-      if (!wanted.signal.aborted) setPlots(loaded);
+      await preload(loadPlots);
+      if (!wanted.signal.aborted) setHasTurn(true);
     };
     lastTurn = lastTurn.then(() => Promise.race([load(), cancelled]));
     return () => wanted.abort();
   }, [isStarting, isOnScreen]);
-  return plots;
+  return hasTurn;
 }

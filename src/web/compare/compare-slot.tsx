@@ -1,10 +1,14 @@
 /** Shows Compare in front of the page, and fetches it when it is first opened. */
-import { lazy, Suspense } from "react";
-import { useCompare } from "../state/compare-store.ts";
+import { lazyComponent } from "../loading/lazy-component.tsx";
+import { compareStore, toggleCompare, useCompare } from "../state/compare-store.ts";
 
-const ComparePanel = lazy(async () => ({ default: (await import("./compare-panel.tsx")).ComparePanel }));
+const ComparePanel = lazyComponent(async () => (await import("./compare-panel.tsx")).ComparePanel, {
+  subject: "Compare",
+  place: "floating",
+  close: () => toggleCompare(compareStore),
+});
 
 export function CompareSlot() {
   const isOpen = useCompare((state) => state.isOpen);
-  return isOpen ? <Suspense fallback={null}>{<ComparePanel />}</Suspense> : null;
+  return isOpen ? <ComparePanel /> : null;
 }

@@ -1,7 +1,12 @@
 /** Says why no answer has come yet, and reads an answer aloud. */
+
 import { type ReactNode, type RefObject, useEffect, useMemo, useState } from "react";
 import type { ConsoleAssigns } from "../../host/assigns/console.ts";
 import { keepParts } from "../../host/keep-offline.ts";
+import { isLoadFailure, NOT_LOADED } from "../../host/load-code.ts";
+import type { Reply } from "../../host/protocol.ts";
+import { LoadFailure } from "../loading/load-failure.tsx";
+import { awaitRetry } from "../loading/retry.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { runStore, useRun, useRunState } from "../state/hooks.ts";
 import { Button } from "../widgets/button.tsx";
@@ -12,8 +17,6 @@ const WAITING_SHOWN_AFTER_MS = 200;
 const SPOKEN_LENGTH_MAX = 500;
 
 const LOADING = "Loading Elixir…";
-const NOT_LOADED =
-  "Elixir could not be loaded. It needs the network on first use; reload when you are online.";
 
 /** Has the worker of the open run fetch Elixir, which completing an empty entry does. */
 export function useElixir(node: string): { readonly note: string; readonly settled: Promise<unknown> } {
@@ -24,14 +27,20 @@ export function useElixir(node: string): { readonly note: string; readonly settl
   const settled = useMemo(() => session.console.completeEntry(node, ""), [session, node, opened]);
   useEffect(() => {
     let isWanted = true;
-    void settled.then((reply) => {
+    let isLoaded = false;
+    const show = (reply: Reply<unknown>): void => {
+      isLoaded = reply.ok;
       if (reply.ok && runStore.getState().code === undefined) keepParts("elixir");
-      if (isWanted) setNote(reply.ok || !/Elixir|respond/.test(reply.error) ? "" : NOT_LOADED);
-    });
+      const failure = reply.ok || reply.error.includes("respond") ? NOT_LOADED : reply.error;
+      if (isWanted) setNote(!reply.ok && isLoadFailure(failure) ? failure : "");
+    };
+    void settled.then(show);
+    const stop = awaitRetry(() => isLoaded || session.console.completeEntry(node, "").then(show));
     return () => {
       isWanted = false;
+      stop();
     };
-  }, [settled]);
+  }, [session, node, settled]);
   return { note, settled };
 }
 
@@ -54,11 +63,10 @@ export function Status({ assigns: { node, nodes, isWaiting }, elixirNote, field 
     field.current?.closest("aside")?.focus();
     command();
   };
+  if (isLoadFailure(text)) return <LoadFailure subject="Elixir" failure={text} />;
   return (
     <div className="console-bar console-status" data-empty={text === ""}>
-      <p role="status" className={text === NOT_LOADED ? "console-problem" : undefined}>
-        {text}
-      </p>
+      <p role="status">{text}</p>
       {hasButtons && isPaused ? (
         <Button onPress={pressing(() => session.transport({ kind: "play" }))}>Play on</Button>
       ) : null}

@@ -5,6 +5,7 @@ import { decodeBytes } from "../../engine/base/index.ts";
 import { fileNameOf } from "../../engine/world/attachments.ts";
 import { storedBytes } from "../../host/attachments/store.ts";
 import { keepParts } from "../../host/keep-offline.ts";
+import { prefetchCode } from "../../host/load-code.ts";
 import { isLabFile } from "../../host/user-code.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { onFileDrag } from "../shell/use-file-drop.ts";
@@ -33,7 +34,7 @@ export function EditorPanel(): ReactNode {
   useEffect(() => {
     keepParts("editor", "types", "sandbox");
     // Fetched now, so that the first Run is quick. A failure is reported then.
-    import("virtual:sandbox-script").catch(() => undefined);
+    void prefetchCode(() => import("virtual:sandbox-script"));
   }, []);
   /** On a small screen the editor covers the run. */
   const makeRoom = (): void => {

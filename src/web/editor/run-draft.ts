@@ -2,11 +2,12 @@
 
 import { featureOf } from "../../catalog/folders.ts";
 import { isElixirFile } from "../../elixir/project/files.ts";
-import { err, ok, type Result } from "../../engine/base/index.ts";
+import { ok, type Result } from "../../engine/base/index.ts";
 import { fileNameOf } from "../../engine/world/attachments.ts";
 import { EDITION_PARAMETER } from "../../engine/world/edition.ts";
 import { belongsToFile, type Parameters } from "../../engine/world/scenario.ts";
 import { attach } from "../../host/attachments/attach.ts";
+import { tryLoadCode } from "../../host/load-code.ts";
 import { approveCode } from "../../host/sandbox/approval.ts";
 import { prepareSandbox } from "../../host/sandbox/prepare.ts";
 import {
@@ -41,8 +42,8 @@ async function labOf(solution: UserCode): Promise<Result<Parameters>> {
   if (id === undefined) return ok({});
   const open = runStore.getState().assigns.run?.parameters ?? {};
   if (fileNameOf(String(open[LAB_PARAMETER])) === labFileName(id)) return ok(open);
-  const library = await import("../../teaching/labs/ui/lab-library.ts").catch(() => undefined);
-  const lab = (await library?.labFileOf(id)) ?? err("The labs need the network on first use.");
+  const library = await tryLoadCode(() => import("../../teaching/labs/ui/lab-library.ts"));
+  const lab = library.ok ? await library.value.labFileOf(id) : library;
   return lab.ok ? ok(approvedParameters({ lab: lab.value, solution })) : lab;
 }
 

@@ -4,10 +4,13 @@
  *
  * Invariants: the focus goes to the panel when it opens and back to where it was when it closes; Escape closes it.
  */
+
 import { useEffect, useId, useMemo, useState } from "react";
 import type { FaultFacade } from "../../host/fault-facade.ts";
 import { loadFaults } from "../../host/load-faults.ts";
 import { TabList, TabPanel, Tabs } from "../aria/tabs.tsx";
+import { LoadFailure } from "../loading/load-failure.tsx";
+import { type Code, useCode } from "../loading/use-code.ts";
 import { uiStore, useRun, useUi } from "../state/hooks.ts";
 import { IconButton } from "../widgets/button.tsx";
 import { Icon } from "../widgets/icon.tsx";
@@ -26,7 +29,7 @@ const close = () => uiStore.setState({ breakOpen: false });
 
 export function BreakPanel() {
   const [tab, setTab] = useState<Tab>("palette");
-  const facade = useFacade();
+  const { code: facade, failure } = useFacade();
   const isFaultWanted = useUi((state) => state.wantedFault !== null);
   useEffect(() => {
     if (isFaultWanted) setTab("palette");
@@ -48,7 +51,9 @@ export function BreakPanel() {
       <Tabs tab={tab} onChoose={setTab}>
         <TabList label="Inject fault" tabs={TABS} />
         <TabPanel key={tab} id={tab} className="break-body">
-          {facade === null ? (
+          {failure !== undefined ? (
+            <LoadFailure subject="The faults" failure={failure} />
+          ) : facade === undefined ? (
             <p className="break-hint">Loading faults…</p>
           ) : tab === "palette" ? (
             <PaletteTab facade={facade} />
@@ -61,17 +66,8 @@ export function BreakPanel() {
   );
 }
 
-function useFacade(): FaultFacade | null {
-  const [facade, setFacade] = useState<Awaited<ReturnType<typeof loadFaults>> | null>(null);
+function useFacade(): Code<FaultFacade> {
+  const { code, failure } = useCode(loadFaults);
   const custom = useRun((run) => run.customActions);
-  useEffect(() => {
-    let isWanted = true;
-    void loadFaults().then((loaded) => {
-      if (isWanted) setFacade(loaded);
-    });
-    return () => {
-      isWanted = false;
-    };
-  }, []);
-  return useMemo(() => (custom ? (facade?.with(custom) ?? null) : facade), [facade, custom]);
+  return { code: useMemo(() => (custom ? code?.with(custom) : code), [code, custom]), failure };
 }

@@ -1,15 +1,16 @@
 /** Loads the glossary dialog when a term is first opened. */
-import { lazy, Suspense } from "react";
-import { useUi } from "../state/hooks.ts";
 
-const Dialog = lazy(async () => ({ default: (await import("./glossary-dialog.tsx")).GlossaryDialog }));
+import { lazyComponent } from "../loading/lazy-component.tsx";
+import { uiStore, useUi } from "../state/hooks.ts";
+
+const Dialog = lazyComponent(async () => (await import("./glossary-dialog.tsx")).GlossaryDialog, {
+  subject: "The glossary",
+  place: "floating",
+  close: () => uiStore.setState({ explained: null }),
+});
 
 export function GlossarySheet() {
   const explained = useUi((state) => state.explained);
   if (explained === null) return null;
-  return (
-    <Suspense fallback={null}>
-      <Dialog explained={explained} />
-    </Suspense>
-  );
+  return <Dialog explained={explained} />;
 }

@@ -1,24 +1,8 @@
 /** Loads the glossary on first use. Null until then or if loading fails, in which case sentences are plain text. */
-import { useEffect, useState } from "react";
-import { type Glossary, loadGlossary } from "../../host/load-glossary.ts";
 
-let known: Glossary | null = null;
+import { type Glossary, loadGlossary } from "../../host/load-glossary.ts";
+import { useCode } from "../loading/use-code.ts";
 
 export function useGlossary(): Glossary | null {
-  const [glossary, setGlossary] = useState(known);
-  useEffect(() => {
-    if (known !== null) return;
-    let isWanted = true;
-    loadGlossary().then(
-      (fetched) => {
-        known = fetched;
-        if (isWanted) setGlossary(fetched);
-      },
-      () => undefined,
-    );
-    return () => {
-      isWanted = false;
-    };
-  }, []);
-  return glossary;
+  return useCode(loadGlossary, false).code ?? null;
 }

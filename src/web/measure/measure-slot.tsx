@@ -1,10 +1,16 @@
 /** Shows the Measure panel, and fetches it when it is first opened. */
-import { lazy, Suspense } from "react";
+
 import { createPortal } from "react-dom";
 import { useStore } from "zustand";
+import { lazyComponent } from "../loading/lazy-component.tsx";
+import { withCode } from "../loading/retry.ts";
 import { experimentStore } from "../state/experiment-store.ts";
 
-const MeasurePanel = lazy(async () => ({ default: (await import("./measure-panel.tsx")).MeasurePanel }));
+const MeasurePanel = lazyComponent(async () => (await import("./measure-panel.tsx")).MeasurePanel, {
+  subject: "Measure",
+  place: "floating",
+  close: toggleMeasure,
+});
 
 /** Opens the panel, or closes it; also for the keyboard. */
 export async function toggleMeasure(): Promise<void> {
@@ -13,11 +19,14 @@ export async function toggleMeasure(): Promise<void> {
     verbs?.closePanel();
     return;
   }
-  const ready = verbs ?? (await fetchActions?.());
-  await ready?.openPanel();
+  await withCode(
+    "Measure",
+    async () => verbs ?? fetchActions?.(),
+    (ready) => ready?.openPanel(),
+  );
 }
 
 export function MeasureSlot() {
   const isOpen = useStore(experimentStore, (state) => state.isOpen);
-  return isOpen ? createPortal(<Suspense fallback={null}>{<MeasurePanel />}</Suspense>, document.body) : null;
+  return isOpen ? createPortal(<MeasurePanel />, document.body) : null;
 }

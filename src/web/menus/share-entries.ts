@@ -1,6 +1,8 @@
 /** The entries of the Share menu: links, exports, and opening a journal. Each reports its result in a notice. */
+
 import { EXPORT_FORMATS, type FormatFacts, MODEL_FORMATS } from "../../analysis/exports/formats.ts";
 import { OF_FEATURES } from "../../catalog/export-formats.ts";
+import { loadCode } from "../../host/load-code.ts";
 import type { MenuEntry, MenuGroup } from "../aria/menu.tsx";
 import { chooseJournalFile } from "../shell/journal-input.tsx";
 import { saveFile } from "../shell/save-file.ts";
@@ -84,10 +86,10 @@ async function saveRun(session: Session, format: string): Promise<string | null>
 }
 
 async function savePicture(format: "png" | "svg"): Promise<string | null> {
-  return (await import("../shell/export-picture.ts")).savePicture(format);
+  return (await loadCode(() => import("../shell/export-picture.ts"))).savePicture(format);
 }
 
 async function print(session: Session): Promise<null> {
-  await (await import("../print/print-summary.tsx")).printSummary(session);
+  await (await loadCode(() => import("../print/print-summary.tsx"))).printSummary(session);
   return null;
 }

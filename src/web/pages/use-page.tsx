@@ -1,12 +1,8 @@
-/**
- * The code of a page, fetched when it is first wanted, with what the open run's features add to it.
- *
- * Why not `lazy` and `Suspense`: once they have shown a fallback, they hold back the result for up to 300 ms, which
- * is most of the time that opening a page takes.
- */
-import { type ComponentType, useLayoutEffect, useState } from "react";
+/** The code of a page, fetched when it is first wanted, with what the open run's features add to it. */
+import type { ComponentType } from "react";
 import { foldersOf, type RunOutline } from "../../catalog/folders.ts";
 import { FEATURE_PAGES } from "../../catalog/generated/pages.ts";
+import { type Code, type Loader, preload, useCode } from "../loading/use-code.ts";
 import type { ExtensionProps, PageLoaders, PageProps } from "../page.ts";
 import { useRun } from "../state/hooks.ts";
 import type { PageId } from "./index.ts";
@@ -31,7 +27,7 @@ const LOADERS: PageLoaders = Object.assign(
   ...Object.values(FEATURE_PAGES).map(({ pages }) => pages),
 );
 
-const fetched = new Map<string, AnyPage>();
+const loaders = new Map<string, Loader<AnyPage>>();
 
 /** The features that extend this page in this run, innermost first. It is one string, so that hooks can compare it. */
 function extendersOf(id: PageId, run: RunOutline): string {
@@ -41,41 +37,29 @@ function extendersOf(id: PageId, run: RunOutline): string {
     .join();
 }
 
-async function fetchPage(id: PageId, extenders: string): Promise<void> {
+async function fetchPage(id: PageId, extenders: string): Promise<AnyPage> {
   const [page, ...extensions] = await Promise.all([
     LOADERS[id]?.(),
     ...extenders.split(",").map((folder) => FEATURE_PAGES[folder]?.extensions?.[id]?.()),
   ]);
-  const key = `${id} ${extenders}`;
-  if (fetched.has(key)) return;
-  const extended = extensions.reduce((Base: AnyPage, extension): AnyPage => {
+  return extensions.reduce((Base: AnyPage, extension): AnyPage => {
     const Extension = extension?.Extension as ComponentType<ExtensionProps<PageId>> | undefined;
     return Extension === undefined ? Base : (props) => <Extension {...props} Base={Base} />;
   }, page?.PageComponent as AnyPage);
-  fetched.set(key, extended);
+}
+
+function loaderOf(id: PageId, extenders: string): Loader<AnyPage> {
+  const key = `${id} ${extenders}`;
+  const load = loaders.get(key) ?? (() => fetchPage(id, extenders));
+  loaders.set(key, load);
+  return load;
 }
 
 /** Fetches a page before it is opened; a failure is left to the opening itself, which can report it. */
 export function prefetchPage(id: PageId): void {
-  fetchPage(id, "").catch(() => undefined);
+  void preload(loaderOf(id, ""));
 }
 
-/** Undefined while it is loading. Throws when it cannot be loaded; the error boundary around it offers a retry. */
-export function usePage(id: PageId): AnyPage | undefined {
-  const extenders = useRun((run) => extendersOf(id, run)) ?? "";
-  const key = `${id} ${extenders}`;
-  const [state, setState] = useState<{ readonly key: string; readonly error?: unknown } | null>(null);
-  useLayoutEffect(() => {
-    if (fetched.has(key)) return undefined;
-    let isWanted = true;
-    fetchPage(id, extenders).then(
-      () => isWanted && setState({ key }),
-      (error: unknown) => isWanted && setState({ key, error }),
-    );
-    return () => {
-      isWanted = false;
-    };
-  }, [id, extenders, key]);
-  if (state?.key === key && "error" in state) throw state.error;
-  return fetched.get(key);
+export function usePage(id: PageId): Code<AnyPage> {
+  return useCode(loaderOf(id, useRun((run) => extendersOf(id, run)) ?? ""));
 }

@@ -1,21 +1,25 @@
 /** Covers the page when the run has halted or the worker is lost. Its content is prefetched once the run is live. */
-import { lazy, Suspense, useEffect } from "react";
-import { useRunState } from "../state/hooks.ts";
 
-const fetchPanel = () => import("./trouble-panel.tsx");
-const TroublePanel = lazy(async () => ({ default: (await fetchPanel()).TroublePanel }));
+import { useEffect } from "react";
+import { lazyComponent } from "../loading/lazy-component.tsx";
+import { type Loader, preload } from "../loading/use-code.ts";
+import { useRunState } from "../state/hooks.ts";
+import type * as Trouble from "./trouble-panel.tsx";
+
+const loadPanel: Loader<typeof Trouble.TroublePanel> = async () =>
+  (await import("./trouble-panel.tsx")).TroublePanel;
+const TroublePanel = lazyComponent(loadPanel, {
+  subject: "The run has stopped, and its report",
+  place: "floating",
+});
 
 export function ConnectionPanel() {
   const connection = useRunState((state) => state.connection);
   const isLive = connection.kind === "live";
   useEffect(() => {
     // Prefetch, because the network may be down by the time the panel is needed.
-    if (isLive) fetchPanel().catch(() => undefined);
+    if (isLive) void preload(loadPanel);
   }, [isLive]);
   if (connection.kind === "connecting" || connection.kind === "live") return null;
-  return (
-    <Suspense fallback={null}>
-      <TroublePanel trouble={connection} />
-    </Suspense>
-  );
+  return <TroublePanel trouble={connection} />;
 }

@@ -1,17 +1,22 @@
 /** Shows the 3-minute demo, which a feature provides and which is fetched when it is started. */
-import { lazy, type ReactNode, Suspense, useEffect } from "react";
+
+import { type ReactNode, useEffect } from "react";
 import { FEATURE_PAGES } from "../../catalog/generated/pages.ts";
+import { lazyComponent } from "../loading/lazy-component.tsx";
 import { NOTHING_CARRIED } from "../state/carried.ts";
 import { compareStore, toggleCompare } from "../state/compare-store.ts";
 import { uiStore, useUi } from "../state/hooks.ts";
 import { isLocked } from "../state/ui-store.ts";
 
-const Demo = lazy(async () => {
-  const loaded = await Object.values(FEATURE_PAGES)
-    .find(({ demo }) => demo)
-    ?.demo?.();
-  return { default: loaded?.Demo ?? (() => null) };
-});
+const Demo = lazyComponent(
+  async () =>
+    (
+      await Object.values(FEATURE_PAGES)
+        .find(({ demo }) => demo)
+        ?.demo?.()
+    )?.Demo,
+  { subject: "The demo", place: "floating", close: () => uiStore.setState({ demoOpen: false }) },
+);
 
 /** It opens a run of its own and acts on it, so a link that locks anything refuses it. */
 export function startDemo(): void {
@@ -34,5 +39,5 @@ export function DemoSlot(): ReactNode {
   useEffect(() => {
     if (!isOpen) uiStore.setState({ demoOpen: false });
   }, [isOpen]);
-  return <Suspense fallback={null}>{isOpen ? <Demo /> : null}</Suspense>;
+  return isOpen ? <Demo /> : null;
 }

@@ -1,22 +1,14 @@
 /** Shows the code editor, which is fetched when it is first opened. */
-import { lazy, type ReactNode, Suspense } from "react";
+
+import type { ReactNode } from "react";
+import { lazyComponent } from "../loading/lazy-component.tsx";
 import { uiStore, useUi } from "../state/hooks.ts";
-import { addNotice } from "../state/ui-store.ts";
 
-function load(): Promise<{ default: () => ReactNode }> {
-  return import("../editor/editor-panel.tsx").then(
-    ({ EditorPanel: Panel }) => ({ default: Panel }),
-    () => {
-      // The editor is not precached, so this is expected offline. The next attempt fetches it again.
-      uiStore.setState({ editorOpen: false });
-      addNotice(uiStore, "problem", "The editor needs the network on first use. Reload when you are online.");
-      EditorPanel = lazy(load);
-      return { default: () => null };
-    },
-  );
-}
-
-let EditorPanel = lazy(load);
+const EditorPanel = lazyComponent(async () => (await import("../editor/editor-panel.tsx")).EditorPanel, {
+  subject: "The editor",
+  place: "floating",
+  close: toggleEditor,
+});
 
 export function toggleEditor(): void {
   const { editorOpen, codeOffer } = uiStore.getState();
@@ -25,9 +17,5 @@ export function toggleEditor(): void {
 }
 
 export function EditorSlot(): ReactNode {
-  return useUi((state) => state.editorOpen) ? (
-    <Suspense fallback={null}>
-      <EditorPanel />
-    </Suspense>
-  ) : null;
+  return useUi((state) => state.editorOpen) ? <EditorPanel /> : null;
 }

@@ -1,5 +1,6 @@
 /** Saves the open page as PNG or SVG. */
 
+import { loadCode } from "../../host/load-code.ts";
 import { PAGE_ENTRIES } from "../pages/index.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { pictureFile, pictureName } from "../state/picture-file.ts";
@@ -14,7 +15,7 @@ export async function savePicture(ending: "png" | "svg"): Promise<string | null>
   if (run === undefined || part === null) return null;
   if (part.querySelector(":scope > .page-waiting") !== null)
     throw new Error("the page is still loading; try again in a moment");
-  const { takePicture, drawPicture } = await import("./page-picture.ts");
+  const { takePicture, drawPicture } = await loadCode(() => import("./page-picture.ts"));
   const state = uiStore.getState();
   const title = `${PAGE_ENTRIES[state.lens].title}: ${run.scenarioTitle}, seed ${run.seed}, ${formatTime(run.nowUs)}`;
   const picture = takePicture(part, themeOf(state), title);

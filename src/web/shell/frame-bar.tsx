@@ -2,7 +2,9 @@
  * Replaces the transport bar in the embed and presentation frames. Embedded: play, time and a link to the full app.
  * Presenting: a highlight ring around the pointer, and the keys of a presenter's remote.
  */
-import { lazy, Suspense, useEffect, useRef } from "react";
+
+import { useEffect, useRef } from "react";
+import { lazyComponent } from "../loading/lazy-component.tsx";
 import { NOTHING_CARRIED } from "../state/carried.ts";
 import { type Display, WHOLE_PAGE } from "../state/display.ts";
 import { uiStore, useRun, useUi } from "../state/hooks.ts";
@@ -12,10 +14,14 @@ import { Icon } from "../widgets/icon.tsx";
 import { useSession } from "./session-context.tsx";
 import { PlayControls, VirtualTime } from "./transport-bar.tsx";
 
-const TalkBar = lazy(async () => ({
-  default: (await import("../../teaching/class/ui/teach/talk-bar.tsx")).TalkBar,
-}));
-const SlideStory = lazy(async () => ({ default: (await import("./slide-story.tsx")).SlideStory }));
+const TalkBar = lazyComponent(
+  async () => (await import("../../teaching/class/ui/teach/talk-bar.tsx")).TalkBar,
+  {
+    subject: "The talk",
+    place: "floating",
+  },
+);
+const SlideStory = lazyComponent(async () => (await import("./slide-story.tsx")).SlideStory);
 
 export function FrameBar({ frame }: { readonly frame: Exclude<Display["frame"], "page"> }) {
   return frame === "embed" ? <EmbedBar /> : <Presenter />;
@@ -85,10 +91,10 @@ function Presenter() {
         <IconButton label="Exit to the full dashboard" icon={<Icon name="close" />} onPress={leave} />
       </header>
       {deck === undefined ? null : (
-        <Suspense fallback={null}>
+        <>
           <TalkBar deck={deck} onLeave={leave} />
           <SlideStory deck={deck} />
-        </Suspense>
+        </>
       )}
     </>
   );

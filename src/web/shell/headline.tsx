@@ -2,10 +2,12 @@
  * The fixed-height headline above the page. It first describes the scenario and what to try; after an intervention it
  * gives the outcome and the measured time in one sentence. Text that does not fit expands over the page.
  */
-import { lazy, type RefObject, Suspense, useLayoutEffect, useRef, useState } from "react";
+
+import { type RefObject, useLayoutEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { languageOf } from "../../analysis/narration/language.ts";
 import type { Outcome } from "../../host/assigns/views.ts";
+import { lazyComponent } from "../loading/lazy-component.tsx";
 import { useRun, useUi } from "../state/hooks.ts";
 import { formatTime, unbroken } from "../widgets/format.ts";
 import { Icon } from "../widgets/icon.tsx";
@@ -19,7 +21,7 @@ const ICONS = { neutral: "info", pending: "clock", good: "check", warning: "aler
 
 const PAUSED = { en: "Paused: press Play to go on.", de: "Pausiert: Weiter geht es mit Play." } as const;
 
-const Offers = lazy(async () => ({ default: (await import("./offers.tsx")).Offers }));
+const Offers = lazyComponent(async () => (await import("./offers.tsx")).Offers);
 
 export function Headline() {
   const headline = useRun((run) => run.headline) ?? "";
@@ -53,11 +55,7 @@ export function Headline() {
       ) : (
         <>
           <OutcomeSentence {...{ outcome, hint }} />
-          {outcome.pending && told === null ? null : (
-            <Suspense fallback={null}>
-              <Offers outcome={outcome} replay={told?.replay} />
-            </Suspense>
-          )}
+          {outcome.pending && told === null ? null : <Offers outcome={outcome} replay={told?.replay} />}
         </>
       )}
       {isClipped || isWhole ? (

@@ -1,9 +1,10 @@
 // Keys that are pressed while the inspector is still being fetched.
+
 import { expect, test, vi } from "vitest";
 import { inspectorFixture } from "../../dev/testkit/assigns/inspector.ts";
 import { runFixture } from "../../dev/testkit/assigns/run.ts";
 import { recordingClient, recordingSession } from "../../dev/testkit/session-fixture.ts";
-import { VIEW_NOT_FETCHED } from "../../host/protocol.ts";
+import { NOT_LOADED } from "../../host/load-code.ts";
 import { countOpenRequest, createRunStore } from "../state/run-store.ts";
 import { createSession } from "../state/session.ts";
 import { createUiStore, select } from "../state/ui-store.ts";
@@ -11,7 +12,7 @@ import { pressInspectorAction } from "./inspector-action.ts";
 import { shortcutFor } from "./shortcuts.ts";
 
 test("the user is told when the inspector cannot be fetched", async () => {
-  const { subject: client } = recordingClient({ mount: { ok: false, error: VIEW_NOT_FETCHED } });
+  const { subject: client } = recordingClient({ mount: { ok: false, error: NOT_LOADED } });
   const [runStore, uiStore] = [createRunStore(), createUiStore()];
   const session = createSession({
     client,
@@ -24,7 +25,7 @@ test("the user is told when the inspector cannot be fetched", async () => {
   runStore.setState({ assigns: { run: { ...runFixture(), inputs: [] } } });
   select(uiStore, "n1");
   pressInspectorAction({ session, runStore, uiStore }, "X");
-  await vi.waitFor(() => expect(uiStore.getState().notices).toMatchObject([{ text: VIEW_NOT_FETCHED }]));
+  await vi.waitFor(() => expect(uiStore.getState().notices).toMatchObject([{ text: NOT_LOADED }]));
   session.end();
 });
 

@@ -1,5 +1,5 @@
 /** The panel that describes the selection: its state, its actions and its causes. Closed while nothing is selected. */
-import { lazy, Suspense } from "react";
+import { lazyComponent } from "../loading/lazy-component.tsx";
 import { uiStore, useAssigns, useUi } from "../state/hooks.ts";
 import { select } from "../state/ui-store.ts";
 import { IconButton } from "../widgets/button.tsx";
@@ -9,9 +9,13 @@ import { InspectorResizer } from "./inspector-resizer.tsx";
 import "./inspector.css";
 
 /** Fetched with the first selection. */
-const InspectorContent = lazy(async () => ({
-  default: (await import("./inspector-content.tsx")).InspectorContent,
-}));
+const InspectorContent = lazyComponent(
+  async () => (await import("./inspector-content.tsx")).InspectorContent,
+  {
+    subject: "The inspector",
+    placeholder: () => <div className="inspector-body" aria-busy="true" />,
+  },
+);
 
 /** The fault, lesson and question panels take the same place. */
 export function Inspector() {
@@ -46,9 +50,5 @@ function InspectorBody({ selection }: { readonly selection: string }) {
   // The worker answers a selection one frame later; until then the content is stale.
   if (inspector === null || inspector.target !== selection)
     return <div className="inspector-body" aria-busy="true" />;
-  return (
-    <Suspense fallback={<div className="inspector-body" aria-busy="true" />}>
-      <InspectorContent inspector={inspector} />
-    </Suspense>
-  );
+  return <InspectorContent inspector={inspector} />;
 }

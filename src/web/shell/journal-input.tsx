@@ -1,5 +1,7 @@
 /** The hidden file input through which a journal is opened. It outlives the menu entry that asks for the file. */
+
 import type { ChangeEvent, ReactNode } from "react";
+import { withCode } from "../loading/retry.ts";
 import { uiStore } from "../state/hooks.ts";
 import { useSession } from "./session-context.tsx";
 
@@ -15,8 +17,11 @@ export function JournalInput(): ReactNode {
     const field = event.currentTarget;
     const file = field.files?.[0];
     if (file === undefined) return;
-    const { openJournalFile } = await import("../state/journal-file.ts");
-    await openJournalFile(file, (text) => session.importJournal(text), uiStore);
+    await withCode(
+      "The journal reader",
+      () => import("../state/journal-file.ts"),
+      ({ openJournalFile }) => openJournalFile(file, (text) => session.importJournal(text), uiStore),
+    );
     field.value = "";
   };
   return (

@@ -5,9 +5,9 @@
  * not announced, and the history can still be read.
  */
 
-import { lazy, Suspense } from "react";
 import { type Language, languageOf } from "../../analysis/narration/language.ts";
 import type { NarrationLine as Line } from "../../host/assigns/views.ts";
+import { lazyComponent } from "../loading/lazy-component.tsx";
 import { uiStore, useRun, useUi } from "../state/hooks.ts";
 import { select, setPage, toggleConsole } from "../state/ui-store.ts";
 import { formatTime, unbroken } from "../widgets/format.ts";
@@ -81,16 +81,13 @@ export function NarrationLine() {
   );
 }
 
-const Terms = lazy(async () => ({ default: (await import("../glossary/terms.tsx")).Terms }));
+const Terms = lazyComponent(async () => (await import("../glossary/terms.tsx")).Terms, {
+  placeholder: ({ text }) => text,
+});
 
 /** A sentence whose terms link to the glossary once that has loaded. */
 function Told({ text, language }: { readonly text: string; readonly language: Language }) {
-  const whole = unbroken(text);
-  return (
-    <Suspense fallback={whole}>
-      <Terms text={whole} language={language} />
-    </Suspense>
-  );
+  return <Terms text={unbroken(text)} language={language} />;
 }
 
 /** The newest line of importance 2 or more; undefined when there is none. */

@@ -1,14 +1,13 @@
 /** Opens a draft from outside the editor, whose code is fetched on first use. */
 
 import type * as OpenFiles from "../editor/open-files.ts";
+import { withCode } from "../loading/retry.ts";
 import { uiStore } from "../state/hooks.ts";
-import { addNotice, isLocked } from "../state/ui-store.ts";
+import { isLocked } from "../state/ui-store.ts";
 
 export async function withEditor(use: (editor: typeof OpenFiles) => unknown): Promise<void> {
   if (isLocked(uiStore, "tools")) return;
-  const editor = await import("../editor/open-files.ts").catch(() => undefined);
-  if (editor === undefined) addNotice(uiStore, "problem", "The editor needs the network on first use.");
-  else await use(editor);
+  await withCode("The editor", () => import("../editor/open-files.ts"), use);
 }
 
 export function openElixirEditor(): void {

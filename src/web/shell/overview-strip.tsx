@@ -1,18 +1,19 @@
 /** The timeline and the button for its list of moments. The timeline is fetched after the first frame, into a reserved box. */
-import { lazy, type ReactNode, Suspense } from "react";
+
+import type { ReactNode } from "react";
+import { lazyComponent } from "../loading/lazy-component.tsx";
 import { useAssigns } from "../state/hooks.ts";
 import { Icon } from "../widgets/icon.tsx";
 import { PopoverButton } from "./popover-button.tsx";
 import "./overview-strip.css";
 
-const StripSlider = lazy(async () => ({ default: (await import("./strip-slider.tsx")).StripSlider }));
+const StripSlider = lazyComponent(async () => (await import("./strip-slider.tsx")).StripSlider, {
+  subject: "The timeline",
+  placeholder: () => <div className="strip" />,
+});
 
 export function OverviewStrip(): ReactNode {
-  return (
-    <Suspense fallback={<div className="strip" />}>
-      <StripSlider />
-    </Suspense>
-  );
+  return <StripSlider />;
 }
 
 export function Moments(): ReactNode {

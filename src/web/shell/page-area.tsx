@@ -4,8 +4,10 @@
  * Invariants: switching pages changes neither time nor selection; while a page is loading or has no assigns yet, a
  * placeholder of the same size prevents layout shift; the first render is time-sliced.
  */
+
 import { startTransition, useCallback, useLayoutEffect, useState } from "react";
 import type { AssignsByView } from "../../host/assigns/views.ts";
+import { LoadFailure } from "../loading/load-failure.tsx";
 import type { PageId } from "../pages/index.ts";
 import { PAGE_ENTRIES } from "../pages/index.ts";
 import { usePage } from "../pages/use-page.tsx";
@@ -53,11 +55,12 @@ function PageHost({ page }: { readonly page: PageId }) {
   const params = useUi((state) => state.params[page]) ?? NO_PARAMS;
   const theme = useUi(themeOf);
   const playing = useRun((run) => run.playing) ?? false;
-  const PageComponent = usePage(page);
+  const { code: PageComponent, failure } = usePage(page);
   const onSelect = useCallback((target: string | null) => select(uiStore, target), []);
   const onParams = useCallback((next: Params) => setParams(uiStore, page, next), [page]);
   const act = useCallback((action: Parameters<typeof session.act>[0]) => void session.act(action), [session]);
   const isLetIn = useTurn(page, assigns !== undefined && PageComponent !== undefined);
+  if (failure !== undefined) return <LoadFailure subject="This page" failure={failure} />;
   if (assigns === undefined || PageComponent === undefined || !isLetIn)
     return <div className="page-waiting" />;
   return (

@@ -2,19 +2,19 @@
  * A button that opens a popover or a menu. The button is part of the first load; what it opens is built on React Aria
  * (web/menus), and is fetched after the first live event or at the first press.
  */
-import { type KeyboardEvent, lazy, type ReactNode, Suspense, useEffect, useRef, useState } from "react";
-import type { OverlayProps } from "../aria/popover.tsx";
+
+import { type KeyboardEvent, type ReactNode, useRef, useState } from "react";
+import { lazyComponent } from "../loading/lazy-component.tsx";
 import type { OverlayName } from "../menus/index.tsx";
-import { uiStore, useRunState } from "../state/hooks.ts";
-import { addNotice } from "../state/ui-store.ts";
+import { useRunState } from "../state/hooks.ts";
 import "../widgets/button.css";
 
-const Overlay = lazy(async () => ({
-  default: await import("../menus/index.tsx").then(
-    (menus) => menus.Overlay,
-    () => Unavailable,
-  ),
-}));
+const Overlay = lazyComponent(async () => (await import("../menus/index.tsx")).Overlay, {
+  subject: "The menu",
+  place: "floating",
+  close: ({ onOpenChange }) => onOpenChange(false),
+  isNeeded: ({ isOpen }) => isOpen,
+});
 
 interface PopoverButtonProps {
   /** Accessible name of the button and of what it opens. */
@@ -54,27 +54,9 @@ export function PopoverButton(props: PopoverButtonProps): ReactNode {
       >
         {children}
       </button>
-      <Suspense fallback={null}>
-        {isLive || isOpen ? (
-          <Overlay
-            name={overlay}
-            label={label}
-            triggerRef={button}
-            isOpen={isOpen}
-            onOpenChange={setIsOpen}
-          />
-        ) : null}
-      </Suspense>
+      {isLive || isOpen ? (
+        <Overlay name={overlay} label={label} triggerRef={button} isOpen={isOpen} onOpenChange={setIsOpen} />
+      ) : null}
     </>
   );
-}
-
-/** Stands in for menus that could not be fetched, so that the run goes on without them. */
-function Unavailable({ isOpen, onOpenChange }: OverlayProps): ReactNode {
-  useEffect(() => {
-    if (!isOpen) return;
-    addNotice(uiStore, "problem", "The menu could not be loaded. Check the connection and reload the page.");
-    onOpenChange(false);
-  }, [isOpen, onOpenChange]);
-  return null;
 }

@@ -1,11 +1,13 @@
 /** The shell's layout. It renders once; state that changes per frame is read by the small components that show it. */
-import { lazy, Suspense, useEffect } from "react";
+
+import { useEffect } from "react";
 import { LiveSlot } from "../../teaching/class/ui/live/live-slot.tsx";
 import { TeachSlot } from "../../teaching/class/ui/teach/teach-slot.tsx";
 import { LessonSlot } from "../../teaching/lessons/ui/lesson-slot.tsx";
 import { CompareSlot } from "../compare/compare-slot.tsx";
 import { BreakSlot } from "../faults/break-slot.tsx";
 import { GlossarySheet } from "../glossary/glossary-sheet.tsx";
+import { lazyComponent } from "../loading/lazy-component.tsx";
 import { MeasureSlot } from "../measure/measure-slot.tsx";
 import { partsOff } from "../state/display.ts";
 import { useUi } from "../state/hooks.ts";
@@ -30,7 +32,10 @@ import { useShortcuts } from "./use-shortcuts.ts";
 import "./shell.css";
 import "./frame.css";
 
-const FrameBar = lazy(async () => ({ default: (await import("./frame-bar.tsx")).FrameBar }));
+const FrameBar = lazyComponent(async () => (await import("./frame-bar.tsx")).FrameBar, {
+  subject: "The controls",
+  place: "floating",
+});
 
 export function Shell({ session }: { readonly session: Session }) {
   return (
@@ -70,11 +75,7 @@ function Frame() {
       <LiveSlot />
       <NarrationLine />
       <TransportBar />
-      {display.frame === "page" ? null : (
-        <Suspense fallback={null}>
-          <FrameBar frame={display.frame} />
-        </Suspense>
-      )}
+      {display.frame === "page" ? null : <FrameBar frame={display.frame} />}
       <Notices />
       <HelpSheet />
       <PaletteSheet />

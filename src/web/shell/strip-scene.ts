@@ -10,6 +10,7 @@
  */
 
 import type { TimelineAssigns } from "../../host/assigns/views.ts";
+import { prefetchCode } from "../../host/load-code.ts";
 import type { RunStore } from "../state/run-store.ts";
 import { formatTime } from "../widgets/format.ts";
 import { type Axis, axisEndUs, timeAt, xOf } from "./strip-axis.ts";
@@ -125,11 +126,7 @@ export function createStripScene(elements: StripElements, store: RunStore, lanes
 
 /** The painter is not needed for the first frame, and the slider works fully without it. */
 async function fetchPainter(): Promise<typeof paintStrip | null> {
-  try {
-    return (await import("./strip-painter.ts")).paintStrip;
-  } catch {
-    return null;
-  }
+  return (await prefetchCode(() => import("./strip-painter.ts")))?.paintStrip ?? null;
 }
 
 function describe(slider: HTMLElement, facts: TimelineAssigns, atUs: number): void {

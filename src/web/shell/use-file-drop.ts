@@ -1,6 +1,8 @@
 /** Takes files that are dropped anywhere on the page. */
+
 import { useEffect } from "react";
 import { createStore } from "zustand/vanilla";
+import { withCode } from "../loading/retry.ts";
 import { uiStore } from "../state/hooks.ts";
 import type { Session } from "../state/session.ts";
 import { isLocked } from "../state/ui-store.ts";
@@ -19,8 +21,10 @@ export function onFileDrag(session: Session, event: DragEvent): void {
   const dropped = [...event.dataTransfer.items].flatMap(
     (item) => item.webkitGetAsEntry() ?? item.getAsFile() ?? [],
   );
-  void import("./take-files.ts").then(async ({ takeFiles }) =>
-    droppedFiles.setState({ files: await takeFiles(session, dropped, files) }),
+  void withCode(
+    "The file reader",
+    () => import("./take-files.ts"),
+    async ({ takeFiles }) => droppedFiles.setState({ files: await takeFiles(session, dropped, files) }),
   );
 }
 

@@ -9,6 +9,7 @@
 
 import type { CompareClient } from "../../host/compare-client.ts";
 import type { Look, LookRequest, RunSpec } from "../../host/compare-protocol.ts";
+import { explained, LoadError, naming } from "../../host/load-code.ts";
 import type { Reply } from "../../host/protocol.ts";
 import type { PlatformParameters } from "../../platform/cluster/index.ts";
 import { type CompareStore, NO_COMPARISON, runWith, type Variation } from "./compare-store.ts";
@@ -82,9 +83,14 @@ async function ask<T>(
 ): Promise<Reply<T>> {
   try {
     memory.loading ??= loadClient();
-    return await question(await memory.loading);
+    const reply = await question(await memory.loading);
+    return reply.ok ? reply : { ok: false, error: await explained(reply.error) };
   } catch (error) {
-    return { ok: false, error: `The comparison could not be loaded (${String(error)}); reload the page.` };
+    if (error instanceof LoadError) memory.loading = undefined;
+    return {
+      ok: false,
+      error: naming("The comparison", error instanceof Error ? error.message : String(error)),
+    };
   }
 }
 

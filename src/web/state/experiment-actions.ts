@@ -9,6 +9,7 @@
 import type { SeedResult } from "../../analysis/experiments/order.ts";
 import type { Client } from "../../host/client.ts";
 import type { SeedSearchProgress } from "../../host/experiments.ts";
+import { naming } from "../../host/load-code.ts";
 import type { Experiments } from "../../host/open-experiments.ts";
 import type { Reply } from "../../host/protocol.ts";
 import type {
@@ -54,7 +55,9 @@ export function createExperimentActions(options: ExperimentOptions): ExperimentA
       return facade;
     } catch (error) {
       loading = undefined;
-      store.setState({ problem: `The experiments could not be loaded: ${String(error)}` });
+      store.setState({
+        problem: naming("The experiments", error instanceof Error ? error.message : String(error)),
+      });
       return null;
     }
   };

@@ -1,22 +1,41 @@
 /** Keeps the worker's mounted views in sync with the UI store. */
 
+import type { ViewName } from "../../host/assigns/views.ts";
 import type { Client } from "../../host/client.ts";
-import { type MountRequest, VIEW_NOT_FETCHED } from "../../host/protocol.ts";
+import { isLoadFailure } from "../../host/load-code.ts";
+import type { MountRequest } from "../../host/protocol.ts";
+import { awaitRetry, dismissLoadFailure, noticeLoadFailure } from "../loading/retry.ts";
 import { dropView, type RunStore } from "./run-store.ts";
-import { addRunProblem, type UiState, type UiStore } from "./ui-store.ts";
+import type { UiState, UiStore } from "./ui-store.ts";
 
 /** Returns an unsubscribe function. */
 export function followViews(client: Client, runStore: RunStore, uiStore: UiStore): () => void {
   const isLive = (): boolean => runStore.getState().assigns.run !== undefined;
+  /** For each view whose code could not be fetched, the function that stops waiting for it. */
+  const failed = new Map<ViewName, () => void>();
+  const forget = (view: ViewName): void => {
+    failed.get(view)?.();
+    failed.delete(view);
+  };
   const mount = async (request: MountRequest): Promise<void> => {
+    forget(request.view);
     const reply = await client.mount(request);
     // A worker that is slow, lost or replaced is reported by the connection's status.
-    if (!reply.ok && reply.error === VIEW_NOT_FETCHED) addRunProblem(uiStore, reply.error);
+    if (reply.ok || !isLoadFailure(reply.error)) return;
+    if (!["run", "inspector", uiStore.getState().lens].includes(request.view)) return;
+    forget(request.view);
+    noticeLoadFailure(uiStore, reply.error);
+    const stop = awaitRetry(() => mount(request));
+    failed.set(request.view, () => {
+      stop();
+      dismissLoadFailure(uiStore, reply.error);
+    });
   };
   return uiStore.subscribe((state: UiState, before: UiState) => {
     if (!isLive()) return;
     const { lens, selection, level } = state;
     if (lens !== before.lens) {
+      forget(before.lens);
       dropView(runStore, before.lens);
       void client.unmount(before.lens);
     }

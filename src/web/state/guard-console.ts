@@ -7,6 +7,7 @@
  */
 
 import type { Client } from "../../host/client.ts";
+import { tryLoadCode } from "../../host/load-code.ts";
 import type { Action, Reply } from "../../host/protocol.ts";
 import type { Page } from "./line-offer.ts";
 
@@ -18,10 +19,7 @@ export function guardConsole(page: Page): Client {
   const guarded = <T>(
     call: (offers: typeof import("./line-offer.ts")) => Promise<Reply<T>>,
   ): Promise<Reply<T>> =>
-    import("./line-offer.ts").then(call, () => ({
-      ok: false,
-      error: "The console could not be loaded; reload the page.",
-    }));
+    tryLoadCode(() => import("./line-offer.ts")).then((offers) => (offers.ok ? call(offers.value) : offers));
   return {
     ...client,
     open(request, views) {

@@ -4,9 +4,11 @@ import { DEFAULT_SCENARIO, SUMMARIES } from "../../catalog/summaries.ts";
 import { referencesIn } from "../../engine/world/attachments.ts";
 import { EDITION_PARAMETER } from "../../engine/world/edition.ts";
 import { storedBytes } from "../../host/attachments/store.ts";
+import { isLoadFailure, naming, tryLoadCode } from "../../host/load-code.ts";
 import type { MountRequest, OpenRequest, Reply } from "../../host/protocol.ts";
 import { approveCode, isApproved } from "../../host/sandbox/approval.ts";
 import { codeIn, programsIn } from "../../host/user-code.ts";
+import { noticeLoadFailure } from "../loading/retry.ts";
 import { firstPageOf } from "../pages/index.ts";
 import { countOpenRequest } from "./run-store.ts";
 import type { SessionOptions } from "./session.ts";
@@ -22,6 +24,12 @@ export async function openAddress(
   const { client, runStore, uiStore } = options;
   uiStore.getState().codeOffer?.decide(false);
   const code = codeIn(address.parameters);
+  const retry = (): Promise<boolean> => openAddress(options, address, report, playing);
+  const isAccepted = (reply: Reply<unknown>): boolean => {
+    if (reply.ok || !isLoadFailure(reply.error)) return report(reply);
+    noticeLoadFailure(uiStore, naming("This run", reply.error), retry);
+    return false;
+  };
   /** The page needs some run to show while this one cannot open. */
   const showAnother = async (): Promise<false> => {
     const { parameters: _withFiles, ...plain } = address;
@@ -35,28 +43,16 @@ export async function openAddress(
     return false;
   };
   if (referencesIn(address.parameters).some((reference) => storedBytes(reference) === undefined)) {
-    const { obtainFiles } = await import("./missing-files.ts");
-    const retry = (): void => void openAddress(options, address, report, playing);
+    const files = await tryLoadCode(() => import("./missing-files.ts"));
+    if (!files.ok) return isAccepted(files);
     const shown = runStore.getState().assigns.run;
-    if (!obtainFiles(address, uiStore, retry, shown === undefined)) return showAnother();
+    if (!files.value.obtainFiles(address, uiStore, retry, shown === undefined)) return showAnother();
   }
   for (const reference of programsIn(address.parameters)) {
     if (isApproved(reference) || (reference !== code && (await approveIfKnown(reference)))) continue;
     await showAnother();
     if (!(await askToRun(uiStore, reference))) return false;
   }
-  const speed = address.speed ?? SUMMARIES.find((entry) => entry.id === address.scenario)?.defaultSpeed;
-  const request: OpenRequest = {
-    scenario: address.scenario,
-    seed: address.seed,
-    inputs: address.inputs,
-    ...(address.parameters && { parameters: address.parameters }),
-    ...(address.defects && { defects: address.defects }),
-    seekUs: address.atUs ?? 0,
-    playing,
-    ...(speed === undefined ? {} : { speed }),
-    ...(address.untilUs === null ? {} : { untilUs: address.untilUs }),
-  };
   const { lens, selection } = address;
   const { level } = uiStore.getState();
   const params = withoutQuestion(uiStore.getState().params, selection);
@@ -67,7 +63,7 @@ export async function openAddress(
     ...(selection === null ? [] : [{ view: "inspector", params: { target: selection, level } } as const]),
   ];
   countOpenRequest(runStore);
-  if (!report(await client.open(request, views)))
+  if (!isAccepted(await client.open(requestOf(address, playing), views)))
     return (
       (code !== undefined ||
         ["with", EDITION_PARAMETER].some((name) => address.parameters?.[name] !== undefined)) &&
@@ -75,6 +71,21 @@ export async function openAddress(
     );
   uiStore.setState((now) => ({ lens, selection, params: withoutQuestion(now.params, selection) }));
   return true;
+}
+
+function requestOf(address: Address, playing: boolean): OpenRequest {
+  const speed = address.speed ?? SUMMARIES.find((entry) => entry.id === address.scenario)?.defaultSpeed;
+  return {
+    scenario: address.scenario,
+    seed: address.seed,
+    inputs: address.inputs,
+    ...(address.parameters && { parameters: address.parameters }),
+    ...(address.defects && { defects: address.defects }),
+    seekUs: address.atUs ?? 0,
+    playing,
+    ...(speed === undefined ? {} : { speed }),
+    ...(address.untilUs === null ? {} : { untilUs: address.untilUs }),
+  };
 }
 
 /** Closes Why? unless the address asks about the same event: in another run, its id means another event. */
@@ -86,8 +97,8 @@ function withoutQuestion(params: UiState["params"], selection: string | null): U
 
 /** A built-in lab, or one in the user's list, needs no approval. */
 async function approveIfKnown(lab: string): Promise<boolean> {
-  const known = await import("../../teaching/labs/ui/known-labs.ts").catch(() => undefined);
-  if (await known?.isKnownLab(lab)) approveCode(lab);
+  const known = await tryLoadCode(() => import("../../teaching/labs/ui/known-labs.ts"));
+  if (known.ok && (await known.value.isKnownLab(lab))) approveCode(lab);
   return isApproved(lab);
 }
 

@@ -14,6 +14,7 @@ import { SUMMARIES } from "../../catalog/summaries.ts";
 import { EDITION_PARAMETER } from "../../engine/world/edition.ts";
 import type { InspectorAction } from "../../host/assigns/views.ts";
 import type { Client } from "../../host/client.ts";
+import { loadCode } from "../../host/load-code.ts";
 import type { Action, ExportFile, InputRecord, Reply, Transport } from "../../host/protocol.ts";
 import { codeIn, isLabRun } from "../../host/user-code.ts";
 import type { PlatformParameters } from "../../platform/cluster/index.ts";
@@ -131,7 +132,7 @@ export function createSession(options: SessionOptions): Session {
       await open(run.scenario === undefined ? fresh : { ...fresh, lens: firstPageOf(run.scenario) });
     },
     setFeatures: async (features) =>
-      (await import("./set-features.ts")).setFeatures(options, features, { open, report }),
+      (await loadCode(() => import("./set-features.ts"))).setFeatures(options, features, { open, report }),
     act: (action, forUs) => afterSeek(options, async () => report(await client.act(action, forUs))),
     plan: async (coming) => report(await client.plan(coming)),
     actFromInspector: (entry) => session.act(entry.action as unknown as Action),
@@ -230,7 +231,7 @@ async function importJournal(
   open: (address: Address) => Promise<boolean>,
 ): Promise<void> {
   const { runStore, uiStore } = options;
-  const { parseJournal, prepareForInterleaving } = await import("./journal-file.ts");
+  const { parseJournal, prepareForInterleaving } = await loadCode(() => import("./journal-file.ts"));
   const parsed = parseJournal(text);
   if (!parsed.ok) return addNotice(uiStore, "problem", parsed.error);
   const { untilUs, hash, ...run } = parsed.value;

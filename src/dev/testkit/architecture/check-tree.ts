@@ -3,6 +3,7 @@ import { checkExports } from "./export-rules.ts";
 import { checkCycles, checkModuleCycles, checkUnused } from "./graph-rules.ts";
 import { checkImports, checkReexports } from "./import-rules.ts";
 import { type Architecture, isTest, layerOf, type Sources, type Violation } from "./layers.ts";
+import { checkLoading } from "./loading-rules.ts";
 import { checkPurity } from "./purity-rules.ts";
 import { checkShape } from "./shape-rules.ts";
 import { readSource, type SourceFile } from "./syntax.ts";
@@ -19,6 +20,7 @@ export function checkTree(architecture: Architecture, sources: Sources, outside?
       ...checkReexports(architecture, file),
       ...checkPurity(architecture, file),
       ...checkShape(file),
+      ...checkLoading(file, sources.get(file.path) ?? ""),
       ...checkTyping(file, sources.get(file.path) ?? ""),
     ]),
     ...checkCycles(files),

@@ -1,6 +1,7 @@
 /** The rule against unused exports: names that nobody imports, and declarations that only tests use. */
 import { posix } from "node:path";
 import { type Architecture, isTest, isTestkit, type Violation } from "./layers.ts";
+import { isLoaderCall } from "./loading-rules.ts";
 import { isNode, nameOf, type SourceFile, type SyntaxNode, walk } from "./syntax.ts";
 
 /** `path#name`. */
@@ -116,11 +117,13 @@ function importsOf(file: SourceFile, exports: ReadonlyMap<string, readonly Expor
   // Most files have named imports only, and walking every tree would take seconds.
   if (whole.size === 0 && file.imports.length === statements.length) return named;
   const mentioned = new Set<string | undefined>();
+  const loadedHere = new Set<unknown>();
   walk(file.program, (node, parent) => {
     mentioned.add(nameOf(node));
+    if (parent !== undefined && isLoaderCall(parent)) loadedHere.add(node);
     const from = statements.includes(node) ? undefined : targetOf(file.path, node);
     if (from === undefined) return;
-    if (parent?.type !== "ArrowFunctionExpression") whole.add(from);
+    if (parent?.type !== "ArrowFunctionExpression" || loadedHere.has(parent)) whole.add(from);
     else named.push(...allOf(from));
   });
   const used = [...whole]

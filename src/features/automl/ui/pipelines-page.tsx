@@ -1,10 +1,11 @@
 /** The Pipelines page: the family tree of the search, what each round proposed, and the test score. */
 
-import { lazy, type ReactNode, Suspense, useMemo, useState } from "react";
+import { type ReactNode, useMemo, useState } from "react";
 import { percentText } from "../../../engine/base/index.ts";
 import type { Action } from "../../../host/protocol.ts";
 import type { Metric } from "../../../platform/mabeam/learning/index.ts";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
+import { lazyComponent } from "../../../web/loading/lazy-component.tsx";
 import type { PageProps } from "../../../web/page.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
@@ -22,9 +23,12 @@ import { exportedText, outcomeOf } from "./outcome.ts";
 import { TreePicture } from "./tree-picture.tsx";
 import "../../../web/parts/form.css";
 
-const Report = lazy(async () => ({
-  default: (await import("../../../web/report/model-report.tsx")).ModelReportView,
-}));
+const Report = lazyComponent(
+  async () => (await import("../../../web/report/model-report.tsx")).ModelReportView,
+  {
+    subject: "The report",
+  },
+);
 
 function formatScore(score: number | null | undefined, metric: Metric): string {
   if (score == null) return "–";
@@ -153,9 +157,7 @@ function Pipelines({
       </Topic>
       {data.report === null ? null : (
         <Details title="Report on the exported pipeline">
-          <Suspense>
-            <Report report={data.report} />
-          </Suspense>
+          <Report report={data.report} />
         </Details>
       )}
       <Details title="Rounds and their proposals">

@@ -1,7 +1,9 @@
 /** The cluster: the faults that can be injected, the story of the last one, and the picture. */
-import { lazy, type ReactNode, Suspense, useCallback, useEffect, useRef, useState } from "react";
+
+import { type ReactNode, useCallback, useEffect, useRef, useState } from "react";
 import type { ClusterPictureData } from "../../../analysis/cluster/picture-data.ts";
 import { nodesText } from "../../../analysis/cluster/story-steps.ts";
+import { lazyComponent } from "../../../web/loading/lazy-component.tsx";
 import type { PageProps } from "../../../web/page.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { ClusterPicture } from "../../../web/picture/cluster/cluster-picture.tsx";
@@ -19,7 +21,11 @@ import { crashOfLeader, cures, otherFaults } from "./cluster-actions.ts";
 import { type SlowMotionControls, useStory } from "./use-story.ts";
 import "./cluster-card.css";
 
-const Menu = lazy(async () => ({ default: (await import("../../../web/aria/menu.tsx")).Menu }));
+const Menu = lazyComponent(async () => (await import("../../../web/aria/menu.tsx")).Menu, {
+  subject: "The menu",
+  place: "floating",
+  close: ({ onOpenChange }) => onOpenChange(false),
+});
 
 /** Further cures are in the menu. */
 const CURES_SHOWN = 2;
@@ -137,11 +143,9 @@ function FaultMenu({
       >
         Other faults <Icon name="chevronDown" size={16} />
       </button>
-      <Suspense fallback={null}>
-        {isOpen ? (
-          <Menu label="Other faults" triggerRef={button} onOpenChange={setIsOpen} {...{ isOpen, groups }} />
-        ) : null}
-      </Suspense>
+      {isOpen ? (
+        <Menu label="Other faults" triggerRef={button} onOpenChange={setIsOpen} {...{ isOpen, groups }} />
+      ) : null}
     </>
   );
 }

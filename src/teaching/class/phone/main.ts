@@ -14,6 +14,9 @@ const NO_RELAY = "This site has no relay, so it cannot hold a live class.";
 const UNREACHABLE = "The server cannot be reached. Check your network and try again.";
 const WRONG_CODE = "There is no class with this code. Check it against the presenter’s screen.";
 
+/** The class has the network to itself while it joins. */
+const OFFLINE_AFTER_MS = 10_000;
+
 const main = element("main", { tabIndex: -1 });
 const loadRelay = () => fetchRelay(new URL("..", location.href)).catch(() => undefined);
 let relay = loadRelay();
@@ -59,4 +62,5 @@ followTheme();
 document.body.append(main);
 keepFocus(main, "section[tabindex]:not([hidden])");
 addEventListener("hashchange", openAddress);
+setTimeout(() => navigator.serviceWorker?.register("../sw.js").catch(() => undefined), OFFLINE_AFTER_MS);
 openAddress();

@@ -2,6 +2,7 @@
 
 import { LABS } from "../../../catalog/labs.ts";
 import { err, ok, type Result } from "../../../engine/base/index.ts";
+import { checkForUpdate, tryLoadCode } from "../../../host/load-code.ts";
 import type { UserCode } from "../../../host/user-code.ts";
 import { describeLab } from "../host/lab-client.ts";
 import { labFileName } from "../host/lab-files.ts";
@@ -20,8 +21,6 @@ export const LANGUAGES: Readonly<
   typescript: { title: "TypeScript", extension: "ts" },
 };
 
-const OFFLINE = "This lab needs the network on first use. Reload when you are online.";
-
 /** By the lab file's text. */
 const described = new Map<string, LabInfo>();
 
@@ -35,16 +34,14 @@ export function solutionName(id: string, language: LabLanguage): string {
 
 export async function labFileOf(id: string): Promise<Result<UserCode>> {
   const builtIn = LABS.find((lab) => lab.id === id);
-  const text =
-    builtIn === undefined
-      ? recordOf(keptStore.getState(), "file", id)?.text
-      : await builtIn.lab().catch(() => undefined);
-  if (text !== undefined) return ok({ fileName: labFileName(id), text });
-  return err(
-    builtIn
-      ? OFFLINE
-      : `There is no lab “${id}” in this browser. If it is your teacher’s, open its file or link.`,
-  );
+  const file = (text: string): Result<UserCode> => ok({ fileName: labFileName(id), text });
+  if (builtIn !== undefined) {
+    const text = await tryLoadCode(builtIn.lab);
+    return text.ok ? file(text.value) : text;
+  }
+  const added = recordOf(keptStore.getState(), "file", id);
+  if (added !== undefined) return file(added.text);
+  return err(`There is no lab “${id}” in this browser. If it is your teacher’s, open its file or link.`);
 }
 
 async function describe(file: UserCode): Promise<Result<LabInfo>> {
@@ -56,16 +53,18 @@ async function describe(file: UserCode): Promise<Result<LabInfo>> {
 
 export async function openLab(id: string): Promise<Result<OpenLab>> {
   const file = await labFileOf(id);
-  if (!file.ok) return file;
+  if (!file.ok) {
+    if (!isBuiltIn(id)) await checkForUpdate();
+    return file;
+  }
   const info = await describe(file.value);
   if (!info.ok) return info;
   const starters = LABS.find((lab) => lab.id === id)?.starters;
   if (starters === undefined) return ok({ file: file.value, info: info.value });
-  return Promise.all([starters.elixir(), starters.typescript()]).then(
-    ([elixir, typescript]) =>
-      ok({ file: file.value, info: { ...info.value, starters: { elixir, typescript } } }),
-    () => err(OFFLINE),
-  );
+  const texts = await tryLoadCode(() => Promise.all([starters.elixir(), starters.typescript()]));
+  if (!texts.ok) return texts;
+  const [elixir, typescript] = texts.value;
+  return ok({ file: file.value, info: { ...info.value, starters: { elixir, typescript } } });
 }
 
 /** Runs an approved lab file and adds it to the list, in place of an earlier version. Returns its id. */

@@ -4,6 +4,8 @@ import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { LABS } from "../../../catalog/labs.ts";
 import type { Result } from "../../../engine/base/index.ts";
+import { isLoadFailure } from "../../../host/load-code.ts";
+import { LoadFailure } from "../../../web/loading/load-failure.tsx";
 import { openLabs } from "../../../web/state/open-labs.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import type { LabInfo, LabLanguage, LabResult, StageResult } from "../model/results.ts";
@@ -24,6 +26,8 @@ export function LabPage({ id }: { readonly id: string }): ReactNode {
   const [lab, setLab] = useState<Result<OpenLab>>();
   useEffect(() => void openLab(id).then(setLab), [id]);
   if (lab?.ok) return <Workspace lab={lab.value} />;
+  if (lab !== undefined && isLoadFailure(lab.error))
+    return <LoadFailure subject="This lab" failure={lab.error} retry={() => openLab(id).then(setLab)} />;
   return (
     <p className="labs-message" key={lab?.error} role={lab === undefined ? "status" : "alert"}>
       {lab?.error ?? "Loading the lab…"}

@@ -5,15 +5,19 @@
  * position in a lesson is kept in the URL and, until the lesson is finished, in local storage.
  */
 
-import { type ReactNode, useCallback, useMemo, useState } from "react";
+import { checkForUpdate } from "../../../host/load-code.ts";
+import { type ReactNode, useCallback, useEffect, useMemo, useState } from "react";
 import { useStore } from "zustand";
 import type { Language } from "../../../analysis/narration/language.ts";
+import { LoadFailure } from "../../../web/loading/load-failure.tsx";
+import { useCode } from "../../../web/loading/use-code.ts";
 import { uiStore, useUi } from "../../../web/state/hooks.ts";
 import { CATALOGUE, type LessonPlace } from "../../../web/state/lesson-place.ts";
 import { Button, IconButton } from "../../../web/widgets/button.tsx";
 import { Icon } from "../../../web/widgets/icon.tsx";
 import { usePanelFocus } from "../../../web/widgets/panel-focus.ts";
 import type { LessonFacade } from "../host/lesson-facade.ts";
+import { loadLessons } from "../host/load-lessons.ts";
 import { LessonContext } from "./lesson-context.ts";
 import { LessonList } from "./lesson-list.tsx";
 import { LessonPlayer } from "./lesson-player.tsx";
@@ -21,7 +25,6 @@ import { LANGUAGE_NAMES, MESSAGES } from "./messages.ts";
 import { CollapseButton } from "./phone-controls.tsx";
 import { progressStore } from "./progress.ts";
 import { languageOfLesson, textIn } from "./text.ts";
-import { type FacadeState, useFacade } from "./use-measured.ts";
 import "./lessons.css";
 import "./verdict.css";
 
@@ -30,7 +33,7 @@ const close = () => uiStore.setState({ lesson: null });
 export function LessonPanel() {
   const language = useStore(progressStore, (state) => state.language);
   const place = useUi((state) => state.lesson) ?? CATALOGUE;
-  const facade = useFacade();
+  const { code: facade, failure } = useCode(loadLessons);
   const panel = usePanelFocus(close);
   const messages = MESSAGES[language];
   const [isCollapsed, setIsCollapsed] = useState(false);
@@ -55,26 +58,30 @@ export function LessonPanel() {
         <IconButton label={messages.close} shortcut="Esc" icon={<Icon name="close" />} onPress={close} />
       </header>
       <div className="lesson-body">
-        <Content facade={facade} place={place} language={language} />
+        {facade !== undefined ? (
+          <Content facade={facade} place={place} language={language} />
+        ) : failure !== undefined ? (
+          <LoadFailure subject="The lessons" failure={failure} />
+        ) : (
+          <p role="status">{messages.fetching}</p>
+        )}
       </div>
     </aside>
   );
 }
 
 interface ContentProps {
-  readonly facade: FacadeState;
+  readonly facade: LessonFacade;
   readonly place: LessonPlace;
   readonly language: Language;
 }
 
 function Content({ facade, place, language }: ContentProps): ReactNode {
-  const messages = MESSAGES[language];
-  if (facade === "fetching" || facade === "failed") return <p role="status">{messages[facade]}</p>;
   if (place.id === null) return <LessonList facade={facade} language={language} />;
   return <OpenLesson facade={facade} place={place} language={language} />;
 }
 
-function OpenLesson({ facade, place, language: wanted }: ContentProps & { readonly facade: LessonFacade }) {
+function OpenLesson({ facade, place, language: wanted }: ContentProps) {
   const lesson = facade.lessons.find(({ id }) => id === place.id);
   const language = lesson === undefined ? wanted : languageOfLesson(lesson, wanted);
   const messages = MESSAGES[language];
@@ -87,6 +94,9 @@ function OpenLesson({ facade, place, language: wanted }: ContentProps & { readon
     () => (lesson === undefined ? null : { lesson, language, messages, place, go }),
     [lesson, language, messages, place, go],
   );
+  useEffect(() => {
+    if (lesson === undefined) void checkForUpdate();
+  }, [lesson]);
   if (context === null) return <p role="status">{messages.unknown}</p>;
   return (
     <LessonContext value={context}>

@@ -1,33 +1,9 @@
-/** Hooks that load the lessons, and have pool workers measure the figures of the open one. */
+/** Has pool workers measure the figures of the open lesson. */
 import { useEffect, useState } from "react";
 import type { LessonFacade, LessonMeasurement } from "../host/lesson-facade.ts";
-import { loadLessons } from "../host/load-lessons.ts";
 import type { Lesson } from "../model/lesson.ts";
 
 export type GradeOf = LessonFacade["grade"];
-
-let loading: Promise<LessonFacade> | undefined;
-
-export type FacadeState = LessonFacade | "fetching" | "failed";
-
-export function useFacade(): FacadeState {
-  const [facade, setFacade] = useState<FacadeState>("fetching");
-  useEffect(() => {
-    let isWanted = true;
-    const show = (state: FacadeState): void => {
-      if (isWanted) setFacade(state);
-    };
-    loading ??= loadLessons();
-    loading.then(show, () => {
-      loading = undefined;
-      show("failed");
-    });
-    return () => {
-      isWanted = false;
-    };
-  }, []);
-  return facade;
-}
 
 export interface Measurement extends LessonMeasurement {
   readonly error: string | null;

@@ -2,11 +2,12 @@
  * The menu of things that can be done to an entity: the keyboard's equal of right click, long press and drag. It is
  * built on React Aria, which is fetched after the first live event or when the menu is first opened.
  */
-import { lazy, type ReactNode, Suspense, useEffect } from "react";
+
+import type { ReactNode } from "react";
 import type { Action } from "../../../host/protocol.ts";
 import type { ContextMenuProps } from "../../aria/context-menu.tsx";
-import { uiStore, useRunState } from "../../state/hooks.ts";
-import { addNotice } from "../../state/ui-store.ts";
+import { lazyComponent } from "../../loading/lazy-component.tsx";
+import { useRunState } from "../../state/hooks.ts";
 import type { Point } from "./plane.ts";
 import type { StageAction } from "./stage-actions.ts";
 
@@ -20,25 +21,22 @@ interface ActionMenuProps {
   readonly onClose: () => void;
 }
 
-const LazyMenu = lazy(async () => {
-  const Menu = await import("../../aria/context-menu.tsx").then(
-    ({ ContextMenu }) => ContextMenu,
-    () => Unavailable,
-  );
-  return { default: ({ menu }: { readonly menu: ContextMenuProps | null }) => menu && <Menu {...menu} /> };
-});
+const LazyMenu = lazyComponent(
+  async () => {
+    const { ContextMenu } = await import("../../aria/context-menu.tsx");
+    return ({ menu }: { readonly menu: ContextMenuProps | null }) => menu && <ContextMenu {...menu} />;
+  },
+  {
+    subject: "The menu",
+    place: "floating",
+    close: ({ menu }) => menu?.onClose(),
+    isNeeded: ({ menu }) => menu !== null,
+  },
+);
 
 export function ActionMenu({ at, title, actions, onAct, onClose }: ActionMenuProps): ReactNode {
   const isLive = useRunState((state) => state.hasBeenLive);
   const entries = actions.map((entry) => ({ ...entry, run: () => onAct(entry.action) }));
   const menu = at && { at, title, entries, onClose };
-  return <Suspense fallback={null}>{isLive || menu !== null ? <LazyMenu menu={menu} /> : null}</Suspense>;
-}
-
-function Unavailable({ onClose }: ContextMenuProps): ReactNode {
-  useEffect(() => {
-    addNotice(uiStore, "problem", "The menu could not be loaded. Check the connection and reload the page.");
-    onClose();
-  }, [onClose]);
-  return null;
+  return isLive || menu !== null ? <LazyMenu menu={menu} /> : null;
 }

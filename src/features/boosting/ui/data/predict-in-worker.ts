@@ -1,6 +1,7 @@
 /** The page's side of reading a model file and of predicting. Each request has a worker of its own, so that it can be cancelled. */
 
 import { err, type Result } from "../../../../engine/base/index.ts";
+import { loadFailure, naming } from "../../../../host/load-code.ts";
 import type { ModelFile } from "../../model-file/model-file.ts";
 import type { PredictionSummary } from "../../model-file/predict-csv.ts";
 
@@ -32,7 +33,7 @@ function ask<T>(
   signal.addEventListener("abort", () => worker.terminate());
   worker.postMessage(request);
   return new Promise<Result<T>>((resolve) => {
-    worker.onerror = () => resolve(err("the reader could not be loaded; check the connection and try again"));
+    worker.onerror = () => loadFailure().then(({ message }) => resolve(err(naming("the reader", message))));
     worker.onmessage = ({ data }: MessageEvent<WorkerAnswer>) => {
       if (signal.aborted) return;
       if ("share" in data) onProgress?.(data.share);

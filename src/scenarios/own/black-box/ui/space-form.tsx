@@ -3,6 +3,7 @@
 import { type ReactNode, useState } from "react";
 import { useStore } from "zustand";
 import { createStore } from "zustand/vanilla";
+import { loadCode, naming } from "../../../../host/load-code.ts";
 import { useSession } from "../../../../web/shell/session-context.tsx";
 import { Button } from "../../../../web/widgets/button.tsx";
 import { KINDS, objectiveCode, type ParameterRow, type SpaceDraft } from "./space-code.ts";
@@ -40,10 +41,12 @@ export function SpaceForm({ onStarted }: { readonly onStarted: () => void }): Re
   const run = async (): Promise<void> => {
     const code = objectiveCode(draft);
     if (!code.ok) return setError(code.error);
-    const [{ runDraft }, { importDraft }] = await Promise.all([
-      import("../../../../web/editor/run-draft.ts"),
-      import("../../../../web/editor/drafts.ts"),
-    ]);
+    const [{ runDraft }, { importDraft }] = await loadCode(() =>
+      Promise.all([
+        import("../../../../web/editor/run-draft.ts"),
+        import("../../../../web/editor/drafts.ts"),
+      ]),
+    );
     const result = await runDraft(session, { fileName: FILE_NAME, text: code.value });
     setError(result.error);
     if (result.error !== undefined) return;
@@ -56,7 +59,7 @@ export function SpaceForm({ onStarted }: { readonly onStarted: () => void }): Re
       aria-label="Search space"
       onSubmit={(event) => {
         event.preventDefault();
-        run().catch(() => setError("The code runner could not be loaded; check the connection."));
+        run().catch((error: Error) => setError(naming("The code runner", error.message)));
       }}
     >
       {draft.rows.map((row, i) => (

@@ -1,9 +1,9 @@
 /** Buttons that open a Python example in the editor and run it. */
 
 import type { ReactNode } from "react";
+import { withCode } from "../../../../web/loading/retry.ts";
 import { Card } from "../../../../web/parts/page.tsx";
 import { uiStore } from "../../../../web/state/hooks.ts";
-import { addNotice } from "../../../../web/state/ui-store.ts";
 import { Button } from "../../../../web/widgets/button.tsx";
 import type { UserFunction } from "../model/contract.ts";
 
@@ -14,12 +14,13 @@ const EXAMPLES = [
 ] as const;
 
 export function runTemplate(fileName: string): void {
-  import("../../../../web/editor/drafts.ts").then(
+  void withCode(
+    "The editor",
+    () => import("../../../../web/editor/drafts.ts"),
     ({ requestRun }) => {
       requestRun(fileName);
       uiStore.setState({ editorOpen: true });
     },
-    () => addNotice(uiStore, "problem", "The editor needs the network on first use."),
   );
 }
 

@@ -1,10 +1,18 @@
 /** Shows the panel of a live class, or the tallies that a recorded class left in the run. Both are fetched on demand. */
-import { lazy, Suspense, useEffect } from "react";
+
+import { useEffect } from "react";
+import { lazyComponent } from "../../../../web/loading/lazy-component.tsx";
 import { uiStore, useAssigns, useUi } from "../../../../web/state/hooks.ts";
 import { readSavedClass } from "./saved-class.ts";
 
-const LivePanel = lazy(async () => ({ default: (await import("./live-panel.tsx")).LivePanel }));
-const ReplayPanel = lazy(async () => ({ default: (await import("./replay-panel.tsx")).ReplayPanel }));
+const LivePanel = lazyComponent(async () => (await import("./live-panel.tsx")).LivePanel, {
+  subject: "The live class",
+  place: "floating",
+});
+const ReplayPanel = lazyComponent(async () => (await import("./replay-panel.tsx")).ReplayPanel, {
+  subject: "The class’s results",
+  place: "floating",
+});
 
 export function LiveSlot() {
   const isLive = useUi((state) => state.isClassLive);
@@ -15,5 +23,5 @@ export function LiveSlot() {
     if (readSavedClass() !== null) uiStore.setState({ isClassLive: true });
   }, []);
   if (!isLive && !hasTallies) return null;
-  return <Suspense fallback={null}>{isLive ? <LivePanel /> : <ReplayPanel />}</Suspense>;
+  return isLive ? <LivePanel /> : <ReplayPanel />;
 }

@@ -1,6 +1,7 @@
 /** The class link and its QR code, with the options that lock or hide parts of the dashboard. */
-import { lazy, Suspense } from "react";
+
 import { useStore } from "zustand";
+import { lazyComponent } from "../../../../web/loading/lazy-component.tsx";
 import { useSession } from "../../../../web/shell/session-context.tsx";
 import { LOCKS, type Lock, PARTS, type Part } from "../../../../web/state/display.ts";
 import { runStore, uiStore, useRun } from "../../../../web/state/hooks.ts";
@@ -11,7 +12,9 @@ import { type Bench, benchStore, remember } from "./bench-store.ts";
 import { classHash } from "./class-link.ts";
 import { sheetOf } from "./draft.ts";
 
-const QrCode = lazy(async () => ({ default: (await import("./qr-code.tsx")).QrCode }));
+const QrCode = lazyComponent(async () => (await import("./qr-code.tsx")).QrCode, {
+  subject: "The QR code",
+});
 
 const LOCK_NAMES: Readonly<Record<Lock, string>> = {
   time: "Time travel",
@@ -88,9 +91,7 @@ function ReadyLink({ hash }: { readonly hash: string }) {
       {/^(localhost|127\.|\[::1\])/.test(location.hostname) ? (
         <p className="lesson-hint">{ONLY_HERE}</p>
       ) : null}
-      <Suspense fallback={null}>
-        <QrCode text={link} label="Class link" onShown={keep} />
-      </Suspense>
+      <QrCode text={link} label="Class link" onShown={keep} />
     </>
   );
 }

@@ -1,9 +1,17 @@
 /** Shows Teach, or a link's questions for a class, in the place of the inspector. Both are fetched on demand. */
-import { lazy, Suspense } from "react";
-import { useUi } from "../../../../web/state/hooks.ts";
 
-const BenchPanel = lazy(async () => ({ default: (await import("./bench-panel.tsx")).BenchPanel }));
-const ClassPanel = lazy(async () => ({ default: (await import("./class-panel.tsx")).ClassPanel }));
+import { lazyComponent } from "../../../../web/loading/lazy-component.tsx";
+import { uiStore, useUi } from "../../../../web/state/hooks.ts";
+
+const BenchPanel = lazyComponent(async () => (await import("./bench-panel.tsx")).BenchPanel, {
+  subject: "Teach",
+  place: "side",
+  close: () => uiStore.setState({ teachOpen: false }),
+});
+const ClassPanel = lazyComponent(async () => (await import("./class-panel.tsx")).ClassPanel, {
+  subject: "The questions",
+  place: "side",
+});
 
 export function TeachSlot() {
   const isBench = useUi((state) => state.teachOpen);
@@ -11,5 +19,5 @@ export function TeachSlot() {
     ({ carried, lesson, breakOpen }) => carried.ask !== undefined && lesson === null && !breakOpen,
   );
   if (!isBench && !isClass) return null;
-  return <Suspense fallback={null}>{isBench ? <BenchPanel /> : <ClassPanel />}</Suspense>;
+  return isBench ? <BenchPanel /> : <ClassPanel />;
 }

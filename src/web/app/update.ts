@@ -1,0 +1,128 @@
+/**
+ * The page's answer to a failed download. A host drops the old files at a deploy, so if it has another version, the page
+ * reloads into that one. This is part of the first load, because nothing more can be fetched by then.
+ *
+ * Invariants
+ * - Unless the user asks for it, a tab reloads at most once from each version.
+ * - The reload keeps the open panels, and a link that was still being opened.
+ */
+import { LoadError, type LoadProblem, setLoadRecovery } from "../../host/load-code.ts";
+import { isTryingAgain, retryWaiting } from "../loading/retry.ts";
+import { uiStore } from "../state/hooks.ts";
+import { addNotice } from "../state/ui-store.ts";
+import { activateNewest } from "./offline.ts";
+
+const LEFT_KEY = "mabeam.left-versions";
+const PANELS_KEY = "mabeam.reopen-panels";
+const PANELS = ["editorOpen", "consoleOpen", "breakOpen", "teachOpen", "helpOpen", "paletteOpen"] as const;
+const PROBE_DEADLINE_MS = 5_000;
+/** If the page is still there by then, the user has chosen to stay. */
+const RELOAD_DEADLINE_MS = 10_000;
+
+/** The hash in this script's name covers all code that it can load, so the name identifies the version. */
+const script = import.meta.url;
+const version = script.slice(script.lastIndexOf("/"));
+
+let diagnosis: Promise<LoadProblem> | undefined;
+let heldLink: string | undefined;
+
+export function recoverFromLoadFailures(): void {
+  setLoadRecovery({ diagnose, restoreStyles: watchStyles() });
+  addEventListener("online", retryWaiting);
+  addEventListener("unhandledrejection", (event) => {
+    if (!(event.reason instanceof LoadError)) return;
+    event.preventDefault();
+    addNotice(uiStore, "problem", event.reason.message);
+  });
+  const panels = stored(() => sessionStorage.getItem(PANELS_KEY));
+  stored(() => sessionStorage.removeItem(PANELS_KEY));
+  for (const panel of PANELS) if (panels?.includes(panel)) uiStore.setState({ [panel]: true });
+}
+
+/** The address may show a stand-in run while a link opens. A link that this version cannot read may be a newer one's. */
+export async function holdLink(open: () => Promise<void>, isReadable: boolean): Promise<void> {
+  const link = location.hash;
+  heldLink = link;
+  try {
+    await Promise.all([open(), isReadable || diagnose()]);
+  } finally {
+    if (heldLink === link) heldLink = undefined;
+  }
+}
+
+export function isHoldingLink(): boolean {
+  return heldLink !== undefined;
+}
+
+function diagnose(): Promise<LoadProblem> {
+  diagnosis ??= findProblem().finally(() => {
+    diagnosis = undefined;
+  });
+  return diagnosis;
+}
+
+async function findProblem(): Promise<LoadProblem> {
+  // sw.js lists the files of the host's version, and no service worker answers for it.
+  const response = await probe("./sw.js", "GET");
+  const files = await response?.text().catch(() => undefined);
+  if (files === undefined || Number(response?.status) >= 500) return "offline";
+  if (files.includes("mabeam-live") && files.includes('"assets/') && !files.includes(version)) {
+    if (isTryingAgain() || isFirstUpdate()) await update();
+    return "new-version";
+  }
+  // Many browsers remember a failed import() until the page is reloaded.
+  if (isTryingAgain() && (await probe(script, "HEAD"))?.ok) await reload();
+  return "failed";
+}
+
+function probe(address: string, method: string): Promise<Response | undefined> {
+  const signal = AbortSignal.timeout(PROBE_DEADLINE_MS);
+  return fetch(address, { method, cache: "no-store", signal }).catch(() => undefined);
+}
+
+/** False also where it cannot be remembered. */
+function isFirstUpdate(): boolean | undefined {
+  return stored(() => {
+    const left = sessionStorage.getItem(LEFT_KEY) ?? "";
+    if (left.includes(version)) return false;
+    sessionStorage.setItem(LEFT_KEY, left + version);
+    return true;
+  });
+}
+
+/** It ends only if the page has not been replaced. */
+export async function update(): Promise<void> {
+  addNotice(uiStore, "info", "Updating to the new version…");
+  if (await activateNewest()) await reload();
+}
+
+async function reload(): Promise<void> {
+  const open = PANELS.filter((panel) => uiStore.getState()[panel]);
+  stored(() => sessionStorage.setItem(PANELS_KEY, open.join()));
+  if (heldLink) history.replaceState(history.state, "", heldLink);
+  location.reload();
+  await new Promise((resolve) => setTimeout(resolve, RELOAD_DEADLINE_MS));
+  stored(() => sessionStorage.removeItem(PANELS_KEY));
+}
+
+function stored<T>(access: () => T): T | undefined {
+  try {
+    return access();
+  } catch {
+    return undefined;
+  }
+}
+
+/** Returns a function that fetches the style sheets again that have failed. */
+function watchStyles(): () => Promise<unknown> {
+  const failed: HTMLLinkElement[] = [];
+  const note = ({ target }: Event): void => {
+    if (target instanceof HTMLLinkElement && target.rel === "stylesheet") failed.push(target);
+  };
+  document.addEventListener("error", note, true);
+  const refetch = (link: HTMLLinkElement): Promise<unknown> =>
+    new Promise((settle) =>
+      link.replaceWith(Object.assign(link.cloneNode(), { onload: settle, onerror: settle })),
+    );
+  return () => Promise.all(failed.splice(0).map(refetch));
+}
