@@ -15,7 +15,9 @@ async function open(page: Page): Promise<void> {
   await page.waitForLoadState("networkidle");
 }
 
-test("offline, a panel and a page fail in their own places, and load once the server is back", async ({ page }) => {
+test("offline, a panel and a page fail in their own places, and load once the server is back", async ({
+  page,
+}) => {
   await open(page);
   await page.route("**/*", (route) => route.abort());
   await page.keyboard.press("l");
@@ -35,7 +37,9 @@ test("offline, a panel and a page fail in their own places, and load once the se
   await waitForRun(page, isThere);
 });
 
-test("where the browser remembers a failed import, Try again reloads with the run and the panel", async ({ page }) => {
+test("where the browser remembers a failed import, Try again reloads with the run and the panel", async ({
+  page,
+}) => {
   await open(page);
   let isRemembered = true;
   page.on("load", () => {
@@ -43,13 +47,18 @@ test("where the browser remembers a failed import, Try again reloads with the ru
   });
   await page.route("**/break-panel-*.js", (route) => (isRemembered ? route.abort() : route.continue()));
   await page.keyboard.press("d");
-  await expect(page.getByRole("alert")).toContainText("The fault panel could not be loaded: the download failed");
+  await expect(page.getByRole("alert")).toContainText(
+    "The fault panel could not be loaded: the download failed",
+  );
   await page.keyboard.press("Enter");
   await expect(page.getByRole("heading", { name: "Inject fault" })).toBeVisible();
   await waitForRun(page, isThere);
 });
 
-test("a link whose scenario the worker cannot fetch is kept, and opens at the next try", async ({ page, context }) => {
+test("a link whose scenario the worker cannot fetch is kept, and opens at the next try", async ({
+  page,
+  context,
+}) => {
   await context.route("**/feature.backpressure.*", (route) => route.abort());
   await page.goto("./#/run/bottleneck?seed=7&t=1");
   await expect(page.getByRole("log", { name: "Notices" })).toContainText("This run could not be loaded");

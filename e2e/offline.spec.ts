@@ -52,8 +52,10 @@ test("a lab's link installs the offline copy, although its run never starts", as
   const check = page.getByRole("button", { name: "Check", exact: true });
   await expect(check).toBeVisible();
   await page.clock.fastForward(10_000);
-  const parts = readFileSync("dist/sw.js", "utf8").match(/assets\/optional\.(labs|editor|sandbox)\.[^"]+/g) ?? [];
-  const hasParts = async (files: string[]) => (await Promise.all(files.map((file) => caches.match(file)))).every(Boolean);
+  const parts =
+    readFileSync("dist/sw.js", "utf8").match(/assets\/optional\.(labs|editor|sandbox)\.[^"]+/g) ?? [];
+  const hasParts = async (files: string[]) =>
+    (await Promise.all(files.map((file) => caches.match(file)))).every(Boolean);
   await expect.poll(() => page.evaluate(hasParts, [...parts])).toBe(true);
   host.stop();
   await context.setOffline(true);
@@ -63,7 +65,8 @@ test("a lab's link installs the offline copy, although its run never starts", as
 
 test("the manual installs the offline copy, and keeps the page that was read", async ({ page, context }) => {
   await page.goto(`${address}manual/labs.html`);
-  const isKept = async () => Boolean((await caches.match(location.href)) && (await caches.match("manual.css")));
+  const isKept = async () =>
+    Boolean((await caches.match(location.href)) && (await caches.match("manual.css")));
   await expect.poll(() => page.evaluate(isKept)).toBe(true);
   host.stop();
   await context.setOffline(true);
@@ -72,7 +75,9 @@ test("the manual installs the offline copy, and keeps the page that was read", a
   await waitForRun(page, (run) => run.events > 0);
 });
 
-test("an embedded run that stands at its start, and the join page, register the service worker", async ({ page }) => {
+test("an embedded run that stands at its start, and the join page, register the service worker", async ({
+  page,
+}) => {
   await page.clock.install();
   await page.addInitScript(() => {
     navigator.serviceWorker.register = async (script) => {

@@ -6,8 +6,8 @@ import { join } from "node:path";
 import { expect, type Page, test } from "playwright/test";
 import { serviceWorkerFor, withPolicy } from "../tools/page-plugins.mjs";
 import { inPage, skipOfflineDelay, waitForRun } from "./page.ts";
-import { seek } from "./virtual-time.ts";
 import { DIST, StaticHost } from "./static-host.ts";
+import { seek } from "./virtual-time.ts";
 
 const RUN = "#/run/supervision-basics?t=1";
 const RELEASED_WORKER = new URL("../fixtures/released/service-worker-0e92253.js", import.meta.url);
@@ -117,7 +117,10 @@ test("a new version comes when asked for and outlasts the HTTP cache; another ta
   await expectRunning(other, "new");
 });
 
-test("after a deploy, a lab's link opens in a new tab, and the editor in an open one with its run", async ({ page, context }) => {
+test("after a deploy, a lab's link opens in a new tab, and the editor in an open one with its run", async ({
+  page,
+  context,
+}) => {
   host.root = DIST;
   await firstVisit(page);
   await waitForRun(page, (run) => run.nowUs === 1_000_000);
@@ -144,7 +147,9 @@ test("after a deploy, a lab's link opens in a new tab, and the editor in an open
 test.describe("without a service worker", () => {
   test.use({ serviceWorkers: "block" });
 
-  test("a link that is pasted after a deploy opens, and a stale index.html causes no reload loop", async ({ page }) => {
+  test("a link that is pasted after a deploy opens, and a stale index.html causes no reload loop", async ({
+    page,
+  }) => {
     host.root = DIST;
     await page.goto(address + RUN);
     await waitForRun(page, (run) => run.nowUs === 1_000_000);
@@ -160,7 +165,9 @@ test.describe("without a service worker", () => {
     let loads = 0;
     page.on("load", () => loads++);
     await inPage(page, "uiStore.setState({ helpOpen: true })");
-    await expect(page.getByRole("alert")).toContainText("The help could not be loaded: the site has a new version");
+    await expect(page.getByRole("alert")).toContainText(
+      "The help could not be loaded: the site has a new version",
+    );
     expect(loads).toBe(1);
   });
 });

@@ -1,7 +1,7 @@
 /** Loads the simulation code of a lesson on demand: one feature's measures, and no lesson text. */
 
-import { loadCode } from "../host/load-code.ts";
 import { err, ok, type Result } from "../engine/base/index.ts";
+import { loadCode } from "../host/load-code.ts";
 import type { LessonMeasure } from "../teaching/lessons/model/lesson.ts";
 import { MEASURE_LOADERS } from "./generated/lesson-measures.ts";
 

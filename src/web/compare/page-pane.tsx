@@ -3,6 +3,7 @@
  *
  * Invariant: both halves share the selection and the page's parameters, so that they always show the same part.
  */
+import { LoadFailure } from "../loading/load-failure.tsx";
 import { useCallback } from "react";
 import type { AssignsByView } from "../../host/assigns/views.ts";
 import type { Action } from "../../host/protocol.ts";
@@ -26,9 +27,10 @@ export function PagePane({ page, assigns, act }: PagePaneProps) {
   const params = useUi((state) => state.params[page]) ?? NO_PARAMS;
   const theme = useUi(themeOf);
   const playing = useRun((run) => run.playing) ?? false;
-  const PageComponent = usePage(page);
+  const { code: PageComponent, failure } = usePage(page);
   const onSelect = useCallback((target: string | null) => select(uiStore, target), []);
   const onParams = useCallback((next: Params) => setParams(uiStore, page, next), [page]);
+  if (failure !== undefined) return <LoadFailure subject="This page" failure={failure} />;
   if (assigns === null) return <p className="compare-hint">Run B is catching up.</p>;
   if (PageComponent === undefined) return null;
   return (

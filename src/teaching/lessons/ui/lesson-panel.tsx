@@ -5,10 +5,10 @@
  * position in a lesson is kept in the URL and, until the lesson is finished, in local storage.
  */
 
-import { checkForUpdate } from "../../../host/load-code.ts";
 import { type ReactNode, useCallback, useEffect, useMemo, useState } from "react";
 import { useStore } from "zustand";
 import type { Language } from "../../../analysis/narration/language.ts";
+import { checkForUpdate } from "../../../host/load-code.ts";
 import { LoadFailure } from "../../../web/loading/load-failure.tsx";
 import { useCode } from "../../../web/loading/use-code.ts";
 import { uiStore, useUi } from "../../../web/state/hooks.ts";

@@ -1,4 +1,6 @@
 /** Questions on moments of the run that is open: written here, or taken over from a lesson. */
+import { LoadFailure } from "../../../../web/loading/load-failure.tsx";
+import { useCode } from "../../../../web/loading/use-code.ts";
 import { useState } from "react";
 import { useStore } from "zustand";
 import { useSession } from "../../../../web/shell/session-context.tsx";
@@ -13,7 +15,7 @@ import type { LessonMeasurement } from "../../../lessons/host/lesson-facade.ts";
 import { openLessonRun, runToPredict } from "../../../lessons/ui/lesson-run.tsx";
 import { progressStore } from "../../../lessons/ui/progress.ts";
 import { textIn } from "../../../lessons/ui/text.ts";
-import { useFacade } from "../../../lessons/ui/use-measured.ts";
+import { loadLessons } from "../../../lessons/host/load-lessons.ts";
 import { benchStore, type Draft, replaceDraft } from "./bench-store.ts";
 import { draftOf, homeworkOf, NEW_QUESTION } from "./draft.ts";
 import { EarlierDrafts } from "./earlier-drafts.tsx";
@@ -82,11 +84,12 @@ function startFrom(next: Partial<Draft>, hashBefore: string): void {
 /** Opens the run of a lesson and takes its questions over. */
 export function FromLesson() {
   const session = useSession();
-  const facade = useFacade();
+  const { code: facade, failure } = useCode(loadLessons);
   const language = useStore(progressStore, (state) => state.language);
   const [status, setStatus] = useState("");
   const [isMeasuring, setIsMeasuring] = useState(false);
-  if (typeof facade === "string") return null;
+  if (failure !== undefined) return <LoadFailure subject="The lessons" failure={failure} />;
+  if (facade === undefined) return null;
   const take = async (id: string): Promise<void> => {
     const hashBefore = session.linkHash();
     const lesson = facade.lessons.find((one) => one.id === id);
