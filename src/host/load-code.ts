@@ -1,7 +1,7 @@
 /**
  * The one loader of code that is fetched on first use, in the page and in its workers:
  *
- *     const { readSheet } = await loadCode(() => import("./read-sheet.ts"));
+ *     const module = await loadCode(() => import(path));
  *
  * It retries a failed download, and then rejects with a `LoadError` whose message is fit to show. Components and event
  * handlers use `lazyComponent` and `withCode` (web/loading), which also show the failure.
