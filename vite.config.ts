@@ -59,8 +59,12 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
     chunkSizeWarningLimit: Number.POSITIVE_INFINITY,
     // The package ships the page, so it ships the licences of the libraries in it.
     license: true,
-    // Browsers that know module workers know module preload too.
-    modulePreload: { polyfill: false },
+    modulePreload: {
+      // Browsers that know module workers know module preload too.
+      polyfill: false,
+      // `import()` names the chunk itself. A second list of all those hashes would add to the first load.
+      resolveDependencies: (chunk, files) => files.filter((file) => file !== chunk),
+    },
     rolldownOptions: {
       optimization,
       checks,
