@@ -68,6 +68,8 @@ async function firstVisit(page: Page): Promise<void> {
     await navigator.serviceWorker.ready;
   });
   await page.reload();
+  // A deploy blocks the host, so a worker that is still starting would miss its deadline.
+  await waitForRun(page, (run) => run.nowUs === 1_000_000);
 }
 
 /** Makes the browser look for an update now; resolves to the state in which the install ends. */
@@ -123,7 +125,6 @@ test("after a deploy, a lab's link opens in a new tab, and the editor in an open
 }) => {
   host.root = DIST;
   await firstVisit(page);
-  await waitForRun(page, (run) => run.nowUs === 1_000_000);
   await inPage(page, `session.act({ kind: "crash_node", target: "n1" })`);
   await seek(page, 2);
   const before = await waitForRun(page, (run) => run.nowUs === 2_000_000);
@@ -156,7 +157,7 @@ test.describe("without a service worker", () => {
     const root = deploy("new");
     await page.goto(`${address}#/run/bottleneck?seed=7&t=1`);
     await expectRunning(page, "new");
-    expect(page.url()).toContain("#/run/bottleneck?seed=7");
+    await expect(page).toHaveURL(/#\/run\/bottleneck\?.*seed=7/);
 
     // A CDN has the next version's sw.js, and has dropped a file of this one, but still serves this index.html.
     cpSync(join(DIST, "sw.js"), join(root, "sw.js"));

@@ -249,7 +249,7 @@ describe("the checker", () => {
     ["layers", "src/host/node/more.ts", `import "../../catalog/all.ts";`],
     ["layers", "src/cli/more.ts", `import "../dev/commands/raft.ts";`],
     ["layers", "src/cli/more.ts", `import("../dev/bench/index.ts");`],
-    ["layers", "src/web/more.ts", `import("../dev/commands/raft.ts");`],
+    ["layers", "src/web/more.ts", `loadCode(() => import("../dev/commands/raft.ts"));`],
     ["entry-points", "src/scenarios/ml/studies/more.ts", `import "../learning/manifest.ts";`],
     ["re-export", "src/engine/kernel/index.ts", `export { assert } from "../base/index.ts";`],
     ["npm", "src/engine/kernel/clock.ts", `import { a } from "lodash";\nexport const clock = a;`],
