@@ -67,13 +67,13 @@ describe("the beginning of the page", () => {
   const [, code = ""] = /<script>([\s\S]*)<\/script>/.exec(withWorker(page, files, landing)) ?? [];
 
   /** Runs the page's script; what it asks for is answered when the test says so. */
-  function begin(hash: string) {
+  function begin(hash: string, response: ResponseInit = {}, type = "navigate") {
     const log: string[] = [];
     const answers = new Map<string, () => void>();
     const fetchFile = (file: string) => {
       log.push(`fetch ${file}`);
       return new Promise((resolve) => {
-        answers.set(file, () => resolve({ arrayBuffer: async () => undefined }));
+        answers.set(file, () => resolve(new Response(null, response)));
       });
     };
     class Worker {
@@ -92,10 +92,12 @@ describe("the beginning of the page", () => {
       }
     }
     const run = new Function(
-      ...["fetch", "Worker", "PerformanceObserver", "location", "document", "load"],
+      ...["fetch", "Worker", "PerformanceObserver", "location", "document", "performance", "load"],
       code.replace("import(", "load("),
     );
-    run(fetchFile, Worker, PerformanceObserver, { hash }, { hidden: false }, (file: string) =>
+    const location = { hash, reload: () => log.push("reload") };
+    const performance = { getEntriesByType: () => [{ type }] };
+    run(fetchFile, Worker, PerformanceObserver, location, { hidden: false }, performance, (file: string) =>
       log.push(`run ${file}`),
     );
     return {
@@ -134,6 +136,15 @@ describe("the beginning of the page", () => {
       "run ./a.js",
     ]);
   });
+
+  test.each([{ status: 404 }, { headers: { "content-type": "text/html" } }])(
+    "a page whose script the host has dropped reloads, but only once: %j",
+    async (response) => {
+      const visits = [begin("", response), begin("", response, "reload")];
+      for (const { answer } of visits) await answer("./a.js");
+      expect(visits.map(({ log }) => log.includes("reload"))).toEqual([true, false]);
+    },
+  );
 
   test("the files of a page are its chunk, styles and imports, without the first load", () => {
     const outputs = [
