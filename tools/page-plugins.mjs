@@ -141,7 +141,7 @@ export function withWorker(html, files, { scenario, pageFiles }) {
     `const fetched = fetch("${entry}").then((response) => {`,
     // This page is from the HTTP cache and older than the host's files. A reload asks the host, and is not repeated.
     '  const isGone = response.status === 404 || response.headers.get("content-type")?.includes("html");',
-    '  if (isGone && performance.getEntriesByType("navigation")[0]?.type !== "reload") location.reload();',
+    '  if (isGone && performance.getEntriesByType("navigation")[0]?.type === "navigate") location.reload();',
     "  startOthers();",
     "  return whole(response);",
     "}).catch(() => {});",

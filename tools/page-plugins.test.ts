@@ -140,9 +140,9 @@ describe("the beginning of the page", () => {
   test.each([{ status: 404 }, { headers: { "content-type": "text/html" } }])(
     "a page whose script the host has dropped reloads, but only once: %j",
     async (response) => {
-      const visits = [begin("", response), begin("", response, "reload")];
+      const visits = ["navigate", "reload", "unknown"].map((type) => begin("", response, type));
       for (const { answer } of visits) await answer("./a.js");
-      expect(visits.map(({ log }) => log.includes("reload"))).toEqual([true, false]);
+      expect(visits.map(({ log }) => log.includes("reload"))).toEqual([true, false, false]);
     },
   );
 

@@ -3,10 +3,11 @@
  *
  * Invariant: both halves share the selection and the page's parameters, so that they always show the same part.
  */
-import { LoadFailure } from "../loading/load-failure.tsx";
+
 import { useCallback } from "react";
 import type { AssignsByView } from "../../host/assigns/views.ts";
 import type { Action } from "../../host/protocol.ts";
+import { LoadFailure } from "../loading/load-failure.tsx";
 import type { PageId } from "../pages/index.ts";
 import { usePage } from "../pages/use-page.tsx";
 import { useSession } from "../shell/session-context.tsx";

@@ -1,8 +1,9 @@
 /** Questions on moments of the run that is open: written here, or taken over from a lesson. */
-import { LoadFailure } from "../../../../web/loading/load-failure.tsx";
-import { useCode } from "../../../../web/loading/use-code.ts";
+
 import { useState } from "react";
 import { useStore } from "zustand";
+import { LoadFailure } from "../../../../web/loading/load-failure.tsx";
+import { useCode } from "../../../../web/loading/use-code.ts";
 import { useSession } from "../../../../web/shell/session-context.tsx";
 import { runStore, uiStore, useRun } from "../../../../web/state/hooks.ts";
 import { linkIn } from "../../../../web/state/link-repair.ts";
@@ -12,10 +13,10 @@ import { addNotice } from "../../../../web/state/ui-store.ts";
 import { Button } from "../../../../web/widgets/button.tsx";
 import { formatTime } from "../../../../web/widgets/format.ts";
 import type { LessonMeasurement } from "../../../lessons/host/lesson-facade.ts";
+import { loadLessons } from "../../../lessons/host/load-lessons.ts";
 import { openLessonRun, runToPredict } from "../../../lessons/ui/lesson-run.tsx";
 import { progressStore } from "../../../lessons/ui/progress.ts";
 import { textIn } from "../../../lessons/ui/text.ts";
-import { loadLessons } from "../../../lessons/host/load-lessons.ts";
 import { benchStore, type Draft, replaceDraft } from "./bench-store.ts";
 import { draftOf, homeworkOf, NEW_QUESTION } from "./draft.ts";
 import { EarlierDrafts } from "./earlier-drafts.tsx";
