@@ -249,7 +249,7 @@ describe("the checker", () => {
     ["layers", "src/host/node/more.ts", `import "../../catalog/all.ts";`],
     ["layers", "src/cli/more.ts", `import "../dev/commands/raft.ts";`],
     ["layers", "src/cli/more.ts", `import("../dev/bench/index.ts");`],
-    ["layers", "src/web/more.ts", `import("../dev/commands/raft.ts");`],
+    ["layers", "src/web/more.ts", `loadCode(() => import("../dev/commands/raft.ts"));`],
     ["entry-points", "src/scenarios/ml/studies/more.ts", `import "../learning/manifest.ts";`],
     ["re-export", "src/engine/kernel/index.ts", `export { assert } from "../base/index.ts";`],
     ["npm", "src/engine/kernel/clock.ts", `import { a } from "lodash";\nexport const clock = a;`],
@@ -426,6 +426,20 @@ describe("the checker", () => {
     "(event: AnyEvent): DomainEvent => event.data as Fields;",
   ])("allows %s, which names nothing in a catalogue", (code) => {
     expect(violationsWith(inKernel(code))).toEqual([]);
+  });
+
+  it.each([
+    [`import { lazy } from "react";`, 1],
+    [`import { lazy as later } from "react";`, 1],
+    ["React.lazy(load);", 1],
+    [`import("react");`, 1],
+    [`loadCode(load); const press = () => import("react");`, 1],
+    [`loadCode(() => import("react"));`, 0],
+    [`lazyComponent(async () => (await import("react")).Fragment);`, 0],
+    [`const load: Loader<unknown> = () => import("react");`, 0],
+  ])("finds where the page avoids the loader: %s", (code, count) => {
+    const path = "src/web/index.ts";
+    expect(violationsWith({ [path]: `// Slot.\n${code}` })).toEqual(Array(count).fill(`loader ${path}`));
   });
 
   it("bans nothing of this in the page, nor in tests", () => {

@@ -2,6 +2,7 @@
 
 import { err, type Result } from "../../../../engine/base/index.ts";
 import type { WorkbookFacts } from "../../../../host/attachments/table-file.ts";
+import { loadFailure, naming } from "../../../../host/load-code.ts";
 import type { ModelFile } from "../../model-file/model-file.ts";
 import type { PredictionSummary } from "../../model-file/predict-csv.ts";
 
@@ -35,7 +36,7 @@ function ask<T>(
   signal.addEventListener("abort", () => worker.terminate());
   worker.postMessage(request);
   return new Promise<Result<T>>((resolve) => {
-    worker.onerror = () => resolve(err("the reader could not be loaded; check the connection and try again"));
+    worker.onerror = () => loadFailure().then(({ message }) => resolve(err(naming("the reader", message))));
     worker.onmessage = ({ data }: MessageEvent<WorkerAnswer>) => {
       if (signal.aborted) return;
       if ("share" in data) onProgress?.(data.share);
