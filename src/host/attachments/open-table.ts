@@ -4,8 +4,8 @@ import { wrap } from "comlink";
 import { ATTACHMENT_BYTES_MAX, err, type Result } from "../../engine/base/index.ts";
 import type { TableSettings } from "../../platform/mabeam/learning/index.ts";
 import type { TablePreview } from "../../platform/mabeam/tables/index.ts";
-import type { TableAttachment, TableWorkerApi } from "./table.worker.ts";
 import { loadFailure, naming } from "../load-code.ts";
+import type { TableAttachment, TableWorkerApi } from "./table.worker.ts";
 
 /** No promise rejects. After `close`, those that are pending never settle. */
 export interface OpenTable {

@@ -9,8 +9,8 @@ import { strFromU8, strToU8, zipSync } from "fflate";
 import { readSheet } from "read-excel-file/universal";
 import { err, ok, type Result } from "../../engine/base/index.ts";
 import { sizeProblem } from "../../platform/mabeam/tables/index.ts";
+import { type ZipEntry, zipEntriesOf } from "./read-zip.ts";
 import type { TableText } from "./table-file.ts";
-import { type ZipPart, zipPartsOf } from "./zip-parts.ts";
 
 /** Of a sheet with the workbook's texts and styles. It is about five million cells. */
 const UNPACKED_BYTES_MAX = 200_000_000;
@@ -35,7 +35,7 @@ export async function readWorkbook(
   wanted: string | undefined,
 ): Promise<Result<TableText>> {
   try {
-    const workbook = new Workbook(zipPartsOf(bytes));
+    const workbook = new Workbook(new Map(Array.from(zipEntriesOf(bytes), (part) => [part.path, part])));
     const { sheet, cells } = wanted === undefined ? firstTable(workbook) : namedSheet(workbook, wanted);
     const rows = await readSheet(workbook.withOnly(sheet, cells.xml), sheet.name, { trim: false });
     const text = rows.map((row) => `${row.map((cell) => fieldOf(cell, workbook.is1904)).join()}\n`).join("");
@@ -51,7 +51,7 @@ export async function readWorkbook(
     });
   } catch (error) {
     if (error instanceof Refusal) return err(error.message);
-    const cause = error instanceof RangeError ? "its directory is wrong" : (error as Error).message;
+    const cause = (error as Error).message;
     return err(
       `the workbook is damaged (${cause.slice(0, 120).replace(/\s+/g, " ")}); save it again, or ${SAVE_AS}`,
     );
@@ -61,12 +61,12 @@ export async function readWorkbook(
 class Workbook {
   readonly sheets: readonly Sheet[];
   readonly is1904: boolean;
-  readonly #parts: ReadonlyMap<string, ZipPart>;
+  readonly #parts: ReadonlyMap<string, ZipEntry>;
   /** The parts that every sheet needs. */
   readonly #shared: readonly string[];
   #bytesLeft = UNPACKED_BYTES_MAX;
 
-  constructor(given: ReadonlyMap<string, ZipPart>) {
+  constructor(given: ReadonlyMap<string, ZipEntry>) {
     // Some reporting tools leave out the folder.
     const parts = given.has("workbook.xml")
       ? new Map([...given].map(([path, part]) => [`xl/${path}`, part]))
