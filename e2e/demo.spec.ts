@@ -47,12 +47,17 @@ test("a drawn digit is answered, the leader dies, and the same crash replays bes
   await expect(page).toHaveURL(new RegExp(`:kill:${leader}`));
 });
 
-test("after the demo, the run that it replaced comes back with its interventions", async ({ page }) => {
+test("after the demo, the run that it replaced comes back with its interventions and branches", async ({
+  page,
+}) => {
   await openPaused(page, "");
   await seek(page, 1);
   await page.getByRole("button", { name: "Crash the leader's machine" }).click();
   await expect(page).toHaveURL(/:kill:n\d/);
   const before = await seek(page, 1.5);
+  await page.keyboard.press("f");
+  const branches = page.getByRole("button", { name: /^Branch: fork at .*, 2 in all/ });
+  await expect(branches).toBeVisible();
   await page.getByRole("button", { name: "3-minute demo" }).click();
   await expect(page.locator(".demo-caption")).toContainText("Draw one digit");
   await expect(page).not.toHaveURL(/:kill:n\d/);
@@ -60,6 +65,7 @@ test("after the demo, the run that it replaced comes back with its interventions
   await page.getByRole("button", { name: "Back to my run" }).click();
   await expect(page).toHaveURL(/:kill:n\d/);
   await expect.poll(() => readRun(page)).toMatchObject({ nowUs: before.nowUs, hash: before.hash });
+  await expect(branches).toBeVisible();
   await expect(page.getByRole("navigation", { name: "Pages" })).toBeVisible();
   await expect(page.getByRole("button", { name: "Back to my run" })).toHaveCount(0);
 });

@@ -82,3 +82,22 @@ test("a run keeps 24 MB of checkpoints after 5 minutes without a command, and mo
   driver.command({ kind: "play" });
   expect(megabytesAfterPlaying()).toBeGreaterThan(48);
 });
+
+test("a run has its id only once its branches are rebuilt, so that the page never saves a part of them", () => {
+  const start = { nowUs: 0, steps: 0 };
+  const main = {
+    id: "main",
+    name: "main",
+    parent: null,
+    fork: start,
+    inputs: [],
+    frontierUs: 9_000,
+    left: start,
+  };
+  const branches = { open: "main", plans: [main] };
+  const options = { clock: () => 0, speed: 1, playing: false, seekUs: 0, untilUs: undefined };
+  const driver = new Driver({ ...options, run: openRun("supervision-basics", 1), branches, id: "mine" });
+  expect(driver.driving().runId).toBeUndefined();
+  while (driver.tick());
+  expect(driver.driving().runId).toBe("mine");
+});

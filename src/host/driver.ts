@@ -37,6 +37,7 @@ export interface DriverOptions {
   readonly seekUs: number;
   readonly untilUs: number | undefined;
   readonly branches?: BranchesRequest | undefined;
+  readonly id?: string | undefined;
 }
 
 const ON_THE_WAY = "Still seeking; try again when the seek has finished.";
@@ -48,6 +49,7 @@ export class Driver {
   readonly #pacer: Pacer;
   readonly #rate: Rate;
   readonly #meter: Meter;
+  readonly #id: string | undefined;
   #untilUs: number;
   #going: Going | undefined;
   /** The remaining seeks while branches are being rebuilt. */
@@ -59,6 +61,7 @@ export class Driver {
 
   constructor(options: DriverOptions) {
     this.#clock = options.clock;
+    this.#id = options.id;
     this.#usedAtMs = options.clock();
     this.#meter = createMeter(options.clock);
     this.timeline = new Timeline({
@@ -135,6 +138,7 @@ export class Driver {
       untilUs: Number.isFinite(this.#untilUs) ? this.#untilUs : null,
       seekPercent: this.#going === undefined ? null : percentOf(this.timeline, this.#going),
       eventsPerSecond: playing ? this.#rate.perSecond() : 0,
+      ...(this.#id !== undefined && this.#legs === undefined && { runId: this.#id }),
     };
   }
 

@@ -3,17 +3,29 @@
 import type { TimelineAssigns } from "./assigns/views.ts";
 import type { BranchesRequest, BranchPlan, InputRecord } from "./protocol.ts";
 
-/**
- * Returns undefined when the open request's inputs and time are enough. `untilUs` cuts the open branch there and drops the
- * branches that fork from it later, with their descendants. `inputs` are those of the open branch, including any accepted
- * since `timeline` was received.
- */
+/** Like `branchesOf`, but undefined when the open request's inputs and time are enough. */
 export function knownBranches(
   timeline: TimelineAssigns | undefined,
   inputs: readonly InputRecord[],
-  untilUs = Number.POSITIVE_INFINITY,
+  untilUs?: number,
 ): BranchesRequest | undefined {
   if (timeline === undefined) return undefined;
+  const branches = branchesOf(timeline, inputs, untilUs);
+  const { plans } = branches;
+  const isOneMoment = plans.length < 2 && timeline.nowUs >= (plans[0]?.frontierUs ?? 0);
+  return isOneMoment ? undefined : branches;
+}
+
+/**
+ * `untilUs` cuts the open branch there and drops the
+ * branches that fork from it later, with their descendants. `inputs` are those of the open branch, including any accepted
+ * since `timeline` was received.
+ */
+export function branchesOf(
+  timeline: TimelineAssigns,
+  inputs: readonly InputRecord[],
+  untilUs = Number.POSITIVE_INFINITY,
+): BranchesRequest {
   const plans: BranchPlan[] = [];
   for (const id of timeline.branchOrder) {
     const fresh = id === timeline.branch ? inputs.slice(timeline.inputs.length) : [];
@@ -22,8 +34,7 @@ export function knownBranches(
     const hasParent = plan?.parent === null || plans.some((other) => other.id === plan?.parent);
     if (plan !== undefined && hasParent && !isLate) plans.push(plan);
   }
-  const isOneMoment = plans.length < 2 && timeline.nowUs >= (plans[0]?.frontierUs ?? 0);
-  return isOneMoment ? undefined : { open: timeline.branch, plans };
+  return { open: timeline.branch, plans };
 }
 
 function planOf(

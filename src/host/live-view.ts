@@ -24,6 +24,8 @@ export interface Driving extends InputFacts {
   readonly untilUs: number | null;
   readonly seekPercent: number | null;
   readonly eventsPerSecond: number;
+  /** See `TimelineAssigns`. */
+  readonly runId?: string;
 }
 
 export type ViewParams = Readonly<Record<string, unknown>>;

@@ -62,6 +62,8 @@ export interface OpenRequest extends RunSettings {
   readonly playing: boolean;
   /** Branches to rebuild before seeking to `seekUs`. `inputs` and `seekUs` then refer to the open branch. */
   readonly branches?: BranchesRequest;
+  /** The page's name for this run and its branches. It comes back as the timeline's `runId`. */
+  readonly id?: string;
 }
 
 /** The branches of a reopened run, parents before children, and which one to open. */

@@ -101,12 +101,12 @@ export class RunHost implements WorkerApi {
     return DONE;
   }
 
-  #drive(run: Run, { playing, seekUs, untilUs, speed, branches }: OpenRequest): Driver {
+  #drive(run: Run, { playing, seekUs, untilUs, speed, branches, id }: OpenRequest): Driver {
     this.#halted = false;
     const { clock } = this.#options;
     const { defaultSpeed } = run.world.scenario;
     run.world.flights.recording = true;
-    return new Driver({ run, clock, speed: speed ?? defaultSpeed, playing, seekUs, untilUs, branches });
+    return new Driver({ run, clock, speed: speed ?? defaultSpeed, playing, seekUs, untilUs, branches, id });
   }
 
   async transport(command: Transport): Promise<Reply> {

@@ -29,6 +29,7 @@ export function recordingSession(): Recorded<Session> {
     openAddressBar: note("openAddressBar"),
     navigate: note("navigate"),
     openLink: accept("openLink"),
+    returnTo: note("returnTo"),
     openRun: note("openRun"),
     setFeatures: note("setFeatures"),
     act: accept("act"),

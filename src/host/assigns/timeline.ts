@@ -9,6 +9,8 @@
 import type { InputRecord } from "../../engine/world/input.ts";
 
 export interface TimelineAssigns {
+  /** The `id` that the run was opened with. It is absent until all the branches of that request have been rebuilt. */
+  readonly runId?: string;
   /** The moment shown. It lies before `frontierUs` when one has gone back. */
   readonly nowUs: number;
   /** How far the open branch has been run: everything up to here has happened and is known. */

@@ -1,4 +1,4 @@
-/** The users' files of this tab, by content. They are in memory only. */
+/** The users' files of this tab, by content. They are in memory; `web/saved` keeps them over a reload. */
 
 import { contentHashOf } from "../../engine/world/attachments.ts";
 import type { Attachment } from "./reference.ts";

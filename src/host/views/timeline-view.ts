@@ -13,7 +13,7 @@ export function createTimelineView(): LiveView<"timeline"> {
   let drawn = "";
   return {
     name: "timeline",
-    render(_run, _driving, _params, given) {
+    render(_run, { runId }, _params, given) {
       const timeline = ensure(given, "the timeline is drawn with a timeline");
       const key = densityKey(timeline);
       // A sent array is transferred to the page, so a new one is built only when the data has changed.
@@ -22,7 +22,7 @@ export function createTimelineView(): LiveView<"timeline"> {
         const { binUs, counts } = timeline.branch.density;
         density = { binUs, counts: Uint32Array.from(counts) };
       }
-      return render(timeline, density);
+      return { ...render(timeline, density), ...(runId !== undefined && { runId }) };
     },
   };
 }

@@ -7,12 +7,20 @@
 
 import { withPlainSeparators } from "../state/url-state.ts";
 
-/** Entries that the page itself made carry this state; an address that a person typed or pasted has none. */
+/**
+ * Entries that the page itself made carry this state, followed by a colon and the id of their run; an address that a person
+ * typed or pasted has none.
+ */
 const OWN_ENTRY = "mabeam";
+
+export function entryState(runId: string | undefined): string {
+  return runId === undefined ? OWN_ENTRY : `${OWN_ENTRY}:${runId}`;
+}
 
 export interface AddressBar {
   readonly read: () => string;
-  readonly write: (hash: string, isNavigation: boolean) => void;
+  readonly readRunId: () => string | undefined;
+  readonly write: (hash: string, isNavigation: boolean, runId?: string) => void;
   /** `isOwn`: the browser has gone back or forward to an entry that the page made. */
   readonly onChange: (listener: (isOwn: boolean) => void) => void;
 }
@@ -25,14 +33,16 @@ export function createAddressBar(
   host.addEventListener("hashchange", () => {
     known = location.hash;
   });
+  const entry = (): readonly string[] => String(history.state).split(":");
   return {
     read: () => withPlainSeparators(location.hash),
-    write(hash, isNavigation) {
+    readRunId: () => entry()[1],
+    write(hash, isNavigation, runId) {
       if (location.hash !== known) return;
-      if (isNavigation) history.pushState(OWN_ENTRY, "", hash);
-      else history.replaceState(OWN_ENTRY, "", hash);
+      if (isNavigation) history.pushState(entryState(runId), "", hash);
+      else history.replaceState(entryState(runId), "", hash);
       known = location.hash;
     },
-    onChange: (listener) => host.addEventListener("hashchange", () => listener(history.state === OWN_ENTRY)),
+    onChange: (listener) => host.addEventListener("hashchange", () => listener(entry()[0] === OWN_ENTRY)),
   };
 }

@@ -32,7 +32,7 @@ import { keepOffline } from "./offline.ts";
 import { PageBoundary } from "./page-boundary.tsx";
 import { removePlaceholderWhenLive } from "./placeholder.ts";
 import { followPreferences } from "./preferences.ts";
-import { restoreAfterReload, saveOnLeaving } from "./reload.ts";
+import { keepRuns, restoreAfterReload, saveOnLeaving, withRunIds } from "./reload.ts";
 import { holdLink, isHoldingLink, recoverFromLoadFailures, update } from "./update.ts";
 
 /** For the console and the browser tests: `window.mabeam`. */
@@ -61,6 +61,7 @@ export async function startPage(element: HTMLElement | null): Promise<void> {
   const wasPlaying = restoreAfterReload();
   const bar = createAddressBar(window);
   const { client, session } = createRun(bar);
+  keepRuns(session, runStore, uiStore);
   window.mabeam = { client, session, runStore, uiStore };
   followPreferences(uiStore);
   if (!("clipboard" in navigator))
@@ -100,10 +101,10 @@ function createRun(bar: AddressBar): { readonly client: Client; readonly session
       const code = await tryLoadCode(() => import("../../host/sandbox/prepare.ts"));
       return code.ok ? code.value.takeSandbox(parameters) : code;
     },
-    onOpen: ({ scenario, seed, parameters }) =>
+    onOpen: ({ scenario, seed, parameters, id }) =>
       runStore.setState({
         code: codeIn(parameters),
-        opened: { scenario, seed, with: parameters?.["with" satisfies keyof PlatformParameters] },
+        opened: { scenario, seed, id, with: parameters?.["with" satisfies keyof PlatformParameters] },
       }),
     afterPaint: (callback) => afterPaintAndPause(() => whenDrawn(callback)),
     onFrame(frame) {
@@ -114,7 +115,7 @@ function createRun(bar: AddressBar): { readonly client: Client; readonly session
     onHalt: (halt) => runStore.setState({ connection: { kind: "halted", halt } }),
     onStatus: (connection) => runStore.setState({ connection }),
   });
-  const client = guardConsole({ client: unguarded, runStore, uiStore });
+  const client = guardConsole({ client: withRunIds(unguarded), runStore, uiStore });
   const session = createSession({
     client,
     runStore,
@@ -122,6 +123,7 @@ function createRun(bar: AddressBar): { readonly client: Client; readonly session
     drawTimeUs: clock.drawTimeUs,
     readHash: bar.read,
     writeHash: bar.write,
+    readRunId: bar.readRunId,
   });
   experimentStore.setState({
     fetchActions: async () => (await loadCode(() => import("./experiments.ts"))).startExperiments(client),

@@ -14,7 +14,15 @@ import { activateNewest } from "./offline.ts";
 
 const LEFT_KEY = "mabeam.left-versions";
 const PANELS_KEY = "mabeam.reopen-panels";
-const PANELS = ["editorOpen", "consoleOpen", "breakOpen", "teachOpen", "helpOpen", "paletteOpen"] as const;
+const PANELS = [
+  "editorOpen",
+  "consoleOpen",
+  "breakOpen",
+  "teachOpen",
+  "helpOpen",
+  "paletteOpen",
+  "savedWorkOpen",
+] as const;
 const PROBE_DEADLINE_MS = 15_000;
 /** If the page is still there by then, the user has chosen to stay. */
 const RELOAD_DEADLINE_MS = 10_000;

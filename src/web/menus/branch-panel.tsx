@@ -1,5 +1,6 @@
 /** The tree of branches, with controls to open, rename and create one, and the checkpoint memory use. */
 import type { TimelineAssigns } from "../../host/assigns/views.ts";
+import { SavedNote } from "../saved/saved-note.tsx";
 import { useSession } from "../shell/session-context.tsx";
 import { useAssigns } from "../state/hooks.ts";
 import { Button } from "../widgets/button.tsx";
@@ -29,6 +30,7 @@ export function BranchPanel() {
         </Button>
       </div>
       <RecordingNote />
+      <SavedNote what="Branches" />
     </div>
   );
 }

@@ -4,6 +4,7 @@ import { EXPORT_FORMATS, type FormatFacts, MODEL_FORMATS } from "../../analysis/
 import { OF_FEATURES } from "../../catalog/export-formats.ts";
 import { loadCode } from "../../host/load-code.ts";
 import type { MenuEntry, MenuGroup } from "../aria/menu.tsx";
+import { openSavedWork } from "../saved/open-list.ts";
 import { chooseJournalFile } from "../shell/journal-input.tsx";
 import { saveFile } from "../shell/save-file.ts";
 import { useSession } from "../shell/session-context.tsx";
@@ -51,6 +52,11 @@ export function useShareGroups(): readonly MenuGroup[] {
           run: () => copyEmbedCode(session, uiStore),
         },
         { title: "Open a journal file", description: "Replays an exported run", run: chooseJournalFile },
+        {
+          title: "Saved work",
+          description: "Branches, tables and models on this device",
+          run: openSavedWork,
+        },
       ],
     },
     {

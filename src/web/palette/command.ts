@@ -14,6 +14,7 @@ import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 import type { Level } from "../../host/assigns/views.ts";
 import { copyEmbedCode, copyLink } from "../menus/copy-link.ts";
 import { PAGE_ENTRIES, PAGE_IDS, pagesOf } from "../pages/index.ts";
+import { openSavedWork } from "../saved/open-list.ts";
 import { openElixirEditor } from "../shell/open-editor.ts";
 import { saveFile } from "../shell/save-file.ts";
 import { SHORTCUTS, type Shortcut } from "../shell/shortcuts.ts";
@@ -260,6 +261,14 @@ function frameCommands({ uiStore }: CommandContext): readonly Command[] {
       text: "Run my Elixir code",
       keywords: ["own application", "Mix project", "paste", "drop", "folder", "ExUnit", ".ex", ".exs"],
       run: openElixirEditor,
+    },
+    {
+      id: "saved",
+      group: "Page",
+      text: "Saved work",
+      keywords: ["my branches", "my tables", "my models", "storage", "restore", "recent", "delete"],
+      description: "Open or delete what is kept on this device",
+      run: openSavedWork,
     },
     {
       id: "embed",

@@ -9,6 +9,7 @@ import { BreakSlot } from "../faults/break-slot.tsx";
 import { GlossarySheet } from "../glossary/glossary-sheet.tsx";
 import { lazyComponent } from "../loading/lazy-component.tsx";
 import { MeasureSlot } from "../measure/measure-slot.tsx";
+import { SavedSlot } from "../saved/saved-slot.tsx";
 import { partsOff } from "../state/display.ts";
 import { useUi } from "../state/hooks.ts";
 import type { Session } from "../state/session.ts";
@@ -79,6 +80,7 @@ function Frame() {
       <Notices />
       <HelpSheet />
       <PaletteSheet />
+      <SavedSlot />
       <GlossarySheet />
     </div>
   );

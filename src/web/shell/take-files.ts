@@ -1,16 +1,15 @@
 /** Sends dropped files where they belong: code to the editor or to the tree import, and a table or a model to the data dialog. */
 
 import { decodeBytes } from "../../engine/base/index.ts";
-import { NEWEST_EDITION } from "../../engine/world/edition.ts";
-import { pagesOf } from "../pages/index.ts";
-import { runStore, uiStore } from "../state/hooks.ts";
+import { uiStore } from "../state/hooks.ts";
 import { definesLab, placeOfLabFile } from "../state/lab-file.ts";
 import { FILE_BYTES_MAX } from "../state/link-files.ts";
 import { openLabs } from "../state/open-labs.ts";
 import { itemOfEntry } from "../state/project-files.ts";
 import type { Session } from "../state/session.ts";
 import { importTree, TREE_PAGE } from "../state/tree-import.ts";
-import { addNotice, setPage } from "../state/ui-store.ts";
+import { addNotice } from "../state/ui-store.ts";
+import { openDataDialog } from "./open-data-dialog.ts";
 import { withEditor } from "./open-editor.ts";
 
 export type Dropped = FileSystemEntry | File;
@@ -85,9 +84,6 @@ export async function takeFiles(
     addNotice(uiStore, "problem", `${name} is not a CSV file. ${advice}`);
     return [];
   }
-  // Without the scenario's preset, whose hyperparameters are chosen for the digits.
-  if (!pagesOf(runStore.getState().assigns.run).includes("data"))
-    await session.openRun({ scenario: "platform", parameters: { edition: NEWEST_EDITION } });
-  setPage(uiStore, "data");
+  await openDataDialog(session);
   return hasModel ? files : files.slice(0, 1);
 }

@@ -11,10 +11,21 @@ export const FILE_BYTES_MAX = 200_000;
 
 export function writeLinkFiles(parameters: Parameters = {}): readonly string[] {
   return Object.entries(parameters).flatMap(([name, value]) => {
-    const bytes = name !== PRIVATE_PARAMETER && isReference(value) ? storedBytes(value) : undefined;
-    if (bytes === undefined || bytes.length > FILE_BYTES_MAX) return [];
-    return toBase64Url(bytes);
+    const bytes = linkedBytes(name, value);
+    return bytes === undefined ? [] : toBase64Url(bytes);
   });
+}
+
+/** The references of the files that a link to this run leaves out. */
+export function filesNotInLink(parameters: Parameters): readonly string[] {
+  return Object.entries(parameters).flatMap(([name, value]) =>
+    isReference(value) && linkedBytes(name, value) === undefined ? value : [],
+  );
+}
+
+function linkedBytes(name: string, value: Parameters[string]): Uint8Array | undefined {
+  const bytes = name !== PRIVATE_PARAMETER && isReference(value) ? storedBytes(value) : undefined;
+  return bytes !== undefined && bytes.length <= FILE_BYTES_MAX ? bytes : undefined;
 }
 
 /** Undefined for a damaged one. */

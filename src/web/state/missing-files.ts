@@ -1,13 +1,27 @@
-/** Gets the users' files that a link or journal names and this tab lacks: from the link itself, or from the user. */
+/** Gets the users' files that a link or journal names and this tab lacks: from the link itself, from saved work, or from the user. */
 
 import { ATTACHMENT_BYTES_MAX, decodeBytes } from "../../engine/base/index.ts";
 import { contentHashOf, fileNameOf, referencesIn } from "../../engine/world/attachments.ts";
 import { attach } from "../../host/attachments/attach.ts";
 import { attachmentOf } from "../../host/attachments/reference.ts";
 import { storeAttachment, storedBytes } from "../../host/attachments/store.ts";
+import { tryLoadCode } from "../../host/load-code.ts";
 import { readLinkFile } from "./link-files.ts";
 import { addNotice, type UiStore } from "./ui-store.ts";
 import type { Address } from "./url-state.ts";
+
+function takeLinkFiles({ files = [], parameters }: Address): readonly string[] {
+  for (const packed of files) attach("file", readLinkFile(packed) ?? "");
+  return referencesIn(parameters).filter((reference) => storedBytes(reference) === undefined);
+}
+
+/** Takes from the user's saved work what the link does not carry. */
+export async function loadSavedFiles(address: Address): Promise<void> {
+  const missing = takeLinkFiles(address);
+  if (missing.length === 0) return;
+  const saved = await tryLoadCode(() => import("../saved/saved-work.ts"));
+  if (saved.ok) await Promise.all(missing.map(saved.value.loadSavedFile));
+}
 
 /**
  * True when all files are here now. Otherwise a notice asks for the first one, and `retry` follows once it is given.
@@ -19,8 +33,7 @@ export function obtainFiles(
   retry: () => void,
   coversPage: boolean,
 ): boolean {
-  for (const packed of address.files ?? []) attach("file", readLinkFile(packed) ?? "");
-  const missing = referencesIn(address.parameters).find((reference) => storedBytes(reference) === undefined);
+  const [missing] = takeLinkFiles(address);
   if (missing === undefined) return true;
   const name = fileNameOf(missing);
   let asked = "";

@@ -10,7 +10,8 @@ import { approveCode, isApproved } from "../../host/sandbox/approval.ts";
 import { codeIn, programsIn } from "../../host/user-code.ts";
 import { noticeLoadFailure } from "../loading/retry.ts";
 import { firstPageOf } from "../pages/index.ts";
-import { countOpenRequest } from "./run-store.ts";
+import { isRunSaved } from "../saved/tab.ts";
+import { countOpenRequest, type RunStore } from "./run-store.ts";
 import type { SessionOptions } from "./session.ts";
 import type { UiState, UiStore } from "./ui-store.ts";
 import type { Address } from "./url-state.ts";
@@ -32,7 +33,7 @@ export async function openAddress(
   };
   /** The page needs some run to show while this one cannot open. */
   const showAnother = async (): Promise<false> => {
-    const { parameters: _withFiles, ...plain } = address;
+    const { parameters: _withFiles, runId: _saved, ...plain } = address;
     const builtIn = code !== undefined && {
       scenario: DEFAULT_SCENARIO.id,
       lens: firstPageOf(DEFAULT_SCENARIO.id),
@@ -45,6 +46,7 @@ export async function openAddress(
   if (referencesIn(address.parameters).some((reference) => storedBytes(reference) === undefined)) {
     const files = await tryLoadCode(() => import("./missing-files.ts"));
     if (!files.ok) return isAccepted(files);
+    if (!(await unlessOvertaken(runStore, files.value.loadSavedFiles(address)))) return false;
     const shown = runStore.getState().assigns.run;
     if (!files.value.obtainFiles(address, uiStore, retry, shown === undefined)) return showAnother();
   }
@@ -53,7 +55,10 @@ export async function openAddress(
     await showAnother();
     if (!(await askToRun(uiStore, reference))) return false;
   }
-  const { lens, selection } = address;
+  const { lens, selection, runId } = address;
+  const isSaved = runId !== undefined && isRunSaved(runId);
+  const saved = isSaved ? await unlessOvertaken(runStore, savedRunOf(runId, address, report)) : { value: {} };
+  if (saved === undefined) return false;
   const { level } = uiStore.getState();
   const params = withoutQuestion(uiStore.getState().params, selection);
   const views: readonly MountRequest[] = [
@@ -63,7 +68,7 @@ export async function openAddress(
     ...(selection === null ? [] : [{ view: "inspector", params: { target: selection, level } } as const]),
   ];
   countOpenRequest(runStore);
-  if (!isAccepted(await client.open(requestOf(address, playing), views)))
+  if (!isAccepted(await client.open({ ...requestOf(address, playing), ...saved.value }, views)))
     return (
       (code !== undefined ||
         ["with", EDITION_PARAMETER].some((name) => address.parameters?.[name] !== undefined)) &&
@@ -93,6 +98,32 @@ function withoutQuestion(params: UiState["params"], selection: string | null): U
   const asked = params.events?.["select"] ?? null;
   if (asked === null || asked === selection) return params;
   return { ...params, events: { ...params.events, select: null, unfold: [] } };
+}
+
+/** What the saved run adds to the request that its address makes. */
+async function savedRunOf(
+  runId: string,
+  address: Address,
+  report: (reply: Reply<unknown>) => boolean,
+): Promise<Partial<OpenRequest> | undefined> {
+  const code = await tryLoadCode(() => import("../saved/saved-runs.ts"));
+  if (code.ok) return code.value.restoreRun(runId, address);
+  report({
+    ok: false,
+    error: `The run's branches were not restored; they are under Saved work. ${code.error}`,
+  });
+  return undefined;
+}
+
+/** Undefined if another run is asked for while storage is being read, as when Back is pressed twice. */
+async function unlessOvertaken<T>(
+  runStore: RunStore,
+  reading: Promise<T>,
+): Promise<{ value: T } | undefined> {
+  countOpenRequest(runStore);
+  const turn = runStore.getState().openRequests;
+  const value = await reading;
+  return turn === runStore.getState().openRequests ? { value } : undefined;
 }
 
 /** A built-in lab, or one in the user's list, needs no approval. */

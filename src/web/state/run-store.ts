@@ -35,7 +35,13 @@ export interface RunState {
   /** The reference of the open run's code. Unlike the assigns, it is known even if the run fails before its first frame. */
   readonly code?: string | undefined;
   /** The run that was opened last. Until its first frame arrives, the assigns are those of the run before. */
-  readonly opened?: { readonly scenario: string; readonly seed: number; readonly with?: unknown };
+  readonly opened?: {
+    readonly scenario: string;
+    readonly seed: number;
+    readonly with?: unknown;
+    /** The key of the run in the user's saved work. */
+    readonly id?: string | undefined;
+  };
   /** Counts the requests to open a run. `opened` changes only when the worker has answered. */
   readonly openRequests: number;
   /** The first live event has been painted, so optional code may be fetched. */

@@ -56,6 +56,7 @@ export function defaultAddress(scenarios: readonly string[]): Address {
 export interface ResumePoint {
   readonly hash: string;
   readonly isPlaying: boolean;
+  readonly runId?: string | undefined;
 }
 
 export interface AddressFollower {
@@ -78,7 +79,7 @@ export function followAddress(options: SessionOptions): AddressFollower {
     showsOpenedRun(options.runStore.getState()) &&
     offerOf(options.uiStore.getState()) === null;
   const write = (): void => {
-    const { assigns, engineVersion } = options.runStore.getState();
+    const { assigns, engineVersion, opened } = options.runStore.getState();
     if (!isSettled()) return;
     if (assigns.run?.seekPercent !== null) {
       schedule();
@@ -94,6 +95,7 @@ export function followAddress(options: SessionOptions): AddressFollower {
     options.writeHash(
       writeAddress(withoutDefaults(address, options), engineVersion ?? undefined),
       isNavigation,
+      opened?.id,
     );
   };
   const schedule = (): void => {
@@ -148,10 +150,10 @@ function showsOpenedRun({ assigns: { run }, opened }: RunState): boolean {
 }
 
 function resumePointOf(options: SessionOptions): ResumePoint | undefined {
-  const { assigns, connection } = options.runStore.getState();
+  const { assigns, connection, opened } = options.runStore.getState();
   const isLinkable = connection.kind === "live" && options.client.inputs().length <= INPUTS_MAX;
   if (!isLinkable || assigns.run?.seekPercent !== null) return undefined;
-  return { hash: linkToNow(options), isPlaying: assigns.run.playing };
+  return { hash: linkToNow(options), isPlaying: assigns.run.playing, runId: opened?.id };
 }
 
 /** A journal or a lesson lists every parameter. The defaults are known only for the scenario on the screen. */

@@ -36,6 +36,9 @@ export function withLocks(session: Session, uiStore: UiStore): Session {
       const isMeant = (keepsScenario || isFree("scenario")) && (run.seed === undefined || isFree("seed"));
       if (isMeant) await session.openRun(run);
     },
+    async returnTo(hash, runId) {
+      if (isFree("scenario")) await session.returnTo(hash, runId);
+    },
     async setFeatures(features) {
       if (isFree("scenario")) await session.setFeatures(features);
     },

@@ -19,6 +19,7 @@ import type { Action, ExportFile, InputRecord, Reply, Transport } from "../../ho
 import { codeIn, isLabRun } from "../../host/user-code.ts";
 import type { PlatformParameters } from "../../platform/cluster/index.ts";
 import { firstPageOf, type PageId, pagesOf } from "../pages/index.ts";
+import { isRunSaved } from "../saved/tab.ts";
 import { afterSeek } from "./after-seek.ts";
 import { NOTHING_CARRIED } from "./carried.ts";
 import { compareHash } from "./compare-hash.ts";
@@ -47,7 +48,9 @@ export interface SessionOptions {
   readonly drawTimeUs: () => number;
   /** The fragment of the page's address, and how to write it; a navigation makes an entry in the browser's history. */
   readonly readHash: () => string;
-  readonly writeHash: (hash: string, isNavigation: boolean) => void;
+  readonly writeHash: (hash: string, isNavigation: boolean, runId?: string) => void;
+  /** The id that the current entry of the history was written with. */
+  readonly readRunId?: () => string | undefined;
 }
 
 /** `parameters` replaces all that were set. */
@@ -62,6 +65,8 @@ export interface Session {
   navigate(): Promise<void>;
   /** Opens a run from a link's fields at its time, then plays or pauses. Display, lesson and carried parameters are kept. */
   openLink(address: Omit<Address, "display" | "lesson" | "carried">, isPlaying: boolean): Promise<boolean>;
+  /** Opens an earlier run by its link, with its branches if they have been saved. */
+  returnTo(hash: string, runId: string | undefined): Promise<void>;
   /** Opens another scenario, seed or set of parameters from its start. A scenario that is named opens on its first page. */
   openRun(run: RunChange): Promise<void>;
   /** Starts the run again with these features besides the scenario's own. */
@@ -106,7 +111,8 @@ export function createSession(options: SessionOptions): Session {
   const openRunOfBar = async (): Promise<void> => {
     const link = readBar(options);
     // The labs cover the run that is open, and do not replace it.
-    const opening = link.address.labs && runStore.getState().assigns.run ? undefined : open(link.address);
+    const isCovered = link.address.labs && runStore.getState().assigns.run;
+    const opening = isCovered ? undefined : open({ ...link.address, runId: options.readRunId?.() });
     tellAboutLink(link);
     await opening;
   };
@@ -127,6 +133,7 @@ export function createSession(options: SessionOptions): Session {
       await follower.catchUp(async () => uiStore.setState({ lens, selection, labs: null }));
     },
     openLink: open,
+    returnTo: (hash, runId) => returnTo(options, session, hash, runId),
     async openRun(run) {
       const fresh = addressOfFreshRun(currentAddress(options), run);
       await open(run.scenario === undefined ? fresh : { ...fresh, lens: firstPageOf(run.scenario) });
@@ -161,6 +168,11 @@ export function createSession(options: SessionOptions): Session {
   return withLocks(session, uiStore);
 }
 
+function returnTo(options: SessionOptions, session: Session, hash: string, runId?: string): Promise<void> {
+  options.writeHash(hash, true, runId);
+  return session.openAddressBar();
+}
+
 async function reopen(
   { client, runStore }: SessionOptions,
   session: Session,
@@ -186,7 +198,11 @@ function reportersOf(uiStore: UiStore) {
 }
 
 function isOpen(address: Address, options: SessionOptions): boolean {
-  const open = { ...currentAddress(options), ...options.runStore.getState().opened };
+  const { opened } = options.runStore.getState();
+  const runId = options.readRunId?.();
+  // A saved run is another one, even with the same scenario, seed and parameters.
+  if (runId !== undefined && runId !== opened?.id && isRunSaved(runId)) return false;
+  const open = { ...currentAddress(options), ...opened };
   return isSameRun(withoutDefaults(address, options), withoutDefaults(open, options));
 }
 
@@ -215,7 +231,7 @@ async function begin(
   uiStore.setState({ lens: address.lens, ...standing(address) });
   const starting = client.start();
   // A scenario of the catalog is opened without waiting for the handshake.
-  const opening = problems.length === 0 ? open(address) : undefined;
+  const opening = problems.length === 0 ? open({ ...address, runId: options.readRunId?.() }) : undefined;
   const hello = await starting;
   if (!hello.ok) return;
   runStore.setState({ scenarios: SUMMARIES, engineVersion: hello.value.engineVersion });

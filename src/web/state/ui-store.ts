@@ -71,6 +71,9 @@ export interface UiState {
   readonly narrationOpen: boolean;
   readonly helpOpen: boolean;
   readonly paletteOpen: boolean;
+  readonly savedWorkOpen: boolean;
+  /** Why some of the user's work is not saved, as sentences; null while all of it is. */
+  readonly saveProblem: string | null;
   readonly explained: Explained | null;
   readonly breakOpen: boolean;
   /** The fault that the user asked for by name; null once the fault panel shows it. */
@@ -116,6 +119,8 @@ export const INITIAL_UI: UiState = {
   narrationOpen: false,
   helpOpen: false,
   paletteOpen: false,
+  savedWorkOpen: false,
+  saveProblem: null,
   explained: null,
   breakOpen: false,
   wantedFault: null,

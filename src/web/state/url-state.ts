@@ -64,6 +64,8 @@ export interface Address {
   readonly labs?: LabPlace;
   /** Omitted when the link has no questions, talk or incident. */
   readonly carried?: Carried;
+  /** The run to go on with, if it has been saved. It is never part of a link. */
+  readonly runId?: string | undefined;
 }
 
 export interface ParsedAddress {

@@ -5,6 +5,7 @@
  */
 
 import { create } from "zustand";
+import type { Result } from "../../../engine/base/index.ts";
 import { fileNameOf } from "../../../engine/world/attachments.ts";
 import { type OpenTable, openTable } from "../../../host/attachments/open-table.ts";
 import { storeAttachment } from "../../../host/attachments/store.ts";
@@ -99,6 +100,18 @@ export async function openResource(data: string, settings: Settings): Promise<vo
   if (mine !== opened) return;
   if (bytes === undefined) return refuse(name, "it could not be loaded; check the connection");
   await read(name, new Blob([bytes as Uint8Array<ArrayBuffer>]), settings, data);
+}
+
+/** `find` makes the file available and resolves to its settings. It is overtaken by a file that is chosen meanwhile. */
+export async function openSaved(
+  find: () => Promise<Result<Pick<Draft, "data" | "settings"> | null>>,
+): Promise<void> {
+  const mine = begin("the saved table");
+  const found = await find();
+  if (mine !== opened) return;
+  if (!found.ok) return refuse("The saved table", found.error);
+  if (found.value === null) return useDraft.setState({ opening: null });
+  await openResource(found.value.data, { ...DEFAULT_SETTINGS, ...found.value.settings });
 }
 
 export async function changeSettings(change: Partial<Settings>): Promise<void> {

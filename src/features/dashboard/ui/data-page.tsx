@@ -12,6 +12,7 @@ import { firstPageOf, pagesOf } from "../../../web/pages/index.ts";
 import { type ModelTools, ModelToolsSlot } from "../../../web/pages/model-tools.ts";
 import { DropZone } from "../../../web/parts/drop-zone.tsx";
 import { Card } from "../../../web/parts/page.tsx";
+import { SavedNote } from "../../../web/saved/saved-note.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { droppedFiles } from "../../../web/shell/use-file-drop.ts";
 import { editionUpgrade, UPGRADE_NOTICE } from "../../../web/state/edition-upgrade.ts";
@@ -25,6 +26,7 @@ import { DEFAULT_SETTINGS, openFile, openResource, openTab, useDraft } from "./d
 import { DataPreview, Refusal, taskSentence } from "./data-preview.tsx";
 import { Digit } from "./digit.tsx";
 import { openPage } from "./page-elements.tsx";
+import { useSavedTable } from "./saved-table.ts";
 import "./data-page.css";
 
 const DIGITS_SHOWN = 10;
@@ -52,6 +54,7 @@ function Dialog(props: DialogProps): ReactNode {
   const dialog = useRef<HTMLDialogElement>(null);
   const tab = useDraft((draft) => draft.tab);
   useEffect(() => dialog.current?.showModal(), []);
+  useSavedTable();
   useInitialDraft(tools);
   const onClose = (): void => {
     const { lensBefore } = uiStore.getState();
@@ -84,6 +87,7 @@ function Dialog(props: DialogProps): ReactNode {
           onPress={() => dialog.current?.close()}
         />
       </header>
+      <SavedNote what="Your tables and models" />
       <Tabs tab={tab} onChoose={openTab}>
         <TabList label="Steps" tabs={TABS} />
         <TabPanel key={tab} id={tab} className="data-panel">
@@ -131,7 +135,7 @@ function DataChoice({ task, data: agents, tools }: DialogProps): ReactNode {
       <DropZone
         text={
           opening === null
-            ? "Drop a CSV file here or on any page to train a model on it. It stays in this tab."
+            ? "Drop a CSV file here or on any page to train a model on it."
             : `Reading ${opening}…`
         }
         label="CSV file"

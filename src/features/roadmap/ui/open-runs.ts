@@ -4,7 +4,7 @@ import type { PlatformParameters } from "../../../platform/cluster/index.ts";
 import type { ComparisonActions } from "../../../web/compare/use-comparison.ts";
 import type { PageId } from "../../../web/pages/index.ts";
 import { compareStore } from "../../../web/state/compare-store.ts";
-import { uiStore } from "../../../web/state/hooks.ts";
+import { runStore, uiStore } from "../../../web/state/hooks.ts";
 import type { Session } from "../../../web/state/session.ts";
 import { addNotice } from "../../../web/state/ui-store.ts";
 import type { Address } from "../../../web/state/url-state.ts";
@@ -32,7 +32,7 @@ export async function openPairedRuns(
   { shown, title, method }: CriterionRow,
   stageOfB: number,
 ): Promise<void> {
-  const before = session.linkHash();
+  const [before, runId] = [session.linkHash(), runStore.getState().opened?.id];
   comparison.stop();
   if (!(await session.openLink(addressOf(shown), false))) return;
   // Started first, because the panel's form begins with the variation that is being compared.
@@ -43,7 +43,7 @@ export async function openPairedRuns(
     label: "Back to my run",
     press: () => {
       comparison.stop();
-      location.assign(before);
+      void session.returnTo(before, runId);
     },
   });
   await started;

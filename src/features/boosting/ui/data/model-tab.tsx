@@ -1,6 +1,8 @@
 /** The Model tab of the data dialog: the training's progress, and then its report and the model file. */
 
 import type { ComponentProps, ReactNode } from "react";
+import { referencesIn } from "../../../../engine/world/attachments.ts";
+import { storedBytes } from "../../../../host/attachments/store.ts";
 import { METRIC_TITLES, metricText } from "../../../../platform/mabeam/scoring/index.ts";
 import type { ModelTools } from "../../../../web/pages/model-tools.ts";
 import { ModelReportView } from "../../../../web/report/model-report.tsx";
@@ -49,7 +51,10 @@ function Result({ trained, openTab }: Props & { readonly trained: TrainedModel }
     setPage(uiStore, "boosting");
   };
   const keepTrees = (): void => {
-    void train({ ...order.parameters, linearFallback: false });
+    // A saved model outlasts its table, if that is deleted.
+    if (referencesIn(order.parameters).some((file) => storedBytes(file) === undefined))
+      useTraining.setState({ problem: `Choose ${name} again on the Data tab to train on it` });
+    else void train({ ...order.parameters, linearFallback: false });
     // The button disappears, so its tab takes the focus.
     openTab("model");
   };

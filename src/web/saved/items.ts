@@ -1,0 +1,146 @@
+/**
+ * The records of saved work. They are a released format (docs/formats.md): fields may be added, and any other change
+ * needs a new `version`.
+ *
+ * Invariant: `data` comes back exactly as it was given, also with fields that the schemas here do not name.
+ */
+
+import { sha256 } from "@noble/hashes/sha2.js";
+import { bytesToHex } from "@noble/hashes/utils.js";
+import * as v from "valibot";
+import { err, ok, type Result } from "../../engine/base/index.ts";
+import { isReference } from "../../engine/world/attachments.ts";
+import type { BranchesRequest } from "../../host/protocol.ts";
+
+const VERSION = 1;
+/** As in a file's reference. */
+const HASH_BYTES = 16;
+const DATE_MAX_MS = 8.64e15;
+
+const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const moment = v.object({ nowUs: count, steps: count });
+const fields = v.record(v.string(), v.unknown());
+
+const branches = v.object({
+  open: v.string(),
+  plans: v.array(
+    v.object({
+      id: v.string(),
+      name: v.string(),
+      parent: v.nullable(v.string()),
+      fork: moment,
+      inputs: v.array(v.object({ atUs: count, action: v.object({ kind: v.string(), target: v.string() }) })),
+      frontierUs: count,
+      left: moment,
+    }),
+  ),
+});
+
+/** One root, parents before their children, and an open branch that exists. */
+function isTree({ open, plans }: v.InferOutput<typeof branches>): boolean {
+  const ids = plans.map(({ id }) => id);
+  const hasParents = plans.every(({ id, parent }, index) =>
+    index === 0 ? id === "main" && parent === null : ids.slice(0, index).includes(parent ?? ""),
+  );
+  return hasParents && ids.includes(open);
+}
+
+const DATA = {
+  run: v.object({
+    link: v.pipe(v.string(), v.startsWith("#/run/")),
+    scenario: v.string(),
+    seed: v.number(),
+    atUs: count,
+    branches: v.pipe(branches, v.check(isTree)),
+  }),
+  table: v.object({ data: v.string(), settings: fields }),
+  model: v.object({
+    name: v.string(),
+    order: v.object({ parameters: fields }),
+    result: v.object({ report: fields }),
+  }),
+  modelFile: v.object({}),
+  rows: v.object({}),
+};
+
+export type ItemKind = keyof typeof DATA;
+
+export interface RunData {
+  readonly link: string;
+  readonly scenario: string;
+  readonly seed: number;
+  readonly atUs: number;
+  readonly branches: BranchesRequest;
+}
+
+export interface ItemContent {
+  /** The same in all tabs that have this piece of work. */
+  readonly key: string;
+  readonly kind: ItemKind;
+  readonly title: string;
+  readonly detail: string;
+  /** The references of the files that are kept for it. */
+  readonly files: readonly string[];
+  readonly data: object;
+}
+
+export interface Item extends ItemContent {
+  readonly version: number;
+  /** The tab that may write it; empty for an item that never changes. */
+  readonly tab: string;
+  readonly savedAtMs: number;
+  readonly checksum: string;
+}
+
+const ITEM = v.object({
+  version: v.literal(VERSION),
+  key: v.string(),
+  tab: v.string(),
+  kind: v.picklist(Object.keys(DATA) as ItemKind[]),
+  title: v.string(),
+  detail: v.string(),
+  savedAtMs: v.pipe(count, v.maxValue(DATE_MAX_MS)),
+  files: v.array(v.custom<string>((value) => isReference(value as string))),
+  data: fields,
+  checksum: v.string(),
+});
+
+export function itemOf(content: ItemContent, tab: string, savedAtMs: number): Item {
+  return { ...content, version: VERSION, tab, savedAtMs, checksum: checksumOf(content) };
+}
+
+/** The error is a sentence. */
+export function readItem(record: unknown): Result<Item> {
+  if (v.is(v.object({ version: v.pipe(v.number(), v.gtValue(VERSION)) }), record))
+    return err("A newer version of the app saved it.");
+  const isWhole = v.is(ITEM, record) && v.is(DATA[record.kind], record.data) && hasItsChecksum(record);
+  return isWhole ? ok(record) : err("It is damaged.");
+}
+
+function hasItsChecksum(item: Item): boolean {
+  try {
+    return checksumOf(item) === item.checksum;
+  } catch {
+    // A record can hold what JSON cannot, such as a cycle.
+    return false;
+  }
+}
+
+/** It finds damage in the parts of `data` that have no schema, such as a model's report. */
+function checksumOf({ files, data }: ItemContent): string {
+  return hashOfJson([files, data]);
+}
+
+export function hashOfJson(value: unknown): string {
+  return hexOf(sha256(new TextEncoder().encode(JSON.stringify(value))));
+}
+
+/** A table may have 200 MB, so the browser hashes it off the main thread where it can: on HTTPS and on localhost. */
+export async function hashOfBytes(bytes: Uint8Array): Promise<string> {
+  const digest = await crypto.subtle?.digest("SHA-256", bytes as Uint8Array<ArrayBuffer>);
+  return hexOf(digest === undefined ? sha256(bytes) : new Uint8Array(digest));
+}
+
+function hexOf(digest: Uint8Array): string {
+  return bytesToHex(digest.subarray(0, HASH_BYTES));
+}

@@ -1,0 +1,189 @@
+/** The list of saved work: runs with branches, tables and models, each to open or delete. */
+import { type ReactNode, useCallback, useEffect, useId, useRef, useState } from "react";
+import { fileNameOf } from "../../engine/world/attachments.ts";
+import { openDataDialog } from "../shell/open-data-dialog.ts";
+import { useSession } from "../shell/session-context.tsx";
+import { runStore, uiStore, useUi } from "../state/hooks.ts";
+import type { Session } from "../state/session.ts";
+import { Button, IconButton } from "../widgets/button.tsx";
+import { Icon } from "../widgets/icon.tsx";
+import { counted } from "../widgets/words.ts";
+import { requestData } from "./data-requests.ts";
+import type { Item, ItemKind, RunData } from "./items.ts";
+import { adoptItem, deleteWork, type ListEntry, listWork, retrySaving, type WorkList } from "./saved-work.ts";
+import { markRunSaved, tabId } from "./tab.ts";
+import "./saved-dialog.css";
+
+const KINDS: Readonly<Record<ItemKind, string>> = {
+  run: "Run",
+  table: "Table",
+  model: "Model and report",
+  modelFile: "Model file",
+  rows: "Rows to predict",
+};
+
+const DATA_TABS = { table: "data", model: "model", modelFile: "predict", rows: "predict" } as const;
+
+const SAVED_AT = new Intl.DateTimeFormat("en-GB", { dateStyle: "medium", timeStyle: "short" });
+
+const close = (): void => uiStore.setState({ savedWorkOpen: false });
+
+async function openItem(session: Session, listed: Item, { ids }: ListEntry): Promise<void> {
+  const own = ids.find(({ tab }) => tab === tabId());
+  const { key, kind, data } = await adoptItem({ ...listed, ...own });
+  close();
+  if (kind !== "run") {
+    requestData({ [kind]: key, dataTab: DATA_TABS[kind] });
+    return openDataDialog(session);
+  }
+  markRunSaved(key);
+  if (key !== runStore.getState().opened?.id) await session.returnTo((data as RunData).link, key);
+}
+
+export function SavedDialog(): ReactNode {
+  const dialog = useRef<HTMLDialogElement>(null);
+  const titleId = useId();
+  useEffect(() => {
+    const [element, opener] = [dialog.current, document.activeElement];
+    element?.showModal();
+    return () => {
+      element?.close();
+      if (opener instanceof HTMLElement) opener.focus();
+    };
+  }, []);
+  return (
+    // Keys stay in it, or the shell would take them as shortcuts.
+    <dialog
+      ref={dialog}
+      className="saved-work"
+      aria-labelledby={titleId}
+      onClose={close}
+      onKeyDown={(event) => event.stopPropagation()}
+    >
+      <header>
+        <h2 id={titleId}>Saved work</h2>
+        <IconButton label="Close" shortcut="Esc" icon={<Icon name="close" />} onPress={close} />
+      </header>
+      <p className="saved-quiet">
+        Runs with branches, your tables and your models are saved in this browser as you work. They stay on
+        this device: nothing is uploaded, and clearing the site’s data deletes them.
+      </p>
+      <Contents onRemoved={() => dialog.current?.querySelector("button")?.focus()} />
+    </dialog>
+  );
+}
+
+/** `onRemoved`: the button that had the focus is gone. */
+function Contents({ onRemoved }: { readonly onRemoved: () => void }): ReactNode {
+  const [list, setList] = useState<WorkList>();
+  const [outcome, setOutcome] = useState("");
+  const saveProblem = useUi((state) => state.saveProblem);
+  const refresh = useCallback(() => void listWork().then(setList), []);
+  useEffect(() => {
+    refresh();
+    // Another tab may have changed the list meanwhile.
+    addEventListener("focus", refresh);
+    return () => removeEventListener("focus", refresh);
+  }, [refresh]);
+  if (list === undefined) return <p>Reading…</p>;
+  const remove = async (entries: readonly ListEntry[], name: string): Promise<void> => {
+    onRemoved();
+    setOutcome((await deleteWork(entries)) ? `Deleted ${name}.` : `The browser did not delete ${name}.`);
+    refresh();
+  };
+  const retry = async (): Promise<void> => {
+    await retrySaving();
+    const isSaved = uiStore.getState().saveProblem === null;
+    if (isSaved) onRemoved();
+    setOutcome(isSaved ? "Everything is saved now." : "It still cannot be saved.");
+    refresh();
+  };
+  const problem = saveProblem ?? list.problem;
+  const all = `all ${counted(list.entries.length, "item")}`;
+  return (
+    <>
+      {problem === null ? null : (
+        <div className="saved-row saved-problem">
+          <p role="alert">{problem}</p>
+          {saveProblem === null ? null : <Button onPress={() => void retry()}>Try again</Button>}
+        </div>
+      )}
+      {list.entries.length === 0 ? (
+        <p>Nothing is saved. Fork a run, or drop a CSV file on the page.</p>
+      ) : (
+        <ul aria-label="Saved items">
+          {list.entries.map((entry) => (
+            <Row
+              key={JSON.stringify(entry.ids[0])}
+              entry={entry}
+              onDelete={(name) => void remove([entry], name)}
+            />
+          ))}
+        </ul>
+      )}
+      <footer className="saved-row">
+        <p className="saved-quiet" role="status">
+          {outcome}
+        </p>
+        {list.entries.length < 2 ? null : (
+          <DeleteButton
+            label="Delete all"
+            question={`Delete ${all}`}
+            onDelete={() => void remove(list.entries, all)}
+          />
+        )}
+      </footer>
+    </>
+  );
+}
+
+interface RowProps {
+  readonly entry: ListEntry;
+  readonly onDelete: (name: string) => void;
+}
+
+function Row({ entry, onDelete }: RowProps): ReactNode {
+  const session = useSession();
+  const { item, isSaved } = entry;
+  const title = item.ok ? item.value.title : "Unreadable item";
+  return (
+    <li>
+      {/* biome-ignore lint/a11y/useSemanticElements: it is no form; the group gives its buttons the item's name. */}
+      <div className="saved-row" role="group" aria-label={title}>
+        <div className="saved-text">
+          <b>{title}</b> {isSaved ? null : <span className="saved-problem">Not saved</span>}
+          <p className="saved-quiet">{item.ok ? factsOf(item.value) : item.error}</p>
+        </div>
+        {item.ok ? <Button onPress={() => void openItem(session, item.value, entry)}>Open</Button> : null}
+        <DeleteButton label="Delete" question="Confirm delete" onDelete={() => onDelete(title)} />
+      </div>
+    </li>
+  );
+}
+
+function factsOf({ kind, detail, files, savedAtMs }: Item): string {
+  const included = kind === "run" && files.length > 0 ? `Includes ${files.map(fileNameOf).join(", ")}` : "";
+  return [KINDS[kind], detail, included, SAVED_AT.format(savedAtMs)].filter(Boolean).join(" · ");
+}
+
+interface DeleteButtonProps {
+  readonly label: string;
+  readonly question: string;
+  readonly onDelete: () => void;
+}
+
+/** Deleting cannot be undone, so it takes a second press. */
+function DeleteButton({ label, question, onDelete }: DeleteButtonProps): ReactNode {
+  const [isAsking, setIsAsking] = useState(false);
+  return (
+    <button
+      type="button"
+      className={`button button-${isAsking ? "danger" : "plain"}`}
+      aria-live="polite"
+      onClick={() => (isAsking ? onDelete() : setIsAsking(true))}
+      onBlur={() => setIsAsking(false)}
+    >
+      {isAsking ? question : label}
+    </button>
+  );
+}
