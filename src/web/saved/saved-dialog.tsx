@@ -48,7 +48,9 @@ export function SavedDialog(): ReactNode {
     element?.showModal();
     return () => {
       element?.close();
-      if (opener instanceof HTMLElement) opener.focus();
+      // An opener in a popover is gone by now.
+      const isThere = opener instanceof HTMLElement && opener.isConnected;
+      (isThere ? opener : document.getElementById("page"))?.focus();
     };
   }, []);
   return (
