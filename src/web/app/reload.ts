@@ -18,6 +18,8 @@ const STORAGE_KEY = "mabeam.resume";
 interface Saved extends ResumePoint {
   /** What the address bar said; the point applies only to the same address. */
   readonly address: string;
+  /** The page wrote that address itself. */
+  readonly isOwn: boolean;
 }
 
 export function saveOnLeaving(resumePoint: () => ResumePoint | undefined): void {
@@ -28,7 +30,7 @@ export function saveOnLeaving(resumePoint: () => ResumePoint | undefined): void 
       if (point !== undefined)
         sessionStorage.setItem(
           STORAGE_KEY,
-          JSON.stringify({ ...point, address: location.hash } satisfies Saved),
+          JSON.stringify({ ...point, address: location.hash, isOwn: history.state !== null } satisfies Saved),
         );
     } catch {
       // Without storage, a reload opens what the address says.
@@ -44,7 +46,9 @@ export function restoreAfterReload(): boolean | undefined {
   if (navigation?.type !== "reload" && navigation?.type !== "back_forward" && !isRepaired) return undefined;
   try {
     const saved = JSON.parse(sessionStorage.getItem(STORAGE_KEY) ?? "null") as Saved | null;
-    if (saved?.address !== location.hash) return undefined;
+    // If the page writes the address while a reload is starting, the browser loads the one before, without its state.
+    const wasOvertaken = navigation?.type === "reload" && saved?.isOwn === true && history.state === null;
+    if (saved === null || (saved.address !== location.hash && !wasOvertaken)) return undefined;
     history.replaceState(entryState(saved.runId), "", saved.hash);
     return saved.isPlaying;
   } catch {
