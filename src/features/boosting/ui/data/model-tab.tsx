@@ -2,6 +2,8 @@
 
 import type { ComponentProps, ReactNode } from "react";
 import { METRIC_TITLES, metricText, otherSplitsText } from "../../../../platform/mabeam/scoring/index.ts";
+import { referencesIn } from "../../../../engine/world/attachments.ts";
+import { storedBytes } from "../../../../host/attachments/store.ts";
 import type { ModelTools } from "../../../../web/pages/model-tools.ts";
 import { ModelReportView } from "../../../../web/report/model-report.tsx";
 import { saveFile } from "../../../../web/shell/save-file.ts";
@@ -49,7 +51,10 @@ function Result({ trained, openTab }: Props & { readonly trained: TrainedModel }
     setPage(uiStore, "boosting");
   };
   const keepTrees = (): void => {
-    void train({ ...order.parameters, linearFallback: false });
+    // A saved model outlasts its table, if that is deleted.
+    if (referencesIn(order.parameters).some((file) => storedBytes(file) === undefined))
+      useTraining.setState({ problem: `Choose ${name} again on the Data tab to train on it` });
+    else void train({ ...order.parameters, linearFallback: false });
     // The button disappears, so its tab takes the focus.
     openTab("model");
   };
