@@ -9,6 +9,7 @@
  * - A missing fact is `null`, never an empty string or a zero that looks like a measurement.
  */
 
+import type { Action } from "../../engine/world/input.ts";
 import type { OutcomeTone } from "../../engine/world/messages.ts";
 import type { ParameterSpec, Parameters } from "../../engine/world/scenario.ts";
 import type { FeatureSummary } from "../../platform/cluster/index.ts";
@@ -155,7 +156,8 @@ export interface InvariantLight {
 export interface Invitation {
   readonly target: string;
   readonly label: string;
-  readonly action: { readonly kind: string; readonly target: string; readonly [field: string]: unknown };
+  /** Complete as the scenario made it; the page hands it back unchanged. */
+  readonly action: Action;
 }
 
 export interface Outcome {

@@ -106,8 +106,7 @@ function inputsOf(run: Run): RunAssigns["inputs"] {
 function invitationOf(run: Run, say: Say): Invitation | null {
   const { world } = run;
   if (run.notes.some(({ number }) => number > (world.scenario.script?.length ?? 0))) return null;
-  const suggested = world.scenario.invitation?.(world, say);
-  return suggested === undefined ? null : { ...suggested, action: { ...suggested.action } };
+  return world.scenario.invitation?.(world, say) ?? null;
 }
 
 function outcomeNow(run: Run, language: Language): Outcome | null {

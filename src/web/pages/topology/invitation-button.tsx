@@ -8,7 +8,6 @@ import type { Invitation, StageAssigns } from "../../../host/assigns/views.ts";
 import type { Action } from "../../../host/protocol.ts";
 import { useMedia } from "../../widgets/use-media.ts";
 import { between, distance, type Point } from "./plane.ts";
-import { invitedAction } from "./stage-actions.ts";
 import { aloneSlots, boxBeside, crossesLabel, discOf, type StageScene } from "./stage-scene.ts";
 
 export interface InvitationButtonProps {
@@ -28,7 +27,6 @@ export function InvitationButton({ invitation, stage, scene, act }: InvitationBu
   const height = useMedia("(pointer: coarse)") ? HEIGHT_TOUCH : HEIGHT;
   const isNarrow = scene.ring.size.width < NARROW_PX;
   const { button, width } = useTextWidth(invitation.label, isNarrow);
-  const action = invitedAction(invitation);
   const disc = discOf(invitation.target, stage, scene);
   const { x = 0, y = 0 } = disc?.centre ?? {};
   const radius = disc?.radius ?? 0;
@@ -37,7 +35,7 @@ export function InvitationButton({ invitation, stage, scene, act }: InvitationBu
     () => boxBeside({ centre: { x, y }, radius }, { width, height }, scene, inside),
     [x, y, radius, width, height, scene, inside],
   );
-  if (action === null || disc === null) return null;
+  if (disc === null) return null;
   const rim = radius + 10;
   const box = { x: place.x, y: place.y, width, height };
   const near = nearestOnBox(disc.centre, box);
@@ -62,7 +60,7 @@ export function InvitationButton({ invitation, stage, scene, act }: InvitationBu
         data-narrow={isNarrow}
         ref={button}
         style={{ left: place.x, top: place.y, minWidth: width, height }}
-        onClick={() => act(action)}
+        onClick={() => act(invitation.action)}
       >
         {invitation.label}
       </button>

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { stageFixture } from "../../../dev/testkit/assigns/stage.ts";
 import type { Invitation, StageNode } from "../../../host/assigns/views.ts";
-import { actionsFor, invitedAction, nodeOf } from "./stage-actions.ts";
+import { actionsFor, nodeOf } from "./stage-actions.ts";
 
 const stage = stageFixture();
 const labels = (id: string | null) => actionsFor(id, stage, null).map((entry) => entry.label);
@@ -49,19 +49,10 @@ describe("the invitation", () => {
     label: "Kill",
     action: { kind, target },
   });
-  test("is made whole where an action needs more than kind and target", () => {
-    expect(invitedAction(invite("kill_process", "<n1.11>"))).toEqual({
-      kind: "kill_process",
-      target: "<n1.11>",
-      reason: "kill",
-    });
-    expect(invitedAction(invite("partition", "n1"))).toEqual({
-      kind: "partition",
-      target: "n1",
-      group: ["n1"],
-    });
+  test("keeps its fields in the menu", () => {
+    const action = { kind: "partition", target: "network", group: ["n1", "n2"] } as const;
+    expect(actionsFor("n1", stage, { target: "n1", label: "Cut off", action })[0]?.action).toEqual(action);
   });
-  test("to something unknown is no action", () => expect(invitedAction(invite("dance", "n1"))).toBeNull());
   test("joins its node's menu unless the menu offers it anyway", () => {
     const kill = actionsFor("n1", stage, invite("kill_process", "<n1.11>"))[0];
     expect(kill?.action).toMatchObject({ kind: "kill_process", target: "<n1.11>" });

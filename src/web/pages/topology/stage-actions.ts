@@ -60,30 +60,6 @@ export function nodeOf(id: string | null, stage: Stage): string | null {
   return named !== undefined && stage.nodes[named] !== undefined ? named : null;
 }
 
-/** The suggested action as an `Action`, or null if the topology page cannot perform it. */
-export function invitedAction(invitation: Invitation): Action | null {
-  const { kind, target } = invitation.action;
-  switch (kind) {
-    case "kill_process":
-      return { kind, target, reason: "kill" };
-    case "partition":
-      return { kind, target, group: [target] };
-    case "heal_all":
-      return { kind, target: "network" };
-    case "suspend_process":
-    case "resume_process":
-    case "crash_node":
-    case "restart_node":
-    case "pause_node":
-    case "resume_node":
-    case "cut_link":
-    case "heal_link":
-      return { kind, target };
-    default:
-      return null;
-  }
-}
-
 function nodeActions(node: StageNode, stage: Stage): readonly StageAction[] {
   const target = node.id;
   if (node.status === "down") {
@@ -152,7 +128,7 @@ function healAll(stage: Stage): readonly StageAction[] {
 /** The invitation's action, unless the menu offers the same thing anyway. */
 function invited(id: string, invitation: Invitation | null): readonly StageAction[] {
   if (invitation === null || invitation.target !== id) return [];
-  const action = invitedAction(invitation);
-  if (action === null || action.target === id) return [];
+  const { action } = invitation;
+  if (action.target === id) return [];
   return [{ label: invitation.label, key: null, danger: true, action }];
 }
