@@ -5,9 +5,10 @@ import { overridesAfter } from "../../../engine/world/edition.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
 import type { RunAssigns } from "../../../host/assigns/views.ts";
 import { runStore } from "../../../web/state/hooks.ts";
+import type { RunState } from "../../../web/state/run-store.ts";
 import type { Session } from "../../../web/state/session.ts";
 import type { CoordinationData } from "../view/assigns.ts";
-import { type Experiment, schedule } from "./experiments.ts";
+import { type Experiment, mustWait, schedule } from "./experiments.ts";
 
 /** Only parameters that differ from their defaults, so that links stay short. */
 export function orderWith(changes: Parameters): RunOrder | undefined {
@@ -61,7 +62,14 @@ export async function runExperiment(
 ): Promise<void> {
   if ("parameters" in experiment) return replayWith(session, data, experiment.parameters);
   await session.transport({ kind: "pause" });
-  const nowUs = await timeAtRest();
+  let [nowUs, current] = [await timeAtRest(), data];
+  for (let hop = 0; hop < HOPS_MAX && mustWait(current, experiment.steps, nowUs); hop++) {
+    const goalUs = nowUs + HOP_US;
+    await session.transport({ kind: "seek", us: goalUs });
+    nowUs = await timeAtRest(goalUs);
+    current = runStore.getState().assigns.coordination?.data ?? current;
+    if (nowUs < goalUs) break;
+  }
   const { startUs, inputs } = schedule(data, experiment.steps, nowUs);
   const coming = [...data.inputs.filter(({ atUs }) => atUs > nowUs), ...inputs];
   if (await session.plan(coming.sort((a, b) => a.atUs - b.atUs))) {
@@ -75,17 +83,22 @@ export async function runExperiment(
   await session.transport({ kind: "play" });
 }
 
+/** The run skips to the end of a vote that is in the way, in hops. */
+const HOP_US = 250_000;
+const HOPS_MAX = 40;
 /** A locked link refuses the pause. */
 const PAUSE_WAIT_MS = 2_000;
 
-function timeAtRest(): Promise<number> {
+function timeAtRest(fromUs = 0): Promise<number> {
   return new Promise((resolve) => {
     const finish = (): void => {
       stop();
       clearTimeout(timer);
       resolve(runStore.getState().assigns.run?.nowUs ?? 0);
     };
-    const stop = runStore.subscribe(({ assigns }) => assigns.run?.playing === false && finish());
-    const timer = setTimeout(finish, runStore.getState().assigns.run?.playing ? PAUSE_WAIT_MS : 0);
+    const isAtRest = ({ assigns: { run } }: RunState): boolean =>
+      run === undefined || (!run.playing && run.nowUs >= fromUs);
+    const stop = runStore.subscribe((state) => isAtRest(state) && finish());
+    const timer = setTimeout(finish, isAtRest(runStore.getState()) ? 0 : PAUSE_WAIT_MS);
   });
 }

@@ -43,6 +43,14 @@ export function schedule(
   return { startUs, inputs: inputs.sort((a, b) => a.atUs - b.atUs) };
 }
 
+/** Whether the steps would be refused from now on, because a variable takes one proposal at a time. */
+export function mustWait(data: CoordinationData, steps: readonly Step[], nowUs: number): boolean {
+  const { startUs } = schedule(data, steps, nowUs);
+  return data.undecided.some(
+    ({ variable, fromUs }) => fromUs <= startUs && steps.some(({ action }) => action.target === variable),
+  );
+}
+
 /** A guess; the agents' measurements decide. It is on a feature's numeric variable if agents tune one. */
 export function suggestionFor(
   { variables, shown }: Pick<CoordinationData, "variables"> & Partial<Pick<CoordinationData, "shown">>,
