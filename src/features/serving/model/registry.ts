@@ -74,7 +74,7 @@ const SCORE_GAIN_MIN = 0.005;
 const SCORE_LOSS_MAX = 0.03;
 /** A fault can make a good canary look bad, so an offer gets further chances. */
 const ATTEMPTS_MAX = 3;
-const BY_USER = "requested by the user";
+export const BY_USER = "requested by the user";
 
 /** The registry after a command, or why the command was refused. */
 type Step = { readonly registry: Registry; readonly events: readonly RegistryEvent[] } | string;

@@ -1,13 +1,21 @@
 /** English sentences for the events of this feature. */
 
 import type { MessagesFor } from "../../../engine/world/messages.ts";
+import { TOLERANCE } from "../model/canary-analysis.ts";
 import type { SERVING_EVENTS } from "../model/events.ts";
+import { BY_USER } from "../model/registry.ts";
 
 export const en = {
   "serving.first_version": "Model version {version} from {source} is live.",
   "serving.canary_started":
     "Model version {version} from {source} is the canary, with {percent}% of the requests.",
-  "serving.promoted": "Model version {version} was promoted: {reason}.",
+  "serving.promoted": {
+    operator: {
+      by: "reason",
+      cases: { [BY_USER]: "Model version {version} was promoted: {reason}." },
+      otherwise: `Model version {version} was promoted: {reason}. The tolerance is at most ${100 * TOLERANCE} percentage points.`,
+    },
+  },
   "serving.rolled_back": { operator: "Model version {version} was rolled back: {reason}.", importance: 3 },
   "serving.labelled": "The agents now also train on your example, with the label {label}.",
   "serving.refused": "The model registry refused the request: {reason}.",

@@ -4,6 +4,7 @@ import { quorumSize, toleratedFaults } from "../../../../platform/mabeam/pbft/in
 import type { TopicOutcome } from "../../../../web/picture/topic.tsx";
 import type { PbftAssigns } from "../view/pbft-view.ts";
 import { faultyText, isBroken, isByzantine } from "./changes.ts";
+import { sideOf } from "./quorum-layout.ts";
 
 export const STALLED_S = 2;
 
@@ -57,4 +58,30 @@ export function outcomeOf(assigns: PbftAssigns): TopicOutcome {
     tone: "good",
     text: `${who} cannot get a quorum for a second value, so the honest replicas all commit the same one.`,
   };
+}
+
+/** The line under the picture, about the request that it shows. */
+export function verdictOf(assigns: PbftAssigns): readonly [string, "good" | "bad" | "neutral"] {
+  const { claims, replicas, waitingS, violation } = assigns;
+  const { A, B } = claims.committed;
+  if (A.length > 0 && B.length > 0) {
+    const shared = replicas.filter(({ node }) => sideOf(claims, node) === "both");
+    const cause = shared.length > 0 && shared.every(isByzantine) ? ": only liars in the overlap" : "";
+    return [`Agreement broken${cause}`, "bad"];
+  }
+  // One request that went well does not repair the histories that another has split.
+  if (isBroken(assigns)) {
+    const what = violation?.checker === "pbft_agreement" ? "Agreement" : "Safety";
+    return [`${what} was broken; shown is model no. ${claims.version}`, "bad"];
+  }
+  if (waitingS >= STALLED_S) return [`No request confirmed for ${waitingS} s`, "bad"];
+  if (claims.isDiscarded) return [`Model no. ${claims.version} is committed and checkpointed`, "neutral"];
+  if (A.length + B.length > 0)
+    return [`Agreement holds: only ${A.length > 0 ? "A" : "B"} is committed`, "good"];
+  return [
+    claims.version === 0
+      ? "Waiting for the first model"
+      : `Voting on the trainer's model no. ${claims.version}`,
+    "neutral",
+  ];
 }

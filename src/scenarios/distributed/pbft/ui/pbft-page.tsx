@@ -3,7 +3,6 @@
 import type { ReactNode } from "react";
 import { percentText } from "../../../../engine/base/index.ts";
 import { formatUs } from "../../../../host/format.ts";
-import { useThrottled } from "../../../../web/charts/use-throttled.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { MessageSequence } from "../../../../web/parts/message-sequence.tsx";
 import { Card, Page } from "../../../../web/parts/page.tsx";
@@ -87,19 +86,19 @@ function statsOf({ summary, waitingS }: PbftAssigns): readonly Stat[] {
 }
 
 export function PageComponent(props: PageProps<"pbft">): ReactNode {
-  const current = useThrottled(props.assigns, 100);
+  const { assigns } = props;
   return (
     <Page label="PBFT">
-      <Agreement {...props} assigns={current} />
+      <Agreement {...props} />
       <Details title="Messages of one request">
-        <Messages {...props} assigns={current} />
+        <Messages {...props} />
       </Details>
       <Details title="Other sizes and behaviours">
-        <Controls {...props} replicas={current.summary.replicas} primary={current.summary.primary ?? "n1"} />
+        <Controls {...props} replicas={assigns.summary.replicas} primary={assigns.summary.primary ?? "n1"} />
       </Details>
       <Details title="Figures and replicas">
-        <StatCards label="Summary" stats={statsOf(current)} />
-        <Replicas {...props} assigns={current} />
+        <StatCards label="Summary" stats={statsOf(assigns)} />
+        <Replicas {...props} />
       </Details>
     </Page>
   );

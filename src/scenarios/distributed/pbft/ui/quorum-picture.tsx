@@ -10,7 +10,7 @@ import { Box, Label, NodeShape } from "../../../../web/picture/shapes.tsx";
 import type { Claims, Value } from "../view/claims.ts";
 import type { PbftAssigns, ReplicaRow } from "../view/pbft-view.ts";
 import { type Change, changeOf, faultyText, isByzantine, overlapOf } from "./changes.ts";
-import { outcomeOf, STALLED_S } from "./outcome.ts";
+import { outcomeOf, STALLED_S, verdictOf } from "./outcome.ts";
 import { layOut, type QuorumLayout, sideOf } from "./quorum-layout.ts";
 import "./quorum-picture.css";
 
@@ -197,29 +197,6 @@ function Replica({ row, claims, at, radius, isNarrow }: ReplicaProps): ReactNode
       ) : null}
     </>
   );
-}
-
-function verdictOf({
-  claims,
-  replicas,
-  waitingS,
-}: PbftAssigns): readonly [string, "good" | "bad" | "neutral"] {
-  const { A, B } = claims.committed;
-  if (A.length > 0 && B.length > 0) {
-    const shared = replicas.filter(({ node }) => sideOf(claims, node) === "both");
-    const cause = shared.length > 0 && shared.every(isByzantine) ? ": only liars in the overlap" : "";
-    return [`Agreement broken${cause}`, "bad"];
-  }
-  if (waitingS >= STALLED_S) return [`No request confirmed for ${waitingS} s`, "bad"];
-  if (claims.isDiscarded) return [`Model no. ${claims.version} is committed and checkpointed`, "neutral"];
-  if (A.length + B.length > 0)
-    return [`Agreement holds: only ${A.length > 0 ? "A" : "B"} is committed`, "good"];
-  return [
-    claims.version === 0
-      ? "Waiting for the first model"
-      : `Voting on the trainer's model no. ${claims.version}`,
-    "neutral",
-  ];
 }
 
 function Verdict({ assigns, canvas: { width, height, isNarrow } }: SceneProps): ReactNode {

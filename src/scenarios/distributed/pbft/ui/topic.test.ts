@@ -5,7 +5,7 @@ import { openRun, optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
 import { manifest } from "../manifest.ts";
 import { createPbftView } from "../view/pbft-view.ts";
 import { changeOf, inputsFromStart, primaryChange, turnsFor } from "./changes.ts";
-import { outcomeOf } from "./outcome.ts";
+import { outcomeOf, verdictOf } from "./outcome.ts";
 import { layOut } from "./quorum-layout.ts";
 
 const { preset } = manifest.scenarios[0];
@@ -20,7 +20,11 @@ function open(seed, parameters, inputs = []) {
   const press = (assigns, change) => {
     for (const action of turnsFor(assigns, change)) run.world.take(action);
   };
-  return { at, press };
+  const playOn = (seconds) => {
+    run.goOn();
+    return at(run.world.nowUs / 1_000_000 + seconds);
+  };
+  return { at, press, playOn };
 }
 
 test.each([
@@ -28,7 +32,7 @@ test.each([
   [2, 0.9],
   [42, 3.3],
 ])("seed %i: one more liar at %f s gives two quorums that share only liars", (seed, seconds) => {
-  const { at, press } = open(seed, preset);
+  const { at, press, playOn } = open(seed, preset);
   const before = at(seconds);
   press(before, primaryChange(before));
   const broken = at(seconds + 10);
@@ -39,6 +43,8 @@ test.each([
   for (const { to, value } of broken.claims.lies) expect(backers[value]).toContain(to);
   expect(broken.claims.lies).toHaveLength(12);
   expect(outcomeOf(broken)).toMatchObject({ tone: "bad", text: expect.stringContaining("3 liars among 7") });
+
+  for (let step = 0; step < 8; step++) expect(verdictOf(playOn(0.25))[1]).toBe("bad");
 
   const again = open(seed, { faulty: 0 }, inputsFromStart(broken, primaryChange(broken))).at(2);
   expect([outcomeOf(again).tone, again.summary.byzantine.length]).toEqual(["good", 2]);

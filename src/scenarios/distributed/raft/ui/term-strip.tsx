@@ -55,7 +55,7 @@ function TermItem({ entry, next, onGo }: TermItemProps) {
   return (
     <>
       {waitedUs !== null && waitedUs > 0 ? (
-        <li className="term-gap">no leader {formatDuration(waitedUs)}</li>
+        <li className="term-gap">no heartbeat {formatDuration(waitedUs)}</li>
       ) : null}
       <li className="term-item" style={{ flexGrow: Math.min(6, Math.max(0.2, grow)) }}>
         <button

@@ -140,7 +140,7 @@ export interface ConsensusTerm {
   readonly electedUs: number | null;
   /** When it ceased to lead, as far as known; null: it still leads, or nobody did. */
   readonly untilUs: number | null;
-  /** How long there was no leader before, in µs; null when nobody won. */
+  /** How long the winner had heard no heartbeat, in µs; null when nobody won. */
   readonly waitedUs: number | null;
 }
 
