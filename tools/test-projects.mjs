@@ -10,7 +10,7 @@ const simulated =
 /** @returns {import("vitest/config").TestProjectConfiguration[]} */
 export function testProjects() {
   const domFiles = readdirSync(join(root, "src"), { recursive: true, encoding: "utf8" })
-    .filter((name) => /\.test\.tsx?$/.test(name))
+    .filter((name) => /(?<!\.long)\.test\.tsx?$/.test(name))
     .map((name) => `src/${name.replaceAll("\\", "/")}`)
     .filter((file) => /^\/\/ @vitest-environment /m.test(readFileSync(join(root, file), "utf8")));
   return [

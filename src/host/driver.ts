@@ -83,15 +83,16 @@ export class Driver {
     return this.timeline.run;
   }
 
-  /** Runs one slice; true when there is more to do without being asked. */
-  tick(): boolean {
+  /** Runs one slice; true when there is more to do without being asked. Playback goes no further than `limitUs`. */
+  tick(limitUs = Number.POSITIVE_INFINITY): boolean {
     return this.#meter.measure(() => {
       if (this.#going !== undefined) return this.#go(this.#going);
       if (!this.#pacer.playing) return false;
       const { run } = this;
       const { world } = run;
+      if (world.nowUs >= limitUs) return true;
       const { stopUs, knownUs } = limitsOfPlay(this.timeline, this.#untilUs, this.#holds);
-      const goalUs = Math.min(this.#pacer.goalUs(this.#clock(), world.nowUs), stopUs, knownUs);
+      const goalUs = Math.min(this.#pacer.goalUs(this.#clock(), world.nowUs), stopUs, knownUs, limitUs);
       this.#rate.add(this.#slice(FRAME_BUDGET_MS, (events) => this.timeline.advance(goalUs, events)));
       if (world.nowUs >= stopUs || run.stopped || !Number.isFinite(world.nextTimeUs())) this.#pause();
       return this.#pacer.playing;

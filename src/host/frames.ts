@@ -3,6 +3,7 @@
  *
  * Invariants
  * - The page holds exactly what `sent` says once it has applied the frames up to the acknowledged one.
+ * - All views of a frame are rendered from the same moment of the run.
  * - Big fields travel as transferables: a typed array handed over is never used again here.
  */
 
@@ -28,7 +29,11 @@ export interface Frames {
   /** Forgets what was sent. Called when another run opens. */
   reset(): void;
   acknowledged(frameId: number): void;
-  /** The next frame, or undefined when nothing changed or the page is not ready for one. */
+  /** Whether the page has yet to acknowledge the newest frame. */
+  isAwaited(): boolean;
+  /** Whether a mounted view wants a frame at every refresh of the display. */
+  isSmooth(): boolean;
+  /** The next frame, or undefined when nothing changed. Call it only while no frame is awaited. */
   take(driven: Driven): { readonly message: FrameMessage; readonly transfer: Transferable[] } | undefined;
 }
 
@@ -60,8 +65,9 @@ export function createFrames(): Frames {
     acknowledged(id) {
       acknowledgedId = Math.max(acknowledgedId, id);
     },
+    isAwaited: () => acknowledgedId < frameId,
+    isSmooth: () => [...mounted.values()].some(({ view }) => view?.isSmooth === true),
     take(driven) {
-      if (acknowledgedId < frameId) return undefined;
       const patches: { view: ViewName; patch: Patch }[] = [];
       const transfer: Transferable[] = [];
       const driving = driven.driving();

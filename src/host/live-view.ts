@@ -3,6 +3,7 @@
  *
  * Contract
  * - `render` reads the run and changes nothing in it.
+ * - It shows the run as it is now, and never an earlier reading to save time: the host spaces out whole frames instead.
  * - A view may keep caches between renders. It is recreated for each run, and whenever the run jumps to another time.
  * - It may be given a run of any scenario: a link can name any page, and a view stays mounted while the next run opens.
  *   `Sample.custom` and the agents' role state then belong to another feature.
@@ -30,6 +31,8 @@ export type ViewParams = Readonly<Record<string, unknown>>;
 
 export interface LiveView<V extends ViewName> {
   readonly name: V;
+  /** Set it if the page draws each message on a canvas, so that ten frames a second would stutter. */
+  readonly isSmooth?: boolean | undefined;
   /** `timeline` is that of the run; most views need only the moment shown. */
   render(run: Run, driving: Driving, params: ViewParams, timeline?: Timeline): AssignsByView[V];
 }

@@ -77,6 +77,29 @@ describe("run host", () => {
     expect(page.messages.filter(({ kind }) => kind === "frame").length).toBe(frames.length + 1);
   });
 
+  test("sends ten frames a second while playing, and answers a request at once", async () => {
+    const page = await opened();
+    page.pass(200);
+    const before = page.messages.length;
+    page.pass(1_000);
+    expect(page.messages.length - before).toBeGreaterThanOrEqual(8);
+    expect(page.messages.length - before).toBeLessThanOrEqual(10);
+    for (const speed of [2, 3]) {
+      await page.host.transport({ kind: "speed", speed });
+      page.pass(16);
+      expect(page.run().speed).toBe(speed);
+    }
+  });
+
+  test("waits for a page that does not answer, except at unlimited speed", async () => {
+    const page = await opened({ ...BASICS, untilUs: 2_000_000 });
+    page.pass(5_000, false);
+    expect((await page.host.ping()).value).toBe(page.run().nowUs + 250_000);
+    await page.host.transport({ kind: "speed", speed: Number.POSITIVE_INFINITY });
+    page.pass(100, false);
+    expect((await page.host.ping()).value).toBe(2_000_000);
+  });
+
   test("pauses by itself at `until`, with the hash of that moment", async () => {
     const page = await opened({ ...BASICS, speed: Number.POSITIVE_INFINITY, untilUs: 2_000_000 });
     page.pass(3_000);

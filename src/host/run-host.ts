@@ -9,6 +9,7 @@
  * - A programmer error inside the run stops that run and is reported with seed, time and last events; the host lives.
  */
 
+import { roleOf } from "../analysis/run/fault-effects.ts";
 import type { Run } from "../analysis/run/run.ts";
 import { needsConsole } from "../engine/world/console.ts";
 import { parseAction } from "../engine/world/input.ts";
@@ -16,6 +17,7 @@ import { journalOf } from "../engine/world/journal.ts";
 import type { ViewName } from "./assigns/views.ts";
 import type { PlannedInput } from "./check-plan.ts";
 import { Driver } from "./driver.ts";
+import { FramePacer } from "./frame-pacing.ts";
 import { createFrames, type Frames } from "./frames.ts";
 import { greet } from "./hello.ts";
 import { inputFacts } from "./input-facts.ts";
@@ -50,6 +52,7 @@ const refuse = (error: string): { readonly ok: false; readonly error: string } =
 export class RunHost implements WorkerApi {
   readonly #options: HostOptions;
   readonly #frames: Frames = createFrames();
+  #pacer: FramePacer;
   readonly #ticker: Ticker;
   #driver: Driver | undefined;
   #port: MessagePort | undefined;
@@ -57,6 +60,7 @@ export class RunHost implements WorkerApi {
 
   constructor(options: HostOptions) {
     this.#options = options;
+    this.#pacer = new FramePacer(options.clock);
     this.#ticker = createTicker(options, () => this.#slice());
   }
 
@@ -85,10 +89,11 @@ export class RunHost implements WorkerApi {
     if (!prepared.ok) return prepared;
     this.#driver = this.#drive(run.value, request);
     this.#frames.reset();
+    this.#pacer = new FramePacer(this.#options.clock);
     for (const view of views) void this.mount(view);
     // A user's code may throw in the first slice, which would leave the previous run on the screen.
     if (codeIn(request.parameters) !== undefined) this.#guarded(() => this.#post());
-    this.#ticker.wake();
+    this.#answer();
     return DONE;
   }
 
@@ -111,7 +116,10 @@ export class RunHost implements WorkerApi {
     return this.#withInputs([{ action }], (driver) => {
       const parsed = parseAction(action, driver.run.world.actions);
       if (!parsed.ok) return parsed;
-      return driver.act(parsed.value, forUs);
+      const reply = driver.act(parsed.value, forUs);
+      if (reply.ok && roleOf(parsed.value, driver.run.world.actions) !== "order")
+        this.#pacer.holdAt(reply.value.atUs);
+      return reply;
     });
   }
 
@@ -125,11 +133,11 @@ export class RunHost implements WorkerApi {
 
   async mount(request: MountRequest): Promise<Reply> {
     this.#frames.mount(request);
-    this.#ticker.wake();
+    this.#answer();
     const loading = [loadView(request.view), loadLanguage(request)].filter((one) => one !== undefined);
     if (loading.length === 0) return DONE;
     const results = await Promise.allSettled(loading);
-    this.#ticker.wake();
+    this.#answer();
     return results.some(({ status }) => status === "rejected") ? refuse(VIEW_NOT_FETCHED) : DONE;
   }
 
@@ -179,22 +187,40 @@ export class RunHost implements WorkerApi {
     if (driver === undefined) return refuse("no run is open; open one first");
     if (this.#halted) return refuse("the run has stopped; reopen it");
     const reply = this.#guarded(() => work(driver)) ?? refuse("the run has stopped; see its report");
-    this.#ticker.wake();
+    this.#answer();
     return reply;
   }
 
+  /** The effect of a request shows in a frame of its own, without the usual interval. */
+  #answer(): void {
+    this.#pacer.hurry();
+    this.#ticker.wake();
+  }
+
   #slice(): boolean {
-    const goesOn = !this.#halted && this.#guarded(() => this.#driver?.tick() === true) === true;
+    const goesOn = !this.#halted && this.#guarded(() => this.#tick()) === true;
     this.#guarded(() => this.#post());
     return goesOn;
+  }
+
+  #tick(): boolean {
+    const driver = this.#driver;
+    if (driver === undefined) return false;
+    return driver.tick(
+      this.#pacer.limitUs(driver.driving(), driver.run.world.nowUs, this.#frames.isAwaited()),
+    );
   }
 
   #post(): void {
     const driver = this.#driver;
     if (driver === undefined || this.#port === undefined || this.#halted) return;
     const { run, timeline } = driver;
+    const { nowUs, events } = run.world;
+    if (this.#frames.isAwaited() || !this.#pacer.isDue(driver.driving(), nowUs)) return;
     const driving = (): Driving => ({ ...driver.driving(), ...inputFacts(run) });
-    const frame = this.#frames.take({ run, timeline, driving });
+    // The first event is what a visitor waits for.
+    const isSmooth = events === 0 || this.#frames.isSmooth();
+    const frame = this.#pacer.measure(nowUs, isSmooth, () => this.#frames.take({ run, timeline, driving }));
     if (frame !== undefined) this.#port.postMessage(frame.message, frame.transfer);
   }
 

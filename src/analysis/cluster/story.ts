@@ -70,12 +70,15 @@ export function readStory(
   }
   const open = chapters.findIndex(({ phase }) => phase !== undefined);
   const reached = open < 0 ? chapters : chapters.slice(0, open + 1);
+  const tones = reached.map(({ tone }) => tone);
+  // The cluster may have coped with the fault, but it is degraded until the node is back.
+  if (picture.nodes.some((_, node) => !isThere(node))) tones.push("warning");
   const timeOf = ({ atUs }: StoryStep): number => atUs ?? Number.MAX_SAFE_INTEGER;
   return {
     ...told,
     steps: [first, ...chapters.flatMap(({ steps }) => steps).sort((a, b) => timeOf(a) - timeOf(b))],
     text: [plot.sentence, ...reached.map(({ text }) => text)].join(" "),
-    tone: SEVERITY.find((tone) => reached.some((one) => one.tone === tone)) ?? "neutral",
+    tone: SEVERITY.find((tone) => tones.includes(tone)) ?? "neutral",
     phase: chapters[open]?.phase ?? null,
   };
 }

@@ -1,19 +1,29 @@
 /** A test fixture: a run host on a manual clock and timer, and the page's end of its port. */
 
-import { readFileSync } from "node:fs";
 import type { RunAssigns, ViewName } from "../../host/assigns/views.ts";
 import { applyPatch } from "../../host/diff.ts";
-import type { PortMessage, WorkerApi } from "../../host/protocol.ts";
+import { readResource } from "../../host/node/resources.ts";
+import type { FrameMessage, PortMessage, WorkerApi } from "../../host/protocol.ts";
 import type { HostOptions } from "../../host/ticker.ts";
 
-const DIGITS = new URL("../../platform/mabeam/learning/data/digits.bin", import.meta.url);
+export interface Machine {
+  /** How far the clock moves each time it is read, which makes all work seem slow. */
+  readonly msPerReading?: number;
+  readonly onFrame?: (frame: FrameMessage) => void;
+}
 
-export function openHost<H extends WorkerApi>(create: (options: HostOptions) => H) {
+export function openHost<H extends WorkerApi>(
+  create: (options: HostOptions) => H,
+  { msPerReading = 0, onFrame }: Machine = {},
+) {
   let nowMs = 0;
   const pending: { readonly callback: () => void; readonly atMs: number }[] = [];
   const host = create({
-    clock: () => nowMs,
-    loadResource: async () => new Uint8Array(readFileSync(DIGITS)),
+    clock: () => {
+      nowMs += msPerReading;
+      return nowMs;
+    },
+    loadResource: async (name) => readResource(name),
     defer: (callback, delayMs) => void pending.push({ callback, atMs: nowMs + delayMs }),
   });
   const messages: PortMessage[] = [];
@@ -25,6 +35,7 @@ export function openHost<H extends WorkerApi>(create: (options: HostOptions) => 
       messages.push(message);
       if (message.kind !== "frame") return;
       for (const { view, patch } of message.patches) assigns.set(view, applyPatch(assigns.get(view), patch));
+      onFrame?.(message);
     },
   };
   void host.connect(port as unknown as MessagePort);
@@ -47,7 +58,7 @@ export function openHost<H extends WorkerApi>(create: (options: HostOptions) => 
         acknowledged = last.frameId;
         port.onmessage?.({ data: { ack: acknowledged } });
       }
-      nowMs = endMs;
+      nowMs = Math.max(nowMs, endMs);
     },
   };
 }

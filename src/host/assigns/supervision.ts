@@ -12,6 +12,7 @@ export interface SupervisionAssigns {
   readonly preview: ExitPreview | null;
   readonly focus: SupervisionFocus | null;
   readonly restart: Restart | null;
+  readonly failover?: Failover | undefined;
 }
 
 /** One exit and everything that followed from it. */
@@ -21,6 +22,14 @@ export interface Restart {
   readonly tookUs: number;
   /** In order; the first is the exit. */
   readonly steps: readonly RestartStep[];
+}
+
+/** Children that the distributed supervisor has started again, with no exit that a supervisor on their node saw. */
+export interface Failover {
+  /** The time of the last start. */
+  readonly atUs: number;
+  readonly children: readonly string[];
+  readonly nodes: readonly string[];
 }
 
 export interface RestartStep {

@@ -17,7 +17,7 @@ import { Activity, shapeOf, valueFor } from "./density-measure.ts";
 import { nearIn, probeAt, type Scene, summaryOf } from "./density-probe.ts";
 import { type Picture, paint } from "./density-raster.ts";
 import { findBySerial } from "./find-by-serial.ts";
-import { type Clock, createPace } from "./slow-reading.ts";
+import { momentOf } from "./moment.ts";
 
 const CELLS = { min: 16, initial: 128, max: 512 } as const;
 
@@ -25,14 +25,13 @@ const CELLS = { min: 16, initial: 128, max: 512 } as const;
 interface Memory {
   layout: Layout | undefined;
   readonly activity: Activity;
-  /** The `pictureKey` of the last picture. */
+  /** The moment and `pictureKey` of the last picture. */
   asked: string;
   assigns: DensityAssigns | undefined;
   scene: Scene | undefined;
 }
 
-export function createDensityView(clock?: Clock): LiveView<"density"> {
-  const pace = createPace(clock);
+export function createDensityView(): LiveView<"density"> {
   const memory: Memory = {
     layout: undefined,
     activity: new Activity(),
@@ -42,12 +41,10 @@ export function createDensityView(clock?: Clock): LiveView<"density"> {
   };
   return {
     name: "density",
-    render(run, driving, params) {
-      const asked = pictureKey(params);
-      const isFresh = asked !== memory.asked || memory.assigns === undefined || pace.isDue(run, driving);
-      const assigns = isFresh
-        ? pace.measure(run, () => takePicture(run, params, memory))
-        : (memory.assigns as DensityAssigns);
+    render(run, _driving, params) {
+      const asked = `${momentOf(run)} ${pictureKey(params)}`;
+      const isFresh = asked !== memory.asked || memory.assigns === undefined;
+      const assigns = isFresh ? takePicture(run, params, memory) : (memory.assigns as DensityAssigns);
       const probe = isFresh || isMoved(assigns.probe, params) ? probeIn(memory, params) : assigns.probe;
       const followed = followedPlace(run, memory.layout, textParam(params, "follow"));
       memory.asked = asked;

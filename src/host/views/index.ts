@@ -51,6 +51,7 @@ export function createView(name: ViewName): LiveView<ViewName> | undefined {
   let extenders: readonly ViewExtension<ViewName>[] | undefined;
   return {
     name,
+    isSmooth: view.isSmooth,
     render(run, driving, params, timeline) {
       const assigns = view.render(run, driving, params, timeline);
       const { id, features } = run.world.scenario;

@@ -7,7 +7,7 @@ import { formatTerm, type Node, type Process } from "../../engine/kernel/index.t
 import { isSupervisor, serverModuleOf } from "../../engine/otp/index.ts";
 import { readTree, type TreeRow } from "../../engine/world/read-tree.ts";
 import type { ProcessStatus } from "../assigns/views.ts";
-import { createNodeReading } from "./slow-reading.ts";
+import { createNodeReading } from "./moment.ts";
 
 export function statusOf(process: Process): ProcessStatus {
   if (process.suspensions > 0) return "suspended";
@@ -36,10 +36,10 @@ export interface ProcessFacts {
 
 export type FactsInTree = ReadonlyMap<Process, ProcessFacts>;
 
-/** Facts of a node's supervised processes, from the root down. For a large node they may be slightly stale. */
+/** Facts of a node's supervised processes, from the root down. */
 export const factsInTree: (node: Node) => FactsInTree = createNodeReading(readFactsInTree);
 
-/** Total length of a node's mailboxes. For a large node it may be slightly stale. */
+/** Total length of a node's mailboxes. */
 export const mailboxTotalOf: (node: Node) => number = createNodeReading((node) => {
   let total = 0;
   for (const process of node.slots) if (process !== undefined) total += process.mailboxLength;

@@ -92,25 +92,15 @@ describe("the table of a town of a thousand", () => {
 });
 
 describe("the table of a large town", () => {
-  test("rests between two pictures while the run plays, shows the truth when it stands still", () => {
+  test("is current also while the run plays", () => {
     const run = town(5_000);
-    let nowMs = 0;
-    let readings = 0;
-    // A clock on which every picture takes 10 ms.
-    const view = createProcessesView(() => {
-      readings++;
-      nowMs += 5;
-      return nowMs;
-    });
+    const view = createProcessesView();
     const params = { sort: "handled", descending: true, count: 3 };
-    const before = view.render(run, DRIVING, params);
-    const target = before.rows[0]?.pid ?? "";
+    const target = view.render(run, DRIVING, params).rows[0]?.pid ?? "";
     giveInput(run.world, { kind: "kill_process", target, reason: "kill" });
     run.advance(run.world.nowUs + 10, 10);
-    expect(view.render(run, DRIVING, params).total).toBe(before.total);
-    expect(readings).toBeGreaterThan(0);
-    const still = view.render(run, { ...DRIVING, playing: false }, params);
-    expect(still.rows.map(({ pid }) => pid)).not.toContain(target);
-    expect(still.total).toBe(run.world.nodes[0]?.processCount);
+    const after = view.render(run, DRIVING, params);
+    expect(after.rows.map(({ pid }) => pid)).not.toContain(target);
+    expect(after.total).toBe(run.world.nodes[0]?.processCount);
   });
 });

@@ -6,10 +6,10 @@ import { parsePid } from "../../engine/world/input.ts";
 import type { ProcessColumn, ProcessesAssigns, ProcessRow } from "../assigns/views.ts";
 import { type LiveView, numberParam, textParam, type ViewParams } from "../live-view.ts";
 import { findBySerial } from "./find-by-serial.ts";
+import { momentOf } from "./moment.ts";
 import { factsOf, statusOf } from "./process-facts.ts";
 import { busyPercentOf, oldestMailUs } from "./process-figures.ts";
 import { ProcessTable, registryKeys, type TableQuery } from "./process-table.ts";
-import { type Clock, createPace } from "./slow-reading.ts";
 
 const WINDOW_MAX = 200;
 const COLUMNS: readonly ProcessColumn[] = [
@@ -24,18 +24,17 @@ const COLUMNS: readonly ProcessColumn[] = [
   "restarts",
 ];
 
-export function createProcessesView(clock?: Clock): LiveView<"processes"> {
+export function createProcessesView(): LiveView<"processes"> {
   const table = new ProcessTable();
-  const pace = createPace(clock);
   let asked = "";
   let followed: { pid: string; place: number | undefined } | undefined;
   return {
     name: "processes",
-    render(run, driving, params) {
+    render(run, _driving, params) {
       const query = queryOf(params);
-      const key = `${query.sort} ${query.descending} ${query.registered} ${query.filter}`;
-      const isFresh = key !== asked || pace.isDue(run, driving);
-      if (isFresh) pace.measure(run, () => table.gather(run.world, query));
+      const key = `${momentOf(run)} ${query.sort} ${query.descending} ${query.registered} ${query.filter}`;
+      const isFresh = key !== asked;
+      if (isFresh) table.gather(run.world, query);
       asked = key;
       const follow = textParam(params, "follow");
       if (isFresh || followed?.pid !== follow) followed = { pid: follow, place: placeOf(run, table, follow) };

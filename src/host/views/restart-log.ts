@@ -4,7 +4,7 @@ import type { Run } from "../../analysis/run/run.ts";
 import type { Pid, Term } from "../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import { type Messages, valueText } from "../../engine/world/messages.ts";
-import type { Restart, RestartStep } from "../assigns/supervision.ts";
+import type { Failover, Restart, RestartStep } from "../assigns/supervision.ts";
 import { isOwnExit } from "./supervision-history.ts";
 
 /** A child as the events name it. `pid` is that of the incarnation that ended or started. */
@@ -38,8 +38,10 @@ interface Group {
 const FOLLOWS_US = 2_000;
 /** A sibling may use up the usual shutdown time of 5 s. */
 const SHUTDOWN_US = 6_000_000;
-/** A deliberate kill stays on show for this long, although other processes crash by themselves. */
+/** A deliberate kill or a failover stays on show for this long, although other processes crash by themselves. */
 const KILL_SHOWN_US = 30_000_000;
+/** Starts this close together belong to one failover. */
+const FAILOVER_US = 2_000_000;
 const GROUPS_MAX = 20;
 const STEPS_MAX = 2_000;
 
@@ -47,6 +49,9 @@ export class RestartLog {
   #groups: Group[] = [];
   /** The latest kill, or a later restart that escalated. */
   #pinned: Group | undefined;
+  /** The children that the distributed supervisor has started so far, and the starts of its newest failover. */
+  readonly #placed = new Set<string>();
+  #moves: DomainEvent<"placement.copy_started">[] = [];
   #read: number | undefined;
   #messages: Messages | undefined;
 
@@ -58,7 +63,8 @@ export class RestartLog {
     const { domain, world } = run;
     this.#messages = world.scenario.messages;
     for (const event of this.#read === undefined ? domain.withArchive() : domain.since(this.#read))
-      if (event.name.startsWith("otp.")) this.#take(run, event);
+      if (event.name === "placement.copy_started") this.#placedCopy(event);
+      else if (event.name.startsWith("otp.")) this.#take(run, event);
     this.#read = domain.count;
     const isPinned = this.#pinned !== undefined && world.nowUs - this.#pinned.atUs < KILL_SHOWN_US;
     const group = isPinned ? this.#pinned : this.#groups.findLast(({ isNews }) => isNews);
@@ -68,6 +74,15 @@ export class RestartLog {
     });
     if (group === undefined || steps[0]?.kind !== "exited") return null;
     return { id: group.id, atUs: group.atUs, tookUs: group.endUs - group.atUs, steps };
+  }
+
+  /** The recent failover, among the events that `latest` has read. */
+  failover(nowUs: number): Failover | undefined {
+    const atUs = this.#moves.at(-1)?.atUs;
+    if (atUs === undefined || nowUs - atUs >= KILL_SHOWN_US) return undefined;
+    const nodes = [...new Set(this.#moves.map(({ node }) => node))].sort((a, b) => a - b);
+    const children = [...new Set(this.#moves.map(({ data }) => String(data.id)))].sort();
+    return { atUs, children, nodes: nodes.map((node) => `n${node + 1}`) };
   }
 
   /** What a process that has exited was to its supervisor. */
@@ -100,6 +115,14 @@ export class RestartLog {
       this.#add(group, event, "gave_up");
       if (this.#pinned !== undefined) this.#pinned = group ?? this.#pinned;
     }
+  }
+
+  #placedCopy(event: DomainEvent<"placement.copy_started">): void {
+    const { id, pid } = event.data;
+    const isAgain = this.#placed.has(String(id));
+    this.#placed.add(String(id));
+    if (!isAgain || this.#find(({ successor }) => successor === pid) !== undefined) return;
+    this.#moves = [...this.#moves.filter(({ atUs }) => event.atUs - atUs < FAILOVER_US), event];
   }
 
   #exited(event: DomainEvent<"otp.child_terminated">): void {

@@ -3,7 +3,7 @@
  * past and future.
  *
  * A frame's cost depends on the new events, not on the retained ones, except for folds and layers, which are passes over
- * small integers. When a refresh was expensive, or is expected to be, the next one is delayed.
+ * small integers.
  */
 
 import { NO_EVENT } from "../../analysis/causality/causal-log.ts";
@@ -11,8 +11,7 @@ import { foldLocal, layersOf } from "../../analysis/causality/folding.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import { parsePid } from "../../engine/world/input.ts";
 import type { SpacetimeAssigns, SpacetimeMode } from "../assigns/spacetime.ts";
-import { type Driving, type LiveView, numberParam, textParam, type ViewParams } from "../live-view.ts";
-import { type Clock, hostClock } from "./slow-reading.ts";
+import { type LiveView, numberParam, textParam, type ViewParams } from "../live-view.ts";
 import { eventAt, focusAt, type Kept, ordinalOf, pairOf, rowsOf } from "./spacetime-focus.ts";
 import { SpacetimeHistory } from "./spacetime-history.ts";
 import { type LineWish, planLines } from "./spacetime-lines.ts";
@@ -21,9 +20,6 @@ import { SpacetimeWindow } from "./spacetime-window.ts";
 const LIMIT = { min: 100, max: 10_000 } as const;
 const ROOM = { min: 2, initial: 16, max: 40 } as const;
 const TABLE_ROWS = { initial: 60, max: 200 } as const;
-/** The refresh budget per frame. A slower refresh is followed by a pause of `REST_SHARE` times its cost. */
-const FRAME_MS = 4;
-const REST_SHARE = 7;
 /** The processes that get lines are chosen again after this many events. */
 const REPLAN_EVENTS = 1_024;
 
@@ -36,7 +32,6 @@ interface Memory {
   /** The end of the window when the lines were chosen, and the `wishKey` at that time. */
   plannedAt: number;
   wish: string;
-  restUntilMs: number;
   readonly picture: Remembered<Picture>;
   readonly answers: Remembered<Answers>;
   assigns: SpacetimeAssigns | undefined;
@@ -49,41 +44,30 @@ interface Remembered<T> {
   value: T | undefined;
 }
 
-export function createSpacetimeView(clock: Clock = hostClock): LiveView<"spacetime"> {
+export function createSpacetimeView(): LiveView<"spacetime"> {
   const memory: Memory = {
     window: new SpacetimeWindow(LIMIT.max, 0),
     history: undefined,
     plannedAt: 0,
     wish: "",
-    restUntilMs: Number.NEGATIVE_INFINITY,
     picture: { history: undefined, key: "", value: undefined },
     answers: { history: undefined, key: "", value: undefined },
     assigns: undefined,
   };
   return {
     name: "spacetime",
-    render(run, driving, params) {
-      const startMs = clock();
-      if (mayRefresh(memory, run, driving, { params, startMs })) {
-        refresh(memory, run, params);
-        const costMs = clock() - startMs;
-        memory.restUntilMs = costMs > FRAME_MS ? clock() + REST_SHARE * costMs : Number.NEGATIVE_INFINITY;
-      }
+    isSmooth: true,
+    render(run, _driving, params) {
+      if (mayRefresh(memory, run, params)) refresh(memory, run, params);
       return assignsOf(memory, run, params);
     },
   };
 }
 
 /** A frozen diagram is not refreshed while its events still belong to the run. */
-function mayRefresh(
-  { window, history, wish, restUntilMs }: Memory,
-  { world }: Run,
-  { playing }: Driving,
-  { params, startMs }: { readonly params: ViewParams; readonly startMs: number },
-): boolean {
+function mayRefresh({ window, history, wish }: Memory, { world }: Run, params: ViewParams): boolean {
   if (history === undefined || wish !== wishKey(params) || !window.isContinued(world)) return true;
-  if (params["hold"] === true) return false;
-  return !playing || startMs >= restUntilMs;
+  return params["hold"] !== true;
 }
 
 function refresh(memory: Memory, run: Run, params: ViewParams): void {

@@ -28,6 +28,7 @@ export function createStageView(): LiveView<"stage"> {
   let hasConsensus = false;
   return {
     name: "stage",
+    isSmooth: true,
     render(run, driving) {
       hasConsensus ||= run.world.nodes.some((node) => readServer(node) !== undefined);
       return render(run, driving, hasConsensus);

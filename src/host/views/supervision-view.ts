@@ -90,7 +90,9 @@ function render(run: Run, known: Known, params: ViewParams): SupervisionAssigns 
   const preview = hover === "" || hover === at ? exit : exitOf(run, branches, { wanted: hover, reason });
   const row = rows[at];
   const focus = row === undefined ? null : { ...focusOf(run, history, row), exit };
-  return { order, rows, orphans, preview, focus, restart: restartOf(run, known, rows) };
+  const restart = restartOf(run, known, rows);
+  const failover = known.restarts.failover(run.world.nowUs);
+  return { order, rows, orphans, preview, focus, restart, ...(failover && { failover }) };
 }
 
 function restartOf(run: Run, known: Known, rows: SupervisionAssigns["rows"]): SupervisionAssigns["restart"] {

@@ -97,7 +97,7 @@ export {
   type VoteReading,
 } from "./readings/proposals.ts";
 export { type PlatformSample, readAccuracy, readMetric, takePlatformSample } from "./readings/sample.ts";
-export { type ClusterStatus, readStatus } from "./readings/status.ts";
+export { type ClusterStatus, type Outage, readOutage, readStatus } from "./readings/status.ts";
 export type { StoredAgent, StoredHistory, StoredVariable } from "./readings/stored-history.ts";
 export { readStoredHistory } from "./readings/stored-history.ts";
 export { summarizePlatform } from "./readings/summary.ts";

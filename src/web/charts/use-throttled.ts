@@ -1,6 +1,7 @@
 /**
- * Throttles a value, so that charts update four times a second instead of sixty. The last value is never lost: it is shown
- * when the interval ends.
+ * Throttles a record of the past, such as a time series or a log, which is costly to draw or must stay still to be read. The
+ * last value is never lost: it is shown when the interval ends. Never use it for the present state, which would then
+ * contradict the rest of the frame.
  */
 import { useEffect, useRef, useState } from "react";
 

@@ -1,8 +1,9 @@
-/** Every page can be opened in every scenario, and the navigation lists exactly those that have something to show. */
+/** Every page can be opened in every scenario, and the navigation lists exactly those that have something to show. None lags behind a playing run. */
 
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { SUMMARIES } from "../../catalog/summaries.ts";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
+import { giveInput } from "../../engine/world/give-input.ts";
 import type { AssignsByView } from "../../host/assigns/views.ts";
 import { createView, loadView, loadViewExtensions } from "../../host/views/index.ts";
 import { firstPageOf, PAGE_IDS, type PageId, pagesOf } from "./index.ts";
@@ -33,4 +34,17 @@ test.each(SUMMARIES)("$id", async ({ id, opensWith = "stage" }) => {
     if (hasContent !== undefined && page !== firstPageOf(id))
       expect(pagesOf(outline).includes(page), page).toBe(hasContent);
   }
+
+  // On this clock, a view that kept its reading for a while would keep it for ever.
+  const clock = vi.spyOn(performance, "now").mockReturnValue(0);
+  onTestFinished(() => clock.mockRestore());
+  const params = {};
+  const views = pagesOf(outline).flatMap((page) => createView(page) ?? []);
+  // In slow motion, the PBFT page follows the newest request as it does when paused.
+  const show = (playing: boolean) =>
+    views.map((view) => view.render(run, { ...DRIVING, speed: 0.1, playing }, params));
+  show(true);
+  giveInput(run.world, { kind: "crash_node", target: "n1" });
+  run.advance(run.world.nowUs + 1_000, 1_000);
+  expect(show(true)).toEqual(show(false));
 });

@@ -3,7 +3,6 @@ import type { ReactNode } from "react";
 import { ChartFigure } from "../charts/chart-figure.tsx";
 import type { BarDatum } from "../charts/chart-types.ts";
 import { LazyPlot } from "../charts/lazy-plot.tsx";
-import { useThrottled } from "../charts/use-throttled.ts";
 import { ValueTable } from "../charts/value-table.tsx";
 import { formatNumber } from "../widgets/format.ts";
 
@@ -17,8 +16,7 @@ interface BarChartProps {
   readonly height?: number;
 }
 
-export function BarChart({ title, hint, category, unit, height = 168, ...props }: BarChartProps): ReactNode {
-  const bars = useThrottled(props.bars);
+export function BarChart({ title, hint, category, unit, height = 168, bars }: BarChartProps): ReactNode {
   const rows = bars.map(({ label, value }) => [label, formatNumber(value, unit)]);
   return (
     <ChartFigure

@@ -29,7 +29,7 @@ const COMPARED_SECONDS = { short: 12, long: 60 } as const;
 const LOOKUP_SHOWN_MS = 3_000;
 
 export function PageComponent(props: PageProps<"agent-memory">): ReactNode {
-  const { data } = useThrottled(props.assigns);
+  const { data } = props.assigns;
   if (data !== null) return <Memory {...props} data={data} />;
   return (
     <EmptyState

@@ -1,7 +1,6 @@
 /** The Pools page: the load, how the agents have tuned the system for it, and the comparison of the strategies. */
 
 import type { ReactNode } from "react";
-import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Card, Grid, Page } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
@@ -87,9 +86,8 @@ function statsOf({ traffic, agents, variables }: Pools): readonly Stat[] {
 
 export function PageComponent(props: PageProps<"pools">): ReactNode {
   const { assigns, act, params, setParams, playing, drawTimeUs } = props;
-  const { data } = useThrottled(assigns, 100);
-  const slow = useThrottled(assigns, 500).data;
-  if (data === null || slow === null)
+  const { data } = assigns;
+  if (data === null)
     return (
       <EmptyState
         title="No pools to show"
@@ -100,15 +98,15 @@ export function PageComponent(props: PageProps<"pools">): ReactNode {
   const slider = <LoadSlider rate={data.settings.jobsPerSecond} act={act} />;
   return (
     <Page label="Pools">
-      <Topic outcome={poolsOutcome(slow)} action={{ label, onPress: () => act(action) }} controls={slider}>
+      <Topic outcome={poolsOutcome(data)} action={{ label, onPress: () => act(action) }} controls={slider}>
         <PoolsPicture {...{ data, act, playing, drawTimeUs }} />
       </Topic>
       <Details title="Charts, strategies and orchestration variables">
-        <Measurements data={slow} act={act} />
+        <Measurements data={data} act={act} />
       </Details>
       <Details title="Agents, quotas and settings">
-        <WorkerCards data={slow} {...{ act, params, setParams }}>
-          <SettingsCard data={slow} act={act} />
+        <WorkerCards data={data} {...{ act, params, setParams }}>
+          <SettingsCard data={data} act={act} />
         </WorkerCards>
       </Details>
     </Page>

@@ -4,7 +4,6 @@ import { lazy, type ReactNode, Suspense, useMemo, useState } from "react";
 import { percentText } from "../../../engine/base/index.ts";
 import type { Action } from "../../../host/protocol.ts";
 import type { Metric } from "../../../platform/mabeam/learning/index.ts";
-import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
@@ -81,7 +80,7 @@ function candidateColumns(
 }
 
 export function PageComponent(props: PageProps<"pipelines">): ReactNode {
-  const { data } = useThrottled(props.assigns);
+  const { data } = props.assigns;
   if (data !== null) return <Pipelines {...props} data={data} />;
   return (
     <EmptyState

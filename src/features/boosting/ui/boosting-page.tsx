@@ -1,7 +1,6 @@
 /** The Boosting page: watch a tree grow from the shards' histograms, lose an agent, and read the report. */
 
 import type { ReactNode } from "react";
-import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Card, Grid, Page, Section } from "../../../web/parts/page.tsx";
 import { type PlainColumn, PlainTable } from "../../../web/parts/plain-table.tsx";
@@ -20,8 +19,6 @@ import { comparisonOf, killHolder, nextStepOf, outcomeOf } from "./outcome.ts";
 import { hyperparametersText } from "./wording.ts";
 import "./boosting.css";
 
-const PICTURE_INTERVAL_MS = 100;
-
 const PHASES = { tune: "Tune", fit: "Fit", test: "Test", refit: "Refit", done: "Done" } as const;
 
 const VARIABLES = [
@@ -37,7 +34,7 @@ const TRIAL_COLUMNS: readonly PlainColumn<BoostingData["trials"][number]>[] = [
 ];
 
 export function PageComponent(props: PageProps<"boosting">): ReactNode {
-  const { data } = useThrottled(props.assigns, PICTURE_INTERVAL_MS);
+  const { data } = props.assigns;
   if (data !== null) return <Boosting {...props} data={data} />;
   return (
     <EmptyState

@@ -1,12 +1,25 @@
-/** The Agents page's sentence: how well the chosen agent predicts, and its most frequent mistake. */
+/** The Agents page's sentence: what has failed, how well the chosen agent predicts, and its most frequent mistake. */
 
 import type { TableBaselines } from "../../../platform/mabeam/scoring/index.ts";
+import { withOutage } from "../../../web/picture/outage.ts";
 import { baselinesText } from "../../../web/picture/score.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import type { AgentsData } from "../view/assigns.ts";
 import { METRICS } from "../view/messages.ts";
 
-export function agentsOutcome({ detail, metric }: AgentsData, baselines?: TableBaselines): TopicOutcome {
+export function agentsOutcome(data: AgentsData, baselines?: TableBaselines): TopicOutcome {
+  const own = predictionOutcome(data, baselines);
+  const failed = data.agents.filter(({ status }) => status === "failed").length;
+  const count = `${failed} of ${data.agents.length} agents ${failed === 1 ? "has" : "have"} failed.`;
+  const outcome: TopicOutcome = failed === 0 ? own : { tone: "warning", text: `${count} ${own.text}` };
+  return withOutage(
+    outcome,
+    data.outage,
+    `${failed === 0 ? "" : `${count} `}No agent can be restarted or moved`,
+  );
+}
+
+function predictionOutcome({ detail, metric }: AgentsData, baselines?: TableBaselines): TopicOutcome {
   if (detail === null) return { tone: "pending", text: "No agent has started yet." };
   const { agent, status, accuracy } = detail.agent;
   if (detail.predictions === null || accuracy === null)

@@ -3,7 +3,6 @@
 import { type ReactNode, useState } from "react";
 import { fileNameOf } from "../../../engine/world/attachments.ts";
 import type { AgentReading, PlatformParameters } from "../../../platform/cluster/index.ts";
-import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
@@ -79,7 +78,7 @@ export function PageComponent({
   params,
   setParams,
 }: PageProps<"agents">): ReactNode {
-  const { data } = useThrottled(assigns, undefined, assigns.data?.detail?.agent.agent);
+  const { data } = assigns;
   if (data === null) return <NoPlatform />;
   const { agents, nodesUp, detail, metric } = data;
   const running = agents.filter(({ status }) => status === "running").length;

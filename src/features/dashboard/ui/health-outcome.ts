@@ -2,6 +2,7 @@
 
 import type { AlertRecord } from "../../../platform/cluster/index.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
+import { listed } from "../../../web/widgets/words.ts";
 import type { ServicesData } from "../view/assigns.ts";
 import { capitalised } from "../view/messages.ts";
 
@@ -17,6 +18,13 @@ export function serviceName(name: string): string {
 /** "n2:config_server" becomes "config server on n2". */
 export function subjectOf({ subject }: AlertRecord): string {
   return plainWords(subject.replace(/^(n\d+):(.*)$/, "$2 on $1"));
+}
+
+/** Each node judges from what it can reach, so a cut-off node raises alerts about healthy ones: "as seen by n1 and n2 (cut off)". */
+export function observersOf({ nodes }: AlertRecord, states: ServicesData["nodes"]): string {
+  const names = nodes.toSorted((a, b) => a.length - b.length || a.localeCompare(b));
+  const isCutOff = names.every((name) => states[Number(name.slice(1)) - 1] === "cut_off");
+  return `as seen by ${listed(names)}${isCutOff ? " (cut off)" : ""}`;
 }
 
 export function healthOutcome({

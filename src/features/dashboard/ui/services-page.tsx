@@ -1,13 +1,12 @@
 /** What the Health page opens on: every service on every node, the firing alerts and six charts. */
 import type { ReactNode } from "react";
-import type { AlertRecord, ServiceRow } from "../../../platform/cluster/index.ts";
-import { useThrottled } from "../../../web/charts/use-throttled.ts";
+import type { ServiceRow } from "../../../platform/cluster/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Page } from "../../../web/parts/page.tsx";
 import { TimeSeries } from "../../../web/parts/time-series.tsx";
 import { type TopicAction, TopicBar } from "../../../web/picture/topic.tsx";
 import type { ServicesData } from "../view/assigns.ts";
-import { healthOutcome, plainWords, subjectOf } from "./health-outcome.ts";
+import { healthOutcome, observersOf, plainWords, subjectOf } from "./health-outcome.ts";
 import { NoPlatform, seconds } from "./page-elements.tsx";
 import { ServiceDetails } from "./service-details.tsx";
 import { ServiceGrid } from "./service-grid.tsx";
@@ -16,7 +15,7 @@ import "./services-page.css";
 const CHART_HEIGHT = 84;
 
 export function PageComponent({ assigns, act, selection, select }: PageProps<"services">): ReactNode {
-  const { data } = useThrottled(assigns);
+  const { data } = assigns;
   if (data === null) return <NoPlatform />;
   const chosen = data.services.find(({ pid }) => pid !== null && pid === selection);
   return (
@@ -26,7 +25,7 @@ export function PageComponent({ assigns, act, selection, select }: PageProps<"se
         <div className="health-columns">
           <ServiceGrid data={data} chosen={chosen} onChoose={({ pid, node }) => select(pid ?? node)} />
           <div className="health-side">
-            <Alerts alerts={data.alerts} />
+            <Alerts alerts={data.alerts} nodes={data.nodes} />
             <div className="health-charts">
               {data.charts.series.map(({ id, ...chart }) => (
                 <TimeSeries key={id} {...chart} timeS={data.charts.timeS} height={CHART_HEIGHT} />
@@ -66,7 +65,7 @@ function actionOf(
 
 const ALERTS_SHOWN = 3;
 
-function Alerts({ alerts }: { readonly alerts: readonly AlertRecord[] }): ReactNode {
+function Alerts({ alerts, nodes }: Pick<ServicesData, "alerts" | "nodes">): ReactNode {
   const firing = alerts.filter(({ resolvedAtUs }) => resolvedAtUs === null).length;
   return (
     <section className="health-alerts" aria-label="Firing alerts" data-firing={firing > 0}>
@@ -80,7 +79,7 @@ function Alerts({ alerts }: { readonly alerts: readonly AlertRecord[] }): ReactN
             key={`${alert.rule} ${alert.subject} ${alert.firedAtUs}`}
             data-firing={alert.resolvedAtUs === null}
           >
-            <b>{alert.title}:</b> {subjectOf(alert)},{" "}
+            <b>{alert.title}:</b> {subjectOf(alert)}, {observersOf(alert, nodes)},{" "}
             {alert.resolvedAtUs === null
               ? `since ${seconds(alert.firedAtUs)}`
               : `resolved at ${seconds(alert.resolvedAtUs)}`}

@@ -1,7 +1,6 @@
 /** The Replay tab of the Events page: variables and agents rebuilt from stored events, beside the live state. */
 import type { CSSProperties, ReactNode } from "react";
 import type { StoredAgent, StoredHistory, StoredVariable } from "../../../platform/cluster/index.ts";
-import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
@@ -11,7 +10,6 @@ import type { ReplayData } from "../view/replay.ts";
 import { historyOutcome } from "./history-outcome.ts";
 import "./stored-history.css";
 
-const READ_INTERVAL_MS = 500;
 const VERSIONS_SHOWN = 8;
 
 const DIFFERENCE_COLUMNS: readonly Column<StoredHistory["differences"][number]>[] = [
@@ -23,11 +21,7 @@ const DIFFERENCE_COLUMNS: readonly Column<StoredHistory["differences"][number]>[
 
 export function Replay(props: PageProps<"events"> & { readonly replay: ReplayData }): ReactNode {
   const push = usePush(props);
-  const { history, nowUs, untilS } = useThrottled(
-    props.replay,
-    props.playing ? READ_INTERVAL_MS : 0,
-    String(props.replay.untilS),
-  );
+  const { history, nowUs, untilS } = props.replay;
   const { variables, agents, differences } = history;
   const nowS = Math.ceil(nowUs / 1_000_000);
   const differs = (name: string): boolean => differences.some(({ subject }) => subject === name);

@@ -1,5 +1,5 @@
 /** Connects the overview's story to the shell: it sets the pace of the run, and its sentence is the headline. */
-import { useEffect, useRef, useState } from "react";
+import { useEffect, useLayoutEffect, useRef, useState } from "react";
 import type { Story } from "../../../analysis/cluster/story.ts";
 import { pageOutcome } from "../../../web/shell/page-outcome.ts";
 import { useSession } from "../../../web/shell/session-context.tsx";
@@ -32,7 +32,8 @@ export function useStory(story: Story | null): SlowMotionControls {
     slowMotion.current = controller;
     return controller.close;
   }, [session]);
-  useEffect(() => {
+  // Before the paint, so that the headline is never a frame behind the picture.
+  useLayoutEffect(() => {
     if (story === null || !story.isHeadline) return undefined;
     const { id, text, tone, phase, atUs } = story;
     const replay = (): void => void slowMotion.current?.replay(atUs);

@@ -8,12 +8,13 @@ import {
   readAgentStates,
   readAgents,
   readMetric,
+  readOutage,
   readTeam,
   readVotes,
 } from "../../../platform/cluster/index.ts";
 import type { AgentsData, AgentVote } from "./assigns.ts";
+import { hasPlatform } from "./has-platform.ts";
 import { verbsFor } from "./lifecycle.ts";
-import { createPacedReading } from "./paced-reading.ts";
 import { predictionsOf } from "./rows.ts";
 
 const PREDICTIONS_SHOWN = 30;
@@ -22,15 +23,19 @@ const VOTES_SHOWN = 8;
 
 /** Parameter `agent`: the one shown in detail; by default the first. */
 export function createAgentsView(): LiveView<"agents"> {
-  const read = createPacedReading(readAgentsPage);
-  return { name: "agents", render: (run, driving, params) => ({ data: read(run, driving, params) }) };
+  return {
+    name: "agents",
+    render: (run, _driving, params) => ({ data: hasPlatform(run) ? readAgentsPage(run, params) : null }),
+  };
 }
 
-function readAgentsPage({ world: { nodes } }: Run, params: ViewParams): AgentsData {
+function readAgentsPage({ world }: Run, params: ViewParams): AgentsData {
+  const { nodes } = world;
   const agents = readAgents(nodes);
   const chosen = agents.find(({ agent }) => agent === textParam(params, "agent")) ?? agents[0];
   const metric = readMetric(nodes);
   return {
+    outage: readOutage(world),
     metric,
     agents,
     nodesUp: memberNodes(nodes)

@@ -8,10 +8,12 @@ import {
   PROMETHEUS_VERSIONS,
   type PrometheusVersion,
 } from "../../../analysis/promql/version.ts";
+import type { Run } from "../../../analysis/run/run.ts";
 import type { Sample } from "../../../analysis/run/samples.ts";
-import { type LiveView, textParam } from "../../../host/live-view.ts";
+import type { AssignsByView } from "../../../host/assigns/views.ts";
+import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
 import { alertRulesIn, readAlertHistory } from "../../../platform/cluster/index.ts";
-import { createPacedReading } from "./paced-reading.ts";
+import { hasPlatform } from "./has-platform.ts";
 import type { MetricRow, PrometheusData, RuleRow } from "./prometheus-assigns.ts";
 
 const ALERTS_SHOWN = 200;
@@ -24,7 +26,7 @@ export function createAlertsView(): LiveView<"alerts"> {
         readonly read: ReturnType<typeof createRulesReader>;
       }
     | undefined;
-  const read = createPacedReading(({ world, samples }, params) => {
+  const read = ({ world, samples }: Run, params: ViewParams): AssignsByView["alerts"]["data"] => {
     const text = textParam(params, "rules");
     const version = PROMETHEUS_VERSIONS.find((one) => one === params["prometheus"]) ?? DEFAULT_VERSION;
     if (imported?.text !== text || imported.version !== version)
@@ -38,8 +40,11 @@ export function createAlertsView(): LiveView<"alerts"> {
       prometheus: imported.read(samples),
       metrics: metricsOf(samples.at(-1)),
     };
-  });
-  return { name: "alerts", render: (run, driving, params) => ({ data: read(run, driving, params) }) };
+  };
+  return {
+    name: "alerts",
+    render: (run, _driving, params) => ({ data: hasPlatform(run) ? read(run, params) : null }),
+  };
 }
 
 function metricsOf(sample: Sample | undefined): readonly MetricRow[] {

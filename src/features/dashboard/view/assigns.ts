@@ -10,6 +10,7 @@ import type {
   ClusterStatus,
   ConfigReading,
   EventTotals,
+  Outage,
   PredictionsReading,
   ProposalReading,
   ServiceRow,
@@ -105,6 +106,7 @@ export interface Predictions extends Pick<PredictionsReading, "agent" | "target"
 }
 
 export interface AgentsData {
+  readonly outage: Outage | null;
   readonly metric: Metric;
   readonly agents: readonly AgentReading[];
   readonly nodesUp: readonly string[];

@@ -3,12 +3,14 @@
 import { readClusterPicture } from "../../../analysis/cluster/read-picture.ts";
 import type { ViewExtension } from "../../../host/live-view.ts";
 import { readPlacement, readStatus } from "../../../platform/cluster/index.ts";
-import { createPacedReading } from "./paced-reading.ts";
+import { hasPlatform } from "./has-platform.ts";
 
 export function createClusterExtension(): ViewExtension<"cluster"> {
-  const read = createPacedReading((run) => {
+  return (run) => {
+    if (!hasPlatform(run)) return { platform: null };
     const { word, cause } = readStatus(run.world);
-    return { word, cause, picture: readClusterPicture(run), placement: readPlacement(run.world.nodes) };
-  });
-  return (run, params, { driving }) => ({ platform: read(run, driving, params) });
+    return {
+      platform: { word, cause, picture: readClusterPicture(run), placement: readPlacement(run.world.nodes) },
+    };
+  };
 }

@@ -26,8 +26,8 @@ import { readNodeCounter } from "../../../platform/foundation/service/index.ts";
 import { FALLBACK_TURNS } from "../../../platform/mabeam/agents/index.ts";
 import type { Fallback, ServicesData, StoreData } from "./assigns.ts";
 import { readErrorRows } from "./errors.ts";
+import { hasPlatform } from "./has-platform.ts";
 import { healthCharts } from "./health-charts.ts";
-import { createPacedReading } from "./paced-reading.ts";
 import { readReplay } from "./replay.ts";
 import { healthFigure, storedEventRow } from "./rows.ts";
 
@@ -38,7 +38,7 @@ const CORRELATED_EVENTS_SHOWN = 600;
 
 export function createServicesView(): LiveView<"services"> {
   let charts = { of: undefined as unknown, value: healthCharts([]) };
-  const read = createPacedReading(({ world, samples }): ServicesData => {
+  const read = ({ world, samples }: Run): ServicesData => {
     const { nodes } = world;
     if (charts.of !== samples.at(-1)) charts = { of: samples.at(-1), value: healthCharts(samples) };
     const [status, config] = [readStatus(world), readConfig(nodes)];
@@ -56,8 +56,8 @@ export function createServicesView(): LiveView<"services"> {
       census: readCensus(nodes),
       proposals: readProposalHealth(nodes),
     };
-  });
-  return { name: "services", render: (run, driving, params) => ({ data: read(run, driving, params) }) };
+  };
+  return { name: "services", render: (run) => ({ data: hasPlatform(run) ? read(run) : null }) };
 }
 
 function hungServices(node: Node, services: ServicesData["services"]): ServicesData["hung"] {
@@ -99,13 +99,11 @@ function readFallback(nodes: readonly Node[], config: ServicesData["config"]): F
 
 /** Parameter `correlation`: the id to follow. */
 export function createEventsExtension(): ViewExtension<"events"> {
-  const read = createPacedReading(readStore);
-  const replay = createPacedReading(readReplay);
-  const readErrors = createPacedReading(readErrorRows);
-  return (run, params, { driving }) => {
-    if (params["tab"] === "errors") return { errors: readErrors(run, driving, params) };
-    if (params["tab"] === "replay") return { replay: replay(run, driving, params) };
-    return params["tab"] === "store" ? { store: read(run, driving, params) } : {};
+  return (run, params) => {
+    const isThere = hasPlatform(run);
+    if (params["tab"] === "errors") return { errors: isThere ? readErrorRows(run) : null };
+    if (params["tab"] === "replay") return { replay: isThere ? readReplay(run, params) : null };
+    return params["tab"] === "store" ? { store: isThere ? readStore(run, params) : null } : {};
   };
 }
 

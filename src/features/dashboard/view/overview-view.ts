@@ -16,8 +16,8 @@ import {
 } from "../../../platform/cluster/index.ts";
 import { readQuorumStatus } from "../../../platform/foundation/consensus/index.ts";
 import type { Figures, OverviewData } from "./assigns.ts";
+import { hasPlatform } from "./has-platform.ts";
 import { readHistory } from "./history.ts";
-import { createPacedReading } from "./paced-reading.ts";
 import { healthFigure, predictionsOf } from "./rows.ts";
 import { createTuningReading, NETWORK_VARIABLES } from "./tuning.ts";
 
@@ -25,14 +25,13 @@ const PREDICTIONS_SHOWN = 10;
 
 /** Parameter `agent`: whose predictions are shown. */
 export function createOverviewView(): LiveView<"overview"> {
-  const read = createPacedReading(readOverview);
-  const readTuning = createPacedReading(createTuningReading());
+  const readTuning = createTuningReading();
   return {
     name: "overview",
-    render: (run, driving, params) => ({
-      data: read(run, driving, params),
-      tuning: readTuning(run, driving, params),
-    }),
+    render: (run, _driving, params) =>
+      hasPlatform(run)
+        ? { data: readOverview(run, params), tuning: readTuning(run, params) }
+        : { data: null, tuning: null },
   };
 }
 

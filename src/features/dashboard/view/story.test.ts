@@ -75,7 +75,7 @@ test("the leader's crash is told step by step, and a step to come has no time or
     "1 agent moved",
   ]);
   expect(agents[leader]).toMatchObject({ status: "running", movedFrom: leader });
-  expect(story().tone).toBe("good");
+  expect(story().tone).toBe("warning");
 
   const told = story();
   inject({ kind: "propose", target: "batch_size", value: 64 }, 100);
@@ -83,6 +83,7 @@ test("the leader's crash is told step by step, and a step to come has no time or
 
   inject({ kind: "restart_node", target: name }, 1_500);
   expect(labels()).toEqual([`${name} restarted`, `${name} rejoined`, "1 agent back"]);
+  expect(story().tone).toBe("good");
   expect(faultSpansOf(run)).toEqual([{ label: `${name} down`, fromUs: told.atUs, toUs: story().atUs }]);
 
   run.restore(early);

@@ -12,7 +12,6 @@ import { createAlertsView } from "./alerts-view.ts";
 import { createEventsExtension, createServicesView } from "./foundation-views.ts";
 import { createInspectorExtension } from "./inspect-agent.ts";
 import { createOverviewView } from "./overview-view.ts";
-import { createPacedReading } from "./paced-reading.ts";
 
 const driving = { playing: false, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
 const context = { driving, timeline: undefined };
@@ -122,22 +121,6 @@ describe("three seconds after the user's proposal", () => {
       "Suspend process": expect.stringContaining("wait in its mailbox"),
       "Crash process": undefined,
     });
-  });
-
-  test("while playing, a page reads ten times a second; at once after a pause or new parameters", () => {
-    let [nowMs, reads] = [0, 0];
-    const read = createPacedReading(
-      () => ++reads,
-      () => nowMs,
-    );
-    const params = {};
-    const at = (ms: number, playing: boolean, given = params) => {
-      nowMs = ms;
-      return read(run, { playing }, given);
-    };
-    expect([at(0, true), at(99, true), at(100, true), at(101, false), at(102, true, {})]).toEqual([
-      1, 1, 2, 3, 4,
-    ]);
   });
 });
 

@@ -1,7 +1,6 @@
 /** The Devices page: each device's link and budgets, what they cost in accuracy, and the means to change them. */
 
 import { type ReactNode, useEffect, useState } from "react";
-import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Form } from "../../../web/parts/form.tsx";
 import type { Field } from "../../../web/parts/form-fields.ts";
@@ -161,8 +160,7 @@ function usePrimaryAction(data: DevicesData, act: DevicesProps["act"]): TopicAct
   return { label, onPress: data.isStarting ? () => setIsWaiting(true) : run };
 }
 
-function Devices({ data: live, selection, select, act, playing, drawTimeUs }: DevicesProps): ReactNode {
-  const data = useThrottled(live, 100);
+function Devices({ data, selection, select, act, playing, drawTimeUs }: DevicesProps): ReactNode {
   const { devices, isRegression, timeS, battery, accuracy, team } = data;
   const [title, unit] = isRegression ? ["Validation R²", ""] : ["Validation accuracy", "%"];
   const action = usePrimaryAction(data, act);

@@ -3,7 +3,6 @@
 import type { ReactNode } from "react";
 import { percentText } from "../../../engine/base/index.ts";
 import type { Action } from "../../../host/protocol.ts";
-import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Form } from "../../../web/parts/form.tsx";
 import type { Field, FieldValue } from "../../../web/parts/form-fields.ts";
@@ -62,7 +61,7 @@ function actionFor([name, value]: readonly [string, FieldValue]): Action {
 }
 
 export function PageComponent(props: PageProps<"federated">): ReactNode {
-  const { data } = useThrottled(props.assigns);
+  const { data } = props.assigns;
   if (data !== null) return <Federation {...props} data={data} />;
   return (
     <EmptyState

@@ -1,7 +1,6 @@
 /** The Pods page: what Kubernetes believes, beside what the Raft members are doing. */
 
 import type { ReactNode } from "react";
-import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Card, Grid, Page } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
@@ -107,7 +106,7 @@ export function PageComponent({
   playing,
   drawTimeUs,
 }: PageProps<"pods">): ReactNode {
-  const { data } = useThrottled(assigns, 100);
+  const { data } = assigns;
   if (data === null) return <Page label="Pods">{null}</Page>;
   const { probe, label } = nextRollout(data);
   const last = data.operations.at(-1);

@@ -1,7 +1,6 @@
 /** The ML sessions page: a tournament against an ensemble, and every session with its steps, its answer and the check. */
 
 import type { ReactNode } from "react";
-import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { BarChart } from "../../../web/parts/bar-chart.tsx";
 import { Form } from "../../../web/parts/form.tsx";
@@ -109,7 +108,7 @@ export function PageComponent({
   playing,
   drawTimeUs,
 }: PageProps<"ml-sessions">): ReactNode {
-  const { rows, shown, contest } = useThrottled(assigns);
+  const { rows, shown, contest } = assigns;
   if (contest === null)
     return (
       <EmptyState

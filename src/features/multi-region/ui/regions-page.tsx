@@ -1,7 +1,6 @@
 /** The Regions page: the map, and below it the measurements, the comparison of placements and the tables. */
 
 import type { ReactNode } from "react";
-import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Card, Grid, Page } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
@@ -102,7 +101,7 @@ export function PageComponent({
   playing,
   drawTimeUs,
 }: PageProps<"regions">): ReactNode {
-  const { data } = useThrottled(assigns, 100);
+  const { data } = assigns;
   const parameters = useRun((run) => run.parameters);
   if (data === null || parameters === null) return <Page label="Regions">{null}</Page>;
   const invoke = (): void => act({ kind: "request_on_demand_tasks", target: "network", count: 3 });

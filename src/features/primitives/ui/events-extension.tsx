@@ -1,7 +1,6 @@
 /** Puts the causal order of the agents' stored events on the Event store tab. */
 
 import type { ReactNode } from "react";
-import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import type { ExtensionProps, PageProps } from "../../../web/page.ts";
 import { EventStoreSlot } from "../../../web/pages/events/event-store-slot.ts";
 import { Card } from "../../../web/parts/page.tsx";
@@ -21,9 +20,8 @@ export function Extension({ Base, ...props }: ExtensionProps<"events">): ReactNo
 }
 
 function CausalOrderCard(props: PageProps<"events"> & { readonly order: CausalOrder }): ReactNode {
-  const { playing, drawTimeUs } = props;
+  const { order, playing, drawTimeUs } = props;
   const push = usePush(props);
-  const order = useThrottled(props.order);
   const counts = `${order.ordered} pairs ordered, ${order.concurrent} concurrent, ${order.misjudged} contradicted by the messages`;
   return (
     <Card title="Causal order by vector clocks" hint={counts}>

@@ -1,7 +1,6 @@
 /** The Primitives page: put a primitive under stress, then switch its safeguard off and see what it had prevented. */
 
 import type { ReactNode } from "react";
-import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Form } from "../../../web/parts/form.tsx";
 import type { Field } from "../../../web/parts/form-fields.ts";
@@ -27,7 +26,7 @@ const PAUSE_MS = 6_000;
 const FAULT_US = 12_000_000;
 
 export function PageComponent(props: PageProps<"primitives">): ReactNode {
-  const { data } = useThrottled(props.assigns);
+  const { data } = props.assigns;
   if (data !== null) return <Primitives {...props} data={data} />;
   return (
     <EmptyState

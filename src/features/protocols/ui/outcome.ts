@@ -1,6 +1,7 @@
 /** The outcome of the proposal in view, and its cause, in one sentence. */
 
 import { quorumSize } from "../../../platform/mabeam/pbft/index.ts";
+import { withOutage } from "../../../web/picture/outage.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import { formatDuration } from "../../../web/widgets/format.ts";
 import type { CoordinationData, ShownProposal } from "../view/assigns.ts";
@@ -23,6 +24,10 @@ import {
 } from "./tally.ts";
 
 export function outcomeOf(data: CoordinationData): TopicOutcome {
+  return withOutage(proposalOutcome(data), data.outage, "No proposal can be decided");
+}
+
+function proposalOutcome(data: CoordinationData): TopicOutcome {
   const { shown, unopened, protocol } = data;
   if (unopened?.refusal) return { tone: "warning", text: `Your proposal was refused: ${unopened.refusal}.` };
   if (unopened !== null)

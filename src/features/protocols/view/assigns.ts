@@ -1,7 +1,7 @@
 /** What the proposals tab of the Decisions page draws. */
 
 import type { InputRecord } from "../../../engine/world/input.ts";
-import type { SessionCosts, SessionReading, VoteReading } from "../../../platform/cluster/index.ts";
+import type { Outage, SessionCosts, SessionReading, VoteReading } from "../../../platform/cluster/index.ts";
 import type { TracedMessage } from "../../../platform/mabeam/coordination/index.ts";
 import type { Metric } from "../../../platform/mabeam/learning/index.ts";
 import type { Behaviour, ProtocolName, TallyFact } from "../../../platform/mabeam/protocols/index.ts";
@@ -97,6 +97,7 @@ export interface ShownProposal
 }
 
 export interface CoordinationData {
+  readonly outage: Outage | null;
   readonly protocol: ProtocolName;
   readonly protocols: readonly ProtocolName[];
   readonly weightCapPercent: number;
@@ -107,6 +108,8 @@ export interface CoordinationData {
   readonly joining: number;
   /** When inputs, past or planned, add, stop or start an agent or change its behaviour. Ascending. */
   readonly teamChangesUs: readonly number[];
+  /** The proposals that are open, or that the script or the plan is still going to make. */
+  readonly undecided: readonly { readonly variable: string; readonly fromUs: number }[];
   /** The clusters that the whole team forms. */
   readonly clusters: readonly ClusterRow[];
   readonly variables: readonly { readonly spec: VariableSpec; readonly value: VariableValue }[];

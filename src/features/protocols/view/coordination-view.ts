@@ -6,11 +6,11 @@ import type { Run } from "../../../analysis/run/run.ts";
 import { parsePid } from "../../../engine/world/faults/targets.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
 import type { LiveView } from "../../../host/live-view.ts";
-import { hostClock } from "../../../host/views/slow-reading.ts";
 import {
   costsOf,
   type PlatformParameters,
   readMetric,
+  readOutage,
   readProposals,
   readSessions,
   readTeam,
@@ -37,10 +37,9 @@ const TEAM_CHANGES = [
   "set_coordinator_behaviour",
 ];
 const NO_SESSION = { messages: [], phases: [], durationUs: null, isDecided: true, fanIn: 0 };
+/** A proposal is open this long after its input, at the latest. */
+const COMMIT_US = 50_000;
 const LANES_MAX = 31;
-const INTERVAL_MS = 150;
-/** A costly reading waits this many times its cost, so that it takes at most a tenth of the worker's time. */
-const REST_FACTOR = 9;
 
 const OUTCOMES: Readonly<Record<SessionReading["state"], string>> = {
   open: "Running",
@@ -56,23 +55,9 @@ const OUTCOMES: Readonly<Record<SessionReading["state"], string>> = {
 
 /** Parameter `proposal`: the id of the one to show, or "newest". Without it, the user's recent one or else the newest vote. */
 export function createCoordinationView(): LiveView<"coordination"> {
-  let last:
-    | { readonly data: CoordinationData | null; readonly wanted: unknown; readonly dueMs: number }
-    | undefined;
   return {
     name: "coordination",
-    render(run, { playing }, params) {
-      const [wanted, startMs] = [params["proposal"], hostClock()];
-      if (!playing || last === undefined || last.wanted !== wanted || startMs >= last.dueMs) {
-        const data = readCoordination(run, wanted);
-        last = {
-          data,
-          wanted,
-          dueMs: hostClock() + Math.max(INTERVAL_MS, REST_FACTOR * (hostClock() - startMs)),
-        };
-      }
-      return { data: last.data };
-    },
+    render: (run, _driving, params) => ({ data: readCoordination(run, params["proposal"]) }),
   };
 }
 
@@ -97,6 +82,7 @@ function readCoordination(run: Run, wanted: unknown): CoordinationData | null {
   const members = roster.filter(({ desired }) => desired !== "retired");
   const electorate = members.map(({ agent, home }) => ({ agent, node: home, incarnation: 0, weight: 1 }));
   return {
+    outage: readOutage(run.world),
     protocol,
     protocols: PROTOCOLS,
     weightCapPercent: Number(parameters.weightCapPercent),
@@ -107,6 +93,7 @@ function readCoordination(run: Run, wanted: unknown): CoordinationData | null {
     teamChangesUs: inputs
       .flatMap(({ atUs, action }) => (TEAM_CHANGES.includes(action.kind) ? atUs : []))
       .sort((a, b) => a - b),
+    undecided: undecidedIn(run, proposals),
     clusters: clusterRowsOf(parameters, electorate),
     variables: Object.values(variables).map(({ spec, value }) => ({ spec, value })),
     costs: costsOf(sessions),
@@ -117,6 +104,19 @@ function readCoordination(run: Run, wanted: unknown): CoordinationData | null {
     unopened: wanted === undefined && isRecent ? unopened : null,
     inputs: portableInputs(run),
   };
+}
+
+function undecidedIn({ world }: Run, proposals: readonly SessionReading[]): CoordinationData["undecided"] {
+  const open = proposals.flatMap(({ state, changes }) =>
+    state === "open" || state === "accepted" ? changes : [],
+  );
+  const coming = world.inputs.filter(
+    ({ atUs, action }) => action.kind === "propose" && atUs > world.nowUs - COMMIT_US,
+  );
+  return [
+    ...open.map(({ variable }) => ({ variable, fromUs: 0 })),
+    ...coming.map(({ atUs, action }) => ({ variable: action.target, fromUs: atUs })),
+  ];
 }
 
 interface OwnProposal extends Pick<CoordinationData, "unopened"> {

@@ -3,7 +3,6 @@
 import type { ReactNode } from "react";
 import { NEWEST_EDITION } from "../../../engine/world/edition.ts";
 import type { CallsReading, HotCallReading } from "../../../platform/cluster/index.ts";
-import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Page } from "../../../web/parts/page.tsx";
 import { Details } from "../../../web/picture/topic.tsx";
@@ -21,7 +20,7 @@ const BACKLOG_MS = 100;
 const WITH_BARRIER = `#/run/platform?seed=1&lens=bottlenecks&set=edition:${NEWEST_EDITION};gossipBarrier:on`;
 
 export function PageComponent({ assigns, act }: PageProps<"bottlenecks">): ReactNode {
-  const { data } = useThrottled(assigns);
+  const { data } = assigns;
   if (data === null) return <NoPlatform />;
   return (
     <Page label="Bottlenecks">

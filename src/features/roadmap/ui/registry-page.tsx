@@ -2,7 +2,6 @@
 
 import type { ReactNode } from "react";
 import { DRILL_TITLES, LEGACY_FAULTS, type LegacyFault } from "../../../platform/cluster/index.ts";
-import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Page } from "../../../web/parts/page.tsx";
 import { Details } from "../../../web/picture/topic.tsx";
@@ -23,7 +22,7 @@ export function PageComponent({
   selection,
   select,
 }: PageProps<"registry">): ReactNode {
-  const { data } = useThrottled(assigns);
+  const { data } = assigns;
   if (data === null) return <NoPlatform />;
   const target = data.backends.find(({ status }) => status !== null)?.node;
   const drill = (fault: LegacyFault) =>

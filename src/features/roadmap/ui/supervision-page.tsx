@@ -1,6 +1,5 @@
 /** Debt 2, unsupervised processes: those of each node, and the test suites, which leak them. */
 import type { CSSProperties, ReactNode } from "react";
-import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Page } from "../../../web/parts/page.tsx";
 import type { TestsData } from "../view/assigns.ts";
@@ -9,7 +8,7 @@ import { supervisionOutcome, TEST_SERVER } from "./debt-outcomes.ts";
 import { TestSuites } from "./test-suites.tsx";
 
 export function PageComponent({ assigns, act }: PageProps<"tests">): ReactNode {
-  const { data } = useThrottled(assigns);
+  const { data } = assigns;
   if (data === null) return <NoPlatform />;
   const outcome = supervisionOutcome(data);
   const [target] = data.nodes;

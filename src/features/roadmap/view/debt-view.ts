@@ -1,8 +1,6 @@
 /** What the views of the three debts share: the running stage, and when it was last changed. */
 
 import type { Run } from "../../../analysis/run/run.ts";
-import type { Driving } from "../../../host/live-view.ts";
-import { createPace } from "../../../host/views/slow-reading.ts";
 import { readStage } from "../../../platform/cluster/index.ts";
 import type { DebtAssigns } from "./assigns.ts";
 
@@ -11,16 +9,10 @@ const CHANGES = ["apply_stage", "switch_flag", "switch_registry", "roll_back_reg
 /** `read` gets the time of the last change, because results from before it say nothing about the system now. */
 export function renderDebt<Data>(
   read: (run: Run, changedUs: number) => Data,
-): (run: Run, driving: Driving) => DebtAssigns<Data> {
-  const pace = createPace();
-  let data: DebtAssigns<Data>["data"] = null;
-  const readAll = (run: Run): typeof data => {
+): (run: Run) => DebtAssigns<Data> {
+  return (run) => {
     const running = readStage(run.world.nodes);
     const change = run.notes.findLast(({ record }) => CHANGES.includes(record.action.kind));
-    return running === undefined ? null : { ...read(run, change?.record.atUs ?? 0), running };
-  };
-  return (run, driving) => {
-    if (!driving.playing || pace.isDue(run, driving)) data = pace.measure(run, () => readAll(run));
-    return { data };
+    return { data: running === undefined ? null : { ...read(run, change?.record.atUs ?? 0), running } };
   };
 }

@@ -1,7 +1,6 @@
 /** The Security page: forged votes with and without signatures, the audit log, and the roles. */
 
 import type { ReactNode } from "react";
-import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
@@ -71,7 +70,7 @@ function statsOf({
 }
 
 export function PageComponent({ assigns, act, playing, drawTimeUs }: PageProps<"security">): ReactNode {
-  const { data } = useThrottled(assigns, 100);
+  const { data } = assigns;
   if (data === null)
     return (
       <EmptyState

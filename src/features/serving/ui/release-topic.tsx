@@ -1,6 +1,5 @@
 /** The top of the Serving page: a release goes through the canary, or past it. */
 import { type ReactNode, useEffect, useState } from "react";
-import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import { Picture } from "../../../web/picture/picture.tsx";
 import { Topic } from "../../../web/picture/topic.tsx";
 import type { ServingProps } from "./props.ts";
@@ -17,7 +16,7 @@ const LABELS: Readonly<Record<ReleaseStep, string>> = {
 const target = "network";
 
 export function ReleaseTopic({ assigns, act, playing, drawTimeUs }: ServingProps): ReactNode {
-  const { release, settings, lastSecond } = useThrottled(assigns, playing ? 100 : 0, null);
+  const { release, settings, lastSecond } = assigns;
   const hasModel = release.stable !== null;
   // A bad model is a copy of the stable one, so a press before the first release waits for it.
   const [isWaiting, setWaiting] = useState(false);

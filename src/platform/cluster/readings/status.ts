@@ -73,6 +73,20 @@ export function readStatus(world: Reach & { readonly nowUs: number }): ClusterSt
   return { word: isCritical ? "Critical" : "Degraded", cause, ...counts };
 }
 
+/** A loss of nodes, of the leader or of the quorum, which holds up every decision and every agent. */
+export interface Outage {
+  readonly cause: string;
+  readonly hasQuorum: boolean;
+}
+
+/** Null while all nodes work together, and while the cluster is starting. */
+export function readOutage(world: Reach & { readonly nowUs: number }): Outage | null {
+  const { cause, nodes } = readStatus(world);
+  const state = readQuorumStatus(world)?.state ?? "lost";
+  const isWhole = state === "committing" && nodes.every((node) => node === "up");
+  return cause === null || isWhole ? null : { cause, hasQuorum: state !== "lost" };
+}
+
 function nodesText(nodes: readonly NodeState[]): string | null {
   const parts = Object.entries(STATE_TEXT).flatMap(([wanted, text]) => {
     const names = nodes.flatMap((state, index) => (state === wanted ? `n${index + 1}` : []));

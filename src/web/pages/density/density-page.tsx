@@ -11,8 +11,6 @@ import {
   type DensityMeasure,
   type DensityProbe,
 } from "../../../host/assigns/views.ts";
-import type { Action } from "../../../host/protocol.ts";
-import { useThrottled } from "../../charts/use-throttled.ts";
 import type { PageProps } from "../../page.ts";
 import { useRun } from "../../state/hooks.ts";
 import type { Params } from "../../state/ui-store.ts";
@@ -29,14 +27,11 @@ import { DensityTable } from "./density-table.tsx";
 import "./density.css";
 import "./density-parts.css";
 
-/** Numbers are throttled to stay readable. The canvas is not. */
-const READ_INTERVAL_MS = 250;
 /** The size of a cell on screen after jumping to it from the table. */
 const GO_PX = 120;
 
 export function PageComponent(props: PageProps<"density">) {
   const { assigns, params, selection } = props;
-  const read = useThrottled(assigns, READ_INTERVAL_MS, `${assigns.measure} ${assigns.raster.cell}`);
   const push = usePush(props);
   const [canvasController] = useState(() => new CanvasController(assigns, push));
   useEffect(() => push({ follow: selection ?? "" }), [push, selection]);
@@ -48,7 +43,7 @@ export function PageComponent(props: PageProps<"density">) {
   return (
     <section className="density-page" aria-label="Process map">
       <Toolbar
-        density={read}
+        density={assigns}
         canvasController={canvasController}
         isTable={isTable}
         push={push}
@@ -61,11 +56,11 @@ export function PageComponent(props: PageProps<"density">) {
           theme={props.theme}
           select={select}
         />
-        {isTable ? <DensityTable density={read} onGo={onGo} /> : null}
+        {isTable ? <DensityTable density={assigns} onGo={onGo} /> : null}
       </div>
       <footer className="density-footer">
-        <DensityLegend density={read} />
-        <DensityFigures total={read.total} cell={read.raster.cell} />
+        <DensityLegend density={assigns} />
+        <DensityFigures total={assigns.total} cell={assigns.raster.cell} />
       </footer>
     </section>
   );
@@ -136,7 +131,7 @@ function InvitationButton({ act }: Pick<ToolbarProps, "act">) {
   const invitation = useRun((run) => run.invitation);
   if (invitation === null) return null;
   return (
-    <Button variant="primary" onPress={() => act(invitation.action as Action)}>
+    <Button variant="primary" onPress={() => act(invitation.action)}>
       {invitation.label}
     </Button>
   );

@@ -5,7 +5,6 @@
 import { type ReactNode, useEffect } from "react";
 import type { WhyAssigns } from "../../../host/assigns/views.ts";
 import { TabList, TabPanel, Tabs } from "../../aria/tabs.tsx";
-import { useThrottled } from "../../charts/use-throttled.ts";
 import { useWidth } from "../../charts/use-width.ts";
 import type { PageProps } from "../../page.ts";
 import { useSession } from "../../shell/session-context.tsx";
@@ -22,8 +21,6 @@ import "./events.css";
 const NARROW_PX = 720;
 /** Below this width, the log drops columns to make room for the causes panel. */
 const TIGHT_PX = 1_080;
-/** The minimum interval between log updates, so that rows stay long enough to be read. */
-const READ_INTERVAL_MS = 200;
 
 const TABS = [
   ["events", "What happened"],
@@ -64,7 +61,7 @@ export function PageComponent({
 function EventList(props: PageProps<"events">) {
   const params = readEventParams(props.params);
   const query = `${params.filter} ${params.node} ${params.kinds.join()} ${params.routine} ${props.assigns.source}`;
-  const assigns = useThrottled(props.assigns, READ_INTERVAL_MS, `${query} ${params.select}`);
+  const { assigns } = props;
   const { ref, width } = useWidth<HTMLElement>();
   const log = useLog(assigns, query);
   const change = (part: Partial<EventParams>) => {

@@ -6,8 +6,7 @@
  * process under the keyboard.
  */
 import { type KeyboardEvent, useCallback, useEffect, useRef, useState } from "react";
-import type { ProcessesAssigns, ProcessRow } from "../../../host/assigns/views.ts";
-import { useThrottled } from "../../charts/use-throttled.ts";
+import type { ProcessRow } from "../../../host/assigns/views.ts";
 import { useWidth } from "../../charts/use-width.ts";
 import type { PageProps } from "../../page.ts";
 import { DataGrid } from "../../widgets/data-grid.tsx";
@@ -30,12 +29,9 @@ const NARROW_PX = 760;
 const TIGHT_PX = 1_040;
 const ROW_PX = 28;
 const ROW_NARROW_PX = 44;
-/** Numbers are throttled to stay readable. Scrolling and sorting are not. */
-const READ_INTERVAL_MS = 200;
 
 export function PageComponent(props: PageProps<"processes">) {
-  const { params, selection } = props;
-  const assigns = useThrottled(props.assigns, READ_INTERVAL_MS, urgency(props.assigns));
+  const { assigns, params, selection } = props;
   const { ref, width } = useWidth<HTMLElement>();
   const narrow = width > 0 && width < NARROW_PX;
   const [moved, setCursor] = useState<ProcessCursor | null>(null);
@@ -163,9 +159,4 @@ function useFollowing({ params, setParams }: PageProps<"processes">, pid: string
   useEffect(() => {
     if ((params["follow"] ?? "") !== follow) setParams({ ...params, follow });
   }, [params, setParams, follow]);
-}
-
-function urgency(assigns: ProcessesAssigns): string {
-  const { from, rows, sort, descending, filter, followed } = assigns;
-  return `${from} ${rows.length} ${sort} ${descending} ${followed?.pid ?? ""} ${filter}`;
 }

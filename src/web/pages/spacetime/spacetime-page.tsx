@@ -5,7 +5,6 @@
  * The worker reads the traces and computes the vector clocks. The page draws that data under the current camera.
  */
 import { useCallback, useEffect, useRef, useState } from "react";
-import { useThrottled } from "../../charts/use-throttled.ts";
 import { useWidth } from "../../charts/use-width.ts";
 import type { PageProps } from "../../page.ts";
 import { useSession } from "../../shell/session-context.tsx";
@@ -20,8 +19,6 @@ import { SpacetimeToolbar } from "./spacetime-toolbar.tsx";
 import "./spacetime.css";
 import "./spacetime-parts.css";
 
-/** Text and numbers are throttled to stay readable. The canvas is not. */
-const READ_INTERVAL_MS = 200;
 const NARROW_PX = 720;
 
 export function PageComponent(props: PageProps<"spacetime">) {
@@ -31,9 +28,7 @@ export function PageComponent(props: PageProps<"spacetime">) {
   const axis = params["axis"] === "order" ? "order" : "time";
   const { canvasController, isFollowing } = useCanvasController(props, push, axis);
   const { ref, width } = useWidth<HTMLElement>();
-  const { answers, held, mode } = assigns;
-  const urgent = `${answers.focus?.id} ${answers.other?.id} ${answers.missing} ${answers.table?.from} ${mode} ${held}`;
-  const read = useThrottled(assigns, READ_INTERVAL_MS, urgent);
+  const { answers } = assigns;
   useSelection(props, canvasController, push);
   const pick = (id: string, isSecond: boolean) => {
     if (isSecond && answers.focus !== null) push({ other: id });
@@ -51,7 +46,7 @@ export function PageComponent(props: PageProps<"spacetime">) {
   return (
     <section className="spacetime-page" aria-label="Space-time" ref={ref}>
       <SpacetimeToolbar
-        assigns={read}
+        assigns={assigns}
         canvasController={canvasController}
         axis={axis}
         isFolded={params["fold"] !== false}
@@ -73,7 +68,7 @@ export function PageComponent(props: PageProps<"spacetime">) {
       />
       {isTable ? (
         <SpacetimeTable
-          assigns={read}
+          assigns={assigns}
           isNarrow={isNarrow}
           onWindow={onWindow}
           onRead={() => canvasController.stay()}
@@ -81,7 +76,7 @@ export function PageComponent(props: PageProps<"spacetime">) {
         />
       ) : null}
       <FocusPanel
-        assigns={read}
+        assigns={assigns}
         isNarrow={isNarrow}
         onLine={select}
         onShow={(ordinal) => canvasController.showOrdinal(ordinal)}

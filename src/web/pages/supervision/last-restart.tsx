@@ -1,6 +1,5 @@
 /** What the Processes page opens on: the last restart in one sentence, and the part of the tree that it touched. */
 import { type ReactNode, useEffect, useState } from "react";
-import { useThrottled } from "../../charts/use-throttled.ts";
 import type { PageProps } from "../../page.ts";
 import { Page } from "../../parts/page.tsx";
 import { Topic } from "../../picture/topic.tsx";
@@ -13,16 +12,15 @@ import { MARK_WORDS } from "./row-messages.ts";
 import { ViewSwitch, type ViewSwitchProps } from "./view-switch.tsx";
 
 export function LastRestart(props: PageProps<"supervision"> & ViewSwitchProps): ReactNode {
-  const { act, select, params, setParams } = props;
-  const latest = useThrottled(props.assigns);
-  const { rows, preview } = latest;
+  const { assigns, act, select, params, setParams } = props;
+  const { rows, preview } = assigns;
   // A node that is down has no tree to draw a restart in.
-  const isDrawable = rows[latest.restart?.steps[0]?.row.split("/")[0] ?? ""]?.state !== "down";
-  const restart = isDrawable ? latest.restart : null;
+  const isDrawable = rows[assigns.restart?.steps[0]?.row.split("/")[0] ?? ""]?.state !== "down";
+  const restart = isDrawable ? assigns.restart : null;
   const [wanted, setWanted] = useState("");
-  const usual = instructiveWorker(latest);
+  const usual = instructiveWorker(assigns);
   const affected = restart?.steps.map(({ row }) => row) ?? (usual ? [usual.id] : []);
-  const lanes = lanesOf(partAround(latest, affected), restart);
+  const lanes = lanesOf(partAround(assigns, affected), restart);
   const chosen = [wanted, ...affected, ...lanes.map(({ id }) => id).reverse()]
     .map((id) => rows[id])
     .find((row) => row && rowTarget(row) !== null && lanes.some(({ id }) => id === row.id));
@@ -32,7 +30,7 @@ export function LastRestart(props: PageProps<"supervision"> & ViewSwitchProps): 
     if (params["at"] !== at || params["hover"]) setParams({ at });
   }, [params, setParams, at]);
   const crash = (id: string): void => {
-    const row = props.assigns.rows[id];
+    const row = rows[id];
     const entry = row && rowAction(row);
     if (entry) act(entry.action);
   };
@@ -40,7 +38,7 @@ export function LastRestart(props: PageProps<"supervision"> & ViewSwitchProps): 
   return (
     <Page label="Last restart">
       <Topic
-        outcome={supervisionOutcome({ ...latest, restart }, lanes)}
+        outcome={supervisionOutcome({ ...assigns, restart }, lanes)}
         action={{
           label: `Crash ${name ?? "a process"}`,
           onPress: chosen && (() => crash(chosen.id)),

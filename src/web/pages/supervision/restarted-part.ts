@@ -1,7 +1,9 @@
 /** The part of a large supervision tree that shows one restart, and the sentence about it. */
 
+import type { Failover } from "../../../host/assigns/supervision.ts";
 import type { SupervisionAssigns, SupervisionRow } from "../../../host/assigns/views.ts";
 import type { TopicOutcome } from "../../picture/topic.tsx";
+import { listed } from "../../widgets/words.ts";
 import { groupBy } from "./group-by.ts";
 import { type Lane, restartOutcome, type TreeProcess } from "./restart-lanes.ts";
 
@@ -14,16 +16,16 @@ const parentOf = (id: string): string => id.slice(0, id.lastIndexOf("/"));
 
 /** The `affected` rows with their ancestors, descendants and nearest siblings. */
 export function partAround({ order, rows }: Tree, affected: readonly string[]): readonly TreeProcess[] {
-  const listed = [...order];
+  const ids = [...order];
   // A temporary child leaves the tree when it exits.
   for (const id of new Set(affected))
-    if (rows[id] === undefined && listed.includes(parentOf(id)))
-      listed.splice(listed.indexOf(parentOf(id)) + 1, 0, id);
+    if (rows[id] === undefined && ids.includes(parentOf(id)))
+      ids.splice(ids.indexOf(parentOf(id)) + 1, 0, id);
   const parent = (id: string): string | null => (rows[id] === undefined ? parentOf(id) : rows[id].parent);
-  const children = groupBy(listed, parent);
+  const children = groupBy(ids, parent);
   const kept = new Set<string | null>();
   const below = new Set<string | null>(affected);
-  for (const id of listed) if (below.has(id) || below.has(parent(id))) below.add(id);
+  for (const id of ids) if (below.has(id) || below.has(parent(id))) below.add(id);
   for (const id of new Set(affected)) {
     const siblings = children.get(parent(id)) ?? [];
     const at = siblings.indexOf(id);
@@ -33,10 +35,10 @@ export function partAround({ order, rows }: Tree, affected: readonly string[]): 
   }
   // Children of a dynamic supervisor are numbered, which says nothing where the name is unique.
   const bare = (text: string): string => text.replace(/ (\d+|<n[\d.]+>)$/, "");
-  const namesakes = groupBy(listed, bare);
+  const namesakes = groupBy(ids, bare);
   const shortLabel = (id: string, label: string): string =>
     namesakes.get(bare(id))?.length === 1 ? bare(label) : label;
-  return listed
+  return ids
     .filter((id) => kept.has(id) || below.has(id))
     .map((id) => {
       const {
@@ -65,17 +67,27 @@ export function instructiveWorker({ order, rows }: Tree): SupervisionRow | undef
   return workers.find(isInMiddle) ?? workers[0];
 }
 
-export function supervisionOutcome(assigns: SupervisionAssigns, lanes: readonly Lane[]): TopicOutcome {
-  const { order, rows, restart, orphans } = assigns;
-  const down = order.filter((id) => rows[id]?.state === "down");
+function failoverText({ atUs, children, nodes }: Failover): string {
+  const who = children.length > 2 ? `${children.length} processes` : listed(children);
+  return `The distributed supervisor restarted ${who} on ${listed(nodes)} at ${(atUs / 1e6).toFixed(2)}\u00a0s.`;
+}
+
+/** The restart that is drawn, and a failover, which spans nodes and so has no place in one tree. */
+function restartsOutcome(assigns: SupervisionAssigns, lanes: readonly Lane[]): TopicOutcome {
+  const { order, rows, restart, failover, orphans } = assigns;
+  if (restart !== null && lanes.length > 0) {
+    const drawn = restartOutcome(lanes, restart, ` on ${lanes[0]?.label}`);
+    const isNewer = failover !== undefined && failover.atUs > restart.atUs;
+    return isNewer ? { ...drawn, text: `${drawn.text} ${failoverText(failover)}` } : drawn;
+  }
   const loose = orphans.length === 0 ? "" : ` Processes without a supervisor: ${orphans.length}.`;
-  const outcome: TopicOutcome =
-    restart === null || lanes.length === 0
-      ? {
-          tone: "neutral",
-          text: `No recent restart among ${order.filter((id) => rows[id]?.pid).length} supervised processes.${loose}`,
-        }
-      : restartOutcome(lanes, restart, ` on ${lanes[0]?.label}`);
+  const quiet = `No recent restart among ${order.filter((id) => rows[id]?.pid).length} supervised processes.`;
+  return { tone: "neutral", text: `${failover === undefined ? quiet : failoverText(failover)}${loose}` };
+}
+
+export function supervisionOutcome(assigns: SupervisionAssigns, lanes: readonly Lane[]): TopicOutcome {
+  const down = assigns.order.filter((id) => assigns.rows[id]?.state === "down");
+  const outcome = restartsOutcome(assigns, lanes);
   if (down.length === 0) return outcome;
   const text = `${down.join(", ")} ${down.length === 1 ? "is" : "are"} down, supervisors included. ${outcome.text}`;
   return { tone: outcome.tone === "bad" ? "bad" : "warning", text };

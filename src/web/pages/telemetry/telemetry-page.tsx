@@ -1,5 +1,4 @@
 /** The run's charts on one time axis and cursor. The metrics of each subsystem are one click further. */
-import { useThrottled } from "../../charts/use-throttled.ts";
 import type { PageProps } from "../../page.ts";
 import { Grid, Page, Section } from "../../parts/page.tsx";
 import { StatCards } from "../../parts/stat-cards.tsx";
@@ -10,7 +9,7 @@ import { metricStat } from "./metric-stat.ts";
 import { SeriesChart } from "./series-chart.tsx";
 
 export function PageComponent({ assigns, select, act }: PageProps<"telemetry">) {
-  const { subsystems, cards, timeS, series, alerts } = useThrottled(assigns);
+  const { subsystems, cards, timeS, series, alerts } = assigns;
   const alertsPanel = alerts === null ? null : <AlertsPanel alerts={alerts} select={select} act={act} />;
   // Where charts draw the thresholds of the rules, the alerts are the subject of the page.
   const leadsWithAlerts = Object.values(series).some(({ limits }) => limits !== undefined);

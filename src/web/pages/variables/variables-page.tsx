@@ -9,7 +9,6 @@ import type { RunCurves } from "../../../host/compare-protocol.ts";
 import { Chart } from "../../charts/chart.tsx";
 import { ChartGroup } from "../../charts/chart-group.tsx";
 import { useGhost } from "../../charts/ghost.ts";
-import { CHART_INTERVAL_MS, useThrottled } from "../../charts/use-throttled.ts";
 import type { PageProps } from "../../page.ts";
 import { baselinesText } from "../../picture/score.ts";
 import { useBaselines } from "../../report/use-baselines.ts";
@@ -24,12 +23,12 @@ import "./variables.css";
 import "./proposals.css";
 
 export function PageComponent(props: PageProps<"variables">) {
-  const assigns = useThrottled(props.assigns, CHART_INTERVAL_MS, props.selection);
+  const { assigns } = props;
   const { order, hasConsensus } = assigns;
   if (order.length === 0) return <NoVariables mayCome={hasConsensus} />;
   return (
     <section className="variables-page" aria-label="Variables">
-      <Agreement {...props} assigns={assigns} />
+      <Agreement {...props} />
     </section>
   );
 }

@@ -3,7 +3,6 @@
 import { type ReactNode, useEffect, useRef } from "react";
 import type { InputRecord } from "../../../../host/protocol.ts";
 import { Spotlight } from "../../../../teaching/class/ui/teach/spotlight.tsx";
-import { useThrottled } from "../../../../web/charts/use-throttled.ts";
 import { useSession } from "../../../../web/shell/session-context.tsx";
 import { uiStore, useAssigns, useRunState } from "../../../../web/state/hooks.ts";
 import { LANDING_RUN } from "../../../../web/state/session-address.ts";
@@ -126,7 +125,7 @@ function Caption({ step }: { readonly step: StepId }): ReactNode {
       crash: crashIn(state),
     }),
   );
-  return <p className="demo-caption">{useThrottled(text, 500, step)}</p>;
+  return <p className="demo-caption">{text}</p>;
 }
 
 /** The live run's crash, with all else that was done to the run before it. */

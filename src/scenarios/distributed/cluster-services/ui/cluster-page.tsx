@@ -1,7 +1,6 @@
 /** The Cluster page: the nodes with their agents or jobs and any stale copies, and below it what each node believes. */
 
 import type { ReactNode } from "react";
-import { useThrottled } from "../../../../web/charts/use-throttled.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
 import { ClusterPicture } from "../../../../web/picture/cluster/cluster-picture.tsx";
@@ -14,7 +13,7 @@ import { ServicesPicture } from "./services-picture.tsx";
 
 export function PageComponent(props: PageProps<"cluster">): ReactNode {
   const { selection, select, act, playing, drawTimeUs } = props;
-  const assigns = useThrottled(props.assigns, 100);
+  const { assigns } = props;
   if (!assigns.hasServices && !assigns.platform) return <NoServices />;
   const { label, action } = clusterAction(assigns);
   return (
@@ -28,7 +27,7 @@ export function PageComponent(props: PageProps<"cluster">): ReactNode {
             {...{ selection, playing, drawTimeUs }}
           />
         ) : (
-          <ServicesPicture {...props} assigns={assigns} />
+          <ServicesPicture {...props} />
         )}
       </Topic>
       <Details title="What each node believes">

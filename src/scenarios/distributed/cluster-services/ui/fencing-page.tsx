@@ -1,7 +1,6 @@
 /** The Fencing page: each printer's turns with the lock on a time axis, and below them the writes that reach the press. */
 
 import type { ReactNode } from "react";
-import { useThrottled } from "../../../../web/charts/use-throttled.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
 import { TimeAxis } from "../../../../web/picture/axes.tsx";
@@ -23,8 +22,7 @@ const LEGEND = [
   { mark: <NodeShape at={{ x: 0, y: 0 }} radius={4} tone="accent" fill="solid" />, text: "write accepted" },
 ];
 
-export function PageComponent({ assigns, act, playing, drawTimeUs }: PageProps<"fencing">): ReactNode {
-  const data = useThrottled(assigns, 100);
+export function PageComponent({ assigns: data, act, playing, drawTimeUs }: PageProps<"fencing">): ReactNode {
   if (!data.hasPress)
     return (
       <EmptyState

@@ -1,7 +1,6 @@
 /** The Client history page: every call of the register clients on a time axis, by node and by the way it was served. */
 
 import type { ReactNode } from "react";
-import { useThrottled } from "../../../../web/charts/use-throttled.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
 import { TimeAxis } from "../../../../web/picture/axes.tsx";
@@ -21,8 +20,12 @@ const LEGEND = [
   { mark: <FaultBand x={-9} y={-9} width={18} height={18} />, text: "partition or other fault" },
 ];
 
-export function PageComponent({ assigns, act, playing, drawTimeUs }: PageProps<"client-history">): ReactNode {
-  const history = useThrottled(assigns, 100);
+export function PageComponent({
+  assigns: history,
+  act,
+  playing,
+  drawTimeUs,
+}: PageProps<"client-history">): ReactNode {
   const outcome = outcomeOf(history);
   const group = history.nodes.slice(-2).map(({ name }) => name);
   const action = history.nodes.some(({ isCutOff }) => isCutOff)

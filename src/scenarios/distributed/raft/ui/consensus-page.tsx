@@ -4,7 +4,6 @@
  */
 import { type KeyboardEvent, useState } from "react";
 import type { Action } from "../../../../host/protocol.ts";
-import { useThrottled } from "../../../../web/charts/use-throttled.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { useSession } from "../../../../web/shell/session-context.tsx";
 import { useUi } from "../../../../web/state/hooks.ts";
@@ -26,8 +25,6 @@ import { TermStrip } from "./term-strip.tsx";
 import "./consensus.css";
 import "./consensus-parts.css";
 
-/** Text is updated at most this often. The canvas is not throttled. */
-const READ_INTERVAL_MS = 200;
 const SCENARIO_WITH_CONSENSUS = "#/run/learning-cluster?lens=consensus";
 
 export function PageComponent(props: PageProps<"consensus">) {
@@ -35,14 +32,11 @@ export function PageComponent(props: PageProps<"consensus">) {
   const session = useSession();
   const push = usePush(props);
   const [isProposing, setProposing] = useState(false);
-  const { entry: detail, leader, term, cuts } = assigns;
   const isTable = params["table"] === true;
-  const urgent = `${detail?.index}.${detail?.term} ${isTable} ${assigns.rows === null} ${cuts.length} ${leader} ${term}`;
-  const read = useThrottled(assigns, READ_INTERVAL_MS, urgent);
   const entry = typeof params["entry"] === "string" ? params["entry"] : "";
   const askedFrom = Number(params["from"]) || 0;
   const selected = nodeIn(selection);
-  const server = read.servers[selected ?? ""] ?? read.servers[read.leader ?? read.order[0] ?? ""];
+  const server = assigns.servers[selected ?? ""] ?? assigns.servers[assigns.leader ?? assigns.order[0] ?? ""];
   const go = (us: number) => void session.transport({ kind: "seek", us: Math.max(0, us) });
   const rewind = () => {
     if (assigns.election !== null) go(assigns.election.startedUs - 1);
@@ -55,7 +49,7 @@ export function PageComponent(props: PageProps<"consensus">) {
     // biome-ignore lint/a11y/noNoninteractiveElementInteractions: the shortcuts must work wherever the focus is within this section.
     <section className="consensus-page" aria-label="Consensus" onKeyDown={onKeyDown}>
       <ConsensusToolbar
-        assigns={read}
+        assigns={assigns}
         isTable={isTable}
         isFollowing={askedFrom < 1}
         isProposing={isProposing}
@@ -64,8 +58,8 @@ export function PageComponent(props: PageProps<"consensus">) {
         act={act}
         onRewind={rewind}
       />
-      <Story assigns={read} />
-      <TermStrip assigns={read} onGo={go} />
+      <Story assigns={assigns} />
+      <TermStrip assigns={assigns} onGo={go} />
       <div className="consensus-picture">
         <Lanes
           assigns={assigns}
@@ -81,13 +75,17 @@ export function PageComponent(props: PageProps<"consensus">) {
       </div>
       <LaneKey />
       {isTable ? (
-        <ConsensusTables assigns={read} onServer={onServer} onEntry={(wanted) => push({ entry: wanted })} />
+        <ConsensusTables
+          assigns={assigns}
+          onServer={onServer}
+          onEntry={(wanted) => push({ entry: wanted })}
+        />
       ) : null}
       <div className="consensus-panels">
-        <SidesPanel assigns={read} />
-        <ElectionPanel assigns={read} />
+        <SidesPanel assigns={assigns} />
+        <ElectionPanel assigns={assigns} />
         <Detail
-          assigns={read}
+          assigns={assigns}
           server={server}
           isSelected={selected === server?.id}
           act={act}

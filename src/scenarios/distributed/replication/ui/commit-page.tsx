@@ -1,7 +1,6 @@
 /** The 2PC locks page: who coordinates, who is prepared and locked, and the sales beside those of consensus. */
 
 import type { ReactNode } from "react";
-import { useThrottled } from "../../../../web/charts/use-throttled.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
 import { onEllipse, type Point } from "../../../../web/picture/geometry.ts";
@@ -28,12 +27,11 @@ const COMPARED = [
 ] as const;
 
 export function PageComponent({
-  assigns,
+  assigns: data,
   act,
   playing,
   drawTimeUs,
 }: PageProps<"two-phase-commit">): ReactNode {
-  const data = useThrottled(assigns, 100);
   if (Object.keys(data.protocols).length === 0) return <NoSales />;
   const { names, replicas } = data;
   const outcome = outcomeOf(data);

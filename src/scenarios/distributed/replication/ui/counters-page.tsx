@@ -1,7 +1,6 @@
 /** The CRDT counters page: what each replica has counted, against the tickets that were really sold and the seats there are. */
 
 import type { ReactNode } from "react";
-import { useThrottled } from "../../../../web/charts/use-throttled.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
 import { Link } from "../../../../web/picture/links.tsx";
@@ -31,8 +30,7 @@ const LEGEND = [
   },
 ];
 
-export function PageComponent({ assigns, act, playing, drawTimeUs }: PageProps<"counters">): ReactNode {
-  const data = useThrottled(assigns, 100);
+export function PageComponent({ assigns: data, act, playing, drawTimeUs }: PageProps<"counters">): ReactNode {
   if (Object.keys(data.protocols).length === 0) return <NoSales />;
   const outcome = outcomeOf(data);
   const group = data.names.slice(-2);

@@ -1,10 +1,9 @@
 /** Shows the protocols side by side in place of the consensus page. */
 
-import { useThrottled } from "../../../../web/charts/use-throttled.ts";
 import type { ExtensionProps } from "../../../../web/page.ts";
 import { Sales } from "./sales.tsx";
 
 export function Extension({ Base, ...props }: ExtensionProps<"consensus">) {
-  const sales = useThrottled(props.assigns.sales ?? null);
+  const sales = props.assigns.sales ?? null;
   return sales === null ? <Base {...props} /> : <Sales sales={sales} />;
 }

@@ -5,7 +5,6 @@
 import { useMemo } from "react";
 import type { MetricSeries } from "../../../../host/assigns/views.ts";
 import { ChartGroup } from "../../../../web/charts/chart-group.tsx";
-import { useThrottled } from "../../../../web/charts/use-throttled.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { SeriesChart } from "../../../../web/pages/telemetry/series-chart.tsx";
 import { EmptyState } from "../../../../web/widgets/empty-state.tsx";
@@ -18,8 +17,7 @@ import { percentText, roundSentence, ruleWords } from "./market-messages.ts";
 import "../../../../web/charts/chart.css";
 import "./market.css";
 
-export function PageComponent({ assigns, selection, select, act }: PageProps<"market">) {
-  const market = useThrottled(assigns);
+export function PageComponent({ assigns: market, selection, select, act }: PageProps<"market">) {
   const { rule, round, order } = market;
   if (market.exchange !== null)
     return (

@@ -1,6 +1,5 @@
 /** Shows the study on the variables page. */
 
-import { CHART_INTERVAL_MS, useThrottled } from "../../../../web/charts/use-throttled.ts";
 import type { ExtensionProps, PageProps } from "../../../../web/page.ts";
 import { Agreement } from "../../../../web/pages/variables/variables-page.tsx";
 import type { StudyRow } from "../view/study-assigns.ts";
@@ -8,12 +7,12 @@ import { StudyPath } from "./study-path.tsx";
 import { StudyView } from "./study-view.tsx";
 
 export function Extension({ Base, ...props }: ExtensionProps<"variables">) {
-  const assigns = useThrottled(props.assigns, CHART_INTERVAL_MS, props.selection);
+  const { assigns } = props;
   const { study = null } = assigns;
   if (study === null) return <Base {...props} />;
   return (
     <section className="variables-page" aria-label="Variables">
-      <Study {...props} assigns={assigns} study={study} />
+      <Study {...props} study={study} />
     </section>
   );
 }

@@ -3,7 +3,6 @@
 import { type ReactNode, useMemo } from "react";
 import { ChartFigure } from "../../../../web/charts/chart-figure.tsx";
 import type { XyData } from "../../../../web/charts/chart-types.ts";
-import { useThrottled } from "../../../../web/charts/use-throttled.ts";
 import { XyChart } from "../../../../web/charts/xy-chart.tsx";
 import type { PageProps } from "../../../../web/page.ts";
 import { Card, Page } from "../../../../web/parts/page.tsx";
@@ -22,7 +21,7 @@ function textOf(value: number | string | boolean | null | undefined): string {
 }
 
 export function PageComponent({ assigns, select, params, setParams }: PageProps<"trials">): ReactNode {
-  const { study } = useThrottled(assigns);
+  const { study } = assigns;
   const isEditing = params["isEditing"] === true;
   const setEditing = (value: boolean): void => setParams({ ...params, isEditing: value });
   const toggle = (

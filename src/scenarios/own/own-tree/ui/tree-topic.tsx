@@ -1,7 +1,6 @@
 /** The top of the page: the tree with its last restart, and the button that crashes a process. */
 
 import { type ReactNode, useEffect, useEffectEvent, useState } from "react";
-import { useThrottled } from "../../../../web/charts/use-throttled.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { RestartPicture } from "../../../../web/pages/supervision/restart-picture.tsx";
 import { Topic, type TopicAction } from "../../../../web/picture/topic.tsx";
@@ -19,9 +18,13 @@ interface TreeTopicProps extends Pick<PageProps<"tree-editor">, "assigns" | "act
 const REPEATS_MAX = 10;
 const REPEAT_MS = 150;
 
-export function TreeTopic({ assigns, act, chosen: { spec, parent }, choose }: TreeTopicProps): ReactNode {
+export function TreeTopic({
+  assigns: data,
+  act,
+  chosen: { spec, parent },
+  choose,
+}: TreeTopicProps): ReactNode {
   const session = useSession();
-  const data = useThrottled(assigns, 100);
   // Selecting a process puts the restart on show away, so that the picture forecasts its crash.
   const [putAway, setPutAway] = useState<string | undefined>();
   const restart = data.restart?.id === putAway ? null : shownRestart(data);

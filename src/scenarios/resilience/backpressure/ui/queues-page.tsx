@@ -6,7 +6,6 @@ import { useMemo } from "react";
 import { Chart } from "../../../../web/charts/chart.tsx";
 import { ChartGroup } from "../../../../web/charts/chart-group.tsx";
 import { type ChartData, LINEAR_FROM_ZERO } from "../../../../web/charts/chart-types.ts";
-import { useThrottled } from "../../../../web/charts/use-throttled.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { EmptyState } from "../../../../web/widgets/empty-state.tsx";
 import type { QueueSeries } from "../view/queues-assigns.ts";
@@ -15,7 +14,7 @@ import { scaleOf } from "./queue-messages.ts";
 import "./queues.css";
 
 export function PageComponent({ assigns, selection, select }: PageProps<"queues">) {
-  const { order, lanes, timeS, series } = useThrottled(assigns);
+  const { order, lanes, timeS, series } = assigns;
   const shown = order.flatMap((id) => lanes[id] ?? []);
   if (shown.length === 0) return <NoQueues />;
   const scale = scaleOf(shown);

@@ -2,7 +2,6 @@
 
 import type { ReactNode } from "react";
 import type { LabObservation } from "../../../../host/assigns/lab.ts";
-import { useThrottled } from "../../../../web/charts/use-throttled.ts";
 import { useWidth } from "../../../../web/charts/use-width.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Button } from "../../../../web/widgets/button.tsx";
@@ -11,7 +10,6 @@ import { HistoryPicture } from "./history-picture.tsx";
 import { isIn, rangeOf } from "./layout.ts";
 import "./lab.css";
 
-const DRAW_INTERVAL_MS = 100;
 const ROWS_MAX = 100;
 
 const ms = (us: number): number => Math.round(us / 1_000);
@@ -56,8 +54,7 @@ function Table({ observations }: { readonly observations: readonly LabObservatio
   );
 }
 
-export function PageComponent({ assigns: live, params, setParams, playing }: PageProps<"lab">): ReactNode {
-  const assigns = useThrottled(live, DRAW_INTERVAL_MS, playing || live);
+export function PageComponent({ assigns, params, setParams }: PageProps<"lab">): ReactNode {
   const { ref, width } = useWidth<HTMLDivElement>();
   const isWhole = params["whole"] === true;
   const range = rangeOf(assigns, isWhole);

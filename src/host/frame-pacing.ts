@@ -1,0 +1,69 @@
+/**
+ * Keeps a playing run and the page in step. Whole frames are spaced out, never single views, so that a frame shows one moment.
+ *
+ * Invariants
+ * - A playing run gets at most `LEAD_MAX_MS` of playback ahead of the newest frame. A slow page slows the run down.
+ * - In slow motion, and after a fault or cure, the run waits until the page has answered the frame, because the page sets
+ *   the speed from it.
+ * - A paused run, and the answer to a request, are rendered at once.
+ */
+
+import type { Driving } from "./live-view.ts";
+
+/** At the speed of slow motion's first phase this is less than the notice that a story gives of the votes. */
+const LEAD_MAX_MS = 250;
+/** Figures that change faster cannot be read, and pictures move between frames by themselves. */
+const FRAME_INTERVAL_MS = 100;
+/** A costly frame is followed by this many times its cost, which is left to the simulation. */
+const REST_FACTOR = 4;
+
+type Playback = Pick<Driving, "playing" | "speed" | "slowMotion">;
+
+export class FramePacer {
+  readonly #clock: () => number;
+  /** Virtual time of the newest frame. */
+  #shownUs: number | undefined;
+  /** When a fault or cure takes effect that the page has not answered yet. */
+  #faultUs = Number.POSITIVE_INFINITY;
+  #dueMs = Number.NEGATIVE_INFINITY;
+
+  constructor(clock: () => number) {
+    this.#clock = clock;
+  }
+
+  /** Makes the next frame due now. */
+  hurry(): void {
+    this.#dueMs = Number.NEGATIVE_INFINITY;
+  }
+
+  /** Holds the run at this time until the page has seen it. */
+  holdAt(faultUs: number): void {
+    this.#faultUs = faultUs;
+  }
+
+  /** The virtual time up to which the run may play. `isAwaited`: the page has not acknowledged the newest frame. */
+  limitUs({ speed, slowMotion }: Playback, nowUs: number, isAwaited: boolean): number {
+    this.#shownUs ??= nowUs;
+    if (!isAwaited && this.#shownUs >= this.#faultUs) this.#faultUs = Number.POSITIVE_INFINITY;
+    if (isAwaited && slowMotion !== undefined) return nowUs;
+    return Math.min(this.#faultUs, this.#shownUs + Math.ceil(1_000 * LEAD_MAX_MS * (slowMotion ?? speed)));
+  }
+
+  /** A run that has reached its limit has nothing to do but wait for the frame. */
+  isDue(playback: Playback, nowUs: number): boolean {
+    return !playback.playing || this.#clock() >= this.#dueMs || nowUs >= this.limitUs(playback, nowUs, false);
+  }
+
+  /** Renders the frame for `nowUs`. `isSmooth`: the next one may follow without the usual interval. */
+  measure<T>(nowUs: number, isSmooth: boolean, render: () => T): T {
+    const startMs = this.#clock();
+    const frame = render();
+    const endMs = this.#clock();
+    this.#shownUs = nowUs;
+    this.#dueMs = Math.max(
+      startMs + (isSmooth ? 0 : FRAME_INTERVAL_MS),
+      endMs + REST_FACTOR * (endMs - startMs),
+    );
+    return frame;
+  }
+}
