@@ -4,7 +4,6 @@ import { type ReactNode, useMemo, useState } from "react";
 import { percentText } from "../../../engine/base/index.ts";
 import type { Action } from "../../../host/protocol.ts";
 import type { Metric } from "../../../platform/mabeam/learning/index.ts";
-import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import { lazyComponent } from "../../../web/loading/lazy-component.tsx";
 import type { PageProps } from "../../../web/page.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
@@ -85,7 +84,7 @@ function candidateColumns(
 }
 
 export function PageComponent(props: PageProps<"pipelines">): ReactNode {
-  const { data } = useThrottled(props.assigns);
+  const { data } = props.assigns;
   if (data !== null) return <Pipelines {...props} data={data} />;
   return (
     <EmptyState
