@@ -1,6 +1,7 @@
 /** A live class with real browsers and the real relay on loopback. */
 
 import {
+  existsSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -145,6 +146,34 @@ test("reloads on both sides and a restart of the relay lose no answer and count 
   expect(await page.evaluate(() => window.mabeam?.client.inputs().length)).toBe(1);
 });
 
+test("a class that is ended while the relay is down ends on the phones when it is back", async ({
+  page,
+  browser,
+}) => {
+  // The page is served from elsewhere, so that it can be reloaded meanwhile.
+  await page.route(`${relay.url}**`, async (route) => {
+    const path = join(DIST, new URL(route.request().url()).pathname.replace(/\/$/, "/index.html"));
+    await (existsSync(path) && !path.endsWith("relay.json") ? route.fulfill({ path }) : route.continue());
+  });
+  await page.goto(`${relay.url}${RUN}`);
+  await expect(page.locator("#still")).toHaveCount(0);
+  const phone = await joinClass(browser, relay.url, await startClassOnOpenPage(page));
+  await page.getByRole("tab", { name: "Class", exact: true }).click();
+  await relay.stop();
+  await button(page, "End class").click();
+  await button(page, "End for everyone").click();
+  const notice = page.getByText("the phones will be told that the class has ended");
+  await expect(notice).toBeVisible();
+  await page.reload();
+  await expect(notice).toBeVisible();
+  await expect(panelOf(page)).toHaveCount(0);
+  await expect(phone.getByText("Reconnecting…")).toBeVisible();
+  relay = await startRelay(Number(new URL(relay.url).port));
+  await expect(phone.getByText("The class has ended")).toBeVisible();
+  await expect(notice).toHaveCount(0);
+  expect(await page.evaluate(() => sessionStorage.getItem("mabeam.class"))).toBeNull();
+});
+
 test("the presenter locks the class, removes a student and ends it; nicknames stay text", async ({
   page,
   browser,
@@ -178,7 +207,7 @@ test("the presenter locks the class, removes a student and ends it; nicknames st
   await button(page, "End for everyone").click();
   await expect(late.getByText("The class has ended")).toBeVisible();
   await expectBars(page.getByRole("complementary", { name: "Class answers" }), "n1: 1, n2: 0, nobody: 0");
-  expect(await page.evaluate(() => sessionStorage.getItem("mabeam.class"))).toBeNull();
+  await expect.poll(() => page.evaluate(() => sessionStorage.getItem("mabeam.class"))).toBeNull();
   expect(await late.evaluate(() => localStorage.length)).toBe(0);
 });
 

@@ -146,10 +146,11 @@ export class Presenter {
     this.#dismiss(member.id, "removed");
   }
 
-  /** Tells the phones that the class is over. */
-  end(): void {
+  /** Tells the phones that the class is over, if the relay is in reach. Returns the secret for `announceEnd`, which makes sure. */
+  end(): string {
     this.#connection.send({ type: "end" });
     this.close();
+    return this.#class.secret;
   }
 
   /** Leaves the class open: phones wait for the presenter to return. */

@@ -2,6 +2,7 @@
 
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { WebSocket } from "ws";
+import { announceEnd } from "../model/announce-end.ts";
 import { newPhone, Phone, type PhoneState, type SavedPhone } from "../model/phone.ts";
 import { Presenter, type SavedClass } from "../model/presenter.ts";
 import { CLASS_LIMITS } from "../model/protocol.ts";
@@ -119,6 +120,23 @@ describe("a student's messages", () => {
 });
 
 describe("a class", () => {
+  it("that ends while the relay is down ends on every phone, also on one that returns later", async () => {
+    const relay = await startRelay();
+    const { code, presenter } = await present(relay);
+    const [ana, ben] = [attend(relay, newPhone(code, "")), attend(relay, newPhone(code, ""))];
+    await Promise.all([ana.reaches("live"), ben.reaches("live")]);
+    ben.phone.close();
+    relay.restart();
+    // The relay refuses any other path, which to the presenter is the same as being down.
+    const openSocket = vi.fn(opener(`${relay.url}/presenter`)).mockImplementationOnce(opener(relay.url));
+    const [onDelayed, onDone] = [vi.fn(), vi.fn()];
+    announceEnd({ openSocket, secret: presenter.end(), onDelayed, onDone });
+    await until(() => expect(onDone).toHaveBeenCalledOnce());
+    expect(onDelayed).toHaveBeenCalledOnce();
+    await ana.reaches("ended");
+    await attend(relay, ben.saved).reaches("ended");
+  });
+
   it("keeps its lock and its removals across a reload, and lets members return", async () => {
     const relay = await startRelay();
     const before = await present(relay);

@@ -1,5 +1,5 @@
 /**
- * Routes messages between each presenter and the phones in the same room. It knows live connections only.
+ * Routes messages between each presenter and the phones in the same room. It knows live connections, and which rooms have ended.
  *
  * Invariant: rooms and students are named by hashes of secrets, so both come back under the same names after a restart, and
  * nobody can take a name without its secret.
@@ -46,6 +46,7 @@ interface Room {
 
 /** Heartbeats for which a room outlives its presenter's connection. Its phones keep trying after that. */
 const SWEEPS_ALONE_MAX = 6;
+const ENDED_ROOMS_MAX = 1_000;
 
 const isSecret = (value: unknown): value is string =>
   typeof value === "string" && /^[0-9a-f]{32}$/.test(value);
@@ -54,6 +55,8 @@ const hashOf = (text: string): Buffer => createHash("sha256").update(text).diges
 export class Rooms {
   readonly #limits: RelayLimits;
   readonly #rooms = new Map<string, Room>();
+  /** Their ids, oldest first, for the phones that were not connected at the end. */
+  readonly #ended = new Set<string>();
 
   constructor(limits: RelayLimits) {
     this.#limits = limits;
@@ -121,12 +124,13 @@ export class Rooms {
     const code = [...hash.subarray(0, CODE_LENGTH)].map((byte) => CODE_ALPHABET[byte % 32]).join("");
     const room: Room = { id, code, address, phones: new Map(), presenter: undefined, sweepsAlone: 0 };
     this.#rooms.set(id, room);
+    this.#ended.delete(id);
     return room;
   }
 
   /** Of two rooms with one code, the older keeps it. */
-  #find({ wrongCodes }: Peer, { room, code }: Fields): Room | "unknown" | "later" {
-    if (typeof room === "string") return this.#rooms.get(room) ?? "later";
+  #find({ wrongCodes }: Peer, { room, code }: Fields): Room | "unknown" | "ended" | "later" {
+    if (typeof room === "string") return this.#rooms.get(room) ?? (this.#ended.has(room) ? "ended" : "later");
     if (wrongCodes.isEmpty()) return "later";
     const found = [...this.#rooms.values()].find((one) => one.code === code);
     if (found === undefined) wrongCodes.take();
@@ -135,6 +139,9 @@ export class Rooms {
 
   #close(room: Room, reason: "ended" | "later"): void {
     this.#rooms.delete(room.id);
+    if (reason === "ended") this.#ended.add(room.id);
+    const [oldest = ""] = this.#ended;
+    if (this.#ended.size > ENDED_ROOMS_MAX) this.#ended.delete(oldest);
     for (const peer of [...room.phones.values(), room.presenter]) peer?.close(reason);
     room.phones.clear();
     room.presenter = undefined;

@@ -4,6 +4,7 @@ import { createStore, type StoreApi } from "zustand/vanilla";
 import { uiStore } from "../../../../web/state/hooks.ts";
 import type { Session } from "../../../../web/state/session.ts";
 import { addNotice } from "../../../../web/state/ui-store.ts";
+import { announceEnd } from "../../model/announce-end.ts";
 import { type ClassView, Presenter, type SavedClass } from "../../model/presenter.ts";
 import { parseFields } from "../../model/protocol.ts";
 import { fetchRelay, type SiteRelay } from "../../model/site.ts";
@@ -24,17 +25,46 @@ export interface LiveClass {
 }
 
 const NOT_STORED = "This browser refuses storage, so a reload would end the live class.";
+const END_DELAYED =
+  "The relay cannot be reached. Keep this tab open: the phones will be told that the class has ended as soon as it is back.";
+
+/** `ended` is the secret of a class whose end the relay has not confirmed. */
+type Stored = { readonly relay?: SiteRelay; readonly saved?: SavedClass; readonly ended?: string };
+
+/** The secrets of the classes whose end this page has taken on. */
+const ending = new Set<string>();
+
+const readStored = (): Stored => parseFields(readSavedClass());
+const openerOf = (relay: SiteRelay) => () => new WebSocket(`${relay.url}/presenter`);
 
 /** The class that this tab has stored, or else a new one. */
 export async function openClass(session: Session, signal: AbortSignal): Promise<LiveClass | undefined> {
-  const stored = parseFields(readSavedClass()) as { relay?: SiteRelay; saved?: SavedClass };
+  const stored = readStored();
   // The machine may have another address by now. While the relay restarts, the stored one has to do.
   const relay = (await fetchRelay(new URL(".", location.href)).catch(() => null)) ?? stored.relay;
   if (signal.aborted) return undefined;
-  if (relay !== undefined) return createClass(session, relay, stored.saved);
-  addNotice(uiStore, "problem", "The live class could not start: the server cannot be reached.");
-  forgetClass();
+  if (relay === undefined) {
+    addNotice(uiStore, "problem", "The live class could not start: the server cannot be reached.");
+    forgetClass();
+  } else if (stored.ended !== undefined && !ending.has(stored.ended)) endClass(relay, stored.ended);
+  else return createClass(session, relay, stored.saved);
   return undefined;
+}
+
+/** Closes the panel at once. The secret stays in storage until the relay has answered, so that a reload goes on trying. */
+function endClass(relay: SiteRelay, secret: string): void {
+  ending.add(secret);
+  writeSavedClass(JSON.stringify({ relay, ended: secret } satisfies Stored));
+  uiStore.setState({ isClassLive: false });
+  announceEnd({
+    openSocket: openerOf(relay),
+    secret,
+    onDelayed: () => addNotice(uiStore, "problem", END_DELAYED),
+    onDone() {
+      if (readStored().ended === secret) writeSavedClass(null);
+      uiStore.setState(({ notices }) => ({ notices: notices.filter(({ text }) => text !== END_DELAYED) }));
+    },
+  });
 }
 
 export function forgetClass(): void {
@@ -45,7 +75,7 @@ export function forgetClass(): void {
 function createClass(session: Session, relay: SiteRelay, saved: SavedClass | undefined): LiveClass {
   let isStored = true;
   const presenter: Presenter = new Presenter({
-    openSocket: () => new WebSocket(`${relay.url}/presenter`),
+    openSocket: openerOf(relay),
     activities: ACTIVITIES,
     saved,
     save(next) {
@@ -75,8 +105,7 @@ function createClass(session: Session, relay: SiteRelay, saved: SavedClass | und
     contexts: new Map(running.map(({ activity, context }) => [activity.id, context])),
     async end() {
       for (const { activity, context } of running) await activity.finish?.(context);
-      presenter.end();
-      forgetClass();
+      endClass(relay, presenter.end());
     },
     close() {
       removeEventListener("pagehide", flush);
