@@ -53,6 +53,7 @@ test("students overturn a proposal, draw and crash a node, and the class replays
   await expect(ada.getByRole("timer")).toContainText("If nobody votes, the agent votes “for”.");
   await press(ada, "Vote against");
   await expect(page.locator('[data-student="1"]')).toHaveAttribute("data-vote", "reject");
+  await expect(page.locator(".headline")).toContainText("Paused while the class votes.");
   expect([await axeFindings(ada), await axeFindings(page, ".live")]).toEqual([[], []]);
 
   await expect(page).toHaveURL(/students_vote|[?&]x=/);

@@ -6,7 +6,7 @@ import { lazy, type RefObject, Suspense, useLayoutEffect, useRef, useState } fro
 import { useStore } from "zustand";
 import { languageOf } from "../../analysis/narration/language.ts";
 import type { Outcome } from "../../host/assigns/views.ts";
-import { useRun, useUi } from "../state/hooks.ts";
+import { useAssigns, useRun, useUi } from "../state/hooks.ts";
 import { formatTime, unbroken } from "../widgets/format.ts";
 import { Icon } from "../widgets/icon.tsx";
 import { pageOutcome } from "./page-outcome.ts";
@@ -18,6 +18,8 @@ const LINE_CHARS = 80;
 const ICONS = { neutral: "info", pending: "clock", good: "check", warning: "alert", bad: "alert" } as const;
 
 const PAUSED = { en: "Paused: press Play to go on.", de: "Pausiert: Weiter geht es mit Play." } as const;
+/** Play would close the ballot early. */
+const VOTING = { en: "Paused while the class votes.", de: "Pausiert, solange die Klasse abstimmt." } as const;
 
 const Offers = lazy(async () => ({ default: (await import("./offers.tsx")).Offers }));
 
@@ -30,8 +32,9 @@ export function Headline() {
   const outcome = general && told ? { ...general, ...told } : general;
   const isPaused = useRun((run) => !run.playing && run.seekPercent === null);
   const isInLesson = useUi((state) => state.lesson !== null);
+  const isVoting = useAssigns("classroom", ({ holds, held }) => holds && held !== null);
   // A lesson gives its own next step.
-  const hint = outcome?.pending && isPaused && !isInLesson ? PAUSED[language] : "";
+  const hint = outcome?.pending && isPaused && !isInLesson ? (isVoting ? VOTING : PAUSED)[language] : "";
   const text = outcome?.text ?? headline;
   const [opened, setOpened] = useState("");
   const isWhole = opened === text;

@@ -74,6 +74,14 @@ describe("first contact", () => {
     expect(hint()).toBeNull();
   });
 
+  test("a run that waits for the class to vote does not say to press Play, which would close the ballot", () => {
+    show({ playing: false, outcome: { ...runFixture().outcome, pending: true } });
+    const classroom = { holds: true, held: { proposal: 1 } };
+    act(() => runStore.setState(({ assigns }) => ({ assigns: { ...assigns, classroom } })));
+    expect(screen.getByText("Paused while the class votes.")).toBeDefined();
+    expect(screen.queryByText(/press Play/)).toBeNull();
+  });
+
   test("nobody is told to press Play during a seek or in a lesson", () => {
     const hint = () => screen.queryByText("Paused: press Play to go on.");
     show({ playing: false, seekPercent: 40, outcome: { ...runFixture().outcome, pending: true } });
