@@ -3,15 +3,13 @@
 import type { Run } from "../../../analysis/run/run.ts";
 import type { DomainEvent } from "../../../engine/world/domain-log.ts";
 import { writePhrase } from "../../../engine/world/faults/phrases.ts";
-import type { LabAssigns, LabFault, LabLane, LabObservation } from "../../../host/assigns/lab.ts";
+import type { LabFault, LabLane } from "../../../host/assigns/lab.ts";
 import type { LiveView } from "../../../host/live-view.ts";
 import { faultActionsOf } from "../../../host/views/fault-spans.ts";
 import { reportIn } from "../model/events.ts";
+import { cite, type Observed } from "./citations.ts";
 
 const FAULTS_MAX = 200;
-
-/** Matches "at 40 ms" and "at 40, 52 and 90 ms", but not a duration such as "within 40 ms". */
-const MOMENTS = /(?<!within |[\d.])\d[\d.]*(?:(?:, | and )\d[\d.]*)* ms\b/g;
 
 export function createLabView(): LiveView<"lab"> {
   return {
@@ -43,7 +41,7 @@ function shownIn({ world }: Run, event: DomainEvent): string {
 }
 
 function observationsOf(run: Run, events: readonly DomainEvent[], lanes: readonly LabLane[]) {
-  const found = new Map<string, LabObservation>();
+  const found = new Map<string, Observed>();
   for (const event of events) {
     const report = reportIn(event);
     if (report === undefined) continue;
@@ -52,36 +50,24 @@ function observationsOf(run: Run, events: readonly DomainEvent[], lanes: readonl
     const id = `${node}#${seq}`;
     const instant = { id, node, fromUs: atUs, toUs: atUs, isCited: false };
     const shown = shownIn(run, event);
-    if (report.is === "failed") found.set(id, { ...instant, text: report.text });
+    if (report.is === "failed")
+      found.set(id, { observation: { ...instant, text: report.text }, name: report.is, data: null });
     else if (report.is === "recorded") {
-      const server = (report.data as { server?: unknown } | null)?.server;
+      const { name, data } = report;
+      const server = (data as { server?: unknown } | null)?.server;
       const lane = lanes.find((one) => one.node === server)?.node ?? node;
-      found.set(id, { ...instant, node: lane, text: report.name + shown });
-    } else if (report.is === "invoked")
-      found.set(report.id, { ...instant, toUs: null, text: `${report.op} ${report.key}${shown}` });
-    else if (report.is === "completed") {
+      found.set(id, { observation: { ...instant, node: lane, text: name + shown }, name, data });
+    } else if (report.is === "invoked") {
+      const observation = { ...instant, toUs: null, text: `${report.op} ${report.key}${shown}` };
+      found.set(report.id, { observation, name: report.op, data: report.value });
+    } else if (report.is === "completed") {
       const call = found.get(report.id);
-      if (call?.toUs === null)
-        found.set(report.id, { ...call, toUs: atUs, text: `${call.text} →${shown || " done"}` });
+      if (call?.observation.toUs !== null) continue;
+      const text = `${call.observation.text} →${shown || " done"}`;
+      found.set(report.id, { ...call, observation: { ...call.observation, toUs: atUs, text } });
     }
   }
   return [...found.values()];
-}
-
-/** A check returns only a sentence, so the observations are found by the times and nodes in it. */
-function cite(all: readonly LabObservation[], violation: LabAssigns["violation"]): readonly LabObservation[] {
-  if (violation === null) return all;
-  const named: readonly string[] = violation.text.match(/\bn\d+\b/g) ?? [];
-  const timesMs = violation.text.match(MOMENTS)?.flatMap((times) => times.match(/[\d.]+/g) ?? []) ?? [];
-  const cited = new Set(all.filter(({ toUs }) => toUs === violation.atUs));
-  for (const ms of timesMs) {
-    const isThen = (us: number | null): boolean =>
-      us !== null && Math.round(us / 1_000) === Math.round(Number(ms));
-    const then = all.filter(({ fromUs, toUs }) => isThen(fromUs) || isThen(toUs));
-    const onNamedNodes = then.filter(({ node }) => named.includes(node));
-    for (const one of onNamedNodes.length > 0 ? onNamedNodes : then) cited.add(one);
-  }
-  return all.map((one) => (cited.has(one) ? { ...one, isCited: true } : one));
 }
 
 /** One episode can disturb many links, and is listed once. */

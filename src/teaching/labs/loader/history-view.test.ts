@@ -3,7 +3,9 @@
 import { expect, it } from "vitest";
 import { LABS } from "../../../catalog/labs.ts";
 import { ensure } from "../../../engine/base/index.ts";
+import { cite } from "../host/citations.ts";
 import { createLabView } from "../host/lab-view.ts";
+import { isIn, labelsOf, rangeOf, scaleOf } from "../ui/history/layout.ts";
 import { loadLab, loadSolution } from "./load-lab.ts";
 import { checkSolution } from "./testkit/check-solution.ts";
 import { openFailure } from "./testkit/replay.ts";
@@ -54,4 +56,47 @@ it("cites the two replies around a lost count, with the kill between them", asyn
 it("draws a record about a server on that server's lane", async () => {
   const { cited, cause } = await historyOf("raft-election", "writes nothing to disk");
   expect([...new Set(cited.map(({ node }) => node))]).toEqual(cause.match(/n\d/g));
+});
+
+it("cites and labels each delivery of a message that the cause names without a time", async () => {
+  const { cause, cited, ...history } = await historyOf(
+    "reliable-broadcast",
+    "does not relay the messages of others",
+  );
+  const [, message = ""] = /^Message (\d+)/.exec(cause) ?? [];
+  expect(cited).toEqual(history.observations.filter(({ text }) => new RegExp(`\\b${message}\\b`).test(text)));
+  expect(cited.map(({ text }) => text)).toContain(`delivered ${message}`);
+  const range = rangeOf(history, false);
+  const labelled = history.lanes.flatMap(({ node }) => {
+    const lane = history.observations.filter((one) => one.node === node && isIn(range, one));
+    return labelsOf(lane, scaleOf(range, 52, 350)).map(({ observation }) => observation);
+  });
+  expect(labelled).toEqual(expect.arrayContaining(cited));
+});
+
+it.each([
+  ["Round 7 failed, although round 5 had reached 3%.", ["b", "c"]],
+  ["n2 got token 3 at 4 ms, after n3 had got token 15.", ["d", "e", "g"]],
+  ["The deposit of 12 to account ana is lost.", ["h"]],
+  ["Round 7.5 took token 15 ms on node n2.", []],
+])("finds what is named in: %s", (text, ids) => {
+  const records = [
+    ["tested", { round: 3 }],
+    ["tested", { round: 5 }],
+    ["tested", { round: 7, node: "n2" }],
+    ["granted", { token: 3 }],
+    ["granted", { token: 15 }],
+    ["releasing", 3],
+    ["releasing", 15],
+    ["deposit", 12],
+  ];
+  const all = records.map(([name, data], i) => {
+    const us = 1_000 * (i + 1);
+    return {
+      name,
+      data,
+      observation: { id: "abcdefgh"[i], node: "n2", fromUs: us, toUs: us, text: "", isCited: false },
+    };
+  });
+  expect(cite(all, { atUs: 99_000, text }).flatMap(({ id, isCited }) => (isCited ? id : []))).toEqual(ids);
 });
