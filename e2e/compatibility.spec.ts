@@ -198,6 +198,8 @@ test("local storage of c27d7183 is read", async ({ page }) => {
   const counter = page.getByRole("link", { name: worded("Supervised counter") });
   await expect(counter).toContainText("10 / 100");
   await counter.click();
+  await expect(page.locator(".lab-footer")).toContainText("Score 10 of 100. The lab has changed since.");
+  await expect(page.locator(".lab-cause")).toContainText("killed");
   await expect(page.getByRole("list", { name: worded("Hints") }).getByRole("listitem")).toHaveCount(1);
   const code = page.getByRole("textbox", { name: "supervised-counter.ts" });
   await code.press("ControlOrMeta+End");

@@ -36,7 +36,8 @@ function faultsOf({ episodes, episodesBeforeShrinking: before, seed }: LabFailur
 interface FailureProps {
   readonly stage: string;
   readonly failure: LabFailure;
-  readonly files: LabFiles;
+  /** Undefined if the lab has changed since, so that the run cannot be repeated. */
+  readonly files: LabFiles | undefined;
   /** Undefined if the lab has no hints. */
   readonly onHints: (() => void) | undefined;
 }
@@ -48,7 +49,7 @@ export function FailureCard({ stage, failure, files, onHints }: FailureProps): R
   // biome-ignore lint/correctness/useExhaustiveDependencies: a long table of stages would hide each new cause
   useEffect(() => void card.current?.scrollIntoView({ block: "nearest" }), [failure.cause]);
   const open = (): void => {
-    if (isOpening) return;
+    if (isOpening || files === undefined) return;
     setIsOpening(true);
     void openFailure(session, failure, files).finally(() => setIsOpening(false));
   };
@@ -58,7 +59,7 @@ export function FailureCard({ stage, failure, files, onHints }: FailureProps): R
       <p className="lab-cause">{failure.cause}</p>
       <p className="lab-aside">Required: {failure.title}</p>
       <div className="lab-failure-actions">
-        <Button onPress={open}>{isOpening ? "Opening…" : "Open the failing run"}</Button>
+        {files && <Button onPress={open}>{isOpening ? "Opening…" : "Open the failing run"}</Button>}
         {onHints && <Button onPress={onHints}>Go to the hints</Button>}
       </div>
       <p className="lab-aside">{faultsOf(failure)}</p>

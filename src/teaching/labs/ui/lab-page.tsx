@@ -31,7 +31,7 @@ export function LabPage({ id }: { readonly id: string }): ReactNode {
   );
 }
 
-/** The draft in the chosen language, and its last Check against this version of the lab. */
+/** The draft in the chosen language, and its last Check, which may have been against another version of the lab. */
 function useWork({ file, info }: OpenLab) {
   const kept = useStore(keptStore);
   const labHash = useMemo(() => hashOf(file.text), [file]);
@@ -41,7 +41,7 @@ function useWork({ file, info }: OpenLab) {
   const name = `${info.id}.${language}`;
   const text = recordOf(kept, "draft", name)?.text ?? info.starters[language] ?? "";
   const checked = recordOf(kept, "checked", name);
-  return { ...progress, language, text, checked: checked?.lab === labHash ? checked : undefined };
+  return { ...progress, language, text, checked, isSameLab: checked?.lab === labHash };
 }
 
 function shownFailure(result: LabResult | undefined, chosen: string | undefined): StageResult | undefined {
@@ -51,7 +51,7 @@ function shownFailure(result: LabResult | undefined, chosen: string | undefined)
 
 function Workspace({ lab }: { readonly lab: OpenLab }): ReactNode {
   const { info } = lab;
-  const { language, text, hints, best, checked } = useWork(lab);
+  const { language, text, hints, best, checked, isSameLab } = useWork(lab);
   const { state, check, cancel } = useCheck(lab, language);
   const [chosen, choose] = useState<string>();
   const top = useRef<HTMLParagraphElement>(null);
@@ -60,7 +60,7 @@ function Workspace({ lab }: { readonly lab: OpenLab }): ReactNode {
   const progress = isRunning ? state.progress : undefined;
   const result = isRunning || state.kind === "stopped" ? undefined : checked?.result;
   const shown = shownFailure(result, chosen);
-  const isCurrent = checked?.code === text;
+  const isCurrent = isSameLab && checked?.code === text;
   const start = (): void => {
     choose(undefined);
     top.current?.scrollIntoView({ block: "nearest" });
@@ -85,7 +85,7 @@ function Workspace({ lab }: { readonly lab: OpenLab }): ReactNode {
             <FailureCard
               stage={shown.title}
               failure={shown.failure}
-              files={{ lab: lab.file, solution: { fileName, text: checked.code } }}
+              files={isSameLab ? { lab: lab.file, solution: { fileName, text: checked.code } } : undefined}
               onHints={info.hints.length > 0 ? goToHints : undefined}
             />
           )}
@@ -105,7 +105,7 @@ function Workspace({ lab }: { readonly lab: OpenLab }): ReactNode {
       </div>
       <footer className="lab-footer">
         <p role="status" data-full={result?.score === 100 && isCurrent}>
-          {statusOf(state, info) ?? scoreOf(result, isCurrent)}
+          {statusOf(state, info) ?? scoreOf(result, isCurrent ? undefined : isSameLab ? "code" : "lab")}
         </p>
         {best !== null && <Best id={info.id} score={best} />}
         <Button
@@ -140,12 +140,12 @@ function statusOf(state: CheckState, { stages }: LabInfo): string | undefined {
   return state.progress?.phase === "shrinking" ? `Shrinking a failure: ${title}…` : `Checking: ${title}…`;
 }
 
-function scoreOf(result: LabResult | undefined, isCurrent: boolean): string {
+function scoreOf(result: LabResult | undefined, changed: "code" | "lab" | undefined): string {
   if (result === undefined) return "Check runs every stage on fresh seeds.";
   const passed = result.stages.filter((stage) => stage.passed).length;
   const stages =
     passed === result.stages.length ? "Full marks." : `${passed} of ${result.stages.length} stages passed.`;
-  return `Score ${result.score} of 100. ${isCurrent ? stages : "The code has changed since."}`;
+  return `Score ${result.score} of 100. ${changed === undefined ? stages : `The ${changed} has changed since.`}`;
 }
 
 function Hints(props: {
