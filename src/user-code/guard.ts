@@ -9,6 +9,7 @@ import { type Blocking, type Context, isBlocking, Steps } from "../engine/kernel
 import { BlockingCalls } from "./blocking-calls.ts";
 import { CodeError, FatalCodeError } from "./code-error.ts";
 import { freezeTerm } from "./freeze.ts";
+import { ValueLines } from "./value-lines.ts";
 
 /** The name of the user's script in stack traces. */
 export const SCRIPT_NAME = "mabeam-user-code";
@@ -28,13 +29,15 @@ type AnyFunction = (...args: any[]) => unknown;
 export class Guard {
   /** The context of the callback that is running, if it has one. */
   context: Context | undefined;
+  readonly lines: ValueLines;
   readonly #fileName: string;
   #iterationsMax = ITERATIONS_MAX;
   #iterations = 0;
   #calls: BlockingCalls | undefined;
   #changedVariable: () => string | undefined = () => undefined;
 
-  constructor(fileName: string) {
+  constructor(fileName: string, script: string) {
+    this.lines = new ValueLines(script);
     this.#fileName = fileName;
   }
 
@@ -44,8 +47,11 @@ export class Guard {
   };
 
   /** Called with the result of a call that must run, if it is blocking, before its callback next waits or returns. */
-  readonly watchCall = (result: unknown, line: number, name: string): unknown =>
-    typeof result !== "object" || this.#calls === undefined ? result : this.#calls.watch(result, line, name);
+  readonly watchCall = (result: unknown, line: number, name: string): unknown => {
+    if (typeof result !== "object" || result === null || this.#calls === undefined) return result;
+    this.lines.note(result, line, name);
+    return this.#calls.watch(result, line, name);
+  };
 
   readonly releaseCall = <T>(result: T): T => this.#calls?.release(result) ?? result;
 
@@ -53,6 +59,10 @@ export class Guard {
   watch(names: readonly string[], read: () => readonly unknown[]): void {
     const initial = read();
     this.#changedVariable = () => names[read().findIndex((value, i) => !Object.is(value, initial[i]))];
+  }
+
+  errorAt(line: number | undefined, message: string): CodeError {
+    return new CodeError(this.#fileName, line, message);
   }
 
   /** The error for code that keeps state where it must not. */
@@ -80,6 +90,7 @@ export class Guard {
     const calls = new BlockingCalls();
     this.#calls = calls;
     this.context = context;
+    this.lines.lastResult = undefined;
     this.#iterationsMax = iterationsMax;
     this.#iterations = 0;
     try {

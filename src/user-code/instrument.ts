@@ -1,6 +1,7 @@
 /**
  * Turns a user's TypeScript into JavaScript for `load.ts`: imports become `require`, every loop counts its iterations,
- * `**` calls our own `pow`, and the results of calls pass the check for a missing `yield*`.
+ * `**` calls our own `pow`, and the results of calls and of `new` pass the guard, which notes their
+ * lines and checks for a missing `yield*`.
  *
  * Invariant: every statement stays on its line, so the line in a stack trace is the user's.
  */
@@ -55,18 +56,23 @@ export function instrument(fileName: string, source: string): Instrumented {
         refuse(node, "write x = x ** y instead of x **= y");
       if (isLoopBody(node)) insert(node.from, `{${TICK}();`);
       if (startsPower(node)) insert(node.from, ` ${POW}(`);
-      if (node.name === "CallExpression") insert(node.from, callEdits.before(node));
+      if (isCall(node)) insert(node.from, callEdits.before(node));
       if (node.name === "ArithOp" && isPower(node.parent))
         edits.push({ from: node.from, to: node.to, text: "," });
     },
     leave({ node }) {
-      if (node.name === "CallExpression") insert(node.to, callEdits.after());
+      if (isCall(node)) insert(node.to, callEdits.after());
       if (startsPower(node)) insert(node.to, ")");
       if (isLoopBody(node)) insert(node.to, "}");
     },
   });
   const variables = tree.topNode.getChildren("VariableDeclaration").flatMap(definitionsIn).map(textOf);
   return { script: applyEdits(script, edits), variables };
+}
+
+/** A call around the operand of another `new` would be taken for the constructor. */
+function isCall({ name, parent }: SyntaxNode): boolean {
+  return name === "CallExpression" || (name === "NewExpression" && parent?.name !== "NewExpression");
 }
 
 /** The text to put around each call. `before` and `after` are asked in the order of the script. */
@@ -80,7 +86,7 @@ function editsOfCalls(script: string, tree: Tree): { before(call: SyntaxNode): s
       for (; counted < call.from; counted++) if (script[counted] === "\n") line++;
       // Where the parser has lost its way, the call's end is not known.
       const isWhole = call.lastChild?.lastChild?.name === ")" && call.lastChild.getChild("⚠") === null;
-      const kind = isWhole ? sites.kindOf(call) : "unchecked";
+      const kind = !isWhole ? "unchecked" : call.name === "NewExpression" ? "immediate" : sites.kindOf(call);
       const callee = script.slice(call.from, call.firstChild?.to).slice(-CALLEE_LENGTH_MAX);
       // Sucrase calls an import `f` as `_module.f.call(void 0, …)`.
       const isImport = script.startsWith("(void 0", call.firstChild?.to);

@@ -20,7 +20,7 @@ const NO_SCENARIO =
 /** The file's default export. Throws a `CodeError`. */
 export function evaluateCode({ fileName, text }: UserCode): unknown {
   const { script, variables } = instrument(fileName, text);
-  const guard = new Guard(fileName);
+  const guard = new Guard(fileName, script);
   const exports: { default?: unknown } = {};
   const scope = { ...globalsFor(guard), require: requireFor(guard), exports };
   // The inner function lets the file declare names such as `process`. No line break may come before the script.

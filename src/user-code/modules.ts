@@ -13,6 +13,7 @@ import { defineSupervisor, serverChild, supervisorChild } from "../api/superviso
 import { nearestName } from "../engine/base/index.ts";
 import type { Module } from "../engine/kernel/index.ts";
 import { guardLab } from "../teaching/labs/loader/guard-lab.ts";
+import { inspectResults } from "../teaching/labs/loader/guard-solution.ts";
 import type { Guard } from "./guard.ts";
 import { guardProcesses } from "./guard-feature.ts";
 import { guardVariable } from "./guard-variable.ts";
@@ -67,7 +68,7 @@ function rootFor(guard: Guard): Exports {
       Object.freeze(defineLab(guardLab(guard, definition))),
     defineSolution: (...args: Parameters<typeof defineSolution>) => {
       const { lab, modules, start } = defineSolution(...args);
-      const guarded = [...new Set(modules)].map((module) => guardModule(guard, module));
+      const guarded = [...new Set(modules)].map((one) => inspectResults(guard, one, guardModule(guard, one)));
       return Object.freeze({ lab, modules: guarded, start: guard.wrap(start) });
     },
     defineChecker: (definition: Parameters<typeof defineChecker>[0]) =>

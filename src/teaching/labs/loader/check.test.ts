@@ -153,11 +153,48 @@ describe("a solution that misbehaves", () => {
     ],
     ["throw { odd: true };", /^runs: The run stopped with an error/],
     ['ctx.spawn(["absent", "run", []], { link: true }); return noreply(state);', /^runs: .*(absent|undef)/],
-    ["return reply(request, { ...state, callback: () => 1 });", /^runs: .*keep state plain data/],
-    ["return reply(request, { ...state, seen: new Set([1]) });", /^runs: .*plain/],
+    [
+      "return reply(request, { ...state, callback: () => 1 });",
+      /echo.ts:5: .* a function in "callback".*plain data/,
+    ],
+    [
+      "const seen = new Set([1]);\nreturn reply(request, { ...state, seen });",
+      /echo.ts:5: handleCall returned a Set in "seen"/,
+    ],
+    [
+      "class Log {}\nconst log = new Log();\nreturn reply([log], state);",
+      /^runs: .*echo.ts:6: handleCall returned a Log,/,
+    ],
+    ["return reply(1, { byId: [Object.create(null)] });", /echo.ts:5: .* a prototype-less object in "byId"/],
+    ["\nreply(request, state);", /^runs: echo.ts:6: handleCall does not return the result of reply\(…\)/],
+    ["if (request > 1) return reply(request, state);", /^runs: echo.ts:4: handleCall ended without a return/],
+    ["return state;", /^runs: echo.ts:4: handleCall returned a wrong result. It must return reply\(/],
+    ["return started(state);", /^runs: echo.ts:5: handleCall returned a wrong result/],
   ])("costs only its own stage with %s", async (body, cause) => {
     expect(await verdictOf(echoLab(), typescriptEcho(body))).toMatch(cause);
     expect(await verdictOf(echoLab(), typescriptEcho())).toBe("passed");
+  });
+
+  it("is told the line of a missing return in init, and of one that a supervisor hides", async () => {
+    const init = edited(typescriptEcho(), "=> started(config)", "=> { started(config); }");
+    expect(await verdictOf(echoLab(), init)).toMatch(
+      /^runs: echo.ts:3: init does not return the result of started/,
+    );
+    const root =
+      'const root = defineSupervisor("root", () => ["ok", [{ intensity: 9 }, [serverChild(echo)]]]);';
+    const supervised = [
+      ["{ address,", "{ defineSupervisor, supervisorChild, address,"],
+      ["export default", `${root} export default`],
+      [
+        "[echo], start: (config) => serverChild(echo, config)",
+        "[echo, root], start: () => supervisorChild(root)",
+      ],
+    ].reduce((file, [old, text]) => edited(file, old, text), typescriptEcho("reply(request, state);"));
+    const { failure } = (await check(echoLab(), supervised)).stages[0];
+    expect(failure.cause).toMatch(/^echo.ts:5: handleCall does not return .* Some did not come back/);
+    expect(await replayOf(failure, { lab: echoLab(), solution: supervised })).toMatchObject({
+      cause: failure.cause,
+    });
   });
 
   it.each([

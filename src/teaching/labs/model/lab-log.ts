@@ -6,6 +6,7 @@ import { AppendList } from "../../../engine/world/checkers/memory/append-list.ts
 import { Cell, type Memory } from "../../../engine/world/checkers/memory/memory.ts";
 import { CORE_ACTIONS } from "../../../engine/world/faults/core-actions.ts";
 import { writePhrase } from "../../../engine/world/faults/phrases.ts";
+import { withBadReturn } from "./bad-returns.ts";
 import { type Report, reportIn } from "./events.ts";
 import {
   type AppliedFault,
@@ -84,7 +85,7 @@ export class LabLog {
 
   /** The cause of a failure, with the crashes that may lie behind it. */
   explain(cause: string | undefined): string | undefined {
-    return cause && withNotes(cause, this.#notes.value, this.#solver);
+    return cause && withBadReturn(withNotes(cause, this.#notes.value, this.#solver), this.#world.nodes);
   }
 
   history(layout: Layout): LabHistory {
