@@ -50,7 +50,7 @@ The lab tests each model on held-out examples. Its error is the mean squared err
 
 ## Faults
 
-Up to two trainers at a time are cut off from n1. n1 can crash, also just before the last round, and restarts with only its disk.
+Up to two trainers at a time are cut off from n1, and in one stage some trainer always is. n1 can crash, also just before the last round, and restarts with only its disk.
 `;
 
 type Vector = readonly number[];
@@ -247,12 +247,13 @@ export default defineLab({
       title: "Poisoning and partitions",
       points: 15,
       parameters: { attacks: ["scale", "negate"] },
+      // Three rounds at a time lack one trainer or two, and the last ones lack two.
       faults: ({ random, links }) =>
-        [500, 3500].map((fromMs) => ({
-          atMs: fromMs + random.between(0, 1000),
-          forMs: random.between(600, 1400),
-          fault: `cut the links ${links([SERVER], random.shuffle(TRAINERS).slice(0, 2)).join(" ")}`,
-        })),
+        Array.from({ length: ROUNDS / 3 }, (_, turn) => {
+          const absent = random.shuffle(TRAINERS).slice(0, 1 + (turn % 2));
+          const fault = `cut the links ${links([SERVER], absent).join(" ")}`;
+          return { atMs: (3 * turn + 1) * PERIOD_MS - 5, forMs: 3 * PERIOD_MS - 1, fault };
+        }),
     },
     {
       ...STAGE,

@@ -51,7 +51,7 @@ cast(ctx, address("policy", "n1"), ["outcome", 17, "reject"]);
 
 ## Faults
 
-Up to two agents at a time are cut off from n1. n1 crashes many times, and restarts with only its disk.
+Now and then, up to two agents are cut off from n1 for up to 1.4 s. n1 crashes many times, also between a decision and its outcome, and restarts with only its disk.
 `;
 
 type Decision = "accept" | "reject";
@@ -107,6 +107,8 @@ function* proposer(lab: LabClient) {
     const right = rightDecision(lab, proposal);
     const liars = decision === right ? {} : { liars: liarsAt(lab, proposal) };
     lab.record(decision === right ? "decided" : "mistake", { proposal, decision, right, ...liars });
+    const dueMs = callMs + (lab.parameters["outcomeMs"] ?? 0);
+    if (dueMs > lab.nowMs()) yield* lab.sleep(dueMs - lab.nowMs());
     lab.cast(CHAIR, ["outcome", proposal, right]);
   }
 }
@@ -235,7 +237,8 @@ export default defineLab({
       points: 20,
       seeds: 5,
       config: { voters: VOTERS },
-      parameters: { hasLiars: true, mistakes: MISTAKES.liars },
+      // The outcome comes so late that n1 can have restarted since its decision.
+      parameters: { hasLiars: true, mistakes: MISTAKES.liars, outcomeMs: 180 },
       faults: ({ random }) =>
         Array.from(
           { length: 30 },

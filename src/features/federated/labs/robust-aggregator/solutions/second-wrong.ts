@@ -21,7 +21,7 @@ export default [
     title: "keeps seven updates, however few have arrived",
     language: "typescript",
     stage: "partitions",
-    check: "model_learns",
+    check: "no_divergence",
     replace: [["updates.length - POISONERS", "9 - POISONERS"]],
   },
   {
@@ -75,9 +75,12 @@ export default [
     title: "never asks a trainer again that was silent once",
     language: "typescript",
     stage: "partitions",
-    check: "model_learns",
+    check: "interface",
     replace: [
-      [COLLECT, `${COLLECT}      else state = { ...state, trainers: state.trainers.filter((one) => one !== trainer) };\n`],
+      [
+        COLLECT,
+        `${COLLECT}      else state = { ...state, trainers: state.trainers.filter((one) => one !== trainer) };\n`,
+      ],
     ],
   },
   {

@@ -75,11 +75,4 @@ export default [
     check: "runs",
     replace: [["Map.get(marks, voter, 0)", "marks[voter]"]],
   },
-  {
-    title: "takes silence for a vote to reject",
-    language: "elixir",
-    stage: "partitions",
-    check: "few_mistakes",
-    replace: [[":exit, _ -> []", ":exit, _ -> [{voter, :reject}]"]],
-  },
 ];

@@ -36,7 +36,7 @@ yield* call(ctx, address("counter", "n2"), "value"); // => an integer
 
 ## Faults
 
-Between the replicas, messages are lost, duplicated and reordered, and links are cut. A node can crash, and restarts with only its disk. Faults and additions end after 3 s.
+Between the replicas, messages are lost, duplicated and reordered, and links are cut. A node can crash at any moment, and restarts with only its disk. A write is durable before anything that you send after it leaves the node. Faults and additions end after 3 s.
 `;
 
 type Operation = LabHistory["operations"][number];
@@ -133,6 +133,21 @@ function isolate(node: string, atMs: number, forMs: number): LabEpisode {
   return { atMs, forMs, fault: `cut the links ${links.join(" ")}` };
 }
 
+/** Crashes a replica as soon as it has acknowledged an addition, before a write that follows the reply is durable. */
+function crashAfterAddition(node: string, atMs: number): LabEpisode {
+  return {
+    atMs,
+    forMs: 200,
+    waitMs: 400,
+    onMessage: true,
+    fault({ operations }, sent) {
+      const last = operations.findLast(({ key }) => key === node);
+      const isReply = last?.op === "add" && sent.some(({ from, to }) => from === node && to === last.client);
+      return isReply ? `crash node ${node}` : undefined;
+    },
+  };
+}
+
 export default defineLab({
   id: "crdt-counter",
   order: 4,
@@ -208,17 +223,21 @@ export default defineLab({
       title: "Crashes during a partition",
       points: 25,
       parameters: { subtracts: true },
-      faults: ({ random, links }) => [
-        lossy(links(NODES)),
-        ...random
-          .shuffle(NODES)
-          .slice(0, 2)
-          .flatMap((node, turn) => {
-            const atMs = 1300 * turn + random.between(300, 500);
-            const crash = { atMs: atMs + random.between(400, 600), forMs: 200, fault: `crash node ${node}` };
-            return [isolate(node, atMs, 1100), crash];
-          }),
-      ],
+      faults: ({ random, links }) => {
+        const [first, second, third] = random.shuffle(NODES) as [string, string, string];
+        const [firstMs, secondMs] = [random.between(200, 300), random.between(1400, 1500)];
+        return [
+          lossy(links(NODES)),
+          { atMs: 0, fault: `disk of ${first} is slow, sync 2 ms` },
+          isolate(first, firstMs, 1100),
+          crashAfterAddition(first, firstMs + random.between(300, 450)),
+          isolate(second, secondMs, 1100),
+          { atMs: secondMs + random.between(400, 600), forMs: 200, fault: `crash node ${second}` },
+          // No addition follows this restart, so the replicas have to catch up without one.
+          isolate(third, 2600, FAULTS_END_MS - 2600),
+          { atMs: FAULTS_END_MS - 90, forMs: 80, fault: `crash node ${third}` },
+        ];
+      },
     },
   ],
 });

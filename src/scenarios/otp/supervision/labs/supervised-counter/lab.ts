@@ -14,7 +14,7 @@ The counter runs on one node, and is a server registered as \`counter\`. It star
 | \`get\` | the count |
 
 The lab starts your top process once, when the node boots, and never restarts it. It kills only the process that is registered as \`counter\`.
-A node that crashes loses all its processes and tables, and keeps its disk:
+A node that crashes loses all its processes and tables, and keeps its disk. A write is durable before anything that you send after it leaves the node:
 
 \`\`\`ts
 ctx.diskPut("count", 3);
@@ -28,7 +28,7 @@ MABEAM.Disk.get(:count, 0) # 3, or the default if nothing was written
 
 ## Requirements
 
-- An increment that was answered is never lost. One that got no answer may count or not.
+- An increment that was answered is never lost, also if two arrive together. One that got no answer may count or not.
 - The count is never higher than the number of increments that clients have asked for.
 - The counter answers again after every fault, even if it is killed 8 times within a second.
 - Its node sends at most two messages for each request. Replies are all that it needs.`;
@@ -48,6 +48,21 @@ function whyLost(history: LabHistory): string | undefined {
     if (higher === undefined) continue;
     const earlier = `${higher.client} had been told ${higher.result} at ${ms(higher.returnMs ?? 0)}`;
     return `At ${ms(returnMs)}, ${client}'s ${op} returned ${result}, although ${earlier}.`;
+  }
+  return whyTooLow(answers);
+}
+
+/** Two increments that overlap can return the same count, and then no reply contradicts an earlier one. */
+function whyTooLow(answers: LabHistory["operations"]): string | undefined {
+  const increments = answers.filter(({ op }) => op === "increment");
+  for (const { client, op, result, callMs, returnMs = 0 } of answers) {
+    const earlier = increments.filter((other) => (other.returnMs ?? 0) < callMs);
+    if (result >= earlier.length + Number(op === "increment")) continue;
+    const twin = earlier.find((one) => earlier.findLast((other) => other.result === one.result) !== one);
+    const twins = earlier.filter((one) => one.result === twin?.result).map((one) => ms(one.returnMs ?? 0));
+    const same =
+      twin === undefined ? "" : ` The count ${twin.result} was returned at ${twins.join(" and at ")}.`;
+    return `At ${ms(returnMs)}, ${client}'s ${op} returned ${result}, although ${earlier.length} increments had been answered before it.${same}`;
   }
   return undefined;
 }
@@ -71,6 +86,18 @@ function whySilent(history: LabHistory): string | undefined {
 }
 
 const kill = (atMs: number): LabEpisode => ({ atMs, fault: "kill n1:counter" });
+
+/** Crashes the node as soon as it has answered an increment, before a write that follows the reply is durable. */
+const crashAfterReply = (atMs: number, forMs: number): LabEpisode => ({
+  atMs,
+  forMs,
+  waitMs: 250,
+  onMessage: true,
+  fault({ operations }, sent) {
+    const lastOp = (node: string) => operations.findLast(({ client }) => client === node)?.op;
+    return sent.some(({ from, to }) => from === "n1" && lastOp(to) === "increment") ? "crash n1" : undefined;
+  },
+});
 
 export default defineLab({
   id: "supervised-counter",
@@ -149,11 +176,11 @@ export default defineLab({
       title: "The node crashes too",
       points: 35,
       faults: ({ random }) => [
-        ...[200, 800].map((fromMs) => ({
-          atMs: fromMs + random.between(0, 300),
-          forMs: random.between(20, 250),
-          fault: "crash n1",
-        })),
+        { atMs: 0, fault: "disk of n1 is slow, sync 2 ms" },
+        // Both clients' requests wait out a pause, and are then handled at the same time.
+        ...[50, 170, 290].map((atMs) => ({ atMs, forMs: 70, fault: "pause n1" })),
+        { atMs: random.between(450, 650), forMs: random.between(20, 250), fault: "crash n1" },
+        crashAfterReply(random.between(950, 1_050), random.between(20, 150)),
         ...[1, 2, 3].map(() => kill(random.between(100, 1_400))),
       ],
     },

@@ -29,7 +29,7 @@ export default [
   {
     title: "takes the highest number that it has seen for its version, despite gaps",
     language: "typescript",
-    stage: "lossy-links",
+    stage: "partitions",
     check: "convergence",
     replace: [
       [
@@ -49,14 +49,14 @@ export default [
     title: "saves the log from before the addition",
     language: "typescript",
     stage: "crashes",
-    check: "plausible_reads",
+    check: "convergence",
     replace: [[SAVE, `    ctx.diskPut("log", state.log);\n`]],
   },
   {
     title: "saves its log on a timer, after it has acknowledged",
     language: "typescript",
     stage: "crashes",
-    check: "plausible_reads",
+    check: "convergence",
     replace: [
       [SAVE, ""],
       [NEXT_PULL, `    ctx.diskPut("log", state.log);\n${NEXT_PULL}`],
@@ -70,13 +70,16 @@ export default [
     check: "convergence",
     replace: [
       [FIRST_PULL, ""],
-      [SAVE, `${SAVE}    if (ctx.tableExists("pulling") === false) {\n ctx.tableNew("pulling");\n${FIRST_PULL}}\n`],
+      [
+        SAVE,
+        `${SAVE}    if (ctx.tableExists("pulling") === false) {\n ctx.tableNew("pulling");\n${FIRST_PULL}}\n`,
+      ],
     ],
   },
   {
     title: "repairs only when an addition arrives, so the last one can stay lost",
     language: "typescript",
-    stage: "lossy-links",
+    stage: "partitions",
     check: "convergence",
     replace: [
       [NEXT_PULL, ""],

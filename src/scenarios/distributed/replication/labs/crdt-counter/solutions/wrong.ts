@@ -19,7 +19,7 @@ export default [
     title: "keeps its totals in memory only",
     language: "typescript",
     stage: "crashes",
-    check: "convergence",
+    check: "plausible_reads",
     replace: [['ctx.diskPut("totals", totals);', ""]],
   },
   {

@@ -41,9 +41,7 @@ export default [
     language: "elixir",
     stage: "node-crash",
     check: "no_lost_increment",
-    replace: [
-      [`_from, _old) do\n${WRITE}`, `_from, old) do\n    MABEAM.Disk.put("count", old)\n`],
-    ],
+    replace: [[`_from, _old) do\n${WRITE}`, `_from, old) do\n    MABEAM.Disk.put("count", old)\n`]],
   },
   {
     title: "writes to the disk every 10 ms",
@@ -81,7 +79,7 @@ export default [
   {
     title: "reads and writes the count in a task for each request",
     language: "elixir",
-    stage: "no-faults",
+    stage: "node-crash",
     check: "no_lost_increment",
     replace: [["    serve(request, from)\n", "    Task.start(fn -> serve(request, from) end)\n"]],
   },
