@@ -141,6 +141,8 @@ test("mistakes are marked at their line, and code that blocks can be cancelled o
   await button(page, "Open the failing run").click();
   await expect(page.getByRole("main")).toContainText(/supervised-counter.ts:\d+: TypeError/);
   await button(page, "Back to the code").click();
+  await check(page, source("starter.ts").replace("return reply(", "reply("));
+  await expect(marked).toContainText("reply(next, next);");
   await check(page, withLine("while (count >= 0) {}"));
   await expect(page.locator(".lab-cause")).toContainText("endless loop");
 

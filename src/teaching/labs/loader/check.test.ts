@@ -155,17 +155,17 @@ describe("a solution that misbehaves", () => {
     ['ctx.spawn(["absent", "run", []], { link: true }); return noreply(state);', /^runs: .*(absent|undef)/],
     [
       "return reply(request, { ...state, callback: () => 1 });",
-      /echo.ts:5: .* a function in "callback".*plain data/,
+      /echo.ts:5: .* a function into the state, in "callback".*plain data/,
     ],
     [
       "const seen = new Set([1]);\nreturn reply(request, { ...state, seen });",
-      /echo.ts:5: handleCall returned a Set in "seen"/,
+      /echo.ts:5: handleCall put a Set into the state, in "seen"/,
     ],
     [
-      "class Log {}\nconst log = new Log();\nreturn reply([log], state);",
-      /^runs: .*echo.ts:6: handleCall returned a Log,/,
+      "class Log {}\nconst log = new Log();\nreturn reply(request, [log]);",
+      /^runs: .*echo.ts:6: handleCall put a Log into the state\./,
     ],
-    ["return reply(1, { byId: [Object.create(null)] });", /echo.ts:5: .* a prototype-less object in "byId"/],
+    ["return reply(1, { byId: [Object.create(null)] });", /echo.ts:5: .* a prototype-less object into the state, in "byId"/],
     ["\nreply(request, state);", /^runs: echo.ts:6: handleCall does not return the result of reply\(…\)/],
     ["if (request > 1) return reply(request, state);", /^runs: echo.ts:4: handleCall ended without a return/],
     ["return state;", /^runs: echo.ts:4: handleCall returned a wrong result. It must return reply\(/],

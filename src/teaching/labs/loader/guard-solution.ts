@@ -21,14 +21,19 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
   handleContinue: NO_REPLY,
 };
 
+function stateIn(result: unknown): unknown {
+  if (!Array.isArray(result) || result[0] === "stop") return undefined;
+  return result[result[0] === "reply" ? 2 : 1];
+}
+
 /** `written` is the callback as the student wrote it. */
 function inspector(guard: Guard, name: string, written: unknown, { tags, text }: Expected) {
   return (ctx: Context, result: unknown): unknown => {
-    const found = findNonPlain(result);
+    const found = findNonPlain(stateIn(result));
     if (found !== undefined) {
       const { value, kind, field } = found;
-      const place = field === undefined ? "" : ` in "${field}"`;
-      const message = `${name} returned a ${kind}${place}, but state and replies must be plain data. Use arrays and plain objects.`;
+      const place = field === undefined ? "" : `, in "${field}"`;
+      const message = `${name} put a ${kind} into the state${place}. State must be plain data: use arrays and plain objects.`;
       throw guard.errorAt(guard.lines.ofValue(value) ?? guard.lines.ofValue(written), message);
     }
     if (result === "ignore" || (Array.isArray(result) && tags.includes(result[0]))) return result;
