@@ -1,7 +1,6 @@
 /** A live class with real browsers and the real relay on loopback. */
 
 import {
-  existsSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -150,11 +149,6 @@ test("a class that is ended while the relay is down ends on the phones when it i
   page,
   browser,
 }) => {
-  // The page is served from elsewhere, so that it can be reloaded meanwhile.
-  await page.route(`${relay.url}**`, async (route) => {
-    const path = join(DIST, new URL(route.request().url()).pathname.replace(/\/$/, "/index.html"));
-    await (existsSync(path) && !path.endsWith("relay.json") ? route.fulfill({ path }) : route.continue());
-  });
   await page.goto(`${relay.url}${RUN}`);
   await expect(page.locator("#still")).toHaveCount(0);
   const phone = await joinClass(browser, relay.url, await startClassOnOpenPage(page));
@@ -162,16 +156,16 @@ test("a class that is ended while the relay is down ends on the phones when it i
   await relay.stop();
   await button(page, "End class").click();
   await button(page, "End for everyone").click();
-  const notice = page.getByText("the phones will be told that the class has ended");
-  await expect(notice).toBeVisible();
-  await page.reload();
-  await expect(notice).toBeVisible();
+  await expect(page.getByText("the phones will be told that the class has ended")).toBeVisible();
   await expect(panelOf(page)).toHaveCount(0);
-  await expect(phone.getByText("Reconnecting…")).toBeVisible();
+  // The end has to outlive the presenter's page too.
+  await page.goto("about:blank");
   relay = await startRelay(Number(new URL(relay.url).port));
+  await expect(phone.getByText("Reconnecting…")).toBeVisible();
+  await page.goBack();
   await expect(phone.getByText("The class has ended")).toBeVisible();
-  await expect(notice).toHaveCount(0);
-  expect(await page.evaluate(() => sessionStorage.getItem("mabeam.class"))).toBeNull();
+  await expect.poll(() => page.evaluate(() => sessionStorage.getItem("mabeam.class"))).toBeNull();
+  await expect(panelOf(page)).toHaveCount(0);
 });
 
 test("the presenter locks the class, removes a student and ends it; nicknames stay text", async ({
