@@ -54,7 +54,7 @@ function observationsOf(run: Run, events: readonly DomainEvent[], lanes: readonl
       found.set(id, { observation: { ...instant, text: report.text }, name: report.is, data: null });
     else if (report.is === "recorded") {
       const { name, data } = report;
-      const server = (data as { server?: unknown } | null)?.server;
+      const server = (report.data as { server?: unknown } | null)?.server;
       const lane = lanes.find((one) => one.node === server)?.node ?? node;
       found.set(id, { observation: { ...instant, node: lane, text: name + shown }, name, data });
     } else if (report.is === "invoked") {
