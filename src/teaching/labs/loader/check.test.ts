@@ -165,7 +165,10 @@ describe("a solution that misbehaves", () => {
       "class Log {}\nconst log = new Log();\nreturn reply(request, [log]);",
       /^runs: .*echo.ts:6: handleCall put a Log into the state\./,
     ],
-    ["return reply(1, { byId: [Object.create(null)] });", /echo.ts:5: .* a prototype-less object into the state, in "byId"/],
+    [
+      "return reply(1, { byId: [Object.create(null)] });",
+      /echo.ts:5: .* a prototype-less object into the state, in "byId"/,
+    ],
     ["\nreply(request, state);", /^runs: echo.ts:6: handleCall does not return the result of reply\(…\)/],
     ["if (request > 1) return reply(request, state);", /^runs: echo.ts:4: handleCall ended without a return/],
     ["return state;", /^runs: echo.ts:4: handleCall returned a wrong result. It must return reply\(/],
