@@ -145,6 +145,29 @@ test("reloads on both sides and a restart of the relay lose no answer and count 
   expect(await page.evaluate(() => window.mabeam?.client.inputs().length)).toBe(1);
 });
 
+test("a class that is ended while the relay is down ends on the phones when it is back", async ({
+  page,
+  browser,
+}) => {
+  await page.goto(`${relay.url}${RUN}`);
+  await expect(page.locator("#still")).toHaveCount(0);
+  const phone = await joinClass(browser, relay.url, await startClassOnOpenPage(page));
+  await page.getByRole("tab", { name: "Class", exact: true }).click();
+  await relay.stop();
+  await button(page, "End class").click();
+  await button(page, "End for everyone").click();
+  await expect(page.getByText("the phones will be told that the class has ended")).toBeVisible();
+  await expect(panelOf(page)).toHaveCount(0);
+  // The end has to outlive the presenter's page too.
+  await page.goto("about:blank");
+  relay = await startRelay(Number(new URL(relay.url).port));
+  await expect(phone.getByText("Reconnecting…")).toBeVisible();
+  await page.goBack();
+  await expect(phone.getByText("The class has ended")).toBeVisible();
+  await expect.poll(() => page.evaluate(() => sessionStorage.getItem("mabeam.class"))).toBeNull();
+  await expect(panelOf(page)).toHaveCount(0);
+});
+
 test("the presenter locks the class, removes a student and ends it; nicknames stay text", async ({
   page,
   browser,
@@ -178,7 +201,7 @@ test("the presenter locks the class, removes a student and ends it; nicknames st
   await button(page, "End for everyone").click();
   await expect(late.getByText("The class has ended")).toBeVisible();
   await expectBars(page.getByRole("complementary", { name: "Class answers" }), "n1: 1, n2: 0, nobody: 0");
-  expect(await page.evaluate(() => sessionStorage.getItem("mabeam.class"))).toBeNull();
+  await expect.poll(() => page.evaluate(() => sessionStorage.getItem("mabeam.class"))).toBeNull();
   expect(await late.evaluate(() => localStorage.length)).toBe(0);
 });
 
