@@ -12,6 +12,7 @@ import {
 const SERVER = "n1";
 const FAULTS_END_MS = 3000;
 const BUDGET = 2000;
+const ROUND_MS = 220;
 
 const TASK = `Shops charge their customers at a ledger, which books every request that it gets. The ledger is on n1 and takes only local calls, but the shops talk to n2 and n3.
 Write the remote procedure call between them: a **stub** on n2 and n3, and a **server** on n1. The same module starts on all three nodes.
@@ -43,7 +44,7 @@ yield* call(ctx, "ledger", ["charge", 120]); // => receipt, an integer
 
 ## Faults
 
-Between n1 and the stubs, messages are lost, duplicated and reordered, and links are cut. Any of the three nodes can crash at any moment, and restarts with only its disk. A key on the disk is a string (in Elixir also an atom), not a tuple.
+Between n1 and the stubs, messages are lost, delayed, duplicated and reordered, and links are cut. Any of the three nodes can crash at any moment, and restarts with only its disk. A key on the disk is a string (in Elixir also an atom), not a tuple.
 Faults end after 3 s, and the run after 10 s. Shops wait that long for an answer, and never repeat a call.
 `;
 
@@ -53,7 +54,7 @@ type Booking = { readonly amount: number; readonly receipt: number };
 
 function* shop(lab: LabClient) {
   const stub = lab.servers[1 + (lab.index % 2)] as string;
-  yield* lab.sleep(lab.random.between(50, 150));
+  yield* lab.sleep(ROUND_MS);
   for (let count = 0; lab.nowMs() < FAULTS_END_MS; count++) {
     // Each amount is charged twice in a row, so it cannot serve as a request id.
     const amount = 100 * (lab.index + 1) + Math.floor(count / 2);
@@ -62,7 +63,9 @@ function* shop(lab: LabClient) {
     const result = yield* lab.call(stub, ["charge", amount], lab.durationMs);
     const receipt = result.ok ? receiptIn(lab, result.value) : null;
     lab.record("answer", { id, receipt, error: result.ok ? null : result.error });
-    yield* lab.sleep(lab.random.between(200, 260));
+    // Every other call of all shops comes at the same instant, so the time cannot serve as a request id either.
+    const lateMs = count % 2 === 0 ? lab.random.between(0, 100) : 0;
+    yield* lab.sleep(ROUND_MS - (lab.nowMs() % ROUND_MS) + lateMs);
   }
 }
 
@@ -158,6 +161,20 @@ function crashAfterBooking(atMs: number): LabEpisode {
   };
 }
 
+/** Crashes the server when the network has lost one of its answers, so that the retry meets a restarted server. */
+function crashAfterLostAnswer(atMs: number): LabEpisode {
+  return {
+    atMs,
+    forMs: 150,
+    waitMs: 400,
+    onMessage: true,
+    fault: (_history, sent) =>
+      sent.some(({ from, arrivesMs }) => from === SERVER && arrivesMs === undefined)
+        ? `crash node ${SERVER}`
+        : undefined,
+  };
+}
+
 export default defineLab({
   id: "at-most-once-rpc",
   order: 2,
@@ -231,12 +248,20 @@ export default defineLab({
       title: "Partitions",
       points: 20,
       seeds: 5,
-      faults: ({ random }) =>
-        random.shuffle(["n1-n2", "n1>n3"]).map((link) => ({
-          atMs: random.between(300, 1400),
-          forMs: random.between(400, 1500),
-          fault: `cut ${link}`,
-        })),
+      faults: ({ random }) => {
+        const [cutOff, delayed] = random.shuffle(["n2", "n3"]);
+        return [
+          // A charge is booked, and its receipt cannot get through for as long as faults last.
+          { atMs: random.between(150, 400), forMs: 2600, fault: `cut ${SERVER}>${cutOff}` },
+          // A request and its retries arrive together.
+          { atMs: random.between(200, 400), forMs: 600, fault: `clog ${delayed}>${SERVER}` },
+          {
+            atMs: random.between(1100, 1400),
+            forMs: random.between(400, 1500),
+            fault: `cut ${SERVER}-${delayed}`,
+          },
+        ];
+      },
     },
     {
       id: "stub-crashes",
@@ -259,7 +284,7 @@ export default defineLab({
       faults: ({ random }) => [
         LOSSY,
         crashAfterBooking(random.between(300, 700)),
-        { atMs: random.between(1400, 1700), forMs: 150, fault: `crash node ${SERVER}` },
+        crashAfterLostAnswer(random.between(1300, 1400)),
         crashAfterBooking(random.between(2000, 2400)),
       ],
     },

@@ -39,7 +39,7 @@ If a write gets no answer, it reads and writes again.
 ## Faults
 
 Holders are paused for longer than a lease, or crash. Requests are delayed. Both servers crash and
-restart, and only the disk survives. Clocks run at the right speed, but a node's monotonic clock means nothing after a restart.
+restart, and only the disk survives. Clocks run at the right speed, but a node's monotonic clock means nothing after a restart: it may have jumped.
 
 ## Budget
 
@@ -220,23 +220,44 @@ function onGrant(atMs: number, forMs: number, fault: (holder: string) => string)
   return { atMs, forMs, waitMs: 150, fault: aim };
 }
 
+/** Crashes the storage as soon as it has accepted a holder's second write. */
+function crashAfterWrite(atMs: number): LabEpisode {
+  const aim = (history: LabHistory) => {
+    const [first, second] = writes(history).slice(-2);
+    const isDue =
+      second?.result === "ok" && second.returnMs === history.nowMs && first?.token === second.token;
+    return isDue ? `crash node ${STORAGE}` : undefined;
+  };
+  return { atMs, forMs: 350, waitMs: 200, fault: aim };
+}
+
+/** While the lock is down for 30 ms, its monotonic clock gains 270 ms. Its wall clock is right again when it restarts. */
+const crashWithClockJump = (atMs: number): LabEpisode[] => [
+  { atMs, forMs: 30, fault: [`crash node ${LOCK}`, `set the clock of ${LOCK}, drift 9000000 ppm`] },
+  { atMs: atMs + 30, fault: `set the clock of ${LOCK}, offset -270 ms` },
+];
+
 const pause = (holder: string) => `pause node ${holder}`;
 const config = { lease_ms: 300 };
 
 const holderFaults = (): LabEpisode[] => [
-  onGrant(400, 500, pause),
-  onGrant(1200, 500, (holder) => `clog ${holder}>${STORAGE}`),
-  onGrant(2000, 500, (holder) => `crash node ${holder}`),
+  onGrant(500, 600, pause),
+  onGrant(1300, 600, (holder) => `clog ${holder}>${STORAGE}`),
+  onGrant(2100, 600, (holder) => `crash node ${holder}`),
 ];
 
 const serverFaults = (): LabEpisode[] => [
-  onGrant(500, 700, pause),
   // The paused holder wakes up while the storage is down, and may be the first to write afterwards.
-  { atMs: 1100, forMs: 300, fault: `crash node ${STORAGE}` },
-  onGrant(1900, 400, pause),
-  { atMs: 2060, forMs: 10, fault: `crash node ${LOCK}` },
-  onGrant(2700, 700, pause),
-  { atMs: 3300, forMs: 300, fault: `crash node ${STORAGE}` },
+  onGrant(400, 700, pause),
+  crashAfterWrite(900),
+  onGrant(1500, 400, pause),
+  ...crashWithClockJump(1660),
+  // The lock restarts with nearly a whole lease left, and then gets the late release of the holder before.
+  onGrant(2100, 600, pause),
+  onGrant(2620, 400, pause),
+  onGrant(2620, 10, () => `crash node ${LOCK}`),
+  onGrant(3100, 700, pause),
+  crashAfterWrite(3550),
 ];
 
 export default defineLab({
@@ -286,7 +307,13 @@ export default defineLab({
   ],
   stages: [
     { id: "no-faults", title: "No faults", points: 20, seeds: 3, durationMs: 2000, config },
-    { id: "paused-holders", title: "Holders pause and crash", points: 40, config, faults: holderFaults },
+    {
+      id: "paused-holders",
+      title: "Holders pause and crash",
+      points: 40,
+      config: { lease_ms: 400 },
+      faults: holderFaults,
+    },
     { id: "crashes", title: "The servers crash", points: 40, durationMs: 5500, config, faults: serverFaults },
   ],
 });

@@ -40,7 +40,10 @@ export default [
     stage: "crashes",
     check: "one_holder",
     replace: [
-      [RESTART, `Process.send_after(self(), {:expired, state.token + 1}, div(state.lease_ms, 2))\n    ${RESTART}`],
+      [
+        RESTART,
+        `Process.send_after(self(), {:expired, state.token + 1}, div(state.lease_ms, 2))\n    ${RESTART}`,
+      ],
     ],
   },
   {
@@ -49,7 +52,10 @@ export default [
     stage: "crashes",
     check: "one_holder",
     replace: [
-      [RELEASE, "{:reply, :ok, free(state, if(rem(state.token, @tokens_per_start) == 1, do: state.token, else: token))}"],
+      [
+        RELEASE,
+        "{:reply, :ok, free(state, if(rem(state.token, @tokens_per_start) == 1, do: state.token, else: token))}",
+      ],
     ],
   },
   {

@@ -207,7 +207,9 @@ function viewAt(history: LabHistory, timeMs: number): View {
 }
 
 /** Aims a fault at the servers of the current view. */
-function aimed(fault: (roles: { primary: string; backup: string; idle: string; lab: string }) => string) {
+function aimed(
+  fault: (roles: { primary: string; backup: string; idle: string; lab: string }) => string | string[],
+) {
   return (history: LabHistory) => {
     const { primary, backup } = viewAt(history, history.nowMs);
     const idle = history.servers.find((server) => server !== primary && server !== backup);
@@ -216,6 +218,16 @@ function aimed(fault: (roles: { primary: string; backup: string; idle: string; l
 }
 
 const crashPrimary = aimed(({ primary }) => `crash node ${primary}`);
+const crashBackup = aimed(({ backup }) => `crash node ${backup}`);
+const pausePrimary = aimed(({ primary }) => `pause node ${primary}`);
+const cutBackup = aimed(({ primary, backup }) => `cut ${primary}-${backup}`);
+
+/** Loses every answer to a client that has just begun an append. */
+function loseAnswers({ operations, servers, nowMs }: LabHistory): string[] | undefined {
+  const last = operations.at(-1);
+  if (last?.op !== "append" || last.callMs !== nowMs) return undefined;
+  return servers.map((server) => `disturb ${server}>${last.client}, loss 100%`);
+}
 
 export default defineLab({
   id: "primary-backup",
@@ -257,8 +269,9 @@ export default defineLab({
       points: 25,
       seeds: 5,
       faults: ({ random }) => [
-        { atMs: random.between(800, 900), forMs: 1200, fault: crashPrimary },
-        { atMs: 2200, forMs: 50, fault: aimed(({ backup }) => `crash node ${backup}`) },
+        { atMs: random.between(800, 900), forMs: 1700, fault: crashPrimary },
+        // No server is idle, so the next view has the same backup, which has lost its data.
+        { atMs: 2200, forMs: 50, fault: crashBackup },
         { atMs: random.between(3100, 3200), forMs: 50, fault: crashPrimary },
       ],
     },
@@ -267,14 +280,19 @@ export default defineLab({
       title: "Lost messages",
       points: 25,
       seeds: 5,
+      durationMs: 5000,
       faults: ({ links, servers, clients }) => [
         {
           atMs: 700,
           forMs: 900,
           fault: [...links(servers), ...links(servers, clients)].map((link) => `disturb ${link}, loss 15%`),
         },
-        { atMs: 1800, forMs: 600, fault: aimed(({ primary, backup }) => `cut ${primary}-${backup}`) },
+        { atMs: 1800, forMs: 600, fault: cutBackup },
         { atMs: 2200, forMs: 600, fault: crashPrimary },
+        // An append is sent again until its only trace is in the data that a new backup was given.
+        { atMs: 2900, forMs: 1200, waitMs: 300, fault: loseAnswers },
+        { atMs: 3250, forMs: 50, fault: crashBackup },
+        { atMs: 4000, forMs: 50, fault: crashPrimary },
       ],
     },
     {
@@ -282,17 +300,22 @@ export default defineLab({
       title: "Partitions and pauses",
       points: 35,
       seeds: 5,
-      durationMs: 5000,
-      faults: ({ random }) => [
+      durationMs: 6500,
+      faults: ({ random, clients }) => [
+        // One writer moves to the new primary, while the other clients can still reach the old one.
         {
           atMs: random.between(700, 800),
           forMs: 1200,
-          fault: aimed(({ primary, lab }) => `cut ${primary}-${lab}`),
+          fault: aimed(({ primary, lab }) => [`cut ${primary}-${lab}`, `cut ${primary}-${clients[1]}`]),
         },
         // The next backup cannot get the data, and then the primary seems to fail.
         { atMs: 2300, forMs: 900, fault: aimed(({ primary, idle }) => `cut ${primary}-${idle}`) },
-        { atMs: 2350, forMs: 1300, fault: aimed(({ backup }) => `crash node ${backup}`) },
-        { atMs: 2900, forMs: 600, fault: aimed(({ primary }) => `pause node ${primary}`) },
+        { atMs: 2350, forMs: 3000, fault: crashBackup },
+        { atMs: 2900, forMs: 600, fault: pausePrimary },
+        // A primary with operations that it could not forward becomes the backup, and then the primary again.
+        { atMs: 4000, forMs: 950, fault: cutBackup },
+        { atMs: 4600, forMs: 350, fault: pausePrimary },
+        { atMs: 5750, forMs: 50, fault: crashPrimary },
       ],
     },
   ],

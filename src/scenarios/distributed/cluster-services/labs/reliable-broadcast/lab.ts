@@ -3,7 +3,13 @@
 import { defineLab, isTagged, type LabClient, type LabEpisode, type LabHistory } from "mabeam-live";
 
 const NODES = ["n1", "n2", "n3", "n4"];
-const MESSAGES_PER_NODE = 4;
+/** The range of the pause before each message of a node. The second follows at once, so it can overtake the first. */
+const PAUSES_MS = [
+  [350, 500],
+  [0, 5],
+  [150, 350],
+  [700, 900],
+] as const;
 const BUDGET = 5000;
 
 const TASK = `Four nodes tell each other news. A sender can crash when it has reached only some of the others, and the survivors must still end up with the same messages.
@@ -49,9 +55,9 @@ type Failed = Sent & { readonly error: string };
 
 function* client(lab: LabClient) {
   const sender = lab.servers[lab.index] as string;
-  for (let count = 1; count <= MESSAGES_PER_NODE; count++) {
-    yield* lab.sleep(lab.random.between(350, 500));
-    const message = 100 * (lab.index + 1) + count;
+  for (const [count, [shortestMs, longestMs]] of PAUSES_MS.entries()) {
+    yield* lab.sleep(lab.random.between(shortestMs, longestMs));
+    const message = 100 * (lab.index + 1) + count + 1;
     lab.record("broadcast", { sender, message });
     const result = yield* lab.call(sender, ["broadcast", message], 500);
     if (!result.ok) lab.record("failed", { sender, message, error: result.error });
@@ -115,12 +121,12 @@ function lossy(links: readonly string[]): LabEpisode {
   return { atMs: 100, forMs: 2900, fault };
 }
 
-/** For long enough to broadcast, the node reaches only one peer. Then it crashes. */
-function crashHalfway(node: string, reached: string, atMs: number): LabEpisode[] {
+/** From before its first broadcast, the node reaches only one peer. Then it crashes. */
+function crashHalfway(node: string, reached: string, crashMs: number): LabEpisode[] {
   const links = NODES.filter((peer) => peer !== node && peer !== reached).map((peer) => `${node}>${peer}`);
   return [
-    { atMs, forMs: 700, fault: `cut the links ${links.join(" ")}` },
-    { atMs: atMs + 600, fault: `crash node ${node}` },
+    { atMs: 300, forMs: crashMs - 200, fault: `cut the links ${links.join(" ")}` },
+    { atMs: crashMs, fault: `crash node ${node}` },
   ];
 }
 
@@ -205,7 +211,8 @@ export default defineLab({
         const nodes = random.shuffle(NODES);
         const size = random.between(1, 2);
         const fault = `cut the links ${links(nodes.slice(0, size), nodes.slice(size)).join(" ")}`;
-        return [{ atMs: random.between(200, 800), forMs: random.between(1200, 2200), fault }];
+        // It separates the nodes from before the first broadcast for as long as faults last.
+        return [{ atMs: 300, forMs: 2700, fault }];
       },
     },
     {
@@ -215,7 +222,7 @@ export default defineLab({
       seeds: 5,
       faults: ({ random }) => {
         const [sender, reached] = random.shuffle(NODES) as [string, string];
-        return crashHalfway(sender, reached, random.between(200, 1200));
+        return crashHalfway(sender, reached, random.between(800, 1900));
       },
     },
     {
@@ -224,11 +231,11 @@ export default defineLab({
       points: 20,
       faults: ({ random, links }) => {
         const [first, second, third] = random.shuffle(NODES) as [string, string, string];
-        const atMs = random.between(200, 900);
+        const atMs = random.between(800, 1900);
         return [
           lossy(links(NODES)),
           ...crashHalfway(first, second, atMs),
-          ...crashHalfway(second, third, atMs + 200),
+          ...crashHalfway(second, third, atMs + 500),
         ];
       },
     },

@@ -18,7 +18,10 @@ export default [
     stage: "lost-messages",
     check: "linearizable",
     replace: [
-      [WAIT, `if (result === "ok" && data.lists === state.data.lists) return reply("ok", state);\n    ${WAIT}`],
+      [
+        WAIT,
+        `if (result === "ok" && data.lists === state.data.lists) return reply("ok", state);\n    ${WAIT}`,
+      ],
     ],
   },
   {
@@ -40,7 +43,10 @@ export default [
     stage: "lost-messages",
     check: "appended_once",
     replace: [
-      ["if (message[0] === \"view\")", "if (message[0] === \"view\" && state.view.primary !== ctx.nodeName) state = { ...state, data: { ...state.data, seqs: {} } };\n  if (message[0] === \"view\")"],
+      [
+        'if (message[0] === "view")',
+        'if (message[0] === "view" && state.view.primary !== ctx.nodeName) state = { ...state, data: { ...state.data, seqs: {} } };\n  if (message[0] === "view")',
+      ],
     ],
   },
   {
@@ -67,12 +73,15 @@ export default [
     ],
   },
   {
-    title: "merges a snapshot into its old data only if it is newer",
+    title: "takes a snapshot only if it has more operations than its own data",
     language: "typescript",
     stage: "partitions",
     check: "linearizable",
     replace: [
-      [SNAPSHOT, "store(ctx, state, message[2], message[3].version > state.data.version ? message[3] : state.data)"],
+      [
+        SNAPSHOT,
+        "store(ctx, state, message[2], message[3].version > state.data.version ? message[3] : state.data)",
+      ],
     ],
   },
   {
@@ -83,11 +92,11 @@ export default [
     replace: [[WAIT, `if (result !== "ok") return reply(result, state);\n    ${WAIT}`]],
   },
   {
-    title: "accepts messages of an earlier view",
+    title: "accepts messages of any view",
     language: "typescript",
     stage: "partitions",
     check: "linearizable",
-    replace: [["message[1] !== state.view.number", "message[1] > state.view.number"]],
+    replace: [["message[1] !== state.view.number", "false"]],
   },
   {
     title: "acknowledges a view before the backup has the data",

@@ -9,6 +9,7 @@ import {
   cast,
   defineServer,
   defineSolution,
+  defineSupervisor,
   type From,
   type LabConfig,
   noreply,
@@ -16,7 +17,7 @@ import {
   replyTo,
   serverChild,
   started,
-  startLink,
+  supervisorChild,
   type Term,
   tryCall,
 } from "mabeam-live";
@@ -92,15 +93,19 @@ function receive(ctx: Context, state: State, message: Message): State {
 const pinger = defineServer<{ readonly lab: string; readonly boot: number }>("pinger", {
   init: (ctx, { lab }: LabConfig) => started({ lab, boot: ctx.draw("boot") }),
   *handleCast(ctx, acknowledged: number, state) {
-    const answer = yield* tryCall(ctx, address("views", state.lab), ["ping", state.boot, acknowledged], 20_000);
+    const answer = yield* tryCall(
+      ctx,
+      address("views", state.lab),
+      ["ping", state.boot, acknowledged],
+      20_000,
+    );
     if (answer.ok) cast(ctx, "store", ["view", answer.value]);
     return noreply(state);
   },
 });
 
 const server = defineServer<State>("store", {
-  *init(ctx, config: LabConfig) {
-    yield* startLink(ctx, pinger, config, { name: "pinger" });
+  init(ctx) {
     ctx.send(ctx.self, "tick");
     const view = { number: 0, primary: null, backup: null };
     return started({ view, synced: 0, data: { version: 0, lists: {}, seqs: {} }, waiting: [] });
@@ -123,7 +128,12 @@ const server = defineServer<State>("store", {
   },
 });
 
+const top = defineSupervisor("top", (_ctx, config: LabConfig) => [
+  "ok",
+  [{ strategy: "one_for_all", intensity: 0, period: 1 }, [serverChild(pinger, config), serverChild(server)]],
+]);
+
 export default defineSolution("primary-backup", {
-  modules: [server, pinger],
-  start: (config) => serverChild(server, config),
+  modules: [server, pinger, top],
+  start: (config) => supervisorChild(top, config),
 });

@@ -83,11 +83,13 @@ export default [
     replace: [[LATE_ORPHANS, "[]"]],
   },
   {
-    title: "takes a message for a copy if it has a later one of the same origin",
+    title: "sends messages one by one, and takes one for a copy if it has a later one of the same origin",
     language: "typescript",
-    stage: "two-crashes",
+    stage: "lossy-links",
     check: "agreement",
     replace: [
+      ["if (outbox.length > 0)", "for (const one of outbox)"],
+      ["ctx.nodeName, outbox]", "ctx.nodeName, [one]]"],
       [
         FRESH,
         "const fresh = news.filter((one) => !state.delivered.some((old) => old.origin === one.origin && old.message >= one.message));",
