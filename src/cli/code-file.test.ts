@@ -169,6 +169,44 @@ it("run SOLUTION finds its built-in lab, and takes a stage and faults", async ()
   });
 });
 
+it("System.unique_integer repeats after a restart in a check and in edition 2, but not in a stored run", async () => {
+  const body = "{:reply, System.unique_integer([:positive, :monotonic]), state}";
+  const restart = '{ atMs: 150, forMs: 10, fault: "crash n1" }';
+  const files = { lab: echoLab(`stages: stage({ faults: () => [${restart}] })`), solution: elixirEcho(body) };
+  const { failure } = (await check(files.lab, files.solution)).stages[0];
+  expect(failure.cause).toBe("The reply was 1.");
+  const journal = fileOf("unique.json", JSON.stringify(journalOfFailure(failure, files)));
+  const replayed = await cli("run", "--input", journal, "--allow-code", "--json");
+  expect([replayed.code, JSON.parse(replayed.out).hashMatchesJournal]).toEqual([1, true]);
+
+  const released = "fixtures/released/c27d7183/files/unique-integer.journal.json";
+  const stored = await cli("run", "--input", released, "--allow-code", "--json");
+  expect(JSON.parse(stored.out).hashMatchesJournal).toBe(true);
+
+  const app = fileOf(
+    "ids.ex",
+    `defmodule Sim do
+      use MABEAM.Simulation, nodes: 1
+      def workload do
+        id = System.unique_integer([:positive, :monotonic])
+        if MABEAM.Disk.get(:id) == id, do: System.halt(), else: MABEAM.Disk.put(:id, id)
+      end
+    end`,
+  );
+  const args = [
+    "run",
+    app,
+    "--until",
+    "1s",
+    "--faults",
+    fileOf("restart.txt", "at 200 ms: crash n1 for 10 ms"),
+  ];
+  const [first, newest] = [await cli(...args), await cli(...args, "--set", "edition=2")];
+  const isDown = ({ out, notes }) => `${out}${notes}`.includes("down at the end: n1");
+  expect([isDown(first), isDown(newest)]).toEqual([false, true]);
+  expect(first.out).toContain("add --set edition=2");
+});
+
 it("a lab's failure replays from its journal, but only with --allow-code, and on a corrected solution", async () => {
   const lab = echoLab('stages: stage({ faults: () => [{ atMs: 50, forMs: 10, fault: "crash n1" }] })');
   const solution = elixirEcho("{:reply, request + MABEAM.Disk.get(:offset, 1), state}");

@@ -77,7 +77,9 @@ export async function configure(
 }
 
 /** For a run that is in the first edition only because nothing names one. */
-export function editionNoteOf({ parameters, namedEdition }: Scenario, given: Parameters): string | undefined {
+export function editionNoteOf(scenario: Scenario, given: Parameters): string | undefined {
+  const { parameters, namedEdition, editionsAgree } = scenario;
+  if (editionsAgree === true) return undefined;
   if (EDITION_PARAMETER in given || namedEdition !== undefined || editionIn(parameters, given) === undefined)
     return undefined;
   return `edition ${FIRST_EDITION}: a newer edition has further fixes; add --set edition=${NEWEST_EDITION} (docs/editions.md)`;

@@ -1,6 +1,7 @@
 /** Runs a script on one node, as the command `elixir` does. */
 
 import { Node, type Term } from "../engine/kernel/index.ts";
+import { NEWEST_EDITION } from "../engine/world/edition.ts";
 import type { Compiled } from "./compiler/compile-source.ts";
 import { HALT_EVENT } from "./natives/processes.ts";
 import { externalFun } from "./runtime/closures.ts";
@@ -23,7 +24,7 @@ export function bootScript(
     index: 0,
     name: "nonode@nohost",
     seed,
-    code: createElixirCode({ program, callsMax }),
+    code: createElixirCode({ program, callsMax, edition: NEWEST_EDITION }),
     containsErrors: () => true,
   });
   node.boot(spawnable(externalFun("elixir", "run_script", 1), [main]), 0);

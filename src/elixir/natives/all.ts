@@ -7,6 +7,7 @@ import { CONVERSION_MODULES } from "./conversions.ts";
 import { DISK_MODULE } from "./disk.ts";
 import { EX_UNIT_MODULES } from "./ex-unit.ts";
 import { GUARD_MODULES } from "./guards.ts";
+import { IDENTIFIER_MODULES } from "./identifiers.ts";
 import { INSPECT_MODULES } from "./inspect.ts";
 import { IO_MODULES } from "./io.ts";
 import { KERNEL_MODULES } from "./kernel.ts";
@@ -31,6 +32,7 @@ export const NATIVE_MODULES: readonly NativeModule[] = [
   ...CONVERSION_MODULES,
   ...EX_UNIT_MODULES,
   ...GUARD_MODULES,
+  ...IDENTIFIER_MODULES,
   ...INSPECT_MODULES,
   ...IO_MODULES,
   ...KERNEL_MODULES,

@@ -5,7 +5,6 @@ import { badArgument, context } from "../runtime/errors.ts";
 import { MACHINE } from "../runtime/machine.ts";
 import { isInteger, isSmall } from "../terms/kinds.ts";
 import { integer, toBigInt } from "../terms/numbers.ts";
-import { listArgument } from "./arguments.ts";
 import type { Functions, NativeModule } from "./native-module.ts";
 
 /** A run begins at 2020-01-01T00:00:00Z, as it does in the exports. */
@@ -53,19 +52,7 @@ function timestamp(): Term {
   return [Math.floor(us / 1e12), Math.floor(us / MICROSECONDS) % 1e6, us % MICROSECONDS];
 }
 
-/** References count up on each node, so their serials are unique, positive and monotonic. */
-function uniqueInteger(modifiers: readonly Term[]): Term {
-  if (modifiers.some((one) => one !== "positive" && one !== "monotonic")) badArgument(1, "invalid modifier");
-  const { serial } = context().makeRef();
-  return modifiers.includes("positive") ? serial : integer(BigInt(serial) - 576_460_752_303_423_488n);
-}
-
 const schedulers = (): Term => context().schedulers;
-
-const UNIQUE: Functions = {
-  "unique_integer/0": () => uniqueInteger([]),
-  "unique_integer/1": (modifiers) => uniqueInteger(listArgument(modifiers)),
-};
 
 export const TIME_MODULES: readonly NativeModule[] = [
   {
@@ -74,7 +61,6 @@ export const TIME_MODULES: readonly NativeModule[] = [
       ...clock("monotonic_time", monotonicUs),
       ...clock("system_time", systemUs),
       ...clock("time_offset", () => systemUs() - monotonicUs()),
-      ...UNIQUE,
       "timestamp/0": timestamp,
       "convert_time_unit/3": (time, from, to) =>
         convert(
@@ -94,6 +80,6 @@ export const TIME_MODULES: readonly NativeModule[] = [
   },
   {
     name: "Elixir.System",
-    functions: { ...UNIQUE, "schedulers/0": schedulers, "schedulers_online/0": schedulers },
+    functions: { "schedulers/0": schedulers, "schedulers_online/0": schedulers },
   },
 ];

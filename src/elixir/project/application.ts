@@ -20,7 +20,7 @@ const HOW_TO_CHOOSE =
   "to choose children and arguments, define children/0 in a module with use MABEAM.Simulation";
 
 export interface Application {
-  readonly code: readonly Module[];
+  readonly code: (edition: number) => readonly Module[];
   readonly boot: Mfa;
   /** How many nodes run it unless the user says otherwise. */
   readonly nodes: number;
@@ -66,7 +66,7 @@ export function applicationOf(project: CompiledProject, file: string): Applicati
       );
   const started = ((itemsOf(guessed) ?? []) as string[]).map(moduleText).join(", ");
   return {
-    code: [...createElixirCode({ program, callsMax: CALLS_MAX }).values()],
+    code: (edition) => [...createElixirCode({ program, callsMax: CALLS_MAX, edition }).values()],
     boot: spawnable(externalFun(APPLICATION, "boot", 2), [main, plan]),
     nodes,
     names,

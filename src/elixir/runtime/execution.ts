@@ -12,6 +12,7 @@ import {
   work,
 } from "../../engine/kernel/index.ts";
 import { CONSOLE_TABLE } from "../../engine/world/console.ts";
+import { FIRST_EDITION } from "../../engine/world/edition.ts";
 import { textOf } from "../terms/binaries.ts";
 import type { Binary, Tuple } from "../terms/kinds.ts";
 import { codeById, externalFun, SITES } from "./closures.ts";
@@ -29,6 +30,8 @@ export interface Settings {
   /** A process that makes about this many calls without waiting for anything is stopped. */
   readonly callsMax: number;
   readonly scheduler?: Scheduler;
+  /** Absent: the first, as in a run that names none. */
+  readonly edition?: number;
 }
 
 export const CALLS_MAX = 500_000_000;
@@ -118,6 +121,10 @@ function settingsOf(ctx: Context): Settings {
   const program =
     CONSOLE_PROGRAMS.get(ctx.tableGet(CONSOLE_TABLE, ROW.program) as string) ?? settings.program;
   return { ...settings, program, callsMax: Math.min(settings.callsMax, CONSOLE_CALLS_MAX) };
+}
+
+export function editionOf(ctx: Context): number {
+  return (ctx.code.get(ELIXIR)?.callbacks as Settings | undefined)?.edition ?? FIRST_EDITION;
 }
 
 export function enter(ctx: Context): Settings {

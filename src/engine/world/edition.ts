@@ -12,6 +12,11 @@ export const FIRST_EDITION = 1;
 
 export const NEWEST_EDITION = 2;
 
+export function editionSpec(initial = FIRST_EDITION): ParameterSpec {
+  const range = { min: FIRST_EDITION, max: NEWEST_EDITION, isWhole: true };
+  return { name: EDITION_PARAMETER, title: "Edition", initial, ...range, isEdition: true };
+}
+
 /** Undefined for a scenario without editions. A user's own parameter of the same name does not count. */
 export function editionIn(specs: readonly ParameterSpec[], given: Parameters): number | undefined {
   const spec = specs.find(({ isEdition }) => isEdition);

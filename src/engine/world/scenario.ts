@@ -168,6 +168,8 @@ export interface Scenario<P = Parameters> extends ScenarioSummary {
   readonly summarize?: (nodes: readonly Node[], given: SummaryInput) => unknown;
   /** What makes its results less than they seem, as sentences; without nodes, what the parameters show. Must not touch the nodes. */
   readonly warnings?: (nodes: readonly Node[], parameters: Parameters) => readonly string[];
+  /** Its code uses nothing that the editions change, so no note suggests the newest. */
+  readonly editionsAgree?: boolean;
   /** Of a user's code: what was left out or assumed when it was loaded, as sentences. */
   readonly loadNotes?: readonly string[];
   /** What is wrong with the user's files or tables, as a sentence. Hosts ask before they call `code`. */

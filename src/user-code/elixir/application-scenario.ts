@@ -3,6 +3,7 @@
 import { defineScenario } from "../../api/define-scenario.ts";
 import { applicationOf, type CompiledProject, hasStartedOn, NODES_MAX } from "../../elixir/index.ts";
 import type { Node } from "../../engine/kernel/index.ts";
+import { editionSpec, FIRST_EDITION } from "../../engine/world/edition.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
 import { ELIXIR_APPLICATION } from "../../host/user-code.ts";
 import { CodeError } from "../code-error.ts";
@@ -44,11 +45,14 @@ export function applicationScenario(project: CompiledProject, fileName: string):
   ].join(" ");
   return {
     ...defineScenario({ id: ELIXIR_APPLICATION, title, summary, nodes, children: [] }),
-    parameters: [{ name: "nodes", title: "Nodes", initial: nodes, min: 1, max: NODES_MAX, isWhole: true }],
+    parameters: [
+      { name: "nodes", title: "Nodes", initial: nodes, min: 1, max: NODES_MAX, isWhole: true },
+      editionSpec(),
+    ],
     nodesParameter: "nodes",
     // Those of supervision would refuse a server without a supervisor, which a program is free to have.
     checkers,
-    code: () => code,
+    code: ({ edition = FIRST_EDITION }) => code(Number(edition)),
     boot: () => boot,
     ...processNamesOf(project),
     messages: messagesOf(program),

@@ -35,6 +35,10 @@ async function withElixir<T>(
   }
 }
 
+/** In Elixir, the editions differ only in this function. */
+const editionsAgreeOn = (files: readonly ProjectFile[]): boolean =>
+  !files.some(({ text }) => text.includes("unique_integer"));
+
 /** Rejects with a `CodeError`. */
 export function scenarioOfElixir(code: UserCode): Promise<Scenario> {
   const { fileName } = code;
@@ -45,7 +49,7 @@ export function scenarioOfElixir(code: UserCode): Promise<Scenario> {
     if (lab !== undefined) throw new CodeError(fileName, undefined, needsItsLab(lab));
     const policy = policyOf(project, files);
     if (policy !== undefined) return elixirPolicyScenario(policy, fileName);
-    return applicationScenario(project, fileName);
+    return { ...applicationScenario(project, fileName), editionsAgree: editionsAgreeOn(files) };
   });
 }
 
@@ -64,7 +68,12 @@ export function solutionOfElixir(
         `one module of a solution must have use MABEAM.Lab, id: "${expected}"`,
       );
     const loadNotes = project.warnings.map(({ file, line, message }) => `${file}:${line}: ${message}`);
-    const scenario = { ...processNamesOf(project), messages: messagesOf(project.program), loadNotes };
+    const scenario = {
+      ...processNamesOf(project),
+      messages: messagesOf(project.program),
+      loadNotes,
+      editionsAgree: editionsAgreeOn(files),
+    };
     return { lab: solution.lab, solver: { ...solution, scenario } };
   });
 }

@@ -1,13 +1,12 @@
 /** Makes one scenario of the platform and a list of features. */
 
 import { assert, err, mistake, ok, type Result } from "../../../engine/base/index.ts";
-import { EDITION_PARAMETER } from "../../../engine/world/edition.ts";
+import { EDITION_PARAMETER, editionSpec } from "../../../engine/world/edition.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
 import { type Parameters, type Scenario, variablesIn } from "../../../engine/world/scenario.ts";
 import type { ScenarioSummary } from "../../../engine/world/scenario-summary.ts";
 import { withReport } from "../readings/table-scores.ts";
 import { clusterCode } from "../setup/cluster.ts";
-import { editionSpec } from "../setup/editions.ts";
 import { variablesOfFeatures } from "../tuning/feature-variable.ts";
 import { targetOf } from "../tuning/targets.ts";
 import type { PlatformFeature } from "./feature.ts";

@@ -6,7 +6,6 @@
  * (`clusterCode`, or a feature's `cluster`), which have the parameter `edition`. Processes never see the number.
  */
 
-import { EDITION_PARAMETER, FIRST_EDITION, NEWEST_EDITION } from "../../../engine/world/edition.ts";
 import type { ParameterSpec, Parameters } from "../../../engine/world/scenario.ts";
 import type { PlatformParameters } from "./parameters.ts";
 
@@ -36,11 +35,6 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
     },
   },
 };
-
-export function editionSpec(initial = FIRST_EDITION): ParameterSpec {
-  const range = { min: FIRST_EDITION, max: NEWEST_EDITION, isWhole: true };
-  return { name: EDITION_PARAMETER, title: "Edition", initial, ...range, isEdition: true };
-}
 
 /** Adds the editions' defaults to a parameter of this feature, or else of the platform. */
 export function withEditionDefaults(spec: ParameterSpec, feature?: string): ParameterSpec {

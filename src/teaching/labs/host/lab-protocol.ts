@@ -29,7 +29,7 @@ const failure = v.object({
   run: v.object({
     scenario: id,
     seed: count,
-    parameters: v.strictObject({ stage: text }),
+    parameters: v.strictObject({ stage: text, edition: v.optional(count) }),
     inputs: v.array(v.object({ atUs: count, action: v.object({ kind: text, target: text }) })),
     untilUs: count,
   }),

@@ -81,7 +81,7 @@ function contained(module: Module): Module {
 export function typescriptSolver({ modules, start }: Solution): Solver {
   const names = [...OTP_MODULES, ...modules].map(({ name }) => name);
   return {
-    modules: [...OTP_MODULES, ...modules.map(contained)],
+    modules: () => [...OTP_MODULES, ...modules.map(contained)],
     start(config) {
       const mfa = start(config as never)?.start;
       if (!Array.isArray(mfa)) throw new Error("start must return serverChild(…) or supervisorChild(…)");

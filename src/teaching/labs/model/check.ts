@@ -1,6 +1,7 @@
 /** Checks a solution: runs each stage on its seeds, shrinks the first failure of each, and adds up the points. */
 
 import { ensure } from "../../../engine/base/index.ts";
+import { NEWEST_EDITION } from "../../../engine/world/edition.ts";
 import { ENGINE_VERSION } from "../../../engine/world/engine.ts";
 import { CORE_ACTIONS } from "../../../engine/world/faults/core-actions.ts";
 import { writeFault } from "../../../engine/world/faults/plan-text.ts";
@@ -66,7 +67,7 @@ function failureOf({ session, stage, seed }: Job, shrunk: Outcome, before: Outco
       engine: ENGINE_VERSION,
       scenario: session.scenario.id,
       seed,
-      parameters: { stage: stage.id },
+      parameters: { stage: stage.id, edition: NEWEST_EDITION },
       inputs: inputsOf(episodes),
       untilUs: world.nowUs,
       // The event that threw has not been counted.

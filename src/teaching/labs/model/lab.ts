@@ -186,7 +186,7 @@ export interface Lab {
 /** A solution's code, and the conversions between its language and the lab's plain data. */
 export interface Solver {
   /** All the code of a node but the lab's own. */
-  readonly modules: readonly Module[];
+  readonly modules: (edition: number) => readonly Module[];
   /** The function that starts and links the top process. `config` is already converted. */
   readonly start: (config: Term) => Mfa;
   readonly fromLab: (term: Term) => Term;
@@ -195,7 +195,10 @@ export interface Solver {
   /** Of a term in the solution's own form. */
   readonly format: (term: Term) => string;
   /** What the language adds to the scenario. */
-  readonly scenario?: Pick<Scenario, "messages" | "laterProcesses" | "aliases" | "loadNotes">;
+  readonly scenario?: Pick<
+    Scenario,
+    "messages" | "laterProcesses" | "aliases" | "loadNotes" | "editionsAgree"
+  >;
 }
 
 /** A lab and a solution, ready to run. */

@@ -2,6 +2,7 @@
 
 import { Run } from "../../../analysis/run/run.ts";
 import { SIGNAL, type SignalKind } from "../../../engine/kernel/index.ts";
+import { NEWEST_EDITION } from "../../../engine/world/edition.ts";
 import { CORE_ACTIONS } from "../../../engine/world/faults/core-actions.ts";
 import { compilePlan, type FaultPlan } from "../../../engine/world/faults/plan.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
@@ -116,7 +117,7 @@ function play(
   aimed: readonly LabEpisode[],
 ): Outcome {
   const { session, stage, seed } = job;
-  const parameters = { stage: stage.id };
+  const parameters = { stage: stage.id, edition: NEWEST_EDITION };
   const run = new Run({ scenario, seed, parameters, resources: {}, inputs: inputsOf(fixed), isLean: true });
   const { world } = run;
   const view = {

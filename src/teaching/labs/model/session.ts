@@ -1,6 +1,7 @@
 /** Makes a scenario of a lab and a solution. The stage is a parameter, and faults are inputs like any others. */
 
 import { createCode, type Module } from "../../../engine/kernel/index.ts";
+import { editionSpec, FIRST_EDITION, NEWEST_EDITION } from "../../../engine/world/edition.ts";
 import type { Scenario } from "../../../engine/world/scenario.ts";
 import { checkersOf } from "./checkers.ts";
 import { messagesOf } from "./events.ts";
@@ -11,11 +12,15 @@ import { LAB_MODULE, labModuleOf } from "./processes.ts";
 export function sessionOf(lab: Lab, solver: Solver): LabSession {
   const { id, title, summary } = lab.info;
   const first = lab.stages[0] as Stage;
-  const modulesOf = ({ layout }: Stage): Module[] => [...solver.modules, labModuleOf(lab, solver, layout)];
+  const modulesOf = ({ layout }: Stage, edition: number): Module[] => [
+    ...solver.modules(edition),
+    labModuleOf(lab, solver, layout),
+  ];
   // A name that is taken twice is reported now, and not in the first run.
-  createCode(modulesOf(first));
+  createCode(modulesOf(first, NEWEST_EDITION));
   const messages = solver.scenario?.messages;
   const scenario: Scenario = {
+    editionsAgree: true,
     ...solver.scenario,
     id: `lab-${id}`,
     title,
@@ -27,12 +32,13 @@ export function sessionOf(lab: Lab, solver: Solver): LabSession {
     handlerCostUs: 10,
     parameters: [
       { name: "stage", title: "Stage", initial: first.id, choices: lab.stages.map((one) => one.id) },
+      editionSpec(),
     ],
     withParameters: ({ stage = first.id }) => ({ nodes: nodesOf(stageOf(lab, stage).layout).length }),
     resources: [],
     checkers: checkersOf(lab, solver),
     messages: { ...messages, en: { ...messages?.en, ...messagesOf(solver) } },
-    code: ({ stage = first.id }) => modulesOf(stageOf(lab, stage)),
+    code: ({ stage = first.id, edition = FIRST_EDITION }) => modulesOf(stageOf(lab, stage), Number(edition)),
     boot(node, { stage = first.id }, seed) {
       // A solution could read the seed from its node's first process, and compute the lab's secrets.
       const isServer = node < stageOf(lab, stage).layout.servers.length;

@@ -1,0 +1,59 @@
+/** What programs make identifiers from: integers that are unique until the node stops, and random bytes. */
+
+import { resumePrng } from "../../engine/base/index.ts";
+import type { Context, Term } from "../../engine/kernel/index.ts";
+import { FIRST_EDITION } from "../../engine/world/edition.ts";
+import { NODE_STORE, putStored, storedAt } from "../runtime/dictionary.ts";
+import { badArgument, context } from "../runtime/errors.ts";
+import { editionOf } from "../runtime/execution.ts";
+import { binary } from "../terms/binaries.ts";
+import { integer } from "../terms/numbers.ts";
+import { integerArgument, listArgument } from "./arguments.ts";
+import type { Functions, NativeModule } from "./native-module.ts";
+
+const SMALLEST_INTEGER = -576_460_752_303_423_488n;
+const RANDOM_BYTES_MAX = 16 * 1024 * 1024;
+const BYTES_PER_CHUNK = 4096;
+
+/** 1, 2, 3 and so on, and from 1 again when the node restarts. */
+function count(ctx: Context, counter: string): number {
+  const next = ((storedAt(ctx, NODE_STORE, counter) as number | undefined) ?? 0) + 1;
+  putStored(ctx, NODE_STORE, counter, next);
+  return next;
+}
+
+function uniqueInteger(modifiers: readonly Term[]): Term {
+  if (modifiers.some((one) => one !== "positive" && one !== "monotonic")) badArgument(1, "invalid modifier");
+  const ctx = context();
+  const isPositive = modifiers.includes("positive");
+  // Stored runs of the first edition rely on the serials of references, which go on counting after a restart.
+  if (editionOf(ctx) === FIRST_EDITION) {
+    const { serial } = ctx.makeRef();
+    return isPositive ? serial : integer(SMALLEST_INTEGER + BigInt(serial));
+  }
+  const serial = count(ctx, modifiers.includes("monotonic") ? "$monotonic_integer" : "$unique_integer");
+  return isPositive ? serial : integer(SMALLEST_INTEGER + BigInt(serial - 1));
+}
+
+/** They follow from the run's seed, and differ between nodes and between the starts of a node. They are no secret. */
+function randomBytes(size: Term): Term {
+  const length = integerArgument(size, 1, 0, RANDOM_BYTES_MAX);
+  // The kernel records each draw of a process, so four of them seed a stream for all the bytes.
+  const stream = resumePrng(Int32Array.from({ length: 4 }, () => context().draw("elixir")));
+  const bytes = new Uint8Array(length).map(() => stream.nextUint32());
+  let text = "";
+  for (let at = 0; at < length; at += BYTES_PER_CHUNK)
+    text += String.fromCharCode(...bytes.subarray(at, at + BYTES_PER_CHUNK));
+  return binary(text);
+}
+
+const UNIQUE: Functions = {
+  "unique_integer/0": () => uniqueInteger([]),
+  "unique_integer/1": (modifiers) => uniqueInteger(listArgument(modifiers)),
+};
+
+export const IDENTIFIER_MODULES: readonly NativeModule[] = [
+  { name: "erlang", functions: UNIQUE },
+  { name: "Elixir.System", functions: UNIQUE },
+  { name: "crypto", functions: { "strong_rand_bytes/1": randomBytes } },
+];
