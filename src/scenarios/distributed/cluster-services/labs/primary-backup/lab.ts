@@ -127,11 +127,12 @@ function resultOf(lab: LabClient, op: string, answer: Term): Term {
 
 function* useStore(lab: LabClient) {
   // The first client only reads, so it stays with a deposed primary that answers reads.
-  const appendShare = lab.index === 0 ? 0 : 0.6;
+  const { keys = KEYS, writerAppendShare = 0.6 } = lab.parameters;
+  const appendShare = lab.index === 0 ? 0 : writerAppendShare;
   let primary: string | null = null;
   for (let seq = 1; ; seq++) {
     yield* lab.sleep(lab.random.between(40, 120));
-    const key = lab.random.pick(KEYS);
+    const key = lab.random.pick<string>(keys);
     const op = lab.random.fraction() < appendShare ? "append" : "get";
     const value = lab.index * 100 + seq;
     const request = op === "get" ? [op, key] : [op, key, value, lab.node, seq];
@@ -267,11 +268,18 @@ export default defineLab({
       id: "failover",
       title: "Primaries crash",
       points: 25,
-      seeds: 5,
-      faults: ({ random }) => [
+      seeds: 8,
+      faults: ({ random, clients }) => [
         { atMs: random.between(800, 900), forMs: 1700, fault: crashPrimary },
-        // No server is idle, so the next view has the same backup, which has lost its data.
-        { atMs: 2200, forMs: 50, fault: crashBackup },
+        // No server is idle, so the next view has the same backup, which has lost its data. No request makes the primary notice.
+        {
+          atMs: 2200,
+          forMs: 120,
+          fault: aimed(({ primary, backup }) => [
+            `crash node ${backup}`,
+            ...clients.map((client) => `cut ${client}>${primary}`),
+          ]),
+        },
         { atMs: random.between(3100, 3200), forMs: 50, fault: crashPrimary },
       ],
     },
@@ -281,10 +289,18 @@ export default defineLab({
       points: 25,
       seeds: 5,
       durationMs: 5000,
-      faults: ({ links, servers, clients }) => [
+      // Both writers always append to one list, so their order shows.
+      parameters: { keys: ["x"], writerAppendShare: 1 },
+      faults: ({ random, links, servers, clients }) => [
+        // The backup gets appends that it cannot confirm, and their retries may succeed in another order.
+        ...[250, 470, 690].map((atMs) => ({
+          atMs,
+          forMs: random.between(120, 180),
+          fault: aimed(({ primary, backup }) => `cut ${backup}>${primary}`),
+        })),
         {
-          atMs: 700,
-          forMs: 900,
+          atMs: 900,
+          forMs: 800,
           fault: [...links(servers), ...links(servers, clients)].map((link) => `disturb ${link}, loss 15%`),
         },
         { atMs: 1800, forMs: 600, fault: cutBackup },

@@ -230,12 +230,14 @@ export default defineLab({
       title: "Two crashes on lossy links",
       points: 20,
       faults: ({ random, links }) => {
-        const [first, second, third] = random.shuffle(NODES) as [string, string, string];
+        const [first, second, third, last] = random.shuffle(NODES) as [string, string, string, string];
         const atMs = random.between(800, 1900);
         return [
           lossy(links(NODES)),
           ...crashHalfway(first, second, atMs),
           ...crashHalfway(second, third, atMs + 500),
+          // The only survivor that has their messages must go on relaying them.
+          { atMs: 300, forMs: 2700, fault: `cut ${third}>${last}` },
         ];
       },
     },

@@ -21,6 +21,13 @@ export default [
     replace: [["if (!isForwarded)", "if (false)"]],
   },
   {
+    title: "does not send its data again after a forward without an answer",
+    language: "elixir",
+    stage: "lost-messages",
+    check: "linearizable",
+    replace: [["{:error, :no_backup}, %{state | in_sync?: false}}", "{:error, :no_backup}, state}"]],
+  },
+  {
     title: "gives a new backup no data",
     language: "elixir",
     stage: "failover",
