@@ -254,10 +254,10 @@ export default defineLab({
           // A charge is booked, and its receipt cannot get through for as long as faults last.
           { atMs: random.between(150, 400), forMs: 2600, fault: `cut ${SERVER}>${cutOff}` },
           // A request and its retries arrive together.
-          { atMs: random.between(200, 400), forMs: 600, fault: `clog ${delayed}>${SERVER}` },
+          ...[200, 1000].map((atMs) => ({ atMs, forMs: 750, fault: `clog ${delayed}>${SERVER}` })),
           {
-            atMs: random.between(1100, 1400),
-            forMs: random.between(400, 1500),
+            atMs: random.between(1800, 1900),
+            forMs: random.between(400, 1100),
             fault: `cut ${SERVER}-${delayed}`,
           },
         ];
