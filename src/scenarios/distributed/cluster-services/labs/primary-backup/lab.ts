@@ -180,9 +180,24 @@ function missingAppend(history: LabHistory): string | undefined {
   return undefined;
 }
 
+/** A list only grows at its end, so all reads agree on each position. The general search would print the whole lists. */
+function changedOrder(history: LabHistory): string | undefined {
+  const longest = new Map<string, Operation & { list: readonly number[] }>();
+  for (const read of finishedReads(history)) {
+    const other = longest.get(read.key) ?? read;
+    const at = read.list.findIndex((value, i) => i < other.list.length && other.list[i] !== value);
+    if (at >= 0) {
+      return `${other.client} read ${other.list[at]} as item ${at + 1} of ${read.key} at ${Math.round(other.callMs)} ms, but ${read.client} read ${read.list[at]} there at ${Math.round(read.callMs)} ms.`;
+    }
+    if (read.list.length >= other.list.length) longest.set(read.key, read);
+  }
+  return undefined;
+}
+
 function notLinearizable(history: LabHistory): string | undefined {
   return (
     missingAppend(history) ??
+    changedOrder(history) ??
     history.whyNotLinearizable({
       initial: [],
       apply: (list, op, value) => (op === "read" ? [list, list] : ["ok", [...(list as Term[]), value]]),
