@@ -7,7 +7,7 @@
  */
 
 import { mistake } from "../../../engine/base/index.ts";
-import { EDITION_PARAMETER, FIRST_EDITION, NEWEST_EDITION } from "../../../engine/world/edition.ts";
+import { EDITION_PARAMETER, FIRST_EDITION } from "../../../engine/world/edition.ts";
 import type { ParameterSpec, Parameters } from "../../../engine/world/scenario.ts";
 import type { PlatformParameters } from "./parameters.ts";
 
@@ -44,11 +44,6 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
 export function editionOf(parameters: Parameters): Edition {
   const edition = Number(parameters[EDITION_PARAMETER] ?? FIRST_EDITION);
   return EDITIONS[edition] ?? mistake(`there is no edition ${edition}`);
-}
-
-export function editionSpec(initial = FIRST_EDITION): ParameterSpec {
-  const range = { min: FIRST_EDITION, max: NEWEST_EDITION, isWhole: true };
-  return { name: EDITION_PARAMETER, title: "Edition", initial, ...range, isEdition: true };
 }
 
 /** Adds the editions' defaults to a parameter of this feature, or else of the platform. */

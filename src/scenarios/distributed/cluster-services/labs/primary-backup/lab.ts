@@ -127,11 +127,12 @@ function resultOf(lab: LabClient, op: string, answer: Term): Term {
 
 function* useStore(lab: LabClient) {
   // The first client only reads, so it stays with a deposed primary that answers reads.
-  const appendShare = lab.index === 0 ? 0 : 0.6;
+  const { keys = KEYS, writerAppendShare = 0.6 } = lab.parameters;
+  const appendShare = lab.index === 0 ? 0 : writerAppendShare;
   let primary: string | null = null;
   for (let seq = 1; ; seq++) {
     yield* lab.sleep(lab.random.between(40, 120));
-    const key = lab.random.pick(KEYS);
+    const key = lab.random.pick<string>(keys);
     const op = lab.random.fraction() < appendShare ? "append" : "get";
     const value = lab.index * 100 + seq;
     const request = op === "get" ? [op, key] : [op, key, value, lab.node, seq];
@@ -179,9 +180,24 @@ function missingAppend(history: LabHistory): string | undefined {
   return undefined;
 }
 
+/** A list only grows at its end, so all reads agree on each position. The general search would print the whole lists. */
+function changedOrder(history: LabHistory): string | undefined {
+  const longest = new Map<string, Operation & { list: readonly number[] }>();
+  for (const read of finishedReads(history)) {
+    const other = longest.get(read.key) ?? read;
+    const at = read.list.findIndex((value, i) => i < other.list.length && other.list[i] !== value);
+    if (at >= 0) {
+      return `${other.client} read ${other.list[at]} as item ${at + 1} of ${read.key} at ${Math.round(other.callMs)} ms, but ${read.client} read ${read.list[at]} there at ${Math.round(read.callMs)} ms.`;
+    }
+    if (read.list.length >= other.list.length) longest.set(read.key, read);
+  }
+  return undefined;
+}
+
 function notLinearizable(history: LabHistory): string | undefined {
   return (
     missingAppend(history) ??
+    changedOrder(history) ??
     history.whyNotLinearizable({
       initial: [],
       apply: (list, op, value) => (op === "read" ? [list, list] : ["ok", [...(list as Term[]), value]]),
@@ -207,7 +223,9 @@ function viewAt(history: LabHistory, timeMs: number): View {
 }
 
 /** Aims a fault at the servers of the current view. */
-function aimed(fault: (roles: { primary: string; backup: string; idle: string; lab: string }) => string) {
+function aimed(
+  fault: (roles: { primary: string; backup: string; idle: string; lab: string }) => string | string[],
+) {
   return (history: LabHistory) => {
     const { primary, backup } = viewAt(history, history.nowMs);
     const idle = history.servers.find((server) => server !== primary && server !== backup);
@@ -216,6 +234,16 @@ function aimed(fault: (roles: { primary: string; backup: string; idle: string; l
 }
 
 const crashPrimary = aimed(({ primary }) => `crash node ${primary}`);
+const crashBackup = aimed(({ backup }) => `crash node ${backup}`);
+const pausePrimary = aimed(({ primary }) => `pause node ${primary}`);
+const cutBackup = aimed(({ primary, backup }) => `cut ${primary}-${backup}`);
+
+/** Loses every answer to a client that has just begun an append. */
+function loseAnswers({ operations, servers, nowMs }: LabHistory): string[] | undefined {
+  const last = operations.at(-1);
+  if (last?.op !== "append" || last.callMs !== nowMs) return undefined;
+  return servers.map((server) => `disturb ${server}>${last.client}, loss 100%`);
+}
 
 export default defineLab({
   id: "primary-backup",
@@ -255,10 +283,18 @@ export default defineLab({
       id: "failover",
       title: "Primaries crash",
       points: 25,
-      seeds: 5,
-      faults: ({ random }) => [
-        { atMs: random.between(800, 900), forMs: 1200, fault: crashPrimary },
-        { atMs: 2200, forMs: 50, fault: aimed(({ backup }) => `crash node ${backup}`) },
+      seeds: 8,
+      faults: ({ random, clients }) => [
+        { atMs: random.between(800, 900), forMs: 1700, fault: crashPrimary },
+        // No server is idle, so the next view has the same backup, which has lost its data. No request makes the primary notice.
+        {
+          atMs: 2200,
+          forMs: 120,
+          fault: aimed(({ primary, backup }) => [
+            `crash node ${backup}`,
+            ...clients.map((client) => `cut ${client}>${primary}`),
+          ]),
+        },
         { atMs: random.between(3100, 3200), forMs: 50, fault: crashPrimary },
       ],
     },
@@ -267,14 +303,27 @@ export default defineLab({
       title: "Lost messages",
       points: 25,
       seeds: 5,
-      faults: ({ links, servers, clients }) => [
+      durationMs: 5000,
+      // Both writers always append to one list, so their order shows.
+      parameters: { keys: ["x"], writerAppendShare: 1 },
+      faults: ({ random, links, servers, clients }) => [
+        // The backup gets appends that it cannot confirm, and their retries may succeed in another order.
+        ...[250, 470, 690].map((atMs) => ({
+          atMs,
+          forMs: random.between(120, 180),
+          fault: aimed(({ primary, backup }) => `cut ${backup}>${primary}`),
+        })),
         {
-          atMs: 700,
-          forMs: 900,
+          atMs: 900,
+          forMs: 800,
           fault: [...links(servers), ...links(servers, clients)].map((link) => `disturb ${link}, loss 15%`),
         },
-        { atMs: 1800, forMs: 600, fault: aimed(({ primary, backup }) => `cut ${primary}-${backup}`) },
+        { atMs: 1800, forMs: 600, fault: cutBackup },
         { atMs: 2200, forMs: 600, fault: crashPrimary },
+        // An append is sent again until its only trace is in the data that a new backup was given.
+        { atMs: 2900, forMs: 1200, waitMs: 300, fault: loseAnswers },
+        { atMs: 3250, forMs: 50, fault: crashBackup },
+        { atMs: 4000, forMs: 50, fault: crashPrimary },
       ],
     },
     {
@@ -282,17 +331,22 @@ export default defineLab({
       title: "Partitions and pauses",
       points: 35,
       seeds: 5,
-      durationMs: 5000,
-      faults: ({ random }) => [
+      durationMs: 6500,
+      faults: ({ random, clients }) => [
+        // One writer moves to the new primary, while the other clients can still reach the old one.
         {
           atMs: random.between(700, 800),
           forMs: 1200,
-          fault: aimed(({ primary, lab }) => `cut ${primary}-${lab}`),
+          fault: aimed(({ primary, lab }) => [`cut ${primary}-${lab}`, `cut ${primary}-${clients[1]}`]),
         },
         // The next backup cannot get the data, and then the primary seems to fail.
         { atMs: 2300, forMs: 900, fault: aimed(({ primary, idle }) => `cut ${primary}-${idle}`) },
-        { atMs: 2350, forMs: 1300, fault: aimed(({ backup }) => `crash node ${backup}`) },
-        { atMs: 2900, forMs: 600, fault: aimed(({ primary }) => `pause node ${primary}`) },
+        { atMs: 2350, forMs: 3000, fault: crashBackup },
+        { atMs: 2900, forMs: 600, fault: pausePrimary },
+        // A primary with operations that it could not forward becomes the backup, and then the primary again.
+        { atMs: 4000, forMs: 950, fault: cutBackup },
+        { atMs: 4600, forMs: 350, fault: pausePrimary },
+        { atMs: 5750, forMs: 50, fault: crashPrimary },
       ],
     },
   ],
