@@ -1,6 +1,6 @@
-/** The solutions of a built-in lab that its tests check: the references, and those that must fail. */
+/** The solutions of a built-in lab that its tests check: the right ones, and those that must fail. */
 
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import type { LabEntry } from "../../../../catalog/lab-entry.ts";
 import { LABS } from "../../../../catalog/labs.ts";
 import type { UserCode } from "../../../../host/user-code.ts";
@@ -14,6 +14,7 @@ export interface TestedSolution extends UserCode {
 
 interface Mistake {
   readonly title: string;
+  /** Of the right solution in which it is planted. */
   readonly language: LabLanguage;
   /** The stage and the check that must catch it. */
   readonly stage: string;
@@ -24,7 +25,7 @@ interface Mistake {
 const EXTENSIONS: Readonly<Record<LabLanguage, string>> = { typescript: "ts", elixir: "ex" };
 const LANGUAGES = Object.keys(EXTENSIONS) as LabLanguage[];
 const MISTAKES = import.meta.glob<readonly Mistake[]>(
-  "../../../../{features,scenarios/*}/*/labs/*/solutions/wrong.ts",
+  "../../../../{features,scenarios/*}/*/labs/*/solutions/{wrong,second-wrong}.ts",
   {
     eager: true,
     import: "default",
@@ -44,26 +45,36 @@ function read({ folder }: LabEntry, path: string, language: LabLanguage): Tested
   return { title: fileName, fileName, text: readFileSync(`${folder}/${file}`, "utf8") };
 }
 
-export const referencesOf = (entry: LabEntry): TestedSolution[] =>
-  LANGUAGES.map((language) => read(entry, "solutions/reference", language));
+/** The reference in each language, and then the second solution, which is built differently. */
+export const referencesOf = (entry: LabEntry): TestedSolution[] => [
+  ...LANGUAGES.map((language) => read(entry, "solutions/reference", language)),
+  ...LANGUAGES.filter((language) =>
+    existsSync(`${entry.folder}/solutions/second.${EXTENSIONS[language]}`),
+  ).map((language) => read(entry, "solutions/second", language)),
+];
 
 export const startersOf = (entry: LabEntry): TestedSolution[] =>
   LANGUAGES.map((language) => read(entry, "starter", language));
 
-export function mistakesOf(entry: LabEntry): (TestedSolution & Mistake)[] {
-  const mistakes = MISTAKES[`${entry.folder.replace("src/", "../../../../")}/solutions/wrong.ts`] ?? [];
+function planted(entry: LabEntry, list: string, base: string): (TestedSolution & Mistake)[] {
+  const mistakes = MISTAKES[`${entry.folder.replace("src/", "../../../../")}/solutions/${list}.ts`] ?? [];
   return mistakes.map((mistake) => {
-    const reference = read(entry, "solutions/reference", mistake.language);
+    const right = read(entry, `solutions/${base}`, mistake.language);
+    const title = base === "reference" ? mistake.title : `${mistake.title} (${right.fileName})`;
     const text = mistake.replace.reduce((source, [old, replacement]) => {
       const parts = source.split(old);
       if (parts.length === 2) return parts.join(replacement);
-      throw new Error(
-        `${entry.id}, "${mistake.title}": the reference has this ${parts.length - 1} times: ${old}`,
-      );
-    }, reference.text);
-    return { ...reference, ...mistake, text };
+      throw new Error(`${entry.id}, "${title}": ${right.fileName} has this ${parts.length - 1} times: ${old}`);
+    }, right.text);
+    return { ...right, ...mistake, title, text };
   });
 }
+
+/** The mistakes planted in the references, and then those in the second solution. */
+export const mistakesOf = (entry: LabEntry): (TestedSolution & Mistake)[] => [
+  ...planted(entry, "wrong", "reference"),
+  ...planted(entry, "second-wrong", "second"),
+];
 
 /** In each language, a server that never replies and one that replies `ok` to everything. */
 export function idleSolutionsOf({ info: { id, server } }: Lab): TestedSolution[] {
