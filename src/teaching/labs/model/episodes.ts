@@ -6,7 +6,7 @@ import type { FaultPlan } from "../../../engine/world/faults/plan.ts";
 import { readPlan } from "../../../engine/world/faults/plan-text.ts";
 import { type Fault, inUs, type LabEpisode, nodesOf, randomOf, type Stage } from "./lab.ts";
 
-const FIELDS = ["atMs", "forMs", "fault", "waitMs"];
+const FIELDS = ["atMs", "forMs", "fault", "waitMs", "onMessage"];
 
 function linksOf(a: readonly string[], b?: readonly string[]): string[] {
   return a.flatMap((from, i) => (b ?? a.slice(i + 1)).flatMap((to) => (to === from ? [] : `${from}-${to}`)));

@@ -121,14 +121,24 @@ export interface LabHistory extends Layout {
 /** Phrases of a fault plan, without a time. */
 export type Fault = string | readonly string[];
 
+/** A message, cast, request or reply that a node has sent to another. Its content is the solution's own business. */
+export interface LabMessage {
+  readonly from: string;
+  readonly to: string;
+  /** Undefined if the network has lost it. */
+  readonly arrivesMs: number | undefined;
+}
+
 export interface LabEpisode {
   readonly atMs: number;
   /** After this long the fault is repaired. Absent: never. */
   readonly forMs?: number;
-  /** A function aims the fault at what has been observed until `atMs`. */
-  readonly fault: Fault | ((history: LabHistory) => Fault | undefined);
+  /** A function aims the fault at what has been observed until `atMs`. `sent` is empty without `onMessage`. */
+  readonly fault: Fault | ((history: LabHistory, sent: readonly LabMessage[]) => Fault | undefined);
   /** While the function returns undefined, it is asked again after each observation, for this long. */
   readonly waitMs?: number;
+  /** It is also asked right after each step in which a node has sent messages, and gets them as `sent`. */
+  readonly onMessage?: boolean;
 }
 
 export interface FaultPlanner extends Layout {
